@@ -234,9 +234,21 @@ terms! {
     (1 . 5) ["timer wheel"], ["时间轮"];
         "Where the broker keeps messages with a delay of any length until their time.",
         "Broker 存放任意时长延迟消息的地方，到时再投递。";
+    (2 . 6) ["route"], ["路由"];
+        "The list of a topic's brokers and queues; a client fetches it every 30 s by default, so it learns of changes late.",
+        "一个主题有哪些 Broker 和队列；客户端默认每 30 秒查询一次，所以变化要晚些才知道。";
+    (2 . 6) ["name server"], ["名字服务", "NameServer"];
+        "The server that brokers register with and that clients ask for routes; no message passes through it.",
+        "Broker 向它注册，客户端向它查询路由；消息不经过它。";
     (3 . 2) ["listener"], ["监听器"];
         "The application's code that a consumer calls with messages; its answer says whether they were handled.",
         "消费者收到消息后调用的应用代码；它的返回值说明是否处理成功。";
+    (3 . 7) ["tag"], ["标签"];
+        "A label that the producer puts on a message; a consumer group can subscribe to some tags and skip the rest.",
+        "生产者给消息加的分类标记；消费组可以只订阅某些标签，跳过其余消息。";
+    (3 . 7) ["heartbeat"], ["心跳"];
+        "A client's regular sign of life; a classic consumer sends it to the broker every 30 s, with its consumer group and subscriptions.",
+        "客户端定期发出的存活信号；经典消费者每 30 秒向 Broker 发一次，带上所属的消费组和订阅。";
     (4 . 1) ["lock"], ["锁"];
         "It lets one consumer of an ordered consumer group read a queue and no other; the broker keeps it.",
         "让顺序消费组里只有一个消费者能读这个队列；由 Broker 保管。";
@@ -261,9 +273,18 @@ terms! {
     (6 . 1) ["POP"], ["POP"];
         "How gRPC clients get messages: the broker hands them out of any queue and hides them for a while.",
         "gRPC 客户端取消息的方式：Broker 从任意队列投递，并把投出的消息隐藏一段时间。";
+    (6 . 1) ["SimpleConsumer"], ["SimpleConsumer"];
+        "A gRPC consumer that leaves it to the application to receive messages and acknowledge each one.",
+        "一种 gRPC 消费者：由应用自己取消息，并逐条确认。";
     (6 . 2 Invisible) ["invisible time", "invisible duration"], ["不可见时间"];
         "How long a message is hidden after it was received; without an acknowledgement by then it is delivered again.",
         "消息被取走之后隐藏多久；到时还没有确认，就再次投递。";
+    (6 . 2) ["receipt handle"], ["句柄"];
+        "What a consumer presents to acknowledge one delivery of a message; it expires with the invisible time.",
+        "消费者确认某一次投递时出示的凭据；不可见时间一到就失效。";
+    (6 . 4) ["PushConsumer", "push consumer"], ["PushConsumer"];
+        "A consumer that fetches messages by itself, calls the listener, and acknowledges or retries according to its answer.",
+        "一种消费者：自动取消息、调用监听器，再按返回值确认或重试。";
     (7 . 3) ["delay level"], ["延迟级别"];
         "A number that stands for a delay in the table of the broker, by default 18 of them from 1 s to 2 h.",
         "代表一种延迟的编号，由 Broker 的表决定；默认 18 个，从 1 秒到 2 小时。";

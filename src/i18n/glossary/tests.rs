@@ -84,5 +84,5 @@ fn each_term_has_a_name_of_its_own_and_one_sentence() {
             }
         }
     }
-    assert!((30..=40).contains(&TERMS.len()), "{}", TERMS.len());
+    assert!((30..=50).contains(&TERMS.len()), "{}", TERMS.len());
 }
