@@ -21,6 +21,7 @@ use super::publish::Published;
 use super::raf::Frames;
 use super::scenario::{Scenario, FIRST, FIRST_TEXT};
 use super::settings::{self, Settings};
+use super::settle;
 use super::state::State;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
@@ -62,7 +63,7 @@ pub struct App {
     pub(super) on_second: Callback<Msg>,
     pub(super) beside: Option<Beside>,
     pub(super) keeps: Keeps,
-    _listeners: [EventListener; 2],
+    _listeners: Vec<EventListener>,
     keeper: Keeper,
     real_ms: f64,
     pub(super) opening: Opening,
@@ -70,6 +71,17 @@ pub struct App {
 
 fn window() -> web_sys::Window {
     web_sys::window().expect("a page has a window")
+}
+
+/// What the page hears of its window.
+fn listeners(on: &Callback<Msg>) -> Vec<EventListener> {
+    let window = window();
+    let tell = |(name, msg): (&'static str, Msg)| {
+        let on = on.clone();
+        EventListener::new(&window, name, move |_| on.emit(msg.clone()))
+    };
+    let told = [("hashchange", Msg::Follow), ("pagehide", Msg::Leave)].map(tell);
+    settle::before_acts(&window).chain(told).collect()
 }
 
 /// The classes of everything.
@@ -107,13 +119,12 @@ impl Component for App {
             play.begin();
         }
         let link = ctx.link().clone();
-        let frames = Frames::new(move |real_ms| link.send_message(Msg::Tick(real_ms)));
-        let follow = ctx.link().clone();
-        let address =
-            EventListener::new(&window(), "hashchange", move |_| follow.send_message(Msg::Follow));
-        let leave = ctx.link().clone();
-        let leaving =
-            EventListener::new(&window(), "pagehide", move |_| leave.send_message(Msg::Leave));
+        let on = Callback::from(move |msg: Msg| {
+            link.send_message(msg);
+            settle::soon();
+        });
+        let tick = on.clone();
+        let frames = Frames::new(move |real_ms| tick.emit(Msg::Tick(real_ms)));
         ctx.link().send_message(Msg::Follow);
         let keeper = Keeper::default();
         keeper.watch();
@@ -133,11 +144,11 @@ impl Component for App {
             state,
             painter,
             frames,
-            on: ctx.link().callback(|msg| msg),
-            on_second: ctx.link().callback(|msg| Msg::InSecond(Box::new(msg))),
+            _listeners: listeners(&on),
+            on_second: on.reform(|msg| Msg::InSecond(Box::new(msg))),
+            on,
             beside: None,
             keeps: Keeps::default(),
-            _listeners: [address, leaving],
             keeper,
             real_ms: 0.0,
             opening: Opening::default(),
@@ -204,7 +215,7 @@ impl Component for App {
                     // With a key, as all its neighbours: where one has none, Yew takes them by their places,
                     // and the stage of the first frame would be made once more.
                     <key="leave">{ leave_present(frame, on) }</>
-                    <Keys key="keys" frame={frame.clone()} on={on.clone()} />
+                    <Keys key="keys" frame={self.frame.clone()} on={on.clone()} />
                     <Legend key="legend" frame={frame.clone()} on={on.clone()} />
                     <HandsDialog key="handsdialog" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
                     <CompareMenu key="comparemenu" frame={frame.clone()} on={on.clone()} />
@@ -314,11 +325,11 @@ impl App {
     }
 
     /// Tells tests and embedding pages where the run is: the body's data attributes. The hash is
-    /// only there while the clock stands, and nothing is told before all that is read shows it.
+    /// only there while the clock stands and all that is read shows its instant.
     fn publish(&mut self) {
         let frame = &self.frame;
         if !frame.playing && self.calm != self.frame {
-            return;
+            return self.published.withdraw_hash();
         }
         let hash =
             (!frame.playing).then(|| format!("{:016x}", self.play.core.read().session.hash()));

@@ -9,6 +9,13 @@ const NAMES: [&str; 6] =
 pub struct Published([Option<String>; 6]);
 
 impl Published {
+    /// Says that the others are about to change: the hash is empty.
+    pub fn withdraw_hash(&mut self) {
+        let [event, time, playing, run, scenario, _] =
+            self.0.clone().map(Option::unwrap_or_default);
+        self.write([event, time, playing, run, scenario, String::new()]);
+    }
+
     /// Writes those that changed: event, virtual time in ms, whether the clock runs, number of the
     /// run, scenario, hash of the run.
     pub fn write(&mut self, values: [String; 6]) {

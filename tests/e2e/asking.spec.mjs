@@ -1,15 +1,9 @@
 // Open questions: every way through a lesson stops at them, nothing on the page answers them before
 // people do, and they are answered by the keys that stand in their discs.
-import { expect, openText, test, until } from './page.mjs';
+import { expect, openLesson, openText, test, until } from './page.mjs';
 
 const options = (page) => page.locator('.option');
 const narration = (page) => page.locator('.narration');
-
-/** Opens a lesson at an instant. */
-async function at(page, id, ms) {
-  await page.goto(`./#s=${id}&t=${ms}`);
-  await until(page, (now) => now.scenario === id && now.time === ms && !now.playing);
-}
 
 const WAYS = {
   // At the question it says what it does.
@@ -26,7 +20,7 @@ const WAYS = {
 
 for (const [name, way] of Object.entries(WAYS)) {
   test(`${name} stops at an open question, and passes it when it is asked again`, async ({ page }) => {
-    await at(page, '05-1-poison-message', 4_900);
+    await openLesson(page, '05-1-poison-message', 4_900);
     await way(page);
     await until(page, (now) => !now.playing && now.time === 5_000);
     await expect(page.locator('.question')).toBeInViewport({ ratio: 1 });
@@ -38,7 +32,7 @@ for (const [name, way] of Object.entries(WAYS)) {
 
 test('Next stops at the question on a telephone, and its sheet opens', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await at(page, '01-1-orders-on-four-queues', 3_700);
+  await openLesson(page, '01-1-orders-on-four-queues', 3_700);
   await narration(page).getByRole('button', { name: 'Next' }).click();
   await until(page, (now) => now.time === 3_900);
   await expect(options(page).first()).toBeInViewport();
@@ -59,11 +53,11 @@ test('back, a link, and a stop condition of nothing pass a question', async ({ p
 for (const [width, height] of [[1440, 900], [1000, 800], [700, 800], [390, 844]]) {
   test(`nothing tells what comes next while a question is open, at ${width} x ${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    await at(page, '05-1-poison-message', 4_900);
+    await openLesson(page, '05-1-poison-message', 4_900);
     const shown = page.locator('.stage-svg, .tl-timers, .tl-marks');
     const told = async () => (await shown.allTextContents()).join(' ');
     expect(await told()).toContain('A2 again');
-    await at(page, '05-1-poison-message', 5_000);
+    await openLesson(page, '05-1-poison-message', 5_000);
     await expect.poll(told).not.toContain('again');
     // That something comes, and when, is on the stage all the same.
     await expect(page.locator('.stage-svg.is-timed, .stage-svg').filter({ hasText: /in 0\.\d s/ }).first()).toBeAttached();
@@ -83,10 +77,10 @@ for (const [width, height] of [[1440, 900], [1000, 800], [700, 800], [390, 844]]
 }
 
 test('the delay shelf keeps the name of what is due next while a question is open', async ({ page }) => {
-  await at(page, '07-1-unpaid-order-30m', 1_789_000);
+  await openLesson(page, '07-1-unpaid-order-30m', 1_789_000);
   const due = page.locator('.stage-svg text').filter({ hasText: 'next due' });
   await expect(due).toContainText('T1');
-  await at(page, '07-1-unpaid-order-30m', 1_790_000);
+  await openLesson(page, '07-1-unpaid-order-30m', 1_790_000);
   await expect(due).not.toContainText('T1');
   await expect(due).toContainText(/next due in \d/);
 });
@@ -98,7 +92,7 @@ const offered = async (page) => ({
 });
 
 test('keys answer an open question by the sign in its disc, and change no tab', async ({ page }) => {
-  await at(page, '05-1-poison-message', 5_000);
+  await openLesson(page, '05-1-poison-message', 5_000);
   expect((await offered(page)).discs).toEqual(['1', '2', '3', '4']);
   await page.keyboard.press('3');
   await expect(options(page).nth(2)).toHaveAttribute('aria-pressed', 'true');
@@ -129,7 +123,7 @@ for (const [key, option] of [['2', 0], ['1', 1], ['0', 2], ['3', 2], ['a', 0], [
 }
 
 test('where the question is not in view keys are those of the page', async ({ page }) => {
-  await at(page, '05-8-wrong-answer', 7_000);
+  await openLesson(page, '05-8-wrong-answer', 7_000);
   await page.getByRole('tab', { name: 'Log' }).click();
   await page.keyboard.press('3');
   await expect(page.getByRole('tab', { name: 'Inspect' })).toHaveAttribute('aria-selected', 'true');
@@ -144,7 +138,7 @@ for (const [id, ms, tokens] of [
   ['06-3-gap-in-the-acks', 11_500, ['A4', 'A4', '']],
 ]) {
   test(`a picture of a message stands only before an answer that begins with it: ${id}`, async ({ page }) => {
-    await at(page, id, ms);
+    await openLesson(page, id, ms);
     await expect(options(page)).toHaveCount(tokens.length);
     const shown = await options(page).evaluateAll((all) => all.map((each) => each.querySelector('.option-token').textContent.replace(/×\d+$/, '')));
     expect(shown).toEqual(tokens);
@@ -153,7 +147,7 @@ for (const [id, ms, tokens] of [
 
 test('a picture of a message in an answer does not tell how the message stands', async ({ page }) => {
   // A2 is to be tried again, and B2 and A3 are blocked behind it.
-  await at(page, '05-1-poison-message', 5_000);
+  await openLesson(page, '05-1-poison-message', 5_000);
   await expect(options(page)).toHaveCount(4);
   // How often a message failed would stand behind its name.
   await expect(page.locator('.option-token:not(:empty)')).toHaveText(['A2', 'B2', 'A3']);
@@ -163,7 +157,7 @@ test('a picture of a message in an answer does not tell how the message stands',
 });
 
 test('behind a wrong answer there is a way to the reason, and another try, by keyboard alone', async ({ page }) => {
-  await at(page, '05-1-poison-message', 5_000);
+  await openLesson(page, '05-1-poison-message', 5_000);
   await page.keyboard.press('2');
   await expect(page.locator('.question [role=status]')).toContainText('Not “B2, another order”: the answer is “A2 again”.');
   const focused = () => page.evaluate(() => document.activeElement.dataset.testid ?? document.activeElement.textContent.trim());
@@ -197,7 +191,7 @@ test('behind a wrong answer there is a way to the reason, and another try, by ke
 });
 
 test('of what waits for nothing the reason is told where the answer is decided', async ({ page }) => {
-  await at(page, '01-2-life-of-a-message', 8_500);
+  await openLesson(page, '01-2-life-of-a-message', 8_500);
   await page.keyboard.press('1');
   await page.getByTestId('see-why').click();
   await until(page, (now) => now.time === 9_000 && !now.playing);
@@ -206,7 +200,7 @@ test('of what waits for nothing the reason is told where the answer is decided',
 });
 
 test('a link to an instant behind a question says that it is past, and leads back to it', async ({ page }) => {
-  await at(page, '01-1-orders-on-four-queues', 5_000);
+  await openLesson(page, '01-1-orders-on-four-queues', 5_000);
   await expect(page.getByTestId('passed')).toContainText('You are past this question');
   await expect(options(page)).toHaveCount(0);
   await page.getByTestId('to-asked').focus();
@@ -224,7 +218,7 @@ test('a link to an instant behind a question says that it is past, and leads bac
 });
 
 test('while the run plays the answered question offers to pause it', async ({ page }) => {
-  await at(page, '05-1-poison-message', 5_000);
+  await openLesson(page, '05-1-poison-message', 5_000);
   await options(page).first().click();
   const button = page.locator('.question-foot button');
   await expect(button).toHaveText('Let it run');
@@ -247,7 +241,7 @@ test('the focus stays in the narration when Next comes to the last beat', async 
 });
 
 test('Change the text opens the editor in the text, at the line that the last hint names', async ({ page }) => {
-  await at(page, '05-8-wrong-answer', 11_000);
+  await openLesson(page, '05-8-wrong-answer', 11_000);
   for (let hint = 1; hint <= 3; hint += 1) await page.getByRole('button', { name: `Hint ${hint} of 3` }).click();
   await page.getByTestId('change-text').click();
   const editor = page.getByTestId('editor');
@@ -261,7 +255,7 @@ test('Change the text opens the editor in the text, at the line that the last hi
 const group = (page) => page.locator('.group-choice .select-text');
 
 test('the stage shows the consumer group that the lesson is about', async ({ page }) => {
-  await at(page, '05-2-max-reconsume', 3_000);
+  await openLesson(page, '05-2-max-reconsume', 3_000);
   await expect(group(page)).toContainText('billing');
   await page.keyboard.press(']');
   await until(page, (now) => now.time === 5_500);
@@ -277,7 +271,7 @@ test('the stage shows the consumer group that the lesson is about', async ({ pag
 });
 
 test('the tray of dead letters says when another group has some', async ({ page }) => {
-  await at(page, '05-2-max-reconsume', 10_000);
+  await openLesson(page, '05-2-max-reconsume', 10_000);
   await expect(group(page)).toContainText('shipping');
   await page.keyboard.press('g');
   await expect(page.locator('.stage-svg').first()).toContainText('shipping has 1');
@@ -285,13 +279,13 @@ test('the tray of dead letters says when another group has some', async ({ page 
 
 test('a telephone shows other topics, delay levels and dead letters below the lanes', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await at(page, '03-4-four-combinations', 3_050);
+  await openLesson(page, '03-4-four-combinations', 3_050);
   await expect(page.locator('.folded')).toContainText('loose');
   await expect(page.locator('.twin')).toContainText('loose');
-  await at(page, '07-1-unpaid-order-30m', 10_000);
+  await openLesson(page, '07-1-unpaid-order-30m', 10_000);
   await expect(page.locator('.level.is-used')).toHaveCount(1);
   await expect(page.locator('.twin')).toContainText('Delay levels');
-  await at(page, '05-2-max-reconsume', 10_000);
+  await openLesson(page, '05-2-max-reconsume', 10_000);
   await expect(page.locator('.tray-frame')).toHaveCount(1);
   await expect(page.locator('.twin')).toContainText('Dead letters: 1');
 });
@@ -315,7 +309,7 @@ const touching = (page, selector) =>
 for (const [width, height] of [[1440, 900], [1200, 900], [390, 844]]) {
   test(`delay levels do not run into each other, at ${width} x ${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    await at(page, '07-1-unpaid-order-30m', 70_000);
+    await openLesson(page, '07-1-unpaid-order-30m', 70_000);
     await expect(page.locator('.level-text').first()).toBeAttached();
     expect(await touching(page, '.level-text')).toEqual([]);
     if (width < 600) return;

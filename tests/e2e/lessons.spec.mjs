@@ -43,9 +43,9 @@ async function answer(page, option) {
 test('a lesson is gone through: question, beats, prediction, hints, repaired version', async ({ page }) => {
   await begin(page, '05-5-neighbour-pays');
   const panel = page.locator('.lesson');
-  await expect(panel).toContainText('Why must order 2 wait when only order 1 fails?');
+  await expect(panel).toContainText('Why must order B wait when only order A fails?');
   await expect(panel.getByRole('link', { name: 'alibaba/rocketmq #23' })).toHaveAttribute('href', /^https:/);
-  await expect(panel).toContainText('nothing is wrong with');
+  await expect(panel).toContainText('which never fail');
 
   // The clock stands at the question by itself, and goes on when it is told to.
   await page.getByTestId('play').click();

@@ -1,9 +1,10 @@
 // What the specs share: the page under test, with everything it complains about.
 import { test as base, expect } from '@playwright/test';
 
-/** Reads where the run stands: the data attributes of the body. */
+/** Reads where the run stands: the data attributes of the body, once they have caught up with the last step. */
 export const state = (page) =>
-  page.evaluate(() => {
+  page.evaluate(async () => {
+    while (document.body.dataset.playing === 'false' && !document.body.dataset.hash) await new Promise(requestAnimationFrame);
     const { event, time, playing, run, scenario, hash } = document.body.dataset;
     return { event: Number(event), time: Number(time), playing: playing === 'true', run: Number(run), scenario, hash };
   });
@@ -62,6 +63,12 @@ export const runUntil = (page, wanted) =>
 export async function stopAfter(page, ms) {
   await runUntil(page, (now) => now.time >= ms);
   await pause(page);
+}
+
+/** Opens a lesson at an instant, where it stands still. */
+export async function openLesson(page, id, ms) {
+  await page.goto(`./#s=${id}&t=${ms}`);
+  await until(page, (now) => now.scenario === id && now.time === ms && !now.playing);
 }
 
 /** Opens a scenario's text at an instant, where it stands still. */

@@ -1,16 +1,10 @@
 // Charts, order strips and the routing microscope: each by mouse and by keyboard, in both themes,
 // both languages, wide and narrow.
 import AxeBuilder from '@axe-core/playwright';
-import { expect, open, state, test, until } from './page.mjs';
+import { expect, open, openLesson, state, test, until } from './page.mjs';
 
 const SIZES = { wide: { width: 1440, height: 900 }, narrow: { width: 390, height: 844 } };
 const VIEWS = ['charts', 'order', 'routing'];
-
-/** Opens a lesson at an instant, where it stands still. */
-async function at(page, lesson, ms) {
-  await page.goto(`./#s=${lesson}&t=${ms}`);
-  await until(page, (now) => !now.playing && now.time === ms && Boolean(now.hash));
-}
 
 /** Opens one of the views, through the panel's own button where it is a sheet. */
 async function view(page, name) {
@@ -24,7 +18,7 @@ async function view(page, name) {
 
 test.describe('charts', () => {
   test.beforeEach(async ({ page }) => {
-    await at(page, '05-1-poison-message', 8_000);
+    await openLesson(page, '05-1-poison-message', 8_000);
     await view(page, 'charts');
   });
 
@@ -131,7 +125,7 @@ test('while a run plays the views are drawn a few times a second, and only the o
 
 test.describe('order strips', () => {
   test('are parallel where the order is kept, and nothing is red', async ({ page }) => {
-    await at(page, '05-1-poison-message', 8_000);
+    await openLesson(page, '05-1-poison-message', 8_000);
     await view(page, 'order');
     const card = page.locator('.order-card').first();
     await expect(card).toContainText('Order kept');
@@ -140,7 +134,7 @@ test.describe('order strips', () => {
   });
 
   test('cross where a message was overtaken, say so, and lead to the reason', async ({ page }) => {
-    await at(page, '02-6-broker-lost', 25_000);
+    await openLesson(page, '02-6-broker-lost', 25_000);
     await view(page, 'order');
     const card = page.locator('.order-card.is-broken').first();
     await expect(card).toContainText('Order broken');
@@ -152,7 +146,7 @@ test.describe('order strips', () => {
   });
 
   test('select a message and go to its instant, by mouse and by keyboard', async ({ page }) => {
-    await at(page, '05-1-poison-message', 8_000);
+    await openLesson(page, '05-1-poison-message', 8_000);
     await view(page, 'order');
     await page.locator('.order-card').first().locator('.order-cell').nth(1).click();
     await until(page, (now) => now.time < 8_000);
@@ -170,7 +164,7 @@ test.describe('order strips', () => {
 
 test.describe('routing microscope', () => {
   test.beforeEach(async ({ page }) => {
-    await at(page, '05-1-poison-message', 8_000);
+    await openLesson(page, '05-1-poison-message', 8_000);
     await view(page, 'routing');
   });
 
@@ -235,7 +229,7 @@ for (const [size, viewport] of Object.entries(SIZES)) {
         test.use({ viewport, colorScheme, locale, reducedMotion: 'reduce' });
 
         test('axe finds nothing, nothing is cut off, no text is below 11 px', async ({ page }) => {
-          await at(page, '02-6-broker-lost', 25_000);
+          await openLesson(page, '02-6-broker-lost', 25_000);
           for (const name of VIEWS) {
             await view(page, name);
             const { violations } = await new AxeBuilder({ page }).include('.panel-region').analyze();

@@ -1,14 +1,8 @@
 // The view for a room: only the stage, what is told, and the playback, larger; by one key, never remembered.
-import { expect, test, until } from './page.mjs';
+import { expect, openLesson, test, until } from './page.mjs';
 
 const stage = (page) => page.locator('.stage-svg').first();
 const shell = (page) => page.locator('.shell.is-presenting');
-
-/** Opens a lesson at an instant. */
-async function at(page, id, ms) {
-  await page.goto(`./#s=${id}&t=${ms}`);
-  await until(page, (now) => now.scenario === id && now.time === ms && !now.playing);
-}
 
 /** How high a text is drawn, in the window's own pixels. */
 const height = (locator) => locator.evaluate((element) => element.getBoundingClientRect().height);
@@ -16,7 +10,7 @@ const height = (locator) => locator.evaluate((element) => element.getBoundingCli
 for (const [width, height_] of [[1280, 720], [1440, 900], [1920, 1080]]) {
   test(`P shows it to a room and Esc leaves, at ${width} x ${height_}`, async ({ page }) => {
     await page.setViewportSize({ width, height: height_ });
-    await at(page, '05-1-poison-message', 4_900);
+    await openLesson(page, '05-1-poison-message', 4_900);
     const name = stage(page).locator('.lane text').filter({ hasText: /^q0$/ }).first();
     const before = await height(name);
     await page.keyboard.press('p');
@@ -39,7 +33,7 @@ for (const [width, height_] of [[1280, 720], [1440, 900], [1920, 1080]]) {
 
 test('a lesson is gone through for a room by keyboard: beats, question, reason, and out again', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
-  await at(page, '05-1-poison-message', 4_900);
+  await openLesson(page, '05-1-poison-message', 4_900);
   await page.keyboard.press('p');
   await page.keyboard.press(']');
   await until(page, (now) => now.time === 5_000);
@@ -61,7 +55,7 @@ test('a lesson is gone through for a room by keyboard: beats, question, reason, 
 
 test('a digit that would answer a question out of sight opens it first', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
-  await at(page, '05-1-poison-message', 5_000);
+  await openLesson(page, '05-1-poison-message', 5_000);
   await page.keyboard.press('p');
   await page.keyboard.press('Escape');
   await page.keyboard.press('p');
@@ -95,7 +89,7 @@ test('two runs fill the room, one below the other or side by side', async ({ pag
 });
 
 test('the presentation has a button in the header and one to leave it, in both languages, and is not remembered', async ({ page }) => {
-  await at(page, '05-1-poison-message', 4_900);
+  await openLesson(page, '05-1-poison-message', 4_900);
   await page.getByRole('button', { name: '中文' }).click();
   await page.getByRole('button', { name: '演示', exact: true }).click();
   await expect(page.locator('#stage')).toBeFocused();

@@ -1,12 +1,6 @@
 // Everything has its room, at every width: what does not fit is left out whole, never cut, and
 // nothing lies on anything else.
-import { expect, test, until } from './page.mjs';
-
-/** Opens a lesson at an instant, where it stands still. */
-async function at(page, lesson, ms) {
-  await page.goto(`./#s=${lesson}&t=${ms}`);
-  await until(page, (now) => now.scenario === lesson && !now.playing && now.time === ms && Boolean(now.hash));
-}
+import { expect, openLesson, test, until } from './page.mjs';
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -18,7 +12,7 @@ for (const locale of ['en-US', 'zh-CN']) {
     test.use({ locale });
 
     test('keeps every button, and a chip whole or not at all', async ({ page }) => {
-      await at(page, '06-3-gap-in-the-acks', 18_000);
+      await openLesson(page, '06-3-gap-in-the-acks', 18_000);
       for (const width of WIDTHS) {
         await page.setViewportSize({ width, height: 800 });
         // Sizes are looked at in the browser's own next frames.
@@ -44,7 +38,7 @@ for (const locale of ['en-US', 'zh-CN']) {
 
 test('a chip that does not fit takes no focus, and comes back when there is room', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
-  await at(page, '06-3-gap-in-the-acks', 18_000);
+  await openLesson(page, '06-3-gap-in-the-acks', 18_000);
   const cut = page.locator('.verdict-chips > [data-cut]');
   await expect(cut.first()).toBeHidden();
   await cut.first().evaluate((chip) => chip.focus());
@@ -57,7 +51,7 @@ test('a chip that does not fit takes no focus, and comes back when there is room
 test('what is left out of the header leaves no gap, and nothing is left out that fits', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   for (const [lesson, ms, shown] of [['05-1-poison-message', 5000, 3], ['06-3-gap-in-the-acks', 18_000, 1]]) {
-    await at(page, lesson, ms);
+    await openLesson(page, lesson, ms);
     const chips = page.locator('.verdict-chips > .chip:visible');
     await expect.poll(() => chips.count()).toBeGreaterThanOrEqual(shown);
     const all = await page.locator('.verdicts-all').boundingBox();
@@ -67,7 +61,7 @@ test('what is left out of the header leaves no gap, and nothing is left out that
 });
 
 test('the focus on a mark outside the window moves the window, and rows and marks stay together', async ({ page }) => {
-  await at(page, '01-5-who-checks', 16_000);
+  await openLesson(page, '01-5-who-checks', 16_000);
   const first = page.locator('.tl-beat').first();
   await first.focus();
   await expect(first).not.toHaveClass(/is-out/);
@@ -93,7 +87,7 @@ test('the focus on a mark outside the window moves the window, and rows and mark
 
 test('marks are not cut by the ends of their line, and names of owners not covered by calls', async ({ page }) => {
   for (const [lesson, ms] of [['01-5-who-checks', 12_000], ['04-4-two-readers', 16_000], ['07-4-ordered-and-delayed', 20_000], ['09-1-hot-group', 20_000], ['09-7-half-the-cluster', 12_000]]) {
-    await at(page, lesson, ms);
+    await openLesson(page, lesson, ms);
     const look = () => page.evaluate(() => {
       const rect = (element) => element.getBoundingClientRect();
       const line = rect(document.querySelector('.tl-marks-window'));
@@ -143,7 +137,7 @@ for (const [width, height] of [[1440, 900], [1024, 768], [844, 600]]) {
       ['07-4-ordered-and-delayed', 20_000],
       ['09-7-half-the-cluster', 12_000],
     ]) {
-      await at(page, lesson, ms);
+      await openLesson(page, lesson, ms);
       expect(await overlaps(page, '.stage-region'), lesson).toEqual([]);
     }
   });
@@ -152,7 +146,7 @@ for (const [width, height] of [[1440, 900], [1024, 768], [844, 600]]) {
 test('a telephone has room for the clock beside the step, and the figure of a beat is whole or absent', async ({ page }) => {
   for (const width of [390, 360]) {
     await page.setViewportSize({ width, height: 640 });
-    await at(page, '05-1-poison-message', 9_900);
+    await openLesson(page, '05-1-poison-message', 9_900);
     const box = (selector) => page.locator(selector).boundingBox();
     const [step, clock] = [await box('.step-select'), await box('.clock-box')];
     expect(step.x + step.width, `${width}`).toBeLessThanOrEqual(clock.x);

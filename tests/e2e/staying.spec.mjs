@@ -1,15 +1,9 @@
 // What a lesson keeps: the instant, the answers, the hints, the open tab and what was selected are there
 // after a reload and by the browser's way back; a lesson that is begun again has none of them.
-import { expect, state, test, until } from './page.mjs';
+import { expect, openLesson, state, test, until } from './page.mjs';
 
 const options = (page) => page.locator('.option');
 const chosen = (page) => page.locator('.option[aria-pressed=true]');
-
-/** Opens a lesson at an instant. */
-async function at(page, id, ms) {
-  await page.goto(`./#s=${id}&t=${ms}`);
-  await until(page, (now) => now.scenario === id && now.time === ms && !now.playing);
-}
 
 /** Selects a message on the stage. */
 const select = (page, name) => page.locator('.stage-region svg [data-subject]').filter({ hasText: new RegExp(`^${name}$`) }).first().click();
@@ -18,7 +12,7 @@ const select = (page, name) => page.locator('.stage-region svg [data-subject]').
 const told = (page, ms) => expect.poll(() => page.url()).toMatch(new RegExp(`[&]t=${ms}$`));
 
 test('a reload in the middle of a lesson keeps the instant, the answer and the hints', async ({ page }) => {
-  await at(page, '05-1-poison-message', 5_000);
+  await openLesson(page, '05-1-poison-message', 5_000);
   await page.keyboard.press('2');
   await expect(chosen(page)).toHaveCount(1);
   await page.getByRole('button', { name: 'Hint 1 of 3' }).click();
@@ -40,7 +34,7 @@ test('a reload in the middle of a lesson keeps the instant, the answer and the h
 
 for (const [tab, key] of [['Why', '2'], ['Inspect', '3'], ['Log', '4'], ['Scenario', '6']]) {
   test(`a reload keeps the tab ${tab}, and what was selected`, async ({ page }) => {
-    await at(page, '05-1-poison-message', 5_800);
+    await openLesson(page, '05-1-poison-message', 5_800);
     await select(page, 'B2');
     await page.keyboard.press(key);
     await expect(page.getByRole('tab', { name: tab })).toHaveAttribute('aria-selected', 'true');
@@ -55,7 +49,7 @@ for (const [tab, key] of [['Why', '2'], ['Inspect', '3'], ['Log', '4'], ['Scenar
 }
 
 test('a reload while the run plays comes back to where it was, and stands there', async ({ page }) => {
-  await at(page, '05-2-max-reconsume', 0);
+  await openLesson(page, '05-2-max-reconsume', 0);
   await page.getByTestId('play').click();
   await until(page, (now) => now.time > 1_500);
   const before = (await state(page)).time;
@@ -71,7 +65,7 @@ test('a reload while the run plays comes back to where it was, and stands there'
 });
 
 test('the way back finds a lesson as it was left, and begun again it has nothing', async ({ page }) => {
-  await at(page, '05-1-poison-message', 5_000);
+  await openLesson(page, '05-1-poison-message', 5_000);
   await page.keyboard.press('3');
   await page.getByRole('button', { name: 'Hint 1 of 3' }).click();
   await page.keyboard.press(']');
@@ -99,7 +93,7 @@ test('the way back finds a lesson as it was left, and begun again it has nothing
 });
 
 test('another tab of the browser, and a link from elsewhere, begin without answers', async ({ page, context }) => {
-  await at(page, '05-1-poison-message', 5_000);
+  await openLesson(page, '05-1-poison-message', 5_000);
   await page.keyboard.press('2');
   await expect(chosen(page)).toHaveCount(1);
   await told(page, 5_000);
@@ -108,14 +102,14 @@ test('another tab of the browser, and a link from elsewhere, begin without answe
   await until(other, (now) => now.time === 5_000 && !now.playing);
   await expect(options(other).first()).toBeEnabled();
   await other.close();
-  await at(page, '05-1-poison-message', 4_900);
+  await openLesson(page, '05-1-poison-message', 4_900);
   await page.keyboard.press(']');
   await until(page, (now) => now.time === 5_000);
   await expect(options(page).first()).toBeEnabled();
 });
 
 test('a message that was selected before a question is not its answer after a reload', async ({ page }) => {
-  await at(page, '01-3-offsets-and-lag', 11_000);
+  await openLesson(page, '01-3-offsets-and-lag', 11_000);
   await select(page, 'A6');
   await page.keyboard.press('1');
   await page.keyboard.press(']');
@@ -138,7 +132,7 @@ test('the address of a damaged link stays, however long the run stands', async (
 });
 
 test('what was done by hand goes on with the answer and the hints, says that it waits, and a reload keeps both', async ({ page }) => {
-  await at(page, '01-1-orders-on-four-queues', 3_900);
+  await openLesson(page, '01-1-orders-on-four-queues', 3_900);
   await page.keyboard.press('1');
   await page.getByRole('button', { name: 'Hint 1 of 3' }).click();
   await page.keyboard.press('s');

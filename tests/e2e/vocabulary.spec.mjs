@@ -1,13 +1,7 @@
 // One vocabulary for the state of a message: legend, lanes, Inspect and Why say the same; what a group's
 // marks mean is told; a telephone shows all of it.
 import { readFileSync } from 'node:fs';
-import { expect, openText, test, until } from './page.mjs';
-
-/** Opens a lesson at an instant. */
-async function at(page, id, ms) {
-  await page.goto(`./#s=${id}&t=${ms}`);
-  await until(page, (now) => now.scenario === id && now.time === ms && !now.playing && Boolean(now.hash));
-}
+import { expect, openLesson, openText, test, until } from './page.mjs';
 
 /** Topics of every type, and a sender of every kind. */
 const FIVE_TOPICS = readFileSync(new URL('../found/five-types-of-topics.scn', import.meta.url), 'utf8');
@@ -17,11 +11,11 @@ const legend = (page) => page.locator('.legend');
 const term = (page) => page.evaluate(() => document.documentElement.dataset.term ?? '');
 
 test('what is on its way is initialized, and a dead letter is one in its slot', async ({ page }) => {
-  await at(page, LIFE, 3_200);
+  await openLesson(page, LIFE, 3_200);
   await expect(page.locator('.tok .token.is-initialised')).toHaveText('A1');
   await expect(page.locator('.tok .token.is-ready')).toHaveCount(0);
   await expect(legend(page)).toContainText('initialized');
-  await at(page, LIFE, 10_500);
+  await openLesson(page, LIFE, 10_500);
   await expect(page.locator('.lane .slot .token.is-dead')).toHaveText('A2');
   await page.locator('.lane .slot').filter({ hasText: 'A2' }).click();
   await expect(page.locator('.subject h2')).toHaveText('A2 is a dead letter');
@@ -31,7 +25,7 @@ test('what is on its way is initialized, and a dead letter is one in its slot', 
 });
 
 test('the legend tells the slot of a message in hand, and whose the marks of other groups are', async ({ page }) => {
-  await at(page, LIFE, 4_200);
+  await openLesson(page, LIFE, 4_200);
   await expect(page.locator('.legend .token.is-away')).toHaveCount(1);
   await expect(legend(page)).toContainText('its slot');
   await page.getByLabel('Consumer group whose states').selectOption('billing');
@@ -40,7 +34,7 @@ test('the legend tells the slot of a message in hand, and whose the marks of oth
 });
 
 test('another consumer group is announced over the queues', async ({ page }) => {
-  await at(page, LIFE, 3_600);
+  await openLesson(page, LIFE, 3_600);
   const told = () => page.locator('.stage-svg').first().textContent();
   await expect.poll(told).toContain('states for billing');
   await page.keyboard.press('g');
@@ -49,7 +43,7 @@ test('another consumer group is announced over the queues', async ({ page }) => 
 });
 
 test('a term lights up on the stage what it is the name of, by mouse and by keyboard', async ({ page }) => {
-  await at(page, LIFE, 3_600);
+  await openLesson(page, LIFE, 3_600);
   const ready = page.locator('.term').filter({ hasText: /^ready$/ });
   await ready.hover();
   await expect.poll(() => term(page)).toBe('ready');
@@ -75,7 +69,7 @@ test('a refused send is counted at its producer, and a line that passes the prox
 });
 
 test('the editor runs a lesson on with its answers and hints', async ({ page }) => {
-  await at(page, '05-1-poison-message', 5_000);
+  await openLesson(page, '05-1-poison-message', 5_000);
   await page.keyboard.press('2');
   await expect(page.getByTestId('explained')).toBeInViewport({ ratio: 1 });
   await expect(page.getByTestId('explained')).toContainText('B2 and A3 wait behind it');
@@ -91,7 +85,7 @@ test('the editor runs a lesson on with its answers and hints', async ({ page }) 
 });
 
 test('a message is sent to a message group of any name, and its queue is told before', async ({ page }) => {
-  await at(page, '01-1-orders-on-four-queues', 5_900);
+  await openLesson(page, '01-1-orders-on-four-queues', 5_900);
   await page.keyboard.press('s');
   const group = page.getByRole('combobox', { name: 'Message group' });
   await group.fill('order-1002');
@@ -119,7 +113,7 @@ test.describe('on a telephone', () => {
   test.use({ viewport: { width: 390, height: 844 } });
 
   test('lanes have offsets and marks, routing and legend stand below them, and nothing told is cut', async ({ page }) => {
-    await at(page, '05-1-poison-message', 4_900);
+    await openLesson(page, '05-1-poison-message', 4_900);
     const q0 = page.locator('.lane').first();
     await expect(q0.locator('.offset')).toHaveText(['0', '1']);
     await expect(q0.locator('.offset-mark')).toHaveCount(1);
@@ -136,7 +130,7 @@ test.describe('on a telephone', () => {
   });
 
   test('the sheet covers neither the caption nor the way on, and shows the beat', async ({ page }) => {
-    await at(page, '05-1-poison-message', 4_900);
+    await openLesson(page, '05-1-poison-message', 4_900);
     await page.getByRole('tab', { name: 'Log' }).click();
     const sheet = async () => (await page.locator('.panel-region').boundingBox()).y;
     const narration = async () => {
@@ -154,7 +148,7 @@ test.describe('on a telephone', () => {
 });
 
 test('behind the last beat what the lesson comes to is in view', async ({ page }) => {
-  await at(page, '01-3-offsets-and-lag', 11_900);
+  await openLesson(page, '01-3-offsets-and-lag', 11_900);
   await page.keyboard.press(']');
   await until(page, (now) => now.time === 12_000);
   await page.locator('.option').nth(2).click();

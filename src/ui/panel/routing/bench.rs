@@ -1,10 +1,11 @@
 //! What is chosen: the function, the numbers of queues, the list of groups.
 
 use lockstep_core::view::routing::{grow_scenario, Function, NamesProblem, MAX_QUEUES};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::super::views::card;
-use super::{function_name, number_of, text_of, value_of, Bench, View};
+use super::{function_name, text_of, value_of, Bench, View};
 use crate::app::msg::Msg;
 use crate::i18n::number;
 use crate::ui::icon::{sized, Icon};
@@ -55,18 +56,43 @@ fn stepper(view: &View<'_>, name: &'static str, n: u32, set: fn(&mut Bench, u32)
     let set = move |bench: &mut Bench, n: u32| set(bench, n.clamp(1, MAX_QUEUES));
     let less = view.change(move |bench, _: MouseEvent| set(bench, n.saturating_sub(1)));
     let more = view.change(move |bench, _: MouseEvent| set(bench, n + 1));
-    let typed = view.change(move |bench, event: Event| {
-        if let Some(n) = number_of(&event) {
-            set(bench, n);
-        }
-    });
+    let ontyped = view.change(set);
     html! {
         <span class="stepper" role="group" aria-label={name}>
             <button aria-label={texts.fewer()} disabled={n <= 1} onclick={less}>{ sized(Icon::Minus, 14) }</button>
-            <input type="number" min="1" max={MAX_QUEUES.to_string()} aria-label={name} value={n.to_string()} onchange={typed} />
+            <Count {name} {n} {ontyped} />
             <button aria-label={texts.more()} disabled={n >= MAX_QUEUES} onclick={more}>{ sized(Icon::Plus, 14) }</button>
         </span>
     }
+}
+
+/// Properties of [`Count`].
+#[derive(PartialEq, Properties)]
+struct CountProps {
+    name: &'static str,
+    n: u32,
+    ontyped: Callback<u32>,
+}
+
+/// The field of a number of queues. Yew would write a `value` with every rendering, over what is being
+/// typed; so it is written here, when the number changes.
+#[component]
+fn Count(props: &CountProps) -> Html {
+    let CountProps { name, n, ref ontyped } = *props;
+    let node = use_node_ref();
+    use_effect_with((node.clone(), n), |(node, n)| {
+        if let Some(field) = node.cast::<HtmlInputElement>() {
+            field.set_value(&n.to_string());
+        }
+    });
+    let onchange = ontyped.reform(move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        let typed = field.value_as_number();
+        let taken = if typed.is_nan() { n } else { (typed as u32).clamp(1, MAX_QUEUES) };
+        field.set_value(&taken.to_string());
+        taken
+    });
+    html! { <input ref={node} type="number" min="1" max={MAX_QUEUES.to_string()} aria-label={name} {onchange} /> }
 }
 
 /// The list of groups.

@@ -9,7 +9,7 @@ use lockstep_core::view::routing::{
     MAX_QUEUES,
 };
 use lockstep_core::view::stage::{hue, Rule, NO_HUE};
-use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::calm::use_width;
@@ -259,8 +259,4 @@ fn value_of(event: &Event) -> String {
 
 fn text_of(event: &InputEvent) -> String {
     event.target_unchecked_into::<HtmlTextAreaElement>().value()
-}
-
-fn number_of(event: &Event) -> Option<u32> {
-    event.target_unchecked_into::<HtmlInputElement>().value().trim().parse().ok()
 }

@@ -1,0 +1,64 @@
+// People who are quicker than the page: every key meets what the one before has left, and nothing that is
+// being typed is taken away by a rendering.
+import { expect, frames, openLesson, test, until } from './page.mjs';
+
+const POISON = '05-1-poison-message';
+
+/** A machine on which every rendering seems to take long, and timers come behind the next keys. */
+const overload = (page) =>
+  page.evaluate(() => {
+    const [now, later] = [Date.now, window.setTimeout];
+    let lost = 0;
+    Date.now = () => now() + (lost += 20);
+    window.setTimeout = (call, ms, ...rest) => later(call, Math.max(ms ?? 0, 500), ...rest);
+  });
+
+test('on a slow machine each key meets what the key before has left', async ({ page }) => {
+  await openLesson(page, POISON, 4_900);
+  await overload(page);
+  const shown = [];
+  for (const key of ['p', 'Escape', 'p', 'p']) {
+    await page.keyboard.press(key);
+    shown.push(await page.locator('.shell.is-presenting').count());
+  }
+  expect(shown).toEqual([1, 0, 1, 0]);
+});
+
+test('on a slow machine every click counts', async ({ page }) => {
+  await openLesson(page, POISON, 4_900);
+  await page.keyboard.press('5');
+  await page.locator('.views-bar .segment button').nth(2).click();
+  const stepper = page.locator('.stepper').last();
+  await expect(stepper.locator('input')).toHaveValue('8');
+  await overload(page);
+  await stepper.locator('button').last().click({ clickCount: 4 });
+  await expect(stepper.locator('input')).toHaveValue('12');
+});
+
+test('a number that is being typed stays while the run plays; one that cannot be is put right', async ({ page }) => {
+  await openLesson(page, POISON, 6_000);
+  await page.keyboard.press('5');
+  await page.locator('.views-bar .segment button').nth(2).click();
+  await page.getByTestId('play').click();
+  const count = page.locator('.stepper input').last();
+  await count.fill('3');
+  await frames(page, 90);
+  await expect(count).toHaveValue('3');
+  await count.press('Enter');
+  for (const [typed, taken] of [['', '3'], ['0', '1'], ['-4', '1']]) {
+    await count.fill(typed);
+    await count.press('Enter');
+    await expect(count).toHaveValue(taken);
+  }
+});
+
+test('the body has no hash while it tells of an instant that the stage has left', async ({ page }) => {
+  await openLesson(page, POISON, 4_900);
+  const between = await page.evaluate(async () => {
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'Home', bubbles: true }));
+    await new Promise(requestAnimationFrame);
+    return { ...document.body.dataset };
+  });
+  expect(between).toMatchObject({ time: '4900', hash: '' });
+  await until(page, (now) => now.time === 0 && Boolean(now.hash));
+});
