@@ -25,7 +25,7 @@ async function at(page, id, beat) {
 /** The stage is laid out anew in the browser's own next frames. */
 const frames = (page) => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done, 30)))));
 
-test.use({ reducedMotion: 'reduce' });
+test.use({ reducedMotion: 'reduce', systemType: true });
 
 for (const locale of ['en-US', 'zh-CN']) {
   for (const chapter of chapters) {

@@ -77,9 +77,18 @@ export async function openText(page, text, ms) {
   await until(page, (now) => now.time === ms && now.scenario === '' && !now.playing && Boolean(now.hash));
 }
 
+const withoutOwnType = () => {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(':root { --family: system-ui, "Noto Sans CJK SC", sans-serif; }');
+  document.adoptedStyleSheets = [sheet];
+};
+
 // Every test fails when the page complains on the console, throws, or misses a file.
 export const test = base.extend({
-  page: async ({ page }, use) => {
+  /** Without the page's own type: layout has to hold in the system's, which is wider. */
+  systemType: [false, { option: true }],
+  page: async ({ page, systemType }, use) => {
+    if (systemType) await page.addInitScript(withoutOwnType);
     const complaints = [];
     page.on('pageerror', (error) => complaints.push(`error: ${error.message}`));
     page.on('console', (message) => {

@@ -111,6 +111,7 @@ fn kind_of(file: &Path) -> &'static str {
         "json" => "application/json",
         "svg" => "image/svg+xml",
         "png" => "image/png",
+        "woff2" => "font/woff2",
         "ico" => "image/x-icon",
         "txt" | "scn" => "text/plain; charset=utf-8",
         _ => "application/octet-stream",

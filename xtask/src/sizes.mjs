@@ -5,7 +5,7 @@ import { extname, join } from 'node:path';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 
 const folder = process.argv[1];
-const kinds = ['.html', '.css', '.js', '.wasm'];
+const kinds = ['.html', '.css', '.js', '.wasm', '.woff2'];
 
 function brotli(bytes) {
   const { BROTLI_PARAM_QUALITY, BROTLI_PARAM_SIZE_HINT } = constants;
@@ -22,7 +22,7 @@ const total = [0, 0, 0];
 const lines = [];
 for (const kind of kinds) {
   const sum = [0, 0, 0];
-  for (const file of readdirSync(folder).filter((name) => extname(name) === kind)) {
+  for (const file of readdirSync(folder, { recursive: true }).filter((name) => extname(name) === kind)) {
     const bytes = readFileSync(join(folder, file));
     [bytes.length, gzipSync(bytes, { level: 9 }).length, brotli(bytes).length].forEach((size, at) => {
       sum[at] += size;
