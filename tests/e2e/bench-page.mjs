@@ -60,7 +60,10 @@ async function frames(browser, page) {
   const mine = traceEvents.filter((e) => e.pid === pid && e.tid === tid && e.ph === 'X');
   const tasks = mine.filter((e) => /^(ThreadControllerImpl::RunTask|RunTask)$/.test(e.name));
   const script = mine.filter((e) => ['FireAnimationFrame', 'FunctionCall', 'TimerFire', 'RunMicrotasks'].includes(e.name));
-  const starts = fired.map((e) => e.ts).sort((a, b) => a - b);
+  // A frame may call back several times, all in one task.
+  tasks.sort((a, b) => a.ts - b.ts);
+  const taskOf = (e) => tasks.find((task) => task.ts <= e.ts && e.ts < task.ts + task.dur) ?? e;
+  const starts = [...new Set(fired.map((e) => taskOf(e).ts))].sort((a, b) => a - b);
   const share = (events) => {
     const sums = starts.slice(1).map(() => 0);
     let covered = 0;
@@ -112,6 +115,20 @@ async function playing(browser, text, from, viewport) {
   return { page, measured, shown };
 }
 
+/** Floor and tokens in turns: a machine's speed changes from one minute to the next by more than they differ. */
+async function besideFloor(browser) {
+  const ratios = [];
+  for (let round = 0; round < 3; round += 1) {
+    const bare = await floor(browser, 300);
+    const { page, measured, shown } = await playing(browser, tokens300, 6_000, wide);
+    await page.close();
+    line(`playing, ${shown} tokens`, measured);
+    ratios.push(at(measured.main, 0.5) / at(bare.main, 0.5));
+  }
+  const [least, median, most] = [0, 0.5, 1].map((share) => at(ratios, share).toFixed(2));
+  console.log(`${''.padEnd(26)} ${median} times the floor (p50; from ${least} to ${most})`);
+}
+
 /**
  * Lets the page say how long it is from an act to the frame in which its picture stands, and to the one
  * in which everything that is read tells of it as well (the body's attributes come with that).
@@ -137,7 +154,7 @@ const watchFrames = (page) =>
       performance.mark('bench-picture');
       let whole = picture;
       // An act that leads to where the run is changes nothing.
-      for (let more = 0; more < 6 && told() === before; more += 1) whole = await painted();
+      for (let more = 0; more < 6 && (told() === before || !document.body.dataset.hash); more += 1) whole = await painted();
       performance.mark('bench-whole');
       return [picture - begin, whole - begin];
     };
@@ -252,11 +269,7 @@ async function heap(browser) {
 
 const browser = await chromium.launch(launchOptions);
 try {
-  const bare = await floor(browser, 300);
-  const many = await playing(browser, tokens300, 6_000, wide);
-  line(`playing, ${many.shown} tokens`, many.measured);
-  console.log(`${''.padEnd(26)} ${(at(many.measured.main, 0.5) / at(bare.main, 0.5)).toFixed(2)} times the floor (p50)`);
-  await many.page.close();
+  await besideFloor(browser);
   const wideRun = await playing(browser, lanes64(100_000, '30s'), 20_000, large);
   line('playing, 64 lanes', wideRun.measured);
   const { page } = wideRun;
