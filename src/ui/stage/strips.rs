@@ -13,7 +13,7 @@ use yew::prelude::*;
 use super::lane::{Columns, Lane};
 use super::layout::{Layout, Rect, StripColumn, FIRST_STRIP_Y, GUTTER};
 use super::room;
-use super::svg::{num, subject_id, Path};
+use super::svg::{num, subject_id, translate, Path};
 use crate::i18n;
 use crate::i18n::stage::StageText;
 use crate::ui::draw::{classes, Draw};
@@ -26,6 +26,9 @@ const SHADES: [&str; 6] = ["shade-0", "shade-1", "shade-2", "shade-3", "shade-4"
 
 /// Waiting messages for one pixel of the bar behind a strip, and its longest.
 const BAR: (f64, f64) = (23.0, 44.0);
+
+/// Left edge of the bar, from the end of what is stored.
+const BAR_X: f64 = 45.0;
 
 /// All queues as strips.
 pub fn strips(
@@ -114,11 +117,12 @@ fn strip_column(
     draw.text("lag", "strip-lag", (first.right() + stored_w + 36.0, y), text.lag_word());
     let lanes = || view.lanes.iter().skip(column.first).zip(&column.strips);
     for (lane, rect) in lanes() {
-        let (queue, name, lag) = (lane.queue, Rc::clone(&lane.name), lane.lag());
-        let (still, rect, stored) = (lane.stands.is_some(), *rect, lane.max - lane.min);
+        let (queue, name) = (lane.queue, Rc::clone(&lane.name));
+        let (still, rect) = (lane.stands.is_some(), *rect);
         let (key, parts) = (subject_id(Subject::Queue(queue)), parting.contains(&queue));
-        draw.node(html! { <Strip {key} {queue} {name} {lag} {stored} {stored_w} {still} {parts} {rect} /> });
+        draw.node(html! { <Strip {key} {queue} {name} {stored_w} {still} {parts} {rect} /> });
     }
+    figures(draw, lanes(), stored_w);
     shades(draw, &column.strips, lanes(), view.now_ms);
     for (lane, rect) in lanes().filter(|(lane, _)| lane.stands.is_some()) {
         let since = lane.since_ms.unwrap_or(view.now_ms);
@@ -138,8 +142,6 @@ fn strip_column(
 struct StripProps {
     queue: MessageQueue,
     name: Rc<str>,
-    lag: i64,
-    stored: i64,
     stored_w: f64,
     still: bool,
     parts: bool,
@@ -149,19 +151,12 @@ struct StripProps {
 /// What of a strip does not go with time.
 #[component]
 fn Strip(props: &StripProps) -> Html {
-    let StripProps { queue, name, lag, stored, stored_w, still, parts, rect } = props;
-    let (base, middle) = (rect.middle() + 4.0, rect.middle());
+    let StripProps { queue, name, stored_w, still, parts, rect } = props;
     let mut inner = Draw::new();
-    inner.text("name", "strip-name", (rect.x - 8.0, base), name.to_string());
+    inner.text("name", "strip-name", (rect.x - 8.0, rect.middle() + 4.0), name.to_string());
     inner.rect("ground", "strip-ground", *rect, 0.0);
-    let behind = rect.right() + stored_w;
-    if *stored_w > 0.0 {
-        inner.text("stored", "strip-lag", (behind - 4.0, base), i18n::number(*stored));
-    }
-    inner.text("lag", "strip-lag", (behind + 36.0, base), i18n::number(*lag));
-    let bar =
-        Rect { x: behind + 45.0, y: middle - 4.0, w: (*lag as f64 / BAR.0).min(BAR.1), h: 8.0 };
-    inner.rect("bar", "strip-bar", bar, 0.0);
+    let figures = Rect { x: rect.right(), w: stored_w + BAR_X + BAR.1, ..*rect };
+    inner.rect("figures", "strip-hit", figures, 0.0);
     if *parts {
         inner.path("differs", "differs", Path::at(rect.x - 3.0, rect.y).v(rect.bottom()).done());
     }
@@ -172,8 +167,48 @@ fn Strip(props: &StripProps) -> Html {
     outer.finish()
 }
 
+/// What changes with every message: the figures behind the strips, and all their bars as one path.
+fn figures<'a>(
+    draw: &mut Draw,
+    lanes: impl Iterator<Item = (&'a LaneView, &'a Rect)>,
+    stored_w: f64,
+) {
+    let (mut inner, mut bars) = (Draw::new(), Path::default());
+    for (nth, (lane, rect)) in lanes.enumerate() {
+        let (behind, still) = (rect.right() + stored_w, lane.stands.is_some());
+        let mut figure = |key: usize, x: f64, value: i64| {
+            inner.node(html! { <Figure {key} at={(x, rect.middle() + 4.0)} {value} {still} /> });
+        };
+        if stored_w > 0.0 {
+            figure(2 * nth, behind - 4.0, lane.max - lane.min);
+        }
+        figure(2 * nth + 1, behind + 36.0, lane.lag());
+        let w = (lane.lag() as f64 / BAR.0).ceil().clamp(0.0, BAR.1);
+        bars = bars.m(behind + BAR_X, rect.middle() - 4.0).dh(w).dv(8.0).dh(-w);
+    }
+    inner.path("bars", "strip-bar", bars.done());
+    draw.group("figures", "strip-figures", (0.0, 0.0), inner);
+}
+
+/// Properties of [`Figure`].
+#[derive(Clone, PartialEq, Properties)]
+struct FigureProps {
+    at: (f64, f64),
+    value: i64,
+    still: bool,
+}
+
+/// A number of messages.
+#[component]
+fn Figure(props: &FigureProps) -> Html {
+    let mut draw = Draw::new();
+    let class = classes("strip-lag", &[(props.still, "is-still")]);
+    draw.text("figure", class, props.at, i18n::number(props.value));
+    draw.finish()
+}
+
 /// The darkness of all strips of a column. It goes to the left with time as one group behind a
-/// window, so that a strip is drawn anew only when it grows darker or lighter.
+/// window, pixel by pixel, so that it is drawn anew only when a strip grows darker or lighter.
 fn shades<'a>(
     draw: &mut Draw,
     strips: &[Rect],
@@ -182,67 +217,56 @@ fn shades<'a>(
 ) {
     let (Some(first), Some(last)) = (strips.first(), strips.last()) else { return };
     let base_ms = now_ms - now_ms.rem_euclid(STRIP_MS);
-    let mut all = Draw::new();
-    for (lane, rect) in lanes {
-        let runs = open_ended(&lane.history, now_ms);
-        let (y, w, h) = (rect.y - first.y, rect.w, rect.h);
-        let key = subject_id(Subject::Queue(lane.queue));
-        all.node(html! { <Shades {key} {runs} {base_ms} {y} {w} {h} /> });
-    }
-    let mut moved = Draw::new();
+    let of_lane = |(lane, rect): (&'a LaneView, &'a Rect)| {
+        lane.history.iter().map(move |run| (rect.y - first.y, open_ended(run, now_ms)))
+    };
+    let runs: Vec<(f64, Run)> = lanes.flat_map(of_lane).collect();
     let passed = (now_ms - base_ms) as f64 / STRIP_MS as f64;
-    moved.group("moved", "", (first.w * (1.0 - passed), 0.0), all);
+    let transform = translate((first.w * (1.0 - passed)).round(), 0.0);
     draw.node(html! {
         <svg key="shades" class="strip-window" x={num(first.x)} y={num(first.y)} width={num(first.w)} height={num(last.bottom() - first.y)}>
-            { moved.finish() }
+            <g {transform}><Shades {runs} {base_ms} w={first.w} h={first.h} /></g>
         </svg>
     });
 }
 
-/// Runs whose ends at the edges of the strip are left open, so that time alone does not change them.
-fn open_ended(runs: &[Run], now_ms: Ms) -> Vec<Run> {
-    let open = |run: &Run| Run {
+/// A run whose ends at the edges of the strip are left open, so that time alone does not change it.
+fn open_ended(run: &Run, now_ms: Ms) -> Run {
+    Run {
         from_ms: if run.from_ms <= now_ms - STRIP_MS { Ms::MIN } else { run.from_ms },
         until_ms: if run.until_ms >= now_ms { Ms::MAX } else { run.until_ms },
         step: run.step,
-    };
-    runs.iter().map(open).collect()
+    }
 }
 
 /// Properties of [`Shades`].
 #[derive(Clone, PartialEq, Properties)]
 struct ShadesProps {
-    runs: Vec<Run>,
+    /// Each with the upper edge of its strip.
+    runs: Vec<(f64, Run)>,
     base_ms: Ms,
-    y: f64,
     w: f64,
     h: f64,
 }
 
-/// The darkness of one strip: a path for each step.
+/// One path for each step of darkness: a seek makes no elements and takes none away.
 #[component]
 fn Shades(props: &ShadesProps) -> Html {
-    let ShadesProps { runs, base_ms, y, w, h } = props;
+    let ShadesProps { runs, base_ms, w, h } = props;
     // What is open ends beyond the window, wherever it is within a strip's time.
     let x = |ms: Ms| match ms {
         Ms::MIN => -2.0 * w,
         Ms::MAX => 2.0 * w,
         ms => w * (ms - base_ms) as f64 / STRIP_MS as f64,
     };
+    let add = |path: Path, (y, run): &(f64, Run)| {
+        path.m(x(run.from_ms), *y).h(x(run.until_ms)).dv(*h).h(x(run.from_ms))
+    };
     let mut draw = Draw::new();
-    for (step, shade) in SHADES.into_iter().enumerate() {
-        let mut path: Option<Path> = None;
-        for run in runs.iter().filter(|run| run.step == step) {
-            let (from, until) = (x(run.from_ms), x(run.until_ms));
-            let begun = match path {
-                Some(path) => path.m(from, *y),
-                None => Path::at(from, *y),
-            };
-            path = Some(begun.h(until).v(y + h).h(from));
-        }
-        if let Some(path) = path {
-            draw.path(shade, shade, path.z());
-        }
+    // The first step is the ground itself.
+    for (step, shade) in SHADES.into_iter().enumerate().skip(1) {
+        let own = runs.iter().filter(|(_, run)| run.step == step);
+        draw.path(shade, shade, own.fold(Path::default(), add).done());
     }
     draw.finish()
 }

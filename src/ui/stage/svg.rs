@@ -20,7 +20,7 @@ fn push_num(out: &mut String, value: f64) {
     if hundredths < 0 {
         out.push('-');
     }
-    out.push_str(&(size / 100).to_string());
+    push_digits(out, size / 100);
     let rest = size % 100;
     if rest > 0 {
         out.push('.');
@@ -31,9 +31,18 @@ fn push_num(out: &mut String, value: f64) {
     }
 }
 
+/// Without a string of its own for each of a frame's hundreds of numbers.
+fn push_digits(out: &mut String, whole: u64) {
+    if whole >= 10 {
+        push_digits(out, whole / 10);
+    }
+    out.push(char::from(b'0' + (whole % 10) as u8));
+}
+
 /// A `transform` that moves.
 pub fn translate(x: f64, y: f64) -> String {
-    let mut out = String::from("translate(");
+    let mut out = String::with_capacity(32);
+    out.push_str("translate(");
     push_num(&mut out, x);
     out.push(' ');
     push_num(&mut out, y);
@@ -42,6 +51,7 @@ pub fn translate(x: f64, y: f64) -> String {
 }
 
 /// The data of a path, written step by step. Capitals of SVG are absolute, `d` marks a difference.
+#[derive(Default)]
 pub struct Path(String);
 
 impl Path {

@@ -72,7 +72,7 @@ pub fn activity_path(counts: &[u32]) -> String {
         let height = (f64::from(*count) / most * HEIGHT).max(1.0);
         let (x, top) = (index as f64 * COLUMN_PX, HEIGHT - height);
         // Writing to a string cannot fail.
-        let _ = write!(d, "M{} {}h2v{}h-2z", Px(x), Px(top), Px(height));
+        let _ = write!(d, "M{} {}h{COLUMN_PX}v{}h-{COLUMN_PX}z", Px(x), Px(top), Px(height));
     }
     d
 }

@@ -22,6 +22,8 @@ const BAR: f64 = 16.0;
 const NAMED_PX: f64 = 26.0;
 /// Room around an owner's name.
 const NAME_GAP_PX: f64 = 10.0;
+/// A gap that nobody sees.
+const TOUCH_PX: f64 = 0.5;
 
 /// Names of what a row shows, made once for each row.
 #[derive(Clone, Debug, PartialEq)]
@@ -238,9 +240,8 @@ fn bar(
 /// Narrow calls: one path for each colour and look.
 fn bits(view: &Sheet, named: &Named) -> Html {
     let mut paths: Vec<((Hue, Shade), String)> = Vec::new();
-    for (bit, hue) in named.row.bits.iter().zip(&named.bits) {
-        let hue = if bit.mixed { Hue::NONE } else { *hue };
-        let d = piece(view, bit, named.row.lanes);
+    for (bit, hue) in joined(view, named) {
+        let d = piece(view, &bit, named.row.lanes);
         match paths.iter_mut().find(|(key, _)| *key == (hue, bit.shade)) {
             Some((_, all)) => all.push_str(&d),
             None => paths.push(((hue, bit.shade), d)),
@@ -254,6 +255,24 @@ fn bits(view: &Sheet, named: &Named) -> Html {
             }) }
         </svg>
     }
+}
+
+/// The pieces with their colours; handled ones that touch and look alike as one, which is the same
+/// picture for a fraction of the drawing.
+fn joined(view: &Sheet, named: &Named) -> Vec<(Bit, Hue)> {
+    let mut pieces: Vec<(Bit, Hue)> = Vec::new();
+    for (bit, hue) in named.row.bits.iter().zip(&named.bits) {
+        let hue = if bit.mixed { Hue::NONE } else { *hue };
+        let goes_on = |(last, its_hue): &&mut (Bit, Hue)| {
+            let alike = *its_hue == hue && [last.shade, bit.shade] == [Shade::Handled; 2];
+            alike && view.x(bit.from_ms) - view.x(last.to_ms) < TOUCH_PX
+        };
+        match pieces.iter_mut().rfind(|(last, _)| last.lane == bit.lane).filter(goes_on) {
+            Some((last, _)) => last.to_ms = last.to_ms.max(bit.to_ms),
+            None => pieces.push((*bit, hue)),
+        }
+    }
+    pieces
 }
 
 fn piece(view: &Sheet, bit: &Bit, lanes: u8) -> String {

@@ -186,6 +186,10 @@ fn routing(session: &Session) -> Option<Missing> {
             _ => {}
         }
     }
+    // Spares the look at every message.
+    if !world.producers.iter().any(|producer| matches!(producer.selector, Selector::RoundRobin)) {
+        return None;
+    }
     let unkeyed = |m: &&crate::message::Message| {
         let keyed = world.shared.names.series[m.series.index()].key.is_some();
         let selector = world.producers[m.producer.index()].selector;

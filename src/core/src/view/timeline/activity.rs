@@ -19,16 +19,20 @@ impl Timeline {
     }
 
     /// Listener calls that began in each of `pieces` equal pieces of the time up to `end_ms`,
-    /// as far as they were before `now_ms`, to 250 ms exact.
+    /// as far as they were before `now_ms`, to 250 ms exact: shorter pieces each have the calls of
+    /// their 250 ms, so that steady work has no gaps.
     pub fn activity(&self, pieces: usize, end_ms: Ms, now_ms: Ms) -> Vec<u32> {
         let mut counts = vec![0; pieces];
         let end_ms = end_ms.max(1);
+        let piece = |at_ms: Ms| (at_ms as i128 * pieces as i128 / end_ms as i128) as usize;
         for (bucket, calls) in self.begun.iter().enumerate() {
             let at_ms = bucket as Ms * BUCKET_MS;
             if at_ms > now_ms || at_ms >= end_ms {
                 break;
             }
-            counts[(at_ms as i128 * pieces as i128 / end_ms as i128) as usize] += calls;
+            let first = piece(at_ms);
+            let covered = (piece(at_ms + BUCKET_MS) - first).max(1);
+            counts.iter_mut().skip(first).take(covered).for_each(|count| *count += calls);
         }
         counts
     }

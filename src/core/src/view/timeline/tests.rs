@@ -257,5 +257,7 @@ fn activity_counts_the_calls_of_each_piece_up_to_the_present() {
     timeline.update(&facts, 0);
     assert_eq!(timeline.activity(4, 4_000, 4_000), [0, 2, 1, 1]);
     assert_eq!(timeline.activity(4, 4_000, 2_000), [0, 2, 0, 0]);
+    let twice = timeline.activity(16, 4_000, 4_000).into_iter().flat_map(|calls| [calls; 2]);
+    assert_eq!(timeline.activity(32, 4_000, 4_000), twice.collect::<Vec<_>>());
     assert_eq!(timeline.activity(2, 0, 4_000), [0, 0]);
 }
