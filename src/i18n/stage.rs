@@ -110,6 +110,7 @@ crate::catalogue! {
         scheduled = "scheduled", "定时中";
         acknowledged = "acknowledged", "已确认";
         dead_letter = "dead letter", "死信";
+        send_refused = "send refused", "发送被拒";
         passed_over = "passed over", "被越过";
         next_to_read = "next to read", "下一个读取";
         next_to_write = "next to write", "下一个写入";

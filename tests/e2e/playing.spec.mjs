@@ -115,11 +115,35 @@ at 1s p1 sends 420 messages over 60 groups, 400 a second
 at 3s p1 sends 1200 messages over 60 groups, 20 a second
 run until 60s`;
 
-test('a frame writes only what moved, and the structure is left alone in a third of them at least', async ({ page }) => {
+async function playBusy(page) {
   await page.setViewportSize({ width: 2560, height: 1440 });
   await openText(page, BUSY, 6_000);
   await page.getByTestId('play').click();
   await until(page, (now) => now.time > 7_000);
+}
+
+test('a record that the window of its lane comes to is not sent once more', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await openText(page, BUSY.replace(/at 3s .*\n/, ''), 6_000);
+  await page.getByTestId('play').click();
+  const seen = await page.evaluate(async () => {
+    const edge = document.querySelector('.lane-frame').getBoundingClientRect().left;
+    const tokens = () => [...document.querySelectorAll('.tok')];
+    const [all, outside] = [new Set(tokens().map((token) => token.dataset.subject)), new Set()];
+    for (const enough = all.size + 24; all.size < enough; ) {
+      await new Promise(requestAnimationFrame);
+      for (const token of tokens()) {
+        all.add(token.dataset.subject);
+        if (token.getBoundingClientRect().right < edge) outside.add(token.textContent);
+      }
+    }
+    return [...outside];
+  });
+  expect(seen).toEqual([]);
+});
+
+test('a frame writes only what moved, and the structure is left alone in a third of them at least', async ({ page }) => {
+  await playBusy(page);
   const seen = await page.evaluate(
     () =>
       new Promise((resolve) => {
@@ -169,10 +193,7 @@ test('a frame writes only what moved, and the structure is left alone in a third
 });
 
 test('a ring is written when it is a pixel shorter, a figure into its own text, and nothing that is there already', async ({ page }) => {
-  await page.setViewportSize({ width: 2560, height: 1440 });
-  await openText(page, BUSY, 6_000);
-  await page.getByTestId('play').click();
-  await until(page, (now) => now.time > 7_000);
+  await playBusy(page);
   const seen = await page.evaluate(
     () =>
       new Promise((resolve) => {

@@ -53,12 +53,26 @@ pub fn wires(
     }
 }
 
-/// Draws the line before the lanes, where a port leads to it.
+/// Draws the line before the lanes, where a port leads to it, and the wires of producers without ports.
 pub fn before_lanes(draw: &mut Draw, view: &StageView, layout: &Layout) {
     let direct = view.ports.iter().zip(&layout.ports).filter(|(port, _)| is_direct(port));
-    if let Some(line) = line(layout, direct.map(|(_, (_, y))| y + PORT.1 / 2.0)) {
+    let mut ys: Vec<f64> = direct.map(|(_, (_, y))| y + PORT.1 / 2.0).collect();
+    let mut ways = String::new();
+    for (producer, rect) in view.producers.iter().zip(&layout.producers).filter(|(p, _)| p.portless)
+    {
+        let start = (rect.right(), rect.middle());
+        match layout.proxies[0].filter(|_| producer.grpc) {
+            Some(bar) => ways.extend(into_bar(start, &bar)),
+            None => {
+                ways.extend(onto_line(start, layout));
+                ys.push(start.1);
+            }
+        }
+    }
+    ways.extend(line(layout, &ys));
+    if !ways.is_empty() {
         let mut inner = Draw::new();
-        inner.path("line", "", line);
+        inner.path("line", "", ways);
         draw.group("bus", "wire", (0.0, 0.0), inner);
     }
 }
@@ -99,10 +113,9 @@ fn to_lane(start: (f64, f64), layout: &Layout, lane: usize) -> Option<String> {
 }
 
 /// The line from the first lane to the last one, or as far as a port stands, with a way into each.
-fn line(layout: &Layout, ports: impl Iterator<Item = f64>) -> Option<String> {
+fn line(layout: &Layout, ports: &[f64]) -> Option<String> {
     let ends: Vec<(f64, f64)> =
         layout.lanes.iter().map(|lane| (lane.x, lane.y + layout.style.write_y)).collect();
-    let ports: Vec<f64> = ports.collect();
     if ports.is_empty() || ends.len() < 2 {
         return None;
     }

@@ -1,16 +1,16 @@
 //! The component [`Stage`].
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use lockstep_core::ids::MsgId;
-use lockstep_core::view::stage::{LaneView, LockView, Place, TokenView};
+use lockstep_core::view::stage::{LaneView, LockView, Place};
 use lockstep_core::view::Subject;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
+use super::aim::{levels, use_motion};
 use super::arrows::{moved, Arrow};
 use super::consumer::{cards, row_rect};
 use super::gate::gate;
@@ -19,11 +19,10 @@ use super::headings::{brokers, headings};
 use super::lane::{is_compact, Columns, Lane};
 use super::layout::{Density, Layout};
 use super::legend::{self, Legend};
-use super::motion::Motion;
 use super::narration::Narration;
 use super::parting::{use_concern_in_view, use_parting_in_view};
 use super::rests::{Carrier, Nodes, Rest, Rests};
-use super::route::{Point, Routes};
+use super::route::Routes;
 use super::shows::Shows;
 use super::svg::{num, subject_id, subject_of};
 use super::tokens::{Carried, Marks};
@@ -31,8 +30,6 @@ use super::twin::Twin;
 use super::{grpc, phone, producer, shelf, strips, tokens};
 use crate::app::frame::Frame;
 use crate::app::msg::{Msg, Tab};
-use crate::app::paint::use_painter;
-use crate::app::settings::prefers;
 use crate::i18n::stage::StageText;
 use crate::ui::draw::{classes, Draw};
 use crate::ui::hands;
@@ -56,9 +53,6 @@ struct DrawingProps {
     layout: Rc<Layout>,
     on: Callback<Msg>,
 }
-
-/// A jump in time by more than this many ms puts tokens in place instead of moving them.
-const JUMP_MS: i64 = 5_000;
 
 /// The stage: the drawing, and what it shows in words.
 #[component]
@@ -211,6 +205,7 @@ fn ground(frame: &Rc<Frame>, layout: &Rc<Layout>, text: StageText) -> Html {
         layers.add("producers", true, |draw| producer::producers(draw, view, layout, text));
         layers.add("ports", true, |draw| producer::ports(draw, view, layout, text));
         layers.add("routing", true, |draw| phone::routing(draw, view, layout, text));
+        layers.add("senders", true, |draw| phone::senders(draw, view, layout, text));
         layers.add("folded", true, |draw| shelf::folded(draw, view, layout, text));
         layers.add("shelf", true, |draw| shelf::shelf(draw, view, layout, text));
         layers.add("tray", true, |draw| shelf::tray(draw, view, layout, text));
@@ -261,11 +256,6 @@ fn token(frame: &Frame, (index, rest): &(usize, Rest)) -> Option<tokens::Props> 
         differs: frame.differs(token.name.msg),
     };
     Some(tokens::props(token, rest, marks))
-}
-
-/// Left edges and widths of the shelf's levels.
-fn levels(frame: &Frame, layout: &Layout) -> Vec<(f64, f64)> {
-    layout.shelf.map(|rect| shelf::columns(&frame.stage.shelf, &rect)).unwrap_or_default()
 }
 
 fn lanes(draw: &mut Draw, frame: &Rc<Frame>, layout: &Layout, text: StageText) {
@@ -370,72 +360,4 @@ fn use_size(host: &NodeRef, on: &Callback<Msg>) {
             drop(changed);
         }
     });
-}
-
-/// Aims tokens after each rendering and moves them in each animation frame.
-#[hook]
-fn use_motion(frame: &Rc<Frame>, layout: &Rc<Layout>, rests: &Rc<Rests>, ghosts: &NodeRef) {
-    let painter = use_painter();
-    let waker = painter.clone();
-    let motion = use_memo((), |()| RefCell::new(Motion::default()));
-    let last = use_mut_ref(|| (0_i64, 0_u32, (0_u32, 0_u32)));
-    {
-        let motion = motion.clone();
-        use_effect_with((), move |()| {
-            let handle = painter.add(move |at| motion.borrow_mut().paint(at));
-            move || drop(handle)
-        });
-    }
-    let (frame, layout) = (frame.clone(), layout.clone());
-    let (rests, ghosts) = (rests.clone(), ghosts.clone());
-    use_effect_with(frame.revision, move |_| {
-        let (time, run, size) = *last.borrow();
-        let still = run != frame.generation
-            || size != frame.size
-            || (frame.now_ms - time).abs() > JUMP_MS
-            || prefers("(prefers-reduced-motion: reduce)");
-        *last.borrow_mut() = (frame.now_ms, frame.generation, frame.size);
-        let view = &*frame.stage;
-        let row = |lane, client| row_rect(&layout, view, lane, client);
-        let levels = levels(&frame, &layout);
-        let routes = Routes { view, layout: &layout, row: &row, levels: &levels };
-        let way = |index: usize, from: Option<Place>| match (view.tokens.get(index), from) {
-            (Some(token), Some(from)) => routes.between(&from, &token.place),
-            (Some(token), None) => entry(&routes, token),
-            (None, _) => Vec::new(),
-        };
-        motion.borrow_mut().retarget(&rests, still, frame.speed, &way, &ghosts);
-        waker.renew();
-        waker.wake();
-    });
-}
-
-/// The way of a token that is new: from its producer, as far as it has come.
-fn entry(routes: &Routes<'_>, token: &TokenView) -> Vec<Point> {
-    match token.place {
-        Place::Wire { port, .. } => routes.entry(token.producer, port),
-        Place::Slot { lane, .. } => {
-            let own = |port: usize| {
-                let port = routes.view.ports.get(port);
-                port.is_some_and(|port| {
-                    port.hue == token.name.hue && token.name.label.starts_with(&*port.letter)
-                })
-            };
-            let producer = routes.view.producers.get(token.producer);
-            let mut wires = producer.into_iter().flat_map(|producer| &producer.wires);
-            let series = wires.find(|(port, _)| own(*port)).map(|(port, _)| *port);
-            let mut way = routes.entry(token.producer, series);
-            way.extend(
-                routes
-                    .between(&Place::Wire { port: series, lane: Some(lane), nth: 0 }, &token.place),
-            );
-            way
-        }
-        Place::Shelf { .. } => {
-            let mut way = routes.entry(token.producer, None);
-            way.truncate(1);
-            way
-        }
-        _ => Vec::new(),
-    }
 }

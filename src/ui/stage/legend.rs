@@ -17,6 +17,8 @@ pub struct Props {
     pub pop: bool,
     /// With records that the group's offset went past.
     pub passed: bool,
+    /// With sends that were refused.
+    pub refused: bool,
     /// The consumer groups whose offsets are marks on the lanes, with those marks.
     pub others: Vec<(char, Rc<str>)>,
 }
@@ -35,6 +37,7 @@ impl Props {
             text,
             pop: view.group.as_ref().is_some_and(|group| group.pop),
             passed: slots.any(|slot| slot.state == SlotState::Passed),
+            refused: view.proxies.iter().any(|proxy| proxy.refused > 0),
             others: others.map(|group| (group.mark, group.name.clone())).collect(),
         }
     }
@@ -46,7 +49,7 @@ const MOST_GROUPS: usize = 4;
 /// The legend below the stage's drawing.
 #[component]
 pub fn Legend(props: &Props) -> Html {
-    let Props { text, pop, passed, others } = props;
+    let Props { text, pop, passed, refused, others } = props;
     let items = [
         (TokenState::Initialised, text.initialised(), true),
         (TokenState::Ready, text.ready(), true),
@@ -84,8 +87,14 @@ pub fn Legend(props: &Props) -> Html {
                 <svg width="10" height="18" viewBox="0 0 10 18" aria-hidden="true"><path class="rail-arrow" d="M1 6h8l-4 6z" /></svg>
                 { text.next_to_write() }
             </li>
-            // It comes and goes: in the line of the marks it takes no line of its own.
+            // These come and go: in the line of the marks they take no line of their own.
             { passed.then(|| sign(TokenState::Passed, text.passed_over())) }
+            { refused.then(|| html! {
+                <li key="refused">
+                    <svg width="10" height="18" viewBox="0 0 10 18" aria-hidden="true"><path class="refused-mark" d="M1 5l8 8M9 5l-8 8" /></svg>
+                    { text.send_refused() }
+                </li>
+            }) }
         </ul>
     }
 }

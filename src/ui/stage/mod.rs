@@ -8,6 +8,8 @@ pub mod shows;
 pub mod svg;
 
 #[cfg(target_arch = "wasm32")]
+mod aim;
+#[cfg(target_arch = "wasm32")]
 mod bus;
 #[cfg(target_arch = "wasm32")]
 mod component;

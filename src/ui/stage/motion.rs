@@ -109,7 +109,11 @@ impl Motion {
         let is_new = mover.is_none();
         let mut mover = match mover {
             Some(mover) => mover,
-            None => Mover::new(rest, way().first().copied().unwrap_or(rest.at))?,
+            None => match way().first() {
+                Some(start) => Mover::new(rest, *start)?,
+                // It comes from nowhere: it is in its place, and goes with its carrier.
+                None => return Mover::new(rest, rest.at),
+            },
         };
         if mover.carrier != rest.carrier || !mover.element.is_connected() {
             // A token that goes into a carrier or out of it has another element.

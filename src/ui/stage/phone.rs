@@ -1,5 +1,5 @@
 //! A lane on a phone: as wide as the screen, with the lock in its head; and the routing of message
-//! groups, which stands below the lanes.
+//! groups and the producers, which stand below the lanes.
 
 use lockstep_core::ids::MsgId;
 use lockstep_core::view::stage::{
@@ -171,14 +171,47 @@ pub fn routing(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageTe
     draw.text_with_note("routing", "heading", (rect.x, rect.y + 14.0), text.routing(), note);
     let width = rect.w / 2.0;
     for (index, port) in view.ports.iter().enumerate() {
-        let x = rect.x + width * (index % 2) as f64;
-        let y = rect.y + ROUTING_HEAD_H + ROUTING_PITCH * (index / 2) as f64;
         let mut inner = Draw::new();
         let key = producer::whole_key(port, producer::is_twice(view, port), text);
         route(&mut inner, port, (key, width - 8.0), text);
         let subject = port.group.map(Subject::MessageGroup);
-        draw.thing(format!("port-{}{index}", port.letter), "port", (x, y), subject, inner);
+        draw.thing(
+            format!("port-{}{index}", port.letter),
+            "port",
+            cell(&rect, index),
+            subject,
+            inner,
+        );
     }
+}
+
+/// Each producer with what it has sent and what failed: two beside each other.
+pub fn senders(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
+    let Some(rect) = layout.senders else { return };
+    draw.text("heading", "heading", (rect.x, rect.y + 14.0), text.producers());
+    for (index, producer) in view.producers.iter().enumerate() {
+        let mut counts = text.sent(&i18n::number(producer.sent.into()));
+        if producer.failed > 0 {
+            counts = text.joined(&counts, &text.failed(&i18n::number(producer.failed.into())));
+        }
+        let mut inner = Draw::new();
+        inner.text(
+            "name",
+            "port-key",
+            (0.0, 11.0),
+            room::cut(&producer.name, rect.w / 2.0 - 8.0, 7.6),
+        );
+        let class = classes("tick-left", &[(producer.failed > 0, "refused")]);
+        inner.text("counts", class, (0.0, 25.0), counts);
+        let subject = Some(Subject::Producer(producer.id));
+        draw.thing(index, "producer", cell(&rect, index), subject, inner);
+    }
+}
+
+/// Left upper corner of an entry in a list of two columns.
+fn cell(list: &Rect, index: usize) -> (f64, f64) {
+    let (column, row) = ((index % 2) as f64, (index / 2) as f64);
+    (list.x + list.w / 2.0 * column, list.y + ROUTING_HEAD_H + ROUTING_PITCH * row)
 }
 
 /// A message group with its key and its rule.

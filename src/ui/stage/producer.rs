@@ -212,7 +212,7 @@ fn card(
         }
         draw.group(i, "", (at.0, at.1 + 28.0 * i as f64), inner);
     }
-    if producer.wires.is_empty() {
+    if producer.wires.is_empty() && !producer.portless {
         return;
     }
     let lit = producer.wires.iter().any(|(_, lit)| *lit);

@@ -175,6 +175,8 @@ pub struct Layout {
     pub proxies: [Option<Rect>; 2],
     /// The routing of message groups, where it stands below the lanes.
     pub routing: Option<Rect>,
+    /// The producers, where they are a list below the lanes.
+    pub senders: Option<Rect>,
     /// Folded topics.
     pub folded: Vec<Rect>,
     /// Half messages.
@@ -354,6 +356,7 @@ fn desk(view: &StageView, width: f64, height: f64, density: Density) -> Layout {
         proxies,
         lanes,
         routing: None,
+        senders: None,
         folded,
         halves,
         shelf: lower.shelf,

@@ -41,6 +41,7 @@ pub(super) fn layout(view: &StageView, width: f64) -> Layout {
         broker_names,
         proxies: [None; 2],
         routing: below.routing,
+        senders: below.senders,
         folded: below.folded,
         halves: below.halves,
         shelf: below.shelf,
@@ -54,6 +55,7 @@ pub(super) fn layout(view: &StageView, width: f64) -> Layout {
 /// What follows below the lanes.
 struct Below {
     routing: Option<Rect>,
+    senders: Option<Rect>,
     folded: Vec<Rect>,
     halves: Option<Rect>,
     shelf: Option<Rect>,
@@ -62,8 +64,8 @@ struct Below {
 }
 
 impl Below {
-    /// The routing of message groups, other topics, half messages, the delay levels while they hold something, dead letters while
-    /// any group has some.
+    /// The routing of message groups, producers, other topics, half messages, the delay levels while
+    /// they hold something, dead letters while any group has some.
     fn of(view: &StageView, width: f64, lanes_end: f64) -> Self {
         let mut end = lanes_end;
         let mut next = |gap: f64, h: f64| {
@@ -73,6 +75,8 @@ impl Below {
         };
         let rows = view.ports.len().div_ceil(2) as f64;
         let routing = (rows > 0.0).then(|| next(12.0, ROUTING_HEAD_H + ROUTING_PITCH * rows));
+        let rows = view.producers.len().div_ceil(2) as f64;
+        let senders = (rows > 0.0).then(|| next(4.0, ROUTING_HEAD_H + ROUTING_PITCH * rows));
         let folded: Vec<Rect> = view.folded.iter().map(|_| next(8.0, FOLD_H)).collect();
         let halves = (view.halves > 0).then(|| next(8.0, FOLD_H));
         let held = view.shelf.levels.iter().any(|level| level.count > 0);
@@ -86,6 +90,6 @@ impl Below {
         if held && tray.is_none() {
             end += 32.0;
         }
-        Self { routing, folded, halves, shelf, tray, end }
+        Self { routing, senders, folded, halves, shelf, tray, end }
     }
 }

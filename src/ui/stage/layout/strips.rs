@@ -87,6 +87,7 @@ pub(super) fn layout(view: &StageView, width: f64, height: f64) -> Layout {
         broker_names,
         proxies: [None; 2],
         routing: None,
+        senders: None,
         folded: Vec::new(),
         halves: None,
         shelf: None,

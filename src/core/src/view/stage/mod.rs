@@ -186,6 +186,8 @@ pub struct ProducerView {
     pub threads: Vec<ThreadView>,
     /// The load that is under way, or else the next one.
     pub load: Option<LoadView>,
+    /// It sends to the lanes, and the stage has no ports: the message groups are a load's, or too many.
+    pub portless: bool,
     /// Ports that it sends to, by their place in [`StageView::ports`], and whether something is on
     /// its way there.
     pub wires: Vec<(usize, bool)>,

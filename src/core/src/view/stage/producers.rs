@@ -264,10 +264,25 @@ pub(super) fn producers(
             mode: producer.mode,
             threads: (0..producer.threads.len()).map(|t| thread(scene, producer, t)).collect(),
             load: load(scene, producer),
+            portless: ports.is_empty() && sends_to_topic(scene, producer),
             wires: wires.map(|(port, _)| (port, lit.contains(&port))).collect(),
         });
     }
     views
+}
+
+/// Whether a producer sends to the stage's topic at any time of the run.
+fn sends_to_topic(scene: &Scene<'_>, sender: &Producer) -> bool {
+    let names = &scene.world.shared.names;
+    scene.options.journal.iter().any(|(_, command)| match command {
+        Command::Send { producer, topic, .. }
+        | Command::SendLoad { producer, topic, .. }
+        | Command::Pop(PopCommand::SendTogether { producer, topic, .. }) => {
+            *producer == names.producers[sender.id.index()]
+                && topic.as_ref().map_or(sender.topic, |t| names.topic(t)) == Some(scene.topic)
+        }
+        _ => false,
+    })
 }
 
 fn thread(scene: &Scene<'_>, producer: &Producer, thread: usize) -> ThreadView {

@@ -452,3 +452,19 @@ run until 20s
     assert_eq!(stage(text, 5_000, 8).shelf.lane, Some(1));
     assert_eq!(stage(text, 2_000, 8).shelf.lane, None);
 }
+
+#[test]
+fn a_load_leads_to_the_lanes_of_its_own_topic_without_ports() {
+    let text = "\
+topic orders FIFO 4 queues
+topic audit FIFO 1 queue
+group billing reads orders orderly
+producer p1 to orders
+producer p2 to audit
+at 1s p1 sends 100 messages over 30 groups, 20 a second
+at 1s p2 sends 100 messages over 30 groups, 20 a second
+";
+    let portless = |view: StageView| view.producers.iter().map(|p| p.portless).collect::<Vec<_>>();
+    assert_eq!(portless(stage(text, 500, 8)), [true, false]);
+    assert_eq!(portless(stage(POISON, 500, 8)), [false]);
+}

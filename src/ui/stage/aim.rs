@@ -1,0 +1,103 @@
+//! Which way each token takes after a rendering.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use lockstep_core::view::stage::{Place, StageView, TokenView};
+use yew::prelude::*;
+
+use super::consumer::row_rect;
+use super::layout::Layout;
+use super::motion::Motion;
+use super::rests::Rests;
+use super::route::{Point, Routes};
+use super::shelf;
+use crate::app::frame::Frame;
+use crate::app::paint::use_painter;
+use crate::app::settings::prefers;
+
+/// A jump in time by more than this many ms puts tokens in place instead of moving them.
+const JUMP_MS: i64 = 5_000;
+
+/// Left edges and widths of the shelf's levels.
+pub fn levels(frame: &Frame, layout: &Layout) -> Vec<(f64, f64)> {
+    layout.shelf.map(|rect| shelf::columns(&frame.stage.shelf, &rect)).unwrap_or_default()
+}
+
+/// Aims tokens after each rendering and moves them in each animation frame.
+#[hook]
+pub fn use_motion(frame: &Rc<Frame>, layout: &Rc<Layout>, rests: &Rc<Rests>, ghosts: &NodeRef) {
+    let painter = use_painter();
+    let waker = painter.clone();
+    let motion = use_memo((), |()| RefCell::new(Motion::default()));
+    let last = use_mut_ref(|| None::<Rc<Frame>>);
+    {
+        let motion = motion.clone();
+        use_effect_with((), move |()| {
+            let handle = painter.add(move |at| motion.borrow_mut().paint(at));
+            move || drop(handle)
+        });
+    }
+    let (frame, layout) = (frame.clone(), layout.clone());
+    let (rests, ghosts) = (rests.clone(), ghosts.clone());
+    use_effect_with(frame.revision, move |_| {
+        let before = last.replace(Some(Rc::clone(&frame))).filter(|before| {
+            (before.generation, before.size) == (frame.generation, frame.size)
+                && (frame.now_ms - before.now_ms).abs() <= JUMP_MS
+        });
+        let still = before.is_none() || prefers("(prefers-reduced-motion: reduce)");
+        let is_old =
+            |token| before.as_ref().is_some_and(|b| was_stored(token, &frame.stage, &b.stage));
+        let view = &*frame.stage;
+        let row = |lane, client| row_rect(&layout, view, lane, client);
+        let levels = levels(&frame, &layout);
+        let routes = Routes { view, layout: &layout, row: &row, levels: &levels };
+        let way = |index: usize, from: Option<Place>| match (view.tokens.get(index), from) {
+            (Some(token), Some(from)) => routes.between(&from, &token.place),
+            (Some(token), None) if !is_old(token) => entry(&routes, token),
+            _ => Vec::new(),
+        };
+        motion.borrow_mut().retarget(&rests, still, frame.speed, &way, &ghosts);
+        waker.renew();
+        waker.wake();
+    });
+}
+
+/// The way of a token that is new: from its producer, as far as it has come.
+fn entry(routes: &Routes<'_>, token: &TokenView) -> Vec<Point> {
+    match token.place {
+        Place::Wire { port, .. } => routes.entry(token.producer, port),
+        Place::Slot { lane, .. } => {
+            let own = |port: usize| {
+                let port = routes.view.ports.get(port);
+                port.is_some_and(|port| {
+                    port.hue == token.name.hue && token.name.label.starts_with(&*port.letter)
+                })
+            };
+            let producer = routes.view.producers.get(token.producer);
+            let mut wires = producer.into_iter().flat_map(|producer| &producer.wires);
+            let series = wires.find(|(port, _)| own(*port)).map(|(port, _)| *port);
+            let mut way = routes.entry(token.producer, series);
+            way.extend(
+                routes
+                    .between(&Place::Wire { port: series, lane: Some(lane), nth: 0 }, &token.place),
+            );
+            way
+        }
+        Place::Shelf { .. } => {
+            let mut way = routes.entry(token.producer, None);
+            way.truncate(1);
+            way
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Whether a token only comes into sight, and nobody has sent it just now: its record was there before,
+/// beyond the lane's window, acknowledged, or in a topic that was not shown.
+fn was_stored(token: &TokenView, view: &StageView, before: &StageView) -> bool {
+    let Place::Slot { lane, offset } = token.place else { return false };
+    let Some(lane) = view.lanes.get(lane) else { return false };
+    let earlier = before.lanes.iter().find(|earlier| earlier.queue == lane.queue);
+    earlier.is_none_or(|earlier| offset < earlier.max)
+}
