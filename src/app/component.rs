@@ -328,7 +328,7 @@ impl App {
     /// only there while the clock stands and all that is read shows its instant.
     fn publish(&mut self) {
         let frame = &self.frame;
-        if !frame.playing && self.calm != self.frame {
+        if !frame.playing && (self.calm != self.frame || self.opening != Opening::Over) {
             return self.published.withdraw_hash();
         }
         let hash =

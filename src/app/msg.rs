@@ -116,6 +116,8 @@ pub enum Msg {
     ToggleLegend,
     /// The timeline shows the time of a thing.
     Zoom(Subject),
+    /// Lets the timeline show what it showed before that.
+    Unzoom,
     /// Puts a run beside this one.
     Compare(Against),
     /// The text of the run beside this one has come.

@@ -11,9 +11,11 @@ pub struct Published([Option<String>; 6]);
 impl Published {
     /// Says that the others are about to change: the hash is empty.
     pub fn withdraw_hash(&mut self) {
-        let [event, time, playing, run, scenario, _] =
-            self.0.clone().map(Option::unwrap_or_default);
-        self.write([event, time, playing, run, scenario, String::new()]);
+        if let [Some(event), Some(time), Some(playing), Some(run), Some(scenario), _] =
+            self.0.clone()
+        {
+            self.write([event, time, playing, run, scenario, String::new()]);
+        }
     }
 
     /// Writes those that changed: event, virtual time in ms, whether the clock runs, number of the

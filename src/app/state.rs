@@ -77,6 +77,7 @@ impl State {
                 };
             }
             Msg::Notice(notice) => self.notice = Some(notice),
+            Msg::Unzoom => self.zoom = None,
             Msg::Dismiss => self.notice = None,
             Msg::Forget => self.done = None,
             Msg::TogglePicker => self.picker_open = !self.picker_open,

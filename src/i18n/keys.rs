@@ -33,7 +33,7 @@ crate::catalogue! {
         next_problem = "Editor: the next problem", "编辑器：下一个问题";
         run_text = "Editor: run the text", "编辑器：运行文本";
         answer = "While a question is open: answer it", "有问题待答时：作答";
-        escape = "Close, or clear the selection", "关闭或取消选择";
+        escape = "Close, zoom back, or clear the selection", "关闭、恢复缩放或取消选择";
         this = "These keys", "按键说明";
     }
     with {}

@@ -118,6 +118,8 @@ pub fn leave_present(frame: &Frame, on: &Callback<Msg>) -> Html {
         Msg::Present(false)
     });
     html! {
-        <button key="leave" class="icon-button present-leave" onclick={leave} aria-label={text.leave_present()} title={text.leave_present()} data-testid="leave-present">{ icon(Icon::Cross) }</button>
+        <button key="leave" class="button quiet present-leave" onclick={leave} aria-label={text.leave_present()} title={text.leave_present()} data-testid="leave-present">
+            <kbd class="keycap">{ "Esc" }</kbd>{ icon(Icon::Cross) }
+        </button>
     }
 }

@@ -11,6 +11,7 @@ use yew::prelude::*;
 use crate::app::frame::Frame;
 use crate::app::hands::{Choice, Hands};
 use crate::app::msg::{Msg, StepSize, Tab};
+use crate::app::settings::is_narrow;
 use crate::i18n::keys::KeysText;
 use crate::ui::dialog::{use_cancel, use_dialog};
 use crate::ui::focus;
@@ -66,9 +67,9 @@ pub fn Keys(props: &Props) -> Html {
                     if answer_by_key(&event.key()) {
                         return event.prevent_default();
                     }
-                    // In a room the answers are out of sight until the panel is open.
+                    // In a room or a drawer the answers are out of sight until the panel is open.
                     let digit = matches!(event.key().as_bytes(), [b'1'..=b'9']);
-                    if digit && frame.presenting && !frame.panel_open {
+                    if digit && !frame.panel_open && (frame.presenting || is_narrow()) {
                         event.prevent_default();
                         return on.emit(Msg::OpenTab(Tab::Lesson));
                     }
@@ -170,17 +171,24 @@ fn message(event: &KeyboardEvent, frame: &Rc<Frame>) -> Option<Msg> {
         "p" | "P" => Msg::Present(!frame.presenting),
         "/" if !frame.picker_open => Msg::TogglePicker,
         "?" => Msg::ToggleHelp,
-        // The browser closes what it opened.
-        "Escape" if is_popover_open() => return None,
-        "Escape" if frame.hands.is_some() => return None,
-        "Escape" if frame.help_open => Msg::ToggleHelp,
-        "Escape" if frame.picker_open => return None,
-        "Escape" if frame.compare_open => return None,
-        // First what lies over the stage, then the view for a room.
-        "Escape" if frame.presenting && frame.panel_open => Msg::SetPanel(false),
-        "Escape" if frame.presenting => Msg::Present(false),
-        "Escape" if frame.selection.is_some() || frame.told.is_some() => Msg::Select(None),
+        "Escape" => escape(frame)?,
         _ => return None,
+    })
+}
+
+/// Escape takes one thing back, the uppermost.
+fn escape(frame: &Frame) -> Option<Msg> {
+    let is_drawer = frame.pair.is_some() || is_narrow();
+    Some(match () {
+        // The browser closes what it opened.
+        () if is_popover_open() || frame.hands.is_some() => return None,
+        () if frame.help_open => Msg::ToggleHelp,
+        () if frame.picker_open || frame.compare_open => return None,
+        () if frame.panel_open && (frame.presenting || is_drawer) => Msg::SetPanel(false),
+        () if frame.presenting => Msg::Present(false),
+        () if frame.zoom.is_some() => Msg::Unzoom,
+        () if frame.selection.is_some() || frame.told.is_some() => Msg::Select(None),
+        () => return None,
     })
 }
 

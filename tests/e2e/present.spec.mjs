@@ -37,7 +37,7 @@ test('a lesson is gone through for a room by keyboard: beats, question, reason, 
   await page.keyboard.press('p');
   await page.keyboard.press(']');
   await until(page, (now) => now.time === 5_000);
-  // The answers are to be seen; they lie over the stage until they are given and closed.
+  // The answers are to be seen; they stand beside the stage until they are given and closed.
   await expect(page.locator('.option').first()).toBeInViewport();
   await page.keyboard.press('1');
   await expect(page.locator('.option[aria-pressed=true]')).toHaveCount(1);
@@ -106,3 +106,17 @@ test('the presentation has a button in the header and one to leave it, in both l
   await expect(page.locator('#stage')).toBeFocused();
   await expect(shell(page)).toHaveCount(0);
 });
+
+for (const [width, height_, keys] of [[1280, 720, ['p', ']']], [1920, 1080, ['p', ']']], [800, 700, [']']], [1024, 768, [']']]]) {
+  test(`a question covers nothing of the stage, and Esc closes it, at ${width} x ${height_}`, async ({ page }) => {
+    await page.setViewportSize({ width, height: height_ });
+    await openLesson(page, '05-1-poison-message', 4_900);
+    for (const key of keys) await page.keyboard.press(key);
+    await expect(page.locator('.option').first()).toBeInViewport({ ratio: 0.99 });
+    const edge = (selector, side) => page.locator(selector).evaluate((element, side) => element.getBoundingClientRect()[side], side);
+    await expect.poll(async () => (await edge('.stage-canvas', 'right')) - (await edge('.panel-region', 'left'))).toBeLessThan(2);
+    await page.keyboard.press('Escape');
+    await expect(page.locator('.panel')).toBeHidden();
+    await expect.poll(() => edge('.stage-canvas', 'right')).toBeGreaterThan(width - 20);
+  });
+}

@@ -1,4 +1,4 @@
-import { expect, open, pause, state, stopAfter, test, until } from './page.mjs';
+import { expect, open, openLesson, pause, state, stopAfter, test, until } from './page.mjs';
 
 const tracks = (page) => page.getByRole('slider', { name: 'Timeline' });
 
@@ -147,4 +147,13 @@ test('bookmarks are set by key and button, lead back, stop the run, and are reme
   await expect(flags).toHaveCount(1);
   await page.reload();
   await expect(flags).toHaveCount(1);
+});
+
+test('Esc takes back the zoom to a thing', async ({ page }) => {
+  await openLesson(page, '05-1-poison-message', 8_000);
+  const span = page.locator('.tl-zoom > span');
+  await page.locator('.tl-bar', { hasText: 'A1' }).dblclick();
+  await expect(span).not.toHaveText('16 s');
+  await page.keyboard.press('Escape');
+  await expect(span).toHaveText('16 s');
 });

@@ -64,8 +64,17 @@ test('a refused send is counted at its producer, and a line that passes the prox
   // P goes by pick through the proxy, by old past it, by sdk in turn.
   await expect(page.locator('.port').filter({ hasText: 'no group' })).toHaveCount(3);
   await expect(page.locator('.proxy-gap')).toHaveCount(1);
+  await expect(page.locator('.legend')).toContainText('send refused');
   await page.setViewportSize({ width: 390, height: 844 });
+  await expect(page.locator('.is-phone .producer').filter({ hasText: 'pick' })).toContainText('2 failed');
   await expect(page.locator('.port').filter({ hasText: 'no group' })).toHaveCount(3);
+});
+
+test('a right answer is explained as a wrong one is', async ({ page }) => {
+  await openLesson(page, '05-1-poison-message', 5_000);
+  await page.keyboard.press('1');
+  await expect(page.getByTestId('explained')).toContainText('B2 and A3 wait behind it');
+  await expect(page.getByTestId('answer-again')).toHaveCount(0);
 });
 
 test('the editor runs a lesson on with its answers and hints', async ({ page }) => {

@@ -229,8 +229,8 @@ fn right(ask: &Ask) -> Option<usize> {
     ask.choices.iter().position(|choice| choice.right)
 }
 
-/// Behind an answer: the way to its reason; behind a wrong one also, at once, what happens instead in the
-/// words of the beat that comes, and another try.
+/// Behind an answer, which may have been a guess: what happens, in the words of the beat that comes, and
+/// the way to its reason; behind a wrong one also another try.
 fn behind(frame: &Frame, (index, ask): (usize, &Ask), option: usize, on: &Callback<Msg>) -> Html {
     let texts = PanelText(frame.locale);
     // Of a run that people have made the lesson knows no reason.
@@ -240,7 +240,7 @@ fn behind(frame: &Frame, (index, ask): (usize, &Ask), option: usize, on: &Callba
     let program = &frame.scenario.program;
     let is_wrong = Some(option) != right(ask);
     let beat = told_by(program, index).and_then(|beat| program.beats.get(beat));
-    let told = beat.filter(|_| is_wrong).map(|beat| {
+    let told = beat.map(|beat| {
         // The beat marks its terms when it comes.
         let words = prose(beat.text.get(lang(frame.locale)));
         html! { <p key="why" class="question-why" data-testid="explained">{ words }</p> }

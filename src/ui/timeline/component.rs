@@ -25,7 +25,7 @@ use super::marks::{marks, row_timers};
 use super::pair::{self, PairRow};
 use super::row::{Row, Sheet};
 use super::rows::{Arrangement, Projection};
-use super::{paint, pointer, size};
+use super::{paint, pointer, size, SharedView};
 
 /// What the browser remembers the arrangement under.
 const ROWS: &str = "lockstep.rows";
@@ -94,15 +94,7 @@ pub fn Timeline(props: &Props) -> Html {
             }
         });
     }
-    {
-        let (view, again) = (view.clone(), again.clone());
-        use_effect_with(frame.zoom, move |zoom| {
-            if let Some((_, span)) = *zoom {
-                view.borrow_mut().show(span);
-                again.emit(());
-            }
-        });
-    }
+    use_zoom(frame, &view, &again);
     html! {
         <div class="timeline" ref={root}>
             <div class="tl-area">
@@ -156,6 +148,27 @@ pub fn Timeline(props: &Props) -> Html {
             </div>
         </div>
     }
+}
+
+/// Shows the time of a thing while people want that, and afterwards the window of before.
+#[hook]
+fn use_zoom(frame: &Frame, view: &SharedView, again: &Callback<()>) {
+    let before = use_mut_ref(|| None::<View>);
+    let (view, again) = (view.clone(), again.clone());
+    use_effect_with(frame.zoom, move |zoom| {
+        let mut view = view.borrow_mut();
+        match (*zoom, before.take()) {
+            (Some((_, span)), earlier) => {
+                before.replace(earlier.or(Some(*view)));
+                view.show(span);
+            }
+            (None, Some(View { from_ms, span_ms, base_ms, follows, .. })) => {
+                *view = View { from_ms, span_ms, base_ms, follows, ..*view };
+            }
+            (None, None) => return,
+        }
+        again.emit(());
+    });
 }
 
 /// How the rows are told apart, remembered in the browser, and how to change it.
