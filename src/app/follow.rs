@@ -202,7 +202,7 @@ mod tests {
         assert!(shown.contains(&(60_000, "billing".to_owned())), "{shown:?}");
         assert_eq!(
             names("03-4-four-combinations"),
-            ["strict", "strict", "strict", "free", "queued", "strict"]
+            ["strict", "strict", "strict", "eager", "queued", "strict"]
         );
         // Consumers stand for their groups, and topics for whoever reads them.
         assert_eq!(names("05-8-wrong-answer").last().unwrap(), "forgets");

@@ -176,7 +176,7 @@ fn beats(frame: &Frame, view: &View, texts: TimelineText) -> Vec<MarkView> {
             true => PanelText(frame.locale).after_question(),
             false => beats[number].heading(lang(frame.locale)),
         };
-        texts.beat(number + 1, heading)
+        texts.beat(number + 1, &heading.replace('`', ""))
     };
     let mark = |range: Range<usize>| {
         let (first, last) = (range.start, range.end - 1);
