@@ -9,6 +9,7 @@ use lockstep_core::scenario::{load, written};
 use lockstep_core::session::Session;
 use lockstep_core::view::compare::Side;
 use lockstep_core::view::log::named;
+use lockstep_core::view::stage::TokenState;
 use lockstep_core::view::Subject;
 
 use super::link::Entry;
@@ -196,7 +197,14 @@ impl App {
         let core = self.play.core_of(side).read();
         let mut about = core.session.facts().iter().filter(|r| named(&r.fact).holds(subject));
         let Some(first_ms) = about.next().map(|record| record.at_ms) else { return };
-        let last_ms = about.next_back().map_or(first_ms, |record| record.at_ms);
+        let second = self.frame.pair.as_ref().filter(|_| side == Side::Second);
+        let stage = &second.map_or(&self.frame, |pair| &pair.second).stage;
+        let mut living = stage.tokens.iter().filter(|token| token.state != TokenState::Dead);
+        // Waiting makes no facts, and is part of a message's time.
+        let last_ms = match living.any(|token| Subject::Message(token.name.msg) == subject) {
+            true => self.play.now(),
+            false => about.next_back().map_or(first_ms, |record| record.at_ms),
+        };
         let count = self.state.zoom.map_or(0, |(count, _)| count) + 1;
         self.state.zoom = Some((count, (first_ms, last_ms)));
     }

@@ -157,3 +157,35 @@ test('Esc takes back the zoom to a thing', async ({ page }) => {
   await page.keyboard.press('Escape');
   await expect(span).toHaveText('16 s');
 });
+
+test('the time of a message that waits reaches to the present', async ({ page }) => {
+  await openLesson(page, '05-1-poison-message', 9_000);
+  await page.locator('.tok', { hasText: 'B2' }).click();
+  await page.keyboard.press('z');
+  await expect(page.locator('.tl-zoom > span')).toHaveText('8 s');
+  await expect(page.locator('.tl-head i')).toBeVisible();
+});
+
+test('the wheel pans and zooms, and another lesson is seen from its playhead', async ({ page }) => {
+  await openLesson(page, '05-1-poison-message', 8_000);
+  const knob = page.locator('.tl-head i');
+  await tracks(page).hover();
+  await page.keyboard.down('Control');
+  await page.mouse.wheel(0, -100);
+  await page.keyboard.up('Control');
+  await expect(page.locator('.tl-zoom > span')).toHaveText('8 s');
+  await page.mouse.wheel(2_000, 0);
+  await expect(knob).toBeHidden();
+  await openLesson(page, '01-1-orders-on-four-queues', 3_000);
+  await expect(knob).toBeVisible();
+});
+
+test('the playhead is dragged by its knob, along the ruler', async ({ page }) => {
+  await openLesson(page, '05-1-poison-message', 8_000);
+  const { x, y, width } = await tracks(page).boundingBox();
+  await page.mouse.move(x + width / 2, y - 5);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 4, y - 12, { steps: 3 });
+  await page.mouse.up();
+  await until(page, (now) => Math.abs(now.time - 4_000) < 40);
+});

@@ -95,11 +95,12 @@ pub fn Timeline(props: &Props) -> Html {
         });
     }
     use_zoom(frame, &view, &again);
+    use_rewind(frame, &view, &again);
     html! {
         <div class="timeline" ref={root}>
             <div class="tl-area">
                 { zoom(window.span_ms as Ms, texts, &hands.zoom) }
-                <div class="tl-ruler" aria-hidden="true">
+                <div class="tl-ruler" aria-hidden="true" onpointerdown={hands.down.clone()}>
                     { ruler(&sheet, &window, pair::parting_x(frame, &sheet)) }
                 </div>
                 <div class="tl-body" ref={body} {onscroll} ondblclick={hands.twice.clone()} oncontextmenu={hands.menu.clone()}>
@@ -168,6 +169,19 @@ fn use_zoom(frame: &Frame, view: &SharedView, again: &Callback<()>) {
             (None, None) => return,
         }
         again.emit(());
+    });
+}
+
+/// The window goes with the playhead of another scenario, wherever people left it in the last one.
+#[hook]
+fn use_rewind(frame: &Frame, view: &SharedView, again: &Callback<()>) {
+    let (view, again) = (view.clone(), again.clone());
+    use_effect_with(Rc::as_ptr(&frame.scenario), move |_| {
+        let left =
+            view.replace_with(|view| View { from_ms: 0.0, base_ms: 0.0, follows: true, ..*view });
+        if left.from_ms > 0.0 {
+            again.emit(());
+        }
     });
 }
 

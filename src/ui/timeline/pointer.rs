@@ -295,7 +295,8 @@ impl Hands {
         } else if event.shift_key() || dx.abs() > dy.abs() {
             event.prevent_default();
             let by = if dx == 0.0 { dy } else { dx };
-            self.pan(by / self.view.borrow().width_px.max(1.0));
+            let width_px = self.view.borrow().width_px;
+            self.pan(by / width_px.max(1.0));
         }
     }
 
