@@ -23,6 +23,12 @@ use crate::i18n::panel::new_scenario;
 impl App {
     /// Everything but an animation frame; true when the page has to be rendered.
     pub(super) fn act(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        // A room that goes on from a question wants the whole stage back.
+        let goes_on =
+            matches!(msg, Msg::Play | Msg::Toggle | Msg::StepForward(_) | Msg::SeekBeat(_));
+        if goes_on && self.state.presenting && self.frame.is_at_question() {
+            self.state.panel_open = false;
+        }
         let play = &mut self.play;
         match msg {
             Msg::Play => play.play(),

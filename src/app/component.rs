@@ -25,7 +25,7 @@ use super::settle;
 use super::state::State;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
-use crate::ui::focus::Keeper;
+use crate::ui::focus::{self, Keeper};
 use crate::ui::hands::{DoneNote, HandsDialog};
 use crate::ui::header::{leave_present, Header};
 use crate::ui::keys::{Keys, Legend};
@@ -91,6 +91,7 @@ pub(super) fn shell(frame: &Frame) -> Classes {
         frame.panel_open.then_some("panel-open"),
         frame.panel_full.then_some("panel-full"),
         (frame.tab == Tab::Lesson).then_some("shows-lesson"),
+        frame.is_at_question().then_some("at-question"),
         frame.pair.is_some().then_some("is-pair"),
         frame.presenting.then_some("is-presenting"),
     )
@@ -163,12 +164,15 @@ impl Component for App {
         }
         self.frames.request();
         self.state.shared = false;
-        let walks = msg.walks();
+        let (walks, was_open) = (msg.walks(), self.state.panel_open);
         let render = self.act(ctx, msg);
         self.keep(ctx.link());
         if render {
             self.renew();
-            match walks && !self.play.clock.playing() {
+            if was_open && !self.state.panel_open {
+                focus::leave_panel();
+            }
+            match walks && !self.play.clock.playing() && self.calm.is_past_of(&self.frame) {
                 true => self.pace.hurry(),
                 false => self.calm(),
             }

@@ -129,6 +129,20 @@ impl PartialEq for Frame {
 const MARKED_MS: Ms = 3_000;
 
 impl Frame {
+    /// Whether no run has gone back since. Only then may this frame stay on the page: components look
+    /// up its ids in the present world, which does not know what comes later.
+    pub fn is_past_of(&self, later: &Self) -> bool {
+        let mut seconds = self.pair.iter().zip(&later.pair);
+        self.generation == later.generation
+            && self.event <= later.event
+            && seconds.all(|(own, later)| own.second.is_past_of(&later.second))
+    }
+
+    /// Whether the clock stands at a question, answered or not.
+    pub fn is_at_question(&self) -> bool {
+        !self.playing && self.scenario.program.asks.iter().any(|ask| ask.at_ms == self.now_ms)
+    }
+
     /// The guarantee that was broken by the present event.
     pub fn violation_now(&self) -> Option<Violation> {
         self.violations.last().copied().filter(|violation| violation.event == self.event)

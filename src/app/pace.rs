@@ -2,8 +2,8 @@
 //! rather than watched less often and in other animation frames. Positions, rings and clocks do not
 //! wait for it, they are painted in every frame.
 //!
-//! Whatever people do themselves is rendered at once; a step or a jump shows its picture first, and the
-//! rest in the next frame, so that neither misses the screen for the sake of a list.
+//! Whatever people do themselves is rendered at once; a step or a jump forward shows its picture first, and
+//! the rest in the next frame, so that neither misses the screen for the sake of a list.
 
 /// Least real time between two renderings of the stage: every third frame of 60 in a second.
 const STAGE_MS: f64 = 45.0;

@@ -34,6 +34,14 @@ pub fn panel() {
     first_seen(&["#panel-body", "#stage"]);
 }
 
+/// Takes the focus out of a panel that is being closed, to the stage.
+pub fn leave_panel() {
+    let active = document().and_then(|document| document.active_element());
+    if active.is_some_and(|element| matches!(element.closest(".panel"), Ok(Some(_)))) {
+        first_seen(&["#stage"]);
+    }
+}
+
 /// Focuses an element; false when it takes no focus.
 pub fn focus(element: &Element) -> bool {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use gloo_events::EventListener;
 use lockstep_core::view::compare::Side;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, KeyboardEvent};
+use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
 use crate::app::frame::Frame;
@@ -93,6 +93,10 @@ fn is_typing(event: &KeyboardEvent) -> bool {
     let tag = target.tag_name();
     match tag.as_str() {
         "TEXTAREA" | "SELECT" => true,
+        // It empties a search; where nothing is left of that, it is the page's.
+        "INPUT" if event.key() == "Escape" => {
+            !target.unchecked_ref::<HtmlInputElement>().value().is_empty()
+        }
         "INPUT" => {
             // A slider has its own arrows and nothing to type.
             target.get_attribute("type").as_deref() != Some("range")

@@ -62,3 +62,18 @@ test('the body has no hash while it tells of an instant that the stage has left'
   expect(between).toMatchObject({ time: '4900', hash: '' });
   await until(page, (now) => now.time === 0 && Boolean(now.hash));
 });
+
+// What is read lags behind the stage, and must not name what the world of an earlier instant does not know.
+for (const beside of ['', '&c=concurrent']) {
+  test(`from late in a run to its beginning and back, under every tab ${beside}`, async ({ page }) => {
+    await page.goto(`./#s=04-1-kill-minus-nine&t=70000${beside}`);
+    await until(page, (now) => now.time === 70_000);
+    for (const tab of '123456') {
+      for (const key of [tab, 'ArrowLeft', 'Home']) await page.keyboard.press(key);
+      await until(page, (now) => now.event === 0);
+      await page.locator('.locale-button').click();
+      await page.keyboard.press('End');
+      await until(page, (now) => now.time >= 70_000);
+    }
+  });
+}

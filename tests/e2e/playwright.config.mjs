@@ -7,7 +7,8 @@ export default defineConfig({
   outputDir: '../../test-results',
   // The pictures are for people as well.
   snapshotPathTemplate: '../../docs/pictures/{arg}{ext}',
-  expect: { toHaveScreenshot: { maxDiffPixelRatio: 0.001, animations: 'disabled' } },
+  // Nothing here measures time: a busy machine may take many seconds to start the page.
+  expect: { timeout: 15_000, toHaveScreenshot: { maxDiffPixelRatio: 0.001, animations: 'disabled' } },
   reporter: 'list',
   // A failure is to be understood, not to be tried again.
   retries: 0,

@@ -120,3 +120,23 @@ for (const [width, height_, keys] of [[1280, 720, ['p', ']']], [1920, 1080, ['p'
     await expect.poll(() => edge('.stage-canvas', 'right')).toBeGreaterThan(width - 20);
   });
 }
+
+test('a room sees the producers beside a question, and has the whole stage back when the run goes on', async ({ page }) => {
+  await openLesson(page, '05-1-poison-message', 4_900);
+  for (const key of ['p', ']']) await page.keyboard.press(key);
+  await page.locator('.option').first().click();
+  await expect(page.locator('.producer-frame')).toHaveCount(2);
+  await page.locator('.question-foot button').click();
+  await expect(page.locator('.panel')).toBeHidden();
+  await expect(page.locator('#stage')).toBeFocused();
+});
+
+test('Esc in an empty search closes the drawer, and the stage has the focus', async ({ page }) => {
+  await page.setViewportSize({ width: 900, height: 800 });
+  await openLesson(page, '05-1-poison-message', 8_000);
+  await page.keyboard.press('4');
+  await page.locator('.panel input[type=search]').click();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.panel')).toBeHidden();
+  await expect(page.locator('#stage')).toBeFocused();
+});

@@ -40,7 +40,7 @@ pub fn use_calm(frame: &Rc<Frame>) -> Rc<Frame> {
     if let Some(Last { frame: shown, at_ms }) = &*last {
         // Whatever people did themselves is answered at once.
         let same = shown.playing == frame.playing
-            && shown.generation == frame.generation
+            && shown.is_past_of(frame)
             && shown.selection == frame.selection
             && shown.locale == frame.locale
             && group(shown) == group(frame)

@@ -26,7 +26,7 @@ fn real_ms() -> f64 {
 }
 
 /// The verdicts at the present, or at one not much older. Another run and the first broken order
-/// are judged at once.
+/// are judged at once; so is an earlier event, whose world does not know what later verdicts name.
 #[hook]
 pub fn use_verdicts(frame: &Rc<Frame>) -> Rc<Vec<Verdict>> {
     let last = use_mut_ref(|| None::<Last>);
@@ -37,7 +37,7 @@ pub fn use_verdicts(frame: &Rc<Frame>) -> Rc<Vec<Verdict>> {
     let second = frame.now_ms / 1_000;
     if let Some(known) = &*last {
         let rested_ms = real_ms() - known.at_ms;
-        let at_once = (known.of.0, known.of.2 > 0) != (of.0, of.2 > 0);
+        let at_once = (known.of.0, known.of.2 > 0) != (of.0, of.2 > 0) || of.1 < known.of.1;
         // What stands still stands longer with every second, without any event.
         let lasts = || known.verdicts.iter().any(|v| v.longest.is_some_and(|block| block.lasts));
         if known.of == of && (known.second == second || !lasts()) {
