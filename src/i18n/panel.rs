@@ -27,6 +27,7 @@ crate::catalogue! {
         see_why = "See why", "看原因";
         answer_again = "Answer again", "再答一次";
         goals = "Goals", "目标";
+        goal_before = "Goal: ", "目标：";
         goal_done = "reached", "已达成";
         goal_open = "not yet", "未达成";
         nothing_selected = "Select anything on the stage or the timeline.", "在舞台或时间线上选择任意对象。";

@@ -85,7 +85,7 @@ test('a question for a thing on the stage is answered by a click on it', async (
   await page.getByRole('tab', { name: 'Lesson' }).click();
   await expect(page.locator('.option[aria-pressed=true]')).toHaveCount(0);
   await thing(page, 'A6').click();
-  await page.getByRole('tab', { name: 'Lesson' }).click();
+  await expect(page.getByTestId('explained')).toBeInViewport();
   await expect(options(page).nth(2)).toHaveAttribute('aria-pressed', 'true');
 });
 

@@ -138,6 +138,13 @@ test.describe('on a telephone', () => {
     }
   });
 
+  test('a topic that a beat is about is brought into view', async ({ page }) => {
+    await page.goto('./#s=01-4-topic-types&b=5');
+    await until(page, (now) => now.scenario === '01-4-topic-types' && !now.playing);
+    await page.getByRole('tab', { name: 'Lesson' }).click();
+    await expect(page.locator('.folded', { hasText: 'everything' })).toBeInViewport();
+  });
+
   test('the sheet covers neither the caption nor the way on, and shows the beat', async ({ page }) => {
     await openLesson(page, '05-1-poison-message', 4_900);
     await page.getByRole('tab', { name: 'Log' }).click();
@@ -164,6 +171,8 @@ test('behind the last beat what the lesson comes to is in view', async ({ page }
   await page.keyboard.press(']');
   await page.keyboard.press(']');
   await until(page, (now) => now.time === 19_500);
-  await expect(page.locator('.beat.is-now > button')).toBeInViewport({ ratio: 1 });
-  await expect(page.locator('[data-part=short]')).toBeInViewport();
+  await expect(page.locator('[data-part=short]')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('[data-part=goals]')).toBeInViewport({ ratio: 1 });
+  await page.getByTestId('change-text').click();
+  await expect(page.getByTestId('editor-hint')).toContainText('Goal: ');
 });

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::framing::prose;
 use crate::app::asked::told_by;
 use crate::app::frame::Frame;
-use crate::app::msg::Msg;
+use crate::app::msg::{Msg, Tab};
 use crate::app::scenario::lang;
 use crate::i18n::clock;
 use crate::i18n::panel::PanelText;
@@ -66,6 +66,8 @@ pub fn answer_by_selection(frame: &Frame, selection: Option<Subject>, on: &Callb
     let mut fitting = ask.choices.iter().enumerate().filter(|(_, c)| names(c.text.get(Lang::En)));
     if let (Some((option, _)), None) = (fitting.next(), fitting.next()) {
         on.emit(Msg::Answer(index, option));
+        // The click has opened Why; what became of the answer stands in the lesson.
+        on.emit(Msg::OpenTab(Tab::Lesson));
     }
 }
 

@@ -26,6 +26,7 @@ mod fields;
 mod files;
 mod framing;
 mod highlight;
+mod in_view;
 mod inspect;
 mod inspect_pop;
 mod lesson;
@@ -139,7 +140,7 @@ pub fn Panel(props: &Props) -> Html {
                         Tab::Charts => html! { <charts::ChartsTab frame={frame.clone()} on={on.clone()} range={*range} /> },
                         Tab::Order => html! { <order::OrderTab frame={frame.clone()} on={on.clone()} /> },
                         Tab::Routing => html! { <routing::RoutingTab frame={frame.clone()} on={on.clone()} {bench} /> },
-                        Tab::Scenario => html! { <editor::Editor scenario={frame.scenario.clone()} running={frame.text().clone()} offered={frame.offered.clone()} hint={lesson::last_hint(frame).map(|hint| AttrValue::from(hint.to_owned()))} before={frame.previous_text.is_some()} locale={frame.locale} core={frame.core.clone()} on={on.clone()} {draft} {edit} /> },
+                        Tab::Scenario => html! { <editor::Editor scenario={frame.scenario.clone()} running={frame.text().clone()} offered={frame.offered.clone()} hint={lesson::last_hint(frame).map(AttrValue::from)} before={frame.previous_text.is_some()} locale={frame.locale} core={frame.core.clone()} on={on.clone()} {draft} {edit} /> },
                     } }
                 </div>
             </div>

@@ -20,7 +20,7 @@ use super::lane::{is_compact, Columns, Lane};
 use super::layout::{Density, Layout};
 use super::legend::{self, Legend};
 use super::narration::Narration;
-use super::parting::{use_concern_in_view, use_parting_in_view};
+use super::parting::{use_concern_in_view, use_parting_in_view, use_topic_in_view};
 use super::rests::{Carrier, Nodes, Rest, Rests};
 use super::route::Routes;
 use super::shows::Shows;
@@ -100,6 +100,7 @@ fn Drawing(props: &DrawingProps) -> Html {
     use_motion(frame, layout, &rests, &ghosts);
     use_parting_in_view(frame, layout, &host);
     use_concern_in_view(frame, layout, &host);
+    use_topic_in_view(frame, layout, &host);
     let text = StageText(frame.locale);
     let select = use_callback(on.clone(), |event: MouseEvent, on| {
         if let Some(shows) = attribute_at(&event, "data-shows").and_then(|id| Shows::of_id(&id)) {

@@ -141,9 +141,10 @@ fn said(beat: &Beat, frame: &Frame) -> String {
 /// out of sight at the same place, and none of them in what is read or searched. A question that
 /// waits stands alone, beside a button more: what the beats would take there would be the lanes'.
 fn room(frame: &Frame, waiting: Option<&str>, text: Shell) -> Html {
-    let groups = !frame.stage.other_groups.is_empty();
-    let group = frame.stage.group.as_ref().filter(|_| groups);
-    let turned = group.map_or_else(String::new, |group| text.group_turns(&group.name) + " ");
+    // The same name whichever group is shown, or the room would change with it.
+    let groups = frame.stage.groups.iter().filter(|_| !frame.stage.other_groups.is_empty());
+    let longest = groups.max_by_key(|name| name.len());
+    let turned = longest.map_or_else(String::new, |name| text.group_turns(name) + " ");
     let turned = turned.as_str();
     let beats = frame.scenario.program.beats.iter().filter(|_| waiting.is_none());
     let words = beats.map(|beat| (turned, said(beat, frame)));

@@ -4,13 +4,16 @@
 use std::rc::Rc;
 
 use lockstep_core::ids::MessageQueue;
+use lockstep_core::scenario::Lang;
 use lockstep_core::view::stage::LaneView;
+use lockstep_core::view::Subject;
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::layout::{Density, Layout, Rect};
 use crate::app::frame::Frame;
 use crate::ui::concern::{bring, use_concern};
+use crate::ui::labels::{pieces, subject};
 
 /// Brings the first queue in which two runs part into view, once it is known.
 #[hook]
@@ -58,6 +61,28 @@ pub fn use_concern_in_view(frame: &Rc<Frame>, layout: &Rc<Layout>, host: &NodeRe
         let rect = index.and_then(|index| rect_of(&layout, index)).filter(|_| alone);
         if let Some((rect, host)) = rect.zip(host.cast::<Element>()) {
             bring(&host, (rect.y, rect.bottom()), 12.0);
+        }
+    });
+}
+
+/// Brings a folded topic into view when a beat names it, and nothing that the lanes show.
+#[hook]
+pub fn use_topic_in_view(frame: &Frame, layout: &Layout, host: &NodeRef) {
+    let beat = frame.beat.and_then(|beat| frame.scenario.program.beats.get(beat));
+    let beat = beat.filter(|_| frame.asked.is_none() && frame.selection.is_none());
+    let text = beat.map_or("", |beat| beat.text.get(Lang::En));
+    let names = |name: &str| pieces(text).any(|(word, _)| word == name);
+    let of_lanes = || {
+        frame.stage.topic.as_ref().is_some_and(|topic| names(&topic.name))
+            || matches!(subject(frame, text), Some(Subject::Message(_) | Subject::Queue(_)))
+    };
+    let mut topics = frame.stage.folded.iter().zip(&layout.folded);
+    let named = topics.find(|(topic, _)| names(&topic.name)).filter(|_| !of_lanes());
+    let span = named.map(|(_, rect)| (rect.y * layout.zoom, rect.bottom() * layout.zoom));
+    let host = host.clone();
+    use_effect_with((Rc::as_ptr(&frame.scenario), frame.beat, frame.size), move |_| {
+        if let Some((span, host)) = span.zip(host.cast::<Element>()) {
+            bring(&host, span, f64::from(host.client_height()) / 2.0);
         }
     });
 }

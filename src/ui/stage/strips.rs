@@ -127,7 +127,7 @@ fn strip_column(
     for (lane, rect) in lanes().filter(|(lane, _)| lane.stands.is_some()) {
         let since = lane.since_ms.unwrap_or(view.now_ms);
         let share = ((view.now_ms - since) as f64 / STRIP_MS as f64).clamp(0.0, 1.0);
-        let class = classes("strip-hatch", &[(lane.lag() >= STEPS[1], "is-light")]);
+        let class = classes("strip-hatch", &[(lane.lag() >= STEPS[3], "is-light")]);
         let mut inner = Draw::new();
         let still = Rect { x: rect.right() - rect.w * share, w: rect.w * share, ..*rect };
         inner.rect("still", class, still, 0.0);
