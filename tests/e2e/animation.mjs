@@ -14,14 +14,16 @@ const from = 2600;
 const lasts = 8500;
 /** Frames a second, and the size in CSS pixels. */
 const rate = 12;
-const size = { width: 1280, height: 760 };
+const size = { width: 1280, height: 820 };
 const file = new URL('../../docs/pictures/playing.gif', import.meta.url);
 
 async function record() {
   const browser = await chromium.launch(launchOptions);
   const page = await browser.newPage({ viewport: size, locale: 'en-US', colorScheme: 'light' });
   await page.goto(`${baseURL}#s=05-1-poison-message&t=${from}`);
-  await page.waitForFunction((at) => document.body.dataset.time === String(at), from);
+  await page.waitForFunction((at) => document.body.dataset.time === String(at) && document.body.dataset.hash, from);
+  // The first picture is the one that stands in a README before it plays: it has to be on the screen.
+  await page.screenshot();
   const devtools = await page.context().newCDPSession(page);
   const frames = [];
   devtools.on('Page.screencastFrame', ({ data, metadata, sessionId }) => {

@@ -77,3 +77,18 @@ for (const beside of ['', '&c=concurrent']) {
     }
   });
 }
+
+test('guarantees that were judged ahead of what is read are not kept for the beginning', async ({ page }) => {
+  await openLesson(page, POISON, 4_900);
+  await overload(page);
+  // The lesson's text and its first frame are then rendered together.
+  await page.keyboard.press('Home');
+  await page.keyboard.press('Space');
+  await page.evaluate(async (id) => {
+    location.hash = `s=${id}`;
+    while (document.body.dataset.scenario !== id) await new Promise(requestAnimationFrame);
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'Home', bubbles: true }));
+  }, '01-3-offsets-and-lag');
+  await page.locator('.locale-button').click();
+  await expect(page.locator('.verdict-menu')).not.toContainText('billing');
+});

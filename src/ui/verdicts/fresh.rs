@@ -33,7 +33,8 @@ pub fn use_verdicts(frame: &Rc<Frame>) -> Rc<Vec<Verdict>> {
     let pending = use_mut_ref(|| None::<Timeout>);
     let redraw = use_force_update();
     let mut last = last.borrow_mut();
-    let of = (frame.generation, frame.event, frame.violations.len());
+    // The event that is judged: the run may be ahead of the frame.
+    let of = (frame.generation, frame.core.read().session.event(), frame.violations.len());
     let second = frame.now_ms / 1_000;
     if let Some(known) = &*last {
         let rested_ms = real_ms() - known.at_ms;
