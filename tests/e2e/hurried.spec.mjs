@@ -55,12 +55,12 @@ test('a number that is being typed stays while the run plays; one that cannot be
 test('the body has no hash while it tells of an instant that the stage has left', async ({ page }) => {
   await openLesson(page, POISON, 4_900);
   const between = await page.evaluate(async () => {
-    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'Home', bubbles: true }));
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'End', bubbles: true }));
     await new Promise(requestAnimationFrame);
     return { ...document.body.dataset };
   });
   expect(between).toMatchObject({ time: '4900', hash: '' });
-  await until(page, (now) => now.time === 0 && Boolean(now.hash));
+  await until(page, (now) => now.time === 16_000 && Boolean(now.hash));
 });
 
 // What is read lags behind the stage, and must not name what the world of an earlier instant does not know.

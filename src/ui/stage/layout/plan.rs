@@ -41,8 +41,7 @@ impl Plan {
         let wide = width >= 1_040.0;
         let producer_w = if wide { 120.0 } else { 72.0 };
         let port_x = GUTTER + producer_w + if wide { 48.0 } else { 36.0 };
-        // What a window of 1280 leaves beside the panel and a scroll bar.
-        let port_texts = width >= 920.0;
+        let port_texts = width >= 940.0;
         let port_exit = port_x + if port_texts { 134.0 } else { 36.0 };
         let card_x = width - GUTTER - 180.0;
         Self {
