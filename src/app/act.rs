@@ -7,7 +7,6 @@ use lockstep_core::ids::{GroupId, Ms};
 use lockstep_core::scenario::Program;
 use lockstep_core::view::compare::Side;
 use lockstep_core::view::Subject;
-use yew::prelude::*;
 
 use super::asked::{self, Tells};
 use super::beside::Beside;
@@ -22,7 +21,7 @@ use crate::i18n::panel::new_scenario;
 
 impl App {
     /// Everything but an animation frame; true when the page has to be rendered.
-    pub(super) fn act(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+    pub(super) fn act(&mut self, msg: Msg) -> bool {
         // A room that goes on from a question wants the whole stage back.
         let goes_on =
             matches!(msg, Msg::Play | Msg::Toggle | Msg::StepForward(_) | Msg::SeekBeat(_));
@@ -57,7 +56,7 @@ impl App {
                 self.state.topic = Some(topic);
             }
             Msg::Answer(ask, option) => Rc::make_mut(&mut play.given).give(ask, option),
-            Msg::SeeWhy(ask) => return self.see_why(ctx, ask),
+            Msg::SeeWhy(ask) => return self.see_why(ask),
             Msg::MoreHints(goal) => Rc::make_mut(&mut play.given).open_hint(goal),
             Msg::AskAgain(ask) => play.ask_again(ask),
             Msg::SetSpeed(speed) => play.clock.set_speed(speed),
@@ -72,7 +71,7 @@ impl App {
                 (self.state.picker_open, self.state.tab) = (false, Tab::Lesson);
                 self.keep_place();
                 Link::show(&id);
-                fetch_lesson(&self.wanted, ctx.link().clone(), id, None, None);
+                fetch_lesson(&self.wanted, &self.on, id, None, None);
             }
             Msg::Opened { id, text, at, with } => {
                 // A server may answer with a page of its own instead of a lesson.
@@ -84,7 +83,7 @@ impl App {
                 if !matches!(at, Some(Start::Instant(_))) {
                     self.play.read_along();
                 }
-                self.with(ctx.link(), with);
+                self.with(with);
             }
             Msg::Changed { lesson, text, at, with } => {
                 let lesson =
@@ -93,9 +92,9 @@ impl App {
                     Some(scenario) => self.open(scenario, at),
                     None => drop(self.run("", &text, at)),
                 }
-                self.with(ctx.link(), with);
+                self.with(with);
             }
-            Msg::Compare(against) => self.compare(ctx.link(), against),
+            Msg::Compare(against) => self.compare(against),
             Msg::Beside(against, text) => {
                 let beside = Beside::open(play, against, &text);
                 self.put(beside);
@@ -106,7 +105,7 @@ impl App {
                     (beside.shown, beside.focus) = (side, side);
                 }
             }
-            Msg::InSecond(msg) => return self.in_second(ctx, *msg),
+            Msg::InSecond(msg) => return self.in_second(*msg),
             Msg::Select(subject) => {
                 // Whoever selects something asks about that.
                 (self.state.selection, self.state.told) = (subject, None);
@@ -120,7 +119,7 @@ impl App {
                 let beside = beside.map(|second| Rc::clone(&second.scenario.text));
                 let runs = self.run_own(&text);
                 if let Some(text) = beside.filter(|_| runs) {
-                    self.compare(ctx.link(), Against::Text(text));
+                    self.compare(Against::Text(text));
                     self.beside.iter_mut().for_each(|beside| beside.is_newer = newer);
                 }
                 return runs;
@@ -135,7 +134,7 @@ impl App {
                 let previous = self.state.previous_text.take();
                 return previous.is_some_and(|text| self.run_own(&text));
             }
-            Msg::Follow => return self.follow(ctx.link()),
+            Msg::Follow => return self.follow(),
             Msg::Stood => {
                 self.keep_place();
                 return false;
@@ -171,7 +170,7 @@ impl App {
 
     /// Goes to where the answer to a question is decided, and asks there for the reason of what it is
     /// about.
-    fn see_why(&mut self, ctx: &Context<Self>, ask: usize) -> bool {
+    fn see_why(&mut self, ask: usize) -> bool {
         let scenario = Rc::clone(&self.play.scenario);
         let program = &scenario.program;
         let (Some(asked), Some(decided_ms)) =
@@ -188,7 +187,7 @@ impl App {
                 _ => self.stand_at(program, ask, decided_ms).0,
             };
         }
-        self.act(ctx, Msg::Select(subject));
+        self.act(Msg::Select(subject));
         self.state.act(Msg::OpenTab(Tab::Why))
     }
 
@@ -259,18 +258,17 @@ impl App {
     }
 
     /// Opens what the page's address names; true when it is there at once.
-    fn follow(&mut self, link: &html::Scope<Self>) -> bool {
+    fn follow(&mut self) -> bool {
         let left = left_at().map(Start::Stood);
         let of_page = Link::of_page().map(|page| Link { at: left.or(page.at), ..page });
         match of_page {
             Some(Link { what: What::Text(text), at, with }) => {
                 if let Some(id) = self.play.scenario.lesson_behind(&text) {
-                    let (wanted, link) = (&self.wanted, link.clone());
-                    fetch_changed(wanted, link, id.into(), text, (at, with));
+                    fetch_changed(&self.wanted, &self.on, id.into(), text, (at, with));
                     return false;
                 }
                 if self.run("", &text, at) {
-                    self.with(link, with);
+                    self.with(with);
                 } else {
                     self.state.notice = Some(Notice::LinkWithMistakes);
                     self.state.offered = Some(text);
@@ -279,7 +277,7 @@ impl App {
                 true
             }
             Some(Link { what: What::Lesson(id), at, with }) => {
-                fetch_lesson(&self.wanted, link.clone(), id, at, with);
+                fetch_lesson(&self.wanted, &self.on, id, at, with);
                 false
             }
             Some(Link { what: What::Damaged, .. }) => {

@@ -37,7 +37,7 @@ use crate::ui::splitter::{self, Line, Splitter};
 use crate::ui::stage::layout::MAX_LANES;
 use crate::ui::stage::Stage;
 use crate::ui::timeline::Timeline;
-use crate::ui::token::patterns;
+use crate::ui::token::Patterns;
 use crate::ui::transport::Transport;
 
 /// The stage's size at the reference window, until it is measured.
@@ -156,17 +156,17 @@ impl Component for App {
         }
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+    fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
         if let Msg::Tick(real_ms) = msg {
             let render = self.tick(real_ms);
-            self.keep(ctx.link());
+            self.keep();
             return render;
         }
         self.frames.request();
         self.state.shared = false;
         let (walks, was_open) = (msg.walks(), self.state.panel_open);
-        let render = self.act(ctx, msg);
-        self.keep(ctx.link());
+        let render = self.act(msg);
+        self.keep();
         if render {
             self.renew();
             if was_open && !self.state.panel_open {
@@ -195,7 +195,7 @@ impl Component for App {
         html! {
             <ContextProvider<Locale> context={frame.locale}>
             <ContextProvider<Painter> context={self.painter.clone()}>
-                { patterns() }
+                <Patterns />
                 <div class={shell(frame)}>
                     <Header key="header" frame={frame.clone()} on={on.clone()} />
                     <main key="stage" class="stage-region" id="stage" tabindex="-1">

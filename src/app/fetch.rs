@@ -5,11 +5,10 @@ use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
-use yew::html;
+use yew::Callback;
 
 use super::msg::{Against, Msg, Notice, Start, With};
 use super::scenario::{FIRST, FIRST_TEXT};
-use super::App;
 
 /// What was asked for last. Texts come in any order; one that comes after something else was asked
 /// for, or opened, is not wanted any more.
@@ -33,12 +32,12 @@ impl Wanted {
 /// Fetches the text of a lesson and opens it. A lesson that does not come leaves the run in place.
 pub(super) fn fetch_lesson(
     wanted: &Wanted,
-    link: html::Scope<App>,
+    on: &Callback<Msg>,
     id: Rc<str>,
     at: Option<Start>,
     with: Option<With>,
 ) {
-    fetch(wanted, link, id, move |id, text| match text {
+    fetch(wanted, on, id, move |id, text| match text {
         Some(text) => Msg::Opened { id, text, at, with },
         None => Msg::Notice(Notice::NoLesson(id)),
     });
@@ -47,20 +46,20 @@ pub(super) fn fetch_lesson(
 /// Fetches the text of the lesson that a text is a changed version of, and opens the changed one.
 pub(super) fn fetch_changed(
     wanted: &Wanted,
-    link: html::Scope<App>,
+    on: &Callback<Msg>,
     id: Rc<str>,
     text: Rc<str>,
     (at, with): (Option<Start>, Option<With>),
 ) {
-    fetch(wanted, link, id, move |id, lesson| {
+    fetch(wanted, on, id, move |id, lesson| {
         let lesson = lesson.map(|lesson| (id, lesson));
         Msg::Changed { lesson, text, at, with }
     });
 }
 
 /// Fetches the text of a lesson and puts its run beside the one that is there.
-pub(super) fn fetch_beside(wanted: &Wanted, link: html::Scope<App>, id: Rc<str>) {
-    fetch(wanted, link, id, |id, text| match text {
+pub(super) fn fetch_beside(wanted: &Wanted, on: &Callback<Msg>, id: Rc<str>) {
+    fetch(wanted, on, id, |id, text| match text {
         Some(text) => Msg::Beside(Against::Lesson(id), text),
         None => Msg::Notice(Notice::NoLesson(id)),
     });
@@ -70,15 +69,15 @@ pub(super) fn fetch_beside(wanted: &Wanted, link: html::Scope<App>, id: Rc<str>)
 /// for meanwhile.
 fn fetch(
     wanted: &Wanted,
-    link: html::Scope<App>,
+    on: &Callback<Msg>,
     id: Rc<str>,
     message: impl FnOnce(Rc<str>, Option<Rc<str>>) -> Msg + 'static,
 ) {
-    let still = wanted.ask();
+    let (still, on) = (wanted.ask(), on.clone());
     yew::platform::spawn_local(async move {
         let text = lesson_text(&id).await;
         if still() {
-            link.send_message(message(id, text.map(Rc::from)));
+            on.emit(message(id, text.map(Rc::from)));
         }
     });
 }

@@ -11,7 +11,6 @@ use lockstep_core::ids::{
 };
 use lockstep_core::view::Subject;
 use web_sys::Storage;
-use yew::html;
 
 use super::given::Given;
 use super::link::{Entry, Link};
@@ -65,7 +64,7 @@ pub(super) struct Keeps {
 
 impl App {
     /// Keeps what people gave and chose, and lets the address follow where they stand.
-    pub(super) fn keep(&mut self, link: &html::Scope<Self>) {
+    pub(super) fn keep(&mut self) {
         let (given, scenario) = (Rc::clone(&self.play.given), &self.play.scenario);
         let kept = Kept { given, tab: self.state.tab, selection: self.state.selection };
         let of = Rc::as_ptr(scenario) as usize;
@@ -80,8 +79,13 @@ impl App {
         let place = stands.then(|| (self.play.run, generation, self.play.now()));
         if self.keeps.place != place {
             self.keeps.place = place;
-            let link = link.clone();
-            let stood = move || link.send_message(Msg::Stood);
+            let (on, address) = (self.on.clone(), Link::written());
+            // The browser changes the address first and tells of it later: another one is about to be opened.
+            let stood = move || {
+                if Link::written() == address {
+                    on.emit(Msg::Stood);
+                }
+            };
             self.keeps.follows = place.map(|_| Timeout::new(STANDS_MS, stood));
         }
     }

@@ -11,7 +11,7 @@ use crate::ui::icon::logo;
 use crate::ui::keys::Keys;
 use crate::ui::notice::notice;
 use crate::ui::stage::Stage;
-use crate::ui::token::patterns;
+use crate::ui::token::Patterns;
 
 /// Until when only the stage is there.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -33,7 +33,7 @@ impl App {
         html! {
             <ContextProvider<Locale> context={frame.locale}>
             <ContextProvider<Painter> context={self.painter.clone()}>
-                { patterns() }
+                <Patterns />
                 <div class={shell(frame)}>
                     <header key="header-first" class="header"><span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span></header>
                     <main key="stage" class="stage-region" id="stage" tabindex="-1">

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use lockstep_core::guarantee::Breach;
 use lockstep_core::view::compare::Side;
-use yew::prelude::*;
 
 use super::beside::Beside;
 use super::fetch::{fetch_beside, fetch_lesson};
@@ -17,27 +16,27 @@ use super::App;
 
 impl App {
     /// Puts beside the run what a link asks for.
-    pub(super) fn with(&mut self, link: &html::Scope<Self>, with: Option<With>) {
+    pub(super) fn with(&mut self, with: Option<With>) {
         match with {
-            Some(With::Run(against)) => self.compare(link, against),
+            Some(With::Run(against)) => self.compare(against),
             Some(With::Damaged) => self.state.notice = Some(Notice::DamagedComparison),
             None => {}
         }
     }
 
     /// Puts another run beside this one.
-    pub(super) fn compare(&mut self, link: &html::Scope<Self>, against: Against) {
+    pub(super) fn compare(&mut self, against: Against) {
         let play = &mut self.play;
         let beside = match against {
             Against::Lesson(id) => {
                 let own = Rc::clone(&play.scenario.id);
                 if own.strip_suffix("-repaired") != Some(&*id) {
-                    return fetch_beside(&self.wanted, link.clone(), id);
+                    return fetch_beside(&self.wanted, &self.on, id);
                 }
                 // What breaks comes first, from whichever side one asks.
                 let at = Start::Instant(play.now());
                 let with = With::Run(Against::Lesson(own));
-                return fetch_lesson(&self.wanted, link.clone(), id, Some(at), Some(with));
+                return fetch_lesson(&self.wanted, &self.on, id, Some(at), Some(with));
             }
             Against::Variant(variant) => Beside::vary(play, variant),
             Against::Text(text) => Beside::open(play, Against::Text(Rc::clone(&text)), &text),
@@ -119,7 +118,7 @@ impl App {
     }
 
     /// What is meant for the second run.
-    pub(super) fn in_second(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+    pub(super) fn in_second(&mut self, msg: Msg) -> bool {
         let Some(beside) = &mut self.beside else { return false };
         match msg {
             Msg::Select(subject) => {
@@ -143,7 +142,7 @@ impl App {
             Msg::RunText(text) => {
                 // The way back leads to the text before.
                 Link::again();
-                self.compare(ctx.link(), Against::Text(text));
+                self.compare(Against::Text(text));
             }
             Msg::SeekEvent(event) => self.play.seek_event(Side::Second, event),
             Msg::Do(commands) => self.do_by_hand(Side::Second, &commands),
@@ -152,7 +151,7 @@ impl App {
             Msg::Hands(hands) => {
                 self.hands(hands.map(|hands| Hands { side: Side::Second, ..hands }))
             }
-            msg => return self.act(ctx, msg),
+            msg => return self.act(msg),
         }
         true
     }

@@ -128,6 +128,12 @@ impl Draw {
         self.0.push(tag("circle", key.into(), KEYS, values, Vec::new()));
     }
 
+    /// A path with a line of its own width.
+    pub fn stroke(&mut self, key: &'static str, class: &'static str, d: String, width: f64) {
+        let values = vec![Some(class.into()), Some(d.into()), Some(num(width).into())];
+        self.0.push(tag("path", key.into(), &["class", "d", "stroke-width"], values, Vec::new()));
+    }
+
     /// A band along a path that fills from the first to the second instant, or drains; a part of it
     /// without.
     pub fn band(
@@ -138,8 +144,14 @@ impl Draw {
         width: f64,
         (span, drains): (Option<(Ms, Ms)>, bool),
     ) {
-        const KEYS: &[&str] =
-            &["class", "d", "style", "pathLength", "stroke-dasharray", paint::Timed::ATTRIBUTE];
+        const KEYS: &[&str] = &[
+            "class",
+            "d",
+            "stroke-width",
+            "pathLength",
+            "stroke-dasharray",
+            paint::Timed::ATTRIBUTE,
+        ];
         let timed = span.map(|(from_ms, until_ms)| match drains {
             true => paint::Timed::Drains { from_ms, until_ms },
             false => paint::Timed::Fills { from_ms, until_ms },
@@ -147,7 +159,7 @@ impl Draw {
         let values = vec![
             Some(class.into()),
             Some(d.into()),
-            Some(format!("stroke-width:{}", num(width)).into()),
+            Some(num(width).into()),
             Some("100".into()),
             span.is_none().then_some("60 200".into()),
             timed.map(|timed| timed.value().into()),
@@ -163,7 +175,7 @@ impl Draw {
         at: (f64, f64),
         text: impl Into<Cow<'static, str>>,
     ) {
-        let content = VNode::from(AttrValue::from(text.into().into_owned()));
+        let content = VNode::from(AttrValue::from(text.into()));
         self.add_text(key, class.into(), at, vec![content]);
     }
 

@@ -214,7 +214,7 @@ fn inside(draw: &mut Draw, look: &Look, whole: &Rect) {
             let scale = (height / 30.0).max(0.75);
             let (band, inset) = (3.2 * scale, 2.6 * scale);
             let d = ring_path(whole, inset + band / 2.0);
-            draw.band("track", "band-track", d.clone(), band, (Some((0, 0)), false));
+            draw.stroke("track", "band-track", d.clone(), band);
             draw.band("band", "band", d, band, (span, drains));
         }
         TokenState::Blocked => {
@@ -295,7 +295,8 @@ fn token_html(look: &Look) -> Html {
 }
 
 /// The patterns that tokens and lanes refer to; once in the page.
-pub fn patterns() -> Html {
+#[component]
+pub fn Patterns() -> Html {
     const HUES: [u8; 9] = [0, 1, 2, 3, 4, 5, 6, 7, u8::MAX];
     html! {
         <svg class="patterns" width="0" height="0" aria-hidden="true" focusable="false">

@@ -92,3 +92,18 @@ test('guarantees that were judged ahead of what is read are not kept for the beg
   await page.locator('.locale-button').click();
   await expect(page.locator('.verdict-menu')).not.toContainText('billing');
 });
+
+test('a link to another instant is not written over by the instant at which people stood', async ({ page }) => {
+  await openLesson(page, POISON, 4_900);
+  await page.evaluate(async (id) => {
+    const [later, timers] = [window.setTimeout, []];
+    window.setTimeout = (call, ms) => (ms === 400 ? -timers.push(call) : later(call, ms));
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowLeft', bubbles: true }));
+    while (timers.length === 0) await new Promise(requestAnimationFrame);
+    window.setTimeout = later;
+    // The wait is over after the address has changed, and before the page hears of that.
+    location.hash = `s=${id}&t=9000`;
+    timers[0]();
+  }, POISON);
+  await until(page, (now) => now.time === 9_000);
+});
