@@ -14,6 +14,8 @@ use crate::world::World;
 pub const SNAPSHOT_INTERVAL: u32 = 512;
 /// Most snapshots kept; beyond it every other one goes and the distance doubles.
 pub const MAX_SNAPSHOTS: usize = 256;
+/// How many events before a step back a snapshot is kept for the next steps.
+const FOOTHOLD_EVENTS: u32 = 64;
 /// Most events of a run.
 pub const MAX_EVENTS: u32 = 4_000_000;
 
@@ -40,6 +42,8 @@ pub struct Session {
     watch: Watch,
     watched: bool,
     snapshots: Vec<Rc<World>>,
+    /// Who steps back mostly does so again, and in a long run snapshots are thousands of events apart.
+    foothold: Option<Rc<World>>,
     interval: u32,
     generation: u32,
     most: u32,
@@ -77,6 +81,7 @@ impl Session {
             checks: Checks::default(),
             watch: Watch::default(),
             watched: true,
+            foothold: None,
             interval: SNAPSHOT_INTERVAL,
             generation: 0,
             most: MAX_EVENTS,
@@ -265,12 +270,23 @@ impl Session {
     pub fn seek_event(&mut self, target: u32) {
         let place = self.snapshots.partition_point(|world| world.event() <= target);
         let present = self.world.event();
-        if let Some(snapshot) = place.checked_sub(1).and_then(|i| self.snapshots.get(i)) {
+        let foothold = self.foothold.iter().filter(|world| world.event() <= target);
+        let known = foothold.chain(self.snapshots[..place].last());
+        if let Some(snapshot) = known.max_by_key(|world| world.event()) {
             if present > target || snapshot.event() > present {
                 self.world = World::clone(snapshot);
             }
         }
-        while self.world.event() < target && self.step() {}
+        let steps_back = target < present && present - target <= FOOTHOLD_EVENTS;
+        if steps_back && target - self.world.event() > 2 * FOOTHOLD_EVENTS {
+            self.run_to(target - FOOTHOLD_EVENTS);
+            self.foothold = Some(Rc::new(self.world.clone()));
+        }
+        self.run_to(target);
+    }
+
+    fn run_to(&mut self, event: u32) {
+        while self.world.event() < event && self.step() {}
     }
 
     /// Goes to the last event at or before an instant.
@@ -342,6 +358,7 @@ impl Session {
         self.facts.truncate(self.facts_until(present));
         self.events.truncate(present as usize);
         self.snapshots.retain(|world| world.event() <= present);
+        self.foothold = None;
         // Injected commands stand behind the scenario's, in the order in which they took effect.
         let scheduled = self.journal.len() - self.injected.len();
         self.injected.retain(|i| i.after_event < present);

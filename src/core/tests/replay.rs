@@ -236,3 +236,19 @@ fn commands_between_events_keep_replay_and_seeking_true() {
     let instants: Vec<_> = session.recorded_facts().iter().map(|fact| fact.at_ms).collect();
     assert!(instants.is_sorted());
 }
+
+#[test]
+fn what_steps_back_have_kept_of_a_replaced_future_is_not_come_back_to() {
+    let branch = |steps_back: bool| {
+        let (mut session, _) = live_run();
+        session.seek_event(2_500);
+        if steps_back {
+            session.back();
+        }
+        session.seek_event(2_000);
+        session.inject(Command::StopConsumer { name: "c4".into(), how: StopKind::Hang });
+        session.seek_event(2_500);
+        (session.hash(), session.world().digest())
+    };
+    assert_eq!(branch(true), branch(false));
+}

@@ -94,7 +94,7 @@ impl Verdict {
 }
 
 /// What became of all guarantees up to the present of a session, which is its last event. It looks at
-/// every message once: not for each frame of a picture.
+/// every command and queue: not for each frame of a picture.
 pub fn verdicts(session: &Session) -> Vec<Verdict> {
     verdicts_at(session, session.world().now_ms())
 }

@@ -186,16 +186,12 @@ fn routing(session: &Session) -> Option<Missing> {
             _ => {}
         }
     }
-    // Spares the look at every message.
-    if !world.producers.iter().any(|producer| matches!(producer.selector, Selector::RoundRobin)) {
-        return None;
-    }
     let unkeyed = |m: &&crate::message::Message| {
         let keyed = world.shared.names.series[m.series.index()].key.is_some();
         let selector = world.producers[m.producer.index()].selector;
         keyed && matches!(selector, Selector::RoundRobin)
     };
-    let found = world.shared.messages.iter().find(unkeyed);
+    let found = session.watch().kinds(&world.shared).find(unkeyed);
     found.map(|m| Missing::KeyedSelector(m.producer))
 }
 
@@ -205,7 +201,7 @@ fn senders(session: &Session) -> Option<Missing> {
     // By topic and message group.
     let series = world.shared.names.series.len();
     let mut senders: Vec<Option<ProducerId>> = vec![None; series * world.shared.names.topics.len()];
-    for message in world.shared.messages.iter() {
+    for message in session.watch().kinds(&world.shared) {
         if world.shared.names.series[message.series.index()].key.is_none() {
             continue;
         }

@@ -6,12 +6,16 @@ mod cached;
 mod ended;
 mod found;
 mod handling;
+mod kinds;
 mod past;
 mod state;
 mod storing;
 
+use std::cell::RefCell;
+
 use cached::InHand;
 pub use found::{Block, Breach, Duplicates, MOST_BREACHES};
+use kinds::Kinds;
 pub use past::Watched;
 use state::{entry, queue_of, OfGroup, Queue, Seen, Series, Standing, Stored, Track};
 
@@ -49,6 +53,8 @@ pub struct Watch {
     in_hand: Vec<InHand>,
     /// Consumers that ended.
     ended: Vec<ClientId>,
+    /// Brought up to date when somebody asks, so that the run itself pays nothing.
+    kinds: RefCell<Kinds>,
 }
 
 impl Watch {

@@ -3,6 +3,8 @@
 use super::{Block, Breach, Duplicates, Watch};
 use crate::guarantee::Guarantee;
 use crate::ids::{BrokerId, GroupId, MessageQueue, Ms, MsgId, TopicId};
+use crate::message::Message;
+use crate::shared::Shared;
 
 /// What was seen of the guarantees up to an event; nothing that came later.
 #[derive(Clone, Copy, Debug)]
@@ -37,6 +39,12 @@ impl<'a> Watched<'a> {
     pub fn first_duplicate(self, group: GroupId) -> Option<Breach> {
         let first = self.watch.first_duplicates.get(group.index()).copied().flatten();
         first.filter(|first| first.event <= self.event)
+    }
+
+    /// Of the messages that are alike in series, topic, producer and in being delayed, the first.
+    pub(crate) fn kinds(self, shared: &'a Shared) -> impl Iterator<Item = &'a Message> {
+        let firsts = self.watch.kinds.borrow_mut().firsts(shared);
+        firsts.into_iter().map(|msg| shared.message(msg))
     }
 
     /// Whether a command, by its place in the journal, was refused.
