@@ -91,13 +91,13 @@ fn look(path: &Path) -> Vec<String> {
         history.update(session.recorded_facts(), 1, &group_of);
         let groups = session.world().shared.names.groups.len().max(1);
         for (group, columns) in (0..groups).flat_map(|group| [(group, 8), (group, 0)]) {
-            let fit = |lanes| if lanes > MAX_LANES { 0 } else { columns };
             let journal = session.journal();
             let options = Options {
                 group,
                 topic: None,
                 journal,
-                columns: &fit,
+                columns: &|_| columns,
+                most_lanes: if columns > 0 { MAX_LANES } else { 0 },
                 opened: None,
                 history: &history,
             };

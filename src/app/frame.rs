@@ -15,6 +15,7 @@ use super::given::Given;
 use super::hands::{Done, Hands};
 use super::msg::{Notice, StepSize, StopAt, Tab, Theme};
 use super::scenario::{Changed, Scenario};
+use super::settings::is_narrow;
 use super::told::Told;
 use crate::i18n::Locale;
 
@@ -141,6 +142,11 @@ impl Frame {
     /// Whether the clock stands at a question, answered or not.
     pub fn is_at_question(&self) -> bool {
         !self.playing && self.scenario.program.asks.iter().any(|ask| ask.at_ms == self.now_ms)
+    }
+
+    /// Whether the panel is a drawer or a sheet, which is only seen while it is open.
+    pub fn has_drawer(&self) -> bool {
+        self.presenting || self.pair.is_some() || is_narrow()
     }
 
     /// The guarantee that was broken by the present event.

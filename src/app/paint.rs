@@ -52,6 +52,8 @@ struct Shared {
     stale: Cell<bool>,
     waker: RefCell<Option<Box<dyn Fn()>>>,
     rings_ms: Cell<f64>,
+    /// The tenth of a virtual second that figures show.
+    tenth: Cell<Ms>,
 }
 
 impl PartialEq for Painter {
@@ -114,8 +116,17 @@ impl Painter {
         if rings {
             self.shared.rings_ms.set(at.real_ms);
         }
+        let tenth = at.now_ms as Ms / 100;
+        let figures = self.shared.tenth.replace(tenth) != tenth || stale || !at.playing;
         for timer in self.shared.timers.borrow_mut().iter_mut() {
-            timer.paint(at.now_ms, rings);
+            let is_due = match timer.cadence {
+                Cadence::Frame => true,
+                Cadence::Rings => rings,
+                Cadence::Tenth => figures,
+            };
+            if is_due {
+                timer.paint(at.now_ms);
+            }
         }
         let mut again = false;
         for (_, paint) in self.shared.paints.borrow_mut().iter_mut() {
@@ -201,8 +212,12 @@ impl Timed<'_> {
         })
     }
 
-    fn is_ring(self) -> bool {
-        matches!(self, Self::Drains { .. } | Self::Fills { .. })
+    fn cadence(self) -> Cadence {
+        match self {
+            Self::Clock => Cadence::Frame,
+            Self::Drains { .. } | Self::Fills { .. } => Cadence::Rings,
+            Self::Left { .. } | Self::Since { .. } => Cadence::Tenth,
+        }
     }
 
     /// What it shows.
@@ -235,7 +250,16 @@ fn dash(share: f64) -> String {
     format!("{}.{} 200", halves / 2, halves % 2 * 5)
 }
 
+/// How often something is looked at while the clock runs.
+#[derive(Clone, Copy, PartialEq)]
+enum Cadence {
+    Frame,
+    Rings,
+    Tenth,
+}
+
 struct Timer {
+    cadence: Cadence,
     element: Element,
     /// The text that the element was given; another one in its place would be laid out from nothing.
     text: Option<Node>,
@@ -244,16 +268,13 @@ struct Timer {
 }
 
 impl Timer {
-    fn paint(&mut self, exact: f64, rings: bool) {
+    fn paint(&mut self, exact: f64) {
         let Some(timed) = Timed::of(&self.value) else { return };
-        if timed.is_ring() && !rings {
-            return;
-        }
         let shown = timed.shown(exact);
         if shown == self.last {
             return;
         }
-        if timed.is_ring() {
+        if self.cadence == Cadence::Rings {
             // A failure could only mean that the name is not a name.
             let _ = self.element.set_attribute("stroke-dasharray", &shown);
         } else {
@@ -287,15 +308,18 @@ fn collect(before: Vec<Timer>) -> Vec<Timer> {
     let mut list = Vec::with_capacity(before.len());
     for element in elements(&document, "[data-timed]") {
         let Some(value) = element.get_attribute(Timed::ATTRIBUTE) else { continue };
+        let Some(cadence) = Timed::of(&value).map(Timed::cadence) else { continue };
         let number = js_sys::Reflect::get(&element, &name).ok().and_then(|n| n.as_f64());
         // One that was out of the list for a while has another one's number.
         let known =
             number.and_then(|n| before.get_mut(n as usize)?.take_if(|t| t.element == element));
-        let number = JsValue::from_f64(list.len() as f64);
-        // An element takes any property.
-        let _ = js_sys::Reflect::set(&element, &name, &number);
+        let place = list.len() as f64;
+        if number != Some(place) {
+            // An element takes any property.
+            let _ = js_sys::Reflect::set(&element, &name, &place.into());
+        }
         let (text, last) = known.map(|timer| (timer.text, timer.last)).unwrap_or_default();
-        list.push(Timer { element, text, value, last });
+        list.push(Timer { cadence, element, text, value, last });
     }
     list
 }
@@ -304,5 +328,5 @@ fn collect(before: Vec<Timer>) -> Vec<Timer> {
 pub fn elements(document: &Document, selector: &str) -> impl Iterator<Item = Element> {
     let list = document.query_selector_all(selector).ok();
     let count = list.as_ref().map_or(0, web_sys::NodeList::length);
-    (0..count).filter_map(move |index| list.as_ref()?.item(index)?.dyn_into().ok())
+    (0..count).filter_map(move |index| Some(list.as_ref()?.item(index)?.unchecked_into()))
 }

@@ -17,8 +17,7 @@ use super::scenario::Scenario;
 use super::settings::Settings;
 use super::state::State;
 use super::told::Told;
-use crate::ui::stage::layout::{Layout, MAX_LANES, PHONE_WIDTH};
-use crate::ui::stage::strips;
+use crate::ui::stage::layout::{Layout, MAX_LANES};
 
 /// The frame of the present state, with that of the run beside it.
 pub(super) fn frame(
@@ -151,17 +150,15 @@ impl View<'_> {
         let brokers = session.world().brokers.len();
         let height = f64::from(self.size.1) - Layout::broker_names_h(brokers);
         let width = f64::from(self.size.0);
-        // A telephone draws every queue as a lane.
-        let strips = move |lanes| lanes > MAX_LANES && width >= PHONE_WIDTH;
-        let columns =
-            move |lanes| if strips(lanes) { 0 } else { Layout::columns(width, height, lanes) };
+        let columns = move |lanes| Layout::columns(width, height, lanes);
         let options = Options {
             group: self.group,
             topic: self.topic,
             journal: session.journal(),
             columns: &columns,
+            most_lanes: MAX_LANES,
             opened: match self.selection.filter(|subject| subject.is_in(session.world())) {
-                Some(Subject::Queue(queue)) => Some((queue, strips::OPENED_COLUMNS)),
+                Some(Subject::Queue(queue)) => Some(queue),
                 _ => None,
             },
             history: &core.history,

@@ -11,7 +11,6 @@ use yew::prelude::*;
 use crate::app::frame::Frame;
 use crate::app::hands::{Choice, Hands};
 use crate::app::msg::{Msg, StepSize, Tab};
-use crate::app::settings::is_narrow;
 use crate::i18n::keys::KeysText;
 use crate::ui::dialog::{use_cancel, use_dialog};
 use crate::ui::focus;
@@ -69,7 +68,7 @@ pub fn Keys(props: &Props) -> Html {
                     }
                     // In a room or a drawer the answers are out of sight until the panel is open.
                     let digit = matches!(event.key().as_bytes(), [b'1'..=b'9']);
-                    if digit && !frame.panel_open && (frame.presenting || is_narrow()) {
+                    if digit && !frame.panel_open && frame.has_drawer() {
                         event.prevent_default();
                         return on.emit(Msg::OpenTab(Tab::Lesson));
                     }
@@ -182,13 +181,12 @@ fn message(event: &KeyboardEvent, frame: &Rc<Frame>) -> Option<Msg> {
 
 /// Escape takes one thing back, the uppermost.
 fn escape(frame: &Frame) -> Option<Msg> {
-    let is_drawer = frame.pair.is_some() || is_narrow();
     Some(match () {
         // The browser closes what it opened.
         () if is_popover_open() || frame.hands.is_some() => return None,
         () if frame.help_open => Msg::ToggleHelp,
         () if frame.picker_open || frame.compare_open => return None,
-        () if frame.panel_open && (frame.presenting || is_drawer) => Msg::SetPanel(false),
+        () if frame.panel_open && frame.has_drawer() => Msg::SetPanel(false),
         () if frame.presenting => Msg::Present(false),
         () if frame.zoom.is_some() => Msg::Unzoom,
         () if frame.selection.is_some() || frame.told.is_some() => Msg::Select(None),

@@ -157,6 +157,7 @@ fn Drawing(props: &DrawingProps) -> Html {
                 <svg class="stage-svg is-timed" key="timed" viewBox={view_box.clone()} aria-hidden="true">
                     { timed(frame, layout, text) }
                 </svg>
+                <div key="figures" aria-hidden="true">{ strips::figures(&frame.stage, layout) }</div>
                 // Each on its own, so that the browser prepares anew only what changed: the tokens of
                 // a lane, and those that travel or show how long they take.
                 <div key="carried">{ carried(frame, &rests, &view_box) }</div>
@@ -196,7 +197,7 @@ fn ground(frame: &Rc<Frame>, layout: &Rc<Layout>, text: StageText) -> Html {
     let view = &*frame.stage;
     let mut layers = Layers::default();
     if layout.density == Density::Strips {
-        layers.add("strips", true, |draw| strips::strips(draw, view, &frame.parting, layout, text));
+        layers.add("strips", true, |draw| strips::ground(draw, view, &frame.parting, layout, text));
         layers.add("brokers", true, |draw| brokers(draw, view, layout, text));
     } else {
         layers.add("headings", !layout.narrow, |draw| headings(draw, view, layout, text));
@@ -214,11 +215,14 @@ fn ground(frame: &Rc<Frame>, layout: &Rc<Layout>, text: StageText) -> Html {
     layers.0.finish()
 }
 
-/// What stands and shows what is left of a time: locks and consumers.
+/// What stands and shows what is left of a time, or goes with it: locks, consumers, the shades of strips.
 fn timed(frame: &Frame, layout: &Layout, text: StageText) -> Html {
     let view = &*frame.stage;
     let shown = !matches!(layout.density, Density::Phone | Density::Strips);
     let mut layers = Layers::default();
+    layers.add("strips", layout.density == Density::Strips, |draw| {
+        strips::timed(draw, view, layout, text)
+    });
     layers.add("gates", shown, |draw| gates(draw, frame, layout, text));
     layers.add("consumers", shown, |draw| cards(draw, view, layout, text));
     layers.add("proxies", shown, |draw| grpc::proxies(draw, view, layout, text));

@@ -33,8 +33,7 @@ pub fn choice(view: &StageView, layout: &Layout, text: StageText, on: &Callback<
     };
     let choices: Vec<Choice> = groups.into_iter().map(choice).collect();
     let style = match layout.density {
-        // Beside the scale of the strips.
-        Density::Strips => Some("right:400px".to_owned()),
+        Density::Strips => Some(format!("max-width:{}px", num(super::strips::CHOICE_W))),
         _ if layout.narrow => None,
         _ => {
             let x = layout.cards.x + text.consumers_w();

@@ -49,7 +49,7 @@ mod shelf;
 #[cfg(target_arch = "wasm32")]
 mod slide;
 #[cfg(target_arch = "wasm32")]
-pub mod strips;
+mod strips;
 #[cfg(target_arch = "wasm32")]
 mod tokens;
 #[cfg(target_arch = "wasm32")]

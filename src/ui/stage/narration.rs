@@ -17,7 +17,6 @@ use yew::prelude::*;
 use crate::app::frame::Frame;
 use crate::app::msg::{Msg, Tab};
 use crate::app::scenario::lang;
-use crate::app::settings::is_narrow;
 use crate::i18n::panel::PanelText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::shell::Shell;
@@ -56,8 +55,7 @@ pub fn Narration(props: &Props) -> Html {
         }
     });
     // A question that nobody sees, since its tab or the panel is closed, has to be heard of.
-    let is_drawer = frame.presenting || is_narrow();
-    let closed = || frame.tab != Tab::Lesson || (!frame.panel_open && is_drawer);
+    let closed = || frame.tab != Tab::Lesson || (!frame.panel_open && frame.has_drawer());
     let question = frame.asked.filter(|_| closed());
     let waits = question.and_then(|index| frame.scenario.program.asks.get(index));
     let answer = use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::OpenTab(Tab::Lesson)));

@@ -67,7 +67,17 @@ pub fn use_concern_in_view(frame: &Rc<Frame>, layout: &Rc<Layout>, host: &NodeRe
 
 /// Brings a folded topic into view when a beat names it, and nothing that the lanes show.
 #[hook]
-pub fn use_topic_in_view(frame: &Frame, layout: &Layout, host: &NodeRef) {
+pub fn use_topic_in_view(frame: &Rc<Frame>, layout: &Rc<Layout>, host: &NodeRef) {
+    let (frame, layout, host) = (Rc::clone(frame), Rc::clone(layout), host.clone());
+    use_effect_with((Rc::as_ptr(&frame.scenario), frame.beat, frame.size), move |_| {
+        if let Some((span, host)) = named_topic(&frame, &layout).zip(host.cast::<Element>()) {
+            bring(&host, span, f64::from(host.client_height()) / 2.0);
+        }
+    });
+}
+
+/// Upper and lower edge of that topic on the screen.
+fn named_topic(frame: &Frame, layout: &Layout) -> Option<(f64, f64)> {
     let beat = frame.beat.and_then(|beat| frame.scenario.program.beats.get(beat));
     let beat = beat.filter(|_| frame.asked.is_none() && frame.selection.is_none());
     let text = beat.map_or("", |beat| beat.text.get(Lang::En));
@@ -78,11 +88,5 @@ pub fn use_topic_in_view(frame: &Frame, layout: &Layout, host: &NodeRef) {
     };
     let mut topics = frame.stage.folded.iter().zip(&layout.folded);
     let named = topics.find(|(topic, _)| names(&topic.name)).filter(|_| !of_lanes());
-    let span = named.map(|(_, rect)| (rect.y * layout.zoom, rect.bottom() * layout.zoom));
-    let host = host.clone();
-    use_effect_with((Rc::as_ptr(&frame.scenario), frame.beat, frame.size), move |_| {
-        if let Some((span, host)) = span.zip(host.cast::<Element>()) {
-            bring(&host, span, f64::from(host.client_height()) / 2.0);
-        }
-    });
+    named.map(|(_, rect)| (rect.y * layout.zoom, rect.bottom() * layout.zoom))
 }

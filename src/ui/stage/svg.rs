@@ -5,6 +5,8 @@ use lockstep_core::ids::{
 };
 use lockstep_core::view::Subject;
 
+use super::layout::Rect;
+
 /// A number with at most two decimals. Whole numbers do the work: the formatting of floats would
 /// be a large part of the program.
 pub fn num(value: f64) -> String {
@@ -116,6 +118,14 @@ impl Path {
     pub fn fall(self, from_y: f64, from_x: f64, x: f64, y: f64) -> Self {
         let middle = (from_y + y) / 2.0;
         self.put('C', &[from_x, middle, x, middle, x, y])
+    }
+
+    /// A rectangle to be filled; nothing for one without width.
+    pub fn rect(self, Rect { x, y, w, h }: Rect) -> Self {
+        match w > 0.0 {
+            true => self.m(x, y).dh(w).dv(h).dh(-w),
+            false => self,
+        }
     }
 
     /// Ends it.

@@ -19,12 +19,13 @@ use crate::ui::icon::{broken_mark, icon, Icon};
 use crate::ui::menu::{Choice, Select};
 use crate::ui::stage::svg::subject_id;
 
-use super::geometry::{label_px, span_text, tick_text, Px, View, PITCH};
+use super::geometry::{span_text, Px, View, PITCH};
 use super::map::map;
 use super::marks::{marks, row_timers};
 use super::pair::{self, PairRow};
 use super::row::{Row, Sheet};
 use super::rows::{Arrangement, Projection};
+use super::ruler::{Lines, Ruler};
 use super::{paint, pointer, size, SharedView};
 
 /// What the browser remembers the arrangement under.
@@ -101,7 +102,7 @@ pub fn Timeline(props: &Props) -> Html {
             <div class="tl-area">
                 { zoom(window.span_ms as Ms, texts, &hands.zoom) }
                 <div class="tl-ruler" aria-hidden="true" onpointerdown={hands.down.clone()}>
-                    { ruler(&sheet, &window, pair::parting_x(frame, &sheet)) }
+                    <Ruler {sheet} parting_x={pair::parting_x(frame, &sheet)} />
                 </div>
                 <div class="tl-body" ref={body} {onscroll} ondblclick={hands.twice.clone()} oncontextmenu={hands.menu.clone()}>
                     <div class="tl-labels" style={format!("{height};padding-top:{top}px")}>
@@ -116,7 +117,7 @@ pub fn Timeline(props: &Props) -> Html {
                         onpointerover={hands.over.clone()} onpointerleave={hands.leave.clone()} onkeydown={hands.key.clone()}
                         onfocus={hands.focus.clone()} onblur={hands.blur.clone()}>
                         <div key="past" class="tl-sheet">
-                            { lines(&sheet, &window) }
+                            <Lines key="lines" {sheet} />
                             <div key="rows" class="tl-rows" style={format!("top:{top}px")}>
                                 { for rows.iter().map(|row| html! {
                                     <Row key={key(row)} side={row.side} named={row.named.clone()} view={sheet} marked={row.marked} />
@@ -125,7 +126,7 @@ pub fn Timeline(props: &Props) -> Html {
                         </div>
                         <div key="cover" class="tl-cover">
                             <div class="tl-sheet tl-future">
-                                { lines(&sheet, &window) }
+                                <Lines key="lines" {sheet} />
                                 <div key="timers" class="tl-timers">{ row_timers(&timers, &sheet) }</div>
                             </div>
                         </div>
@@ -251,38 +252,6 @@ fn steady(frame: &Frame) -> Ms {
         frame.now_ms / 1_000 * 1_000
     } else {
         frame.now_ms
-    }
-}
-
-/// Half of the sign of the parting, with room beside it, in px.
-const PARTING_PX: f64 = 12.0;
-
-/// The labels of the ruler, without those that the sign of the parting would lie on.
-fn ruler(sheet: &Sheet, view: &View, parting_x: Option<f64>) -> Html {
-    let step_ms = view.tick_ms();
-    let is_free = |at_ms: &Ms| {
-        let half = PARTING_PX + label_px(&tick_text(*at_ms, step_ms)) / 2.0;
-        parting_x.is_none_or(|x| (sheet.x(*at_ms) - x).abs() >= half)
-    };
-    html! {
-        <div class="tl-sheet">
-            { for view.ticks().filter(is_free).map(|at_ms| html! {
-                <span key={at_ms} class="tl-tick" data-x={format!("{} {}", Px(sheet.x(at_ms)), Px(label_px(&tick_text(at_ms, step_ms)) / 2.0))} style={format!("left:{}px", Px(sheet.x(at_ms)))}>
-                    { tick_text(at_ms, step_ms) }
-                </span>
-            }) }
-        </div>
-    }
-}
-
-/// The lines of the ruler, through all rows.
-fn lines(sheet: &Sheet, view: &View) -> Html {
-    html! {
-        <div key="lines" class="tl-lines">
-            { for view.ticks().map(|at_ms| html! {
-                <i key={at_ms} style={format!("left:{}px", Px(sheet.x(at_ms)))}></i>
-            }) }
-        </div>
     }
 }
 

@@ -35,6 +35,8 @@ pub struct View {
     pub base_ms: f64,
     /// Whether the window goes with the playhead.
     pub follows: bool,
+    /// From which share of the width on it does so now.
+    pub follows_at: f64,
     /// The playhead, as painted last.
     pub playhead_ms: f64,
     /// How far the rows are scrolled, in pixels.
@@ -52,6 +54,7 @@ impl Default for View {
             width_px: 955.0,
             base_ms: 0.0,
             follows: true,
+            follows_at: FOLLOW_AT,
             playhead_ms: 0.0,
             top_px: 0.0,
             height_px: 160.0,
@@ -93,20 +96,26 @@ impl View {
         (self.base_ms as Ms, (self.base_ms + 2.0 * self.span_ms) as Ms)
     }
 
-    /// The instant at a share of the width.
-    pub fn at_share(&self, share: f64) -> Ms {
-        (self.from_ms + share * self.span_ms).round().max(0.0) as Ms
+    /// Puts the playhead at a share of the width, and gives its instant. The window stays under the pointer.
+    pub fn point_at(&mut self, share: f64) -> Ms {
+        self.playhead_ms = (self.from_ms + share * self.span_ms).round().max(self.from_ms.ceil());
+        self.follows_at = ((self.playhead_ms - self.from_ms) / self.span_ms).max(FOLLOW_AT);
+        self.follows = true;
+        self.playhead_ms as Ms
     }
 
     /// Goes with the playhead if it should; true when a new sheet is needed.
     pub fn follow(&mut self, now_ms: f64) -> bool {
+        // What it was held back by a pointer it makes up for as the playhead goes on.
+        let gone = (now_ms - self.playhead_ms).abs() / self.span_ms;
+        self.follows_at = (self.follows_at - gone).max(FOLLOW_AT);
         self.playhead_ms = now_ms;
         let share = (now_ms - self.from_ms) / self.span_ms;
         if !self.follows {
             self.follows = (0.0..=FOLLOW_AT).contains(&share);
-        } else if share > FOLLOW_AT {
+        } else if share > self.follows_at {
             // A little beyond the mark is drift of the clock; far beyond it was a jump.
-            self.from_ms = now_ms - FOLLOW_AT * self.span_ms;
+            self.from_ms = now_ms - self.follows_at * self.span_ms;
         } else if share < 0.0 {
             self.from_ms = (now_ms - 0.2 * self.span_ms).max(0.0);
         }
@@ -320,6 +329,20 @@ mod tests {
         assert_eq!(view.from_ms, from_ms);
         view.follow(from_ms + 1_000.0);
         assert!(view.follows);
+    }
+
+    #[test]
+    fn the_window_stays_under_a_pointer_and_catches_up_without_a_jump() {
+        let mut view = View::default();
+        for share in [0.7, 0.9, 1.0, 0.95] {
+            let at_ms = view.point_at(share);
+            view.follow(at_ms as f64);
+            assert_eq!(view.from_ms, 0.0, "{share}");
+        }
+        view.follow(15_216.0);
+        assert_eq!(view.from_ms.round(), 32.0);
+        view.follow(20_000.0);
+        assert_eq!(view.from_ms.round(), 7_200.0);
     }
 
     #[test]

@@ -20,6 +20,8 @@ mod row;
 #[cfg(target_arch = "wasm32")]
 mod rows;
 #[cfg(target_arch = "wasm32")]
+mod ruler;
+#[cfg(target_arch = "wasm32")]
 mod size;
 
 #[cfg(target_arch = "wasm32")]

@@ -184,7 +184,7 @@ impl Hands {
 
     fn seek(&self, client_x: i32) {
         if let Some(share) = self.share(client_x) {
-            let at_ms = self.view.borrow().at_share(share);
+            let at_ms = self.view.borrow_mut().point_at(share);
             self.on.emit(Msg::Scrub(at_ms));
         }
     }

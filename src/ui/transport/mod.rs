@@ -16,6 +16,7 @@ use crate::i18n::timeline::TransportText;
 use crate::i18n::{clock, number};
 use crate::ui::icon::{icon, Icon};
 use crate::ui::menu::{Choice, Select};
+use crate::ui::stage::layout::PHONE_WIDTH;
 
 /// Properties of [`Transport`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -32,7 +33,8 @@ pub fn Transport(props: &Props) -> Html {
     let Props { frame, on } = props;
     let texts = TransportText(frame.locale);
     let until_ms = frame.until_ms;
-    let slider = use_slider(until_ms);
+    let slider =
+        use_slider(until_ms, f64::from(frame.size.0) < PHONE_WIDTH || frame.pair.is_some());
     let oninput = use_callback(on.clone(), |event: InputEvent, on| {
         if let Ok(at_ms) = event.target_unchecked_into::<HtmlInputElement>().value().parse() {
             on.emit(Msg::Scrub(at_ms));
@@ -61,19 +63,21 @@ fn room(now_ms: Ms) -> String {
     clock(now_ms).replace(|c: char| c.is_ascii_digit(), "0")
 }
 
-/// The whole run as a slider, where there is no room for a timeline. The animation frame moves it.
+/// The whole run as a slider, where there is no room for a timeline. The animation frame moves it
+/// where it may be `shown`.
 #[hook]
-fn use_slider(until_ms: Ms) -> NodeRef {
+fn use_slider(until_ms: Ms, shown: bool) -> NodeRef {
     let node = use_node_ref();
     let painter = use_painter();
     let slider = node.clone();
-    use_effect_with(until_ms, move |until_ms| {
-        let until_ms = (*until_ms).max(1) as f64;
+    use_effect_with((until_ms, shown), move |_| {
+        let until_ms = until_ms.max(1) as f64;
         let mut written = -1;
         let handle = painter.add(move |at| {
             let thousandths = (at.now_ms / until_ms * 1_000.0).round().clamp(0.0, 1_000.0) as i32;
-            if let Some(slider) =
-                slider.cast::<HtmlInputElement>().filter(|_| written != thousandths)
+            if let Some(slider) = (shown && written != thousandths)
+                .then(|| slider.cast::<HtmlInputElement>())
+                .flatten()
             {
                 written = thousandths;
                 slider.set_value(&at.now_ms.round().to_string());

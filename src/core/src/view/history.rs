@@ -28,11 +28,11 @@ pub fn step(waiting: i64) -> usize {
     STEPS.partition_point(|from| *from <= waiting).saturating_sub(1)
 }
 
-/// Next offset of a group and its samples: instant and what waited from then on.
+/// Next offset of a group and its samples: instant and the step of what waited from then on.
 #[derive(Clone, Debug, Default)]
 struct Track {
     next: i64,
-    samples: Vec<(Ms, i64)>,
+    samples: Vec<(Ms, usize)>,
 }
 
 /// The past of a run, as the stage needs it.
@@ -42,12 +42,36 @@ pub struct History {
     generation: u32,
     failing: Table<(MessageQueue, MsgId), Ms>,
     ended: Table<ClientId, Ms>,
-    max: Table<MessageQueue, i64>,
-    tracks: Table<(GroupId, MessageQueue), Track>,
-    delivered: Table<(GroupId, MessageQueue), Firsts>,
+    queues: Table<MessageQueue, Queue>,
     dead: Table<(GroupId, MsgId), Ms>,
     failed: Table<ProducerId, Vec<Ms>>,
     refused: Table<ProducerId, Vec<Ms>>,
+}
+
+/// The past of a queue.
+#[derive(Clone, Debug, Default)]
+struct Queue {
+    max: i64,
+    /// As a group finds it that has not read it yet: everything waits.
+    unread: Track,
+    tracks: Table<GroupId, Option<Track>>,
+    delivered: Table<GroupId, Firsts>,
+}
+
+impl Queue {
+    fn stored(&mut self, at_ms: Ms, offset: u32) {
+        self.max = i64::from(offset) + 1;
+        // Where a broker lost the end of a queue, offsets are given out anew.
+        for (_, Firsts(firsts)) in &mut self.delivered.0 {
+            if let Some(first) = firsts.get_mut(offset as usize) {
+                *first = Ms::MAX;
+            }
+        }
+        let read = self.tracks.0.iter_mut().flat_map(|(_, track)| track);
+        for track in read.chain([&mut self.unread]) {
+            track.sample(at_ms, self.max);
+        }
+    }
 }
 
 /// By offset, the instant of the first delivery; [`Ms::MAX`] where there was none.
@@ -103,19 +127,12 @@ impl History {
     fn observe(&mut self, record: &FactRecord, group_of: &dyn Fn(ClientId) -> Option<GroupId>) {
         match record.fact {
             Fact::MessageStored { queue, offset, .. } => {
-                let max = i64::from(offset) + 1;
-                *self.max.entry(queue) = max;
-                // Where a broker lost the end of a queue, offsets are given out anew.
-                for ((_, q), Firsts(firsts)) in &mut self.delivered.0 {
-                    if let Some(first) = firsts.get_mut(offset as usize).filter(|_| *q == queue) {
-                        *first = Ms::MAX;
-                    }
-                }
-                for ((_, q), track) in &mut self.tracks.0 {
-                    if *q == queue {
-                        track.sample(record.at_ms, max);
-                    }
-                }
+                self.queues.entry(queue).stored(record.at_ms, offset);
+            }
+            Fact::MessageDeleted { queue, offset, .. } => {
+                let of = self.queues.entry(queue);
+                of.unread.next = i64::from(offset) + 1;
+                of.unread.sample(record.at_ms, of.max);
             }
             Fact::QueueAdded { client, queue, offset } => {
                 self.consumed(record.at_ms, group_of(client), queue, i64::from(offset), true);
@@ -173,7 +190,7 @@ impl History {
 
     fn given(&mut self, at_ms: Ms, group: Option<GroupId>, queue: MessageQueue, offset: u32) {
         let Some(group) = group else { return };
-        let Firsts(firsts) = self.delivered.entry((group, queue));
+        let Firsts(firsts) = self.queues.entry(queue).delivered.entry(group);
         let place = offset as usize;
         if firsts.len() <= place {
             firsts.resize(place + 1, Ms::MAX);
@@ -188,7 +205,7 @@ impl History {
         (queue, offset): (MessageQueue, i64),
         now_ms: Ms,
     ) -> bool {
-        let firsts = self.delivered.get((group, queue));
+        let firsts = self.queues.get(queue).and_then(|of| of.delivered.get(group));
         let first = firsts.zip(usize::try_from(offset).ok()).and_then(|(f, at)| f.0.get(at));
         first.is_some_and(|first_ms| *first_ms <= now_ms)
     }
@@ -219,25 +236,31 @@ impl History {
         again: bool,
     ) {
         let Some(group) = group else { return };
-        let max = self.max.get(queue).copied().unwrap_or(0);
-        let track = self.tracks.entry((group, queue));
+        let of = self.queues.entry(queue);
+        let track = of.tracks.entry(group).get_or_insert_with(|| of.unread.clone());
         track.next = if again { next } else { track.next.max(next) };
-        track.sample(at_ms, max);
+        track.sample(at_ms, of.max);
     }
 
-    /// Stretches of equal darkness between two instants, the darkest of each sample.
-    pub fn runs(&self, group: GroupId, queue: MessageQueue, from_ms: Ms, until_ms: Ms) -> Vec<Run> {
-        let Some(track) = self.tracks.get((group, queue)) else { return Vec::new() };
+    /// Stretches of equal darkness between two instants, for a consumer group or where there is none.
+    pub fn runs(
+        &self,
+        group: Option<GroupId>,
+        queue: MessageQueue,
+        from_ms: Ms,
+        until_ms: Ms,
+    ) -> Vec<Run> {
+        let Some(of) = self.queues.get(queue) else { return Vec::new() };
+        let track = group.and_then(|group| of.tracks.get(group)?.as_ref()).unwrap_or(&of.unread);
         let first = track.samples.partition_point(|(at, _)| *at <= from_ms).saturating_sub(1);
         let samples = track.samples.get(first..).unwrap_or_default();
         let mut runs: Vec<Run> = Vec::new();
-        for (i, (at_ms, waiting)) in samples.iter().enumerate() {
+        for (i, &(at_ms, step)) in samples.iter().take_while(|(at, _)| *at < until_ms).enumerate() {
             let end = samples.get(i + 1).map_or(until_ms, |(at, _)| *at).min(until_ms);
-            let begin = (*at_ms).max(from_ms);
+            let begin = at_ms.max(from_ms);
             if begin >= end {
                 continue;
             }
-            let step = step(*waiting);
             match runs.last_mut() {
                 Some(last) if last.step == step && last.until_ms == begin => last.until_ms = end,
                 _ => runs.push(Run { from_ms: begin, until_ms: end, step }),
@@ -250,7 +273,7 @@ impl History {
 
 impl Track {
     fn sample(&mut self, at_ms: Ms, max: i64) {
-        let waiting = (max - self.next).max(0);
+        let waiting = step(max - self.next);
         match self.samples.last_mut() {
             Some((at, last)) if *at / SAMPLE_MS == at_ms / SAMPLE_MS => *last = waiting,
             Some((_, last)) if *last == waiting => {}
@@ -297,14 +320,16 @@ mod tests {
         facts.push(ack(9_000, 59));
         let mut history = History::default();
         history.update(&facts, 1, &|_| Some(GroupId(0)));
-        let runs = history.runs(GroupId(0), QUEUE, 0, 20_000);
+        let runs = history.runs(Some(GroupId(0)), QUEUE, 0, 20_000);
         let steps: Vec<usize> = runs.iter().map(|run| run.step).collect();
         assert_eq!(steps, [1, 2]);
         assert_eq!(runs.last().map(|run| run.until_ms), Some(9_000));
-        assert!(history.runs(GroupId(1), QUEUE, 0, 20_000).is_empty());
+        // For a group that never read it, all of it still waits.
+        let unread = history.runs(Some(GroupId(1)), QUEUE, 0, 20_000);
+        assert_eq!(unread.last().map(|run| (run.step, run.until_ms)), Some((2, 20_000)));
         // Another generation knows nothing of it.
         history.update(&[], 2, &|_| None);
-        assert!(history.runs(GroupId(0), QUEUE, 0, 20_000).is_empty());
+        assert!(history.runs(Some(GroupId(0)), QUEUE, 0, 20_000).is_empty());
     }
 
     #[test]

@@ -239,12 +239,13 @@ impl Layout {
     }
 
     /// How many slots fit into a lane of a stage with so many lanes, the place of the next record
-    /// included.
+    /// included; of strips, into the one that is opened.
     pub fn columns(width: f64, height: f64, lanes: usize) -> usize {
         let zoom = zoom(lanes, width, height);
         let (width, height) = ((width / zoom).floor(), (height / zoom).floor());
         let (room, style) = match density(lanes, width, height) {
             Density::Phone => (width - 24.0, PHONE),
+            Density::Strips => (strips::opened_w(lanes, width) - 4.0, FULL),
             density => {
                 let plan = Plan::of(width);
                 let style = style_of(density, plan.narrow);
@@ -292,10 +293,10 @@ fn density(lanes: usize, width: f64, height: f64) -> Density {
     // What lies below the lanes may scroll out of sight; the lanes themselves should not.
     let fit = ((height - TOP + 8.0) / FULL.pitch) as usize;
     let with_shelf = ((height - TOP - 180.0) / FULL.pitch) as usize;
-    if width < PHONE_WIDTH {
-        Density::Phone
-    } else if lanes > MAX_LANES {
+    if lanes > MAX_LANES {
         Density::Strips
+    } else if width < PHONE_WIDTH {
+        Density::Phone
     } else if lanes <= with_shelf.max(fit.min(MAX_FULL)) {
         Density::Full
     } else {
@@ -406,7 +407,7 @@ fn lane_ys(
 /// The bars of proxies: between the ports and the lanes, between the gates and the consumers.
 fn proxies(view: &StageView, plan: &Plan, lanes_end: f64, cards_end: f64) -> [Option<Rect>; 2] {
     let bar = |x: f64, end: f64| Rect { x, y: plan.top, w: PROXY_W, h: end - plan.top };
-    let sends = view.proxies.iter().any(|proxy| proxy.sends) && plan.port_texts;
+    let sends = view.proxies.iter().any(|proxy| proxy.sends) && !plan.narrow;
     let receives = view.proxies.iter().any(|proxy| proxy.receives);
     let left = sends.then(|| bar(plan.lane_x - 17.0, lanes_end));
     let before = if plan.narrow { 3.0 } else { 16.0 };

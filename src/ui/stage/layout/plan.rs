@@ -40,8 +40,15 @@ impl Plan {
         }
         let wide = width >= 1_040.0;
         let producer_w = if wide { 120.0 } else { 72.0 };
-        let port_x = GUTTER + producer_w + if wide { 48.0 } else { 36.0 };
-        let port_texts = width >= 940.0;
+        // Keys and hashes come where the lanes keep the eight slots that lessons count on.
+        let port_texts = width >= 960.0;
+        let (to_ports, to_lanes) = match width {
+            _ if wide => (48.0, 50.0),
+            978.0.. => (36.0, 50.0),
+            _ if port_texts => (26.0, 42.0),
+            _ => (36.0, 40.0),
+        };
+        let port_x = GUTTER + producer_w + to_ports;
         let port_exit = port_x + if port_texts { 134.0 } else { 36.0 };
         let card_x = width - GUTTER - 180.0;
         Self {
@@ -50,7 +57,7 @@ impl Plan {
             port_x,
             port_texts,
             port_exit,
-            lane_x: port_exit + if port_texts { 50.0 } else { 40.0 },
+            lane_x: port_exit + to_lanes,
             lane_right: card_x - 80.0,
             gate_x: card_x - 40.0,
             card_x,

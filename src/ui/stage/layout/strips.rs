@@ -2,7 +2,7 @@
 
 use lockstep_core::view::stage::StageView;
 
-use super::{Density, Layout, Rect, Side, BROKER_H, FULL, GUTTER};
+use super::{Density, Layout, Rect, Side, BROKER_H, FULL, GUTTER, PHONE_WIDTH};
 
 /// Upper edge of the first strip.
 pub const FIRST_STRIP_Y: f64 = 77.0;
@@ -23,20 +23,34 @@ pub struct StripColumn {
     pub x: f64,
     /// The strips, one for each lane.
     pub strips: Vec<Rect>,
+    /// From one strip to the next, where nothing stands between them.
+    pub pitch: f64,
     /// What the numbers of stored messages take behind the strips; 0 where there is no room for them.
     pub stored_w: f64,
+}
+
+/// How many columns so many strips have in a stage, and how wide each is.
+fn columns(count: usize, width: f64) -> (usize, f64) {
+    let columns = if count > ROWS / 2 && width >= 840.0 { 2 } else { 1 };
+    (columns, (width - 2.0 * GUTTER - 12.0 * (columns as f64 - 1.0)) / columns as f64)
+}
+
+/// Width of the one of so many strips that is opened as a lane.
+pub(super) fn opened_w(count: usize, width: f64) -> f64 {
+    (columns(count, width).1 - 12.0).min(500.0)
 }
 
 /// The layout with strips. `lanes` holds the opened lane's rectangle at its place, and the strips'
 /// own rectangles otherwise.
 pub(super) fn layout(view: &StageView, width: f64, height: f64) -> Layout {
     let count = view.lanes.len();
-    let columns = if count > ROWS / 2 && width >= 840.0 { 2 } else { 1 };
+    let (columns, column_w) = columns(count, width);
     let rows = count.div_ceil(columns).max(1);
     let named = view.brokers.len() > 1;
     let names_h = Layout::broker_names_h(view.brokers.len());
-    let pitch = ((height - FIRST_STRIP_Y - 8.0 - names_h) / rows as f64).clamp(15.0, 48.0).floor();
-    let column_w = (width - 2.0 * GUTTER - 12.0 * (columns as f64 - 1.0)) / columns as f64;
+    // A finger has to hit a strip.
+    let least = if width < PHONE_WIDTH { 24.0 } else { 15.0 };
+    let pitch = ((height - FIRST_STRIP_Y - 8.0 - names_h) / rows as f64).clamp(least, 48.0).floor();
     let stored_w = if column_w >= STORED_FROM_W { STORED_W } else { 0.0 };
     let mut lanes = Vec::with_capacity(count);
     let (mut strips, mut broker_names) = (Vec::new(), Vec::new());
@@ -44,7 +58,7 @@ pub(super) fn layout(view: &StageView, width: f64, height: f64) -> Layout {
     for c in 0..columns {
         let x = GUTTER + (column_w + 12.0) * c as f64;
         let mut y = FIRST_STRIP_Y;
-        let mut column = StripColumn { first: c * rows, x, strips: Vec::new(), stored_w };
+        let mut column = StripColumn { first: c * rows, x, strips: Vec::new(), pitch, stored_w };
         for (index, lane) in view.lanes.iter().enumerate().skip(c * rows).take(rows) {
             if named && view.brokers.iter().any(|broker| broker.first_lane == index) {
                 broker_names.push((x, y + 15.0));
@@ -57,12 +71,7 @@ pub(super) fn layout(view: &StageView, width: f64, height: f64) -> Layout {
             if lane.slots.is_empty() {
                 lanes.push(strip);
             } else {
-                lanes.push(Rect {
-                    x: x + 8.0,
-                    y: y + 8.0,
-                    w: (column_w - 12.0).min(500.0),
-                    h: FULL.h,
-                });
+                lanes.push(Rect { x: x + 8.0, y: y + 8.0, w: opened_w(count, width), h: FULL.h });
                 y += OPENED_H;
             }
         }

@@ -61,9 +61,16 @@ fn projected(text: &str, group: usize) -> StageView {
     session.run_until(6_000);
     let history = History::default();
     let journal = session.journal();
-    let columns = |lanes| if lanes > MAX_LANES { 0 } else { 10 };
-    let options =
-        Options { group, topic: None, journal, columns: &columns, opened: None, history: &history };
+    let columns = |_| 10;
+    let options = Options {
+        group,
+        topic: None,
+        journal,
+        columns: &columns,
+        most_lanes: MAX_LANES,
+        opened: None,
+        history: &history,
+    };
     project(session.world(), &options)
 }
 
@@ -388,4 +395,11 @@ fn lanes_stand_closer_before_another_topic_or_the_tray_is_cut_off() {
         assert!(apart(&layout.lanes), "{height}");
     }
     assert_eq!(Layout::new(&view, 1_064.0, 600.0).style.pitch, FULL.pitch);
+}
+
+#[test]
+fn from_a_small_laptop_on_a_lane_has_eight_slots() {
+    for width in 936..2_400 {
+        assert!(Layout::columns(f64::from(width), 528.0, 4) >= 8, "{width}");
+    }
 }

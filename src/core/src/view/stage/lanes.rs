@@ -15,6 +15,9 @@ use crate::model::Blocking;
 /// Records before the consumer offset that stay in sight.
 const BEHIND: i64 = 2;
 
+/// So many records behind a failing one are searched for one that it holds back: more than a lane shows.
+const LOOK_BEHIND: usize = 64;
+
 /// All lanes; what lies in them or with consumers becomes tokens.
 pub(super) fn lanes(scene: &Scene<'_>, tokens: &mut Tokens) -> Vec<LaneView> {
     let columns = (scene.options.columns)(scene.queues.len());
@@ -67,18 +70,16 @@ fn lane(
         // What the slots are depends on it.
         view.stands = pop::stands(scene, &view);
     }
-    let opened = scene.options.opened.filter(|(opened, _)| columns == 0 && *opened == queue);
-    let columns = opened.map_or(columns, |(_, columns)| columns);
-    if columns > 0 {
+    let is_strip = scene.queues.len() > scene.options.most_lanes;
+    if !is_strip || scene.options.opened == Some(queue) {
         fill(scene, &mut view, holder, columns as i64);
     }
-    if columns == 0 || opened.is_some() {
+    if is_strip {
         let now_ms = scene.world.now_ms();
-        let runs = |group| scene.options.history.runs(group, queue, now_ms - STRIP_MS, now_ms);
-        view.history = scene.group.map(runs).unwrap_or_default();
+        view.history = scene.options.history.runs(scene.group, queue, now_ms - STRIP_MS, now_ms);
     }
     if !scene.pop {
-        view.stands = stands(&view);
+        view.stands = stands(scene, &view, holder);
     }
     view.since_ms = view.stands.as_ref().and_then(|stands| since_ms(scene, &view, stands));
     add_tokens(scene, index, &view, tokens);
@@ -148,13 +149,14 @@ fn fill(
         (next - BEHIND).clamp(lowest, view.max - places)
     };
     view.deleted = (view.min - view.first).max(0);
-    let mut offsets: Vec<i64> = (view.first..view.max).collect();
-    if view.max - view.first > places {
+    let offsets: Vec<i64> = if view.max - view.first > places {
         // The gap takes two columns and the last record one.
         let shown = (columns - 3).max(1);
         view.hidden = view.max - view.first - shown - 1;
-        offsets = (view.first..view.first + shown).chain([view.max - 1]).collect();
-    }
+        (view.first..view.first + shown).chain([view.max - 1]).collect()
+    } else {
+        (view.first..view.max).collect()
+    };
     let store = &scene.world.brokers[view.queue.broker.index()].store;
     let states = States::new(scene, view, holder);
     let state = |offset| pop.as_ref().map_or_else(|| states.of(offset), |pop| pop.of(offset));
@@ -190,7 +192,7 @@ impl<'a> States<'a> {
         let head = holder.filter(|_| !concurrent).and_then(|(client, pq)| {
             let called =
                 client.calls.iter().filter(|c| c.queue == view.queue).flat_map(|c| &c.batch);
-            let cached = pq.waiting().chain(pq.taken()).chain(called);
+            let cached = pq.waiting().take(1).chain(pq.taken()).chain(called);
             cached.min_by_key(|m| (m.offset, std::cmp::Reverse(m.reconsume_times)))
         });
         let failing = head.filter(|m| m.reconsume_times > 0).map(|m| m.offset);
@@ -280,23 +282,37 @@ fn lock(scene: &Scene<'_>, queue: MessageQueue) -> LockView {
     }
 }
 
-fn stands(view: &LaneView) -> Option<Stands> {
+fn stands(
+    scene: &Scene<'_>,
+    view: &LaneView,
+    holder: Option<(&Client, &ProcessQueue)>,
+) -> Option<Stands> {
     let suspended = view.rows.iter().find_map(|row| match &row.state {
         RowState::Suspended { name, from_ms, until_ms } => {
             Some(Stands::Suspended { name: name.clone(), from_ms: *from_ms, until_ms: *until_ms })
         }
         _ => None,
     });
-    let held_back = || view.slots.iter().any(|slot| slot.state == SlotState::Blocked);
-    let head = || view.slots.iter().find(|slot| slot.offset == view.next);
     let waits = view.lag() > 0;
     match &view.lock {
         _ if suspended.is_some() => suspended,
         LockView::Held { gone: true, .. } if waits => Some(Stands::OwnerGone),
         LockView::Free if waits && view.rows.is_empty() => Some(Stands::NoOwner),
-        _ if held_back() => head().map(|slot| Stands::Retrying { name: slot.name.clone() }),
-        _ => None,
+        _ => retrying(scene, view, holder),
     }
+}
+
+/// The head that has failed, where it holds a record back, in sight or not.
+fn retrying(
+    scene: &Scene<'_>,
+    view: &LaneView,
+    holder: Option<(&Client, &ProcessQueue)>,
+) -> Option<Stands> {
+    let states = States::new(scene, view, holder);
+    let mut behind = (states.failing?..view.max).take(LOOK_BEHIND);
+    behind.find(|offset| states.of(*offset) == SlotState::Blocked)?;
+    let head = scene.world.brokers[view.queue.broker.index()].store.at(view.queue, view.next)?;
+    Some(Stands::Retrying { name: scene.name(head.msg) })
 }
 
 /// Since when a lane stands still: the first failure of its head, the end of its owner.

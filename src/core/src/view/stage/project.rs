@@ -31,10 +31,12 @@ pub struct Options<'a> {
     pub topic: Option<TopicId>,
     /// All commands of the run, sorted by their instants as far as they were planned.
     pub journal: &'a [(Ms, Command)],
-    /// How many slots fit into a lane when there are so many lanes; 0 = lanes are strips.
+    /// How many slots fit into a lane when there are so many lanes.
     pub columns: &'a dyn Fn(usize) -> usize,
-    /// A strip that is opened as a lane, with so many slots.
-    pub opened: Option<(MessageQueue, usize)>,
+    /// More queues than these are strips.
+    pub most_lanes: usize,
+    /// A strip that is opened as a lane.
+    pub opened: Option<MessageQueue>,
     /// The past of the run.
     pub history: &'a History,
 }

@@ -1,6 +1,7 @@
 //! The stage's projection on small runs.
 
 mod pop;
+mod strips;
 
 use super::*;
 use crate::ids::ClientId;
@@ -44,6 +45,7 @@ fn stage_of(text: &str, at_ms: Ms, columns: usize, topic: Option<&str>) -> Stage
         topic: topic.and_then(|name| session.world().shared.names.topic(name)),
         journal: session.journal(),
         columns: &|_| columns,
+        most_lanes: if columns == 0 { 0 } else { usize::MAX },
         opened: None,
         history: &history,
     };

@@ -102,11 +102,12 @@ impl<'a> Merger<'a> {
         if let Some(bit) = self.open[lane as usize].map(|index| &mut self.bits[index]) {
             // A piece never grows so wide that it could be taken for one call.
             let joins = from_ms - bit.to_ms < self.near_ms;
-            let same = (self.series)(bit.msg) == (self.series)(msg) && bit.shade == shade;
+            let fits = to_ms - bit.from_ms < self.wide_ms.max(4 * self.near_ms);
+            let one_group = || (self.series)(bit.msg) == (self.series)(msg);
             let tiny = to_ms - from_ms < self.near_ms;
-            if joins && (same || tiny) && to_ms - bit.from_ms < self.wide_ms.max(4 * self.near_ms) {
+            if joins && fits && (tiny || (bit.shade == shade && one_group())) {
+                bit.mixed = bit.mixed || !one_group();
                 bit.to_ms = bit.to_ms.max(to_ms);
-                bit.mixed |= (self.series)(bit.msg) != (self.series)(msg);
                 bit.shade = bit.shade.max(shade);
                 bit.count += 1;
                 return;

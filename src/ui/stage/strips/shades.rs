@@ -1,0 +1,76 @@
+//! How many messages waited when, as darkness.
+
+use lockstep_core::ids::Ms;
+use lockstep_core::view::history::Run;
+use lockstep_core::view::stage::{LaneView, STRIP_MS};
+use yew::prelude::*;
+
+use super::SHADES;
+use crate::ui::draw::Draw;
+use crate::ui::stage::layout::Rect;
+use crate::ui::stage::svg::{num, translate, Path};
+
+/// The darkness of all strips of a column. It goes to the left with time as one group behind a
+/// window, pixel by pixel, so that it is drawn anew only when a strip grows darker or lighter.
+pub fn shades<'a>(
+    draw: &mut Draw,
+    strips: &[Rect],
+    lanes: impl Iterator<Item = (&'a LaneView, &'a Rect)>,
+    now_ms: Ms,
+) {
+    let (Some(first), Some(last)) = (strips.first(), strips.last()) else { return };
+    let base_ms = now_ms - now_ms.rem_euclid(STRIP_MS);
+    let of_lane = |(lane, rect): (&'a LaneView, &'a Rect)| {
+        lane.history.iter().map(move |run| (rect.y - first.y, open_ended(run, now_ms)))
+    };
+    let runs: Vec<(f64, Run)> = lanes.flat_map(of_lane).collect();
+    let passed = (now_ms - base_ms) as f64 / STRIP_MS as f64;
+    let transform = translate((first.w * (1.0 - passed)).round(), 0.0);
+    draw.node(html! {
+        <svg key="shades" class="strip-window" x={num(first.x)} y={num(first.y)} width={num(first.w)} height={num(last.bottom() - first.y)}>
+            <g {transform}><Shades {runs} {base_ms} w={first.w} h={first.h} /></g>
+        </svg>
+    });
+}
+
+/// A run whose ends at the edges of the strip are left open, so that time alone does not change it.
+fn open_ended(run: &Run, now_ms: Ms) -> Run {
+    Run {
+        from_ms: if run.from_ms <= now_ms - STRIP_MS { Ms::MIN } else { run.from_ms },
+        until_ms: if run.until_ms >= now_ms { Ms::MAX } else { run.until_ms },
+        step: run.step,
+    }
+}
+
+/// Properties of [`Shades`].
+#[derive(Clone, PartialEq, Properties)]
+struct ShadesProps {
+    /// Each with the upper edge of its strip.
+    runs: Vec<(f64, Run)>,
+    base_ms: Ms,
+    w: f64,
+    h: f64,
+}
+
+/// One path for each step of darkness: a seek makes no elements and takes none away.
+#[component]
+fn Shades(props: &ShadesProps) -> Html {
+    let ShadesProps { runs, base_ms, w, h } = props;
+    // What is open ends beyond the window, wherever it is within a strip's time.
+    let x = |ms: Ms| match ms {
+        Ms::MIN => -2.0 * w,
+        Ms::MAX => 2.0 * w,
+        ms => (w * (ms - base_ms) as f64 / STRIP_MS as f64).round(),
+    };
+    let add = |path: Path, (y, run): &(f64, Run)| {
+        let from = x(run.from_ms);
+        path.rect(Rect { x: from, y: *y, w: x(run.until_ms) - from, h: *h })
+    };
+    let mut draw = Draw::new();
+    // The first step is the ground itself.
+    for (step, shade) in SHADES.into_iter().enumerate().skip(1) {
+        let own = runs.iter().filter(|(_, run)| run.step == step);
+        draw.path(shade, shade, own.fold(Path::default(), add).done());
+    }
+    draw.finish()
+}

@@ -1,0 +1,52 @@
+//! The ruler and its lines. They are drawn once for a sheet.
+
+use lockstep_core::ids::Ms;
+use yew::prelude::*;
+
+use super::geometry::{label_px, tick_text, Px, View};
+use super::row::Sheet;
+use crate::ui::stage::layout::Rect;
+use crate::ui::stage::svg::{num, Path};
+
+/// Half of the sign of the parting, with room beside it, in px.
+const PARTING_PX: f64 = 12.0;
+
+/// Properties of [`Ruler`] and [`Lines`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct Props {
+    /// What they are drawn on.
+    pub sheet: Sheet,
+    /// Where the sign stands at which two runs part.
+    #[prop_or_default]
+    pub parting_x: Option<f64>,
+}
+
+fn view_of(Sheet { base_ms, span_ms, width_px }: Sheet) -> View {
+    View { base_ms, span_ms, width_px, ..View::default() }
+}
+
+/// The labels, without those that the sign of the parting would lie on.
+#[component]
+pub fn Ruler(Props { sheet, parting_x }: &Props) -> Html {
+    let view = view_of(*sheet);
+    let label = |at_ms: Ms| {
+        let text = tick_text(at_ms, view.tick_ms());
+        let (x, half) = (sheet.x(at_ms), label_px(&text) / 2.0);
+        let is_free = parting_x.is_none_or(|sign| (x - sign).abs() >= PARTING_PX + half);
+        let style = format!("left:{}px;width:{}px", Px(x - half), Px(2.0 * half));
+        is_free.then(|| html! {
+            <span key={at_ms} class="tl-tick" data-x={format!("{} {}", Px(x), Px(half))} {style}>{ text }</span>
+        })
+    };
+    html! { <div class="tl-sheet">{ for view.ticks().filter_map(label) }</div> }
+}
+
+/// The lines through all rows, as one path.
+#[component]
+pub fn Lines(Props { sheet, .. }: &Props) -> Html {
+    let line = |path: Path, at_ms| path.rect(Rect { x: sheet.x(at_ms), y: 0.0, w: 1.0, h: 1.0 });
+    let (d, width) = (view_of(*sheet).ticks().fold(Path::default(), line).done(), num(sheet.end()));
+    html! {
+        <svg class="tl-lines" viewBox={format!("0 0 {width} 1")} width={width.clone()} preserveAspectRatio="none" aria-hidden="true"><path {d} /></svg>
+    }
+}
