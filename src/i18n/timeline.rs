@@ -43,6 +43,7 @@ crate::catalogue! {
         zoom = "Zoom", "缩放";
         zoom_in = "Show less time", "放大";
         zoom_out = "Show more time", "缩小";
+        no_owner = "no owner", "无人持有";
         no_rows = "No queue yet", "还没有队列";
         broker_down = "broker down", "Broker 停机";
         broker_up = "broker up", "Broker 启动";
@@ -61,6 +62,8 @@ crate::catalogue! {
         again(msg: &str) = "{msg} again", "{msg} 重试";
         due(msg: &str) = "{msg} due", "{msg} 到期";
         due_more(msg: &str, more: usize) = "{msg} and {more} more due", "{msg} 及另外 {more} 条到期";
+        lock_of(client: &str) = "waits for the lock of {client}", "等待 {client} 的锁";
+        invisible(msg: &str) = "{msg} invisible", "{msg} 不可见";
         relock(client: &str) = "{client} asks again", "{client} 再申请";
         starts(client: &str) = "{client} starts", "{client} 启动";
         stops(client: &str) = "{client} stops", "{client} 停止";

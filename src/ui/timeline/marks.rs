@@ -48,11 +48,19 @@ pub enum MarkLook {
     /// Beats of the lesson.
     Beats(Beats),
     /// A tick with a word; the word is empty when there is no room.
-    Tick(AttrValue),
+    Tick(Word),
     /// An instant that people marked.
     Bookmark,
     /// A timer that will run out: a tick with a word.
-    Due(AttrValue),
+    Due(Word),
+}
+
+/// The word of a tick.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Word {
+    text: AttrValue,
+    /// How far right of the tick its middle is, in pixels.
+    aside: f64,
 }
 
 /// A beat of the lesson, or several that stand too close together for a disc each.
@@ -126,16 +134,18 @@ pub fn layout(
     let mut words = 0;
     let mut add = |at_ms: Ms, text: String, due: bool| {
         let (x, px) = (view.sheet_x(at_ms), word_px(&text));
-        let room = around(x + nudge(view.base_ms, x, px), px + 8.0);
-        let free = words < MAX_WORDS && taken.iter().all(|t| room.1 <= t.0 || room.0 >= t.1);
-        let text = if free {
-            taken.push(room);
-            words += 1;
-            AttrValue::from(text)
-        } else {
-            AttrValue::default()
-        };
-        let look = if due { MarkLook::Due(text) } else { MarkLook::Tick(text) };
+        let room = |aside: f64| around(x + aside, px + 8.0);
+        let is_free = |(from, to): (f64, f64)| taken.iter().all(|t| to <= t.0 || from >= t.1);
+        // A beat is mostly about the fault of its instant: the word then stands beside its disc.
+        let (least, beside) = (nudge(view.base_ms, x, px), px / 2.0 + BEAT_PX);
+        let mut places = [least, -beside, beside]
+            .into_iter()
+            .filter(|aside| nudge(view.base_ms, x + aside, px) < 0.5);
+        let aside = places.find(|aside| words < MAX_WORDS && is_free(room(*aside)));
+        taken.extend(aside.map(room));
+        words += usize::from(aside.is_some());
+        let word = aside.map(|aside| Word { text: text.into(), aside }).unwrap_or_default();
+        let look = if due { MarkLook::Due(word) } else { MarkLook::Tick(word) };
         all.push(MarkView { at_ms, look });
     };
     let mut last_x = f64::MIN;
@@ -251,13 +261,12 @@ fn one(
     let style = AttrValue::from(format!("left:{}px", Px(x)));
     // What the frame loop has to know to take out of the line what its ends would cut.
     let place = |half: f64| format!("{} {}", Px(x), Px(half));
-    let tick = |text: &AttrValue, key: String, class: &'static str| {
-        let px = word_px(text);
-        let aside = nudge(view.base_ms, x, px);
-        let word = (aside > 0.0).then(|| format!("margin-left:{}px", Px(aside)));
-        let half = (px / 2.0 - aside).max(1.0);
+    let tick = |Word { text, aside }: &Word, key: String, class: &'static str| {
+        let word = (*aside != 0.0).then(|| format!("margin-left:{}px", Px(*aside)));
+        // A little less than it is, so that rounding does not take a word at the very edge out.
+        let place = format!("{} {}", Px(x + aside), Px((word_px(text) / 2.0 - 0.5).max(1.0)));
         html! {
-            <span {key} {class} style={style.clone()} data-mark={place(half)}><i></i><span style={word}>{ text.clone() }</span></span>
+            <span {key} {class} style={style.clone()} data-mark={place}><i></i><span style={word}>{ text.clone() }</span></span>
         }
     };
     match &mark.look {
@@ -291,7 +300,7 @@ fn one(
                     onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::SeekTime(at_ms)))}>{ icon(Icon::Flag) }</button>
             }
         }
-        MarkLook::Tick(text) => tick(text, format!("t{index}-{}", mark.at_ms), "tl-mark"),
-        MarkLook::Due(text) => tick(text, format!("d{index}-{}", mark.at_ms), "tl-mark is-due"),
+        MarkLook::Tick(word) => tick(word, format!("t{index}-{}", mark.at_ms), "tl-mark"),
+        MarkLook::Due(word) => tick(word, format!("d{index}-{}", mark.at_ms), "tl-mark is-due"),
     }
 }

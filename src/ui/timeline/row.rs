@@ -36,6 +36,8 @@ pub struct Named {
     pub bits: Vec<Hue>,
     /// Name of each band's owner.
     pub owners: Vec<AttrValue>,
+    /// Cause of each gap, in words.
+    pub causes: Vec<AttrValue>,
 }
 
 /// Properties of [`Row`].
@@ -97,7 +99,7 @@ pub fn Row(props: &Props) -> Html {
         <div class="tl-row" data-run={run} data-subject={subject_id(subject(row.key))}>
             <div key="ground" class="tl-ground">
                 { for row.bands.iter().zip(&named.owners).map(|(b, name)| band(view, b, name, named)) }
-                { for row.gaps.iter().map(|g| gap(view, g)) }
+                { for row.gaps.iter().zip(&named.causes).map(|(g, cause)| gap(view, g, cause)) }
                 { for row.renewals.iter().map(|at_ms| html! {
                     <i key={*at_ms} class="tl-renewal" style={format!("left:{}px", Px(view.x(*at_ms) - 1.0))}></i>
                 }) }
@@ -163,9 +165,15 @@ fn busy(view: &Sheet, named: &Named) -> Vec<(f64, f64)> {
     busy
 }
 
-fn gap(view: &Sheet, gap: &GapView) -> Html {
+fn gap(view: &Sheet, gap: &GapView, cause: &AttrValue) -> Html {
     let (x, width) = view.span(gap.from_ms, gap.to_ms);
-    html! { <div key={format!("g{}", gap.from_ms)} class="tl-gap" style={across(x, width)}></div> }
+    let places =
+        format!("{0} {1} {0} {2}", Px(x), Px(label_px(cause) + NAME_GAP_PX), Px(x + width));
+    html! {
+        <div key={format!("g{}{cause}", gap.from_ms)} class="tl-gap" title={cause} style={across(x, width)}>
+            <span class="tl-cause" data-band={places}>{ cause.clone() }</span>
+        </div>
+    }
 }
 
 /// The count stands in the middle of the whole pause, which is known as soon as it begins; what

@@ -5,7 +5,9 @@ use std::rc::Rc;
 use lockstep_core::ids::{ClientId, GroupId, MessageGroupId, Ms, MsgId};
 use lockstep_core::shared::Shared;
 use lockstep_core::view::stage::{self, LaneView};
-use lockstep_core::view::timeline::{MarkKind, RowKey, RowView, Timer, TimerKind, Window};
+use lockstep_core::view::timeline::{
+    GapCause, GapView, MarkKind, RowKey, RowView, Timer, TimerKind, Window,
+};
 use lockstep_core::view::Subject;
 use yew::AttrValue;
 
@@ -101,6 +103,7 @@ impl Projection {
             now_ms: frame.now_ms,
             facts,
             ms_per_px: 1.0 / view.px_per_ms(),
+            group,
             shows: &|client| group.is_none_or(|g| group_of(&core, client) == Some(g)),
             series: &|msg| shared.message(msg).series.0,
         };
@@ -119,7 +122,7 @@ impl Projection {
         };
         let old = std::mem::take(&mut self.rows);
         let keep = |row: RowView| {
-            let named = named(shared, row);
+            let named = named(shared, row, TimelineText(frame.locale));
             // The same content keeps its Rc, so that the row is not even compared again.
             let kept = old.iter().find(|old| ***old == named).cloned();
             kept.unwrap_or_else(|| Rc::new(named))
@@ -204,7 +207,12 @@ fn group_of(core: &Core, client: ClientId) -> Option<GroupId> {
     core.session.world().clients.get(client.index()).map(|c| c.group())
 }
 
-fn named(shared: &Shared, row: RowView) -> Named {
+fn named(shared: &Shared, row: RowView, texts: TimelineText) -> Named {
+    let cause = |gap: &GapView| match gap.cause {
+        GapCause::NoOwner => texts.no_owner().into(),
+        GapCause::LockOf(owner) => texts.lock_of(&shared.names.clients[owner.index()]).into(),
+        GapCause::Invisible(msg) => texts.invisible(&shared.label(msg).to_string()).into(),
+    };
     let hue = |msg: MsgId| hue(shared, msg);
     Named {
         bars: row
@@ -218,6 +226,7 @@ fn named(shared: &Shared, row: RowView) -> Named {
             .iter()
             .map(|b| shared.names.clients[b.client.index()].clone().into())
             .collect(),
+        causes: row.gaps.iter().map(cause).collect(),
         row,
     }
 }

@@ -8,15 +8,17 @@ use crate::fact::{FactRecord, Outcome, StopKind};
 use crate::ids::{ClientId, MessageGroupId, MessageQueue, Ms, MsgId};
 
 mod activity;
+mod gaps;
 mod merge;
 mod read;
 mod regroup;
 mod spans;
 mod window;
 
+pub use gaps::{GapCause, GapView};
 pub use merge::{BarView, Bit, Shade};
 pub use spans::{Life, Span, Spans, OPEN_MS};
-pub use window::{BandView, GapView, PauseView, RowView, Window};
+pub use window::{BandView, PauseView, RowView, Window};
 
 /// Bars of one row that may stand one above the other; more share the last place.
 pub const MAX_LANES: u8 = 4;
@@ -136,6 +138,8 @@ struct Row {
     pauses: Spans<Pause>,
     /// Lock renewals: instant, fact, client.
     renewals: Vec<(Ms, u32, ClientId)>,
+    refusals: Vec<gaps::Refusal>,
+    flights: gaps::Flights,
     open_bars: Vec<usize>,
     open_owners: Vec<usize>,
     open_pauses: Vec<usize>,

@@ -1,11 +1,12 @@
 //! How facts become spans, timers and marks.
 
+use super::gaps::Refusal;
 use super::{Bar, Mark, MarkKind, Pause, Row, Timeline, Timer, TimerKind, MAX_LANES};
 use crate::fact::{Fact, FactRecord, GrantKind, Outcome, StopKind};
 use crate::ids::{ClientId, MessageQueue, Ms};
 
 impl Timeline {
-    fn row(&mut self, queue: MessageQueue) -> &mut Row {
+    pub(super) fn row(&mut self, queue: MessageQueue) -> &mut Row {
         self.rows.entry(queue).or_default()
     }
 
@@ -41,7 +42,8 @@ impl Timeline {
                     self.row(queue).renewals.push((at_ms, index, client));
                 }
             }
-            Fact::LockRefused { client, queue, .. } => {
+            Fact::LockRefused { client, queue, owner, .. } => {
+                self.row(queue).refusals.push(Refusal { at_ms, fact: index, owner });
                 self.end_relock(queue, client, at_ms, index);
             }
             Fact::RelockScheduled { client, queue, at_ms: due_ms } => {
@@ -71,6 +73,7 @@ impl Timeline {
                 }
             }
             _ => {
+                self.read_flight(index, record);
                 self.read_process(index, record);
                 self.read_mark(index, record);
             }

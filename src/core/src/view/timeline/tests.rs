@@ -1,6 +1,7 @@
 use super::*;
 use crate::fact::{DropReason, Fact};
-use crate::ids::{BrokerId, TopicId};
+use crate::ids::{BrokerId, GroupId, TopicId};
+use crate::pop::{AckResult, PopFact};
 
 const Q0: MessageQueue = MessageQueue { topic: TopicId(0), broker: BrokerId(0), id: 0 };
 const C1: ClientId = ClientId(1);
@@ -32,6 +33,7 @@ fn window(facts: u32, now_ms: Ms) -> Window<'static> {
         now_ms,
         facts,
         ms_per_px: 10.0,
+        group: Some(GroupId(0)),
         shows: &|_| true,
         series: &|msg| (msg.0 / 100) as u16,
     }
@@ -106,10 +108,10 @@ fn a_handover_leaves_a_gap_between_two_bands() {
     let mut timeline = Timeline::new();
     timeline.update(&list, 0);
     let row = timeline.row_view(Q0, &window(2, 2_100)).unwrap();
-    assert_eq!(row.gaps, [GapView { from_ms: 2_000, to_ms: OPEN_MS }]);
+    assert_eq!(row.gaps, [GapView { from_ms: 2_000, to_ms: OPEN_MS, cause: GapCause::NoOwner }]);
     let row = timeline.row_view(Q0, &window(3, 2_600)).unwrap();
     assert_eq!(row.bands.len(), 2);
-    assert_eq!(row.gaps, [GapView { from_ms: 2_000, to_ms: 2_500 }]);
+    assert_eq!(row.gaps, [GapView { from_ms: 2_000, to_ms: 2_500, cause: GapCause::NoOwner }]);
 }
 
 #[test]
@@ -124,7 +126,7 @@ fn a_crash_cuts_the_call_and_clears_the_timers() {
     assert_eq!(timeline.timers(3_900, 9, 10).len(), 1);
     let row = timeline.row_view(Q0, &window(10, 4_100)).unwrap();
     assert_eq!(row.pauses[1].to_ms, 4_000);
-    assert_eq!(row.gaps, [GapView { from_ms: 4_000, to_ms: OPEN_MS }]);
+    assert_eq!(row.gaps, [GapView { from_ms: 4_000, to_ms: OPEN_MS, cause: GapCause::NoOwner }]);
     let marks = timeline.marks(0, 5_000, 10);
     assert_eq!(marks.len(), 1);
     assert_eq!(marks[0].what, MarkKind::Stopped(C1, StopKind::Crash));
@@ -260,4 +262,55 @@ fn activity_counts_the_calls_of_each_piece_up_to_the_present() {
     let twice = timeline.activity(16, 4_000, 4_000).into_iter().flat_map(|calls| [calls; 2]);
     assert_eq!(timeline.activity(32, 4_000, 4_000), twice.collect::<Vec<_>>());
     assert_eq!(timeline.activity(2, 0, 4_000), [0, 0]);
+}
+
+fn gaps(list: &[(Ms, Fact)], known: u32) -> Vec<(Ms, Ms, GapCause)> {
+    let mut timeline = Timeline::new();
+    timeline.update(&facts(list), 0);
+    let row = timeline.row_view(Q0, &window(known, 16_000)).unwrap();
+    row.gaps.iter().map(|gap| (gap.from_ms, gap.to_ms, gap.cause)).collect()
+}
+
+#[test]
+fn a_time_without_owner_names_the_lock_from_its_first_refusal_on() {
+    let list = [
+        (500, Fact::QueueAdded { client: C1, queue: Q0, offset: 0 }),
+        (2_000, Fact::ConsumerStopped { client: C1, how: StopKind::Crash }),
+        (
+            3_000,
+            Fact::LockRefused { group: GroupId(0), client: C2, queue: Q0, owner: C1, left_ms: 9 },
+        ),
+    ];
+    assert_eq!(gaps(&list, 2), [(2_000, OPEN_MS, GapCause::NoOwner)]);
+    assert_eq!(gaps(&list, 3), [(2_000, OPEN_MS, GapCause::LockOf(C1))]);
+}
+
+#[test]
+fn an_invisible_time_is_a_gap_where_no_call_runs_until_it_is_over_or_acknowledged() {
+    let (group, queue, offset, msg) = (GroupId(0), Q0, 0, MsgId(1));
+    let popped = |group, until_ms| {
+        Fact::Pop(PopFact::Popped { group, queue, offset, msg, attempt: 1, until_ms })
+    };
+    let list = [
+        (0, popped(GroupId(1), 16_000)),
+        (1_000, popped(group, 4_000)),
+        (1_000, started(1, 0)),
+        (2_000, ended(1, 0, Outcome::Exception)),
+        (
+            3_000,
+            Fact::Pop(PopFact::InvisibleChanged { group, queue, offset, msg, until_ms: 5_000 }),
+        ),
+        (7_000, popped(group, 15_000)),
+        (
+            8_000,
+            Fact::Pop(PopFact::Acked { group, queue, offset, msg, result: AckResult::Nothing }),
+        ),
+        (
+            9_000,
+            Fact::Pop(PopFact::Acked { group, queue, offset, msg, result: AckResult::Next(1) }),
+        ),
+    ];
+    let cause = GapCause::Invisible(msg);
+    assert_eq!(gaps(&list, 3), []);
+    assert_eq!(gaps(&list, 8), [(2_000, 5_000, cause), (7_000, 9_000, cause)]);
 }

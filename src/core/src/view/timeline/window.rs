@@ -2,8 +2,8 @@
 
 use super::merge::{BarView, Bit, Merger};
 use super::spans::{Span, Spans, OPEN_MS};
-use super::{Pause, RowKey, Timeline, MAX_LANES};
-use crate::ids::{ClientId, MessageQueue, Ms, MsgId};
+use super::{GapView, Pause, RowKey, Timeline, MAX_LANES};
+use crate::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 
 /// What to show.
 pub struct Window<'a> {
@@ -17,7 +17,9 @@ pub struct Window<'a> {
     pub facts: u32,
     /// Virtual time that one pixel stands for.
     pub ms_per_px: f64,
-    /// Whether a client belongs to the consumer group that is shown.
+    /// The consumer group that is shown.
+    pub group: Option<GroupId>,
+    /// Whether a client belongs to it.
     pub shows: &'a dyn Fn(ClientId) -> bool,
     /// Number of a message's series, which decides its colour.
     pub series: &'a dyn Fn(MsgId) -> u16,
@@ -43,15 +45,6 @@ pub struct BandView {
     pub client: ClientId,
 }
 
-/// A stretch of time in which nobody owned the queue.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct GapView {
-    /// Begin.
-    pub from_ms: Ms,
-    /// End, or [`OPEN_MS`].
-    pub to_ms: Ms,
-}
-
 /// A pause of the queue, or several short ones drawn as one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PauseView {
@@ -74,7 +67,7 @@ pub struct RowView {
     pub key: RowKey,
     /// Who owned the queue when; in a consumer's row, when its process was there.
     pub bands: Vec<BandView>,
-    /// When nobody owned the queue, from the first owner on.
+    /// When nobody owned the queue, from the first owner on; when a message was invisible and none was handled.
     pub gaps: Vec<GapView>,
     /// Lock renewals.
     pub renewals: Vec<Ms>,
@@ -115,7 +108,7 @@ impl Timeline {
             merger.add(span, window.facts);
         }
         let (bands, gaps) = self.bands(queue, window);
-        Some(RowView {
+        let mut view = RowView {
             key: RowKey::Queue(queue),
             bands,
             gaps,
@@ -124,7 +117,9 @@ impl Timeline {
             bars: merger.bars,
             bits: merger.bits,
             lanes: lanes.min(MAX_LANES),
-        })
+        };
+        view.gaps.extend(row.invisible(&view, window));
+        Some(view)
     }
 
     /// Owners, and the gaps between them. What lies before the first owner is no gap: the group
@@ -140,7 +135,7 @@ impl Timeline {
             }
             let (from_ms, to_ms) = (life.from_ms, life.end_ms(window.facts));
             if let Some(before_ms) = covered_ms.filter(|ms| *ms < from_ms) {
-                gaps.push(GapView { from_ms: before_ms, to_ms: from_ms });
+                gaps.push(row.unowned(before_ms, from_ms, window));
             }
             covered_ms = covered_ms.max(Some(to_ms));
             // A drop and a return in the same instant is one stretch.
@@ -152,7 +147,7 @@ impl Timeline {
             }
         }
         if let Some(before_ms) = covered_ms.filter(|ms| *ms != OPEN_MS) {
-            gaps.push(GapView { from_ms: before_ms, to_ms: OPEN_MS });
+            gaps.push(row.unowned(before_ms, OPEN_MS, window));
         }
         bands.retain(|band| band.to_ms >= window.from_ms);
         gaps.retain(|gap| gap.to_ms >= window.from_ms);
