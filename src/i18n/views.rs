@@ -102,6 +102,7 @@ crate::catalogue! {
         handled_note = "without failure", "无失败";
         acknowledged_note = "counted as consumed", "计为已消费";
         kept = "Order kept", "顺序保持";
+        not_promised = "Overtaken, no guarantee broken", "有超越，但未违反保证";
         broken = "Order broken", "顺序被打破";
         message = "Message", "消息";
         dead = "dead letter", "死信";
@@ -193,7 +194,7 @@ crate::catalogue! {
         who_moves(small: u32, large: u32, from: u32, to: u32) = "{from} or {to} ‹queue|queues›: {small} or {large} last ‹bit decides|bits decide›. A group moves where the framed bits are not all 0; its new messages no longer queue behind its old ones.", "{from} 或 {to} 个队列：由末 {small} 位或 {large} 位决定。加框的位不全为 0 的消息组会移动，新消息不再排在旧消息之后。";
         trap_text(text: &str) = "{text} has the hash −2 147 483 648. Its absolute value does not fit into an int, so it stays negative.", "{text} 的哈希是 −2 147 483 648。它的绝对值超出 int 的范围，所以仍为负数。";
         every_of(group: &str) = "Every function, for {group}", "{group} 的所有函数结果";
-        disagree(list: &str) = "The SDKs disagree: {list}.", "各 SDK 不一致：{list}。";
+        disagree(count: u32, list: &str) = "The SDKs disagree: {list} of {count}.", "{count} 个队列时各 SDK 不一致：{list}。";
         row_alt(moved: u32, count: usize, from: u32, to: u32) = "{moved} of {count} listed ‹group moves|groups move› between {from} and {to} ‹queue|queues›. The table beside has each of them.", "在 {from} 与 {to} 个队列之间，列出的 {count} 个消息组中有 {moved} 个移动。旁边的表格逐一列出。";
     }
 }

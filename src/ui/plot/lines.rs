@@ -142,8 +142,8 @@ fn draw(chart: &Lines, out: &mut String) -> Result<(), DrawingAreaErrorKind<Infa
         let later = [(chart.now_ms, low), (chart.now_ms, high)];
         context.draw_series(std::iter::once(PathElement::new(later, Role::Axis.color())))?;
     }
-    let right_edge = context.backend_coord(&(chart.now_ms.min(chart.end_ms), low)).0;
-    for (y, line) in apart(ends) {
+    let (right_edge, axis) = context.backend_coord(&(chart.now_ms.min(chart.end_ms), low));
+    for (y, line) in apart(ends, axis.into()) {
         let role = if line.rank == Rank::First { Role::Name } else { Role::NameRest };
         let style = text(role.color(), HPos::Left, VPos::Center);
         let at = (right_edge + 6 * UNITS as i32, y as i32);
@@ -165,7 +165,7 @@ fn range(chart: &Lines) -> (i64, i64) {
 }
 
 /// Moves names apart that would lie on each other; the order stays.
-fn apart(mut ends: Vec<(i64, &Line)>) -> Vec<(i64, &Line)> {
+fn apart(mut ends: Vec<(i64, &Line)>, axis: i64) -> Vec<(i64, &Line)> {
     let least = NAME_PX * i64::from(UNITS);
     ends.order_by_key(|(y, line)| (*y, line.rank));
     let mut last = i64::MIN / 2;
@@ -173,6 +173,11 @@ fn apart(mut ends: Vec<(i64, &Line)>) -> Vec<(i64, &Line)> {
         *y = (*y).max(last + least);
         last = *y;
     }
-    // What was pushed below the axis goes up again.
+    // What lies on the axis or below it goes up again.
+    let mut lowest = axis - least * 2 / 3;
+    for (y, _) in ends.iter_mut().rev() {
+        *y = (*y).min(lowest);
+        lowest = *y - least;
+    }
     ends
 }

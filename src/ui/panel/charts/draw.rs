@@ -147,7 +147,7 @@ impl Paper<'_> {
     fn latency(&self) -> Chart {
         let (view, texts) = (self.view, self.texts);
         let line = |rank, name: &str, pick: &dyn Fn(&Bucket) -> Option<u32>| Line {
-            pieces: pieces(&view.buckets, pick),
+            pieces: pieces(&view.latencies, pick),
             rank,
             name: name.to_owned(),
         };
@@ -159,7 +159,7 @@ impl Paper<'_> {
             line(Rank::First, "p50", &of(|q| q.p50)),
         ];
         let svg = self.over_time(drawn, true, self.stood());
-        let last = view.buckets.iter().rev().find_map(|bucket| bucket.latency);
+        let last = view.latencies.iter().rev().find_map(|bucket| bucket.latency);
         let alt = last.map_or(texts.latency().to_owned(), |q| {
             texts.latency_alt(&left(q.p50.into()), &left(q.max.into()))
         });
@@ -284,27 +284,16 @@ impl Paper<'_> {
 
 /// The stretches in which a value is known, a point in the middle of each bucket.
 fn pieces(buckets: &[Bucket], pick: &dyn Fn(&Bucket) -> Option<u32>) -> Vec<Vec<(Ms, i64)>> {
-    let mut pieces: Vec<Vec<(Ms, i64)>> = Vec::new();
-    let mut joins = false;
-    for bucket in buckets {
-        let value = pick(bucket);
-        if let Some(value) = value {
-            let point = ((bucket.from_ms + bucket.to_ms) / 2, i64::from(value));
-            match pieces.last_mut() {
-                Some(piece) if joins => piece.push(point),
-                _ => pieces.push(vec![point]),
-            }
-        }
-        // One empty bucket between two others says nothing; a longer silence is a gap.
-        joins = value.is_some() || (joins && buckets.len() > 24);
-    }
-    for piece in pieces.iter_mut().filter(|piece| piece.len() == 1) {
+    let known: Vec<(&Bucket, i64)> =
+        buckets.iter().filter_map(|b| Some((b, pick(b)?.into()))).collect();
+    // One empty bucket between two others says nothing; a longer silence is a gap.
+    let stretches = known.chunk_by(|(a, _), (b, _)| b.from_ms - a.to_ms <= a.to_ms - a.from_ms);
+    let points = |stretch: &[(&Bucket, i64)]| match *stretch {
         // A single point is a short stroke, else it could not be seen.
-        let (at, value) = piece[0];
-        let width = buckets.first().map_or(100, |bucket| bucket.to_ms - bucket.from_ms);
-        *piece = vec![((at - width / 2).max(0), value), (at + width / 2, value)];
-    }
-    pieces
+        [(bucket, value)] => vec![(bucket.from_ms, value), (bucket.to_ms, value)],
+        _ => stretch.iter().map(|(b, value)| ((b.from_ms + b.to_ms) / 2, *value)).collect(),
+    };
+    stretches.map(points).collect()
 }
 
 /// Least stretch over which a rate is taken, in ms: over less it says nothing.

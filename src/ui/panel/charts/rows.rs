@@ -51,7 +51,7 @@ pub fn rows(key: &str, frame: &Frame, view: &ChartsView, on: &Callback<Msg>) -> 
         "latency" => {
             let head =
                 owned(&[texts.at(), texts.handled(), "p50", "p95", texts.max(), texts.calls()]);
-            let with = view.buckets.iter().filter(|bucket| bucket.latency.is_some());
+            let with = view.latencies.iter().filter(|bucket| bucket.latency.is_some());
             let rows = every(with.collect()).into_iter().map(|bucket| {
                 let ms = |q: Option<Quantiles>, f: fn(Quantiles) -> u32| {
                     q.map_or(String::new(), |q| format!("{} ms", number(f(q).into())))

@@ -70,7 +70,7 @@ impl Layout {
         } else if large {
             cell.0 + SPACE + 2.0
         } else {
-            cell.0 + SPACE
+            (room / count).floor().clamp(cell.0 + 4.0, cell.0 + SPACE)
         };
         let mut y = [8.0; 5];
         for strip in 1..5 {

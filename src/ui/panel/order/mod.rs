@@ -78,9 +78,14 @@ pub fn OrderTab(props: &Props) -> Html {
     </>}
 }
 
-/// Width of a card, in pixels. Broken groups take the whole width.
-fn card_width(width: u32, broken: bool) -> u32 {
-    if is_two(width) && !broken {
+/// A group in which anything was overtaken takes the whole width.
+fn is_wide(group: &GroupStrips) -> bool {
+    group.broken || !group.overtaken.is_empty()
+}
+
+/// Width of a card, in pixels.
+fn card_width(width: u32, wide: bool) -> u32 {
+    if is_two(width) && !wide {
         (width - 14) / 2
     } else {
         width
@@ -136,11 +141,11 @@ fn card(desk: &Desk<'_>, group: &GroupStrips) -> Html {
         again: false,
     };
     html! {
-        <section key={format!("{}-{}", of.0.0, of.1.0)} class={classes!("view-card", "order-card", group.broken.then_some("is-broken"))} aria-label={title.clone()}>
+        <section key={format!("{}-{}", of.0.0, of.1.0)} class={classes!("view-card", "order-card", group.broken.then_some("is-broken"), is_wide(group).then_some("is-wide"))} aria-label={title.clone()}>
             <header>
                 <Token {look} />
                 <h3>{ heading }</h3>
-                { verdict(group.broken, *texts) }
+                { verdict(group, *texts) }
                 <button class="link small" aria-label={name} aria-pressed={as_table.to_string()} onclick={toggle}>
                     { if as_table { words.as_chart() } else { words.as_table() } }
                 </button>
@@ -154,10 +159,13 @@ fn card(desk: &Desk<'_>, group: &GroupStrips) -> Html {
     }
 }
 
-fn verdict(broken: bool, texts: OrderText) -> Html {
-    match broken {
+fn verdict(group: &GroupStrips, texts: OrderText) -> Html {
+    match group.broken {
         true => {
             html! { <span class="chip broken">{ sized(Icon::Broken, 14) }{ texts.broken() }</span> }
+        }
+        false if !group.overtaken.is_empty() => {
+            html! { <span class="chip">{ sized(Icon::Minus, 14) }{ texts.not_promised() }</span> }
         }
         false => html! { <span class="chip">{ sized(Icon::Check, 14) }{ texts.kept() }</span> },
     }
@@ -184,7 +192,7 @@ fn facts(group: &GroupStrips, texts: OrderText) -> String {
 
 /// The drawing. A click on a message selects it and goes to its instant.
 fn strips(desk: &Desk<'_>, group: &GroupStrips) -> Html {
-    let drawn = draw::strips(desk.frame, group, card_width(desk.width, group.broken));
+    let drawn = draw::strips(desk.frame, group, card_width(desk.width, is_wide(group)));
     let hit = |event: &Event| -> Option<Element> {
         let target = event.target()?.dyn_into::<Element>().ok()?;
         target.closest(".order-cell").ok().flatten()

@@ -131,15 +131,19 @@ pub fn every(view: &View<'_>) -> Html {
             </tr>
         }
     };
-    let sdks = Function::ALL.into_iter().filter(|function| matches!(function, Function::Sdk(_)));
-    let mut queues: Vec<u32> = sdks.filter_map(|sdk| of(sdk, looked.from).queue()).collect();
-    queues.order();
-    queues.dedup();
-    let list = queues.iter().map(|queue| format!("q{queue}")).collect::<Vec<_>>();
-    let note = match queues.len() {
-        0 | 1 => texts.agree().to_owned(),
-        _ => texts.disagree(&list.join(", ")),
+    let disagreement = |count: u32| {
+        let sdks =
+            Function::ALL.into_iter().filter(|function| matches!(function, Function::Sdk(_)));
+        let mut queues: Vec<u32> = sdks.filter_map(|sdk| of(sdk, count).queue()).collect();
+        queues.order();
+        queues.dedup();
+        let list: Vec<String> = queues.iter().map(|queue| format!("q{queue}")).collect();
+        (list.len() > 1).then(|| texts.disagree(count, &list.join(", ")))
     };
+    let note = [looked.from, looked.to]
+        .into_iter()
+        .find_map(disagreement)
+        .unwrap_or_else(|| texts.agree().to_owned());
     let body = html! {<>
         <div key="table" class="table-box" role="group" tabindex="0" aria-label={texts.every_of(group)}>
             <table class="routing-table">

@@ -1,6 +1,8 @@
 //! Equal stretches of time with what happened in them. When there are too many, each two become
 //! one and the width doubles.
 
+use std::borrow::Cow;
+
 use crate::ids::Ms;
 
 /// Most points of a line.
@@ -8,6 +10,10 @@ pub const MAX_POINTS: usize = 256;
 
 /// Width of a bucket while there are few.
 const FIRST_MS: Ms = 100;
+
+/// Quantiles of one or two durations are noise: buckets are pooled until they have so many, or are so wide.
+const POOLED: usize = 20;
+const POOLED_MS: Ms = 1_000;
 
 /// Some of a sorted list of durations, in ms. Nearest rank: `p95` is a duration that occurred.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -138,15 +144,38 @@ impl Buckets {
 
     /// All of them up to the present.
     pub fn view(&self, now_ms: Ms) -> Vec<Bucket> {
-        let bucket = |(place, counts): (Ms, &Counts)| Bucket {
-            from_ms: self.from_ms + place * self.width_ms,
-            to_ms: (self.from_ms + (place + 1) * self.width_ms).min(now_ms),
-            stored: counts.stored,
-            handled: counts.handled,
-            latency: quantiles(&counts.latency),
-            calls: quantiles(&counts.calls),
-        };
-        (0..).zip(&self.list).map(bucket).filter(|b| b.from_ms < now_ms || b.stored > 0).collect()
+        self.joined(now_ms, 0)
+    }
+
+    /// The same with neighbours joined that have few durations.
+    pub fn pooled(&self, now_ms: Ms) -> Vec<Bucket> {
+        self.joined(now_ms, POOLED)
+    }
+
+    fn joined(&self, now_ms: Ms, least: usize) -> Vec<Bucket> {
+        let (mut joined, mut rest, mut from_ms) = (Vec::new(), self.list.iter(), self.from_ms);
+        while let Some(mut counts) = rest.next().map(Cow::Borrowed) {
+            let mut to_ms = from_ms + self.width_ms;
+            while counts.latency.len() < least && to_ms - from_ms < POOLED_MS {
+                let Some(next) = rest.next() else { break };
+                counts.to_mut().take(next.clone());
+                to_ms += self.width_ms;
+            }
+            let Counts { stored, handled, .. } = *counts;
+            if from_ms < now_ms || stored > 0 {
+                let (latency, calls) = (quantiles(&counts.latency), quantiles(&counts.calls));
+                joined.push(Bucket {
+                    from_ms,
+                    to_ms: to_ms.min(now_ms),
+                    stored,
+                    handled,
+                    latency,
+                    calls,
+                });
+            }
+            from_ms = to_ms;
+        }
+        joined
     }
 }
 
@@ -162,6 +191,18 @@ mod tests {
         assert_eq!(of(&[7]), Some((1, 7, 7, 7)));
         assert_eq!(of(&[1, 9]), Some((2, 1, 9, 9)));
         assert_eq!(of(&[]), None);
+    }
+
+    #[test]
+    fn a_median_does_not_jump_with_each_single_message() {
+        let mut buckets = Buckets::default();
+        for nth in 0..30 {
+            buckets.open().add_latency(if nth % 3 == 0 { 100 } else { 5_000 });
+            buckets.close();
+        }
+        let median = |bucket: Bucket| bucket.latency.map(|q| (bucket.to_ms, q.count, q.p50));
+        let medians: Vec<_> = buckets.pooled(3_000).into_iter().filter_map(median).collect();
+        assert_eq!(medians, [(1_000, 10, 5_000), (2_000, 10, 5_000), (3_000, 10, 5_000)]);
     }
 
     #[test]

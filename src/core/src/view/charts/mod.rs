@@ -105,6 +105,8 @@ pub struct ChartsView {
     pub groups: Vec<GroupLag>,
     /// Buckets of stored and handled messages and of latencies; the last one ends now.
     pub buckets: Vec<Bucket>,
+    /// The same, joined up to a second where they have too few latencies for quantiles.
+    pub latencies: Vec<Bucket>,
     /// Where the time went, by queue.
     pub time: Vec<QueueTime>,
     /// What each queue was given.
@@ -160,13 +162,15 @@ impl Charts {
             GroupLag { name: group.name.as_str().into(), points, now }
         };
         let (waiting, waiting_hidden) = self.waiting(world, now_ms, &series);
+        let buckets = self.buckets(now_ms);
         ChartsView {
             from_ms: self.begins_ms(),
             now_ms,
             bucket_ms: self.bucket_ms(),
             lag: queues.iter().map(lag).collect(),
             groups: names.groups.iter().enumerate().map(group).collect(),
-            buckets: self.buckets(now_ms),
+            buckets: buckets.view(now_ms),
+            latencies: buckets.pooled(now_ms),
             time: queues
                 .iter()
                 .map(|q| QueueTime { queue: *q, name: name(*q), spent: self.spent(*q, now_ms) })

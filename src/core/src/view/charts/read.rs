@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::buckets::{Bucket, Buckets, MAX_POINTS};
+use super::buckets::{Buckets, MAX_POINTS};
 use super::spent::Watch;
 use crate::fact::{Fact, FactRecord, Outcome, StopKind};
 use crate::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId};
-use crate::pop::PopFact;
+use crate::pop::{AckResult, PopFact};
 use crate::world::World;
 
 /// How far a consumer group is in a queue.
@@ -115,12 +115,12 @@ impl Charts {
         self.buckets.width_ms
     }
 
-    pub(super) fn buckets(&self, now_ms: Ms) -> Vec<Bucket> {
+    pub(super) fn buckets(&self, now_ms: Ms) -> Buckets {
         let mut buckets = self.buckets.clone();
         while buckets.is_behind(now_ms) {
             buckets.close();
         }
-        buckets.view(now_ms)
+        buckets
     }
 
     /// Closes the buckets that end at or before an instant.
@@ -215,7 +215,10 @@ impl Charts {
                     charts.waiting.remove(&msg);
                 });
             }
-            _ => self.read_rest(record, world),
+            _ => {
+                self.read_invisible(record, world);
+                self.read_rest(record, world);
+            }
         }
     }
 
@@ -251,6 +254,28 @@ impl Charts {
             }
             Fact::Pop(PopFact::PopBlocked { group, queue, until_ms, .. }) => {
                 self.hold_back(at_ms, world, group, queue, until_ms);
+            }
+            _ => {}
+        }
+    }
+
+    /// Ordered POP: an invisible message holds its queue back, whether anybody asks for the next or not.
+    fn read_invisible(&mut self, record: &FactRecord, world: &World) {
+        let counts = |group| group == self.group() && world.shared.group(group).pop.orderly;
+        match record.fact {
+            Fact::Pop(
+                PopFact::Popped { group, queue, offset, until_ms, .. }
+                | PopFact::InvisibleChanged { group, queue, offset, until_ms, .. },
+            ) if counts(group) => self.watch(queue).hide(record.at_ms, offset, until_ms),
+            Fact::Pop(PopFact::Acked { group, queue, offset, result, .. }) if counts(group) => {
+                self.watch(queue).release(record.at_ms, |held| match result {
+                    AckResult::Next(next) => held == offset || held < next,
+                    AckResult::Below | AckResult::Noted => held == offset,
+                    _ => false,
+                });
+            }
+            Fact::ResetConsumed { group, queue, .. } if counts(group) => {
+                self.watch(queue).release(record.at_ms, |_| true)
             }
             _ => {}
         }

@@ -1,7 +1,7 @@
 //! Where the time of a queue went: a listener ran, it was suspended, nobody owned it, or nothing
 //! was to do.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::ids::{ClientId, Ms};
 
@@ -26,6 +26,8 @@ pub(super) struct Watch {
     running: BTreeSet<(ClientId, u32)>,
     owners: BTreeSet<ClientId>,
     blocked_until_ms: Ms,
+    /// Ordered POP: offsets that are delivered and not acknowledged, and until when they are invisible.
+    invisible: BTreeMap<u32, Ms>,
     stood: Vec<(Ms, Ms)>,
 }
 
@@ -46,6 +48,17 @@ impl Watch {
         self.blocked_until_ms = until_ms;
     }
 
+    pub fn hide(&mut self, at_ms: Ms, offset: u32, until_ms: Ms) {
+        self.settle(at_ms);
+        self.invisible.insert(offset, until_ms);
+    }
+
+    /// The offsets that are `over` hold nothing back any more.
+    pub fn release(&mut self, at_ms: Ms, over: impl Fn(u32) -> bool) {
+        self.settle(at_ms);
+        self.invisible.retain(|offset, _| !over(*offset));
+    }
+
     pub fn own(&mut self, at_ms: Ms, client: ClientId, owns: bool) {
         self.settle(at_ms);
         if owns {
@@ -64,9 +77,10 @@ impl Watch {
     }
 
     fn settle(&mut self, at_ms: Ms) {
+        let held_ms = self.invisible.values().copied().fold(self.blocked_until_ms, Ms::max);
         while self.since_ms < at_ms {
-            let until_ms = if self.running.is_empty() && self.blocked_until_ms > self.since_ms {
-                at_ms.min(self.blocked_until_ms)
+            let until_ms = if self.running.is_empty() && held_ms > self.since_ms {
+                at_ms.min(held_ms)
             } else {
                 at_ms
             };
@@ -74,7 +88,7 @@ impl Watch {
             let spent = &mut self.spent;
             if !self.running.is_empty() {
                 spent.handling_ms += took_ms;
-            } else if self.blocked_until_ms > self.since_ms {
+            } else if held_ms > self.since_ms {
                 spent.suspended_ms += took_ms;
                 self.stood.push((self.since_ms, until_ms));
             } else if self.owners.is_empty() {

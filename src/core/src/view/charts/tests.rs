@@ -164,3 +164,11 @@ fn a_range_shows_what_happened_in_it_and_how_things_stood_before() {
     let later = view(&session, &later, 9_900);
     assert_eq!(later.lag[1].points, [(9_500, whole.lag[1].now), (9_900, whole.lag[1].now)]);
 }
+
+#[test]
+fn a_queue_behind_an_invisible_message_is_not_idle() {
+    let text = include_str!("../../../../../www/lessons/06-2-invisible-time.scn");
+    let (session, charts) = run(text, 25_000);
+    // From 1 s to 11 s, from 11.1 s to 19 s, from 19.1 s to 22 s.
+    assert_eq!(view(&session, &charts, 25_000).time[0].spent.suspended_ms, 20_800);
+}

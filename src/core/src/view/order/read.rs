@@ -40,8 +40,8 @@ struct Progress {
     failures: u32,
     /// The last attempt failed, and another one is to follow.
     retried: bool,
-    /// An application has it, and its listener or loop has not begun.
-    received: Option<ClientId>,
+    /// The applications that have it, and whose listener or loop has not begun.
+    received: Vec<ClientId>,
     dead: bool,
 }
 
@@ -186,8 +186,9 @@ impl Order {
         call: bool,
     ) {
         let progress = self.progress(world, msg);
-        let continues = call && progress.received == Some(client);
-        progress.received = (!call).then_some(client);
+        let continues = call && progress.received.contains(&client);
+        progress.received.retain(|other| *other != client);
+        progress.received.extend((!call).then_some(client));
         if !continues && !std::mem::take(&mut progress.retried) {
             self.put(record, world, (msg, Strip::Delivered), Where::Client(client));
         }

@@ -189,3 +189,9 @@ fn a_message_group_has_strips_of_its_own_in_each_topic() {
     assert_eq!(labels(&view.groups[1], Strip::Handled), ["A4"]);
     assert_eq!(at(ORDERLY, 60_000, 20).groups[0].topic_name, None);
 }
+
+#[test]
+fn a_late_acknowledgement_of_the_first_receiver_is_no_third_delivery() {
+    let text = include_str!("../../../../../www/lessons/06-2-invisible-time.scn");
+    assert_eq!(labels(&at(text, 20_000, 20).groups[0], Strip::Delivered), ["A1", "A1", "A2"]);
+}
