@@ -195,7 +195,11 @@ impl App {
     /// Lets the timeline show the time of what is about a thing.
     pub(super) fn zoom(&mut self, side: Side, subject: Subject) {
         let core = self.play.core_of(side).read();
-        let mut about = core.session.facts().iter().filter(|r| named(&r.fact).holds(subject));
+        let mut about = core
+            .session
+            .facts()
+            .iter()
+            .filter(|r| named(&r.fact).holds(subject, &core.session.world().shared));
         let Some(first_ms) = about.next().map(|record| record.at_ms) else { return };
         let second = self.frame.pair.as_ref().filter(|_| side == Side::Second);
         let stage = &second.map_or(&self.frame, |pair| &pair.second).stage;

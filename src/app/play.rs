@@ -319,7 +319,7 @@ fn stops(
         StopAt::FirstViolation | StopAt::Beat => past.1 == 0 && !session.violations().is_empty(),
         StopAt::Selected => selection.is_some_and(|subject| {
             let new = session.facts().get(past.0..).unwrap_or_default();
-            new.iter().any(|record| named(&record.fact).holds(subject))
+            new.iter().any(|record| named(&record.fact).holds(subject, &session.world().shared))
         }),
         StopAt::Bookmark | StopAt::Never => false,
     }

@@ -6,7 +6,7 @@ crate::catalogue! {
     plain {
         title = "Log", "日志";
         filter = "Filter", "过滤";
-        filter_hint = "Words, such as A2 or lock", "输入文字，例如 A2 或 锁";
+        filter_hint = "Party, group, message, word: c1 A A2 lock", "参与方、消息组、消息或文字：c1 A A2 锁";
         kinds = "Kinds", "类别";
         kind_send = "Send", "发送";
         kind_delay = "Delay", "延迟";

@@ -9,7 +9,7 @@ use lockstep_core::proxy::TrackKey;
 use lockstep_core::world::World;
 
 use super::fields::Line;
-use super::inspect::ms;
+use super::inspect_fields::ms;
 use crate::i18n::sentence::queue_name;
 use crate::i18n::{clock, number};
 

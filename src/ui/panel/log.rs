@@ -7,6 +7,7 @@ use lockstep_core::fact::FactRecord;
 use lockstep_core::order::Order as _;
 use lockstep_core::view::client_log;
 use lockstep_core::view::log::{is_routine, named, Hits, LogKind};
+use lockstep_core::view::search::Search;
 use lockstep_core::view::Subject;
 use lockstep_core::world::World;
 use web_sys::{HtmlElement, HtmlInputElement};
@@ -50,28 +51,34 @@ impl Default for Filter {
     }
 }
 
-impl Filter {
-    fn lets(
-        &self,
-        record: &FactRecord,
-        subject: Option<Subject>,
-        sentence: &dyn Fn() -> String,
-    ) -> bool {
-        let fact = &record.fact;
-        self.kinds & LogKind::of(fact).bit() != 0
-            && (self.routine || !is_routine(fact))
-            && (!self.selected || subject.is_none_or(|s| named(fact).holds(s)))
-            && (self.words.is_empty() || holds_words(&sentence(), &self.words))
-    }
+/// What the hits were found with.
+#[derive(Clone, PartialEq)]
+struct Key {
+    filter: Filter,
+    search: Search,
+    subject: Option<Subject>,
+    generation: u32,
+    locale: Locale,
 }
 
-impl Filter {
+impl Key {
+    /// Whether the sentence of a fact is shown.
+    fn lets(&self, world: &World, record: &FactRecord, sentence: &dyn Fn() -> String) -> bool {
+        self.filter.kinds & LogKind::of(&record.fact).bit() != 0
+            && (self.filter.routine || !is_routine(&record.fact))
+            && self.finds(world, record, sentence)
+    }
+
     /// Whether the line that a client writes at a fact is shown.
-    fn lets_client(&self, world: &World, record: &FactRecord, subject: Option<Subject>) -> bool {
-        self.kinds & LogKind::Client.bit() != 0
-            && (!self.selected || subject.is_none_or(|s| named(&record.fact).holds(s)))
+    fn lets_client(&self, world: &World, record: &FactRecord) -> bool {
+        self.filter.kinds & LogKind::Client.bit() != 0
             && client_line(world, record)
-                .is_some_and(|line| self.words.is_empty() || holds_words(&line, &self.words))
+                .is_some_and(|line| self.finds(world, record, &|| line.clone()))
+    }
+
+    fn finds(&self, world: &World, record: &FactRecord, line: &dyn Fn() -> String) -> bool {
+        self.subject.is_none_or(|subject| named(&record.fact).holds(subject, &world.shared))
+            && self.search.finds(&record.fact, &world.shared, line)
     }
 }
 
@@ -80,12 +87,6 @@ fn client_line(world: &World, record: &FactRecord) -> Option<String> {
     let line = client_log::line(world, record)?;
     let client = &world.shared.names.clients[line.client.index()];
     Some(format!("{client}: {} {} - {}", line.level.name(), line.class, line.text))
-}
-
-/// Whether a text holds all words, in any order and case.
-fn holds_words(text: &str, words: &str) -> bool {
-    let text = text.to_lowercase();
-    words.split_whitespace().all(|word| text.contains(&word.to_lowercase()))
 }
 
 /// Properties of [`LogTab`].
@@ -97,15 +98,6 @@ pub struct Props {
     pub on: Callback<Msg>,
     /// The filter.
     pub filter: UseStateHandle<Filter>,
-}
-
-/// What the hits were found with.
-#[derive(Clone, PartialEq)]
-struct Key {
-    filter: Filter,
-    subject: Option<Subject>,
-    generation: u32,
-    locale: Locale,
 }
 
 /// The log.
@@ -125,15 +117,16 @@ pub fn LogTab(props: &Props) -> Html {
         let subject = frame.selection.filter(|_| filter.selected);
         let key = Key {
             filter: (**filter).clone(),
+            search: Search::new(&filter.words, &core.session.world().shared.names),
             subject,
             generation: frame.generation,
             locale: frame.locale,
         };
         let mut hits = hits.borrow_mut();
         if hits.0.as_ref() != Some(&key) {
-            *hits = (Some(key), [Hits::default(), Hits::default()]);
+            *hits = (Some(key.clone()), [Hits::default(), Hits::default()]);
         }
-        let done = search(&core, frame.locale, filter, subject, &mut hits.1);
+        let done = search(&core, &key, &mut hits.1);
         *pending.borrow_mut() = (!done).then(|| {
             let redraw = redraw.clone();
             Timeout::new(0, move || redraw.force_update())
@@ -209,20 +202,14 @@ fn sentence(core: &Core, speaker: &Speaker<'_>, record: &FactRecord) -> String {
     speaker.fact(&record.fact, command)
 }
 
-fn search(
-    core: &Core,
-    locale: Locale,
-    filter: &Filter,
-    subject: Option<Subject>,
-    [facts, lines]: &mut [Hits; 2],
-) -> bool {
+fn search(core: &Core, key: &Key, [facts, lines]: &mut [Hits; 2]) -> bool {
     let world = core.session.world();
-    let speaker = Speaker { world, locale };
+    let speaker = Speaker { world, locale: key.locale };
     let all = core.session.facts();
     let done = facts.update(all, SEARCH_BUDGET, &|record| {
-        filter.lets(record, subject, &|| sentence(core, &speaker, record))
+        key.lets(world, record, &|| sentence(core, &speaker, record))
     });
-    lines.update(all, SEARCH_BUDGET, &|record| filter.lets_client(world, record, subject)) && done
+    lines.update(all, SEARCH_BUDGET, &|record| key.lets_client(world, record)) && done
 }
 
 /// Facts and the lines that clients write at facts, in one order: a line stands behind its fact.

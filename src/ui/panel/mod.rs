@@ -28,6 +28,7 @@ mod framing;
 mod highlight;
 mod in_view;
 mod inspect;
+mod inspect_fields;
 mod inspect_pop;
 mod lesson;
 mod log;

@@ -11,7 +11,8 @@ use yew::prelude::*;
 
 use super::breakable;
 use super::fields::{table, Line};
-use super::inspect::{fields_of, nothing, values};
+use super::inspect::{nothing, values};
+use super::inspect_fields::fields_of;
 use super::moves::{At, Moves, Of};
 use super::steps::step;
 use crate::app::core::Core;

@@ -3,6 +3,7 @@
 
 use crate::fact::{DropReason, Fact, FactRecord, GrantKind, PullPause};
 use crate::ids::{ClientId, GroupId, MessageQueue, MsgId, Party, ProducerId};
+use crate::shared::Shared;
 use crate::view::Subject;
 
 /// Kinds that a log is filtered by.
@@ -190,13 +191,19 @@ pub struct Named {
 
 impl Named {
     /// Whether the fact is about `subject`. Message groups and levels are not named by facts.
-    pub fn holds(&self, subject: Subject) -> bool {
+    pub fn holds(&self, subject: Subject, shared: &Shared) -> bool {
         match subject {
             Subject::Message(msg) => self.msg == Some(msg),
             Subject::Queue(queue) | Subject::Lock(queue) => self.queue == Some(queue),
             Subject::Client(client) => self.client == Some(client),
             Subject::Producer(producer) => self.producer == Some(producer),
-            Subject::MessageGroup(_) | Subject::Level(_) => false,
+            Subject::MessageGroup(group) => self.msg.is_some_and(|msg| {
+                // What is selected may not be there yet.
+                let names = &shared.names;
+                group.index() < names.series.len()
+                    && names.order_of(shared.message(msg).series) == names.order_of(group)
+            }),
+            Subject::Level(_) => false,
         }
     }
 

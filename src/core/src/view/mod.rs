@@ -13,6 +13,7 @@ pub mod log;
 mod log_pop;
 pub mod order;
 pub mod routing;
+pub mod search;
 pub mod stage;
 pub mod timeline;
 
