@@ -195,12 +195,13 @@ impl Frame {
         self.by_hand_ms.is_some_and(|ms| at_ms >= ms) || self.scenario.told_before(at_ms)
     }
 
-    /// The two messages of the last broken order, while it is recent.
+    /// The two messages of the last order that the shown consumer group broke, while it is recent.
     pub fn broken_pair(&self) -> [Option<MsgId>; 2] {
-        match self.violations.last() {
-            Some(Violation { at_ms, broken: Broken::Order { earlier, later, .. }, .. })
-                if self.now_ms - at_ms < MARKED_MS =>
-            {
+        let shown = self.stage.group.as_ref().map(|group| group.index);
+        let mut recent =
+            self.violations.iter().rev().take_while(|v| self.now_ms - v.at_ms < MARKED_MS);
+        match recent.find(|violation| Some(violation.group.index()) == shown) {
+            Some(Violation { broken: Broken::Order { earlier, later, .. }, .. }) => {
                 [Some(*earlier), Some(*later)]
             }
             _ => [None, None],

@@ -66,6 +66,8 @@ crate::catalogue! {
         relock_before = "asks again, ", "";
         relock_after = "", " 后再次请求锁";
         renews = "renews in ", "续约 ";
+        trusts = "trusts lock ", "本地锁 ";
+        cut_off = "cut off", "网络中断";
         hanging = "stands still", "停住";
         gone = "gone", "已离开";
         idle = "idle, nothing to pull", "空闲，无可拉取";

@@ -22,6 +22,9 @@ const RESTS_MS: u32 = 250;
 const WIDTH_PX: f64 = 300.0;
 const EDGE_PX: f64 = 8.0;
 
+/// What no line begins with.
+const CLOSING: &str = ".,:;?)。，、：；？）";
+
 /// What texts with terms need: the language, the lesson that is open, and where requests go.
 #[derive(Clone, PartialEq)]
 pub struct Reader {
@@ -36,12 +39,24 @@ pub struct Reader {
 impl Reader {
     /// A text with its terms; `of` tells texts of one lesson apart.
     pub fn told(&self, of: &str, text: &str) -> Html {
-        let pieces = pieces(self.locale, text).into_iter().enumerate();
-        let drawn = pieces.map(|(key, piece)| match piece {
-            Piece::Plain(words) => html! { <span {key}>{ words.to_owned() }</span> },
+        let pieces: Vec<Piece<'_>> = pieces(self.locale, text);
+        // A line may break behind a button, so a term takes the punctuation that follows it along.
+        let tail = |term: usize| match pieces.get(term..) {
+            Some([Piece::Term(..), Piece::Plain(words), ..]) => {
+                &words[..words.find(|c| !CLOSING.contains(c)).unwrap_or(words.len())]
+            }
+            _ => "",
+        };
+        let drawn = pieces.iter().enumerate().map(|(key, piece)| match *piece {
+            Piece::Plain(words) => {
+                let taken = key.checked_sub(1).map_or("", tail);
+                html! { <span {key}>{ words[taken.len()..].to_owned() }</span> }
+            }
             Piece::Code(code) => html! { <code {key}>{ breakable(code) }</code> },
             Piece::Term(word, term) => html! {
-                <Word {key} id={format!("term-{of}-{key}")} word={word.to_owned()} {term} reader={self.clone()} />
+                <span {key} class="term-whole">
+                    <Word id={format!("term-{of}-{key}")} word={word.to_owned()} {term} reader={self.clone()} />{ tail(key).to_owned() }
+                </span>
             },
         });
         drawn.collect()

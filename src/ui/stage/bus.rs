@@ -60,7 +60,12 @@ pub fn before_lanes(draw: &mut Draw, view: &StageView, layout: &Layout) {
     let mut ways = String::new();
     for (producer, rect) in view.producers.iter().zip(&layout.producers).filter(|(p, _)| p.portless)
     {
-        let start = (rect.right(), rect.middle());
+        let mut start = (rect.right(), rect.middle());
+        if let Some(free) = between_ports(layout, start.1) {
+            ways.push_str(&wire(start, free));
+            start = (layout.port_exit, free.1);
+            ways.push_str(&Path::at(free.0, free.1).h(start.0).done());
+        }
         match layout.proxies[0].filter(|_| producer.grpc) {
             Some(bar) => ways.extend(into_bar(start, &bar)),
             None => {
@@ -75,6 +80,19 @@ pub fn before_lanes(draw: &mut Draw, view: &StageView, layout: &Layout) {
         inner.path("line", "", ways);
         draw.group("bus", "wire", (0.0, 0.0), inner);
     }
+}
+
+/// Where a wire passes the ports of others, at a height or the next free one below; None without ports.
+fn between_ports(layout: &Layout, y: f64) -> Option<(f64, f64)> {
+    let below = |y: f64, &(_, top): &(f64, f64)| {
+        let taken = top - END..top + PORT.1 + END;
+        if taken.contains(&y) {
+            taken.end
+        } else {
+            y
+        }
+    };
+    Some((layout.ports.first()?.0, layout.ports.iter().fold(y, below)))
 }
 
 /// The lanes that messages from a port are on their way to.

@@ -257,7 +257,7 @@ fn token(frame: &Frame, (index, rest): &(usize, Rest)) -> Option<tokens::Props> 
         selected: frame.selection == subject,
         hovered: frame.hover == subject,
         broken: frame.broken_pair().contains(&Some(token.name.msg)),
-        under_way: matches!(token.place, Place::Wire { .. }),
+        under_way: matches!(token.place, Place::Wire { nth: 0, .. }),
         differs: frame.differs(token.name.msg),
     };
     Some(tokens::props(token, rest, marks))

@@ -9,6 +9,7 @@ use lockstep_core::view::Subject;
 use super::layout::{Density, Layout, Rect, WAITING_PITCH};
 use super::room;
 use super::route::IN_ROW;
+use super::svg::Path;
 use crate::i18n;
 use crate::i18n::stage::StageText;
 use crate::ui::draw::{classes, Draw, Timed};
@@ -95,7 +96,7 @@ fn card(
         // each says whose it is.
         let shared = view.lanes.get(first).is_some_and(|lane| lane.rows.len() > 1);
         if layout.density == Density::Full && !shared {
-            head(&mut run, consumer, &rect, text);
+            head(&mut run, consumer, &rect, view.withheld, text);
         }
         draw.group(format!("run{first}"), "", (0.0, 0.0), run);
     }
@@ -123,17 +124,26 @@ fn row_class(row: &RowView) -> &'static str {
     }
 }
 
-fn head(draw: &mut Draw, consumer: &ConsumerView, rect: &Rect, text: StageText) {
+fn head(draw: &mut Draw, consumer: &ConsumerView, rect: &Rect, withheld: bool, text: StageText) {
     draw.text("name", "card-name", (rect.x + 12.0, rect.y + 21.0), consumer.name.to_string());
     let at = (rect.right() - 10.0, rect.y + 21.0);
-    match (consumer.state, consumer.renews_ms) {
-        (ConsumerState::Hanging, _) => draw.text("hangs", "card-note", at, text.hanging()),
-        (ConsumerState::Gone, _) => draw.text("gone", "card-note", at, text.gone()),
-        (ConsumerState::Running, Some(until_ms)) => {
-            let renews = Timed { before: text.renews().into(), until_ms, ..Timed::default() };
-            draw.timed("renews", "card-note", at, renews);
+    let timed = |before: &'static str, until_ms| Timed {
+        before: before.into(),
+        until_ms,
+        ..Timed::default()
+    };
+    // How long it trusts its lock may be what an open question asks for.
+    match (consumer.state, consumer.trusts_ms.filter(|_| !withheld), consumer.renews_ms) {
+        (ConsumerState::Hanging, ..) => draw.text("hangs", "card-note", at, text.hanging()),
+        (ConsumerState::Gone, ..) => draw.text("gone", "card-note", at, text.gone()),
+        (_, Some(until_ms), _) => {
+            draw.timed("trusts", "card-note is-urgent", at, timed(text.trusts(), until_ms))
         }
-        (ConsumerState::Running, None) => {}
+        _ if consumer.cut => draw.text("cut", "card-note is-urgent", at, text.cut_off()),
+        (_, _, Some(until_ms)) => {
+            draw.timed("renews", "card-note", at, timed(text.renews(), until_ms))
+        }
+        _ => {}
     }
 }
 
@@ -155,6 +165,7 @@ fn waiting_card(draw: &mut Draw, consumer: &ConsumerView, layout: &Layout, text:
     draw.text("name", "card-name", (12.0, 21.0), consumer.name.to_string());
     let notes = match hangs {
         true => [text.hanging(), text.hanging()],
+        false if consumer.cut => [text.cut_off(), text.cut_off()],
         false => [text.no_queue(), text.no_queue_brief()],
     };
     // The name is larger than the notes.
@@ -195,6 +206,17 @@ fn captions(
     text: StageText,
 ) {
     draw.rect("frame", "row-frame", Rect { x: 0.0, y: 0.0, ..*rect }, 8.0);
+    if row.cut && words != Words::Narrow {
+        // Two strokes through the line that leads to it.
+        let (x, y) = (-24.0, rect.h / 2.0 + 7.0);
+        draw.path(
+            "cut",
+            "cut-mark",
+            Path::at(x, y).l(5.0, -14.0).m(x + 5.0, y).l(5.0, -14.0).done(),
+        );
+    } else if row.cut {
+        draw.text("cut", "card-note is-urgent", (rect.w - 2.0, -10.0), text.cut_off());
+    }
     let name = || consumer.name.to_string();
     match words {
         Words::Full if !first => {

@@ -52,7 +52,8 @@ pub fn gate(
         LockView::Block { from_ms, until_ms, .. } => ((*from_ms, *until_ms), false),
     };
     let unacknowledged = matches!(lane.stands, Some(Stands::Unacknowledged { .. }));
-    let cut = classes("rail", &[(waits || unacknowledged || gone, "is-cut")]);
+    let cut_off = matches!(&lane.rows[..], [row] if row.cut);
+    let cut = classes("rail", &[(waits || unacknowledged || gone || cut_off, "is-cut")]);
     draw.path("line", cut, from.h(x - HALF).m(x + HALF, y).h(end).done());
     if waits {
         let (before, apart) = if layout.narrow { (4.0, 4.0) } else { (13.0, 5.0) };

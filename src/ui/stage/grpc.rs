@@ -56,7 +56,8 @@ impl Parts<'_> {
         let Self { consumer, card, layout, text, .. } = self;
         let (x, y) = (card.rect.x + 12.0, card.rect.y + 21.0);
         let captioned = card.rows.len() == 1 && !consumer.holds.is_empty();
-        let kind = if layout.narrow || captioned { "" } else { text.kind(consumer.kind) };
+        let kind =
+            if layout.narrow || captioned || consumer.cut { "" } else { text.kind(consumer.kind) };
         let note = ("card-kind", kind.to_owned());
         draw.text_with_note("name", "card-name", (x, y), &consumer.name, note);
         let at = (card.rect.right() - 10.0, y);
@@ -64,6 +65,7 @@ impl Parts<'_> {
             _ if consumer.state == ConsumerState::Hanging => {
                 draw.text("hangs", "card-note", at, text.hanging());
             }
+            _ if consumer.cut => draw.text("cut", "card-note is-urgent", at, text.cut_off()),
             Some(hold) if card.rows.len() == 1 => {
                 // The name is larger than the notes.
                 let room = card.rect.w - 28.0 - 1.3 * room::width(&consumer.name);

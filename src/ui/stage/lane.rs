@@ -166,14 +166,16 @@ pub(super) fn rails(
     columns: &Columns,
 ) {
     let lit = [(lane.arriving > 0, "is-lit"), (!lane.writable, "is-cut")];
-    let write_end = columns.at(lane.max + i64::from(lane.arriving)) + 15.0;
+    let write_end = match lane.hidden {
+        0 => columns.at(lane.max + i64::from(lane.arriving)) + 15.0,
+        // Behind a gap there is no room for the next slot: the rail ends right behind the last record.
+        _ => (columns.at(lane.max) - 1.0).min(rect.w - style.lag_w - 6.0),
+    };
     let (drop, arrow) = if style.h > 60.0 { (5.0, 5.5) } else { (4.0, 4.5) };
-    if lane.hidden == 0 {
-        let write = Path::at(0.0, style.write_y).h(write_end).dv(drop).done();
-        draw.path("write", classes("rail", &lit), write);
-        let head = Path::at(write_end - 4.0, style.write_y + drop).dh(8.0).l(-4.0, arrow).z();
-        draw.path("arrow", classes("rail-arrow", &lit), head);
-    }
+    let write = Path::at(0.0, style.write_y).h(write_end).dv(drop).done();
+    draw.path("write", classes("rail", &lit), write);
+    let head = Path::at(write_end - 4.0, style.write_y + drop).dh(8.0).l(-4.0, arrow).z();
+    draw.path("arrow", classes("rail-arrow", &lit), head);
     let from = columns.at(lane.next) - 3.0;
     let lag_end = columns.at(lane.max) - 6.0;
     let waits = lane.max > lane.next;
@@ -305,7 +307,13 @@ pub(super) fn slots(
         let mut inner = Draw::new();
         inner.circle("dot", "deleted", (18.0, style.token_h - 4.0), 2.0);
         if !compact {
-            inner.text("offset", "offset", (18.0, offset_y - style.slot_y), i18n::number(offset));
+            // A consumer offset that lies further back is marked at the first dot, which then has its number.
+            let number = match offset - lane.first {
+                _ if lane.next >= lane.first => i18n::number(offset),
+                0 => i18n::number(lane.next),
+                _ => "…".to_owned(),
+            };
+            inner.text("offset", "offset", (18.0, offset_y - style.slot_y), number);
         }
         draw.group(offset, "", (columns.at(offset), style.slot_y), inner);
     }

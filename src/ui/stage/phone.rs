@@ -122,6 +122,9 @@ struct Told<'a> {
 fn state(draw: &mut Draw, lane: &LaneView, told: &Told<'_>, at: (f64, f64), text: StageText) {
     let Told { consumers, reader, withheld } = *told;
     match &lane.stands {
+        _ if lane.max > lane.min && matches!(&lane.rows[..], [row] if row.cut) => {
+            return draw.text("cut", "phone-note", at, text.cut_off())
+        }
         Some(Stands::Suspended { name, until_ms, .. } | Stands::BackOff { name, until_ms, .. }) => {
             let label = (!withheld).then_some(&*name.label);
             return draw.timed("again", "phone-note", at, again(label, *until_ms, text));

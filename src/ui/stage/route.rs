@@ -152,8 +152,10 @@ impl Routes<'_> {
         let start = port
             .and_then(|p| layout.ports.get(p))
             .map_or((layout.port_exit, end.1), |&(_, y)| (layout.port_exit, y + 13.0));
-        let shift = 14.0 * f64::from(nth);
-        Some(((start.0 + end.0) / 2.0 - shift, (start.1 + end.1) / 2.0))
+        // Several stand one below the other, so that it is seen which overtakes which; more are a pile.
+        let (apart, piled) = (nth.min(2), nth.saturating_sub(2).min(3));
+        let down = (layout.style.token_h + 3.0) * f64::from(apart) + 2.0 * f64::from(piled);
+        Some(((start.0 + end.0) / 2.0, (start.1 + end.1) / 2.0 + down))
     }
 
     /// The way of a token that was not on the stage: from its producer through its port.

@@ -21,7 +21,7 @@ pub struct Marks {
     pub hovered: bool,
     /// It belongs to a pair that broke the order.
     pub broken: bool,
-    /// It is under way to the broker.
+    /// It is under way to the broker, and the first on its wire.
     pub under_way: bool,
     /// It stands differently in the other run.
     pub differs: bool,

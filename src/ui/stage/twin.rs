@@ -96,6 +96,9 @@ fn queue_words(lane: &LaneView, consumers: &[ConsumerView], text: StageText) -> 
     words.extend(lane.reset.map(|offset| text.reset_waits(&i18n::number(offset))));
     let others = lane.others.iter();
     words.extend(others.map(|(letter, offset)| text.other_at(*letter, &i18n::number(*offset))));
+    let cut =
+        consumers.iter().filter(|c| lane.rows.iter().any(|row| row.cut && row.client == c.id));
+    words.extend(cut.map(|consumer| format!("{} {}", consumer.name, text.cut_off())));
     words.extend(text.limits(lane).map(str::to_owned));
     words.extend(lane.stands.as_ref().map(|stands| text.stands(stands)));
     words.join(", ")

@@ -49,7 +49,7 @@ pub(super) fn layout(view: &StageView, width: f64, height: f64) -> Layout {
     let named = view.brokers.len() > 1;
     let names_h = Layout::broker_names_h(view.brokers.len());
     // A finger has to hit a strip.
-    let least = if width < PHONE_WIDTH { 24.0 } else { 15.0 };
+    let least = if width < PHONE_WIDTH { 24.0 } else { 14.0 };
     let pitch = ((height - FIRST_STRIP_Y - 8.0 - names_h) / rows as f64).clamp(least, 48.0).floor();
     let stored_w = if column_w >= STORED_FROM_W { STORED_W } else { 0.0 };
     let mut lanes = Vec::with_capacity(count);

@@ -4,7 +4,7 @@ use super::project::Scene;
 use super::{ConsumerKind, ConsumerState, ConsumerView, Idle, LaneView, RowState, RowView};
 use crate::client::{Client, ProcessQueue, Status, Task};
 use crate::command::ListenerKind;
-use crate::ids::{MessageQueue, Ms};
+use crate::ids::{BrokerId, MessageQueue, Ms, Party};
 use crate::process::Process;
 
 /// What each consumer of the group does with a queue. A process that has ended has a row only
@@ -25,7 +25,24 @@ fn row(scene: &Scene<'_>, client: &Client, queue: MessageQueue) -> Option<RowVie
         Some(pq) => waiting(scene, client, queue, pq),
         None => RowState::Idle(Idle::Still),
     });
-    Some(RowView { client: client.id, cached, state })
+    Some(RowView { client: client.id, cached, cut: is_cut(scene, client, queue.broker), state })
+}
+
+fn is_cut(scene: &Scene<'_>, client: &Client, broker: BrokerId) -> bool {
+    scene.world.shared.net.is_cut(Party::Client(client.id), Party::Broker(broker))
+}
+
+/// The first end of a local lock that the next renewal comes too late for, or does not get through for.
+fn trusts_ms(scene: &Scene<'_>, client: &Client) -> Option<Ms> {
+    let live_ms = scene.world.shared.model.client_lock_max_live_time_ms;
+    let locked = client
+        .queues
+        .iter()
+        .filter(|(queue, pq)| queue.topic == scene.topic && pq.locked && !pq.dropped);
+    let ends = locked.map(|(queue, pq)| (queue.broker, pq.last_lock_ms + live_ms));
+    let lapses =
+        ends.filter(|(broker, ms)| *ms < client.renew_at_ms || is_cut(scene, client, *broker));
+    lapses.map(|(_, until_ms)| until_ms).min()
 }
 
 fn handling(scene: &Scene<'_>, client: &Client, queue: MessageQueue) -> Option<RowState> {
@@ -107,6 +124,8 @@ fn classic(scene: &Scene<'_>, client: &Client, lanes: &[LaneView]) -> Option<Con
         state,
         renews_ms: (orderly && client.renew_at_ms > scene.world.now_ms())
             .then_some(client.renew_at_ms),
+        trusts_ms: trusts_ms(scene, client).filter(|_| orderly),
+        cut: scene.world.brokers.iter().any(|broker| is_cut(scene, client, broker.id)),
         lanes,
         kind: ConsumerKind::Classic,
         holds: Vec::new(),

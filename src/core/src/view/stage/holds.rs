@@ -119,6 +119,8 @@ pub(super) fn consumer(scene: &Scene<'_>, client: &GrpcClient) -> Option<Consume
         name: scene.world.shared.names.clients[client.id.index()].as_str().into(),
         state,
         renews_ms: None,
+        trusts_ms: None,
+        cut: scene.world.shared.net.is_cut(Party::Client(client.id), Party::Proxy(client.proxy)),
         lanes: Vec::new(),
         kind,
         holds,

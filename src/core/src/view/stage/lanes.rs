@@ -148,6 +148,10 @@ fn fill(
     } else {
         (next - BEHIND).clamp(lowest, view.max - places)
     };
+    // A pill for two records would take the room that they take.
+    if view.max - view.first == places + 1 && view.first < next {
+        view.first += 1;
+    }
     view.deleted = (view.min - view.first).max(0);
     let offsets: Vec<i64> = if view.max - view.first > places {
         // The gap takes two columns and the last record one.

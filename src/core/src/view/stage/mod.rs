@@ -31,8 +31,8 @@ pub use token::{Place, TokenState, TokenView};
 /// Colours that the palette has.
 pub const HUES: u16 = 8;
 
-/// With more message groups than this colours would repeat too often to mean anything: none is
-/// coloured.
+/// With more message groups than this colours would repeat too often to mean anything: only those
+/// that a scenario names are coloured.
 pub const MAX_COLOURED: usize = 24;
 
 /// The colour number of a message without a message group.
@@ -44,7 +44,14 @@ pub const NO_HUE: u8 = u8::MAX;
 /// the order in which groups came.
 pub fn hue(names: &Names, series: MessageGroupId) -> u8 {
     let Some(group) = names.series.get(series.index()) else { return NO_HUE };
-    if group.key.is_none() || names.series.len() > MAX_COLOURED {
+    // A load calls its groups by capitals, which are their keys as well.
+    let of_load = || {
+        group.key.as_ref() == Some(&group.name)
+            && group.name.bytes().all(|b| b.is_ascii_uppercase())
+    };
+    let is_one_of_many =
+        names.series.len() > MAX_COLOURED && (series.index() >= MAX_COLOURED || of_load());
+    if group.key.is_none() || is_one_of_many {
         return NO_HUE;
     }
     let place = match group.name.as_bytes() {

@@ -264,7 +264,7 @@ pub(super) fn producers(
             mode: producer.mode,
             threads: (0..producer.threads.len()).map(|t| thread(scene, producer, t)).collect(),
             load: load(scene, producer),
-            portless: ports.is_empty() && sends_to_topic(scene, producer),
+            portless: wires.clone().next().is_none() && sends_to_topic(scene, producer),
             wires: wires.map(|(port, _)| (port, lit.contains(&port))).collect(),
         });
     }

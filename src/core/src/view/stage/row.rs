@@ -16,6 +16,10 @@ pub struct ConsumerView {
     pub state: ConsumerState,
     /// The next renewal of its locks.
     pub renews_ms: Option<Ms>,
+    /// Until when it trusts its oldest lock (`ProcessQueue.isLockExpired`), where no renewal will come in time.
+    pub trusts_ms: Option<Ms>,
+    /// The network is cut between it and a broker or its proxy.
+    pub cut: bool,
     /// Lanes that it has a row in, by their place in [`StageView::lanes`](super::StageView::lanes).
     pub lanes: Vec<usize>,
     /// Which client it is.
@@ -48,6 +52,8 @@ pub struct RowView {
     pub client: ClientId,
     /// Messages in its cache.
     pub cached: u32,
+    /// The network is cut between it and the queue's broker.
+    pub cut: bool,
     /// What it does.
     pub state: RowState,
 }
