@@ -116,10 +116,17 @@ test('a message that was selected before a question is not its answer after a re
   await until(page, (now) => now.time === 12_000);
   await expect(options(page).first()).toBeEnabled();
   await told(page, 12_000);
-  await page.reload();
-  await until(page, (now) => now.time === 12_000 && !now.playing);
-  await expect(options(page).first()).toBeEnabled();
-  await expect(chosen(page)).toHaveCount(0);
+  for (const lateMs of [0, 300]) {
+    // Where frames come late, the lesson is there before the panel is.
+    await page.addInitScript((lateMs) => {
+      const request = window.requestAnimationFrame;
+      if (lateMs > 0) window.requestAnimationFrame = (call) => setTimeout(() => request(call), lateMs);
+    }, lateMs);
+    await page.reload();
+    await until(page, (now) => now.time === 12_000 && !now.playing);
+    await expect(options(page).first()).toBeEnabled();
+    await expect(chosen(page)).toHaveCount(0);
+  }
 });
 
 test('the address of a damaged link stays, however long the run stands', async ({ page }) => {

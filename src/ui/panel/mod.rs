@@ -100,9 +100,9 @@ pub fn Panel(props: &Props) -> Html {
         // Coming back to where it is, or to a scenario in which it was selected, selects nothing anew.
         let (on, frame) = (on.clone(), frame.clone());
         let scenario = Rc::as_ptr(&frame.scenario) as usize;
-        let last = use_mut_ref(|| scenario);
+        let last = use_mut_ref(|| None);
         use_effect_with((scenario, frame.chosen), move |(scenario, chosen)| {
-            if std::mem::replace(&mut *last.borrow_mut(), *scenario) == *scenario {
+            if last.replace(Some(*scenario)) == Some(*scenario) {
                 ask::answer_by_selection(&frame, *chosen, &on);
             }
         });
