@@ -11,6 +11,8 @@ const ROWS: usize = 32;
 /// What the numbers of stored messages take, and the width of a column from which on they have it.
 const STORED_W: f64 = 52.0;
 const STORED_FROM_W: f64 = 420.0;
+/// What a stage is taken to have at least; one that is hidden has no width at all.
+const LEAST_W: f64 = 320.0;
 /// Height that an opened lane takes.
 const OPENED_H: f64 = 94.0;
 
@@ -32,7 +34,7 @@ pub struct StripColumn {
 /// How many columns so many strips have in a stage, and how wide each is.
 fn columns(count: usize, width: f64) -> (usize, f64) {
     let columns = if count > ROWS / 2 && width >= 840.0 { 2 } else { 1 };
-    (columns, (width - 2.0 * GUTTER - 12.0 * (columns as f64 - 1.0)) / columns as f64)
+    (columns, (width.max(LEAST_W) - 2.0 * GUTTER - 12.0 * (columns as f64 - 1.0)) / columns as f64)
 }
 
 /// Width of the one of so many strips that is opened as a lane.
