@@ -67,6 +67,7 @@ crate::catalogue! {
         relock_after = "", " 后再次请求锁";
         renews = "renews in ", "续约 ";
         trusts = "trusts lock ", "本地锁 ";
+        trusts_no_more = "local lock over", "本地锁已过期";
         cut_off = "cut off", "网络中断";
         hanging = "stands still", "停住";
         gone = "gone", "已离开";

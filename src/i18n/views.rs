@@ -102,6 +102,7 @@ crate::catalogue! {
         handled_note = "without failure", "无失败";
         acknowledged_note = "counted as consumed", "计为已消费";
         kept = "Order kept", "顺序保持";
+        none_broken = "No guarantee broken", "未违反保证";
         not_promised = "Overtaken, no guarantee broken", "有超越，但未违反保证";
         broken = "Order broken", "顺序被打破";
         message = "Message", "消息";

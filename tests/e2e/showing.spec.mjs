@@ -30,6 +30,24 @@ test('a consumer that is cut off shows how long it trusts its lock, unless that 
   await openLesson(page, '04-3-cut-off-45-s', 46_000);
   await expect(note).toHaveText(/^trusts lock 5\.0\ss$/);
   await expect(page.locator('.cut-mark')).toHaveCount(1);
+  await openLesson(page, '04-3-cut-off-45-s', 60_000);
+  await expect(note).toHaveText('local lock over');
+});
+
+test('the list behind the stage is given to readers without having the focus', async ({ page }) => {
+  await openLesson(page, POISON, 4_900);
+  const session = await page.context().newCDPSession(page);
+  const names = async () => (await session.send('Accessibility.getFullAXTree')).nodes.map((node) => node.name?.value).join();
+  await expect.poll(names).toContain('q1: lock held by c1');
+});
+
+test('order strips do not call an order kept that was overtaken, or of which they show a part', async ({ page }) => {
+  for (const [id, verdict] of [['02-2-sends-in-flight', 'Overtaken, no guarantee broken'], ['09-1-hot-group', 'No guarantee broken']]) {
+    await openLesson(page, id, 9_000);
+    await page.keyboard.press('5');
+    await page.getByRole('button', { name: 'Order strips' }).click();
+    await expect(page.locator('.order-card .chip').first()).toHaveText(verdict);
+  }
 });
 
 test('sends that are under way at once can all be read', async ({ page }) => {

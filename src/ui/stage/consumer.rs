@@ -96,7 +96,7 @@ fn card(
         // each says whose it is.
         let shared = view.lanes.get(first).is_some_and(|lane| lane.rows.len() > 1);
         if layout.density == Density::Full && !shared {
-            head(&mut run, consumer, &rect, view.withheld, text);
+            head(&mut run, consumer, &rect, view, text);
         }
         draw.group(format!("run{first}"), "", (0.0, 0.0), run);
     }
@@ -124,7 +124,7 @@ fn row_class(row: &RowView) -> &'static str {
     }
 }
 
-fn head(draw: &mut Draw, consumer: &ConsumerView, rect: &Rect, withheld: bool, text: StageText) {
+fn head(draw: &mut Draw, consumer: &ConsumerView, rect: &Rect, view: &StageView, text: StageText) {
     draw.text("name", "card-name", (rect.x + 12.0, rect.y + 21.0), consumer.name.to_string());
     let at = (rect.right() - 10.0, rect.y + 21.0);
     let timed = |before: &'static str, until_ms| Timed {
@@ -133,9 +133,12 @@ fn head(draw: &mut Draw, consumer: &ConsumerView, rect: &Rect, withheld: bool, t
         ..Timed::default()
     };
     // How long it trusts its lock may be what an open question asks for.
-    match (consumer.state, consumer.trusts_ms.filter(|_| !withheld), consumer.renews_ms) {
+    match (consumer.state, consumer.trusts_ms.filter(|_| !view.withheld), consumer.renews_ms) {
         (ConsumerState::Hanging, ..) => draw.text("hangs", "card-note", at, text.hanging()),
         (ConsumerState::Gone, ..) => draw.text("gone", "card-note", at, text.gone()),
+        (_, Some(until_ms), _) if until_ms < view.now_ms => {
+            draw.text("expired", "card-note is-urgent", at, text.trusts_no_more());
+        }
         (_, Some(until_ms), _) => {
             draw.timed("trusts", "card-note is-urgent", at, timed(text.trusts(), until_ms))
         }

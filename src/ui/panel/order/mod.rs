@@ -167,6 +167,10 @@ fn verdict(group: &GroupStrips, texts: OrderText) -> Html {
         false if !group.overtaken.is_empty() => {
             html! { <span class="chip">{ sized(Icon::Minus, 14) }{ texts.not_promised() }</span> }
         }
+        // What was overtaken is known of the messages that are shown, what was broken of all.
+        false if group.before + group.after > 0 => {
+            html! { <span class="chip">{ sized(Icon::Check, 14) }{ texts.none_broken() }</span> }
+        }
         false => html! { <span class="chip">{ sized(Icon::Check, 14) }{ texts.kept() }</span> },
     }
 }
