@@ -97,6 +97,7 @@ fn look(path: &Path) -> Vec<String> {
                 topic: None,
                 journal,
                 columns: &|_| columns,
+                clock_ms: at_ms,
                 most_lanes: if columns > 0 { MAX_LANES } else { 0 },
                 opened: None,
                 history: &history,

@@ -119,7 +119,10 @@ impl View<'_> {
             given: Rc::clone(&play.given),
             asked: play.asked(),
             open_ms: play.open_ms(),
-            stage: Rc::new(StageView { withheld: play.asked().is_some(), ..self.stage(&core) }),
+            stage: Rc::new(StageView {
+                withheld: play.asked().is_some(),
+                ..self.stage(&core, now_ms)
+            }),
             size: self.size,
             bookmarks: play.bookmarks.all(),
             violations: core.session.violations().into(),
@@ -145,7 +148,7 @@ impl View<'_> {
     }
 
     /// The stage as wide as it is.
-    fn stage(&self, core: &Core) -> StageView {
+    fn stage(&self, core: &Core, now_ms: Ms) -> StageView {
         let session = &core.session;
         let brokers = session.world().brokers.len();
         let height = f64::from(self.size.1) - Layout::broker_names_h(brokers);
@@ -156,6 +159,7 @@ impl View<'_> {
             topic: self.topic,
             journal: session.journal(),
             columns: &columns,
+            clock_ms: now_ms,
             most_lanes: MAX_LANES,
             opened: match self.selection.filter(|subject| subject.is_in(session.world())) {
                 Some(Subject::Queue(queue)) => Some(queue),

@@ -91,6 +91,7 @@ run until 9s
             topic: None,
             journal,
             columns: &|_| 10,
+            clock_ms: session.world().now_ms(),
             most_lanes: usize::MAX,
             opened: None,
             history: &history,

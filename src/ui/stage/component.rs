@@ -221,7 +221,7 @@ fn timed(frame: &Frame, layout: &Layout, text: StageText) -> Html {
     let shown = !matches!(layout.density, Density::Phone | Density::Strips);
     let mut layers = Layers::default();
     layers.add("strips", layout.density == Density::Strips, |draw| {
-        strips::timed(draw, view, layout, text)
+        strips::timed(draw, view, frame.now_ms, layout, text)
     });
     layers.add("gates", shown, |draw| gates(draw, frame, layout, text));
     layers.add("consumers", shown, |draw| cards(draw, view, layout, text));

@@ -67,6 +67,7 @@ fn projected(text: &str, group: usize) -> StageView {
         topic: None,
         journal,
         columns: &columns,
+        clock_ms: session.world().now_ms(),
         most_lanes: MAX_LANES,
         opened: None,
         history: &history,

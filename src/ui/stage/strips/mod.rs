@@ -6,7 +6,7 @@ mod shades;
 
 use std::collections::BTreeSet;
 
-use lockstep_core::ids::MessageQueue;
+use lockstep_core::ids::{MessageQueue, Ms};
 use lockstep_core::view::history::STEPS;
 use lockstep_core::view::stage::{LaneView, LockView, StageView, STRIP_MS};
 use lockstep_core::view::Subject;
@@ -73,12 +73,12 @@ pub fn ground(
 }
 
 /// What goes with time, but for the [`figures`](figures()).
-pub fn timed(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
+pub fn timed(draw: &mut Draw, view: &StageView, now_ms: Ms, layout: &Layout, text: StageText) {
     heading(draw, view, layout, text);
     for column in &layout.strips {
         let mut inner = Draw::new();
-        shades::shades(&mut inner, &column.strips, rows(view, column), view.now_ms);
-        bars(&mut inner, view, column);
+        shades::shades(&mut inner, &column.strips, rows(view, column), now_ms);
+        bars(&mut inner, view, now_ms, column);
         owners(&mut inner, rows(view, column), (column.x, column.stored_w), text);
         draw.group(column.first, "", (0.0, 0.0), inner);
     }
@@ -204,7 +204,7 @@ fn axis(draw: &mut Draw, column: &StripColumn, text: StageText) {
 }
 
 /// The bars of the lags, and hatching over the time that queues stand still.
-fn bars(draw: &mut Draw, view: &StageView, column: &StripColumn) {
+fn bars(draw: &mut Draw, view: &StageView, now_ms: Ms, column: &StripColumn) {
     let [mut bars, mut dark, mut light] = <[Path; 3]>::default();
     for (lane, rect) in rows(view, column) {
         let w = (lane.lag() as f64 / BAR.0).ceil().clamp(0.0, BAR.1);
@@ -215,7 +215,7 @@ fn bars(draw: &mut Draw, view: &StageView, column: &StripColumn) {
             h: 8.0,
         });
         let Some(since_ms) = lane.since_ms else { continue };
-        let w = rect.w * ((view.now_ms - since_ms) as f64 / STRIP_MS as f64).clamp(0.0, 1.0);
+        let w = rect.w * ((now_ms - since_ms) as f64 / STRIP_MS as f64).clamp(0.0, 1.0);
         let still = Rect { x: rect.right() - w, w, ..*rect };
         match lane.lag() >= STEPS[3] {
             true => light = light.rect(still),

@@ -116,6 +116,7 @@ fn the_lag_is_the_lag_of_the_lane() {
                 topic: None,
                 journal: session.journal(),
                 columns: &|_| 8,
+                clock_ms: session.world().now_ms(),
                 most_lanes: usize::MAX,
                 opened: None,
                 history: &history,

@@ -75,7 +75,7 @@ fn lane(
         fill(scene, &mut view, holder, columns as i64);
     }
     if is_strip {
-        let now_ms = scene.world.now_ms();
+        let now_ms = scene.options.clock_ms;
         view.history = scene.options.history.runs(scene.group, queue, now_ms - STRIP_MS, now_ms);
     }
     if !scene.pop {

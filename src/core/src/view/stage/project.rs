@@ -35,6 +35,8 @@ pub struct Options<'a> {
     pub columns: &'a dyn Fn(usize) -> usize,
     /// More queues than these are strips.
     pub most_lanes: usize,
+    /// The instant of the page's clock, at the last event or behind it: strips end there.
+    pub clock_ms: Ms,
     /// A strip that is opened as a lane.
     pub opened: Option<MessageQueue>,
     /// The past of the run.

@@ -45,6 +45,7 @@ fn stage_of(text: &str, at_ms: Ms, columns: usize, topic: Option<&str>) -> Stage
         topic: topic.and_then(|name| session.world().shared.names.topic(name)),
         journal: session.journal(),
         columns: &|_| columns,
+        clock_ms: at_ms,
         most_lanes: if columns == 0 { 0 } else { usize::MAX },
         opened: None,
         history: &history,
