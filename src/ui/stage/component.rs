@@ -233,10 +233,11 @@ fn timed(frame: &Frame, layout: &Layout, text: StageText) -> Html {
 
 /// Tokens on the carriers of their lanes.
 fn carried(frame: &Frame, rests: &Rests, view_box: &AttrValue) -> Html {
+    let broken = frame.broken_pair();
     let carrier = |Carrier { queue, node, .. }: &Carrier| {
         let own = |rest: &&(usize, Rest)| rest.1.carrier == Some(*queue);
         let tokens: Vec<tokens::Props> =
-            rests.tokens.iter().filter(own).filter_map(|rest| token(frame, rest)).collect();
+            rests.tokens.iter().filter(own).filter_map(|rest| token(frame, broken, rest)).collect();
         let key = subject_id(Subject::Queue(*queue));
         html! { <Carried {key} {tokens} {view_box} node={node.clone()} /> }
     };
@@ -245,18 +246,23 @@ fn carried(frame: &Frame, rests: &Rests, view_box: &AttrValue) -> Html {
 
 /// All other tokens.
 fn free(frame: &Frame, rests: &Rests) -> Html {
+    let broken = frame.broken_pair();
     let own = rests.tokens.iter().filter(|(_, rest)| rest.carrier.is_none());
-    own.filter_map(|rest| token(frame, rest)).map(tokens::node).collect()
+    own.filter_map(|rest| token(frame, broken, rest)).map(tokens::node).collect()
 }
 
 /// A token as it is drawn.
-fn token(frame: &Frame, (index, rest): &(usize, Rest)) -> Option<tokens::Props> {
+fn token(
+    frame: &Frame,
+    broken: [Option<MsgId>; 2],
+    (index, rest): &(usize, Rest),
+) -> Option<tokens::Props> {
     let token = frame.stage.tokens.get(*index)?;
     let subject = Some(Subject::Message(token.name.msg));
     let marks = Marks {
         selected: frame.selection == subject,
         hovered: frame.hover == subject,
-        broken: frame.broken_pair().contains(&Some(token.name.msg)),
+        broken: broken.contains(&Some(token.name.msg)),
         under_way: matches!(token.place, Place::Wire { nth: 0, .. }),
         differs: frame.differs(token.name.msg),
     };
