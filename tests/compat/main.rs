@@ -1,0 +1,3 @@
+//! Compatibility with release 0.1.0: programs written against it compile.
+
+mod api;
