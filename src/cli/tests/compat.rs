@@ -1,0 +1,129 @@
+//! The command line of release 0.1.0: commands, flags, exit codes and JSON. Wording may change, so
+//! no prose is compared. The recordings under `compat/` are frozen.
+#![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Output};
+
+use serde_json::{Map, Value};
+
+/// One line per call: the exit code, then the arguments.
+const EXIT_CODES: &str = include_str!("compat/exit_codes.txt");
+/// One line per scenario: name, number of records, digest without and with `--client-log`.
+const JSON_DIGESTS: &str = include_str!("compat/json_digests.txt");
+
+fn scenarios() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compat/scenarios")
+}
+
+/// A folder with copies of some frozen scenarios and with files that the commands reject.
+fn workspace(name: &str) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("compat").join(name);
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder).unwrap();
+    for file in ["lesson.scn", "classic.scn", "grpc.scn", "reordered.scn"] {
+        fs::copy(scenarios().join(file), folder.join(file)).unwrap();
+    }
+    for (file, text) in [
+        ("healthy.scn", "topic    orders 1 queue\n"),
+        ("unformatted.scn", "topic orders 1 queue\n"),
+        ("failing.scn", "topic orders\nproducer p1\nat 1s p1 sends A1\nexpect A1 handled\n"),
+        ("invalid.scn", "topik orders\n"),
+    ] {
+        fs::write(folder.join(file), text).unwrap();
+    }
+    folder
+}
+
+fn lockstep(folder: &Path, arguments: &str) -> Output {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_lockstep"));
+    command.current_dir(folder).args(arguments.split_whitespace()).output().unwrap()
+}
+
+fn stdout(folder: &Path, arguments: &str) -> String {
+    let output = lockstep(folder, arguments);
+    assert!(matches!(output.status.code(), Some(0 | 1)), "lockstep {arguments}: {output:?}");
+    String::from_utf8(output.stdout).unwrap()
+}
+
+/// The number of JSON records and their FNV-1a digest, with the prose left out.
+fn digest(json_lines: &str) -> (usize, u64) {
+    let mut hash = 0xcbf2_9ce4_8422_2325_u64;
+    for line in json_lines.lines() {
+        let mut record: Map<String, Value> = serde_json::from_str(line).unwrap();
+        assert_eq!(serde_json::to_string(&record).unwrap(), line, "compact, with sorted keys");
+        let text = record.remove("text");
+        assert!(text.as_ref().and_then(Value::as_str).is_some_and(|t| !t.is_empty()), "{line}");
+        if let Some(log) = record.get_mut("client_log") {
+            // `c1: INFO RebalanceImpl - message`: the client, level and class count.
+            let (source, message) = log.as_str().unwrap().split_once(" - ").unwrap();
+            assert!(!message.is_empty(), "{line}");
+            *log = source.into();
+        }
+        for byte in serde_json::to_vec(&record).unwrap() {
+            hash = (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
+        }
+    }
+    (json_lines.lines().count(), hash)
+}
+
+#[test]
+fn commands_and_flags_keep_their_exit_codes() {
+    let folder = workspace("exit_codes");
+    for line in EXIT_CODES.lines().filter(|line| !line.is_empty()) {
+        let (code, arguments) = line.split_at(1);
+        let output = lockstep(&folder, arguments);
+        assert_eq!(output.status.code(), code.parse().ok(), "lockstep{arguments}: {output:?}");
+        if code == "2" {
+            assert!(!output.stderr.is_empty(), "lockstep{arguments} reports on stderr");
+        } else {
+            assert!(output.stderr.is_empty(), "lockstep{arguments}: {output:?}");
+            let may_be_silent = code == "0" && arguments.contains("fmt");
+            assert!(may_be_silent || !output.stdout.is_empty(), "lockstep{arguments} prints");
+        }
+    }
+}
+
+#[test]
+fn flags_take_effect() {
+    let folder = workspace("flags");
+    for (command, flag) in [
+        ("trace lesson.scn", "--client-log"),
+        ("explain lesson.scn A2", "--at 4s"),
+        ("explain grpc.scn A2", "--in manual"),
+        ("diagnose lesson.scn", "--guarantees"),
+        ("check lesson.scn", "--lang zh"),
+    ] {
+        let with_flag = stdout(&folder, &format!("{command} {flag}"));
+        assert_ne!(with_flag, stdout(&folder, command), "{command} {flag}");
+    }
+    for (a, b) in [
+        ("check lesson.scn", "--lang zh check lesson.scn --lang en"),
+        ("check lesson.scn --lang zh", "check --lang zh-CN lesson.scn"),
+        ("trace --json lesson.scn", "trace lesson.scn --json --lang zh"),
+    ] {
+        assert_eq!(stdout(&folder, a), stdout(&folder, b), "{b}");
+    }
+}
+
+#[test]
+fn fmt_rewrites_a_file_unless_it_only_checks() {
+    let folder = workspace("fmt");
+    let text = || fs::read_to_string(folder.join("unformatted.scn")).unwrap();
+    assert_eq!(lockstep(&folder, "fmt --check unformatted.scn").status.code(), Some(1));
+    assert_eq!(text(), "topic orders 1 queue\n");
+    assert_eq!(lockstep(&folder, "fmt unformatted.scn").status.code(), Some(0));
+    assert_eq!(text(), "topic    orders 1 queue\n");
+}
+
+/// Between them, the scenarios produce every released kind of fact and of violation.
+#[test]
+fn json_traces_match_the_recorded_digests() {
+    for recorded in JSON_DIGESTS.lines() {
+        let file = recorded.split(' ').next().unwrap();
+        let trace = |flags| digest(&stdout(&scenarios(), &format!("trace {flags} {file}")));
+        let ((records, plain), (_, logged)) = (trace("--json"), trace("--json --client-log"));
+        assert_eq!(format!("{file} {records} {plain:016x} {logged:016x}"), recorded);
+    }
+}

@@ -1,0 +1,29 @@
+//! Scenario files written for release 0.1.0. The files and their recorded hashes are frozen.
+
+use std::fs;
+use std::path::Path;
+
+use lockstep_core::scenario::{check, load, play, Evidence, State};
+
+/// One line per file: name, number of events, run hash.
+const RECORDED: &str = include_str!("scenarios/hashes.txt");
+
+#[test]
+fn released_scenarios_load_and_give_the_recorded_runs() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/compat/scenarios");
+    let mut files: Vec<_> = fs::read_dir(folder).unwrap().map(|e| e.unwrap().path()).collect();
+    files.retain(|file| file.extension().is_some_and(|extension| extension == "scn"));
+    files.sort();
+    assert_eq!(files.len(), RECORDED.lines().count(), "every file has a recorded run");
+
+    for (file, recorded) in files.iter().zip(RECORDED.lines()) {
+        let name = file.file_name().unwrap().to_str().unwrap();
+        let program = load(&fs::read_to_string(file).unwrap())
+            .unwrap_or_else(|errors| panic!("{name} does not load: {errors:?}"));
+        let session = play(&program);
+        assert_eq!(format!("{name} {} {:016x}", session.event(), session.hash()), recorded);
+        for verdict in check(&program, &Evidence::of(&session, program.until_ms, true)) {
+            assert_eq!(verdict.finding.state, State::Holds, "{name}:{}", verdict.line);
+        }
+    }
+}
