@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use std::path::Path;
 use std::{env, fs};
 
-use lockstep_core::scenario::{self, Lang, Program};
+use lockstep_scenario::{Lang, Program};
 
 const LESSONS: &str = "www/lessons";
 /// What a lesson costs a person at least, and what each part of it adds, in seconds.
@@ -35,9 +35,9 @@ fn main() -> Result<(), Box<dyn Error>> {
         let text = fs::read_to_string(path)?;
         let id = path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
         writeln!(texts, "({id:?}, {text:?}),")?;
-        match scenario::load(&text) {
+        match lockstep_scenario::load(&text) {
             Ok(program) => {
-                let both = |text: &scenario::Text| {
+                let both = |text: &lockstep_scenario::Text| {
                     format!("({:?}, {:?})", text.get(Lang::En), text.get(Lang::Zh))
                 };
                 writeln!(

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::{Document, Element};
 
-use crate::app::Frames;
+use crate::platform::animation_frame::Frames;
 
 /// Name of the window's property that takes the report.
 const REPORT: &str = "__lockstepBench";

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use lockstep_core::scenario::{achieved, check, load, play, Evidence, Program, State};
+use lockstep_scenario::{achieved, check, load, play, Evidence, Program, State};
 
 /// A section of `tests/lessons/changes.txt`.
 struct Change {

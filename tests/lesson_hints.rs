@@ -9,7 +9,7 @@
 
 use std::path::PathBuf;
 
-use lockstep_core::scenario::{achieved, load, play, Evidence, Lang};
+use lockstep_scenario::{achieved, load, play, Evidence, Lang};
 
 /// What a piece of code in a hint is.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -8,7 +8,7 @@ mod folder;
 use lockstep::i18n::glossary::{pieces, Piece, TERMS};
 use lockstep::i18n::picker::Chapter;
 use lockstep::i18n::Locale;
-use lockstep_core::scenario::{Ask, Lang, Program, Text};
+use lockstep_scenario::{Ask, Lang, Program, Text};
 
 /// Looks at every question of every lesson; `fault` says what is wrong with one.
 fn each_question(fault: impl Fn(&Ask) -> Vec<String>) {

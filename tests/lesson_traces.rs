@@ -9,9 +9,9 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use lockstep_core::fact::{Fact, FactRecord};
-use lockstep_core::scenario::{load, play, tell};
-use lockstep_core::session::Session;
+use lockstep_scenario::{load, play, tell};
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
+use lockstep_sim::session::Session;
 
 /// Lines of a trace that are written out; the digest covers all of them.
 const LINES_MAX: usize = 60;

@@ -7,12 +7,10 @@ mod folder;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use lockstep_core::check::{Broken, Violation};
-use lockstep_core::scenario::{
-    check, missing_translations, parse, play, Evidence, Lang, Program, State,
-};
-use lockstep_core::session::Session;
-use lockstep_core::shared::TopicUse;
+use lockstep_scenario::{check, missing_translations, parse, play, Evidence, Lang, Program, State};
+use lockstep_sim::monitor::invariants::{Broken, Violation};
+use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::session::Session;
 
 const LESSONS: &str = "www/lessons";
 

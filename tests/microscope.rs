@@ -1,8 +1,8 @@
 //! The routing microscope shows what the real classes answer: every case of `conformance.json` about
 //! a choice of the queue is looked at through it.
 
-use lockstep_core::routing::Sdk;
-use lockstep_core::view::routing::{
+use lockstep_sim::rules::routing::Sdk;
+use lockstep_view::routing::{
     hot_load, load, moving, names, rows, trap, Bits, Function, Landing, Number, HOT_MESSAGES,
     MIN_VALUE_TEXT,
 };
@@ -74,7 +74,7 @@ fn the_trap_is_what_the_cases_say() {
         }
     }
     assert!(looked_at >= 8, "{looked_at}");
-    let throws = |cell: &&lockstep_core::view::routing::TrapCell| cell.abs_first < 0;
+    let throws = |cell: &&lockstep_view::routing::TrapCell| cell.abs_first < 0;
     let trapped: Vec<u32> =
         trap(MIN_VALUE_TEXT, 16).iter().filter(throws).map(|cell| cell.n).collect();
     assert_eq!(trapped, [3, 5, 6, 7, 9, 10, 11, 12, 13, 14, 15]);

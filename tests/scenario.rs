@@ -10,7 +10,7 @@ const UPDATE: &str = "LOCKSTEP_UPDATE";
 #[test]
 fn the_reference_is_current() {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs/scenario-language.md");
-    let current = lockstep_core::scenario::reference();
+    let current = lockstep_scenario::reference();
     if std::env::var_os(UPDATE).is_some() {
         std::fs::write(&path, &current).unwrap();
     }
@@ -60,16 +60,16 @@ fn spoilt_lessons_are_read_without_loss() {
                 }
             }
             let spoilt: String = chars.into_iter().collect();
-            let parsed = lockstep_core::scenario::parse(&spoilt);
+            let parsed = lockstep_scenario::parse(&spoilt);
             assert_eq!(parsed.scenario.print(), spoilt);
-            let canonical = lockstep_core::scenario::format(&spoilt);
-            assert_eq!(lockstep_core::scenario::format(&canonical), canonical, "{spoilt}");
-            for problem in lockstep_core::scenario::load(&spoilt).err().into_iter().flatten() {
+            let canonical = lockstep_scenario::format(&spoilt);
+            assert_eq!(lockstep_scenario::format(&canonical), canonical, "{spoilt}");
+            for problem in lockstep_scenario::load(&spoilt).err().into_iter().flatten() {
                 assert!(spoilt.get(problem.span.start..problem.span.end).is_some(), "{problem:?}");
             }
-            let _ = lockstep_core::scenario::marks(&spoilt);
+            let _ = lockstep_scenario::marks(&spoilt);
             let line = chance.below(40) as u32;
-            let _ = lockstep_core::scenario::completions(&spoilt, line, chance.below(60) as u32);
+            let _ = lockstep_scenario::completions(&spoilt, line, chance.below(60) as u32);
         }
     }
 }

@@ -8,10 +8,9 @@ mod folder;
 use std::path::Path;
 
 use lockstep::ui::stage::layout::{Density, Layout, Rect, MAX_LANES};
-use lockstep_core::scenario;
-use lockstep_core::session::Session;
-use lockstep_core::view::history::History;
-use lockstep_core::view::stage::{project, Options, Place, SlotState, StageView};
+use lockstep_sim::session::Session;
+use lockstep_view::history::History;
+use lockstep_view::stage::{project, Options, Place, SlotState, StageView};
 
 /// Instants of each run that are looked at.
 const LOOKS: i64 = 24;
@@ -78,7 +77,9 @@ fn collisions(view: &StageView, (width, height): (f64, f64)) -> Vec<String> {
 
 fn look(path: &Path) -> Vec<String> {
     let text = std::fs::read_to_string(path).unwrap();
-    let Ok(program) = scenario::load(&text) else { return vec!["it cannot be read".to_owned()] };
+    let Ok(program) = lockstep_scenario::load(&text) else {
+        return vec!["it cannot be read".to_owned()];
+    };
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
     let mut history = History::default();
     let mut found = Vec::new();
@@ -86,8 +87,9 @@ fn look(path: &Path) -> Vec<String> {
         let at_ms = program.until_ms * step / LOOKS;
         session.run_until(at_ms);
         let clients = &session.world().clients;
-        let group_of =
-            |client: lockstep_core::ids::ClientId| clients.get(client.index()).map(|c| c.group());
+        let group_of = |client: lockstep_sim::base::ids::ClientId| {
+            clients.get(client.index()).map(|c| c.group())
+        };
         history.update(session.recorded_facts(), 1, &group_of);
         let groups = session.world().shared.names.groups.len().max(1);
         for (group, columns) in (0..groups).flat_map(|group| [(group, 8), (group, 0)]) {

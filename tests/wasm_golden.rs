@@ -5,9 +5,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
 use lockstep_core::bench;
-use lockstep_core::scenario;
-use lockstep_core::session::Session;
-
+use lockstep_sim::session::Session;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 #[cfg(target_arch = "wasm32")]
@@ -23,7 +21,7 @@ fn hashes() -> String {
         lines += &format!("{name} {} {:016x}\n", session.event(), session.hash());
     };
     for (name, text) in LESSONS {
-        let program = scenario::load(text).unwrap();
+        let program = lockstep_scenario::load(text).unwrap();
         let mut session = Session::new(program.seed, program.model.clone(), program.journal());
         session.run_until(program.until_ms);
         line(name, &session);

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use lockstep_core::ids::Ms;
+use lockstep_sim::base::ids::Ms;
 
-use super::settings::{read, write};
+use crate::platform::storage::{read, write};
 
 /// Most bookmarks of one run; the next one is refused.
 const MOST: usize = 200;

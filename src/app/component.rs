@@ -3,36 +3,36 @@
 use std::rc::Rc;
 
 use gloo_events::EventListener;
-use lockstep_core::view::compare::Side;
+use lockstep_view::compare::Side;
 use yew::prelude::*;
 
-use super::beside::Beside;
+use super::build_frame::frame;
+use super::comparison::Beside;
 use super::fetch::Wanted;
-use super::follow::Follower;
-use super::frame::Frame;
-use super::kept::Keeps;
-use super::msg::{Msg, Notice, Tab};
-use super::opening::Opening;
-use super::pace::{Pace, Turn};
-use super::paint::{Instant, Painter};
-use super::play::Play;
-use super::project::frame;
-use super::publish::Published;
-use super::raf::Frames;
-use super::scenario::{Scenario, FIRST, FIRST_TEXT};
-use super::settings::{self, Settings};
-use super::settle;
-use super::state::State;
+use super::lesson_focus::Follower;
+use super::persistence::Keeps;
+use super::playback::Play;
+use super::render_schedule::{Pace, Turn};
+use super::startup::Opening;
+use super::view_state::State;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
+use crate::platform::animation_frame::Frames;
+use crate::platform::body_attributes::Published;
+use crate::platform::flush_render;
+use crate::platform::paint::{Instant, Painter};
+use crate::state::frame::Frame;
+use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
+use crate::state::msg::{Msg, Notice, Tab};
+use crate::state::settings::Settings;
+use crate::ui::actions::{DoneNote, HandsDialog};
+use crate::ui::bottom_sheet::SheetHandle;
+use crate::ui::comparison::{CompareMenu, PairView};
 use crate::ui::focus::{self, Keeper};
-use crate::ui::hands::{DoneNote, HandsDialog};
 use crate::ui::header::{leave_present, Header};
 use crate::ui::keys::{Keys, Legend};
 use crate::ui::notice::notice;
-use crate::ui::pair::{CompareMenu, PairView};
 use crate::ui::panel::Panel;
-use crate::ui::sheet::SheetHandle;
 use crate::ui::splitter::{self, Line, Splitter};
 use crate::ui::stage::layout::MAX_LANES;
 use crate::ui::stage::Stage;
@@ -81,7 +81,7 @@ fn listeners(on: &Callback<Msg>) -> Vec<EventListener> {
         EventListener::new(&window, name, move |_| on.emit(msg.clone()))
     };
     let told = [("hashchange", Msg::Follow), ("pagehide", Msg::Leave)].map(tell);
-    settle::before_acts(&window).chain(told).collect()
+    flush_render::before_acts(&window).chain(told).collect()
 }
 
 /// The classes of everything.
@@ -99,7 +99,7 @@ pub(super) fn shell(frame: &Frame) -> Classes {
 
 /// Starts the page in the element `#app`.
 pub fn mount() {
-    super::panic::watch();
+    crate::platform::panic::watch();
     let root = window().document().and_then(|document| document.get_element_by_id("app"));
     if let Some(root) = root {
         yew::Renderer::<App>::with_root(root).render();
@@ -116,13 +116,13 @@ impl Component for App {
         splitter::restore();
         let scenario = Scenario::read(FIRST, FIRST_TEXT).expect("a test reads every lesson");
         let mut play = Play::new(Rc::new(scenario));
-        if !settings::prefers("(prefers-reduced-motion: reduce)") {
+        if !crate::platform::media::prefers("(prefers-reduced-motion: reduce)") {
             play.begin();
         }
         let link = ctx.link().clone();
         let on = Callback::from(move |msg: Msg| {
             link.send_message(msg);
-            settle::soon();
+            flush_render::soon();
         });
         let tick = on.clone();
         let frames = Frames::new(move |real_ms| tick.emit(Msg::Tick(real_ms)));

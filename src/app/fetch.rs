@@ -7,8 +7,8 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use yew::Callback;
 
-use super::msg::{Against, Msg, Notice, Start, With};
-use super::scenario::{FIRST, FIRST_TEXT};
+use crate::state::lesson::scenario::{FIRST, FIRST_TEXT};
+use crate::state::msg::{Against, Msg, Notice, Start, With};
 
 /// What was asked for last. Texts come in any order; one that comes after something else was asked
 /// for, or opened, is not wanted any more.

@@ -7,13 +7,13 @@
 
 use std::rc::Rc;
 
-use lockstep_core::hash::StableHasher;
-use lockstep_core::ids::Ms;
-use lockstep_core::scenario::Variant;
+use lockstep_scenario::Variant;
+use lockstep_sim::base::hash::StableHasher;
+use lockstep_sim::base::ids::Ms;
 use wasm_bindgen::JsValue;
 
-use super::msg::{Against, Start, With};
-use super::scenario::Scenario;
+use crate::state::lesson::scenario::Scenario;
+use crate::state::msg::{Against, Start, With};
 
 /// What an address asks for.
 #[derive(Clone, Debug, PartialEq)]

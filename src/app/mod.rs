@@ -1,65 +1,36 @@
 //! The page as one component that owns the session: it alone changes anything. Views send it
-//! `msg::Msg`s and read `frame::Frame`s.
+//! `crate::state::msg::Msg`s and read `crate::state::frame::Frame`s.
 
-pub mod asked;
-pub mod clock;
-pub mod follow;
-pub mod given;
-pub mod pace;
-pub mod scenario;
+pub mod lesson_focus;
+pub mod render_schedule;
 
 #[cfg(target_arch = "wasm32")]
-mod act;
-#[cfg(target_arch = "wasm32")]
-pub mod beside;
+pub mod actions;
 #[cfg(target_arch = "wasm32")]
 mod bookmarks;
 #[cfg(target_arch = "wasm32")]
-mod component;
+mod build_frame;
 #[cfg(target_arch = "wasm32")]
-pub mod core;
+pub mod comparison;
+#[cfg(target_arch = "wasm32")]
+mod component;
 #[cfg(target_arch = "wasm32")]
 mod fetch;
 #[cfg(target_arch = "wasm32")]
-pub mod frame;
-#[cfg(target_arch = "wasm32")]
-pub mod hands;
-#[cfg(target_arch = "wasm32")]
-mod kept;
-#[cfg(target_arch = "wasm32")]
 pub mod link;
 #[cfg(target_arch = "wasm32")]
-pub mod msg;
+mod persistence;
 #[cfg(target_arch = "wasm32")]
-mod opening;
+mod playback;
 #[cfg(target_arch = "wasm32")]
-pub mod paint;
+mod startup;
 #[cfg(target_arch = "wasm32")]
-mod panic;
+mod update;
 #[cfg(target_arch = "wasm32")]
-mod play;
-#[cfg(target_arch = "wasm32")]
-pub mod progress;
-#[cfg(target_arch = "wasm32")]
-mod project;
-#[cfg(target_arch = "wasm32")]
-mod publish;
-#[cfg(target_arch = "wasm32")]
-mod raf;
-#[cfg(target_arch = "wasm32")]
-mod second;
-#[cfg(target_arch = "wasm32")]
-pub mod settings;
-#[cfg(target_arch = "wasm32")]
-mod settle;
-#[cfg(target_arch = "wasm32")]
-mod state;
-#[cfg(target_arch = "wasm32")]
-pub mod told;
+mod view_state;
 
 #[cfg(target_arch = "wasm32")]
-pub use act::copy;
-#[cfg(target_arch = "wasm32")]
 pub use component::{mount, App};
-#[cfg(target_arch = "wasm32")]
-pub use raf::{in_frame, Frames};
+
+#[doc(hidden)]
+pub use crate::compat::app::*;

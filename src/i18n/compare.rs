@@ -1,10 +1,10 @@
 //! What two runs side by side are said to do differently.
 
-use lockstep_core::command::Command;
-use lockstep_core::fact::Fact;
-use lockstep_core::pop::PopCommand;
-use lockstep_core::scenario::Variant;
-use lockstep_core::view::compare::{
+use lockstep_scenario::Variant;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::PopCommand;
+use lockstep_view::compare::{
     Comparison, Did, Difference, Divergence, How, OrderRow, Side, Standing, State,
 };
 

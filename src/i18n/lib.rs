@@ -1,15 +1,17 @@
 //! Every text that people read, in every language of the page. A table row holds all languages,
 //! so a missing translation does not compile; texts with parameters are functions.
 
+pub mod actions;
 pub mod cli;
 pub mod compare;
-pub mod deed;
+mod compat;
 pub mod explain;
 pub mod glossary;
 pub mod shell;
 pub mod stage;
 // Texts of the timeline, the transport and the panel.
-pub mod judged;
+pub mod diagnostics;
+pub mod expectations;
 pub mod keys;
 pub mod log;
 pub mod log_broker;
@@ -17,12 +19,13 @@ pub mod log_pop;
 pub mod panel;
 pub mod picker;
 mod plural;
-pub mod problem;
 pub mod sentence;
 mod slots;
 pub mod timeline;
 pub mod views;
 
+#[doc(hidden)]
+pub use compat::*;
 pub use plural::settled;
 
 /// A language of the page.

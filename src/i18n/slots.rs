@@ -62,8 +62,9 @@ pub(super) fn chinese(kind: &str) -> &'static str {
 
 #[cfg(test)]
 mod tests {
+    use lockstep_scenario::SLOTS;
+
     use super::chinese;
-    use lockstep_core::scenario::SLOTS;
 
     #[test]
     fn every_kind_of_value_has_its_own_words() {

@@ -1,10 +1,8 @@
 //! Texts of the stage.
 
-use lockstep_core::command::ListenerKind;
-use lockstep_core::pop::ActKind;
-use lockstep_core::view::stage::{
-    ConsumerKind, GroupView, HoldState, LaneView, Rule, StageView, Stands,
-};
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::protocol::pop::ActKind;
+use lockstep_view::stage::{ConsumerKind, GroupView, HoldState, LaneView, Rule, StageView, Stands};
 
 use super::Locale;
 

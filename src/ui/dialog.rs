@@ -3,7 +3,7 @@
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-use crate::app::msg::Msg;
+use crate::state::msg::Msg;
 
 /// Opens and closes the dialog of the returned reference as the page's state has it.
 #[hook]

@@ -6,15 +6,15 @@
 
 use std::borrow::Cow;
 
-use lockstep_core::ids::Ms;
-use lockstep_core::view::Subject;
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 use yew::virtual_dom::{AttributeOrProperty, Attributes, Key, VNode, VTag};
 
+use super::stage::alternatives::Shows;
 use super::stage::layout::Rect;
-use super::stage::shows::Shows;
 use super::stage::svg::{num, subject_id, translate, Path};
-use crate::app::paint;
+use crate::platform::paint;
 
 /// A class, or several.
 type Class = Cow<'static, str>;

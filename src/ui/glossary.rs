@@ -9,11 +9,11 @@ use yew::prelude::*;
 
 use super::focus;
 use super::panel::breakable;
-use super::picker::lessons::{all, Place};
 use super::token::{size, Hue, Look, Token, TokenState};
-use crate::app::msg::Msg;
 use crate::i18n::glossary::{pieces, GlossaryText, Piece, Shape, Term, TERMS};
 use crate::i18n::Locale;
+use crate::state::lesson::catalogue::{all, Place};
+use crate::state::msg::Msg;
 
 /// How long a pointer rests on a word before it is told, and how long it may be on its way from the
 /// word to what is told.

@@ -4,17 +4,17 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::app::frame::Frame;
-use crate::app::hands::{Choice, Hands};
-use crate::app::msg::{Msg, Theme};
+use crate::i18n::actions::DeedText;
 use crate::i18n::compare::CompareText;
-use crate::i18n::deed::DeedText;
 use crate::i18n::panel::PanelText;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
+use crate::state::actions::{Choice, Hands};
+use crate::state::frame::Frame;
+use crate::state::lesson::catalogue::Place;
+use crate::state::msg::{Msg, Theme};
 use crate::ui::focus;
 use crate::ui::icon::{icon, logo, Icon};
-use crate::ui::picker::lessons::Place;
 use crate::ui::picker::Picker;
 use crate::ui::verdicts::Verdicts;
 

@@ -3,21 +3,21 @@
 use std::rc::Rc;
 
 use gloo_events::EventListener;
-use lockstep_core::view::compare::Side;
+use lockstep_view::compare::Side;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
-use crate::app::frame::Frame;
-use crate::app::hands::{Choice, Hands};
-use crate::app::msg::{Msg, StepSize, Tab};
 use crate::i18n::keys::KeysText;
+use crate::state::actions::{Choice, Hands};
+use crate::state::frame::Frame;
+use crate::state::msg::{Msg, StepSize, Tab};
+use crate::ui::actions::by_key;
 use crate::ui::dialog::{use_cancel, use_dialog};
 use crate::ui::focus;
 use crate::ui::glossary::{self, Reader};
-use crate::ui::hands::by_key;
 use crate::ui::icon::{icon, Icon};
-use crate::ui::panel::ask::answer_by_key;
+use crate::ui::panel::question::answer_by_key;
 
 /// Properties of [`Keys`] and [`Legend`].
 #[derive(Clone, Debug, PartialEq, Properties)]

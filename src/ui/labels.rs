@@ -1,14 +1,14 @@
 //! Message labels in running text, such as `A2`: found, coloured, drawn as tokens.
 
-use lockstep_core::command::Command;
-use lockstep_core::ids::{MessageGroupId, Ms};
-use lockstep_core::shared::Names;
-use lockstep_core::view::stage;
-use lockstep_core::view::Subject;
+use lockstep_sim::base::ids::{MessageGroupId, Ms};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::runtime::names::Names;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::stage;
 use yew::prelude::*;
 
 use super::token::{size, Hue, Look, Token, TokenState};
-use crate::app::frame::Frame;
+use crate::state::frame::Frame;
 
 /// The pieces of a text, and whether each looks like a label: letters, then digits.
 pub fn pieces(text: &str) -> impl Iterator<Item = (&str, bool)> {

@@ -1,8 +1,14 @@
-//! The views: function components that read a `crate::app::frame::Frame` and send
-//! `crate::app::msg::Msg`s. Geometry knows no browser and is tested natively.
+//! The views: function components that read a `crate::state::frame::Frame` and send
+//! `crate::state::msg::Msg`s. Geometry knows no browser and is tested natively.
 
 #[cfg(target_arch = "wasm32")]
-pub mod concern;
+pub mod actions;
+#[cfg(target_arch = "wasm32")]
+pub mod bottom_sheet;
+#[cfg(target_arch = "wasm32")]
+pub mod comparison;
+#[cfg(target_arch = "wasm32")]
+mod deferred;
 #[cfg(target_arch = "wasm32")]
 mod dialog;
 #[cfg(target_arch = "wasm32")]
@@ -10,11 +16,12 @@ pub mod draw;
 #[cfg(target_arch = "wasm32")]
 pub mod focus;
 #[cfg(target_arch = "wasm32")]
+pub mod focused_queue;
+#[cfg(target_arch = "wasm32")]
 pub mod glossary;
 #[cfg(target_arch = "wasm32")]
-pub mod hands;
-#[cfg(target_arch = "wasm32")]
 pub mod header;
+pub mod highlight;
 #[cfg(target_arch = "wasm32")]
 pub mod icon;
 #[cfg(target_arch = "wasm32")]
@@ -22,20 +29,13 @@ pub mod keys;
 #[cfg(target_arch = "wasm32")]
 pub mod labels;
 #[cfg(target_arch = "wasm32")]
-mod late;
-pub mod light;
-#[cfg(target_arch = "wasm32")]
-pub mod menu;
-#[cfg(target_arch = "wasm32")]
 pub mod notice;
-#[cfg(target_arch = "wasm32")]
-pub mod pair;
 #[cfg(target_arch = "wasm32")]
 pub mod panel;
 pub mod picker;
 pub mod plot;
 #[cfg(target_arch = "wasm32")]
-pub mod sheet;
+pub mod select;
 #[cfg(target_arch = "wasm32")]
 pub mod splitter;
 pub mod stage;
@@ -46,3 +46,6 @@ pub mod token;
 pub mod transport;
 #[cfg(target_arch = "wasm32")]
 pub mod verdicts;
+
+#[doc(hidden)]
+pub use crate::compat::ui::*;

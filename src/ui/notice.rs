@@ -2,11 +2,11 @@
 
 use yew::prelude::*;
 
-use crate::app::frame::Frame;
-use crate::app::msg::{Msg, Notice};
 use crate::i18n::compare::CompareText;
 use crate::i18n::number;
 use crate::i18n::shell::Shell;
+use crate::state::frame::Frame;
+use crate::state::msg::{Msg, Notice};
 use crate::ui::icon::{icon, Icon};
 
 /// The notice, if there is one. The region stays, so that screen readers announce what comes.

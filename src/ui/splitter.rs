@@ -5,8 +5,6 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::app::settings;
-
 /// Which line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Line {
@@ -54,7 +52,8 @@ impl Line {
 /// Gives regions their remembered sizes.
 pub fn restore() {
     for line in [Line::Panel, Line::Timeline] {
-        let size = settings::read(line.names().1).and_then(|size| size.parse::<u32>().ok());
+        let size = crate::platform::storage::read(line.names().1)
+            .and_then(|size| size.parse::<u32>().ok());
         set(line, size);
     }
 }
@@ -122,7 +121,7 @@ pub fn Splitter(props: &Props) -> Html {
     });
     let up = use_callback((line, node.clone()), |event: PointerEvent, (line, node)| {
         if let Some(px) = size_at(*line, &event) {
-            settings::write(line.names().1, &px.to_string());
+            crate::platform::storage::write(line.names().1, &px.to_string());
             tell(*line, node);
         }
     });
@@ -158,7 +157,10 @@ const STEP_PX: f64 = 16.0;
 
 /// Gives the region behind a line a size, or its own, and remembers it.
 fn choose(line: Line, px: Option<u32>) {
-    settings::write(line.names().1, &px.map(|px| px.to_string()).unwrap_or_default());
+    crate::platform::storage::write(
+        line.names().1,
+        &px.map(|px| px.to_string()).unwrap_or_default(),
+    );
     set(line, px);
 }
 

@@ -1,8 +1,10 @@
 //! What the core computed for a case, and its comparison with what is expected.
 
-use super::case::{Case, Trouble, PROSE};
-use serde_json::Value;
 use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+use super::case::{Case, Trouble, PROSE};
 
 /// One computed value.
 #[derive(Clone, Debug)]

@@ -1,12 +1,13 @@
 //! The client's cache of one queue, played by the steps that `when` names: `take 10, commit, remove
 //! last`, `rollback then take 3, commit`, and so on.
 
+use lockstep_sim::base::ids::MsgId;
+use lockstep_sim::nodes::consumer::classic::ProcessQueue;
+use lockstep_sim::protocol::event::Cached;
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{numbers_in, Case, Trouble};
-use lockstep_core::client::ProcessQueue;
-use lockstep_core::event::Cached;
-use lockstep_core::ids::MsgId;
-use serde_json::Value;
 
 /// How many messages stand for "the remaining ones".
 const REMAINING: i64 = 10;

@@ -1,9 +1,10 @@
 //! One case of the collection, and what a handler may learn about it. A handler sees everything that
 //! is given but only the names of what is expected, so it cannot answer with the expectation.
 
-use serde_json::{Map, Value};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
+
+use serde_json::{Map, Value};
 
 /// Keys of `expect` that explain to people and state nothing that could be computed.
 pub const PROSE: &[&str] = &["note", "rule", "effect", "reason", "bound", "naive_failure"];

@@ -1,14 +1,16 @@
 //! Listener results one after the other, with or without autocommit: what is put back, what stays
 //! taken, what is committed.
 
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::listener::Outcome as Listener;
+use lockstep_sim::protocol::command::{Command, GroupSetting};
+use lockstep_sim::protocol::fact::Fact;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::orderly::{dead_letters, outcome};
 use super::run::Run;
 use super::stage::{Script, Stage, OWNER};
-use lockstep_core::command::{Command, GroupSetting};
-use lockstep_core::fact::{Fact, Outcome as Listener};
-use lockstep_core::ids::Ms;
 
 /// Duration of each call, so that calls begin at different instants.
 const CALL_MS: Ms = 10;

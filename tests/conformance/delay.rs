@@ -1,16 +1,17 @@
 //! Delay levels and arbitrary-time messages, as far as they need no run.
 
-use super::answer::{Answer, Outcome};
-use super::case::{Case, Trouble};
-use super::version::release_of;
-use super::{delay_run, Form};
-use lockstep_core::delay::{
+use lockstep_sim::model::{Model, Version};
+use lockstep_sim::rules::delay::{
     batch_refuses, correct_delay_offset, due_prefix, level_to_queue, proxy_accepts_delivery_time,
     queue_to_level, recheck_at, timer_delivery_ms, timer_slot_ms, DelayTable, DelayTableError,
     Timing, ILLEGAL_DELIVERY_TIME, MESSAGE_ILLEGAL,
 };
-use lockstep_core::model::{Model, Version};
 use serde_json::{Map, Value};
+
+use super::answer::{Answer, Outcome};
+use super::case::{Case, Trouble};
+use super::version::release_of;
+use super::{delay_run, Form};
 
 /// The forms of this area.
 pub const FORMS: &[Form] = &[
@@ -259,7 +260,7 @@ fn batch(case: &Case) -> Outcome {
 
 fn failed_put(case: &Case) -> Outcome {
     let model = Model::of(release_of(case)?);
-    let wait_ms = lockstep_core::delay::failed_put_wait_ms(&model);
+    let wait_ms = lockstep_sim::rules::delay::failed_put_wait_ms(&model);
     for key in ["put", "append", "level"] {
         let _ = case.get(key);
     }

@@ -1,16 +1,17 @@
 //! Delayed messages in a run of the broker.
 
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::command::{Command, MessageSpec, Selector, SendMode};
+use lockstep_sim::protocol::fact::{Fact, StoredKind};
+use lockstep_sim::rules::delay::{level_to_queue, DEFAULT_DELAY_LEVELS};
+use lockstep_sim::rules::routing::{java_hash, select_by_hash};
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::run::Run;
 use super::stage::{Stage, TOPIC, ZERO_MS};
 use super::version::release_of;
-use lockstep_core::command::{Command, MessageSpec, Selector, SendMode};
-use lockstep_core::delay::{level_to_queue, DEFAULT_DELAY_LEVELS};
-use lockstep_core::fact::{Fact, StoredKind};
-use lockstep_core::ids::Ms;
-use lockstep_core::routing::{java_hash, select_by_hash};
-use serde_json::Value;
 
 fn delayed(level: u8) -> Vec<MessageSpec> {
     vec![MessageSpec { delay_level: level, ..MessageSpec::new("m", 0) }]
@@ -150,13 +151,15 @@ pub fn fewer_levels(case: &Case) -> Outcome {
     }
     let hour_ms = 3_600_000;
     stage.at(100, levels(case.text("table_after_restart")?));
-    stage
-        .at(101, Command::StopBroker { broker: None, how: lockstep_core::fact::BrokerStop::Clean });
+    stage.at(
+        101,
+        Command::StopBroker { broker: None, how: lockstep_sim::protocol::fact::BrokerStop::Clean },
+    );
     stage.at(102, Command::StartBroker { broker: None });
     stage.at(10 * hour_ms, levels(DEFAULT_DELAY_LEVELS));
     stage.at(
         10 * hour_ms + 1,
-        Command::StopBroker { broker: None, how: lockstep_core::fact::BrokerStop::Clean },
+        Command::StopBroker { broker: None, how: lockstep_sim::protocol::fact::BrokerStop::Clean },
     );
     stage.at(10 * hour_ms + 2, Command::StartBroker { broker: None });
     let mut run = stage.run();

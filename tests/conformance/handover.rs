@@ -1,14 +1,16 @@
 //! A queue passes from a running owner A to B, who joins.
 
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::listener::Outcome as Result_;
+use lockstep_sim::protocol::command::Attempts;
+use lockstep_sim::protocol::fact::{Fact, GrantKind, StopKind};
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::run::Run;
 use super::stage::{Script, Stage, JOINER, OWNER};
 use super::version::release_of;
-use lockstep_core::command::Attempts;
-use lockstep_core::fact::{Fact, GrantKind, Outcome as Result_, StopKind};
-use lockstep_core::ids::Ms;
-use serde_json::Value;
 
 /// Fails unless the instants are `first + period k`, as in `11000 + 1000 k`, from the first on.
 pub fn check_grid(text: &str, seen: &[Ms]) -> Result<(), Trouble> {
@@ -272,7 +274,9 @@ pub fn late_result(case: &Case) -> Outcome {
         return Trouble::unsupported(format!("result `{status}`"));
     };
     let mut stage = Stage::new(release_of(case)?, 1);
-    stage.set(lockstep_core::command::GroupSetting::AutoCommit(case.flag_or("autoCommit", true)?));
+    stage.set(lockstep_sim::protocol::command::GroupSetting::AutoCommit(
+        case.flag_or("autoCommit", true)?,
+    ));
     let number = u32::try_from(offset).unwrap_or(0);
     let script = Script { number: Some(number), ..Script::default() };
     stage.script(Script {

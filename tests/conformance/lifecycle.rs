@@ -1,14 +1,18 @@
 //! What becomes of a message in the store: retention, transactions.
 
+use std::collections::BTreeMap;
+
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::command::{
+    Command, MessageSpec, Selector, SendMode, TransactionScript,
+};
+use lockstep_sim::protocol::fact::{Decision, Fact, StoredKind};
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::stage::{Stage, TOPIC};
 use super::version::release_of;
 use super::{offset_store, Form};
-use lockstep_core::command::{Command, MessageSpec, Selector, SendMode, TransactionScript};
-use lockstep_core::fact::{Decision, Fact, StoredKind};
-use lockstep_core::ids::Ms;
-use std::collections::BTreeMap;
 
 /// The forms of this area that need the whole store; they go before the others.
 pub const FORMS: &[Form] = &[

@@ -1,15 +1,17 @@
 //! The broker's lock table and the client's own clock of a lock. Taking over from a consumer that is
 //! gone needs a run: see [`super::takeover`].
 
+use std::collections::BTreeMap;
+
+use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, TopicId};
+use lockstep_sim::model::{Model, Version};
+use lockstep_sim::nodes::broker::{LockAnswer, LockTable};
+use lockstep_sim::nodes::consumer::classic::ProcessQueue;
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::{relock, takeover, Form};
-use lockstep_core::broker::{LockAnswer, LockTable};
-use lockstep_core::client::ProcessQueue;
-use lockstep_core::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, TopicId};
-use lockstep_core::model::{Model, Version};
-use serde_json::Value;
-use std::collections::BTreeMap;
 
 /// The forms of this area.
 pub const FORMS: &[Form] = &[

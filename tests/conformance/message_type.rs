@@ -1,19 +1,20 @@
 //! Types of topics and messages, their check, and message groups.
 
+use lockstep_sim::model::{Model, Version};
+use lockstep_sim::nodes::proxy::validate::{
+    check_message_group, check_type, type_conflict_text, type_name, TYPE_CONFLICT_REMOTING_CODE,
+};
+use lockstep_sim::protocol::command::{Command, MessageSpec, Selector, SendMode};
+use lockstep_sim::protocol::fact::{Fact, SendFailure};
+use lockstep_sim::protocol::pop::{PopCommand, ProducerSetting};
+use lockstep_sim::protocol::pop_packet::{GrpcCode, SendRefusal};
+use lockstep_sim::rules::message_type::{message_type, Properties, TopicType};
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::pop_stage::{Plan, TOPIC};
 use super::Form;
-use lockstep_core::command::{Command, MessageSpec, Selector, SendMode, TopicType};
-use lockstep_core::fact::{Fact, SendFailure};
-use lockstep_core::grpc::{GrpcCode, SendRefusal};
-use lockstep_core::model::{Model, Version};
-use lockstep_core::pop::{PopCommand, ProducerSetting};
-use lockstep_core::proxy::validate::{
-    check_message_group, check_type, message_type, type_conflict_text, type_name, Properties,
-    TYPE_CONFLICT_REMOTING_CODE,
-};
-use serde_json::Value;
 
 /// The forms of this area.
 pub const FORMS: &[Form] = &[

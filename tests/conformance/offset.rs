@@ -1,17 +1,18 @@
 //! Cases about offsets that the run of a classic client decides. Those about the store's own
 //! answers, about POP and about timestamps come later.
 
+use lockstep_sim::base::ids::GroupId;
+use lockstep_sim::model::Model;
+use lockstep_sim::protocol::command::{FromWhere, GroupSetting};
+use lockstep_sim::protocol::fact::Fact;
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::run::Run;
 use super::stage::{Stage, OWNER};
 use super::version::release_of;
 use super::{pull, start, takeover, Form};
-use lockstep_core::command::{FromWhere, GroupSetting};
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::GroupId;
-use lockstep_core::model::Model;
-use serde_json::Value;
 
 /// The forms of the offset area that are supported now.
 pub const FORMS: &[Form] = &[

@@ -1,5 +1,14 @@
 //! Resets of consumer offsets.
 
+use std::collections::BTreeSet;
+
+use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, Party};
+use lockstep_sim::model::Model;
+use lockstep_sim::protocol::command::{Command, Refusal, ResetTarget};
+use lockstep_sim::protocol::event::{Event, Packet, PullStatus, Rpc};
+use lockstep_sim::protocol::fact::Fact;
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::offset_search::Stored;
@@ -9,13 +18,6 @@ use super::run::Run;
 use super::stage::{Stage, GROUP, OWNER, TOPIC};
 use super::version::release_of;
 use super::Form;
-use lockstep_core::command::{Command, Refusal, ResetTarget};
-use lockstep_core::event::{Event, Packet, PullStatus, Rpc};
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, Party};
-use lockstep_core::model::Model;
-use serde_json::Value;
-use std::collections::BTreeSet;
 
 /// The forms of this area.
 pub const FORMS: &[Form] = &[

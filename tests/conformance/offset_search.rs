@@ -1,15 +1,17 @@
 //! Searches of a queue by time.
 
+use std::rc::Rc;
+
+use lockstep_sim::base::ids::{BrokerId, MessageQueue, Ms, MsgId, TopicId};
+use lockstep_sim::model::Model;
+use lockstep_sim::protocol::message::Record;
+use lockstep_sim::world::World;
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::version::release_of;
 use super::Form;
-use lockstep_core::ids::{BrokerId, MessageQueue, Ms, MsgId, TopicId};
-use lockstep_core::message::Record;
-use lockstep_core::model::Model;
-use lockstep_core::world::World;
-use serde_json::Value;
-use std::rc::Rc;
 
 /// The forms of this area.
 pub const FORMS: &[Form] = &[

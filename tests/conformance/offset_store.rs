@@ -1,6 +1,20 @@
 //! What the store answers: statuses, reads from disk, first offsets that depend on the memory or on
 //! a time, POP's first offset, retention.
 
+use std::rc::Rc;
+
+use lockstep_sim::base::ids::{Ms, RecordId};
+use lockstep_sim::model::{Model, Version};
+use lockstep_sim::nodes::broker::pop::init_offset;
+use lockstep_sim::nodes::broker::read::status_by_range;
+use lockstep_sim::nodes::broker::{corrected_min_offset, GetStatus, RECORD_OVERHEAD_BYTES};
+use lockstep_sim::protocol::command::{Command, FromWhere, GroupSetting, MessageSpec};
+use lockstep_sim::protocol::event::PullStatus;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::message::Record;
+use lockstep_sim::protocol::pop_packet::InitMode;
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::popper::Popper;
@@ -8,18 +22,6 @@ use super::run::Run;
 use super::stage::{Stage, OWNER, ZERO_MS};
 use super::version::release_of;
 use super::Form;
-use lockstep_core::broker::pop::init_offset;
-use lockstep_core::broker::read::status_by_range;
-use lockstep_core::broker::{corrected_min_offset, GetStatus, RECORD_OVERHEAD_BYTES};
-use lockstep_core::command::{Command, FromWhere, GroupSetting, MessageSpec};
-use lockstep_core::event::PullStatus;
-use lockstep_core::fact::Fact;
-use lockstep_core::grpc::InitMode;
-use lockstep_core::ids::{Ms, RecordId};
-use lockstep_core::message::Record;
-use lockstep_core::model::{Model, Version};
-use serde_json::Value;
-use std::rc::Rc;
 
 /// The forms of the offset area that need the whole store; they go before the others.
 pub const FORMS: &[Form] = &[
@@ -243,9 +245,9 @@ fn by_timestamp(case: &Case) -> Outcome {
     Ok(Answer::new().with("normal", added(topic)).with("retry", added(retry)))
 }
 
-fn run_queue(topic: lockstep_core::ids::TopicId) -> lockstep_core::ids::MessageQueue {
-    let broker = lockstep_core::ids::BrokerId(0);
-    lockstep_core::ids::MessageQueue { topic, broker, id: 0 }
+fn run_queue(topic: lockstep_sim::base::ids::TopicId) -> lockstep_sim::base::ids::MessageQueue {
+    let broker = lockstep_sim::base::ids::BrokerId(0);
+    lockstep_sim::base::ids::MessageQueue { topic, broker, id: 0 }
 }
 
 /// A new classic group on a topic whose first message is, or is not, in memory.

@@ -1,14 +1,16 @@
 //! The record that blocks a queue, played by the steps that `when` names: `ack 101, ack 100, check at
 //! 30999 and 31000`.
 
+use std::collections::BTreeMap;
+
+use lockstep_sim::base::ids::{AttemptId, BrokerId, GroupId, MessageQueue, Ms, TopicId};
+use lockstep_sim::model::Version;
+use lockstep_sim::nodes::broker::pop::{Counts, OrderInfoTable, OrderRules, RecordKey, Taken};
+use serde_json::{Map, Value};
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::version::release_of;
-use lockstep_core::broker::pop::{AttemptId, Counts, OrderInfoTable, OrderRules, RecordKey, Taken};
-use lockstep_core::ids::{BrokerId, GroupId, MessageQueue, Ms, TopicId};
-use lockstep_core::model::Version;
-use serde_json::{Map, Value};
-use std::collections::BTreeMap;
 
 /// A pop time that a case calls `T`.
 const T_MS: Ms = 100_000;

@@ -1,20 +1,23 @@
 //! Ordered POP in the running simulator: what one POP returns, acknowledgements, invisible times,
 //! assignments, push consumers.
 
+use std::collections::BTreeMap;
+
+use lockstep_sim::base::ids::{AttemptId, Ms};
+use lockstep_sim::base::listener::Outcome as Returned;
+use lockstep_sim::model::{Model, Version};
+use lockstep_sim::nodes::proxy::validate::{check_change_invisible, check_receive_invisible};
+use lockstep_sim::protocol::command::Attempts;
+use lockstep_sim::protocol::fact::{Fact, StopKind};
+use lockstep_sim::protocol::pop::{Backoff, GrpcKind, PopFact, PopSetting};
+use lockstep_sim::protocol::pop_packet::{AckCode, PopStatus};
+use lockstep_sim::rules::message_type::TopicType;
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::pop_stage::{label, Plan, PopRun};
 use super::{order_info, pop_wake, Form};
-use lockstep_core::broker::pop::AttemptId;
-use lockstep_core::command::{Attempts, TopicType};
-use lockstep_core::fact::{Fact, Outcome as Returned, StopKind};
-use lockstep_core::grpc::{AckCode, PopStatus};
-use lockstep_core::ids::Ms;
-use lockstep_core::model::{Model, Version};
-use lockstep_core::pop::{Backoff, GrpcKind, PopFact, PopSetting};
-use lockstep_core::proxy::validate::{check_change_invisible, check_receive_invisible};
-use serde_json::Value;
-use std::collections::BTreeMap;
 
 /// The forms of this area.
 pub const FORMS: &[Form] = &[
@@ -191,7 +194,10 @@ fn crash(case: &Case) -> Outcome {
     plan.fill(0, 0, 1).start(start_ms, "c1", GrpcKind::Push);
     plan.handle(None, Attempts::All, None, Some(20_000_000));
     let how = StopKind::Crash;
-    plan.at(crash_ms, lockstep_core::command::Command::StopConsumer { name: "c1".to_owned(), how });
+    plan.at(
+        crash_ms,
+        lockstep_sim::protocol::command::Command::StopConsumer { name: "c1".to_owned(), how },
+    );
     plan.start(crash_ms + 500, "c2", GrpcKind::Push);
     let mut run = plan.run();
     run.until(crash_ms + 300_000)?;

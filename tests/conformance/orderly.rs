@@ -1,17 +1,19 @@
 //! Results of an orderly listener, and what becomes of the messages.
 
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::listener::Outcome as Listener;
+use lockstep_sim::model::Version;
+use lockstep_sim::protocol::command::{Attempts, GroupSetting};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::rules::retry::direct_result;
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::run::Run;
 use super::stage::{Script, Stage, OWNER};
 use super::version::parse;
 use super::{cache, handover, pull, Form};
-use lockstep_core::command::{Attempts, GroupSetting};
-use lockstep_core::fact::{Fact, Outcome as Listener};
-use lockstep_core::ids::Ms;
-use lockstep_core::model::Version;
-use lockstep_core::retry::direct_result;
-use serde_json::Value;
 
 /// The forms of this area.
 pub const FORMS: &[Form] = &[

@@ -1,12 +1,13 @@
 //! Retry policies of a consumer group.
 
-use super::answer::{Answer, Outcome};
-use super::case::{Case, Trouble};
-use lockstep_core::retry::{
+use lockstep_sim::rules::retry::{
     max_attempts, CustomizedRetryPolicy, ExponentialRetryPolicy, GroupRetryPolicy, PolicyKind,
     RetryPolicy,
 };
 use serde_json::{Map, Value};
+
+use super::answer::{Answer, Outcome};
+use super::case::{Case, Trouble};
 
 /// The wait of broker and proxy after so many failures.
 pub fn server_wait(case: &Case) -> Outcome {

@@ -1,14 +1,15 @@
 //! POP without order: what is not acknowledged is copied to the retry topic.
 
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::nodes::broker::pop::Checkpoint;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::{PopFact, PopSetting};
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::pop_stage::{Plan, PopRun};
 use super::Form;
-use lockstep_core::broker::pop::Checkpoint;
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::Ms;
-use lockstep_core::pop::{PopFact, PopSetting};
-use serde_json::Value;
 
 /// The forms of this area.
 pub const FORMS: &[Form] = &[
@@ -71,7 +72,7 @@ fn revive(case: &Case) -> Outcome {
     let mut run = popped(1_000, 10_000)?;
     if acked {
         let handle = run.handle(0, 0).ok_or_else(|| Trouble::Wrong("nothing popped".to_owned()))?;
-        let handle = lockstep_core::grpc::Handle { ordered: false, ..handle };
+        let handle = lockstep_sim::protocol::pop_packet::Handle { ordered: false, ..handle };
         run.settle(2_000, handle, None);
     }
     if !found {

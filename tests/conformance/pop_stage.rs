@@ -2,19 +2,24 @@
 //! stored in chosen queues, gRPC consumers, and requests that arrive at the broker as a proxy sends
 //! them.
 
-use super::case::Trouble;
-use lockstep_core::command::{
-    Attempts, Command, GroupSetting, HandlerRule, ListenerKind, MessageSpec, Selector, SendMode,
-    Subscription, TopicType,
-};
-use lockstep_core::event::{Event, Packet, Rpc};
-use lockstep_core::fact::{Fact, Outcome};
-use lockstep_core::grpc::{AckCode, Handle, InitMode, PopPacket, PopRequest, PopStatus};
-use lockstep_core::ids::{BrokerId, GroupId, MessageQueue, Ms, Party, ProxyId, TopicId};
-use lockstep_core::model::{Model, Version};
-use lockstep_core::pop::{GrpcKind, PopCommand, PopFact, PopSetting};
-use lockstep_core::world::World;
 use std::rc::Rc;
+
+use lockstep_sim::base::ids::{BrokerId, GroupId, MessageQueue, Ms, Party, ProxyId, TopicId};
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::model::{Model, Version};
+use lockstep_sim::protocol::command::{
+    Attempts, Command, GroupSetting, HandlerRule, MessageSpec, Selector, SendMode, Subscription,
+};
+use lockstep_sim::protocol::event::{Event, Packet, Rpc};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, PopFact, PopSetting};
+use lockstep_sim::protocol::pop_packet::{
+    AckCode, Handle, InitMode, PopPacket, PopRequest, PopStatus,
+};
+use lockstep_sim::rules::message_type::TopicType;
+use lockstep_sim::world::World;
+
+use super::case::Trouble;
 
 /// The topic.
 pub const TOPIC: &str = "T";

@@ -1,13 +1,14 @@
 //! Long polling in the running simulator: who is woken, by what, when.
 
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::{PopFact, Wake};
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::pop_stage::{Plan, PopRun};
 use super::version::release_of;
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::Ms;
-use lockstep_core::pop::{PopFact, Wake};
-use serde_json::Value;
 
 /// Whether a case is about waiting receives.
 pub fn fits(case: &Case) -> bool {
@@ -111,9 +112,12 @@ fn notified(case: &Case) -> Outcome {
     let mut plan = Plan::newest(1);
     plan.fill(0, 0, 2);
     if restart {
-        let clean = lockstep_core::fact::BrokerStop::Clean;
-        plan.at(1_020, lockstep_core::command::Command::StopBroker { broker: None, how: clean });
-        plan.at(1_030, lockstep_core::command::Command::StartBroker { broker: None });
+        let clean = lockstep_sim::protocol::fact::BrokerStop::Clean;
+        plan.at(
+            1_020,
+            lockstep_sim::protocol::command::Command::StopBroker { broker: None, how: clean },
+        );
+        plan.at(1_030, lockstep_sim::protocol::command::Command::StartBroker { broker: None });
     }
     let mut run = plan.run();
     run.until(900)?;

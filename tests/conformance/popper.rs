@@ -1,15 +1,17 @@
 //! A POP client without a proxy: it pops, acknowledges, and asks whether the queue is blocked.
 
+use std::rc::Rc;
+
+use lockstep_sim::base::ids::{BrokerId, GroupId, Ms, Party, ProxyId, TopicId};
+use lockstep_sim::nodes::broker::pop::OrderRules;
+use lockstep_sim::protocol::event::{Event, Packet, Rpc};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::PopFact;
+use lockstep_sim::protocol::pop_packet::{Handle, InitMode, PopPacket, PopRequest};
+
 use super::case::Trouble;
 use super::run::Run;
 use super::stage::{TOPIC, ZERO_MS};
-use lockstep_core::broker::pop::OrderRules;
-use lockstep_core::event::{Event, Packet, Rpc};
-use lockstep_core::fact::Fact;
-use lockstep_core::grpc::{Handle, InitMode, PopPacket, PopRequest};
-use lockstep_core::ids::{BrokerId, GroupId, Ms, Party, ProxyId, TopicId};
-use lockstep_core::pop::PopFact;
-use std::rc::Rc;
 
 const ME: Party = Party::Proxy(ProxyId(0));
 const INVISIBLE_MS: Ms = 60_000;

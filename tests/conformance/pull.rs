@@ -1,16 +1,17 @@
 //! The pull loop: turns, holds, reads.
 
+use lockstep_sim::base::ids::{MessageQueue, Ms};
+use lockstep_sim::nodes::broker::RECORD_OVERHEAD_BYTES;
+use lockstep_sim::protocol::command::MessageSpec;
+use lockstep_sim::protocol::event::{ClientTimer, Event, Packet, PullStatus};
+use lockstep_sim::protocol::fact::{Fact, PullPause};
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::run::Run;
 use super::stage::{Script, Stage, OWNER};
 use super::version::release_of;
-use lockstep_core::broker::RECORD_OVERHEAD_BYTES;
-use lockstep_core::command::MessageSpec;
-use lockstep_core::event::{ClientTimer, Event, Packet, PullStatus};
-use lockstep_core::fact::{Fact, PullPause};
-use lockstep_core::ids::{MessageQueue, Ms};
-use serde_json::Value;
 
 /// A pull answer as cases write it.
 fn code(status: PullStatus) -> &'static str {

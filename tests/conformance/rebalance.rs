@@ -1,9 +1,10 @@
 //! Shares of queues. Joining, leaving and handing over need a run: see [`super::handover`].
 
+use lockstep_sim::rules::allocate::{averagely, by_circle, by_machine_room, check};
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::{handover, route_run, start, stop, takeover, Form};
-use lockstep_core::allocate::{averagely, by_circle, by_machine_room, check};
 
 /// The forms of this area.
 pub const FORMS: &[Form] = &[

@@ -1,12 +1,14 @@
 //! A consume task finds its lock missing, or runs for too long.
 
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::listener::Outcome as Listener;
+use lockstep_sim::protocol::fact::Fact;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::run::Run;
 use super::stage::{Script, Stage, OWNER};
 use super::version::release_of;
-use lockstep_core::fact::{Fact, Outcome as Listener};
-use lockstep_core::ids::Ms;
 
 const HORIZON_MS: Ms = 120_000;
 

@@ -1,8 +1,9 @@
 //! The table at the end, the list of what is pending, and the line that counts.
 
-use super::case::Case;
 use std::collections::BTreeMap;
 use std::fmt::Write;
+
+use super::case::Case;
 
 /// What became of a case.
 pub enum Verdict {

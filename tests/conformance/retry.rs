@@ -1,18 +1,20 @@
 //! Send-back, suspension and the limit of attempts.
 
+use lockstep_sim::base::listener::{ListenerKind, Outcome as Listener};
+use lockstep_sim::model::{Model, Version};
+use lockstep_sim::protocol::command::{Command, GroupSetting};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::rules::retry::{
+    max_reconsume_times, orderly_header, retry_topic_landing, send_back, suspend_ms,
+    GroupRetryPolicy, Landing, RetrySend, SendBack,
+};
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::stage::{Script, Stage, OWNER};
 use super::version::version_of;
 use super::{orderly, policy, Form};
-use lockstep_core::command::{Command, GroupSetting, ListenerKind};
-use lockstep_core::fact::{Fact, Outcome as Listener};
-use lockstep_core::model::{Model, Version};
-use lockstep_core::retry::{
-    max_reconsume_times, orderly_header, retry_topic_landing, send_back, suspend_ms,
-    GroupRetryPolicy, Landing, RetrySend, SendBack,
-};
-use serde_json::Value;
 
 const GRPC_CLIENT: &str = "gRPC client";
 const PROXY: &str = "proxy";
@@ -216,7 +218,10 @@ fn send_back_fails(case: &Case) -> Outcome {
     stage.start(-30_000, OWNER);
     stage.store(0, 0, 0..1);
     // The broker is gone while the listener works, so that the send-back is refused.
-    stage.at(50, Command::StopBroker { broker: None, how: lockstep_core::fact::BrokerStop::Clean });
+    stage.at(
+        50,
+        Command::StopBroker { broker: None, how: lockstep_sim::protocol::fact::BrokerStop::Clean },
+    );
     let mut run = stage.run();
     run.until(60_000)?;
     let failed = run.first(0, |fact| matches!(fact, Fact::SendBackFailed { .. }));

@@ -1,17 +1,19 @@
 //! Attempts, acknowledgements and dead letters of gRPC consumers, played by the simulator.
 
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::listener::Outcome as Returned;
+use lockstep_sim::nodes::proxy::{filter, Filtered};
+use lockstep_sim::protocol::command::{Attempts, MessageSpec};
+use lockstep_sim::protocol::fact::{Fact, RequestKind};
+use lockstep_sim::protocol::pop::{Backoff, GrpcKind, PopCommand, PopFact, PopSetting};
+use lockstep_sim::protocol::pop_packet::GrpcCode;
+use lockstep_sim::rules::retry::{send_back, Landing, SendBack};
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::pop_stage::{Plan, PopRun, GROUP};
 use super::Form;
-use lockstep_core::command::{Attempts, MessageSpec};
-use lockstep_core::fact::{Fact, Outcome as Returned, RequestKind};
-use lockstep_core::grpc::GrpcCode;
-use lockstep_core::ids::Ms;
-use lockstep_core::pop::{Backoff, GrpcKind, PopCommand, PopFact, PopSetting};
-use lockstep_core::proxy::{filter, Filtered};
-use lockstep_core::retry::{send_back, Landing, SendBack};
-use serde_json::Value;
 
 /// The forms of this area that need a gRPC consumer or a proxy.
 pub const FORMS: &[Form] = &[
@@ -184,7 +186,7 @@ fn filtered(case: &Case) -> Outcome {
     // In a run: a receive of that many messages out of more.
     let mut plan = Plan::newest(1);
     plan.fill(0, 0, 100);
-    let mode = lockstep_core::pop::SimpleMode::Scripted;
+    let mode = lockstep_sim::protocol::pop::SimpleMode::Scripted;
     plan.start(100, "s", GrpcKind::Simple(mode));
     let max = u32::try_from(requested).unwrap_or(32);
     let consumer = "s".to_owned();

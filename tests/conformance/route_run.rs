@@ -1,13 +1,15 @@
 //! Queue ids that the broker accepts or refuses.
 
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::model::Model;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::event::{ClientTimer, Event, Packet, PullStatus};
+use lockstep_sim::protocol::fact::{Fact, SendFailure};
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::stage::{Stage, OWNER, TOPIC};
 use super::version::{parse, release_of};
-use lockstep_core::command::{Command, ListenerKind};
-use lockstep_core::event::{ClientTimer, Event, Packet, PullStatus};
-use lockstep_core::fact::{Fact, SendFailure};
-use lockstep_core::model::Model;
 
 fn answer(case: &Case, accepted: bool) -> Outcome {
     let mut answer = Answer::new().with("accepted", accepted);

@@ -1,14 +1,15 @@
 //! Queue choice: hashes, selectors, round robin, the effect of a changed queue count.
 
-use super::answer::{Answer, Outcome};
-use super::case::{Case, Trouble};
-use super::{route_run, Form};
-use lockstep_core::routing::{
+use lockstep_sim::rules::routing::{
     abs_hash, grpc_route, hash_remainder, java_hash, modulo, moved, node_hash, proxy_queue,
     proxy_routes_by_group, select_by_hash, selected, sip_floor_mod, sip_hash24, throttled_wait_ms,
     Permission, RoundRobin, RouteEntry, Sdk, GUAVA_SIP_K0, GUAVA_SIP_K1, SELECTOR_THREW,
 };
 use serde_json::{json, Map, Value};
+
+use super::answer::{Answer, Outcome};
+use super::case::{Case, Trouble};
+use super::{route_run, Form};
 
 /// The forms of this area.
 pub const FORMS: &[Form] = &[

@@ -1,16 +1,18 @@
 //! A run of the real simulator, and what can be seen in it: facts, and the events that the agenda
 //! handed out. All instants are those of the case.
 
+use std::rc::Rc;
+
+use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party};
+use lockstep_sim::model::Model;
+use lockstep_sim::nodes::consumer::classic::Client;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::event::{ClientTimer, Event, Packet};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::world::World;
+
 use super::case::Trouble;
 use super::stage::{TOPIC, ZERO_MS};
-use lockstep_core::client::Client;
-use lockstep_core::command::Command;
-use lockstep_core::event::{ClientTimer, Event, Packet};
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party};
-use lockstep_core::model::Model;
-use lockstep_core::world::World;
-use std::rc::Rc;
 
 /// A run.
 pub struct Run {
@@ -149,8 +151,12 @@ impl Run {
 
     /// A queue of the topic.
     pub fn queue(&self, id: u16) -> MessageQueue {
-        let topic =
-            self.world.shared.names.topic(TOPIC).unwrap_or(lockstep_core::ids::TopicId(u16::MAX));
+        let topic = self
+            .world
+            .shared
+            .names
+            .topic(TOPIC)
+            .unwrap_or(lockstep_sim::base::ids::TopicId(u16::MAX));
         MessageQueue { topic, broker: BrokerId(0), id }
     }
 

@@ -1,14 +1,16 @@
 //! Building a run: one topic, one consumer group, producers that aim at a queue, consumers. All
 //! instants are those of the case; its 0 lies well inside the run, so that a history can precede it.
 
-use super::run::Run;
-use lockstep_core::command::{
-    Attempts, Command, GroupSetting, HandlerRule, ListenerKind, MessageSpec, Selector, SendMode,
-    Subscription, TopicType,
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::model::{Model, Version};
+use lockstep_sim::protocol::command::{
+    Attempts, Command, GroupSetting, HandlerRule, MessageSpec, Selector, SendMode, Subscription,
 };
-use lockstep_core::fact::{Outcome, StopKind};
-use lockstep_core::ids::Ms;
-use lockstep_core::model::{Model, Version};
+use lockstep_sim::protocol::fact::StopKind;
+use lockstep_sim::rules::message_type::TopicType;
+
+use super::run::Run;
 
 /// Where the case's instant 0 lies: a multiple of every period of broker and client.
 pub const ZERO_MS: Ms = 600_000;
@@ -174,7 +176,10 @@ impl Stage {
     pub fn restart_broker(&mut self, down_ms: Ms, up_ms: Ms) {
         self.at(
             down_ms,
-            Command::StopBroker { broker: None, how: lockstep_core::fact::BrokerStop::Crash },
+            Command::StopBroker {
+                broker: None,
+                how: lockstep_sim::protocol::fact::BrokerStop::Crash,
+            },
         );
         self.at(up_ms, Command::StartBroker { broker: None });
     }

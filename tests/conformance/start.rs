@@ -1,16 +1,18 @@
 //! From `start()` of a consumer to its first message.
 
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::model::Version;
+use lockstep_sim::protocol::command::{FromWhere, GroupSetting};
+use lockstep_sim::protocol::event::{ClientTimer, Packet};
+use lockstep_sim::protocol::fact::{Fact, GrantKind};
+use serde_json::Value;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::run::Run;
 use super::stage::{Stage, OWNER};
 use super::version::{parse, release_of};
-use lockstep_core::command::{FromWhere, GroupSetting, ListenerKind};
-use lockstep_core::event::{ClientTimer, Packet};
-use lockstep_core::fact::{Fact, GrantKind};
-use lockstep_core::ids::Ms;
-use lockstep_core::model::Version;
-use serde_json::Value;
 
 /// How long a start is watched.
 const WATCH_MS: Ms = 90_000;
@@ -118,7 +120,7 @@ pub fn corrected(case: &Case) -> Outcome {
         };
         let run = old.run(version, kind, None)?;
         let (me, queue) = (run.id(OWNER), run.queue(0));
-        let is = |q: &lockstep_core::ids::MessageQueue| *q == queue;
+        let is = |q: &lockstep_sim::base::ids::MessageQueue| *q == queue;
         let refused = run.first(
             old.created_ms,
             |fact| matches!(fact, Fact::OffsetCorrected { queue, .. } if is(queue)),

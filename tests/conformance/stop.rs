@@ -1,14 +1,15 @@
 //! The clean stop of an orderly consumer.
 
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::nodes::consumer::status::Status;
+use lockstep_sim::protocol::command::GroupSetting;
+use lockstep_sim::protocol::fact::{Fact, LeaveReason, StopKind};
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::run::Run;
 use super::stage::{Script, Stage, OWNER, WAITER};
 use super::version::release_of;
-use lockstep_core::client::Status;
-use lockstep_core::command::GroupSetting;
-use lockstep_core::fact::{Fact, LeaveReason, StopKind};
-use lockstep_core::ids::Ms;
 
 /// How long the listener of the first owner goes on when the case names no time.
 const LONG_MS: Ms = 5_000;
@@ -76,7 +77,7 @@ fn observe(run: &Run, told: bool, running: bool) -> Outcome {
 
 /// The steps of the stop in the order in which the run shows them.
 fn steps(run: &Run, told: bool) -> Result<Vec<&'static str>, Trouble> {
-    use lockstep_core::event::Packet;
+    use lockstep_sim::protocol::event::Packet;
     let (owner, waiter) = (run.id(OWNER), run.id(WAITER));
     let mut steps = Vec::new();
     if told {
@@ -84,8 +85,10 @@ fn steps(run: &Run, told: bool) -> Result<Vec<&'static str>, Trouble> {
     }
     let mut seen: Vec<(usize, &'static str)> = Vec::new();
     for (place, (at_ms, event)) in run.events.iter().enumerate() {
-        let lockstep_core::event::Event::Arrival { from, packet, .. } = event else { continue };
-        if *at_ms < 0 || *from != lockstep_core::ids::Party::Client(owner) {
+        let lockstep_sim::protocol::event::Event::Arrival { from, packet, .. } = event else {
+            continue;
+        };
+        if *at_ms < 0 || *from != lockstep_sim::base::ids::Party::Client(owner) {
             continue;
         }
         match packet {

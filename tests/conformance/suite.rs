@@ -38,11 +38,10 @@ mod stop;
 mod takeover;
 mod version;
 
-pub use case::Case;
-pub use report::Report;
-
 use answer::Outcome;
+pub use case::Case;
 use case::Trouble;
+pub use report::Report;
 use report::Verdict;
 
 /// The collection as it came, and what was added to it here: name and text of each file.

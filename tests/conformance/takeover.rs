@@ -1,12 +1,14 @@
 //! The owner of a queue is gone: when does another member of the group get its lock?
 
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::command::{Command, Subscription};
+use lockstep_sim::protocol::fact::{Fact, GrantKind, StopKind};
+use lockstep_sim::rules::message_type::TopicType;
+
 use super::answer::{Answer, Outcome};
 use super::case::{Case, Trouble};
 use super::stage::{Script, Stage, OWNER, TOPIC, WAITER};
 use super::version::release_of;
-use lockstep_core::command::{Command, Subscription, TopicType};
-use lockstep_core::fact::{Fact, GrantKind, StopKind};
-use lockstep_core::ids::Ms;
 
 /// How the owner goes, by the key that says when.
 const ENDS: [(&str, StopKind); 7] = [
@@ -135,7 +137,7 @@ pub fn restart(case: &Case) -> Outcome {
     let broker = || "broker".to_owned();
     stage.at(
         down_ms,
-        Command::StopBroker { broker: None, how: lockstep_core::fact::BrokerStop::Crash },
+        Command::StopBroker { broker: None, how: lockstep_sim::protocol::fact::BrokerStop::Crash },
     );
     stage.at(down_ms, Command::Cut { a: OWNER.to_owned(), b: broker() });
     let slow = |ms| Command::SetLatency { from: Some(WAITER.to_owned()), to: Some(broker()), ms };

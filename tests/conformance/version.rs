@@ -1,7 +1,8 @@
 //! Releases as cases write them.
 
+use lockstep_sim::model::Version;
+
 use super::case::{Case, Trouble};
-use lockstep_core::model::Version;
 
 /// A given release: `4.9.8`, or `>=5.2.0` for that one and everything after it (the newest known
 /// release stands for it).

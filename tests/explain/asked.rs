@@ -1,13 +1,14 @@
 //! Behind every question of a lesson there is a reason to look at.
 
-use lockstep::app::asked::{about, decided_ms, tells, Tells};
-use lockstep::app::follow::Follower;
+use lockstep::app::lesson_focus::Follower;
 use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
-use lockstep_core::explain::{why, About, Ledger, Run};
-use lockstep_core::ids::GroupId;
-use lockstep_core::session::Session;
-use lockstep_core::view::Subject;
+use lockstep::state::lesson::question::{about, decided_ms, tells, Tells};
+use lockstep_analysis::explain::{why, About, Run};
+use lockstep_analysis::index::Ledger;
+use lockstep_sim::base::ids::GroupId;
+use lockstep_sim::session::Session;
+use lockstep_sim::world::subject::Subject;
 
 use super::scenarios;
 

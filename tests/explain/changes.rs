@@ -1,11 +1,11 @@
 //! A change carried out as a person would: on the journal and the model of a run that begins anew.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::Change;
-use lockstep_core::ids::Ms;
-use lockstep_core::model::Model;
-use lockstep_core::scenario::Program;
-use lockstep_core::session::Session;
+use lockstep_analysis::counterfactual::Change;
+use lockstep_scenario::Program;
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::model::Model;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::session::Session;
 
 /// The journal and the model with a change. A change that is given now has no place in them.
 pub fn applied(change: &Change, program: &Program) -> (Vec<(Ms, Command)>, Model) {

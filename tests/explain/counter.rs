@@ -2,15 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_core::explain::{
-    offers, reason, waiting, why, About, Attempt, Change, Counterfactual, Effect, Ledger, Run,
-};
-use lockstep_core::fact::{Fact, FactRecord};
-use lockstep_core::ids::Ms;
-use lockstep_core::pop::{GrpcKind, PopFact, SimpleMode};
-use lockstep_core::scenario::Program;
-use lockstep_core::session::Session;
-use lockstep_core::view::log::is_decision;
+use lockstep_analysis::counterfactual::{offers, Attempt, Change, Counterfactual, Effect};
+use lockstep_analysis::explain::{reason, waiting, why, About, Run};
+use lockstep_analysis::index::Ledger;
+use lockstep_scenario::Program;
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
+use lockstep_sim::protocol::pop::{GrpcKind, PopFact, SimpleMode};
+use lockstep_sim::session::Session;
+use lockstep_view::log::is_decision;
 
 use super::changes::applied;
 use super::offered::misread;
@@ -63,12 +63,12 @@ fn shows(session: &Session, facts: &[FactRecord], effect: &Effect, original: &Se
     let label = |msg| original.world().shared.label(msg);
     let name = |group| original.world().shared.group(group).name.clone();
     let world = session.world();
-    let group_of = |client: lockstep_core::ids::ClientId| {
+    let group_of = |client: lockstep_sim::base::ids::ClientId| {
         world.shared.group(world.clients[client.index()].group()).name.clone()
     };
     let is = |wanted, msg| world.shared.label(msg) == label(wanted);
     // What a consumer that is called by hand is given its application handles.
-    let by_hand = |client: lockstep_core::ids::ClientId| {
+    let by_hand = |client: lockstep_sim::base::ids::ClientId| {
         let client = world.clients[client.index()].grpc();
         client.is_some_and(|c| c.kind == GrpcKind::Simple(SimpleMode::Scripted))
     };

@@ -5,16 +5,17 @@ use std::collections::BTreeSet;
 
 use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
-use lockstep_core::command::Command;
-use lockstep_core::deeds::{behind, deeds, machinery, next_of, Draft, On};
-use lockstep_core::explain::{Ledger, Run};
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::{GroupId, MessageGroupId, MessageQueue, Ms, MsgId};
-use lockstep_core::scenario::{load, parse, written, Program};
-use lockstep_core::session::Session;
-use lockstep_core::shared::TopicUse;
-use lockstep_core::view::Subject;
-use lockstep_core::world::World;
+use lockstep_analysis::explain::Run;
+use lockstep_analysis::index::Ledger;
+use lockstep_scenario::{load, parse, written, Program};
+use lockstep_sim::base::ids::{GroupId, MessageGroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::session::Session;
+use lockstep_sim::world::subject::Subject;
+use lockstep_sim::world::World;
+use lockstep_view::actions::{behind, deeds, machinery, next_of, Draft, On};
 
 use super::folder::texts;
 use super::whole;
@@ -45,7 +46,7 @@ fn things(run: &Run<'_>) -> Vec<(On, Option<GroupId>)> {
     );
     let topics = names.topics.iter().enumerate().filter(|(_, topic)| topic.usage == TopicUse::User);
     for (index, _) in topics {
-        let topic = lockstep_core::ids::TopicId(index as u16);
+        let topic = lockstep_sim::base::ids::TopicId(index as u16);
         let queues: Vec<MessageQueue> = names.read_queues(topic);
         for queue in queues.iter().step_by((queues.len() / 2).max(1)) {
             subjects.extend([Subject::Queue(*queue), Subject::Lock(*queue)]);
@@ -261,9 +262,9 @@ fn only_what_makes_sense_is_offered() {
     let running = small(1_200, &[], of_consumer);
     assert!(!starts(&running) && running.len() >= 8, "{running:?}");
     assert!(!running.iter().any(|words| words == "Let c1 go on"), "{running:?}");
-    let crashed = small(1_200, &[stop(lockstep_core::fact::StopKind::Crash)], of_consumer);
+    let crashed = small(1_200, &[stop(lockstep_sim::protocol::fact::StopKind::Crash)], of_consumer);
     assert!(starts(&crashed) && crashed.len() == 2, "{crashed:?}");
-    let hanging = small(1_200, &[stop(lockstep_core::fact::StopKind::Hang)], of_consumer);
+    let hanging = small(1_200, &[stop(lockstep_sim::protocol::fact::StopKind::Hang)], of_consumer);
     assert!(
         !starts(&hanging) && hanging.iter().any(|words| words == "Let c1 go on"),
         "{hanging:?}"
@@ -283,7 +284,7 @@ fn a_message_sent_by_hand_takes_no_number_that_the_text_sends_later() {
 
 #[test]
 fn the_form_tells_which_field_is_wrong() {
-    use lockstep_core::deeds::{Field, Wrong};
+    use lockstep_view::actions::{Field, Wrong};
     small(2_000, &[], |run| {
         let form = Draft::new(run, None).unwrap();
         assert_eq!((&*form.producer, &*form.topic, &*form.series), ("p1", "orders", "B"));

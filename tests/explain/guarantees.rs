@@ -1,8 +1,9 @@
 //! What became of the guarantees, whether they were promised, and what would promise them.
 
-use lockstep_core::guarantee::{verdicts, Guarantee, Missing, Promise, Verdict};
-use lockstep_core::scenario::{load, play};
-use lockstep_core::session::Session;
+use lockstep_analysis::guarantee::{verdicts, Missing, Promise, Verdict};
+use lockstep_scenario::{load, play};
+use lockstep_sim::monitor::guarantee::Guarantee;
+use lockstep_sim::session::Session;
 
 use super::scenarios;
 

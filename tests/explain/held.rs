@@ -2,11 +2,11 @@
 
 use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
-use lockstep_core::explain::diagnose::{diagnose, Finding, Held, Problem};
-use lockstep_core::explain::Ledger;
-use lockstep_core::ids::Ms;
-use lockstep_core::scenario::{load, play, Program};
-use lockstep_core::session::Session;
+use lockstep_analysis::diagnose::{diagnose, Finding, Held, Problem};
+use lockstep_analysis::index::Ledger;
+use lockstep_scenario::{load, play, Program};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::session::Session;
 
 use super::changes::changed;
 use super::fifo;

@@ -27,7 +27,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::Mutex;
 
 use folder::files;
-use lockstep_core::scenario::{load, Program};
+use lockstep_scenario::{load, Program};
 
 /// Name and program of a scenario.
 fn read(path: &Path) -> (String, Program) {

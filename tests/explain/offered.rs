@@ -5,13 +5,15 @@ use std::collections::BTreeSet;
 
 use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
-use lockstep_core::explain::diagnose::{diagnose, Problem};
-use lockstep_core::explain::{why, About, Change, Ledger, Run};
-use lockstep_core::guarantee::verdicts;
-use lockstep_core::ids::Ms;
-use lockstep_core::scenario::{load, parse, play};
-use lockstep_core::session::Session;
-use lockstep_core::world::World;
+use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::diagnose::{diagnose, Problem};
+use lockstep_analysis::explain::{why, About, Run};
+use lockstep_analysis::guarantee::verdicts;
+use lockstep_analysis::index::Ledger;
+use lockstep_scenario::{load, parse, play};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::session::Session;
+use lockstep_sim::world::World;
 
 use super::changes::changed;
 use super::{on_all, scenarios};
@@ -94,7 +96,7 @@ fn a_line_that_is_pasted_does_what_was_offered() {
     world.wait_until(6_500);
     let run = Run { world: &world, ..Run::of(&session, &ledger) };
     let group = world.shared.names.group("billing");
-    let msg = lockstep_core::ids::MsgId(2);
+    let msg = lockstep_sim::base::ids::MsgId(2);
     let explanation = why(&run, About::Message { msg, group }).unwrap();
     let mut faults = Vec::new();
     let mut moved = 0;
@@ -103,11 +105,10 @@ fn a_line_that_is_pasted_does_what_was_offered() {
         let program = load(&format!("{POISON}{pasted}\nexpect A3 handled before 15s\n"))
             .unwrap_or_else(|found| panic!("{pasted}: {}", found[0]));
         let run = play(&program);
-        let evidence = lockstep_core::scenario::Evidence::of(&run, program.until_ms, true);
-        let verdicts = lockstep_core::scenario::check(&program, &evidence);
-        let holds = |v: &lockstep_core::scenario::Verdict| {
-            v.finding.state == lockstep_core::scenario::State::Holds
-        };
+        let evidence = lockstep_scenario::Evidence::of(&run, program.until_ms, true);
+        let verdicts = lockstep_scenario::check(&program, &evidence);
+        let holds =
+            |v: &lockstep_scenario::Verdict| v.finding.state == lockstep_scenario::State::Holds;
         moved += usize::from(verdicts.iter().all(holds));
     }
     assert!(faults.is_empty(), "{faults:?}");
@@ -133,7 +134,7 @@ fn too_few_queues_hot_groups_and_late_sends_are_repaired() {
                     let again = changed(&program, change);
                     let ledger = Ledger::of(again.facts());
                     let again = diagnose(&again, &ledger, program.until_ms);
-                    let same = |f: &lockstep_core::explain::diagnose::Finding| {
+                    let same = |f: &lockstep_analysis::diagnose::Finding| {
                         std::mem::discriminant(&f.problem)
                             == std::mem::discriminant(&finding.problem)
                     };
@@ -160,9 +161,9 @@ fn a_message_that_stays_behind_in_5_0_0_is_offered_a_way_out() {
     let session = play(&program);
     let ledger = Ledger::of(session.facts());
     let group = session.world().shared.names.group("billing");
-    let about = About::Message { msg: lockstep_core::ids::MsgId(0), group };
+    let about = About::Message { msg: lockstep_sim::base::ids::MsgId(0), group };
     let explanation = why(&Run::of(&session, &ledger), about).unwrap();
-    let offers = lockstep_core::explain::offers(&session, &explanation);
+    let offers = lockstep_analysis::counterfactual::offers(&session, &explanation);
     let told: Option<Ms> = offers.iter().find_map(|(_, attempt)| attempt.with_ms);
     assert!(told.is_some(), "{explanation:?}");
     assert!(!verdicts(&session).is_empty());

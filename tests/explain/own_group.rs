@@ -1,10 +1,11 @@
 //! What is named as a cause for a consumer group happened in that group.
 
-use lockstep_core::explain::{why, About, Ledger, Run};
-use lockstep_core::fact::{Fact, FactRecord};
-use lockstep_core::ids::{ClientId, GroupId, MsgId};
-use lockstep_core::scenario::{load, play};
-use lockstep_core::session::Session;
+use lockstep_analysis::explain::{why, About, Run};
+use lockstep_analysis::index::Ledger;
+use lockstep_scenario::{load, play};
+use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
+use lockstep_sim::session::Session;
 
 use super::{all, fifo};
 

@@ -3,14 +3,15 @@
 use std::collections::BTreeMap;
 use std::mem::Discriminant;
 
-use lockstep_core::explain::{
-    lies_at, lies_in, reason, waiting, why, About, Headline, Ledger, QueueState, Reason, Run,
+use lockstep_analysis::explain::{
+    lies_at, lies_in, reason, waiting, why, About, Headline, QueueState, Reason, Run,
 };
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::{GroupId, MessageQueue, Ms, MsgId};
-use lockstep_core::scenario::Program;
-use lockstep_core::session::Session;
-use lockstep_core::view::log::named;
+use lockstep_analysis::index::Ledger;
+use lockstep_scenario::Program;
+use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::participants::named;
+use lockstep_sim::session::Session;
 
 use super::on_all;
 use super::touched::{Touched, Watcher};

@@ -1,12 +1,15 @@
 //! Diagnoses that once named a wrong cause, wrong evidence or a repair that has nothing to do with it.
 
-use lockstep_core::explain::diagnose::{diagnose, Finding, Problem};
-use lockstep_core::explain::{reason, Change, Ledger, Reason, Run};
-use lockstep_core::fact::Fact;
-use lockstep_core::guarantee::{verdicts_at, Guarantee, Missing};
-use lockstep_core::ids::{Ms, MsgId};
-use lockstep_core::scenario::{load, play, Program};
-use lockstep_core::session::Session;
+use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::diagnose::{diagnose, Finding, Problem};
+use lockstep_analysis::explain::{reason, Reason, Run};
+use lockstep_analysis::guarantee::{verdicts_at, Missing};
+use lockstep_analysis::index::Ledger;
+use lockstep_scenario::{load, play, Program};
+use lockstep_sim::base::ids::{Ms, MsgId};
+use lockstep_sim::monitor::guarantee::Guarantee;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::session::Session;
 
 use super::changes::changed;
 use super::{all, scenarios};
@@ -117,8 +120,9 @@ fn every_broken_order_is_shown_with_both_messages() {
             let facts = || one.evidence.iter().map(|i| session.facts()[*i as usize].fact);
             match one.problem {
                 Problem::Broken { .. } => {
-                    let mut messages: Vec<MsgId> =
-                        facts().filter_map(|f| lockstep_core::view::log::named(&f).msg).collect();
+                    let mut messages: Vec<MsgId> = facts()
+                        .filter_map(|f| lockstep_sim::protocol::participants::named(&f).msg)
+                        .collect();
                     messages.sort_unstable();
                     messages.dedup();
                     assert_eq!(messages.len(), 2, "{name}: {one:?}");

@@ -7,11 +7,11 @@
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
-use lockstep_core::client::Client;
-use lockstep_core::fact::FactRecord;
-use lockstep_core::ids::MessageQueue;
-use lockstep_core::process::Process;
-use lockstep_core::world::World;
+use lockstep_sim::base::ids::MessageQueue;
+use lockstep_sim::nodes::consumer::classic::Client;
+use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::protocol::fact::FactRecord;
+use lockstep_sim::world::World;
 
 /// What an event may have changed.
 pub enum Touched {

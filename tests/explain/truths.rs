@@ -1,16 +1,17 @@
 //! Reasons, chains and findings that once said what was not so, each with its whole kind.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::diagnose::{diagnose, Finding, Problem};
-use lockstep_core::explain::{
-    named, offers, why, Amount, Change, Explanation, Headline, Ledger, LockState, Longer, Reason,
-    Rule, Run, WorkState,
+use lockstep_analysis::counterfactual::{offers, Change};
+use lockstep_analysis::diagnose::{diagnose, Finding, Problem};
+use lockstep_analysis::explain::{
+    named, why, Amount, Explanation, Headline, LockState, Longer, Reason, Rule, Run, WorkState,
 };
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::Ms;
-use lockstep_core::pop::{PopCommand, PopFact};
-use lockstep_core::scenario::{load, play};
-use lockstep_core::session::Session;
+use lockstep_analysis::index::Ledger;
+use lockstep_scenario::{load, play};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::{PopCommand, PopFact};
+use lockstep_sim::session::Session;
 
 use super::fifo;
 

@@ -4,10 +4,13 @@ use std::collections::BTreeMap;
 
 use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
-use lockstep_core::explain::violation::{explain, story};
-use lockstep_core::explain::{attempt, Ledger, Run};
-use lockstep_core::guarantee::{verdicts, Guarantee};
-use lockstep_core::scenario::play;
+use lockstep_analysis::counterfactual::attempt;
+use lockstep_analysis::explain::Run;
+use lockstep_analysis::guarantee::verdicts;
+use lockstep_analysis::index::Ledger;
+use lockstep_analysis::violation::{explain, story};
+use lockstep_scenario::play;
+use lockstep_sim::monitor::guarantee::Guarantee;
 
 use super::{all, on_all};
 

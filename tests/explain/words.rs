@@ -5,12 +5,14 @@ use std::collections::BTreeSet;
 
 use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
-use lockstep_core::explain::{waiting, why, About, Explanation, Ledger, Part, Rule, Run};
-use lockstep_core::guarantee::{verdicts, Guarantee};
-use lockstep_core::ids::{BrokerId, ClientId, GroupId, MessageGroupId, MessageQueue, TopicId};
-use lockstep_core::session::Session;
-use lockstep_core::shared::TopicUse;
-use lockstep_core::view::log::is_decision;
+use lockstep_analysis::explain::{waiting, why, About, Explanation, Part, Rule, Run};
+use lockstep_analysis::guarantee::verdicts;
+use lockstep_analysis::index::Ledger;
+use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageGroupId, MessageQueue, TopicId};
+use lockstep_sim::monitor::guarantee::Guarantee;
+use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::session::Session;
+use lockstep_view::log::is_decision;
 
 use super::{all, scenarios, whole};
 
@@ -146,7 +148,7 @@ fn every_explanation_is_said_in_both_languages() {
     assert!(rules.len() > 30, "only {} rules are ever named", rules.len());
     for locale in Locale::ALL {
         let session =
-            Session::new(1, lockstep_core::model::Model::named("5.3").unwrap(), Vec::new());
+            Session::new(1, lockstep_sim::model::Model::named("5.3").unwrap(), Vec::new());
         let speaker = Speaker { world: session.world(), locale };
         for rule in Rule::ALL {
             assert!(!speaker.rule(*rule).is_empty());
@@ -162,12 +164,12 @@ fn every_diagnosis_and_verdict_is_said_in_both_languages() {
     let mut runs = all();
     runs.extend(scenarios("tests/symptoms"));
     for (name, program) in runs {
-        let session = lockstep_core::scenario::play(&program);
+        let session = lockstep_scenario::play(&program);
         let ledger = Ledger::of(session.facts());
         for locale in Locale::ALL {
             let speaker = Speaker { world: session.world(), locale };
             for finding in
-                lockstep_core::explain::diagnose::diagnose(&session, &ledger, program.until_ms)
+                lockstep_analysis::diagnose::diagnose(&session, &ledger, program.until_ms)
             {
                 let text = speaker.problem(&finding.problem);
                 assert_eq!(fault(locale, &text), None, "{name}");

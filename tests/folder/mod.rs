@@ -4,7 +4,7 @@
 
 use std::path::{Path, PathBuf};
 
-use lockstep_core::scenario::{check, format, load, parse, play, Evidence, Program, State};
+use lockstep_scenario::{check, format, load, parse, play, Evidence, Program, State};
 
 /// The scenario files of a folder of the repository, by name.
 pub fn files(folder: &str) -> Vec<PathBuf> {

@@ -1,15 +1,17 @@
 //! Bytes as what people do with a session: commands with legal and senseless values, steps, seeks.
 
-use lockstep_core::command::{
-    Attempts, Command, FromWhere, GroupSetting, HandlerRule, Label, ListenerKind, Load,
-    MessageSpec, ResetTarget, Selector, SendMode, Subscription, TopicType, TransactionScript,
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::model::{Model, Version, CONSTANTS};
+use lockstep_sim::protocol::command::{
+    Attempts, Command, FromWhere, GroupSetting, HandlerRule, Label, Load, MessageSpec, ResetTarget,
+    Selector, SendMode, Subscription, TransactionScript,
 };
-use lockstep_core::event::PacketKind;
-use lockstep_core::fact::{BrokerStop, Decision, Outcome, StopKind};
-use lockstep_core::ids::Ms;
-use lockstep_core::model::{Model, Version, CONSTANTS};
-use lockstep_core::pop::{GrpcKind, PopCommand, PopSetting, SimpleMode};
-use lockstep_core::session::Session;
+use lockstep_sim::protocol::event::PacketKind;
+use lockstep_sim::protocol::fact::{BrokerStop, Decision, StopKind};
+use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, PopSetting, SimpleMode};
+use lockstep_sim::rules::message_type::TopicType;
+use lockstep_sim::session::Session;
 
 /// Most things that are done to one session.
 const MOST_ACTS: usize = 60;

@@ -1,7 +1,7 @@
 //! What is fuzzed. The same functions are called by the fuzzer (`fuzz/`) and, over the corpus and
 //! mutations of it, by an ordinary test (`main.rs`). They panic when something is wrong.
 
-use lockstep_core::scenario::{compile, completions, format, load, marks, parse};
+use lockstep_scenario::{compile, completions, format, load, marks, parse};
 
 use super::commands::{drive, Bytes};
 
@@ -31,7 +31,7 @@ pub fn session(data: &[u8]) {
     let (live, middle) = drive(&mut bytes);
     let (model, journal, injected) =
         (live.model().clone(), live.journal().to_vec(), live.injected().to_vec());
-    let mut replay = lockstep_core::session::Session::replay(live.seed(), model, journal, injected);
+    let mut replay = lockstep_sim::session::Session::replay(live.seed(), model, journal, injected);
     for (event, expected) in [middle, (live.event(), (live.hash(), live.world().digest()))] {
         replay.seek_event(event);
         assert_eq!(replay.event(), event, "the replay ends early");

@@ -3,11 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_core::broker::Broker;
-use lockstep_core::ids::{BrokerId, GroupId, MessageQueue, MsgId, TopicId};
-use lockstep_core::message::Record;
-use lockstep_core::shared::{TopicUse, SCHEDULE_TOPIC};
-use lockstep_core::world::World;
+use lockstep_sim::base::ids::{BrokerId, GroupId, MessageQueue, MsgId, TopicId};
+use lockstep_sim::nodes::broker::Broker;
+use lockstep_sim::protocol::message::Record;
+use lockstep_sim::runtime::names::{TopicUse, SCHEDULE_TOPIC};
+use lockstep_sim::world::World;
 
 use super::shadow::Shadow;
 

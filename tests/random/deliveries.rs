@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::{ClientId, GroupId, MessageQueue, Ms};
-use lockstep_core::pop::PopFact;
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::PopFact;
 
 /// A delivery.
 struct Pop {

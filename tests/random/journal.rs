@@ -1,12 +1,14 @@
 //! A plan as commands.
 
-use lockstep_core::command::{
-    Attempts, Command, FromWhere, GroupSetting, HandlerRule, Label, ListenerKind, MessageSpec,
-    ResetTarget, Selector, SendMode, Subscription, TopicType, TransactionScript,
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::protocol::command::{
+    Attempts, Command, FromWhere, GroupSetting, HandlerRule, Label, MessageSpec, ResetTarget,
+    Selector, SendMode, Subscription, TransactionScript,
 };
-use lockstep_core::fact::{Decision, Outcome, StopKind};
-use lockstep_core::ids::Ms;
-use lockstep_core::pop::{Backoff, GrpcKind, PopCommand, PopSetting, SimpleMode};
+use lockstep_sim::protocol::fact::{Decision, StopKind};
+use lockstep_sim::protocol::pop::{Backoff, GrpcKind, PopCommand, PopSetting, SimpleMode};
+use lockstep_sim::rules::message_type::TopicType;
 
 use super::plan::{counts_batches, Fault, Hand, Kind, Plan, Stack, Team, FAULTS_END_MS, SERIES};
 

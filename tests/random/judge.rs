@@ -2,15 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_core::check::{Broken, Checks};
-use lockstep_core::command::Command;
-use lockstep_core::fact::{Decision, Fact, FactRecord, Outcome};
-use lockstep_core::grpc::{GrpcClient, Handle};
-use lockstep_core::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
-use lockstep_core::model::{Blocking, Model, Version};
-use lockstep_core::pop::PopFact;
-use lockstep_core::shared::TopicUse;
-use lockstep_core::world::World;
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::model::{Blocking, Model, Version};
+use lockstep_sim::monitor::invariants::{Broken, Checks};
+use lockstep_sim::nodes::consumer::grpc::GrpcClient;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::{Decision, Fact, FactRecord};
+use lockstep_sim::protocol::pop::PopFact;
+use lockstep_sim::protocol::pop_packet::Handle;
+use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::world::World;
 
 use super::census::{self, Offsets};
 use super::habits::{fate, Fate, Habits};

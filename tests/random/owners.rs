@@ -4,9 +4,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_core::fact::{DropReason, Fact, GrantKind, StopKind};
-use lockstep_core::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party};
-use lockstep_core::pop::PopFact;
+use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party};
+use lockstep_sim::protocol::fact::{DropReason, Fact, GrantKind, StopKind};
+use lockstep_sim::protocol::pop::PopFact;
 
 /// A named window.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

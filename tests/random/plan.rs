@@ -1,8 +1,8 @@
 //! What a random run is made of, and how it is drawn.
 
-use lockstep_core::event::PacketKind;
-use lockstep_core::fact::{BrokerStop, Decision, StopKind};
-use lockstep_core::ids::Ms;
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::event::PacketKind;
+use lockstep_sim::protocol::fact::{BrokerStop, Decision, StopKind};
 use proptest::prelude::*;
 
 /// How a consumer group consumes.

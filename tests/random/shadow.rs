@@ -4,11 +4,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, MsgId};
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::protocol::fact::{Fact, StoredKind};
+use lockstep_sim::protocol::pop::{AckResult, PopFact};
+
 use super::deliveries::Deliveries;
 use super::habits::Habits;
-use lockstep_core::fact::{Fact, Outcome, StoredKind};
-use lockstep_core::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, MsgId};
-use lockstep_core::pop::{AckResult, PopFact};
 
 /// A message in a queue, for one consumer group.
 #[derive(Clone, Copy, Default)]

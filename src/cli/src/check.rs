@@ -1,11 +1,11 @@
 //! `lockstep check`
 
-use lockstep_core::scenario::{
-    check as judge, play, Beat, Evidence, Judged, Lang, Program, State, Verdict,
-};
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::sentence::Speaker;
-use lockstep_i18n::{clock, judged, Locale};
+use lockstep_i18n::{clock, expectations, Locale};
+use lockstep_scenario::{
+    check as judge, play, Beat, Evidence, Judged, Lang, Program, State, Verdict,
+};
 
 use crate::console::Console;
 use crate::{Outcome, Written};
@@ -84,7 +84,7 @@ fn happened(verdict: &Verdict, evidence: &Evidence<'_>, locale: Locale) -> Strin
     }
     let finding = &verdict.finding;
     let count = finding.facts.len();
-    let instead = judged::instead(&speaker, &finding.instead, count, evidence.violations);
+    let instead = expectations::instead(&speaker, &finding.instead, count, evidence.violations);
     let facts = finding.facts.iter().filter_map(|index| evidence.facts.get(*index));
     let facts = facts.map(|r| format!("{} {}", clock(r.at_ms), speaker.fact(&r.fact, None)));
     instead.into_iter().chain(facts).collect::<Vec<_>>().join(" ")

@@ -1,15 +1,15 @@
 //! `lockstep compare`
 
-use lockstep_core::scenario::{load, vary, Lang, Program, Variant};
-use lockstep_core::session::Session;
-use lockstep_core::view::compare::{Comparison, Side};
 use lockstep_i18n::compare::{CompareText, Contrast};
 use lockstep_i18n::explain::PageText;
 use lockstep_i18n::Locale;
+use lockstep_scenario::{load, vary, Lang, Program, Variant};
+use lockstep_sim::session::Session;
+use lockstep_view::compare::{Comparison, Side};
 
-use crate::asked::Asked;
+use crate::args::Asked;
 use crate::console::Console;
-use crate::{problems, Outcome, Written};
+use crate::{diagnostics, Outcome, Written};
 
 /// Plays two files, or a file and a variant of it, and says where they part.
 pub(crate) fn compare(words: &[&str], console: &mut Console<'_>) -> Written {
@@ -43,7 +43,7 @@ pub(crate) fn compare(words: &[&str], console: &mut Console<'_>) -> Written {
                 return Ok(Outcome::Unable);
             }
             Ok(Some(Err(found))) | Err(found) => {
-                problems::write(first, &source, &found, console)?;
+                diagnostics::write(first, &source, &found, console)?;
                 return Ok(Outcome::Unable);
             }
         },

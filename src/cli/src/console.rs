@@ -3,13 +3,13 @@
 use std::io::{self, Write};
 use std::path::Path;
 
-use lockstep_core::ids::Ms;
-use lockstep_core::scenario::{load, Program};
-use lockstep_core::session::Session;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::{clock, number, Locale};
+use lockstep_scenario::{load, Program};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::session::Session;
 
-use crate::{problems, Outcome, Written};
+use crate::{diagnostics, Outcome, Written};
 
 /// The two streams and the language of everything that people read there.
 pub(crate) struct Console<'w> {
@@ -78,7 +78,7 @@ impl Console<'_> {
         match load(&text) {
             Ok(program) => Ok(Some((text, program))),
             Err(found) => {
-                problems::write(file, &text, &found, self)?;
+                diagnostics::write(file, &text, &found, self)?;
                 Ok(None)
             }
         }

@@ -1,14 +1,15 @@
 //! `lockstep explain` and `lockstep diagnose`
 
-use lockstep_core::explain::{named, named_later, why, Ledger, Run, Unnamed};
-use lockstep_core::guarantee::verdicts_at;
-use lockstep_core::ids::Ms;
-use lockstep_core::scenario::{parse_time, play, Program};
-use lockstep_core::session::Session;
+use lockstep_analysis::explain::{named, named_later, why, Run, Unnamed};
+use lockstep_analysis::guarantee::verdicts_at;
+use lockstep_analysis::index::Ledger;
 use lockstep_i18n::explain::{unnamed, PageText};
 use lockstep_i18n::sentence::Speaker;
+use lockstep_scenario::{parse_time, play, Program};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::session::Session;
 
-use crate::asked::Asked;
+use crate::args::Asked;
 use crate::console::Console;
 use crate::{Outcome, Written};
 
@@ -111,7 +112,7 @@ fn one(file: &str, guarantees: bool, console: &mut Console<'_>) -> Written {
     }
     let ledger = Ledger::of(session.facts());
     let speaker = Speaker { world: session.world(), locale };
-    let found = lockstep_core::explain::diagnose::diagnose(&session, &ledger, program.until_ms);
+    let found = lockstep_analysis::diagnose::diagnose(&session, &ledger, program.until_ms);
     let quoted = |index| program.quote(&text, index);
     for line in speaker.diagnosis(&session, &found, &quoted) {
         writeln!(console.out, "{line}")?;

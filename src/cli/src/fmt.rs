@@ -1,9 +1,9 @@
 //! `lockstep fmt`
 
-use lockstep_core::scenario::{format, parse};
+use lockstep_scenario::{format, parse};
 
 use crate::console::Console;
-use crate::{problems, Outcome, Written};
+use crate::{diagnostics, Outcome, Written};
 
 /// Brings each file into its canonical form, or only says which are not. Lines that cannot be
 /// read stay as they are and are reported.
@@ -17,7 +17,7 @@ pub(crate) fn fmt(files: &[&str], only_check: bool, console: &mut Console<'_>) -
         };
         let found = parse(&text).problems;
         if !found.is_empty() {
-            problems::write(file, &text, &found, console)?;
+            diagnostics::write(file, &text, &found, console)?;
             worst = Outcome::Unable;
         }
         let canonical = format(&text);

@@ -1,15 +1,13 @@
 //! `lockstep`: checks, traces, explains and formats scenario files.
 
-mod asked;
+mod args;
 mod check;
 mod compare;
 mod console;
+mod diagnostics;
 mod explain;
-mod facts;
-mod facts_pop;
-mod facts_store;
 mod fmt;
-mod problems;
+mod json;
 mod trace;
 
 use std::io::{self, Write};
@@ -107,7 +105,7 @@ fn on_files(command: &str, rest: &[&str], console: &mut Console<'_>) -> Written 
     };
     let unknown = flags.iter().find(|flag| !known.contains(flag));
     if let Some(flag) = unknown.filter(|_| COMMANDS.contains(&command)) {
-        return console.usage(&asked::no_option(text, command, flag, known));
+        return console.usage(&args::no_option(text, command, flag, known));
     }
     match (command, files.as_slice()) {
         ("check" | "trace" | "fmt", []) => console.usage(&text.needs_file(command)),
@@ -116,12 +114,12 @@ fn on_files(command: &str, rest: &[&str], console: &mut Console<'_>) -> Written 
         ("trace", _) => console.usage(&text.one_file(command)),
         ("fmt", files) => fmt::fmt(files, flags.contains(&"--check"), console),
         ("reference", []) => {
-            console.out.write_all(lockstep_core::scenario::reference().as_bytes())?;
+            console.out.write_all(lockstep_scenario::reference().as_bytes())?;
             Ok(Outcome::Good)
         }
         ("reference", _) => console.usage(&text.no_file(command)),
         (other, _) => {
-            let near = lockstep_core::scenario::nearest(other, COMMANDS.into_iter());
+            let near = lockstep_scenario::nearest(other, COMMANDS.into_iter());
             console.usage(&match near {
                 Some(near) => text.no_command_near(other, near),
                 None => text.no_command(other),

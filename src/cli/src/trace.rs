@@ -2,18 +2,18 @@
 
 use std::io::Write;
 
-use lockstep_core::check::Violation;
-use lockstep_core::fact::Fact;
-use lockstep_core::scenario::play;
-use lockstep_core::view::client_log::{self, ClientLine};
-use lockstep_core::world::World;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::sentence::Speaker;
-use lockstep_i18n::{clock, judged, Locale};
+use lockstep_i18n::{clock, expectations, Locale};
+use lockstep_scenario::play;
+use lockstep_sim::monitor::invariants::Violation;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::world::World;
+use lockstep_view::client_log;
+use lockstep_view::client_log::ClientLine;
 
 use crate::console::Console;
-use crate::facts;
-use crate::{Outcome, Written};
+use crate::{json, Outcome, Written};
 
 /// What a trace shows.
 #[derive(Clone, Copy)]
@@ -47,7 +47,7 @@ pub(crate) fn trace(file: &str, shown: Shown, console: &mut Console<'_>) -> Writ
             violated(violation, world, (json, locale), out)?;
         }
         if json {
-            let mut line = facts::json(record, &session, &program);
+            let mut line = json::json(record, &session, &program);
             let written = client_log.then(|| client_log::line(world, record)).flatten();
             if let (Some(written), Some(fields)) = (written, line.as_object_mut()) {
                 fields.insert("client_log".to_owned(), logged(&written, world).into());
@@ -101,8 +101,8 @@ fn violated(
     out: &mut dyn Write,
 ) -> Written<()> {
     if json {
-        return writeln!(out, "{}", facts::violation_json(violation, world));
+        return writeln!(out, "{}", json::violation_json(violation, world));
     }
-    let what = judged::broken(&Speaker { world, locale }, violation);
+    let what = expectations::broken(&Speaker { world, locale }, violation);
     writeln!(out, "{}          {}", clock(violation.at_ms), CliText(locale).broken(&what))
 }

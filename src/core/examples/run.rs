@@ -2,13 +2,13 @@
 #![allow(clippy::print_stdout, reason = "an example prints")]
 #![allow(clippy::disallowed_methods, reason = "an example reads its file")]
 
-use lockstep_core::session::Session;
+use lockstep_sim::session::Session;
 
 fn main() {
     let arguments: Vec<String> = std::env::args().collect();
     let text = std::fs::read_to_string(&arguments[1]).unwrap_or_default();
     let until_ms = arguments.get(2).and_then(|ms| ms.parse().ok()).unwrap_or(60_000);
-    match lockstep_core::scenario::load(&text) {
+    match lockstep_scenario::load(&text) {
         Err(problems) => problems.iter().for_each(|p| println!("{}: {p}", p.span.line)),
         Ok(program) => {
             let journal = program.journal();

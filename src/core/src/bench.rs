@@ -1,17 +1,18 @@
 //! Loads for measuring the engine. The caller brings the clock, so the same code measures natively
 //! and in a browser.
 
-use crate::agenda::Agenda;
-use crate::command::{
-    Command, GroupSetting, HandlerRule, ListenerKind, Load, Selector, SendMode, Subscription,
-    TopicType,
+use lockstep_analysis::explain::{reason, waiting, Run};
+use lockstep_analysis::index::Ledger;
+use lockstep_sim::base::ids::{ClientId, Ms};
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::model::Model;
+use lockstep_sim::protocol::command::{
+    Command, GroupSetting, HandlerRule, Load, Selector, SendMode, Subscription,
 };
-use crate::event::{ClientTimer, Event};
-use crate::explain::{reason, waiting, Ledger, Run};
-use crate::fact::Outcome;
-use crate::ids::{ClientId, Ms};
-use crate::model::Model;
-use crate::session::Session;
+use lockstep_sim::protocol::event::{ClientTimer, Event};
+use lockstep_sim::rules::message_type::TopicType;
+use lockstep_sim::runtime::agenda::Agenda;
+use lockstep_sim::session::Session;
 
 /// What was measured. Rates are events for each second of the caller's clock.
 #[derive(Clone, Debug, PartialEq)]
@@ -84,8 +85,8 @@ pub fn load(messages: u32) -> Session {
         commands.push(Command::Handle(HandlerRule {
             group: None,
             client: None,
-            label: Some(crate::command::Label { series: own(series), number: 3 }),
-            attempts: crate::command::Attempts::First(1),
+            label: Some(lockstep_sim::protocol::command::Label { series: own(series), number: 3 }),
+            attempts: lockstep_sim::protocol::command::Attempts::First(1),
             outcome: Some(Outcome::Later),
             handle_ms: None,
         }));

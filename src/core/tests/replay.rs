@@ -1,10 +1,11 @@
 //! The journal is the truth: a live run, its replay, and every way of seeking give the same state.
 
 use lockstep_core::bench::load;
-use lockstep_core::command::{Command, GroupSetting, TopicType, MAX_TIME_MS};
-use lockstep_core::fact::StopKind;
-use lockstep_core::model::Model;
-use lockstep_core::session::Session;
+use lockstep_sim::model::Model;
+use lockstep_sim::protocol::command::{Command, GroupSetting, MAX_TIME_MS};
+use lockstep_sim::protocol::fact::StopKind;
+use lockstep_sim::rules::message_type::TopicType;
+use lockstep_sim::session::Session;
 
 /// A busy run with a crash, a cut and a changed setting, given live.
 fn live_run() -> (Session, Vec<(u64, u64)>) {

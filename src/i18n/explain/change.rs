@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_core::command::{Command, GroupSetting, HandlerRule};
-use lockstep_core::explain::{gets_by_hand, Attempt, Change, Counterfactual, Effect};
-use lockstep_core::fact::{Outcome, StopKind};
-use lockstep_core::ids::Ms;
-use lockstep_core::model::Blocking;
-use lockstep_core::scenario;
+use lockstep_analysis::counterfactual::{gets_by_hand, Attempt, Change, Counterfactual, Effect};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::model::Blocking;
+use lockstep_sim::protocol::command::{Command, GroupSetting, HandlerRule};
+use lockstep_sim::protocol::fact::StopKind;
 
 use super::lines::{Lines, Quoted};
 use crate::sentence::Speaker;
@@ -77,8 +77,9 @@ impl Speaker<'_> {
             lines.join(self.locale.pick(", ", "、"))
         };
         let given = |at_ms: Ms, commands: &[Command]| {
-            let lines =
-                commands.iter().flat_map(|c| lines(&scenario::say_behind(journal, at_ms, c)));
+            let lines = commands
+                .iter()
+                .flat_map(|c| lines(&lockstep_scenario::say_behind(journal, at_ms, c)));
             code(lines.collect())
         };
         let known = |index: u32| journal.get(index as usize);

@@ -1,14 +1,14 @@
 //! Symptoms, problems and repairs.
 
-use lockstep_core::explain::diagnose::{Above, Finding, Held, Problem, Symptom};
-use lockstep_core::explain::violation::Guilt;
-use lockstep_core::explain::{Reason, Undone};
-use lockstep_core::fact::SendFailure;
-use lockstep_core::ids::{GroupId, MessageGroupId, MsgId, Party, ProducerId};
-use lockstep_core::model::Blocking;
-use lockstep_core::pop::GrpcKind;
-use lockstep_core::process::Process;
-use lockstep_core::session::Session;
+use lockstep_analysis::diagnose::{Above, Finding, Held, Problem, Symptom};
+use lockstep_analysis::explain::{Reason, Undone};
+use lockstep_analysis::violation::Guilt;
+use lockstep_sim::base::ids::{GroupId, MessageGroupId, MsgId, Party, ProducerId};
+use lockstep_sim::model::Blocking;
+use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::protocol::fact::SendFailure;
+use lockstep_sim::protocol::pop::GrpcKind;
+use lockstep_sim::session::Session;
 
 use super::lines::Quoted;
 use super::page::{section, PageText};
@@ -176,7 +176,7 @@ impl Speaker<'_> {
             Guilt::ManyInRequest { producer } => text.many(self.producer(producer)),
             Guilt::QueuesChanged { topic } => text.queues_changed(self.topic(topic)),
             Guilt::BrokersChanged { broker } => {
-                text.brokers_changed(self.party(lockstep_core::ids::Party::Broker(broker)))
+                text.brokers_changed(self.party(lockstep_sim::base::ids::Party::Broker(broker)))
             }
             Guilt::DifferentChoice { first, second } => {
                 text.different(self.producer(first), self.producer(second))

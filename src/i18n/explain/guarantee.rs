@@ -1,6 +1,7 @@
 //! Guarantees: their names, what became of them, and what would give them.
 
-use lockstep_core::guarantee::{Guarantee, Missing, Promise, Verdict};
+use lockstep_analysis::guarantee::{Missing, Promise, Verdict};
+use lockstep_sim::monitor::guarantee::Guarantee;
 
 use crate::sentence::Speaker;
 use crate::{clock, left};
@@ -101,7 +102,7 @@ impl Speaker<'_> {
     /// The setting or way of working that a guarantee needs.
     pub fn missing(&self, missing: &Missing) -> String {
         let text = GuaranteeText(self.locale);
-        let series = |id: lockstep_core::ids::MessageGroupId| {
+        let series = |id: lockstep_sim::base::ids::MessageGroupId| {
             let series = &self.world.shared.names.series[id.index()];
             series.key.clone().unwrap_or_else(|| series.name.clone())
         };
@@ -134,7 +135,7 @@ impl Speaker<'_> {
 
     /// Whether the newest consumer of a group speaks gRPC: its attempts are limited by the group's
     /// `retryMaxTimes` at the broker, those of a classic one by its own `maxReconsumeTimes`.
-    fn has_grpc(&self, group: lockstep_core::ids::GroupId) -> bool {
+    fn has_grpc(&self, group: lockstep_sim::base::ids::GroupId) -> bool {
         let newest = self.world.clients.iter().rfind(|p| p.group() == group);
         newest.is_some_and(|process| process.grpc().is_some())
     }

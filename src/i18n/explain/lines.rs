@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_core::command::{Command, GroupSetting};
-use lockstep_core::ids::Ms;
-use lockstep_core::pop::{PopCommand, PopSetting};
-use lockstep_core::scenario::{self, Quote};
+use lockstep_scenario::Quote;
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::command::{Command, GroupSetting};
+use lockstep_sim::protocol::pop::{PopCommand, PopSetting};
 
 /// Gives the line of a command in the text that tells the run.
 pub type Quoted<'a> = &'a dyn Fn(u32) -> Option<Quote>;
@@ -112,7 +112,7 @@ fn said<'a>(
     (_, at_ms, command): &Placed,
     own: impl Iterator<Item = &'a Command>,
 ) -> Vec<String> {
-    let said = scenario::say_behind(before, *at_ms, command);
+    let said = lockstep_scenario::say_behind(before, *at_ms, command);
     let mut said: Vec<String> = said.lines().map(str::to_owned).collect();
     for line in &mut said {
         if let Some(head) = line.strip_prefix("at 0 ").filter(|_| is_head(command)) {
@@ -135,11 +135,11 @@ fn said<'a>(
 /// The words of what belongs to a command, behind those of that command.
 fn words_of(own: &Command, at_ms: Ms) -> Option<String> {
     if let Command::Subscribe { .. } | Command::OwnKey { .. } = own {
-        let said = scenario::say(at_ms, own);
+        let said = lockstep_scenario::say(at_ms, own);
         let verb = [" reads ", " handles only "].into_iter().find_map(|verb| said.find(verb))?;
         return Some(said[verb..].to_owned());
     }
-    scenario::say_setting(own).map(|words| format!(", {words}"))
+    lockstep_scenario::say_setting(own).map(|words| format!(", {words}"))
 }
 
 /// Whether a command may stand in the line of another one that it belongs to.

@@ -1,6 +1,5 @@
 //! Explanations in words: one catalogue for the page and the command line.
 
-pub(crate) mod broken;
 pub(crate) mod change;
 pub(crate) mod diagnosis;
 pub(crate) mod guarantee;
@@ -10,12 +9,13 @@ pub(crate) mod reason;
 pub(crate) mod reason_text;
 pub(crate) mod rule;
 pub(crate) mod state;
+pub(crate) mod violation;
 mod working;
 
-pub use broken::BrokenText;
 pub use change::ChangeText;
 pub use diagnosis::SymptomText;
 pub use guarantee::GuaranteeText;
 pub use lines::Quoted;
 pub use page::{unnamed, PageText};
 pub use rule::RuleText;
+pub use violation::BrokenText;

@@ -1,12 +1,13 @@
 //! A whole explanation in lines, as the command line writes it.
 
-use lockstep_core::explain::{offers_at, Constant, Counted, Explanation, Run, Unnamed};
-use lockstep_core::fact::{Fact, FactRecord};
-use lockstep_core::session::Session;
+use lockstep_analysis::counterfactual::offers_at;
+use lockstep_analysis::explain::{Constant, Counted, Explanation, Run, Unnamed};
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
+use lockstep_sim::session::Session;
 
 use super::lines::Quoted;
 use super::rule::RuleText;
-use crate::problem::ProblemText;
+use crate::diagnostics::ProblemText;
 use crate::sentence::Speaker;
 use crate::{clock, Locale};
 
@@ -99,7 +100,7 @@ impl Speaker<'_> {
             title = page.in_group(&title, self.group(group));
         }
         let command = match explanation.about {
-            lockstep_core::explain::About::Command(index) => {
+            lockstep_analysis::explain::About::Command(index) => {
                 session.journal().get(index as usize).map(|(_, c)| c)
             }
             _ => None,

@@ -1,10 +1,10 @@
 //! Reasons of messages, as a title and a sentence.
 
-use lockstep_core::client::Thread;
-use lockstep_core::explain::{Bound, Doing, PassedBy, Reason, Refusing, Undone};
-use lockstep_core::fact::{PullPause, SendFailure, StopKind};
-use lockstep_core::ids::{ClientId, Ms, MsgId, Party};
-use lockstep_core::pop::GrpcKind;
+use lockstep_analysis::explain::{Bound, Doing, PassedBy, Reason, Refusing, Undone};
+use lockstep_sim::base::ids::{ClientId, Ms, MsgId, Party};
+use lockstep_sim::nodes::consumer::classic::Thread;
+use lockstep_sim::protocol::fact::{PullPause, SendFailure, StopKind};
+use lockstep_sim::protocol::pop::GrpcKind;
 
 use super::reason_text::ReasonText;
 use crate::sentence::Speaker;
@@ -220,7 +220,7 @@ impl Speaker<'_> {
                 }
             }
             Reason::ProxyDown { client, proxy } => {
-                let proxy = self.party(lockstep_core::ids::Party::Proxy(proxy));
+                let proxy = self.party(lockstep_sim::base::ids::Party::Proxy(proxy));
                 text.proxy_down(self.client(client), proxy)
             }
             Reason::Leaving { client, .. } if self.is_grpc(client) => {

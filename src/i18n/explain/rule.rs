@@ -1,6 +1,6 @@
 //! Names of rules, constants and values.
 
-use lockstep_core::explain::{Amount, Rule, Value, ValueName};
+use lockstep_analysis::explain::{Amount, Rule, Value, ValueName};
 
 use crate::sentence::Speaker;
 use crate::{clock, left, number};

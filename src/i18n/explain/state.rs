@@ -1,12 +1,12 @@
 //! States of everything that is not a message.
 
-use lockstep_core::explain::{
+use lockstep_analysis::explain::{
     Collateral, Explanation, GroupState, Headline, LevelState, LockState, Part, QueueState, Reason,
     TimerState, WorkState,
 };
-use lockstep_core::fact::StopKind;
-use lockstep_core::ids::{ClientId, Party};
-use lockstep_core::model::Blocking;
+use lockstep_sim::base::ids::{ClientId, Party};
+use lockstep_sim::model::Blocking;
+use lockstep_sim::protocol::fact::StopKind;
 
 use crate::sentence::Speaker;
 use crate::{clock, number};
@@ -156,7 +156,7 @@ impl Speaker<'_> {
     pub fn headline(
         &self,
         headline: &Headline,
-        command: Option<&lockstep_core::command::Command>,
+        command: Option<&lockstep_sim::protocol::command::Command>,
     ) -> String {
         let text = StateText(self.locale);
         match *headline {
@@ -213,7 +213,7 @@ impl Speaker<'_> {
     pub fn said(
         &self,
         explanation: &Explanation,
-        command: Option<&lockstep_core::command::Command>,
+        command: Option<&lockstep_sim::protocol::command::Command>,
     ) -> String {
         let text = super::reason_text::ReasonText(self.locale);
         let first = self.headline(&explanation.headline, command);
@@ -234,7 +234,7 @@ impl Speaker<'_> {
     fn command_state(
         &self,
         headline: &Headline,
-        command: Option<&lockstep_core::command::Command>,
+        command: Option<&lockstep_sim::protocol::command::Command>,
     ) -> String {
         let text = StateText(self.locale);
         let what = command.map(|c| self.command(c)).unwrap_or_default();

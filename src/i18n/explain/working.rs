@@ -1,9 +1,9 @@
 //! Reasons of what is worked on, and of what waits for something in front.
 
-use lockstep_core::explain::{Doing, Longer, Reason, Void};
-use lockstep_core::grpc::Act;
-use lockstep_core::ids::{ClientId, Ms, MsgId, Party};
-use lockstep_core::pop::GrpcKind;
+use lockstep_analysis::explain::{Doing, Longer, Reason, Void};
+use lockstep_sim::base::ids::{ClientId, Ms, MsgId, Party};
+use lockstep_sim::protocol::pop::GrpcKind;
+use lockstep_sim::protocol::pop_packet::Act;
 
 use super::reason_text::ReasonText;
 use crate::clock;
@@ -104,7 +104,7 @@ impl Speaker<'_> {
         let text = ReasonText(self.locale);
         let at = |ms: Ms| clock(ms);
         let by_group =
-            self.world.shared.model.blocking == lockstep_core::model::Blocking::MessageGroup;
+            self.world.shared.model.blocking == lockstep_sim::model::Blocking::MessageGroup;
         let (first, same_group) = match *reason {
             Reason::Behind { client: id, head, doing, between, same_group } => {
                 let (head, client) = (&self.msg(head), self.client(id));

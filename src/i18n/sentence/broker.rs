@@ -1,9 +1,9 @@
 //! What each kind of fact about brokers, routes, resets, retention and transactions says.
 
-use lockstep_core::fact::{
+use lockstep_sim::base::ids::{BrokerId, Party, TopicId};
+use lockstep_sim::protocol::fact::{
     BrokerStop, Decision, DeleteReason, Fact, FilterSide, PullRefusal, ResetHow, RouteLoss,
 };
-use lockstep_core::ids::{BrokerId, Party, TopicId};
 
 use super::Speaker;
 use crate::left;

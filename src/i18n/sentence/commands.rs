@@ -1,9 +1,10 @@
 //! What each kind of command does, and why one is refused.
 
-use lockstep_core::command::{
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::protocol::command::{
     Command, FromWhere, GroupSetting, Label, MessageSpec, Refusal, Unfit,
 };
-use lockstep_core::fact::{Outcome, StopKind};
+use lockstep_sim::protocol::fact::StopKind;
 
 use super::commands_pop::pop_setting;
 use super::Speaker;

@@ -1,8 +1,9 @@
 //! What commands to brokers, and commands of the second stack, do.
 
-use lockstep_core::command::{Command, ResetTarget, Subscription};
-use lockstep_core::fact::{BrokerStop, Outcome};
-use lockstep_core::pop::{Backoff, PopCommand, PopSetting, ProducerSetting};
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::protocol::command::{Command, ResetTarget, Subscription};
+use lockstep_sim::protocol::fact::BrokerStop;
+use lockstep_sim::protocol::pop::{Backoff, PopCommand, PopSetting, ProducerSetting};
 
 use super::Speaker;
 use crate::log::{Action, Reason};

@@ -1,11 +1,12 @@
 //! What each kind of fact says.
 
-use lockstep_core::command::{Command, ListenerKind};
-use lockstep_core::fact::{
-    CloseCause, Fact, GrantKind, LockMissing, Outcome, StopKind, StoredKind,
+use lockstep_sim::base::ids::{ClientId, Party};
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::{
+    CloseCause, Fact, GrantKind, LockMissing, StopKind, StoredKind,
 };
-use lockstep_core::ids::{ClientId, Party};
-use lockstep_core::pop::GrpcKind;
+use lockstep_sim::protocol::pop::GrpcKind;
 
 use super::Speaker;
 use crate::log::{Log, Reason};

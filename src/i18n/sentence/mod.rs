@@ -1,9 +1,9 @@
 //! Facts and commands as sentences: names are looked up here, words come from the catalogue.
 
+mod actions;
 mod broker;
 mod commands;
 mod commands_pop;
-mod deeds;
 mod facts;
 pub(crate) mod packets;
 mod pop;
@@ -11,11 +11,12 @@ mod reasons;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use lockstep_core::command::Command;
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::{ClientId, GroupId, MessageQueue, MsgId, Party, ProducerId};
-use lockstep_core::shared::{Shared, TopicUse};
-use lockstep_core::world::World;
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party, ProducerId};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::runtime::shared::Shared;
+use lockstep_sim::world::World;
 
 use super::Locale;
 

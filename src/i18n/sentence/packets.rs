@@ -1,6 +1,6 @@
 //! Kinds of packets.
 
-use lockstep_core::event::PacketKind;
+use lockstep_sim::protocol::event::PacketKind;
 
 use super::Speaker;
 

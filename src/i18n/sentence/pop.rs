@@ -1,7 +1,8 @@
 //! What each kind of fact about proxies, POP and gRPC clients says.
 
-use lockstep_core::ids::{Party, ProxyId};
-use lockstep_core::pop::{AckResult, ActKind, Cache, GrpcCode, PopFact, RenewalEnd, Wake};
+use lockstep_sim::base::ids::{Party, ProxyId};
+use lockstep_sim::protocol::pop::{AckResult, ActKind, Cache, PopFact, RenewalEnd, Wake};
+use lockstep_sim::protocol::pop_packet::GrpcCode;
 
 use super::Speaker;
 use crate::clock;

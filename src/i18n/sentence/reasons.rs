@@ -1,9 +1,9 @@
 //! Reasons inside the sentences.
 
-use lockstep_core::command::TopicType;
-use lockstep_core::fact::{
+use lockstep_sim::protocol::fact::{
     DropReason, LeaveReason, PullPause, RequestKind, RoundCause, SendFailure, TypeCheck,
 };
+use lockstep_sim::rules::message_type::TopicType;
 
 use super::Speaker;
 use crate::log::Reason;

@@ -1,19 +1,19 @@
 use std::fs;
 
-use lockstep_core::fact::Fact;
-use lockstep_core::scenario::{self, Program};
+use lockstep_scenario::Program;
+use lockstep_sim::protocol::fact::Fact;
 
 use super::*;
 
 /// Every lesson that can be read, played to its end.
-fn played() -> Vec<(Program, lockstep_core::session::Session)> {
+fn played() -> Vec<(Program, lockstep_sim::session::Session)> {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/lessons");
     let mut played = Vec::new();
     for entry in fs::read_dir(folder).expect("the lessons are there") {
         let path = entry.expect("a folder lists its entries").path();
         let text = fs::read_to_string(&path).expect("a lesson is a text");
-        if let Ok(program) = scenario::load(&text) {
-            let session = scenario::play(&program);
+        if let Ok(program) = lockstep_scenario::load(&text) {
+            let session = lockstep_scenario::play(&program);
             played.push((program, session));
         }
     }
@@ -67,13 +67,13 @@ fn a_queue_is_named_as_shortly_as_the_run_allows() {
 
 /// A world and its speaker in a language.
 fn said(text: &str, locale: Locale) -> Vec<String> {
-    let program = lockstep_core::scenario::load(text).expect("the scenario can be read");
-    let session = lockstep_core::scenario::play(&program);
+    let program = lockstep_scenario::load(text).expect("the scenario can be read");
+    let session = lockstep_scenario::play(&program);
     let speaker = Speaker { world: session.world(), locale };
     let commands = session.journal().iter().map(|(_, command)| speaker.command(command));
     let facts = session.facts().iter().map(|record| {
         let command = match record.fact {
-            lockstep_core::fact::Fact::CommandApplied { index } => {
+            lockstep_sim::protocol::fact::Fact::CommandApplied { index } => {
                 session.journal().get(index as usize)
             }
             _ => None,

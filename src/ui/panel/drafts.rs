@@ -1,7 +1,7 @@
 //! Texts that were changed and not run yet, kept by this tab of the browser: a page that is loaded again, or
 //! comes back to the scenario, has them still.
 
-use lockstep_core::hash::StableHasher;
+use lockstep_sim::base::hash::StableHasher;
 use web_sys::Storage;
 
 /// Beginning of the names under which they lie.

@@ -4,23 +4,22 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use lockstep_core::ids::Ms;
-use lockstep_core::scenario;
+use lockstep_sim::base::ids::Ms;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use super::changed::reached_card;
+use super::diagnostics::{problem_card, Deeds};
 use super::drafts;
+use super::edited_lesson::reached_card;
 use super::editor_bar::{bar, Edited};
-use super::framing::prose;
-use super::highlight::{code_line, hues, wrong};
-use super::problems::{problem_card, Deeds};
-use super::verdicts::{check, verdict_list, Checked};
-use crate::app::core::CoreHandle;
-use crate::app::msg::Msg;
-use crate::app::scenario::Scenario;
+use super::expectations::{check, verdict_list, Checked};
+use super::lesson_intro::prose;
+use super::syntax_highlight::{code_line, hues, wrong};
 use crate::i18n::panel::EditorText;
 use crate::i18n::Locale;
+use crate::state::lesson::scenario::Scenario;
+use crate::state::msg::Msg;
+use crate::state::run::CoreHandle;
 use crate::ui::icon::{sized, Icon};
 
 /// Wait after the last key before the text is read.
@@ -106,7 +105,7 @@ pub fn Editor(props: &Props) -> Html {
             // What stands in the field may be newer than what was drawn of it.
             let written = field.cast::<HtmlTextAreaElement>().map(|field| field.value());
             let text = written.map_or_else(|| text.clone(), Rc::from);
-            if scenario::load(&text).is_ok() {
+            if lockstep_scenario::load(&text).is_ok() {
                 drafts::keep(&of, None);
                 on.emit(Msg::RunText(text));
             } else {
@@ -196,7 +195,7 @@ pub fn Editor(props: &Props) -> Html {
 }
 
 /// The text with a fix applied; None when the text has changed under it.
-fn mend(text: &str, fix: &scenario::Fix) -> Option<String> {
+fn mend(text: &str, fix: &lockstep_scenario::Fix) -> Option<String> {
     let before = text.get(..fix.span.start)?;
     let after = text.get(fix.span.end..)?;
     Some(format!("{before}{}{after}", fix.replacement))

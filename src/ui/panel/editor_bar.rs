@@ -2,14 +2,13 @@
 
 use std::rc::Rc;
 
-use lockstep_core::scenario;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::files;
-use crate::app::msg::{Msg, Notice};
-use crate::app::scenario::is_told;
 use crate::i18n::panel::{one_problem, EditorText};
+use crate::state::lesson::scenario::is_told;
+use crate::state::msg::{Msg, Notice};
 use crate::ui::icon::{icon, sized, Icon};
 
 /// What the bar shows of the text.
@@ -72,7 +71,7 @@ pub fn bar(
     };
     let onformat = {
         let (set, text) = (set.clone(), text.clone());
-        Callback::from(move |_: MouseEvent| set.emit(scenario::format(&text)))
+        Callback::from(move |_: MouseEvent| set.emit(lockstep_scenario::format(&text)))
     };
     let onnew = on.reform(|_: MouseEvent| Msg::New);
     let onbefore = Callback::from(move |_: MouseEvent| on.emit(Msg::RestorePrevious));

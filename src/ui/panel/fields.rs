@@ -1,6 +1,6 @@
 //! A plain table of fields under RocketMQ's names.
 
-use lockstep_core::view::Subject;
+use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
 use super::breakable;

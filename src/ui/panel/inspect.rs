@@ -1,19 +1,20 @@
 //! All values of the selected thing, under RocketMQ's names, and what happened to it lately.
 
-use lockstep_core::explain::{why, About, Run};
-use lockstep_core::ids::GroupId;
-use lockstep_core::view::log::{is_routine, named};
-use lockstep_core::view::Subject;
+use lockstep_analysis::explain::{why, About, Run};
+use lockstep_sim::base::ids::GroupId;
+use lockstep_sim::protocol::participants::named;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::log::is_routine;
 use yew::prelude::*;
 
 use super::fields::{marked, table, Line, Seen};
 use super::inspect_fields::fields_of;
-use crate::app::core::Core;
-use crate::app::frame::Frame;
-use crate::app::msg::Msg;
 use crate::i18n::clock;
 use crate::i18n::panel::PanelText;
 use crate::i18n::sentence::{queue_name, Speaker};
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
+use crate::state::run::Core;
 
 /// How many facts are shown, and how far they are looked for.
 const LATELY: usize = 8;

@@ -1,18 +1,21 @@
 //! The fields of each kind of thing, as the broker or a client holds them.
 
-use lockstep_core::client::{Status, Task};
-use lockstep_core::command::ListenerKind;
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId};
-use lockstep_core::view::stage::TokenState;
-use lockstep_core::view::Subject;
+use lockstep_sim::base::ids::{
+    ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId,
+};
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::nodes::consumer::classic::Task;
+use lockstep_sim::nodes::consumer::status::Status;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::stage::TokenState;
 
 use super::fields::Line;
 use super::inspect_pop;
-use crate::app::core::Core;
-use crate::app::frame::Frame;
 use crate::i18n::sentence::queue_name;
 use crate::i18n::{clock, number};
+use crate::state::frame::Frame;
+use crate::state::run::Core;
 
 /// The fields of a thing.
 pub fn fields_of(frame: &Frame, core: &Core, subject: Subject) -> Vec<Line> {

@@ -1,12 +1,13 @@
 //! Values of the second stack, as broker, proxy and client hold them, under RocketMQ's names.
 
-use lockstep_core::broker::pop::{AttemptId, OrderInfo};
-use lockstep_core::broker::Broker;
-use lockstep_core::grpc::{Delivery, GrpcClient, Handle};
-use lockstep_core::ids::{GroupId, MessageQueue, MsgId};
-use lockstep_core::pop::{Backoff, GrpcKind};
-use lockstep_core::proxy::TrackKey;
-use lockstep_core::world::World;
+use lockstep_sim::base::ids::{AttemptId, GroupId, MessageQueue, MsgId};
+use lockstep_sim::nodes::broker::pop::OrderInfo;
+use lockstep_sim::nodes::broker::Broker;
+use lockstep_sim::nodes::consumer::grpc::GrpcClient;
+use lockstep_sim::nodes::proxy::TrackKey;
+use lockstep_sim::protocol::pop::{Backoff, GrpcKind};
+use lockstep_sim::protocol::pop_packet::{Delivery, Handle};
+use lockstep_sim::world::World;
 
 use super::fields::Line;
 use super::inspect_fields::ms;
@@ -30,7 +31,8 @@ pub fn queue(world: &World, broker: &Broker, group: GroupId, queue: MessageQueue
         let state = if flight.acked { "ack".to_owned() } else { clock(flight.visible_ms) };
         lines.push(Line::new("inFlight", format!("{} → {state}", number(*offset))));
     }
-    let of = |(k, _): &(&lockstep_core::broker::pop::CheckpointKey, _)| (k.group, k.queue) == key;
+    let of =
+        |(k, _): &(&lockstep_sim::nodes::broker::pop::CheckpointKey, _)| (k.group, k.queue) == key;
     for (point, open) in broker.pop.checkpoints.iter().filter(of) {
         lines.push(Line::new("PopCheckPoint.startOffset", number(point.start_offset)));
         lines.push(Line::new("PopCheckPoint.popTime", clock(point.pop_ms)));

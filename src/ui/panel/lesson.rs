@@ -2,29 +2,28 @@
 
 use std::rc::Rc;
 
-use lockstep_core::ids::Ms;
-use lockstep_core::scenario::Goal;
-use lockstep_core::view::Subject;
+use lockstep_scenario::Goal;
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
-use super::ask::ask_card;
-use super::changed::{changed_card, reached_card};
-use super::framing::{closing, opening, prose};
-use super::in_view::{
+use super::edited_lesson::{changed_card, reached_card};
+use super::expectations::{goal_states, GoalState};
+use super::lesson_intro::{closing, opening, prose};
+use super::question::ask_card;
+use super::scroll::{
     use_goals_in_view, use_question_in_view, use_reason_in_view, use_told_in_view, use_top,
 };
-use super::verdicts::{goal_states, GoalState};
-use crate::app::frame::Frame;
-use crate::app::msg::{Msg, Tab};
-use crate::app::progress::Progress;
-use crate::app::scenario::{lang, FIRST};
 use crate::i18n::panel::PanelText;
 use crate::i18n::timeline::TransportText;
-use crate::ui::focus;
+use crate::state::frame::Frame;
+use crate::state::lesson::catalogue::Place;
+use crate::state::lesson::progress::Progress;
+use crate::state::lesson::scenario::{lang, FIRST};
+use crate::state::msg::{Msg, Tab};
 use crate::ui::glossary::Reader;
 use crate::ui::icon::{sized, Icon};
-use crate::ui::labels;
-use crate::ui::picker::lessons::Place;
+use crate::ui::{focus, labels};
 
 /// Properties of [`Lesson`].
 #[derive(Clone, PartialEq, Properties)]

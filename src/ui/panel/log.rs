@@ -3,22 +3,23 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use lockstep_core::fact::FactRecord;
-use lockstep_core::order::Order as _;
-use lockstep_core::view::client_log;
-use lockstep_core::view::log::{is_routine, named, Hits, LogKind};
-use lockstep_core::view::search::Search;
-use lockstep_core::view::Subject;
-use lockstep_core::world::World;
+use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::protocol::fact::FactRecord;
+use lockstep_sim::protocol::participants::named;
+use lockstep_sim::world::subject::Subject;
+use lockstep_sim::world::World;
+use lockstep_view::client_log;
+use lockstep_view::log::{is_routine, Hits, LogKind};
+use lockstep_view::log_search::Search;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::app::core::Core;
-use crate::app::frame::Frame;
-use crate::app::msg::Msg;
 use crate::i18n::log::Log as LogText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::{clock, number, Locale};
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
+use crate::state::run::Core;
 use crate::ui::icon::{sized, Icon};
 use crate::ui::timeline::marks::command_of;
 
@@ -194,7 +195,7 @@ pub fn LogTab(props: &Props) -> Html {
 }
 
 fn sentence(core: &Core, speaker: &Speaker<'_>, record: &FactRecord) -> String {
-    use lockstep_core::fact::Fact;
+    use lockstep_sim::protocol::fact::Fact;
     let command = match record.fact {
         Fact::CommandApplied { index } => command_of(core, index),
         _ => None,

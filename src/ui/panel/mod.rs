@@ -8,43 +8,46 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::app::frame::Frame;
-use crate::app::msg::{Msg, Tab};
-use crate::app::progress::{Mark, Progress};
 use crate::i18n::panel::PanelText;
-use crate::ui::picker::lessons::Place;
+use crate::state::frame::Frame;
+use crate::state::lesson::catalogue::Place;
+use crate::state::lesson::progress::{Mark, Progress};
+use crate::state::msg::{Msg, Tab};
 
-pub mod ask;
-mod broken;
-mod calm;
-mod changed;
+mod cause_chain;
 mod charts;
+mod diagnostics;
 mod drafts;
+mod edited_lesson;
 mod editor;
 mod editor_bar;
+mod expectations;
 mod fields;
 mod files;
-mod framing;
-mod highlight;
-mod in_view;
+mod fixes;
 mod inspect;
 mod inspect_fields;
 mod inspect_pop;
 mod lesson;
+mod lesson_intro;
 mod log;
-mod moves;
 mod order;
-mod problems;
+pub mod question;
 mod routing;
-mod steps;
-mod verdicts;
+mod scroll;
+mod syntax_highlight;
+mod throttle;
 mod views;
+mod violation;
 mod why;
 
 pub use editor::Draft;
-pub use framing::{breakable, prose};
+pub use lesson_intro::{breakable, prose};
 pub use log::Filter;
 pub use routing::Bench;
+
+#[doc(hidden)]
+pub use crate::compat::ui::panel::*;
 
 /// Properties of [`Panel`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -103,7 +106,7 @@ pub fn Panel(props: &Props) -> Html {
         let last = use_mut_ref(|| None);
         use_effect_with((scenario, frame.chosen), move |(scenario, chosen)| {
             if last.replace(Some(*scenario)) == Some(*scenario) {
-                ask::answer_by_selection(&frame, *chosen, &on);
+                question::answer_by_selection(&frame, *chosen, &on);
             }
         });
     }

@@ -4,10 +4,10 @@
 use yew::prelude::*;
 
 use super::charts::Range;
-use crate::app::msg::{Msg, Tab};
 use crate::i18n::views::{ChartsText, ViewsText};
 use crate::i18n::Locale;
-use crate::ui::menu::{Choice, Select};
+use crate::state::msg::{Msg, Tab};
+use crate::ui::select::{Choice, Select};
 
 /// From this width on two cards stand side by side, in pixels.
 const TWO_COLUMNS_PX: u32 = 680;

@@ -1,29 +1,29 @@
 //! Why the selected thing is as it is: one sentence, the facts that led there, the rule behind it,
 //! the values now, who else waits.
 
-use lockstep_core::deeds::On;
 use std::rc::Rc;
 
-use lockstep_core::explain::{why, About, Amount, Explanation, Headline, Run, ValueName};
-use lockstep_core::ids::{GroupId, MsgId};
-use lockstep_core::view::Subject;
+use lockstep_analysis::explain::{why, About, Amount, Explanation, Headline, Run, ValueName};
+use lockstep_sim::base::ids::{GroupId, MsgId};
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::actions::On;
 use yew::prelude::*;
 
 use super::breakable;
+use super::cause_chain::step;
 use super::fields::{table, Line};
+use super::fixes::{At, Moves, Of};
 use super::inspect::{nothing, values};
 use super::inspect_fields::fields_of;
-use super::moves::{At, Moves, Of};
-use super::steps::step;
-use crate::app::core::Core;
-use crate::app::frame::Frame;
-use crate::app::hands::{Choice, Hands};
-use crate::app::msg::Msg;
+use crate::i18n::actions::DeedText;
 use crate::i18n::clock;
-use crate::i18n::deed::DeedText;
 use crate::i18n::explain::RuleText;
 use crate::i18n::panel::PanelText;
 use crate::i18n::sentence::Speaker;
+use crate::state::actions::{Choice, Hands};
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
+use crate::state::run::Core;
 use crate::ui::stage::{resting, token_state};
 use crate::ui::token::{size, Hue, Look, Token, TokenState};
 
@@ -31,7 +31,7 @@ use crate::ui::token::{size, Hue, Look, Token, TokenState};
 pub fn why_tab(frame: &Frame, on: &Callback<Msg>) -> Html {
     let texts = PanelText(frame.locale);
     if let Some(told) = &frame.told {
-        return super::broken::broken(frame, told, on);
+        return super::violation::broken(frame, told, on);
     }
     let Some(subject) = frame.selection else {
         return nothing(texts, texts.why_hint());
@@ -48,7 +48,7 @@ pub fn why_tab(frame: &Frame, on: &Callback<Msg>) -> Html {
     };
     let words = RuleText(frame.locale);
     let speaker = Speaker { world: &world, locale: frame.locale };
-    let shown = |value: &&lockstep_core::explain::Value| value.name != ValueName::Stored;
+    let shown = |value: &&lockstep_analysis::explain::Value| value.name != ValueName::Stored;
     let now = explanation.values.iter().filter(shown).map(|value| Line {
         name: speaker.value_name(value).into(),
         value: speaker.amount(value.amount).into(),

@@ -7,12 +7,12 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, Node};
 use yew::prelude::*;
 
-use super::lessons::{all, find, Place};
-use crate::app::frame::Frame;
-use crate::app::msg::{Msg, Tab};
-use crate::app::progress::{Mark, Progress};
 use crate::i18n::picker::PickerText;
 use crate::i18n::Locale;
+use crate::state::frame::Frame;
+use crate::state::lesson::catalogue::{all, find, Place};
+use crate::state::lesson::progress::{Mark, Progress};
+use crate::state::msg::{Msg, Tab};
 use crate::ui::focus;
 use crate::ui::icon::{icon, sized, Icon};
 

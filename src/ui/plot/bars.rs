@@ -7,7 +7,7 @@ use plotters::drawing::DrawingAreaErrorKind;
 use plotters::prelude::*;
 use plotters::style::text_anchor::{HPos, VPos};
 
-use super::sheet::{text, Role, Sheet, UNITS};
+use super::svg_backend::{text, Role, Sheet, UNITS};
 use super::{ticks, Margins};
 use crate::i18n::number;
 

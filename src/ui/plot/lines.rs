@@ -2,14 +2,14 @@
 
 use std::convert::Infallible;
 
-use lockstep_core::ids::Ms;
-use lockstep_core::order::Order as _;
+use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::ids::Ms;
 use plotters::coord::combinators::BindKeyPoints;
 use plotters::drawing::DrawingAreaErrorKind;
 use plotters::prelude::*;
 use plotters::style::text_anchor::{HPos, VPos};
 
-use super::sheet::{text, Role, Sheet, UNITS};
+use super::svg_backend::{text, Role, Sheet, UNITS};
 use super::{ticks, Margins};
 
 /// How much a line matters.

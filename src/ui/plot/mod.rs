@@ -3,13 +3,13 @@
 //! measured. Knows no browser.
 
 mod bars;
-mod file;
+mod export;
 mod lines;
-mod sheet;
+mod svg_backend;
 pub mod ticks;
 
 pub use bars::{columns, shares, Column, Columns, Share, Shares};
-pub use file::{csv, svg_file, Drawn, VARIABLES};
+pub use export::{csv, svg_file, Drawn, VARIABLES};
 pub use lines::{lines, Line, Lines, Rank};
 
 /// Left, top, right and bottom of the area in which values are drawn, in pixels from the chart's

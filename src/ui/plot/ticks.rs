@@ -1,6 +1,6 @@
 //! Where an axis is marked.
 
-use lockstep_core::ids::Ms;
+use lockstep_sim::base::ids::Ms;
 
 /// Distances between marks of a time axis.
 const TIMES_MS: [Ms; 22] = [

@@ -3,25 +3,25 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use lockstep_core::view::stage::{Place, StageView, TokenView};
+use lockstep_view::stage::{Place, StageView, TokenView};
 use yew::prelude::*;
 
 use super::consumer::row_rect;
+use super::delay_shelf;
 use super::layout::Layout;
 use super::motion::Motion;
 use super::rests::Rests;
 use super::route::{Point, Routes};
-use super::shelf;
-use crate::app::frame::Frame;
-use crate::app::paint::use_painter;
-use crate::app::settings::prefers;
+use crate::platform::media::prefers;
+use crate::platform::paint::use_painter;
+use crate::state::frame::Frame;
 
 /// A jump in time by more than this many ms puts tokens in place instead of moving them.
 const JUMP_MS: i64 = 5_000;
 
 /// Left edges and widths of the shelf's levels.
 pub fn levels(frame: &Frame, layout: &Layout) -> Vec<(f64, f64)> {
-    layout.shelf.map(|rect| shelf::columns(&frame.stage.shelf, &rect)).unwrap_or_default()
+    layout.shelf.map(|rect| delay_shelf::columns(&frame.stage.shelf, &rect)).unwrap_or_default()
 }
 
 /// Aims tokens after each rendering and moves them in each animation frame.

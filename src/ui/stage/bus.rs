@@ -1,7 +1,7 @@
 //! The wire of a port whose next queue nobody knows before the message is sent: it leads to a line
 //! before the lanes from which each of them can be reached.
 
-use lockstep_core::view::stage::{Place, PortView, Rule, StageView};
+use lockstep_view::stage::{Place, PortView, Rule, StageView};
 
 use super::layout::{Layout, Rect};
 use super::producer::PORT;

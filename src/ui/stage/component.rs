@@ -2,38 +2,38 @@
 
 use std::rc::Rc;
 
-use lockstep_core::ids::MsgId;
-use lockstep_core::view::stage::{LaneView, LockView, Place};
-use lockstep_core::view::Subject;
+use lockstep_sim::base::ids::MsgId;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::stage::{LaneView, LockView, Place};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
+use super::accessible_list::Twin;
 use super::aim::{levels, use_motion};
-use super::arrows::{moved, Arrow};
+use super::alternatives::Shows;
 use super::consumer::{cards, row_rect};
-use super::gate::gate;
 use super::groups::{choice, others};
 use super::headings::{brokers, headings};
+use super::keyboard::{moved, Arrow};
 use super::lane::{is_compact, Columns, Lane};
 use super::layout::{Density, Layout};
 use super::legend::{self, Legend};
+use super::lock_gate::gate;
 use super::narration::Narration;
-use super::parting::{use_concern_in_view, use_parting_in_view, use_topic_in_view};
 use super::rests::{Carrier, Nodes, Rest, Rests};
 use super::route::Routes;
-use super::shows::Shows;
+use super::scroll::{use_concern_in_view, use_parting_in_view, use_topic_in_view};
 use super::svg::{num, subject_id, subject_of};
 use super::tokens::{Carried, Marks};
-use super::twin::Twin;
-use super::{grpc, phone, producer, shelf, strips, tokens};
-use crate::app::frame::Frame;
-use crate::app::msg::{Msg, Tab};
+use super::{delay_shelf, grpc, phone, producer, strips, tokens};
 use crate::i18n::stage::StageText;
+use crate::state::frame::Frame;
+use crate::state::msg::{Msg, Tab};
+use crate::ui::actions;
 use crate::ui::draw::{classes, Draw};
-use crate::ui::hands;
-use crate::ui::light::rules;
+use crate::ui::highlight::rules;
 
 /// Properties of [`Stage`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -133,7 +133,7 @@ fn Drawing(props: &DrawingProps) -> Html {
             on.emit(Msg::OpenTab(Tab::Why));
         }
     });
-    let menu = use_callback(on.clone(), |event: MouseEvent, on| hands::asked(&event, on));
+    let menu = use_callback(on.clone(), |event: MouseEvent, on| actions::asked(&event, on));
     let scroll = use_callback((), |event: Event, ()| scroll_both(&event));
     let zoom = use_callback(on.clone(), |event: MouseEvent, on| {
         if let Some(subject) = subject_at(&event) {
@@ -208,9 +208,9 @@ fn ground(frame: &Rc<Frame>, layout: &Rc<Layout>, text: StageText) -> Html {
         layers.add("ports", true, |draw| producer::ports(draw, view, layout, text));
         layers.add("routing", true, |draw| phone::routing(draw, view, layout, text));
         layers.add("senders", true, |draw| phone::senders(draw, view, layout, text));
-        layers.add("folded", true, |draw| shelf::folded(draw, view, layout, text));
-        layers.add("shelf", true, |draw| shelf::shelf(draw, view, layout, text));
-        layers.add("tray", true, |draw| shelf::tray(draw, view, layout, text));
+        layers.add("folded", true, |draw| delay_shelf::folded(draw, view, layout, text));
+        layers.add("shelf", true, |draw| delay_shelf::shelf(draw, view, layout, text));
+        layers.add("tray", true, |draw| delay_shelf::tray(draw, view, layout, text));
     }
     layers.0.finish()
 }

@@ -1,16 +1,15 @@
 //! Consumers: a card for each run of neighbouring lanes, a row for each lane on the lane's own
 //! line.
 
-use lockstep_core::view::stage::{
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::stage::{
     ConsumerKind, ConsumerState, ConsumerView, Idle, LaneView, RowState, RowView, StageView,
 };
-use lockstep_core::view::Subject;
 
 use super::layout::{Density, Layout, Rect, WAITING_PITCH};
-use super::room;
 use super::route::IN_ROW;
 use super::svg::Path;
-use crate::i18n;
+use super::text_width;
 use crate::i18n::stage::StageText;
 use crate::ui::draw::{classes, Draw, Timed};
 
@@ -20,7 +19,7 @@ pub fn row_rect(
     layout: &Layout,
     view: &StageView,
     lane: usize,
-    client: lockstep_core::ids::ClientId,
+    client: lockstep_sim::base::ids::ClientId,
 ) -> Option<Rect> {
     if layout.cards.w == 0.0 {
         return None;
@@ -109,7 +108,7 @@ fn card(
         let words = Words::of(layout, lane);
         captions(&mut inner, consumer, lane, row, &rect, (words, first), text);
         let owner = (words == Words::Compact && (first || lane.rows.len() > 1))
-            .then(|| room::width(&consumer.name) + 8.0);
+            .then(|| text_width::width(&consumer.name) + 8.0);
         let room = rect.w - 21.0 - owner.unwrap_or(0.0);
         row_state(&mut inner, lane, row, &rect, (words, room, view.withheld), text);
         let of = Subject::Queue(lane.queue);
@@ -172,8 +171,8 @@ fn waiting_card(draw: &mut Draw, consumer: &ConsumerView, layout: &Layout, text:
         false => [text.no_queue(), text.no_queue_brief()],
     };
     // The name is larger than the notes.
-    let room = rect.w - 30.0 - 1.3 * room::width(&consumer.name);
-    let note = room::fitting(&notes, room).unwrap_or_default();
+    let room = rect.w - 30.0 - 1.3 * text_width::width(&consumer.name);
+    let note = text_width::fitting(&notes, room).unwrap_or_default();
     draw.text("note", "card-note", (rect.w - 10.0, 21.0), note);
 }
 
@@ -223,7 +222,7 @@ fn captions(
     let name = || consumer.name.to_string();
     match words {
         Words::Full if !first => {
-            let cached = text.cached(text.lane(lane), &i18n::number(i64::from(row.cached)));
+            let cached = text.cached(text.lane(lane), &crate::i18n::number(i64::from(row.cached)));
             draw.text("cached", "row-caption", (2.0, -10.0), cached);
         }
         Words::Narrow => draw.text("name", "row-name", (2.0, -10.0), name()),
@@ -316,7 +315,7 @@ fn row_state(
         RowState::Relock { at_ms } => {
             let whole = relock(*at_ms, text);
             let words = format!("{}00.0 s{}", whole.before, whole.after);
-            let timed = match room::width(&words) <= room {
+            let timed = match text_width::width(&words) <= room {
                 true => whole,
                 false => in_a_while(whole, text),
             };
@@ -324,7 +323,7 @@ fn row_state(
         }
         RowState::Idle(idle) => {
             let ways = [idle_text(*idle, words == Words::Full, text), idle_brief(*idle, text)];
-            let said = room::fitting(&ways, room).unwrap_or_default();
+            let said = text_width::fitting(&ways, room).unwrap_or_default();
             draw.text("idle", "row-idle", (12.0, middle), said);
         }
     }

@@ -1,19 +1,18 @@
 //! Several consumer groups on one topic: which of them colours the lanes, and who is in the others.
 
-use lockstep_core::order::Order as _;
-use lockstep_core::view::stage::{ConsumerState, GroupView, MemberView, StageView};
-use lockstep_core::view::Subject;
+use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::stage::{ConsumerState, GroupView, MemberView, StageView};
 use yew::prelude::*;
 
+use super::alternatives::Shows;
 use super::layout::{Density, Layout, Rect};
-use super::shows::Shows;
 use super::svg::num;
 use super::tokens::state;
-use crate::app::msg::Msg;
-use crate::i18n;
 use crate::i18n::stage::StageText;
+use crate::state::msg::Msg;
 use crate::ui::draw::{classes, Draw};
-use crate::ui::menu::{Choice, Select};
+use crate::ui::select::{Choice, Select};
 use crate::ui::token::{shape, size, Hue, Look};
 
 /// The list in the heading of the consumers from which the group is chosen whose states the lanes
@@ -95,7 +94,7 @@ fn member_card(draw: &mut Draw, member: &MemberView, rect: &Rect, text: StageTex
         draw.text("note", "card-note", at, text.hanging());
     } else if member.cached > member.names.len() as u32 {
         let more = member.cached - member.names.len() as u32;
-        draw.text("note", "card-note", at, format!("+{}", i18n::number(i64::from(more))));
+        draw.text("note", "card-note", at, format!("+{}", crate::i18n::number(i64::from(more))));
     } else if member.names.is_empty() {
         draw.text("note", "card-note", at, text.idle_short());
     }

@@ -1,18 +1,17 @@
 //! gRPC consumers: a card for each, with a row for what it handles one after the other; the bars
 //! that stand for the proxies between them and the brokers.
 
-use lockstep_core::view::stage::{
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::stage::{
     ConsumerState, ConsumerView, HeldView, HoldState, HoldView, ProxyView, StageView,
 };
-use lockstep_core::view::Subject;
 
+use super::delay_shelf::put_back_past_bar;
 use super::layout::{GrpcCard, Layout, Rect};
 use super::producer::{cross, passes_by};
-use super::room;
 use super::route::hold_tokens;
-use super::shelf::put_back_past_bar;
 use super::svg::Path;
-use crate::i18n;
+use super::text_width;
 use crate::i18n::stage::StageText;
 use crate::ui::draw::{classes, Draw, Timed};
 
@@ -68,11 +67,11 @@ impl Parts<'_> {
             _ if consumer.cut => draw.text("cut", "card-note is-urgent", at, text.cut_off()),
             Some(hold) if card.rows.len() == 1 => {
                 // The name is larger than the notes.
-                let room = card.rect.w - 28.0 - 1.3 * room::width(&consumer.name);
+                let room = card.rect.w - 28.0 - 1.3 * text_width::width(&consumer.name);
                 draw.text("note", "card-note", at, self.caption(hold, room));
             }
             Some(_) if consumer.holds.len() > 1 => {
-                let cached = i18n::number(i64::from(consumer.cached));
+                let cached = crate::i18n::number(i64::from(consumer.cached));
                 draw.text("note", "card-note", at, text.cached_in_all(&cached));
             }
             _ => {}
@@ -137,14 +136,14 @@ impl Parts<'_> {
             caption = text.joined(&caption, &text.attempt(hold.attempt));
         }
         let all = hold.messages.len() + hold.more as usize;
-        let all = i18n::number(all as i64);
+        let all = crate::i18n::number(all as i64);
         let count = match hold.state {
             HoldState::InHand => text.unacknowledged_count(&all),
             _ if hold.messages.len() > 1 => text.cached_in_all(&all),
             _ => return caption,
         };
         let whole = text.joined(&caption, &count);
-        room::fitting(&[&whole, &caption], room).unwrap_or(&caption).to_owned()
+        text_width::fitting(&[&whole, &caption], room).unwrap_or(&caption).to_owned()
     }
 
     /// What is said about a hold, and the invisible time of what can be seen of it.
@@ -277,7 +276,12 @@ pub fn proxies(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageTe
             // Where a message was refused, and how many were.
             let (x, y) = (rect.x - 6.0, rect.y - 6.0);
             inner.path("cross", "refused-mark", cross(x, y));
-            inner.text("refused", "small refused", (x + 11.0, y), i18n::number(i64::from(refused)));
+            inner.text(
+                "refused",
+                "small refused",
+                (x + 11.0, y),
+                crate::i18n::number(i64::from(refused)),
+            );
         }
         if behind {
             lines(&mut inner, view, layout, rect.right());

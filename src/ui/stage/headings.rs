@@ -1,9 +1,9 @@
 //! Names over the columns, and over the lanes of each broker.
 
-use lockstep_core::view::stage::{LockView, StageView};
+use lockstep_view::stage::{LockView, StageView};
 
+use super::delay_shelf;
 use super::layout::{Layout, GUTTER};
-use super::shelf;
 use crate::i18n::stage::StageText;
 use crate::ui::draw::Draw;
 
@@ -59,7 +59,7 @@ pub fn headings(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageT
 /// The topic whose queues are lanes; with several consumer groups also whose states they show.
 fn topic(view: &StageView, layout: &Layout, lane_x: f64, text: StageText) -> Option<String> {
     let topic = view.topic.as_ref()?;
-    let kind = shelf::kind_name(topic.kind);
+    let kind = delay_shelf::kind_name(topic.kind);
     let said = format!("{} · {kind} · {}", topic.name, text.queues(topic.write_queues));
     let group = view.group.as_ref().filter(|_| !view.other_groups.is_empty());
     let with_group = group.map(|group| text.joined(&said, &text.of_group(&group.name)));

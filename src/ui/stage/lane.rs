@@ -1,16 +1,16 @@
 //! A lane: offset ruler, rails, the consumer offset, and the slots of its records.
 
-use lockstep_core::ids::MsgId;
-use lockstep_core::order::Order as _;
-use lockstep_core::view::stage::{LaneView, SlotState, Stands};
-use lockstep_core::view::Subject;
+use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::ids::MsgId;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::stage::{LaneView, SlotState, Stands};
 use yew::prelude::*;
 
 use super::layout::{Density, LaneStyle, Layout, Rect, SLOT_PITCH, TOKEN_W};
-use super::room;
 use super::svg::Path;
+use super::text_width;
 use crate::i18n::stage::StageText;
-use crate::i18n::{self, Locale};
+use crate::i18n::Locale;
 use crate::ui::draw::{classes, triangle, Draw};
 use crate::ui::token::{radius, shape_at, Hue, Look, TokenState};
 
@@ -106,8 +106,8 @@ fn names(
     text: StageText,
 ) {
     let lag = lane.lag();
-    let lag_text = text.lag(&i18n::number(lag));
-    let is_near = !compact && room::width(&lag_text) > LAG_CLEAR_W;
+    let lag_text = text.lag(&crate::i18n::number(lag));
+    let is_near = !compact && text_width::width(&lag_text) > LAG_CLEAR_W;
     let lag_class = classes(
         "lag-text",
         &[(lag <= 0, "is-zero"), (compact, "is-compact"), (is_near, "is-long")],
@@ -121,13 +121,13 @@ fn names(
         return;
     }
     draw.text("name", "lane-name", (12.0, 31.0), name);
-    let is_short = room::width(&lag_text) <= LAG_W;
+    let is_short = text_width::width(&lag_text) <= LAG_W;
     if is_short {
         draw.text("lag", lag_class, (12.0, 49.0), lag_text);
     } else {
         // A long figure stands below its word.
         draw.text("lag-word", "lag-text is-long", (12.0, 47.0), text.lag("").trim().to_owned());
-        draw.text("lag", "lag-text is-long", (12.0, 61.0), i18n::number(lag));
+        draw.text("lag", "lag-text is-long", (12.0, 61.0), crate::i18n::number(lag));
     }
     if lane.max == lane.min && lane.arriving == 0 {
         let empty = if lane.min > 0 { text.all_deleted() } else { text.nothing_stored() };
@@ -273,7 +273,7 @@ pub(super) fn slots(
             shape_at(&mut inner, look, at);
         }
         if !compact && !is_crowded(lane, offset + 1) {
-            inner.text("offset", "offset", (at.0 + 18.0, offset_y), i18n::number(offset));
+            inner.text("offset", "offset", (at.0 + 18.0, offset_y), crate::i18n::number(offset));
         }
         let is_marked = msg.is_some() && msg == marked;
         if is_marked {
@@ -309,8 +309,8 @@ pub(super) fn slots(
         if !compact {
             // A consumer offset that lies further back is marked at the first dot, which then has its number.
             let number = match offset - lane.first {
-                _ if lane.next >= lane.first => i18n::number(offset),
-                0 => i18n::number(lane.next),
+                _ if lane.next >= lane.first => crate::i18n::number(offset),
+                0 => crate::i18n::number(lane.next),
                 _ => "…".to_owned(),
             };
             inner.text("offset", "offset", (18.0, offset_y - style.slot_y), number);
@@ -342,7 +342,7 @@ pub fn pill(draw: &mut Draw, lane: &LaneView, style: &LaneStyle, columns: &Colum
     let mut pill = Draw::new();
     let rect = Rect { x: 0.0, y: 0.0, w: 76.0, h: style.token_h };
     pill.rect("ground", "pill-ground", rect, style.token_h / 2.0);
-    let count = format!("+{}", i18n::number(lane.hidden));
+    let count = format!("+{}", crate::i18n::number(lane.hidden));
     pill.text("count", "pill-count", (38.0, style.token_h / 2.0 + 4.5), count);
     draw.group("pill", "", (columns.x + SLOT_PITCH * shown as f64, style.slot_y), pill);
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_core::view::stage::{SlotState, StageView};
+use lockstep_view::stage::{SlotState, StageView};
 use yew::prelude::*;
 
 use crate::i18n::stage::StageText;

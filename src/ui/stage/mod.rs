@@ -1,12 +1,14 @@
 //! The stage: one drawing with fixed geometry. Structure comes from Yew; positions of tokens,
 //! rings and figures are painted.
 
-pub mod arrows;
+pub mod alternatives;
+pub mod keyboard;
 pub mod layout;
 pub mod route;
-pub mod shows;
 pub mod svg;
 
+#[cfg(target_arch = "wasm32")]
+mod accessible_list;
 #[cfg(target_arch = "wasm32")]
 mod aim;
 #[cfg(target_arch = "wasm32")]
@@ -16,7 +18,7 @@ mod component;
 #[cfg(target_arch = "wasm32")]
 mod consumer;
 #[cfg(target_arch = "wasm32")]
-mod gate;
+mod delay_shelf;
 #[cfg(target_arch = "wasm32")]
 mod groups;
 #[cfg(target_arch = "wasm32")]
@@ -28,32 +30,30 @@ mod lane;
 #[cfg(target_arch = "wasm32")]
 mod legend;
 #[cfg(target_arch = "wasm32")]
+mod lock_gate;
+#[cfg(target_arch = "wasm32")]
 mod motion;
 #[cfg(target_arch = "wasm32")]
 mod narration;
-#[cfg(target_arch = "wasm32")]
-mod parting;
 #[cfg(target_arch = "wasm32")]
 mod phone;
 #[cfg(target_arch = "wasm32")]
 mod producer;
 #[cfg(target_arch = "wasm32")]
 mod rests;
-#[cfg_attr(
-    not(target_arch = "wasm32"),
-    allow(dead_code, reason = "drawn in the page, tested here")
-)]
-mod room;
 #[cfg(target_arch = "wasm32")]
-mod shelf;
+mod scroll;
 #[cfg(target_arch = "wasm32")]
 mod slide;
 #[cfg(target_arch = "wasm32")]
 mod strips;
+#[cfg_attr(
+    not(target_arch = "wasm32"),
+    allow(dead_code, reason = "drawn in the page, tested here")
+)]
+mod text_width;
 #[cfg(target_arch = "wasm32")]
 mod tokens;
-#[cfg(target_arch = "wasm32")]
-mod twin;
 
 #[cfg(target_arch = "wasm32")]
 pub use component::Stage;
@@ -63,6 +63,9 @@ pub use lane::resting;
 pub use narration::{last_sentence, Narration};
 #[cfg(target_arch = "wasm32")]
 pub use tokens::state as token_state;
+
+#[doc(hidden)]
+pub use crate::compat::ui::stage::*;
 
 /// Left upper corner of the n-th dead letter, relative to the tray.
 pub fn tray_place(nth: u32) -> (f64, f64) {

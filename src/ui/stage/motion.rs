@@ -3,15 +3,15 @@
 
 use std::collections::HashMap;
 
-use lockstep_core::ids::MessageQueue;
-use lockstep_core::view::stage::Place;
+use lockstep_sim::base::ids::MessageQueue;
+use lockstep_view::stage::Place;
 use web_sys::Element;
 use yew::NodeRef;
 
 use super::rests::{Carrier, Key, Rest, Rests};
 use super::route::{along, ease, length, travel_ms, Point, NO_TRAVEL_SPEED};
 use super::slide::{Slide, Written};
-use crate::app::paint::Instant;
+use crate::platform::paint::Instant;
 
 struct Mover {
     element: Element,

@@ -3,26 +3,27 @@
 
 use std::rc::Rc;
 
-use lockstep_core::check::{Broken, Violation};
-use lockstep_core::fact::{Fact, FactRecord};
-use lockstep_core::ids::MessageQueue;
-use lockstep_core::scenario::Beat;
-use lockstep_core::session::Session;
-use lockstep_core::shared::TopicUse;
-use lockstep_core::view::compare::Side;
-use lockstep_core::view::log::{is_routine, named};
+use lockstep_scenario::Beat;
+use lockstep_sim::base::ids::MessageQueue;
+use lockstep_sim::monitor::invariants::{Broken, Violation};
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
+use lockstep_sim::protocol::participants::named;
+use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::session::Session;
+use lockstep_view::compare::Side;
+use lockstep_view::log::is_routine;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::app::frame::Frame;
-use crate::app::msg::{Msg, Tab};
-use crate::app::scenario::lang;
 use crate::i18n::panel::PanelText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::shell::Shell;
+use crate::state::frame::Frame;
+use crate::state::lesson::scenario::lang;
+use crate::state::msg::{Msg, Tab};
+use crate::ui::comparison::sign;
 use crate::ui::focus;
 use crate::ui::icon::{broken_mark, icon, Icon};
-use crate::ui::pair::sign;
 use crate::ui::panel::prose;
 
 /// Properties of [`Narration`].

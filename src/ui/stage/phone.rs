@@ -1,19 +1,18 @@
 //! A lane on a phone: as wide as the screen, with the lock in its head; and the routing of message
 //! groups and the producers, which stand below the lanes.
 
-use lockstep_core::ids::MsgId;
-use lockstep_core::view::stage::{
+use lockstep_sim::base::ids::MsgId;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::stage::{
     ConsumerView, HoldState, HoldView, LaneView, LockView, PortView, RowState, StageView, Stands,
 };
-use lockstep_core::view::Subject;
 
 use super::consumer::{again, idle_text, relock};
 use super::lane::{class, hatch, marker, others, rails, reset, slots, Columns};
 use super::layout::{LaneStyle, Layout, Rect, ROUTING_HEAD_H, ROUTING_PITCH};
 use super::producer::{self, rule_text, PORT};
-use super::room;
 use super::svg::subject_id;
-use crate::i18n;
+use super::text_width;
 use crate::i18n::stage::StageText;
 use crate::ui::draw::{classes, lock, Draw, Timed};
 use crate::ui::token::{shape, Hue, Look, TokenState};
@@ -33,12 +32,12 @@ pub fn lane(
     // The head's baseline: in the middle of a lane that is only a head.
     let head = if empty { 25.0 } else { 22.0 };
     let name = text.lane(lane);
-    let lag_x = 26.0 + room::width_at(name, 9.0);
+    let lag_x = 26.0 + text_width::width_at(name, 9.0);
     let frame = Rect { x: 0.0, y: 0.0, ..*rect };
     let mut inner = Draw::new();
     inner.rect("frame", "lane-frame", frame, style.radius);
     inner.text("name", "lane-name", (12.0, head), name.to_owned());
-    inner.text("lag", "small", (lag_x, head), text.lag(&i18n::number(lane.lag())));
+    inner.text("lag", "small", (lag_x, head), text.lag(&crate::i18n::number(lane.lag())));
     if empty {
         inner.text("empty", "small", (lag_x + 58.0, head), text.nothing_stored());
     }
@@ -193,16 +192,17 @@ pub fn senders(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageTe
     let Some(rect) = layout.senders else { return };
     draw.text("heading", "heading", (rect.x, rect.y + 14.0), text.producers());
     for (index, producer) in view.producers.iter().enumerate() {
-        let mut counts = text.sent(&i18n::number(producer.sent.into()));
+        let mut counts = text.sent(&crate::i18n::number(producer.sent.into()));
         if producer.failed > 0 {
-            counts = text.joined(&counts, &text.failed(&i18n::number(producer.failed.into())));
+            counts =
+                text.joined(&counts, &text.failed(&crate::i18n::number(producer.failed.into())));
         }
         let mut inner = Draw::new();
         inner.text(
             "name",
             "port-key",
             (0.0, 11.0),
-            room::cut(&producer.name, rect.w / 2.0 - 8.0, 7.6),
+            text_width::cut(&producer.name, rect.w / 2.0 - 8.0, 7.6),
         );
         let class = classes("tick-left", &[(producer.failed > 0, "refused")]);
         inner.text("counts", class, (0.0, 25.0), counts);
@@ -223,6 +223,6 @@ fn route(draw: &mut Draw, port: &PortView, (key, width): (String, f64), text: St
     let look = Look { label: letter, hue, state: TokenState::Ready, size: PORT, again: false };
     shape(draw, &look);
     let left = PORT.0 + 8.0;
-    draw.text("key", "port-key", (left, 11.0), room::cut(&key, width - left, 7.6));
+    draw.text("key", "port-key", (left, 11.0), text_width::cut(&key, width - left, 7.6));
     draw.text("rule", "tick-left", (left, 25.0), rule_text(port.rule, port, text));
 }

@@ -1,17 +1,15 @@
 //! Producers, ports and the wires between them and the lanes.
 
-use lockstep_core::command::SendMode;
-use lockstep_core::ids::Ms;
-use lockstep_core::view::stage::{LoadView, NextSend, PortView, ProducerView, Rule, StageView};
-use lockstep_core::view::Subject;
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::command::SendMode;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::stage::{LoadView, NextSend, PortView, ProducerView, Rule, StageView};
 use yew::AttrValue;
 
-use super::bus;
+use super::delay_shelf::put_back_past_bar;
 use super::layout::{Layout, Rect};
-use super::room;
-use super::shelf::put_back_past_bar;
 use super::svg::{wire, Path};
-use crate::i18n;
+use super::{bus, text_width};
 use crate::i18n::stage::StageText;
 use crate::ui::draw::{classes, Draw, Timed};
 use crate::ui::token::{shape, size, Hue, Look, TokenState};
@@ -34,7 +32,7 @@ fn exit(port: &PortView, is_twice: bool, layout: &Layout, text: StageText) -> f6
         return layout.port_exit;
     }
     let (key, rule) = (port_key(port, is_twice, layout, text), rule_text(port.rule, port, text));
-    let words = room::width_at(&key, KEY_W).max(room::width_at(&rule, RULE_W));
+    let words = text_width::width_at(&key, KEY_W).max(text_width::width_at(&rule, RULE_W));
     let end = layout.ports.first().map_or(0.0, |(x, _)| x + TEXT_X + words + 4.0);
     end.clamp(layout.port_exit, last_exit(layout))
 }
@@ -162,21 +160,22 @@ fn card(
     (wide, now_ms): (bool, Ms),
     text: StageText,
 ) {
-    let sent = text.sent(&i18n::number(i64::from(producer.sent)));
+    let sent = text.sent(&crate::i18n::number(i64::from(producer.sent)));
     draw.rect("frame", "producer-frame", Rect { x: 0.0, y: 0.0, ..*rect }, 10.0);
     let room = rect.w - 24.0;
     // A name that does not fit is written smaller before it is cut.
-    let fits = room::width_at(&producer.name, NAME_W) <= room;
+    let fits = text_width::width_at(&producer.name, NAME_W) <= room;
     let (class, room_of_name, letter_w) = match fits {
         true => ("card-name", room, NAME_W),
         false => ("port-key", rect.w - 14.0, KEY_W),
     };
-    let name = room::cut(&producer.name, room_of_name, letter_w);
+    let name = text_width::cut(&producer.name, room_of_name, letter_w);
     // Beside a long name there is no room; then the count stands below it, as in narrow cards.
-    let beside = wide && room::width_at(&name, letter_w) + 8.0 + room::width(&sent) <= room;
+    let beside =
+        wide && text_width::width_at(&name, letter_w) + 8.0 + text_width::width(&sent) <= room;
     draw.text("name", class, (if fits { 12.0 } else { 10.0 }, 24.0), name);
-    let failed =
-        (producer.failed > 0).then(|| text.failed(&i18n::number(i64::from(producer.failed))));
+    let failed = (producer.failed > 0)
+        .then(|| text.failed(&crate::i18n::number(i64::from(producer.failed))));
     // What a proxy refused is marked there.
     let here = producer.failed > producer.refused;
     match (beside, wide) {
@@ -229,7 +228,7 @@ fn refused(draw: &mut Draw, (x, y): (f64, f64), failed: String, here: bool) {
 
 /// The same in a narrow card, where the words come first.
 fn refused_in_brief(draw: &mut Draw, w: f64, failed: String, here: bool) {
-    let words = room::width_at(&failed, RULE_W);
+    let words = text_width::width_at(&failed, RULE_W);
     let marked = here && words + 24.0 <= w;
     if marked {
         draw.path("cross", "refused-mark", cross(8.0, 42.0));
@@ -253,7 +252,7 @@ fn mode(producer: &ProducerView, text: StageText) -> String {
 
 /// What a load still sends, or when the next one begins.
 fn to_come(draw: &mut Draw, load: LoadView, wide: bool, text: StageText) {
-    let left = i18n::number(i64::from(load.left));
+    let left = crate::i18n::number(i64::from(load.left));
     match load.at_ms {
         Some(until_ms) if wide => {
             let (before, after) = (text.load_before(&left).into(), text.in_after().into());
@@ -330,7 +329,7 @@ pub fn ports(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText
                 "key",
                 "tick-left on-wires",
                 (0.0, 37.0),
-                room::cut(&key, PORT_KEY_W, RULE_W),
+                text_width::cut(&key, PORT_KEY_W, RULE_W),
             );
         }
         let subject = port.group.map(Subject::MessageGroup);
@@ -351,7 +350,7 @@ const PORT_KEY_W: f64 = 74.0;
 fn port_key(port: &PortView, is_twice: bool, layout: &Layout, text: StageText) -> String {
     let port_x = layout.ports.first().map_or(0.0, |(x, _)| *x);
     let room = last_exit(layout) - 4.0 - port_x - TEXT_X;
-    room::cut(&whole_key(port, is_twice, text), room, KEY_W)
+    text_width::cut(&whole_key(port, is_twice, text), room, KEY_W)
 }
 
 /// The key of a port; of two ways of one message group each says whose it is.

@@ -7,8 +7,8 @@
 
 use std::collections::HashMap;
 
-use lockstep_core::ids::{MessageQueue, MsgId};
-use lockstep_core::view::stage::{LaneView, Place, TokenView};
+use lockstep_sim::base::ids::{MessageQueue, MsgId};
+use lockstep_view::stage::{LaneView, Place, TokenView};
 use yew::NodeRef;
 
 use super::layout::SLOT_PITCH;

@@ -1,8 +1,8 @@
 //! Where a token is at rest, and the way from one place to another: along the rails and wires, so
 //! that nothing passes through a waiting message.
 
-use lockstep_core::ids::ClientId;
-use lockstep_core::view::stage::{HoldState, HoldView, Place, StageView};
+use lockstep_sim::base::ids::ClientId;
+use lockstep_view::stage::{HoldState, HoldView, Place, StageView};
 
 use super::layout::{Density, GrpcCard, Layout, Rect};
 
@@ -19,7 +19,7 @@ pub struct Routes<'a> {
     /// Its layout.
     pub layout: &'a Layout,
     /// Where rows of consumers stand.
-    pub row: &'a dyn Fn(usize, lockstep_core::ids::ClientId) -> Option<Rect>,
+    pub row: &'a dyn Fn(usize, lockstep_sim::base::ids::ClientId) -> Option<Rect>,
     /// Left edge and width of the shelf's levels.
     pub levels: &'a [(f64, f64)],
 }

@@ -1,9 +1,9 @@
 //! Small helpers for drawing.
 
-use lockstep_core::ids::{
+use lockstep_sim::base::ids::{
     BrokerId, ClientId, MessageGroupId, MessageQueue, MsgId, ProducerId, TopicId,
 };
-use lockstep_core::view::Subject;
+use lockstep_sim::world::subject::Subject;
 
 use super::layout::Rect;
 

@@ -1,8 +1,8 @@
 //! The tokens that move.
 
-use lockstep_core::ids::MsgId;
-use lockstep_core::view::stage::{TokenState as State, TokenView};
-use lockstep_core::view::Subject;
+use lockstep_sim::base::ids::MsgId;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::stage::{TokenState as State, TokenView};
 use yew::prelude::*;
 
 use super::lane::ring;

@@ -2,31 +2,29 @@
 
 use std::rc::Rc;
 
-use lockstep_core::ids::Ms;
-use lockstep_core::view::compare::Side;
-use lockstep_core::view::timeline::RowKey;
+use lockstep_sim::base::ids::Ms;
+use lockstep_view::compare::Side;
+use lockstep_view::timeline::RowKey;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::app::frame::Frame;
-use crate::app::msg::Msg;
-use crate::app::paint::use_painter;
-use crate::app::settings;
-use crate::i18n::timeline::TimelineText;
-use crate::i18n::{clock, number};
-use crate::ui::concern::{bring, use_concern};
-use crate::ui::icon::{broken_mark, icon, Icon};
-use crate::ui::menu::{Choice, Select};
-use crate::ui::stage::svg::subject_id;
-
+use super::comparison::PairRow;
 use super::geometry::{span_text, Px, View, PITCH};
-use super::map::map;
 use super::marks::{marks, row_timers};
-use super::pair::{self, PairRow};
+use super::minimap::map;
 use super::row::{Row, Sheet};
 use super::rows::{Arrangement, Projection};
 use super::ruler::{Lines, Ruler};
-use super::{paint, pointer, size, SharedView};
+use super::{comparison, paint, pointer, size, SharedView};
+use crate::i18n::timeline::TimelineText;
+use crate::i18n::{clock, number};
+use crate::platform::paint::use_painter;
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
+use crate::ui::focused_queue::{bring, use_concern};
+use crate::ui::icon::{broken_mark, icon, Icon};
+use crate::ui::select::{Choice, Select};
+use crate::ui::stage::svg::subject_id;
 
 /// What the browser remembers the arrangement under.
 const ROWS: &str = "lockstep.rows";
@@ -75,8 +73,8 @@ pub fn Timeline(props: &Props) -> Html {
         }
         (cache.clone(), other.clone())
     };
-    let rows = pair::rows(frame, &projection, &second);
-    let timers = pair::timers(&rows, &projection, &second);
+    let rows = comparison::rows(frame, &projection, &second);
+    let timers = comparison::timers(&rows, &projection, &second);
     let count = if frame.pair.is_some() { rows.len() } else { projection.count };
     let height = format!("height:{}px", count.max(1) as f64 * PITCH);
     // Rows above those that are drawn leave their room.
@@ -102,7 +100,7 @@ pub fn Timeline(props: &Props) -> Html {
             <div class="tl-area">
                 { zoom(window.span_ms as Ms, texts, &hands.zoom) }
                 <div class="tl-ruler" aria-hidden="true" onpointerdown={hands.down.clone()}>
-                    <Ruler {sheet} parting_x={pair::parting_x(frame, &sheet)} />
+                    <Ruler {sheet} parting_x={comparison::parting_x(frame, &sheet)} />
                 </div>
                 <div class="tl-body" ref={body} {onscroll} ondblclick={hands.twice.clone()} oncontextmenu={hands.menu.clone()}>
                     <div class="tl-labels" style={format!("{height};padding-top:{top}px")}>
@@ -136,7 +134,7 @@ pub fn Timeline(props: &Props) -> Html {
                 <div class="tl-head" aria-hidden="true"><i></i></div>
                 <div class="tl-broken" aria-hidden="true">
                     <div class="tl-sheet">
-                        { pair::parting(frame, &sheet) }
+                        { comparison::parting(frame, &sheet) }
                         { for projection.broken.iter().map(|at_ms| html! {
                             <span key={*at_ms} style={format!("left:{}px", Px(sheet.x(*at_ms)))}>{ broken_mark(18) }</span>
                         }) }
@@ -190,13 +188,14 @@ fn use_rewind(frame: &Frame, view: &SharedView, again: &Callback<()>) {
 #[hook]
 fn use_arrangement() -> (Arrangement, Callback<usize>) {
     let chosen = use_state(|| {
-        let index = settings::read(ROWS).and_then(|index| index.parse().ok()).unwrap_or(0);
+        let index =
+            crate::platform::storage::read(ROWS).and_then(|index| index.parse().ok()).unwrap_or(0);
         ARRANGEMENTS.get::<usize>(index).copied().unwrap_or_default()
     });
     let arrangement = *chosen;
     let choose = use_callback((), move |index: usize, ()| {
         if let Some(arrangement) = ARRANGEMENTS.get(index) {
-            settings::write(ROWS, &index.to_string());
+            crate::platform::storage::write(ROWS, &index.to_string());
             chosen.set(*arrangement);
         }
     });
@@ -239,7 +238,7 @@ fn name(row: &PairRow, on: &Callback<Msg>) -> Html {
         <button key={key(row)} {class} data-subject={subject_id(label.subject)} data-run={(row.side == Some(Side::Second)).then_some("2")}
             title={label.full.clone()} tabindex="-1" onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::Select(subject)))}>
             <b>{ label.name.clone() }</b>
-            { pair::signs(row) }
+            { comparison::signs(row) }
             <span class={classes!(label.lags.then_some("lags"))}>{ label.lag.clone() }</span>
             { (!label.broker.is_empty()).then(|| html! { <small class="tl-broker">{ label.broker.clone() }</small> }) }
         </button>

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use lockstep_core::ids::Ms;
+use lockstep_sim::base::ids::Ms;
 
 /// How much time a screen can show, from 0.1 s to 2 h.
 pub const SPANS_MS: [Ms; 17] = [

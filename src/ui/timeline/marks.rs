@@ -2,23 +2,23 @@
 
 use std::ops::Range;
 
-use lockstep_core::command::Command;
-use lockstep_core::fact::StopKind;
-use lockstep_core::ids::{Ms, MsgId};
-use lockstep_core::view::timeline::{Mark, MarkKind};
+use lockstep_sim::base::ids::{Ms, MsgId};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::StopKind;
+use lockstep_view::timeline::{Mark, MarkKind};
 use yew::prelude::*;
 
 use super::geometry::{clusters, label_px, Px, View};
 use super::row::Sheet;
 use super::rows::TimerView;
-use crate::app::core::Core;
-use crate::app::frame::Frame;
-use crate::app::msg::Msg;
-use crate::app::scenario::lang;
 use crate::i18n::clock;
 use crate::i18n::panel::PanelText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::timeline::TimelineText;
+use crate::state::frame::Frame;
+use crate::state::lesson::scenario::lang;
+use crate::state::msg::Msg;
+use crate::state::run::Core;
 use crate::ui::icon::{icon, Icon};
 
 /// Most marks of one screen; the rest are ticks without words.

@@ -3,16 +3,16 @@
 //! and the cover over the future are written by the animation frame.
 
 #[cfg(target_arch = "wasm32")]
+mod comparison;
+#[cfg(target_arch = "wasm32")]
 mod component;
 pub mod geometry;
 #[cfg(target_arch = "wasm32")]
-mod map;
-#[cfg(target_arch = "wasm32")]
 pub mod marks;
 #[cfg(target_arch = "wasm32")]
-mod paint;
+mod minimap;
 #[cfg(target_arch = "wasm32")]
-mod pair;
+mod paint;
 #[cfg(target_arch = "wasm32")]
 mod pointer;
 #[cfg(target_arch = "wasm32")]

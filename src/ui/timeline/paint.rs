@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::geometry::Px;
 use super::marks::MARGIN_PX;
 use super::SharedView;
-use crate::app::paint::{Instant, Painter};
+use crate::platform::paint::{Instant, Painter};
 
 /// Tick labels this close to the playhead give way to its knob.
 const KNOB_PX: f64 = 34.0;

@@ -4,16 +4,16 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo_events::{EventListener, EventListenerOptions};
-use lockstep_core::ids::MsgId;
-use lockstep_core::view::compare::Side;
-use lockstep_core::view::Subject;
+use lockstep_sim::base::ids::MsgId;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::compare::Side;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::SharedView;
-use crate::app::msg::{Msg, Tab};
-use crate::ui::hands;
+use crate::state::msg::{Msg, Tab};
+use crate::ui::actions;
 use crate::ui::stage::svg::subject_of;
 
 /// A pointer that moved less than this clicked.
@@ -255,8 +255,8 @@ impl Hands {
 
     fn menu(&self, event: MouseEvent) {
         let target = event.target_dyn_into::<Element>();
-        let second = target.is_some_and(|target| hands::run_of(&target) == Side::Second);
-        hands::asked(&event, self.on_run(second));
+        let second = target.is_some_and(|target| actions::run_of(&target) == Side::Second);
+        actions::asked(&event, self.on_run(second));
     }
 
     fn over(&self, event: PointerEvent) {

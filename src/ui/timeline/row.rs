@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use lockstep_core::ids::{ClientId, Ms, MsgId};
-use lockstep_core::view::compare::Side;
-use lockstep_core::view::timeline::{
+use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::compare::Side;
+use lockstep_view::timeline::{
     BandView, BarView, Bit, GapView, PauseView, RowKey, RowView, Shade, OPEN_MS,
 };
-use lockstep_core::view::Subject;
 use yew::prelude::*;
 
 use super::geometry::{free, label_px, Px, View};

@@ -2,24 +2,25 @@
 
 use std::rc::Rc;
 
-use lockstep_core::ids::{ClientId, GroupId, MessageGroupId, Ms, MsgId};
-use lockstep_core::shared::Shared;
-use lockstep_core::view::stage::{self, LaneView};
-use lockstep_core::view::timeline::{
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, Ms, MsgId};
+use lockstep_sim::runtime::shared::Shared;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::stage;
+use lockstep_view::stage::LaneView;
+use lockstep_view::timeline::{
     GapCause, GapView, MarkKind, RowKey, RowView, Timer, TimerKind, Window,
 };
-use lockstep_core::view::Subject;
 use yew::AttrValue;
 
 use super::geometry::View;
-use super::map;
 use super::marks::{self, MarkView};
+use super::minimap;
 use super::row::Named;
-use crate::app::core::Core;
-use crate::app::frame::Frame;
 use crate::i18n::number;
 use crate::i18n::sentence::{queue_name, Speaker};
 use crate::i18n::timeline::TimelineText;
+use crate::state::frame::Frame;
+use crate::state::run::Core;
 use crate::ui::token::Hue;
 
 /// Timers that are looked at; the rest of a long shelf would not fit on the screen.
@@ -148,10 +149,10 @@ impl Projection {
             self.marks = Rc::new(marks);
         }
         let end_ms = frame.until_ms;
-        if map::is_longer(end_ms, view) {
-            let pieces = map::columns(view.width_px);
+        if minimap::is_longer(end_ms, view) {
+            let pieces = minimap::columns(view.width_px);
             let counts = core.timeline.activity(pieces, end_ms, frame.now_ms);
-            self.activity = map::activity_path(&counts).into();
+            self.activity = minimap::activity_path(&counts).into();
         }
         let broken = broken(&core, view);
         if *self.broken != broken {

@@ -1,6 +1,6 @@
 //! The ruler and its lines. They are drawn once for a sheet.
 
-use lockstep_core::ids::Ms;
+use lockstep_sim::base::ids::Ms;
 use yew::prelude::*;
 
 use super::geometry::{label_px, tick_text, Px, View};

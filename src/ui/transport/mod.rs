@@ -2,20 +2,20 @@
 
 use std::rc::Rc;
 
-use lockstep_core::ids::Ms;
+use lockstep_sim::base::ids::Ms;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::app::clock::SPEEDS;
-use crate::app::frame::Frame;
-use crate::app::hands::{Choice as What, Hands};
-use crate::app::msg::{Msg, StepSize, StopAt};
-use crate::app::paint::{use_painter, Timed};
-use crate::i18n::deed::DeedText;
+use crate::i18n::actions::DeedText;
 use crate::i18n::timeline::TransportText;
 use crate::i18n::{clock, number};
+use crate::platform::paint::{use_painter, Timed};
+use crate::state::actions::{Choice as What, Hands};
+use crate::state::clock::SPEEDS;
+use crate::state::frame::Frame;
+use crate::state::msg::{Msg, StepSize, StopAt};
 use crate::ui::icon::{icon, Icon};
-use crate::ui::menu::{Choice, Select};
+use crate::ui::select::{Choice, Select};
 use crate::ui::stage::layout::PHONE_WIDTH;
 
 /// Properties of [`Transport`].

@@ -3,17 +3,17 @@
 
 use std::rc::Rc;
 
-use lockstep_core::guarantee::{Promise, Verdict};
-use lockstep_core::ids::{GroupId, Ms};
-use lockstep_core::view::Subject;
+use lockstep_analysis::guarantee::{Promise, Verdict};
+use lockstep_sim::base::ids::{GroupId, Ms};
+use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
 use super::{is_checked, LIST};
-use crate::app::core::CoreHandle;
-use crate::app::msg::{Msg, Tab};
 use crate::i18n::sentence::Speaker;
 use crate::i18n::shell::Shell;
 use crate::i18n::{clock, Locale};
+use crate::state::msg::{Msg, Tab};
+use crate::state::run::CoreHandle;
 use crate::ui::icon::{icon, Icon};
 
 /// Properties of [`List`].

@@ -3,22 +3,24 @@
 
 use std::rc::Rc;
 
-use lockstep_core::check::Broken;
-use lockstep_core::guarantee::{of_check, Breach, Guarantee, Promise, Verdict};
-use lockstep_core::ids::Ms;
+use lockstep_analysis::guarantee::{of_check, Promise, Verdict};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::monitor::guarantee::Guarantee;
+use lockstep_sim::monitor::invariants::Broken;
+use lockstep_sim::monitor::tracker::Breach;
 use yew::prelude::*;
 
-use crate::app::frame::Frame;
-use crate::app::msg::Msg;
-use crate::app::paint::Timed;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
+use crate::platform::paint::Timed;
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
 use crate::ui::icon::{icon, Icon};
 
 mod fit;
-mod fresh;
 mod list;
+mod throttle;
 
 /// The id of the list, which the buttons open.
 const LIST: &str = "guarantees";
@@ -37,7 +39,7 @@ pub struct Props {
 pub fn Verdicts(props: &Props) -> Html {
     let Props { frame, on } = props;
     let text = Shell(frame.locale);
-    let verdicts = fresh::use_verdicts(frame);
+    let verdicts = throttle::use_verdicts(frame);
     let holding = verdicts.iter().filter(|v| is_kept(v)).count();
     let broken = broken(frame, &verdicts);
     let of = |guarantee: Guarantee| {

@@ -1,11 +1,12 @@
 //! What blocks, and for how long.
 
-use lockstep_core::command::{Command, GroupSetting};
-use lockstep_core::explain::{
-    named, offers, why_not, Bound, Change, Collateral, Doing, Effect, Headline, LockState, Reason,
-    Rule, Run, Wanted, WhyNot,
+use lockstep_analysis::counterfactual::{offers, Change, Effect};
+use lockstep_analysis::explain::{
+    named, why_not, Bound, Collateral, Doing, Headline, LockState, Reason, Rule, Run, Wanted,
+    WhyNot,
 };
-use lockstep_core::fact::{Fact, StopKind};
+use lockstep_sim::protocol::command::{Command, GroupSetting};
+use lockstep_sim::protocol::fact::{Fact, StopKind};
 
 use super::{explain, reason, run_to, POISON};
 

@@ -2,8 +2,8 @@
 
 use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
-use lockstep_core::explain::Run;
-use lockstep_core::scenario::{load, play};
+use lockstep_analysis::explain::Run;
+use lockstep_scenario::{load, play};
 
 use super::{explain, run_to};
 
@@ -33,7 +33,7 @@ fn no_instant_of_an_answer_is_of_the_brokers_clock() {
         let (session, ledger) = run_to(AHEAD, at_ms);
         let run = Run::of(&session, &ledger);
         for thing in things {
-            let Some(about) = lockstep_core::explain::named(&run, &[thing], None).ok() else {
+            let Some(about) = lockstep_analysis::explain::named(&run, &[thing], None).ok() else {
                 continue;
             };
             assert!(!about.is_empty());

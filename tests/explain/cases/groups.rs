@@ -1,12 +1,13 @@
 //! Consumer groups, their members, filters, and copies that come back.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::{
-    named, why, About, Change, GroupState, Headline, PassedBy, QueueState, Reason, Rule, Run,
-    Unnamed, WorkState,
+use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::explain::{
+    named, why, About, GroupState, Headline, PassedBy, QueueState, Reason, Rule, Run, Unnamed,
+    WorkState,
 };
-use lockstep_core::fact::Fact;
-use lockstep_core::pop::PopFact;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::PopFact;
 
 use super::{explain, reason, run_to, POISON};
 
@@ -29,7 +30,7 @@ run      until 60s
     let (session, ledger) = run_to(text, 5_000);
     let b1 = explain(&session, &ledger, "B1");
     assert_eq!(b1.rule, Rule::OrderedPop);
-    let acks = |c: &Change| matches!(c, Change::Now(c) if matches!(c[0], Command::Pop(lockstep_core::pop::PopCommand::Ack { .. })));
+    let acks = |c: &Change| matches!(c, Change::Now(c) if matches!(c[0], Command::Pop(lockstep_sim::protocol::pop::PopCommand::Ack { .. })));
     assert!(b1.counterfactuals.iter().any(|one| acks(&one.change)));
     let text = text.replace("model documents\n", "");
     let text = format!("model documents\n{text}");

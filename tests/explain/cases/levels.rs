@@ -1,10 +1,9 @@
 //! Delay levels that a shorter table left behind.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::diagnose::{diagnose, Problem};
-use lockstep_core::explain::{
-    named, Bound, Change, Headline, LevelState, Reason, Rule, Run, Unnamed,
-};
+use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::diagnose::{diagnose, Problem};
+use lockstep_analysis::explain::{named, Bound, Headline, LevelState, Reason, Rule, Run, Unnamed};
+use lockstep_sim::protocol::command::Command;
 
 use super::{explain, offered, reason, run_to};
 

@@ -1,8 +1,9 @@
 //! Consumers of both stacks in one consumer group, and the circle of an orderly message by the retry topic.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::diagnose::{diagnose, Finding, Problem};
-use lockstep_core::explain::{Bound, Change, Reason};
+use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::diagnose::{diagnose, Finding, Problem};
+use lockstep_analysis::explain::{Bound, Reason};
+use lockstep_sim::protocol::command::Command;
 
 use super::{explain, offered, reason, run_to};
 
@@ -60,7 +61,7 @@ fn the_circle_of_an_orderly_message_is_named() {
     let (session, ledger) = run_to(CIRCLE, 300_000);
     let a2 = explain(&session, &ledger, "A2");
     assert!(goes_round(a2.headline.reason().unwrap()), "{:?}", a2.headline);
-    assert_eq!(a2.rule, lockstep_core::explain::Rule::LimitGoesRound);
+    assert_eq!(a2.rule, lockstep_analysis::explain::Rule::LimitGoesRound);
     assert!(offered(CIRCLE, 300_000, "A2").iter().any(|c| matches!(c, Change::Release(_))));
     // Whoever listens concurrently is meant to go that way.
     let concurrent = CIRCLE.replace("orderly", "concurrent").replace("times 1", "times 20");

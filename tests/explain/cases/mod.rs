@@ -10,10 +10,12 @@ mod passed;
 mod threads;
 mod tried;
 
-use lockstep_core::explain::{named, offers, why, Change, Explanation, Ledger, Reason, Run};
-use lockstep_core::ids::Ms;
-use lockstep_core::scenario::load;
-use lockstep_core::session::Session;
+use lockstep_analysis::counterfactual::{offers, Change};
+use lockstep_analysis::explain::{named, why, Explanation, Reason, Run};
+use lockstep_analysis::index::Ledger;
+use lockstep_scenario::load;
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::session::Session;
 
 use super::fifo;
 

@@ -1,9 +1,10 @@
 //! How things are named, and what there is to say of a thing that is not so.
 
-use lockstep_core::explain::{
-    named, named_later, why_not, About, Ledger, Run, Unnamed, Wanted, WhyNot,
+use lockstep_analysis::explain::{
+    named, named_later, why_not, About, Run, Unnamed, Wanted, WhyNot,
 };
-use lockstep_core::session::Session;
+use lockstep_analysis::index::Ledger;
+use lockstep_sim::session::Session;
 
 use super::{run_to, POISON};
 

@@ -1,10 +1,12 @@
 //! What a group has gone past: by its start, by a reset that is under way, by a loss.
 
-use lockstep_core::command::{Command, FromWhere, GroupSetting};
-use lockstep_core::explain::diagnose::{diagnose, Problem};
-use lockstep_core::explain::{Change, Headline, Ledger, LockState, PassedBy, Reason, Rule};
-use lockstep_core::fact::Fact;
-use lockstep_core::scenario::load;
+use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::diagnose::{diagnose, Problem};
+use lockstep_analysis::explain::{Headline, LockState, PassedBy, Reason, Rule};
+use lockstep_analysis::index::Ledger;
+use lockstep_scenario::load;
+use lockstep_sim::protocol::command::{Command, FromWhere, GroupSetting};
+use lockstep_sim::protocol::fact::Fact;
 
 use super::{explain, reason, run_to};
 use crate::fifo;
@@ -40,9 +42,9 @@ fn a_group_that_begins_by_pop_is_not_told_to_begin_elsewhere_by_the_classic_rule
     let report = text("tests/reports/R56-pop.scn");
     let (session, ledger) = run_to(&report, 20_000);
     let group = session.world().shared.names.group("cold");
-    let run = lockstep_core::explain::Run::of(&session, &ledger);
-    let about = lockstep_core::explain::named(&run, &["A5"], Some("cold")).unwrap()[0];
-    let a5 = lockstep_core::explain::why(&run, about).unwrap();
+    let run = lockstep_analysis::explain::Run::of(&session, &ledger);
+    let about = lockstep_analysis::explain::named(&run, &["A5"], Some("cold")).unwrap()[0];
+    let a5 = lockstep_analysis::explain::why(&run, about).unwrap();
     assert_eq!(a5.headline.reason(), Some(Reason::Passed { by: PassedBy::Start }), "{group:?}");
     assert_eq!(a5.rule, Rule::PopStartOffset);
     let lesson = text("www/lessons/08-1-where-a-group-begins.scn");
@@ -85,7 +87,7 @@ run      until 60s
         assert!(matches!(now, LockState::Blocked { .. }), "{at_ms}: {now:?}");
         let facts = causes(push, at_ms, "lock q0");
         let delivered =
-            |f: &Fact| matches!(f, Fact::Pop(lockstep_core::pop::PopFact::Popped { .. }));
+            |f: &Fact| matches!(f, Fact::Pop(lockstep_sim::protocol::pop::PopFact::Popped { .. }));
         assert!(facts.iter().any(delivered), "{at_ms}: {facts:?}");
     }
     // Acknowledged all, or without order: nothing blocks.
@@ -159,7 +161,7 @@ run      until 60s
     let (session, ledger) = run_to(lost, 60_000);
     let stored = |name| {
         let values = explain(&session, &ledger, name).values;
-        values.into_iter().find(|v| v.name == lockstep_core::explain::ValueName::Stored)
+        values.into_iter().find(|v| v.name == lockstep_analysis::explain::ValueName::Stored)
     };
     assert!(stored("A1").is_none() && stored("A2").is_none(), "{:?}", stored("A1"));
     assert!(stored("A3").is_some());
@@ -172,7 +174,7 @@ run      until 60s
 /// stands still from where its own message was stored.
 #[test]
 fn an_offset_that_is_given_again_breaks_no_order_and_begins_no_standstill() {
-    use lockstep_core::guarantee::Guarantee;
+    use lockstep_sim::monitor::guarantee::Guarantee;
     let text = "\
 series   A message-group order-1
 group    billing reads orders orderly, handles in 1s
@@ -203,8 +205,8 @@ run      until 90s
     let longest = watch.longest(group.unwrap(), 90_000, |_| None).unwrap();
     assert!(longest.until_ms - longest.from_ms <= 3_100, "{longest:?}");
     // The past is what it was: before the loss three messages wait, behind it nothing.
-    let running = |session: &lockstep_core::session::Session| {
-        let first = |_| Some((lockstep_core::ids::MsgId(1), 1));
+    let running = |session: &lockstep_sim::session::Session| {
+        let first = |_| Some((lockstep_sim::base::ids::MsgId(1), 1));
         let longest = session.watch().longest(group.unwrap(), 60_000, first);
         longest.filter(|block| block.lasts).map(|block| block.from_ms)
     };

@@ -1,7 +1,7 @@
 //! Threads of a consumer that wait for an answer.
 
-use lockstep_core::client::Thread;
-use lockstep_core::explain::{Reason, Rule};
+use lockstep_analysis::explain::{Reason, Rule};
+use lockstep_sim::nodes::consumer::classic::Thread;
 
 use super::{explain, reason, run_to};
 

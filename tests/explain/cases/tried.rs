@@ -2,12 +2,11 @@
 
 use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
-use lockstep_core::command::Command;
-use lockstep_core::explain::{
-    named, offers, offers_at, why, with_change, Change, PassedBy, Reason, Run,
-};
-use lockstep_core::fact::{Fact, StopKind};
-use lockstep_core::pop::{PopCommand, PopFact};
+use lockstep_analysis::counterfactual::{offers, offers_at, with_change, Change};
+use lockstep_analysis::explain::{named, why, PassedBy, Reason, Run};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::{Fact, StopKind};
+use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 
 use super::{explain, offered, reason, run_to};
 

@@ -1,6 +1,6 @@
 //! Healthy runs have no findings, and a lesson has exactly those that are listed for it.
 
-use lockstep_core::scenario::play;
+use lockstep_scenario::play;
 
 use super::{found, word};
 use crate::scenarios;

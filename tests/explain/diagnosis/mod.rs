@@ -5,9 +5,9 @@ mod repairs;
 mod silent;
 mod traced;
 
-use lockstep_core::explain::diagnose::{diagnose, Finding, Problem};
-use lockstep_core::explain::Ledger;
-use lockstep_core::session::Session;
+use lockstep_analysis::diagnose::{diagnose, Finding, Problem};
+use lockstep_analysis::index::Ledger;
+use lockstep_sim::session::Session;
 
 /// The first word of a problem; of a broken order that of its guilt.
 fn word(problem: &Problem) -> String {
@@ -18,13 +18,15 @@ fn word(problem: &Problem) -> String {
     debug.split([' ', '{']).next().unwrap().to_owned()
 }
 
-fn found(session: &Session, until_ms: lockstep_core::ids::Ms) -> Vec<Finding> {
+fn found(session: &Session, until_ms: lockstep_sim::base::ids::Ms) -> Vec<Finding> {
     let ledger = Ledger::of(session.facts());
     diagnose(session, &ledger, until_ms)
 }
 
 /// The message that fails in a finding, and its group.
-fn fails(finding: &Finding) -> Option<(lockstep_core::ids::MsgId, lockstep_core::ids::GroupId)> {
+fn fails(
+    finding: &Finding,
+) -> Option<(lockstep_sim::base::ids::MsgId, lockstep_sim::base::ids::GroupId)> {
     match finding.problem {
         Problem::GivenUp { msg, group, .. } | Problem::Poison { msg, group, .. } => {
             Some((msg, group))

@@ -1,8 +1,8 @@
 //! What a diagnosis offers takes away what it found.
 
-use lockstep_core::explain::diagnose::{Problem, Symptom};
-use lockstep_core::explain::{attempt, Change, Counterfactual, Effect};
-use lockstep_core::scenario::{load, play};
+use lockstep_analysis::counterfactual::{attempt, Change, Counterfactual, Effect};
+use lockstep_analysis::diagnose::{Problem, Symptom};
+use lockstep_scenario::{load, play};
 
 use super::{fails, found};
 use crate::all;
@@ -36,9 +36,9 @@ fn an_overlap_by_pop_is_repaired_by_a_longer_invisible_duration() {
 #[test]
 fn a_failing_message_is_never_given_contrary_advice() {
     let limits = |change: &Change| match change {
-        Change::From { commands, .. } => {
-            commands.iter().any(|c| matches!(c, lockstep_core::command::Command::SetGroup { .. }))
-        }
+        Change::From { commands, .. } => commands
+            .iter()
+            .any(|c| matches!(c, lockstep_sim::protocol::command::Command::SetGroup { .. })),
         _ => false,
     };
     let (mut mended, mut limited) = (0, 0);
@@ -70,7 +70,9 @@ fn a_repair_of_a_broken_order_repairs_it() {
         for finding in found(&session, program.until_ms) {
             let Problem::Broken { series, .. } = finding.problem else { continue };
             let group = session.violations().iter().find_map(|v| match v.broken {
-                lockstep_core::check::Broken::Order { series: of, .. } if of == series => {
+                lockstep_sim::monitor::invariants::Broken::Order { series: of, .. }
+                    if of == series =>
+                {
                     Some(v.group)
                 }
                 _ => None,

@@ -1,7 +1,7 @@
 //! What was once passed over in silence.
 
-use lockstep_core::explain::diagnose::Problem;
-use lockstep_core::scenario::{load, play};
+use lockstep_analysis::diagnose::Problem;
+use lockstep_scenario::{load, play};
 
 use super::{fails, found, word};
 use crate::changes::changed;

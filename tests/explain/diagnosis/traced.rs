@@ -1,7 +1,7 @@
 //! The symptoms of the checklist and the reports, by their causes.
 
-use lockstep_core::explain::diagnose::Symptom;
-use lockstep_core::scenario::{check, play, Evidence, State};
+use lockstep_analysis::diagnose::Symptom;
+use lockstep_scenario::{check, play, Evidence, State};
 
 use super::{found, word};
 use crate::scenarios;

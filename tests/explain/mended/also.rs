@@ -1,12 +1,12 @@
 //! What decides beside the first reason: resets over what is in hand, calls whose results count for nothing,
 //! and what keeps a repeated request from being served.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::diagnose::{Finding, Problem};
-use lockstep_core::explain::{Doing, Explanation, Headline, Reason, Rule, Void, WorkState};
-use lockstep_core::fact::Fact;
-use lockstep_core::pop::{AckResult, PopFact};
-use lockstep_core::session::Session;
+use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::explain::{Doing, Explanation, Headline, Reason, Rule, Void, WorkState};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::{AckResult, PopFact};
+use lockstep_sim::session::Session;
 
 use super::{at, commands, find, findings, has_cause, now, offered, played, reason_at, with};
 
@@ -60,7 +60,7 @@ at 10s c2 joins billing
 run until 300s
 ";
 
-fn name(told: &(Session, Explanation), client: lockstep_core::ids::ClientId) -> &str {
+fn name(told: &(Session, Explanation), client: lockstep_sim::base::ids::ClientId) -> &str {
     &told.0.world().shared.names.clients[client.index()]
 }
 
@@ -209,8 +209,9 @@ run until 50s
     let never = |f: &Finding| matches!(f.problem, Problem::NeverAcknowledged { times: 1, .. });
     let found = find(text, never);
     let after = with(text, &found.repair[0]);
-    let acked =
-        |r: &lockstep_core::fact::FactRecord| matches!(r.fact, Fact::MessageAcknowledged { .. });
+    let acked = |r: &lockstep_sim::protocol::fact::FactRecord| {
+        matches!(r.fact, Fact::MessageAcknowledged { .. })
+    };
     assert!(after.facts().iter().any(acked), "{found:?}");
     // Whoever acknowledges, or asks for more time, is at work on it.
     for works in ["at 20s c1 acks A1", "at 20s c1 changes invisible-duration of A1 to 90s"] {
@@ -236,6 +237,7 @@ run until 60s
     };
     assert_eq!(played(text).world().shared.label(*msg).to_string(), "A3");
     let after = with(text, &repair[0]);
-    let dead = |r: &lockstep_core::fact::FactRecord| matches!(r.fact, Fact::DeadLettered { .. });
+    let dead =
+        |r: &lockstep_sim::protocol::fact::FactRecord| matches!(r.fact, Fact::DeadLettered { .. });
     assert!(!after.facts().iter().any(dead));
 }

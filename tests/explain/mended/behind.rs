@@ -1,9 +1,9 @@
 //! What waits behind a message that waits itself: it is told why that one does, and what moves it.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::{Doing, Reason, Rule};
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::Party;
+use lockstep_analysis::explain::{Doing, Reason, Rule};
+use lockstep_sim::base::ids::Party;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
 
 use super::{at, now, offered, reason_at};
 
@@ -80,7 +80,7 @@ run until 30s
     assert_eq!(told.1.rule, Rule::Threads);
     assert!(!offered(&told).is_empty());
     let max = told.1.constants.iter().find(|c| c.name == "consumeThreadMax").map(|c| c.amount);
-    assert_eq!(max, Some(lockstep_core::explain::Amount::Count(1)), "its own threads count");
+    assert_eq!(max, Some(lockstep_analysis::explain::Amount::Count(1)), "its own threads count");
 }
 
 #[test]

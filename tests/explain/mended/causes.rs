@@ -1,8 +1,8 @@
 //! Causes that are another's: another party's cut, another broker's stop, another group's reset.
 
-use lockstep_core::command::{Command, HandlerRule};
-use lockstep_core::explain::{PassedBy, Reason};
-use lockstep_core::fact::Fact;
+use lockstep_analysis::explain::{PassedBy, Reason};
+use lockstep_sim::protocol::command::{Command, HandlerRule};
+use lockstep_sim::protocol::fact::Fact;
 
 use super::{at, at_in, commands, has_cause, reason_at};
 

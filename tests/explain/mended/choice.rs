@@ -1,8 +1,9 @@
 //! Why two messages of one key lie in two queues: what changed between their sends, and nothing that was so before.
 
-use lockstep_core::explain::diagnose::Problem;
-use lockstep_core::explain::violation::Guilt;
-use lockstep_core::guarantee::{verdicts, Guarantee, Missing, Promise};
+use lockstep_analysis::diagnose::Problem;
+use lockstep_analysis::guarantee::{verdicts, Missing, Promise};
+use lockstep_analysis::violation::Guilt;
+use lockstep_sim::monitor::guarantee::Guarantee;
 
 use super::{find, findings, played, with};
 

@@ -1,8 +1,8 @@
 //! What ends by a clock that is set was not over before it was set.
 
-use lockstep_core::explain::{Headline, LockState};
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::Ms;
+use lockstep_analysis::explain::{Headline, LockState};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::fact::Fact;
 
 use super::{at, Explanation, Session};
 

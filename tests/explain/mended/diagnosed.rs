@@ -1,10 +1,10 @@
 //! Causes and repairs that a diagnosis told falsely or not at all.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::diagnose::{Held, Problem};
-use lockstep_core::explain::violation::Guilt;
-use lockstep_core::explain::Reason;
-use lockstep_core::guarantee::Missing;
+use lockstep_analysis::diagnose::{Held, Problem};
+use lockstep_analysis::explain::Reason;
+use lockstep_analysis::guarantee::Missing;
+use lockstep_analysis::violation::Guilt;
+use lockstep_sim::protocol::command::Command;
 
 use super::{find, findings, handled_at, left_out, played, with};
 

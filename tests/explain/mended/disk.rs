@@ -1,9 +1,9 @@
 //! What a full disk keeps where it is: failed messages, delayed ones, sends.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::diagnose::{Finding, Problem};
-use lockstep_core::explain::{Headline, LevelState, Reason, Rule};
-use lockstep_core::fact::Fact;
+use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::explain::{Headline, LevelState, Reason, Rule};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
 
 use super::{at, commands, find, findings, has_cause, left_out, now, offered, played, reason_at};
 
@@ -195,7 +195,7 @@ run until 149s
 #[test]
 fn what_waits_behind_a_message_that_cannot_become_a_dead_letter_does_not_wait_for_an_acknowledgement(
 ) {
-    use lockstep_core::explain::Doing;
+    use lockstep_analysis::explain::Doing;
     let text = grpc().replace("at 59.95s p1 sends A1 A2", "at 50s p1 sends A1 A2");
     let text = text.replace("at 2s A1", "at 0 A1").replace("at 59.97s disk", "at 52s disk");
     let text = text.replace("consumer c1", "at 60.5s consumer c1");

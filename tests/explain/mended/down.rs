@@ -1,9 +1,9 @@
 //! A broker that is down while messages of its wait under a delay.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::diagnose::{Held, Problem};
-use lockstep_core::explain::{Reason, Rule};
-use lockstep_core::fact::Fact;
+use lockstep_analysis::diagnose::{Held, Problem};
+use lockstep_analysis::explain::{Reason, Rule};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
 
 use super::{at, find, handled_at, has_cause, now, offered, played, with};
 

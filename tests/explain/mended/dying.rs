@@ -1,7 +1,7 @@
 //! Messages that are given up: later than their limit says, more than once, or with all that could have passed them;
 //! and whose acknowledgement it was that failed.
 
-use lockstep_core::explain::diagnose::{Above, Problem};
+use lockstep_analysis::diagnose::{Above, Problem};
 
 use super::{find, findings};
 
@@ -109,8 +109,8 @@ run until 100s
     let session = super::played(text);
     for found in findings(text) {
         let Problem::AcksFail { client, msg, failures, .. } = found.problem else { continue };
-        use lockstep_core::fact::Fact;
-        use lockstep_core::pop::{ActKind, PopFact};
+        use lockstep_sim::protocol::fact::Fact;
+        use lockstep_sim::protocol::pop::{ActKind, PopFact};
         let own = session.facts().iter().filter(|r| {
             matches!(r.fact,
             Fact::Pop(PopFact::ActFailed { client: by, act: ActKind::Ack, .. }) if by == client)

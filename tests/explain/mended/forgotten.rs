@@ -1,10 +1,10 @@
 //! A broker that crashes forgets what it had not written: what was acknowledged stays acknowledged, comes again,
 //! or blocks its queue once more, and is told as that.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::diagnose::{Held, Problem};
-use lockstep_core::explain::{Longer, Reason};
-use lockstep_core::fact::Fact;
+use lockstep_analysis::diagnose::{Held, Problem};
+use lockstep_analysis::explain::{Longer, Reason};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
 
 use super::{at, commands, find, findings, has_cause, reason_at, with};
 
@@ -77,8 +77,8 @@ fn a_queue_that_stood_still_for_old_records_is_found() {
     let found = find(POP, |f| is_it(&f.problem));
     let [repair] = &found.repair[..] else { panic!("{found:?}") };
     let after = with(POP, repair);
-    let ledger = lockstep_core::explain::Ledger::of(after.facts());
-    assert_eq!(lockstep_core::explain::diagnose::diagnose(&after, &ledger, 100_000), []);
+    let ledger = lockstep_analysis::index::Ledger::of(after.facts());
+    assert_eq!(lockstep_analysis::diagnose::diagnose(&after, &ledger, 100_000), []);
     // What is invisible for a moment only holds nobody up.
     let short = POP.replace("invisible-duration 30s", "invisible-duration 10s");
     assert!(!findings(&short).iter().any(|f| is_it(&f.problem)));

@@ -1,10 +1,11 @@
 //! Half messages that nobody decides about while something is in the way, and commits that come late.
 
-use lockstep_core::command::{Command, TransactionScript};
-use lockstep_core::explain::diagnose::{Finding, Problem};
-use lockstep_core::explain::{Change, Counterfactual, Reason, Undone};
-use lockstep_core::fact::{Decision, Fact};
-use lockstep_core::guarantee::Guarantee;
+use lockstep_analysis::counterfactual::{Change, Counterfactual};
+use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::explain::{Reason, Undone};
+use lockstep_sim::monitor::guarantee::Guarantee;
+use lockstep_sim::protocol::command::{Command, TransactionScript};
+use lockstep_sim::protocol::fact::{Decision, Fact};
 
 use super::{at, commands, find, findings, has_cause, now, offered, with};
 

@@ -1,9 +1,10 @@
 //! A queue that its owner gives away while its listener runs.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::diagnose::{Held, Problem};
-use lockstep_core::explain::{Change, Reason};
-use lockstep_core::fact::Fact;
+use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::diagnose::{Held, Problem};
+use lockstep_analysis::explain::Reason;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
 
 use super::{at, find, findings, handled_at, has_cause, offered, reason_at, with};
 

@@ -1,8 +1,8 @@
 //! Consumers that stand still with messages in hand.
 
-use lockstep_core::explain::diagnose::Problem;
-use lockstep_core::explain::Reason;
-use lockstep_core::fact::{Fact, StopKind};
+use lockstep_analysis::diagnose::Problem;
+use lockstep_analysis::explain::Reason;
+use lockstep_sim::protocol::fact::{Fact, StopKind};
 
 use super::{find, left_out, played, reason_at};
 

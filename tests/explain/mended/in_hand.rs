@@ -1,10 +1,10 @@
 //! What a consumer has in its cache when its record is gone, or its broker: it is handled all the same.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::diagnose::{Finding, Problem};
-use lockstep_core::explain::{Doing, Reason, Rule};
-use lockstep_core::fact::Fact;
-use lockstep_core::guarantee::Guarantee;
+use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::explain::{Doing, Reason, Rule};
+use lockstep_sim::monitor::guarantee::Guarantee;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
 
 use super::{at, commands, find, findings, handled_at, has_cause, now, offered, played, reason_at};
 
@@ -74,7 +74,7 @@ fn what_a_consumer_had_in_its_cache_is_lost_when_it_ends_before_its_turn() {
     assert!(losses(&stops) > 0);
 }
 
-fn group(text: &str) -> lockstep_core::ids::GroupId {
+fn group(text: &str) -> lockstep_sim::base::ids::GroupId {
     played(text).world().shared.names.group("billing").unwrap()
 }
 

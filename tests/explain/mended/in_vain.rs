@@ -1,12 +1,13 @@
 //! Work whose result will count for nothing, and queues that come back to a consumer which has dropped them.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::diagnose::{Held, Problem};
-use lockstep_core::explain::{Change, Explanation, Headline, LockState, Reason, Rule, WorkState};
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::{ClientId, Ms};
-use lockstep_core::pop::{GrpcKind, PopCommand, SimpleMode};
-use lockstep_core::session::Session;
+use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::diagnose::{Held, Problem};
+use lockstep_analysis::explain::{Explanation, Headline, LockState, Reason, Rule, WorkState};
+use lockstep_sim::base::ids::{ClientId, Ms};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
+use lockstep_sim::session::Session;
 
 use super::{at, commands, find, has_cause, now, offered, played, reason_at};
 

@@ -1,12 +1,12 @@
 //! Reasons that last for longer, or end earlier, than what was told.
 
-use lockstep_core::explain::{Doing, Reason, Refusing};
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::{Ms, Party};
-use lockstep_core::pop::PopFact;
+use lockstep_analysis::explain::{Doing, Reason, Refusing};
+use lockstep_sim::base::ids::{Ms, Party};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::PopFact;
 
 use super::{at, commands, played, reason_at};
-use lockstep_core::command::Command;
 
 #[test]
 fn of_a_lease_and_a_membership_the_one_that_lasts_longer_is_told() {

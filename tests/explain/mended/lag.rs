@@ -1,9 +1,10 @@
 //! A group that does not keep up: its lag is found with the rates, and what makes it keep up.
 
-use lockstep_core::explain::diagnose::Problem;
-use lockstep_core::explain::{Effect, Reason};
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::Ms;
+use lockstep_analysis::counterfactual::Effect;
+use lockstep_analysis::diagnose::Problem;
+use lockstep_analysis::explain::Reason;
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::fact::Fact;
 
 use super::{at, find, findings, offered, played, with};
 
@@ -22,7 +23,7 @@ fn is_lag(problem: &Problem) -> bool {
 }
 
 /// Messages that are stored and were never begun.
-fn waiting(session: &lockstep_core::session::Session) -> usize {
+fn waiting(session: &lockstep_sim::session::Session) -> usize {
     let of = |is_it: fn(&Fact) -> bool| session.facts().iter().filter(|r| is_it(&r.fact)).count();
     of(|f| matches!(f, Fact::MessageStored { .. }))
         - of(|f| matches!(f, Fact::HandlingStarted { .. }))
@@ -72,7 +73,7 @@ fn behind_many_others_their_number_is_told_and_nothing_that_hardly_helps() {
         let present_ms = told.0.world().now_ms();
         for one in offered(&told) {
             let Effect::Handled { .. } = one.effect else { continue };
-            let attempt = lockstep_core::explain::attempt(&told.0, &one);
+            let attempt = lockstep_analysis::counterfactual::attempt(&told.0, &one);
             let (Some(with_ms), Some(without_ms)) = (attempt.with_ms, attempt.without_ms) else {
                 continue;
             };
@@ -103,6 +104,8 @@ fn a_lag_of_a_standstill_is_the_standstills_and_no_group_that_falls_behind() {
     // Who is too slow without it as well is told so too; and one key is spread over no more queues.
     let slow = STANDS.replace("900ms", "3s");
     let found = find(&slow, |f| is_lag(&f.problem));
-    let more = |change: &lockstep_core::explain::Change| format!("{change:?}").contains("c-new-1");
+    let more = |change: &lockstep_analysis::counterfactual::Change| {
+        format!("{change:?}").contains("c-new-1")
+    };
     assert!(!found.repair.iter().any(more), "{found:?}");
 }

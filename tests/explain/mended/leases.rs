@@ -1,6 +1,6 @@
 //! What is told of a lock whose lease is over.
 
-use lockstep_core::explain::{Headline, LockState, ValueName};
+use lockstep_analysis::explain::{Headline, LockState, ValueName};
 
 use super::at;
 

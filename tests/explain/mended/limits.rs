@@ -2,7 +2,7 @@
 
 use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
-use lockstep_core::explain::diagnose::Problem;
+use lockstep_analysis::diagnose::Problem;
 
 use super::{find, findings, handled_at, played, with};
 

@@ -1,12 +1,14 @@
 //! What is offered in the middle of an instant: it is tried where the line that is written for it stands,
 //! and the run beside it, the run of the text and what was told are one.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::{named, offers, why, with_change, Change, Ledger, Run};
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::Ms;
-use lockstep_core::scenario::{load, Program};
-use lockstep_core::session::Session;
+use lockstep_analysis::counterfactual::{offers, with_change, Change};
+use lockstep_analysis::explain::{named, why, Run};
+use lockstep_analysis::index::Ledger;
+use lockstep_scenario::{load, Program};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::session::Session;
 
 use super::{fifo, handled_at};
 

@@ -1,10 +1,11 @@
 //! A log that lost its end and grew again below an offset, and what retention took from before a group.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::diagnose::{Finding, Problem};
-use lockstep_core::explain::{PassedBy, Reason, Rule};
-use lockstep_core::fact::Fact;
-use lockstep_core::guarantee::{Guarantee, Missing};
+use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::explain::{PassedBy, Reason, Rule};
+use lockstep_analysis::guarantee::Missing;
+use lockstep_sim::monitor::guarantee::Guarantee;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
 
 use super::{
     at, commands, find, findings, handled_at, has_cause, left_out, offered, played, reason_at, with,

@@ -1,9 +1,9 @@
 //! Packets that were lost: whoever waits for an answer that will not come.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::{Headline, LockState, Reason, Rule};
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::Ms;
+use lockstep_analysis::explain::{Headline, LockState, Reason, Rule};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
 
 use super::{at, commands, has_cause, offered, reason_at};
 
@@ -137,5 +137,5 @@ run until 90s
     let names: Vec<&str> = Rule::HandOver.source().split('.').collect();
     assert!(!names.is_empty());
     let one = at(&modern, 15_000, "A10").1;
-    assert!(one.constants.iter().all(|c| c.amount != lockstep_core::explain::Amount::Ms(-1)));
+    assert!(one.constants.iter().all(|c| c.amount != lockstep_analysis::explain::Amount::Ms(-1)));
 }

@@ -41,12 +41,13 @@ mod transactions;
 mod waited;
 mod words;
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::diagnose::Finding;
-use lockstep_core::explain::{offers_at, Change, Counterfactual, Explanation};
-use lockstep_core::ids::Ms;
-use lockstep_core::scenario::{load, play};
-use lockstep_core::session::Session;
+use lockstep_analysis::counterfactual::{offers_at, Change, Counterfactual};
+use lockstep_analysis::diagnose::Finding;
+use lockstep_analysis::explain::Explanation;
+use lockstep_scenario::{load, play};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::session::Session;
 
 use super::changes::changed;
 use super::truths::{at, at_in, commands, findings, has_cause, reason_at};
@@ -96,7 +97,7 @@ fn find(text: &str, is_it: impl Fn(&Finding) -> bool) -> Finding {
 
 /// When a message of a label was first handled by a session.
 fn handled_at(session: &Session, label: &str) -> Option<Ms> {
-    use lockstep_core::fact::Fact;
+    use lockstep_sim::protocol::fact::Fact;
     let of = |msg| session.world().shared.label(msg).to_string();
     let all = session.facts().iter();
     let mut calls =

@@ -1,12 +1,13 @@
 //! Repairs of an order, judged by the order that they leave.
 
-use lockstep_core::check::Broken;
-use lockstep_core::explain::diagnose::{diagnose, Finding, Problem};
-use lockstep_core::explain::{with_change, Ledger};
-use lockstep_core::guarantee::Guarantee;
-use lockstep_core::ids::{MessageGroupId, Ms, MsgId};
-use lockstep_core::scenario::{play, Program};
-use lockstep_core::session::Session;
+use lockstep_analysis::counterfactual::with_change;
+use lockstep_analysis::diagnose::{diagnose, Finding, Problem};
+use lockstep_analysis::index::Ledger;
+use lockstep_scenario::{play, Program};
+use lockstep_sim::base::ids::{MessageGroupId, Ms, MsgId};
+use lockstep_sim::monitor::guarantee::Guarantee;
+use lockstep_sim::monitor::invariants::Broken;
+use lockstep_sim::session::Session;
 
 use super::super::on_all;
 use super::{find, findings, with};

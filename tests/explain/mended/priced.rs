@@ -1,6 +1,6 @@
 //! Offers that break something else: speed is not bought with two owners of a queue, and a stop waits long enough.
 
-use lockstep_core::explain::diagnose::Problem;
+use lockstep_analysis::diagnose::Problem;
 
 use super::{at, find, findings, offered, with};
 
@@ -29,7 +29,7 @@ run until 300s
 #[test]
 fn nothing_is_offered_that_breaks_what_the_run_keeps() {
     for text in [JOINS, LEASE] {
-        assert!(with(text, &lockstep_core::explain::Change::Without(Vec::new()))
+        assert!(with(text, &lockstep_analysis::counterfactual::Change::Without(Vec::new()))
             .violations()
             .is_empty());
         for found in findings(text) {

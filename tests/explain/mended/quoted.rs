@@ -1,13 +1,13 @@
 //! What is offered in place of a line names the line as the text has it, stands for the whole of it, and does
 //! what it says when somebody puts it there.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::Change;
-use lockstep_core::ids::Ms;
-use lockstep_core::scenario::{load, Program};
-use lockstep_core::session::Session;
+use lockstep_analysis::counterfactual::Change;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_scenario::{load, Program};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::session::Session;
 
 use super::super::changes::applied;
 use super::super::folder::files;

@@ -1,7 +1,8 @@
 //! Receives and what blocks them: 5.0.0, attempts of applications that call by hand.
 
-use lockstep_core::explain::diagnose::{Held, Problem};
-use lockstep_core::explain::{Amount, Change, Longer, Reason, ValueName};
+use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::diagnose::{Held, Problem};
+use lockstep_analysis::explain::{Amount, Longer, Reason, ValueName};
 
 use super::{at, find, handled_at, played, reason_at, with};
 

@@ -1,11 +1,12 @@
 //! Requests that are refused for what lasts, acknowledgements that changed nothing, and what the next read
 //! passes over.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::{Change, Reason, Refusing, Rule};
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::Ms;
-use lockstep_core::pop::PopFact;
+use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::explain::{Reason, Refusing, Rule};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::PopFact;
 
 use super::{at, commands, has_cause, now, offered, reason_at};
 

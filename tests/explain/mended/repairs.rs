@@ -2,11 +2,11 @@
 
 use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
-use lockstep_core::command::{Command, Refusal};
-use lockstep_core::explain::diagnose::Problem;
-use lockstep_core::explain::Change;
-use lockstep_core::fact::Fact;
-use lockstep_core::scenario::{load, play, Evidence, State};
+use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::diagnose::Problem;
+use lockstep_scenario::{load, play, Evidence, State};
+use lockstep_sim::protocol::command::{Command, Refusal};
+use lockstep_sim::protocol::fact::Fact;
 
 use super::super::offered::POISON;
 use super::{at, fifo, find, findings, left_out, offered, on_all, played};
@@ -43,9 +43,9 @@ fn only_the_cut_that_a_send_failed_in_is_left_out() {
 fn no_repair_leaves_a_start_without_its_stop() {
     let all = on_all(|name, program| {
         let session = play(program);
-        let ledger = lockstep_core::explain::Ledger::of(session.facts());
-        let refused = |facts: &[lockstep_core::fact::FactRecord],
-                       world: &lockstep_core::world::World| {
+        let ledger = lockstep_analysis::index::Ledger::of(session.facts());
+        let refused = |facts: &[lockstep_sim::protocol::fact::FactRecord],
+                       world: &lockstep_sim::world::World| {
             let all = facts.iter().filter(|r| match r.fact {
                 Fact::CommandRefused { index } => {
                     matches!(world.refusal(index), Some(Refusal::WrongState { .. }))
@@ -55,7 +55,7 @@ fn no_repair_leaves_a_start_without_its_stop() {
             all.count()
         };
         let before = refused(session.facts(), session.world());
-        let found = lockstep_core::explain::diagnose::diagnose(&session, &ledger, program.until_ms);
+        let found = lockstep_analysis::diagnose::diagnose(&session, &ledger, program.until_ms);
         let (mut seen, mut faults) = (0, Vec::new());
         for change in found.iter().flat_map(|f| &f.repair) {
             if let Change::Without(_) = change {
@@ -120,7 +120,8 @@ fn a_line_that_is_pasted_does_at_a_full_instant_what_was_offered() {
         let (session, one) = at(POISON, at_ms, "A3");
         let mut world = session.world().clone();
         world.wait_until(at_ms);
-        let offers = lockstep_core::explain::offers_at(&session, &world, &one.counterfactuals);
+        let offers =
+            lockstep_analysis::counterfactual::offers_at(&session, &world, &one.counterfactuals);
         let mut seen = 0;
         let soon = |ms: Option<i64>| ms.is_some_and(|ms| ms < 19_000);
         let given = offers.iter().filter(|(one, at)| one.change.is_now() && soon(at.with_ms));
@@ -175,7 +176,7 @@ run      until 60s
     let program = load(&healed).unwrap_or_else(|found| panic!("{healed}{}", found[0]));
     let run = play(&program);
     let evidence = Evidence::of(&run, program.until_ms, true);
-    let verdicts = lockstep_core::scenario::check(&program, &evidence);
+    let verdicts = lockstep_scenario::check(&program, &evidence);
     assert!(verdicts.iter().all(|v| v.finding.state == State::Holds));
     assert!(!fifo(text).is_empty());
 }

@@ -1,6 +1,6 @@
 //! What a reset is going to pass over does not wait.
 
-use lockstep_core::explain::{PassedBy, Reason};
+use lockstep_analysis::explain::{PassedBy, Reason};
 
 use super::reason_at;
 

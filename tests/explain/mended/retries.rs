@@ -1,10 +1,10 @@
 //! Copies in the retry topic of POP: when they are tried again.
 
-use lockstep_core::explain::Reason;
-use lockstep_core::fact::Fact;
-use lockstep_core::pop::PopFact;
+use lockstep_analysis::explain::Reason;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::Locale;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::PopFact;
 
 use super::{at, played, reason_at};
 

@@ -1,9 +1,10 @@
 //! A consumer that stood still and comes back: what it does anew, what it writes over, and whose queue it works on.
 
-use lockstep_core::explain::diagnose::Problem;
-use lockstep_core::explain::violation::story;
-use lockstep_core::explain::Ledger;
-use lockstep_core::guarantee::{verdicts, Guarantee};
+use lockstep_analysis::diagnose::Problem;
+use lockstep_analysis::guarantee::verdicts;
+use lockstep_analysis::index::Ledger;
+use lockstep_analysis::violation::story;
+use lockstep_sim::monitor::guarantee::Guarantee;
 
 use super::{find, findings, played, with};
 
@@ -54,7 +55,7 @@ fn what_is_handled_once_more_after_a_standstill_is_found_with_the_offset_that_we
     let [repair] = &found.repair[..] else { panic!("{found:?}") };
     let after = with(TWICE, repair);
     let ledger = Ledger::of(after.facts());
-    assert_eq!(lockstep_core::explain::diagnose::diagnose(&after, &ledger, 300_000), []);
+    assert_eq!(lockstep_analysis::diagnose::diagnose(&after, &ledger, 300_000), []);
     // Who is back before anybody took its queue does nothing twice.
     let short = TWICE.replace("at 190s", "at 15s");
     assert!(!findings(&short).iter().any(|f| matches!(f.problem, Problem::Returned { .. })));

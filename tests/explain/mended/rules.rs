@@ -1,6 +1,6 @@
 //! The rule behind a reason is that of the class which decides it.
 
-use lockstep_core::explain::{Reason, Rule};
+use lockstep_analysis::explain::{Reason, Rule};
 
 use super::{at, fifo};
 

@@ -1,9 +1,11 @@
 //! Topic types, keys and rollbacks: what repairs them, and what does not.
 
-use lockstep_core::command::{Command, GroupSetting, TopicType};
-use lockstep_core::explain::diagnose::{Finding, Problem};
-use lockstep_core::explain::{Change, Counterfactual};
-use lockstep_core::fact::{Fact, Outcome};
+use lockstep_analysis::counterfactual::{Change, Counterfactual};
+use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::protocol::command::{Command, GroupSetting};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::rules::message_type::TopicType;
 
 use super::{at, commands, find, findings, handled_at, left_out, now, offered, played, with};
 

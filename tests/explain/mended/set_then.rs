@@ -1,10 +1,11 @@
 //! What happened is judged by the settings of its instant: a repair that was made later hides no cause, and
 //! makes no other one of it.
 
-use lockstep_core::explain::diagnose::{Finding, Problem};
-use lockstep_core::explain::violation::Guilt;
-use lockstep_core::explain::{PassedBy, Reason};
-use lockstep_core::guarantee::{verdicts, Guarantee, Missing, Promise};
+use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_analysis::explain::{PassedBy, Reason};
+use lockstep_analysis::guarantee::{verdicts, Missing, Promise};
+use lockstep_analysis::violation::Guilt;
+use lockstep_sim::monitor::guarantee::Guarantee;
 
 use super::{commands, find, findings, played, reason_at, with};
 use crate::mended::at;
@@ -60,8 +61,8 @@ fn subscriptions_that_differed_are_found_when_they_do_not_any_more() {
     assert_eq!(reason_at(&text, 90_000, "A1"), Reason::Passed { by: PassedBy::Filter });
     // Its tag was left out by c2, which had `shipped` then.
     let told = commands(&at(&text, 90_000, "A1"));
-    let subscribes = |c: &&lockstep_core::command::Command| {
-        matches!(c, lockstep_core::command::Command::Subscribe { .. })
+    let subscribes = |c: &&lockstep_sim::protocol::command::Command| {
+        matches!(c, lockstep_sim::protocol::command::Command::Subscribe { .. })
     };
     let subscribed: Vec<_> = told.iter().filter(subscribes).collect();
     assert!(format!("{subscribed:?}").contains("shipped"), "{told:?}");
@@ -142,8 +143,8 @@ run until 90s
         );
         let [repair] = &found.repair[..] else { panic!("{found:?}") };
         let after = with(&text, repair);
-        let ledger = lockstep_core::explain::Ledger::of(after.facts());
-        let left = lockstep_core::explain::diagnose::diagnose(&after, &ledger, 90_000);
+        let ledger = lockstep_analysis::index::Ledger::of(after.facts());
+        let left = lockstep_analysis::diagnose::diagnose(&after, &ledger, 90_000);
         assert_eq!(left, [], "{text}");
     }
     // A listener that says COMMIT needs no autocommit.

@@ -1,6 +1,6 @@
 //! SimpleConsumers are told as what they are: an application that receives, handles and acknowledges.
 
-use lockstep_core::explain::{Amount, Reason, Rule, ValueName};
+use lockstep_analysis::explain::{Amount, Reason, Rule, ValueName};
 
 use super::{at, reason_at};
 

@@ -1,10 +1,10 @@
 //! gRPC consumers that stand still, are cut off, or stop: what they were delivered, what brings them back,
 //! and what their own cards say.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::{Longer, Reason, Rule};
-use lockstep_core::fact::{Fact, StopKind};
-use lockstep_core::session::Session;
+use lockstep_analysis::explain::{Longer, Reason, Rule};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::{Fact, StopKind};
+use lockstep_sim::session::Session;
 
 use super::{at, now, offered, reason_at};
 
@@ -24,7 +24,7 @@ fn cut() -> String {
     HANGS.replace("c1 hangs", "cut c1 from proxy").replace("c1 resumes", "heal c1 and proxy")
 }
 
-fn client(session: &Session, name: &str) -> lockstep_core::ids::ClientId {
+fn client(session: &Session, name: &str) -> lockstep_sim::base::ids::ClientId {
     session.world().shared.names.client(name).unwrap()
 }
 
@@ -110,8 +110,8 @@ run until 90s
 ";
     let headline = |name| at(text, 20_000, name).1.headline;
     let cards = [headline("c1"), headline("c2")];
-    let idle = |h: &&lockstep_core::explain::Headline| {
-        use lockstep_core::explain::{Headline, WorkState};
+    let idle = |h: &&lockstep_analysis::explain::Headline| {
+        use lockstep_analysis::explain::{Headline, WorkState};
         matches!(h, Headline::Consumer { state: WorkState::Idle, .. })
     };
     assert_eq!(cards.iter().filter(idle).count(), 1, "{cards:?}");

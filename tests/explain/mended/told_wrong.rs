@@ -1,10 +1,13 @@
 //! Sentences that named the wrong one: who went last, what passed a message over, who has the thread.
 
-use lockstep_core::command::Command;
-use lockstep_core::explain::diagnose::{Held, Problem};
-use lockstep_core::explain::{named, Change, Ledger, PassedBy, Reason, Run, Unnamed, WorkState};
-use lockstep_core::explain::{Headline, Rule};
-use lockstep_core::fact::{Fact, StopKind};
+use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::diagnose::{Held, Problem};
+use lockstep_analysis::explain::{
+    named, Headline, PassedBy, Reason, Rule, Run, Unnamed, WorkState,
+};
+use lockstep_analysis::index::Ledger;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::{Fact, StopKind};
 
 use super::in_vain::SHORT;
 use super::{at, commands, find, findings, has_cause, offered, played, reason_at, with};
@@ -190,7 +193,7 @@ at 2s A1 takes 300s once
 at 3s p1 sends A1 A2
 run until 200s
 ";
-    let runs = |wanted: bool| move |f: &lockstep_core::explain::diagnose::Finding| matches!(f.problem, Problem::Slow { runs, .. } if runs == wanted);
+    let runs = |wanted: bool| move |f: &lockstep_analysis::diagnose::Finding| matches!(f.problem, Problem::Slow { runs, .. } if runs == wanted);
     find(text, runs(true));
     find(&text.replace("until 200s", "until 400s"), runs(false));
 }

@@ -1,9 +1,10 @@
 //! Decisions about transactions that were taken and came to nothing.
 
-use lockstep_core::explain::diagnose::Problem;
-use lockstep_core::explain::{Change, Reason, Undone};
-use lockstep_core::fact::Fact;
-use lockstep_core::pop::PopFact;
+use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::diagnose::Problem;
+use lockstep_analysis::explain::{Reason, Undone};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::PopFact;
 
 use super::{at, commands, find, handled_at, has_cause, left_out, played, with};
 
@@ -41,7 +42,7 @@ fn a_decision_that_was_lost_is_told_with_what_lost_it() {
         for at_ms in [100_000, 700_000] {
             let one = at(&text, at_ms, "A1");
             assert!(has_cause(&one, |f| matches!(f, Fact::PacketLost { .. })), "{text}");
-            let cuts = |c: &lockstep_core::command::Command| matches!(c, lockstep_core::command::Command::Cut { a, .. } if a != "c1");
+            let cuts = |c: &lockstep_sim::protocol::command::Command| matches!(c, lockstep_sim::protocol::command::Command::Cut { a, .. } if a != "c1");
             assert!(commands(&one).iter().any(cuts), "{text}{:?}", commands(&one));
         }
     }

@@ -1,7 +1,7 @@
 //! How long somebody waited for something, and whether that was what the wait was for.
 
-use lockstep_core::explain::diagnose::{Finding, Problem};
-use lockstep_core::ids::Ms;
+use lockstep_analysis::diagnose::{Finding, Problem};
+use lockstep_sim::base::ids::Ms;
 
 use super::{find, findings, handled_at, left_out, played, with};
 

@@ -2,10 +2,10 @@
 
 use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
-use lockstep_core::command::Refusal;
-use lockstep_core::fact::Fact;
-use lockstep_core::scenario::say;
-use lockstep_core::session::Session;
+use lockstep_scenario::say;
+use lockstep_sim::protocol::command::Refusal;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::session::Session;
 
 use super::played;
 
@@ -41,7 +41,7 @@ at 59.95s disk 92% full
 run until 80s
 ",
     );
-    use lockstep_core::pop::PopFact;
+    use lockstep_sim::protocol::pop::PopFact;
     let [english, chinese] = said(&session, |f| matches!(f, Fact::Pop(PopFact::ActFailed { .. })));
     assert!(english.contains("fails to move A1 to the dead letters"), "{english}");
     assert!(chinese.contains("未能把 A1 转入死信"), "{chinese}");
@@ -66,7 +66,7 @@ run until 20s
     let (at_ms, start) = session
         .journal()
         .iter()
-        .find(|(_, c)| matches!(c, lockstep_core::command::Command::StartConsumer { .. }))
+        .find(|(_, c)| matches!(c, lockstep_sim::protocol::command::Command::StartConsumer { .. }))
         .unwrap();
     assert_eq!(say(*at_ms, start), "at 0 consumer c1 in billing 1 thread");
 }

@@ -1,12 +1,14 @@
 //! gRPC consumers at run time.
 
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::model::{Blocking, Model, Version};
+use lockstep_sim::protocol::command::{Attempts, Command, MessageSpec, Selector, SendMode};
+use lockstep_sim::protocol::fact::{Fact, RequestKind, StopKind};
+use lockstep_sim::protocol::pop::{Backoff, GrpcKind, PopCommand, PopFact, PopSetting, SimpleMode};
+use lockstep_sim::protocol::pop_packet::GrpcCode;
+
 use crate::stage::{command, group, handle, Stage, GROUP, TOPIC};
-use lockstep_core::command::{Attempts, Command, MessageSpec, Selector, SendMode};
-use lockstep_core::fact::{Fact, Outcome, RequestKind, StopKind};
-use lockstep_core::grpc::GrpcCode;
-use lockstep_core::ids::Ms;
-use lockstep_core::model::{Blocking, Model, Version};
-use lockstep_core::pop::{Backoff, GrpcKind, PopCommand, PopFact, PopSetting, SimpleMode};
 
 fn start(at_ms: Ms, name: &str, kind: GrpcKind) -> (Ms, Command) {
     let (name, group) = (name.to_owned(), GROUP.to_owned());
@@ -126,7 +128,7 @@ fn a_dead_letter_that_cannot_be_forwarded_is_tried_each_second() {
 #[test]
 fn renewals_grow_while_a_listener_works() {
     let mut more = Stage::messages(10_000, 0, &[("a", 1)]);
-    let slow = lockstep_core::command::HandlerRule {
+    let slow = lockstep_sim::protocol::command::HandlerRule {
         group: None,
         client: None,
         label: None,
@@ -154,7 +156,7 @@ fn renewals_grow_while_a_listener_works() {
 #[test]
 fn a_crashed_push_consumer_blocks_its_queue_for_two_minutes() {
     let mut more = Stage::messages(0, 0, &[("a", 1)]);
-    let slow = lockstep_core::command::HandlerRule {
+    let slow = lockstep_sim::protocol::command::HandlerRule {
         group: None,
         client: Some("c1".into()),
         label: None,
@@ -206,7 +208,7 @@ fn a_simple_consumer_gets_the_same_offsets_again_and_a_late_handle_is_refused() 
     more.push(start(500, "s", GrpcKind::Simple(SimpleMode::Scripted)));
     more.push(receive(1_000, 2, 10_000));
     let ack = |at_ms| {
-        let message = Some(lockstep_core::command::MessageSpec::new("a", 1).label);
+        let message = Some(lockstep_sim::protocol::command::MessageSpec::new("a", 1).label);
         scripted(at_ms, PopCommand::Ack { consumer: "s".into(), message })
     };
     more.push(ack(11_000));

@@ -1,12 +1,12 @@
 //! Ordered POP: visit order, block, counts, offsets.
 
-use crate::stage::{command, group, Stage};
-use lockstep_core::broker::pop::AttemptId;
-use lockstep_core::ids::GroupId;
-use lockstep_core::model::{Blocking, Model, Version};
-use lockstep_core::pop::{AckResult, PopCommand, PopFact, PopSetting};
+use lockstep_sim::base::ids::{AttemptId, GroupId};
+use lockstep_sim::model::{Blocking, Model, Version};
+use lockstep_sim::protocol::pop::{AckResult, PopCommand, PopFact, PopSetting};
 
-fn two_queues() -> Vec<(i64, lockstep_core::command::Command)> {
+use crate::stage::{command, group, Stage};
+
+fn two_queues() -> Vec<(i64, lockstep_sim::protocol::command::Command)> {
     let mut more = Stage::messages(0, 0, &[("a", 1), ("a", 2)]);
     more.extend(Stage::messages(0, 1, &[("b", 1), ("b", 2), ("b", 3)]));
     more
@@ -133,19 +133,19 @@ fn illegal_acknowledgements_are_told_apart() {
     stage.pop_at(20, |p| p.max = 2);
     stage.until(20);
     let popped = stage.handle(0, 0);
-    let at = |offset| lockstep_core::grpc::Handle { offset, ..popped };
+    let at = |offset| lockstep_sim::protocol::pop_packet::Handle { offset, ..popped };
     stage.settle_at(30, at(15), None);
     stage.settle_at(31, at(21), None);
     stage.settle_at(32, at(0), None);
     stage.settle_at(33, at(0), None);
-    let queue = lockstep_core::ids::MessageQueue { id: 1, ..popped.queue };
-    stage.settle_at(34, lockstep_core::grpc::Handle { queue, ..popped }, None);
+    let queue = lockstep_sim::base::ids::MessageQueue { id: 1, ..popped.queue };
+    stage.settle_at(34, lockstep_sim::protocol::pop_packet::Handle { queue, ..popped }, None);
     stage.until(40);
     let results: Vec<AckResult> = stage
         .facts
         .iter()
         .filter_map(|(_, fact)| match fact {
-            lockstep_core::fact::Fact::Pop(PopFact::Acked { result, .. }) => Some(*result),
+            lockstep_sim::protocol::fact::Fact::Pop(PopFact::Acked { result, .. }) => Some(*result),
             _ => None,
         })
         .collect();
@@ -181,8 +181,8 @@ fn without_order_the_next_message_comes_before_the_first_is_done_and_copies_foll
 
 #[test]
 fn records_survive_a_crash_as_they_were_written() {
-    use lockstep_core::command::Command;
-    use lockstep_core::fact::BrokerStop;
+    use lockstep_sim::protocol::command::Command;
+    use lockstep_sim::protocol::fact::BrokerStop;
     let mut more = Stage::messages(0, 0, &[("a", 0), ("a", 1)]);
     more.push((15_000, Command::StopBroker { broker: None, how: BrokerStop::Crash }));
     more.push((16_000, Command::StartBroker { broker: None }));
@@ -205,7 +205,7 @@ fn records_survive_a_crash_as_they_were_written() {
 
 #[test]
 fn commands_of_the_second_stack_are_refused_in_4_x() {
-    let kind = lockstep_core::pop::GrpcKind::Push;
+    let kind = lockstep_sim::protocol::pop::GrpcKind::Push;
     let (name, threads) = ("c".to_owned(), None);
     let start = PopCommand::Start { name, group: "G".into(), kind, threads };
     let mut stage = Stage::new(Model::of(Version(4, 9, 8)), 1, vec![command(5, start)]);
@@ -213,7 +213,7 @@ fn commands_of_the_second_stack_are_refused_in_4_x() {
     let refused = stage.world.refusal(3);
     assert_eq!(
         refused,
-        Some(&lockstep_core::command::Refusal::NotInThisVersion {
+        Some(&lockstep_sim::protocol::command::Refusal::NotInThisVersion {
             what: "consumers by gRPC",
             since: Some(Version(5, 0, 0)),
         })
@@ -222,10 +222,10 @@ fn commands_of_the_second_stack_are_refused_in_4_x() {
 
 /// A classic orderly consumer on one queue with messages of two groups; a1 fails twice.
 fn classic(blocking: Blocking) -> Stage {
-    use lockstep_core::command::{Attempts, Command};
+    use lockstep_sim::protocol::command::{Attempts, Command};
     let model = Model { blocking, ..Model::of(Version(5, 3, 3)) };
     let mut more = Stage::messages(0, 0, &[("a", 1), ("d", 1), ("a", 2), ("d", 2)]);
-    let later = lockstep_core::fact::Outcome::Later;
+    let later = lockstep_sim::base::listener::Outcome::Later;
     more.push(crate::stage::handle("a", 1, Attempts::First(2), later));
     let (name, threads) = ("c1".to_owned(), None);
     more.push((1_000, Command::StartConsumer { name, group: "G".into(), threads }));

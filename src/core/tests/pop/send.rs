@@ -1,11 +1,13 @@
 //! The 5.x send path.
 
+use lockstep_sim::protocol::command::{Command, MessageSpec, Selector, SendMode};
+use lockstep_sim::protocol::fact::{Fact, RequestKind, SendFailure, TypeCheck};
+use lockstep_sim::protocol::pop::{PopCommand, PopFact, ProducerSetting};
+use lockstep_sim::protocol::pop_packet::GrpcCode;
+use lockstep_sim::rules::message_type::TopicType;
+use lockstep_sim::rules::routing::Sdk;
+
 use crate::stage::{command, Stage, TOPIC};
-use lockstep_core::command::{Command, MessageSpec, Selector, SendMode, TopicType};
-use lockstep_core::fact::{Fact, RequestKind, SendFailure, TypeCheck};
-use lockstep_core::grpc::GrpcCode;
-use lockstep_core::pop::{PopCommand, PopFact, ProducerSetting};
-use lockstep_core::routing::Sdk;
 
 fn producer() -> (i64, Command) {
     let create = Command::CreateProducer {

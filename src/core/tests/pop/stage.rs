@@ -2,18 +2,20 @@
 
 use std::rc::Rc;
 
-use lockstep_core::broker::pop::AttemptId;
-use lockstep_core::command::{
-    Attempts, Command, GroupSetting, HandlerRule, ListenerKind, MessageSpec, Selector, SendMode,
-    Subscription, TopicType,
+use lockstep_sim::base::ids::{
+    AttemptId, BrokerId, GroupId, MessageQueue, Ms, Party, ProxyId, TopicId,
 };
-use lockstep_core::event::{Event, Packet, Rpc};
-use lockstep_core::fact::{Fact, Outcome};
-use lockstep_core::grpc::{Handle, InitMode, PopPacket, PopRequest};
-use lockstep_core::ids::{BrokerId, GroupId, MessageQueue, Ms, Party, ProxyId, TopicId};
-use lockstep_core::model::{Model, Version};
-use lockstep_core::pop::{PopCommand, PopFact, PopSetting};
-use lockstep_core::world::World;
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::model::{Model, Version};
+use lockstep_sim::protocol::command::{
+    Attempts, Command, GroupSetting, HandlerRule, MessageSpec, Selector, SendMode, Subscription,
+};
+use lockstep_sim::protocol::event::{Event, Packet, Rpc};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::{PopCommand, PopFact, PopSetting};
+use lockstep_sim::protocol::pop_packet::{Handle, InitMode, PopPacket, PopRequest};
+use lockstep_sim::rules::message_type::TopicType;
+use lockstep_sim::world::World;
 
 /// Name of the topic.
 pub const TOPIC: &str = "T";

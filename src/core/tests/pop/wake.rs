@@ -1,9 +1,10 @@
 //! Long polling: who is woken, by what, when.
 
+use lockstep_sim::base::ids::GroupId;
+use lockstep_sim::model::{Model, Version};
+use lockstep_sim::protocol::pop::{PopFact, Wake};
+
 use crate::stage::Stage;
-use lockstep_core::ids::GroupId;
-use lockstep_core::model::{Model, Version};
-use lockstep_core::pop::{PopFact, Wake};
 
 fn woken(stage: &Stage, wanted: Wake) -> Vec<i64> {
     stage.when(|f| matches!(f, PopFact::PollWoken { why, .. } if *why == wanted))

@@ -1,10 +1,12 @@
 //! Several brokers, their routes, and who sees what when.
 
+use lockstep_sim::base::ids::{BrokerId, Ms, Party, ProducerId};
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::model::Version;
+use lockstep_sim::protocol::command::{Command, Selector, SendMode};
+use lockstep_sim::protocol::fact::{BrokerStop, Fact, RouteLoss, SendFailure};
+
 use crate::play::Play;
-use lockstep_core::command::{Command, ListenerKind, Selector, SendMode};
-use lockstep_core::fact::{BrokerStop, Fact, RouteLoss, SendFailure};
-use lockstep_core::ids::{BrokerId, Ms, Party, ProducerId};
-use lockstep_core::model::Version;
 
 const NEW: Version = Version(5, 3, 3);
 

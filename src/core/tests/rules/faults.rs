@@ -1,12 +1,14 @@
 //! Lost packets, duplicates, clocks.
 
-use crate::play::Play;
-use lockstep_core::command::{
-    Attempts, Command, GroupSetting, HandlerRule, ListenerKind, MessageSpec, Selector, SendMode,
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::model::Version;
+use lockstep_sim::protocol::command::{
+    Attempts, Command, GroupSetting, HandlerRule, MessageSpec, Selector, SendMode,
 };
-use lockstep_core::event::PacketKind;
-use lockstep_core::fact::{Fact, LockMissing, Outcome, RequestKind};
-use lockstep_core::model::Version;
+use lockstep_sim::protocol::event::PacketKind;
+use lockstep_sim::protocol::fact::{Fact, LockMissing, RequestKind};
+
+use crate::play::Play;
 
 const NEW: Version = Version(5, 3, 3);
 

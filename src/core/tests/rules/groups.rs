@@ -1,13 +1,15 @@
 //! Subscriptions, tags, keys, several groups, listeners that take too long.
 
-use crate::play::{subscription, Play};
-use lockstep_core::command::{
-    Attempts, Command, GroupSetting, HandlerRule, ListenerKind, MessageSpec, Selector, SendMode,
-    TopicType,
+use lockstep_sim::base::ids::GroupId;
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::model::Version;
+use lockstep_sim::protocol::command::{
+    Attempts, Command, GroupSetting, HandlerRule, MessageSpec, Selector, SendMode,
 };
-use lockstep_core::fact::{Fact, FilterSide, Outcome, PullRefusal};
-use lockstep_core::ids::GroupId;
-use lockstep_core::model::Version;
+use lockstep_sim::protocol::fact::{Fact, FilterSide, PullRefusal};
+use lockstep_sim::rules::message_type::TopicType;
+
+use crate::play::{subscription, Play};
 
 const NEW: Version = Version(5, 3, 3);
 

@@ -1,8 +1,10 @@
 //! Where a new group begins.
 
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::model::Version;
+use lockstep_sim::protocol::command::{FromWhere, GroupSetting, Selector, SendMode};
+
 use crate::play::Play;
-use lockstep_core::command::{FromWhere, GroupSetting, ListenerKind, Selector, SendMode};
-use lockstep_core::model::Version;
 
 const NEW: Version = Version(5, 3, 3);
 

@@ -1,11 +1,13 @@
 //! Batches and explicit commits of the orderly client.
 
-use crate::play::Play;
-use lockstep_core::command::{
-    Attempts, Command, GroupSetting, HandlerRule, Label, ListenerKind, Selector, SendMode,
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::model::Version;
+use lockstep_sim::protocol::command::{
+    Attempts, Command, GroupSetting, HandlerRule, Label, Selector, SendMode,
 };
-use lockstep_core::fact::{Fact, Outcome};
-use lockstep_core::model::Version;
+use lockstep_sim::protocol::fact::Fact;
+
+use crate::play::Play;
 
 fn play() -> Play {
     let mut play = Play::new(Version(5, 3, 3), 1, ListenerKind::Orderly);

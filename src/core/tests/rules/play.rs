@@ -1,14 +1,15 @@
 //! A small run for tests: commands by instant, facts with their instants.
 #![allow(dead_code, reason = "each test program uses a part")]
 
-use lockstep_core::command::{
-    Command, GroupSetting, ListenerKind, MessageSpec, ResetTarget, Selector, SendMode,
-    Subscription, TopicType,
+use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms};
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::model::{Model, Version};
+use lockstep_sim::protocol::command::{
+    Command, GroupSetting, MessageSpec, ResetTarget, Selector, SendMode, Subscription,
 };
-use lockstep_core::fact::Fact;
-use lockstep_core::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms};
-use lockstep_core::model::{Model, Version};
-use lockstep_core::world::World;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::rules::message_type::TopicType;
+use lockstep_sim::world::World;
 
 /// A run under construction and its facts.
 pub struct Play {
@@ -163,7 +164,7 @@ impl Play {
     }
 
     /// The refusal of the command at a place of the journal.
-    pub fn refusals(&self) -> Vec<lockstep_core::command::Refusal> {
+    pub fn refusals(&self) -> Vec<lockstep_sim::protocol::command::Refusal> {
         (0..self.journal.len() as u32)
             .filter_map(|index| self.world.refusal(index).cloned())
             .collect()

@@ -1,9 +1,11 @@
 //! Resets of consumer offsets, server side and legacy.
 
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::model::Version;
+use lockstep_sim::protocol::command::{Command, Refusal, ResetTarget, Selector, SendMode};
+use lockstep_sim::protocol::fact::{Fact, ResetHow, StopKind};
+
 use crate::play::Play;
-use lockstep_core::command::{Command, ListenerKind, Refusal, ResetTarget, Selector, SendMode};
-use lockstep_core::fact::{Fact, ResetHow, StopKind};
-use lockstep_core::model::Version;
 
 /// Ten messages before the start of an orderly consumer whose first pull is made at 2 000 (5.2.0+).
 fn play(version: Version) -> Play {
@@ -70,7 +72,7 @@ fn a_broker_that_restarts_forgets_a_pending_reset() {
     let mut play = play(Version(5, 3, 3));
     play.at(5_900, Command::StopConsumer { name: "c".to_owned(), how: StopKind::Clean });
     play.reset(6_000, None, ResetTarget::Time(0));
-    let how = lockstep_core::fact::BrokerStop::Crash;
+    let how = lockstep_sim::protocol::fact::BrokerStop::Crash;
     play.at(9_000, Command::StopBroker { broker: None, how });
     play.at(9_100, Command::StartBroker { broker: None });
     play.until(9_200);

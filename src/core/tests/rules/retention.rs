@@ -1,12 +1,15 @@
 //! What leaves the store.
 
-use crate::play::Play;
-use lockstep_core::broker::GetStatus;
-use lockstep_core::command::{Command, ListenerKind, Selector, SendMode};
-use lockstep_core::fact::{BrokerStop, DeleteReason, Fact, SendFailure};
-use lockstep_core::ids::Ms;
-use lockstep_core::model::Version;
 use std::rc::Rc;
+
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::model::Version;
+use lockstep_sim::nodes::broker::GetStatus;
+use lockstep_sim::protocol::command::{Command, Selector, SendMode};
+use lockstep_sim::protocol::fact::{BrokerStop, DeleteReason, Fact, SendFailure};
+
+use crate::play::Play;
 
 const HOUR_MS: Ms = 3_600_000;
 
@@ -92,7 +95,7 @@ fn an_index_that_is_not_corrected_yet_answers_was_removing() {
     assert_eq!((read.store, read.next_offset), (GetStatus::Found, 10), "skips what is gone");
     Rc::make_mut(&mut world.brokers[0]).store.delete_oldest_segment();
     let broker = Rc::make_mut(&mut world.brokers[0]);
-    broker.store.truncate(lockstep_core::ids::RecordId(10));
+    broker.store.truncate(lockstep_sim::base::ids::RecordId(10));
     let read = world.brokers[0].read(&world.shared, queue, 0, 5, &[]);
     assert_eq!((read.store, read.next_offset), (GetStatus::MessageWasRemoving, 10));
 }

@@ -1,12 +1,14 @@
 //! Transactions: what becomes visible, and when.
 
-use crate::play::Play;
-use lockstep_core::command::{
-    Command, ListenerKind, MessageSpec, Selector, SendMode, TransactionScript,
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::model::Version;
+use lockstep_sim::protocol::command::{
+    Command, MessageSpec, Selector, SendMode, TransactionScript,
 };
-use lockstep_core::fact::{Decision, Fact, StoredKind};
-use lockstep_core::ids::Ms;
-use lockstep_core::model::Version;
+use lockstep_sim::protocol::fact::{Decision, Fact, StoredKind};
+
+use crate::play::Play;
 
 fn play() -> Play {
     let mut play = Play::new(Version(5, 3, 3), 1, ListenerKind::Orderly);

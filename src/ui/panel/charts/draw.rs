@@ -1,14 +1,14 @@
 //! From the projection to drawings: which line matters most, what stands at its end, which words say
 //! the same without the picture.
 
-use lockstep_core::ids::Ms;
-use lockstep_core::view::charts::{Bucket, ChartsView, Quantiles};
+use lockstep_sim::base::ids::Ms;
+use lockstep_view::charts::{Bucket, ChartsView, Quantiles};
 
 use super::rows::{selected_queue, without_progress};
 use super::OVER_TIME;
-use crate::app::frame::Frame;
 use crate::i18n::views::ChartsText;
 use crate::i18n::{left, number};
+use crate::state::frame::Frame;
 use crate::ui::plot::{
     columns, lines, shares, ticks, Column, Columns, Line, Lines, Margins, Rank, Share, Shares,
 };

@@ -3,19 +3,19 @@
 
 use std::rc::Rc;
 
-use lockstep_core::ids::{GroupId, Ms};
-use lockstep_core::view::charts::{Charts, ChartsView};
+use lockstep_sim::base::ids::{GroupId, Ms};
+use lockstep_view::charts::{Charts, ChartsView};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::calm::{use_calm, use_width};
 use super::files::save;
+use super::throttle::{use_calm, use_width};
 use super::views::{card, is_two, table, TableCell};
-use crate::app::frame::Frame;
-use crate::app::msg::Msg;
 use crate::i18n::views::{ChartsText, ViewsText};
 use crate::i18n::{clock, number, Locale};
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
 use crate::ui::plot::{csv, svg_file, Drawn, Margins};
 
 mod draw;

@@ -1,6 +1,6 @@
 //! Which stretch of the run the charts show.
 
-use lockstep_core::ids::Ms;
+use lockstep_sim::base::ids::Ms;
 
 use crate::i18n::views::ChartsText;
 

@@ -1,16 +1,16 @@
 //! The charts as tables.
 
-use lockstep_core::ids::{MessageQueue, Ms};
-use lockstep_core::view::charts::{ChartsView, Quantiles, Spent};
-use lockstep_core::view::Subject;
+use lockstep_sim::base::ids::{MessageQueue, Ms};
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::charts::{ChartsView, Quantiles, Spent};
 use yew::prelude::*;
 
 use super::super::views::TableCell;
 use super::instant;
-use crate::app::frame::Frame;
-use crate::app::msg::Msg;
 use crate::i18n::views::{ChartsText, ViewsText};
 use crate::i18n::{left, number};
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
 
 /// Most rows of a table over time, and most queues side by side; a file has all of it.
 const MAX_ROWS: usize = 30;

@@ -1,13 +1,13 @@
 //! Strips as a drawing.
 
-use lockstep_core::order::Order as _;
-use lockstep_core::view::order::{Cell, GroupStrips, Link, Strip};
-use lockstep_core::view::Subject;
+use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::order::{Cell, GroupStrips, Link, Strip};
 use yew::prelude::*;
 
 use super::{strip_name, strip_note};
-use crate::app::frame::Frame;
 use crate::i18n::views::OrderText;
+use crate::state::frame::Frame;
 use crate::ui::draw::{classes, Draw};
 use crate::ui::stage::layout::Rect;
 use crate::ui::stage::svg::fall;

@@ -2,19 +2,19 @@
 
 use std::rc::Rc;
 
-use lockstep_core::ids::{GroupId, MessageGroupId, TopicId};
-use lockstep_core::view::order::{Cell, GroupStrips, Options, Order, OrderView, Overtaken, Strip};
-use lockstep_core::view::Subject;
+use lockstep_sim::base::ids::{GroupId, MessageGroupId, TopicId};
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::order::{Cell, GroupStrips, Options, Order, OrderView, Overtaken, Strip};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::calm::{use_calm, use_width};
+use super::throttle::{use_calm, use_width};
 use super::views::{is_two, table, TableCell};
-use crate::app::frame::Frame;
-use crate::app::msg::{Msg, Tab};
 use crate::i18n::views::{OrderText, ViewsText};
 use crate::i18n::{clock, number};
+use crate::state::frame::Frame;
+use crate::state::msg::{Msg, Tab};
 use crate::ui::icon::{broken_mark, sized, Icon};
 use crate::ui::stage::svg::subject_of;
 use crate::ui::token::{Hue, Look, Token, TokenState};

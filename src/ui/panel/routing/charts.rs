@@ -1,7 +1,7 @@
 //! Load per queue before and after, what moves by which function, and the trap of the absolute value.
 
-use lockstep_core::view::routing::{trap, Load, TrapCell, MIN_VALUE_TEXT};
-use lockstep_core::view::stage::NO_HUE;
+use lockstep_view::routing::{trap, Load, TrapCell, MIN_VALUE_TEXT};
+use lockstep_view::stage::NO_HUE;
 use yew::prelude::*;
 
 use super::super::views::card;
@@ -136,7 +136,7 @@ fn moving(view: &View<'_>) -> Html {
 /// The trap: `Math.abs` of the smallest int is negative.
 pub fn trap_card(view: &View<'_>) -> Html {
     let texts = view.texts;
-    let is_min = |group: &&String| lockstep_core::routing::java_hash(group) == i32::MIN;
+    let is_min = |group: &&String| lockstep_sim::rules::routing::java_hash(group) == i32::MIN;
     let text = view.looked.list.iter().find(is_min).map_or(MIN_VALUE_TEXT, String::as_str);
     let cells = trap(text, TRAP_QUEUES);
     let row = |name: &'static str, pick: fn(&TrapCell) -> i32| {

@@ -1,7 +1,7 @@
 //! Tables: the listed groups with their values, and every function for one of them.
 
-use lockstep_core::order::Order as _;
-use lockstep_core::view::routing::{Bits, Function, Landing, Number, Row};
+use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_view::routing::{Bits, Function, Landing, Number, Row};
 use yew::prelude::*;
 
 use super::super::views::card;

@@ -3,23 +3,23 @@
 
 use std::rc::Rc;
 
-use lockstep_core::routing::Sdk;
-use lockstep_core::view::routing::{
+use lockstep_sim::rules::routing::Sdk;
+use lockstep_view::routing::{
     hot_load, load, moving, names, rows, Function, Landing, Load, Names, NamesProblem, Row,
     MAX_QUEUES,
 };
-use lockstep_core::view::stage::{hue, Rule, NO_HUE};
+use lockstep_view::stage::{hue, Rule, NO_HUE};
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::calm::use_width;
+use super::throttle::use_width;
 use super::views::is_two;
-use crate::app::frame::Frame;
-use crate::app::msg::Msg;
 use crate::i18n::views::RoutingText;
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
 
-mod bench;
 mod charts;
+mod controls;
 mod links;
 mod list;
 
@@ -84,19 +84,19 @@ fn of_run(frame: &Frame) -> OfRun {
     let core = frame.core.read();
     let names = &core.session.world().shared.names;
     let keyed = (0..).zip(&names.series).filter_map(|(id, series)| {
-        let hue = hue(names, lockstep_core::ids::MessageGroupId(id));
+        let hue = hue(names, lockstep_sim::base::ids::MessageGroupId(id));
         Some((series.key.clone()?, series.name.clone(), hue))
     });
     let mut keys: Vec<(String, String, u8)> = keyed.collect();
     if keys.is_empty() {
         // A run that has not begun knows no group yet: its ports say them.
-        let port = |port: &lockstep_core::view::stage::PortView| {
+        let port = |port: &lockstep_view::stage::PortView| {
             (port.key.to_string(), port.letter.to_string(), port.hue)
         };
         keys = frame.stage.ports.iter().map(port).filter(|(key, ..)| !key.is_empty()).collect();
     }
     let consistent =
-        |port: &lockstep_core::view::stage::PortView| matches!(port.rule, Rule::Consistent { .. });
+        |port: &lockstep_view::stage::PortView| matches!(port.rule, Rule::Consistent { .. });
     OfRun {
         keys,
         queues: frame.stage.topic.as_ref().map_or(4, |topic| topic.write_queues.max(1)),
@@ -204,7 +204,7 @@ pub fn RoutingTab(props: &Props) -> Html {
     let copied = use_state(|| false);
     let view = View { looked: &looked, texts, width, bench };
     html! {<>
-        <div key="head" class="routing-head">{ bench::head(&view, on) }</div>
+        <div key="head" class="routing-head">{ controls::head(&view, on) }</div>
         <div key="grid" class={classes!("view-grid", "is-routing", is_two(width).then_some("is-two"))} ref={node}>
             { if width > 0 { cards(&view, &copied) } else { Html::default() } }
         </div>
@@ -240,7 +240,7 @@ impl View<'_> {
 fn cards(view: &View<'_>, copied: &UseStateHandle<bool>) -> Html {
     html! {<>
         <div key="left" class="view-column">
-            { bench::groups(view, copied) }
+            { controls::groups(view, copied) }
             { list::list_card(view) }
             { list::every(view) }
         </div>

@@ -1,6 +1,6 @@
 //! What stands below the lanes of a desk's stage: the delay shelf and the tray of dead letters.
 
-use lockstep_core::view::stage::StageView;
+use lockstep_view::stage::StageView;
 
 use super::plan::Plan;
 use super::{Rect, GUTTER};

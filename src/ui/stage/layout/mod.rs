@@ -9,8 +9,7 @@ mod strips;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
-use lockstep_core::view::stage::StageView;
-
+use lockstep_view::stage::StageView;
 use lower::Lower;
 use plan::{ports, producers, Plan};
 pub use side::{GrpcCard, OtherGroup, Side, WAITING_PITCH};

@@ -1,7 +1,7 @@
 //! The stage of a phone: lanes below each other, as wide as the screen, and below them what a desk's
 //! stage has beside them and below.
 
-use lockstep_core::view::stage::StageView;
+use lockstep_view::stage::StageView;
 
 use super::{
     choice_h, lane_ys, Density, Layout, Rect, Side, FOLD_H, PHONE, ROUTING_HEAD_H, ROUTING_PITCH,

@@ -1,6 +1,6 @@
 //! The columns of a desk's stage, and what stands in the left ones.
 
-use lockstep_core::view::stage::StageView;
+use lockstep_view::stage::StageView;
 
 use super::{Rect, GUTTER, NARROW_WIDTH, TOP};
 

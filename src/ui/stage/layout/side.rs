@@ -1,7 +1,7 @@
 //! The consumers' column where nobody owns queues: cards of gRPC consumers from the top, and below
 //! them the members of the other consumer groups.
 
-use lockstep_core::view::stage::{ConsumerKind, ConsumerView, StageView};
+use lockstep_view::stage::{ConsumerKind, ConsumerView, StageView};
 
 use super::plan::Plan;
 use super::Rect;

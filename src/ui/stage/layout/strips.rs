@@ -1,6 +1,6 @@
 //! Where strips stand: in one or two columns, with the opened lane between them.
 
-use lockstep_core::view::stage::StageView;
+use lockstep_view::stage::StageView;
 
 use super::{Density, Layout, Rect, Side, BROKER_H, FULL, GUTTER, PHONE_WIDTH};
 

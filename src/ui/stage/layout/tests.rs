@@ -1,9 +1,8 @@
 //! Nothing lies over anything else and nothing leaves the drawing, at any width.
 
-use lockstep_core::scenario;
-use lockstep_core::session::Session;
-use lockstep_core::view::history::History;
-use lockstep_core::view::stage::{project, Options, StageView};
+use lockstep_sim::session::Session;
+use lockstep_view::history::History;
+use lockstep_view::stage::{project, Options, StageView};
 
 use super::*;
 
@@ -56,7 +55,7 @@ run until 20s
 }
 
 fn projected(text: &str, group: usize) -> StageView {
-    let program = scenario::load(text).expect("the text is right");
+    let program = lockstep_scenario::load(text).expect("the text is right");
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
     session.run_until(6_000);
     let history = History::default();

@@ -1,11 +1,10 @@
 //! The numbers behind the strips. They change with every message, and a browser sets a column of lines
 //! in a fraction of the time that as many texts of a drawing take: they are plain text over it.
 
-use lockstep_core::view::stage::{LaneView, StageView};
+use lockstep_view::stage::{LaneView, StageView};
 use yew::prelude::*;
 
 use super::{rows, LAG_END, STORED_END};
-use crate::i18n;
 use crate::ui::stage::layout::{Layout, Rect};
 use crate::ui::stage::svg::num;
 
@@ -52,6 +51,6 @@ struct Props {
 fn Block(Props { line, values, still }: &Props) -> Html {
     let [x, y, w, h, all] = [line.x, line.y, line.w, line.h, line.h * values.len() as f64].map(num);
     let style = format!("left:{x}px;top:{y}px;width:{w}px;height:{all}px;line-height:{h}px");
-    let lines: Vec<String> = values.iter().copied().map(i18n::number).collect();
+    let lines: Vec<String> = values.iter().copied().map(crate::i18n::number).collect();
     html! { <div class={classes!("strip-figures", still.then_some("is-still"))} {style}>{ lines.join("\n") }</div> }
 }

@@ -6,21 +6,20 @@ mod shades;
 
 use std::collections::BTreeSet;
 
-use lockstep_core::ids::{MessageQueue, Ms};
-use lockstep_core::view::history::STEPS;
-use lockstep_core::view::stage::{LaneView, LockView, StageView, STRIP_MS};
-use lockstep_core::view::Subject;
+pub use figures::figures;
+use lockstep_sim::base::ids::{MessageQueue, Ms};
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::history::STEPS;
+use lockstep_view::stage::{LaneView, LockView, StageView, STRIP_MS};
 use yew::prelude::*;
 
 use super::lane::{Columns, Lane};
 use super::layout::{Layout, Rect, StripColumn, FIRST_STRIP_Y, GUTTER};
-use super::room;
 use super::svg::{subject_id, Path};
+use super::text_width;
 use crate::i18n::stage::StageText;
-use crate::i18n::{self, Locale};
+use crate::i18n::Locale;
 use crate::ui::draw::{classes, Draw};
-
-pub use figures::figures;
 
 /// The class of each of the steps of darkness.
 const SHADES: [&str; 6] = ["shade-0", "shade-1", "shade-2", "shade-3", "shade-4", "shade-5"];
@@ -67,7 +66,7 @@ pub fn ground(
         let key = subject_id(Subject::Queue(lane.queue));
         draw.node(html! {
             <Lane {key} lane={lane.clone()} rect={*rect} style={layout.style} columns={Columns::of(lane, &layout.style)}
-                compact={false} selected={true} marked={None::<lockstep_core::ids::MsgId>} locale={text.0} />
+                compact={false} selected={true} marked={None::<lockstep_sim::base::ids::MsgId>} locale={text.0} />
         });
     }
 }
@@ -88,12 +87,13 @@ pub fn timed(draw: &mut Draw, view: &StageView, now_ms: Ms, layout: &Layout, tex
 fn heading(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     let Some(topic) = &view.topic else { return };
     let stored: i64 = view.lanes.iter().map(|lane| lane.max - lane.min).sum();
-    let kind = super::shelf::kind_name(topic.kind);
+    let kind = super::delay_shelf::kind_name(topic.kind);
     let short = format!("{} · {kind} · {}", topic.name, text.queues(topic.write_queues));
-    let whole = format!("{short} · {}", text.messages(&i18n::number(stored)));
+    let whole = format!("{short} · {}", text.messages(&crate::i18n::number(stored)));
     let right = layout.width - GUTTER - if view.other_groups.is_empty() { 0.0 } else { CHOICE_W };
-    let left = GUTTER + room::width(text.broker()) + 8.0;
-    let note = room::fitting(&[&whole, &short, &topic.name], right - left).unwrap_or_default();
+    let left = GUTTER + text_width::width(text.broker()) + 8.0;
+    let note =
+        text_width::fitting(&[&whole, &short, &topic.name], right - left).unwrap_or_default();
     draw.text_with_note(
         "heading",
         "heading",
@@ -102,7 +102,7 @@ fn heading(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) 
         ("heading-note", note.to_owned()),
     );
     let x = right - SCALE_W;
-    if x - room::width(text.waiting_word()) - 28.0 >= left + room::width(note) {
+    if x - text_width::width(text.waiting_word()) - 28.0 >= left + text_width::width(note) {
         draw.node(html! { <Scale key="scale" {x} locale={text.0} /> });
     }
 }

@@ -1,8 +1,8 @@
 //! How many messages waited when, as darkness.
 
-use lockstep_core::ids::Ms;
-use lockstep_core::view::history::Run;
-use lockstep_core::view::stage::{LaneView, STRIP_MS};
+use lockstep_sim::base::ids::Ms;
+use lockstep_view::history::Run;
+use lockstep_view::stage::{LaneView, STRIP_MS};
 use yew::prelude::*;
 
 use super::SHADES;

@@ -1,0 +1,151 @@
+//! Paths and names of release 0.1.0 that have moved or been renamed, kept so that programs written
+//! against it still compile. Workspace code does not use them.
+#![allow(missing_docs, reason = "each item is documented where it is defined")]
+
+pub mod app {
+    #[cfg(target_arch = "wasm32")]
+    pub use crate::platform::animation_frame::{in_frame, Frames};
+    #[cfg(target_arch = "wasm32")]
+    pub use crate::platform::clipboard::copy;
+
+    pub mod asked {
+        pub use crate::state::lesson::question::{about, decided_ms, tells, told_by, Tells};
+    }
+
+    pub mod clock {
+        pub use crate::state::clock::{Clock, LONGEST_FRAME_MS, SPEEDS};
+    }
+
+    pub mod follow {
+        pub use crate::app::lesson_focus::{Follower, Place};
+    }
+
+    pub mod given {
+        pub use crate::state::lesson::answers::Given;
+    }
+
+    pub mod pace {
+        pub use crate::app::render_schedule::{Pace, Turn};
+    }
+
+    pub mod scenario {
+        pub use crate::state::lesson::scenario::{
+            is_told, lang, Changed, Scenario, FIRST, FIRST_TEXT,
+        };
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub mod beside {
+        pub use crate::app::comparison::Beside;
+        pub use crate::state::comparison::{Compared, Pair};
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub mod core {
+        pub use crate::state::run::{Core, CoreHandle};
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub mod frame {
+        pub use crate::state::frame::Frame;
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub mod hands {
+        pub use crate::app::actions::Written;
+        pub use crate::state::actions::{Choice, Done, Hands};
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub mod msg {
+        pub use crate::state::msg::{
+            Against, Msg, Notice, Start, StepSize, StopAt, Tab, Theme, With,
+        };
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub mod paint {
+        pub use crate::platform::paint::{
+            elements, use_painter, Handle, Instant, Paint, Painter, Timed,
+        };
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub mod progress {
+        pub use crate::state::lesson::progress::{Mark, Progress};
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub mod settings {
+        pub use crate::platform::media::{is_narrow, prefers};
+        pub use crate::platform::storage::{read, write};
+        pub use crate::state::settings::{present, Settings};
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub mod told {
+        pub use crate::state::selected_violation::Told;
+    }
+}
+
+pub mod ui {
+
+    pub mod light {
+        pub use crate::ui::highlight::{rules, subjects};
+    }
+
+    pub mod picker {
+
+        pub mod lessons {
+            pub use crate::state::lesson::catalogue::{
+                all, find, next_of, titled, Lesson, Place, LESSONS,
+            };
+        }
+    }
+
+    pub mod stage {
+
+        pub mod arrows {
+            pub use crate::ui::stage::keyboard::{moved, Arrow};
+        }
+
+        pub mod shows {
+            pub use crate::ui::stage::alternatives::Shows;
+        }
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub mod concern {
+        pub use crate::ui::focused_queue::{bring, use_concern};
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub mod hands {
+        pub use crate::ui::actions::{
+            asked, by_key, on_thing, run_of, DoneNote, HandsDialog, Props,
+        };
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub mod menu {
+        pub use crate::ui::select::{Choice, Props, Select};
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub mod pair {
+        pub use crate::ui::comparison::{counterpart, has_before, sign, CompareMenu, PairView};
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub mod panel {
+
+        pub mod ask {
+            pub use crate::ui::panel::question::{answer_by_key, answer_by_selection, ask_card};
+        }
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub mod sheet {
+        pub use crate::ui::bottom_sheet::{Props, SheetHandle};
+    }
+}

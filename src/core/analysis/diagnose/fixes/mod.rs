@@ -1,0 +1,5 @@
+//! Suggested fixes, each verified by running the scenario again with the change.
+
+pub(super) mod order;
+pub(super) mod stalls;
+pub(super) mod verify;

@@ -1,0 +1,108 @@
+//! Consumers that stood still and came back: what they had of a queue they handle once more, and the offset that they
+//! had then they write over the newer one. Source: `RemoteBrokerOffsetStore.persistAll`,
+//! `ConsumerOffsetManager.commitOffset`, which takes a lower offset with a warning only.
+
+use std::collections::BTreeSet;
+
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
+use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::protocol::fact::{Fact, StopKind};
+
+use super::{Patient, Problem, Symptom};
+use crate::violation::without_hangs;
+
+/// What a consumer did anew when it was back.
+#[derive(Default)]
+struct Anew {
+    messages: BTreeSet<MsgId>,
+    /// The first call, and the acknowledgement by another one that it comes behind.
+    first: Option<(u32, u32)>,
+}
+
+impl Patient<'_> {
+    /// Messages that others had finished while a classic consumer stood still, and that it handled when it was back.
+    pub(super) fn returning(&mut self) {
+        for resumed in 0..self.run.facts.len() {
+            let Fact::ConsumerResumed { client } = self.run.facts[resumed].fact else { continue };
+            let classic = self.run.world.clients.get(client.index()).and_then(Process::classic);
+            let known = |f: &super::Finding| matches!(f.problem, Problem::Returned { client: of, .. } if of == client);
+            let Some(group) = classic.map(|of| of.group) else { continue };
+            let Some(hung) = self.hung_before(client, resumed) else { continue };
+            if self.findings.iter().any(known) {
+                continue;
+            }
+            let anew = self.anew((client, group), hung, resumed);
+            let Some((finished, first)) = anew.first else { continue };
+            let lower = self.lower_offset(group, &anew, resumed);
+            let messages = anew.messages.len() as u32;
+            let problem = Problem::Returned { client, group, messages, offset: lower.is_some() };
+            let evidence = [finished, resumed as u32, first].into_iter().chain(lower).collect();
+            let name = &self.run.world.shared.names.clients[client.index()];
+            let repair = without_hangs(&self.run, name).into_iter().collect();
+            self.find(Symptom::DeliveredAgain, problem, evidence, None, repair);
+        }
+    }
+
+    /// The fact by which a consumer came to stand still that goes on at another.
+    fn hung_before(&self, client: ClientId, resumed: usize) -> Option<usize> {
+        self.run.facts[..resumed].iter().rposition(|r| {
+            matches!(r.fact, Fact::ConsumerStopped { client: of, how: StopKind::Hang } if of == client)
+        })
+    }
+
+    /// What a consumer of a group began after it was back, and another one had finished meanwhile.
+    fn anew(&self, (client, group): (ClientId, GroupId), hung: usize, resumed: usize) -> Anew {
+        let mut anew = Anew::default();
+        let behind = self.run.facts.iter().enumerate().skip(resumed);
+        for (index, record) in behind {
+            match record.fact {
+                Fact::ConsumerStopped { client: of, .. } if of == client => break,
+                Fact::HandlingStarted { client: of, msg, .. } if of == client => {
+                    let list = self.run.ledger.newest_of(msg, resumed);
+                    let mut list = list.take_while(|fact| *fact as usize > hung);
+                    let others = list.find(|fact| match self.run.facts[*fact as usize].fact {
+                        Fact::MessageAcknowledged { client: by, .. } => {
+                            by != client && self.group_of(by) == Some(group)
+                        }
+                        _ => false,
+                    });
+                    if let Some(finished) = others {
+                        anew.messages.insert(msg);
+                        anew.first = anew.first.or(Some((finished, index as u32)));
+                    }
+                }
+                _ => {}
+            }
+        }
+        anew
+    }
+
+    /// The fact by which a lower offset of a queue of these messages was recorded than stood there when the consumer
+    /// came back, and no reset did it.
+    fn lower_offset(&self, group: GroupId, anew: &Anew, resumed: usize) -> Option<u32> {
+        let queues: Vec<MessageQueue> =
+            anew.messages.iter().filter_map(|msg| Some(self.first_store(*msg)?.1)).collect();
+        let own = |queue: &MessageQueue| queues.contains(queue);
+        let before = self.run.facts[..resumed].iter().rev().find_map(|r| match r.fact {
+            Fact::OffsetCommitted { group: of, queue, offset } if of == group && own(&queue) => {
+                Some((queue, offset))
+            }
+            _ => None,
+        });
+        let (queue, recorded) = before?;
+        for (index, record) in self.run.facts.iter().enumerate().skip(resumed) {
+            match record.fact {
+                Fact::OffsetReset { group: of, queue: q, .. } if (of, q) == (group, queue) => {
+                    return None;
+                }
+                Fact::OffsetCommitted { group: of, queue: q, offset }
+                    if (of, q) == (group, queue) && offset < recorded =>
+                {
+                    return Some(index as u32);
+                }
+                _ => {}
+            }
+        }
+        None
+    }
+}

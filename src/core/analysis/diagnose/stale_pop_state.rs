@@ -1,0 +1,52 @@
+//! A broker that came back with older records of ordered POP than it had: what had been acknowledged since blocks its
+//! queue again. Source: `ConsumerOrderInfoManager.load`; the records are written every ten seconds.
+
+use std::collections::BTreeMap;
+
+use lockstep_sim::base::ids::{Ms, MsgId};
+use lockstep_sim::protocol::fact::{BrokerStop, Fact};
+use lockstep_sim::protocol::pop::PopFact;
+
+use super::stall_causes::Cause;
+use super::stall_intervals::Gap;
+use super::{Held, Patient};
+
+impl Patient<'_> {
+    /// The broker of the queue crashed and came back, and by what it had written last a message was still out that
+    /// had been acknowledged since.
+    pub(super) fn forgotten(&self, gap: &Gap) -> Option<Cause> {
+        let facts = &self.run.facts[..self.before(gap)];
+        let broker = gap.queue.broker;
+        let up = facts
+            .iter()
+            .rposition(|r| matches!(r.fact, Fact::BrokerStarted { broker: of } if of == broker))?;
+        let crashed = facts[..up].iter().rposition(|r| {
+            matches!(r.fact, Fact::BrokerStopped { broker: of, how } if of == broker && how != BrokerStop::Clean)
+        })?;
+        let saved = facts[..crashed]
+            .iter()
+            .rposition(|r| matches!(r.fact, Fact::Pop(PopFact::OrderInfoSaved)))?;
+        let mut out: BTreeMap<MsgId, Ms> = BTreeMap::new();
+        let mut lost = None;
+        for (index, record) in facts[..crashed].iter().enumerate() {
+            match record.fact {
+                Fact::Pop(PopFact::Popped { group, queue, msg, until_ms, .. })
+                    if (group, queue) == (gap.group, gap.queue) && index < saved =>
+                {
+                    out.insert(msg, until_ms);
+                }
+                Fact::Pop(PopFact::Acked { group, queue, msg, .. })
+                    if (group, queue) == (gap.group, gap.queue) =>
+                {
+                    let until_ms = out.remove(&msg).filter(|_| index > saved);
+                    lost = lost.max(until_ms.map(|until_ms| (until_ms, index as u32)));
+                }
+                _ => {}
+            }
+        }
+        let (until_ms, acknowledged) = lost?;
+        let waited_ms = gap.within((facts[up].at_ms, until_ms));
+        let evidence = vec![acknowledged, crashed as u32];
+        Some(Cause { by: Held::Forgotten { broker }, waited_ms, evidence })
+    }
+}

@@ -1,0 +1,143 @@
+//! Settings as they were at a fact. Who looks back at a run judges what happened by what was set then: what
+//! somebody set right later decided nothing before.
+
+use std::borrow::Cow;
+use std::rc::Rc;
+
+use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
+use lockstep_sim::model::Model;
+use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::protocol::command::{Command, GroupSetting};
+use lockstep_sim::protocol::event::Subscribed;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::runtime::names::{Group, TopicUse};
+
+use super::{ownership, Run};
+
+/// The commands of a kind that were carried out, in that order, each with the fact that says so.
+fn applied<'a, T>(run: &Run<'a>, is_it: impl Fn(&'a Command) -> Option<T> + 'a) -> Vec<(usize, T)> {
+    let ones = (0..).zip(run.journal).filter_map(|(index, (_, command))| {
+        let one = is_it(command)?;
+        let fact = run.ledger.command(index, run.facts.len())? as usize;
+        matches!(run.facts.get(fact)?.fact, Fact::CommandApplied { .. }).then_some((fact, one))
+    });
+    let mut ones: Vec<(usize, T)> = ones.collect();
+    ones.order_by_key(|(fact, _)| *fact);
+    ones
+}
+
+/// A consumer group as it was configured when `count` facts had happened.
+pub(crate) fn group_at<'a>(run: &Run<'a>, group: GroupId, count: usize) -> Cow<'a, Group> {
+    let now = run.world.shared.group(group);
+    let all = applied(run, |command| match command {
+        Command::SetGroup { group, setting } if *group == now.name => Some(setting),
+        _ => None,
+    });
+    if all.last().is_none_or(|(fact, _)| *fact < count) {
+        return Cow::Borrowed(now);
+    }
+    let mut then = now.as_created();
+    let before = all.iter().filter(|(fact, _)| *fact < count);
+    before.for_each(|(_, setting): &(usize, &GroupSetting)| then.set(setting));
+    Cow::Owned(then)
+}
+
+/// RocketMQ's constants when `count` facts had happened.
+pub(crate) fn model_at<'a>(run: &Run<'a>, count: usize) -> Cow<'a, Model> {
+    let all = applied(run, |command| match command {
+        Command::SetConstant { name, value } => Some((name, *value)),
+        _ => None,
+    });
+    if all.last().is_none_or(|(fact, _)| *fact < count) {
+        return Cow::Borrowed(&run.world.shared.model);
+    }
+    let mut then = run.model.clone();
+    for (_, (name, value)) in all.iter().filter(|(fact, _)| *fact < count) {
+        // What was carried out once is a constant within its bounds.
+        let _ = then.set_constant(name, *value);
+    }
+    Cow::Owned(then)
+}
+
+/// Whether a group hands out in order: when `count` facts had happened.
+pub(crate) fn is_ordered_at(run: &Run<'_>, group: GroupId, count: usize) -> bool {
+    let of = group_at(run, group, count);
+    match ownership::is_grpc(run.world, group) {
+        true => of.pop.orderly,
+        false => of.listener == lockstep_sim::base::listener::ListenerKind::Orderly,
+    }
+}
+
+/// What a consumer subscribed to when `count` facts had happened, the retry topic last.
+pub(crate) fn subscriptions_at(run: &Run<'_>, client: ClientId, count: usize) -> Rc<[Subscribed]> {
+    let shared = &run.world.shared;
+    let Some(group) = run.world.clients.get(client.index()).map(Process::group) else {
+        return Rc::new([]);
+    };
+    let name = &shared.names.clients[client.index()];
+    let all = applied(run, |command| match command {
+        Command::Subscribe { consumer, subscriptions } if consumer == name => Some(subscriptions),
+        _ => None,
+    });
+    if all.last().is_none_or(|(fact, _)| *fact < count) {
+        return shared.subscriptions_of(client, group);
+    }
+    let of_group = &shared.group(group).subscriptions;
+    let Some((_, own)) = all.iter().rfind(|(fact, _)| *fact < count) else {
+        return of_group.as_slice().into();
+    };
+    let own = own.iter().filter_map(|one| {
+        let topic = shared.names.topic(&one.topic)?;
+        let tags = one.tags.iter().filter_map(|tag| shared.names.known_tag(tag));
+        Some(Subscribed { topic, tags: tags.collect() })
+    });
+    own.chain(of_group.last().cloned()).collect()
+}
+
+/// Whether a consumer wanted a message when `count` facts had happened.
+pub(crate) fn wants_at(run: &Run<'_>, client: ClientId, msg: MsgId, count: usize) -> bool {
+    let message = run.world.shared.message(msg);
+    let all = subscriptions_at(run, client, count);
+    let own = all.iter().find(|s| s.topic == message.topic);
+    own.is_none_or(|s| s.tags.is_empty() || s.tags.contains(&message.tag))
+}
+
+/// Whether all members of a group wanted a message of a queue when `count` facts had happened; see
+/// [`ownership::wants`].
+pub(crate) fn group_wants_at(
+    run: &Run<'_>,
+    group: GroupId,
+    (queue, msg): (MessageQueue, MsgId),
+    count: usize,
+) -> bool {
+    let names = &run.world.shared.names;
+    let members = || run.world.clients.iter().filter(|p| p.group() == group);
+    let of_member = |name: &str| members().any(|p| names.clients[p.id().index()] == name);
+    let changed = applied(run, |command| match command {
+        Command::Subscribe { consumer, .. } => Some(consumer),
+        _ => None,
+    });
+    let changed = changed.iter().any(|(fact, name)| *fact >= count && of_member(name));
+    if !changed || names.topics[queue.topic.index()].usage != TopicUse::User {
+        return ownership::wants(run.world, group, queue, msg);
+    }
+    let tag = run.world.shared.message(msg).tag;
+    let of_group = run.world.shared.group(group).subscriptions.iter();
+    let mut of_group = of_group.filter(|s| s.topic == queue.topic);
+    of_group.all(|s| s.tags.is_empty() || s.tags.contains(&tag))
+        && members().all(|p| wants_at(run, p.id(), msg, count))
+}
+
+/// Whether the members of a group that had been started subscribed to different things when `count` facts had
+/// happened.
+pub(crate) fn differ_at(run: &Run<'_>, group: GroupId, count: usize) -> bool {
+    let members = run.world.clients.iter().filter(|p| p.group() == group);
+    let started = |client: ClientId| {
+        let mut of = run.ledger.newest_of_client(client, count);
+        of.any(|fact| matches!(run.facts.get(fact as usize), Some(r) if matches!(r.fact, Fact::ConsumerStarted { .. })))
+    };
+    let started = members.map(Process::id).filter(|client| started(*client));
+    let all: Vec<_> = started.map(|client| subscriptions_at(run, client, count)).collect();
+    all.windows(2).any(|pair| pair[0] != pair[1])
+}

@@ -1,0 +1,7 @@
+//! Operations on scenario source text: formatting, completion and programmatic edits.
+
+pub(crate) mod completion;
+pub(crate) mod format;
+pub(crate) mod insert_commands;
+pub(crate) mod quote;
+pub(crate) mod variants;

@@ -1,0 +1,51 @@
+//! The scenario language: one text format for what the page plays, a link carries, the command
+//! line checks, a lesson is and a test is.
+//!
+//! [`parse`] reads a text without losing a character, [`compile`] turns it into a [`Program`]
+//! (seed, model, commands with their lines), [`check`] compares a run with what the text expects.
+
+mod compile;
+mod diagnostic;
+mod edit;
+mod expect;
+mod fact_text;
+mod print;
+mod program;
+mod syntax;
+
+pub use compile::{compile, load, missing_translations, DEFAULT_SEED, MARGIN_MS};
+pub use diagnostic::{Expected, Fix, Problem, ProblemKind};
+pub use edit::completion::{completions, marks, Completion, Mark, MarkKind};
+pub use edit::format::format;
+pub use edit::insert_commands::written;
+pub use edit::quote::Quote;
+pub use edit::variants::{vary, Variant};
+pub use expect::{
+    achieved, check, evaluate, play, Evidence, Finding, Instead, Judged, State, Verdict,
+};
+pub use fact_text::tell;
+pub use print::{say, say_all, say_behind, say_setting};
+pub use program::{Ask, Beat, Choice, Expectation, Framing, Goal, Lang, Planned, Program, Text};
+pub use syntax::action::{
+    Action, ConsumerKind, ConsumerOptions, MessageOptions, OwnKey, ProducerOptions, QueueCounts,
+    Reads, ReceiveOptions, RequestPart, ResetScope, SendOptions, Setting,
+};
+pub use syntax::ast::{Line, LineKind, Question, Scenario, Statement};
+pub use syntax::condition::{
+    Condition, Filter, Moment, OffsetKind, QueueName, Term, Times, When, Who,
+};
+pub use syntax::events::{
+    ClientEvent, EventRow, MessageEvent, PartyEvent, QueueEvent, Reason, RefusalKind,
+    CLIENT_EVENTS, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS, REASONS, REFUSALS,
+};
+pub use syntax::grammar::{Form, Section, GRAMMAR};
+pub use syntax::lex::quote;
+pub use syntax::nearest::nearest;
+pub use syntax::parse::{parse, Parsed};
+pub use syntax::reference::reference;
+pub use syntax::slot::{NameKind, SlotRow, SLOTS};
+pub use syntax::span::{Eol, Name, Span, Spanned};
+pub use syntax::value::{label as parse_label, time as parse_time, write_time};
+
+#[cfg(test)]
+mod tests;

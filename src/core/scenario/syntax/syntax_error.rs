@@ -1,0 +1,100 @@
+//! What a line that fits no form is told: where it went wrong, what could have stood there, and what was
+//! probably meant.
+
+use lockstep_sim::base::compact_sort::Order as _;
+
+use super::lex::{Token, TokenKind};
+use super::matcher::Reading;
+use super::nearest::nearest;
+use super::slot::{NameKind, Reader};
+use super::value;
+use crate::diagnostic::{Expected, Problem, ProblemKind};
+
+/// What an `at` sentence does, when it comes first and whom it is about comes behind: `stop c1`. As a
+/// name that is not declared it would make the name behind it the mistake.
+fn verb_first(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Option<Problem> {
+    let Reading { declared, grammar, misses, place, .. } = reading;
+    let [at, _, verb, name, ..] = tokens else { return None };
+    let begins = || grammar.timed.iter().any(|form| form.first_word() == Some(verb.raw));
+    if at.raw != "at"
+        || verb.kind != TokenKind::Word
+        || misses.position != 3
+        || declared.kind(verb.raw).is_some()
+        || declared.is_label(verb.raw)
+        || begins()
+    {
+        return None;
+    }
+    let named = declared.kind(name.text()?);
+    if named.is_none() && !declared.is_label(name.raw) {
+        return None;
+    }
+    let kind = ProblemKind::VerbFirst { verb: verb.raw.to_owned() };
+    let does = ["s", "es"].map(|ending| format!("{}{ending}", verb.raw));
+    let is_meant = |e: &Expected| words_of(e).iter().any(|word| does.iter().any(|d| d == word));
+    let mut verbs = misses.expected.iter().filter(|e| is_meant(e)).flat_map(words_of);
+    let sentence =
+        verbs.next().filter(|_| named.is_some()).map(|word| format!("{} {word}", name.raw));
+    let span = match sentence {
+        Some(_) => place.span(verb.start, name.end),
+        None => place.span(verb.start, verb.end),
+    };
+    Some(Problem::new(span, kind).with_fix(sentence))
+}
+
+/// The mistake that the furthest form met.
+pub(crate) fn problem(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Problem {
+    if let Some(problem) = verb_first(reading, tokens) {
+        return problem;
+    }
+    let misses = &reading.misses;
+    let place = reading.place;
+    let end = reading.content_end;
+    let token = tokens.get(misses.position);
+    let span = token.map_or(place.span(end, end), |t| place.span(t.start, t.end));
+    let found = token.map(|t| t.raw.to_owned());
+    let mut expected = misses.expected.clone();
+    let replacement = found.as_deref().and_then(|word| probably(word, &expected));
+    if let Some(word) = &replacement {
+        expected.order_by_key(|e| !words_of(e).contains(&word.as_str()));
+    }
+    let subject = subject(reading, tokens);
+    Problem::new(span, ProblemKind::Expected { expected, found, subject }).with_fix(replacement)
+}
+
+/// What an `at` sentence is about, when the mistake comes after it.
+fn subject(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Option<(NameKind, String)> {
+    let index = if tokens.first()?.raw == "at" { 2 } else { return None };
+    let name = tokens.get(index)?.text()?;
+    let kind = reading.declared.kind(name)?;
+    (reading.misses.position > index).then(|| (kind, name.to_owned()))
+}
+
+/// What is probably meant by a word that cannot stand at its place.
+fn probably(word: &str, expected: &[Expected]) -> Option<String> {
+    let words = expected.iter().flat_map(words_of);
+    if let Some(near) = nearest(word, words) {
+        return Some(near.to_owned());
+    }
+    let wants = |kinds: fn(&Reader) -> bool| {
+        expected.iter().any(|e| matches!(e, Expected::Value(row) if kinds(&row.reader)))
+    };
+    if wants(|reader| matches!(reader, Reader::Labels | Reader::Label)) {
+        if let Some(labels) = value::joined(word) {
+            return Some(labels);
+        }
+    }
+    let wants_time = wants(|reader| matches!(reader, Reader::Time | Reader::TimeRange));
+    let digits = word.len() < 10 && word.chars().all(|c| c.is_ascii_digit());
+    let unit = if word.len() > 2 { "ms" } else { "s" };
+    (wants_time && digits).then(|| format!("{word}{unit}"))
+}
+
+/// The words that something expected can be.
+pub(crate) fn words_of(expected: &Expected) -> Vec<&'static str> {
+    match expected {
+        Expected::Word(word) => vec![word],
+        Expected::Value(row) => row.words(),
+        Expected::Comma | Expected::End => Vec::new(),
+    }
+}

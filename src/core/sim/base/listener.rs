@@ -1,0 +1,27 @@
+//! Listener kinds and the results that a listener returns.
+
+/// Which listener a consumer group registers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum ListenerKind {
+    /// `MessageListenerOrderly`
+    Orderly,
+    /// `MessageListenerConcurrently`
+    Concurrent,
+}
+
+/// What a listener returned.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Outcome {
+    /// `SUCCESS` / `CONSUME_SUCCESS`.
+    Success,
+    /// `SUSPEND_CURRENT_QUEUE_A_MOMENT` / `RECONSUME_LATER`.
+    Later,
+    /// `COMMIT` (orderly, autocommit off).
+    Commit,
+    /// `ROLLBACK` (orderly, autocommit off).
+    Rollback,
+    /// The listener returned null.
+    Null,
+    /// The listener threw.
+    Exception,
+}

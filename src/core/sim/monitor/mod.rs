@@ -1,0 +1,5 @@
+//! Checks that run on every recorded fact.
+
+pub mod guarantee;
+pub mod invariants;
+pub mod tracker;

@@ -1,0 +1,36 @@
+//! The first message of each kind. What a run promises depends on who sends which message group where,
+//! and not on how often.
+
+use super::state::entry;
+use crate::base::ids::{MsgId, ProducerId, TopicId};
+use crate::runtime::shared::Shared;
+
+/// Topic, producer, and whether it is delayed.
+type Kind = (TopicId, ProducerId, bool);
+
+/// The kinds of the messages that were looked at.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Kinds {
+    looked_at: u32,
+    by_series: Vec<Vec<Kind>>,
+    firsts: Vec<MsgId>,
+}
+
+impl Kinds {
+    /// The first of each kind among the messages that a world knows, in their order.
+    pub fn firsts(&mut self, shared: &Shared) -> Vec<MsgId> {
+        let count = shared.messages.len() as u32;
+        for msg in (self.looked_at..count).map(MsgId) {
+            let message = shared.message(msg);
+            let is_delayed = message.delay_level > 0 || message.timer_delay_ms > 0;
+            let kind = (message.topic, message.producer, is_delayed);
+            let known = entry(&mut self.by_series, message.series.index());
+            if !known.contains(&kind) {
+                known.push(kind);
+                self.firsts.push(msg);
+            }
+        }
+        self.looked_at = self.looked_at.max(count);
+        self.firsts[..self.firsts.partition_point(|msg| msg.0 < count)].to_vec()
+    }
+}

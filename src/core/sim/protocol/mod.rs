@@ -1,0 +1,10 @@
+//! Data exchanged in a run: commands, packets, timers and facts.
+
+pub mod command;
+pub mod event;
+pub mod fact;
+pub mod message;
+pub mod participants;
+pub mod pop;
+pub mod pop_packet;
+pub mod pop_timer;

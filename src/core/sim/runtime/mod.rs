@@ -1,0 +1,8 @@
+//! Services shared by all nodes: event queue, network, name tables and name server.
+
+pub mod agenda;
+pub mod connection;
+pub mod name_server;
+pub mod names;
+pub mod net;
+pub mod shared;

@@ -1,0 +1,227 @@
+//! What all parties stand on: the clock, the agenda, the network, the tables of names and the
+//! script of what applications do. No party reads another party's state through it.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use crate::base::chunked_log::Log;
+use crate::base::ids::{ClientId, GroupId, MessageGroupId, Ms, MsgId, Party, TopicId};
+use crate::base::listener::Outcome;
+use crate::base::rng::{Stream, Streams};
+use crate::model::Model;
+use crate::protocol::command::{Attempts, HandlerRule, Label, Refusal};
+use crate::protocol::event::{Event, Packet, Rpc, Subscribed};
+use crate::protocol::fact::{Fact, RequestKind};
+use crate::protocol::message::Message;
+use crate::rules::message_type::{message_type, Properties, TopicType};
+use crate::runtime::agenda::Agenda;
+use crate::runtime::name_server::NameServer;
+use crate::runtime::names::{Group, Names, Topic, TopicUse};
+use crate::runtime::net::Net;
+
+/// What all parties stand on.
+#[derive(Clone, Debug, Hash)]
+pub struct Shared {
+    /// The present instant.
+    pub now_ms: Ms,
+    /// The modelled RocketMQ.
+    pub model: Rc<Model>,
+    /// What will happen.
+    pub agenda: Agenda,
+    /// The network.
+    pub net: Net,
+    /// The name server.
+    pub name_server: NameServer,
+    /// Facts of the present event.
+    pub facts: Vec<Fact>,
+    /// Randomness.
+    pub streams: Streams,
+    /// Names.
+    pub names: Rc<Names>,
+    /// Messages that applications have built.
+    pub messages: Log<Message>,
+    /// The listener script.
+    pub rules: Rc<Vec<HandlerRule>>,
+    /// Refused commands by their number in the journal.
+    pub refusals: Rc<BTreeMap<u32, Refusal>>,
+}
+
+impl Shared {
+    /// A new run.
+    pub fn new(seed: u64, model: Model) -> Self {
+        Self {
+            now_ms: 0,
+            model: Rc::new(model),
+            agenda: Agenda::default(),
+            net: Net::default(),
+            name_server: NameServer::default(),
+            facts: Vec::new(),
+            streams: Streams::new(seed),
+            names: Rc::default(),
+            messages: Log::default(),
+            rules: Rc::default(),
+            refusals: Rc::default(),
+        }
+    }
+
+    /// The topic for copies of messages of `topic` that `group` did not acknowledge, made when it is
+    /// new. Messages of such a topic go back to the topic itself.
+    pub fn pop_retry_topic_or_new(&mut self, group: GroupId, topic: TopicId) -> TopicId {
+        if matches!(self.names.topics[topic.index()].usage, TopicUse::PopRetry(..)) {
+            return topic;
+        }
+        if let Some(known) = self.names.pop_retry_topic(group, topic) {
+            return known;
+        }
+        let names = Rc::make_mut(&mut self.names);
+        let (of_group, of_topic) = (&names.groups[group.index()], &names.topics[topic.index()]);
+        names.topics.push(Topic {
+            name: format!("%RETRY%{}_{}", of_group.name, of_topic.name),
+            kind: TopicType::Normal,
+            read_queues: 1,
+            write_queues: 1,
+            most_queues: 1,
+            usage: TopicUse::PopRetry(group, topic),
+        });
+        TopicId((names.topics.len() - 1) as u16)
+    }
+
+    /// Records a fact.
+    pub fn fact(&mut self, fact: Fact) {
+        self.facts.push(fact);
+    }
+
+    /// Schedules an event after a delay.
+    pub fn after(&mut self, delay_ms: Ms, event: Event) {
+        self.agenda.schedule(self.now_ms + delay_ms, event);
+    }
+
+    /// Schedules an event at an instant.
+    pub fn at(&mut self, at_ms: Ms, event: Event) {
+        self.agenda.schedule(at_ms, event);
+    }
+
+    /// Sends a packet over the network.
+    pub fn send(&mut self, from: Party, to: Party, packet: Packet) {
+        let Self { net, agenda, facts, now_ms, .. } = self;
+        net.send(agenda, facts, *now_ms, (from, to), 0, packet);
+    }
+
+    /// Sends a packet that travels longer than others.
+    pub fn send_slowly(&mut self, from: Party, to: Party, extra_ms: Ms, packet: Packet) {
+        let Self { net, agenda, facts, now_ms, .. } = self;
+        net.send(agenda, facts, *now_ms, (from, to), extra_ms, packet);
+    }
+
+    /// Answers a request.
+    pub fn answer(&mut self, from: Party, to: Party, rpc: (Rpc, RequestKind), packet: Packet) {
+        let Self { net, agenda, facts, now_ms, .. } = self;
+        net.answer(agenda, facts, *now_ms, (from, to), rpc, packet);
+    }
+
+    /// Whoever asked gives up at its deadline, unless an answer comes first.
+    pub fn give_up(&mut self, party: Party, rpc: Rpc, request: RequestKind) {
+        let at_ms = rpc.deadline_ms.max(self.now_ms);
+        self.at(at_ms, Event::TimedOut { party, token: rpc.token, request });
+    }
+
+    /// A message. Ids come only from this table, so it is always there.
+    pub fn message(&self, msg: MsgId) -> &Message {
+        self.messages.get(msg.index()).expect("message ids are made by this table")
+    }
+
+    /// The message group of a message; see [`Names::message_group`].
+    pub fn message_group(&self, msg: MsgId) -> Option<MessageGroupId> {
+        self.names.message_group(self.message(msg).series)
+    }
+
+    /// Whether two messages are of one message group.
+    pub fn same_message_group(&self, a: MsgId, b: MsgId) -> bool {
+        let group = self.message_group(a);
+        group.is_some() && group == self.message_group(b)
+    }
+
+    /// Label of a message.
+    pub fn label(&self, msg: MsgId) -> Label {
+        let message = self.message(msg);
+        Label {
+            series: self.names.series[message.series.index()].name.clone(),
+            number: message.number,
+        }
+    }
+
+    /// What a consumer subscribes to: its own declaration, else its group's. The retry topic last.
+    pub fn subscriptions_of(&self, client: ClientId, group: GroupId) -> Rc<[Subscribed]> {
+        let own = self.names.own_subscriptions.get(&self.names.clients[client.index()]);
+        let of_group = &self.group(group).subscriptions;
+        own.map_or_else(
+            || of_group.as_slice().into(),
+            |own| own.iter().chain(of_group.last()).cloned().collect(),
+        )
+    }
+
+    /// Consumer group by id.
+    pub fn group(&self, group: GroupId) -> &Group {
+        &self.names.groups[group.index()]
+    }
+
+    /// What the script says of a listener call: outcome and duration in ms, as far as it says anything.
+    pub fn scripted(
+        &self,
+        group: GroupId,
+        client: ClientId,
+        msg: MsgId,
+        attempt: u32,
+    ) -> (Option<Outcome>, Option<Ms>) {
+        let (names, message) = (&self.names, self.message(msg));
+        let series = &names.series[message.series.index()].name;
+        let (mut outcome, mut handle_ms) = (None, None);
+        for rule in self.rules.iter().rev() {
+            let label = rule.label.as_ref();
+            let applies = label.is_none_or(|l| l.number == message.number && l.series == *series)
+                && rule.group.as_ref().is_none_or(|g| *g == names.groups[group.index()].name)
+                && rule.client.as_ref().is_none_or(|c| *c == names.clients[client.index()])
+                && match rule.attempts {
+                    Attempts::All => true,
+                    Attempts::First(n) => attempt <= n,
+                    Attempts::Only(n) => attempt == n,
+                };
+            if applies {
+                outcome = outcome.or(rule.outcome);
+                handle_ms = handle_ms.or(rule.handle_ms);
+            }
+        }
+        (outcome, handle_ms)
+    }
+
+    /// What the listener of a consumer does with a message: outcome and duration in ms.
+    pub fn listener_result(
+        &mut self,
+        group: GroupId,
+        client: ClientId,
+        msg: MsgId,
+        attempt: u32,
+    ) -> (Outcome, Ms) {
+        if !self.names.own_keys.is_empty() {
+            let own = self.names.own_keys.get(&self.names.clients[client.index()]);
+            if let Some((_, foreign)) = own.filter(|(key, _)| *key != self.message(msg).key) {
+                return (*foreign, 0);
+            }
+        }
+        let (low, high) = self.group(group).handle_ms;
+        let (outcome, handle_ms) = self.scripted(group, client, msg, attempt);
+        let handle_ms =
+            handle_ms.unwrap_or_else(|| self.streams.between(Stream::Handling, low, high));
+        (outcome.unwrap_or(Outcome::Success), handle_ms)
+    }
+}
+
+/// The type of a message as its properties give it.
+pub fn type_of(shared: &Shared, message: &Message) -> TopicType {
+    let series = &shared.names.series[message.series.index()];
+    message_type(Properties {
+        transaction: message.transaction,
+        delay: message.delay_level > 0 || message.timer_delay_ms > 0,
+        sharding_key: series.key.as_deref().is_some_and(|key| !key.is_empty()),
+    })
+}

@@ -1,0 +1,62 @@
+//! What people type to narrow the log: message groups, names of parties and messages, other words.
+
+use lockstep_sim::base::ids::MessageGroupId;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::participants::named;
+use lockstep_sim::runtime::names::Names;
+use lockstep_sim::runtime::shared::Shared;
+use lockstep_sim::world::subject::Subject;
+
+/// All that a line has to be about, or to hold.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Search {
+    groups: Vec<MessageGroupId>,
+    words: Vec<String>,
+}
+
+impl Search {
+    /// Reads what was typed. A word that is the very name or key of a message group stands for it.
+    pub fn new(typed: &str, names: &Names) -> Self {
+        let mut search = Self::default();
+        for word in typed.split_whitespace() {
+            match names.series.iter().position(|s| s.name == word || s.key.as_deref() == Some(word))
+            {
+                Some(index) => search.groups.push(MessageGroupId(index as u16)),
+                None => search.words.push(word.to_lowercase()),
+            }
+        }
+        search
+    }
+
+    /// Whether a fact is found; its `line` is only made where words are looked for.
+    pub fn finds(&self, fact: &Fact, shared: &Shared, line: &dyn Fn() -> String) -> bool {
+        let has_words = || {
+            let line = line().to_lowercase();
+            self.words.iter().all(|word| has(&line, word))
+        };
+        self.groups.iter().all(|group| named(fact).holds(Subject::MessageGroup(*group), shared))
+            && (self.words.is_empty() || has_words())
+    }
+}
+
+/// A name with a number is found whole: `A1` neither in `A12` nor in `BA1`. Any other word also in part.
+fn has(line: &str, word: &str) -> bool {
+    let is_name =
+        word.starts_with(char::is_alphabetic) && word.ends_with(|c: char| c.is_ascii_digit());
+    let goes_on = |c: char| c.is_ascii_alphanumeric();
+    line.match_indices(word).any(|(at, _)| {
+        !is_name || !(line[..at].ends_with(goes_on) || line[at + word.len()..].starts_with(goes_on))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::has;
+
+    #[test]
+    fn names_are_found_whole_and_words_in_part() {
+        let line = "c12 pulls ba1 and a12 from q1.";
+        let found = ["c1", "c12", "a1", "a12", "q1", "pull", "2"].map(|word| has(line, word));
+        assert_eq!(found, [false, true, false, true, true, true, true]);
+    }
+}

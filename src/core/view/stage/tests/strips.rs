@@ -1,0 +1,30 @@
+//! Queues as strips say what they would say as lanes.
+
+use super::{stage, POISON};
+use crate::stage::Stands;
+
+#[test]
+fn a_strip_stands_still_while_its_head_is_tried_again() {
+    let mut retried = 0;
+    for at_ms in (3_000..9_000).step_by(200) {
+        let [lanes, strips] = [8, 0].map(|columns| stage(POISON, at_ms, columns).lanes);
+        for (lane, strip) in lanes.iter().zip(&strips) {
+            assert_eq!((&strip.stands, strip.since_ms), (&lane.stands, lane.since_ms), "{at_ms}");
+            retried += u32::from(matches!(strip.stands, Some(Stands::Retrying { .. })));
+        }
+    }
+    assert!(retried > 0);
+}
+
+#[test]
+fn a_backlog_is_dark_before_anybody_reads_it() {
+    let alone = "topic orders FIFO 1 queue\nproducer p1 selects by hash\n\
+        at 1s p1 sends 60 messages over 6 groups, 400 a second\nrun until 30s\n";
+    let unread = format!("{alone}group billing reads orders orderly, handles in 10ms\n");
+    let read_late = format!("{unread}at 10s c1 joins billing\n");
+    for text in [alone, &unread, &read_late] {
+        let history = &stage(text, 20_000, 0).lanes[0].history;
+        let at_5s = history.iter().find(|run| (run.from_ms..run.until_ms).contains(&5_000));
+        assert_eq!(at_5s.map(|run| run.step), Some(2), "{text}");
+    }
+}

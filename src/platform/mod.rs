@@ -1,0 +1,10 @@
+//! Browser services: animation frames, painting, storage, clipboard and media queries.
+
+pub mod animation_frame;
+pub mod body_attributes;
+pub mod clipboard;
+pub mod flush_render;
+pub mod media;
+pub mod paint;
+pub mod panic;
+pub mod storage;

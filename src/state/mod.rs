@@ -1,0 +1,18 @@
+//! Data that components read (`frame`) and send (`msg`). Only the app changes it.
+
+#[cfg(target_arch = "wasm32")]
+pub mod actions;
+pub mod clock;
+#[cfg(target_arch = "wasm32")]
+pub mod comparison;
+#[cfg(target_arch = "wasm32")]
+pub mod frame;
+pub mod lesson;
+#[cfg(target_arch = "wasm32")]
+pub mod msg;
+#[cfg(target_arch = "wasm32")]
+pub mod run;
+#[cfg(target_arch = "wasm32")]
+pub mod selected_violation;
+#[cfg(target_arch = "wasm32")]
+pub mod settings;

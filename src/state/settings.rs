@@ -1,0 +1,65 @@
+//! What the page remembers in the browser, and what the system prefers.
+
+use web_sys::window;
+
+use super::msg::Theme;
+use crate::i18n::Locale;
+use crate::platform::media::prefers;
+use crate::platform::storage::{read, write};
+
+const THEME: &str = "lockstep.theme";
+const LOCALE: &str = "lockstep.locale";
+const LEGEND: &str = "lockstep.legend";
+
+/// Remembered and preferred settings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Settings {
+    /// Chosen theme.
+    pub theme: Theme,
+    /// Chosen language, or the browser's.
+    pub locale: Locale,
+    /// Whether the legend of the stage is shown.
+    pub legend: bool,
+}
+
+impl Settings {
+    /// Reads them. A browser that stores nothing gets the defaults.
+    pub fn load() -> Self {
+        let theme = read(THEME).map_or(Theme::System, |name| Theme::of_name(&name));
+        let tag = read(LOCALE).or_else(|| window()?.navigator().language()).unwrap_or_default();
+        let legend = read(LEGEND).as_deref() != Some("off");
+        Self { theme, locale: Locale::of_tag(&tag), legend }
+    }
+
+    /// Writes them to the browser's storage and to the page's root element; true when the page is dark now.
+    pub fn apply(self, remember: bool) -> bool {
+        if remember {
+            write(THEME, self.theme.name());
+            write(LOCALE, self.locale.tag());
+            write(LEGEND, if self.legend { "on" } else { "off" });
+        }
+        if let Some(root) = window().and_then(|window| window.document()?.document_element()) {
+            // A failure could only mean that the name is not a name.
+            let _ = root.set_attribute("lang", self.locale.tag());
+            let _ = root.toggle_attribute_with_force("data-no-legend", !self.legend);
+            let _ = match self.theme {
+                Theme::System => root.remove_attribute("data-theme"),
+                theme => root.set_attribute("data-theme", theme.name()),
+            };
+        }
+        match self.theme {
+            Theme::Light => false,
+            Theme::Dark => true,
+            Theme::System => prefers("(prefers-color-scheme: dark)"),
+        }
+    }
+}
+
+/// Tells the style sheet that the page is shown for a room. It stands on the root, which everything is
+/// measured by.
+pub fn present(on: bool) {
+    if let Some(root) = window().and_then(|window| window.document()?.document_element()) {
+        // A failure could only mean that the name is not a name.
+        let _ = root.toggle_attribute_with_force("data-present", on);
+    }
+}

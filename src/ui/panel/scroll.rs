@@ -1,0 +1,129 @@
+//! What of a lesson is scrolled into view, and when.
+
+use std::rc::Rc;
+
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::platform::media::{is_narrow, prefers};
+use crate::state::frame::Frame;
+
+/// Another lesson is read from its top.
+#[hook]
+pub fn use_top(frame: &Frame) {
+    let lesson = frame.scenario.lesson_id().map(str::to_owned);
+    use_effect_with(lesson, |_| {
+        let document = web_sys::window().and_then(|window| window.document());
+        let head = document.and_then(|document| document.query_selector(".lesson-head").ok()?);
+        if let Some(body) = head.and_then(|head| head.closest(".panel-body").ok()?) {
+            body.set_scroll_top(0);
+        }
+    });
+}
+
+/// Keeps what is told in view: the beat when it becomes another one, and behind the last beat what the
+/// lesson comes to and what is left to do.
+#[hook]
+pub fn use_told_in_view(frame: &Frame, over: bool) {
+    let of = (Rc::as_ptr(&frame.scenario) as usize, frame.beat, over, frame.panel_open);
+    // A question at which the clock stands is shown before all else.
+    let asked = frame.asked.is_some();
+    use_effect_with(of, move |(_, beat, over, _)| {
+        let document = beat.filter(|_| !asked).and_then(|_| web_sys::window()?.document());
+        let found = |selector| document.as_ref()?.query_selector(selector).ok()?;
+        let Some(told) = found(".beat.is-now") else { return };
+        let Ok(Some(body)) = told.closest(".panel-body") else { return };
+        bring_into(&body, &told);
+        if *over {
+            for part in ["[data-part=short]", "[data-part=goals]"] {
+                found(part).iter().for_each(|part| bring_into(&body, part));
+            }
+            // The beat stands in the caption as well, except over the sheet of a phone.
+            if prefers("(max-width: 599px)") {
+                bring_into(&body, &told);
+            }
+        }
+    });
+}
+
+/// Brings what is told behind an answer into view when it is given.
+#[hook]
+pub fn use_reason_in_view(answered: Option<(usize, usize)>) {
+    use_effect_with(answered, |answered| {
+        let document = answered.and_then(|_| web_sys::window()?.document());
+        let found = |selector| document.as_ref()?.query_selector(selector).ok()?;
+        let (Some(reason), Some(ways)) = (found(".question-why"), found(".question-ways")) else {
+            return;
+        };
+        if let Ok(Some(body)) = reason.closest(".panel-body") {
+            bring_into(&body, &ways);
+            bring_into(&body, &reason);
+        }
+    });
+}
+
+/// Brings the goals into view when the last of them is reached.
+#[hook]
+pub fn use_goals_in_view(reached: bool) {
+    use_effect_with(reached, |reached| {
+        let document = web_sys::window().filter(|_| *reached).and_then(|window| window.document());
+        let goals =
+            document.and_then(|document| document.query_selector("[data-part=goals]").ok()?);
+        let Some(goals) = goals else { return };
+        if let Ok(Some(body)) = goals.closest(".panel-body") {
+            bring_into(&body, &goals);
+        }
+    });
+}
+
+/// Scrolls a part of the panel into view, as far as it has to be; of one that is higher than the panel
+/// the beginning is shown.
+fn bring_into(body: &Element, part: &Element) {
+    let (view, rect) = (body.get_bounding_client_rect(), part.get_bounding_client_rect());
+    if rect.height() == 0.0 {
+        return;
+    }
+    let above_px = (view.top() + EDGE_PX - rect.top()).max(0.0);
+    let below_px = (rect.bottom() - view.bottom() + EDGE_PX).min(rect.top() - view.top() - EDGE_PX);
+    let by_px = if above_px > 0.0 { -above_px } else { below_px.max(0.0) };
+    body.set_scroll_top(body.scroll_top() + by_px.round() as i32);
+}
+
+/// What stays free between a part that is brought into view and the panel's edge, in CSS px.
+const EDGE_PX: f64 = 12.0;
+
+/// Brings the question into view when the run stops at it, and when the panel is opened for it.
+#[hook]
+pub fn use_question_in_view(frame: &Frame, ask: Option<usize>) {
+    let asks = &frame.scenario.program.asks;
+    let stands = ask.filter(|index| {
+        !frame.playing && asks.get(*index).is_some_and(|ask| ask.at_ms == frame.now_ms)
+    });
+    let of = (Rc::as_ptr(&frame.scenario) as usize, stands, frame.panel_open);
+    use_effect_with(of, |(_, stands, _)| {
+        let document = stands.and_then(|_| web_sys::window()?.document());
+        let card = document.and_then(|document| document.query_selector(".question").ok()?);
+        if let Some(card) = card {
+            // A sheet has less height than a question, which begins with what is asked.
+            card.scroll_into_view_with_bool(is_narrow());
+            show_no_half_line(&card);
+        }
+    });
+}
+
+/// Scrolls a line out of sight that the upper edge of the panel cuts, as far as the question allows.
+fn show_no_half_line(card: &Element) {
+    let Ok(Some(body)) = card.closest(".panel-body") else { return };
+    let (edge, question) = (body.get_bounding_client_rect().top(), card.get_bounding_client_rect());
+    let Ok(lines) = body.query_selector_all("p, h2, h3, .beat > button") else { return };
+    let rects = (0..lines.length()).filter_map(|index| {
+        let line: Element = lines.item(index)?.dyn_into().ok()?;
+        Some(line.get_bounding_client_rect())
+    });
+    let cut = rects.filter(|rect| rect.height() > 0.0 && rect.top() < edge && rect.bottom() > edge);
+    let hidden_px = cut.map(|rect| rect.bottom() - edge).fold(0.0, f64::max).ceil();
+    if hidden_px > 0.0 && hidden_px <= question.top() - edge {
+        body.set_scroll_top(body.scroll_top() + hidden_px as i32);
+    }
+}

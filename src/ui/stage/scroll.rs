@@ -1,0 +1,92 @@
+//! Which queue is shown of more than the stage has room for: the one that matters now, and where two
+//! runs part.
+
+use std::rc::Rc;
+
+use lockstep_scenario::Lang;
+use lockstep_sim::base::ids::MessageQueue;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::stage::LaneView;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::layout::{Density, Layout, Rect};
+use crate::state::frame::Frame;
+use crate::ui::focused_queue::{bring, use_concern};
+use crate::ui::labels::{pieces, subject};
+
+/// Brings the first queue in which two runs part into view, once it is known.
+#[hook]
+pub fn use_parting_in_view(frame: &Frame, layout: &Layout, host: &NodeRef) {
+    let parts = |lane: &LaneView| frame.parting.contains(&lane.queue);
+    let index = frame.stage.lanes.iter().position(parts);
+    let rect = index.and_then(|index| rect_of(layout, index));
+    let (host, lines) = (host.clone(), layout.density == Density::Strips);
+    let of = (index, frame.parting.len(), frame.size);
+    use_effect_with(of, move |_| {
+        let Some((rect, host)) = rect.zip(host.cast::<Element>()) else { return };
+        let height = f64::from(host.client_height());
+        // The numbers above the strips scroll with them; a lane is seen whole.
+        let above = if lines { height / 3.0 } else { 12.0 };
+        if rect.bottom() > height {
+            host.set_scroll_top((rect.y - above).max(0.0) as i32);
+        }
+    });
+}
+
+/// Where a lane stands on the screen, as a lane or as a strip.
+fn rect_of(layout: &Layout, index: usize) -> Option<Rect> {
+    let Rect { x, y, w, h } = drawn(layout, index)?;
+    let z = layout.zoom;
+    Some(Rect { x: x * z, y: y * z, w: w * z, h: h * z })
+}
+
+fn drawn(layout: &Layout, index: usize) -> Option<Rect> {
+    if layout.density != Density::Strips {
+        return layout.lanes.get(index).copied();
+    }
+    let mut strips = layout.strips.iter().flat_map(|column| {
+        column.strips.iter().enumerate().map(move |(nth, rect)| (column.first + nth, rect))
+    });
+    strips.find(|(at, _)| *at == index).map(|(_, rect)| *rect)
+}
+
+/// Brings the queue that matters now into view. Of two runs the queue in which they part is shown.
+#[hook]
+pub fn use_concern_in_view(frame: &Rc<Frame>, layout: &Rc<Layout>, host: &NodeRef) {
+    let (host, layout, stage) = (host.clone(), Rc::clone(layout), Rc::clone(&frame.stage));
+    let alone = frame.side.is_none();
+    use_concern(frame, move |queue: MessageQueue| {
+        let index = stage.lanes.iter().position(|lane| lane.queue == queue);
+        let rect = index.and_then(|index| rect_of(&layout, index)).filter(|_| alone);
+        if let Some((rect, host)) = rect.zip(host.cast::<Element>()) {
+            bring(&host, (rect.y, rect.bottom()), 12.0);
+        }
+    });
+}
+
+/// Brings a folded topic into view when a beat names it, and nothing that the lanes show.
+#[hook]
+pub fn use_topic_in_view(frame: &Rc<Frame>, layout: &Rc<Layout>, host: &NodeRef) {
+    let (frame, layout, host) = (Rc::clone(frame), Rc::clone(layout), host.clone());
+    use_effect_with((Rc::as_ptr(&frame.scenario), frame.beat, frame.size), move |_| {
+        if let Some((span, host)) = named_topic(&frame, &layout).zip(host.cast::<Element>()) {
+            bring(&host, span, f64::from(host.client_height()) / 2.0);
+        }
+    });
+}
+
+/// Upper and lower edge of that topic on the screen.
+fn named_topic(frame: &Frame, layout: &Layout) -> Option<(f64, f64)> {
+    let beat = frame.beat.and_then(|beat| frame.scenario.program.beats.get(beat));
+    let beat = beat.filter(|_| frame.asked.is_none() && frame.selection.is_none());
+    let text = beat.map_or("", |beat| beat.text.get(Lang::En));
+    let names = |name: &str| pieces(text).any(|(word, _)| word == name);
+    let of_lanes = || {
+        frame.stage.topic.as_ref().is_some_and(|topic| names(&topic.name))
+            || matches!(subject(frame, text), Some(Subject::Message(_) | Subject::Queue(_)))
+    };
+    let mut topics = frame.stage.folded.iter().zip(&layout.folded);
+    let named = topics.find(|(topic, _)| names(&topic.name)).filter(|_| !of_lanes());
+    named.map(|(_, rect)| (rect.y * layout.zoom, rect.bottom() * layout.zoom))
+}
