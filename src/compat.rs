@@ -9,7 +9,9 @@ pub mod app {
     pub use crate::platform::clipboard::copy;
 
     pub mod asked {
-        pub use crate::state::lesson::question::{about, decided_ms, tells, told_by, Tells};
+        pub use crate::state::lesson::question::{
+            about, decided_ms, tells, told_by, Relevance as Tells,
+        };
     }
 
     pub mod clock {
@@ -21,11 +23,11 @@ pub mod app {
     }
 
     pub mod given {
-        pub use crate::state::lesson::answers::Given;
+        pub use crate::state::lesson::answers::Answers as Given;
     }
 
     pub mod pace {
-        pub use crate::app::render_schedule::{Pace, Turn};
+        pub use crate::app::render_schedule::{RenderSchedule as Pace, RenderScope as Turn};
     }
 
     pub mod scenario {
@@ -36,13 +38,13 @@ pub mod app {
 
     #[cfg(target_arch = "wasm32")]
     pub mod beside {
-        pub use crate::app::comparison::Beside;
-        pub use crate::state::comparison::{Compared, Pair};
+        pub use crate::app::comparison::ComparisonState as Beside;
+        pub use crate::state::comparison::{ComparisonFrame as Pair, ComparisonHandle as Compared};
     }
 
     #[cfg(target_arch = "wasm32")]
     pub mod core {
-        pub use crate::state::run::{Core, CoreHandle};
+        pub use crate::state::run::{RunData as Core, RunHandle as CoreHandle};
     }
 
     #[cfg(target_arch = "wasm32")]
@@ -52,8 +54,10 @@ pub mod app {
 
     #[cfg(target_arch = "wasm32")]
     pub mod hands {
-        pub use crate::app::actions::Written;
-        pub use crate::state::actions::{Choice, Done, Hands};
+        pub use crate::app::actions::EditedSource as Written;
+        pub use crate::state::actions::{
+            ActionMenu as Hands, LastAction as Done, MenuKind as Choice,
+        };
     }
 
     #[cfg(target_arch = "wasm32")]
@@ -84,7 +88,7 @@ pub mod app {
 
     #[cfg(target_arch = "wasm32")]
     pub mod told {
-        pub use crate::state::selected_violation::Told;
+        pub use crate::state::selected_violation::SelectedViolation as Told;
     }
 }
 
@@ -98,7 +102,7 @@ pub mod ui {
 
         pub mod lessons {
             pub use crate::state::lesson::catalogue::{
-                all, find, next_of, titled, Lesson, Place, LESSONS,
+                all, find, next_of, titled, Lesson, LessonPosition as Place, LESSONS,
             };
         }
     }
@@ -110,7 +114,7 @@ pub mod ui {
         }
 
         pub mod shows {
-            pub use crate::ui::stage::alternatives::Shows;
+            pub use crate::ui::stage::alternatives::Alternatives as Shows;
         }
     }
 
@@ -120,9 +124,15 @@ pub mod ui {
     }
 
     #[cfg(target_arch = "wasm32")]
+    pub mod focus {
+        pub use crate::ui::focus::FocusKeeper as Keeper;
+    }
+
+    #[cfg(target_arch = "wasm32")]
     pub mod hands {
         pub use crate::ui::actions::{
-            asked, by_key, on_thing, run_of, DoneNote, HandsDialog, Props,
+            asked, by_key, on_thing, run_of, ActionsDialog as HandsDialog,
+            LastActionNote as DoneNote, Props,
         };
     }
 
@@ -133,7 +143,9 @@ pub mod ui {
 
     #[cfg(target_arch = "wasm32")]
     pub mod pair {
-        pub use crate::ui::comparison::{counterpart, has_before, sign, CompareMenu, PairView};
+        pub use crate::ui::comparison::{
+            counterpart, has_before, sign, CompareMenu, ComparisonView as PairView,
+        };
     }
 
     #[cfg(target_arch = "wasm32")]

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use lockstep_scenario::{load, play, tell};
+use lockstep_scenario::{describe_fact, load, play};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 
@@ -75,7 +75,7 @@ fn trace(session: &Session) -> String {
     let mut whole = String::new();
     let mut lines = Vec::new();
     for record in session.facts() {
-        let text = tell(&record.fact, world);
+        let text = describe_fact(&record.fact, world);
         writeln!(whole, "{} {} {text}", record.at_ms, record.event).unwrap();
         if told(record) {
             lines.push(format!("{:>9} {text}", record.at_ms));

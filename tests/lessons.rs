@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use lockstep_scenario::{check, missing_translations, parse, play, Evidence, Lang, Program, State};
-use lockstep_sim::monitor::invariants::{Broken, Violation};
+use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 
@@ -160,12 +160,12 @@ fn a_repaired_version_has_the_topics_and_consumers_of_what_breaks() {
 fn expected(violation: &Violation, session: &Session) -> String {
     let shared = &session.world().shared;
     match violation.broken {
-        Broken::Order { later, .. } => {
+        ViolationKind::Order { later, .. } => {
             let label = shared.label(later).to_string();
             let series = label.trim_end_matches(|c: char| c.is_ascii_digit());
             format!("order broken in {series} at {label}")
         }
-        Broken::TwoOwners { .. } => "not one owner per queue".to_owned(),
+        ViolationKind::TwoOwners { .. } => "not one owner per queue".to_owned(),
     }
 }
 

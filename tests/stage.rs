@@ -10,7 +10,7 @@ use std::path::Path;
 use lockstep::ui::stage::layout::{Density, Layout, Rect, MAX_LANES};
 use lockstep_sim::session::Session;
 use lockstep_view::history::History;
-use lockstep_view::stage::{project, Options, Place, SlotState, StageView};
+use lockstep_view::stage::{project, Options, SlotState, StageView, TokenLocation};
 
 /// Instants of each run that are looked at.
 const LOOKS: i64 = 24;
@@ -35,7 +35,7 @@ fn faults(view: &StageView) -> Vec<String> {
         }
         // A record whose token lies in its slot has one there.
         for slot in &lane.slots {
-            let of = |place: &Place| matches!(place, Place::Slot { offset, .. } if *offset == slot.offset);
+            let of = |place: &TokenLocation| matches!(place, TokenLocation::Slot { offset, .. } if *offset == slot.offset);
             let mut tokens = view.tokens.iter().filter(|t| t.name.msg == slot.name.msg);
             let there = tokens.any(|token| of(&token.place));
             let wanted = slot.state != SlotState::Away && !slot.state.is_over();

@@ -2,22 +2,22 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{load, written};
+use lockstep_scenario::{load, with_injected_commands};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::participants::named;
+use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::Side;
 use lockstep_view::stage::TokenState;
 
 use super::link::Entry;
-use super::playback::Play;
+use super::playback::Playback;
 use super::App;
-use crate::state::actions::{Choice, Done, Hands};
+use crate::state::actions::{ActionMenu, LastAction, MenuKind};
 
 /// The text of a run with what was done in it by hand.
-pub struct Written {
+pub struct EditedSource {
     /// The text.
     pub text: Rc<str>,
     /// When that run ends, in ms.
@@ -26,22 +26,22 @@ pub struct Written {
     pub from_ms: Ms,
 }
 
-impl Written {
+impl EditedSource {
     /// None when nothing was done by hand.
     pub fn of(text: &str, session: &Session) -> Option<Self> {
         let first = session.injected().first()?.index as usize;
         let (from_ms, _) = *session.journal().get(first)?;
-        let text = written(text, session);
+        let text = with_injected_commands(text, session);
         // A text that can be read stays one that can.
         let until_ms = load(&text).map_or(0, |program| program.until_ms);
         Some(Self { text: text.into(), until_ms, from_ms })
     }
 }
 
-impl Play {
+impl Playback {
     /// Does something by hand in a run at the present instant, or in the millisecond behind it where that
     /// has begun. What had been recorded of its future is replaced.
-    fn by_hand(&mut self, side: Side, command: &Command) -> Done {
+    fn by_hand(&mut self, side: Side, command: &Command) -> LastAction {
         let now_ms = self.now();
         let mut core = self.core_of(side).write();
         let at_ms = core.session.do_at(now_ms, command.clone());
@@ -55,7 +55,7 @@ impl Play {
             self.runs(|runs| runs.seek_time(at_ms));
         }
         self.write_down(side);
-        Done { side, at_ms, command: Some(command.clone()), refusal }
+        LastAction { side, at_ms, command: Some(command.clone()), refusal }
     }
 
     /// Whether something was done by hand in one of the runs.
@@ -65,10 +65,10 @@ impl Play {
     }
 
     /// Takes back what was done last in a run; false when nothing was.
-    fn take_back(&mut self, side: Side) -> bool {
+    fn undo(&mut self, side: Side) -> bool {
         let now_ms = self.now();
         let mut core = self.core_of(side).write();
-        let taken = core.session.take_back();
+        let taken = core.session.undo();
         if !taken {
             return false;
         }
@@ -96,11 +96,12 @@ impl App {
     }
 
     /// Takes back what was done by hand last.
-    pub(super) fn take_back(&mut self, side: Side) {
-        if self.play.take_back(side) {
+    pub(super) fn undo(&mut self, side: Side) {
+        if self.play.undo(side) {
             self.forget_told(side);
             let at_ms = self.play.now();
-            self.state.done = Some(Rc::new(Done { side, at_ms, command: None, refusal: None }));
+            self.state.done =
+                Some(Rc::new(LastAction { side, at_ms, command: None, refusal: None }));
             self.keep_address(Entry::Same, Some(at_ms));
         }
     }
@@ -108,7 +109,8 @@ impl App {
     /// What was told of may not come to pass any more.
     fn forget_told(&mut self, side: Side) {
         let event = self.play.core_of(side).read().session.event();
-        let stays = |told: &Rc<crate::state::selected_violation::Told>| told.event() <= event;
+        let stays =
+            |told: &Rc<crate::state::selected_violation::SelectedViolation>| told.event() <= event;
         match (side, &mut self.beside) {
             (Side::Second, Some(beside)) => beside.told = beside.told.take().filter(stays),
             _ => self.state.told = self.state.told.take().filter(stays),
@@ -116,7 +118,7 @@ impl App {
     }
 
     /// Opens what can be done by hand, or closes it. The run stands while people choose.
-    pub(super) fn hands(&mut self, hands: Option<Hands>) {
+    pub(super) fn hands(&mut self, hands: Option<ActionMenu>) {
         let hands = hands.map(|hands| self.about_selected(hands));
         let playing = self.play.clock.playing();
         if hands.is_some() {
@@ -129,9 +131,9 @@ impl App {
     }
 
     /// What a key or a button opens is about what is selected, in the run that the panel tells of.
-    fn about_selected(&self, hands: Hands) -> Hands {
+    fn about_selected(&self, hands: ActionMenu) -> ActionMenu {
         let beside = self.beside.as_ref();
-        let general = !matches!(hands.what, Choice::To(_) | Choice::Send(Some(_)));
+        let general = !matches!(hands.what, MenuKind::To(_) | MenuKind::Send(Some(_)));
         let side = match beside {
             Some(beside) if general && hands.at.is_none() => beside.focus,
             _ => hands.side,
@@ -141,11 +143,11 @@ impl App {
             _ => self.state.selection,
         };
         let what = match hands.what {
-            Choice::Send(None) => Choice::Send(selected),
-            Choice::Faults(None) => Choice::Faults(selected),
+            MenuKind::Send(None) => MenuKind::Send(selected),
+            MenuKind::Faults(None) => MenuKind::Faults(selected),
             what => what,
         };
-        Hands { what, side, ..hands }
+        ActionMenu { what, side, ..hands }
     }
 
     /// Lets the timeline show the time of what is about a thing.
@@ -155,7 +157,7 @@ impl App {
             .session
             .facts()
             .iter()
-            .filter(|r| named(&r.fact).holds(subject, &core.session.world().shared));
+            .filter(|r| participants(&r.fact).holds(subject, &core.session.world().shared));
         let Some(first_ms) = about.next().map(|record| record.at_ms) else { return };
         let second = self.frame.pair.as_ref().filter(|_| side == Side::Second);
         let stage = &second.map_or(&self.frame, |pair| &pair.second).stage;

@@ -8,24 +8,24 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::{Differences, Side};
 use lockstep_view::stage::{project, Options, StageView};
 
-use super::actions::Written;
-use super::comparison::Beside;
-use super::playback::Play;
-use super::view_state::State;
+use super::actions::EditedSource;
+use super::comparison::ComparisonState;
+use super::playback::Playback;
+use super::view_state::ViewState;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::Scenario;
-use crate::state::run::{Core, RunOwner};
-use crate::state::selected_violation::Told;
+use crate::state::run::{RunData, RunOwner};
+use crate::state::selected_violation::SelectedViolation;
 use crate::state::settings::Settings;
 use crate::ui::stage::layout::{Layout, MAX_LANES};
 
 /// The frame of the present state, with that of the run beside it.
 pub(super) fn frame(
-    play: &Play,
-    state: &State,
+    play: &Playback,
+    state: &ViewState,
     settings: Settings,
     revision: u64,
-    beside: Option<&mut Beside>,
+    beside: Option<&mut ComparisonState>,
 ) -> Rc<Frame> {
     let one = View {
         core: &play.core,
@@ -74,9 +74,9 @@ pub(super) fn frame(
 struct View<'a> {
     core: &'a RunOwner,
     scenario: &'a Rc<Scenario>,
-    written: &'a Option<Written>,
+    written: &'a Option<EditedSource>,
     selection: Option<Subject>,
-    told: Option<Rc<Told>>,
+    told: Option<Rc<SelectedViolation>>,
     hover: Option<Subject>,
     lit: Rc<[Subject]>,
     group: usize,
@@ -88,7 +88,13 @@ struct View<'a> {
 }
 
 impl View<'_> {
-    fn frame(&self, play: &Play, state: &State, settings: Settings, revision: u64) -> Frame {
+    fn frame(
+        &self,
+        play: &Playback,
+        state: &ViewState,
+        settings: Settings,
+        revision: u64,
+    ) -> Frame {
         self.core.write().renew();
         let core = self.core.read();
         let now_ms = play.clock.now_ms() as Ms;
@@ -148,7 +154,7 @@ impl View<'_> {
     }
 
     /// The stage as wide as it is.
-    fn stage(&self, core: &Core, now_ms: Ms) -> StageView {
+    fn stage(&self, core: &RunData, now_ms: Ms) -> StageView {
         let session = &core.session;
         let brokers = session.world().brokers.len();
         let height = f64::from(self.size.1) - Layout::broker_names_h(brokers);

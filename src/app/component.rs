@@ -7,14 +7,14 @@ use lockstep_view::compare::Side;
 use yew::prelude::*;
 
 use super::build_frame::frame;
-use super::comparison::Beside;
+use super::comparison::ComparisonState;
 use super::fetch::Wanted;
 use super::lesson_focus::Follower;
 use super::persistence::Keeps;
-use super::playback::Play;
-use super::render_schedule::{Pace, Turn};
+use super::playback::Playback;
+use super::render_schedule::{RenderSchedule, RenderScope};
 use super::startup::Opening;
-use super::view_state::State;
+use super::view_state::ViewState;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
 use crate::platform::animation_frame::Frames;
@@ -25,10 +25,10 @@ use crate::state::frame::Frame;
 use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
 use crate::state::msg::{Msg, Notice, Tab};
 use crate::state::settings::Settings;
-use crate::ui::actions::{DoneNote, HandsDialog};
+use crate::ui::actions::{ActionsDialog, LastActionNote};
 use crate::ui::bottom_sheet::SheetHandle;
-use crate::ui::comparison::{CompareMenu, PairView};
-use crate::ui::focus::{self, Keeper};
+use crate::ui::comparison::{CompareMenu, ComparisonView};
+use crate::ui::focus::{self, FocusKeeper};
 use crate::ui::header::{leave_present, Header};
 use crate::ui::keys::{Keys, Legend};
 use crate::ui::notice::notice;
@@ -45,14 +45,14 @@ const DEFAULT_SIZE: (u32, u32) = (1_064, 612);
 
 /// The page. The only component that changes anything.
 pub struct App {
-    pub(super) play: Play,
+    pub(super) play: Playback,
     pub(super) settings: Settings,
-    pub(super) state: State,
+    pub(super) state: ViewState,
     /// What the stage shows.
     pub(super) frame: Rc<Frame>,
     /// What everything else shows; while the run plays it is older than the stage's.
     calm: Rc<Frame>,
-    pace: Pace,
+    pace: RenderSchedule,
     published: Published,
     pub(super) follower: Follower,
     pub(super) wanted: Wanted,
@@ -61,10 +61,10 @@ pub struct App {
     pub(super) on: Callback<Msg>,
     /// As `on`, for what is meant for the second run.
     pub(super) on_second: Callback<Msg>,
-    pub(super) beside: Option<Beside>,
+    pub(super) beside: Option<ComparisonState>,
     pub(super) keeps: Keeps,
     _listeners: Vec<EventListener>,
-    keeper: Keeper,
+    keeper: FocusKeeper,
     real_ms: f64,
     pub(super) opening: Opening,
 }
@@ -112,10 +112,11 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> Self {
         let settings = Settings::load();
-        let state = State { dark: settings.apply(false), size: DEFAULT_SIZE, ..State::default() };
+        let state =
+            ViewState { dark: settings.apply(false), size: DEFAULT_SIZE, ..ViewState::default() };
         splitter::restore();
         let scenario = Scenario::read(FIRST, FIRST_TEXT).expect("a test reads every lesson");
-        let mut play = Play::new(Rc::new(scenario));
+        let mut play = Playback::new(Rc::new(scenario));
         if !crate::platform::media::prefers("(prefers-reduced-motion: reduce)") {
             play.begin();
         }
@@ -127,7 +128,7 @@ impl Component for App {
         let tick = on.clone();
         let frames = Frames::new(move |real_ms| tick.emit(Msg::Tick(real_ms)));
         ctx.link().send_message(Msg::Follow);
-        let keeper = Keeper::default();
+        let keeper = FocusKeeper::default();
         keeper.watch();
         let painter = Painter::default();
         let waker = frames.clone();
@@ -136,7 +137,7 @@ impl Component for App {
         Self {
             calm: Rc::clone(&frame),
             frame,
-            pace: Pace::default(),
+            pace: RenderSchedule::default(),
             published: Published::default(),
             follower: Follower::default(),
             wanted: Wanted::default(),
@@ -201,10 +202,10 @@ impl Component for App {
                     <main key="stage" class="stage-region" id="stage" tabindex="-1">
                         { match &frame.pair {
                             None => html! { <Stage key="one" frame={self.frame.clone()} calm={frame.clone()} on={on.clone()} /> },
-                            Some(pair) => html! { <PairView key="two" frame={self.frame.clone()} calm={frame.clone()} pair={pair.clone()} on={on.clone()} on_second={self.on_second.clone()} /> },
+                            Some(pair) => html! { <ComparisonView key="two" frame={self.frame.clone()} calm={frame.clone()} pair={pair.clone()} on={on.clone()} on_second={self.on_second.clone()} /> },
                         } }
                         { notice(frame, on) }
-                        <DoneNote key="done" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
+                        <LastActionNote key="done" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
                     </main>
                     <section key="timeline" class="timeline-region" aria-label={text.timeline()}>
                         <Splitter line={Line::Timeline} label={text.drag_timeline()} />
@@ -221,7 +222,7 @@ impl Component for App {
                     <key="leave">{ leave_present(frame, on) }</>
                     <Keys key="keys" frame={self.frame.clone()} on={on.clone()} />
                     <Legend key="legend" frame={frame.clone()} on={on.clone()} />
-                    <HandsDialog key="handsdialog" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
+                    <ActionsDialog key="handsdialog" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
                     <CompareMenu key="comparemenu" frame={frame.clone()} on={on.clone()} />
                 </div>
             </ContextProvider<Painter>>
@@ -249,7 +250,7 @@ impl App {
         let second = self.beside.as_ref().and_then(|beside| beside.selection);
         let changed = self.play.tick(real_ms, [state.selection, second], asks);
         let parted = self.beside.as_mut().is_some_and(|beside| beside.look_ahead(&self.play));
-        if self.beside.as_ref().is_some_and(Beside::looks) {
+        if self.beside.as_ref().is_some_and(ComparisonState::looks) {
             self.frames.request();
         }
         let stops = playing != self.play.clock.playing();
@@ -259,18 +260,18 @@ impl App {
         }
         let opens = self.opens();
         let turn = match stops || parted || opens || self.frame.beat != self.play.beat() {
-            true => Turn::All,
+            true => RenderScope::All,
             false => self.pace.turn(real_ms, changed),
         };
         match turn {
-            Turn::Paint => {
+            RenderScope::Paint => {
                 self.paint();
                 return false;
             }
-            Turn::Calm => {}
-            Turn::Stage | Turn::All => self.renew(),
+            RenderScope::Calm => {}
+            RenderScope::Stage | RenderScope::All => self.renew(),
         }
-        if turn != Turn::Stage {
+        if turn != RenderScope::Stage {
             self.calm();
             if !playing {
                 // What a step took away may have had the focus.

@@ -14,7 +14,7 @@ use web_sys::Storage;
 
 use super::link::{Entry, Link};
 use super::App;
-use crate::state::lesson::answers::Given;
+use crate::state::lesson::answers::Answers;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Msg, Tab};
 
@@ -31,7 +31,7 @@ const STANDS_MS: u32 = 400;
 /// What is kept of a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Kept {
-    given: Rc<Given>,
+    given: Rc<Answers>,
     tab: Tab,
     selection: Option<Subject>,
 }
@@ -42,7 +42,7 @@ impl Kept {
         let text = text.unwrap_or_default();
         let mut lines = text.lines();
         let mut line = || lines.next().unwrap_or_default();
-        let given = Rc::new(Given::parse(line()));
+        let given = Rc::new(Answers::parse(line()));
         Self { given, tab: Tab::of_word(line()).unwrap_or_default(), selection: subject(line()) }
     }
 

@@ -24,7 +24,7 @@ const CALM_MS: f64 = 150.0;
 
 /// What an animation frame does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Turn {
+pub enum RenderScope {
     /// It paints what moved.
     Paint,
     /// It renders the stage.
@@ -37,7 +37,7 @@ pub enum Turn {
 
 /// Shares the animation frames out.
 #[derive(Clone, Copy, Debug)]
-pub struct Pace {
+pub struct RenderSchedule {
     stage_ms: f64,
     calm_ms: f64,
     /// Frames since the stage was rendered.
@@ -54,7 +54,7 @@ pub struct Pace {
     behind: bool,
 }
 
-impl Default for Pace {
+impl Default for RenderSchedule {
     fn default() -> Self {
         Self {
             stage_ms: f64::MIN,
@@ -69,25 +69,25 @@ impl Default for Pace {
     }
 }
 
-impl Pace {
+impl RenderSchedule {
     /// What a frame at `real_ms` is for; `changed` when an event ran in it.
-    pub fn turn(&mut self, real_ms: f64, changed: bool) -> Turn {
+    pub fn turn(&mut self, real_ms: f64, changed: bool) -> RenderScope {
         self.late |= changed;
         if std::mem::take(&mut self.held) {
             // A pointer that drags on would keep the rest away for as long as it does.
             let since_ms = *self.only_pictures_ms.get_or_insert(real_ms);
             if real_ms - since_ms < CALM_MS {
-                return Turn::Paint;
+                return RenderScope::Paint;
             }
         }
         if self.late && self.stage_is_due(real_ms) {
-            return Turn::Stage;
+            return RenderScope::Stage;
         }
         self.between = self.between.saturating_add(1);
         if self.behind && real_ms - self.calm_ms >= CALM_MS {
-            return Turn::Calm;
+            return RenderScope::Calm;
         }
-        Turn::Paint
+        RenderScope::Paint
     }
 
     fn stage_is_due(&self, real_ms: f64) -> bool {
@@ -138,17 +138,17 @@ mod tests {
     use super::*;
 
     /// The turns of so many frames, so many in a second, in which something happens all the time.
-    fn turns(frames: u32, per_second: f64) -> Vec<Turn> {
-        turns_of(Pace::default(), frames, per_second)
+    fn turns(frames: u32, per_second: f64) -> Vec<RenderScope> {
+        turns_of(RenderSchedule::default(), frames, per_second)
     }
 
-    fn turns_of(mut pace: Pace, frames: u32, per_second: f64) -> Vec<Turn> {
+    fn turns_of(mut pace: RenderSchedule, frames: u32, per_second: f64) -> Vec<RenderScope> {
         let turn = |frame| {
             let real_ms = f64::from(frame) * 1_000.0 / per_second;
             let turn = pace.turn(real_ms, true);
             match turn {
-                Turn::Stage => pace.drawn(real_ms),
-                Turn::Calm => pace.caught_up(real_ms),
+                RenderScope::Stage => pace.drawn(real_ms),
+                RenderScope::Calm => pace.caught_up(real_ms),
                 _ => {}
             }
             turn
@@ -160,39 +160,40 @@ mod tests {
     fn most_frames_only_paint_and_none_renders_twice() {
         let turns = turns(600, 60.0);
         let count = |wanted| turns.iter().filter(|turn| **turn == wanted).count();
-        assert_eq!(count(Turn::Stage), 200);
-        assert!((45..=67).contains(&count(Turn::Calm)), "{}", count(Turn::Calm));
-        assert!(count(Turn::Paint) > 300);
+        assert_eq!(count(RenderScope::Stage), 200);
+        assert!((45..=67).contains(&count(RenderScope::Calm)), "{}", count(RenderScope::Calm));
+        assert!(count(RenderScope::Paint) > 300);
     }
 
     #[test]
     fn a_stage_on_which_nothing_travels_is_rendered_half_as_often() {
-        let mut pace = Pace::default();
+        let mut pace = RenderSchedule::default();
         pace.keep_steady(true);
         let turns = turns_of(pace, 600, 60.0);
         let count = |wanted| turns.iter().filter(|turn| **turn == wanted).count();
-        assert_eq!(count(Turn::Stage), 100);
-        assert!((45..=67).contains(&count(Turn::Calm)), "{}", count(Turn::Calm));
+        assert_eq!(count(RenderScope::Stage), 100);
+        assert!((45..=67).contains(&count(RenderScope::Calm)), "{}", count(RenderScope::Calm));
         // On a slow machine it is as late as any other stage, and no later.
-        let mut pace = Pace::default();
+        let mut pace = RenderSchedule::default();
         pace.keep_steady(true);
         let of_slow = turns_of(pace, 60, 6.0);
-        assert!(of_slow.iter().all(|turn| *turn == Turn::Stage));
+        assert!(of_slow.iter().all(|turn| *turn == RenderScope::Stage));
     }
 
     #[test]
     fn slow_frames_mostly_paint_as_well() {
         let of_slow = turns(300, 20.0);
-        let count = |turns: &[Turn], wanted| turns.iter().filter(|turn| **turn == wanted).count();
-        assert_eq!(count(&of_slow, Turn::Stage), 100);
-        assert!(count(&of_slow, Turn::Paint) >= 100, "{of_slow:?}");
+        let count =
+            |turns: &[RenderScope], wanted| turns.iter().filter(|turn| **turn == wanted).count();
+        assert_eq!(count(&of_slow, RenderScope::Stage), 100);
+        assert!(count(&of_slow, RenderScope::Paint) >= 100, "{of_slow:?}");
         // With fewer than seven frames in a second, each shows the newest.
-        assert_eq!(count(&turns(60, 6.0), Turn::Stage), 60);
+        assert_eq!(count(&turns(60, 6.0), RenderScope::Stage), 60);
     }
 
     #[test]
     fn a_step_has_a_frame_of_its_own_and_the_rest_the_next_one() {
-        let mut pace = Pace::default();
+        let mut pace = RenderSchedule::default();
         pace.drawn(0.0);
         pace.caught_up(0.0);
         // A second step within the same frame: its picture, and one rest for both.
@@ -200,44 +201,44 @@ mod tests {
             pace.drawn(10.0);
             pace.hurry();
         }
-        assert_eq!(pace.turn(16.0, false), Turn::Paint);
+        assert_eq!(pace.turn(16.0, false), RenderScope::Paint);
         assert!(pace.is_behind());
-        assert_eq!(pace.turn(33.0, false), Turn::Calm);
+        assert_eq!(pace.turn(33.0, false), RenderScope::Calm);
         pace.caught_up(33.0);
         assert!(!pace.is_behind());
-        assert_eq!(pace.turn(50.0, false), Turn::Paint);
+        assert_eq!(pace.turn(50.0, false), RenderScope::Paint);
     }
 
     #[test]
     fn what_is_read_goes_with_a_pointer_that_drags_on() {
-        let mut pace = Pace::default();
+        let mut pace = RenderSchedule::default();
         let mut drag = |frame: u32| {
             let real_ms = 5_000.0 + f64::from(frame) * 16.0;
             pace.drawn(real_ms);
             pace.hurry();
             let turn = pace.turn(real_ms, false);
-            if turn == Turn::Calm {
+            if turn == RenderScope::Calm {
                 pace.caught_up(real_ms);
             }
             turn
         };
-        let calm = (0..60).map(&mut drag).filter(|turn| *turn == Turn::Calm).count();
+        let calm = (0..60).map(&mut drag).filter(|turn| *turn == RenderScope::Calm).count();
         assert!((5..=7).contains(&calm), "{calm}");
     }
 
     #[test]
     fn the_last_thing_that_happened_is_shown_though_nothing_follows() {
-        let mut pace = Pace::default();
-        assert_eq!(pace.turn(0.0, true), Turn::Stage);
+        let mut pace = RenderSchedule::default();
+        assert_eq!(pace.turn(0.0, true), RenderScope::Stage);
         pace.drawn(0.0);
-        assert_eq!(pace.turn(16.0, true), Turn::Calm);
+        assert_eq!(pace.turn(16.0, true), RenderScope::Calm);
         pace.caught_up(16.0);
-        assert_eq!(pace.turn(33.0, false), Turn::Paint);
-        assert_eq!(pace.turn(50.0, false), Turn::Stage);
+        assert_eq!(pace.turn(33.0, false), RenderScope::Paint);
+        assert_eq!(pace.turn(50.0, false), RenderScope::Stage);
         pace.drawn(50.0);
-        assert_eq!(pace.turn(160.0, false), Turn::Paint);
-        assert_eq!(pace.turn(170.0, false), Turn::Calm);
+        assert_eq!(pace.turn(160.0, false), RenderScope::Paint);
+        assert_eq!(pace.turn(170.0, false), RenderScope::Calm);
         pace.caught_up(170.0);
-        assert_eq!(pace.turn(900.0, false), Turn::Paint);
+        assert_eq!(pace.turn(900.0, false), RenderScope::Paint);
     }
 }

@@ -6,7 +6,7 @@ use super::component::shell;
 use super::App;
 use crate::i18n::Locale;
 use crate::platform::paint::Painter;
-use crate::ui::actions::DoneNote;
+use crate::ui::actions::LastActionNote;
 use crate::ui::icon::logo;
 use crate::ui::keys::Keys;
 use crate::ui::notice::notice;
@@ -40,7 +40,7 @@ impl App {
                         <Stage key="one" frame={frame.clone()} calm={frame.clone()} on={on.clone()} />
                         // As in the whole view, so that the stage stays the same one.
                         { notice(frame, on) }
-                        <DoneNote key="done" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
+                        <LastActionNote key="done" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
                     </main>
                     <section key="timeline-first" class="timeline-region"></section>
                     <aside key="panel-first" class="panel-region"></aside>

@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::Side;
 
-use super::comparison::Beside;
+use super::comparison::ComparisonState;
 use super::fetch::{fetch_changed, fetch_lesson};
 use super::link::{Entry, Link, What};
 use super::persistence::left_at;
@@ -16,7 +16,7 @@ use super::App;
 use crate::i18n::panel::new_scenario;
 use crate::platform::clipboard::copy;
 use crate::state::lesson::question;
-use crate::state::lesson::question::Tells;
+use crate::state::lesson::question::Relevance;
 use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
 use crate::state::msg::{Against, Msg, Notice, Start, Tab};
 use crate::state::settings;
@@ -65,7 +65,7 @@ impl App {
             Msg::SetStop(stop) => play.stop = stop,
             Msg::Tell(breach) => return self.tell(Side::First, &breach),
             Msg::Do(commands) => self.do_by_hand(Side::First, &commands),
-            Msg::TakeBack => self.take_back(Side::First),
+            Msg::TakeBack => self.undo(Side::First),
             Msg::Hands(hands) => self.hands(hands),
             Msg::Zoom(subject) => self.zoom(Side::First, subject),
             Msg::OpenScenario(id) => {
@@ -98,7 +98,7 @@ impl App {
             }
             Msg::Compare(against) => self.compare(against),
             Msg::Beside(against, text) => {
-                let beside = Beside::open(play, against, &text);
+                let beside = ComparisonState::open(play, against, &text);
                 self.put(beside);
             }
             Msg::EndCompare => self.end_compare(),
@@ -182,10 +182,10 @@ impl App {
         };
         let (mut subject, tells) = self.stand_at(program, ask, decided_ms);
         // What is handled then waited before, and why it did is why the answer is right.
-        if tells == Tells::Little {
+        if tells == Relevance::Little {
             let (before, tells) = self.stand_at(program, ask, asked.at_ms);
             subject = match tells {
-                Tells::Held => before,
+                Relevance::Held => before,
                 _ => self.stand_at(program, ask, decided_ms).0,
             };
         }
@@ -194,7 +194,12 @@ impl App {
     }
 
     /// Goes to an instant; what a question is about there, and how much its reason tells.
-    fn stand_at(&mut self, program: &Program, ask: usize, at_ms: Ms) -> (Option<Subject>, Tells) {
+    fn stand_at(
+        &mut self,
+        program: &Program,
+        ask: usize,
+        at_ms: Ms,
+    ) -> (Option<Subject>, Relevance) {
         self.play.seek_time(at_ms);
         self.follow_lesson();
         let shown = GroupId(self.state.group as u16);

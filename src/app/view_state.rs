@@ -5,13 +5,13 @@ use std::rc::Rc;
 use lockstep_sim::base::ids::{Ms, TopicId};
 use lockstep_sim::world::subject::Subject;
 
-use crate::state::actions::{Done, Hands};
+use crate::state::actions::{ActionMenu, LastAction};
 use crate::state::msg::{Msg, Notice, StepSize, Tab};
-use crate::state::selected_violation::Told;
+use crate::state::selected_violation::SelectedViolation;
 
 /// What people chose, apart from the run.
 #[derive(Default)]
-pub(super) struct State {
+pub(super) struct ViewState {
     pub dark: bool,
     pub step: StepSize,
     pub tab: Tab,
@@ -24,7 +24,7 @@ pub(super) struct State {
     pub presenting: bool,
     pub selection: Option<Subject>,
     /// The broken guarantee that is told of.
-    pub told: Option<Rc<Told>>,
+    pub told: Option<Rc<SelectedViolation>>,
     pub hover: Option<Subject>,
     pub lit: Rc<[Subject]>,
     /// A link was copied, and nothing was done since.
@@ -39,18 +39,18 @@ pub(super) struct State {
     /// The lesson has turned to another group with its present beat.
     pub turned: bool,
     /// What is open of what can be done by hand.
-    pub hands: Option<Hands>,
+    pub hands: Option<ActionMenu>,
     /// The run goes on when that is closed.
     pub goes_on: bool,
     /// What was done by hand, until it has been read.
-    pub done: Option<Rc<Done>>,
+    pub done: Option<Rc<LastAction>>,
     /// Counts the wishes to see a thing's time, with the last of these times.
     pub zoom: Option<(u32, (Ms, Ms))>,
     /// The topic on the stage, where people chose another than the group's.
     pub topic: Option<TopicId>,
 }
 
-impl State {
+impl ViewState {
     /// What does not touch the run; true when the page has to be rendered.
     pub fn act(&mut self, msg: Msg) -> bool {
         match msg {

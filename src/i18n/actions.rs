@@ -1,6 +1,6 @@
 //! What people can do by hand: the lines of menus, the form for a message, what was done.
 
-use lockstep_view::actions::{Field, Wrong, MOST_AT_ONCE};
+use lockstep_view::actions::{DraftError, Field, MAX_AT_ONCE};
 
 crate::catalogue! {
     /// What people can do by hand.
@@ -91,15 +91,15 @@ crate::catalogue! {
 
 impl DeedText {
     /// What to write into a field that is wrong.
-    pub fn wrong(self, wrong: Wrong, name: &str) -> String {
+    pub fn wrong(self, wrong: DraftError, name: &str) -> String {
         match wrong {
-            Wrong::Unknown(_) => self.unknown(name),
-            Wrong::NoSeries => self.no_series().to_owned(),
-            Wrong::OfLoad => self.of_load().to_owned(),
-            Wrong::Taken => self.taken().to_owned(),
-            Wrong::Count => self.number(MOST_AT_ONCE),
-            Wrong::NoWord(_) => self.no_word().to_owned(),
-            Wrong::NoDelay => self.no_delay().to_owned(),
+            DraftError::Unknown(_) => self.unknown(name),
+            DraftError::NoSeries => self.no_series().to_owned(),
+            DraftError::OfLoad => self.of_load().to_owned(),
+            DraftError::Taken => self.taken().to_owned(),
+            DraftError::Count => self.number(MAX_AT_ONCE),
+            DraftError::NoWord(_) => self.no_word().to_owned(),
+            DraftError::NoDelay => self.no_delay().to_owned(),
         }
     }
 

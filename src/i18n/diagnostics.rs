@@ -1,7 +1,7 @@
 //! What is wrong with a scenario's text: what stands there, what was expected, what to do. The place is
 //! told by whoever shows it.
 
-use lockstep_scenario::{write_time, Expected, NameKind, Problem, ProblemKind};
+use lockstep_scenario::{write_time, Diagnostic, DiagnosticKind, Expected, NameKind};
 
 use super::{slots, Locale};
 
@@ -68,7 +68,7 @@ crate::catalogue! {
 }
 
 /// The sentence of a problem, without its place.
-pub fn sentence(locale: Locale, problem: &Problem) -> String {
+pub fn sentence(locale: Locale, problem: &Diagnostic) -> String {
     let text = ProblemText(locale);
     let fix = problem.fix.as_ref().map(|fix| fix.replacement.as_str());
     let what = text.kind(&problem.kind, fix.is_some());
@@ -80,9 +80,9 @@ pub fn sentence(locale: Locale, problem: &Problem) -> String {
 
 impl ProblemText {
     /// What is wrong, without full stop. Where a replacement is offered, that is what to do.
-    fn kind(self, kind: &ProblemKind, mended: bool) -> String {
+    fn kind(self, kind: &DiagnosticKind, mended: bool) -> String {
         match kind {
-            ProblemKind::Expected { expected, found, subject } => {
+            DiagnosticKind::Expected { expected, found, subject } => {
                 let mut what = match found {
                     Some(word) => self.cannot_stand(word),
                     None => self.ends_early().to_owned(),
@@ -95,8 +95,8 @@ impl ProblemText {
                 let gap = if all.starts_with(|c: char| c.is_ascii()) { " " } else { "" };
                 self.expected(&what, &(self.0.pick("", gap).to_owned() + &all))
             }
-            ProblemKind::UnclosedQuote => self.unclosed_quote().to_owned(),
-            ProblemKind::UnknownName { kind, name, instead } => {
+            DiagnosticKind::UnclosedQuote => self.unclosed_quote().to_owned(),
+            DiagnosticKind::UnknownName { kind, name, instead } => {
                 let kind = self.name(*kind);
                 match instead {
                     Some(other) => self.unknown_name_other(kind, name, self.name(*other)),
@@ -104,49 +104,51 @@ impl ProblemText {
                     None => self.unknown_name_new(kind, name),
                 }
             }
-            ProblemKind::VerbFirst { verb } if mended => self.verb_first_mended(verb),
-            ProblemKind::VerbFirst { verb } => self.verb_first(verb),
-            ProblemKind::NameTaken { name, line: 0 } => self.name_always_there(name),
-            ProblemKind::NameTaken { name, line } => self.name_taken(name, *line),
-            ProblemKind::NeverSent { label } => self.never_sent(label),
-            ProblemKind::NoSuchQueue { topic, id, queues } => match queues.checked_sub(1) {
+            DiagnosticKind::VerbFirst { verb } if mended => self.verb_first_mended(verb),
+            DiagnosticKind::VerbFirst { verb } => self.verb_first(verb),
+            DiagnosticKind::NameTaken { name, line: 0 } => self.name_always_there(name),
+            DiagnosticKind::NameTaken { name, line } => self.name_taken(name, *line),
+            DiagnosticKind::NeverSent { label } => self.never_sent(label),
+            DiagnosticKind::NoSuchQueue { topic, id, queues } => match queues.checked_sub(1) {
                 None | Some(0) => self.only_queue(topic, *id),
                 Some(last) => self.no_such_queue(topic, *id, last),
             },
-            ProblemKind::QueueNeverWas { topic, id, queues } => match queues.checked_sub(1) {
+            DiagnosticKind::QueueNeverWas { topic, id, queues } => match queues.checked_sub(1) {
                 None | Some(0) => self.only_queue_ever(topic, *id),
                 Some(last) => self.queue_never_was(topic, *id, last),
             },
-            ProblemKind::WhichOne { kind, count: 0, .. } => self.there_is_none(self.name(*kind)),
-            ProblemKind::WhichOne { kind, count, form } => {
+            DiagnosticKind::WhichOne { kind, count: 0, .. } => self.there_is_none(self.name(*kind)),
+            DiagnosticKind::WhichOne { kind, count, form } => {
                 self.which_one(*count, self.name(*kind), form)
             }
-            ProblemKind::OffsetOfNoQueue => self.offset_of_no_queue().to_owned(),
-            ProblemKind::BadQuestion => self.bad_question().to_owned(),
-            ProblemKind::GoalWithoutWhen => self.goal_without_when().to_owned(),
+            DiagnosticKind::OffsetOfNoQueue => self.offset_of_no_queue().to_owned(),
+            DiagnosticKind::BadQuestion => self.bad_question().to_owned(),
+            DiagnosticKind::GoalWithoutWhen => self.goal_without_when().to_owned(),
             other => self.bounds(other),
         }
     }
 
     /// Mistakes of place, number and size.
-    fn bounds(self, kind: &ProblemKind) -> String {
+    fn bounds(self, kind: &DiagnosticKind) -> String {
         match *kind {
-            ProblemKind::Twice { word, line } => self.twice(word, line),
-            ProblemKind::NothingAbove { word } => self.nothing_above(word),
-            ProblemKind::AnswerCount { expected, found } => self.answer_count(expected, found),
-            ProblemKind::DoesNotApply { word, event } => self.does_not_apply(word, event),
-            ProblemKind::TooEarly { ref name, from_ms } => {
+            DiagnosticKind::Twice { word, line } => self.twice(word, line),
+            DiagnosticKind::NothingAbove { word } => self.nothing_above(word),
+            DiagnosticKind::AnswerCount { expected, found } => self.answer_count(expected, found),
+            DiagnosticKind::DoesNotApply { word, event } => self.does_not_apply(word, event),
+            DiagnosticKind::TooEarly { ref name, from_ms } => {
                 self.too_early(name, &write_time(from_ms))
             }
-            ProblemKind::OutOfRange { name, least: ..=-1, most } => self.never_or_range(name, most),
-            ProblemKind::OutOfRange { name, least, most } => self.range(name, least, most),
-            ProblemKind::AfterTheRun { until_ms } => self.after_the_run(&write_time(until_ms)),
-            ProblemKind::ControlCharacter { code } => {
+            DiagnosticKind::OutOfRange { name, least: ..=-1, most } => {
+                self.never_or_range(name, most)
+            }
+            DiagnosticKind::OutOfRange { name, least, most } => self.range(name, least, most),
+            DiagnosticKind::AfterTheRun { until_ms } => self.after_the_run(&write_time(until_ms)),
+            DiagnosticKind::ControlCharacter { code } => {
                 self.control_character(&format!("U+{code:04X}"))
             }
-            ProblemKind::TooManyLines { lines, most } => self.too_many_lines(lines, most),
-            ProblemKind::LineTooLong { bytes, most } => self.line_too_long(bytes, most),
-            ProblemKind::MissingTranslation { word, language } => {
+            DiagnosticKind::TooManyLines { lines, most } => self.too_many_lines(lines, most),
+            DiagnosticKind::LineTooLong { bytes, most } => self.line_too_long(bytes, most),
+            DiagnosticKind::MissingTranslation { word, language } => {
                 self.missing_translation(word, language)
             }
             _ => String::new(),
@@ -254,7 +256,7 @@ mod tests {
         ("title a\u{1b}b", "control-character", "A control character (U+001B) cannot stand in a scenario: remove it.", "场景中不能有控制字符（U+001B）：请删除。"),
     ];
 
-    fn problems() -> Vec<(String, Problem, &'static str, &'static str)> {
+    fn problems() -> Vec<(String, Diagnostic, &'static str, &'static str)> {
         let mut all = Vec::new();
         for (line, code, en, zh) in MISTAKES {
             let found = load(&format!("{GROUND}{line}\n")).expect_err(line);
@@ -290,7 +292,7 @@ mod tests {
 
     /// Every code; a kind that is new does not compile here.
     fn codes() -> BTreeSet<&'static str> {
-        use ProblemKind as K;
+        use DiagnosticKind as K;
         let known = |kind: &K| match kind {
             K::Expected { .. } | K::UnclosedQuote | K::UnknownName { .. } | K::NameTaken { .. } => {
                 0
@@ -354,7 +356,7 @@ mod tests {
     #[test]
     fn many_alternatives_are_listed_up_to_a_bound() {
         let many = load(&format!("{GROUND}at 3s billing elephants\n")).expect_err("one").remove(0);
-        let ProblemKind::Expected { expected, .. } = &many.kind else { panic!("{many:?}") };
+        let DiagnosticKind::Expected { expected, .. } = &many.kind else { panic!("{many:?}") };
         let more = expected.len() - LISTED_MAX;
         let said = Locale::ALL.map(|locale| sentence(locale, &many));
         assert!(said[0].contains(&format!(" or {more} other things")), "{}", said[0]);

@@ -1,7 +1,7 @@
 //! What became of an expectation, in every language of the page.
 
 use lockstep_scenario::Instead;
-use lockstep_sim::monitor::invariants::{Broken, Violation};
+use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 
 use super::sentence::Speaker;
 use super::{clock, number};
@@ -84,12 +84,12 @@ pub fn violation(speaker: &Speaker<'_>, violation: &Violation) -> String {
 pub fn broken(speaker: &Speaker<'_>, violation: &Violation) -> String {
     let texts = JudgedText(speaker.locale);
     match violation.broken {
-        Broken::Order { earlier, later, .. } => texts.order_broken(
+        ViolationKind::Order { earlier, later, .. } => texts.order_broken(
             &speaker.msg(later),
             &speaker.msg(earlier),
             speaker.group(violation.group),
         ),
-        Broken::TwoOwners { queue, first, second } => {
+        ViolationKind::TwoOwners { queue, first, second } => {
             texts.two_owners(speaker.client(first), speaker.client(second), &speaker.queue(queue))
         }
     }

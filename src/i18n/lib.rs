@@ -26,7 +26,7 @@ pub mod views;
 
 #[doc(hidden)]
 pub use compat::*;
-pub use plural::settled;
+pub use plural::resolve_plurals;
 
 /// A language of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
@@ -103,7 +103,7 @@ macro_rules! catalogue {
                 #[doc = concat!("In English: `", $with_en, "`.")]
                 pub fn $with(self, $($arg: $kind),+) -> String {
                     match self.0 {
-                        $crate::Locale::En => $crate::settled(format!($with_en)),
+                        $crate::Locale::En => $crate::resolve_plurals(format!($with_en)),
                         $crate::Locale::Zh => format!($with_zh),
                     }
                 }

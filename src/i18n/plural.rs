@@ -2,7 +2,7 @@
 
 /// An English text with each `‹one|many›` settled by the number before it: the last word before it that
 /// is a number or the name of a thing. `1 ‹queue|queues›` is `1 queue`.
-pub fn settled(text: String) -> String {
+pub fn resolve_plurals(text: String) -> String {
     if !text.contains('‹') {
         return text;
     }
@@ -71,12 +71,12 @@ impl One for &str {
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
-    use super::settled;
+    use super::resolve_plurals;
     use crate::Locale;
 
     #[test]
     fn a_word_follows_the_number_before_it() {
-        let say = |text: &str| settled(text.to_owned());
+        let say = |text: &str| resolve_plurals(text.to_owned());
         assert_eq!(say("1 ‹queue|queues›"), "1 queue");
         assert_eq!(say("21 ‹queue|queues›"), "21 queues");
         assert_eq!(say("1\u{2009}001 ‹queue|queues›"), "1\u{2009}001 queues");

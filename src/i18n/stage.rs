@@ -2,7 +2,9 @@
 
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::pop::ActKind;
-use lockstep_view::stage::{ConsumerKind, GroupView, HoldState, LaneView, Rule, StageView, Stands};
+use lockstep_view::stage::{
+    ConsumerKind, GroupView, HoldState, LaneView, Rule, StageView, StallCause,
+};
 
 use super::Locale;
 
@@ -269,14 +271,14 @@ impl StageText {
     }
 
     /// Why a lane stands still.
-    pub fn stands(self, stands: &Stands) -> String {
+    pub fn stands(self, stands: &StallCause) -> String {
         match stands {
-            Stands::Suspended { name, .. } => self.suspended_by(&name.label),
-            Stands::Retrying { name } => self.retrying(&name.label),
-            Stands::BackOff { name, .. } => self.backs_off(&name.label),
-            Stands::Unacknowledged { name, .. } => self.unacknowledged(&name.label),
-            Stands::OwnerGone => self.owner_gone().to_owned(),
-            Stands::NoOwner => self.no_owner().to_owned(),
+            StallCause::Suspended { name, .. } => self.suspended_by(&name.label),
+            StallCause::Retrying { name } => self.retrying(&name.label),
+            StallCause::BackOff { name, .. } => self.backs_off(&name.label),
+            StallCause::Unacknowledged { name, .. } => self.unacknowledged(&name.label),
+            StallCause::OwnerGone => self.owner_gone().to_owned(),
+            StallCause::NoOwner => self.no_owner().to_owned(),
         }
     }
 

@@ -3,14 +3,14 @@
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{Command, Refusal};
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::actions::On;
+use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
 
 /// What is open of what can be done by hand.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Hands {
+pub struct ActionMenu {
     /// What.
-    pub what: Choice,
+    pub what: MenuKind,
     /// Where a pointer asked for it, in CSS pixels of the window.
     pub at: Option<(i32, i32)>,
     /// In which run.
@@ -19,9 +19,9 @@ pub struct Hands {
 
 /// What people choose from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Choice {
+pub enum MenuKind {
     /// What can be done to a thing.
-    To(On),
+    To(ActionTarget),
     /// Faults, of anything; first of this.
     Faults(Option<Subject>),
     /// The form for a message; first about this.
@@ -30,16 +30,16 @@ pub enum Choice {
     All,
 }
 
-impl Hands {
+impl ActionMenu {
     /// Opened by a key or a button.
-    pub fn of(what: Choice) -> Self {
+    pub fn of(what: MenuKind) -> Self {
         Self { what, at: None, side: Side::First }
     }
 }
 
 /// What was done last.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Done {
+pub struct LastAction {
     /// In which run.
     pub side: Side,
     /// When, in ms.

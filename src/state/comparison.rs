@@ -13,22 +13,22 @@ use super::msg::Against;
 
 /// The comparison, shared with components for reading.
 #[derive(Clone)]
-pub struct Compared(Rc<RefCell<Comparison>>);
+pub struct ComparisonHandle(Rc<RefCell<Comparison>>);
 
-impl Compared {
+impl ComparisonHandle {
     /// Reads it. Only the app writes, and never across a rendering.
     pub fn read(&self) -> Ref<'_, Comparison> {
         self.0.borrow()
     }
 }
 
-impl std::fmt::Debug for Compared {
+impl std::fmt::Debug for ComparisonHandle {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("Compared")
     }
 }
 
-impl PartialEq for Compared {
+impl PartialEq for ComparisonHandle {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
@@ -36,13 +36,13 @@ impl PartialEq for Compared {
 
 /// What components read of two runs.
 #[derive(Clone, Debug)]
-pub struct Pair {
+pub struct ComparisonFrame {
     /// What the first run is compared with.
     pub against: Against,
     /// The second run.
     pub second: Rc<Frame>,
     /// The comparison.
-    pub compared: Compared,
+    pub compared: ComparisonHandle,
     /// True when both runs were played ahead to their ends.
     pub done: bool,
     /// Where they part.
@@ -59,12 +59,12 @@ pub struct Pair {
     pub is_newer: bool,
 }
 
-/// Write access to a comparison. Only the app holds one; components get a [`Compared`].
-pub(crate) struct ComparisonOwner(Compared);
+/// Write access to a comparison. Only the app holds one; components get a [`ComparisonHandle`].
+pub(crate) struct ComparisonOwner(ComparisonHandle);
 
 impl ComparisonOwner {
     pub(crate) fn new(comparison: Comparison) -> Self {
-        Self(Compared(Rc::new(RefCell::new(comparison))))
+        Self(ComparisonHandle(Rc::new(RefCell::new(comparison))))
     }
 
     pub(crate) fn write(&self) -> RefMut<'_, Comparison> {
@@ -73,9 +73,9 @@ impl ComparisonOwner {
 }
 
 impl Deref for ComparisonOwner {
-    type Target = Compared;
+    type Target = ComparisonHandle;
 
-    fn deref(&self) -> &Compared {
+    fn deref(&self) -> &ComparisonHandle {
         &self.0
     }
 }

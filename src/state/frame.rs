@@ -4,18 +4,18 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId};
-use lockstep_sim::monitor::invariants::{Broken, Violation};
+use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::{Differences, Side};
 use lockstep_view::stage::StageView;
 
-use super::actions::{Done, Hands};
-use super::comparison::Pair;
-use super::lesson::answers::Given;
+use super::actions::{ActionMenu, LastAction};
+use super::comparison::ComparisonFrame;
+use super::lesson::answers::Answers;
 use super::lesson::scenario::{Changed, Scenario};
 use super::msg::{Notice, StepSize, StopAt, Tab, Theme};
-use super::run::CoreHandle;
-use super::selected_violation::Told;
+use super::run::RunHandle;
+use super::selected_violation::SelectedViolation;
 use crate::i18n::Locale;
 use crate::platform::media::is_narrow;
 
@@ -47,7 +47,7 @@ pub struct Frame {
     /// What people selected, whether it is there now or not.
     pub chosen: Option<Subject>,
     /// The broken guarantee that the panel tells of.
-    pub told: Option<Rc<Told>>,
+    pub told: Option<Rc<SelectedViolation>>,
     /// What the pointer is over.
     pub hover: Option<Subject>,
     /// What is lit up because the pointer or the focus is on something that is about it.
@@ -63,13 +63,13 @@ pub struct Frame {
     /// The queues of this run in which something parts from the other one, anywhere in the run.
     pub parting: Rc<BTreeSet<MessageQueue>>,
     /// The run beside this one, in the frame of the first.
-    pub pair: Option<Rc<Pair>>,
+    pub pair: Option<Rc<ComparisonFrame>>,
     /// The current beat, counted from 0; None before the first.
     pub beat: Option<usize>,
     /// The lesson has turned to another consumer group with its present beat.
     pub turned: bool,
     /// What was answered and opened of the lesson.
-    pub given: Rc<Given>,
+    pub given: Rc<Answers>,
     /// The open question at which the clock stands, counted from 0.
     pub asked: Option<usize>,
     /// When the first question comes that nobody has answered, in ms: what lies after it is not told.
@@ -79,7 +79,7 @@ pub struct Frame {
     /// Width and height of the stage in CSS pixels.
     pub size: (u32, u32),
     /// The run itself, for what is too large to be copied: the log, the timeline's window.
-    pub core: CoreHandle,
+    pub core: RunHandle,
     /// Instants that people marked, in order.
     pub bookmarks: Rc<[Ms]>,
     /// Broken guarantees up to the present, in order.
@@ -101,9 +101,9 @@ pub struct Frame {
     /// What could not be done.
     pub notice: Option<Notice>,
     /// What is open of what can be done by hand.
-    pub hands: Option<Hands>,
+    pub hands: Option<ActionMenu>,
     /// What was done by hand, until it has been read.
-    pub done: Option<Rc<Done>>,
+    pub done: Option<Rc<LastAction>>,
     /// The text of the run with what was done in it by hand; None when nothing was.
     pub written: Option<Rc<str>>,
     /// When something was done by hand first, in ms.
@@ -201,7 +201,7 @@ impl Frame {
         let mut recent =
             self.violations.iter().rev().take_while(|v| self.now_ms - v.at_ms < MARKED_MS);
         match recent.find(|violation| Some(violation.group.index()) == shown) {
-            Some(Violation { broken: Broken::Order { earlier, later, .. }, .. }) => {
+            Some(Violation { broken: ViolationKind::Order { earlier, later, .. }, .. }) => {
                 [Some(*earlier), Some(*later)]
             }
             _ => [None, None],

@@ -10,7 +10,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::Side;
 
-use super::actions::Hands;
+use super::actions::ActionMenu;
 use crate::i18n::Locale;
 
 /// A message to the one owner of the session.
@@ -109,7 +109,7 @@ pub enum Msg {
     /// Takes back what was done by hand last.
     TakeBack,
     /// Opens what can be done by hand, or closes it.
-    Hands(Option<Hands>),
+    Hands(Option<ActionMenu>),
     /// What was done has been read.
     Forget,
     /// Shows the legend of the stage, or hides it.

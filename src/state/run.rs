@@ -4,7 +4,7 @@ use std::cell::{Cell, Ref, RefCell, RefMut};
 use std::ops::Deref;
 use std::rc::Rc;
 
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{ClientId, Ms};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
@@ -12,7 +12,7 @@ use lockstep_view::history::History;
 use lockstep_view::timeline::Timeline;
 
 /// The run and what is built from it.
-pub struct Core {
+pub struct RunData {
     /// The run.
     pub session: Session,
     /// What the timeline shows.
@@ -24,13 +24,13 @@ pub struct Core {
     /// The instant of the page's clock, in ms: at the present event or behind it. A picture of the page
     /// may be older.
     pub now_ms: Cell<Ms>,
-    ledger: RefCell<Ledger>,
+    ledger: RefCell<FactIndex>,
 }
 
-impl Core {
+impl RunData {
     /// The facts by what they are about, for explanations. Facts that are new are read when somebody
     /// asks, so that a run of which nobody asks pays nothing.
-    pub fn ledger(&self) -> Ref<'_, Ledger> {
+    pub fn ledger(&self) -> Ref<'_, FactIndex> {
         self.ledger.borrow_mut().update(self.session.recorded_facts(), self.generation);
         self.ledger.borrow()
     }
@@ -53,36 +53,36 @@ impl Core {
     }
 }
 
-/// Access to the [`Core`]. Components read; only the app writes, and never across a rendering.
+/// Access to the [`RunData`]. Components read; only the app writes, and never across a rendering.
 #[derive(Clone)]
-pub struct CoreHandle(Rc<RefCell<Core>>);
+pub struct RunHandle(Rc<RefCell<RunData>>);
 
-impl PartialEq for CoreHandle {
+impl PartialEq for RunHandle {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-impl std::fmt::Debug for CoreHandle {
+impl std::fmt::Debug for RunHandle {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("CoreHandle")
     }
 }
 
-impl CoreHandle {
+impl RunHandle {
     /// Borrows the present state.
-    pub fn read(&self) -> Ref<'_, Core> {
+    pub fn read(&self) -> Ref<'_, RunData> {
         self.0.borrow()
     }
 }
 
-/// Write access to a run. Only the app holds one; components get a [`CoreHandle`], so they cannot
+/// Write access to a run. Only the app holds one; components get a [`RunHandle`], so they cannot
 /// change the run.
-pub(crate) struct RunOwner(CoreHandle);
+pub(crate) struct RunOwner(RunHandle);
 
 impl RunOwner {
     pub(crate) fn new(session: Session) -> Self {
-        Self(CoreHandle(Rc::new(RefCell::new(Core {
+        Self(RunHandle(Rc::new(RefCell::new(RunData {
             session,
             timeline: Timeline::new(),
             history: History::default(),
@@ -92,15 +92,15 @@ impl RunOwner {
         }))))
     }
 
-    pub(crate) fn write(&self) -> RefMut<'_, Core> {
+    pub(crate) fn write(&self) -> RefMut<'_, RunData> {
         self.0 .0.borrow_mut()
     }
 }
 
 impl Deref for RunOwner {
-    type Target = CoreHandle;
+    type Target = RunHandle;
 
-    fn deref(&self) -> &CoreHandle {
+    fn deref(&self) -> &RunHandle {
         &self.0
     }
 }

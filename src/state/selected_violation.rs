@@ -1,25 +1,25 @@
 //! A broken guarantee that somebody asked about: its story, and the world at its instant. It stays
 //! while people walk along its steps.
 
-use lockstep_analysis::violation::{story, Story};
+use lockstep_analysis::violation::{violation_report, ViolationReport};
 use lockstep_sim::monitor::tracker::Breach;
 use lockstep_sim::world::World;
 
-use super::run::Core;
+use super::run::RunData;
 
 /// A broken guarantee as the panel tells it.
 #[derive(Debug)]
-pub struct Told {
+pub struct SelectedViolation {
     /// Its story.
-    pub story: Story,
+    pub story: ViolationReport,
     /// The world at its instant: where names come from, and branches begin.
     pub world: World,
 }
 
-impl Told {
+impl SelectedViolation {
     /// Tells of a breach at which the run stands.
-    pub(crate) fn of(core: &Core, breach: &Breach) -> Option<Self> {
-        let story = story(&core.session, &core.ledger(), breach)?;
+    pub(crate) fn of(core: &RunData, breach: &Breach) -> Option<Self> {
+        let story = violation_report(&core.session, &core.ledger(), breach)?;
         Some(Self { story, world: core.session.world().clone() })
     }
 

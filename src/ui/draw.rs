@@ -11,7 +11,7 @@ use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 use yew::virtual_dom::{AttributeOrProperty, Attributes, Key, VNode, VTag};
 
-use super::stage::alternatives::Shows;
+use super::stage::alternatives::Alternatives;
 use super::stage::layout::Rect;
 use super::stage::svg::{num, subject_id, translate, Path};
 use crate::platform::paint;
@@ -325,7 +325,7 @@ impl Draw {
         key: impl Into<Key>,
         class: &'static str,
         at: (f64, f64),
-        shows: Shows,
+        shows: Alternatives,
         inner: Draw,
     ) {
         let shows = Some(shows.id().into());

@@ -10,6 +10,9 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement};
 
+#[doc(hidden)]
+pub use crate::compat::ui::focus::*;
+
 /// Wait after a press until what it changed is drawn.
 const DRAWN_AFTER_MS: u32 = 60;
 
@@ -118,7 +121,7 @@ fn is_lost(element: &Element) -> bool {
 
 /// Keeps the focus near where it was.
 #[derive(Clone, Default)]
-pub struct Keeper(Rc<RefCell<Last>>);
+pub struct FocusKeeper(Rc<RefCell<Last>>);
 
 /// The element that had the focus last, and what stood around it, from the inside out.
 #[derive(Default)]
@@ -129,7 +132,7 @@ struct Last {
     check: Option<Timeout>,
 }
 
-impl Keeper {
+impl FocusKeeper {
     /// Begins to watch. Once for a page.
     pub fn watch(&self) {
         let Some(document) = document() else { return };

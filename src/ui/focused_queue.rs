@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use lockstep_scenario::Lang;
 use lockstep_sim::base::ids::{MessageQueue, MsgId};
-use lockstep_sim::monitor::invariants::Broken;
+use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::stage::{LaneView, Place, TokenView};
+use lockstep_view::stage::{LaneView, TokenLocation, TokenView};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -63,8 +63,8 @@ fn queue(frame: &Frame) -> Option<MessageQueue> {
         .selection
         .and_then(|subject| of_subject(frame, subject))
         .or_else(|| match frame.violation_now()?.broken {
-            Broken::Order { later, .. } => of_message(frame, later),
-            Broken::TwoOwners { queue, .. } => Some(queue),
+            ViolationKind::Order { later, .. } => of_message(frame, later),
+            ViolationKind::TwoOwners { queue, .. } => Some(queue),
         })
         .or_else(|| of_text(ask()?.question.get(Lang::En)))
         .or_else(|| of_text(beat()?.heading(Lang::En)))
@@ -98,7 +98,9 @@ fn of_message(frame: &Frame, msg: MsgId) -> Option<MessageQueue> {
     let stage = &frame.stage;
     let lies = |lane: &&LaneView| lane.slots.iter().any(|slot| slot.name.msg == msg);
     let taken = |token: &TokenView| match token.place {
-        Place::Slot { lane, .. } | Place::Row { lane, .. } if token.name.msg == msg => {
+        TokenLocation::Slot { lane, .. } | TokenLocation::Row { lane, .. }
+            if token.name.msg == msg =>
+        {
             stage.lanes.get(lane)
         }
         _ => None,

@@ -12,7 +12,7 @@ use super::panel::breakable;
 use super::token::{size, Hue, Look, Token, TokenState};
 use crate::i18n::glossary::{pieces, GlossaryText, Piece, Shape, Term, TERMS};
 use crate::i18n::Locale;
-use crate::state::lesson::catalogue::{all, Place};
+use crate::state::lesson::catalogue::{all, LessonPosition};
 use crate::state::msg::Msg;
 
 /// How long a pointer rests on a word before it is told, and how long it may be on its way from the
@@ -202,7 +202,7 @@ fn shape(term: &Term) -> Option<Html> {
 fn taught(term: &Term, reader: &Reader, card: Option<&AttrValue>) -> Html {
     let Reader { locale, lesson, on } = reader;
     let texts = GlossaryText(*locale);
-    let is_place = |place: &Place| (place.chapter_number, place.number) == term.lesson;
+    let is_place = |place: &LessonPosition| (place.chapter_number, place.number) == term.lesson;
     let Some(place) = all().find(is_place) else { return Html::default() };
     if *lesson == Some(term.lesson) {
         return html! { <span key="taught" class="small muted">{ texts.here() }</span> };

@@ -9,9 +9,9 @@ use crate::i18n::compare::CompareText;
 use crate::i18n::panel::PanelText;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
-use crate::state::actions::{Choice, Hands};
+use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue::Place;
+use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::msg::{Msg, Theme};
 use crate::ui::focus;
 use crate::ui::icon::{icon, logo, Icon};
@@ -50,15 +50,15 @@ pub fn Header(props: &Props) -> Html {
     });
     let deeds = DeedText(frame.locale);
     let act = use_callback(on.clone(), |_: MouseEvent, on| {
-        on.emit(Msg::Hands(Some(Hands::of(Choice::All))));
+        on.emit(Msg::Hands(Some(ActionMenu::of(MenuKind::All))));
     });
     let pair = frame.pair.is_some();
     let compare = use_callback((on.clone(), pair), |_: MouseEvent, (on, pair)| {
         on.emit(if *pair { Msg::EndCompare } else { Msg::ToggleCompare });
     });
     let compare_text = CompareText(frame.locale);
-    let number =
-        Place::of_scenario(&frame.scenario).map(|place| format!("{} ", place.number_text()));
+    let number = LessonPosition::of_scenario(&frame.scenario)
+        .map(|place| format!("{} ", place.number_text()));
     let title = frame.scenario.title(frame.locale);
     let title = match frame.changed() {
         Some(_) => PanelText(frame.locale).changed(title),

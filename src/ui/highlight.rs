@@ -5,7 +5,7 @@
 //! passes.
 
 use lockstep_sim::protocol::fact::Fact;
-use lockstep_sim::protocol::participants::named;
+use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::Side;
 
@@ -38,7 +38,7 @@ pub fn rules(lit: &[Subject], side: Option<Side>) -> String {
 
 /// What a fact is about, the most particular thing first.
 pub fn subjects(fact: &Fact) -> Vec<Subject> {
-    let named = named(fact);
+    let named = participants(fact);
     let lock = match fact {
         Fact::LockGranted { queue, .. }
         | Fact::LockRefused { queue, .. }

@@ -9,7 +9,7 @@ use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
 use crate::i18n::keys::KeysText;
-use crate::state::actions::{Choice, Hands};
+use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, StepSize, Tab};
 use crate::ui::actions::by_key;
@@ -161,8 +161,8 @@ fn message(event: &KeyboardEvent, frame: &Rc<Frame>) -> Option<Msg> {
             let chosen = frame.stage.group.as_ref().map_or(0, |group| group.index);
             Msg::ChooseGroup((chosen + 1) % frame.stage.groups.len())
         }
-        "s" | "S" => open(Choice::Send(None)),
-        "f" | "F" => open(Choice::Faults(None)),
+        "s" | "S" => open(MenuKind::Send(None)),
+        "f" | "F" => open(MenuKind::Faults(None)),
         "b" | "B" if frame.selection.is_some() => {
             focus::press_when_drawn("[data-testid=try]");
             Msg::OpenTab(Tab::Why)
@@ -203,8 +203,8 @@ fn in_told(frame: &Rc<Frame>, msg: Msg) -> Msg {
 }
 
 /// Opens what can be done by hand.
-fn open(what: Choice) -> Msg {
-    Msg::Hands(Some(Hands::of(what)))
+fn open(what: MenuKind) -> Msg {
+    Msg::Hands(Some(ActionMenu::of(what)))
 }
 
 /// The legend of keys: a dialog.

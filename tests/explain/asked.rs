@@ -3,9 +3,9 @@
 use lockstep::app::lesson_focus::Follower;
 use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
-use lockstep::state::lesson::question::{about, decided_ms, tells, Tells};
+use lockstep::state::lesson::question::{about, decided_ms, tells, Relevance};
 use lockstep_analysis::explain::{why, About, Run};
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
@@ -51,16 +51,16 @@ fn every_question_leads_to_a_reason() {
                 shown = group.unwrap_or(shown);
                 let shown = GroupId(shown as u16);
                 let subject = about(&program, ask, &session, shown);
-                let ledger = Ledger::of(session.facts());
+                let ledger = FactIndex::of(session.facts());
                 (subject, tells(&Run::of(&session, &ledger), subject, shown))
             };
             let (mut subject, says) = stand(decided_ms);
-            if says == Tells::Little {
+            if says == Relevance::Little {
                 let (before, says) = stand(question.at_ms);
-                subject = if says == Tells::Held { before } else { stand(decided_ms).0 };
+                subject = if says == Relevance::Held { before } else { stand(decided_ms).0 };
             }
             let group = GroupId(shown as u16);
-            let ledger = Ledger::of(session.facts());
+            let ledger = FactIndex::of(session.facts());
             let world = session.world().clone();
             let run = Run::of(&session, &ledger);
             let explanation = subject.and_then(|s| explained(s, group)).and_then(|a| why(&run, a));

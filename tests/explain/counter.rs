@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_analysis::counterfactual::{offers, Attempt, Change, Counterfactual, Effect};
+use lockstep_analysis::counterfactual::{verified_fixes, Attempt, Change, Counterfactual, Effect};
 use lockstep_analysis::explain::{reason, waiting, why, About, Run};
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::Program;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
@@ -161,7 +161,7 @@ type Offered = BTreeMap<String, (u32, u32)>;
 fn all_of(name: &str, program: &Program) -> (Offered, Vec<String>) {
     let (mut offered, mut faults) = (Offered::new(), Vec::new());
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
-    let mut ledger = Ledger::default();
+    let mut ledger = FactIndex::default();
     let mut seen = BTreeSet::new();
     while session.next_event_at().is_some_and(|at| at <= program.until_ms) && session.step() {
         let facts = session.facts_of(session.event());
@@ -184,7 +184,7 @@ fn all_of(name: &str, program: &Program) -> (Offered, Vec<String>) {
                 let wrong = misread(session.world(), &one.change, &session);
                 faults.extend(wrong.into_iter().map(|fault| format!("{name}: {fault}")));
             }
-            for offer in offers(&session, &explanation) {
+            for offer in verified_fixes(&session, &explanation) {
                 entry.1 += 1;
                 faults.extend(tried(name, program, session.event(), &offer));
             }

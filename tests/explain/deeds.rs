@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
 use lockstep_analysis::explain::Run;
-use lockstep_analysis::index::Ledger;
-use lockstep_scenario::{load, parse, written, Program};
+use lockstep_analysis::index::FactIndex;
+use lockstep_scenario::{load, parse, with_injected_commands, Program};
 use lockstep_sim::base::ids::{GroupId, MessageGroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
@@ -15,7 +15,7 @@ use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
-use lockstep_view::actions::{behind, deeds, machinery, next_of, Draft, On};
+use lockstep_view::actions::{available_actions, behind, machinery, next_of, ActionTarget, Draft};
 
 use super::folder::texts;
 use super::whole;
@@ -35,7 +35,7 @@ fn world_at(session: &Session, at_ms: Ms) -> World {
 }
 
 /// Some of every kind of thing, each with its consumer group.
-fn things(run: &Run<'_>) -> Vec<(On, Option<GroupId>)> {
+fn things(run: &Run<'_>) -> Vec<(ActionTarget, Option<GroupId>)> {
     let (world, names) = (run.world, &run.world.shared.names);
     let spread = |count: usize, most: usize| (0..count).step_by((count / most).max(1));
     let mut subjects: Vec<Subject> = Vec::new();
@@ -57,9 +57,9 @@ fn things(run: &Run<'_>) -> Vec<(On, Option<GroupId>)> {
         .into_iter()
         .chain((0..names.groups.len() as u16).map(|g| Some(GroupId(g))))
         .collect();
-    let mut all: Vec<On> = subjects.into_iter().map(On::Subject).collect();
+    let mut all: Vec<ActionTarget> = subjects.into_iter().map(ActionTarget::Subject).collect();
     all.extend(machinery(run));
-    let with_groups = |on: On| groups.iter().map(move |group| (on, *group));
+    let with_groups = |on: ActionTarget| groups.iter().map(move |group| (on, *group));
     all.into_iter().flat_map(with_groups).collect()
 }
 
@@ -68,7 +68,7 @@ fn offered(run: &Run<'_>) -> Vec<Command> {
     let mut found: Vec<Command> = Vec::new();
     for (on, group) in things(run) {
         let around = [on].into_iter().chain(behind(run, on, group));
-        let all = around.flat_map(|on| deeds(run, on, group)).map(|deed| deed.command);
+        let all = around.flat_map(|on| available_actions(run, on, group)).map(|deed| deed.command);
         for command in all {
             if !found.contains(&command) {
                 found.push(command);
@@ -108,7 +108,7 @@ fn faults(
     if let Some(refusal) = session.world().shared.refusals.get(&index) {
         faults.push(format!("{command:?} is refused: {refusal:?}"));
     }
-    let said = written(text, &session);
+    let said = with_injected_commands(text, &session);
     let again = match load(&said) {
         Ok(again) => again,
         Err(problems) => return vec![format!("{command:?} cannot be read: {problems:?}")],
@@ -127,7 +127,7 @@ fn faults(
             faults.push(format!("{command:?} at {done_ms}: by hand {a}, by the text {b}"));
         }
         // Taken back, it is the run that it was.
-        assert!(session.take_back());
+        assert!(session.undo());
         session.run_until(until_ms);
         if session.hash() != at(program, until_ms).hash() {
             faults.push(format!("{command:?} at {done_ms} is not taken back"));
@@ -165,7 +165,7 @@ fn what_can_be_done_by_hand_is_a_line_of_the_scenario() {
             if place % step != 0 && !told {
                 continue;
             }
-            let (ledger, world) = (Ledger::of(session.facts()), world_at(&session, at_ms));
+            let (ledger, world) = (FactIndex::of(session.facts()), world_at(&session, at_ms));
             let run = Run { world: &world, ..Run::of(&session, &ledger) };
             for command in offered(&run) {
                 count += 1;
@@ -215,10 +215,10 @@ fn no_two_deeds_of_a_menu_read_alike() {
         let program = load(text).unwrap();
         let at_ms = program.until_ms / 2;
         let session = at(&program, at_ms);
-        let ledger = Ledger::of(session.facts());
+        let ledger = FactIndex::of(session.facts());
         let run = Run::of(&session, &ledger);
         for (on, group) in things(&run) {
-            let all = deeds(&run, on, group);
+            let all = available_actions(&run, on, group);
             for locale in Locale::ALL {
                 let speaker = Speaker { world: run.world, locale };
                 let said: Vec<String> =
@@ -243,14 +243,15 @@ fn small<T>(at_ms: Ms, done: &[Command], look: impl Fn(&Run<'_>) -> T) -> T {
     for command in done {
         now_ms = session.do_at(now_ms, command.clone());
     }
-    let (ledger, world) = (Ledger::of(session.facts()), world_at(&session, now_ms));
+    let (ledger, world) = (FactIndex::of(session.facts()), world_at(&session, now_ms));
     look(&Run { world: &world, ..Run::of(&session, &ledger) })
 }
 
 /// What can be done to its consumer.
 fn of_consumer(run: &Run<'_>) -> Vec<String> {
     let client = run.world.shared.names.client("c1").unwrap();
-    let all = deeds(run, On::Subject(Subject::Client(client)), Some(GroupId(0)));
+    let all =
+        available_actions(run, ActionTarget::Subject(Subject::Client(client)), Some(GroupId(0)));
     let speaker = Speaker { world: run.world, locale: Locale::En };
     all.iter().map(|deed| speaker.deed(&deed.command)).collect()
 }
@@ -284,7 +285,7 @@ fn a_message_sent_by_hand_takes_no_number_that_the_text_sends_later() {
 
 #[test]
 fn the_form_tells_which_field_is_wrong() {
-    use lockstep_view::actions::{Field, Wrong};
+    use lockstep_view::actions::{DraftError, Field};
     small(2_000, &[], |run| {
         let form = Draft::new(run, None).unwrap();
         assert_eq!((&*form.producer, &*form.topic, &*form.series), ("p1", "orders", "B"));
@@ -294,13 +295,13 @@ fn the_form_tells_which_field_is_wrong() {
             change(&mut form);
             form.commands(run).unwrap_err()
         };
-        assert_eq!(wrong(|form| form.series = "A1".into()), Wrong::NoSeries);
-        assert_eq!(wrong(|form| form.series = String::new()), Wrong::NoSeries);
-        assert_eq!(wrong(|form| form.series = "p".into()), Wrong::Taken, "p1 is a producer");
-        assert_eq!(wrong(|form| form.count = "0".into()), Wrong::Count);
-        assert_eq!(wrong(|form| form.count = "x".into()), Wrong::Count);
-        assert_eq!(wrong(|form| form.tag = "a\"b".into()), Wrong::NoWord(Field::Tag));
-        assert_eq!(wrong(|form| form.producer = "p9".into()), Wrong::Unknown(Field::Producer));
+        assert_eq!(wrong(|form| form.series = "A1".into()), DraftError::NoSeries);
+        assert_eq!(wrong(|form| form.series = String::new()), DraftError::NoSeries);
+        assert_eq!(wrong(|form| form.series = "p".into()), DraftError::Taken, "p1 is a producer");
+        assert_eq!(wrong(|form| form.count = "0".into()), DraftError::Count);
+        assert_eq!(wrong(|form| form.count = "x".into()), DraftError::Count);
+        assert_eq!(wrong(|form| form.tag = "a\"b".into()), DraftError::NoWord(Field::Tag));
+        assert_eq!(wrong(|form| form.producer = "p9".into()), DraftError::Unknown(Field::Producer));
         // A FIFO topic lets nothing wait.
         assert!(!form.may_wait(run));
     });
@@ -323,7 +324,7 @@ run until 20s
 fn a_message_group_is_named_as_people_call_it_and_its_queue_is_told() {
     let program = load(SHOP).unwrap();
     let session = at(&program, 5_000);
-    let (ledger, world) = (Ledger::of(session.facts()), world_at(&session, 5_000));
+    let (ledger, world) = (FactIndex::of(session.facts()), world_at(&session, 5_000));
     let run = Run { world: &world, ..Run::of(&session, &ledger) };
     let form = Draft::new(&run, None).unwrap();
     let named = |series: &str| Draft { series: series.into(), ..form.clone() };
@@ -344,7 +345,7 @@ fn a_message_group_is_named_as_people_call_it_and_its_queue_is_told() {
     for command in commands {
         now_ms = session.do_at(now_ms, command);
     }
-    let text = written(SHOP, &session);
+    let text = with_injected_commands(SHOP, &session);
     session.run_until(20_000);
     let stored = session.facts().iter().rev().find_map(|record| match record.fact {
         Fact::MessageStored { queue, .. } => Some(queue.id),
@@ -361,11 +362,15 @@ fn a_message_group_is_named_as_people_call_it_and_its_queue_is_told() {
 fn a_queue_offers_the_resets_of_every_group_that_reads_it() {
     let program = load(SHOP).unwrap();
     let session = at(&program, 12_000);
-    let (ledger, world) = (Ledger::of(session.facts()), world_at(&session, 12_000));
+    let (ledger, world) = (FactIndex::of(session.facts()), world_at(&session, 12_000));
     let run = Run { world: &world, ..Run::of(&session, &ledger) };
     let queue = world.shared.names.read_queues(world.shared.names.topic("orders").unwrap())[0];
     let of = |group: u16| {
-        let all = deeds(&run, On::Subject(Subject::Queue(queue)), Some(GroupId(group)));
+        let all = available_actions(
+            &run,
+            ActionTarget::Subject(Subject::Queue(queue)),
+            Some(GroupId(group)),
+        );
         let resets = all.into_iter().filter_map(|deed| match deed.command {
             Command::ResetOffset { group, .. } => Some(group),
             _ => None,

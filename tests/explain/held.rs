@@ -3,7 +3,7 @@
 use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
 use lockstep_analysis::diagnose::{diagnose, Finding, Held, Problem};
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play, Program};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
@@ -13,7 +13,7 @@ use super::fifo;
 use super::words::fault;
 
 fn found(session: &Session, until_ms: Ms) -> Vec<Finding> {
-    diagnose(session, &Ledger::of(session.facts()), until_ms)
+    diagnose(session, &FactIndex::of(session.facts()), until_ms)
 }
 
 /// A kind of problem, without its names and figures.

@@ -9,7 +9,7 @@ use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{diagnose, Problem};
 use lockstep_analysis::explain::{why, About, Run};
 use lockstep_analysis::guarantee::verdicts;
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, parse, play};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
@@ -56,7 +56,7 @@ pub fn misread(world: &World, change: &Change, session: &Session) -> Vec<String>
 fn every_repair_can_be_put_into_a_scenario() {
     let all = on_all(|name, program| {
         let session = play(program);
-        let ledger = Ledger::of(session.facts());
+        let ledger = FactIndex::of(session.facts());
         let (mut count, mut faults) = (0, Vec::new());
         for finding in diagnose(&session, &ledger, program.until_ms) {
             for change in finding.repair {
@@ -91,7 +91,7 @@ fn a_line_that_is_pasted_does_what_was_offered() {
     let program = load(POISON).unwrap();
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
     session.run_until(6_500);
-    let ledger = Ledger::of(session.facts());
+    let ledger = FactIndex::of(session.facts());
     let mut world = session.world().clone();
     world.wait_until(6_500);
     let run = Run { world: &world, ..Run::of(&session, &ledger) };
@@ -122,7 +122,7 @@ fn too_few_queues_hot_groups_and_late_sends_are_repaired() {
     for folder in ["www/lessons", "tests/reports"] {
         for (name, program) in scenarios(folder) {
             let session = play(&program);
-            let ledger = Ledger::of(session.facts());
+            let ledger = FactIndex::of(session.facts());
             for finding in diagnose(&session, &ledger, program.until_ms) {
                 let kind = match finding.problem {
                     Problem::FewQueues { .. } => "FewQueues",
@@ -132,7 +132,7 @@ fn too_few_queues_hot_groups_and_late_sends_are_repaired() {
                 };
                 for change in &finding.repair {
                     let again = changed(&program, change);
-                    let ledger = Ledger::of(again.facts());
+                    let ledger = FactIndex::of(again.facts());
                     let again = diagnose(&again, &ledger, program.until_ms);
                     let same = |f: &lockstep_analysis::diagnose::Finding| {
                         std::mem::discriminant(&f.problem)
@@ -159,11 +159,11 @@ fn a_message_that_stays_behind_in_5_0_0_is_offered_a_way_out() {
     let program =
         load(&text.replace("A2 fails", "A1 fails").replace("until 20s", "until 60s")).unwrap();
     let session = play(&program);
-    let ledger = Ledger::of(session.facts());
+    let ledger = FactIndex::of(session.facts());
     let group = session.world().shared.names.group("billing");
     let about = About::Message { msg: lockstep_sim::base::ids::MsgId(0), group };
     let explanation = why(&Run::of(&session, &ledger), about).unwrap();
-    let offers = lockstep_analysis::counterfactual::offers(&session, &explanation);
+    let offers = lockstep_analysis::counterfactual::verified_fixes(&session, &explanation);
     let told: Option<Ms> = offers.iter().find_map(|(_, attempt)| attempt.with_ms);
     assert!(told.is_some(), "{explanation:?}");
     assert!(!verdicts(&session).is_empty());

@@ -1,7 +1,7 @@
 //! What is named as a cause for a consumer group happened in that group.
 
 use lockstep_analysis::explain::{why, About, Run};
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
@@ -25,7 +25,7 @@ fn group_of(session: &Session, fact: &Fact) -> Option<GroupId> {
 
 /// The causes of one message's state in one group that happened in another one.
 fn strangers(session: &Session, msg: MsgId, group: GroupId) -> Vec<FactRecord> {
-    let ledger = Ledger::of(session.facts());
+    let ledger = FactIndex::of(session.facts());
     let run = Run::of(session, &ledger);
     let causes = why(&run, About::Message { msg, group: Some(group) }).map(|e| e.causes);
     let facts = causes.unwrap_or_default().into_iter().map(|c| session.facts()[c.fact as usize]);

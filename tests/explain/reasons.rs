@@ -6,11 +6,11 @@ use std::mem::Discriminant;
 use lockstep_analysis::explain::{
     lies_at, lies_in, reason, waiting, why, About, Headline, QueueState, Reason, Run,
 };
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::Program;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::fact::Fact;
-use lockstep_sim::protocol::participants::named;
+use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
 
 use super::on_all;
@@ -115,7 +115,7 @@ impl Look<'_> {
                 let reason = reason(run, msg, group);
                 // Where it lies changes with facts about it, or by an answer that puts an older copy
                 // of it into a consumer's hands again: that gives it another reason.
-                let moved = facts.iter().any(|r| named(&r.fact).msg == Some(msg));
+                let moved = facts.iter().any(|r| participants(&r.fact).msg == Some(msg));
                 let queue = match before.filter(|known| !moved && known.reason == reason) {
                     Some(known) => known.queue,
                     None => group.and_then(|group| lies_in(run, msg, group)),
@@ -190,7 +190,7 @@ impl Look<'_> {
     }
 
     /// Every refused command says why.
-    fn refused(&mut self, session: &Session, ledger: &Ledger) {
+    fn refused(&mut self, session: &Session, ledger: &FactIndex) {
         let run = Run::of(session, ledger);
         for record in session.facts() {
             let Fact::CommandRefused { index } = record.fact else { continue };
@@ -213,7 +213,7 @@ fn asks_again(before: &Reason, now: &Reason) -> bool {
 /// Kinds of reasons that a scenario gives, and what is wrong with them.
 fn check(name: &str, program: &Program) -> (Vec<String>, Vec<String>) {
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
-    let mut ledger = Ledger::default();
+    let mut ledger = FactIndex::default();
     let mut watcher = Watcher::default();
     let mut look = Look {
         name,

@@ -4,7 +4,7 @@ use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{diagnose, Finding, Problem};
 use lockstep_analysis::explain::{reason, Reason, Run};
 use lockstep_analysis::guarantee::{verdicts_at, Missing};
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play, Program};
 use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::monitor::guarantee::Guarantee;
@@ -16,7 +16,7 @@ use super::{all, scenarios};
 
 fn diagnosed(program: &Program) -> (Session, Vec<Finding>) {
     let session = play(program);
-    let ledger = Ledger::of(session.facts());
+    let ledger = FactIndex::of(session.facts());
     let findings = diagnose(&session, &ledger, program.until_ms);
     (session, findings)
 }
@@ -52,7 +52,7 @@ fn a_legacy_reset_that_was_lost_in_the_pause_is_told_and_repeated() {
         let first = session.facts()[one.evidence[0] as usize].fact;
         assert!(matches!(first, Fact::OffsetReset { .. }), "{first:?}");
         // What was handled stays handled, and the reset once more has it handled once more.
-        let ledger = Ledger::of(session.facts());
+        let ledger = FactIndex::of(session.facts());
         let group = session.world().shared.names.group("billing");
         assert_eq!(reason(&Run::of(&session, &ledger), MsgId(0), group), Reason::Done);
         let [change @ Change::Now(_)] = &one.repair[..] else { panic!("{:?}", one.repair) };
@@ -121,7 +121,7 @@ fn every_broken_order_is_shown_with_both_messages() {
             match one.problem {
                 Problem::Broken { .. } => {
                     let mut messages: Vec<MsgId> = facts()
-                        .filter_map(|f| lockstep_sim::protocol::participants::named(&f).msg)
+                        .filter_map(|f| lockstep_sim::protocol::participants::participants(&f).msg)
                         .collect();
                     messages.sort_unstable();
                     messages.dedup();
@@ -150,7 +150,7 @@ fn two_owners_are_kept_apart_by_what_fits_their_group_and_their_hand_over() {
             let text = format!("{name}: {finding:?}");
             for change in &finding.repair {
                 let again = changed(&program, change);
-                let ledger = Ledger::of(again.facts());
+                let ledger = FactIndex::of(again.facts());
                 let again = diagnose(&again, &ledger, program.until_ms);
                 let same = |f: &Finding| f.problem == Problem::TwoOwners { from, by };
                 assert!(!again.iter().any(same), "{text}");

@@ -1,11 +1,12 @@
 //! Reasons, chains and findings that once said what was not so, each with its whole kind.
 
-use lockstep_analysis::counterfactual::{offers, Change};
+use lockstep_analysis::counterfactual::{verified_fixes, Change};
 use lockstep_analysis::diagnose::{diagnose, Finding, Problem};
 use lockstep_analysis::explain::{
-    named, why, Amount, Explanation, Headline, LockState, Longer, Reason, Rule, Run, WorkState,
+    resolve_subject, why, Amount, Explanation, Headline, LockState, Longer, Reason, Rule, Run,
+    WorkState,
 };
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
@@ -25,11 +26,11 @@ pub fn at_in(text: &str, at_ms: Ms, thing: &str, group: Option<&str>) -> (Sessio
     let program = load(&fifo(text)).unwrap();
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
     session.run_until(at_ms);
-    let ledger = Ledger::of(session.facts());
+    let ledger = FactIndex::of(session.facts());
     let mut world = session.world().clone();
     world.wait_until(at_ms);
     let run = Run { world: &world, ..Run::of(&session, &ledger) };
-    let about = named(&run, &[thing], group).unwrap()[0];
+    let about = resolve_subject(&run, &[thing], group).unwrap()[0];
     let explanation = why(&run, about).unwrap();
     (session, explanation)
 }
@@ -41,7 +42,7 @@ pub fn reason_at(text: &str, at_ms: Ms, thing: &str) -> Reason {
 pub fn findings(text: &str) -> Vec<Finding> {
     let program = load(&fifo(text)).unwrap();
     let session = play(&program);
-    diagnose(&session, &Ledger::of(session.facts()), program.until_ms)
+    diagnose(&session, &FactIndex::of(session.facts()), program.until_ms)
 }
 
 /// Whether one of the causes is a fact of a kind.
@@ -335,7 +336,7 @@ run until 100s
             let Change::Now(commands) = change else { return false };
             matches!(commands[..], [Command::Pop(PopCommand::FailRequests { code: None, .. })])
         };
-        let kept = offers(&session, &one);
+        let kept = verified_fixes(&session, &one);
         assert!(kept.iter().any(|(o, _)| serves(&o.change)), "{text}{thing}: {kept:?}");
     }
     let (_, throttled) = at(&receive, 50_000, "A1");

@@ -7,8 +7,8 @@ use lockstep::i18n::Locale;
 use lockstep_analysis::counterfactual::attempt;
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::guarantee::verdicts;
-use lockstep_analysis::index::Ledger;
-use lockstep_analysis::violation::{explain, story};
+use lockstep_analysis::index::FactIndex;
+use lockstep_analysis::violation::{explain, violation_report};
 use lockstep_scenario::play;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
@@ -68,7 +68,7 @@ fn the_check_names_the_pair_and_the_first_guilty_step() {
     let mut found = 0;
     for (name, program) in all() {
         let session = play(&program);
-        let ledger = Ledger::of(session.facts());
+        let ledger = FactIndex::of(session.facts());
         let run = Run::of(&session, &ledger);
         let first = session.violations().first();
         let broke = first.and_then(|violation| explain(&run, violation));
@@ -115,8 +115,8 @@ fn every_broken_guarantee_has_its_story() {
         let mut kinds = Vec::new();
         for breach in verdicts(&session).into_iter().filter_map(|verdict| verdict.first) {
             session.seek_event(breach.event);
-            let ledger = Ledger::of(session.facts());
-            let story = story(&session, &ledger, &breach);
+            let ledger = FactIndex::of(session.facts());
+            let story = violation_report(&session, &ledger, &breach);
             let story = story.unwrap_or_else(|| panic!("{name}: {breach:?} has no story"));
             let place = format!("{name}: {story:?}");
             assert!((story.step as usize) < session.facts().len(), "{place}");

@@ -7,7 +7,7 @@ use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
 use lockstep_analysis::explain::{waiting, why, About, Explanation, Part, Rule, Run};
 use lockstep_analysis::guarantee::verdicts;
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageGroupId, MessageQueue, TopicId};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::runtime::names::TopicUse;
@@ -119,7 +119,7 @@ fn every_explanation_is_said_in_both_languages() {
     let mut rules: BTreeSet<Rule> = BTreeSet::new();
     for (name, program) in all() {
         let mut session = Session::new(program.seed, program.model.clone(), program.journal());
-        let mut ledger = Ledger::default();
+        let mut ledger = FactIndex::default();
         let mut looks = 0;
         let mut decisions = 0_u32;
         while session.next_event_at().is_some_and(|at| at <= program.until_ms) && session.step() {
@@ -165,7 +165,7 @@ fn every_diagnosis_and_verdict_is_said_in_both_languages() {
     runs.extend(scenarios("tests/symptoms"));
     for (name, program) in runs {
         let session = lockstep_scenario::play(&program);
-        let ledger = Ledger::of(session.facts());
+        let ledger = FactIndex::of(session.facts());
         for locale in Locale::ALL {
             let speaker = Speaker { world: session.world(), locale };
             for finding in

@@ -14,9 +14,9 @@ use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::session::Session;
 
 /// Most things that are done to one session.
-const MOST_ACTS: usize = 60;
+const MAX_ACTS: usize = 60;
 /// Most events of one session.
-const MOST_EVENTS: u32 = 3_000;
+const MAX_EVENTS: u32 = 3_000;
 
 /// Bytes to be read; zeros behind their end.
 pub struct Bytes<'a>(&'a [u8]);
@@ -327,8 +327,8 @@ pub fn drive(bytes: &mut Bytes<'_>) -> (Session, Mark) {
     let model = bytes.pick(&["5.3", "4.9", "5.1.4", "5.0.0", "documents"]);
     let mut session = beginning(Model::named(model).unwrap_or(Model::of(Version(5, 3, 3))));
     let mut mark = (0, (session.hash(), session.world().digest()));
-    for _ in 0..MOST_ACTS {
-        if bytes.is_empty() || session.event() >= MOST_EVENTS {
+    for _ in 0..MAX_ACTS {
+        if bytes.is_empty() || session.event() >= MAX_EVENTS {
             break;
         }
         match bytes.byte() {
@@ -343,7 +343,7 @@ pub fn drive(bytes: &mut Bytes<'_>) -> (Session, Mark) {
                 let at_ms = session.world().now_ms() + i64::from(bytes.byte()) * 7;
                 session.do_at(at_ms, command(bytes));
             }
-            118..=119 => drop(session.take_back()),
+            118..=119 => drop(session.undo()),
             n @ 120..=189 => {
                 let steps = u32::from(n - 119) * 4;
                 (0..steps).all(|_| session.step());

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::model::{Blocking, Model, Version};
-use lockstep_sim::monitor::invariants::{Broken, Checks};
+use lockstep_sim::monitor::invariants::{Checks, ViolationKind};
 use lockstep_sim::nodes::consumer::grpc::GrpcClient;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Decision, Fact, FactRecord};
@@ -188,7 +188,7 @@ impl Run<'_> {
         if violations.len() == self.judged {
             return Ok(());
         }
-        let overlap = |broken: &Broken| matches!(broken, Broken::TwoOwners { .. });
+        let overlap = |broken: &ViolationKind| matches!(broken, ViolationKind::TwoOwners { .. });
         let overlaps = violations.iter().filter(|v| overlap(&v.broken)).count();
         if overlaps != self.owners.overlaps {
             return Err(format!("{overlaps} overlaps checked, {} seen", self.owners.overlaps));
@@ -200,8 +200,10 @@ impl Run<'_> {
                 overlap(&violation.broken) || stack.is_grpc() && self.shadow.stale_starts > 0;
             // Handled, but the acknowledgement failed: the check waits for the latter.
             let handled = match violation.broken {
-                Broken::Order { earlier, .. } => self.handled.contains(&(violation.group, earlier)),
-                Broken::TwoOwners { .. } => true,
+                ViolationKind::Order { earlier, .. } => {
+                    self.handled.contains(&(violation.group, earlier))
+                }
+                ViolationKind::TwoOwners { .. } => true,
             };
             if promised && !stale && !(stack.is_grpc() && handled) && self.is_steady() {
                 return Err(format!("{violation:?}"));

@@ -21,7 +21,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
-use lockstep_scenario::{load, say_all};
+use lockstep_scenario::{load, print_commands};
 use plan::{plan, Plan, Stack};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestError, TestRng, TestRunner};
@@ -38,7 +38,7 @@ fn scenario(plan: &Plan) -> String {
         plan.seed,
         plan.model,
         judge::END_MS / 1_000,
-        say_all(&journal::journal(plan))
+        print_commands(&journal::journal(plan))
     )
 }
 

@@ -14,18 +14,18 @@ use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::{Comparison, Differences, Side};
 
-use super::playback::{session, Play};
-use crate::state::comparison::{ComparisonOwner, Pair};
+use super::playback::{session, Playback};
+use crate::state::comparison::{ComparisonFrame, ComparisonOwner};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Against, Notice};
-use crate::state::selected_violation::Told;
+use crate::state::selected_violation::SelectedViolation;
 
 /// Events of both runs that are played ahead in one animation frame.
 const EVENTS_AHEAD: usize = 20_000;
 
 /// What people chose in the second run, and what is known of both.
-pub struct Beside {
+pub struct ComparisonState {
     /// What the first run is compared with.
     pub against: Against,
     /// What is selected in the second run.
@@ -33,7 +33,7 @@ pub struct Beside {
     /// What the pointer is over in it.
     pub hover: Option<Subject>,
     /// The broken guarantee of it that the panel tells of.
-    pub told: Option<Rc<Told>>,
+    pub told: Option<Rc<SelectedViolation>>,
     /// What is lit up in it.
     pub lit: Rc<[Subject]>,
     /// The consumer group on its stage.
@@ -54,12 +54,12 @@ pub struct Beside {
     queues: Option<[Rc<BTreeSet<MessageQueue>>; 2]>,
 }
 
-impl Beside {
+impl ComparisonState {
     /// Puts the run of a text beside the one that plays.
     ///
     /// # Errors
     /// What keeps it from being played.
-    pub fn open(play: &mut Play, against: Against, text: &str) -> Result<Self, Notice> {
+    pub fn open(play: &mut Playback, against: Against, text: &str) -> Result<Self, Notice> {
         let id = match &against {
             Against::Lesson(id) => Rc::clone(id),
             _ => "".into(),
@@ -76,21 +76,21 @@ impl Beside {
     ///
     /// # Errors
     /// Why there is none.
-    pub fn vary(play: &mut Play, variant: Variant) -> Result<Self, Notice> {
+    pub fn vary(play: &mut Playback, variant: Variant) -> Result<Self, Notice> {
         let text = vary(&play.scenario.text, variant).map_err(|_| Notice::NoComparison)?;
         let text = text.ok_or(Notice::NothingToCompare)?;
         Self::open(play, Against::Variant(variant), &text)
     }
 
     /// Puts the run with a change that was tried beside the one that plays.
-    pub fn tried(play: &mut Play, against: Against) -> Option<Self> {
+    pub fn tried(play: &mut Playback, against: Against) -> Option<Self> {
         let Against::Tried(change) = &against else { return None };
         let run = with_change(&play.core.read().session, change, play.now());
         let scenario = Rc::clone(&play.scenario);
         Some(Self::of(play, against, scenario, run))
     }
 
-    fn of(play: &mut Play, against: Against, scenario: Rc<Scenario>, run: Session) -> Self {
+    fn of(play: &mut Playback, against: Against, scenario: Rc<Scenario>, run: Session) -> Self {
         play.put_beside(scenario, run);
         let (compared, generations) = compared(play);
         Self {
@@ -119,7 +119,7 @@ impl Beside {
 
     /// Plays both runs ahead for a while; true when that has just shown where they part. A command
     /// that was given in one of them begins it anew.
-    pub fn look_ahead(&mut self, play: &Play) -> bool {
+    pub fn look_ahead(&mut self, play: &Playback) -> bool {
         let now = generations(play);
         if self.generations != now {
             (self.compared, self.generations) = compared(play);
@@ -140,7 +140,7 @@ impl Beside {
 
     /// What a link has to ask for, so that it shows the same; None for a change that was tried, which has
     /// no text.
-    pub fn linked(&self, play: &Play) -> Option<Against> {
+    pub fn linked(&self, play: &Playback) -> Option<Against> {
         let second = play.second.as_ref()?;
         let its_own = || Some(Against::Text(second.text()));
         match &self.against {
@@ -185,10 +185,10 @@ impl Beside {
     }
 
     /// What components read. `second` is the frame of the second run.
-    pub fn pair(&mut self, found: Rc<Differences>, second: Rc<Frame>) -> Pair {
+    pub fn pair(&mut self, found: Rc<Differences>, second: Rc<Frame>) -> ComparisonFrame {
         let queues = self.queues();
         let compared = self.compared.read();
-        Pair {
+        ComparisonFrame {
             against: self.against.clone(),
             second,
             compared: self.compared.clone(),
@@ -211,13 +211,13 @@ fn with_injected(scenario: &Scenario, other: &Session) -> Session {
     Session::new(program.seed, program.model.clone(), journal)
 }
 
-fn generations(play: &Play) -> (u32, u32) {
+fn generations(play: &Playback) -> (u32, u32) {
     let second = play.second.as_ref().map_or(0, |second| second.core.read().generation);
     (play.core.read().generation, second)
 }
 
 /// A comparison of the runs as they are.
-fn compared(play: &Play) -> (ComparisonOwner, (u32, u32)) {
+fn compared(play: &Playback) -> (ComparisonOwner, (u32, u32)) {
     let first = play.core.read();
     let second = play.second.as_ref().map(|second| second.core.read());
     let second = second.as_ref().map_or(&first.session, |second| &second.session);

@@ -5,14 +5,14 @@ use std::rc::Rc;
 use lockstep_sim::monitor::tracker::Breach;
 use lockstep_view::compare::Side;
 
-use super::Beside;
+use super::ComparisonState;
 use crate::app::fetch::{fetch_beside, fetch_lesson};
 use crate::app::link::{Entry, Link};
-use crate::app::playback::Second;
+use crate::app::playback::SecondRun;
 use crate::app::App;
-use crate::state::actions::Hands;
+use crate::state::actions::ActionMenu;
 use crate::state::msg::{Against, Msg, Notice, Start, Tab, With};
-use crate::state::selected_violation::Told;
+use crate::state::selected_violation::SelectedViolation;
 
 impl App {
     /// Puts beside the run what a link asks for.
@@ -38,9 +38,11 @@ impl App {
                 let with = With::Run(Against::Lesson(own));
                 return fetch_lesson(&self.wanted, &self.on, id, Some(at), Some(with));
             }
-            Against::Variant(variant) => Beside::vary(play, variant),
-            Against::Text(text) => Beside::open(play, Against::Text(Rc::clone(&text)), &text),
-            Against::Tried(_) => match Beside::tried(play, against) {
+            Against::Variant(variant) => ComparisonState::vary(play, variant),
+            Against::Text(text) => {
+                ComparisonState::open(play, Against::Text(Rc::clone(&text)), &text)
+            }
+            Against::Tried(_) => match ComparisonState::tried(play, against) {
                 Some(beside) => Ok(beside),
                 None => return,
             },
@@ -53,8 +55,8 @@ impl App {
                 if !self.run("", &before, Some(Start::Instant(now))) {
                     return;
                 }
-                Beside::open(&mut self.play, Against::Text(Rc::clone(&text)), &text)
-                    .map(Beside::newer)
+                ComparisonState::open(&mut self.play, Against::Text(Rc::clone(&text)), &text)
+                    .map(ComparisonState::newer)
             }
         };
         self.put(beside);
@@ -63,7 +65,7 @@ impl App {
     /// Ends the comparison. Of a text and the one that ran before it the newer one stays.
     pub(in crate::app) fn end_compare(&mut self) {
         let Some(beside) = self.beside.take() else { return };
-        let newer = self.play.second.as_ref().filter(|_| beside.is_newer).map(Second::text);
+        let newer = self.play.second.as_ref().filter(|_| beside.is_newer).map(SecondRun::text);
         let at = Start::Instant(self.play.now());
         self.play.take_away();
         if let Some(text) = newer {
@@ -72,7 +74,7 @@ impl App {
         self.keep_address(Entry::Same, Some(self.play.now()));
     }
 
-    pub(in crate::app) fn put(&mut self, beside: Result<Beside, Notice>) {
+    pub(in crate::app) fn put(&mut self, beside: Result<ComparisonState, Notice>) {
         self.wanted.forget();
         match beside {
             Ok(mut beside) => {
@@ -98,7 +100,7 @@ impl App {
             (Side::Second, Some(second)) => &second.core,
             _ => &self.play.core,
         };
-        let told = Told::of(&core.read(), breach).map(Rc::new);
+        let told = SelectedViolation::of(&core.read(), breach).map(Rc::new);
         // The stage shows the consumer group of which it is told.
         let group = breach.group.map(|group| group.index());
         match (side, &mut self.beside) {
@@ -146,10 +148,10 @@ impl App {
             }
             Msg::SeekEvent(event) => self.play.seek_event(Side::Second, event),
             Msg::Do(commands) => self.do_by_hand(Side::Second, &commands),
-            Msg::TakeBack => self.take_back(Side::Second),
+            Msg::TakeBack => self.undo(Side::Second),
             Msg::Zoom(subject) => self.zoom(Side::Second, subject),
             Msg::Hands(hands) => {
-                self.hands(hands.map(|hands| Hands { side: Side::Second, ..hands }))
+                self.hands(hands.map(|hands| ActionMenu { side: Side::Second, ..hands }))
             }
             msg => return self.act(msg),
         }

@@ -6,15 +6,15 @@ mod questions;
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
-use lockstep_sim::protocol::participants::named;
+use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::{Runs, Side};
 
-use super::actions::Written;
+use super::actions::EditedSource;
 use super::bookmarks::Bookmarks;
 use crate::state::clock::Clock;
-use crate::state::lesson::answers::Given;
+use crate::state::lesson::answers::Answers;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::StopAt;
 use crate::state::run::RunOwner;
@@ -27,7 +27,7 @@ pub const EVENTS_PER_FRAME: usize = 20_000;
 pub const EVENTS_PER_JUMP: usize = 1_000_000;
 
 /// A run that is played.
-pub struct Play {
+pub struct Playback {
     /// The run and what is built from it.
     pub(crate) core: RunOwner,
     /// Its clock.
@@ -37,40 +37,40 @@ pub struct Play {
     /// What ends it by itself.
     pub stop: StopAt,
     /// What was answered and opened of the lesson. Questions that are answered no longer stop the run.
-    pub given: Rc<Given>,
+    pub given: Rc<Answers>,
     /// The instants that people marked.
     pub bookmarks: Bookmarks,
     /// Counts the runs of this page.
     pub run: u32,
     /// The run beside it, on the same clock.
-    pub second: Option<Second>,
+    pub second: Option<SecondRun>,
     /// Its text with what was done by hand.
-    pub written: Option<Written>,
+    pub written: Option<EditedSource>,
 }
 
 /// A run beside the first one.
-pub struct Second {
+pub struct SecondRun {
     /// The run and what is built from it.
     pub(crate) core: RunOwner,
     /// What it runs.
     pub scenario: Rc<Scenario>,
     /// Its text with what was done by hand.
-    pub written: Option<Written>,
+    pub written: Option<EditedSource>,
 }
 
 /// The text of a run, with what was done in it by hand.
-fn text_of(scenario: &Scenario, written: Option<&Written>) -> Rc<str> {
+fn text_of(scenario: &Scenario, written: Option<&EditedSource>) -> Rc<str> {
     Rc::clone(written.map_or(&scenario.text, |written| &written.text))
 }
 
-impl Second {
+impl SecondRun {
     /// Its text, with what was done by hand.
     pub fn text(&self) -> Rc<str> {
         text_of(&self.scenario, self.written.as_ref())
     }
 }
 
-impl Play {
+impl Playback {
     /// The beginning of a scenario.
     pub fn new(scenario: Rc<Scenario>) -> Self {
         let core = RunOwner::new(session(&scenario));
@@ -128,14 +128,14 @@ impl Play {
         self.run += 1;
         self.read_no_more();
         session.seek_time(self.now());
-        let written = Written::of(&scenario.text, &session);
-        self.second = Some(Second { core: RunOwner::new(session), scenario, written });
+        let written = EditedSource::of(&scenario.text, &session);
+        self.second = Some(SecondRun { core: RunOwner::new(session), scenario, written });
     }
 
     /// Lets the text of a run have what was done in it by hand.
     pub(super) fn write_down(&mut self, side: Side) {
         let of = |scenario: &Scenario, core: &RunOwner| {
-            Written::of(&scenario.text, &core.read().session)
+            EditedSource::of(&scenario.text, &core.read().session)
         };
         match (side, &mut self.second) {
             (Side::Second, Some(second)) => second.written = of(&second.scenario, &second.core),
@@ -170,7 +170,7 @@ impl Play {
 
     /// When everything is over, in ms.
     pub fn until_ms(&self) -> Ms {
-        let end = |scenario: &Scenario, written: &Option<Written>| {
+        let end = |scenario: &Scenario, written: &Option<EditedSource>| {
             scenario.program.until_ms.max(written.as_ref().map_or(0, |written| written.until_ms))
         };
         let second =
@@ -319,7 +319,8 @@ fn stops(
         StopAt::FirstViolation | StopAt::Beat => past.1 == 0 && !session.violations().is_empty(),
         StopAt::Selected => selection.is_some_and(|subject| {
             let new = session.facts().get(past.0..).unwrap_or_default();
-            new.iter().any(|record| named(&record.fact).holds(subject, &session.world().shared))
+            new.iter()
+                .any(|record| participants(&record.fact).holds(subject, &session.world().shared))
         }),
         StopAt::Bookmark | StopAt::Never => false,
     }

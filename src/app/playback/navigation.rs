@@ -6,10 +6,10 @@ use lockstep_sim::session::Session;
 use lockstep_view::compare::{Runs, Side};
 use lockstep_view::log::is_decision;
 
-use super::{Play, EVENTS_PER_JUMP};
+use super::{Playback, EVENTS_PER_JUMP};
 use crate::state::msg::StepSize;
 
-impl Play {
+impl Playback {
     /// One step forward.
     pub fn forward(&mut self, size: StepSize) {
         self.clock.set_playing(false);

@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
 
-use super::Play;
+use super::Playback;
 use crate::state::msg::StopAt;
 
-impl Play {
+impl Playback {
     /// The question at which the clock stands, unless somebody has answered it.
     pub fn asked(&self) -> Option<usize> {
         let now = self.now();

@@ -4,7 +4,7 @@ use lockstep_i18n::cli::CliText;
 
 /// What a command line asks for.
 #[derive(Default)]
-pub(crate) struct Asked<'a> {
+pub(crate) struct Args<'a> {
     /// `--at`
     pub(crate) at: Option<&'a str>,
     /// `--in`
@@ -17,7 +17,7 @@ pub(crate) struct Asked<'a> {
     pub(crate) words: Vec<&'a str>,
 }
 
-impl<'a> Asked<'a> {
+impl<'a> Args<'a> {
     /// Reads the words behind a command.
     ///
     /// # Errors

@@ -7,14 +7,14 @@ use lockstep_scenario::{load, vary, Lang, Program, Variant};
 use lockstep_sim::session::Session;
 use lockstep_view::compare::{Comparison, Side};
 
-use crate::args::Asked;
+use crate::args::Args;
 use crate::console::Console;
 use crate::{diagnostics, Outcome, Written};
 
 /// Plays two files, or a file and a variant of it, and says where they part.
 pub(crate) fn compare(words: &[&str], console: &mut Console<'_>) -> Written {
     let (text, locale) = (console.text(), console.locale);
-    let asked = match Asked::read("compare", words, &["--with"], text) {
+    let asked = match Args::read("compare", words, &["--with"], text) {
         Ok(asked) => asked,
         Err(message) => return console.usage(&message),
     };

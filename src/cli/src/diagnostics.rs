@@ -1,7 +1,7 @@
 //! Mistakes in a text, with the line and a mark below the place.
 
 use lockstep_i18n::diagnostics;
-use lockstep_scenario::Problem;
+use lockstep_scenario::Diagnostic;
 
 use crate::console::Console;
 use crate::Written;
@@ -10,7 +10,7 @@ use crate::Written;
 pub(crate) fn write(
     file: &str,
     text: &str,
-    problems: &[Problem],
+    problems: &[Diagnostic],
     console: &mut Console<'_>,
 ) -> Written<()> {
     let said = console.text();

@@ -1,22 +1,22 @@
 //! `lockstep explain` and `lockstep diagnose`
 
-use lockstep_analysis::explain::{named, named_later, why, Run, Unnamed};
+use lockstep_analysis::explain::{resolve_later_subject, resolve_subject, why, ResolveError, Run};
 use lockstep_analysis::guarantee::verdicts_at;
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::explain::{unnamed, PageText};
 use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::{parse_time, play, Program};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 
-use crate::args::Asked;
+use crate::args::Args;
 use crate::console::Console;
 use crate::{Outcome, Written};
 
 /// Plays a file up to an instant and explains a thing.
 pub(crate) fn explain(words: &[&str], console: &mut Console<'_>) -> Written {
     let text = console.text();
-    let asked = match Asked::read("explain", words, &["--at", "--in"], text) {
+    let asked = match Args::read("explain", words, &["--at", "--in"], text) {
         Ok(asked) => asked,
         Err(message) => return console.usage(&message),
     };
@@ -46,8 +46,8 @@ fn tell(
     if console.cut_short(file, &session, at_ms)? {
         return Ok(Outcome::Unable);
     }
-    let ledger = Ledger::of(session.facts());
-    let things = match named(&Run::of(&session, &ledger), thing, group) {
+    let ledger = FactIndex::of(session.facts());
+    let things = match resolve_subject(&Run::of(&session, &ledger), thing, group) {
         Ok(things) => things,
         Err(why) => {
             let why = comes_later(&mut session, program.until_ms, (thing, group)).unwrap_or(why);
@@ -77,17 +77,17 @@ fn comes_later(
     session: &mut Session,
     until_ms: Ms,
     (thing, group): (&[&str], Option<&str>),
-) -> Option<Unnamed> {
+) -> Option<ResolveError> {
     let present = session.event();
     session.run_until(until_ms);
-    let ledger = Ledger::of(session.facts());
+    let ledger = FactIndex::of(session.facts());
     session.seek_event(present);
-    named_later(session, &ledger, thing, group)
+    resolve_later_subject(session, &ledger, thing, group)
 }
 
 /// Plays files to their ends and says what is wrong with them.
 pub(crate) fn diagnose(words: &[&str], console: &mut Console<'_>) -> Written {
-    let asked = match Asked::read("diagnose", words, &["--guarantees"], console.text()) {
+    let asked = match Args::read("diagnose", words, &["--guarantees"], console.text()) {
         Ok(asked) => asked,
         Err(message) => return console.usage(&message),
     };
@@ -110,7 +110,7 @@ fn one(file: &str, guarantees: bool, console: &mut Console<'_>) -> Written {
     if console.cut_short(file, &session, program.until_ms)? {
         return Ok(Outcome::Unable);
     }
-    let ledger = Ledger::of(session.facts());
+    let ledger = FactIndex::of(session.facts());
     let speaker = Speaker { world: session.world(), locale };
     let found = lockstep_analysis::diagnose::diagnose(&session, &ledger, program.until_ms);
     let quoted = |index| program.quote(&text, index);

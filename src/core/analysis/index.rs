@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use lockstep_sim::base::ids::{ClientId, MessageQueue, MsgId};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
-use lockstep_sim::protocol::participants::named;
+use lockstep_sim::protocol::participants::participants;
 
 /// No fact.
 const NONE: u32 = u32::MAX;
@@ -19,7 +19,7 @@ const PLACE: usize = 3;
 /// and consumers. What says where a message lies has a chain of its own: a message that fails for an
 /// hour stays in one place.
 #[derive(Clone, Debug, Default)]
-pub struct Ledger {
+pub struct FactIndex {
     seen: usize,
     generation: u32,
     /// For each fact the one before it in each chain.
@@ -63,7 +63,7 @@ impl Newest<'_> {
     }
 }
 
-impl Ledger {
+impl FactIndex {
     /// A ledger of all these facts.
     pub fn of(facts: &[FactRecord]) -> Self {
         let mut ledger = Self::default();
@@ -89,7 +89,7 @@ impl Ledger {
         {
             self.commands.insert(command, index);
         }
-        let named = named(fact);
+        let named = participants(fact);
         if let Some(msg) = named.msg {
             before[MESSAGE] = std::mem::replace(entry(&mut self.messages, msg.index()), index);
             if is_place(fact) {
@@ -201,7 +201,7 @@ mod tests {
     #[test]
     fn facts_are_found_by_what_they_are_about_and_by_when() {
         let facts = [stored(0, 0), stored(1, 0), stored(0, 1), stored(0, 0)];
-        let mut ledger = Ledger::of(&facts[..2]);
+        let mut ledger = FactIndex::of(&facts[..2]);
         ledger.update(&facts, 0);
         assert_eq!(ledger.message(MsgId(0), 4), [0, 2, 3]);
         assert_eq!(ledger.message(MsgId(0), 3), [0, 2]);

@@ -7,11 +7,11 @@ use crate::syntax::span::Span;
 
 /// A mistake: where, what, and how it could be mended.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Problem {
+pub struct Diagnostic {
     /// Where.
     pub span: Span,
     /// What.
-    pub kind: ProblemKind,
+    pub kind: DiagnosticKind,
     /// A replacement that is probably meant.
     pub fix: Option<Fix>,
 }
@@ -52,7 +52,7 @@ impl Eq for Expected {}
 
 /// What is wrong.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ProblemKind {
+pub enum DiagnosticKind {
     /// Something else may stand here.
     Expected {
         /// What may stand here; never empty.
@@ -198,13 +198,13 @@ pub enum ProblemKind {
     },
 }
 
-impl Problem {
-    pub(crate) fn new(span: Span, kind: ProblemKind) -> Self {
+impl Diagnostic {
+    pub(crate) fn new(span: Span, kind: DiagnosticKind) -> Self {
         Self { span, kind, fix: None }
     }
 
     /// Boxed, for results that are passed on.
-    pub(crate) fn boxed(span: Span, kind: ProblemKind) -> Box<Self> {
+    pub(crate) fn boxed(span: Span, kind: DiagnosticKind) -> Box<Self> {
         Box::new(Self::new(span, kind))
     }
 
@@ -216,37 +216,37 @@ impl Problem {
     /// A stable name of the kind of mistake.
     pub fn code(&self) -> &'static str {
         match &self.kind {
-            ProblemKind::Expected { found: Some(_), .. } => "expected",
-            ProblemKind::Expected { found: None, .. } => "unfinished",
-            ProblemKind::UnclosedQuote => "unclosed-quote",
-            ProblemKind::UnknownName { .. } => "unknown-name",
-            ProblemKind::VerbFirst { .. } => "verb-first",
-            ProblemKind::NameTaken { .. } => "name-taken",
-            ProblemKind::NeverSent { .. } => "never-sent",
-            ProblemKind::NoSuchQueue { .. } => "no-such-queue",
-            ProblemKind::QueueNeverWas { .. } => "queue-never-was",
-            ProblemKind::WhichOne { .. } => "which-one",
-            ProblemKind::OffsetOfNoQueue => "offset-of-no-queue",
-            ProblemKind::Twice { .. } => "twice",
-            ProblemKind::NothingAbove { .. } => "nothing-above",
-            ProblemKind::BadQuestion => "bad-question",
-            ProblemKind::AnswerCount { .. } => "answer-count",
-            ProblemKind::DoesNotApply { .. } => "does-not-apply",
-            ProblemKind::GoalWithoutWhen => "goal-without-when",
-            ProblemKind::TooEarly { .. } => "too-early",
-            ProblemKind::OutOfRange { .. } => "out-of-range",
-            ProblemKind::AfterTheRun { .. } => "after-the-run",
-            ProblemKind::ControlCharacter { .. } => "control-character",
-            ProblemKind::TooManyLines { .. } => "too-many-lines",
-            ProblemKind::LineTooLong { .. } => "line-too-long",
-            ProblemKind::MissingTranslation { .. } => "missing-translation",
+            DiagnosticKind::Expected { found: Some(_), .. } => "expected",
+            DiagnosticKind::Expected { found: None, .. } => "unfinished",
+            DiagnosticKind::UnclosedQuote => "unclosed-quote",
+            DiagnosticKind::UnknownName { .. } => "unknown-name",
+            DiagnosticKind::VerbFirst { .. } => "verb-first",
+            DiagnosticKind::NameTaken { .. } => "name-taken",
+            DiagnosticKind::NeverSent { .. } => "never-sent",
+            DiagnosticKind::NoSuchQueue { .. } => "no-such-queue",
+            DiagnosticKind::QueueNeverWas { .. } => "queue-never-was",
+            DiagnosticKind::WhichOne { .. } => "which-one",
+            DiagnosticKind::OffsetOfNoQueue => "offset-of-no-queue",
+            DiagnosticKind::Twice { .. } => "twice",
+            DiagnosticKind::NothingAbove { .. } => "nothing-above",
+            DiagnosticKind::BadQuestion => "bad-question",
+            DiagnosticKind::AnswerCount { .. } => "answer-count",
+            DiagnosticKind::DoesNotApply { .. } => "does-not-apply",
+            DiagnosticKind::GoalWithoutWhen => "goal-without-when",
+            DiagnosticKind::TooEarly { .. } => "too-early",
+            DiagnosticKind::OutOfRange { .. } => "out-of-range",
+            DiagnosticKind::AfterTheRun { .. } => "after-the-run",
+            DiagnosticKind::ControlCharacter { .. } => "control-character",
+            DiagnosticKind::TooManyLines { .. } => "too-many-lines",
+            DiagnosticKind::LineTooLong { .. } => "line-too-long",
+            DiagnosticKind::MissingTranslation { .. } => "missing-translation",
         }
     }
 }
 
 /// For logs of programs: the stable name and the typed mistake. People read the sentence that
 /// `lockstep-i18n` makes of it, in their language.
-impl fmt::Display for Problem {
+impl fmt::Display for Diagnostic {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}: {:?}", self.code(), self.kind)?;
         match &self.fix {

@@ -14,17 +14,17 @@ mod program;
 mod syntax;
 
 pub use compile::{compile, load, missing_translations, DEFAULT_SEED, MARGIN_MS};
-pub use diagnostic::{Expected, Fix, Problem, ProblemKind};
+pub use diagnostic::{Diagnostic, DiagnosticKind, Expected, Fix};
 pub use edit::completion::{completions, marks, Completion, Mark, MarkKind};
 pub use edit::format::format;
-pub use edit::insert_commands::written;
+pub use edit::insert_commands::with_injected_commands;
 pub use edit::quote::Quote;
 pub use edit::variants::{vary, Variant};
 pub use expect::{
-    achieved, check, evaluate, play, Evidence, Finding, Instead, Judged, State, Verdict,
+    achieved, check, evaluate, play, Evaluation, Evidence, Instead, Judged, State, Verdict,
 };
-pub use fact_text::tell;
-pub use print::{say, say_all, say_behind, say_setting};
+pub use fact_text::describe_fact;
+pub use print::{print_command, print_commands, print_setting, say_behind};
 pub use program::{Ask, Beat, Choice, Expectation, Framing, Goal, Lang, Planned, Program, Text};
 pub use syntax::action::{
     Action, ConsumerKind, ConsumerOptions, MessageOptions, OwnKey, ProducerOptions, QueueCounts,

@@ -5,6 +5,7 @@
 //! [`protocol`], [`runtime`], [`nodes`], [`world`], [`monitor`], [`session`].
 
 pub mod base;
+mod compat;
 pub mod model;
 pub mod monitor;
 pub mod nodes;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::base::ids::Ms;
 use crate::model::Model;
 use crate::monitor::invariants::{Checks, Violation};
-use crate::monitor::tracker::{Watch, Watched};
+use crate::monitor::tracker::{GuaranteeMonitor, MonitorView};
 use crate::protocol::command::Command;
 use crate::protocol::fact::FactRecord;
 use crate::world::World;
@@ -39,14 +39,14 @@ pub struct Session {
     /// For each recorded event: its instant, and the number of facts up to its end.
     events: Vec<(Ms, u32)>,
     checks: Checks,
-    watch: Watch,
+    watch: GuaranteeMonitor,
     watched: bool,
     snapshots: Vec<Rc<World>>,
     /// Who steps back mostly does so again, and in a long run snapshots are thousands of events apart.
     foothold: Option<Rc<World>>,
     interval: u32,
     generation: u32,
-    most: u32,
+    event_limit: u32,
 }
 
 impl Session {
@@ -79,12 +79,12 @@ impl Session {
             facts: Vec::new(),
             events: Vec::new(),
             checks: Checks::default(),
-            watch: Watch::default(),
+            watch: GuaranteeMonitor::default(),
             watched: true,
             foothold: None,
             interval: SNAPSHOT_INTERVAL,
             generation: 0,
-            most: MAX_EVENTS,
+            event_limit: MAX_EVENTS,
         }
     }
 
@@ -176,7 +176,7 @@ impl Session {
     }
 
     /// What was seen of the guarantees up to the present.
-    pub fn watch(&self) -> Watched<'_> {
+    pub fn watch(&self) -> MonitorView<'_> {
         self.watch.until(self.world.event())
     }
 
@@ -205,19 +205,20 @@ impl Session {
 
     /// The same run with room for `most` events instead of [`MAX_EVENTS`].
     #[must_use]
-    pub fn with_room(self, most: u32) -> Self {
-        Self { most, ..self }
+    pub fn with_event_limit(self, event_limit: u32) -> Self {
+        Self { event_limit, ..self }
     }
 
     /// Whether the present is the last event that there is room for, and others would follow by
     /// `until_ms`: what happens then is not known.
     pub fn is_cut_short(&self, until_ms: Ms) -> bool {
-        self.world.event() >= self.most && self.next_event_at().is_some_and(|next| next <= until_ms)
+        self.world.event() >= self.event_limit
+            && self.next_event_at().is_some_and(|next| next <= until_ms)
     }
 
     /// One event forward; false when there is none, or the run has as many as there is room for.
     pub fn step(&mut self) -> bool {
-        if self.world.event() >= self.most {
+        if self.world.event() >= self.event_limit {
             return false;
         }
         match self.injection_due() {
@@ -347,7 +348,7 @@ impl Session {
 
     /// Takes back the last command that was given during the run, and everything recorded behind it; the
     /// run then stands before it. False when there is none.
-    pub fn take_back(&mut self) -> bool {
+    pub fn undo(&mut self) -> bool {
         let Some(last) = self.injected.last().copied() else { return false };
         self.seek_event(last.after_event);
         self.forget_future(last.after_event);
@@ -366,7 +367,7 @@ impl Session {
         self.generation += 1;
         // The checks are rebuilt from the facts that stay.
         self.checks = Checks::default();
-        self.watch = Watch::default();
+        self.watch = GuaranteeMonitor::default();
         for record in &self.facts {
             self.checks.observe(&self.world, record);
             self.watch.observe(&self.world, record);

@@ -2,7 +2,7 @@
 //! and in a browser.
 
 use lockstep_analysis::explain::{reason, waiting, Run};
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{ClientId, Ms};
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
 use lockstep_sim::model::Model;
@@ -149,7 +149,7 @@ fn best_of<T>(
 fn explained(now_ms: &dyn Fn() -> f64) -> f64 {
     const EVERY: u32 = 64;
     let mut session = load(100_000);
-    let mut ledger = Ledger::default();
+    let mut ledger = FactIndex::default();
     let begin = now_ms();
     while session.next_event_at().is_some_and(|at_ms| at_ms <= 20_000) && session.step() {
         if session.event().is_multiple_of(EVERY) {
@@ -163,7 +163,7 @@ fn explained(now_ms: &dyn Fn() -> f64) -> f64 {
 fn reasons(now_ms: &dyn Fn() -> f64) -> f64 {
     let mut session = load(20_000);
     session.run_until(2_000);
-    let ledger = Ledger::of(session.facts());
+    let ledger = FactIndex::of(session.facts());
     let run = Run::of(&session, &ledger);
     let begin = now_ms();
     let over = waiting(&run).filter(|(msg, group)| reason(&run, *msg, *group).is_over()).count();

@@ -3,7 +3,7 @@
 #![allow(missing_docs, reason = "each item is documented where it is defined")]
 
 pub mod agenda {
-    pub use lockstep_sim::protocol::event::Place;
+    pub use lockstep_sim::protocol::event::EventPriority as Place;
     pub use lockstep_sim::runtime::agenda::{Agenda, Entry};
 }
 
@@ -75,7 +75,9 @@ pub mod broker {
 }
 
 pub mod check {
-    pub use lockstep_sim::monitor::invariants::{second_call, Broken, Checks, Violation};
+    pub use lockstep_sim::monitor::invariants::{
+        second_call, Checks, Violation, ViolationKind as Broken,
+    };
 }
 
 pub mod client {
@@ -101,7 +103,9 @@ pub mod connection {
 
 pub mod deeds {
     pub use lockstep_view::actions::{
-        behind, deeds, machinery, next_of, Deed, Delay, Draft, Field, On, Sort, Wrong, MOST_AT_ONCE,
+        available_actions as deeds, behind, machinery, next_of, ActionCategory as Sort,
+        ActionTarget as On, AvailableAction as Deed, Delay, Draft, DraftError as Wrong, Field,
+        MAX_AT_ONCE as MOST_AT_ONCE,
     };
 }
 
@@ -123,17 +127,18 @@ pub mod event {
 
 pub mod explain {
     pub use lockstep_analysis::counterfactual::{
-        attempt, gets_by_hand, offers, offers_at, with_change, Attempt, Change, Counterfactual,
-        Effect, HORIZON_MS, MAX_BRANCH_EVENTS,
+        attempt, gets_by_hand, verified_fixes as offers, verified_fixes_at as offers_at,
+        with_change, Attempt, Change, Counterfactual, Effect, HORIZON_MS, MAX_BRANCH_EVENTS,
     };
     pub use lockstep_analysis::explain::{
-        lies_at, lies_in, named, named_later, reason, waiting, why, why_not, About, Also, Amount,
-        Bound, Cause, Collateral, Constant, Counted, Doing, Explanation, GroupState, Headline,
-        LevelState, LockState, Longer, Part, PassedBy, QueueState, Reason, Refusing, Rule, Run,
-        TimerState, Undone, Unnamed, Value, ValueName, Void, Wanted, WhyNot, WorkState,
-        MOST_BEHIND,
+        lies_at, lies_in, reason, resolve_later_subject as named_later, resolve_subject as named,
+        waiting, why, why_not, About, Amount, Bound, Cause, Collateral, Constant, Counted,
+        DiscardReason as Void, Doing, Explanation, GroupState, Headline, LevelState, LockState,
+        Longer, Part, QueueState, Reason, Refusing, ResolveError as Unnamed, Rule, Run,
+        SecondaryReason as Also, SkippedBy as PassedBy, TimerState, Undone, Value, ValueName,
+        Wanted, WhyNot, WorkState, MAX_BEHIND as MOST_BEHIND,
     };
-    pub use lockstep_analysis::index::Ledger;
+    pub use lockstep_analysis::index::FactIndex as Ledger;
 
     pub mod diagnose {
         pub use lockstep_analysis::counterfactual::Change;
@@ -141,7 +146,10 @@ pub mod explain {
     }
 
     pub mod violation {
-        pub use lockstep_analysis::violation::{explain, story, Broke, Guilt, Story};
+        pub use lockstep_analysis::violation::{
+            explain, violation_report as story, RootCause as Guilt, ViolationExplanation as Broke,
+            ViolationReport as Story,
+        };
     }
 }
 
@@ -171,7 +179,8 @@ pub mod guarantee {
     };
     pub use lockstep_sim::monitor::guarantee::Guarantee;
     pub use lockstep_sim::monitor::tracker::{
-        Block, Breach, Duplicates, Watch, Watched, MOST_BREACHES,
+        Block, Breach, Duplicates, GuaranteeMonitor as Watch, MonitorView as Watched,
+        MAX_BREACHES as MOST_BREACHES,
     };
 }
 
@@ -187,7 +196,7 @@ pub mod ids {
 }
 
 pub mod log {
-    pub use lockstep_sim::base::chunked_log::Log;
+    pub use lockstep_sim::base::chunked_log::ChunkedLog as Log;
 }
 
 pub mod message {
@@ -209,7 +218,7 @@ pub mod net {
 }
 
 pub mod order {
-    pub use lockstep_sim::base::compact_sort::Order;
+    pub use lockstep_sim::base::compact_sort::CompactSort as Order;
 }
 
 pub mod pop {
@@ -269,6 +278,14 @@ pub mod routing {
     };
 }
 
+pub(crate) mod scenario {
+    pub use lockstep_scenario::{
+        describe_fact as tell, print_command as say, print_commands as say_all,
+        print_setting as say_setting, with_injected_commands as written, Diagnostic as Problem,
+        DiagnosticKind as ProblemKind, Evaluation as Finding, *,
+    };
+}
+
 pub mod search {
     pub use lockstep_sim::rules::offset_search::{offset_by_time, TimeSearch, ENTRIES_PER_FILE};
 }
@@ -288,7 +305,7 @@ pub mod shared {
     pub use lockstep_sim::runtime::shared::Shared;
 }
 
-pub mod view {
+pub(crate) mod view {
     pub use lockstep_sim::world::subject::Subject;
     pub use lockstep_view::*;
 
@@ -297,12 +314,18 @@ pub mod view {
     }
 
     pub mod log {
-        pub use lockstep_sim::protocol::participants::{named, Named};
+        pub use lockstep_sim::protocol::participants::{
+            participants as named, Participants as Named,
+        };
         pub use lockstep_view::log::*;
     }
 
     pub mod search {
         pub use lockstep_view::log_search::Search;
+    }
+
+    pub mod stage {
+        pub use lockstep_view::stage::{StallCause as Stands, TokenLocation as Place, *};
     }
 }
 

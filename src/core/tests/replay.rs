@@ -126,7 +126,8 @@ fn a_run_without_room_for_all_its_events_says_so() {
     let until_ms = whole.world().now_ms();
     let play = |most| {
         let journal = whole.journal().to_vec();
-        let mut run = Session::new(whole.seed(), whole.model().clone(), journal).with_room(most);
+        let mut run =
+            Session::new(whole.seed(), whole.model().clone(), journal).with_event_limit(most);
         run.run_until(until_ms);
         run
     };

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::MessageGroupId;
 use lockstep_sim::protocol::fact::Fact;
-use lockstep_sim::protocol::participants::named;
+use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::runtime::names::Names;
 use lockstep_sim::runtime::shared::Shared;
 use lockstep_sim::world::subject::Subject;
@@ -34,7 +34,9 @@ impl Search {
             let line = line().to_lowercase();
             self.words.iter().all(|word| has(&line, word))
         };
-        self.groups.iter().all(|group| named(fact).holds(Subject::MessageGroup(*group), shared))
+        self.groups
+            .iter()
+            .all(|group| participants(fact).holds(Subject::MessageGroup(*group), shared))
             && (self.words.is_empty() || has_words())
     }
 }

@@ -2,7 +2,7 @@
 
 use lockstep_analysis::diagnose::{Above, Finding, Held, Problem, Symptom};
 use lockstep_analysis::explain::{Reason, Undone};
-use lockstep_analysis::violation::Guilt;
+use lockstep_analysis::violation::RootCause;
 use lockstep_sim::base::ids::{GroupId, MessageGroupId, MsgId, Party, ProducerId};
 use lockstep_sim::model::Blocking;
 use lockstep_sim::nodes::consumer::process::Process;
@@ -169,29 +169,31 @@ impl Speaker<'_> {
     }
 
     /// What made a violation possible.
-    pub fn guilt(&self, guilt: &Guilt) -> String {
+    pub fn guilt(&self, guilt: &RootCause) -> String {
         let text = GuiltText(self.locale);
         match *guilt {
-            Guilt::RoundRobin { producer } => text.round_robin(self.producer(producer)),
-            Guilt::ManyInRequest { producer } => text.many(self.producer(producer)),
-            Guilt::QueuesChanged { topic } => text.queues_changed(self.topic(topic)),
-            Guilt::BrokersChanged { broker } => {
+            RootCause::RoundRobin { producer } => text.round_robin(self.producer(producer)),
+            RootCause::ManyInRequest { producer } => text.many(self.producer(producer)),
+            RootCause::QueuesChanged { topic } => text.queues_changed(self.topic(topic)),
+            RootCause::BrokersChanged { broker } => {
                 text.brokers_changed(self.party(lockstep_sim::base::ids::Party::Broker(broker)))
             }
-            Guilt::DifferentChoice { first, second } => {
+            RootCause::DifferentChoice { first, second } => {
                 text.different(self.producer(first), self.producer(second))
             }
-            Guilt::ConcurrentListener { group } => text.concurrent(self.group(group)),
-            Guilt::SentBack { group } => text.sent_back(self.group(group)),
-            Guilt::ToRetryTopic { group, msg } => {
+            RootCause::ConcurrentListener { group } => text.concurrent(self.group(group)),
+            RootCause::SentBack { group } => text.sent_back(self.group(group)),
+            RootCause::ToRetryTopic { group, msg } => {
                 let release = self.world.shared.model.version.to_string();
                 text.to_retry_topic(&self.msg(msg), self.group(group), &release)
             }
-            Guilt::UnorderedGroup { group } => text.unordered(self.group(group)),
-            Guilt::CameBack { group } => text.came_back(self.group(group)),
-            Guilt::Reset { group } => text.reset(self.group(group)),
-            Guilt::TakenOver { from, by } => text.taken_over(self.client(by), self.client(from)),
-            Guilt::Application { client } => text.application(self.client(client)),
+            RootCause::UnorderedGroup { group } => text.unordered(self.group(group)),
+            RootCause::CameBack { group } => text.came_back(self.group(group)),
+            RootCause::Reset { group } => text.reset(self.group(group)),
+            RootCause::TakenOver { from, by } => {
+                text.taken_over(self.client(by), self.client(from))
+            }
+            RootCause::Application { client } => text.application(self.client(client)),
         }
     }
 

@@ -135,11 +135,11 @@ fn said<'a>(
 /// The words of what belongs to a command, behind those of that command.
 fn words_of(own: &Command, at_ms: Ms) -> Option<String> {
     if let Command::Subscribe { .. } | Command::OwnKey { .. } = own {
-        let said = lockstep_scenario::say(at_ms, own);
+        let said = lockstep_scenario::print_command(at_ms, own);
         let verb = [" reads ", " handles only "].into_iter().find_map(|verb| said.find(verb))?;
         return Some(said[verb..].to_owned());
     }
-    lockstep_scenario::say_setting(own).map(|words| format!(", {words}"))
+    lockstep_scenario::print_setting(own).map(|words| format!(", {words}"))
 }
 
 /// Whether a command may stand in the line of another one that it belongs to.

@@ -1,7 +1,7 @@
 //! A whole explanation in lines, as the command line writes it.
 
-use lockstep_analysis::counterfactual::offers_at;
-use lockstep_analysis::explain::{Constant, Counted, Explanation, Run, Unnamed};
+use lockstep_analysis::counterfactual::verified_fixes_at;
+use lockstep_analysis::explain::{Constant, Counted, Explanation, ResolveError, Run};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 
@@ -40,16 +40,18 @@ crate::catalogue! {
 }
 
 /// Why words name nothing, and what to do.
-pub fn unnamed(locale: Locale, why: &Unnamed) -> String {
+pub fn unnamed(locale: Locale, why: &ResolveError) -> String {
     let text = PageText(locale);
     match why {
-        Unnamed::Nothing { word, nearest: Some(other) } => text.nearest(word, other),
-        Unnamed::Nothing { word, nearest: None } => text.nothing(word),
-        Unnamed::Unasked { word, kind } => text.unasked(word, ProblemText(locale).name(*kind)),
-        Unnamed::NoGroup { word } => text.no_group(word),
-        Unnamed::Unsent { word, producer, at_ms } => text.unsent(word, producer, &clock(*at_ms)),
-        Unnamed::Later { word, at_ms } => text.later(word, &clock(*at_ms)),
-        Unnamed::Beyond { counted, number, most } => {
+        ResolveError::Nothing { word, nearest: Some(other) } => text.nearest(word, other),
+        ResolveError::Nothing { word, nearest: None } => text.nothing(word),
+        ResolveError::Unasked { word, kind } => text.unasked(word, ProblemText(locale).name(*kind)),
+        ResolveError::NoGroup { word } => text.no_group(word),
+        ResolveError::Unsent { word, producer, at_ms } => {
+            text.unsent(word, producer, &clock(*at_ms))
+        }
+        ResolveError::Later { word, at_ms } => text.later(word, &clock(*at_ms)),
+        ResolveError::Beyond { counted, number, most } => {
             let word = number.to_string();
             match counted {
                 Counted::Thread { client } => text.no_thread(&word, client, *most),
@@ -57,7 +59,7 @@ pub fn unnamed(locale: Locale, why: &Unnamed) -> String {
                 Counted::Command => text.no_command(&word, *most),
             }
         }
-        Unnamed::Words => text.words().to_owned(),
+        ResolveError::Words => text.words().to_owned(),
     }
 }
 
@@ -133,7 +135,7 @@ impl Speaker<'_> {
             lines.push(String::new());
             lines.push(page.labelled(text.heading_collateral(), &with));
         }
-        let tried = offers_at(session, run.world, &explanation.counterfactuals);
+        let tried = verified_fixes_at(session, run.world, &explanation.counterfactuals);
         let tried = tried.iter().map(|(one, attempt)| {
             let change = self.change_of(&one.change, session.journal(), quoted);
             page.labelled(&change, &self.effect(one, attempt))

@@ -1,6 +1,6 @@
 //! Reasons of messages, as a title and a sentence.
 
-use lockstep_analysis::explain::{Bound, Doing, PassedBy, Reason, Refusing, Undone};
+use lockstep_analysis::explain::{Bound, Doing, Reason, Refusing, SkippedBy, Undone};
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId, Party};
 use lockstep_sim::nodes::consumer::classic::Thread;
 use lockstep_sim::protocol::fact::{PullPause, SendFailure, StopKind};
@@ -155,12 +155,12 @@ impl Speaker<'_> {
             Reason::Deleted => text.deleted(),
             Reason::NotSubscribed => text.not_subscribed(),
             Reason::Passed { by } => match by {
-                PassedBy::Filter => text.passed_filter(),
-                PassedBy::Reset => text.passed_reset(),
-                PassedBy::Start => text.passed_start(),
-                PassedBy::Correction => text.passed_correction(),
-                PassedBy::PowerLoss => text.passed_power_loss(),
-                PassedBy::Other => text.passed_other(),
+                SkippedBy::Filter => text.passed_filter(),
+                SkippedBy::Reset => text.passed_reset(),
+                SkippedBy::Start => text.passed_start(),
+                SkippedBy::Correction => text.passed_correction(),
+                SkippedBy::PowerLoss => text.passed_power_loss(),
+                SkippedBy::Other => text.passed_other(),
             },
             Reason::Done => text.done(),
             Reason::DoneLost => text.done_lost(),

@@ -1,7 +1,7 @@
 //! A broken guarantee as a story.
 
 use lockstep_analysis::diagnose::Problem;
-use lockstep_analysis::violation::Story;
+use lockstep_analysis::violation::ViolationReport;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
 use crate::sentence::Speaker;
@@ -31,12 +31,12 @@ crate::catalogue! {
 
 impl Speaker<'_> {
     /// What was broken, as a title.
-    pub fn story_title(&self, story: &Story) -> String {
+    pub fn story_title(&self, story: &ViolationReport) -> String {
         self.breach(story.breach.guarantee).to_owned()
     }
 
     /// What was broken, in one sentence with the messages.
-    pub fn story(&self, story: &Story) -> String {
+    pub fn story(&self, story: &ViolationReport) -> String {
         let text = BrokenText(self.locale);
         let breach = &story.breach;
         let msg = &self.msg(breach.msg);

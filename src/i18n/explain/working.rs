@@ -1,6 +1,6 @@
 //! Reasons of what is worked on, and of what waits for something in front.
 
-use lockstep_analysis::explain::{Doing, Longer, Reason, Void};
+use lockstep_analysis::explain::{DiscardReason, Doing, Longer, Reason};
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId, Party};
 use lockstep_sim::protocol::pop::GrpcKind;
 use lockstep_sim::protocol::pop_packet::Act;
@@ -31,9 +31,9 @@ impl Speaker<'_> {
             Reason::VoidCall { client, until_ms, why } => {
                 let (client, until) = (self.client(client), &at(until_ms));
                 match why {
-                    Void::Parted => text.void_parted(client, until),
-                    Void::Unaware => text.void_unaware(client, until),
-                    Void::OldHandle => text.void_handle(client, until),
+                    DiscardReason::Parted => text.void_parted(client, until),
+                    DiscardReason::Unaware => text.void_unaware(client, until),
+                    DiscardReason::OldHandle => text.void_handle(client, until),
                 }
             }
             Reason::Suspended { failures: 0, until_ms, .. } => text.suspended_with(&at(until_ms)),

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 
 /// The answers to the questions of a lesson and the open hints of its goals, all counted from 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Given {
+pub struct Answers {
     answers: BTreeMap<usize, usize>,
     hints: BTreeMap<usize, usize>,
 }
 
-impl Given {
+impl Answers {
     /// The option that was chosen for a question.
     pub fn answer(&self, ask: usize) -> Option<usize> {
         self.answers.get(&ask).copied()
@@ -82,20 +82,20 @@ mod tests {
 
     #[test]
     fn what_is_written_is_read_again_and_nonsense_is_left_out() {
-        let mut given = Given::default();
-        assert!(given.is_empty() && Given::parse("").is_empty());
+        let mut given = Answers::default();
+        assert!(given.is_empty() && Answers::parse("").is_empty());
         given.give(1, 0);
         given.give(0, 2);
         given.open_hint(0);
         given.open_hint(0);
         assert_eq!(given.print(), "a0=2 a1=0 h0=2");
-        assert_eq!(Given::parse(&given.print()), given);
-        assert_eq!(Given::parse("a0=2 a1=0 h0=2 x3=4 a=1 a5 \u{e4}1=2 h-1=2 a9=x"), given);
+        assert_eq!(Answers::parse(&given.print()), given);
+        assert_eq!(Answers::parse("a0=2 a1=0 h0=2 x3=4 a=1 a5 \u{e4}1=2 h-1=2 a9=x"), given);
     }
 
     #[test]
     fn the_first_answer_counts_until_it_is_asked_again() {
-        let mut given = Given::default();
+        let mut given = Answers::default();
         given.give(0, 2);
         given.give(0, 1);
         assert_eq!((given.answer(0), given.answered()), (Some(2), 1));

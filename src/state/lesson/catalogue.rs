@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 
 use crate::i18n::picker::{Chapter, PickerText};
@@ -56,7 +56,7 @@ pub const LESSONS: &[Lesson] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"))
 
 /// Where a lesson stands.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Place {
+pub struct LessonPosition {
     /// Its chapter.
     pub chapter: Chapter,
     /// Number of the chapter.
@@ -71,7 +71,7 @@ pub struct Place {
     pub lesson: &'static Lesson,
 }
 
-impl Place {
+impl LessonPosition {
     /// The place of a lesson; None for a text of one's own.
     pub fn of(id: &str) -> Option<Self> {
         let at = LESSONS.iter().position(|lesson| lesson.id == id)?;
@@ -128,8 +128,8 @@ fn numbers(id: &str) -> (usize, usize) {
 
 /// The places of all lessons, in the order of [`LESSONS`]. Found once: views ask for them whenever
 /// they are drawn.
-fn places() -> &'static [Place] {
-    static PLACES: OnceLock<Vec<Place>> = OnceLock::new();
+fn places() -> &'static [LessonPosition] {
+    static PLACES: OnceLock<Vec<LessonPosition>> = OnceLock::new();
     PLACES.get_or_init(|| {
         let known: Vec<_> = LESSONS.iter().map(|l| (l, numbers(l.id), l.is_repaired())).collect();
         let place = |&(lesson, (chapter_number, number), _): &(&'static Lesson, _, _)| {
@@ -138,14 +138,14 @@ fn places() -> &'static [Place] {
             // A repaired version stands where its lesson does.
             let nth = same().position(|(_, n, _)| n.1 == number).unwrap_or(0) + 1;
             let chapter = Chapter::of(chapter_number);
-            Place { chapter, chapter_number, number, nth, count: same().count(), lesson }
+            LessonPosition { chapter, chapter_number, number, nth, count: same().count(), lesson }
         };
         known.iter().map(place).collect()
     })
 }
 
 /// All lessons in their order; repaired versions are reached from the lessons that break.
-pub fn all() -> impl Iterator<Item = Place> {
+pub fn all() -> impl Iterator<Item = LessonPosition> {
     places().iter().filter(|place| !place.lesson.is_repaired()).copied()
 }
 
@@ -155,14 +155,15 @@ pub fn titled(title: &str) -> Option<&'static str> {
 }
 
 /// The lessons that words find, those whose number they are first.
-pub fn find(locale: Locale, words: &str) -> Vec<Place> {
-    let mut found: Vec<Place> = all().filter(|place| place.is_found(locale, words)).collect();
+pub fn find(locale: Locale, words: &str) -> Vec<LessonPosition> {
+    let mut found: Vec<LessonPosition> =
+        all().filter(|place| place.is_found(locale, words)).collect();
     found.order_by_key(|place| !words.split_whitespace().any(|word| place.is_number(word)));
     found
 }
 
 /// The lesson after a lesson, or after a repaired version; None behind the last one.
-pub fn next_of(id: &str) -> Option<Place> {
+pub fn next_of(id: &str) -> Option<LessonPosition> {
     let here = numbers(id);
     all().skip_while(|place| (place.chapter_number, place.number) != here).nth(1)
 }
@@ -200,8 +201,8 @@ mod tests {
     #[test]
     fn a_repaired_version_stands_where_its_lesson_stands() {
         for lesson in LESSONS.iter().filter(|lesson| lesson.is_repaired()) {
-            let place =
-                Place::of(lesson.id).unwrap_or_else(|| panic!("{} has no place", lesson.id));
+            let place = LessonPosition::of(lesson.id)
+                .unwrap_or_else(|| panic!("{} has no place", lesson.id));
             assert!(place.nth >= 1 && place.nth <= place.count, "{}", lesson.id);
         }
     }
@@ -210,7 +211,7 @@ mod tests {
     fn a_lesson_is_found_by_its_number() {
         let found = |words: &str| {
             let places = find(Locale::En, words);
-            places.iter().map(Place::number_text).collect::<Vec<_>>()
+            places.iter().map(LessonPosition::number_text).collect::<Vec<_>>()
         };
         for place in all() {
             let (chapter, number) = (place.chapter_number, place.number);

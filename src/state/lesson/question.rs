@@ -22,7 +22,7 @@ pub fn decided_ms(program: &Program, ask: usize) -> Option<Ms> {
 
 /// How much the reason of a thing says of the answer to a question about it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tells {
+pub enum Relevance {
     /// It is held up by something that has a name.
     Held,
     /// It is being handled, or done: that it came to that is no news.
@@ -32,18 +32,18 @@ pub enum Tells {
 }
 
 /// What the reason of a thing tells at an instant. `shown` is the group on the stage.
-pub fn tells(run: &Run<'_>, subject: Option<Subject>, shown: GroupId) -> Tells {
-    let Some(Subject::Message(msg)) = subject else { return Tells::Other };
+pub fn tells(run: &Run<'_>, subject: Option<Subject>, shown: GroupId) -> Relevance {
+    let Some(Subject::Message(msg)) = subject else { return Relevance::Other };
     match reason(run, msg, Some(shown)) {
         Reason::Behind { .. }
         | Reason::BehindInvisible { .. }
         | Reason::Suspended { .. }
         | Reason::LockHeld { .. }
         | Reason::PollSleeps { .. }
-        | Reason::NoThread { .. } => Tells::Held,
-        Reason::Done | Reason::DoneBehind { .. } => Tells::Little,
-        reason if reason.is_working() => Tells::Little,
-        _ => Tells::Other,
+        | Reason::NoThread { .. } => Relevance::Held,
+        Reason::Done | Reason::DoneBehind { .. } => Relevance::Little,
+        reason if reason.is_working() => Relevance::Little,
+        _ => Relevance::Other,
     }
 }
 

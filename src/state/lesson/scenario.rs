@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{Lang, Problem, Program, Quote};
+use lockstep_scenario::{Diagnostic, Lang, Program, Quote};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
@@ -64,7 +64,7 @@ impl Scenario {
     ///
     /// # Errors
     /// Everything that is wrong with it, in the order of its lines.
-    pub fn read(id: &str, text: &str) -> Result<Self, Vec<Problem>> {
+    pub fn read(id: &str, text: &str) -> Result<Self, Vec<Diagnostic>> {
         let program = lockstep_scenario::load(text)?;
         Ok(Self {
             id: id.into(),
@@ -95,7 +95,7 @@ impl Scenario {
     ///
     /// # Errors
     /// As [`Self::read`].
-    pub fn of_own(text: &str, open: &Self) -> Result<Self, Vec<Problem>> {
+    pub fn of_own(text: &str, open: &Self) -> Result<Self, Vec<Diagnostic>> {
         let own = Self { behind: open.last_lesson(), ..Self::read("", text)? };
         let Some(id) = titled(own.program.title.get(Lang::En)) else { return Ok(own) };
         let lesson = own.behind.clone().filter(|(last, _)| **last == *id).map(|(_, text)| text);
@@ -113,7 +113,7 @@ impl Scenario {
     ///
     /// # Errors
     /// As [`Self::read`].
-    pub fn of_link(text: &str, id: &str, lesson: &str) -> Result<Self, Vec<Problem>> {
+    pub fn of_link(text: &str, id: &str, lesson: &str) -> Result<Self, Vec<Diagnostic>> {
         Ok(Self { came: true, ..Self::of_own(text, &Self::read(id, lesson)?)? })
     }
 

@@ -7,7 +7,7 @@ use lockstep_sim::protocol::fact::Decision;
 use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::actions::{Draft, Field, Wrong};
+use lockstep_view::actions::{Draft, DraftError, Field};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -21,7 +21,7 @@ use crate::ui::focus;
 use crate::ui::select::{Choice, Select};
 
 /// Most message groups that are offered in the list of the field.
-const MOST_OFFERED: usize = 40;
+const MAX_OFFERED: usize = 40;
 
 /// Properties of [`SendForm`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -143,7 +143,7 @@ fn offered(run: &Run<'_>) -> Offered {
     Offered {
         producers: names.producers.clone(),
         topics: of_people.map(|topic| topic.name.clone()).collect(),
-        series: series.take(MOST_OFFERED).collect(),
+        series: series.take(MAX_OFFERED).collect(),
     }
 }
 
@@ -189,7 +189,7 @@ fn input(
     field: Field,
     value: &str,
     hint: &'static str,
-    wrong: Option<Wrong>,
+    wrong: Option<DraftError>,
     set: &Callback<(Field, String)>,
 ) -> Html {
     let label = text.field(field);

@@ -10,7 +10,7 @@ use super::Props;
 use crate::i18n::actions::DeedText;
 use crate::i18n::clock;
 use crate::i18n::sentence::Speaker;
-use crate::state::actions::Done;
+use crate::state::actions::LastAction;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::icon::{icon, Icon};
@@ -20,7 +20,7 @@ const STAYS_MS: u32 = 8_000;
 
 /// The sentence. Its region stays, so that screen readers announce what comes.
 #[component]
-pub fn DoneNote(props: &Props) -> Html {
+pub fn LastActionNote(props: &Props) -> Html {
     let Props { frame, on, on_second } = props;
     let text = DeedText(frame.locale);
     {
@@ -50,7 +50,7 @@ pub fn DoneNote(props: &Props) -> Html {
     html! { <div class="done-region" role="status" data-testid="done">{ note }</div> }
 }
 
-fn said(frame: &Frame, done: &Done, text: DeedText) -> String {
+fn said(frame: &Frame, done: &LastAction, text: DeedText) -> String {
     let of = match (done.side, &frame.pair) {
         (Side::Second, Some(pair)) => &pair.second.core,
         _ => &frame.core,

@@ -7,7 +7,9 @@ use lockstep_scenario::say_behind;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::actions::{behind, deeds, machinery, Deed, On, Sort};
+use lockstep_view::actions::{
+    available_actions, behind, machinery, ActionCategory, ActionTarget, AvailableAction,
+};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -15,7 +17,7 @@ use super::{group, name, with_run};
 use crate::i18n::actions::DeedText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::Locale;
-use crate::state::actions::{Choice, Hands};
+use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::select::{Choice as Option_, Select};
@@ -26,7 +28,7 @@ pub struct Props {
     /// The run's frame.
     pub frame: Rc<Frame>,
     /// What was asked for.
-    pub hands: Hands,
+    pub hands: ActionMenu,
     /// Where requests go.
     pub on: Callback<Msg>,
 }
@@ -60,7 +62,7 @@ struct Making<'r, 'a> {
 pub fn Menu(props: &Props) -> Html {
     let Props { frame, hands, on } = props;
     let text = DeedText(frame.locale);
-    let general = !matches!(hands.what, Choice::To(_));
+    let general = !matches!(hands.what, MenuKind::To(_));
     let chosen = use_state(|| None::<usize>);
     let hinted = use_state(|| 0_usize);
     let things = use_memo((*hands, frame.generation, frame.event), |_| things(frame, hands));
@@ -69,7 +71,7 @@ pub fn Menu(props: &Props) -> Html {
     let sections = {
         let on = things.get(place).map(|(on, _)| *on).filter(|_| general);
         let on = on.or(match hands.what {
-            Choice::To(on) => Some(on),
+            MenuKind::To(on) => Some(on),
             _ => None,
         });
         let key = (*hands, on, frame.generation, frame.event, frame.locale);
@@ -134,8 +136,8 @@ fn index_at(event: &Event) -> Option<usize> {
 }
 
 /// What a fault can be caused to, with its name.
-fn things(frame: &Frame, hands: &Hands) -> Vec<(On, String)> {
-    if let Choice::To(_) = hands.what {
+fn things(frame: &Frame, hands: &ActionMenu) -> Vec<(ActionTarget, String)> {
+    if let MenuKind::To(_) = hands.what {
         return Vec::new();
     }
     with_run(frame, |run, _, _| {
@@ -146,32 +148,37 @@ fn things(frame: &Frame, hands: &Hands) -> Vec<(On, String)> {
 
 /// What is probably meant: what is selected, or what stands behind it; else the first consumer of the group
 /// that is looked at.
-fn wished(frame: &Frame, hands: &Hands) -> Option<On> {
+fn wished(frame: &Frame, hands: &ActionMenu) -> Option<ActionTarget> {
     let selected = match hands.what {
-        Choice::Faults(selected) => selected,
+        MenuKind::Faults(selected) => selected,
         _ => frame.selection,
     };
-    let consumer = || frame.stage.consumers.first().map(|c| On::Subject(Subject::Client(c.id)));
+    let consumer =
+        || frame.stage.consumers.first().map(|c| ActionTarget::Subject(Subject::Client(c.id)));
     match selected {
-        Some(Subject::Queue(queue)) => Some(On::Broker(queue.broker)),
-        Some(subject @ (Subject::Client(_) | Subject::Producer(_))) => Some(On::Subject(subject)),
+        Some(Subject::Queue(queue)) => Some(ActionTarget::Broker(queue.broker)),
+        Some(subject @ (Subject::Client(_) | Subject::Producer(_))) => {
+            Some(ActionTarget::Subject(subject))
+        }
         _ => consumer(),
     }
 }
 
-fn sections(frame: &Frame, hands: &Hands, on: Option<On>) -> Vec<Section> {
+fn sections(frame: &Frame, hands: &ActionMenu, on: Option<ActionTarget>) -> Vec<Section> {
     with_run(frame, |run, core, at_ms| {
         let making = Making { run, at_ms, locale: frame.locale, frame };
         let mut sections = Vec::new();
         let back = (!core.session.injected().is_empty()).then(|| making.back());
         match (hands.what, on) {
-            (Choice::To(on), _) => sections.extend(making.to(on)),
+            (MenuKind::To(on), _) => sections.extend(making.to(on)),
             (what, on) => {
-                let send = (what == Choice::All).then(|| making.send(frame.selection));
+                let send = (what == MenuKind::All).then(|| making.send(frame.selection));
                 sections
                     .push(Section { name: None, items: send.into_iter().chain(back).collect() });
-                let all = on.map(|on| deeds(run, on, group(frame))).unwrap_or_default();
-                let faults = |sort: Sort| matches!(sort, Sort::Fault | Sort::Mend);
+                let all = on.map(|on| available_actions(run, on, group(frame))).unwrap_or_default();
+                let faults = |sort: ActionCategory| {
+                    matches!(sort, ActionCategory::Fault | ActionCategory::Mend)
+                };
                 let items =
                     all.iter().filter(|deed| faults(deed.sort)).map(|deed| making.item(deed));
                 sections.push(Section { name: None, items: items.collect() });
@@ -187,7 +194,7 @@ impl Making<'_, '_> {
         Speaker { world: self.run.world, locale: self.locale }
     }
 
-    fn item(&self, deed: &Deed) -> Item {
+    fn item(&self, deed: &AvailableAction) -> Item {
         Item {
             label: self.speaker().deed(&deed.command),
             line: line(self.run, self.at_ms, &deed.command),
@@ -197,8 +204,8 @@ impl Making<'_, '_> {
 
     /// Opens the form for a message.
     fn send(&self, about: Option<Subject>) -> Item {
-        let what = Choice::Send(about);
-        let msg = Msg::Hands(Some(Hands::of(what)));
+        let what = MenuKind::Send(about);
+        let msg = Msg::Hands(Some(ActionMenu::of(what)));
         Item { label: DeedText(self.locale).send_form().to_owned(), line: String::new(), msg }
     }
 
@@ -211,22 +218,23 @@ impl Making<'_, '_> {
     }
 
     /// A thing, with the machinery behind it.
-    fn to(&self, on: On) -> Vec<Section> {
+    fn to(&self, on: ActionTarget) -> Vec<Section> {
         let group = group(self.frame);
-        let own = deeds(self.run, on, group);
-        let sends = |deed: &&Deed| deed.sort == Sort::Send;
+        let own = available_actions(self.run, on, group);
+        let sends = |deed: &&AvailableAction| deed.sort == ActionCategory::Send;
         let mut first: Vec<Item> = own.iter().filter(sends).map(|deed| self.item(deed)).collect();
-        if let On::Subject(subject) = on {
+        if let ActionTarget::Subject(subject) = on {
             let to_queue = !matches!(subject, Subject::Client(_) | Subject::Level(_));
             first.extend(to_queue.then(|| self.send(Some(subject))));
         }
         let mut sections = vec![Section { name: None, items: first }];
-        for sort in [Sort::Mend, Sort::Fault, Sort::Change] {
+        for sort in [ActionCategory::Mend, ActionCategory::Fault, ActionCategory::Change] {
             let items = own.iter().filter(|deed| deed.sort == sort).map(|deed| self.item(deed));
             sections.push(Section { name: None, items: items.collect() });
         }
         for on in behind(self.run, on, group) {
-            let items = deeds(self.run, on, group).iter().map(|deed| self.item(deed)).collect();
+            let items =
+                available_actions(self.run, on, group).iter().map(|deed| self.item(deed)).collect();
             sections.push(Section { name: Some(name(&self.speaker(), on)), items });
         }
         sections

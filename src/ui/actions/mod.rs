@@ -8,11 +8,11 @@ mod pointer;
 
 use std::rc::Rc;
 
-pub use last_action::DoneNote;
+pub use last_action::LastActionNote;
 use lockstep_analysis::explain::Run;
 use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::actions::On;
+use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
 pub use pointer::{asked, by_key, on_thing, run_of};
 use wasm_bindgen::JsCast;
@@ -21,15 +21,15 @@ use yew::prelude::*;
 
 use crate::i18n::actions::DeedText;
 use crate::i18n::sentence::Speaker;
-use crate::state::actions::{Choice, Hands};
+use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::state::run::Core;
+use crate::state::run::RunData;
 use crate::ui::dialog::{use_cancel, use_dialog};
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 
-/// Properties of [`HandsDialog`].
+/// Properties of [`ActionsDialog`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
     /// What to show.
@@ -42,7 +42,7 @@ pub struct Props {
 
 /// The dialog.
 #[component]
-pub fn HandsDialog(props: &Props) -> Html {
+pub fn ActionsDialog(props: &Props) -> Html {
     let Props { frame, on, on_second } = props;
     let dialog = use_dialog(frame.hands.is_some());
     use_focus_behind(frame.hands.is_some());
@@ -67,7 +67,7 @@ pub fn HandsDialog(props: &Props) -> Html {
     };
     let title = title(of, &hands, text);
     let body = match hands.what {
-        Choice::Send(about) => {
+        MenuKind::Send(about) => {
             html! { <form::SendForm key="send" frame={of.clone()} {about} on={on.clone()} /> }
         }
         _ => html! { <menu::Menu key="menu" frame={of.clone()} {hands} on={on.clone()} /> },
@@ -96,7 +96,7 @@ fn use_focus_behind(open: bool) {
 }
 
 /// At the pointer, or in the middle.
-fn place(hands: &Hands) -> (Classes, Option<String>) {
+fn place(hands: &ActionMenu) -> (Classes, Option<String>) {
     let height = web_sys::window().and_then(|window| window.inner_height().ok()?.as_f64());
     let Some((x, y)) = hands.at else { return (classes!("hands"), None) };
     // In the lower half there is more room above.
@@ -105,12 +105,12 @@ fn place(hands: &Hands) -> (Classes, Option<String>) {
     (class, Some(format!("--x:{x}px;--y:{y}px")))
 }
 
-fn title(frame: &Frame, hands: &Hands, text: DeedText) -> String {
+fn title(frame: &Frame, hands: &ActionMenu, text: DeedText) -> String {
     match hands.what {
-        Choice::Send(_) => text.send().to_owned(),
-        Choice::Faults(_) => text.fault().to_owned(),
-        Choice::All => text.act().to_owned(),
-        Choice::To(on) => {
+        MenuKind::Send(_) => text.send().to_owned(),
+        MenuKind::Faults(_) => text.fault().to_owned(),
+        MenuKind::All => text.act().to_owned(),
+        MenuKind::To(on) => {
             let core = frame.core.read();
             let speaker = Speaker { world: core.session.world(), locale: frame.locale };
             text.title(&name(&speaker, on))
@@ -119,13 +119,13 @@ fn title(frame: &Frame, hands: &Hands, text: DeedText) -> String {
 }
 
 /// What a thing is called.
-fn name(speaker: &Speaker<'_>, on: On) -> String {
+fn name(speaker: &Speaker<'_>, on: ActionTarget) -> String {
     let names = &speaker.world.shared.names;
     match on {
-        On::Broker(id) => names.brokers.get(id.index()).cloned().unwrap_or_default(),
-        On::Proxy(id) => names.proxies.get(id.index()).cloned().unwrap_or_default(),
-        On::Subject(subject) if !subject.is_in(speaker.world) => String::new(),
-        On::Subject(subject) => match subject {
+        ActionTarget::Broker(id) => names.brokers.get(id.index()).cloned().unwrap_or_default(),
+        ActionTarget::Proxy(id) => names.proxies.get(id.index()).cloned().unwrap_or_default(),
+        ActionTarget::Subject(subject) if !subject.is_in(speaker.world) => String::new(),
+        ActionTarget::Subject(subject) => match subject {
             Subject::Message(msg) => speaker.msg(msg),
             Subject::Queue(queue) | Subject::Lock(queue) => speaker.queue(queue),
             Subject::Client(client) => speaker.client(client).to_owned(),
@@ -137,7 +137,7 @@ fn name(speaker: &Speaker<'_>, on: On) -> String {
 }
 
 /// The run as people look at it: at the instant of the clock.
-fn with_run<T>(frame: &Frame, look: impl FnOnce(&Run<'_>, &Core, Ms) -> T) -> T {
+fn with_run<T>(frame: &Frame, look: impl FnOnce(&Run<'_>, &RunData, Ms) -> T) -> T {
     let core = frame.core.read();
     let now_ms = core.now_ms.get();
     let world = core.world_at(now_ms);

@@ -4,42 +4,46 @@ use std::rc::Rc;
 
 use lockstep_sim::base::ids::{BrokerId, MsgId, ProxyId};
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::actions::On;
+use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::state::actions::{Choice, Hands};
+use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::stage::svg::{subject_id, subject_of};
 
 /// What the nearest element that stands for something stands for.
-pub fn on_thing(element: &Element) -> Option<On> {
+pub fn on_thing(element: &Element) -> Option<ActionTarget> {
     let near = element.closest("[data-subject], [data-machine], [data-msg]").ok()??;
     // A call on the timeline stands for its message.
     if let Some(msg) = near.get_attribute("data-msg") {
-        return msg.parse().ok().map(|msg| On::Subject(Subject::Message(MsgId(msg))));
+        return msg.parse().ok().map(|msg| ActionTarget::Subject(Subject::Message(MsgId(msg))));
     }
     if let Some(subject) = near.get_attribute("data-subject") {
-        return subject_of(&subject).map(On::Subject);
+        return subject_of(&subject).map(ActionTarget::Subject);
     }
     let machine = near.get_attribute("data-machine")?;
     let (kind, id) = machine.split_at_checked(1)?;
     let id: u8 = id.parse().ok()?;
-    Some(if kind == "b" { On::Broker(BrokerId(id)) } else { On::Proxy(ProxyId(id)) })
+    Some(if kind == "b" {
+        ActionTarget::Broker(BrokerId(id))
+    } else {
+        ActionTarget::Proxy(ProxyId(id))
+    })
 }
 
 /// A press on the stage or its list that asks for the menu of what is under it.
 pub fn asked(event: &MouseEvent, on: &Callback<Msg>) {
     event.prevent_default();
     let thing = event.target_dyn_into::<Element>().and_then(|element| on_thing(&element));
-    if let Some(On::Subject(subject)) = thing {
+    if let Some(ActionTarget::Subject(subject)) = thing {
         on.emit(Msg::Select(Some(subject)));
     }
     let at = Some((event.client_x(), event.client_y()));
-    let what = thing.map_or(Choice::All, Choice::To);
-    on.emit(Msg::Hands(Some(Hands { what, at, side: Side::First })));
+    let what = thing.map_or(MenuKind::All, MenuKind::To);
+    on.emit(Msg::Hands(Some(ActionMenu { what, at, side: Side::First })));
 }
 
 /// What shows the second of two runs: its stage, and its rows of the timeline. The body has an attribute
@@ -57,7 +61,7 @@ pub fn run_of(element: &Element) -> Side {
 
 /// The menu of what has the focus, in the list or in the timeline, else of what is selected: what the
 /// menu key asks for. None where the browser's own menu is wanted.
-pub fn by_key(target: Option<&Element>, frame: &Rc<Frame>) -> Option<Hands> {
+pub fn by_key(target: Option<&Element>, frame: &Rc<Frame>) -> Option<ActionMenu> {
     let ours = target.is_none_or(|target| {
         let region = target.closest(".stage-region, .timeline-region");
         target.tag_name() == "BODY" || region.is_ok_and(|e| e.is_some())
@@ -71,7 +75,7 @@ pub fn by_key(target: Option<&Element>, frame: &Rc<Frame>) -> Option<Hands> {
         let told = frame.focused();
         let subject = told.selection?;
         let side = told.side.unwrap_or(Side::First);
-        Some((On::Subject(subject), side, drawn(subject, told.side)))
+        Some((ActionTarget::Subject(subject), side, drawn(subject, told.side)))
     };
     let found = focused.or_else(selected);
     let at = found.as_ref().and_then(|(_, _, element)| {
@@ -79,8 +83,8 @@ pub fn by_key(target: Option<&Element>, frame: &Rc<Frame>) -> Option<Hands> {
         Some((rect.left() as i32 + 8, rect.bottom() as i32))
     });
     let (what, side) =
-        found.map_or((Choice::All, Side::First), |(on, side, _)| (Choice::To(on), side));
-    Some(Hands { what, at, side })
+        found.map_or((MenuKind::All, Side::First), |(on, side, _)| (MenuKind::To(on), side));
+    Some(ActionMenu { what, at, side })
 }
 
 /// Where the stage draws something.

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::i18n::compare::CompareText;
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue::Place;
+use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::msg::{Against, Msg};
 use crate::ui::dialog::{use_cancel, use_dialog};
 use crate::ui::icon::{icon, Icon};
@@ -57,7 +57,8 @@ fn choices(frame: &Frame) -> Vec<(Against, &'static str, String)> {
     let texts = CompareText(frame.locale);
     let mut choices = Vec::new();
     if let Some(lesson) = counterpart(frame) {
-        let title = Place::of(lesson).map_or(lesson, |place| place.lesson.title(frame.locale));
+        let title =
+            LessonPosition::of(lesson).map_or(lesson, |place| place.lesson.title(frame.locale));
         let text = texts.repaired(title);
         choices.push((Against::Lesson(lesson.into()), "lesson", text));
     }
@@ -82,5 +83,5 @@ pub fn counterpart(frame: &Frame) -> Option<&str> {
     let id = &*frame.scenario.id;
     let repaired = frame.scenario.program.framing.repaired.as_deref();
     let broken = id.strip_suffix("-repaired");
-    broken.or(repaired).filter(|id| Place::of(id).is_some())
+    broken.or(repaired).filter(|id| LessonPosition::of(id).is_some())
 }

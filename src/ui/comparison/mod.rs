@@ -6,14 +6,14 @@ mod view;
 
 use lockstep_view::compare::Side;
 pub use menu::{counterpart, has_before, CompareMenu};
-pub use view::PairView;
+pub use view::ComparisonView;
 use yew::prelude::*;
 
 use crate::i18n::compare::CompareText;
 use crate::i18n::panel::PanelText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::Locale;
-use crate::state::comparison::Pair;
+use crate::state::comparison::ComparisonFrame;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::Against;
@@ -25,7 +25,7 @@ pub fn sign(side: Side) -> Html {
 }
 
 /// What the two runs are called.
-fn titles(frame: &Frame, pair: &Pair) -> [String; 2] {
+fn titles(frame: &Frame, pair: &ComparisonFrame) -> [String; 2] {
     let texts = CompareText(frame.locale);
     if pair.is_newer {
         let title = |scenario: &Scenario| titled(scenario, false, frame.locale);

@@ -1,4 +1,4 @@
-//! The component [`PairView`]: a stage for each run, and below them what differs.
+//! The component [`ComparisonView`]: a stage for each run, and below them what differs.
 
 use std::rc::Rc;
 
@@ -8,14 +8,14 @@ use yew::prelude::*;
 use super::summary::Told;
 use super::{sign, titles};
 use crate::i18n::compare::CompareText;
-use crate::state::comparison::Pair;
+use crate::state::comparison::ComparisonFrame;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::panel::prose;
 use crate::ui::stage::{last_sentence, Narration, Stage};
 use crate::ui::verdicts::checked;
 
-/// Properties of [`PairView`].
+/// Properties of [`ComparisonView`].
 #[derive(Clone, Debug, Properties)]
 pub struct Props {
     /// The first run as the stages show it, with the second one.
@@ -23,7 +23,7 @@ pub struct Props {
     /// The same for what is read; it may be older while the runs play.
     pub calm: Rc<Frame>,
     /// The second one, and what is known of both.
-    pub pair: Rc<Pair>,
+    pub pair: Rc<ComparisonFrame>,
     /// Where requests go.
     pub on: Callback<Msg>,
     /// The same, for what is meant for the second run.
@@ -39,7 +39,7 @@ impl PartialEq for Props {
 
 /// Two runs.
 #[component]
-pub fn PairView(props: &Props) -> Html {
+pub fn ComparisonView(props: &Props) -> Html {
     let Props { frame, calm, pair, on, on_second } = props;
     let moving = frame.pair.as_ref().unwrap_or(pair);
     let texts = CompareText(frame.locale);
@@ -86,7 +86,7 @@ pub fn PairView(props: &Props) -> Html {
 }
 
 /// The last thing that happened in the run that moved last, while the clock stands.
-fn step(frame: &Rc<Frame>, pair: &Pair) -> Option<String> {
+fn step(frame: &Rc<Frame>, pair: &ComparisonFrame) -> Option<String> {
     if frame.playing {
         return None;
     }

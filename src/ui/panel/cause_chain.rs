@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::i18n::clock;
 use crate::i18n::sentence::Speaker;
 use crate::state::msg::Msg;
-use crate::state::run::Core;
+use crate::state::run::RunData;
 use crate::ui::highlight::subjects;
 
 /// A step.
@@ -30,7 +30,7 @@ pub struct Step {
 }
 
 /// The step of a recorded fact; it may lie after the present.
-pub fn step(core: &Core, speaker: &Speaker<'_>, fact: u32, on: &Callback<Msg>) -> Option<Step> {
+pub fn step(core: &RunData, speaker: &Speaker<'_>, fact: u32, on: &Callback<Msg>) -> Option<Step> {
     let record = core.session.recorded_facts().get(fact as usize)?;
     let command = match record.fact {
         Fact::CommandApplied { index } | Fact::CommandRefused { index } => {

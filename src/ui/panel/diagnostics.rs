@@ -1,6 +1,6 @@
 //! A problem of the text: its place, what is wrong, the nearest word, and the button that mends it.
 
-use lockstep_scenario::Problem;
+use lockstep_scenario::Diagnostic;
 use yew::prelude::*;
 
 use crate::i18n::panel::EditorText;
@@ -19,7 +19,7 @@ pub struct Deeds {
 
 /// A problem of several; `line` is the text of its line.
 pub fn problem_card(
-    problems: &[Problem],
+    problems: &[Diagnostic],
     index: usize,
     line: &str,
     locale: Locale,

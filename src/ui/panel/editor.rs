@@ -19,7 +19,7 @@ use crate::i18n::panel::EditorText;
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::Msg;
-use crate::state::run::CoreHandle;
+use crate::state::run::RunHandle;
 use crate::ui::icon::{sized, Icon};
 
 /// Wait after the last key before the text is read.
@@ -49,7 +49,7 @@ pub struct Props {
     /// The language.
     pub locale: Locale,
     /// For the colours of message groups.
-    pub core: CoreHandle,
+    pub core: RunHandle,
     /// Where requests go.
     pub on: Callback<Msg>,
     /// The changed text; None while it is the one that runs.
@@ -268,7 +268,7 @@ const LINES_ABOVE: i32 = 3;
 /// Line numbers with what is wrong and what holds, the coloured text, and the field over it.
 #[allow(clippy::too_many_arguments, reason = "the editor's parts; a struct would be made once")]
 fn field_sheet(
-    core: &CoreHandle,
+    core: &RunHandle,
     texts: EditorText,
     text: &Rc<str>,
     checked: Option<&Checked>,

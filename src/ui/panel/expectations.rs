@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{Evidence, Judged, Problem, Program, State};
+use lockstep_scenario::{Diagnostic, Evidence, Judged, Program, State};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use yew::prelude::*;
@@ -25,7 +25,7 @@ pub struct Checked {
     /// The text.
     pub text: Rc<str>,
     /// What is wrong with it.
-    pub problems: Rc<Vec<Problem>>,
+    pub problems: Rc<Vec<Diagnostic>>,
     /// What became of its expectations; None when it cannot be read or runs too long.
     pub verdicts: Option<Rc<Vec<VerdictView>>>,
     /// Whether its run ends with every goal reached.

@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use lockstep_analysis::counterfactual::{offers_at, Attempt, Change, Counterfactual};
+use lockstep_analysis::counterfactual::{verified_fixes_at, Attempt, Change, Counterfactual};
 use lockstep_analysis::explain::{why, About, Run};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::world::World;
@@ -19,8 +19,8 @@ use crate::i18n::sentence::Speaker;
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Against, Msg};
-use crate::state::run::{Core, CoreHandle};
-use crate::state::selected_violation::Told;
+use crate::state::run::{RunData, RunHandle};
+use crate::state::selected_violation::SelectedViolation;
 use crate::ui::focus;
 
 /// What would be moved, or would have been kept.
@@ -29,7 +29,7 @@ pub enum Of {
     /// A thing at the present.
     About(About),
     /// A broken guarantee, at its own instant.
-    Told(Rc<Told>),
+    Told(Rc<SelectedViolation>),
 }
 
 impl PartialEq for Of {
@@ -44,7 +44,7 @@ impl PartialEq for Of {
 
 impl Of {
     /// The world at the instant of the clock, or at that of the broken guarantee.
-    fn world(&self, core: &Core, now_ms: Ms) -> World {
+    fn world(&self, core: &RunData, now_ms: Ms) -> World {
         match self {
             Self::About(_) => core.world_at(now_ms),
             Self::Told(told) => told.world.clone(),
@@ -52,16 +52,16 @@ impl Of {
     }
 
     /// The changes that do what they say; what is given now is given at the instant `now_ms`.
-    fn offers(&self, core: &Core, now_ms: Ms) -> Vec<(Counterfactual, Attempt)> {
+    fn offers(&self, core: &RunData, now_ms: Ms) -> Vec<(Counterfactual, Attempt)> {
         let world = self.world(core, now_ms);
         match self {
             Self::About(about) => {
                 let ledger = core.ledger();
                 let run = Run { world: &world, ..Run::of(&core.session, &ledger) };
                 let changes = why(&run, *about).map(|e| e.counterfactuals).unwrap_or_default();
-                offers_at(&core.session, &world, &changes)
+                verified_fixes_at(&core.session, &world, &changes)
             }
-            Self::Told(told) => offers_at(&core.session, &world, &told.story.would_keep),
+            Self::Told(told) => verified_fixes_at(&core.session, &world, &told.story.would_keep),
         }
     }
 }
@@ -81,7 +81,7 @@ pub struct At {
 #[derive(Properties, PartialEq)]
 pub struct Props {
     /// The run.
-    pub core: CoreHandle,
+    pub core: RunHandle,
     /// What its text says.
     pub scenario: Rc<Scenario>,
     /// Language.

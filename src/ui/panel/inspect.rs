@@ -2,7 +2,7 @@
 
 use lockstep_analysis::explain::{why, About, Run};
 use lockstep_sim::base::ids::GroupId;
-use lockstep_sim::protocol::participants::named;
+use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::log::is_routine;
 use yew::prelude::*;
@@ -14,7 +14,7 @@ use crate::i18n::panel::PanelText;
 use crate::i18n::sentence::{queue_name, Speaker};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::state::run::Core;
+use crate::state::run::RunData;
 
 /// How many facts are shown, and how far they are looked for.
 const LATELY: usize = 8;
@@ -48,7 +48,7 @@ pub fn nothing(texts: PanelText, hint: &'static str) -> Html {
 /// Name, values and late history of a thing; `table` holds the values.
 pub fn values(
     frame: &Frame,
-    core: &Core,
+    core: &RunData,
     subject: Subject,
     table: Html,
     texts: PanelText,
@@ -66,7 +66,7 @@ pub fn values(
 }
 
 /// How far a message is with each consumer group that reads its topic.
-fn by_group(frame: &Frame, core: &Core, subject: Subject, texts: PanelText) -> Html {
+fn by_group(frame: &Frame, core: &RunData, subject: Subject, texts: PanelText) -> Html {
     let Subject::Message(msg) = subject else { return Html::default() };
     let ledger = core.ledger();
     let world = core.world_at(frame.now_ms);
@@ -92,7 +92,7 @@ fn by_group(frame: &Frame, core: &Core, subject: Subject, texts: PanelText) -> H
 }
 
 /// What the selected thing is called, and what it is.
-pub fn title_of(frame: &Frame, core: &Core, subject: Subject) -> (String, String) {
+pub fn title_of(frame: &Frame, core: &RunData, subject: Subject) -> (String, String) {
     let world = core.session.world();
     let shared = &world.shared;
     let speaker = Speaker { world: core.session.world(), locale: frame.locale };
@@ -123,7 +123,7 @@ pub fn title_of(frame: &Frame, core: &Core, subject: Subject) -> (String, String
 /// The latest facts about a thing, newest first, each a link to its instant.
 pub fn lately(
     frame: &Frame,
-    core: &Core,
+    core: &RunData,
     subject: Subject,
     texts: PanelText,
     on: &Callback<Msg>,
@@ -131,7 +131,8 @@ pub fn lately(
     let speaker = Speaker { world: core.session.world(), locale: frame.locale };
     let facts = core.session.facts();
     let about = facts.iter().rev().take(LOOKED_AT).filter(|record| {
-        named(&record.fact).holds(subject, &speaker.world.shared) && !is_routine(&record.fact)
+        participants(&record.fact).holds(subject, &speaker.world.shared)
+            && !is_routine(&record.fact)
     });
     let mut list: Vec<Html> = Vec::new();
     for (index, record) in about.take(LATELY).enumerate() {

@@ -15,10 +15,10 @@ use super::inspect_pop;
 use crate::i18n::sentence::queue_name;
 use crate::i18n::{clock, number};
 use crate::state::frame::Frame;
-use crate::state::run::Core;
+use crate::state::run::RunData;
 
 /// The fields of a thing.
-pub fn fields_of(frame: &Frame, core: &Core, subject: Subject) -> Vec<Line> {
+pub fn fields_of(frame: &Frame, core: &RunData, subject: Subject) -> Vec<Line> {
     match subject {
         Subject::Message(msg) => message(frame, core, msg),
         Subject::Queue(queue) | Subject::Lock(queue) => queue_fields(frame, core, queue),
@@ -38,7 +38,7 @@ pub fn ms(value: Ms) -> String {
     format!("{} ms", number(value))
 }
 
-fn message(frame: &Frame, core: &Core, id: MsgId) -> Vec<Line> {
+fn message(frame: &Frame, core: &RunData, id: MsgId) -> Vec<Line> {
     let shared = &core.session.world().shared;
     let names = &shared.names;
     let message = shared.message(id);
@@ -70,7 +70,7 @@ fn message(frame: &Frame, core: &Core, id: MsgId) -> Vec<Line> {
 }
 
 /// Where a message was stored last and how often it failed, whether the stage shows it or not.
-fn stored(frame: &Frame, core: &Core, id: MsgId) -> Vec<Line> {
+fn stored(frame: &Frame, core: &RunData, id: MsgId) -> Vec<Line> {
     let (world, facts, ledger) = (core.session.world(), core.session.facts(), core.ledger());
     let mut lines = Vec::new();
     let topic = world.shared.message(id).topic;
@@ -102,7 +102,7 @@ fn stored(frame: &Frame, core: &Core, id: MsgId) -> Vec<Line> {
     lines
 }
 
-fn queue_fields(frame: &Frame, core: &Core, queue: MessageQueue) -> Vec<Line> {
+fn queue_fields(frame: &Frame, core: &RunData, queue: MessageQueue) -> Vec<Line> {
     let world = core.session.world();
     let names = &world.shared.names;
     let mut lines = vec![
@@ -157,7 +157,7 @@ fn queue_fields(frame: &Frame, core: &Core, queue: MessageQueue) -> Vec<Line> {
     lines
 }
 
-fn client_fields(core: &Core, id: ClientId) -> Vec<Line> {
+fn client_fields(core: &RunData, id: ClientId) -> Vec<Line> {
     let world = core.session.world();
     let shared = &world.shared;
     let process = world.clients.get(id.index());
@@ -200,7 +200,7 @@ fn client_fields(core: &Core, id: ClientId) -> Vec<Line> {
     lines
 }
 
-fn producer_fields(frame: &Frame, core: &Core, id: ProducerId) -> Vec<Line> {
+fn producer_fields(frame: &Frame, core: &RunData, id: ProducerId) -> Vec<Line> {
     let Some(producer) = frame.stage.producers.iter().find(|p| p.id == id) else {
         return Vec::new();
     };
@@ -236,7 +236,7 @@ fn producer_fields(frame: &Frame, core: &Core, id: ProducerId) -> Vec<Line> {
     lines
 }
 
-fn group_fields(frame: &Frame, core: &Core, id: MessageGroupId) -> Vec<Line> {
+fn group_fields(frame: &Frame, core: &RunData, id: MessageGroupId) -> Vec<Line> {
     let series = &core.session.world().shared.names.series[id.index()];
     let mut lines = vec![Line::new("name", series.name.clone())];
     if let Some(key) = &series.key {

@@ -17,7 +17,7 @@ use super::scroll::{
 use crate::i18n::panel::PanelText;
 use crate::i18n::timeline::TransportText;
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue::Place;
+use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::progress::Progress;
 use crate::state::lesson::scenario::{lang, FIRST};
 use crate::state::msg::{Msg, Tab};
@@ -45,7 +45,7 @@ pub fn Lesson(props: &Props) -> Html {
     let program = &frame.scenario.program;
     let about = program.about.get(language).to_owned();
     let changed = frame.changed().is_some();
-    let place = Place::of_scenario(&frame.scenario);
+    let place = LessonPosition::of_scenario(&frame.scenario);
     let lesson = place.map(|place| (place.chapter_number, place.number));
     let reader = Reader { locale: frame.locale, lesson, on: on.clone() };
     let place = place.map_or(texts.own_text().to_owned(), |place| place.text(frame.locale));

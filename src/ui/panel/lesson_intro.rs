@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::i18n::compare::CompareText;
 use crate::i18n::panel::PanelText;
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue::{next_of, Place};
+use crate::state::lesson::catalogue::{next_of, LessonPosition};
 use crate::state::lesson::scenario::lang;
 use crate::state::msg::{Against, Msg};
 use crate::ui::comparison::{counterpart, has_before};
@@ -38,8 +38,8 @@ pub fn closing(frame: &Frame, texts: PanelText, on: &Callback<Msg>) -> Html {
     let framing = &frame.scenario.program.framing;
     let language = lang(frame.locale);
     let id = frame.scenario.lesson_id().unwrap_or_default();
-    let repaired = framing.repaired.as_deref().filter(|id| Place::of(id).is_some());
-    let broken = id.strip_suffix("-repaired").filter(|id| Place::of(id).is_some());
+    let repaired = framing.repaired.as_deref().filter(|id| LessonPosition::of(id).is_some());
+    let broken = id.strip_suffix("-repaired").filter(|id| LessonPosition::of(id).is_some());
     let next = next_of(id).map(|place| (place.lesson.id, place.lesson.title(frame.locale)));
     html! {<>
         { for framing.twists.iter().enumerate().map(|(index, twist)| html! {

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::protocol::fact::FactRecord;
-use lockstep_sim::protocol::participants::named;
+use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 use lockstep_view::client_log;
@@ -19,7 +19,7 @@ use crate::i18n::sentence::Speaker;
 use crate::i18n::{clock, number, Locale};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::state::run::Core;
+use crate::state::run::RunData;
 use crate::ui::icon::{sized, Icon};
 use crate::ui::timeline::marks::command_of;
 
@@ -78,7 +78,7 @@ impl Key {
     }
 
     fn finds(&self, world: &World, record: &FactRecord, line: &dyn Fn() -> String) -> bool {
-        self.subject.is_none_or(|subject| named(&record.fact).holds(subject, &world.shared))
+        self.subject.is_none_or(|subject| participants(&record.fact).holds(subject, &world.shared))
             && self.search.finds(&record.fact, &world.shared, line)
     }
 }
@@ -183,7 +183,7 @@ pub fn LogTab(props: &Props) -> Html {
                         at: clock(record.at_ms),
                         event: record.event,
                         kind: if *client { LogKind::Client } else { LogKind::of(&record.fact) },
-                        subject: named(&record.fact).subject(),
+                        subject: participants(&record.fact).subject(),
                         text: written.unwrap_or_else(|| sentence(&core, &speaker, record)),
                         present,
                     };
@@ -194,7 +194,7 @@ pub fn LogTab(props: &Props) -> Html {
     </>}
 }
 
-fn sentence(core: &Core, speaker: &Speaker<'_>, record: &FactRecord) -> String {
+fn sentence(core: &RunData, speaker: &Speaker<'_>, record: &FactRecord) -> String {
     use lockstep_sim::protocol::fact::Fact;
     let command = match record.fact {
         Fact::CommandApplied { index } => command_of(core, index),
@@ -203,7 +203,7 @@ fn sentence(core: &Core, speaker: &Speaker<'_>, record: &FactRecord) -> String {
     speaker.fact(&record.fact, command)
 }
 
-fn search(core: &Core, key: &Key, [facts, lines]: &mut [Hits; 2]) -> bool {
+fn search(core: &RunData, key: &Key, [facts, lines]: &mut [Hits; 2]) -> bool {
     let world = core.session.world();
     let speaker = Speaker { world, locale: key.locale };
     let all = core.session.facts();

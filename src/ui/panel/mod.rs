@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::i18n::panel::PanelText;
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue::Place;
+use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::progress::{Mark, Progress};
 use crate::state::msg::{Msg, Tab};
 
@@ -206,7 +206,7 @@ fn use_room(tab: Tab, wide: bool) {
 /// Remembers how far somebody came with the lesson that plays.
 fn remember(frame: &Frame, beat: Option<usize>, answered: usize) {
     let (program, id) = (&frame.scenario.program, &frame.scenario.id);
-    if Place::of(id).is_none_or(|place| place.lesson.is_repaired()) {
+    if LessonPosition::of(id).is_none_or(|place| place.lesson.is_repaired()) {
         return;
     }
     let Some(beat) = beat else { return };

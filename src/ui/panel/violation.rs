@@ -14,12 +14,12 @@ use crate::i18n::explain::{BrokenText, RuleText};
 use crate::i18n::sentence::Speaker;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::state::run::Core;
-use crate::state::selected_violation::Told;
+use crate::state::run::RunData;
+use crate::state::selected_violation::SelectedViolation;
 use crate::ui::icon::broken_mark;
 
 /// The story of a broken guarantee.
-pub fn broken(frame: &Frame, told: &Rc<Told>, on: &Callback<Msg>) -> Html {
+pub fn broken(frame: &Frame, told: &Rc<SelectedViolation>, on: &Callback<Msg>) -> Html {
     let text = BrokenText(frame.locale);
     let core = frame.core.read();
     let speaker = Speaker { world: &told.world, locale: frame.locale };
@@ -64,9 +64,9 @@ pub fn broken(frame: &Frame, told: &Rc<Told>, on: &Callback<Msg>) -> Html {
 
 /// The steps that led to one of the messages, the newest on top.
 fn chain(
-    core: &Core,
+    core: &RunData,
     speaker: &Speaker<'_>,
-    told: &Told,
+    told: &SelectedViolation,
     (msg, facts): (MsgId, &[Cause]),
     on: &Callback<Msg>,
 ) -> Html {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lockstep_analysis::explain::{why, About, Amount, Explanation, Headline, Run, ValueName};
 use lockstep_sim::base::ids::{GroupId, MsgId};
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::actions::On;
+use lockstep_view::actions::ActionTarget;
 use yew::prelude::*;
 
 use super::breakable;
@@ -20,10 +20,10 @@ use crate::i18n::clock;
 use crate::i18n::explain::RuleText;
 use crate::i18n::panel::PanelText;
 use crate::i18n::sentence::Speaker;
-use crate::state::actions::{Choice, Hands};
+use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
-use crate::state::run::Core;
+use crate::state::run::RunData;
 use crate::ui::stage::{resting, token_state};
 use crate::ui::token::{size, Hue, Look, Token, TokenState};
 
@@ -74,13 +74,13 @@ pub fn why_tab(frame: &Frame, on: &Callback<Msg>) -> Html {
 
 /// Opens the list of what can be done to the selected thing.
 fn act(frame: &Frame, subject: Subject, on: &Callback<Msg>) -> Html {
-    let hands = Hands::of(Choice::To(On::Subject(subject)));
+    let hands = ActionMenu::of(MenuKind::To(ActionTarget::Subject(subject)));
     let onclick = on.reform(move |_: MouseEvent| Msg::Hands(Some(hands)));
     html! { <button class="button small" {onclick} aria-haspopup="dialog" data-testid="act">{ DeedText(frame.locale).what_to() }</button> }
 }
 
 /// What would move it, where something might.
-fn moves(frame: &Frame, core: &Core, explanation: &Explanation, on: &Callback<Msg>) -> Html {
+fn moves(frame: &Frame, core: &RunData, explanation: &Explanation, on: &Callback<Msg>) -> Html {
     if explanation.counterfactuals.is_empty() {
         return Html::default();
     }
@@ -147,7 +147,7 @@ fn look(frame: &Frame, speaker: &Speaker<'_>, msg: MsgId) -> Look {
 /// The facts that led here, the newest on top; each leads to its instant and lights up what it is
 /// about.
 fn because(
-    core: &Core,
+    core: &RunData,
     speaker: &Speaker<'_>,
     explanation: &Explanation,
     words: RuleText,

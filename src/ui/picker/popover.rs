@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::i18n::picker::PickerText;
 use crate::i18n::Locale;
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue::{all, find, Place};
+use crate::state::lesson::catalogue::{all, find, LessonPosition};
 use crate::state::lesson::progress::{Mark, Progress};
 use crate::state::msg::{Msg, Tab};
 use crate::ui::focus;
@@ -135,7 +135,7 @@ fn List(props: &ListProps) -> Html {
         })
     };
     let progress = use_memo((), |()| Progress::load());
-    let lessons: Vec<Place> = all().collect();
+    let lessons: Vec<LessonPosition> = all().collect();
     let done = |chapter: Option<usize>| {
         let of = lessons.iter().filter(|p| chapter.is_none_or(|number| p.chapter_number == number));
         let done = of.clone().filter(|p| progress.of(p.lesson.id) == Some(Mark::Done)).count();
@@ -214,7 +214,7 @@ fn move_focus(list: &NodeRef, by: i32) {
 
 /// A lesson of the list.
 fn item(
-    place: &Place,
+    place: &LessonPosition,
     enters: bool,
     locale: Locale,
     playing: bool,

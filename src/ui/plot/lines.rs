@@ -2,7 +2,7 @@
 
 use std::convert::Infallible;
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 use plotters::coord::combinators::BindKeyPoints;
 use plotters::drawing::DrawingAreaErrorKind;

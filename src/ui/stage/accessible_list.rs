@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{
     ConsumerKind, ConsumerView, FoldedView, HoldView, LaneView, LevelView, LockView,
-    OtherGroupView, Place, SlotState, StageView,
+    OtherGroupView, SlotState, StageView, TokenLocation,
 };
 use yew::prelude::*;
 
@@ -19,7 +19,7 @@ use crate::state::msg::Msg;
 use crate::ui::actions::asked;
 use crate::ui::deferred::use_late;
 
-/// Properties of [`Twin`].
+/// Properties of [`AccessibleList`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     /// What to show.
@@ -31,7 +31,7 @@ pub struct Props {
 /// The stage as a list; on the screen while something in it has the focus. It comes after the
 /// picture, so that neither a step nor a playing run waits for it.
 #[component]
-pub fn Twin(props: &Props) -> Html {
+pub fn AccessibleList(props: &Props) -> Html {
     let frame = use_late(&props.frame);
     frame.map(|frame| html! { <List {frame} on={props.on.clone()} /> }).unwrap_or_default()
 }
@@ -181,7 +181,8 @@ fn dead_letters(view: &StageView, text: StageText) -> Html {
     let number = crate::i18n::number(i64::from(tray.count));
     let mut words = vec![format!("{}: {number}, {}", text.dead_letters(), tray.topic)];
     words.extend(tray.elsewhere.iter().map(|(group, n)| text.tray_elsewhere(group, *n, 0)));
-    let shown = view.tokens.iter().filter(|token| matches!(token.place, Place::Tray { .. }));
+    let shown =
+        view.tokens.iter().filter(|token| matches!(token.place, TokenLocation::Tray { .. }));
     html! {
         <li key="dead-letters">
             { words.join(", ") }

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use lockstep_view::stage::{Place, StageView, TokenView};
+use lockstep_view::stage::{StageView, TokenLocation, TokenView};
 use yew::prelude::*;
 
 use super::consumer::row_rect;
@@ -52,7 +52,7 @@ pub fn use_motion(frame: &Rc<Frame>, layout: &Rc<Layout>, rests: &Rc<Rests>, gho
         let row = |lane, client| row_rect(&layout, view, lane, client);
         let levels = levels(&frame, &layout);
         let routes = Routes { view, layout: &layout, row: &row, levels: &levels };
-        let way = |index: usize, from: Option<Place>| match (view.tokens.get(index), from) {
+        let way = |index: usize, from: Option<TokenLocation>| match (view.tokens.get(index), from) {
             (Some(token), Some(from)) => routes.between(&from, &token.place),
             (Some(token), None) if !is_old(token) => entry(&routes, token),
             _ => Vec::new(),
@@ -66,8 +66,8 @@ pub fn use_motion(frame: &Rc<Frame>, layout: &Rc<Layout>, rests: &Rc<Rests>, gho
 /// The way of a token that is new: from its producer, as far as it has come.
 fn entry(routes: &Routes<'_>, token: &TokenView) -> Vec<Point> {
     match token.place {
-        Place::Wire { port, .. } => routes.entry(token.producer, port),
-        Place::Slot { lane, .. } => {
+        TokenLocation::Wire { port, .. } => routes.entry(token.producer, port),
+        TokenLocation::Slot { lane, .. } => {
             let own = |port: usize| {
                 let port = routes.view.ports.get(port);
                 port.is_some_and(|port| {
@@ -78,13 +78,13 @@ fn entry(routes: &Routes<'_>, token: &TokenView) -> Vec<Point> {
             let mut wires = producer.into_iter().flat_map(|producer| &producer.wires);
             let series = wires.find(|(port, _)| own(*port)).map(|(port, _)| *port);
             let mut way = routes.entry(token.producer, series);
-            way.extend(
-                routes
-                    .between(&Place::Wire { port: series, lane: Some(lane), nth: 0 }, &token.place),
-            );
+            way.extend(routes.between(
+                &TokenLocation::Wire { port: series, lane: Some(lane), nth: 0 },
+                &token.place,
+            ));
             way
         }
-        Place::Shelf { .. } => {
+        TokenLocation::Shelf { .. } => {
             let mut way = routes.entry(token.producer, None);
             way.truncate(1);
             way
@@ -96,7 +96,7 @@ fn entry(routes: &Routes<'_>, token: &TokenView) -> Vec<Point> {
 /// Whether a token only comes into sight, and nobody has sent it just now: its record was there before,
 /// beyond the lane's window, acknowledged, or in a topic that was not shown.
 fn was_stored(token: &TokenView, view: &StageView, before: &StageView) -> bool {
-    let Place::Slot { lane, offset } = token.place else { return false };
+    let TokenLocation::Slot { lane, offset } = token.place else { return false };
     let Some(lane) = view.lanes.get(lane) else { return false };
     let earlier = before.lanes.iter().find(|earlier| earlier.queue == lane.queue);
     earlier.is_none_or(|earlier| offset < earlier.max)

@@ -7,14 +7,14 @@ use crate::state::msg::Msg;
 
 /// Something that the stage can show instead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Shows {
+pub enum Alternatives {
     /// A consumer group, by its place in the list of groups.
     Group(usize),
     /// A topic.
     Topic(TopicId),
 }
 
-impl Shows {
+impl Alternatives {
     /// `g1` or `t2`, as elements carry it.
     pub fn id(self) -> String {
         match self {

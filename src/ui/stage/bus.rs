@@ -1,7 +1,7 @@
 //! The wire of a port whose next queue nobody knows before the message is sent: it leads to a line
 //! before the lanes from which each of them can be reached.
 
-use lockstep_view::stage::{Place, PortView, Rule, StageView};
+use lockstep_view::stage::{PortView, Rule, StageView, TokenLocation};
 
 use super::layout::{Layout, Rect};
 use super::producer::PORT;
@@ -98,7 +98,7 @@ fn between_ports(layout: &Layout, y: f64) -> Option<(f64, f64)> {
 /// The lanes that messages from a port are on their way to.
 fn under_way(view: &StageView, index: usize) -> impl Iterator<Item = usize> + '_ {
     view.tokens.iter().filter_map(move |token| match token.place {
-        Place::Wire { port, lane, .. } if port == Some(index) => lane,
+        TokenLocation::Wire { port, lane, .. } if port == Some(index) => lane,
         _ => None,
     })
 }

@@ -4,15 +4,15 @@ use std::rc::Rc;
 
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::stage::{LaneView, LockView, Place};
+use lockstep_view::stage::{LaneView, LockView, TokenLocation};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
-use super::accessible_list::Twin;
+use super::accessible_list::AccessibleList;
 use super::aim::{levels, use_motion};
-use super::alternatives::Shows;
+use super::alternatives::Alternatives;
 use super::consumer::{cards, row_rect};
 use super::groups::{choice, others};
 use super::headings::{brokers, headings};
@@ -73,7 +73,7 @@ pub fn Stage(props: &Props) -> Html {
     html! {
         <div {class}>
             <Drawing key="drawing" frame={frame.clone()} {layout} on={on.clone()} />
-            <Twin key="twin" frame={calm.clone()} on={on.clone()} />
+            <AccessibleList key="twin" frame={calm.clone()} on={on.clone()} />
             // On a phone it stands in what scrolls.
             { (!is_phone).then(|| told_of(frame)) }
             // Of two runs, one narration stands below both.
@@ -103,7 +103,9 @@ fn Drawing(props: &DrawingProps) -> Html {
     use_topic_in_view(frame, layout, &host);
     let text = StageText(frame.locale);
     let select = use_callback(on.clone(), |event: MouseEvent, on| {
-        if let Some(shows) = attribute_at(&event, "data-shows").and_then(|id| Shows::of_id(&id)) {
+        if let Some(shows) =
+            attribute_at(&event, "data-shows").and_then(|id| Alternatives::of_id(&id))
+        {
             on.emit(shows.msg());
             if subject_at(&event).is_none() {
                 return;
@@ -263,7 +265,7 @@ fn token(
         selected: frame.selection == subject,
         hovered: frame.hover == subject,
         broken: broken.contains(&Some(token.name.msg)),
-        under_way: matches!(token.place, Place::Wire { nth: 0, .. }),
+        under_way: matches!(token.place, TokenLocation::Wire { nth: 0, .. }),
         differs: frame.differs(token.name.msg),
     };
     Some(tokens::props(token, rest, marks))

@@ -4,7 +4,7 @@ use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{FoldedView, LevelView, ShelfView, StageView};
 
-use super::alternatives::Shows;
+use super::alternatives::Alternatives;
 use super::layout::{Density, Layout, Rect};
 use super::svg::Path;
 use super::text_width;
@@ -243,7 +243,7 @@ pub fn folded(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageTex
         let room = rect.w - 36.0 - text_width::width_at(&topic.name, 8.0);
         let note = ("heading-note", fold_note_in(topic, room, text));
         inner.text_with_note("text", "heading", (28.0, 17.5), &topic.name, note);
-        draw.choice(&*topic.name, "folded", (rect.x, rect.y), Shows::Topic(topic.id), inner);
+        draw.choice(&*topic.name, "folded", (rect.x, rect.y), Alternatives::Topic(topic.id), inner);
     }
     if let Some(rect) = layout.halves {
         let mut inner = Draw::new();

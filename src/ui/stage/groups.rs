@@ -1,11 +1,11 @@
 //! Several consumer groups on one topic: which of them colours the lanes, and who is in the others.
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{ConsumerState, GroupView, MemberView, StageView};
 use yew::prelude::*;
 
-use super::alternatives::Shows;
+use super::alternatives::Alternatives;
 use super::layout::{Density, Layout, Rect};
 use super::svg::num;
 use super::tokens::state;
@@ -67,7 +67,7 @@ pub fn others(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageTex
             let subject = Some(Subject::Client(member.id));
             inner.thing(format!("c{}", member.id.0), class, (rect.x, rect.y), subject, card);
         }
-        let shows = Shows::Group(other.group.index);
+        let shows = Alternatives::Group(other.group.index);
         draw.choice(shows.id(), "other-group", (0.0, 0.0), shows, inner);
     }
 }

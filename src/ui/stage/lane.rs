@@ -1,9 +1,9 @@
 //! A lane: offset ruler, rails, the consumer offset, and the slots of its records.
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::stage::{LaneView, SlotState, Stands};
+use lockstep_view::stage::{LaneView, SlotState, StallCause};
 use yew::prelude::*;
 
 use super::layout::{Density, LaneStyle, Layout, Rect, SLOT_PITCH, TOKEN_W};
@@ -144,10 +144,10 @@ pub(super) fn hatch(draw: &mut Draw, lane: &LaneView, style: &LaneStyle, columns
     let head = match &lane.stands {
         None => return,
         Some(
-            Stands::Suspended { .. }
-            | Stands::Retrying { .. }
-            | Stands::BackOff { .. }
-            | Stands::Unacknowledged { .. },
+            StallCause::Suspended { .. }
+            | StallCause::Retrying { .. }
+            | StallCause::BackOff { .. }
+            | StallCause::Unacknowledged { .. },
         ) => 1,
         Some(_) => 0,
     };
@@ -179,7 +179,7 @@ pub(super) fn rails(
     let from = columns.at(lane.next) - 3.0;
     let lag_end = columns.at(lane.max) - 6.0;
     let waits = lane.max > lane.next;
-    let stands = lane.stands.as_ref().is_some_and(|s| !matches!(s, Stands::Retrying { .. }));
+    let stands = lane.stands.as_ref().is_some_and(|s| !matches!(s, StallCause::Retrying { .. }));
     let cut = stands || !lane.readable;
     let read = Path::at(if waits { lag_end } else { from }, style.read_y).h(rect.w).done();
     draw.path("read", classes("rail", &[(cut, "is-cut")]), read);

@@ -44,7 +44,7 @@ impl Props {
 }
 
 /// Groups that have a line of their own; more would fill the legend.
-const MOST_GROUPS: usize = 4;
+const MAX_GROUPS: usize = 4;
 
 /// The legend below the stage's drawing.
 #[component]
@@ -77,7 +77,7 @@ pub fn Legend(props: &Props) -> Html {
                 </svg>
                 { text.next_to_read() }
             </li>
-            { for others.iter().take(MOST_GROUPS).map(|(mark, name)| html! {
+            { for others.iter().take(MAX_GROUPS).map(|(mark, name)| html! {
                 <li key={format!("other-{mark}")}>
                     <svg width="11" height="18" viewBox="0 0 11 18" aria-hidden="true"><path class="offset-other" d="M5.5 8l4 7h-8z" /></svg>
                     { text.other_reads(*mark, name) }

@@ -1,7 +1,7 @@
 //! Gates on the line from a lane to its consumers: a ring that drains with the lease of the lock, or
 //! with the invisible time of the message that holds the queue back.
 
-use lockstep_view::stage::{LaneView, LockView, Stands};
+use lockstep_view::stage::{LaneView, LockView, StallCause};
 
 use super::layout::{Density, Layout, Rect};
 use super::svg::Path;
@@ -33,7 +33,8 @@ pub fn gate(
     // Narrow stages have less room behind the gate than before it.
     let shift = if layout.narrow { 5.0 } else { 0.0 };
     reset(draw, lane, (x - shift, y + 27.0), text);
-    let waits = matches!(lane.stands, Some(Stands::Suspended { .. } | Stands::BackOff { .. }));
+    let waits =
+        matches!(lane.stands, Some(StallCause::Suspended { .. } | StallCause::BackOff { .. }));
     let from = Path::at(rect.right(), y);
     let (span, gone) = match &lane.lock {
         // Where nobody reads, no line leads on.
@@ -50,7 +51,7 @@ pub fn gate(
         LockView::Held { gone, from_ms, until_ms, .. } => ((*from_ms, *until_ms), *gone),
         LockView::Block { from_ms, until_ms, .. } => ((*from_ms, *until_ms), false),
     };
-    let unacknowledged = matches!(lane.stands, Some(Stands::Unacknowledged { .. }));
+    let unacknowledged = matches!(lane.stands, Some(StallCause::Unacknowledged { .. }));
     let cut_off = matches!(&lane.rows[..], [row] if row.cut);
     let cut = classes("rail", &[(waits || unacknowledged || gone || cut_off, "is-cut")]);
     draw.path("line", cut, from.h(x - HALF).m(x + HALF, y).h(end).done());

@@ -4,7 +4,7 @@
 use std::collections::HashMap;
 
 use lockstep_sim::base::ids::MessageQueue;
-use lockstep_view::stage::Place;
+use lockstep_view::stage::TokenLocation;
 use web_sys::Element;
 use yew::NodeRef;
 
@@ -15,7 +15,7 @@ use crate::platform::paint::Instant;
 
 struct Mover {
     element: Element,
-    place: Place,
+    place: TokenLocation,
     carrier: Option<MessageQueue>,
     /// Where its middle is drawn.
     own: Point,
@@ -57,7 +57,7 @@ impl Motion {
         rests: &Rests,
         still: bool,
         speed: f64,
-        way: &dyn Fn(usize, Option<Place>) -> Vec<Point>,
+        way: &dyn Fn(usize, Option<TokenLocation>) -> Vec<Point>,
         layer: &NodeRef,
     ) {
         self.still = still || speed >= NO_TRAVEL_SPEED;
@@ -77,7 +77,12 @@ impl Motion {
         }
         // Tokens that have arrived leave by opacity; all others are simply gone.
         let fades = |mover: &Mover| {
-            matches!(mover.place, Place::Row { .. } | Place::Shelf { .. } | Place::Hold { .. })
+            matches!(
+                mover.place,
+                TokenLocation::Row { .. }
+                    | TokenLocation::Shelf { .. }
+                    | TokenLocation::Hold { .. }
+            )
         };
         let layer = layer.cast::<Element>().filter(|_| !self.still);
         for mut mover in old.into_values().filter(fades) {

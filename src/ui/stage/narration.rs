@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use lockstep_scenario::Beat;
 use lockstep_sim::base::ids::MessageQueue;
-use lockstep_sim::monitor::invariants::{Broken, Violation};
+use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
-use lockstep_sim::protocol::participants::named;
+use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 use lockstep_view::compare::Side;
@@ -186,7 +186,9 @@ pub fn last_sentence(frame: &Frame) -> Option<String> {
     let worth = |fact: &&FactRecord| {
         !is_routine(&fact.fact)
             && !matches!(fact.fact, Fact::CommandApplied { .. })
-            && !named(&fact.fact).queue.is_some_and(|queue| is_idle_retry(&core.session, queue))
+            && !participants(&fact.fact)
+                .queue
+                .is_some_and(|queue| is_idle_retry(&core.session, queue))
     };
     recent.into_iter().find(worth).map(|record| speaker.fact(&record.fact, None))
 }
@@ -206,9 +208,9 @@ fn is_idle_retry(session: &Session, queue: MessageQueue) -> bool {
 fn broken_text(session: &Session, violation: Violation, text: Shell) -> String {
     let shared = &session.world().shared;
     match violation.broken {
-        Broken::Order { earlier, later, .. } => text
+        ViolationKind::Order { earlier, later, .. } => text
             .handled_before(&shared.label(later).to_string(), &shared.label(earlier).to_string()),
-        Broken::TwoOwners { queue, first, second } => text.two_at_once(
+        ViolationKind::TwoOwners { queue, first, second } => text.two_at_once(
             &shared.names.clients[first.index()],
             &shared.names.clients[second.index()],
             &format!("q{}", queue.id),

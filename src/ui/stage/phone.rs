@@ -4,7 +4,8 @@
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{
-    ConsumerView, HoldState, HoldView, LaneView, LockView, PortView, RowState, StageView, Stands,
+    ConsumerView, HoldState, HoldView, LaneView, LockView, PortView, RowState, StageView,
+    StallCause,
 };
 
 use super::consumer::{again, idle_text, relock};
@@ -124,11 +125,14 @@ fn state(draw: &mut Draw, lane: &LaneView, told: &Told<'_>, at: (f64, f64), text
         _ if lane.max > lane.min && matches!(&lane.rows[..], [row] if row.cut) => {
             return draw.text("cut", "phone-note", at, text.cut_off())
         }
-        Some(Stands::Suspended { name, until_ms, .. } | Stands::BackOff { name, until_ms, .. }) => {
+        Some(
+            StallCause::Suspended { name, until_ms, .. }
+            | StallCause::BackOff { name, until_ms, .. },
+        ) => {
             let label = (!withheld).then_some(&*name.label);
             return draw.timed("again", "phone-note", at, again(label, *until_ms, text));
         }
-        Some(Stands::Unacknowledged { until_ms, .. }) => {
+        Some(StallCause::Unacknowledged { until_ms, .. }) => {
             let before = text.invisible_before().into();
             let left = Timed { before, until_ms: *until_ms, ..Timed::default() };
             return draw.timed("invisible", "phone-note", at, left);

@@ -8,7 +8,7 @@
 use std::collections::HashMap;
 
 use lockstep_sim::base::ids::{MessageQueue, MsgId};
-use lockstep_view::stage::{LaneView, Place, TokenView};
+use lockstep_view::stage::{LaneView, TokenLocation, TokenView};
 use yew::NodeRef;
 
 use super::layout::SLOT_PITCH;
@@ -27,7 +27,7 @@ pub struct Rest {
     /// The token.
     pub key: Key,
     /// Its place.
-    pub place: Place,
+    pub place: TokenLocation,
     /// The lane whose carrier holds it.
     pub carrier: Option<MessageQueue>,
     /// Where its middle rests on the stage.
@@ -112,7 +112,7 @@ impl Nodes {
 /// The queue of the lane that a token rests in. The last record behind a gap does not go with the
 /// window.
 fn carried(token: &TokenView, routes: &Routes<'_>) -> Option<MessageQueue> {
-    let Place::Slot { lane, offset } = token.place else { return None };
+    let TokenLocation::Slot { lane, offset } = token.place else { return None };
     let lane = routes.view.lanes.get(lane)?;
     let behind_gap = lane.hidden > 0 && offset - lane.first >= lane.shown();
     (!behind_gap).then_some(lane.queue)

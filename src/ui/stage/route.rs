@@ -2,7 +2,7 @@
 //! that nothing passes through a waiting message.
 
 use lockstep_sim::base::ids::ClientId;
-use lockstep_view::stage::{HoldState, HoldView, Place, StageView};
+use lockstep_view::stage::{HoldState, HoldView, StageView, TokenLocation};
 
 use super::layout::{Density, GrpcCard, Layout, Rect};
 
@@ -26,22 +26,22 @@ pub struct Routes<'a> {
 
 impl Routes<'_> {
     /// Size of a token at a place.
-    pub fn size(&self, place: &Place) -> (f64, f64) {
+    pub fn size(&self, place: &TokenLocation) -> (f64, f64) {
         match place {
-            Place::Shelf { .. } => (36.0, 26.0),
-            Place::Half { .. } => (22.0, 18.0),
-            Place::Hold { .. } if self.layout.density == Density::Phone => {
+            TokenLocation::Shelf { .. } => (36.0, 26.0),
+            TokenLocation::Half { .. } => (22.0, 18.0),
+            TokenLocation::Hold { .. } if self.layout.density == Density::Phone => {
                 (36.0, self.layout.style.token_h)
             }
-            Place::Hold { client, hold, .. } => match self.hold(*client, *hold) {
+            TokenLocation::Hold { client, hold, .. } => match self.hold(*client, *hold) {
                 Some((card, _)) if card.is_line() => (22.0, 18.0),
                 _ => (36.0, 26.0),
             },
-            Place::Tray { .. } => (36.0, 22.0),
-            Place::Row { .. } if self.layout.density == Density::Phone => {
+            TokenLocation::Tray { .. } => (36.0, 22.0),
+            TokenLocation::Row { .. } if self.layout.density == Density::Phone => {
                 (36.0, self.layout.style.token_h)
             }
-            Place::Row { lane, client, .. } => {
+            TokenLocation::Row { lane, client, .. } => {
                 let h = (self.row)(*lane, *client).map_or(40.0, |r| r.h);
                 (36.0, self.layout.style.token_h.min(h - 6.0).max(18.0))
             }
@@ -50,11 +50,11 @@ impl Routes<'_> {
     }
 
     /// Where a token at a place has its middle; None when the place is not on the stage.
-    pub fn rest(&self, place: &Place) -> Option<Point> {
+    pub fn rest(&self, place: &TokenLocation) -> Option<Point> {
         let layout = self.layout;
         Some(match *place {
-            Place::Wire { port, lane, nth } => self.on_wire(port, lane, nth)?,
-            Place::Slot { lane, offset } => {
+            TokenLocation::Wire { port, lane, nth } => self.on_wire(port, lane, nth)?,
+            TokenLocation::Slot { lane, offset } => {
                 let rect = layout.lanes.get(lane)?;
                 let view = self.view.lanes.get(lane)?;
                 if view.slots.is_empty() {
@@ -64,16 +64,16 @@ impl Routes<'_> {
                 let x = Layout::column_x(layout.style.slot_x, offset - view.first, gap);
                 (rect.x + x + 18.0, rect.y + layout.style.slot_y + layout.style.token_h / 2.0)
             }
-            Place::Row { lane, client, nth } => {
+            TokenLocation::Row { lane, client, nth } => {
                 if layout.density == Density::Phone {
                     let offset = self.view.lanes.get(lane)?.next + i64::from(nth);
-                    return self.rest(&Place::Slot { lane, offset });
+                    return self.rest(&TokenLocation::Slot { lane, offset });
                 }
                 let rect = (self.row)(lane, client)?;
                 let place = (nth as usize).min(IN_ROW - 1) as f64;
                 (rect.x + 26.0 + 40.0 * place, rect.middle())
             }
-            Place::Shelf { level, nth } => {
+            TokenLocation::Shelf { level, nth } => {
                 let rect = layout.shelf?;
                 let place = self.view.shelf.levels.iter().position(|l| l.level == level)?;
                 let (x, w) = *self.levels.get(place)?;
@@ -81,12 +81,14 @@ impl Routes<'_> {
                 let left = x + (w - (w - 3.0).min(101.0)) / 2.0 + 8.0;
                 (left + 18.0 + pitch * f64::from(nth), rect.bottom() - 22.0)
             }
-            Place::Hold { client, hold, nth } => self.in_hold(client, hold, nth as usize)?,
-            Place::Half { nth } => {
+            TokenLocation::Hold { client, hold, nth } => {
+                self.in_hold(client, hold, nth as usize)?
+            }
+            TokenLocation::Half { nth } => {
                 let rect = layout.halves?;
                 (rect.right() - 20.0 - 26.0 * f64::from(nth), rect.middle())
             }
-            Place::Tray { nth } => {
+            TokenLocation::Tray { nth } => {
                 let rect = layout.tray?;
                 let (x, y) = super::tray_place(nth);
                 (rect.x + x + 18.0, rect.y + y + 11.0)
@@ -110,7 +112,7 @@ impl Routes<'_> {
             let held = view.messages.get(nth)?;
             let (lane, offset) = (held.lane?, held.offset);
             let in_sight = self.view.lanes.get(lane)?.slots.iter().any(|s| s.offset == offset);
-            return in_sight.then(|| self.rest(&Place::Slot { lane, offset }))?;
+            return in_sight.then(|| self.rest(&TokenLocation::Slot { lane, offset }))?;
         }
         if nth >= PILE {
             return None;
@@ -146,7 +148,7 @@ impl Routes<'_> {
             let rect = layout.lanes.get(lane?)?;
             let view = self.view.lanes.get(lane?)?;
             let slot =
-                self.rest(&Place::Slot { lane: lane?, offset: view.max + i64::from(nth) })?;
+                self.rest(&TokenLocation::Slot { lane: lane?, offset: view.max + i64::from(nth) })?;
             return Some((slot.0.min(rect.right() - 24.0), slot.1));
         }
         let start = port
@@ -172,31 +174,40 @@ impl Routes<'_> {
     }
 
     /// The points between two places, ends excluded.
-    pub fn between(&self, from: &Place, to: &Place) -> Vec<Point> {
+    pub fn between(&self, from: &TokenLocation, to: &TokenLocation) -> Vec<Point> {
         if self.layout.density == Density::Phone {
             return Vec::new();
         }
         match (from, to) {
-            (Place::Wire { .. }, Place::Slot { lane, .. }) => self.way_into_slot(*lane, to),
-            (Place::Slot { lane, .. }, Place::Row { .. }) => self.way_out_of_slot(*lane, from, to),
-            (Place::Row { .. }, Place::Slot { lane, .. }) => {
+            (TokenLocation::Wire { .. }, TokenLocation::Slot { lane, .. }) => {
+                self.way_into_slot(*lane, to)
+            }
+            (TokenLocation::Slot { lane, .. }, TokenLocation::Row { .. }) => {
+                self.way_out_of_slot(*lane, from, to)
+            }
+            (TokenLocation::Row { .. }, TokenLocation::Slot { lane, .. }) => {
                 let mut way = self.way_out_of_slot(*lane, to, from);
                 way.reverse();
                 way
             }
-            (Place::Slot { lane, .. }, Place::Hold { .. }) => self.way_to_hold(*lane, from, to),
-            (Place::Hold { .. }, Place::Slot { lane, .. }) => {
+            (TokenLocation::Slot { lane, .. }, TokenLocation::Hold { .. }) => {
+                self.way_to_hold(*lane, from, to)
+            }
+            (TokenLocation::Hold { .. }, TokenLocation::Slot { lane, .. }) => {
                 let mut way = self.way_to_hold(*lane, to, from);
                 way.reverse();
                 way
             }
-            (Place::Shelf { .. }, Place::Slot { lane, .. }) => {
+            (TokenLocation::Shelf { .. }, TokenLocation::Slot { lane, .. }) => {
                 let mut way = self.up_the_dashes(from);
                 way.extend(self.way_into_slot(*lane, to));
                 way
             }
-            (Place::Row { .. }, Place::Tray { .. }) => Vec::new(),
-            (Place::Row { .. } | Place::Slot { .. }, Place::Shelf { .. }) => {
+            (TokenLocation::Row { .. }, TokenLocation::Tray { .. }) => Vec::new(),
+            (
+                TokenLocation::Row { .. } | TokenLocation::Slot { .. },
+                TokenLocation::Shelf { .. },
+            ) => {
                 let y = self.rest(to).map_or(0.0, |p| p.1);
                 vec![
                     (self.layout.gate_x, self.rest(from).map_or(y, |p| p.1)),
@@ -208,7 +219,7 @@ impl Routes<'_> {
     }
 
     /// Along the write rail and down.
-    fn way_into_slot(&self, lane: usize, slot: &Place) -> Vec<Point> {
+    fn way_into_slot(&self, lane: usize, slot: &TokenLocation) -> Vec<Point> {
         let (Some(rect), Some(end)) = (self.layout.lanes.get(lane), self.rest(slot)) else {
             return Vec::new();
         };
@@ -217,7 +228,12 @@ impl Routes<'_> {
     }
 
     /// Down to the read rail, along it and through the gate.
-    fn way_out_of_slot(&self, lane: usize, slot: &Place, row: &Place) -> Vec<Point> {
+    fn way_out_of_slot(
+        &self,
+        lane: usize,
+        slot: &TokenLocation,
+        row: &TokenLocation,
+    ) -> Vec<Point> {
         let (Some(rect), Some(start)) = (self.layout.lanes.get(lane), self.rest(slot)) else {
             return Vec::new();
         };
@@ -233,7 +249,7 @@ impl Routes<'_> {
     }
 
     /// Down to the read rail, through the gate, and along the proxies' bar.
-    fn way_to_hold(&self, lane: usize, slot: &Place, hold: &Place) -> Vec<Point> {
+    fn way_to_hold(&self, lane: usize, slot: &TokenLocation, hold: &TokenLocation) -> Vec<Point> {
         let mut way = self.way_out_of_slot(lane, slot, hold);
         let end = self.rest(hold);
         way.pop();
@@ -245,7 +261,7 @@ impl Routes<'_> {
     }
 
     /// From the shelf to the left edge of the lanes.
-    fn up_the_dashes(&self, from: &Place) -> Vec<Point> {
+    fn up_the_dashes(&self, from: &TokenLocation) -> Vec<Point> {
         let Some(start) = self.rest(from) else { return Vec::new() };
         vec![(self.layout.put_back_x(), start.1)]
     }

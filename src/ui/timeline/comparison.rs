@@ -12,7 +12,7 @@ use yew::prelude::*;
 use super::geometry::{Px, PITCH};
 use super::row::{Named, Sheet};
 use super::rows::{Label, Projection, TimerView};
-use crate::state::comparison::Pair;
+use crate::state::comparison::ComparisonFrame;
 use crate::state::frame::Frame;
 use crate::ui::comparison::sign;
 use crate::ui::icon::{sized, Icon};
@@ -61,13 +61,13 @@ pub fn rows(frame: &Frame, first: &Projection, second: &Projection) -> Vec<PairR
 }
 
 /// The row of the same thing in the second run.
-fn counterpart(pair: &Pair, subject: Subject, second: &Projection) -> Option<usize> {
+fn counterpart(pair: &ComparisonFrame, subject: Subject, second: &Projection) -> Option<usize> {
     let there = pair.compared.read().counterpart(Side::First, subject)?;
     second.labels.iter().position(|label| label.subject == there)
 }
 
 /// Nothing parts in this queue in the whole runs, and both rows show the same.
-fn is_same(pair: &Pair, first: &Named, second: &Named) -> bool {
+fn is_same(pair: &ComparisonFrame, first: &Named, second: &Named) -> bool {
     let parts = match first.row.key {
         RowKey::Queue(queue) => pair.queues[0].contains(&queue),
         RowKey::MessageGroup(_) | RowKey::Consumer(_) => true,

@@ -18,7 +18,7 @@ use crate::i18n::timeline::TimelineText;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
 use crate::state::msg::Msg;
-use crate::state::run::Core;
+use crate::state::run::RunData;
 use crate::ui::icon::{icon, Icon};
 
 /// Most marks of one screen; the rest are ticks without words.
@@ -84,7 +84,12 @@ impl Beats {
 }
 
 /// The words of a mark; None when it is not worth one.
-pub fn word(kind: &MarkKind, core: &Core, frame: &Frame, speaker: &Speaker<'_>) -> Option<String> {
+pub fn word(
+    kind: &MarkKind,
+    core: &RunData,
+    frame: &Frame,
+    speaker: &Speaker<'_>,
+) -> Option<String> {
     let texts = TimelineText(frame.locale);
     Some(match *kind {
         MarkKind::Started(client) => texts.starts(speaker.client(client)),
@@ -111,7 +116,7 @@ pub fn word(kind: &MarkKind, core: &Core, frame: &Frame, speaker: &Speaker<'_>) 
 }
 
 /// The command of a place in the journal.
-pub fn command_of(core: &Core, index: u32) -> Option<&Command> {
+pub fn command_of(core: &RunData, index: u32) -> Option<&Command> {
     core.session.journal().get(index as usize).map(|(_, command)| command)
 }
 

@@ -20,7 +20,7 @@ use crate::i18n::number;
 use crate::i18n::sentence::{queue_name, Speaker};
 use crate::i18n::timeline::TimelineText;
 use crate::state::frame::Frame;
-use crate::state::run::Core;
+use crate::state::run::RunData;
 use crate::ui::token::Hue;
 
 /// Timers that are looked at; the rest of a long shelf would not fit on the screen.
@@ -189,7 +189,7 @@ impl Projection {
 }
 
 /// Instants of the broken guarantees on the sheet, no two so close that their marks would touch.
-fn broken(core: &Core, view: &View) -> Vec<Ms> {
+fn broken(core: &RunData, view: &View) -> Vec<Ms> {
     let (from_ms, to_ms) = view.sheet_ms();
     let mut instants: Vec<Ms> = Vec::new();
     for violation in core.session.violations() {
@@ -204,7 +204,7 @@ fn broken(core: &Core, view: &View) -> Vec<Ms> {
 }
 
 /// The consumer group of a client.
-fn group_of(core: &Core, client: ClientId) -> Option<GroupId> {
+fn group_of(core: &RunData, client: ClientId) -> Option<GroupId> {
     core.session.world().clients.get(client.index()).map(|c| c.group())
 }
 
@@ -256,7 +256,7 @@ fn keys(
 }
 
 /// A queue's row; an empty one where nothing has happened yet.
-fn queue_row(core: &Core, key: RowKey, window: &Window<'_>) -> RowView {
+fn queue_row(core: &RunData, key: RowKey, window: &Window<'_>) -> RowView {
     let known = match key {
         RowKey::Queue(queue) => core.timeline.row_view(queue, window),
         RowKey::MessageGroup(_) | RowKey::Consumer(_) => None,

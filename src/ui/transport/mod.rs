@@ -10,7 +10,7 @@ use crate::i18n::actions::DeedText;
 use crate::i18n::timeline::TransportText;
 use crate::i18n::{clock, number};
 use crate::platform::paint::{use_painter, Timed};
-use crate::state::actions::{Choice as What, Hands};
+use crate::state::actions::{ActionMenu, MenuKind as What};
 use crate::state::clock::SPEEDS;
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, StepSize, StopAt};
@@ -120,7 +120,7 @@ fn Controls(props: &ControlProps) -> Html {
     let (play_icon, play_text) =
         if *playing { (Icon::Pause, texts.pause()) } else { (Icon::Play, texts.play()) };
     let deeds = DeedText(texts.0);
-    let open = |what: What| Msg::Hands(Some(Hands::of(what)));
+    let open = |what: What| Msg::Hands(Some(ActionMenu::of(what)));
     let framed = |class: &'static str, name: &'static str, sign: Icon, msg: Msg| {
         let class = classes!("icon-button", "framed", class);
         html! { <button key={name} {class} aria-label={name} title={name} onclick={send(msg)}>{ icon(sign) }</button> }

@@ -13,7 +13,7 @@ use crate::i18n::sentence::Speaker;
 use crate::i18n::shell::Shell;
 use crate::i18n::{clock, Locale};
 use crate::state::msg::{Msg, Tab};
-use crate::state::run::CoreHandle;
+use crate::state::run::RunHandle;
 use crate::ui::icon::{icon, Icon};
 
 /// Properties of [`List`].
@@ -22,7 +22,7 @@ pub struct Props {
     /// What became of the guarantees.
     pub verdicts: Rc<Vec<Verdict>>,
     /// The run.
-    pub core: CoreHandle,
+    pub core: RunHandle,
     /// Language.
     pub locale: Locale,
     /// Where requests go.

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lockstep_analysis::guarantee::{of_check, Promise, Verdict};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::monitor::guarantee::Guarantee;
-use lockstep_sim::monitor::invariants::Broken;
+use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::monitor::tracker::Breach;
 use yew::prelude::*;
 
@@ -146,10 +146,10 @@ fn broken(frame: &Frame, verdicts: &[Verdict]) -> Vec<(String, Breach)> {
         let Some(breach) = of_check(&core.session, violation) else { continue };
         add(
             match violation.broken {
-                Broken::Order { series, .. } => {
+                ViolationKind::Order { series, .. } => {
                     text.order_broken(&speaker.world.shared.names.series[series.index()].name)
                 }
-                Broken::TwoOwners { queue, .. } => text.owner_broken(&speaker.queue(queue)),
+                ViolationKind::TwoOwners { queue, .. } => text.owner_broken(&speaker.queue(queue)),
             },
             breach,
         );

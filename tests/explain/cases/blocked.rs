@@ -1,9 +1,9 @@
 //! What blocks, and for how long.
 
-use lockstep_analysis::counterfactual::{offers, Change, Effect};
+use lockstep_analysis::counterfactual::{verified_fixes, Change, Effect};
 use lockstep_analysis::explain::{
-    named, why_not, Bound, Collateral, Doing, Headline, LockState, Reason, Rule, Run, Wanted,
-    WhyNot,
+    resolve_subject, why_not, Bound, Collateral, Doing, Headline, LockState, Reason, Rule, Run,
+    Wanted, WhyNot,
 };
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::{Fact, StopKind};
@@ -42,7 +42,7 @@ fn a_poison_message_is_told_with_its_chain_its_collateral_and_its_ways_out() {
     });
     let with = Collateral { behind, same_group: 1, others: 1, other_groups: 1, more: false };
     assert_eq!(b1.collateral, with);
-    let offered = offers(&session, &b1);
+    let offered = verified_fixes(&session, &b1);
     let has = |wanted: &dyn Fn(&Change) -> bool| offered.iter().any(|(one, _)| wanted(&one.change));
     let limit = |c: &Change| {
         matches!(c, Change::Now(commands) if matches!(commands[0],
@@ -89,7 +89,7 @@ fn a_dead_owner_is_named_with_its_lease() {
         Headline::Lock { state: LockState::Held { gone: true, .. }, .. }
     ));
     let run = Run::of(&session, &ledger);
-    let queue = named(&run, &["q0"], None).unwrap()[0];
+    let queue = resolve_subject(&run, &["q0"], None).unwrap()[0];
     let c2 = session.world().shared.names.client("c2").unwrap();
     match why_not(&run, queue, Wanted::Owner(c2)).unwrap() {
         WhyNot::Because(because) => {
@@ -158,7 +158,7 @@ at 3s    p1 sends N1
     let refused = explain(&session, &ledger, "N1");
     assert!(matches!(refused.headline.reason(), Some(Reason::SendFailed { .. })));
     assert_eq!(refused.rule, Rule::MessageType);
-    assert_eq!(offers(&session, &refused).len(), 1);
+    assert_eq!(verified_fixes(&session, &refused).len(), 1);
 }
 
 #[test]

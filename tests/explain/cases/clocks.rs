@@ -33,7 +33,9 @@ fn no_instant_of_an_answer_is_of_the_brokers_clock() {
         let (session, ledger) = run_to(AHEAD, at_ms);
         let run = Run::of(&session, &ledger);
         for thing in things {
-            let Some(about) = lockstep_analysis::explain::named(&run, &[thing], None).ok() else {
+            let Some(about) =
+                lockstep_analysis::explain::resolve_subject(&run, &[thing], None).ok()
+            else {
                 continue;
             };
             assert!(!about.is_empty());

@@ -2,8 +2,8 @@
 
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::explain::{
-    named, why, About, GroupState, Headline, PassedBy, QueueState, Reason, Rule, Run, Unnamed,
-    WorkState,
+    resolve_subject, why, About, GroupState, Headline, QueueState, Reason, ResolveError, Rule, Run,
+    SkippedBy, WorkState,
 };
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
@@ -46,7 +46,7 @@ at 3s    p1 sends A1, tag open
 at 3s    p1 sends A2, tag paid
 run      until 30s
 ";
-    assert_eq!(reason(text, 20_000, "A1"), Reason::Passed { by: PassedBy::Filter });
+    assert_eq!(reason(text, 20_000, "A1"), Reason::Passed { by: SkippedBy::Filter });
     assert_eq!(reason(text, 20_000, "A2"), Reason::Done);
 }
 
@@ -85,7 +85,7 @@ run      until 20s
 ";
     assert!(matches!(reason(text, 9_000, "A1"), Reason::Held { until_ms: 16_000, .. }));
     assert!(matches!(reason(text, 9_000, "A3"), Reason::BehindInvisible { .. }));
-    assert_eq!(reason(text, 11_000, "A1"), Reason::Passed { by: PassedBy::Reset });
+    assert_eq!(reason(text, 11_000, "A1"), Reason::Passed { by: SkippedBy::Reset });
     assert_eq!(reason(text, 11_000, "A2"), Reason::Done);
     assert_eq!(reason(text, 11_000, "A3"), Reason::ResetPending { offset: 2, drops: None });
     assert!(matches!(reason(text, 13_000, "A3"), Reason::Held { .. }));
@@ -120,10 +120,11 @@ fn threads_and_consumers_say_what_they_do() {
     let queue = explain(&session, &ledger, "q0");
     assert!(matches!(queue.headline, Headline::Queue { state: QueueState::Moves { .. }, .. }));
     let run = Run::of(&session, &ledger);
-    let beyond = |words: &str| match named(&run, &words.split(' ').collect::<Vec<_>>(), None) {
-        Err(Unnamed::Beyond { number, most, .. }) => (number, most),
-        other => panic!("{words}: {other:?}"),
-    };
+    let beyond =
+        |words: &str| match resolve_subject(&run, &words.split(' ').collect::<Vec<_>>(), None) {
+            Err(ResolveError::Beyond { number, most, .. }) => (number, most),
+            other => panic!("{words}: {other:?}"),
+        };
     let commands = session.journal().len() as u32;
     assert_eq!(beyond("thread 99 of c1"), (99, 20));
     assert_eq!(beyond("thread 0 of c1"), (0, 20));
@@ -131,7 +132,7 @@ fn threads_and_consumers_say_what_they_do() {
     assert_eq!(beyond("level 0"), (0, 18));
     assert_eq!(beyond("command 99"), (99, commands));
     assert_eq!(beyond("command 0"), (0, commands));
-    assert!(named(&run, &["A77"], None).is_err());
+    assert!(resolve_subject(&run, &["A77"], None).is_err());
     assert!(why(&run, About::Level(99)).is_none());
 }
 
@@ -214,5 +215,5 @@ run      until 120s
     };
     assert_ne!(state, QueueState::Empty);
     let run = Run::of(&session, &ledger);
-    assert!(named(&run, &["q9"], None).is_err());
+    assert!(resolve_subject(&run, &["q9"], None).is_err());
 }

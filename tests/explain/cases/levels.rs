@@ -2,7 +2,9 @@
 
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{diagnose, Problem};
-use lockstep_analysis::explain::{named, Bound, Headline, LevelState, Reason, Rule, Run, Unnamed};
+use lockstep_analysis::explain::{
+    resolve_subject, Bound, Headline, LevelState, Reason, ResolveError, Rule, Run,
+};
 use lockstep_sim::protocol::command::Command;
 
 use super::{explain, offered, reason, run_to};
@@ -51,7 +53,10 @@ fn what_a_shorter_table_leaves_behind_is_stranded() {
     };
     assert_eq!(level.rule, Rule::LevelTable);
     let run = Run::of(&session, &ledger);
-    assert!(matches!(named(&run, &["level", "3"], None), Err(Unnamed::Beyond { most: 2, .. })));
+    assert!(matches!(
+        resolve_subject(&run, &["level", "3"], None),
+        Err(ResolveError::Beyond { most: 2, .. })
+    ));
 }
 
 #[test]

@@ -10,9 +10,9 @@ mod passed;
 mod threads;
 mod tried;
 
-use lockstep_analysis::counterfactual::{offers, Change};
-use lockstep_analysis::explain::{named, why, Explanation, Reason, Run};
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::counterfactual::{verified_fixes, Change};
+use lockstep_analysis::explain::{resolve_subject, why, Explanation, Reason, Run};
+use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::load;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
@@ -20,19 +20,19 @@ use lockstep_sim::session::Session;
 use super::fifo;
 
 /// A run up to an instant, and its facts by what they are about.
-fn run_to(text: &str, at_ms: Ms) -> (Session, Ledger) {
+fn run_to(text: &str, at_ms: Ms) -> (Session, FactIndex) {
     let program = load(&fifo(text)).unwrap();
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
     session.run_until(at_ms);
-    let ledger = Ledger::of(session.facts());
+    let ledger = FactIndex::of(session.facts());
     (session, ledger)
 }
 
 /// The explanation of the first thing of a name.
-fn explain(session: &Session, ledger: &Ledger, words: &str) -> Explanation {
+fn explain(session: &Session, ledger: &FactIndex, words: &str) -> Explanation {
     let run = Run::of(session, ledger);
     let words: Vec<&str> = words.split(' ').collect();
-    let about = named(&run, &words, None).unwrap()[0];
+    let about = resolve_subject(&run, &words, None).unwrap()[0];
     why(&run, about).unwrap()
 }
 
@@ -46,7 +46,7 @@ fn reason(text: &str, at_ms: Ms, words: &str) -> Reason {
 fn offered(text: &str, at_ms: Ms, words: &str) -> Vec<Change> {
     let (session, ledger) = run_to(text, at_ms);
     let explanation = explain(&session, &ledger, words);
-    offers(&session, &explanation).into_iter().map(|(one, _)| one.change).collect()
+    verified_fixes(&session, &explanation).into_iter().map(|(one, _)| one.change).collect()
 }
 
 const POISON: &str = "\

@@ -2,8 +2,8 @@
 
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{diagnose, Problem};
-use lockstep_analysis::explain::{Headline, LockState, PassedBy, Reason, Rule};
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::explain::{Headline, LockState, Reason, Rule, SkippedBy};
+use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::load;
 use lockstep_sim::protocol::command::{Command, FromWhere, GroupSetting};
 use lockstep_sim::protocol::fact::Fact;
@@ -43,9 +43,10 @@ fn a_group_that_begins_by_pop_is_not_told_to_begin_elsewhere_by_the_classic_rule
     let (session, ledger) = run_to(&report, 20_000);
     let group = session.world().shared.names.group("cold");
     let run = lockstep_analysis::explain::Run::of(&session, &ledger);
-    let about = lockstep_analysis::explain::named(&run, &["A5"], Some("cold")).unwrap()[0];
+    let about =
+        lockstep_analysis::explain::resolve_subject(&run, &["A5"], Some("cold")).unwrap()[0];
     let a5 = lockstep_analysis::explain::why(&run, about).unwrap();
-    assert_eq!(a5.headline.reason(), Some(Reason::Passed { by: PassedBy::Start }), "{group:?}");
+    assert_eq!(a5.headline.reason(), Some(Reason::Passed { by: SkippedBy::Start }), "{group:?}");
     assert_eq!(a5.rule, Rule::PopStartOffset);
     let lesson = text("www/lessons/08-1-where-a-group-begins.scn");
     let all = [repair_of_start(&report), repair_of_start(&lesson)].concat();
@@ -121,7 +122,7 @@ fn what_the_second_computation_of_the_start_skips_was_passed_over_by_the_start()
     let lesson = text("www/lessons/08-2-skipped-at-the-start.scn");
     for at_ms in [71_500, 75_000, 90_000] {
         let why = reason(&lesson, at_ms, "A10");
-        assert_eq!(why, Reason::Passed { by: PassedBy::Start }, "at {at_ms}");
+        assert_eq!(why, Reason::Passed { by: SkippedBy::Start }, "at {at_ms}");
         let facts = causes(&lesson, at_ms, "A10");
         assert!(facts.iter().any(|f| matches!(f, Fact::PullHeld { offset: 10, .. })), "{facts:?}");
     }
@@ -136,7 +137,7 @@ consumer c1 in billing
 at 3s    p1 sends A1, tag a
 run      until 20s
 ";
-    assert_eq!(reason(filtered, 10_000, "A1"), Reason::Passed { by: PassedBy::Filter });
+    assert_eq!(reason(filtered, 10_000, "A1"), Reason::Passed { by: SkippedBy::Filter });
 }
 
 #[test]
@@ -165,7 +166,7 @@ run      until 60s
     };
     assert!(stored("A1").is_none() && stored("A2").is_none(), "{:?}", stored("A1"));
     assert!(stored("A3").is_some());
-    let found = diagnose(&session, &Ledger::of(session.facts()), 60_000);
+    let found = diagnose(&session, &FactIndex::of(session.facts()), 60_000);
     let lost = found.iter().any(|f| matches!(f.problem, Problem::Lost { messages: 2, .. }));
     assert!(lost, "{found:?}");
 }

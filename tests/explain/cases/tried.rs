@@ -2,8 +2,8 @@
 
 use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
-use lockstep_analysis::counterfactual::{offers, offers_at, with_change, Change};
-use lockstep_analysis::explain::{named, why, PassedBy, Reason, Run};
+use lockstep_analysis::counterfactual::{verified_fixes, verified_fixes_at, with_change, Change};
+use lockstep_analysis::explain::{resolve_subject, why, Reason, Run, SkippedBy};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::protocol::pop::{PopCommand, PopFact};
@@ -21,7 +21,7 @@ run      until 20s
 #[test]
 fn what_a_filter_passes_over_is_delivered_without_the_filter() {
     let reason = reason(FILTERED, 10_000, "A1");
-    assert_eq!(reason, Reason::Passed { by: PassedBy::Filter });
+    assert_eq!(reason, Reason::Passed { by: SkippedBy::Filter });
     let changes = offered(FILTERED, 10_000, "A1");
     let [Change::Instead(others)] = &changes[..] else { panic!("{changes:?}") };
     let (_, Command::CreateGroup { subscriptions, .. }) = &others[0] else { panic!("{others:?}") };
@@ -68,9 +68,9 @@ fn an_act_is_tried_at_the_instant_that_is_asked_about() {
         let mut world = session.world().clone();
         world.wait_until(at_ms);
         let run = Run { world: &world, ..Run::of(&session, &ledger) };
-        let about = named(&run, &["A1"], None).unwrap()[0];
+        let about = resolve_subject(&run, &["A1"], None).unwrap()[0];
         let a1 = why(&run, about).unwrap();
-        let offered = offers_at(&session, &world, &a1.counterfactuals);
+        let offered = verified_fixes_at(&session, &world, &a1.counterfactuals);
         let now = |c: &Change| matches!(c, Change::Now(_));
         let tried = offered.iter().find(|(one, _)| now(&one.change)).map(|(_, tried)| tried);
         assert_eq!(tried.and_then(|t| t.with_ms), Some(at_ms), "{offered:?}");
@@ -88,7 +88,7 @@ run      until 60s
 ";
     let (session, ledger) = run_to(push, 5_500);
     let b1 = explain(&session, &ledger, "B1");
-    let offered = offers(&session, &b1);
+    let offered = verified_fixes(&session, &b1);
     assert!(offered.iter().any(|(one, _)| matches!(one.change, Change::Blocking(_))));
     for (one, tried) in offered {
         assert!(tried.without_ms.is_none_or(|ms| ms > 5_500), "{one:?}: {tried:?}");
@@ -142,9 +142,9 @@ fn what_is_pasted_and_what_is_done_now_come_to_what_was_offered() {
     let mut world = session.world().clone();
     world.wait_until(at_ms);
     let run = Run { world: &world, ..Run::of(&session, &ledger) };
-    let about = named(&run, &["A1"], None).unwrap()[0];
+    let about = resolve_subject(&run, &["A1"], None).unwrap()[0];
     let a1 = why(&run, about).unwrap();
-    let offered = offers_at(&session, &world, &a1.counterfactuals);
+    let offered = verified_fixes_at(&session, &world, &a1.counterfactuals);
     let [(one, tried)] = &offered[..] else { panic!("{offered:?}") };
     let Change::Now(commands) = &one.change else { panic!("{one:?}") };
     let [Command::Pop(PopCommand::Receive { .. })] = &commands[..] else { panic!("{commands:?}") };

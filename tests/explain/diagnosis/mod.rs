@@ -6,7 +6,7 @@ mod silent;
 mod traced;
 
 use lockstep_analysis::diagnose::{diagnose, Finding, Problem};
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::index::FactIndex;
 use lockstep_sim::session::Session;
 
 /// The first word of a problem; of a broken order that of its guilt.
@@ -19,7 +19,7 @@ fn word(problem: &Problem) -> String {
 }
 
 fn found(session: &Session, until_ms: lockstep_sim::base::ids::Ms) -> Vec<Finding> {
-    let ledger = Ledger::of(session.facts());
+    let ledger = FactIndex::of(session.facts());
     diagnose(session, &ledger, until_ms)
 }
 

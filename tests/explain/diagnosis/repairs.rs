@@ -69,14 +69,13 @@ fn a_repair_of_a_broken_order_repairs_it() {
         let session = play(&program);
         for finding in found(&session, program.until_ms) {
             let Problem::Broken { series, .. } = finding.problem else { continue };
-            let group = session.violations().iter().find_map(|v| match v.broken {
-                lockstep_sim::monitor::invariants::Broken::Order { series: of, .. }
-                    if of == series =>
-                {
-                    Some(v.group)
-                }
-                _ => None,
-            });
+            let group =
+                session.violations().iter().find_map(|v| match v.broken {
+                    lockstep_sim::monitor::invariants::ViolationKind::Order {
+                        series: of, ..
+                    } if of == series => Some(v.group),
+                    _ => None,
+                });
             let effect = Effect::OrderKept { series, group: group.unwrap() };
             for change in finding.repair {
                 let one = Counterfactual { change, effect };

@@ -2,7 +2,9 @@
 //! and what keeps a repeated request from being served.
 
 use lockstep_analysis::diagnose::{Finding, Problem};
-use lockstep_analysis::explain::{Doing, Explanation, Headline, Reason, Rule, Void, WorkState};
+use lockstep_analysis::explain::{
+    DiscardReason, Doing, Explanation, Headline, Reason, Rule, WorkState,
+};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::{AckResult, PopFact};
@@ -81,7 +83,7 @@ fn of_two_calls_for_one_message_the_one_that_counts_is_told_and_the_other_as_voi
             Reason::VoidCall { client, why, .. } => Some((name(&told, client), why)),
             _ => None,
         });
-        assert_eq!(void, Some(("c1", Void::Unaware)), "{thing}");
+        assert_eq!(void, Some(("c1", DiscardReason::Unaware)), "{thing}");
         let took = |f: &Fact| matches!(*f, Fact::HandlingStarted { client, .. } if client == by);
         assert!(has_cause(&told, took), "{thing}: {:?}", told.1.causes);
     }
@@ -103,7 +105,8 @@ run until 100s
         panic!("{:?}", told.1.headline);
     };
     assert!(from_ms > 5_000, "the newer call counts: {from_ms}");
-    let parted = |reason: &Reason| matches!(reason, Reason::VoidCall { why: Void::Parted, .. });
+    let parted =
+        |reason: &Reason| matches!(reason, Reason::VoidCall { why: DiscardReason::Parted, .. });
     assert!(also(&told, parted), "{:?}", told.1.also);
 }
 

@@ -1,6 +1,6 @@
 //! Causes that are another's: another party's cut, another broker's stop, another group's reset.
 
-use lockstep_analysis::explain::{PassedBy, Reason};
+use lockstep_analysis::explain::{Reason, SkippedBy};
 use lockstep_sim::protocol::command::{Command, HandlerRule};
 use lockstep_sim::protocol::fact::Fact;
 
@@ -85,7 +85,7 @@ run until 60s
     for text in [text, &other] {
         let one = at_in(text, 60_000, "A2", Some("billing"));
         let by = one.1.headline.reason();
-        assert_eq!(by, Some(Reason::Passed { by: PassedBy::Reset }), "{text}");
+        assert_eq!(by, Some(Reason::Passed { by: SkippedBy::Reset }), "{text}");
         let billing = one.0.world().shared.names.group("billing").unwrap();
         let foreign = |f: &Fact| matches!(f, Fact::OffsetReset { group, .. } if *group != billing);
         assert!(!has_cause(&one, foreign), "{text}");

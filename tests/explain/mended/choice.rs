@@ -2,7 +2,7 @@
 
 use lockstep_analysis::diagnose::Problem;
 use lockstep_analysis::guarantee::{verdicts, Missing, Promise};
-use lockstep_analysis::violation::Guilt;
+use lockstep_analysis::violation::RootCause;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
 use super::{find, findings, played, with};
@@ -23,7 +23,7 @@ run until 20s
 ";
 
 /// What broke the order, with whether a repair keeps it.
-fn guilt(text: &str) -> Guilt {
+fn guilt(text: &str) -> RootCause {
     let is_it =
         |p: &Problem| matches!(p, Problem::Broken { .. } | Problem::SeveralProducers { .. });
     let found = findings(text).into_iter().filter(|f| is_it(&f.problem));
@@ -38,10 +38,10 @@ fn guilt(text: &str) -> Guilt {
 fn a_broker_that_was_there_before_the_first_send_changed_nothing() {
     let conf = TWO.replace("producer p1", "order-conf of orders is broker:4;b2:4\nproducer p1");
     for text in [TWO, &conf, &TWO.replace("add broker b2\n", "")] {
-        assert!(matches!(guilt(text), Guilt::DifferentChoice { .. }), "{text}");
+        assert!(matches!(guilt(text), RootCause::DifferentChoice { .. }), "{text}");
     }
     let found = find(TWO, |f| {
-        matches!(f.problem, Problem::Broken { guilt: Guilt::DifferentChoice { .. }, .. })
+        matches!(f.problem, Problem::Broken { guilt: RootCause::DifferentChoice { .. }, .. })
     });
     let [repair] = &found.repair[..] else { panic!("{found:?}") };
     assert!(with(TWO, repair).violations().is_empty());

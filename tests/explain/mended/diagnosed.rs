@@ -3,7 +3,7 @@
 use lockstep_analysis::diagnose::{Held, Problem};
 use lockstep_analysis::explain::Reason;
 use lockstep_analysis::guarantee::Missing;
-use lockstep_analysis::violation::Guilt;
+use lockstep_analysis::violation::RootCause;
 use lockstep_sim::protocol::command::Command;
 
 use super::{find, findings, handled_at, left_out, played, with};
@@ -84,9 +84,12 @@ run until 60s
 #[test]
 fn a_loop_that_handles_one_by_one_did_not_hold_several() {
     let came_back =
-        |p: &Problem| matches!(p, Problem::Broken { guilt: Guilt::CameBack { .. }, .. });
+        |p: &Problem| matches!(p, Problem::Broken { guilt: RootCause::CameBack { .. }, .. });
     assert!(has(LOOP, came_back), "{:?}", findings(LOOP));
-    assert!(!has(LOOP, |p| matches!(p, Problem::Broken { guilt: Guilt::Application { .. }, .. })));
+    assert!(!has(LOOP, |p| matches!(
+        p,
+        Problem::Broken { guilt: RootCause::Application { .. }, .. }
+    )));
     let one = find(LOOP, |f| came_back(&f.problem));
     let healed = with(LOOP, &one.repair[0]);
     assert!(handled_at(&healed, "A4") > handled_at(&healed, "A3"), "{:?}", one.repair);

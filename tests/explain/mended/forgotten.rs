@@ -77,7 +77,7 @@ fn a_queue_that_stood_still_for_old_records_is_found() {
     let found = find(POP, |f| is_it(&f.problem));
     let [repair] = &found.repair[..] else { panic!("{found:?}") };
     let after = with(POP, repair);
-    let ledger = lockstep_analysis::index::Ledger::of(after.facts());
+    let ledger = lockstep_analysis::index::FactIndex::of(after.facts());
     assert_eq!(lockstep_analysis::diagnose::diagnose(&after, &ledger, 100_000), []);
     // What is invisible for a moment only holds nobody up.
     let short = POP.replace("invisible-duration 30s", "invisible-duration 10s");

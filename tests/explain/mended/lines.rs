@@ -1,9 +1,9 @@
 //! What is offered in the middle of an instant: it is tried where the line that is written for it stands,
 //! and the run beside it, the run of the text and what was told are one.
 
-use lockstep_analysis::counterfactual::{offers, with_change, Change};
-use lockstep_analysis::explain::{named, why, Run};
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::counterfactual::{verified_fixes, with_change, Change};
+use lockstep_analysis::explain::{resolve_subject, why, Run};
+use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, Program};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
@@ -52,17 +52,17 @@ fn what_is_offered_within_an_instant_is_what_its_line_does() {
         let program = load(&fifo(text)).unwrap();
         let mut run = session(&program);
         while run.step() && run.world().now_ms() < 70_000 {
-            let ledger = Ledger::of(run.facts());
+            let ledger = FactIndex::of(run.facts());
             let looked = Run::of(&run, &ledger);
             let inside = run.next_event_at() == Some(run.world().now_ms());
-            let Ok(about) = named(&looked, &[label], None) else { continue };
+            let Ok(about) = resolve_subject(&looked, &[label], None) else { continue };
             if !inside || handled_at(&run, label).is_some() {
                 continue;
             }
             let explanation = why(&looked, about[0]).unwrap();
             let line_ms = run.world().line_ms();
             assert_eq!(line_ms, run.world().now_ms() + 1);
-            for (one, told) in offers(&run, &explanation) {
+            for (one, told) in verified_fixes(&run, &explanation) {
                 let Change::Now(commands) = &one.change else { continue };
                 let mut journal = program.journal();
                 journal.extend(commands.iter().map(|c| (line_ms, c.clone())));

@@ -1,7 +1,7 @@
 //! A log that lost its end and grew again below an offset, and what retention took from before a group.
 
 use lockstep_analysis::diagnose::{Finding, Problem};
-use lockstep_analysis::explain::{PassedBy, Reason, Rule};
+use lockstep_analysis::explain::{Reason, Rule, SkippedBy};
 use lockstep_analysis::guarantee::Missing;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::protocol::command::Command;
@@ -33,7 +33,7 @@ fn what_comes_to_the_places_of_lost_messages_is_passed_over_by_the_loss() {
     for text in [POWER, &anew] {
         for label in ["A4", "A5"] {
             let one = at(text, 100_000, label);
-            let by_loss = Reason::Passed { by: PassedBy::PowerLoss };
+            let by_loss = Reason::Passed { by: SkippedBy::PowerLoss };
             assert_eq!(one.1.headline.reason(), Some(by_loss), "{text}{label}");
             assert_eq!(one.1.rule, Rule::Flush);
             assert!(has_cause(&one, |f| matches!(f, Fact::MessageLost { .. })), "{text}");
@@ -96,7 +96,7 @@ fn what_retention_takes_from_before_a_groups_first_offset_is_no_loss_to_it() {
     assert!(!findings(LATE).iter().any(lost));
     let text = LATE.replace("group billing reads orders orderly, handles in 10ms\n", "");
     let text = text.replace("consumer c1 in billing\n", "");
-    assert_eq!(reason_at(&text, 120_000, "A1"), Reason::Passed { by: PassedBy::Start });
+    assert_eq!(reason_at(&text, 120_000, "A1"), Reason::Passed { by: SkippedBy::Start });
     // From the first message on they are its own, and it has not come to them.
     let slow = LATE.replace(
         "late reads orders fifo, handles in 10ms",

@@ -41,7 +41,7 @@ mod transactions;
 mod waited;
 mod words;
 
-use lockstep_analysis::counterfactual::{offers_at, Change, Counterfactual};
+use lockstep_analysis::counterfactual::{verified_fixes_at, Change, Counterfactual};
 use lockstep_analysis::diagnose::Finding;
 use lockstep_analysis::explain::Explanation;
 use lockstep_scenario::{load, play};
@@ -55,7 +55,7 @@ use super::{fifo, on_all};
 
 /// What an explanation offers and does what it says.
 fn offered((session, explanation): &(Session, Explanation)) -> Vec<Counterfactual> {
-    let kept = offers_at(session, session.world(), &explanation.counterfactuals);
+    let kept = verified_fixes_at(session, session.world(), &explanation.counterfactuals);
     kept.into_iter().map(|(one, _)| one).collect()
 }
 

@@ -2,11 +2,11 @@
 
 use lockstep_analysis::counterfactual::with_change;
 use lockstep_analysis::diagnose::{diagnose, Finding, Problem};
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{play, Program};
 use lockstep_sim::base::ids::{MessageGroupId, Ms, MsgId};
 use lockstep_sim::monitor::guarantee::Guarantee;
-use lockstep_sim::monitor::invariants::Broken;
+use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::session::Session;
 
 use super::super::on_all;
@@ -36,7 +36,8 @@ fn out_of_order(session: &Session, (series, stored): (&str, bool)) -> usize {
         }
         false => {
             let all = session.violations().iter();
-            all.filter(|v| matches!(v.broken, Broken::Order { later, .. } if is_it(later))).count()
+            all.filter(|v| matches!(v.broken, ViolationKind::Order { later, .. } if is_it(later)))
+                .count()
         }
     }
 }
@@ -44,7 +45,7 @@ fn out_of_order(session: &Session, (series, stored): (&str, bool)) -> usize {
 /// Repairs of a run that claim to keep an order and do not.
 fn wrong(name: &str, program: &Program) -> (u32, Vec<String>) {
     let session = play(program);
-    let ledger = Ledger::of(session.facts());
+    let ledger = FactIndex::of(session.facts());
     let (mut tried, mut faults) = (0, Vec::new());
     for finding in diagnose(&session, &ledger, program.until_ms) {
         let Some((series, stored)) = order_of(&session, &finding.problem) else { continue };

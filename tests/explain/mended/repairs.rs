@@ -43,7 +43,7 @@ fn only_the_cut_that_a_send_failed_in_is_left_out() {
 fn no_repair_leaves_a_start_without_its_stop() {
     let all = on_all(|name, program| {
         let session = play(program);
-        let ledger = lockstep_analysis::index::Ledger::of(session.facts());
+        let ledger = lockstep_analysis::index::FactIndex::of(session.facts());
         let refused = |facts: &[lockstep_sim::protocol::fact::FactRecord],
                        world: &lockstep_sim::world::World| {
             let all = facts.iter().filter(|r| match r.fact {
@@ -120,8 +120,11 @@ fn a_line_that_is_pasted_does_at_a_full_instant_what_was_offered() {
         let (session, one) = at(POISON, at_ms, "A3");
         let mut world = session.world().clone();
         world.wait_until(at_ms);
-        let offers =
-            lockstep_analysis::counterfactual::offers_at(&session, &world, &one.counterfactuals);
+        let offers = lockstep_analysis::counterfactual::verified_fixes_at(
+            &session,
+            &world,
+            &one.counterfactuals,
+        );
         let mut seen = 0;
         let soon = |ms: Option<i64>| ms.is_some_and(|ms| ms < 19_000);
         let given = offers.iter().filter(|(one, at)| one.change.is_now() && soon(at.with_ms));

@@ -1,6 +1,6 @@
 //! What a reset is going to pass over does not wait.
 
-use lockstep_analysis::explain::{PassedBy, Reason};
+use lockstep_analysis::explain::{Reason, SkippedBy};
 
 use super::reason_at;
 
@@ -20,7 +20,7 @@ run until 60s
 
 #[test]
 fn what_lies_before_the_place_of_a_reset_is_passed_over_at_once() {
-    let by_reset = Reason::Passed { by: PassedBy::Reset };
+    let by_reset = Reason::Passed { by: SkippedBy::Reset };
     for at_ms in [12_000, 20_000, 40_000] {
         assert_eq!(reason_at(LEGACY, at_ms, "A8"), by_reset, "{at_ms}");
     }

@@ -2,8 +2,8 @@
 
 use lockstep_analysis::diagnose::Problem;
 use lockstep_analysis::guarantee::verdicts;
-use lockstep_analysis::index::Ledger;
-use lockstep_analysis::violation::story;
+use lockstep_analysis::index::FactIndex;
+use lockstep_analysis::violation::violation_report;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
 use super::{find, findings, played, with};
@@ -28,8 +28,8 @@ fn whoever_goes_on_with_a_call_of_a_queue_that_is_anothers_is_a_second_owner_eve
     assert_eq!(owner.breaches, found);
     let first = owner.first.unwrap();
     assert_eq!(session.world().shared.label(first.msg).to_string(), "A2");
-    let ledger = Ledger::of(session.facts());
-    let told = story(&session, &ledger, &first).unwrap();
+    let ledger = FactIndex::of(session.facts());
+    let told = violation_report(&session, &ledger, &first).unwrap();
     assert!(matches!(told.problem, Some(Problem::TwoOwners { .. })), "{told:?}");
     let two = find(BACK, |f| matches!(f.problem, Problem::TwoOwners { .. }));
     let [repair] = &two.repair[..] else { panic!("{two:?}") };
@@ -54,7 +54,7 @@ fn what_is_handled_once_more_after_a_standstill_is_found_with_the_offset_that_we
     let found = find(TWICE, |f| again(&f.problem));
     let [repair] = &found.repair[..] else { panic!("{found:?}") };
     let after = with(TWICE, repair);
-    let ledger = Ledger::of(after.facts());
+    let ledger = FactIndex::of(after.facts());
     assert_eq!(lockstep_analysis::diagnose::diagnose(&after, &ledger, 300_000), []);
     // Who is back before anybody took its queue does nothing twice.
     let short = TWICE.replace("at 190s", "at 15s");

@@ -2,9 +2,9 @@
 //! makes no other one of it.
 
 use lockstep_analysis::diagnose::{Finding, Problem};
-use lockstep_analysis::explain::{PassedBy, Reason};
+use lockstep_analysis::explain::{Reason, SkippedBy};
 use lockstep_analysis::guarantee::{verdicts, Missing, Promise};
-use lockstep_analysis::violation::Guilt;
+use lockstep_analysis::violation::RootCause;
 use lockstep_sim::monitor::guarantee::Guarantee;
 
 use super::{commands, find, findings, played, reason_at, with};
@@ -58,7 +58,7 @@ fn subscriptions_that_differed_are_found_when_they_do_not_any_more() {
     let is_it = |f: &Finding| matches!(f.problem, Problem::Subscriptions { .. });
     same_when_repaired(TAGS, SAME_TAGS, is_it);
     let text = repaired(TAGS, SAME_TAGS);
-    assert_eq!(reason_at(&text, 90_000, "A1"), Reason::Passed { by: PassedBy::Filter });
+    assert_eq!(reason_at(&text, 90_000, "A1"), Reason::Passed { by: SkippedBy::Filter });
     // Its tag was left out by c2, which had `shipped` then.
     let told = commands(&at(&text, 90_000, "A1"));
     let subscribes = |c: &&lockstep_sim::protocol::command::Command| {
@@ -99,7 +99,7 @@ at 5s s1 acks everything
 run until 60s
 ";
     let is_it = |f: &Finding| {
-        matches!(f.problem, Problem::Broken { guilt: Guilt::UnorderedGroup { .. }, .. })
+        matches!(f.problem, Problem::Broken { guilt: RootCause::UnorderedGroup { .. }, .. })
     };
     for text in [push, simple] {
         let later = "at 20s billing consume-message-orderly on\n";
@@ -143,7 +143,7 @@ run until 90s
         );
         let [repair] = &found.repair[..] else { panic!("{found:?}") };
         let after = with(&text, repair);
-        let ledger = lockstep_analysis::index::Ledger::of(after.facts());
+        let ledger = lockstep_analysis::index::FactIndex::of(after.facts());
         let left = lockstep_analysis::diagnose::diagnose(&after, &ledger, 90_000);
         assert_eq!(left, [], "{text}");
     }

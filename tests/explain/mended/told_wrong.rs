@@ -3,9 +3,9 @@
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{Held, Problem};
 use lockstep_analysis::explain::{
-    named, Headline, PassedBy, Reason, Rule, Run, Unnamed, WorkState,
+    resolve_subject, Headline, Reason, ResolveError, Rule, Run, SkippedBy, WorkState,
 };
-use lockstep_analysis::index::Ledger;
+use lockstep_analysis::index::FactIndex;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 
@@ -67,7 +67,7 @@ at 20s reset billing to latest
 run until 60s
 ";
     let one = at(text, 50_000, "A50");
-    assert_eq!(one.1.headline.reason(), Some(Reason::Passed { by: PassedBy::Reset }));
+    assert_eq!(one.1.headline.reason(), Some(Reason::Passed { by: SkippedBy::Reset }));
     assert_eq!(one.1.rule, Rule::Reset);
     assert!(commands(&one).iter().any(|c| matches!(c, Command::ResetOffset { .. })));
 }
@@ -241,10 +241,13 @@ run until 100s
 #[test]
 fn the_nearest_name_is_never_the_word_itself() {
     let session = played(GOES);
-    let ledger = Ledger::of(session.facts());
+    let ledger = FactIndex::of(session.facts());
     let run = Run::of(&session, &ledger);
     let word = "A".to_owned();
-    assert_eq!(named(&run, &["A"], None), Err(Unnamed::Nothing { word, nearest: None }));
+    assert_eq!(
+        resolve_subject(&run, &["A"], None),
+        Err(ResolveError::Nothing { word, nearest: None })
+    );
     assert!(matches!(reason_at(GOES, 25_000, "A2"), Reason::NoConsumer { .. }));
 }
 

@@ -2,7 +2,7 @@
 
 use lockstep::i18n::sentence::Speaker;
 use lockstep::i18n::Locale;
-use lockstep_scenario::say;
+use lockstep_scenario::print_command;
 use lockstep_sim::protocol::command::Refusal;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
@@ -68,5 +68,5 @@ run until 20s
         .iter()
         .find(|(_, c)| matches!(c, lockstep_sim::protocol::command::Command::StartConsumer { .. }))
         .unwrap();
-    assert_eq!(say(*at_ms, start), "at 0 consumer c1 in billing 1 thread");
+    assert_eq!(print_command(*at_ms, start), "at 0 consumer c1 in billing 1 thread");
 }

@@ -7,7 +7,7 @@ use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::{expectations, Locale};
 use lockstep_scenario::Program;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party, ProducerId};
-use lockstep_sim::monitor::invariants::{Broken, Violation};
+use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
@@ -222,8 +222,8 @@ fn other(f: &mut Fields<'_>, fact: &Fact, program: &Program) {
 /// A broken guarantee as one JSON object.
 pub(crate) fn violation_json(violation: &Violation, world: &World) -> Value {
     let kind = match violation.broken {
-        Broken::Order { .. } => "Order",
-        Broken::TwoOwners { .. } => "TwoOwners",
+        ViolationKind::Order { .. } => "Order",
+        ViolationKind::TwoOwners { .. } => "TwoOwners",
     };
     let text = expectations::broken(&english(world), violation);
     json!({ "at_ms": violation.at_ms, "violation": kind, "text": text })

@@ -9,7 +9,7 @@ use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
 
 use super::{Change, Making};
 use crate::explain::faults::{self, Fault};
-use crate::explain::{causes, grpc, message, Longer, PassedBy, Refusing};
+use crate::explain::{causes, grpc, message, Longer, Refusing, SkippedBy};
 
 impl Making<'_, '_> {
     /// The proxy of a gRPC consumer serves again what it is told to refuse.
@@ -227,13 +227,13 @@ impl Making<'_, '_> {
         self.now(Command::UpdateTopic { name, read_queues: queues, write_queues });
     }
 
-    pub(super) fn passed(&mut self, msg: MsgId, group: GroupId, by: PassedBy) {
+    pub(super) fn passed(&mut self, msg: MsgId, group: GroupId, by: SkippedBy) {
         let message::Place::Queue(queue, offset) = message::place(self.run, msg, Some(group))
         else {
             return;
         };
         match by {
-            PassedBy::Filter => self.unfiltered(queue, group),
+            SkippedBy::Filter => self.unfiltered(queue, group),
             _ => {
                 let command = self.reset(queue, group, offset);
                 self.now(command);

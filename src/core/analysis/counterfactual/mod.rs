@@ -19,12 +19,12 @@ use lockstep_sim::protocol::pop::PopCommand;
 pub(crate) use producers::fitting_type;
 
 pub use crate::counterfactual::branch::{
-    attempt, gets_by_hand, offers, offers_at, with as with_change, Attempt, HORIZON_MS,
-    MAX_BRANCH_EVENTS,
+    attempt, gets_by_hand, verified_fixes, verified_fixes_at, with as with_change, Attempt,
+    HORIZON_MS, MAX_BRANCH_EVENTS,
 };
 use crate::explain::{
-    causes, message, rollback, Also, Bound, Core, Doing, Headline, LockState, Longer, PassedBy,
-    Reason, Run,
+    causes, message, rollback, Bound, Core, Doing, Headline, LockState, Longer, Reason, Run,
+    SecondaryReason, SkippedBy,
 };
 
 struct Making<'r, 'a> {
@@ -38,7 +38,7 @@ pub(crate) fn of(
     run: &Run<'_>,
     headline: &Headline,
     core: Core,
-    also: &[Also],
+    also: &[SecondaryReason],
 ) -> Vec<Counterfactual> {
     if let Headline::Refused { index } = *headline {
         return producers::refused(run, index);
@@ -275,7 +275,7 @@ impl Making<'_, '_> {
             (Reason::NotAsked { client }, _) => self.receive(client),
             (Reason::NoThread { client, .. }, Some(group)) => self.threads(client, group),
             (Reason::Refused { client, by }, _) => self.refused(msg, group, client, by),
-            (Reason::Unwanted { .. }, Some(group)) => self.passed(msg, group, PassedBy::Filter),
+            (Reason::Unwanted { .. }, Some(group)) => self.passed(msg, group, SkippedBy::Filter),
             (Reason::PullFailed { client }, _) => self.serve(client, RequestKind::Receive),
             (Reason::Acting { client, .. }, _) => {
                 if let Some(group) = group {

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
 use lockstep_sim::base::listener::Outcome;
-use lockstep_sim::monitor::invariants::Broken;
+use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::{Fact, FactRecord, StopKind};
@@ -11,14 +11,14 @@ use lockstep_sim::session::Session;
 
 use super::fixes::order::Order;
 use super::hung_consumers::WAIT_MS as HUNG_MS;
-use super::{Patient, Problem, Symptom};
+use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual::Change;
 use crate::explain::config_history;
 use crate::guarantee::Missing;
 use crate::violation;
-use crate::violation::{at_creation, Guilt};
+use crate::violation::{at_creation, RootCause};
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     pub(super) fn consuming(&mut self) {
         self.violations();
         self.answered_early();
@@ -34,8 +34,8 @@ impl Patient<'_> {
         for violation in self.session.violations() {
             let Some(broke) = violation::explain(&self.run, violation) else { continue };
             let (evidence, guilt) = (violation::evidence(&self.run, &broke), broke.guilt);
-            let Broken::Order { series, earlier, later, .. } = violation.broken else {
-                let Guilt::TakenOver { from, by } = guilt else { continue };
+            let ViolationKind::Order { series, earlier, later, .. } = violation.broken else {
+                let RootCause::TakenOver { from, by } = guilt else { continue };
                 if self.are_mixed(from, by) {
                     continue;
                 }
@@ -43,7 +43,7 @@ impl Patient<'_> {
                 let (needs, repair) = violation::apart(&self.run, from, by);
                 let owners = |of: &Session| {
                     let all = of.violations().iter();
-                    all.filter(|v| matches!(v.broken, Broken::TwoOwners { .. })).count()
+                    all.filter(|v| matches!(v.broken, ViolationKind::TwoOwners { .. })).count()
                 };
                 let before = owners(self.session);
                 let fewer = |change: &Change| owners(&self.with(change)) < before;
@@ -51,22 +51,22 @@ impl Patient<'_> {
                 self.find(Symptom::TwoOwners, problem, evidence, needs, repair);
                 continue;
             };
-            if matches!(guilt, Guilt::TakenOver { from, by } if self.are_mixed(from, by)) {
+            if matches!(guilt, RootCause::TakenOver { from, by } if self.are_mixed(from, by)) {
                 continue;
             }
             let needs = match guilt {
-                Guilt::TakenOver { from, by } => violation::apart(&self.run, from, by).0,
+                RootCause::TakenOver { from, by } => violation::apart(&self.run, from, by).0,
                 _ => needs(&guilt),
             };
             let symptom = match guilt {
-                Guilt::SentBack { .. }
-                | Guilt::ToRetryTopic { .. }
-                | Guilt::CameBack { .. }
-                | Guilt::Reset { .. } => Symptom::PassedAfterFailure,
-                Guilt::ConcurrentListener { .. }
-                | Guilt::UnorderedGroup { .. }
-                | Guilt::Application { .. }
-                | Guilt::TakenOver { .. } => Symptom::HandledOutOfOrder,
+                RootCause::SentBack { .. }
+                | RootCause::ToRetryTopic { .. }
+                | RootCause::CameBack { .. }
+                | RootCause::Reset { .. } => Symptom::PassedAfterFailure,
+                RootCause::ConcurrentListener { .. }
+                | RootCause::UnorderedGroup { .. }
+                | RootCause::Application { .. }
+                | RootCause::TakenOver { .. } => Symptom::HandledOutOfOrder,
                 _ => Symptom::OutOfOrder,
             };
             let known = self
@@ -192,7 +192,7 @@ impl Patient<'_> {
     }
 }
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// Whether a consumer stood still for long at any time between two facts.
     fn stood_still(&self, client: ClientId, (from, until): (u32, u32)) -> bool {
         let at_ms = |fact: u32| self.run.facts[fact as usize].at_ms;
@@ -213,20 +213,22 @@ impl Patient<'_> {
 }
 
 /// The setting that a guilt is the lack of.
-fn needs(guilt: &Guilt) -> Option<Missing> {
+fn needs(guilt: &RootCause) -> Option<Missing> {
     Some(match *guilt {
-        Guilt::RoundRobin { producer } => Missing::KeyedSelector(producer),
-        Guilt::ManyInRequest { producer } => Missing::OneMessageRequests(producer),
-        Guilt::QueuesChanged { topic } => Missing::FixedQueues(topic),
-        Guilt::DifferentChoice { second, .. } => Missing::KeyedSelector(second),
-        Guilt::ConcurrentListener { group } | Guilt::SentBack { group } => {
+        RootCause::RoundRobin { producer } => Missing::KeyedSelector(producer),
+        RootCause::ManyInRequest { producer } => Missing::OneMessageRequests(producer),
+        RootCause::QueuesChanged { topic } => Missing::FixedQueues(topic),
+        RootCause::DifferentChoice { second, .. } => Missing::KeyedSelector(second),
+        RootCause::ConcurrentListener { group } | RootCause::SentBack { group } => {
             Missing::OrderlyListener(group)
         }
-        Guilt::UnorderedGroup { group } | Guilt::CameBack { group } => Missing::OrderlyGroup(group),
-        Guilt::Reset { group } => Missing::NoReset(group),
-        Guilt::TakenOver { .. }
-        | Guilt::BrokersChanged { .. }
-        | Guilt::ToRetryTopic { .. }
-        | Guilt::Application { .. } => return None,
+        RootCause::UnorderedGroup { group } | RootCause::CameBack { group } => {
+            Missing::OrderlyGroup(group)
+        }
+        RootCause::Reset { group } => Missing::NoReset(group),
+        RootCause::TakenOver { .. }
+        | RootCause::BrokersChanged { .. }
+        | RootCause::ToRetryTopic { .. }
+        | RootCause::Application { .. } => return None,
     })
 }

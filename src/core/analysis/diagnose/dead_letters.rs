@@ -7,12 +7,12 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::{ActKind, PopFact};
 
 use super::retry_limits::Dead;
-use super::{Above, Patient, Problem, Symptom};
+use super::{Above, Diagnoser, Problem, Symptom};
 
 /// Failed requests from which on it is no accident.
 const AGAIN: u32 = 3;
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// Why a message was tried more often than the limit of its group says, or waited although it was used up: the
     /// request that makes it a dead letter failed, or its attempts were counted anew by each owner of its queue.
     pub(super) fn above_limit(&self, dead: &Dead, attempts: u32) -> Option<Above> {

@@ -7,10 +7,10 @@ use lockstep_sim::protocol::fact::{Fact, StopKind};
 
 use super::stall_causes::Cause;
 use super::stall_intervals::Gap;
-use super::{Held, Patient};
+use super::{Diagnoser, Held};
 use crate::explain::{config_history, ownership};
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// The owner of the queue could not give it away at once.
     pub(super) fn hand_over(&self, gap: &Gap) -> Option<Cause> {
         let facts = &self.run.facts[..self.before(gap)];

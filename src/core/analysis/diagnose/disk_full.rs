@@ -7,7 +7,7 @@ use lockstep_sim::base::ids::{BrokerId, GroupId, Ms, MsgId};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::{ActKind, PopFact};
 
-use super::{Patient, Problem, Symptom};
+use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual::Change;
 use crate::explain::{faults, message};
 
@@ -24,7 +24,7 @@ struct Refused {
     last: u32,
 }
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     pub(super) fn filling(&mut self) {
         for broker in (0..self.run.world.brokers.len() as u8).map(BrokerId) {
             let disks = faults::disks(&self.run, broker);

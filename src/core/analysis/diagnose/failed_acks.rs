@@ -11,7 +11,7 @@ use lockstep_sim::protocol::pop_packet::GrpcCode;
 use lockstep_sim::session::Session;
 
 use super::stall_causes::HELD_MS;
-use super::{Held, Patient, Problem, Symptom};
+use super::{Diagnoser, Held, Problem, Symptom};
 use crate::counterfactual::Change;
 use crate::explain::{config_history, faults};
 
@@ -33,7 +33,7 @@ struct Failed {
 /// By group, consumer and the number of the code, with the code.
 type Kinds = BTreeMap<(GroupId, ClientId, Option<u32>), (Option<GrpcCode>, Failed)>;
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     pub(super) fn acknowledging(&mut self) {
         self.acknowledgements_fail();
         self.never_acknowledged();

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{
     ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, TopicId,
 };
@@ -14,7 +14,7 @@ use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
-use super::{Patient, Problem, Symptom};
+use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual::branch::is_by_hand;
 use crate::counterfactual::Change;
 use crate::explain::{faults, message, ownership, Doing, Reason};
@@ -29,7 +29,7 @@ const MANY: u32 = 20;
 /// Parts of that time: at the end of each the lag has to be larger.
 const PARTS: Ms = 3;
 /// Most queues that a repair gives a topic.
-const MOST_QUEUES: u16 = 64;
+const MAX_QUEUES: u16 = 64;
 
 /// What came into a topic, and what a group began of it.
 #[derive(Default)]
@@ -49,7 +49,7 @@ struct Lag {
     evidence: Vec<u32>,
 }
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     pub(super) fn lagging(&mut self) {
         for (group, topic) in topics_read(self.session) {
             let flow = Flow::of(self.session, group, topic);
@@ -161,7 +161,7 @@ impl Patient<'_> {
     /// So many times as many queues, and as many again.
     fn queues(&self, topic: TopicId, times: u16) -> u16 {
         let of = &self.run.world.shared.names.topics[topic.index()];
-        of.write_queues.saturating_mul(times).saturating_mul(2).min(MOST_QUEUES)
+        of.write_queues.saturating_mul(times).saturating_mul(2).min(MAX_QUEUES)
     }
 
     fn wider(&self, topic: TopicId, times: u16) -> Option<Change> {

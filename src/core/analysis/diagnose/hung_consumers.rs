@@ -5,7 +5,7 @@ use lockstep_sim::protocol::fact::{Fact, FactRecord, StopKind};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::session::Session;
 
-use super::{Patient, Problem, Symptom};
+use super::{Diagnoser, Problem, Symptom};
 use crate::explain::{config_history, message};
 use crate::violation::without_hangs;
 
@@ -15,7 +15,7 @@ pub(super) const WAIT_MS: Ms = 10_000;
 /// A message that waited, from which fact on, until which (None: it still does), and how long.
 type Waited = (MsgId, Option<u32>, Ms);
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     pub(super) fn hanging(&mut self) {
         for index in 0..self.run.facts.len() {
             let Fact::ConsumerStopped { client, how: StopKind::Hang } = self.run.facts[index].fact

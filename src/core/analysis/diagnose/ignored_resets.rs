@@ -3,12 +3,12 @@
 use lockstep_sim::base::ids::{GroupId, MessageQueue};
 use lockstep_sim::protocol::fact::{Fact, ResetHow};
 
-use super::{Patient, Problem, Symptom};
+use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual::Change;
 use crate::explain::resets;
 use crate::explain::resets::Fate;
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// Legacy resets that were lost with the consumer that had to write the offset.
     pub(super) fn resetting(&mut self) {
         for index in 0..self.run.facts.len() as u32 {

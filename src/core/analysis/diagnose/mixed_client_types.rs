@@ -9,7 +9,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand};
 use lockstep_sim::session::Session;
 
-use super::{Patient, Problem, Symptom};
+use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual::Change;
 use crate::violation::instead;
 
@@ -23,7 +23,7 @@ struct Both {
     grpc: (ClientId, u32),
 }
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// A queue lock binds classic consumers only, and a POP reads from the same offset: both stacks are
     /// given the same messages.
     pub(super) fn mixing(&mut self) {

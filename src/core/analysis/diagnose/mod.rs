@@ -29,7 +29,7 @@ mod uncommitted_messages;
 mod undecided_transactions;
 mod unreachable_nodes;
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{
     BrokerId, ClientId, GroupId, MessageGroupId, Ms, MsgId, Party, ProducerId, TopicId,
 };
@@ -43,8 +43,8 @@ use crate::counterfactual::branch::breaks_anew;
 use crate::counterfactual::Change;
 use crate::explain::{Reason, Run, Undone};
 use crate::guarantee::Missing;
-use crate::index::Ledger;
-use crate::violation::Guilt;
+use crate::index::FactIndex;
+use crate::violation::RootCause;
 
 /// What somebody notices.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -93,7 +93,7 @@ pub enum Problem {
     /// Delays decide the order of a message group.
     Delays { series: MessageGroupId },
     /// What broke the order of a message group on its way.
-    Broken { guilt: Guilt, series: MessageGroupId },
+    Broken { guilt: RootCause, series: MessageGroupId },
     /// Two consumers handled one queue at once.
     TwoOwners { from: ClientId, by: ClientId },
     /// A consumer answers before its work is done: it hands the work to other threads.
@@ -240,7 +240,7 @@ pub struct Finding {
 }
 
 /// What a diagnosis works with.
-struct Patient<'a> {
+struct Diagnoser<'a> {
     run: Run<'a>,
     session: &'a Session,
     /// The present, in ms: a run can stand for long behind its last event.
@@ -250,10 +250,10 @@ struct Patient<'a> {
 
 /// What is wrong with a run up to the present of a session, `until_ms` (ms; no earlier than its last
 /// event); the ledger must have read its facts.
-pub fn diagnose(session: &Session, ledger: &Ledger, until_ms: Ms) -> Vec<Finding> {
+pub fn diagnose(session: &Session, ledger: &FactIndex, until_ms: Ms) -> Vec<Finding> {
     let run = Run::of(session, ledger);
     let mut patient =
-        Patient { run, session, until_ms: until_ms.max(run.now_ms()), findings: Vec::new() };
+        Diagnoser { run, session, until_ms: until_ms.max(run.now_ms()), findings: Vec::new() };
     patient.sending();
     patient.refusing();
     patient.mixing();
@@ -277,7 +277,7 @@ pub fn diagnose(session: &Session, ledger: &Ledger, until_ms: Ms) -> Vec<Finding
     findings
 }
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// Adds a finding unless the same thing was found already.
     fn find(
         &mut self,

@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::{BrokerId, GroupId, Ms, MsgId, Party};
 use lockstep_sim::protocol::fact::Fact;
 
 use super::stall_causes::HELD_MS;
-use super::{Held, Patient, Problem, Symptom};
+use super::{Diagnoser, Held, Problem, Symptom};
 use crate::explain::ownership;
 
 /// A message that was late: for how long, for whom, and the facts that show it.
@@ -17,7 +17,7 @@ struct Late {
     lasts: bool,
 }
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// Each broker that was down, with the message that it made latest.
     pub(super) fn delayed_by_down(&mut self) {
         for broker in (0..self.run.world.brokers.len() as u8).map(BrokerId) {

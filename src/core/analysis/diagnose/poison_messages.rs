@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::nodes::consumer::process::Process;
@@ -13,11 +13,11 @@ use lockstep_sim::rules::retry::{limit_makes_dead_letters, max_attempts};
 use lockstep_sim::session::Session;
 
 use super::retry_limits::{FEW, POISON};
-use super::{Patient, Problem, Symptom};
+use super::{Diagnoser, Problem, Symptom};
 use crate::explain::{config_history, faults, message, ownership};
 use crate::guarantee::Missing;
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// Messages that fail again and again with others behind them: without limit, or by POP before they reach
     /// theirs.
     pub(super) fn poison(&mut self) {

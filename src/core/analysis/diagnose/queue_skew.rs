@@ -10,7 +10,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::runtime::names::TopicUse;
 
-use super::{Patient, Problem, Symptom};
+use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual::Change;
 use crate::explain::{config_history, ownership};
 use crate::guarantee::Missing;
@@ -31,7 +31,7 @@ struct Span {
     until_ms: Ms,
 }
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// How messages are spread over the queues of each topic.
     pub(super) fn spreading(&mut self) {
         let names = &self.run.world.shared.names;

@@ -5,7 +5,7 @@ use lockstep_sim::protocol::command::{Command, Refusal};
 use lockstep_sim::protocol::fact::{Fact, SendFailure};
 use lockstep_sim::session::Session;
 
-use super::{Patient, Problem, Symptom};
+use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual::Change;
 use crate::explain::{faults, sending, Run};
 
@@ -21,7 +21,7 @@ struct Failed {
     facts: Vec<u32>,
 }
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     pub(super) fn refusing(&mut self) {
         self.commands_refused();
         self.sends_failed();

@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 
-use super::{Patient, Problem, Symptom};
+use super::{Diagnoser, Problem, Symptom};
 use crate::violation::without_hangs;
 
 /// What a consumer did anew when it was back.
@@ -19,7 +19,7 @@ struct Anew {
     first: Option<(u32, u32)>,
 }
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// Messages that others had finished while a classic consumer stood still, and that it handled when it was back.
     pub(super) fn returning(&mut self) {
         for resumed in 0..self.run.facts.len() {

@@ -11,7 +11,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::{PopFact, PopSetting};
 use lockstep_sim::session::Session;
 
-use super::{Patient, Problem, Symptom};
+use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual;
 use crate::counterfactual::Change;
 use crate::explain::{causes, config_history, message, ownership, Run};
@@ -70,7 +70,7 @@ pub(super) struct Dead {
     at_ms: Ms,
 }
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     pub(super) fn failing(&mut self) {
         self.given_up();
         self.dead_twice();

@@ -7,7 +7,7 @@ use lockstep_sim::protocol::fact::{Fact, SendFailure};
 use lockstep_sim::session::Session;
 
 use super::fixes::order::Order;
-use super::{Patient, Problem, Symptom};
+use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual;
 use crate::explain::{Rule, Run};
 use crate::guarantee::Missing;
@@ -20,7 +20,7 @@ pub(crate) fn stored(
     earlier: MsgId,
     later: MsgId,
 ) -> (Option<Problem>, Rule) {
-    let patient = Patient { run: *run, session, until_ms: run.now_ms(), findings: Vec::new() };
+    let patient = Diagnoser { run: *run, session, until_ms: run.now_ms(), findings: Vec::new() };
     let (Some(first), Some(second)) = (patient.first_store(earlier), patient.first_store(later))
     else {
         return (None, Rule::SendInTurn);
@@ -33,7 +33,7 @@ pub(crate) fn stored(
     (Some(patient.inversion(earlier, later).0), Rule::SendInTurn)
 }
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     pub(super) fn sending(&mut self) {
         self.stored_out_of_order();
         self.refused();

@@ -1,12 +1,12 @@
 //! Listener calls that take so long that an ordered queue waits for them.
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::model::Blocking;
 use lockstep_sim::protocol::command::{Command, HandlerRule};
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 
-use super::{Patient, Problem, Symptom};
+use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual::Change;
 use crate::explain::{config_history, message};
 
@@ -25,7 +25,7 @@ struct Call {
     time: (Ms, Ms),
 }
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// The longest call of each group that the scenario makes longer than others, and for which a message of
     /// its queue waited. That all calls of a group are long is its setting.
     pub(super) fn slowing(&mut self) {

@@ -9,9 +9,9 @@ use lockstep_sim::protocol::pop::PopFact;
 
 use super::stall_causes::Cause;
 use super::stall_intervals::Gap;
-use super::{Held, Patient};
+use super::{Diagnoser, Held};
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// The broker of the queue crashed and came back, and by what it had written last a message was still out that
     /// had been acknowledged since.
     pub(super) fn forgotten(&self, gap: &Gap) -> Option<Cause> {

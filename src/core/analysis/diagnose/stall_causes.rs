@@ -1,7 +1,7 @@
 //! What held a queue still for long, and is over or can be: a dead consumer whose messages stay
 //! invisible, a cut, requests that are refused, a broker or a proxy that is down.
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId, Party};
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
@@ -9,7 +9,7 @@ use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
 use super::stall_intervals::Gap;
-use super::{Held, Patient, Problem, Symptom};
+use super::{Diagnoser, Held, Problem, Symptom};
 
 /// A queue that stands still for less heals as it is meant to: a hand-over, a short invisible time.
 pub(super) const HELD_MS: Ms = 30_000;
@@ -33,7 +33,7 @@ impl Cause {
     }
 }
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     pub(super) fn holding(&mut self) {
         self.delayed_by_down();
         let mut gaps = self.gaps(HAND_OVER_MS);

@@ -7,7 +7,7 @@ use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::pop::{GrpcKind, PopFact, SimpleMode};
 
-use super::Patient;
+use super::Diagnoser;
 use crate::explain::{config_history, message, ownership};
 
 /// A queue that stood still.
@@ -73,7 +73,7 @@ impl Lane {
     }
 }
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// The times of at least `least_ms` in which a queue of a topic stood still.
     pub(super) fn gaps(&self, least_ms: Ms) -> Vec<Gap> {
         let (mut lanes, mut gaps) = (Lanes::new(), Vec::new());

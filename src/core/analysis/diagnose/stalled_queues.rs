@@ -7,8 +7,8 @@ use lockstep_sim::protocol::fact::{Fact, GrantKind, StopKind};
 use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::runtime::names::TopicUse;
 
-use super::{Patient, Problem, Symptom};
-use crate::counterfactual::{offers, Change};
+use super::{Diagnoser, Problem, Symptom};
+use crate::counterfactual::{verified_fixes, Change};
 use crate::explain::{config_history, message, why, About, Reason};
 use crate::violation::instead;
 
@@ -17,7 +17,7 @@ pub(super) const STAND_MS: Ms = 10_000;
 /// Most changes that are told for what stands.
 const MOVES: usize = 2;
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     pub(super) fn standing(&mut self) {
         self.dead_owners();
         self.spreading();
@@ -171,7 +171,7 @@ impl Patient<'_> {
     fn moves(&self, msg: MsgId, group: GroupId) -> (Vec<u32>, Vec<Change>) {
         let about = About::Message { msg, group: Some(group) };
         let Some(explanation) = why(&self.run, about) else { return (Vec::new(), Vec::new()) };
-        let offers = offers(self.session, &explanation).into_iter();
+        let offers = verified_fixes(self.session, &explanation).into_iter();
         let offers = offers.map(|(one, _)| one.change).take(MOVES).collect();
         let causes = explanation.causes.iter().map(|cause| cause.fact);
         (causes.filter(|fact| self.stops_something(*fact)).collect(), offers)

@@ -13,15 +13,15 @@ use lockstep_sim::protocol::fact::{BrokerStop, Fact};
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 
-use super::{Patient, Problem, Symptom};
+use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual::Change;
 use crate::explain::faults::Fault;
-use crate::explain::{config_history, faults, message, ownership, skipped, PassedBy, Reason, Run};
+use crate::explain::{config_history, faults, message, ownership, skipped, Reason, Run, SkippedBy};
 use crate::guarantee::Missing;
-use crate::index::Ledger;
+use crate::index::FactIndex;
 use crate::violation::{at_creation, instead, without};
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     pub(super) fn reading(&mut self) {
         let mut unread: BTreeMap<TopicId, (u32, u32)> = BTreeMap::new();
         let mut behind: BTreeMap<GroupId, (u32, u32)> = BTreeMap::new();
@@ -35,16 +35,16 @@ impl Patient<'_> {
                     let entry = unread.entry(queue.topic).or_insert((0, stored()));
                     entry.0 += 1;
                 }
-                Reason::Passed { by: PassedBy::Start } => {
+                Reason::Passed { by: SkippedBy::Start } => {
                     let entry = behind.entry(group).or_insert((0, stored()));
                     entry.0 += 1;
                 }
-                Reason::Passed { by: PassedBy::PowerLoss } => {
+                Reason::Passed { by: SkippedBy::PowerLoss } => {
                     let Some((fact, queue)) = self.first_store(msg) else { continue };
                     let entry = after_loss.entry((group, queue.broker)).or_insert((0, fact));
                     entry.0 += 1;
                 }
-                Reason::Passed { by: PassedBy::Filter } | Reason::OfOtherReader { .. } => {
+                Reason::Passed { by: SkippedBy::Filter } | Reason::OfOtherReader { .. } => {
                     let at = self.first_store(msg);
                     let read = at.and_then(|(_, queue)| self.left_out_by(msg, group, queue));
                     let read = read.unwrap_or(self.run.facts.len() as u32);
@@ -105,10 +105,10 @@ impl Patient<'_> {
             false => at_creation(&self.run, group, GroupSetting::FromWhere(FromWhere::First))?,
         };
         let after = self.with(&change);
-        let ledger = Ledger::of(after.facts());
+        let ledger = FactIndex::of(after.facts());
         let run = Run::of(&after, &ledger);
         let behind = |(msg, of): (MsgId, Option<GroupId>)| {
-            let start = Reason::Passed { by: PassedBy::Start };
+            let start = Reason::Passed { by: SkippedBy::Start };
             of == Some(group) && message::reason(&run, msg, of) == start
         };
         let still = message::waiting(&run).any(behind);

@@ -8,9 +8,9 @@ use lockstep_sim::protocol::fact::Fact;
 
 use super::stall_causes::Cause;
 use super::stall_intervals::Gap;
-use super::{Held, Patient};
+use super::{Diagnoser, Held};
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// All threads of the classic consumer that had the queue worked on others.
     pub(super) fn threads_taken(&self, gap: &Gap) -> Option<Cause> {
         let facts = &self.run.facts[..self.before(gap)];

@@ -10,14 +10,14 @@ use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::Fact;
 
 use super::stalled_queues::STAND_MS;
-use super::{Patient, Problem, Reason, Symptom};
+use super::{Diagnoser, Problem, Reason, Symptom};
 use crate::explain::config_history;
 use crate::violation::at_creation;
 
 /// What a listener handled with SUCCESS and nobody has committed, with the fact of that.
 type Open = BTreeMap<(GroupId, MsgId), (ClientId, u32)>;
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// What was handled, waited long for a commit, and was then delivered again, or finished only because somebody
     /// turned autocommit on. What waits still is told with what stands.
     pub(super) fn uncommitted(&mut self) {

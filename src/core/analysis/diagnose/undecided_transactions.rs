@@ -5,14 +5,14 @@ use lockstep_sim::protocol::fact::{Decision, Fact, RequestKind};
 use lockstep_sim::session::Session;
 
 use super::refused_requests::is_stored;
-use super::{Patient, Problem, Symptom};
+use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual::Change;
 use crate::explain::message::Place;
 use crate::explain::transactions::Fruitless;
 use crate::explain::{faults, message, transactions, Reason};
 use crate::guarantee::Missing;
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// Half messages that the broker set aside after its last check: no consumer ever sees them.
     pub(super) fn deciding(&mut self) {
         for index in 0..self.run.facts.len() {

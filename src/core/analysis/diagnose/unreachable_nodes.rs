@@ -8,9 +8,9 @@ use lockstep_sim::protocol::pop::PopCommand;
 
 use super::stall_causes::Cause;
 use super::stall_intervals::Gap;
-use super::{Held, Patient};
+use super::{Diagnoser, Held};
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// A cut between parties that the group needs for the queue.
     pub(super) fn cut(&self, gap: &Gap) -> Option<Cause> {
         let facts = self.run.facts[..self.before(gap)].iter().enumerate();

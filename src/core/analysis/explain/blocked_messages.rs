@@ -10,7 +10,7 @@ use lockstep_sim::nodes::consumer::process::Process;
 use super::{message, ownership, About, Core, Reason, Run};
 
 /// Most records behind the cause that are looked at.
-pub const MOST_BEHIND: i64 = 2_000;
+pub const MAX_BEHIND: i64 = 2_000;
 
 /// Messages that wait because of the same thing, the explained one not counted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -23,7 +23,7 @@ pub struct Collateral {
     pub others: u32,
     /// How many other message groups.
     pub other_groups: u32,
-    /// There are more than `MOST_BEHIND` records behind the cause; only those were counted.
+    /// There are more than `MAX_BEHIND` records behind the cause; only those were counted.
     pub more: bool,
 }
 
@@ -75,8 +75,8 @@ fn behind(
     for (queue, offset) in queues_behind(run, group, cause, (queue, offset)) {
         let Some(broker) = run.world.brokers.get(queue.broker.index()) else { continue };
         let max = broker.store.range(queue).1;
-        found.more |= max - offset > MOST_BEHIND;
-        for at in offset..max.min(offset + MOST_BEHIND) {
+        found.more |= max - offset > MAX_BEHIND;
+        for at in offset..max.min(offset + MAX_BEHIND) {
             let Some(msg) = broker.store.at(queue, at).map(|r| r.msg) else { continue };
             if msg == explained || msg == cause {
                 continue;

@@ -12,7 +12,7 @@ use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::world::World;
 
-use super::{ownership, Reason, Run, Void};
+use super::{ownership, DiscardReason, Reason, Run};
 
 /// A running call for a message. Of several, the highest is the one whose result counts.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -99,9 +99,9 @@ pub(crate) fn void(run: &Run<'_>, group: GroupId, msg: MsgId) -> Vec<Reason> {
     let all = running(run, group, msg);
     let Some(best) = all.iter().max().copied() else { return Vec::new() };
     let why = |call: &Running| match call.classic {
-        true if call.counts => Void::Unaware,
-        true => Void::Parted,
-        false => Void::OldHandle,
+        true if call.counts => DiscardReason::Unaware,
+        true => DiscardReason::Parted,
+        false => DiscardReason::OldHandle,
     };
     let void = all.iter().filter(|call| **call != best || call.classic && !call.counts);
     let told = void.map(|call| {

@@ -123,7 +123,7 @@ pub enum Longer {
 
 /// Why the result of a listener call counts for nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Void {
+pub enum DiscardReason {
     /// Its consumer has parted with the queue since the call began.
     Parted,
     /// The queue is another's, and its consumer does not know it yet.
@@ -134,7 +134,7 @@ pub enum Void {
 
 /// How the group's offset went past a message that it never delivered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum PassedBy {
+pub enum SkippedBy {
     /// The subscription does not want its tag.
     Filter,
     /// A reset.

@@ -2,7 +2,7 @@
 //! it. Whoever leaves one out has to leave out all of its commands: a broker that was not stopped cannot
 //! be started.
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{BrokerId, Ms, MsgId, Party};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, RequestKind, StopKind};

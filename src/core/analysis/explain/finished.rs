@@ -6,7 +6,7 @@ use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::fact::{BrokerStop, Fact, FactRecord};
 
 use super::skipped::{began_behind, passed_by};
-use super::{grpc, ownership, resets, PassedBy, Reason, Run};
+use super::{grpc, ownership, resets, Reason, Run, SkippedBy};
 
 /// What says that the group is done with it, or never will be.
 pub(crate) fn reason(
@@ -58,14 +58,14 @@ pub(crate) fn reason(
     }
     if offset < broker.store.range(queue).0 || broker.store.at(queue, offset).is_none() {
         return Some(match began_behind(run, msg, group, (queue, offset)) {
-            true => Reason::Passed { by: PassedBy::Start },
+            true => Reason::Passed { by: SkippedBy::Start },
             false => Reason::Deleted,
         });
     }
     // Nobody reads what lies before the place to which a reset takes the group.
     let awaited = resets::awaited(run, group, queue).filter(|_| !grpc && !cached);
     if awaited.is_some_and(|awaited| offset < awaited.offset) {
-        return Some(Reason::Passed { by: PassedBy::Reset });
+        return Some(Reason::Passed { by: SkippedBy::Reset });
     }
     // What its owner pulls behind does not come any more, even while no offset says so.
     let read = ownership::holder(run.world, group, queue);

@@ -10,7 +10,7 @@ use lockstep_sim::protocol::fact::{DropReason, Fact};
 use super::{ownership, Reason, Run};
 
 /// Rounds that are looked ahead.
-const MOST_ROUNDS: u32 = 100;
+const MAX_ROUNDS: u32 = 100;
 
 /// A queue that a consumer is to give away.
 pub(crate) struct Parting {
@@ -72,7 +72,7 @@ pub(crate) fn gives_ms(
         NEVER => None,
         after_ms => Some(entry.last_lock_ms + after_ms),
     };
-    for _ in 0..MOST_ROUNDS {
+    for _ in 0..MAX_ROUNDS {
         if forced_ms.is_some_and(|forced_ms| forced_ms < round_ms) {
             return Some(round_ms);
         }

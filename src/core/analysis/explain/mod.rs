@@ -41,9 +41,9 @@ pub(crate) mod timers;
 pub(crate) mod transactions;
 pub(crate) mod values;
 
-pub use blocked_messages::{Collateral, MOST_BEHIND};
+pub use blocked_messages::{Collateral, MAX_BEHIND};
 pub use causes::Cause;
-pub use detail::{Doing, Longer, PassedBy, Refusing, Void};
+pub use detail::{DiscardReason, Doing, Longer, Refusing, SkippedBy};
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::model::Model;
 use lockstep_sim::protocol::command::Command;
@@ -53,16 +53,16 @@ use lockstep_sim::world::World;
 pub use message::{lies_at, lies_in, reason, waiting};
 pub(crate) use ownership::first_unfinished;
 pub use reason::{Bound, Reason};
-pub use resolve::{named, named_later, Counted, Unnamed};
+pub use resolve::{resolve_later_subject, resolve_subject, Counted, ResolveError};
 pub use rule::{Constant, Rule};
-pub use secondary_reasons::Also;
+pub use secondary_reasons::SecondaryReason;
 pub use states::{GroupState, LevelState, LockState, Part, QueueState, TimerState, WorkState};
 pub use subject::{About, Headline, Wanted, WhyNot};
 pub use transactions::Undone;
 pub use values::{Amount, Value, ValueName};
 
 use crate::counterfactual::Counterfactual;
-use crate::index::Ledger;
+use crate::index::FactIndex;
 
 /// What explanations are made from: a run up to its present.
 #[derive(Clone, Copy)]
@@ -76,12 +76,12 @@ pub struct Run<'a> {
     /// RocketMQ's constants as they were when it began.
     pub model: &'a Model,
     /// The facts by what they are about. It may know more facts than have happened by now.
-    pub ledger: &'a Ledger,
+    pub ledger: &'a FactIndex,
 }
 
 impl<'a> Run<'a> {
     /// A session up to its present. The ledger must have read the session's facts.
-    pub fn of(session: &'a Session, ledger: &'a Ledger) -> Self {
+    pub fn of(session: &'a Session, ledger: &'a FactIndex) -> Self {
         Self {
             world: session.world(),
             facts: session.facts(),
@@ -108,7 +108,7 @@ pub struct Explanation {
     /// The constants of that rule with their values in this run.
     pub constants: Vec<Constant>,
     /// What else decides about it, beside that state.
-    pub also: Vec<Also>,
+    pub also: Vec<SecondaryReason>,
     /// What the rule looks at, now.
     pub values: Vec<Value>,
     /// What led here, the newest first; the last one is a command where one stands behind it.
@@ -121,7 +121,7 @@ pub struct Explanation {
 
 impl Explanation {
     /// What else decides about it, by rules of its own, each rule once.
-    pub fn other_rules(&self) -> impl Iterator<Item = &Also> {
+    pub fn other_rules(&self) -> impl Iterator<Item = &SecondaryReason> {
         let known = |place: usize, rule: Rule| {
             self.rule == rule || self.also[..place].iter().any(|other| other.rule == rule)
         };

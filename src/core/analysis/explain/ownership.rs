@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, TopicId};
 use lockstep_sim::nodes::consumer::classic::{Client, ProcessQueue};
 use lockstep_sim::nodes::consumer::process::Process;

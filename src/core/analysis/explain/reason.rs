@@ -7,7 +7,7 @@ use lockstep_sim::nodes::consumer::classic::Thread;
 use lockstep_sim::protocol::fact::{PullPause, SendFailure, StopKind};
 use lockstep_sim::protocol::pop_packet::Act;
 
-use super::{Doing, Longer, PassedBy, Refusing, Undone, Void};
+use super::{DiscardReason, Doing, Longer, Refusing, SkippedBy, Undone};
 
 /// Where a message that waits under a delay level comes to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -66,7 +66,7 @@ pub enum Reason {
     /// The group does not subscribe to its topic.
     NotSubscribed,
     /// The group's offset went past it without delivering it.
-    Passed { by: PassedBy },
+    Passed { by: SkippedBy },
     /// The group has consumed it.
     Done,
     /// Acknowledged, but the consumer offset stays before an earlier open message: after a hand-over or
@@ -157,7 +157,7 @@ pub enum Reason {
     /// acknowledgement will be refused.
     TooLong { client: ClientId, from_ms: Ms, until_ms: Ms, over_ms: Ms },
     /// Another listener call runs for it, whose result counts for nothing.
-    VoidCall { client: ClientId, until_ms: Ms, why: Void },
+    VoidCall { client: ClientId, until_ms: Ms, why: DiscardReason },
     /// It failed and its queue (or message group) pauses before it is handled again.
     Suspended { client: ClientId, failures: u32, until_ms: Ms },
     /// It failed in a batch and is being sent back to the broker.

@@ -7,11 +7,11 @@ use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 
 use super::{ownership, timers, About, Run};
-use crate::index::Ledger;
+use crate::index::FactIndex;
 
 /// Why words name nothing.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Unnamed {
+pub enum ResolveError {
     /// Nothing has this name now.
     Nothing {
         /// The word.
@@ -80,16 +80,20 @@ pub enum Counted {
 ///
 /// # Errors
 /// Why they name nothing.
-pub fn named(run: &Run<'_>, words: &[&str], group: Option<&str>) -> Result<Vec<About>, Unnamed> {
+pub fn resolve_subject(
+    run: &Run<'_>,
+    words: &[&str],
+    group: Option<&str>,
+) -> Result<Vec<About>, ResolveError> {
     let names = &run.world.shared.names;
     let groups = match group {
         None => None,
         Some(word) => match names.group(word) {
             Some(group) => Some(group),
-            None => return Err(Unnamed::NoGroup { word: word.to_owned() }),
+            None => return Err(ResolveError::NoGroup { word: word.to_owned() }),
         },
     };
-    let number = |word: &str| word.parse::<u32>().map_err(|_| Unnamed::Words);
+    let number = |word: &str| word.parse::<u32>().map_err(|_| ResolveError::Words);
     // Quoted at a command line several words come as one.
     let words: Vec<&str> = words.iter().flat_map(|word| word.split_whitespace()).collect();
     let words = words.as_slice();
@@ -111,7 +115,7 @@ pub fn named(run: &Run<'_>, words: &[&str], group: Option<&str>) -> Result<Vec<A
         }
         ["group", name] => match names.group(name) {
             Some(group) => vec![About::ConsumerGroup(group)],
-            None => return Err(Unnamed::NoGroup { word: (*name).to_owned() }),
+            None => return Err(ResolveError::NoGroup { word: (*name).to_owned() }),
         },
         ["message-group", name] => {
             let found =
@@ -126,7 +130,7 @@ pub fn named(run: &Run<'_>, words: &[&str], group: Option<&str>) -> Result<Vec<A
             .map(|(queue, group)| About::Lock { queue, group })
             .collect(),
         [one] if parse_label(one).is_some() && message(run, one).is_some() => {
-            let msg = message(run, one).ok_or(Unnamed::Words)?;
+            let msg = message(run, one).ok_or(ResolveError::Words)?;
             let readers = ownership::readers(run.world, run.world.shared.message(msg).topic);
             let about: Vec<Option<GroupId>> = match groups {
                 Some(group) => vec![Some(group)],
@@ -145,7 +149,7 @@ pub fn named(run: &Run<'_>, words: &[&str], group: Option<&str>) -> Result<Vec<A
         [_] | [_, _] | [_, "on", _] | [_, _, "on", _] => {
             queue(run, words, groups)?.into_iter().map(about_queue).collect()
         }
-        _ => return Err(Unnamed::Words),
+        _ => return Err(ResolveError::Words),
     };
     match found.is_empty() {
         true => Err(nothing(run, &words.join(" "))),
@@ -154,28 +158,28 @@ pub fn named(run: &Run<'_>, words: &[&str], group: Option<&str>) -> Result<Vec<A
 }
 
 /// A number from 1 to `most`.
-fn within(counted: Counted, number: u32, most: u32) -> Result<u32, Unnamed> {
+fn within(counted: Counted, number: u32, most: u32) -> Result<u32, ResolveError> {
     match (1..=most).contains(&number) {
         true => Ok(number),
-        false => Err(Unnamed::Beyond { counted, number, most }),
+        false => Err(ResolveError::Beyond { counted, number, most }),
     }
 }
 
 /// A delay level that a broker knows, or under which something waits although none does.
-fn level(run: &Run<'_>, number: u32) -> Result<u8, Unnamed> {
+fn level(run: &Run<'_>, number: u32) -> Result<u8, ResolveError> {
     let wanted = u8::try_from(number).unwrap_or(0);
     if wanted > 0 && timers::level(run, wanted).is_some() {
         return Ok(wanted);
     }
     let most = run.world.brokers.iter().map(|b| timers::levels(b)).max().unwrap_or(0);
-    Err(Unnamed::Beyond { counted: Counted::Level, number, most: most.into() })
+    Err(ResolveError::Beyond { counted: Counted::Level, number, most: most.into() })
 }
 
 fn all_groups(run: &Run<'_>) -> Vec<GroupId> {
     (0..run.world.shared.names.groups.len() as u16).map(GroupId).collect()
 }
 
-fn client(run: &Run<'_>, name: &str) -> Result<ClientId, Unnamed> {
+fn client(run: &Run<'_>, name: &str) -> Result<ClientId, ResolveError> {
     run.world.shared.names.client(name).ok_or_else(|| nothing(run, name))
 }
 
@@ -192,7 +196,7 @@ fn queue(
     run: &Run<'_>,
     words: &[&str],
     group: Option<GroupId>,
-) -> Result<Vec<(MessageQueue, GroupId)>, Unnamed> {
+) -> Result<Vec<(MessageQueue, GroupId)>, ResolveError> {
     let names = &run.world.shared.names;
     let (words, broker) = match words {
         [rest @ .., "on", name] => match names.brokers.iter().position(|b| b == name) {
@@ -207,7 +211,7 @@ fn queue(
             Some(topic) => (Some(topic), id),
             None => return Err(nothing(run, topic)),
         },
-        _ => return Err(Unnamed::Words),
+        _ => return Err(ResolveError::Words),
     };
     let number = id.strip_prefix('q').and_then(|n| n.parse::<u16>().ok());
     let Some(id) = number else { return Err(nothing(run, id)) };
@@ -249,7 +253,7 @@ fn queues_of(
     run: &Run<'_>,
     topic: &str,
     group: Option<GroupId>,
-) -> Result<Vec<(MessageQueue, GroupId)>, Unnamed> {
+) -> Result<Vec<(MessageQueue, GroupId)>, ResolveError> {
     let names = &run.world.shared.names;
     let of = names.topic(topic).map(|topic| &names.topics[topic.index()]);
     let count = of.map_or(0, |of| of.read_queues.max(of.write_queues));
@@ -260,7 +264,7 @@ fn queues_of(
     Ok(found)
 }
 
-fn nothing(run: &Run<'_>, word: &str) -> Unnamed {
+fn nothing(run: &Run<'_>, word: &str) -> ResolveError {
     let names = &run.world.shared.names;
     let kinds = [
         (names.producer(word).is_some(), NameKind::Producer),
@@ -268,7 +272,7 @@ fn nothing(run: &Run<'_>, word: &str) -> Unnamed {
         (names.proxy(word).is_some(), NameKind::Proxy),
     ];
     if let Some((_, kind)) = kinds.into_iter().find(|(is_it, _)| *is_it) {
-        return Unnamed::Unasked { word: word.to_owned(), kind };
+        return ResolveError::Unasked { word: word.to_owned(), kind };
     }
     let labels = message_labels(run);
     let known = names.clients.iter().chain(&names.brokers).map(String::as_str);
@@ -276,7 +280,7 @@ fn nothing(run: &Run<'_>, word: &str) -> Unnamed {
     let known = known.chain(labels.iter().map(String::as_str));
     // What has this very name is there at another instant, or is not explained: it is no hint.
     let near = nearest(word, known).filter(|near| *near != word).map(str::to_owned);
-    Unnamed::Nothing { word: word.to_owned(), nearest: near }
+    ResolveError::Nothing { word: word.to_owned(), nearest: near }
 }
 
 /// Labels of the first messages, for a hint.
@@ -290,17 +294,17 @@ fn message_labels(run: &Run<'_>) -> Vec<String> {
 /// What words name only later in the recorded run, where they name nothing at the present of the session:
 /// when something has the name first, and who will send a message. None = never in it. The session stands
 /// at the present again.
-pub fn named_later(
+pub fn resolve_later_subject(
     session: &mut Session,
-    ledger: &Ledger,
+    ledger: &FactIndex,
     words: &[&str],
     group: Option<&str>,
-) -> Option<Unnamed> {
+) -> Option<ResolveError> {
     let present = session.event();
     let (mut without, mut with) = (present, session.recorded_events());
     let mut is_named = |event: u32| {
         session.seek_event(event);
-        let found = named(&Run::of(session, ledger), words, group).is_ok();
+        let found = resolve_subject(&Run::of(session, ledger), words, group).is_ok();
         (found, session.world().now_ms())
     };
     let (found, mut at_ms) = is_named(with);
@@ -316,8 +320,8 @@ pub fn named_later(
     let sender = found.then(|| sender(session, with, &word)).flatten();
     session.seek_event(present);
     found.then_some(match sender {
-        Some(producer) => Unnamed::Unsent { word, producer, at_ms },
-        None => Unnamed::Later { word, at_ms },
+        Some(producer) => ResolveError::Unsent { word, producer, at_ms },
+        None => ResolveError::Later { word, at_ms },
     })
 }
 

@@ -8,7 +8,7 @@ use lockstep_sim::protocol::command::{Selector, SendMode};
 use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::protocol::pop::GrpcKind;
 
-use super::{ownership, Bound, Doing, PassedBy, Reason, Refusing, Rule, Run};
+use super::{ownership, Bound, Doing, Reason, Refusing, Rule, Run, SkippedBy};
 
 /// What decides about what a gRPC consumer has in its hands: a rule of the push consumer's, or the loop of
 /// an application.
@@ -90,17 +90,19 @@ pub(crate) fn rule_of(run: &Run<'_>, reason: &Reason, group: Option<GroupId>) ->
         Reason::Stranded { .. } => Rule::LevelTable,
         Reason::Wheel { .. } => Rule::TimerWheel,
         Reason::NoRoom { .. } | Reason::NotTaken { .. } => Rule::DiskFull,
-        Reason::Lost | Reason::DoneLost | Reason::Passed { by: PassedBy::PowerLoss } => Rule::Flush,
+        Reason::Lost | Reason::DoneLost | Reason::Passed { by: SkippedBy::PowerLoss } => {
+            Rule::Flush
+        }
         Reason::WheelGaveUp => Rule::TimerWheel,
         Reason::Deleted => Rule::Retention,
         Reason::NotReadable { .. } => Rule::ReadQueues,
         Reason::NotSubscribed => Rule::Subscription,
         Reason::OfOtherReader { .. } => by(Rule::Subscription, Rule::SimpleAsks),
-        Reason::Passed { by: PassedBy::Start } => by(Rule::StartOffset, Rule::PopStartOffset),
-        Reason::Passed { by: PassedBy::Filter } => by(Rule::TagFilter, Rule::ReceiveFilter),
-        Reason::Passed { by: PassedBy::Reset } => Rule::Reset,
-        Reason::Passed { by: PassedBy::Correction } => Rule::OffsetCorrection,
-        Reason::Passed { by: PassedBy::Other } | Reason::Done => Rule::Consumed,
+        Reason::Passed { by: SkippedBy::Start } => by(Rule::StartOffset, Rule::PopStartOffset),
+        Reason::Passed { by: SkippedBy::Filter } => by(Rule::TagFilter, Rule::ReceiveFilter),
+        Reason::Passed { by: SkippedBy::Reset } => Rule::Reset,
+        Reason::Passed { by: SkippedBy::Correction } => Rule::OffsetCorrection,
+        Reason::Passed { by: SkippedBy::Other } | Reason::Done => Rule::Consumed,
         Reason::DoneBehind { .. } => pop_rule(run),
         Reason::Dead => attempts_of_group(run, group),
         Reason::SentNowhere => Rule::RetryQueues,

@@ -11,7 +11,7 @@ use super::{
 
 /// A second reason, with its rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Also {
+pub struct SecondaryReason {
     /// The message that it is about: the one that waits, or the one that it waits for.
     pub msg: MsgId,
     /// The reason.
@@ -23,7 +23,7 @@ pub struct Also {
 }
 
 /// What else decides about what is explained.
-pub(crate) fn of(run: &Run<'_>, headline: &Headline, core: Core) -> Vec<Also> {
+pub(crate) fn of(run: &Run<'_>, headline: &Headline, core: Core) -> Vec<SecondaryReason> {
     let Some((msg, Some(group))) = core else { return Vec::new() };
     let reason = headline.reason().unwrap_or_else(|| message::reason(run, msg, Some(group)));
     if reason.is_over() {
@@ -57,7 +57,7 @@ pub(crate) fn of(run: &Run<'_>, headline: &Headline, core: Core) -> Vec<Also> {
     let told = found.into_iter().map(|(msg, reason)| {
         let rule = rule_selection::rule_of(run, &reason, Some(group));
         let constants = rule.constants(run, Some(group), None);
-        Also { msg, reason, rule, constants }
+        SecondaryReason { msg, reason, rule, constants }
     });
     told.collect()
 }

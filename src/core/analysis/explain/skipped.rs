@@ -6,7 +6,7 @@ use lockstep_sim::protocol::fact::{BrokerStop, Fact, FilterSide};
 use lockstep_sim::protocol::pop::PopFact;
 
 use super::finished::last_touch;
-use super::{config_history, ownership, resets, PassedBy, Run};
+use super::{config_history, ownership, resets, Run, SkippedBy};
 
 /// How the offset of a group went past a record.
 pub(crate) fn passed_by(
@@ -15,8 +15,8 @@ pub(crate) fn passed_by(
     group: GroupId,
     queue: MessageQueue,
     offset: i64,
-) -> PassedBy {
-    let mut by = PassedBy::Other;
+) -> SkippedBy {
+    let mut by = SkippedBy::Other;
     let stored = stored_by(run, msg, (queue, offset));
     // What was decided before it came is told of what lay there before.
     let since = |index: u32| stored.is_none_or(|stored| index > stored);
@@ -27,14 +27,14 @@ pub(crate) fn passed_by(
             run.world.clients.get(client.index()).is_some_and(|c| c.group() == group)
         };
         match record.fact {
-            _ if Some(index) == filtered => return PassedBy::Filter,
+            _ if Some(index) == filtered => return SkippedBy::Filter,
             Fact::OffsetReset { group: of, offset: to, .. }
                 if of == group
                     && i64::from(to) > offset
                     && since(index)
                     && !resets::is_lost(run, index) =>
             {
-                return PassedBy::Reset;
+                return SkippedBy::Reset;
             }
             Fact::OffsetCorrected { client, offset: from, corrected, .. }
                 if mine(client)
@@ -43,8 +43,8 @@ pub(crate) fn passed_by(
                     && offset < i64::from(corrected) =>
             {
                 return match moved_by_reset(run, group, queue, (index, corrected)) {
-                    true => PassedBy::Reset,
-                    false => PassedBy::Correction,
+                    true => SkippedBy::Reset,
+                    false => SkippedBy::Correction,
                 };
             }
             Fact::QueueAdded { client, .. }
@@ -52,23 +52,23 @@ pub(crate) fn passed_by(
                     && first_read(run, index)
                         .is_some_and(|(read, to)| to > offset && since(read)) =>
             {
-                by = PassedBy::Start;
+                by = SkippedBy::Start;
             }
             Fact::Pop(PopFact::PopOffsetChosen { group: of, offset: to, .. })
                 if of == group && since(index) && i64::from(to) > offset =>
             {
-                by = PassedBy::Start;
+                by = SkippedBy::Start;
             }
             _ => {}
         }
     }
     match ownership::wants(run.world, group, queue, msg) {
-        true if pop_filtered(run, msg, group).is_some() => PassedBy::Filter,
+        true if pop_filtered(run, msg, group).is_some() => SkippedBy::Filter,
         true if stored.is_some_and(|fact| lay_before(run, group, (queue, offset), fact)) => {
-            PassedBy::PowerLoss
+            SkippedBy::PowerLoss
         }
         true => by,
-        false => PassedBy::Filter,
+        false => SkippedBy::Filter,
     }
 }
 

@@ -1,6 +1,6 @@
 //! What became of the decision about a transaction on its way to the broker.
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{Ms, MsgId, Party};
 use lockstep_sim::nodes::broker::Broker;
 use lockstep_sim::protocol::command::{Command, TransactionScript};

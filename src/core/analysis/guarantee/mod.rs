@@ -11,7 +11,7 @@ mod preconditions;
 
 use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::monitor::guarantee::Guarantee;
-use lockstep_sim::monitor::invariants::{second_call, Broken, Violation};
+use lockstep_sim::monitor::invariants::{second_call, Violation, ViolationKind};
 use lockstep_sim::monitor::tracker::{Block, Breach, Duplicates};
 use lockstep_sim::session::Session;
 use preconditions::Promises;
@@ -111,8 +111,10 @@ fn of_checks(session: &Session, guarantee: Guarantee, group: Option<GroupId>) ->
 /// A violation that the checks found, as a breach of its guarantee.
 pub fn of_check(session: &Session, violation: &Violation) -> Option<Breach> {
     let (guarantee, earlier, msg) = match violation.broken {
-        Broken::Order { earlier, later, .. } => (Guarantee::OrderHandled, Some(earlier), later),
-        Broken::TwoOwners { .. } => {
+        ViolationKind::Order { earlier, later, .. } => {
+            (Guarantee::OrderHandled, Some(earlier), later)
+        }
+        ViolationKind::TwoOwners { .. } => {
             let (_, msg) = second_call(session.recorded_facts(), violation)?;
             (Guarantee::OneOwner, None, msg)
         }

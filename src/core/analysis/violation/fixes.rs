@@ -3,13 +3,13 @@
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageGroupId, Ms, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::Version;
-use lockstep_sim::monitor::invariants::{Broken, Violation};
+use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::protocol::command::{Command, GroupSetting, Selector};
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::message::Message;
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, PopSetting, SimpleMode};
 
-use super::{first_begun, Guilt};
+use super::{first_begun, RootCause};
 use crate::counterfactual::{Change, Counterfactual, Effect};
 use crate::diagnose::succeeds_at;
 use crate::explain::{faults, Run};
@@ -18,8 +18,12 @@ use crate::explain::{faults, Run};
 pub(crate) const WITH_DEAD_LETTERS: Version = Version(5, 1, 4);
 
 /// What might have kept the order.
-pub(super) fn keeps(run: &Run<'_>, violation: &Violation, guilt: &Guilt) -> Vec<Counterfactual> {
-    let Broken::Order { series, .. } = violation.broken else { return Vec::new() };
+pub(super) fn keeps(
+    run: &Run<'_>,
+    violation: &Violation,
+    guilt: &RootCause,
+) -> Vec<Counterfactual> {
+    let ViolationKind::Order { series, .. } = violation.broken else { return Vec::new() };
     let effect = Effect::OrderKept { series, group: violation.group };
     repairs(run, guilt, series)
         .into_iter()
@@ -28,11 +32,11 @@ pub(super) fn keeps(run: &Run<'_>, violation: &Violation, guilt: &Guilt) -> Vec<
 }
 
 /// Changes that take the cause away.
-pub(crate) fn repairs(run: &Run<'_>, guilt: &Guilt, series: MessageGroupId) -> Vec<Change> {
+pub(crate) fn repairs(run: &Run<'_>, guilt: &RootCause, series: MessageGroupId) -> Vec<Change> {
     let names = &run.world.shared.names;
     let group_name = |group: GroupId| run.world.shared.group(group).name.clone();
     match *guilt {
-        Guilt::RoundRobin { .. } | Guilt::DifferentChoice { .. } => {
+        RootCause::RoundRobin { .. } | RootCause::DifferentChoice { .. } => {
             let senders = senders(run, series);
             vec![instead(run, |c| match c {
                 Command::CreateProducer { name, selector, .. } if senders.contains(&&**name) => {
@@ -42,7 +46,7 @@ pub(crate) fn repairs(run: &Run<'_>, guilt: &Guilt, series: MessageGroupId) -> V
                 _ => false,
             })]
         }
-        Guilt::ManyInRequest { producer } => {
+        RootCause::ManyInRequest { producer } => {
             let by = &names.producers[producer.index()];
             let single = |c: &mut Command| {
                 let Command::Pop(PopCommand::SendTogether { producer, topic, thread, messages }) =
@@ -60,27 +64,27 @@ pub(crate) fn repairs(run: &Run<'_>, guilt: &Guilt, series: MessageGroupId) -> V
             };
             vec![instead(run, single)]
         }
-        Guilt::QueuesChanged { topic } => {
+        RootCause::QueuesChanged { topic } => {
             let of = &names.topics[topic.index()].name;
             vec![without(run, |c| matches!(c, Command::UpdateTopic { name, .. } if name == of))]
         }
-        Guilt::BrokersChanged { broker } => vec![always_there(run, broker)],
-        Guilt::ConcurrentListener { group } | Guilt::SentBack { group } => {
+        RootCause::BrokersChanged { broker } => vec![always_there(run, broker)],
+        RootCause::ConcurrentListener { group } | RootCause::SentBack { group } => {
             vec![orderly_listener(run, group)]
         }
-        Guilt::ToRetryTopic { group, msg } => {
+        RootCause::ToRetryTopic { group, msg } => {
             vec![enough_repeats(run, group, msg), Some(Change::Release(WITH_DEAD_LETTERS))]
         }
-        Guilt::UnorderedGroup { group } | Guilt::CameBack { group } => {
+        RootCause::UnorderedGroup { group } | RootCause::CameBack { group } => {
             let setting = GroupSetting::Pop(PopSetting::Orderly(true));
             vec![at_creation(run, group, setting)]
         }
-        Guilt::Reset { group } => {
+        RootCause::Reset { group } => {
             let of = group_name(group);
             vec![without(run, |c| matches!(c, Command::ResetOffset { group, .. } if *group == of))]
         }
-        Guilt::TakenOver { from, by } => vec![super::apart(run, from, by).1],
-        Guilt::Application { .. } => Vec::new(),
+        RootCause::TakenOver { from, by } => vec![super::apart(run, from, by).1],
+        RootCause::Application { .. } => Vec::new(),
     }
     .into_iter()
     .flatten()

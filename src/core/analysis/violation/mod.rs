@@ -11,11 +11,11 @@ pub(crate) use fixes::{
 use lockstep_sim::base::ids::{
     BrokerId, ClientId, GroupId, MessageQueue, MsgId, Party, ProducerId, TopicId,
 };
-use lockstep_sim::monitor::invariants::{second_call, Broken, Violation};
+use lockstep_sim::monitor::invariants::{second_call, Violation, ViolationKind};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
-pub use report::{story, Story};
+pub use report::{violation_report, ViolationReport};
 use root_cause::guilt;
 pub(crate) use root_cause::scattered;
 pub(crate) use two_owners::apart;
@@ -26,7 +26,7 @@ use crate::explain::{Cause, Rule, Run};
 
 /// An explained violation of the order of a message group, or of the one owner of a queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Broke {
+pub struct ViolationExplanation {
     /// The violation.
     pub violation: Violation,
     /// The message that should have been finished first; None for two owners.
@@ -34,7 +34,7 @@ pub struct Broke {
     /// The message that was begun too early.
     pub later: MsgId,
     /// What made it possible.
-    pub guilt: Guilt,
+    pub guilt: RootCause,
     /// The first guilty step: index of a fact.
     pub step: u32,
     /// The rule that says what would have kept it.
@@ -50,7 +50,7 @@ pub struct Broke {
 /// What made a violation possible.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[allow(missing_docs, reason = "the fields are what their names say")]
-pub enum Guilt {
+pub enum RootCause {
     /// The pair lies in two queues: the producer goes round robin.
     RoundRobin { producer: ProducerId },
     /// The pair lies in two queues: several messages were sent in one request.
@@ -80,14 +80,14 @@ pub enum Guilt {
 }
 
 /// Explains a violation of a run.
-pub fn explain(run: &Run<'_>, violation: &Violation) -> Option<Broke> {
+pub fn explain(run: &Run<'_>, violation: &Violation) -> Option<ViolationExplanation> {
     let group = violation.group;
     match violation.broken {
-        Broken::Order { earlier, later, .. } => {
+        ViolationKind::Order { earlier, later, .. } => {
             let (guilt, step) = guilt(run, violation, group, earlier, later)?;
             Some(broke(run, violation, Some(earlier), later, guilt, step))
         }
-        Broken::TwoOwners { queue, first, second } => {
+        ViolationKind::TwoOwners { queue, first, second } => {
             let (call, msg) = second_call(run.facts, violation)?;
             let started = started(run, violation).unwrap_or(call);
             let added = last(
@@ -95,7 +95,7 @@ pub fn explain(run: &Run<'_>, violation: &Violation) -> Option<Broke> {
                 &run.ledger.queue(queue, started as usize),
                 |f| matches!(f, Fact::QueueAdded { client, .. } if *client == second),
             );
-            let guilt = Guilt::TakenOver { from: first, by: second };
+            let guilt = RootCause::TakenOver { from: first, by: second };
             Some(broke(run, violation, None, msg, guilt, added.unwrap_or(started)))
         }
     }
@@ -106,9 +106,9 @@ fn broke(
     violation: &Violation,
     earlier: Option<MsgId>,
     later: MsgId,
-    guilt: Guilt,
+    guilt: RootCause,
     step: u32,
-) -> Broke {
+) -> ViolationExplanation {
     let group = violation.group;
     let end = until(run, violation);
     let before = Run { facts: &run.facts[..end], ..*run };
@@ -119,7 +119,7 @@ fn broke(
     // Who goes on with what it had begun long ago does it now.
     let joins = started(run, violation).filter(|fact| later_chain.iter().all(|c| c.fact != *fact));
     later_chain.extend(joins.map(|fact| Cause { fact, command: None }));
-    Broke {
+    ViolationExplanation {
         violation: *violation,
         earlier,
         later,
@@ -162,11 +162,11 @@ fn started(run: &Run<'_>, violation: &Violation) -> Option<u32> {
         found.map(|place| (from + place) as u32)
     };
     match violation.broken {
-        Broken::TwoOwners { second, .. } => in_event(None).or_else(|| {
+        ViolationKind::TwoOwners { second, .. } => in_event(None).or_else(|| {
             let mut event = (from..until(run, violation)).map(|fact| fact as u32);
             event.find(|fact| matches!(run.facts[*fact as usize].fact, Fact::ConsumerResumed { client } if client == second))
         }),
-        Broken::Order { later, .. } => in_event(Some(later)).or_else(|| {
+        ViolationKind::Order { later, .. } => in_event(Some(later)).or_else(|| {
             let first = first_begun(run, later, violation.group);
             first.filter(|first| (*first as usize) < from).or_else(|| in_event(None))
         }),
@@ -176,11 +176,11 @@ fn started(run: &Run<'_>, violation: &Violation) -> Option<u32> {
 /// The facts that show a violation: where the two messages were stored, when they lie in two queues, how
 /// the later one was begun too early, and what the earlier one was at then: its last call before it, or
 /// its first one where that came afterwards. For two owners the two calls that overlap.
-pub(crate) fn evidence(run: &Run<'_>, broke: &Broke) -> Vec<u32> {
+pub(crate) fn evidence(run: &Run<'_>, broke: &ViolationExplanation) -> Vec<u32> {
     let violation = &broke.violation;
     let Some(begun) = started(run, violation) else { return vec![broke.step] };
     let mut evidence = vec![broke.step, begun];
-    if let Broken::TwoOwners { queue, first, .. } = violation.broken {
+    if let ViolationKind::TwoOwners { queue, first, .. } = violation.broken {
         evidence.extend(second_call(run.facts, violation).map(|(call, _)| call));
         evidence.extend(two_owners::open_call(run, (first, queue), begun));
         return evidence;
@@ -260,15 +260,15 @@ fn chain(run: &Run<'_>, msg: MsgId, group: GroupId, step: u32) -> Vec<Cause> {
 }
 
 /// A chain with the command behind what made the violation possible, where there is one.
-fn with_root(run: &Run<'_>, causes: Vec<Cause>, guilt: &Guilt) -> Vec<Cause> {
+fn with_root(run: &Run<'_>, causes: Vec<Cause>, guilt: &RootCause) -> Vec<Cause> {
     let mut chain = Chain { run, facts: causes.iter().map(|cause| cause.fact).collect() };
     let names = &run.world.shared.names;
     match *guilt {
-        Guilt::QueuesChanged { topic } => {
+        RootCause::QueuesChanged { topic } => {
             let of = &names.topics[topic.index()].name;
             chain.last_command(|c| matches!(c, Command::UpdateTopic { name, .. } if name == of));
         }
-        Guilt::BrokersChanged { .. } => {
+        RootCause::BrokersChanged { .. } => {
             chain.last_command(|c| {
                 matches!(
                     c,
@@ -278,13 +278,13 @@ fn with_root(run: &Run<'_>, causes: Vec<Cause>, guilt: &Guilt) -> Vec<Cause> {
                 )
             });
         }
-        Guilt::Reset { group } => {
+        RootCause::Reset { group } => {
             let of = &run.world.shared.group(group).name;
             chain.last_command(
                 |c| matches!(c, Command::ResetOffset { group: name, .. } if name == of),
             );
         }
-        Guilt::TakenOver { from, by } => {
+        RootCause::TakenOver { from, by } => {
             let (from, by) = (&names.clients[from.index()], &names.clients[by.index()]);
             chain.last_command(|c| matches!(c, Command::StopConsumer { name, .. } if name == from));
             chain.last_command(|c| crate::explain::causes::starts(c, by));
@@ -294,7 +294,7 @@ fn with_root(run: &Run<'_>, causes: Vec<Cause>, guilt: &Guilt) -> Vec<Cause> {
     chain.finish()
 }
 
-impl Guilt {
+impl RootCause {
     /// The rule that was left.
     pub fn rule(&self) -> Rule {
         match self {

@@ -1,24 +1,24 @@
 //! Any broken guarantee as a story: the messages, the instant, the steps that led there.
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MsgId};
 use lockstep_sim::monitor::guarantee::Guarantee;
-use lockstep_sim::monitor::invariants::{Broken, Violation};
+use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::monitor::tracker::Breach;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
-use lockstep_sim::protocol::participants::named;
+use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
 
-use super::{chain, explain, first_begun, guilt, Guilt};
+use super::{chain, explain, first_begun, guilt, RootCause};
 use crate::counterfactual::Counterfactual;
 use crate::diagnose;
 use crate::diagnose::Problem;
 use crate::explain::{Cause, Rule, Run};
-use crate::index::Ledger;
+use crate::index::FactIndex;
 
 /// A broken guarantee with what led to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Story {
+pub struct ViolationReport {
     /// What was broken, when and by which messages.
     pub breach: Breach,
     /// The first guilty step: index of a fact.
@@ -38,17 +38,21 @@ pub struct Story {
 
 /// The story of a breach. The present of the session must not be before it, and the ledger must have
 /// read its facts.
-pub fn story(session: &Session, ledger: &Ledger, breach: &Breach) -> Option<Story> {
+pub fn violation_report(
+    session: &Session,
+    ledger: &FactIndex,
+    breach: &Breach,
+) -> Option<ViolationReport> {
     let run = Run::of(session, ledger);
     let checked = session.violations().iter().find(|violation| is_of(violation, breach));
     if let Some(broke) = checked.and_then(|violation| explain(&run, violation)) {
         let problem = match broke.violation.broken {
-            Broken::Order { series, .. } => Problem::Broken { guilt: broke.guilt, series },
-            Broken::TwoOwners { first, second, .. } => {
+            ViolationKind::Order { series, .. } => Problem::Broken { guilt: broke.guilt, series },
+            ViolationKind::TwoOwners { first, second, .. } => {
                 Problem::TwoOwners { from: first, by: second }
             }
         };
-        return Some(Story {
+        return Some(ViolationReport {
             breach: *breach,
             step: broke.step,
             problem: Some(problem),
@@ -75,7 +79,7 @@ pub fn story(session: &Session, ledger: &Ledger, breach: &Breach) -> Option<Stor
         }
         facts
     };
-    Some(Story {
+    Some(ViolationReport {
         breach: *breach,
         step,
         problem,
@@ -89,11 +93,11 @@ pub fn story(session: &Session, ledger: &Ledger, breach: &Breach) -> Option<Stor
 /// Whether a violation that the checks found is this breach.
 fn is_of(violation: &Violation, breach: &Breach) -> bool {
     let same = match violation.broken {
-        Broken::Order { earlier, later, .. } => {
+        ViolationKind::Order { earlier, later, .. } => {
             breach.guarantee == Guarantee::OrderHandled
                 && (breach.earlier, breach.msg) == (Some(earlier), later)
         }
-        Broken::TwoOwners { .. } => breach.guarantee == Guarantee::OneOwner,
+        ViolationKind::TwoOwners { .. } => breach.guarantee == Guarantee::OneOwner,
     };
     same && violation.event == breach.event && Some(violation.group) == breach.group
 }
@@ -102,7 +106,7 @@ fn is_of(violation: &Violation, breach: &Breach) -> bool {
 fn moment(run: &Run<'_>, breach: &Breach) -> Option<u32> {
     let from = run.facts.partition_point(|r| r.event < breach.event);
     let about = |record: &FactRecord| {
-        let msg = named(&record.fact).msg;
+        let msg = participants(&record.fact).msg;
         msg == Some(breach.msg) || msg.is_some() && msg == breach.earlier
     };
     let fits = |record: &FactRecord| match breach.guarantee {
@@ -163,10 +167,10 @@ fn overtaken(
     breach: &Breach,
     group: GroupId,
     earlier: MsgId,
-) -> Option<(Guilt, u32)> {
+) -> Option<(RootCause, u32)> {
     let begun = run.facts.get(first_begun(run, breach.msg, group)? as usize)?;
     let series = run.world.shared.message(earlier).series;
-    let broken = Broken::Order { series, earlier, later: breach.msg };
+    let broken = ViolationKind::Order { series, earlier, later: breach.msg };
     let violation = Violation { at_ms: begun.at_ms, event: begun.event, group, broken };
     guilt(run, &violation, group, earlier, breach.msg)
 }

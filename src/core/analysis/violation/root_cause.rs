@@ -8,7 +8,7 @@ use lockstep_sim::protocol::command::{Command, Selector};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, PopFact, SimpleMode};
 
-use super::{last, place_in_queue, started, stored, until, Guilt};
+use super::{last, place_in_queue, started, stored, until, RootCause};
 use crate::explain::{config_history, resets, Run};
 
 /// What made it possible that `later` began before `earlier` was finished, and the guilty step.
@@ -18,7 +18,7 @@ pub(super) fn guilt(
     group: GroupId,
     earlier: MsgId,
     later: MsgId,
-) -> Option<(Guilt, u32)> {
+) -> Option<(RootCause, u32)> {
     let count = until(run, violation);
     let started = started(run, violation)?;
     let (first, queue) = stored(run, earlier, count)?;
@@ -38,7 +38,7 @@ pub(super) fn guilt(
         |f| matches!(f, Fact::HandlingStarted { client, .. } if mine(*client)),
     );
     if let Some(reset) = reset.filter(|reset| *reset < started) {
-        return Some((Guilt::Reset { group }, reset));
+        return Some((RootCause::Reset { group }, reset));
     }
     let client = match run.facts[started as usize].fact {
         Fact::HandlingStarted { client, .. } => client,
@@ -46,7 +46,7 @@ pub(super) fn guilt(
     };
     let grpc = run.world.clients.get(client.index()).is_some_and(|p| p.grpc().is_some());
     if grpc && in_one_receive(run, client, (earlier, later), count) {
-        return Some((Guilt::Application { client }, started));
+        return Some((RootCause::Application { client }, started));
     }
     if grpc {
         let is_pop = |i: &&u32| {
@@ -64,12 +64,12 @@ pub(super) fn guilt(
         let back =
             last(run, &of_earlier, |f| matches!(f, Fact::SentBack { client, .. } if mine(*client)));
         return Some(match back.filter(|back| *back < started) {
-            Some(back) => (Guilt::SentBack { group }, back),
-            None => (Guilt::ConcurrentListener { group }, started),
+            Some(back) => (RootCause::SentBack { group }, back),
+            None => (RootCause::ConcurrentListener { group }, started),
         });
     }
     if let Some(back) = to_retry_topic(run, group, earlier, started) {
-        return Some((Guilt::ToRetryTopic { group, msg: earlier }, back));
+        return Some((RootCause::ToRetryTopic { group, msg: earlier }, back));
     }
     let other_owner = begun.and_then(|begun| match run.facts[begun as usize].fact {
         Fact::HandlingStarted { client: first, .. } if first != client => Some(first),
@@ -81,9 +81,9 @@ pub(super) fn guilt(
             &run.ledger.queue(queue, started as usize),
             |f| matches!(f, Fact::QueueAdded { client: c, .. } if *c == client),
         );
-        return Some((Guilt::TakenOver { from, by: client }, added.unwrap_or(started)));
+        return Some((RootCause::TakenOver { from, by: client }, added.unwrap_or(started)));
     }
-    Some((Guilt::Application { client }, started))
+    Some((RootCause::Application { client }, started))
 }
 
 /// Whether an ordered group hands a message out, by the fact `popped`, and its consumer, which keeps the setting
@@ -108,7 +108,7 @@ fn unordered(
     (group, of_earlier): (GroupId, &[u32]),
     started: u32,
     popped: Option<u32>,
-) -> (Guilt, u32) {
+) -> (RootCause, u32) {
     let mine = |c: ClientId| run.world.clients.get(c.index()).is_some_and(|p| p.group() == group);
     let back = last(
         run,
@@ -123,13 +123,13 @@ fn unordered(
         *fact < started && matches!(run.facts[*fact as usize].fact, Fact::Pop(PopFact::AttemptFailed { client, .. }) if mine(client))
     });
     if let Some(failed) = failed {
-        return (Guilt::CameBack { group }, failed);
+        return (RootCause::CameBack { group }, failed);
     }
     let step = popped.unwrap_or(started);
     // It came back before the other one was even handed out: the retry topic lost the order.
     match back.filter(|back| *back < step) {
-        Some(back) => (Guilt::CameBack { group }, back),
-        None => (Guilt::UnorderedGroup { group }, step),
+        Some(back) => (RootCause::CameBack { group }, back),
+        None => (RootCause::UnorderedGroup { group }, step),
     }
 }
 
@@ -183,7 +183,7 @@ fn in_one_receive(run: &Run<'_>, client: ClientId, pair: (MsgId, MsgId), count: 
 }
 
 /// Why two messages lie in two queues; `stores` are the facts by which they came there.
-pub(crate) fn scattered(run: &Run<'_>, pair: (MsgId, MsgId), stores: (u32, u32)) -> Guilt {
+pub(crate) fn scattered(run: &Run<'_>, pair: (MsgId, MsgId), stores: (u32, u32)) -> RootCause {
     let shared = &run.world.shared;
     let by = |msg: MsgId| shared.message(msg).producer;
     let (first, second) = match stores.0 < stores.1 {
@@ -199,12 +199,12 @@ pub(crate) fn scattered(run: &Run<'_>, pair: (MsgId, MsgId), stores: (u32, u32))
         })
     };
     if let Some(msg) = [first, second].into_iter().find(|m| together(*m)) {
-        return Guilt::ManyInRequest { producer: by(msg) };
+        return RootCause::ManyInRequest { producer: by(msg) };
     }
     let round_robin =
         |msg: MsgId| run.world.producers[by(msg).index()].selector == Selector::RoundRobin;
     if let Some(msg) = [first, second].into_iter().find(|m| round_robin(*m)) {
-        return Guilt::RoundRobin { producer: by(msg) };
+        return RootCause::RoundRobin { producer: by(msg) };
     }
     let topic = shared.message(first).topic;
     let name = &shared.names.topics[topic.index()].name;
@@ -217,7 +217,7 @@ pub(crate) fn scattered(run: &Run<'_>, pair: (MsgId, MsgId), stores: (u32, u32))
         }
         match command {
             Command::UpdateTopic { name: of, .. } if of == name => {
-                return Guilt::QueuesChanged { topic };
+                return RootCause::QueuesChanged { topic };
             }
             // The queues that a configuration names stay the same, whatever brokers there are.
             Command::StopBroker { .. }
@@ -226,16 +226,16 @@ pub(crate) fn scattered(run: &Run<'_>, pair: (MsgId, MsgId), stores: (u32, u32))
                 if conf => {}
             Command::StopBroker { broker, .. } | Command::StartBroker { broker } => {
                 let id = broker.as_deref().map_or(Some(BrokerId(0)), |b| shared.names.broker(b));
-                return Guilt::BrokersChanged { broker: id.unwrap_or(BrokerId(0)) };
+                return RootCause::BrokersChanged { broker: id.unwrap_or(BrokerId(0)) };
             }
             Command::AddBroker { name } => {
                 let id = shared.names.broker(name).unwrap_or(BrokerId(0));
-                return Guilt::BrokersChanged { broker: id };
+                return RootCause::BrokersChanged { broker: id };
             }
             _ => {}
         }
     }
-    Guilt::DifferentChoice { first: by(first), second: by(second) }
+    RootCause::DifferentChoice { first: by(first), second: by(second) }
 }
 
 /// Whether the queues changed for somebody between two sends by a command, which is done at a fact: after the first

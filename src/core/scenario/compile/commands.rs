@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::{Model, Version};
 use lockstep_sim::protocol::command::{Command, GroupSetting, HandlerRule, Subscription};
@@ -10,7 +10,7 @@ use lockstep_sim::protocol::pop::{PopCommand, ProducerSetting};
 
 use super::queues::{settle, Entry, Open};
 use super::scope::{Scope, DEFAULT_QUEUES};
-use crate::diagnostic::Problem;
+use crate::diagnostic::Diagnostic;
 use crate::program::Planned;
 use crate::syntax::action::{Action, ProducerOptions, Reads};
 use crate::syntax::slot::NameKind;
@@ -33,7 +33,7 @@ pub(super) struct Sentence<'p> {
     pub line: u32,
     pub at_ms: Ms,
     pub timed: bool,
-    pub problems: &'p mut Vec<Problem>,
+    pub problems: &'p mut Vec<Diagnostic>,
 }
 
 impl Sentence<'_> {
@@ -48,7 +48,7 @@ impl<'a> Commands<'a> {
     }
 
     /// The commands in the order in which they take effect, and the last instant of them.
-    pub fn finish(mut self, problems: &mut Vec<Problem>) -> (Vec<Planned>, Ms) {
+    pub fn finish(mut self, problems: &mut Vec<Diagnostic>) -> (Vec<Planned>, Ms) {
         self.planned.order_by_key(|e| (e.planned.at_ms, e.rank, e.planned.line));
         settle(&mut self.planned, problems);
         (self.planned.into_iter().map(|entry| entry.planned).collect(), self.last_ms)
@@ -83,7 +83,7 @@ impl<'a> Commands<'a> {
         at_ms: Ms,
         timed: bool,
         action: &Action,
-        problems: &mut Vec<Problem>,
+        problems: &mut Vec<Diagnostic>,
     ) {
         let s = &mut Sentence { line, at_ms, timed, problems };
         match action {

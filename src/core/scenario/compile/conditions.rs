@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::Ms;
 
 use super::applies::Applies;
 use super::scope::Scope;
-use crate::diagnostic::{Problem, ProblemKind};
+use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::syntax::condition::{Condition, Filter, Moment, OffsetKind, QueueName, Term, When, Who};
 use crate::syntax::events::ClientEvent;
 use crate::syntax::slot::NameKind;
@@ -13,7 +13,7 @@ use crate::syntax::span::{Name, Span, Spanned};
 /// Resolves a condition. A goal may speak of messages that a learner has yet to send.
 pub(super) struct Resolver<'a> {
     pub scope: &'a Scope,
-    pub problems: &'a mut Vec<Problem>,
+    pub problems: &'a mut Vec<Diagnostic>,
     /// Whether messages have to be sent by a line.
     pub strict: bool,
     /// The last instant that a condition names.
@@ -83,8 +83,9 @@ impl Resolver<'_> {
             Term::Client { client, event, code, when, .. } => {
                 self.scope.needs(NameKind::Consumer, client, None, self.problems);
                 if code.is_some() && *event != ClientEvent::ReceivedNothing {
-                    let problem = ProblemKind::DoesNotApply { word: "with", event: event.word() };
-                    self.problems.push(Problem::new(span, problem));
+                    let problem =
+                        DiagnosticKind::DoesNotApply { word: "with", event: event.word() };
+                    self.problems.push(Diagnostic::new(span, problem));
                 }
                 self.when(when);
             }
@@ -138,14 +139,14 @@ impl Resolver<'_> {
         if !self.strict || self.scope.has_series(&name.value) {
             return;
         }
-        let problem = ProblemKind::UnknownName {
+        let problem = DiagnosticKind::UnknownName {
             kind: NameKind::Series,
             name: name.value.clone(),
             instead: None,
         };
         let near = crate::syntax::nearest::nearest(&name.value, self.scope.series().into_iter())
             .map(str::to_owned);
-        self.problems.push(Problem::new(name.span, problem).with_fix(near));
+        self.problems.push(Diagnostic::new(name.span, problem).with_fix(near));
     }
 
     /// Fills in the only topic, and checks the queue id.
@@ -159,8 +160,8 @@ impl Resolver<'_> {
                 Ok(topic) => topic.to_owned(),
                 Err(count) => {
                     let form = "TOPIC q0";
-                    let problem = ProblemKind::WhichOne { kind: NameKind::Topic, count, form };
-                    return self.problems.push(Problem::new(queue.id.span, problem));
+                    let problem = DiagnosticKind::WhichOne { kind: NameKind::Topic, count, form };
+                    return self.problems.push(Diagnostic::new(queue.id.span, problem));
                 }
             },
         };
@@ -169,8 +170,8 @@ impl Resolver<'_> {
             self.scope.queues_of(&topic).filter(|queues| queue.id.value >= *queues)
         {
             let problem =
-                ProblemKind::NoSuchQueue { topic: topic.clone(), id: queue.id.value, queues };
-            self.problems.push(Problem::new(queue.id.span, problem));
+                DiagnosticKind::NoSuchQueue { topic: topic.clone(), id: queue.id.value, queues };
+            self.problems.push(Diagnostic::new(queue.id.span, problem));
         }
         let span = queue.id.span;
         queue.topic.get_or_insert(Spanned { value: topic, span });
@@ -184,8 +185,8 @@ impl Resolver<'_> {
                 Ok(name) => *group = Some(Spanned { value: name.to_owned(), span }),
                 Err(count) => {
                     let form = "in GROUP";
-                    let problem = ProblemKind::WhichOne { kind: NameKind::Group, count, form };
-                    self.problems.push(Problem::new(span, problem));
+                    let problem = DiagnosticKind::WhichOne { kind: NameKind::Group, count, form };
+                    self.problems.push(Diagnostic::new(span, problem));
                 }
             },
         }
@@ -238,7 +239,8 @@ impl Resolver<'_> {
         ];
         for (word, place, applies) in said {
             if let (Some(place), false) = (place, applies) {
-                self.problems.push(Problem::new(place, ProblemKind::DoesNotApply { word, event }));
+                self.problems
+                    .push(Diagnostic::new(place, DiagnosticKind::DoesNotApply { word, event }));
             }
         }
     }

@@ -4,7 +4,7 @@ use lockstep_sim::protocol::command::{Command, Subscription};
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
 
 use super::commands::{Commands, Sentence};
-use crate::diagnostic::{Problem, ProblemKind};
+use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::syntax::action::{Action, ConsumerKind, ConsumerOptions, OwnKey, Reads, ReceiveOptions};
 use crate::syntax::slot::NameKind;
 use crate::syntax::span::{Name, Span, Spanned};
@@ -159,8 +159,8 @@ fn check_options(s: &mut Sentence<'_>, options: &ConsumerOptions) {
     ];
     for (word, span, applies) in said {
         if let (Some(span), false) = (span, applies) {
-            let problem = ProblemKind::DoesNotApply { word, event: kind.word() };
-            s.problems.push(Problem::new(span, problem));
+            let problem = DiagnosticKind::DoesNotApply { word, event: kind.word() };
+            s.problems.push(Diagnostic::new(span, problem));
         }
     }
 }

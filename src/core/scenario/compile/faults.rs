@@ -5,7 +5,7 @@ use lockstep_sim::protocol::pop::PopCommand;
 
 use super::commands::{Commands, Sentence};
 use super::queues::Open;
-use crate::diagnostic::{Problem, ProblemKind};
+use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::syntax::action::{Action, ResetScope};
 use crate::syntax::names::BROKER;
 use crate::syntax::slot::NameKind;
@@ -119,14 +119,14 @@ impl Commands<'_> {
                 Ok(topic) => topic.to_owned(),
                 Err(count) => {
                     let form = "in TOPIC";
-                    let problem = ProblemKind::WhichOne { kind: NameKind::Topic, count, form };
-                    return s.problems.push(Problem::new(scope.group.span, problem));
+                    let problem = DiagnosticKind::WhichOne { kind: NameKind::Topic, count, form };
+                    return s.problems.push(Diagnostic::new(scope.group.span, problem));
                 }
             },
         };
         if let (ResetTarget::Offset(_), None) = (target, &scope.queue) {
             let fix = format!("{} in q0", scope.group.value);
-            let problem = Problem::new(scope.group.span, ProblemKind::OffsetOfNoQueue);
+            let problem = Diagnostic::new(scope.group.span, DiagnosticKind::OffsetOfNoQueue);
             s.problems.push(problem.with_fix(Some(fix)));
         }
         let broker = scope.queue.as_ref().and_then(|q| q.broker.as_ref());

@@ -5,7 +5,7 @@ use lockstep_sim::base::ids::Ms;
 use super::conditions::Resolver;
 use super::head_span;
 use super::scope::Scope;
-use crate::diagnostic::{Problem, ProblemKind};
+use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::program::{Ask, Beat, Choice, Expectation, Framing, Goal, Text};
 use crate::syntax::ast::{Scenario, Statement};
 use crate::syntax::prose::question;
@@ -132,7 +132,11 @@ impl Lesson {
 }
 
 /// Collects the lesson of a scenario.
-pub(super) fn collect(scenario: &Scenario, scope: &Scope, problems: &mut Vec<Problem>) -> Lesson {
+pub(super) fn collect(
+    scenario: &Scenario,
+    scope: &Scope,
+    problems: &mut Vec<Diagnostic>,
+) -> Lesson {
     let mut lesson = Lesson::default();
     let mut above = Above::Nothing;
     let mut below = Below::Text;
@@ -189,8 +193,8 @@ pub(super) fn collect(scenario: &Scenario, scope: &Scope, problems: &mut Vec<Pro
                     Ok(()) => below = kind,
                     Err(word) => {
                         let span = head_span(scenario, number, word);
-                        let kind = ProblemKind::NothingAbove { word };
-                        resolver.problems.push(Problem::new(span, kind));
+                        let kind = DiagnosticKind::NothingAbove { word };
+                        resolver.problems.push(Diagnostic::new(span, kind));
                     }
                 }
             }
@@ -220,7 +224,7 @@ fn plain(text: &str) -> Text {
 }
 
 /// The texts of a scenario that are missing in one of the page's languages.
-pub fn missing_translations(scenario: &Scenario) -> Vec<Problem> {
+pub fn missing_translations(scenario: &Scenario) -> Vec<Diagnostic> {
     let mut missing = Vec::new();
     let mut statements = scenario.statements().peekable();
     while let Some((line, statement)) = statements.next() {
@@ -239,8 +243,10 @@ pub fn missing_translations(scenario: &Scenario) -> Vec<Problem> {
         };
         if !matches!(statements.peek(), Some((_, Statement::Chinese(_)))) {
             let span = head_span(scenario, line.number, word);
-            missing
-                .push(Problem::new(span, ProblemKind::MissingTranslation { word, language: "zh" }));
+            missing.push(Diagnostic::new(
+                span,
+                DiagnosticKind::MissingTranslation { word, language: "zh" },
+            ));
         }
     }
     missing

@@ -12,12 +12,12 @@ mod sends;
 
 use commands::Commands;
 pub use lesson::missing_translations;
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::{Model, NotSet};
 use scope::Scope;
 
-use crate::diagnostic::{Problem, ProblemKind};
+use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::program::Program;
 use crate::syntax::ast::{Scenario, Statement};
 use crate::syntax::names::Declared;
@@ -35,7 +35,7 @@ pub const DEFAULT_SEED: u64 = 1;
 ///
 /// # Errors
 /// All mistakes of the text, in the order of its lines.
-pub fn load(text: &str) -> Result<Program, Vec<Problem>> {
+pub fn load(text: &str) -> Result<Program, Vec<Diagnostic>> {
     let parsed = parse(text);
     let mut problems = parsed.problems;
     match compile(&parsed.scenario) {
@@ -53,11 +53,11 @@ pub fn load(text: &str) -> Result<Program, Vec<Problem>> {
 
 /// Whether a problem is there only because the line that declares its name cannot be read: that
 /// line has a problem of its own.
-fn follows(problem: &Problem, declared: &Declared) -> bool {
+fn follows(problem: &Diagnostic, declared: &Declared) -> bool {
     match &problem.kind {
-        ProblemKind::UnknownName { kind, name, .. } => declared.is(name, *kind),
-        ProblemKind::WhichOne { kind, count: 0, .. } => declared.of(*kind).next().is_some(),
-        ProblemKind::NeverSent { label } => declared.is_label(label),
+        DiagnosticKind::UnknownName { kind, name, .. } => declared.is(name, *kind),
+        DiagnosticKind::WhichOne { kind, count: 0, .. } => declared.of(*kind).next().is_some(),
+        DiagnosticKind::NeverSent { label } => declared.is_label(label),
         _ => false,
     }
 }
@@ -66,7 +66,7 @@ fn follows(problem: &Problem, declared: &Declared) -> bool {
 ///
 /// # Errors
 /// Everything that is wrong with their meaning, in the order of the lines.
-pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Problem>> {
+pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Diagnostic>> {
     let mut problems = Vec::new();
     let scope = Scope::collect(scenario, &mut problems);
     once(scenario, &mut problems);
@@ -76,7 +76,7 @@ pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Problem>> {
         if let Statement::Do(at_ms, action) = statement {
             if let Some(until_ms) = until.filter(|until| at_ms > until) {
                 let span = head_span(scenario, line.number, "at");
-                problems.push(Problem::new(span, ProblemKind::AfterTheRun { until_ms }));
+                problems.push(Diagnostic::new(span, DiagnosticKind::AfterTheRun { until_ms }));
             }
             let timed = first_word(&line.text) == "at";
             commands.action(line.number, *at_ms, timed, action, &mut problems);
@@ -110,7 +110,7 @@ pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Problem>> {
 }
 
 /// Seed, model and horizon of the run.
-fn settings(scenario: &Scenario, problems: &mut Vec<Problem>) -> (u64, Model, Option<Ms>) {
+fn settings(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> (u64, Model, Option<Ms>) {
     let mut seed = DEFAULT_SEED;
     let mut until = None;
     let mut model =
@@ -141,19 +141,19 @@ fn set(
     model: &mut Model,
     name: &Name,
     value: &crate::syntax::span::Spanned<i64>,
-) -> Option<Problem> {
+) -> Option<Diagnostic> {
     match model.set_constant(&name.value, value.value) {
         // The grammar lets only names of constants through.
         Ok(()) | Err(NotSet::Unknown) => None,
         Err(NotSet::OutOfRange { name: constant, least, most }) => {
-            let kind = ProblemKind::OutOfRange { name: constant, least, most };
-            Some(Problem::new(value.span, kind))
+            let kind = DiagnosticKind::OutOfRange { name: constant, least, most };
+            Some(Diagnostic::new(value.span, kind))
         }
     }
 }
 
 /// Statements that may stand only once.
-fn once(scenario: &Scenario, problems: &mut Vec<Problem>) {
+fn once(scenario: &Scenario, problems: &mut Vec<Diagnostic>) {
     let mut seen: Vec<(&'static str, u32)> = Vec::new();
     for (line, statement) in scenario.statements() {
         let word = match statement {
@@ -171,7 +171,7 @@ fn once(scenario: &Scenario, problems: &mut Vec<Problem>) {
         match seen.iter().find(|(other, _)| *other == word) {
             Some((_, first)) => {
                 let span = head_span(scenario, line.number, word);
-                problems.push(Problem::new(span, ProblemKind::Twice { word, line: *first }));
+                problems.push(Diagnostic::new(span, DiagnosticKind::Twice { word, line: *first }));
             }
             None => seen.push((word, line.number)),
         }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use lockstep_sim::protocol::command::Command;
 
 use super::scope::DEFAULT_QUEUES;
-use crate::diagnostic::{Problem, ProblemKind};
+use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::program::Planned;
 use crate::syntax::action::QueueCounts;
 use crate::syntax::span::Span;
@@ -28,7 +28,7 @@ pub(super) struct Entry {
 }
 
 /// Goes through the commands in their order, fills in the counts and reports queues that there are not.
-pub(super) fn settle(entries: &mut [Entry], problems: &mut Vec<Problem>) {
+pub(super) fn settle(entries: &mut [Entry], problems: &mut Vec<Diagnostic>) {
     // Read and write queues of each topic that the text makes or changes, and the most it ever had.
     let mut known: BTreeMap<String, (u16, u16)> = BTreeMap::new();
     let mut most: BTreeMap<String, u16> = BTreeMap::new();
@@ -51,8 +51,8 @@ pub(super) fn settle(entries: &mut [Entry], problems: &mut Vec<Problem>) {
                 let Some(queues) = most.get(topic).copied() else { continue };
                 if *id >= queues {
                     let problem =
-                        ProblemKind::QueueNeverWas { topic: topic.clone(), id: *id, queues };
-                    problems.push(Problem::new(*span, problem));
+                        DiagnosticKind::QueueNeverWas { topic: topic.clone(), id: *id, queues };
+                    problems.push(Diagnostic::new(*span, problem));
                 }
             }
             _ => {}

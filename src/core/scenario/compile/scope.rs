@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Label;
 
-use crate::diagnostic::{Problem, ProblemKind};
+use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::syntax::action::{Action, QueueCounts};
 use crate::syntax::ast::{Line, Scenario, Statement};
 use crate::syntax::names::ALWAYS;
@@ -42,7 +42,7 @@ pub(super) struct Scope {
 
 impl Scope {
     /// Collects all names; reports those that are given twice.
-    pub fn collect(scenario: &Scenario, problems: &mut Vec<Problem>) -> Self {
+    pub fn collect(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> Self {
         let always = |(name, kind): (&str, NameKind)| Entry {
             kind,
             name: name.to_owned(),
@@ -65,7 +65,7 @@ impl Scope {
         scope
     }
 
-    fn action(&mut self, line: &Line, at_ms: Ms, action: &Action, problems: &mut Vec<Problem>) {
+    fn action(&mut self, line: &Line, at_ms: Ms, action: &Action, problems: &mut Vec<Diagnostic>) {
         let since = (at_ms, first_word(&line.text) == "at", line.number);
         let mut declare = |kind, name: &Name| self.declare(kind, name, since, problems);
         match action {
@@ -106,7 +106,7 @@ impl Scope {
         kind: NameKind,
         name: &Name,
         since: (Ms, bool, u32),
-        problems: &mut Vec<Problem>,
+        problems: &mut Vec<Diagnostic>,
     ) {
         let shares = |other: NameKind| match (kind, other) {
             (NameKind::Topic | NameKind::Series, _) | (_, NameKind::Topic | NameKind::Series) => {
@@ -122,9 +122,9 @@ impl Scope {
                 return;
             }
         };
-        problems.push(Problem::new(
+        problems.push(Diagnostic::new(
             name.span,
-            ProblemKind::NameTaken { name: name.value.clone(), line },
+            DiagnosticKind::NameTaken { name: name.value.clone(), line },
         ));
     }
 
@@ -137,7 +137,7 @@ impl Scope {
         &self,
         kinds: [NameKind; 2],
         name: &Name,
-        problems: &mut Vec<Problem>,
+        problems: &mut Vec<Diagnostic>,
     ) -> Option<NameKind> {
         let found = kinds.into_iter().find(|kind| self.entry(*kind, &name.value).is_some());
         if found.is_none() {
@@ -152,7 +152,7 @@ impl Scope {
         kind: NameKind,
         name: &Name,
         used: Option<(Ms, bool, u32)>,
-        problems: &mut Vec<Problem>,
+        problems: &mut Vec<Diagnostic>,
     ) {
         let system = kind == NameKind::Topic && is_system_topic(&name.value);
         if system {
@@ -160,7 +160,7 @@ impl Scope {
         }
         let Some(entry) = self.entry(kind, &name.value) else {
             let instead = self.entries.iter().find(|e| e.name == name.value).map(|e| e.kind);
-            let problem = ProblemKind::UnknownName { kind, name: name.value.clone(), instead };
+            let problem = DiagnosticKind::UnknownName { kind, name: name.value.clone(), instead };
             // A verb of several kinds says little about which of them is meant.
             let others = || {
                 let party = kind.serves(NameKind::Party);
@@ -169,12 +169,12 @@ impl Scope {
             let near = nearest(&name.value, self.names(kind)).or_else(others);
             let near = near.map(crate::syntax::lex::quote);
             let fix = if instead.is_some() { None } else { near };
-            return problems.push(Problem::new(name.span, problem).with_fix(fix));
+            return problems.push(Diagnostic::new(name.span, problem).with_fix(fix));
         };
         if used.is_some_and(|used| used.1 && entry.since.1 && used < entry.since) {
             let problem =
-                ProblemKind::TooEarly { name: name.value.clone(), from_ms: entry.since.0 };
-            problems.push(Problem::new(name.span, problem));
+                DiagnosticKind::TooEarly { name: name.value.clone(), from_ms: entry.since.0 };
+            problems.push(Diagnostic::new(name.span, problem));
         }
     }
 
@@ -221,12 +221,12 @@ impl Scope {
     }
 
     /// Checks that a message is sent by some line.
-    pub fn sent(&self, label: &Spanned<Label>, problems: &mut Vec<Problem>) {
+    pub fn sent(&self, label: &Spanned<Label>, problems: &mut Vec<Diagnostic>) {
         if self.loads || self.sent.contains(&label.value) {
             return;
         }
-        let problem = ProblemKind::NeverSent { label: label.value.to_string() };
-        problems.push(Problem::new(label.span, problem));
+        let problem = DiagnosticKind::NeverSent { label: label.value.to_string() };
+        problems.push(Diagnostic::new(label.span, problem));
     }
 }
 

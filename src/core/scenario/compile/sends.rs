@@ -4,7 +4,7 @@ use lockstep_sim::protocol::command::{Command, Label, Load, MessageSpec, Transac
 use lockstep_sim::protocol::pop::PopCommand;
 
 use super::commands::{Commands, Sentence};
-use crate::diagnostic::{Problem, ProblemKind};
+use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::syntax::action::{Action, MessageOptions, RequestPart, SendOptions};
 use crate::syntax::slot::NameKind;
 use crate::syntax::span::{Name, Spanned};
@@ -76,8 +76,8 @@ impl Commands<'_> {
         if topic.is_none() {
             if let Err(count) = self.scope.topic_of(&name) {
                 let form = "to TOPIC";
-                let problem = ProblemKind::WhichOne { kind: NameKind::Topic, count, form };
-                s.problems.push(Problem::new(producer.span, problem));
+                let problem = DiagnosticKind::WhichOne { kind: NameKind::Topic, count, form };
+                s.problems.push(Diagnostic::new(producer.span, problem));
             }
         }
         (name, topic)

@@ -12,7 +12,7 @@ use crate::syntax::value::write_time;
 /// The text of a session's scenario with the commands that were given during the run as lines behind the
 /// last line that does anything, in their order. A command that was given behind an event of its own
 /// instant is written for the next millisecond: at the instant itself it would come before that event.
-pub fn written(text: &str, session: &Session) -> String {
+pub fn with_injected_commands(text: &str, session: &Session) -> String {
     let journal = session.journal();
     let given = session.injected().iter().filter_map(|i| Some((i, journal.get(i.index as usize)?)));
     let (mut lines, mut last_ms) = (Vec::new(), 0);
@@ -77,9 +77,9 @@ mod tests {
         let program = load(text).unwrap_or_else(|problems| panic!("{problems:?}"));
         let mut run = Session::new(program.seed, program.model.clone(), program.journal());
         run.run_until(at_ms);
-        assert_eq!(written(text, &run), text, "nothing was done");
+        assert_eq!(with_injected_commands(text, &run), text, "nothing was done");
         run.do_at(at_ms, Command::StopConsumer { name: "c1".into(), how: StopKind::Crash });
-        written(text, &run)
+        with_injected_commands(text, &run)
     }
 
     const HEAD: &str =

@@ -3,7 +3,7 @@
 use lockstep_sim::base::listener::ListenerKind;
 
 use crate::compile::load;
-use crate::diagnostic::Problem;
+use crate::diagnostic::Diagnostic;
 use crate::syntax::action::Action;
 use crate::syntax::ast::{Line, LineKind, Scenario, Statement};
 use crate::syntax::parse::parse;
@@ -81,7 +81,7 @@ impl Variant {
 ///
 /// # Errors
 /// What is wrong with the text, or with the changed one.
-pub fn vary(text: &str, variant: Variant) -> Result<Option<String>, Vec<Problem>> {
+pub fn vary(text: &str, variant: Variant) -> Result<Option<String>, Vec<Diagnostic>> {
     let before = load(text)?;
     let scenario = parse(text).scenario;
     let changed = match variant.head() {

@@ -1,10 +1,10 @@
 //! What happened instead, in English.
 
-use lockstep_sim::monitor::invariants::Broken;
+use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::protocol::command::Refusal;
 
 use super::evidence::Evidence;
-use super::{Finding, Instead};
+use super::{Evaluation, Instead};
 use crate::fact_text::{tell_at, time};
 use crate::syntax::condition::{Condition, Term};
 
@@ -12,7 +12,11 @@ use crate::syntax::condition::{Condition, Term};
 const SEQUENCE_MAX: usize = 40;
 
 /// What happened, as a sentence without full stop.
-pub(crate) fn finding(condition: &Condition, finding: &Finding, evidence: &Evidence<'_>) -> String {
+pub(crate) fn finding(
+    condition: &Condition,
+    finding: &Evaluation,
+    evidence: &Evidence<'_>,
+) -> String {
     let facts = || {
         let told: Vec<String> =
             finding.facts.iter().map(|i| tell_at(&evidence.facts[*i], evidence.world)).collect();
@@ -74,7 +78,7 @@ fn plural(count: u32, word: &str) -> String {
 /// The message for which it never happened, and what.
 fn missing(
     term: Option<&Term>,
-    finding: &Finding,
+    finding: &Evaluation,
     evidence: &Evidence<'_>,
 ) -> (String, &'static str) {
     let message =
@@ -93,14 +97,14 @@ fn violation(evidence: &Evidence<'_>, index: usize) -> String {
     let at = time(violation.at_ms);
     let group = &shared.group(violation.group).name;
     match violation.broken {
-        Broken::Order { earlier, later, .. } => {
+        ViolationKind::Order { earlier, later, .. } => {
             format!(
                 "at {at} {} was handled before {} in {group}",
                 shared.label(later),
                 shared.label(earlier)
             )
         }
-        Broken::TwoOwners { queue, first, second } => {
+        ViolationKind::TwoOwners { queue, first, second } => {
             let name = |client: lockstep_sim::base::ids::ClientId| {
                 shared.names.clients[client.index()].as_str()
             };

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::protocol::command::Label;
 
 use super::evidence::Evidence;
 use super::window::Window;
-use super::{Finding, Instead, State};
+use super::{Evaluation, Instead, State};
 use crate::syntax::condition::{Filter, Times, When, Who};
 use crate::syntax::events::MessageEvent;
 use crate::syntax::span::{Name, Spanned};
@@ -27,7 +27,7 @@ pub(super) fn messages(
     negated: bool,
     event: Event<'_>,
     (when, times): (&When, Option<Times>),
-) -> Finding {
+) -> Evaluation {
     let window = Window::of(when, evidence);
     let occurrences = evidence.occurrences(event.0, event.1);
     if let Who::Each(labels) = who {
@@ -42,7 +42,7 @@ pub(super) fn messages(
         Who::Every => every(evidence, &by_message, judge),
         Who::None => none(evidence, &by_message, judge),
         Who::Count(count) => counted(evidence, &by_message, *count, judge, window),
-        Who::Each(_) => Finding::new(State::Holds, Instead::Facts, Vec::new()),
+        Who::Each(_) => Evaluation::new(State::Holds, Instead::Facts, Vec::new()),
     }
 }
 
@@ -52,10 +52,10 @@ fn each(
     negated: bool,
     (event, filter): Event<'_>,
     (window, times, occurrences): (Window, Option<Times>, &[(usize, MsgId)]),
-) -> Finding {
+) -> Evaluation {
     let messages = evidence.labelled(labels.iter().map(|l| &l.value));
     let mut open = None;
-    let mut holds = Finding::new(State::Holds, Instead::Facts, Vec::new());
+    let mut holds = Evaluation::new(State::Holds, Instead::Facts, Vec::new());
     for label in labels {
         let of_label = |msg: &MsgId| messages.get(msg) == Some(&label.value);
         let places: Vec<usize> =
@@ -72,7 +72,7 @@ fn each(
                     .collect();
                 return failed(evidence, places, &own, (event, filter), times.is_some());
             }
-            State::Open => open = Some(Finding::new(state, Instead::Facts, places)),
+            State::Open => open = Some(Evaluation::new(state, Instead::Facts, places)),
         }
     }
     holds.facts.truncate(NAMED_MAX);
@@ -86,7 +86,7 @@ fn failed(
     messages: &BTreeMap<MsgId, Label>,
     (event, filter): Event<'_>,
     counted: bool,
-) -> Finding {
+) -> Evaluation {
     let count = u32::try_from(places.len()).unwrap_or(u32::MAX);
     if places.is_empty() && *filter != Filter::default() {
         // The same event under other circumstances is nearer than any other event.
@@ -106,14 +106,14 @@ fn failed(
         places = evidence.last_about(messages, 3);
     }
     places.truncate(NAMED_MAX);
-    Finding::new(State::Fails, instead, places)
+    Evaluation::new(State::Fails, instead, places)
 }
 
 fn every(
     evidence: &Evidence<'_>,
     by_message: &BTreeMap<MsgId, Vec<usize>>,
     judge: impl Fn(&[usize]) -> State,
-) -> Finding {
+) -> Evaluation {
     let total = evidence.world.shared.messages.len();
     let mut open = !evidence.ended || total == 0;
     for index in 0..total {
@@ -127,7 +127,7 @@ fn every(
                 let near =
                     if places.is_empty() { evidence.last_about(&own, 3) } else { places.to_vec() };
                 let instead = if places.is_empty() { Instead::Never } else { Instead::Facts };
-                return Finding::new(State::Fails, instead, near);
+                return Evaluation::new(State::Fails, instead, near);
             }
         }
     }
@@ -136,17 +136,17 @@ fn every(
         (true, true) => State::Fails,
         (true, false) => State::Open,
     };
-    Finding::new(state, Instead::Messages(by_message.len() as u32), Vec::new())
+    Evaluation::new(state, Instead::Messages(by_message.len() as u32), Vec::new())
 }
 
 fn none(
     evidence: &Evidence<'_>,
     by_message: &BTreeMap<MsgId, Vec<usize>>,
     judge: impl Fn(&[usize]) -> State,
-) -> Finding {
+) -> Evaluation {
     for places in by_message.values() {
         if judge(places) == State::Holds {
-            return Finding::new(
+            return Evaluation::new(
                 State::Fails,
                 Instead::Facts,
                 places.iter().copied().take(NAMED_MAX).collect(),
@@ -154,7 +154,7 @@ fn none(
         }
     }
     let state = if evidence.ended { State::Holds } else { State::Open };
-    Finding::new(state, Instead::Messages(0), Vec::new())
+    Evaluation::new(state, Instead::Messages(0), Vec::new())
 }
 
 fn counted(
@@ -163,7 +163,7 @@ fn counted(
     count: Times,
     judge: impl Fn(&[usize]) -> State,
     window: Window,
-) -> Finding {
+) -> Evaluation {
     let holding: Vec<&Vec<usize>> =
         by_message.values().filter(|places| judge(places) == State::Holds).collect();
     let found = u32::try_from(holding.len()).unwrap_or(u32::MAX);
@@ -176,7 +176,7 @@ fn counted(
         _ => State::Open,
     };
     let last = holding.iter().filter_map(|places| places.first().copied()).max();
-    Finding::new(state, Instead::Messages(found), last.into_iter().collect())
+    Evaluation::new(state, Instead::Messages(found), last.into_iter().collect())
 }
 
 /// `A1 A2 B1 handled in this order`: the first times, or the n-th time of a label that is
@@ -186,7 +186,7 @@ pub(super) fn in_order(
     labels: &[Spanned<Label>],
     (event, filter): Event<'_>,
     when: &When,
-) -> Finding {
+) -> Evaluation {
     let window = Window::of(when, evidence);
     let messages = evidence.labelled(labels.iter().map(|l| &l.value));
     let mut places: BTreeMap<&Label, Vec<usize>> = BTreeMap::new();
@@ -217,7 +217,7 @@ pub(super) fn in_order(
     in_time.order();
     let sequence = sequence(evidence, &in_time);
     let place = found.windows(2).position(|pair| pair[0] > pair[1]).map(|index| found[index + 1]);
-    Finding::new(state, Instead::Sequence(sequence), place.into_iter().collect())
+    Evaluation::new(state, Instead::Sequence(sequence), place.into_iter().collect())
 }
 
 /// `delivered exactly A1 A2 A2`.
@@ -226,7 +226,7 @@ pub(super) fn exactly(
     labels: &[Spanned<Label>],
     (event, filter): Event<'_>,
     when: &When,
-) -> Finding {
+) -> Evaluation {
     let window = Window::of(when, evidence);
     let all = evidence.occurrences(event, filter).into_iter();
     let places: Vec<usize> = all.map(|(p, _)| p).filter(|p| window.holds(evidence, *p)).collect();
@@ -242,7 +242,7 @@ pub(super) fn exactly(
     };
     let first_wrong = differs.or((found.len() > labels.len()).then_some(labels.len()));
     let place = first_wrong.and_then(|index| places.get(index).copied());
-    Finding::new(state, Instead::Sequence(found), place.into_iter().collect())
+    Evaluation::new(state, Instead::Sequence(found), place.into_iter().collect())
 }
 
 /// `A1 invisible at 12s`.
@@ -252,7 +252,7 @@ pub(super) fn invisible(
     negated: bool,
     at_ms: Ms,
     group: Option<&Name>,
-) -> Finding {
+) -> Evaluation {
     let messages = evidence.labelled(labels.iter().map(|l| &l.value));
     let group = group.map(|name| evidence.group_named(name));
     let mut facts = Vec::new();
@@ -272,7 +272,7 @@ pub(super) fn invisible(
     }
     facts.truncate(NAMED_MAX);
     let instead = if facts.is_empty() { Instead::Never } else { Instead::Facts };
-    Finding::new(state, instead, facts)
+    Evaluation::new(state, instead, facts)
 }
 
 /// `P1 with message-group`. What nobody has sent yet can still go either way.
@@ -280,7 +280,7 @@ pub(super) fn grouped(
     evidence: &Evidence<'_>,
     labels: &[Spanned<Label>],
     negated: bool,
-) -> Finding {
+) -> Evaluation {
     let messages = evidence.labelled(labels.iter().map(|l| &l.value));
     let shared = &evidence.world.shared;
     let (mut missing, mut wrong) = (false, BTreeMap::new());
@@ -301,7 +301,7 @@ pub(super) fn grouped(
         true if missing => Instead::Never,
         true => Instead::Facts,
     };
-    Finding::new(state, instead, facts)
+    Evaluation::new(state, instead, facts)
 }
 
 /// The labels of the messages that facts are about.

@@ -9,7 +9,7 @@ mod queues;
 mod window;
 
 pub use evidence::Evidence;
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::ClientId;
 use lockstep_sim::protocol::command::Refusal;
 use lockstep_sim::protocol::fact::Fact;
@@ -76,7 +76,7 @@ pub enum Instead {
 
 /// The judgement of a condition.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
+pub struct Evaluation {
     /// Whether it holds.
     pub state: State,
     /// What happened.
@@ -85,24 +85,24 @@ pub struct Finding {
     pub facts: Vec<usize>,
 }
 
-impl Finding {
+impl Evaluation {
     fn new(state: State, instead: Instead, facts: Vec<usize>) -> Self {
         Self { state, instead, facts }
     }
 }
 
 /// Judges a condition by what happened so far, or by the whole run when that has ended.
-pub fn evaluate(condition: &Condition, evidence: &Evidence<'_>) -> Finding {
+pub fn evaluate(condition: &Condition, evidence: &Evidence<'_>) -> Evaluation {
     decide(condition, evidence).0
 }
 
 /// The judgement of a condition, and the statement in it that it comes from.
-fn decide<'c>(condition: &'c Condition, evidence: &Evidence<'_>) -> (Finding, Option<&'c Term>) {
+fn decide<'c>(condition: &'c Condition, evidence: &Evidence<'_>) -> (Evaluation, Option<&'c Term>) {
     match condition {
         Condition::Term(term) => (judge_term(&term.value, evidence), Some(&term.value)),
         Condition::Not(inner) => {
             let (finding, term) = decide(inner, evidence);
-            (Finding { state: finding.state.turned(), ..finding }, term)
+            (Evaluation { state: finding.state.turned(), ..finding }, term)
         }
         Condition::All(parts) => combine(parts, evidence, State::Fails),
         Condition::Any(parts) => combine(parts, evidence, State::Holds),
@@ -114,7 +114,7 @@ fn combine<'c>(
     parts: &'c [Condition],
     evidence: &Evidence<'_>,
     deciding: State,
-) -> (Finding, Option<&'c Term>) {
+) -> (Evaluation, Option<&'c Term>) {
     let mut open = None;
     let mut last = None;
     for part in parts {
@@ -125,11 +125,11 @@ fn combine<'c>(
             _ => last = Some(decided),
         }
     }
-    let nothing = Finding::new(deciding.turned(), Instead::Facts, Vec::new());
+    let nothing = Evaluation::new(deciding.turned(), Instead::Facts, Vec::new());
     open.or(last).unwrap_or((nothing, None))
 }
 
-fn judge_term(term: &Term, evidence: &Evidence<'_>) -> Finding {
+fn judge_term(term: &Term, evidence: &Evidence<'_>) -> Evaluation {
     match term {
         Term::Messages { who, negated, event, filter, when, times } => {
             messages::messages(evidence, who, *negated, (*event, filter), (when, *times))
@@ -172,7 +172,7 @@ fn refused(
     at_ms: i64,
     kind: Option<RefusalKind>,
     code: Option<i64>,
-) -> Finding {
+) -> Evaluation {
     let is_refusal = |record: &lockstep_sim::protocol::fact::FactRecord| {
         let Fact::CommandRefused { index } = record.fact else { return false };
         let why = evidence.world.refusal(index).map(RefusalKind::of);
@@ -182,9 +182,9 @@ fn refused(
     };
     let found = evidence.facts.iter().position(is_refusal);
     match found {
-        Some(index) => Finding::new(State::Holds, Instead::Facts, vec![index]),
-        None if evidence.past(at_ms) => Finding::new(State::Fails, Instead::Never, Vec::new()),
-        None => Finding::new(State::Open, Instead::Never, Vec::new()),
+        Some(index) => Evaluation::new(State::Holds, Instead::Facts, vec![index]),
+        None if evidence.past(at_ms) => Evaluation::new(State::Fails, Instead::Never, Vec::new()),
+        None => Evaluation::new(State::Open, Instead::Never, Vec::new()),
     }
 }
 
@@ -211,7 +211,7 @@ pub struct Verdict {
     /// What was judged.
     pub judged: Judged,
     /// The judgement; a refusal that nothing expects fails.
-    pub finding: Finding,
+    pub finding: Evaluation,
 }
 
 impl Verdict {
@@ -265,7 +265,7 @@ pub fn check(program: &Program, evidence: &Evidence<'_>) -> Vec<Verdict> {
         };
         if !expected.contains(&record.at_ms) {
             let judged = Judged::Refusal(index, refusal.clone());
-            let finding = Finding::new(State::Fails, Instead::Facts, vec![place]);
+            let finding = Evaluation::new(State::Fails, Instead::Facts, vec![place]);
             verdicts.push(Verdict { line, judged, finding });
         }
     }

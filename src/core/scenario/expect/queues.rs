@@ -2,13 +2,13 @@
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms};
 use lockstep_sim::base::listener::ListenerKind;
-use lockstep_sim::monitor::invariants::{Broken, Violation};
+use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::protocol::command::Label;
 use lockstep_sim::protocol::fact::Fact;
 
 use super::evidence::Evidence;
 use super::window::Window;
-use super::{Finding, Instead, State};
+use super::{Evaluation, Instead, State};
 use crate::syntax::condition::{Filter, OffsetKind, QueueName, Times, When};
 use crate::syntax::events::{ClientEvent, PartyEvent, QueueEvent};
 use crate::syntax::span::{Name, Spanned};
@@ -21,7 +21,7 @@ fn judged(
     places: Vec<usize>,
     negated: bool,
     (when, times): (&When, Option<Times>),
-) -> Finding {
+) -> Evaluation {
     let state = Window::of(when, evidence).judge(evidence, &places, times);
     let state = if negated { state.turned() } else { state };
     let instead = match () {
@@ -29,7 +29,7 @@ fn judged(
         _ if places.is_empty() => Instead::Never,
         _ => Instead::Facts,
     };
-    Finding::new(state, instead, places.into_iter().take(NAMED_MAX).collect())
+    Evaluation::new(state, instead, places.into_iter().take(NAMED_MAX).collect())
 }
 
 /// `q0 locked by c2 at 81s`.
@@ -39,7 +39,7 @@ pub(super) fn queue(
     negated: bool,
     (event, filter): (QueueEvent, &Filter),
     when: (&When, Option<Times>),
-) -> Finding {
+) -> Evaluation {
     let Some(queue) = evidence.queue_named(queue) else {
         return judged(evidence, Vec::new(), negated, when);
     };
@@ -61,7 +61,7 @@ pub(super) fn client(
     negated: bool,
     (event, code): (ClientEvent, Option<i64>),
     when: (&When, Option<Times>),
-) -> Finding {
+) -> Evaluation {
     let is = |fact: &Fact| {
         Evidence::client_event(fact).is_some_and(|(what, client, with)| {
             what == event
@@ -81,7 +81,7 @@ pub(super) fn party(
     negated: bool,
     event: PartyEvent,
     when: (&When, Option<Times>),
-) -> Finding {
+) -> Evaluation {
     let is = |fact: &Fact| {
         Evidence::party_event(fact)
             .is_some_and(|(what, party)| what == event && evidence.is_party(party, &name.value))
@@ -98,7 +98,7 @@ pub(super) fn owner(
     owner: Option<&Name>,
     at_ms: Ms,
     group: Option<&Name>,
-) -> Finding {
+) -> Evaluation {
     let ids = evidence.queue_named(queue).zip(group.and_then(|g| evidence.group_named(g)));
     let (owners, place) =
         ids.map_or((Vec::new(), None), |(queue, group)| owners(evidence, queue, group, at_ms));
@@ -107,7 +107,7 @@ pub(super) fn owner(
         Some(name) => owners.len() == 1 && evidence.is_client(owners[0], &name.value),
     };
     let state = if evidence.past(at_ms) { State::of(fits) } else { State::Open };
-    Finding::new(state, Instead::Owners(owners), place.into_iter().collect())
+    Evaluation::new(state, Instead::Owners(owners), place.into_iter().collect())
 }
 
 /// Who holds a queue at the end of an instant, and the last fact that changed it.
@@ -168,7 +168,7 @@ pub(super) fn offset(
     queue: &QueueName,
     value: i64,
     (at_ms, group): (Option<Ms>, Option<&Name>),
-) -> Finding {
+) -> Evaluation {
     let queue = evidence.queue_named(queue);
     let group = group.and_then(|g| evidence.group_named(g));
     let until = at_ms.map_or(evidence.facts.len(), |at| {
@@ -203,7 +203,7 @@ pub(super) fn offset(
     };
     let decided = at_ms.map_or(evidence.ended, |at| evidence.past(at));
     let state = if decided { State::of(found == value) } else { State::Open };
-    Finding::new(state, Instead::Offset(found), facts.into_iter().flatten().collect())
+    Evaluation::new(state, Instead::Offset(found), facts.into_iter().flatten().collect())
 }
 
 /// `order kept in A, B`, `order broken in A at A3`.
@@ -213,21 +213,21 @@ pub(super) fn order(
     series: &[Name],
     at: Option<&Spanned<Label>>,
     group: Option<&Name>,
-) -> Finding {
+) -> Evaluation {
     let shared = &evidence.world.shared;
     let fits = |violation: &Violation| {
-        let Broken::Order { series: of, later, .. } = violation.broken else { return false };
+        let ViolationKind::Order { series: of, later, .. } = violation.broken else { return false };
         let name = &shared.names.series[of.index()].name;
         (series.is_empty() || series.iter().any(|s| s.value == *name))
             && at.is_none_or(|label| shared.label(later) == label.value)
             && group.is_none_or(|g| evidence.group_named(g) == Some(violation.group))
     };
-    broken(evidence, kept, fits, |v| matches!(v.broken, Broken::Order { .. }))
+    broken(evidence, kept, fits, |v| matches!(v.broken, ViolationKind::Order { .. }))
 }
 
 /// `one owner per queue`.
-pub(super) fn one_owner(evidence: &Evidence<'_>, group: Option<&Name>) -> Finding {
-    let is = |violation: &Violation| matches!(violation.broken, Broken::TwoOwners { .. });
+pub(super) fn one_owner(evidence: &Evidence<'_>, group: Option<&Name>) -> Evaluation {
+    let is = |violation: &Violation| matches!(violation.broken, ViolationKind::TwoOwners { .. });
     let fits = |violation: &Violation| {
         is(violation) && group.is_none_or(|g| evidence.group_named(g) == Some(violation.group))
     };
@@ -240,7 +240,7 @@ fn broken(
     kept: bool,
     fits: impl Fn(&Violation) -> bool,
     kin: impl Fn(&Violation) -> bool,
-) -> Finding {
+) -> Evaluation {
     let all = evidence.violations;
     let found: Vec<usize> =
         (0..all.len()).filter(|index| fits(&all[*index])).take(NAMED_MAX).collect();
@@ -255,5 +255,5 @@ fn broken(
         found
     };
     let instead = if named.is_empty() { Instead::NotBroken } else { Instead::Violations(named) };
-    Finding::new(state, instead, Vec::new())
+    Evaluation::new(state, instead, Vec::new())
 }

@@ -44,13 +44,13 @@ pub(crate) fn message_of(fact: &Fact) -> Option<MsgId> {
         | Fact::TransactionGivenUp { msg }
         | Fact::WheelGaveUp { msg, .. }
         | Fact::ConsumeTimedOut { msg, .. } => Some(msg),
-        Fact::Pop(_) => lockstep_sim::protocol::participants::named(fact).msg,
+        Fact::Pop(_) => lockstep_sim::protocol::participants::participants(fact).msg,
         _ => None,
     }
 }
 
 /// What happened: `A2 handled by c1`.
-pub fn tell(fact: &Fact, world: &World) -> String {
+pub fn describe_fact(fact: &Fact, world: &World) -> String {
     let teller = Teller { world };
     if let Fact::Pop(fact) = fact {
         let told = teller.pop(fact).or_else(|| teller.grpc(fact)).or_else(|| teller.held(fact));
@@ -68,7 +68,7 @@ pub fn tell(fact: &Fact, world: &World) -> String {
 
 /// What happened, with its instant: `A2 handled by c1 at 4.8s`.
 pub(crate) fn tell_at(record: &FactRecord, world: &World) -> String {
-    format!("{} at {}", tell(&record.fact, world), time(record.at_ms))
+    format!("{} at {}", describe_fact(&record.fact, world), time(record.at_ms))
 }
 
 pub(crate) struct Teller<'w> {

@@ -16,7 +16,7 @@ use crate::syntax::value::write_time;
 
 /// The line that does what a command does at an instant; reading it back gives the same command.
 /// A send whose messages differ in more than their labels takes several lines.
-pub fn say(at_ms: Ms, command: &Command) -> String {
+pub fn print_command(at_ms: Ms, command: &Command) -> String {
     let Command::Send { producer, topic, thread, messages, every_ms } = command else {
         return format!("at {} {}", write_time(at_ms), sentence(command));
     };
@@ -43,13 +43,13 @@ pub fn say_behind(journal: &[(Ms, Command)], at_ms: Ms, command: &Command) -> St
         (Some(_), Some(name)) => {
             format!("at {at} {} starts in {}", quote(name), declarations::consumer(command))
         }
-        _ => say(at_ms, command),
+        _ => print_command(at_ms, command),
     }
 }
 
 /// The words of a setting that may stand in the line which declares its group or its producer; None for
 /// other commands.
-pub fn say_setting(command: &Command) -> Option<String> {
+pub fn print_setting(command: &Command) -> Option<String> {
     match command {
         Command::SetGroup { setting: GroupSetting::Paused(_), .. } => None,
         Command::SetGroup { setting: GroupSetting::Pop(setting), .. } => Some(pop_setting(setting)),
@@ -72,7 +72,7 @@ fn started(command: &Command) -> Option<&str> {
 }
 
 /// A whole journal as lines. A consumer that starts for the second time `starts` again.
-pub fn say_all(journal: &[(Ms, Command)]) -> String {
+pub fn print_commands(journal: &[(Ms, Command)]) -> String {
     let lines = journal.iter().enumerate().map(|(place, (at_ms, command))| {
         let before = started(command).map_or(&[][..], |_| &journal[..place]);
         say_behind(before, *at_ms, command) + "\n"

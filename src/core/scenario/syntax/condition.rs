@@ -22,7 +22,7 @@ pub enum Condition {
 /// One statement about a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Term {
-    /// `order kept` or `order broken`, see [`lockstep_sim::monitor::invariants::Broken::Order`].
+    /// `order kept` or `order broken`, see [`lockstep_sim::monitor::invariants::ViolationKind::Order`].
     Order {
         /// `kept`, as opposed to `broken`.
         kept: bool,

@@ -6,7 +6,7 @@ use super::names::Declared;
 use super::prose::{first_word, lex_statement, question, PROSE};
 use super::span::{split, Eol, Place, Span, Spanned};
 use super::statement::statement;
-use crate::diagnostic::{Problem, ProblemKind};
+use crate::diagnostic::{Diagnostic, DiagnosticKind};
 
 /// A text that was read.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -14,7 +14,7 @@ pub struct Parsed {
     /// All lines; those with mistakes are marked as unreadable.
     pub scenario: Scenario,
     /// The mistakes, in the order of the lines.
-    pub problems: Vec<Problem>,
+    pub problems: Vec<Diagnostic>,
 }
 
 /// Most lines of a scenario. Loads need one line for any number of messages, so a longer text is
@@ -44,14 +44,14 @@ pub fn parse(text: &str) -> Parsed {
 }
 
 /// What makes a text too large to be read while a person waits.
-fn too_large(lines: &[(Place<'_>, Eol)]) -> Option<Problem> {
+fn too_large(lines: &[(Place<'_>, Eol)]) -> Option<Diagnostic> {
     if let Some((first, _)) = lines.get(LINES_MAX) {
-        let kind = ProblemKind::TooManyLines { lines: lines.len(), most: LINES_MAX };
-        return Some(Problem::new(first.span(0, 0), kind));
+        let kind = DiagnosticKind::TooManyLines { lines: lines.len(), most: LINES_MAX };
+        return Some(Diagnostic::new(first.span(0, 0), kind));
     }
     let (long, _) = lines.iter().find(|(place, _)| place.text.len() > LINE_MAX)?;
-    let kind = ProblemKind::LineTooLong { bytes: long.text.len(), most: LINE_MAX };
-    Some(Problem::new(long.span(0, 0), kind))
+    let kind = DiagnosticKind::LineTooLong { bytes: long.text.len(), most: LINE_MAX };
+    Some(Diagnostic::new(long.span(0, 0), kind))
 }
 
 fn line(place: Place<'_>, eol: Eol, kind: LineKind) -> Line {
@@ -59,14 +59,14 @@ fn line(place: Place<'_>, eol: Eol, kind: LineKind) -> Line {
 }
 
 /// The first control character outside the comment; tabs are white space.
-fn control_character(place: Place<'_>) -> Option<Box<Problem>> {
+fn control_character(place: Place<'_>) -> Option<Box<Diagnostic>> {
     let content = &place.text[..lex_statement(place.text).content_end];
     // White space around the content is not a part of it, old line ends included.
     let begin = content.len() - content.trim_start_matches(is_blank).len();
     let mut chars = content.char_indices().skip_while(|(at, _)| *at < begin);
     let (at, c) = chars.find(|(_, c)| c.is_control() && *c != '\t')?;
     let span = place.span(at, at + c.len_utf8());
-    Some(Problem::boxed(span, ProblemKind::ControlCharacter { code: u32::from(c) }))
+    Some(Diagnostic::boxed(span, DiagnosticKind::ControlCharacter { code: u32::from(c) }))
 }
 
 /// How many lines belong together: a text and the lines that are indented further than it.
@@ -100,7 +100,7 @@ enum TextAbove {
 struct Reader {
     declared: Declared,
     lines: Vec<Line>,
-    problems: Vec<Problem>,
+    problems: Vec<Diagnostic>,
     /// The text that a `zh` line would belong to.
     text_above: Option<TextAbove>,
 }
@@ -160,28 +160,28 @@ impl Reader {
         &self,
         statement: Box<Statement>,
         place: Place<'_>,
-    ) -> Result<Box<Statement>, Box<Problem>> {
+    ) -> Result<Box<Statement>, Box<Diagnostic>> {
         if let Statement::Chinese(text) = &*statement {
             self.translation(text, place.span(0, place.text.len()))?;
         }
         Ok(statement)
     }
 
-    fn translation(&self, text: &Spanned<String>, line: Span) -> Result<(), Box<Problem>> {
+    fn translation(&self, text: &Spanned<String>, line: Span) -> Result<(), Box<Diagnostic>> {
         match self.text_above {
-            None => Err(Problem::boxed(
+            None => Err(Diagnostic::boxed(
                 Span { width: 2, ..line },
-                ProblemKind::NothingAbove { word: "zh" },
+                DiagnosticKind::NothingAbove { word: "zh" },
             )),
             Some(TextAbove::Plain) => Ok(()),
             Some(TextAbove::Question(expected)) => {
                 let question = question(&text.value)
-                    .ok_or_else(|| Problem::boxed(text.span, ProblemKind::BadQuestion))?;
+                    .ok_or_else(|| Diagnostic::boxed(text.span, DiagnosticKind::BadQuestion))?;
                 let found = question.answers.len();
                 if found == expected {
                     return Ok(());
                 }
-                Err(Problem::boxed(text.span, ProblemKind::AnswerCount { expected, found }))
+                Err(Diagnostic::boxed(text.span, DiagnosticKind::AnswerCount { expected, found }))
             }
         }
     }

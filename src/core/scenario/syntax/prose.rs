@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::Ms;
 use super::ast::{Question, Statement};
 use super::lex::{is_blank, lex, Lexed};
 use super::span::Span;
-use crate::diagnostic::{Problem, ProblemKind};
+use crate::diagnostic::{Diagnostic, DiagnosticKind};
 
 /// Statements whose sentence is prose.
 pub(crate) const PROSE: &[&str] = &[
@@ -45,12 +45,12 @@ pub(crate) fn join(mut text: String, more: &str) -> String {
 }
 
 /// A question with its answers.
-pub(crate) fn ask(at_ms: Ms, text: &str, span: Span) -> Result<Box<Statement>, Box<Problem>> {
+pub(crate) fn ask(at_ms: Ms, text: &str, span: Span) -> Result<Box<Statement>, Box<Diagnostic>> {
     match question(text) {
         Some(question) if question.answers.iter().any(|(_, right)| *right) => {
             Ok(Box::new(Statement::Ask(at_ms, question)))
         }
-        _ => Err(Problem::boxed(span, ProblemKind::BadQuestion)),
+        _ => Err(Diagnostic::boxed(span, DiagnosticKind::BadQuestion)),
     }
 }
 

@@ -17,19 +17,19 @@ use super::slot::slot;
 use super::span::{Place, Span, Spanned};
 use super::syntax_error::words_of;
 use super::{syntax_error, value};
-use crate::diagnostic::{Expected, Problem, ProblemKind};
+use crate::diagnostic::{Diagnostic, DiagnosticKind, Expected};
 
 /// Reads a statement and the lines that continue its text.
 pub(crate) fn statement(
     place: Place<'_>,
     rest: &[Place<'_>],
     declared: &Declared,
-) -> Result<Box<Statement>, Box<Problem>> {
+) -> Result<Box<Statement>, Box<Diagnostic>> {
     let lexed = lex_statement(place.text);
     if let Some(open) = lexed.tokens.iter().find(|t| t.kind == TokenKind::Unclosed) {
         if !PROSE.contains(&first_word(place.text)) {
             let span = place.span(open.start, open.end);
-            return Err(Problem::boxed(span, ProblemKind::UnclosedQuote));
+            return Err(Diagnostic::boxed(span, DiagnosticKind::UnclosedQuote));
         }
     }
     let mut line = LineReader::new(place, declared, &lexed);
@@ -77,7 +77,7 @@ fn misspelt_before(
     declared: &Declared,
     lexed: &Lexed<'_>,
     position: usize,
-) -> Option<Problem> {
+) -> Option<Diagnostic> {
     (position.saturating_sub(LOOK_BACK)..position).rev().find_map(|index| {
         let token = lexed.tokens.get(index).filter(|t| t.kind == TokenKind::Word)?;
         let is_name = declared.kind(token.raw).is_some() || declared.is_label(token.raw);
@@ -271,10 +271,10 @@ fn goal(
     text: &Spanned<String>,
     declared: &Declared,
     rest: &[Place<'_>],
-) -> Result<Box<Statement>, Box<Problem>> {
+) -> Result<Box<Statement>, Box<Diagnostic>> {
     let last = rest.last().copied().unwrap_or(place);
     let end = lex(last.text, true).content_end;
-    let missing = || Problem::boxed(last.span(end, end), ProblemKind::GoalWithoutWhen);
+    let missing = || Diagnostic::boxed(last.span(end, end), DiagnosticKind::GoalWithoutWhen);
     let when = when_start(&last.text[..end]).ok_or_else(missing)?;
     let from = when + "when".len();
     let mut lexed = lex(&last.text[from..end], false);
@@ -300,7 +300,7 @@ fn goal(
     words.truncate(words.trim_end_matches(is_blank).len());
     if words.is_empty() {
         let span = Span { width: 0, ..text.span };
-        return Err(Problem::boxed(span, ProblemKind::GoalWithoutWhen));
+        return Err(Diagnostic::boxed(span, DiagnosticKind::GoalWithoutWhen));
     }
     Ok(Box::new(Statement::Goal(words, condition)))
 }

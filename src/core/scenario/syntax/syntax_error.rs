@@ -1,18 +1,18 @@
 //! What a line that fits no form is told: where it went wrong, what could have stood there, and what was
 //! probably meant.
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 
 use super::lex::{Token, TokenKind};
 use super::matcher::Reading;
 use super::nearest::nearest;
 use super::slot::{NameKind, Reader};
 use super::value;
-use crate::diagnostic::{Expected, Problem, ProblemKind};
+use crate::diagnostic::{Diagnostic, DiagnosticKind, Expected};
 
 /// What an `at` sentence does, when it comes first and whom it is about comes behind: `stop c1`. As a
 /// name that is not declared it would make the name behind it the mistake.
-fn verb_first(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Option<Problem> {
+fn verb_first(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Option<Diagnostic> {
     let Reading { declared, grammar, misses, place, .. } = reading;
     let [at, _, verb, name, ..] = tokens else { return None };
     let begins = || grammar.timed.iter().any(|form| form.first_word() == Some(verb.raw));
@@ -29,7 +29,7 @@ fn verb_first(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Option<Problem> {
     if named.is_none() && !declared.is_label(name.raw) {
         return None;
     }
-    let kind = ProblemKind::VerbFirst { verb: verb.raw.to_owned() };
+    let kind = DiagnosticKind::VerbFirst { verb: verb.raw.to_owned() };
     let does = ["s", "es"].map(|ending| format!("{}{ending}", verb.raw));
     let is_meant = |e: &Expected| words_of(e).iter().any(|word| does.iter().any(|d| d == word));
     let mut verbs = misses.expected.iter().filter(|e| is_meant(e)).flat_map(words_of);
@@ -39,11 +39,11 @@ fn verb_first(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Option<Problem> {
         Some(_) => place.span(verb.start, name.end),
         None => place.span(verb.start, verb.end),
     };
-    Some(Problem::new(span, kind).with_fix(sentence))
+    Some(Diagnostic::new(span, kind).with_fix(sentence))
 }
 
 /// The mistake that the furthest form met.
-pub(crate) fn problem(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Problem {
+pub(crate) fn problem(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Diagnostic {
     if let Some(problem) = verb_first(reading, tokens) {
         return problem;
     }
@@ -59,7 +59,8 @@ pub(crate) fn problem(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Problem {
         expected.order_by_key(|e| !words_of(e).contains(&word.as_str()));
     }
     let subject = subject(reading, tokens);
-    Problem::new(span, ProblemKind::Expected { expected, found, subject }).with_fix(replacement)
+    Diagnostic::new(span, DiagnosticKind::Expected { expected, found, subject })
+        .with_fix(replacement)
 }
 
 /// What an `at` sentence is about, when the mistake comes after it.

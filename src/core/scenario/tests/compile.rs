@@ -47,7 +47,8 @@ fn a_lesson_is_framed() {
     assert_eq!(framing.repaired.as_deref(), Some("other-one"));
     assert_eq!(framing.see, ["Rules.java"]);
     let missing = missing_translations(&parse(&text).scenario);
-    let hint = |p: &Problem| matches!(p.kind, ProblemKind::MissingTranslation { word: "hint", .. });
+    let hint =
+        |p: &Diagnostic| matches!(p.kind, DiagnosticKind::MissingTranslation { word: "hint", .. });
     assert!(missing.iter().any(hint) && missing.len() == 5, "{missing:?}");
 }
 

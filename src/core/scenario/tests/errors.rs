@@ -10,15 +10,15 @@ consumer c1 in billing
 at 1s p1 sends A1 A2
 ";
 
-fn after_ground(line: &str) -> Problem {
+fn after_ground(line: &str) -> Diagnostic {
     let problem = problem(&format!("{GROUND}{line}\n"));
     assert_eq!(problem.span.line, 6);
     problem
 }
 
 /// Whether a value of a kind may stand at the place of a problem.
-fn expects(p: &Problem, kind: &str) -> bool {
-    let ProblemKind::Expected { expected, .. } = &p.kind else { return false };
+fn expects(p: &Diagnostic, kind: &str) -> bool {
+    let DiagnosticKind::Expected { expected, .. } = &p.kind else { return false };
     expected.iter().any(|one| matches!(one, Expected::Value(row) if row.kind == kind))
 }
 
@@ -28,7 +28,7 @@ fn a_wrong_setting_names_the_nearest_one() {
     assert_eq!((p.span.column, p.span.width), (15, 19));
     assert_eq!(p.code(), "expected");
     assert_eq!(p.fix.as_ref().map(|f| f.replacement.as_str()), Some("max-reconsume-times"));
-    let ProblemKind::Expected { subject, .. } = &p.kind else { panic!("{p:?}") };
+    let DiagnosticKind::Expected { subject, .. } = &p.kind else { panic!("{p:?}") };
     assert_eq!(subject, &Some((NameKind::Group, "billing".to_owned())));
 }
 
@@ -60,7 +60,7 @@ fn a_sentence_that_begins_with_what_is_done_is_turned_round() {
     ] {
         let p = after_ground(line);
         assert_eq!((p.code(), p.span.column), ("verb-first", 7), "{line}");
-        assert_eq!(p.kind, ProblemKind::VerbFirst { verb: verb.to_owned() });
+        assert_eq!(p.kind, DiagnosticKind::VerbFirst { verb: verb.to_owned() });
         assert_eq!(p.fix.as_ref().map(|f| f.replacement.as_str()), meant, "{line}");
         if let Some(meant) = meant {
             load(&format!("{GROUND}at 3s {meant}\n")).expect(meant);
@@ -125,7 +125,7 @@ fn a_reset_of_a_queue_that_there_is_not_is_pointed_at() {
         let p = after_ground(line);
         let at = line.find(" q").expect("it names a queue") as u32 + 2;
         assert_eq!((p.code(), p.span.column, p.span.width), ("queue-never-was", at, 2), "{line}");
-        assert!(matches!(p.kind, ProblemKind::QueueNeverWas { queues: 2, .. }), "{:?}", p.kind);
+        assert!(matches!(p.kind, DiagnosticKind::QueueNeverWas { queues: 2, .. }), "{:?}", p.kind);
     }
 }
 
@@ -171,15 +171,15 @@ fn a_value_out_of_range_is_pointed_at_itself() {
 #[test]
 fn whoever_asks_which_one_says_how_to_name_it() {
     let p = problem(&format!("{GROUND}topic more\nexpect q0 locked\n"));
-    assert!(matches!(p.kind, ProblemKind::WhichOne { form: "TOPIC q0", count: 2, .. }), "{p}");
+    assert!(matches!(p.kind, DiagnosticKind::WhichOne { form: "TOPIC q0", count: 2, .. }), "{p}");
     let p = problem("topic a\ntopic b\nproducer p1\nat 1s p1 sends A1\n");
-    assert!(matches!(p.kind, ProblemKind::WhichOne { form: "to TOPIC", count: 2, .. }), "{p}");
+    assert!(matches!(p.kind, DiagnosticKind::WhichOne { form: "to TOPIC", count: 2, .. }), "{p}");
 }
 
 #[test]
 fn only_what_a_group_can_do_is_offered_for_a_group() {
     let p = after_ground("at 3s billing elephants");
-    let ProblemKind::Expected { expected, .. } = &p.kind else { panic!("{p:?}") };
+    let DiagnosticKind::Expected { expected, .. } = &p.kind else { panic!("{p:?}") };
     assert!(expected.contains(&Expected::Word("suspend")));
     assert!(!expected.contains(&Expected::Word("crashes")), "{expected:?}");
 }
@@ -209,7 +209,7 @@ fn unknown_names_are_found_with_the_nearest_one() {
     assert_eq!((p.span.column, p.span.width), (7, 3));
     let unknown = |name: &str, instead| {
         let name = name.to_owned();
-        ProblemKind::UnknownName { kind: NameKind::Consumer, name, instead }
+        DiagnosticKind::UnknownName { kind: NameKind::Consumer, name, instead }
     };
     assert_eq!(p.kind, unknown("c11", None));
     assert_eq!(p.fix.map(|f| f.replacement).as_deref(), Some("c1"));
@@ -220,13 +220,13 @@ fn unknown_names_are_found_with_the_nearest_one() {
 #[test]
 fn names_are_given_once() {
     let p = after_ground("consumer p1 in billing");
-    assert_eq!(p.kind, ProblemKind::NameTaken { name: "p1".to_owned(), line: 3 });
+    assert_eq!(p.kind, DiagnosticKind::NameTaken { name: "p1".to_owned(), line: 3 });
     assert_eq!(after_ground("producer broker").code(), "name-taken");
 }
 
 #[test]
 fn messages_have_to_be_sent_except_those_of_a_goal() {
-    let never = ProblemKind::NeverSent { label: "A3".to_owned() };
+    let never = DiagnosticKind::NeverSent { label: "A3".to_owned() };
     assert_eq!(after_ground("expect A3 handled").kind, never);
     assert_eq!(after_ground("at 1s B1 fails").code(), "never-sent");
     assert!(load(&format!("{GROUND}goal Send A3.  when A3 handled\n")).is_ok());
@@ -234,7 +234,7 @@ fn messages_have_to_be_sent_except_those_of_a_goal() {
 
 #[test]
 fn queues_have_to_exist() {
-    let none = ProblemKind::NoSuchQueue { topic: "orders".to_owned(), id: 2, queues: 2 };
+    let none = DiagnosticKind::NoSuchQueue { topic: "orders".to_owned(), id: 2, queues: 2 };
     assert_eq!(after_ground("expect A1 stored in q2").kind, none);
     assert_eq!(after_ground("expect lag of orders q7 is 0").code(), "no-such-queue");
 }
@@ -251,14 +251,14 @@ fn what_is_meant_has_to_be_clear() {
 #[test]
 fn nothing_is_said_that_an_event_does_not_have() {
     let p = after_ground("expect A1 stored by c1");
-    assert_eq!(p.kind, ProblemKind::DoesNotApply { word: "by CONSUMER", event: "stored" });
+    assert_eq!(p.kind, DiagnosticKind::DoesNotApply { word: "by CONSUMER", event: "stored" });
     assert_eq!((p.span.column, p.span.width), (21, 2));
 }
 
 #[test]
 fn use_before_the_time_of_declaration_is_found() {
     let p = problem("topic orders\nat 5s producer p1\nat 2s p1 sends A1\n");
-    assert_eq!(p.kind, ProblemKind::TooEarly { name: "p1".to_owned(), from_ms: 5_000 });
+    assert_eq!(p.kind, DiagnosticKind::TooEarly { name: "p1".to_owned(), from_ms: 5_000 });
 }
 
 #[test]
@@ -272,11 +272,11 @@ fn lessons_are_checked() {
     assert_eq!(problem("seed 1\nzh 一\n").code(), "nothing-above");
     assert_eq!(problem("note x\n").code(), "nothing-above");
     let beat = "beat 1s Look.\nhint Further down.\n";
-    assert_eq!(problem(beat).kind, ProblemKind::NothingAbove { word: "hint" });
+    assert_eq!(problem(beat).kind, DiagnosticKind::NothingAbove { word: "hint" });
     assert_eq!(problem("source x\nzh 甲\n").code(), "nothing-above");
     assert_eq!(problem("repaired a b\n").code(), "expected");
     assert_eq!(problem("goal Do it.\n").code(), "goal-without-when");
-    assert_eq!(problem("seed 1\nseed 2\n").kind, ProblemKind::Twice { word: "seed", line: 1 });
+    assert_eq!(problem("seed 1\nseed 2\n").kind, DiagnosticKind::Twice { word: "seed", line: 1 });
     assert_eq!(problem("series \"A\n").code(), "unclosed-quote");
 }
 
@@ -291,7 +291,7 @@ fn missing_translations_are_found() {
 #[test]
 fn two_mistakes_of_meaning_in_one_line_are_both_found() {
     let problems = load(&format!("{GROUND}expect A7 handled by c9\n")).expect_err("two");
-    let codes: Vec<_> = problems.iter().map(Problem::code).collect();
+    let codes: Vec<_> = problems.iter().map(Diagnostic::code).collect();
     assert_eq!(codes, ["never-sent", "unknown-name"]);
 }
 
@@ -313,7 +313,7 @@ fn a_declaration_with_a_mistake_is_the_only_one_that_is_told_of() {
     // What no line declares is told of all the same.
     let problems = load(&format!("{GROUND}sed 7\nat 2s c9 stops\n")).expect_err("two");
     assert_eq!(
-        problems.iter().map(Problem::code).collect::<Vec<_>>(),
+        problems.iter().map(Diagnostic::code).collect::<Vec<_>>(),
         ["expected", "unknown-name"]
     );
 }
@@ -323,7 +323,7 @@ fn nothing_is_said_of_the_time_after_the_run() {
     assert_eq!(problem(&format!("{GROUND}run until 900ms\n")).span.line, 5);
     let p = problem(&format!("run until 1s\n{GROUND}at 1.001s p1 sends A3\n"));
     assert_eq!((p.span.line, p.span.column, p.span.width), (7, 1, 2));
-    assert_eq!(p.kind, ProblemKind::AfterTheRun { until_ms: 1_000 });
+    assert_eq!(p.kind, DiagnosticKind::AfterTheRun { until_ms: 1_000 });
 }
 
 #[test]
@@ -342,7 +342,7 @@ fn a_text_that_is_too_large_is_refused_at_once_and_left_as_it_is() {
     let lines = "rubbish here\n".repeat(20_001);
     let p = problem(&lines);
     assert_eq!((p.code(), p.span.line), ("too-many-lines", 20_001));
-    assert_eq!(p.kind, ProblemKind::TooManyLines { lines: 20_001, most: 20_000 });
+    assert_eq!(p.kind, DiagnosticKind::TooManyLines { lines: 20_001, most: 20_000 });
     assert_eq!(format(&lines), lines);
     let line = format!("topic t\nexpect {}A1 stored\n", "not ".repeat(5_000));
     let p = problem(&line);
@@ -390,10 +390,10 @@ fn a_misspelt_word_is_found_where_a_name_could_stand_too() {
 fn constants_have_bounds() {
     let p = problem("set pullBatchSize 0\n");
     assert_eq!((p.code(), p.span.column), ("out-of-range", 19));
-    assert_eq!(p.kind, ProblemKind::OutOfRange { name: "pullBatchSize", least: 1, most: 1_024 });
+    assert_eq!(p.kind, DiagnosticKind::OutOfRange { name: "pullBatchSize", least: 1, most: 1_024 });
     let p = after_ground("at 2s set rebalanceLater 9223372036854775807");
     let most = 86_400_000_000;
-    assert_eq!(p.kind, ProblemKind::OutOfRange { name: "rebalanceLater", least: -1, most });
+    assert_eq!(p.kind, DiagnosticKind::OutOfRange { name: "rebalanceLater", least: -1, most });
     assert_eq!(
         problem("set rocketmq.client.rebalance.lockInterval never\n").code(),
         "out-of-range"

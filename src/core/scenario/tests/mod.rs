@@ -42,7 +42,7 @@ goal     Get B2 handled without losing A2.  when B2 acknowledged and A2 not dead
 ";
 
 /// The only problem of a text.
-fn problem(text: &str) -> Problem {
+fn problem(text: &str) -> Diagnostic {
     let problems = load(text).expect_err(text);
     assert_eq!(problems.len(), 1, "{problems:#?}");
     problems.into_iter().next().expect("one")

@@ -18,7 +18,7 @@ fn holds(text: &str) {
 
 fn told(session: &lockstep_sim::session::Session) -> String {
     let line = |r: &lockstep_sim::protocol::fact::FactRecord| {
-        format!("{} {}\n", r.at_ms, tell(&r.fact, session.world()))
+        format!("{} {}\n", r.at_ms, describe_fact(&r.fact, session.world()))
     };
     session.facts().iter().map(line).collect()
 }

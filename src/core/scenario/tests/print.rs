@@ -187,7 +187,7 @@ fn every_command_can_be_said_and_read_back() {
     commands.extend(super::print_pop::commands());
     let journal: Vec<_> =
         commands.into_iter().enumerate().map(|(at, c)| (at as i64 * 10, c)).collect();
-    let text = say_all(&journal);
+    let text = print_commands(&journal);
     let program = load(&text).unwrap_or_else(|problems| panic!("{text}\n{problems:#?}"));
     assert_eq!(program.journal(), journal, "{text}");
 }
@@ -200,7 +200,7 @@ fn a_send_with_different_messages_takes_several_lines() {
     let command =
         Command::Send { producer: "p".into(), topic: None, thread: 0, messages, every_ms: 100 };
     assert_eq!(
-        say(1_000, &command),
+        print_command(1_000, &command),
         "at 1s p sends A1, every 100ms\nat 1.1s p sends A2, every 100ms, travel 80ms\nat 1.2s p sends A3, every 100ms"
     );
 }

@@ -6,18 +6,18 @@ const CHUNK: usize = 256;
 
 /// Append-only list. Cloning copies one pointer for each 256 items.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Log<T: Clone> {
+pub struct ChunkedLog<T: Clone> {
     full: Vec<Rc<[T]>>,
     tail: Vec<T>,
 }
 
-impl<T: Clone> Default for Log<T> {
+impl<T: Clone> Default for ChunkedLog<T> {
     fn default() -> Self {
         Self { full: Vec::new(), tail: Vec::new() }
     }
 }
 
-impl<T: Clone> Log<T> {
+impl<T: Clone> ChunkedLog<T> {
     /// Number of items.
     pub fn len(&self) -> usize {
         self.full.len() * CHUNK + self.tail.len()
@@ -69,7 +69,7 @@ mod tests {
 
     #[test]
     fn items_keep_their_places_over_chunks_and_clones() {
-        let mut log = Log::default();
+        let mut log = ChunkedLog::default();
         for i in 0..600 {
             log.push(i);
         }

@@ -5,7 +5,7 @@
 use std::cmp::Ordering;
 
 /// Sorts, equal elements staying as they were.
-pub trait Order<T> {
+pub trait CompactSort<T> {
     /// By how two compare.
     fn order_by(&mut self, compare: impl FnMut(&T, &T) -> Ordering);
 
@@ -23,7 +23,7 @@ pub trait Order<T> {
     }
 }
 
-impl<T> Order<T> for [T] {
+impl<T> CompactSort<T> for [T] {
     fn order_by(&mut self, mut compare: impl FnMut(&T, &T) -> Ordering) {
         if self.len() < 2 {
             return;

@@ -7,7 +7,7 @@ pub enum Guarantee {
     OrderStored,
     /// They are first delivered in their stored order.
     OrderDelivered,
-    /// None is begun while one before it is unfinished. See [`Broken::Order`].
+    /// None is begun while one before it is unfinished. See [`ViolationKind::Order`].
     OrderHandled,
     /// They are first acknowledged in their stored order.
     OrderAcknowledged,

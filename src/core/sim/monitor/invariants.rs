@@ -20,18 +20,18 @@ pub struct Violation {
     /// Which consumer group.
     pub group: GroupId,
     /// What was broken.
-    pub broken: Broken,
+    pub broken: ViolationKind,
 }
 
 impl Violation {
-    fn of(record: &FactRecord, group: GroupId, broken: Broken) -> Self {
+    fn of(record: &FactRecord, group: GroupId, broken: ViolationKind) -> Self {
         Self { at_ms: record.at_ms, event: record.event, group, broken }
     }
 }
 
 /// What was broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Broken {
+pub enum ViolationKind {
     /// Two messages of a message group were handled against their stored order.
     Order {
         /// The message group.
@@ -55,7 +55,7 @@ pub enum Broken {
 /// The call by which the second one of two owners works on their queue, as a fact, and its message: it began in the
 /// event of the violation, or before its consumer came to stand still, which goes on with it.
 pub fn second_call(facts: &[FactRecord], violation: &Violation) -> Option<(u32, MsgId)> {
-    let Broken::TwoOwners { queue, second, .. } = violation.broken else { return None };
+    let ViolationKind::TwoOwners { queue, second, .. } = violation.broken else { return None };
     let until = facts.partition_point(|record| record.event <= violation.event);
     let calls = (0..until as u32).zip(facts).rev();
     let mut own = calls.filter_map(|(index, record)| match record.fact {
@@ -233,7 +233,7 @@ impl Checks {
         let list = self.handling.get(&(group, queue)).map_or(&[][..], Vec::as_slice);
         let other = list.iter().find(|(c, _)| *c != client && !self.hanging.contains(c));
         if let Some((first, _)) = other.filter(|_| owns_queues(world, group, client)) {
-            let broken = Broken::TwoOwners { queue, first: *first, second: client };
+            let broken = ViolationKind::TwoOwners { queue, first: *first, second: client };
             self.violations.push(Violation::of(record, group, broken));
         }
     }
@@ -290,7 +290,7 @@ impl Checks {
         let pair = unfinished.map(|open| (open, rank)).or(overtaken_by.map(|h| (rank, h)));
         if let Some((earlier, later)) = pair {
             let (earlier, later) = (order[earlier as usize].0, order[later as usize].0);
-            let broken = Broken::Order { series, earlier, later };
+            let broken = ViolationKind::Order { series, earlier, later };
             self.violations.push(Violation::of(record, group, broken));
         }
         track.highest = track.highest.max(Some(rank));

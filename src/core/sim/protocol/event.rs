@@ -313,36 +313,36 @@ pub enum ProducerTimer {
 
 impl Event {
     /// Class and rank within an instant.
-    pub fn place(&self) -> Place {
+    pub fn place(&self) -> EventPriority {
         match self {
-            Self::Command(_) => Place::new(0, 0),
+            Self::Command(_) => EventPriority::new(0, 0),
             Self::Arrival { to, packet: Packet::MembersChanged { joiner, .. }, .. } => {
                 let member = match to {
                     Party::Client(c) => u32::from(c.0),
                     _ => 0,
                 };
-                Place::new(3, member | (u32::from(*joiner) << 16))
+                EventPriority::new(3, member | (u32::from(*joiner) << 16))
             }
-            Self::Arrival { packet, .. } => Place::new(1, packet.rank()),
-            Self::TimedOut { .. } => Place::new(1, 0),
-            Self::Broker(_, timer) => Place::new(2, timer.rank()),
+            Self::Arrival { packet, .. } => EventPriority::new(1, packet.rank()),
+            Self::TimedOut { .. } => EventPriority::new(1, 0),
+            Self::Broker(_, timer) => EventPriority::new(2, timer.rank()),
             Self::Client(client, timer) => match timer {
                 ClientTimer::ListenerEnd { .. } | ClientTimer::Grpc(GrpcTimer::ListenerEnd(_)) => {
-                    Place::new(5, u32::from(client.0))
+                    EventPriority::new(5, u32::from(client.0))
                 }
                 ClientTimer::ListenerStart { .. }
                 | ClientTimer::Grpc(GrpcTimer::ListenerStart(_)) => {
-                    Place::new(5, 0x2_0000 | u32::from(client.0))
+                    EventPriority::new(5, 0x2_0000 | u32::from(client.0))
                 }
-                _ => Place::new(4, (u32::from(client.0) << 4) | timer.rank()),
+                _ => EventPriority::new(4, (u32::from(client.0) << 4) | timer.rank()),
             },
             Self::Proxy(proxy, timer) => {
-                Place::new(2, 0x1000 + (u32::from(proxy.0) << 1) + *timer as u32)
+                EventPriority::new(2, 0x1000 + (u32::from(proxy.0) << 1) + *timer as u32)
             }
             Self::Producer(producer, ProducerTimer::RoutePoll) => {
-                Place::new(4, 0x0fff_0000 | u32::from(producer.0))
+                EventPriority::new(4, 0x0fff_0000 | u32::from(producer.0))
             }
-            Self::Producer(producer, _) => Place::new(5, 0x4_0000 | u32::from(producer.0)),
+            Self::Producer(producer, _) => EventPriority::new(5, 0x4_0000 | u32::from(producer.0)),
         }
     }
 }
@@ -486,9 +486,9 @@ impl ClientTimer {
 
 /// A place within an instant: class first, then rank. See [`crate::protocol::event::Event::place`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Place(pub u32);
+pub struct EventPriority(pub u32);
 
-impl Place {
+impl EventPriority {
     /// Class 0 to 7, rank below 2^28.
     pub fn new(class: u8, rank: u32) -> Self {
         Self((u32::from(class) << 28) | (rank & 0x0fff_ffff))

@@ -6,7 +6,7 @@ use crate::protocol::pop::PopFact;
 
 /// Whom and what a fact names.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Named {
+pub struct Participants {
     /// Message.
     pub msg: Option<MsgId>,
     /// Queue.
@@ -21,8 +21,8 @@ pub struct Named {
 
 /// Whom and what a fact names.
 #[rustfmt::skip]
-pub fn named(fact: &Fact) -> Named {
-    let none = Named::default();
+pub fn participants(fact: &Fact) -> Participants {
+    let none = Participants::default();
     match *fact {
         Fact::Pop(ref fact) => of_pop(fact),
         Fact::CommandApplied { .. } | Fact::CommandRefused { .. } | Fact::BrokerStopped { .. }
@@ -30,59 +30,59 @@ pub fn named(fact: &Fact) -> Named {
         | Fact::SegmentDeleted { .. } => none,
         Fact::RouteChanged { party, .. } | Fact::ClockJumped { party, .. } => of_party(party),
         Fact::SubscriptionReplaced { group, client, .. } =>
-            Named { group: Some(group), client: Some(client), ..none },
+            Participants { group: Some(group), client: Some(client), ..none },
         Fact::PullRefused { client, queue, .. } | Fact::MessagesFiltered { client, queue, .. } =>
-            Named { client: Some(client), queue: Some(queue), ..none },
+            Participants { client: Some(client), queue: Some(queue), ..none },
         Fact::OffsetReset { group, queue, .. } | Fact::ResetConsumed { group, queue, .. }
         | Fact::OffsetUpdateIgnored { group, queue, .. } =>
-            Named { group: Some(group), queue: Some(queue), ..none },
-        Fact::ResetReceived { client, .. } => Named { client: Some(client), ..none },
-        Fact::MinOffsetRaised { queue, .. } => Named { queue: Some(queue), ..none },
+            Participants { group: Some(group), queue: Some(queue), ..none },
+        Fact::ResetReceived { client, .. } => Participants { client: Some(client), ..none },
+        Fact::MinOffsetRaised { queue, .. } => Participants { queue: Some(queue), ..none },
         Fact::MessageDeleted { msg, queue, .. } | Fact::MessageLost { msg, queue, .. }
         | Fact::TransactionPrepared { msg, queue } | Fact::WheelGaveUp { msg, queue } =>
-            Named { msg: Some(msg), queue: Some(queue), ..none },
+            Participants { msg: Some(msg), queue: Some(queue), ..none },
         Fact::TransactionEnded { msg, .. } | Fact::TransactionChecked { msg, .. }
-        | Fact::TransactionGivenUp { msg } => Named { msg: Some(msg), ..none },
-        Fact::SentNowhere { group, msg } => Named { group: Some(group), msg: Some(msg), ..none },
+        | Fact::TransactionGivenUp { msg } => Participants { msg: Some(msg), ..none },
+        Fact::SentNowhere { group, msg } => Participants { group: Some(group), msg: Some(msg), ..none },
         Fact::ConsumeTimedOut { client, queue, msg, .. } =>
-            Named { client: Some(client), queue: Some(queue), msg: Some(msg), ..none },
+            Participants { client: Some(client), queue: Some(queue), msg: Some(msg), ..none },
         Fact::MessageBuilt { producer, msg } | Fact::SendFailed { producer, msg, .. } =>
-            Named { producer: Some(producer), msg: Some(msg), ..none },
+            Participants { producer: Some(producer), msg: Some(msg), ..none },
         Fact::SendStarted { producer, msg, queue, .. } | Fact::SendCompleted { producer, msg, queue } =>
-            Named { producer: Some(producer), msg: Some(msg), queue: Some(queue), ..none },
-        Fact::MessageStored { msg, queue, .. } => Named { msg: Some(msg), queue: Some(queue), ..none },
+            Participants { producer: Some(producer), msg: Some(msg), queue: Some(queue), ..none },
+        Fact::MessageStored { msg, queue, .. } => Participants { msg: Some(msg), queue: Some(queue), ..none },
         Fact::MessageScheduled { msg, .. } | Fact::MessagePutBack { msg, .. } =>
-            Named { msg: Some(msg), ..none },
+            Participants { msg: Some(msg), ..none },
         Fact::ConsumerStarted { client } | Fact::ConsumerStopped { client, .. }
         | Fact::ConsumerResumed { client } | Fact::MemberNotified { client }
         | Fact::RebalanceStarted { client, .. } | Fact::RebalanceFinished { client, .. } =>
-            Named { client: Some(client), ..none },
+            Participants { client: Some(client), ..none },
         Fact::MemberJoined { group, client } | Fact::MemberLeft { group, client, .. } =>
-            Named { group: Some(group), client: Some(client), ..none },
+            Participants { group: Some(group), client: Some(client), ..none },
         Fact::LockGranted { group, client, queue, .. } | Fact::LockRefused { group, client, queue, .. }
         | Fact::LockReleased { group, client, queue } =>
-            Named { group: Some(group), client: Some(client), queue: Some(queue), ..none },
+            Participants { group: Some(group), client: Some(client), queue: Some(queue), ..none },
         Fact::LockMissing { client, queue, .. } | Fact::RelockScheduled { client, queue, .. }
         | Fact::QueueAdded { client, queue, .. } | Fact::QueueDropped { client, queue, .. }
         | Fact::ReleasePostponed { client, queue } | Fact::QueueRemoved { client, queue, .. }
         | Fact::MessagesPulled { client, queue, .. } | Fact::PullHeld { client, queue, .. }
         | Fact::PullPostponed { client, queue, .. } | Fact::OffsetCorrected { client, queue, .. }
         | Fact::TaskYielded { client, queue } =>
-            Named { client: Some(client), queue: Some(queue), ..none },
+            Participants { client: Some(client), queue: Some(queue), ..none },
         Fact::HandlingStarted { client, queue, msg, .. } | Fact::HandlingEnded { client, queue, msg, .. }
         | Fact::MessageAcknowledged { client, queue, msg, .. }
         | Fact::ResultDiscarded { client, queue, msg, .. }
         | Fact::QueueSuspended { client, queue, msg, .. } =>
-            Named { client: Some(client), queue: Some(queue), msg: Some(msg), ..none },
+            Participants { client: Some(client), queue: Some(queue), msg: Some(msg), ..none },
         Fact::SentBack { client, msg, .. } | Fact::SendBackFailed { client, msg } =>
-            Named { client: Some(client), msg: Some(msg), ..none },
+            Participants { client: Some(client), msg: Some(msg), ..none },
         Fact::DeadLettered { group, msg, queue, .. } =>
-            Named { group: Some(group), msg: Some(msg), queue: Some(queue), ..none },
+            Participants { group: Some(group), msg: Some(msg), queue: Some(queue), ..none },
         Fact::OffsetCommitted { group, queue, .. } =>
-            Named { group: Some(group), queue: Some(queue), ..none },
+            Participants { group: Some(group), queue: Some(queue), ..none },
         Fact::PacketLost { from, to } => {
             let both = [from, to];
-            Named {
+            Participants {
                 client: both.iter().find_map(|p| if let Party::Client(c) = p { Some(*c) } else { None }),
                 producer: both.iter().find_map(|p| if let Party::Producer(p) = p { Some(*p) } else { None }),
                 ..none
@@ -93,48 +93,48 @@ pub fn named(fact: &Fact) -> Named {
     }
 }
 
-fn of_party(party: Party) -> Named {
-    let none = Named::default();
+fn of_party(party: Party) -> Participants {
+    let none = Participants::default();
     match party {
-        Party::Client(client) => Named { client: Some(client), ..none },
-        Party::Producer(producer) => Named { producer: Some(producer), ..none },
+        Party::Client(client) => Participants { client: Some(client), ..none },
+        Party::Producer(producer) => Participants { producer: Some(producer), ..none },
         Party::Broker(_) | Party::Proxy(_) => none,
     }
 }
 
 /// Whom and what a fact names.
 #[rustfmt::skip]
-fn of_pop(fact: &PopFact) -> Named {
-    let none = Named::default();
+fn of_pop(fact: &PopFact) -> Participants {
+    let none = Participants::default();
     match *fact {
         PopFact::EndpointChosen { producer, msg, .. } | PopFact::SendAttemptFailed { producer, msg, .. } =>
-            Named { producer: Some(producer), msg: Some(msg), ..none },
+            Participants { producer: Some(producer), msg: Some(msg), ..none },
         PopFact::ClientRegistered { client, .. } | PopFact::ClientDropped { client, .. }
-        | PopFact::ReceivedNothing { client, .. } => Named { client: Some(client), ..none },
+        | PopFact::ReceivedNothing { client, .. } => Participants { client: Some(client), ..none },
         PopFact::CacheStale { .. } | PopFact::OrderInfoSaved => none,
         PopFact::Popped { group, queue, msg, .. } | PopFact::Acked { group, queue, msg, .. }
         | PopFact::InvisibleChanged { group, queue, msg, .. } | PopFact::Revived { group, queue, msg, .. } =>
-            Named { group: Some(group), queue: Some(queue), msg: Some(msg), ..none },
+            Participants { group: Some(group), queue: Some(queue), msg: Some(msg), ..none },
         PopFact::PopBlocked { group, queue, .. } | PopFact::PopOffsetChosen { group, queue, .. } =>
-            Named { group: Some(group), queue: Some(queue), ..none },
+            Participants { group: Some(group), queue: Some(queue), ..none },
         PopFact::PollParked { group, from, .. } | PopFact::PollWoken { group, from, .. } =>
-            Named { group: Some(group), ..client_of(from) },
+            Participants { group: Some(group), ..client_of(from) },
         PopFact::Received { client, queue, msg, .. } | PopFact::HandleExpired { client, queue, msg, .. }
         | PopFact::AttemptFailed { client, queue, msg, .. } =>
-            Named { client: Some(client), queue: Some(queue), msg: Some(msg), ..none },
+            Participants { client: Some(client), queue: Some(queue), msg: Some(msg), ..none },
         PopFact::Renewed { client, msg, .. } | PopFact::RenewalEnded { client, msg, .. }
         | PopFact::ActFailed { client, msg, .. } | PopFact::BrokerUnknown { client, msg, .. }
         | PopFact::ForwardedToDeadLetter { client, msg, .. } =>
-            Named { client: Some(client), msg: Some(msg), ..none },
+            Participants { client: Some(client), msg: Some(msg), ..none },
         PopFact::DeadOnReceive { group, msg, .. } | PopFact::FilteredOnReceive { group, msg, .. } =>
-            Named { group: Some(group), msg: Some(msg), ..none },
-        PopFact::TransactionUnknown { msg, .. } => Named { msg: Some(msg), ..none },
+            Participants { group: Some(group), msg: Some(msg), ..none },
+        PopFact::TransactionUnknown { msg, .. } => Participants { msg: Some(msg), ..none },
     }
 }
 
-fn client_of(party: Party) -> Named {
+fn client_of(party: Party) -> Participants {
     match party {
-        Party::Client(client) => Named { client: Some(client), ..Named::default() },
-        _ => Named::default(),
+        Party::Client(client) => Participants { client: Some(client), ..Participants::default() },
+        _ => Participants::default(),
     }
 }

@@ -3,7 +3,7 @@
 
 use std::fmt;
 
-use crate::base::compact_sort::Order as _;
+use crate::base::compact_sort::CompactSort as _;
 
 /// Why a strategy refuses to work. The texts are those of RocketMQ's `IllegalArgumentException`s.
 /// Source: `AbstractAllocateMessageQueueStrategy.check`.

@@ -8,7 +8,7 @@ use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
 use crate::base::ids::Ms;
-use crate::protocol::event::{Event, Place};
+use crate::protocol::event::{Event, EventPriority};
 
 /// An event with its instant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -84,7 +84,7 @@ impl Agenda {
         let key = self.heap.pop()?;
         self.now_ms = key.at_ms;
         self.pass = (key.order >> 32) as u32;
-        self.class = Place(key.order as u32).class();
+        self.class = EventPriority(key.order as u32).class();
         self.free.push(key.slot);
         let event = self.slots[key.slot as usize].take()?;
         Some(Entry { at_ms: key.at_ms, event })

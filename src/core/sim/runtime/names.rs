@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::base::compact_sort::Order as _;
+use crate::base::compact_sort::CompactSort as _;
 use crate::base::ids::{
     BrokerId, ClientId, GroupId, MessageGroupId, MessageQueue, Ms, Party, ProducerId, ProxyId,
     TopicId,

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::base::chunked_log::Log;
+use crate::base::chunked_log::ChunkedLog;
 use crate::base::ids::{ClientId, GroupId, MessageGroupId, Ms, MsgId, Party, TopicId};
 use crate::base::listener::Outcome;
 use crate::base::rng::{Stream, Streams};
@@ -39,7 +39,7 @@ pub struct Shared {
     /// Names.
     pub names: Rc<Names>,
     /// Messages that applications have built.
-    pub messages: Log<Message>,
+    pub messages: ChunkedLog<Message>,
     /// The listener script.
     pub rules: Rc<Vec<HandlerRule>>,
     /// Refused commands by their number in the journal.
@@ -58,7 +58,7 @@ impl Shared {
             facts: Vec::new(),
             streams: Streams::new(seed),
             names: Rc::default(),
-            messages: Log::default(),
+            messages: ChunkedLog::default(),
             rules: Rc::default(),
             refusals: Rc::default(),
         }

@@ -1,7 +1,7 @@
 //! Entities of a world that can be selected or explained.
 
 use crate::base::ids::{ClientId, MessageGroupId, MessageQueue, MsgId, ProducerId};
-use crate::protocol::participants::Named;
+use crate::protocol::participants::Participants;
 use crate::runtime::shared::Shared;
 use crate::world::World;
 
@@ -43,7 +43,7 @@ impl Subject {
     }
 }
 
-impl Named {
+impl Participants {
     /// Whether the fact is about `subject`. Message groups and levels are not named by facts.
     pub fn holds(&self, subject: Subject, shared: &Shared) -> bool {
         match subject {

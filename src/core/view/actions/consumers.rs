@@ -9,7 +9,7 @@ use lockstep_sim::protocol::event::PacketKind;
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
 
-use super::{Making, Sort};
+use super::{ActionCategory, Making};
 
 /// What a call takes at a consumer that is made slow.
 const SLOW_MS: Ms = 5_000;
@@ -26,7 +26,7 @@ impl Making<'_, '_> {
         match process.status() {
             Status::Ended(_) => self.starts_again(&name),
             Status::Hanging => {
-                self.add(Sort::Mend, Command::ResumeConsumer { name: name.clone() });
+                self.add(ActionCategory::Mend, Command::ResumeConsumer { name: name.clone() });
                 self.stops(&name, &[StopKind::Crash, StopKind::Silent]);
             }
             Status::Running | Status::Stopping { .. } => {
@@ -43,7 +43,8 @@ impl Making<'_, '_> {
 
     fn stops(&mut self, name: &str, kinds: &[StopKind]) {
         for how in kinds.iter().copied() {
-            let sort = if how == StopKind::Clean { Sort::Change } else { Sort::Fault };
+            let sort =
+                if how == StopKind::Clean { ActionCategory::Change } else { ActionCategory::Fault };
             self.add(sort, Command::StopConsumer { name: name.to_owned(), how });
         }
     }
@@ -51,7 +52,7 @@ impl Making<'_, '_> {
     /// As it was started last.
     fn starts_again(&mut self, name: &str) {
         if let Some(command) = self.last_start(name) {
-            self.add(Sort::Mend, command);
+            self.add(ActionCategory::Mend, command);
         }
     }
 
@@ -75,7 +76,7 @@ impl Making<'_, '_> {
             }
             _ => return,
         }
-        self.add(Sort::Change, command);
+        self.add(ActionCategory::Change, command);
     }
 
     /// The first of c1, c2 and so on that nothing of the run has or will have.
@@ -98,10 +99,10 @@ impl Making<'_, '_> {
         }
         let (consumer, invisible_ms) = (name.to_owned(), INVISIBLE_MS);
         let receive = PopCommand::Receive { consumer, max: 16, invisible_ms, await_ms: 5_000 };
-        self.add(Sort::Change, Command::Pop(receive));
+        self.add(ActionCategory::Change, Command::Pop(receive));
         if !client.held.is_empty() {
             let ack = PopCommand::Ack { consumer: name.to_owned(), message: None };
-            self.add(Sort::Change, Command::Pop(ack));
+            self.add(ActionCategory::Change, Command::Pop(ack));
         }
     }
 
@@ -137,7 +138,11 @@ impl Making<'_, '_> {
         });
         let usual_ms = shared.group(process.group()).handle_ms.0;
         let is_slow = slowed.is_some_and(|rule| rule.handle_ms != Some(usual_ms));
-        let (sort, ms) = if is_slow { (Sort::Mend, usual_ms) } else { (Sort::Fault, SLOW_MS) };
+        let (sort, ms) = if is_slow {
+            (ActionCategory::Mend, usual_ms)
+        } else {
+            (ActionCategory::Fault, SLOW_MS)
+        };
         self.add(
             sort,
             Command::Handle(HandlerRule {
@@ -157,7 +162,7 @@ impl Making<'_, '_> {
         let running = of_group.filter_map(Process::classic).filter(|client| client.is_running());
         let states: Vec<bool> = running.map(|client| client.suspended).collect();
         let name = self.run.world.shared.group(group).name.clone();
-        for (paused, sort) in [(true, Sort::Change), (false, Sort::Mend)] {
+        for (paused, sort) in [(true, ActionCategory::Change), (false, ActionCategory::Mend)] {
             if states.contains(&!paused) {
                 let setting = GroupSetting::Paused(paused);
                 self.add(sort, Command::SetGroup { group: name.clone(), setting });

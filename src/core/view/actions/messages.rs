@@ -9,7 +9,7 @@ use lockstep_sim::protocol::command::{Attempts, Command, HandlerRule, ResetTarge
 use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::runtime::names::TopicUse;
 
-use super::{send, Making, Sort};
+use super::{send, ActionCategory, Making};
 
 /// What a message takes that is made slow.
 const SLOW_MS: Ms = 5_000;
@@ -57,13 +57,13 @@ impl Making<'_, '_> {
             Command::Handle(HandlerRule { group, client, label, attempts, outcome, handle_ms })
         };
         if outcome.is_some_and(is_failure) || first.is_some_and(is_failure) {
-            self.add(Sort::Mend, rule(Some(Outcome::Success), None));
+            self.add(ActionCategory::Mend, rule(Some(Outcome::Success), None));
         }
         if !outcome.is_some_and(is_failure) {
-            self.add(Sort::Fault, rule(Some(Outcome::Later), None));
+            self.add(ActionCategory::Fault, rule(Some(Outcome::Later), None));
         }
         if handle_ms != Some(SLOW_MS) {
-            self.add(Sort::Fault, rule(None, Some(SLOW_MS)));
+            self.add(ActionCategory::Fault, rule(None, Some(SLOW_MS)));
         }
     }
 
@@ -82,8 +82,8 @@ impl Making<'_, '_> {
                 invisible_ms: INVISIBLE_MS,
             };
             let ack = PopCommand::Ack { consumer, message: Some(message) };
-            self.add(Sort::Change, Command::Pop(ack));
-            self.add(Sort::Change, Command::Pop(more));
+            self.add(ActionCategory::Change, Command::Pop(ack));
+            self.add(ActionCategory::Change, Command::Pop(more));
         }
     }
 
@@ -110,13 +110,13 @@ impl Making<'_, '_> {
             target,
             force: true,
         };
-        self.add(Sort::Change, command);
+        self.add(ActionCategory::Change, command);
     }
 
     /// The next message of a message group, by whoever sent its last one.
     pub(super) fn send_next(&mut self, series: MessageGroupId) {
         if let Some(command) = send::next_of(self.run, series) {
-            self.add(Sort::Send, command);
+            self.add(ActionCategory::Send, command);
         }
     }
 
@@ -133,7 +133,7 @@ impl Making<'_, '_> {
             for n in counts.into_iter().filter(|n| *n > 0) {
                 let name = topic.name.clone();
                 let command = Command::UpdateTopic { name, read_queues: n, write_queues: n };
-                self.add(Sort::Change, command);
+                self.add(ActionCategory::Change, command);
             }
         }
         let reads = |id: &GroupId| {

@@ -13,11 +13,11 @@ use lockstep_sim::base::ids::{BrokerId, GroupId, Party, ProxyId};
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::world::subject::Subject;
-pub use send::{next_of, Delay, Draft, Field, Wrong, MOST_AT_ONCE};
+pub use send::{next_of, Delay, Draft, DraftError, Field, MAX_AT_ONCE};
 
 /// What something can be done to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum On {
+pub enum ActionTarget {
     /// A thing of the stage.
     Subject(Subject),
     /// A broker.
@@ -28,7 +28,7 @@ pub enum On {
 
 /// What kind of deed it is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Sort {
+pub enum ActionCategory {
     /// A message is sent.
     Send,
     /// Something goes on again, or gets better.
@@ -41,22 +41,26 @@ pub enum Sort {
 
 /// Something that can be done now.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Deed {
+pub struct AvailableAction {
     /// Its kind.
-    pub sort: Sort,
+    pub sort: ActionCategory,
     /// What does it.
     pub command: Command,
 }
 
 /// What can be done to a thing at the instant of the run's world. `group` is the consumer group that is
 /// looked at.
-pub fn deeds(run: &Run<'_>, on: On, group: Option<GroupId>) -> Vec<Deed> {
+pub fn available_actions(
+    run: &Run<'_>,
+    on: ActionTarget,
+    group: Option<GroupId>,
+) -> Vec<AvailableAction> {
     let mut making = Making { run, found: Vec::new() };
     match on {
-        On::Broker(broker) => making.broker(broker),
-        On::Proxy(proxy) => making.proxy(proxy),
-        On::Subject(subject) if !subject.is_in(run.world) => {}
-        On::Subject(subject) => match subject {
+        ActionTarget::Broker(broker) => making.broker(broker),
+        ActionTarget::Proxy(proxy) => making.proxy(proxy),
+        ActionTarget::Subject(subject) if !subject.is_in(run.world) => {}
+        ActionTarget::Subject(subject) => match subject {
             Subject::Message(msg) => making.message(msg, group),
             Subject::MessageGroup(series) => making.send_next(series),
             Subject::Queue(queue) | Subject::Lock(queue) => making.queue(queue, group),
@@ -72,18 +76,18 @@ pub fn deeds(run: &Run<'_>, on: On, group: Option<GroupId>) -> Vec<Deed> {
 
 /// The machinery behind a thing, whose deeds are listed with its own: the brokers of a queue or a delay
 /// level, the owner of a lock.
-pub fn behind(run: &Run<'_>, on: On, group: Option<GroupId>) -> Vec<On> {
+pub fn behind(run: &Run<'_>, on: ActionTarget, group: Option<GroupId>) -> Vec<ActionTarget> {
     let world = run.world;
     match on {
-        On::Subject(Subject::Queue(queue)) => vec![On::Broker(queue.broker)],
-        On::Subject(Subject::Lock(queue)) => {
+        ActionTarget::Subject(Subject::Queue(queue)) => vec![ActionTarget::Broker(queue.broker)],
+        ActionTarget::Subject(Subject::Lock(queue)) => {
             let locks = world.brokers.get(queue.broker.index()).map(|broker| &broker.locks);
             let held = group.and_then(|group| locks?.get(group, queue));
-            let owner = held.map(|entry| On::Subject(Subject::Client(entry.owner)));
-            owner.into_iter().chain([On::Broker(queue.broker)]).collect()
+            let owner = held.map(|entry| ActionTarget::Subject(Subject::Client(entry.owner)));
+            owner.into_iter().chain([ActionTarget::Broker(queue.broker)]).collect()
         }
-        On::Subject(Subject::Level(_)) => {
-            world.brokers.iter().map(|broker| On::Broker(broker.id)).collect()
+        ActionTarget::Subject(Subject::Level(_)) => {
+            world.brokers.iter().map(|broker| ActionTarget::Broker(broker.id)).collect()
         }
         _ => Vec::new(),
     }
@@ -91,19 +95,19 @@ pub fn behind(run: &Run<'_>, on: On, group: Option<GroupId>) -> Vec<On> {
 
 /// Everything that a fault can be caused to: brokers, proxies that somebody speaks to, consumers by their
 /// latest process, producers.
-pub fn machinery(run: &Run<'_>) -> Vec<On> {
+pub fn machinery(run: &Run<'_>) -> Vec<ActionTarget> {
     let (world, names) = (run.world, &run.world.shared.names);
     let latest = |process: &&Process| {
         names.client(&names.clients[process.id().index()]) == Some(process.id())
     };
     let consumers = world.clients.iter().filter(latest).map(|p| Subject::Client(p.id()));
     let producers = world.producers.iter().map(|producer| Subject::Producer(producer.id));
-    let brokers = world.brokers.iter().map(|broker| On::Broker(broker.id));
+    let brokers = world.brokers.iter().map(|broker| ActionTarget::Broker(broker.id));
     let proxies = world.proxies.iter().map(|proxy| proxy.id).filter(|id| is_used(run, *id));
     brokers
-        .chain(consumers.map(On::Subject))
-        .chain(proxies.map(On::Proxy))
-        .chain(producers.map(On::Subject))
+        .chain(consumers.map(ActionTarget::Subject))
+        .chain(proxies.map(ActionTarget::Proxy))
+        .chain(producers.map(ActionTarget::Subject))
         .collect()
 }
 
@@ -125,12 +129,12 @@ fn is_taken(run: &Run<'_>, command: &Command) -> bool {
 /// Collects what can be done.
 struct Making<'r, 'a> {
     run: &'r Run<'a>,
-    found: Vec<Deed>,
+    found: Vec<AvailableAction>,
 }
 
 impl Making<'_, '_> {
-    fn add(&mut self, sort: Sort, command: Command) {
-        self.found.push(Deed { sort, command });
+    fn add(&mut self, sort: ActionCategory, command: Command) {
+        self.found.push(AvailableAction { sort, command });
     }
 
     fn party_name(&self, party: Party) -> String {
@@ -141,8 +145,8 @@ impl Making<'_, '_> {
     fn cut(&mut self, a: Party, b: Party) {
         let (a_name, b_name) = (self.party_name(a), self.party_name(b));
         match self.run.world.shared.net.is_cut(a, b) {
-            true => self.add(Sort::Mend, Command::Heal { a: a_name, b: b_name }),
-            false => self.add(Sort::Fault, Command::Cut { a: a_name, b: b_name }),
+            true => self.add(ActionCategory::Mend, Command::Heal { a: a_name, b: b_name }),
+            false => self.add(ActionCategory::Fault, Command::Cut { a: a_name, b: b_name }),
         }
     }
 
@@ -151,8 +155,8 @@ impl Making<'_, '_> {
         // More than the 30 s after which a client no longer trusts its lock.
         const AHEAD_MS: i64 = 40_000;
         match ahead_ms {
-            0 => self.add(Sort::Fault, Command::SetClock { party, ahead_ms: AHEAD_MS }),
-            _ => self.add(Sort::Mend, Command::SetClock { party, ahead_ms: 0 }),
+            0 => self.add(ActionCategory::Fault, Command::SetClock { party, ahead_ms: AHEAD_MS }),
+            _ => self.add(ActionCategory::Mend, Command::SetClock { party, ahead_ms: 0 }),
         }
     }
 
@@ -165,7 +169,7 @@ impl Making<'_, '_> {
         if !drops.iter().any(waits) {
             let (from, to) = (Some(self.party_name(from)), Some(self.party_name(to)));
             let command = Command::DropNext { from, to, kind, count: 1, noticed: false };
-            self.add(Sort::Fault, command);
+            self.add(ActionCategory::Fault, command);
         }
     }
 }

@@ -7,7 +7,7 @@ use lockstep_sim::protocol::fact::{BrokerStop, RequestKind};
 use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
-use super::{Making, Sort};
+use super::{ActionCategory, Making};
 
 /// A disk that is this full, in percent, takes no more messages.
 const FULL_PERCENT: u8 = 92;
@@ -22,16 +22,20 @@ impl Making<'_, '_> {
         // The first broker is meant where none is named.
         let named = Some(name.clone()).filter(|_| id != BrokerId(0));
         if !broker.up {
-            return self.add(Sort::Mend, Command::StartBroker { broker: named });
+            return self.add(ActionCategory::Mend, Command::StartBroker { broker: named });
         }
         for how in [BrokerStop::Crash, BrokerStop::PowerLoss, BrokerStop::Clean] {
-            let sort = if how == BrokerStop::Clean { Sort::Change } else { Sort::Fault };
+            let sort = if how == BrokerStop::Clean {
+                ActionCategory::Change
+            } else {
+                ActionCategory::Fault
+            };
             self.add(sort, Command::StopBroker { broker: named.clone(), how });
         }
         let of = Some(name.clone()).filter(|_| world.brokers.len() > 1);
         let (sort, used_percent) = match broker.disk_used_percent >= FULL_PERCENT {
-            true => (Sort::Mend, ROOM_PERCENT),
-            false => (Sort::Fault, FULL_PERCENT),
+            true => (ActionCategory::Mend, ROOM_PERCENT),
+            false => (ActionCategory::Fault, FULL_PERCENT),
         };
         self.add(sort, Command::SetDisk { broker: of, used_percent });
         self.clock(name, broker.clock_ahead_ms);
@@ -43,9 +47,9 @@ impl Making<'_, '_> {
         let name = world.shared.names.proxies[id.index()].clone();
         let run = PopCommand::RunProxy { proxy: name.clone(), up: !proxy.up };
         if !proxy.up {
-            return self.add(Sort::Mend, Command::Pop(run));
+            return self.add(ActionCategory::Mend, Command::Pop(run));
         }
-        self.add(Sort::Fault, Command::Pop(run));
+        self.add(ActionCategory::Fault, Command::Pop(run));
         for broker in &world.brokers {
             self.cut(Party::Proxy(id), Party::Broker(broker.id));
         }
@@ -59,7 +63,7 @@ impl Making<'_, '_> {
         for (request, _) in requests.into_iter().filter(|(_, asked)| *asked) {
             let refuses = proxy.refuses(request);
             let code = (!refuses).then_some(GrpcCode::TooManyRequests);
-            let sort = if refuses { Sort::Mend } else { Sort::Fault };
+            let sort = if refuses { ActionCategory::Mend } else { ActionCategory::Fault };
             let command = PopCommand::FailRequests { proxy: name.clone(), request, code };
             self.add(sort, Command::Pop(command));
         }

@@ -9,7 +9,7 @@ use lockstep_sim::rules::routing::{java_hash, selected};
 use lockstep_sim::runtime::names::MessageGroup;
 
 use super::send::{free_series, is_of_load, is_plain};
-use super::{Draft, Wrong};
+use super::{Draft, DraftError};
 use crate::known_queues::known_queues;
 
 /// The series of a message group as people have named it: by the series' own name, by the name of the
@@ -24,7 +24,7 @@ pub(super) struct Chosen {
 
 impl Chosen {
     /// What `text` names.
-    pub fn of(run: &Run<'_>, text: &str) -> Result<Self, Wrong> {
+    pub fn of(run: &Run<'_>, text: &str) -> Result<Self, DraftError> {
         let text = text.trim();
         let names = &run.world.shared.names;
         let own = |series: &str| Self { series: series.to_owned(), declared: None };
@@ -33,16 +33,16 @@ impl Chosen {
         let is_label =
             || parse_label(text).is_some_and(|label| names.series(&label.series).is_some());
         let chosen = match () {
-            () if !is_plain(text) || text.is_empty() => return Err(Wrong::NoSeries),
+            () if !is_plain(text) || text.is_empty() => return Err(DraftError::NoSeries),
             () if names.series(text).is_some() => own(text),
-            () if named.is_some() => named.map(|s| own(&s.name)).ok_or(Wrong::NoSeries)?,
-            () if is_label() => return Err(Wrong::NoSeries),
+            () if named.is_some() => named.map(|s| own(&s.name)).ok_or(DraftError::NoSeries)?,
+            () if is_label() => return Err(DraftError::NoSeries),
             // A word that labels can begin with is a series that is called like its message group.
             () if is_series(text) => own(text),
             () => Self { series: free_series(run), declared: Some(text.to_owned()) },
         };
         match is_of_load(run, &chosen.series) {
-            true => Err(Wrong::OfLoad),
+            true => Err(DraftError::OfLoad),
             false => Ok(chosen),
         }
     }

@@ -17,7 +17,7 @@ use super::route_preview::Chosen;
 /// How many of the newest messages are looked at to find the last of a kind.
 pub(super) const LOOK_BACK: usize = 10_000;
 /// Most messages that are sent at once by hand.
-pub const MOST_AT_ONCE: u32 = 100;
+pub const MAX_AT_ONCE: u32 = 100;
 
 /// When a message is to be readable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
@@ -52,7 +52,7 @@ pub enum Field {
 
 /// What is wrong with a field, in kind; people are told what to write instead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Wrong {
+pub enum DraftError {
     /// Nothing of that name is there.
     Unknown(Field),
     /// A message group is named by one word of letters, digits and hyphens.
@@ -69,7 +69,7 @@ pub enum Wrong {
     NoDelay,
 }
 
-impl Wrong {
+impl DraftError {
     /// Where to tell it.
     pub fn field(self) -> Field {
         match self {
@@ -160,21 +160,22 @@ impl Draft {
     ///
     /// # Errors
     /// The first field that is wrong.
-    pub fn commands(&self, run: &Run<'_>) -> Result<Vec<Command>, Wrong> {
+    pub fn commands(&self, run: &Run<'_>) -> Result<Vec<Command>, DraftError> {
         let names = &run.world.shared.names;
-        let producer = names.producer(&self.producer).ok_or(Wrong::Unknown(Field::Producer))?;
-        let topic = names.topic(&self.topic).ok_or(Wrong::Unknown(Field::Topic))?;
+        let producer =
+            names.producer(&self.producer).ok_or(DraftError::Unknown(Field::Producer))?;
+        let topic = names.topic(&self.topic).ok_or(DraftError::Unknown(Field::Topic))?;
         let Chosen { series, declared } = Chosen::of(run, &self.series)?;
         let series = series.as_str();
-        let count: u32 = self.count.trim().parse().map_err(|_| Wrong::Count)?;
-        if !(1..=MOST_AT_ONCE).contains(&count) {
-            return Err(Wrong::Count);
+        let count: u32 = self.count.trim().parse().map_err(|_| DraftError::Count)?;
+        if !(1..=MAX_AT_ONCE).contains(&count) {
+            return Err(DraftError::Count);
         }
         let (tag, key) = (word(&self.tag, Field::Tag)?, word(&self.key, Field::Key)?);
         let delay = if self.may_wait(run) { delay(&self.delay)? } else { Delay::None };
         let first = next_number(run, series);
         if (first..first.saturating_add(count)).any(|n| is_name(run, &format!("{series}{n}"))) {
-            return Err(Wrong::Taken);
+            return Err(DraftError::Taken);
         }
         let messages = (first..first.saturating_add(count)).map(|number| {
             let mut message = MessageSpec::new(series, number);
@@ -353,25 +354,25 @@ pub(super) fn is_plain(word: &str) -> bool {
 }
 
 /// One word or none.
-fn word(text: &str, field: Field) -> Result<Option<String>, Wrong> {
+fn word(text: &str, field: Field) -> Result<Option<String>, DraftError> {
     let text = text.trim();
     let fits = |c: char| !c.is_control() && c != '"' && c != '\\';
     match text {
         "" => Ok(None),
         text if text.chars().all(fits) => Ok(Some(text.to_owned())),
-        _ => Err(Wrong::NoWord(field)),
+        _ => Err(DraftError::NoWord(field)),
     }
 }
 
 /// `3` is a level, `5s` a time.
-fn delay(text: &str) -> Result<Delay, Wrong> {
+fn delay(text: &str) -> Result<Delay, DraftError> {
     let text = text.trim();
     match (text, text.parse::<u8>()) {
         ("", _) | (_, Ok(0)) => Ok(Delay::None),
         (_, Ok(level)) => Ok(Delay::Level(level)),
         (text, Err(_)) => match parse_time(text) {
             Some(ms) if ms > 0 => Ok(Delay::Time(ms)),
-            _ => Err(Wrong::NoDelay),
+            _ => Err(DraftError::NoDelay),
         },
     }
 }

@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 pub use buckets::{Bucket, Quantiles, MAX_POINTS};
 pub use ingest::Charts;
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageGroupId, MessageQueue, Ms};
 use lockstep_sim::world::World;
 pub use queue_time::Spent;

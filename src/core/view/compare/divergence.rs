@@ -1,11 +1,11 @@
 //! The first divergence.
 
 use lockstep_analysis::explain::{why, About, Headline, Reason, Run};
-use lockstep_analysis::index::Ledger;
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_analysis::index::FactIndex;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms};
 use lockstep_sim::protocol::fact::FactRecord;
-use lockstep_sim::protocol::participants::named;
+use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::world::subject::Subject;
 
 use super::strand::{Item, Key, Strand, What};
@@ -47,7 +47,7 @@ pub enum How {
 impl Divergence {
     /// What a run's fact is about.
     pub fn subject(&self, side: Side) -> Option<Subject> {
-        named(&self.sides[side.index()].record?.fact).subject()
+        participants(&self.sides[side.index()].record?.fact).subject()
     }
 }
 
@@ -118,7 +118,7 @@ impl Comparison {
                 About::Message { msg, .. } => msg.index() < run.world().shared.messages.len(),
                 _ => true,
             };
-            let ledger = Ledger::of(run.facts());
+            let ledger = FactIndex::of(run.facts());
             // The last event of this run may be long past; leases and times have run on since.
             let mut world = run.world().clone();
             world.wait_until(first.at_ms);
@@ -151,7 +151,7 @@ impl Comparison {
     /// The message of a run's fact as the other run has it, in the consumer group of that fact.
     fn about(&self, side: Side, record: &FactRecord) -> Option<About> {
         let (world, other) = (self.world(side), self.world(side.other()));
-        let named = named(&record.fact);
+        let named = participants(&record.fact);
         let group_of = |client: ClientId| world.clients.get(client.index()).map(|c| c.group());
         let group: Option<GroupId> = named.group.or_else(|| group_of(named.client?));
         let group = group.and_then(|group| {
@@ -166,7 +166,7 @@ impl Comparison {
         let Some(About::Message { group: Some(group), .. }) = self.about(side, record) else {
             return None;
         };
-        match self.counterpart(side, Subject::Queue(named(&record.fact).queue?))? {
+        match self.counterpart(side, Subject::Queue(participants(&record.fact).queue?))? {
             Subject::Queue(queue) => Some(About::Queue { queue, group }),
             _ => None,
         }

@@ -1,10 +1,10 @@
 //! Who has a message in hand. Two consumers may have it at once: where two readers of a queue
 //! overlap, and where a result came too late to be waited for.
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, Ms};
 use lockstep_sim::protocol::fact::StopKind;
-use lockstep_sim::protocol::participants::named;
+use lockstep_sim::protocol::participants::participants;
 
 use super::strand::{Item, Key, What};
 use super::{Comparison, Side};
@@ -83,7 +83,7 @@ impl Comparison {
 
     /// The consumer that an item is about.
     pub(super) fn actor(&self, side: Side, item: &Item) -> Option<ClientId> {
-        self.record(side, item.fact).and_then(|fact| named(&fact.fact).client)
+        self.record(side, item.fact).and_then(|fact| participants(&fact.fact).client)
     }
 
     /// When a process ended, in ms: from an instant on, up to an event. One that stands still keeps

@@ -11,9 +11,9 @@ use std::rc::Rc;
 pub use ingest::Order;
 use ingest::{place, Place, Track, Where};
 use links::{begun_too_early, cross, linked};
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageGroupId, Ms, MsgId, TopicId};
-use lockstep_sim::monitor::invariants::{Broken, Violation};
+use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::runtime::shared::Shared;
 use lockstep_sim::world::World;
 
@@ -163,7 +163,7 @@ impl Order {
     pub fn view(&self, world: &World, group: GroupId, options: &Options<'_>) -> OrderView {
         let mut pairs: BTreeMap<Of, BTreeSet<(MsgId, MsgId)>> = BTreeMap::new();
         for violation in options.violations.iter().filter(|v| v.group == group) {
-            if let Broken::Order { earlier, later, .. } = violation.broken {
+            if let ViolationKind::Order { earlier, later, .. } = violation.broken {
                 pairs.entry(place(world, earlier)).or_default().insert((earlier, later));
             }
         }

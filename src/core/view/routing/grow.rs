@@ -50,7 +50,7 @@ pub fn grow_scenario(list: &[String], function: Function, from: u32, to: u32) ->
 
 #[cfg(test)]
 mod tests {
-    use lockstep_sim::monitor::invariants::Broken;
+    use lockstep_sim::monitor::invariants::ViolationKind;
     use lockstep_sim::session::Session;
 
     use super::*;
@@ -63,7 +63,7 @@ mod tests {
         let mut session = Session::new(program.seed, program.model.clone(), program.journal());
         session.run_until(program.until_ms);
         let order = |v: &&lockstep_sim::monitor::invariants::Violation| {
-            matches!(v.broken, Broken::Order { .. })
+            matches!(v.broken, ViolationKind::Order { .. })
         };
         session.violations().iter().filter(order).count()
     }

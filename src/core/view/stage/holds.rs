@@ -1,7 +1,7 @@
 //! What gRPC consumers hold: messages that they received and have not finished. Nobody owns a queue
 //! here, so these consumers have no rows on the lanes' lines but entries of their own.
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, Party};
 use lockstep_sim::nodes::consumer::grpc::{GrpcClient, Lane, LaneState};
 use lockstep_sim::nodes::proxy::TrackKey;
@@ -10,7 +10,7 @@ use lockstep_sim::protocol::pop_packet::{Act, Delivery, Handle, PopRequest};
 use lockstep_sim::world::World;
 
 use super::project::{Scene, Tokens};
-use super::{ConsumerState, ConsumerView, Named, Place, TokenState};
+use super::{ConsumerState, ConsumerView, Named, TokenLocation, TokenState};
 
 /// Which client a consumer is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -236,7 +236,8 @@ pub(super) fn add_tokens(scene: &Scene<'_>, consumers: &[ConsumerView], tokens: 
     for consumer in consumers {
         for (index, hold) in consumer.holds.iter().enumerate() {
             for (nth, held) in hold.messages.iter().enumerate().take(TOKENS).rev() {
-                let place = Place::Hold { client: consumer.id, hold: index, nth: nth as u32 };
+                let place =
+                    TokenLocation::Hold { client: consumer.id, hold: index, nth: nth as u32 };
                 tokens.add(scene, held.name.clone(), place, token_state(hold, nth));
             }
         }

@@ -49,7 +49,7 @@ pub struct LaneView {
     /// The lock, for orderly groups; the order block, where POP gives messages in order.
     pub lock: LockView,
     /// Why the lane stands still.
-    pub stands: Option<Stands>,
+    pub stands: Option<StallCause>,
     /// Since when it does.
     pub since_ms: Option<Ms>,
     /// How many messages waited in the last [`STRIP_MS`](super::STRIP_MS); empty where lanes are drawn.
@@ -117,7 +117,7 @@ impl SlotState {
 
 /// Why a lane stands still.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Stands {
+pub enum StallCause {
     /// A failed message suspended it until an instant.
     Suspended {
         /// The message.

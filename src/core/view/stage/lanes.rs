@@ -11,7 +11,8 @@ use super::pop::{self, PopStates};
 use super::producers::is_stored;
 use super::project::{Scene, Tokens};
 use super::{
-    LaneView, LockView, Place, RowState, SlotState, SlotView, Stands, TokenState, STRIP_MS,
+    LaneView, LockView, RowState, SlotState, SlotView, StallCause, TokenLocation, TokenState,
+    STRIP_MS,
 };
 
 /// Records before the consumer offset that stay in sight.
@@ -292,18 +293,20 @@ fn stands(
     scene: &Scene<'_>,
     view: &LaneView,
     holder: Option<(&Client, &ProcessQueue)>,
-) -> Option<Stands> {
+) -> Option<StallCause> {
     let suspended = view.rows.iter().find_map(|row| match &row.state {
-        RowState::Suspended { name, from_ms, until_ms } => {
-            Some(Stands::Suspended { name: name.clone(), from_ms: *from_ms, until_ms: *until_ms })
-        }
+        RowState::Suspended { name, from_ms, until_ms } => Some(StallCause::Suspended {
+            name: name.clone(),
+            from_ms: *from_ms,
+            until_ms: *until_ms,
+        }),
         _ => None,
     });
     let waits = view.lag() > 0;
     match &view.lock {
         _ if suspended.is_some() => suspended,
-        LockView::Held { gone: true, .. } if waits => Some(Stands::OwnerGone),
-        LockView::Free if waits && view.rows.is_empty() => Some(Stands::NoOwner),
+        LockView::Held { gone: true, .. } if waits => Some(StallCause::OwnerGone),
+        LockView::Free if waits && view.rows.is_empty() => Some(StallCause::NoOwner),
         _ => retrying(scene, view, holder),
     }
 }
@@ -313,26 +316,26 @@ fn retrying(
     scene: &Scene<'_>,
     view: &LaneView,
     holder: Option<(&Client, &ProcessQueue)>,
-) -> Option<Stands> {
+) -> Option<StallCause> {
     let states = States::new(scene, view, holder);
     let mut behind = (states.failing?..view.max).take(LOOK_BEHIND);
     behind.find(|offset| states.of(*offset) == SlotState::Blocked)?;
     let head = scene.world.brokers[view.queue.broker.index()].store.at(view.queue, view.next)?;
-    Some(Stands::Retrying { name: scene.name(head.msg) })
+    Some(StallCause::Retrying { name: scene.name(head.msg) })
 }
 
 /// Since when a lane stands still: the first failure of its head, the end of its owner.
-fn since_ms(scene: &Scene<'_>, view: &LaneView, stands: &Stands) -> Option<Ms> {
+fn since_ms(scene: &Scene<'_>, view: &LaneView, stands: &StallCause) -> Option<Ms> {
     let history = scene.options.history;
     match (stands, &view.lock) {
         (
-            Stands::Suspended { name, .. }
-            | Stands::Retrying { name }
-            | Stands::BackOff { name, .. },
+            StallCause::Suspended { name, .. }
+            | StallCause::Retrying { name }
+            | StallCause::BackOff { name, .. },
             _,
         ) => history.failing_since(view.queue, name.msg),
-        (Stands::Unacknowledged { from_ms, .. }, _) => Some(*from_ms),
-        (Stands::OwnerGone, LockView::Held { owner, .. }) => history.ended_at(*owner),
+        (StallCause::Unacknowledged { from_ms, .. }, _) => Some(*from_ms),
+        (StallCause::OwnerGone, LockView::Held { owner, .. }) => history.ended_at(*owner),
         _ => None,
     }
 }
@@ -349,7 +352,12 @@ fn add_tokens(scene: &Scene<'_>, lane: usize, view: &LaneView, tokens: &mut Toke
             }
             SlotState::Away | SlotState::Done | SlotState::Dead | SlotState::Passed => continue,
         };
-        tokens.add(scene, slot.name.clone(), Place::Slot { lane, offset: slot.offset }, state);
+        tokens.add(
+            scene,
+            slot.name.clone(),
+            TokenLocation::Slot { lane, offset: slot.offset },
+            state,
+        );
     }
     for client in scene.clients() {
         let calls = client.calls.iter().filter(|call| call.running && call.queue == view.queue);
@@ -357,7 +365,7 @@ fn add_tokens(scene: &Scene<'_>, lane: usize, view: &LaneView, tokens: &mut Toke
         for (nth, (message, call)) in messages.enumerate() {
             let span: (Ms, Ms) = (call.since_ms, call.until_ms);
             let state = TokenState::InFlight { from_ms: span.0, until_ms: span.1, again: false };
-            let place = Place::Row { lane, client: client.id, nth: nth as u32 };
+            let place = TokenLocation::Row { lane, client: client.id, nth: nth as u32 };
             tokens.add(scene, scene.name(message.msg), place, state);
         }
     }

@@ -19,7 +19,7 @@ use std::rc::Rc;
 
 pub use groups::{MemberView, OtherGroupView};
 pub use holds::{ConsumerKind, HeldView, HoldState, HoldView};
-pub use lane::{LaneView, LockView, SlotState, SlotView, Stands};
+pub use lane::{LaneView, LockView, SlotState, SlotView, StallCause};
 use lockstep_sim::base::ids::{MessageGroupId, Ms, MsgId, ProducerId, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::command::SendMode;
@@ -27,7 +27,7 @@ use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::runtime::names::Names;
 pub use project::{project, Options};
 pub use row::{ConsumerState, ConsumerView, Idle, RowState, RowView};
-pub use token::{Place, TokenState, TokenView};
+pub use token::{TokenLocation, TokenState, TokenView};
 
 /// Colours that the palette has.
 pub const HUES: u16 = 8;

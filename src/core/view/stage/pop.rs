@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms};
 use lockstep_sim::model::Blocking;
 use lockstep_sim::nodes::broker::pop::{Block, Flight, OrderInfo, OrderRules};
@@ -13,7 +13,7 @@ use lockstep_sim::nodes::consumer::status::Status;
 
 use super::lanes::over;
 use super::project::Scene;
-use super::{LaneView, LockView, SlotState, Stands};
+use super::{LaneView, LockView, SlotState, StallCause};
 
 /// What is needed to say what a record of a queue is to the group.
 pub(super) struct PopStates<'a> {
@@ -200,10 +200,13 @@ pub(super) fn order_block(scene: &Scene<'_>, queue: MessageQueue) -> LockView {
 }
 
 /// Why a queue stands still: its block is not being handled for the first time.
-pub(super) fn stands(scene: &Scene<'_>, view: &LaneView) -> Option<Stands> {
+pub(super) fn stands(scene: &Scene<'_>, view: &LaneView) -> Option<StallCause> {
     let LockView::Block { name, from_ms, until_ms } = &view.lock else { return None };
-    let unacknowledged =
-        || Stands::Unacknowledged { name: name.clone(), from_ms: *from_ms, until_ms: *until_ms };
+    let unacknowledged = || StallCause::Unacknowledged {
+        name: name.clone(),
+        from_ms: *from_ms,
+        until_ms: *until_ms,
+    };
     let holder = clients(scene).find_map(|client| {
         let of = |d: &lockstep_sim::protocol::pop_packet::Delivery| {
             d.handle.msg == name.msg && d.handle.queue == view.queue
@@ -221,9 +224,9 @@ pub(super) fn stands(scene: &Scene<'_>, view: &LaneView) -> Option<Stands> {
         _ if head != Some(name.msg) => None,
         LaneState::BackOff { until_ms } => {
             let from_ms = until_ms - super::holds::wait_ms(client, lane);
-            Some(Stands::BackOff { name: name.clone(), from_ms, until_ms })
+            Some(StallCause::BackOff { name: name.clone(), from_ms, until_ms })
         }
-        _ if lane.attempt > 1 => Some(Stands::Retrying { name: name.clone() }),
+        _ if lane.attempt > 1 => Some(StallCause::Retrying { name: name.clone() }),
         _ => None,
     }
 }

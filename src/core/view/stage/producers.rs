@@ -12,7 +12,8 @@ use lockstep_sim::runtime::names::MessageGroup;
 
 use super::project::{Scene, Tokens};
 use super::{
-    hue, LaneView, LoadView, NextSend, Place, PortView, ProducerView, Rule, ThreadView, TokenState,
+    hue, LaneView, LoadView, NextSend, PortView, ProducerView, Rule, ThreadView, TokenLocation,
+    TokenState,
 };
 use crate::known_queues::known_queues;
 
@@ -249,7 +250,7 @@ pub(super) fn producers(
                 None => scene.lane(sending.queue),
             };
             let nth = under_way.iter().filter(|other| **other == lane).count() as u32;
-            let place = Place::Wire { port, lane, nth };
+            let place = TokenLocation::Wire { port, lane, nth };
             under_way.push(lane);
             lit.extend(port);
             tokens.add(scene, scene.name(sending.msg), place, TokenState::Initialised);

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProxyId, TopicId};
 use lockstep_sim::nodes::consumer::classic::Client;
 use lockstep_sim::nodes::consumer::process::Process;
@@ -19,8 +19,8 @@ use super::lanes::lanes;
 use super::producers::{ports, producers};
 use super::shelf::{folded, halves, shelf, tray};
 use super::{
-    hue, BrokerView, ConsumerView, GroupView, Named, Place, ProxyView, StageView, TokenState,
-    TokenView, TopicView,
+    hue, BrokerView, ConsumerView, GroupView, Named, ProxyView, StageView, TokenLocation,
+    TokenState, TokenView, TopicView,
 };
 use crate::history::History;
 
@@ -274,7 +274,7 @@ pub(super) struct Tokens {
 
 impl Tokens {
     /// Adds a token.
-    pub fn add(&mut self, scene: &Scene<'_>, name: Named, place: Place, state: TokenState) {
+    pub fn add(&mut self, scene: &Scene<'_>, name: Named, place: TokenLocation, state: TokenState) {
         let copies = self.copies.entry(name.msg).or_insert(0);
         let copy = std::mem::replace(copies, *copies + 1);
         let producer = scene.world.shared.message(name.msg).producer.index();

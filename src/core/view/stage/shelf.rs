@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::broker::{Broker, Half};
@@ -12,7 +12,7 @@ use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::runtime::names::TopicUse;
 
 use super::project::{Scene, Tokens};
-use super::{FoldedView, LevelView, Place, ShelfView, TokenState, TrayView};
+use super::{FoldedView, LevelView, ShelfView, TokenLocation, TokenState, TrayView};
 
 /// Tokens of a level that are drawn, from its head.
 pub const SHOWN_OF_LEVEL: usize = 2;
@@ -105,7 +105,7 @@ fn add_level(
             view.next = Some((name.clone(), *due));
             view.lane = scene.lane(*queue);
         }
-        let place = Place::Shelf { level, nth: nth as u32 };
+        let place = TokenLocation::Shelf { level, nth: nth as u32 };
         tokens.add(scene, name, place, TokenState::Scheduled);
     }
     let count = waiting.len() as u32;
@@ -135,7 +135,7 @@ pub(super) fn tray(scene: &Scene<'_>, tokens: &mut Tokens) -> TrayView {
         let (min, max) = broker.store.range(queue);
         for offset in (max - SHOWN_DEAD).max(min)..max {
             let Some(record) = broker.store.at(queue, offset) else { continue };
-            let place = Place::Tray { nth: (offset - (max - SHOWN_DEAD).max(min)) as u32 };
+            let place = TokenLocation::Tray { nth: (offset - (max - SHOWN_DEAD).max(min)) as u32 };
             tokens.add(scene, scene.name(record.msg), place, TokenState::Dead);
         }
         count += max - min;
@@ -191,7 +191,7 @@ pub(super) fn halves(scene: &Scene<'_>, tokens: &mut Tokens) -> u32 {
     let mut count = 0;
     for half in halves_of(scene, scene.topic) {
         if count < SHOWN_HALVES {
-            let place = Place::Half { nth: count };
+            let place = TokenLocation::Half { nth: count };
             tokens.add(scene, scene.name(half.msg), place, TokenState::Scheduled);
         }
         count += 1;

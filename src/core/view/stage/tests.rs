@@ -88,7 +88,10 @@ fn a_suspended_lane_shows_what_failed_and_what_it_holds_back() {
     let expected = [("A1", Done), ("B1", Done), ("A2", Retry(1)), ("B2", Blocked), ("A3", Blocked)];
     assert_eq!(states(q1), named(&expected));
     assert_eq!((q1.next, q1.max, q1.lag(), q1.since_ms), (2, 5, 3, Some(4_800)));
-    assert!(matches!(&q1.stands, Some(Stands::Suspended { from_ms: 4_800, until_ms: 5_800, .. })));
+    assert!(matches!(
+        &q1.stands,
+        Some(StallCause::Suspended { from_ms: 4_800, until_ms: 5_800, .. })
+    ));
     let row =
         RowState::Suspended { name: q1.slots[2].name.clone(), from_ms: 4_800, until_ms: 5_800 };
     assert_eq!(q1.rows.first().map(|row| &row.state), Some(&row));
@@ -116,7 +119,7 @@ fn a_message_in_flight_leaves_its_slot_and_has_one_token() {
     assert_eq!(q1.slots[1].state, SlotState::Ready);
     let of_a1: Vec<&TokenView> = view.tokens.iter().filter(|t| &*t.name.label == "A1").collect();
     assert_eq!(of_a1.len(), 1);
-    assert!(matches!(of_a1[0].place, Place::Row { lane: 1, nth: 0, .. }));
+    assert!(matches!(of_a1[0].place, TokenLocation::Row { lane: 1, nth: 0, .. }));
     assert_eq!(
         of_a1[0].state,
         TokenState::InFlight { from_ms: 3_000, until_ms: 3_600, again: false }
@@ -124,7 +127,7 @@ fn a_message_in_flight_leaves_its_slot_and_has_one_token() {
     // Retried: the lane is still held back, and says so.
     let view = stage(POISON, 6_000, 8);
     assert!(
-        matches!(&view.lanes[1].stands, Some(Stands::Retrying { name }) if &*name.label == "A2")
+        matches!(&view.lanes[1].stands, Some(StallCause::Retrying { name }) if &*name.label == "A2")
     );
 }
 
@@ -193,7 +196,7 @@ fn a_lock_outlives_its_owner() {
     let text = POISON.replace("at 30s", "at 10s c1 crashes\nat 30s");
     let view = stage(&text, 12_000, 8);
     let q1 = &view.lanes[1];
-    assert_eq!(q1.stands, Some(Stands::OwnerGone));
+    assert_eq!(q1.stands, Some(StallCause::OwnerGone));
     assert_eq!(q1.since_ms, Some(10_000));
     assert!(q1.rows.is_empty());
     match &q1.lock {

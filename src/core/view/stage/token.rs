@@ -10,7 +10,7 @@ pub struct TokenView {
     /// The message.
     pub name: Named,
     /// Where it is.
-    pub place: Place,
+    pub place: TokenLocation,
     /// Its state.
     pub state: TokenState,
     /// 0, or the number of the copy where a message is in several places at once.
@@ -21,7 +21,7 @@ pub struct TokenView {
 
 /// Where a token is. Numbers are places in the lists of [`StageView`](super::StageView).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Place {
+pub enum TokenLocation {
     /// On the wire to a lane, as the n-th of those that are under way to it.
     Wire {
         /// Port; None without a message group.

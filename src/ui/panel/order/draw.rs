@@ -1,6 +1,6 @@
 //! Strips as a drawing.
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::order::{Cell, GroupStrips, Link, Strip};
 use yew::prelude::*;

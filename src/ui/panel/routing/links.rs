@@ -1,7 +1,7 @@
 //! From one number of queues to another: each listed group in its queue before and after, and a link
 //! between the two, bold where it moves.
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_view::routing::{Landing, Row};
 use yew::prelude::*;
 

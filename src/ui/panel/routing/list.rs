@@ -1,6 +1,6 @@
 //! Tables: the listed groups with their values, and every function for one of them.
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_view::routing::{Bits, Function, Landing, Number, Row};
 use yew::prelude::*;
 

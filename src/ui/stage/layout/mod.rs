@@ -273,7 +273,7 @@ const ZOOM_FROM_W: (f64, f64) = (1_190.0, 1_064.0);
 /// What it keeps of its height below the lanes: room for the delay levels.
 const ZOOM_FROM_H: f64 = 180.0;
 /// The largest.
-const MOST_ZOOM: f64 = 1.35;
+const MAX_ZOOM: f64 = 1.35;
 
 /// How much larger a stage with few queues is drawn on a large screen, which it would else leave half
 /// empty.
@@ -285,7 +285,7 @@ fn zoom(lanes: usize, width: f64, height: f64) -> f64 {
     let least_w = if lanes > 2 { ZOOM_FROM_W.0 } else { ZOOM_FROM_W.1 };
     let room = (width / least_w).min(height / whole);
     // In steps, so that dragging a border does not redraw everything with every pixel.
-    ((room * 20.0).floor() / 20.0).clamp(1.0, MOST_ZOOM)
+    ((room * 20.0).floor() / 20.0).clamp(1.0, MAX_ZOOM)
 }
 
 fn density(lanes: usize, width: f64, height: f64) -> Density {

@@ -19,7 +19,7 @@ const LINE_H: f64 = 32.0;
 /// Between two cards.
 const GAP: f64 = 8.0;
 /// So many consumers get cards with a row even if there is no room beside the lanes.
-const MOST_CARDS: usize = 4;
+const MAX_CARDS: usize = 4;
 /// Height of the name of a group.
 const NAME_H: f64 = 18.0;
 /// Height of a member of another group, and the distance to the next one.
@@ -79,7 +79,7 @@ fn group_h(members: usize) -> f64 {
 fn forms(consumers: &[&ConsumerView], room: f64) -> Vec<Form> {
     let count = consumers.len();
     let gaps = GAP * (count.max(1) - 1) as f64;
-    if count > MOST_CARDS && (room - gaps) / (count as f64) < SINGLE_H {
+    if count > MAX_CARDS && (room - gaps) / (count as f64) < SINGLE_H {
         return vec![Form::Line; count];
     }
     let all = ((room - gaps - (HEAD_H + 2.0) * count as f64) / ROW_PITCH).max(count as f64) as u32;

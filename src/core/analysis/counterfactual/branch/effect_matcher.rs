@@ -1,7 +1,7 @@
 //! What the effect of a change looks like among the facts of a run.
 
 use lockstep_sim::base::ids::{GroupId, MsgId};
-use lockstep_sim::monitor::invariants::Broken;
+use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::command::Label;
@@ -91,9 +91,9 @@ impl Sign {
         }
     }
 
-    pub(super) fn is_break(&self, world: &World, broken: &Broken, group: GroupId) -> bool {
+    pub(super) fn is_break(&self, world: &World, broken: &ViolationKind, group: GroupId) -> bool {
         match (self, broken) {
-            (Self::Broken(series, of), Broken::Order { series: id, .. }) => {
+            (Self::Broken(series, of), ViolationKind::Order { series: id, .. }) => {
                 world.shared.names.series[id.index()].name == *series
                     && world.shared.group(group).name == *of
             }

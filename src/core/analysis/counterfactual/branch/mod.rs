@@ -9,7 +9,7 @@ pub(crate) use effect_matcher::is_by_hand;
 use effect_matcher::Sign;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::Model;
-use lockstep_sim::monitor::invariants::{Broken, Violation};
+use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::event::Event;
 use lockstep_sim::protocol::fact::Fact;
@@ -47,15 +47,18 @@ pub fn attempt(session: &Session, one: &Counterfactual) -> Attempt {
 }
 
 /// The counterfactuals of an explanation that do what they say, with what came of trying them, at the
-/// present event. For a clock that stands behind it there is [`offers_at`].
-pub fn offers(session: &Session, explanation: &Explanation) -> Vec<(Counterfactual, Attempt)> {
-    offers_at(session, session.world(), &explanation.counterfactuals)
+/// present event. For a clock that stands behind it there is [`verified_fixes_at`].
+pub fn verified_fixes(
+    session: &Session,
+    explanation: &Explanation,
+) -> Vec<(Counterfactual, Attempt)> {
+    verified_fixes_at(session, session.world(), &explanation.counterfactuals)
 }
 
 /// The same for any counterfactuals of an instant of the session, of which this is the world, waited to
 /// that instant ([`World::wait_until`]). What is given now is given as the line of a text gives it that is
 /// written for it ([`World::line_ms`]): behind all that happens at an instant which has begun.
-pub fn offers_at(
+pub fn verified_fixes_at(
     session: &Session,
     world: &World,
     ones: &[Counterfactual],
@@ -175,7 +178,7 @@ impl Branch<'_> {
 
 /// The run with a change, from its beginning: the whole run as it would have been, to be looked at
 /// beside the run as it is. A change that is given now, at the instant `now_ms` of the session's clock
-/// in ms, is given as the line gives it that is written for it: see [`offers_at`].
+/// in ms, is given as the line gives it that is written for it: see [`verified_fixes_at`].
 pub fn with(session: &Session, change: &Change, now_ms: Ms) -> Session {
     let mut journal = session.journal().to_vec();
     let mut injected = session.injected().to_vec();
@@ -217,7 +220,7 @@ pub(crate) fn breaks_anew(before: &Session, after: &Session) -> bool {
     let kinds = |session: &Session| -> BTreeSet<(bool, String)> {
         let names = &session.world().shared;
         let of = |v: &Violation| {
-            let order = matches!(v.broken, Broken::Order { .. });
+            let order = matches!(v.broken, ViolationKind::Order { .. });
             (order, names.group(v.group).name.clone())
         };
         session.violations().iter().map(of).collect()

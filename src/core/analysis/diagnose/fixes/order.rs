@@ -3,20 +3,20 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageGroupId, Ms, MsgId};
 use lockstep_sim::monitor::guarantee::Guarantee;
-use lockstep_sim::monitor::invariants::Broken;
+use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::protocol::command::{Command, Label, MessageSpec};
 use lockstep_sim::session::Session;
 
 use crate::counterfactual::Change;
-use crate::diagnose::{Patient, Problem, Symptom};
+use crate::diagnose::{Diagnoser, Problem, Symptom};
 use crate::explain::Run;
 use crate::guarantee::Missing;
-use crate::index::Ledger;
+use crate::index::FactIndex;
 use crate::violation;
-use crate::violation::Guilt;
+use crate::violation::RootCause;
 
 /// Two messages of one order, the earlier one first.
 pub(crate) type Pair = [Label; 2];
@@ -31,7 +31,7 @@ pub(crate) struct Order {
     pub(crate) pair: [MsgId; 2],
 }
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// Adds a finding about an order, with those of its repairs that keep it; where none does, with those that
     /// leave less out of order, and what they leave.
     pub(crate) fn find_order(
@@ -112,8 +112,8 @@ impl Patient<'_> {
         let violations = session.violations().iter();
         let of_group = violations.filter(|v| shared.group(v.group).name == *name);
         let pairs = of_group.filter_map(|violation| match violation.broken {
-            Broken::Order { earlier, later, .. } => Some(labels([earlier, later])),
-            Broken::TwoOwners { .. } => None,
+            ViolationKind::Order { earlier, later, .. } => Some(labels([earlier, later])),
+            ViolationKind::TwoOwners { .. } => None,
         });
         pairs.filter(is_own).collect()
     }
@@ -145,8 +145,8 @@ impl Patient<'_> {
 }
 
 /// Whether something still breaks an order in a run.
-fn breaks_by(session: &Session, guilt: &Guilt) -> bool {
-    let ledger = Ledger::of(session.facts());
+fn breaks_by(session: &Session, guilt: &RootCause) -> bool {
+    let ledger = FactIndex::of(session.facts());
     let run = Run::of(session, &ledger);
     let all = session.violations().iter();
     all.filter_map(|violation| violation::explain(&run, violation)).any(|b| b.guilt == *guilt)

@@ -8,15 +8,15 @@ use lockstep_sim::session::Session;
 
 use crate::counterfactual::{Change, SHORT_IDLE_MS};
 use crate::diagnose::stall_causes::HAND_OVER_MS;
-use crate::diagnose::{Held, Patient};
+use crate::diagnose::{Diagnoser, Held};
 use crate::explain::{faults, Run};
-use crate::index::Ledger;
+use crate::index::FactIndex;
 use crate::violation::{instead, without};
 
 /// The shortest invisible duration.
 const SHORTEST_MS: Ms = 10_000;
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// What takes it away, tried: those changes after which nothing of the kind holds the group.
     pub(crate) fn released(&self, group: GroupId, by: Held, waited_ms: Ms) -> Vec<Change> {
         let names = &self.run.world.shared.names;
@@ -166,9 +166,9 @@ fn is_held(
     group: GroupId,
     kind: std::mem::Discriminant<Held>,
 ) -> bool {
-    let ledger = Ledger::of(session.facts());
+    let ledger = FactIndex::of(session.facts());
     let run = Run::of(session, &ledger);
-    let patient = Patient { run, session, until_ms, findings: Vec::new() };
+    let patient = Diagnoser { run, session, until_ms, findings: Vec::new() };
     let gaps = patient.gaps(HAND_OVER_MS);
     let mut causes = gaps.iter().filter(|g| g.group == group).filter_map(|g| patient.held_by(g));
     causes.any(|cause| cause.waited_ms >= least_ms && std::mem::discriminant(&cause.by) == kind)

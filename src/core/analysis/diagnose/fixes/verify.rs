@@ -1,6 +1,6 @@
 //! Repairs that have to be tried: the same run with a change, looked at again.
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{MessageGroupId, Ms, MsgId, TopicId};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::protocol::command::{Command, Load, MessageSpec, Selector};
@@ -8,17 +8,17 @@ use lockstep_sim::protocol::fact::Decision;
 use lockstep_sim::session::Session;
 
 use crate::counterfactual::{with_change, Change};
-use crate::diagnose::Patient;
+use crate::diagnose::Diagnoser;
 use crate::explain::faults::Fault;
 use crate::explain::{faults, transactions};
 use crate::violation::{instead, without};
 
 /// Most disturbances that are left out one by one.
-const MOST_TRIED: usize = 8;
+const MAX_TRIED: usize = 8;
 /// Messages that stay in one message group when a hot one is split.
 const A_GROUP: u32 = 5;
 
-impl Patient<'_> {
+impl Diagnoser<'_> {
     /// The run with a change, as far as this one.
     pub(crate) fn with(&self, change: &Change) -> Session {
         let mut session = with_change(self.session, change, self.until_ms);
@@ -38,7 +38,7 @@ impl Patient<'_> {
         let mut all: Vec<u32> = faults.iter().flat_map(|fault| fault.commands.clone()).collect();
         all.order();
         all.dedup();
-        let ways = alone.take(MOST_TRIED).chain((faults.len() > 1).then_some(all));
+        let ways = alone.take(MAX_TRIED).chain((faults.len() > 1).then_some(all));
         ways.map(Change::Without).find(|change| is_well(&self.with(change)))
     }
 

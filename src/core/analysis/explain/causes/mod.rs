@@ -9,14 +9,14 @@ mod undelivered;
 mod unstored;
 
 pub(crate) use failures::{died_on_receive, is_foreign};
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
 use lockstep_sim::protocol::command::{Command, Label};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 
 use super::faults::Fault;
-use super::{message, About, Also, Bound, Core, Headline, Reason, Run};
+use super::{message, About, Bound, Core, Headline, Reason, Run, SecondaryReason};
 use crate::index::Newest;
 
 /// A link to an earlier fact.
@@ -34,7 +34,7 @@ pub(crate) fn of(
     about: About,
     headline: &Headline,
     core: Core,
-    also: &[Also],
+    also: &[SecondaryReason],
 ) -> Vec<Cause> {
     let mut chain = Chain { run, facts: Vec::new() };
     if let About::Command(index) = about {

@@ -8,7 +8,7 @@ use lockstep_sim::protocol::pop::{AckResult, PopCommand, PopFact};
 use lockstep_sim::runtime::names::TopicUse;
 
 use super::{sends, Chain};
-use crate::explain::{grpc, message, skipped, Longer, PassedBy, Reason};
+use crate::explain::{grpc, message, skipped, Longer, Reason, SkippedBy};
 
 impl Chain<'_, '_> {
     /// Where a message was stored as far as a consumer group sees it, and the command that sent it.
@@ -175,7 +175,7 @@ impl Chain<'_, '_> {
         self.facts.extend(saved.map(|fact| fact as u32));
     }
 
-    pub(super) fn passed(&mut self, msg: MsgId, group: Option<GroupId>, by: PassedBy) {
+    pub(super) fn passed(&mut self, msg: MsgId, group: Option<GroupId>, by: SkippedBy) {
         let message::Place::Queue(queue, offset) = message::place(self.run, msg, group) else {
             return;
         };
@@ -183,12 +183,12 @@ impl Chain<'_, '_> {
         let of_group =
             |client: &ClientId| run.world.clients.get(client.index()).map(|p| p.group()) == group;
         match by {
-            PassedBy::Filter => {
+            SkippedBy::Filter => {
                 if let Some(group) = group {
                     self.filtered(msg, group, (queue, offset));
                 }
             }
-            PassedBy::Reset => {
+            SkippedBy::Reset => {
                 let name = group.map(|g| run.world.shared.group(g).name.clone());
                 self.last_of_queue(
                     queue,
@@ -196,8 +196,8 @@ impl Chain<'_, '_> {
                 );
                 self.last_command(|c| matches!(c, Command::ResetOffset { group: of, .. } if Some(of) == name.as_ref()));
             }
-            PassedBy::PowerLoss => self.end_was_lost(queue, offset),
-            PassedBy::Start | PassedBy::Other => {
+            SkippedBy::PowerLoss => self.end_was_lost(queue, offset),
+            SkippedBy::Start | SkippedBy::Other => {
                 let begun = self.last_of_queue(queue, |f| match f {
                     Fact::QueueAdded { client, .. } => of_group(client),
                     Fact::Pop(PopFact::PopOffsetChosen { group: of, .. }) => Some(*of) == group,
@@ -205,9 +205,9 @@ impl Chain<'_, '_> {
                 });
                 // The start may have been worked out once more by the first read.
                 let read = begun.and_then(|added| skipped::first_read(self.run, added));
-                self.facts.extend(read.map(|(fact, _)| fact).filter(|_| by == PassedBy::Start));
+                self.facts.extend(read.map(|(fact, _)| fact).filter(|_| by == SkippedBy::Start));
             }
-            PassedBy::Correction => {
+            SkippedBy::Correction => {
                 self.last_of_queue(
                     queue,
                     |f| matches!(f, Fact::OffsetCorrected { client, .. } if of_group(client)),

@@ -1,6 +1,6 @@
 //! What keeps a whole queue or a consumer still.
 
-use lockstep_sim::base::compact_sort::Order as _;
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party};
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::command::{Command, GroupSetting};

@@ -2,7 +2,7 @@
 //! only when that one drops it.
 
 use super::state::queue_of;
-use super::Watch;
+use super::GuaranteeMonitor;
 use crate::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
 use crate::monitor::guarantee::Guarantee;
 use crate::protocol::fact::{FactRecord, FilterSide};
@@ -26,7 +26,7 @@ pub(super) struct InHand {
     msg: MsgId,
 }
 
-impl Watch {
+impl GuaranteeMonitor {
     /// An answer to a pull came, or the broker's filter left something out of one.
     pub(super) fn on_read(
         &mut self,

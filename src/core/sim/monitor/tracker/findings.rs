@@ -4,7 +4,7 @@ use crate::base::ids::{GroupId, MessageQueue, Ms, MsgId};
 use crate::monitor::guarantee::Guarantee;
 
 /// Most breaches that are kept; more are counted in none of the verdicts.
-pub const MOST_BREACHES: usize = 10_000;
+pub const MAX_BREACHES: usize = 10_000;
 
 /// A broken guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

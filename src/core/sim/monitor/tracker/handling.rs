@@ -2,13 +2,13 @@
 
 use super::listener_results::limit;
 use super::state::{entry, Seen, Standing};
-use super::{Block, Breach, Watch};
+use super::{Block, Breach, GuaranteeMonitor};
 use crate::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
 use crate::monitor::guarantee::Guarantee;
 use crate::protocol::fact::FactRecord;
 use crate::world::World;
 
-impl Watch {
+impl GuaranteeMonitor {
     pub(super) fn on_started(
         &mut self,
         world: &World,

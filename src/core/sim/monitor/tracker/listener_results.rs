@@ -1,12 +1,12 @@
 //! What the end of a listener call means for what comes again.
 
-use super::Watch;
+use super::GuaranteeMonitor;
 use crate::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
 use crate::base::listener::Outcome;
 use crate::protocol::fact::FactRecord;
 use crate::world::World;
 
-impl Watch {
+impl GuaranteeMonitor {
     /// A listener call ended: whether it failed, and whether it was the last one that the limit allows.
     pub(super) fn on_ended(
         &mut self,

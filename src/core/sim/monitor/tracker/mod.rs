@@ -1,6 +1,6 @@
 //! Watches a run fact by fact. Everything that is looked up with each fact is a place in a vector.
 //! What is asked for afterwards is kept with its events, so that any past of the run is known as well
-//! as its present; see [`Watched`].
+//! as its present; see [`MonitorView`].
 
 mod cached;
 mod findings;
@@ -14,10 +14,10 @@ mod view;
 use std::cell::RefCell;
 
 use cached::InHand;
-pub use findings::{Block, Breach, Duplicates, MOST_BREACHES};
+pub use findings::{Block, Breach, Duplicates, MAX_BREACHES};
 use kinds::Kinds;
 use state::{entry, queue_of, OfGroup, Queue, Seen, Series, Standing, Stored, Track};
-pub use view::Watched;
+pub use view::MonitorView;
 
 use super::guarantee::Guarantee;
 use crate::base::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, TopicId};
@@ -27,7 +27,7 @@ use crate::world::World;
 
 /// The watch of a run.
 #[derive(Clone, Debug, Default)]
-pub struct Watch {
+pub struct GuaranteeMonitor {
     stored: Vec<Option<Stored>>,
     /// By topic and message group: order is promised within a topic.
     series: Vec<Vec<Option<Series>>>,
@@ -57,10 +57,10 @@ pub struct Watch {
     kinds: RefCell<Kinds>,
 }
 
-impl Watch {
+impl GuaranteeMonitor {
     /// What was seen up to an event.
-    pub fn until(&self, event: u32) -> Watched<'_> {
-        Watched::new(self, event)
+    pub fn until(&self, event: u32) -> MonitorView<'_> {
+        MonitorView::new(self, event)
     }
 
     fn breach(
@@ -69,7 +69,7 @@ impl Watch {
         guarantee: Guarantee,
         of: (Option<GroupId>, Option<MsgId>, MsgId),
     ) {
-        if self.breaches.len() < MOST_BREACHES {
+        if self.breaches.len() < MAX_BREACHES {
             let (group, earlier, msg) = of;
             let (at_ms, event) = (record.at_ms, record.event);
             self.breaches.push(Breach { guarantee, at_ms, event, group, earlier, msg });

@@ -1,13 +1,13 @@
 //! What is stored, lost or deleted, and from where on a group reads.
 
 use super::state::{entry, queue_of, Series, Standing, Stored};
-use super::Watch;
+use super::GuaranteeMonitor;
 use crate::base::ids::{GroupId, MessageQueue, MsgId};
 use crate::monitor::guarantee::Guarantee;
 use crate::protocol::fact::{Fact, FactRecord, StoredKind};
 use crate::world::World;
 
-impl Watch {
+impl GuaranteeMonitor {
     /// A group reads a queue from an offset on: what lies before it and was not finished is passed over.
     pub(super) fn on_position(
         &mut self,

@@ -1,6 +1,6 @@
 //! What a watch had seen by an event.
 
-use super::{Block, Breach, Duplicates, Watch};
+use super::{Block, Breach, Duplicates, GuaranteeMonitor};
 use crate::base::ids::{BrokerId, GroupId, MessageQueue, Ms, MsgId, TopicId};
 use crate::monitor::guarantee::Guarantee;
 use crate::protocol::message::Message;
@@ -8,13 +8,13 @@ use crate::runtime::shared::Shared;
 
 /// What was seen of the guarantees up to an event; nothing that came later.
 #[derive(Clone, Copy, Debug)]
-pub struct Watched<'a> {
-    watch: &'a Watch,
+pub struct MonitorView<'a> {
+    watch: &'a GuaranteeMonitor,
     event: u32,
 }
 
-impl<'a> Watched<'a> {
-    pub(super) fn new(watch: &'a Watch, event: u32) -> Self {
+impl<'a> MonitorView<'a> {
+    pub(super) fn new(watch: &'a GuaranteeMonitor, event: u32) -> Self {
         Self { watch, event }
     }
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::{Broker, Pull};
-use crate::base::compact_sort::Order as _;
+use crate::base::compact_sort::CompactSort as _;
 use crate::base::ids::{ClientId, GroupId, Ms, Party};
 use crate::base::time::next_tick;
 use crate::protocol::event::{BrokerTimer, Event, Packet, Subscribed};

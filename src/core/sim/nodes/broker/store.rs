@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use crate::base::chunked_log::Log;
+use crate::base::chunked_log::ChunkedLog;
 use crate::base::ids::{MessageQueue, Ms, RecordId, TopicId};
 use crate::protocol::message::{IndexEntry, Record};
 
@@ -13,7 +13,7 @@ pub const RECORD_OVERHEAD_BYTES: u32 = 91;
 /// A consume queue: the index of one queue of one topic.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ConsumeQueue {
-    entries: Log<IndexEntry>,
+    entries: ChunkedLog<IndexEntry>,
     /// First offset that can still be read.
     pub min_offset: i64,
 }
@@ -63,7 +63,7 @@ pub struct Segment {
 /// The store of one broker.
 #[derive(Clone, Debug, Hash)]
 pub struct Store {
-    log: Log<Record>,
+    log: ChunkedLog<Record>,
     queues: Vec<Vec<Rc<ConsumeQueue>>>,
     segments: VecDeque<Segment>,
     first_record: u32,
@@ -75,7 +75,7 @@ pub struct Store {
 impl Default for Store {
     fn default() -> Self {
         Self {
-            log: Log::default(),
+            log: ChunkedLog::default(),
             queues: Vec::new(),
             segments: VecDeque::new(),
             first_record: 0,

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::Proxy;
-use crate::base::compact_sort::Order as _;
+use crate::base::compact_sort::CompactSort as _;
 use crate::base::ids::{BrokerId, GroupId, MessageQueue, Ms, TopicId};
 use crate::base::rng::Stream;
 use crate::model::NEVER;

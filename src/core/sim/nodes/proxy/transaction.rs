@@ -3,7 +3,7 @@
 //! Source: proxy `TransactionProcessor`, `TransactionDataManager`, `AbstractProxyRelayService`.
 
 use super::Proxy;
-use crate::base::compact_sort::Order as _;
+use crate::base::compact_sort::CompactSort as _;
 use crate::base::ids::{BrokerId, Ms, MsgId, Party};
 use crate::protocol::event::Packet;
 use crate::protocol::fact::{Decision, Fact};

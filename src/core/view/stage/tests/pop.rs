@@ -17,7 +17,7 @@ fn hold(view: &StageView, consumer: usize) -> &HoldView {
     view.consumers[consumer].holds.first().expect("it holds something")
 }
 
-fn place_of(view: &StageView, label: &str) -> Vec<(Place, TokenState)> {
+fn place_of(view: &StageView, label: &str) -> Vec<(TokenLocation, TokenState)> {
     let of = view.tokens.iter().filter(|token| &*token.name.label == label);
     of.map(|token| (token.place, token.state)).collect()
 }
@@ -49,7 +49,7 @@ fn a_delivered_batch_is_with_its_consumer_and_blocks_the_queue() {
     assert_eq!(hold.state, HoldState::Handling { from_ms: 3_700, until_ms: 4_300 });
     let spans: Vec<_> = hold.messages.iter().map(|m| (m.offset, m.from_ms, m.until_ms)).collect();
     assert_eq!(spans[0], (1, 3_700, 63_700));
-    let place = |nth| Place::Hold { client: consumer.id, hold: 0, nth };
+    let place = |nth| TokenLocation::Hold { client: consumer.id, hold: 0, nth };
     let in_flight = TokenState::InFlight { from_ms: 3_700, until_ms: 4_300, again: false };
     assert_eq!(place_of(&view, "B1"), [(place(0), in_flight)]);
     assert_eq!(place_of(&view, "A2"), [(place(1), TokenState::Ready)]);
@@ -69,7 +69,7 @@ fn a_failed_message_backs_off_in_its_client_and_holds_the_queue_back() {
     ];
     assert_eq!(states(lane), named(&expected));
     match &lane.stands {
-        Some(Stands::BackOff { name, from_ms, until_ms }) => {
+        Some(StallCause::BackOff { name, from_ms, until_ms }) => {
             assert_eq!((&*name.label, *from_ms, *until_ms), ("A2", 4_900, 6_900));
         }
         other => panic!("{other:?}"),
@@ -80,7 +80,7 @@ fn a_failed_message_backs_off_in_its_client_and_holds_the_queue_back() {
     assert_eq!(hold.state, HoldState::BackOff { from_ms: 4_900, until_ms: 6_900 });
     assert_eq!(place_of(&view, "A2")[0].1, TokenState::Retry(1));
     let again = stage(FIFO, 7_000, 8);
-    assert!(matches!(&again.lanes[0].stands, Some(Stands::Retrying { .. })));
+    assert!(matches!(&again.lanes[0].stands, Some(StallCause::Retrying { .. })));
     assert_eq!(stage(FIFO, 20_000, 8).lanes[0].lock, LockView::Open);
 }
 
@@ -99,7 +99,7 @@ run until 30s
     let view = stage(text, 3_000, 8);
     assert_eq!(hold(&view, 0).state, HoldState::InHand);
     assert_eq!(place_of(&view, "A1")[0].1, TokenState::Held);
-    assert!(matches!(&view.lanes[0].stands, Some(Stands::Unacknowledged { .. })));
+    assert!(matches!(&view.lanes[0].stands, Some(StallCause::Unacknowledged { .. })));
     let view = stage(text, 5_000, 8);
     let hidden = SlotState::Invisible { from_ms: 2_000, until_ms: 12_000 };
     let expected = [("A1", hidden), ("A2", SlotState::Blocked), ("A3", SlotState::Blocked)];
@@ -309,7 +309,7 @@ run until 30s
     let wheel = &view.shelf.levels[0];
     assert_eq!((wheel.level, wheel.count, wheel.due_ms), (0, 1, Some(21_000)));
     assert_eq!(view.shelf.levels.len(), 19);
-    assert_eq!(place_of(&view, "A1")[0].0, Place::Shelf { level: 0, nth: 0 });
+    assert_eq!(place_of(&view, "A1")[0].0, TokenLocation::Shelf { level: 0, nth: 0 });
     assert_eq!(view.halves, 1);
-    assert_eq!(place_of(&view, "B1"), [(Place::Half { nth: 0 }, TokenState::Scheduled)]);
+    assert_eq!(place_of(&view, "B1"), [(TokenLocation::Half { nth: 0 }, TokenState::Scheduled)]);
 }

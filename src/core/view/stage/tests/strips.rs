@@ -1,7 +1,7 @@
 //! Queues as strips say what they would say as lanes.
 
 use super::{stage, POISON};
-use crate::stage::Stands;
+use crate::stage::StallCause;
 
 #[test]
 fn a_strip_stands_still_while_its_head_is_tried_again() {
@@ -10,7 +10,7 @@ fn a_strip_stands_still_while_its_head_is_tried_again() {
         let [lanes, strips] = [8, 0].map(|columns| stage(POISON, at_ms, columns).lanes);
         for (lane, strip) in lanes.iter().zip(&strips) {
             assert_eq!((&strip.stands, strip.since_ms), (&lane.stands, lane.since_ms), "{at_ms}");
-            retried += u32::from(matches!(strip.stands, Some(Stands::Retrying { .. })));
+            retried += u32::from(matches!(strip.stands, Some(StallCause::Retrying { .. })));
         }
     }
     assert!(retried > 0);

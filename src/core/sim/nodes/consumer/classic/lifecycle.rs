@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use super::{AfterBeat, Client, Pending, Thread};
-use crate::base::compact_sort::Order as _;
+use crate::base::compact_sort::CompactSort as _;
 use crate::base::ids::{BrokerId, MessageQueue, Ms, TopicId};
 use crate::nodes::consumer::status::Status;
 use crate::protocol::event::{ClientTimer, Packet};

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use super::{AfterBeat, Client, Pending, ProcessQueue};
-use crate::base::compact_sort::Order as _;
+use crate::base::compact_sort::CompactSort as _;
 use crate::base::ids::{BrokerId, ClientId, MessageQueue, Ms, TopicId};
 use crate::base::rng::Stream;
 use crate::model::{Model, Version, NEVER};
