@@ -1,8 +1,14 @@
 // Sixteen scenes of the page, each compared with its picture in docs/pictures. A picture that has
 // become another on purpose is made anew by `cargo xtask e2e pictures --update-snapshots`, and
 // looked at before it is kept.
+import { screenshotSkipReason } from './browser.mjs';
 import { expect, openText, test, until } from './page.mjs';
 import { ORDERED, SIMPLE } from './second-stack.mjs';
+
+const skipReason = screenshotSkipReason();
+test.skip(skipReason !== null, skipReason ?? undefined);
+// The list reporter does not print the reason for a skip.
+if (skipReason) console.log(skipReason);
 
 const wide = { width: 1440, height: 900 };
 const phone = { width: 390, height: 844 };

@@ -1,42 +1,68 @@
-//! The release build of the page, and what it weighs.
+//! Building the page with trunk, and reporting its size.
 
-use crate::job::{Job, Said};
-use crate::toolchain::Wasm;
-use crate::{paths, setup, Failure, Outcome};
+use std::path::PathBuf;
 
-/// Measures with Node.js, which the build needs anyway and whose gzip and Brotli are the
-/// usual ones.
+use crate::process::{Output, Process};
+use crate::toolchain::WasmToolchain;
+use crate::{paths, setup, Error, Result};
+
+/// Measures with Node.js, which the build needs anyway and which includes gzip and Brotli.
 const SIZES_SCRIPT: &str = include_str!("sizes.mjs");
 
-/// Sets up, builds the page into `dist/` and prints its sizes.
-pub fn build() -> Outcome {
-    let wasm = setup::for_page()?;
-    if !page(wasm)?.ok {
-        return Err(Failure::from("the page did not build"));
+/// Build profile of the page.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Profile {
+    /// Fast to build: no link-time optimization and no wasm-opt.
+    Dev,
+    /// Optimized for download size.
+    Release,
+}
+
+impl Profile {
+    /// Output directory. A development build must not replace the release build in `dist/`.
+    pub fn output_dir(self) -> PathBuf {
+        match self {
+            Self::Dev => paths::root().join("target").join("dev-page"),
+            Self::Release => paths::dist(),
+        }
     }
-    sizes()?;
-    println!("\nThe folder dist/ can be hosted anywhere, under any path.");
+}
+
+/// Runs set-up, builds the page into `dist/` and prints its size.
+pub fn build() -> Result {
+    let wasm = setup::for_page()?;
+    if !page(wasm, Profile::Release)?.success {
+        return Err(Error::from("the page failed to build"));
+    }
+    print_sizes()?;
+    println!("\nThe directory dist/ can be hosted on any web server, under any path.");
     Ok(())
 }
 
-/// Builds the page into `dist/`.
-pub fn page(wasm: Wasm) -> Outcome<Said> {
-    let job = Job::new("trunk")?
-        .args(["build", "--release"])
-        .env("TRUNK_SKIP_VERSION_CHECK", "true")
-        .env("RUST_BACKTRACE", "0");
-    wasm.applied(job).aloud()
+/// Builds the page into the profile's output directory.
+pub fn page(wasm: WasmToolchain, profile: Profile) -> Result<Output> {
+    trunk(wasm)?
+        .args(["build"])
+        .args((profile == Profile::Release).then_some("--release"))
+        .args(["--dist".into(), profile.output_dir()])
+        .run_streaming()
 }
 
-/// Prints what the built page weighs.
-pub fn sizes() -> Outcome {
-    let answer = Job::new("node")?
+/// Prepares a trunk command that uses the given compiler.
+pub fn trunk(wasm: WasmToolchain) -> Result<Process> {
+    let trunk = Process::new("trunk")?;
+    Ok(wasm.configure(trunk.env("TRUNK_SKIP_VERSION_CHECK", "true").env("RUST_BACKTRACE", "0")))
+}
+
+/// Prints the raw and compressed size of the files in `dist/`.
+pub fn print_sizes() -> Result {
+    let output = Process::new("node")?
         .args(["--input-type=module", "--eval", SIZES_SCRIPT])
         .args([paths::dist()])
-        .ask();
-    if !answer.ok || answer.text.is_empty() {
-        return Err(Failure::from("dist/ cannot be measured: is the page built?"));
+        .capture();
+    if !output.success || output.text.is_empty() {
+        return Err(Error::from("cannot measure dist/: run `cargo xtask build`"));
     }
-    println!("\n{}", answer.text);
+    println!("\n{}", output.text);
     Ok(())
 }

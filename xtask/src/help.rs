@@ -1,114 +1,139 @@
-//! What `--help` prints.
+//! Help texts.
 
-use crate::{Failure, Outcome};
+use crate::{Error, Result};
 
 /// The list of commands.
 pub const GENERAL: &str = "\
 Usage: cargo xtask COMMAND
 
-  setup            bring every missing tool; a second call takes about a second
-  serve [--port N] serve the page on http://127.0.0.1:8080, built as for release
-  build            build the page into dist/ and print its sizes
-  test             run every check and test there is
-  test --quick     run the native part of it: seconds, once built
-  e2e [ARGS...]    run the browser tests against dist/ as it is
-  bench            measure the core natively and in Chromium, and the page's size
-  animation        record the README's animation from dist/ as it is
-  soak [--minutes N] play random runs with fresh seeds, for 10 minutes unless told
-  env              print the shell lines with which plain trunk and cargo build the page
+  setup                     install the missing tools
+  serve [--port N]          serve the release build on http://127.0.0.1:8080
+  build                     build the page into dist/ and print its size
+  test                      run all checks and tests
+  test --quick              run only the native checks and tests
+  e2e [--dev] [ARGS...]     run browser tests against dist/ or a development build
+  compat                    check compatibility with the released version
+  lint-js                   run ESLint and the TypeScript checker
+  soak [--minutes N]        run the exhaustive tests and random simulations
+  bench [--against COMMIT]  run the benchmarks
+  animation                 record the README animation from dist/
+  env                       print the shell settings for running trunk directly
 
-`cargo xtask COMMAND --help` tells more about one of them.";
+`cargo xtask help COMMAND` describes a command. After `cargo xtask setup`, plain
+`trunk serve` runs the quick development build.";
 
 const SETUP: &str = "\
-Usage: cargo xtask setup
+Usage: cargo xtask setup [--install-system-packages]
 
-Brings what is missing and leaves alone what is there:
-  - the standard library for wasm32, by rustup; where rustup cannot, Debian's
-    compiler of the rustc-web package, whose library is then built once
-  - trunk and wasm-bindgen, by `cargo install`
-  - wasm-opt, Playwright and axe, by npm, into the user's cache folder
-  - Chromium and ChromeDriver, by apt where there is one and it may be used
+Installs whatever is missing:
+  - the wasm32 standard library, with rustup
+  - trunk and wasm-bindgen: prebuilt with cargo-binstall or, for trunk, from
+    conda-forge if micromamba, mamba or conda is installed; otherwise compiled
+  - wasm-opt, Playwright, axe, ESLint and TypeScript, with npm
 
-All of it belongs to the user, not to this clone: a second clone finds it ready.
-What it may not install itself, it names, and stops.";
+The tools are installed per user and shared by all clones.
+
+These change the system and need confirmation:
+  - Chromium, ChromeDriver and the Noto CJK fonts, with apt
+  - Debian's Rust compiler, only if rustup cannot add the wasm32 target
+
+  --install-system-packages  do not ask; implied for root and when CI=true";
 
 const SERVE: &str = "\
 Usage: cargo xtask serve [--port N]
 
-Sets up what is missing, builds the page as for release, serves it on
-http://127.0.0.1:N (8080 unless told), and builds it anew whenever a source file
-changes. Ctrl-C ends it.";
+Runs set-up, builds the page in release mode, serves it on http://127.0.0.1:N
+(default 8080) and rebuilds it when a source file changes. Ctrl-C stops it.
+For faster rebuilds while editing, use plain `trunk serve`.";
 
 const BUILD: &str = "\
 Usage: cargo xtask build
 
-Sets up what is missing, builds the page as for release into dist/ and prints the
-size of its files: as they are, by gzip and by Brotli. All addresses in dist/ are
-relative: any web server can hand the folder out under any path.";
+Runs set-up, builds the page in release mode into dist/ and prints its raw, gzip
+and Brotli sizes. All URLs in dist/ are relative, so any web server can host it
+under any path.";
 
 const TEST: &str = "\
 Usage: cargo xtask test [--quick]
 
-Sets up what is missing, then runs in this order: formatting, lints native and for
-wasm32, native tests with those in the documentation, the documentation itself,
-wasm tests in Chromium, the release build, and browser tests against what it built.
-A failure does not stop the rest. The last line counts them all, and the exit code
-is 0 only if none failed.
+Runs set-up and then, in order: rustfmt, native Clippy, native tests and doctests,
+rustdoc, JavaScript lints, Clippy for wasm32, wasm tests in Chromium, the release
+build and the browser tests. A failed step does not stop the others. The last line
+gives the totals; the exit code is 0 only if nothing failed.
 
-  --quick  only formatting, native lints and native tests; sets nothing up";
+  --quick  only rustfmt, native Clippy and native tests, without set-up";
 
 const E2E: &str = "\
-Usage: cargo xtask e2e [ARGS...]
+Usage: cargo xtask e2e [--dev] [ARGS...]
 
-Serves dist/ as it is and runs the browser tests of tests/e2e against it. ARGS go
-to `playwright test`: a part of a file's name, `-g \"title\"`, `--headed`.";
+Runs the browser tests in tests/e2e against the existing dist/. ARGS go to
+`playwright test`, for example part of a file name, `-g \"title\"` or `--headed`.
+
+  --dev  make a development build in target/dev-page and test that instead";
+
+const COMPAT: &str = "\
+Usage: cargo xtask compat
+
+Runs only the checks for compatibility with the released version: the `compat`
+tests of the library (also type-checked for wasm32) and of the command line, and
+compat.spec.mjs against a development build. `cargo xtask test` includes them.";
+
+const LINT_JS: &str = "\
+Usage: cargo xtask lint-js
+
+Runs ESLint on all JavaScript except the files in tests/e2e/eslint-exempt.json,
+and type-checks non-test JavaScript as configured in tests/e2e/tsconfig.json.";
 
 const BENCH: &str = "\
 Usage: cargo xtask bench [--against COMMIT]
 
-Measures the core natively, then the same in Chromium on the page built as for
-release, then the page itself (frames beside a floor, steps, seeks, opening, heap),
-then prints the size of the page's files.
+Benchmarks the core natively and in Chromium, then the page (frame time against a
+baseline, stepping, seeking, loading, heap size), and prints the page's size.
 
-  --against COMMIT  only the core, natively, in turn with the core of an earlier
-                    commit, and the ratio of the two";
+  --against COMMIT  benchmark only the native core, alternating with the core of
+                    COMMIT, and print the ratio";
 
 const ANIMATION: &str = "\
 Usage: cargo xtask animation
 
-Plays the first lesson of dist/ as it is in Chromium, records what the browser
-shows and writes docs/pictures/playing.gif. On a busy machine the browser shows
-fewer frames: look at the file before you keep it.";
+Plays the first lesson from the existing dist/ in Chromium and records it to
+docs/pictures/playing.gif. A busy machine drops frames, so check the file before
+committing it.";
 
 const SOAK: &str = "\
 Usage: cargo xtask soak [--minutes N]
 
-Plays random runs for N minutes (10 unless told): random consumer groups, loads and
-faults on both stacks, checked after every event. Each seed is new; the tests say
-how many runs they have done and with which seed. A run that fails is shrunk,
-printed as a scenario and written to a file, whose path is printed as well.
-`LOCKSTEP_RANDOM_SEED=N cargo test --test random` repeats the runs of a seed. The
-same runs from a fixed seed, 1 000 of them, are part of `cargo xtask test`.";
+Runs the analysis tests on all their inputs (LOCKSTEP_WHOLE=1) instead of a sample.
+
+Then runs random simulations with fresh seeds for N minutes (default 10): random
+consumer groups, loads and faults on both protocols, checked after every event. A
+failing run is shrunk, printed as a scenario and saved to a file.
+`LOCKSTEP_RANDOM_SEED=N cargo test --test random` repeats the runs of a seed.
+`cargo xtask test` includes such runs with a fixed seed.";
 
 const ENV: &str = "\
 Usage: eval \"$(cargo xtask env)\"
+       cargo xtask env | Invoke-Expression    (PowerShell)
 
-Prints the shell lines with which `trunk serve`, `trunk build --release` and
-`cargo clippy --target wasm32-unknown-unknown` work by hand in this shell.";
+Prints shell commands that put the tools from set-up on PATH. Plain `trunk` needs
+this only if PATH has no trunk or another version of it, or if the page is built
+with Debian's compiler. `cargo xtask setup` reports when that is the case.";
 
-/// The text for one command.
-pub fn of(command: &str) -> Outcome<&'static str> {
+/// The help text of one command.
+pub fn for_command(command: &str) -> Result<&'static str> {
     match command {
         "setup" => Ok(SETUP),
         "serve" => Ok(SERVE),
         "build" => Ok(BUILD),
         "test" => Ok(TEST),
         "e2e" => Ok(E2E),
+        "compat" => Ok(COMPAT),
+        "lint-js" => Ok(LINT_JS),
         "bench" => Ok(BENCH),
         "animation" => Ok(ANIMATION),
         "soak" => Ok(SOAK),
         "env" => Ok(ENV),
         "help" | "--help" | "-h" => Ok(GENERAL),
-        _ => Err(Failure(format!("there is no command `{command}`\n\n{GENERAL}"))),
+        _ => Err(Error(format!("unknown command `{command}`\n\n{GENERAL}"))),
     }
 }

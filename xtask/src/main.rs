@@ -1,136 +1,103 @@
-//! The commands of the README: set up, serve, build, test and measure.
+//! Development commands: set-up, serving, building, testing and benchmarking.
 //!
-//! This program starts other programs and reads what they say. It knows nothing
-//! of the product, and the product nothing of it.
-#![allow(
-    clippy::print_stdout,
-    clippy::print_stderr,
-    reason = "this program's whole purpose is to talk to a terminal"
-)]
+//! xtask only runs other programs and does not depend on any other crate of the workspace.
+//! `docs/development.md` is its manual.
+#![allow(clippy::print_stdout, clippy::print_stderr, reason = "this is a command-line tool")]
 
-mod against;
 mod bench;
+mod browser;
 mod build;
 mod help;
-mod job;
 mod paths;
+mod process;
 mod serve;
 mod setup;
-mod site;
 mod soak;
+mod static_server;
 mod suite;
 mod toolchain;
 mod versions;
 
 use std::fmt;
-use std::num::NonZeroU16;
 use std::process::ExitCode;
 
-/// Why a command could not do what it was asked: a sentence for a person.
-#[derive(Debug)]
-pub struct Failure(pub String);
+use setup::permission::{self, Permission};
 
-impl fmt::Display for Failure {
+/// An error message for the user.
+#[derive(Debug)]
+pub struct Error(pub String);
+
+impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
     }
 }
 
-impl From<String> for Failure {
-    fn from(why: String) -> Self {
-        Self(why)
+impl From<&str> for Error {
+    fn from(message: &str) -> Self {
+        Self(message.to_owned())
     }
 }
 
-impl From<&str> for Failure {
-    fn from(why: &str) -> Self {
-        Self(why.to_owned())
-    }
-}
-
-impl From<std::io::Error> for Failure {
+impl From<std::io::Error> for Error {
     fn from(error: std::io::Error) -> Self {
         Self(error.to_string())
     }
 }
 
-/// What every step of this program answers.
-pub type Outcome<T = ()> = Result<T, Failure>;
+/// Result of a command or of one of its steps.
+pub type Result<T = ()> = std::result::Result<T, Error>;
 
 fn main() -> ExitCode {
     let args: Vec<String> = std::env::args().skip(1).collect();
-    let words: Vec<&str> = args.iter().map(String::as_str).collect();
-    match run(&words) {
+    let args: Vec<&str> = args.iter().map(String::as_str).collect();
+    match run(&args) {
         Ok(code) => code,
-        Err(why) => {
-            eprintln!("xtask: {why}");
+        Err(error) => {
+            eprintln!("xtask: {error}");
             ExitCode::FAILURE
         }
     }
 }
 
-fn run(words: &[&str]) -> Outcome<ExitCode> {
-    let (command, rest) = match words {
-        [] => ("help", words),
+fn run(args: &[&str]) -> Result<ExitCode> {
+    let (command, rest) = match args {
+        [] => ("help", args),
         [command, rest @ ..] => (*command, rest),
     };
-    // What follows `e2e` is the browser tests' own, their `--help` too.
-    if command != "e2e" && rest.iter().any(|word| is_help(word)) {
-        println!("{}", help::of(command)?);
+    // The arguments of `e2e` go to Playwright, including `--help`.
+    if command != "e2e" && rest.iter().any(|arg| is_help(arg)) {
+        println!("{}", help::for_command(command)?);
         return Ok(ExitCode::SUCCESS);
     }
     match (command, rest) {
-        ("setup", []) => setup::everything()?,
+        ("setup", []) => setup::all(Permission::detect()?)?,
+        ("setup", [permission::FLAG]) => setup::all(Permission::Granted)?,
         ("env", []) => setup::print_env()?,
-        ("serve", rest) => serve::serve(port(rest)?)?,
+        ("serve", rest) => serve::serve(serve::parse_port(rest)?)?,
         ("build", []) => build::build()?,
         ("test", []) => return suite::all(),
         ("test", ["--quick"]) => return suite::quick(),
-        ("e2e", rest) => return suite::browser_only(rest),
+        ("compat", []) => return suite::compat(),
+        ("lint-js", []) => return suite::lint_js(),
+        ("e2e", rest) => return suite::e2e(rest),
         ("bench", []) => bench::bench()?,
-        ("bench", ["--against", commit]) => against::against(commit)?,
+        ("bench", ["--against", commit]) => bench::compare(commit)?,
         ("animation", []) => bench::animation()?,
-        ("soak", rest) => return soak::soak(soak::minutes(rest)?),
+        ("soak", rest) => return soak::soak(soak::parse_minutes(rest)?),
+        ("help", [topic]) => println!("{}", help::for_command(topic).unwrap_or(help::GENERAL)),
         ("help", _) => println!("{}", help::GENERAL),
-        (word, []) if is_help(word) => println!("{}", help::GENERAL),
+        (arg, []) if is_help(arg) => println!("{}", help::GENERAL),
         _ => {
-            return Err(Failure(format!(
-                "`{}` is not understood; `cargo xtask --help` lists the commands",
-                words.join(" ")
+            return Err(Error(format!(
+                "unrecognized arguments `{}`; `cargo xtask --help` lists the commands",
+                args.join(" ")
             )))
         }
     }
     Ok(ExitCode::SUCCESS)
 }
 
-fn is_help(word: &str) -> bool {
-    matches!(word, "--help" | "-h")
-}
-
-fn port(words: &[&str]) -> Outcome<u16> {
-    match words {
-        [] => Ok(serve::DEFAULT_PORT),
-        // Port 0 would be any free one, and nobody would know which.
-        ["--port", number] => match number.parse::<NonZeroU16>() {
-            Ok(port) => Ok(port.get()),
-            Err(_) => Err(Failure(format!("`{number}` is no port: 1 to 65535 is"))),
-        },
-        _ => Err(Failure::from("usage: cargo xtask serve [--port N]")),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_port_is_a_number_that_a_browser_can_be_sent_to() {
-        assert_eq!(port(&[]).unwrap(), serve::DEFAULT_PORT);
-        assert_eq!(port(&["--port", "9000"]).unwrap(), 9000);
-        for wrong in ["0", "-1", "65536", "abc", ""] {
-            let why = port(&["--port", wrong]).unwrap_err().0;
-            assert!(why.contains("is no port: 1 to 65535 is"), "{why}");
-        }
-        assert!(port(&["--port"]).unwrap_err().0.contains("usage"));
-    }
+fn is_help(arg: &str) -> bool {
+    matches!(arg, "--help" | "-h")
 }

@@ -1,47 +1,53 @@
-//! Where things are: this clone, the user's cache, and programs on the search path.
+//! Locations of the repository, the user's cache and installed programs.
 
 use std::env;
-use std::ffi::OsString;
+use std::ffi::{OsStr, OsString};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::{Failure, Outcome};
+use crate::{Error, Result};
 
-/// The folder of this clone.
+/// The repository root.
 pub fn root() -> &'static Path {
     let xtask = Path::new(env!("CARGO_MANIFEST_DIR"));
     xtask.parent().unwrap_or(xtask)
 }
 
-/// Where trunk puts the built page.
+/// Output directory of the release build.
 pub fn dist() -> PathBuf {
     root().join("dist")
 }
 
-/// The browser tests.
+/// Directory of the browser tests and the npm manifest.
 pub fn e2e() -> PathBuf {
-    root().join("tests/e2e")
+    root().join("tests").join("e2e")
 }
 
-/// The user's cache folder, as the system has it: `$XDG_CACHE_HOME`, or the usual place.
-pub fn user_cache() -> Outcome<PathBuf> {
-    if let Some(path) = env::var_os("XDG_CACHE_HOME").filter(|path| Path::new(path).is_absolute()) {
-        return Ok(path.into());
+/// The user's cache directory: `$XDG_CACHE_HOME`, or the platform's default.
+pub fn user_cache() -> Result<PathBuf> {
+    let absolute = |name| env::var_os(name).map(PathBuf::from).filter(|path| path.is_absolute());
+    if let Some(path) = absolute("XDG_CACHE_HOME") {
+        return Ok(path);
     }
-    let home = home()?;
-    Ok(if cfg!(target_os = "macos") { home.join("Library/Caches") } else { home.join(".cache") })
+    if cfg!(windows) {
+        absolute("LOCALAPPDATA").map_or_else(|| Ok(home()?.join(r"AppData\Local")), Ok)
+    } else if cfg!(target_os = "macos") {
+        Ok(home()?.join("Library/Caches"))
+    } else {
+        Ok(home()?.join(".cache"))
+    }
 }
 
-/// Our part of the user's cache, the same for every clone.
-pub fn cache() -> Outcome<PathBuf> {
+/// Lockstep's cache directory, shared by all clones. Created on demand.
+pub fn cache() -> Result<PathBuf> {
     let path = user_cache()?.join("lockstep");
     fs::create_dir_all(&path)?;
     Ok(path)
 }
 
-/// Where the tools from npm are for this clone's list of them. The name holds a
-/// hash of the list: clones that agree share a folder, others do not disturb it.
-pub fn npm_tools() -> Outcome<PathBuf> {
+/// Installation directory of the npm tools. Its name contains a hash of the manifest and the
+/// lock file, so only clones with identical versions share it.
+pub fn npm_tools() -> Result<PathBuf> {
     let mut hash = 0xcbf2_9ce4_8422_2325_u64; // FNV-1a
     for file in ["package.json", "package-lock.json"] {
         for byte in fs::read(e2e().join(file))? {
@@ -51,71 +57,36 @@ pub fn npm_tools() -> Outcome<PathBuf> {
     Ok(cache()?.join(format!("npm-{hash:016x}")))
 }
 
-/// Where tools go that would push out another version of the user's own.
-pub fn own_cargo_tools() -> Outcome<PathBuf> {
+/// Installation root for Cargo tools of which the user already has another version.
+pub fn private_cargo_root() -> Result<PathBuf> {
     Ok(cache()?.join("cargo"))
 }
 
-/// The search path with our tools in front of the user's.
-pub fn search_path() -> Outcome<OsString> {
-    let mut folders = vec![own_cargo_tools()?.join("bin"), npm_tools()?.join("node_modules/.bin")];
-    // rustup's stand-ins for cargo and rustc have to come before the system's,
-    // or the choice of a tool chain would be ignored.
-    folders.push(cargo_home()?.join("bin"));
-    folders.extend(env::split_paths(&env::var_os("PATH").unwrap_or_default()));
-    env::join_paths(folders).map_err(|error| Failure(format!("PATH cannot be extended: {error}")))
-}
-
-/// Where a program is that a command of ours would start.
-pub fn which(program: &str) -> Outcome<Option<PathBuf>> {
-    Ok(env::split_paths(&search_path()?)
-        .map(|folder| folder.join(program))
-        .find(|file| file.is_file()))
-}
-
-/// The system's Chromium, or the one that `CHROMIUM` names.
-pub fn chromium() -> Outcome<Option<PathBuf>> {
-    const MAC: &str = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
-    if let Some(named) = named_by("CHROMIUM")? {
-        return Ok(Some(named));
-    }
-    for name in ["chromium", "chromium-browser", "google-chrome-stable", "google-chrome"] {
-        if let Some(path) = which(name)? {
-            return Ok(Some(path));
-        }
-    }
-    Ok(Some(PathBuf::from(MAC)).filter(|path| path.is_file()))
-}
-
-/// The system's ChromeDriver, or the one that `CHROMEDRIVER` names.
-pub fn chromedriver() -> Outcome<Option<PathBuf>> {
-    match named_by("CHROMEDRIVER")? {
-        Some(named) => Ok(Some(named)),
-        None => which("chromedriver"),
-    }
-}
-
-/// The program that a variable names, if it is set; a wrong name is told of here and not by
-/// whoever would start it.
-fn named_by(variable: &str) -> Outcome<Option<PathBuf>> {
-    match env::var_os(variable).map(PathBuf::from) {
-        Some(named) if !named.is_file() => Err(Failure(format!(
-            "{variable} names {}, and there is no such program: correct the variable or unset it",
-            named.display()
-        ))),
-        named => Ok(named),
-    }
-}
-
-fn cargo_home() -> Outcome<PathBuf> {
+/// `$CARGO_HOME`, or its default.
+pub fn cargo_home() -> Result<PathBuf> {
     match env::var_os("CARGO_HOME") {
         Some(path) => Ok(path.into()),
         None => Ok(home()?.join(".cargo")),
     }
 }
 
-fn home() -> Outcome<PathBuf> {
-    env::var_os("HOME")
-        .map(PathBuf::from)
-        .ok_or_else(|| Failure::from("HOME is not set: there is no place for the tools"))
+/// The `PATH` for child processes: the tools installed by set-up, then the user's `PATH`.
+pub fn search_path() -> Result<OsString> {
+    let mut dirs =
+        vec![private_cargo_root()?.join("bin"), npm_tools()?.join("node_modules").join(".bin")];
+    // The rustup proxies must precede a system cargo and rustc, which ignore toolchain selection.
+    dirs.push(cargo_home()?.join("bin"));
+    dirs.extend(env::split_paths(&env::var_os("PATH").unwrap_or_default()));
+    env::join_paths(dirs).map_err(|error| Error(format!("cannot extend PATH: {error}")))
+}
+
+/// Finds a program on the [`search_path`]. On Windows, tries the extensions in `PATHEXT`.
+pub fn which(program: impl AsRef<OsStr>) -> Result<Option<PathBuf>> {
+    Ok(which::which_in(program, Some(search_path()?), root()).ok())
+}
+
+fn home() -> Result<PathBuf> {
+    env::home_dir().ok_or_else(|| {
+        Error::from("cannot determine the home directory: set HOME (USERPROFILE on Windows)")
+    })
 }

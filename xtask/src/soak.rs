@@ -1,33 +1,44 @@
-//! Random runs with fresh seeds, for as long as one likes.
+//! `cargo xtask soak`: the exhaustive analysis tests, then random runs with fresh seeds.
 
 use std::process::ExitCode;
 
-use crate::job::Job;
-use crate::{Failure, Outcome};
+use crate::process::Process;
+use crate::{Error, Result};
 
-/// Minutes unless told.
+/// Duration of the random runs without `--minutes`.
 pub const DEFAULT_MINUTES: u32 = 10;
 
-/// Plays random runs for so many minutes. A failure names its seed and the scenario file that the
-/// run was written to.
-pub fn soak(minutes: u32) -> Outcome<ExitCode> {
-    println!("random runs for {minutes} min; the tests say how far they are");
-    let said = Job::new("cargo")?
-        .args(["test", "--profile", "soak", "--test", "random", "--", "--nocapture"])
+/// Runs the analysis tests without sampling, then random simulations for `minutes`. A failed
+/// random run prints its seed and the path of a scenario file that reproduces it.
+pub fn soak(minutes: u32) -> Result<ExitCode> {
+    println!("== analysis tests, without sampling");
+    let analysis = cargo_test("analysis")?.run_streaming()?;
+    println!("\n== random runs for {minutes} min");
+    let random = cargo_test("random")?
+        .args(["--", "--nocapture"])
         .env("LOCKSTEP_SOAK_MINUTES", minutes.to_string())
-        .aloud()?;
-    Ok(if said.ok { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+        .run_streaming()?;
+    if !analysis.success {
+        return Err(Error::from("the analysis tests failed; see their output above"));
+    }
+    Ok(if random.success { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// The minutes of `--minutes N`.
-pub fn minutes(words: &[&str]) -> Outcome<u32> {
-    match words {
+fn cargo_test(binary: &str) -> Result<Process> {
+    Ok(Process::new("cargo")?
+        .args(["test", "--profile", "soak", "--package", "lockstep", "--test", binary])
+        .env("LOCKSTEP_WHOLE", "1"))
+}
+
+/// Parses `[--minutes N]`.
+pub fn parse_minutes(args: &[&str]) -> Result<u32> {
+    match args {
         [] => Ok(DEFAULT_MINUTES),
         ["--minutes", number] => match number.parse() {
             Ok(minutes @ 1..=100_000) => Ok(minutes),
-            _ => Err(Failure(format!("`{number}` is no number of minutes: 1 to 100000 is"))),
+            _ => Err(Error(format!("invalid number of minutes `{number}`: expected 1 to 100000"))),
         },
-        _ => Err(Failure::from("usage: cargo xtask soak [--minutes N]")),
+        _ => Err(Error::from("usage: cargo xtask soak [--minutes N]")),
     }
 }
 
@@ -36,11 +47,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn minutes_are_a_whole_number_from_one() {
-        assert_eq!(minutes(&[]).ok(), Some(DEFAULT_MINUTES));
-        assert_eq!(minutes(&["--minutes", "3"]).ok(), Some(3));
-        for words in [&["--minutes", "0"][..], &["--minutes", "x"], &["--minutes"], &["3"]] {
-            assert!(minutes(words).is_err(), "{words:?}");
+    fn minutes_must_be_a_positive_integer() {
+        assert_eq!(parse_minutes(&[]).ok(), Some(DEFAULT_MINUTES));
+        assert_eq!(parse_minutes(&["--minutes", "3"]).ok(), Some(3));
+        for args in [&["--minutes", "0"][..], &["--minutes", "x"], &["--minutes"], &["3"]] {
+            assert!(parse_minutes(args).is_err(), "{args:?}");
         }
     }
 }

@@ -1,81 +1,82 @@
-//! Which Rust compiler builds for wasm32: rustup's own, or Debian's beside it.
+//! Selection of the compiler for wasm32: the pinned toolchain, or Debian's as a fallback.
 
 use std::fs;
 use std::path::Path;
 
-use crate::job::Job;
-use crate::Outcome;
+use crate::process::Process;
+use crate::Result;
 
-/// The target of the page.
+/// Compilation target of the page.
 pub const TARGET: &str = "wasm32-unknown-unknown";
 
-/// What rustup calls the system's compiler once it is linked.
+/// Name under which Debian's compiler is linked into rustup.
 pub const DEBIAN: &str = "debian";
 
-/// Where Debian's compiler looks for the libraries of the target.
+/// Directory in which Debian's compiler looks for the wasm32 libraries.
 pub const DEBIAN_LIBRARIES: &str = "/usr/lib/rustlib/wasm32-unknown-unknown/lib";
 
-/// The file beside a library built by us that says for which compiler it was.
-pub const BUILT_FOR: &str = "built-for.txt";
+/// Stamp file recording which compiler version built the standard library.
+pub const VERSION_STAMP: &str = "built-for.txt";
 
-/// The compiler for the page.
+/// The compiler that builds the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Wasm {
-    /// The compiler that also builds natively has the target.
-    Same,
-    /// Only Debian's has it.
+pub enum WasmToolchain {
+    /// The toolchain used for native builds has the target.
+    Native,
+    /// Only Debian's compiler has the target.
     Debian,
 }
 
-impl Wasm {
-    /// The compiler that is ready now, if any is.
-    pub fn ready() -> Outcome<Option<Self>> {
+impl WasmToolchain {
+    /// Finds an installed compiler that has the target.
+    pub fn detect() -> Result<Option<Self>> {
         if native_has_target()? {
-            return Ok(Some(Self::Same));
+            return Ok(Some(Self::Native));
         }
         Ok(debian_is_ready()?.then_some(Self::Debian))
     }
 
-    /// Lets a job build with this compiler.
+    /// Makes a process use this compiler.
     #[must_use]
-    pub fn applied(self, job: Job) -> Job {
+    pub fn configure(self, process: Process) -> Process {
         match self.toolchain() {
-            None => job,
-            Some(name) => job.env("RUSTUP_TOOLCHAIN", name).without_env("RUSTC"),
+            None => process,
+            Some(name) => process.env("RUSTUP_TOOLCHAIN", name).env_remove("RUSTC"),
         }
     }
 
-    /// What `RUSTUP_TOOLCHAIN` has to be, if it has to be set.
+    /// The value for `RUSTUP_TOOLCHAIN`, if one is needed.
     pub fn toolchain(self) -> Option<&'static str> {
         match self {
-            Self::Same => None,
+            Self::Native => None,
             Self::Debian => Some(DEBIAN),
         }
     }
 }
 
 /// The full version of Debian's compiler; empty if there is none.
-pub fn debian_version() -> Outcome<String> {
-    Ok(Job::new("/usr/bin/rustc")?.args(["-vV"]).ask().text)
+pub fn debian_version() -> Result<String> {
+    Ok(Process::new("/usr/bin/rustc")?.args(["-vV"]).capture().text)
 }
 
-fn native_has_target() -> Outcome<bool> {
-    let answer = Job::new("rustc")?.args(["--print", "target-libdir", "--target", TARGET]).ask();
-    Ok(answer.ok && has_std(Path::new(&answer.text)))
+fn native_has_target() -> Result<bool> {
+    let output =
+        Process::new("rustc")?.args(["--print", "target-libdir", "--target", TARGET]).capture();
+    Ok(output.success && has_std(Path::new(&output.text)))
 }
 
-fn debian_is_ready() -> Outcome<bool> {
-    let folder = Path::new(DEBIAN_LIBRARIES);
-    let built_for = fs::read_to_string(folder.join(BUILT_FOR)).unwrap_or_default();
-    if built_for.is_empty() || !has_std(folder) || built_for != debian_version()? {
+fn debian_is_ready() -> Result<bool> {
+    let dir = Path::new(DEBIAN_LIBRARIES);
+    let built_for = fs::read_to_string(dir.join(VERSION_STAMP)).unwrap_or_default();
+    if built_for.is_empty() || !has_std(dir) || built_for != debian_version()? {
         return Ok(false);
     }
-    let linked = Job::new("rustup")?.args(["toolchain", "list"]).ask().text;
+    let linked = Process::new("rustup")?.args(["toolchain", "list"]).capture().text;
     Ok(linked.lines().any(|line| line.split_whitespace().next() == Some(DEBIAN)))
 }
 
-fn has_std(folder: &Path) -> bool {
-    let Ok(entries) = fs::read_dir(folder) else {
+fn has_std(dir: &Path) -> bool {
+    let Ok(entries) = fs::read_dir(dir) else {
         return false;
     };
     entries.flatten().any(|entry| entry.file_name().to_string_lossy().starts_with("libstd-"))

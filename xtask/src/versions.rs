@@ -1,15 +1,15 @@
-//! The exact versions of the tools, and nothing else.
+//! Pinned tool versions.
 
 /// Builds, bundles and serves the page.
 pub const TRUNK: &str = "0.21.14";
 
-/// Writes the JavaScript around the wasm module; has to equal the crate's version.
+/// Generates the JavaScript bindings; must equal the version of the crate.
 pub const WASM_BINDGEN: &str = "0.2.130";
 
-/// What trunk calls the release of binaryen that has `wasm-opt`.
+/// Trunk's name for the binaryen release that provides `wasm-opt`.
 pub const WASM_OPT: &str = "version_132";
 
-/// The oldest Node.js that the tools from npm run on.
+/// Oldest supported major version of Node.js.
 pub const NODE_MAJOR_MIN: u32 = 20;
 
 #[cfg(test)]
@@ -18,33 +18,43 @@ mod tests {
     use crate::paths;
     use std::fs;
 
-    fn text_of(file: &str) -> String {
+    fn read(file: &str) -> String {
         fs::read_to_string(paths::root().join(file)).unwrap()
     }
 
     #[test]
     fn trunk_toml_names_the_same_versions() {
-        let trunk = text_of("Trunk.toml");
+        let trunk = read("Trunk.toml");
         assert!(trunk.contains(&format!("trunk-version = \"^{TRUNK}\"")));
         assert!(trunk.contains(&format!("wasm_bindgen = \"{WASM_BINDGEN}\"")));
         assert!(trunk.contains(&format!("wasm_opt = \"{WASM_OPT}\"")));
     }
 
     #[test]
-    fn the_crate_and_the_tool_of_wasm_bindgen_are_one_version() {
-        assert!(text_of("Cargo.toml").contains(&format!("wasm-bindgen = \"={WASM_BINDGEN}\"")));
+    fn the_wasm_bindgen_crate_and_cli_have_the_same_version() {
+        assert!(read("Cargo.toml").contains(&format!("wasm-bindgen = \"={WASM_BINDGEN}\"")));
     }
 
     #[test]
-    fn npm_brings_the_wasm_opt_that_trunk_asks_for() {
+    fn npm_installs_the_wasm_opt_that_trunk_requires() {
         let major = WASM_OPT.trim_start_matches("version_");
-        assert!(
-            text_of("tests/e2e/package.json").contains(&format!("\"binaryen\": \"{major}.0.0\""))
-        );
+        assert!(read("tests/e2e/package.json").contains(&format!("\"binaryen\": \"{major}.0.0\"")));
     }
 
     #[test]
-    fn both_web_drivers_are_told_the_same() {
-        assert_eq!(text_of("webdriver.json"), text_of("src/core/webdriver.json"));
+    fn the_pinned_toolchain_is_the_minimum_rust_version() {
+        let channel = format!("channel = \"{}.", env!("CARGO_PKG_RUST_VERSION"));
+        assert!(read("rust-toolchain.toml").contains(&channel));
+    }
+
+    #[test]
+    fn npm_packages_are_pinned_and_locked_without_registry_urls() {
+        let manifest: serde_json::Value =
+            serde_json::from_str(&read("tests/e2e/package.json")).unwrap();
+        for (name, version) in manifest["devDependencies"].as_object().unwrap() {
+            let mut parts = version.as_str().unwrap().split('.');
+            assert!(parts.all(|part| part.parse::<u32>().is_ok()), "{name}: {version}");
+        }
+        assert!(!read("tests/e2e/package-lock.json").contains("\"resolved\""));
     }
 }

@@ -1,70 +1,177 @@
-//! The tools that cargo builds: trunk, and wasm-bindgen with its test runner.
+//! Installation of trunk and wasm-bindgen: prebuilt where possible, compiled as a fallback.
 
-use super::{bring, ready};
-use crate::job::Job;
-use crate::{paths, versions, Outcome};
+use std::env::consts::EXE_SUFFIX;
+use std::ffi::OsStr;
+use std::fs;
+use std::path::Path;
+use std::time::Duration;
 
-/// Makes sure that trunk is there in our version.
-pub fn trunk() -> Outcome {
-    ensure(&Tool {
-        name: "trunk",
-        package: "trunk",
-        version: versions::TRUNK,
-        locked: true,
-        expected: "3 to 11 minutes",
-    })
-}
+use super::{install_step, report_ready};
+use crate::process::Process;
+use crate::{paths, versions, Error, Result};
 
-/// Makes sure that wasm-bindgen and its test runner are there in our version.
-pub fn wasm_bindgen() -> Outcome {
-    // Its own lock file may name versions that have been taken back, so it is not used.
-    ensure(&Tool {
-        name: "wasm-bindgen",
-        package: "wasm-bindgen-cli",
-        version: versions::WASM_BINDGEN,
-        locked: false,
-        expected: "1 to 4 minutes",
-    })
-}
+/// Time after which a download is abandoned in favor of the next source.
+const DOWNLOAD_TIMEOUT: Duration = Duration::from_secs(300);
 
 struct Tool {
-    name: &'static str,
+    /// Package name, the same for Cargo and conda-forge.
     package: &'static str,
     version: &'static str,
+    /// The executables that the project needs from the package.
+    programs: &'static [&'static str],
+    on_conda_forge: bool,
+    /// Whether to compile with the package's own lock file.
     locked: bool,
-    expected: &'static str,
+    compile_estimate: &'static str,
 }
 
-fn ensure(tool: &Tool) -> Outcome {
-    let Tool { name, version, .. } = tool;
-    if version_of(name)? == Some((*version).to_owned()) {
-        ready(&format!("{name} {version}"));
-        return Ok(());
-    }
-    bring(&format!("{name} {version} by cargo"), tool.expected, || install(tool))
+const TRUNK: Tool = Tool {
+    package: "trunk",
+    version: versions::TRUNK,
+    programs: &["trunk"],
+    on_conda_forge: true,
+    locked: true,
+    compile_estimate: "3 to 11 minutes",
+};
+
+const WASM_BINDGEN: Tool = Tool {
+    package: "wasm-bindgen-cli",
+    version: versions::WASM_BINDGEN,
+    programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
+    on_conda_forge: false,
+    // Its lock file may name crate versions that are not available.
+    locked: false,
+    compile_estimate: "1 to 4 minutes",
+};
+
+/// Ensures that the pinned versions of trunk and wasm-bindgen are installed.
+pub fn ensure() -> Result {
+    TRUNK.ensure()?;
+    WASM_BINDGEN.ensure()
 }
 
-fn install(tool: &Tool) -> Outcome {
-    let mut job =
-        Job::new("cargo")?.args(["install", tool.package, "--version", tool.version, "--force"]);
-    if tool.locked {
-        job = job.args(["--locked"]);
-    }
-    if paths::which(tool.name)?.is_some() {
-        // The user has another version: that stays what they get when they type its name.
-        job = job.args(["--root".as_ref(), paths::own_cargo_tools()?.as_os_str()]);
-    }
-    // They run for seconds and would be built for minutes: less optimising is more.
-    job.env("CARGO_PROFILE_RELEASE_LTO", "off")
-        .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1")
-        .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16")
-        .without_env("RUSTFLAGS")
-        .dir(&paths::cache()?)
-        .quietly(tool.name, None)
+/// Whether typing `trunk` in the user's shell runs the pinned version.
+pub fn trunk_is_on_user_path() -> Result<bool> {
+    which::which("trunk").map_or(Ok(false), |trunk| has_version(trunk, TRUNK.version))
 }
 
-/// The version that a tool says it has, if it is there.
-fn version_of(name: &str) -> Outcome<Option<String>> {
-    let answer = Job::new(name)?.args(["--version"]).ask();
-    Ok(answer.text.split_whitespace().nth(1).map(str::to_owned))
+impl Tool {
+    fn ensure(&self) -> Result {
+        let title = format!("{} {}", self.package, self.version);
+        if self.is_installed()? {
+            report_ready(&title);
+            return Ok(());
+        }
+        // Never replace another version that the user installed.
+        let mut root = paths::cargo_home()?;
+        for program in self.programs {
+            if paths::which(program)?.is_some() {
+                root = paths::private_cargo_root()?;
+            }
+        }
+        let install_prebuilt = |source: &str, install: &dyn Fn() -> Result| {
+            let result = install_step(&format!("{title} with {source}"), "prebuilt", || {
+                install()?;
+                self.verify(&root)
+            });
+            result
+                .inspect_err(|error| println!("     {error}\n     Trying another source."))
+                .is_ok()
+        };
+        if paths::which("cargo-binstall")?.is_some()
+            && install_prebuilt("cargo-binstall", &|| self.binstall(&root))
+        {
+            return Ok(());
+        }
+        for client in ["micromamba", "mamba", "conda"] {
+            if self.on_conda_forge
+                && paths::which(client)?.is_some()
+                && install_prebuilt(client, &|| self.install_from_conda_forge(client, &root))
+            {
+                return Ok(());
+            }
+        }
+        install_step(&format!("{title} from source"), self.compile_estimate, || {
+            self.compile(&root)?;
+            self.verify(&root)
+        })
+    }
+
+    fn is_installed(&self) -> Result<bool> {
+        for program in self.programs {
+            if !has_version(program, self.version)? {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
+    /// Checks an installation. A prebuilt binary may not run here, for example because it needs a
+    /// newer C library; it is removed so that it does not shadow a working one.
+    fn verify(&self, root: &Path) -> Result {
+        if self.is_installed()? {
+            return Ok(());
+        }
+        for program in self.programs {
+            let file = root.join("bin").join(format!("{program}{EXE_SUFFIX}"));
+            if file.exists() {
+                fs::remove_file(file)?;
+            }
+        }
+        Err(Error(format!(
+            "the installed {} does not run or is not version {}",
+            self.package, self.version
+        )))
+    }
+
+    fn binstall(&self, root: &Path) -> Result {
+        Process::new("cargo")?
+            .args(["binstall", "--no-confirm", "--force", "--disable-strategies", "compile"])
+            .args([Path::new("--root"), root])
+            .args([format!("{}@{}", self.package, self.version)])
+            .run_logged(&format!("{}-binstall", self.package), Some(DOWNLOAD_TIMEOUT))
+    }
+
+    /// Installs into a temporary conda environment and copies the executables out of it.
+    fn install_from_conda_forge(&self, client: &str, root: &Path) -> Result {
+        let prefix = paths::cache()?.join(format!("conda-{}", self.package));
+        if prefix.exists() {
+            fs::remove_dir_all(&prefix)?;
+        }
+        Process::new(client)?
+            .args(["create", "--yes", "--override-channels", "--channel", "conda-forge"])
+            .args([Path::new("--prefix"), &prefix])
+            .args([format!("{}=={}", self.package, self.version)])
+            .run_logged(&format!("{}-{client}", self.package), Some(DOWNLOAD_TIMEOUT))?;
+        let bin = root.join("bin");
+        fs::create_dir_all(&bin)?;
+        for program in self.programs {
+            let name = format!("{program}{EXE_SUFFIX}");
+            let candidates = ["bin", "Library/bin"].map(|dir| prefix.join(dir).join(&name));
+            let source = candidates.iter().find(|file| file.is_file());
+            let source = source.ok_or_else(|| Error(format!("the conda package has no {name}")))?;
+            fs::copy(source, bin.join(&name))?;
+        }
+        Ok(fs::remove_dir_all(prefix)?)
+    }
+
+    fn compile(&self, root: &Path) -> Result {
+        Process::new("cargo")?
+            .args(["install", self.package, "--version", self.version, "--force"])
+            .args(self.locked.then_some("--locked"))
+            .args([Path::new("--root"), root])
+            // These tools run for seconds but compile for minutes, so optimize them less.
+            .env("CARGO_PROFILE_RELEASE_LTO", "off")
+            .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1")
+            .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16")
+            .env_remove("RUSTFLAGS")
+            .current_dir(&paths::cache()?)
+            .run_logged(self.package, None)
+    }
+}
+
+/// Whether `program --version` prints `NAME VERSION` with the given version.
+fn has_version(program: impl AsRef<OsStr>, version: &str) -> Result<bool> {
+    let output = Process::new(program)?.args(["--version"]).capture();
+    Ok(output.text.split_whitespace().nth(1) == Some(version))
 }

@@ -1,62 +1,86 @@
-//! Bringing the tools: what stops a set-up comes first, what takes long comes last.
+//! Installation of the development tools. Steps that can fail early run before slow ones.
 
 mod cargo_tools;
 mod npm_tools;
+pub mod permission;
 mod system;
+mod trunk_cache;
 mod wasm_std;
 
 use std::time::Instant;
 
-use crate::job::{quoted, seconds};
-use crate::toolchain::Wasm;
-use crate::{paths, Failure, Outcome};
+use crate::process::{format_duration, shell_quote};
+use crate::toolchain::WasmToolchain;
+use crate::{paths, Error, Result};
+use permission::Permission;
 
-/// Brings everything that any command needs.
-pub fn everything() -> Outcome {
-    let began = Instant::now();
-    for_tests()?;
-    println!("All tools are there ({}).", seconds(began.elapsed()));
+/// Installs the tools for all commands.
+pub fn all(permission: Permission) -> Result {
+    let started = Instant::now();
+    system::browser(permission)?;
+    let wasm = page_tools(permission)?;
+    println!("All tools are installed ({}).", format_duration(started.elapsed()));
+    if wasm != WasmToolchain::Native || !cargo_tools::trunk_is_on_user_path()? {
+        println!(
+            "To run trunk directly, configure your shell first: see `cargo xtask env --help`."
+        );
+    }
     Ok(())
 }
 
-/// Brings what building the page needs, and says which compiler builds it.
-pub fn for_page() -> Outcome<Wasm> {
+/// Installs the npm tools only.
+pub fn for_javascript() -> Result {
     system::node()?;
-    let wasm = wasm_std::ensure()?;
-    npm_tools::ensure()?;
-    cargo_tools::trunk()?;
-    cargo_tools::wasm_bindgen()?;
+    npm_tools::ensure()
+}
+
+/// Installs the tools that build the page and returns the compiler to use.
+pub fn for_page() -> Result<WasmToolchain> {
+    page_tools(Permission::detect()?)
+}
+
+/// Installs a browser and the tools that build the page.
+pub fn for_tests() -> Result<WasmToolchain> {
+    let permission = Permission::detect()?;
+    system::browser(permission)?;
+    page_tools(permission)
+}
+
+fn page_tools(permission: Permission) -> Result<WasmToolchain> {
+    for_javascript()?;
+    let wasm = wasm_std::ensure(permission)?;
+    cargo_tools::ensure()?;
+    trunk_cache::link_tools()?;
     Ok(wasm)
 }
 
-/// Brings what the tests need: what the page needs, and a browser.
-pub fn for_tests() -> Outcome<Wasm> {
-    system::browser()?;
-    for_page()
-}
-
-/// Prints the shell lines that let plain trunk and cargo build the page.
-pub fn print_env() -> Outcome {
-    let wasm = Wasm::ready()?.ok_or_else(|| {
-        Failure::from("the tools are not there yet: run `cargo xtask setup` first")
-    })?;
+/// Prints shell commands that give plain trunk and cargo the environment that xtask uses.
+pub fn print_env() -> Result {
+    let wasm = WasmToolchain::detect()?
+        .ok_or_else(|| Error::from("the tools are not installed: run `cargo xtask setup` first"))?;
     if let Some(name) = wasm.toolchain() {
         println!("export RUSTUP_TOOLCHAIN={name}");
     }
-    println!("export PATH={}", quoted(&paths::search_path()?.to_string_lossy()));
+    let path = paths::search_path()?;
+    let path = path.to_string_lossy();
+    if cfg!(windows) {
+        println!("$env:PATH = '{}'", path.replace('\'', "''"));
+    } else {
+        println!("export PATH={}", shell_quote(&path));
+    }
     Ok(())
 }
 
-/// Says that something is there.
-fn ready(what: &str) {
-    println!("  ok {what}");
+/// Reports a tool that is already installed.
+fn report_ready(tool: &str) {
+    println!("  ok {tool}");
 }
 
-/// Does something that takes a while, saying what it is and how long it took.
-fn bring(what: &str, expected: &str, work: impl FnOnce() -> Outcome) -> Outcome {
-    println!("  .. {what} ({expected})");
-    let began = Instant::now();
-    work()?;
-    println!("  ok {what} (took {})", seconds(began.elapsed()));
+/// Runs an installation, printing its estimated and actual duration.
+fn install_step(title: &str, estimate: &str, install: impl FnOnce() -> Result) -> Result {
+    println!("  .. {title} ({estimate})");
+    let started = Instant::now();
+    install()?;
+    println!("  ok {title} (took {})", format_duration(started.elapsed()));
     Ok(())
 }

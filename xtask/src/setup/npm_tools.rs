@@ -1,63 +1,56 @@
-//! The tools from npm: wasm-opt, Playwright, axe. One folder for each list of versions,
-//! in the user's cache; this clone has a link to it.
+//! Tools from npm. They are installed in the user's cache, once per lock file, and linked as
+//! `tests/e2e/node_modules`.
 
 use std::fs;
-use std::io::ErrorKind;
 use std::path::Path;
 
-use super::{bring, ready};
-use crate::job::Job;
-use crate::{paths, versions, Outcome};
+use super::{install_step, report_ready};
+use crate::process::Process;
+use crate::{paths, Result};
 
-/// The file that says that an installation came to its end.
+/// Marker file written after a successful installation.
 const COMPLETE: &str = "complete";
 
-/// Makes sure that the tools are in the cache and that this clone and trunk find them.
-pub fn ensure() -> Outcome {
-    let folder = paths::npm_tools()?;
-    let what = "wasm-opt, Playwright and axe";
-    if folder.join(COMPLETE).exists() {
-        ready(what);
+/// Creates a junction on Windows, where symbolic links need privileges and Rust has no stable
+/// API for junctions. On other systems Node.js creates a symbolic link.
+const LINK_SCRIPT: &str = "fs.symlinkSync(process.argv[1], process.argv[2], 'junction')";
+
+/// Ensures that the tools are installed and linked into this clone.
+pub fn ensure() -> Result {
+    let dir = paths::npm_tools()?;
+    let tools = "wasm-opt, Playwright, axe, ESLint and TypeScript";
+    if dir.join(COMPLETE).exists() {
+        report_ready(tools);
     } else {
-        bring(&format!("{what} by npm"), "under a minute", || install(&folder))?;
+        install_step(&format!("{tools} with npm"), "under a minute", || install(&dir))?;
     }
-    let modules = folder.join("node_modules");
-    link(&modules, &paths::e2e().join("node_modules"))?;
-    // Where trunk keeps the tools that it downloads: so plain trunk finds it as well.
-    let trunk = paths::user_cache()?.join("trunk").join(format!("wasm-opt-{}", versions::WASM_OPT));
-    if cfg!(target_os = "linux") && !trunk.join("bin/wasm-opt").exists() {
-        link(&modules.join("binaryen/bin/wasm-opt"), &trunk.join("bin/wasm-opt"))?;
-    }
-    Ok(())
+    link_dir(&dir.join("node_modules"), &paths::e2e().join("node_modules"))
 }
 
-fn install(folder: &Path) -> Outcome {
-    fs::create_dir_all(folder)?;
+fn install(dir: &Path) -> Result {
+    fs::create_dir_all(dir)?;
     for file in ["package.json", "package-lock.json"] {
-        fs::copy(paths::e2e().join(file), folder.join(file))?;
+        fs::copy(paths::e2e().join(file), dir.join(file))?;
     }
-    Job::new("npm")?
+    Process::new("npm")?
         .args(["ci", "--no-audit", "--no-fund"])
         .env("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")
-        .dir(folder)
-        .quietly("npm", None)?;
-    Ok(fs::write(folder.join(COMPLETE), "")?)
+        .current_dir(dir)
+        .run_logged("npm", None)?;
+    Ok(fs::write(dir.join(COMPLETE), "")?)
 }
 
-/// Makes `at` a link to `to`; what is there and is no link stays, it is a person's own.
-fn link(to: &Path, at: &Path) -> Outcome {
-    match fs::symlink_metadata(at) {
-        Ok(there) if !there.is_symlink() => return Ok(()),
-        Ok(_) if fs::read_link(at)? == to => return Ok(()),
-        Ok(_) => fs::remove_file(at)?,
-        Err(error) if error.kind() == ErrorKind::NotFound => {
-            fs::create_dir_all(at.parent().unwrap_or(at))?;
+/// Points `link` at `target`. A real directory at `link` belongs to the user and is kept.
+fn link_dir(target: &Path, link: &Path) -> Result {
+    if link.is_symlink() {
+        if fs::canonicalize(link).ok() == Some(fs::canonicalize(target)?) {
+            return Ok(());
         }
-        Err(error) => return Err(error.into()),
+        // Windows treats a junction as a directory. Neither call touches the link's target.
+        fs::remove_file(link).or_else(|_| fs::remove_dir(link))?;
+    } else if link.exists() {
+        return Ok(());
     }
-    #[cfg(unix)]
-    std::os::unix::fs::symlink(to, at)?;
-    #[cfg(windows)]
-    std::os::windows::fs::symlink_dir(to, at)?;
-    Ok(())
+    let node = Process::new("node")?.args(["--eval", LINK_SCRIPT]).args([target, link]);
+    node.run_logged("npm-link", None)
 }

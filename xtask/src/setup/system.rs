@@ -1,18 +1,24 @@
-//! What only the system's own package manager can bring: a browser, a compiler.
+//! System prerequisites: Node.js, the browser, and installation of packages with apt.
 
-use super::{bring, ready};
-use crate::job::Job;
-use crate::{paths, versions, Failure, Outcome};
+use std::io::{self, IsTerminal};
 
-const BROWSER_PACKAGES: [&str; 3] = ["chromium", "chromium-driver", "fonts-noto-cjk"];
+use super::permission::{self, Permission};
+use super::{install_step, report_ready};
+use crate::process::Process;
+use crate::{browser, paths, versions, Error, Result};
 
-/// Makes sure that Node.js and npm are there and new enough; nothing here installs them.
-pub fn node() -> Outcome {
+/// The fonts that the reference screenshots use for Chinese text.
+const FONT_PACKAGE: &str = "fonts-noto-cjk";
+
+const BROWSER_PACKAGES: [&str; 3] = ["chromium", "chromium-driver", FONT_PACKAGE];
+
+/// Checks that npm and a recent Node.js are installed. Set-up never installs them.
+pub fn node() -> Result {
     let min = versions::NODE_MAJOR_MIN;
-    let missing = |what: &str| {
-        Failure(format!("{what}: install Node.js {min} or newer with npm, then run this again"))
+    let missing = |problem: &str| {
+        Error(format!("{problem}: install Node.js {min} or newer with npm and try again"))
     };
-    let version = Job::new("node")?.args(["--version"]).ask().text;
+    let version = Process::new("node")?.args(["--version"]).capture().text;
     let major = version
         .trim_start_matches('v')
         .split('.')
@@ -28,82 +34,118 @@ pub fn node() -> Outcome {
     if paths::which("npm")?.is_none() {
         return Err(missing("npm is missing"));
     }
-    ready(&format!("Node.js {version}"));
+    report_ready(&format!("Node.js {version}"));
     Ok(())
 }
 
-/// Makes sure that a Chromium and its driver are there.
-pub fn browser() -> Outcome {
-    let (chromium, driver) = (paths::chromium()?, paths::chromedriver()?);
-    if let (Some(chromium), Some(driver)) = (&chromium, &driver) {
-        ready(&format!("{} and {}", chromium.display(), driver.display()));
+/// Ensures that Chromium and ChromeDriver are installed.
+pub fn browser(permission: Permission) -> Result {
+    if let (Some(chromium), Some(driver)) = (browser::chromium()?, browser::chromedriver()?) {
+        report_ready(&format!("{} and {}", chromium.display(), driver.display()));
+        // The fonts are optional: without them the screenshot tests report a skip.
+        if let Err(error) = screenshot_fonts(permission) {
+            println!("     {FONT_PACKAGE} was not installed: {error}");
+        }
         return Ok(());
     }
-    let why =
-        "the tests drive a browser: Chromium (or Chrome) and ChromeDriver of the same version";
-    if !has_packages(&BROWSER_PACKAGES)? {
-        return Err(Failure(format!(
-            "{why}. Install both with this system's package manager, or name them by the variables \
-             CHROMIUM and CHROMEDRIVER, then run this again"
-        )));
+    let failure = |detail: &str| {
+        Error(format!(
+            "the tests need Chromium (or Chrome) and a ChromeDriver of the same version. Install \
+             both, or set CHROMIUM and CHROMEDRIVER to their paths, and try again.{detail}"
+        ))
+    };
+    if !has_apt()? {
+        return Err(failure(""));
     }
-    bring("Chromium and ChromeDriver by apt", "about a minute", || {
-        install("chromium", &BROWSER_PACKAGES, why)
+    if !permission.confirm(&format!("Install {} with apt?", BROWSER_PACKAGES.join(", ")))? {
+        let hint = format!(" `cargo xtask setup {}` installs them with apt.", permission::FLAG);
+        return Err(failure(&hint));
+    }
+    if !has_packages(&BROWSER_PACKAGES)? {
+        return Err(failure(" apt does not list them on this system."));
+    }
+    install_step("Chromium and ChromeDriver with apt", "about a minute", || {
+        install("chromium", &BROWSER_PACKAGES)
     })
 }
 
-/// Installs Debian packages, or says how a person can.
-pub fn install(name: &str, packages: &[&str], why: &str) -> Outcome {
-    let mut words = vec!["apt-get", "install", "-y", "--no-install-recommends", "--no-remove"];
-    words.extend(packages);
-    if as_root(&["true"])?.is_none() {
-        return Err(Failure(format!(
-            "{why}. Only root may install it and this user is not; please run\n\n  \
-             sudo apt-get update && sudo {}\n\nthen run this again",
-            words.join(" ")
-        )));
+/// Adds the screenshot fonts to a packaged Chromium, if that needs no confirmation.
+fn screenshot_fonts(permission: Permission) -> Result {
+    if !is_installed("chromium")? || is_installed(FONT_PACKAGE)? {
+        return Ok(());
     }
-    for (step, words) in [("update", vec!["apt-get", "update"]), ("install", words)] {
-        let job = as_root(&words)?.ok_or_else(|| Failure::from("root was there a moment ago"))?;
-        job.env("DEBIAN_FRONTEND", "noninteractive")
-            .quietly(&format!("apt-{step}-{name}"), None)?;
+    if permission != Permission::Granted {
+        return Err(Error(format!("`cargo xtask setup {}` installs it", permission::FLAG)));
+    }
+    install_step("Noto CJK fonts with apt", "under a minute", || install("fonts", &[FONT_PACKAGE]))
+}
+
+fn is_installed(package: &str) -> Result<bool> {
+    let query = ["--show", "--showformat=${db:Status-Status}", package];
+    Ok(Process::new("dpkg-query")?.args(query).capture().text == "installed")
+}
+
+/// Installs Debian packages, logging under `name`. The caller must have obtained permission.
+pub fn install(name: &str, packages: &[&str]) -> Result {
+    let mut install = vec!["apt-get", "install", "-y", "--no-install-recommends", "--no-remove"];
+    install.extend(packages);
+    for (step, command) in [("update", &["apt-get", "update"][..]), ("install", &install)] {
+        let process = as_root(command)?.ok_or_else(|| {
+            Error(format!(
+                "installing packages requires root; run\n\n  \
+                 sudo apt-get update && sudo {}\n\nand try again",
+                install.join(" ")
+            ))
+        })?;
+        process
+            .env("DEBIAN_FRONTEND", "noninteractive")
+            .run_logged(&format!("apt-{step}-{name}"), None)?;
     }
     Ok(())
 }
 
-/// Whether apt is here and knows all the packages.
-pub fn has_packages(packages: &[&str]) -> Outcome<bool> {
-    if paths::which("apt-get")?.is_none() || paths::which("apt-cache")?.is_none() {
-        return Ok(false);
-    }
-    let known = |packages: &[&str]| -> Outcome<bool> {
-        let answer =
-            Job::new("apt-cache")?.args(["policy"]).args(packages).env("LC_ALL", "C").ask();
-        let candidates = answer.text.lines().filter(|line| {
+/// Whether this system uses apt.
+pub fn has_apt() -> Result<bool> {
+    Ok(paths::which("apt-get")?.is_some() && paths::which("apt-cache")?.is_some())
+}
+
+/// Whether apt can install all the packages. This may update the package lists, so the caller
+/// must have obtained permission.
+pub fn has_packages(packages: &[&str]) -> Result<bool> {
+    let all_listed = || -> Result<bool> {
+        let output =
+            Process::new("apt-cache")?.args(["policy"]).args(packages).env("LC_ALL", "C").capture();
+        let candidates = output.text.lines().filter(|line| {
             line.trim().strip_prefix("Candidate:").is_some_and(|version| version.trim() != "(none)")
         });
         Ok(candidates.count() >= packages.len())
     };
-    if known(packages)? {
+    if all_listed()? {
         return Ok(true);
     }
-    // A new machine has no package lists yet, and without them knows nothing.
-    if let Some(job) = as_root(&["apt-get", "update"])? {
-        job.quietly("apt-update", None)?;
+    // A fresh machine has no package lists yet.
+    if let Some(process) = as_root(&["apt-get", "update"])? {
+        process.run_logged("apt-update", None)?;
     }
-    known(packages)
+    all_listed()
 }
 
-/// A job that runs as root, if this user is root or may be without being asked.
-pub fn as_root(words: &[&str]) -> Outcome<Option<Job>> {
-    let [program, args @ ..] = words else {
+/// Prepares a command to run as root, directly or through sudo, which may ask for a password on
+/// a terminal. Returns `None` without root access. The caller must have obtained permission.
+pub fn as_root(command: &[&str]) -> Result<Option<Process>> {
+    let [program, args @ ..] = command else {
         return Ok(None);
     };
-    if Job::new("id")?.args(["-u"]).ask().text == "0" {
-        return Ok(Some(Job::new(program)?.args(args)));
+    if permission::is_root()? {
+        return Ok(Some(Process::new(program)?.args(args)));
     }
-    if Job::new("sudo")?.args(["-n", "true"]).ask().ok {
-        return Ok(Some(Job::new("sudo")?.args(["-n"]).args(words)));
+    if paths::which("sudo")?.is_none() {
+        return Ok(None);
     }
-    Ok(None)
+    let authenticated = Process::new("sudo")?.args(["-n", "true"]).capture().success
+        || io::stdin().is_terminal() && Process::new("sudo")?.args(["-v"]).run_interactive()?;
+    if !authenticated {
+        return Ok(None);
+    }
+    Ok(Some(Process::new("sudo")?.args(["-n"]).args(command)))
 }

@@ -4,139 +4,155 @@ use std::fs;
 use std::path::Path;
 use std::time::Duration;
 
-use super::{bring, ready, system};
-use crate::job::{quoted, Job};
-use crate::toolchain::{debian_version, Wasm, BUILT_FOR, DEBIAN, DEBIAN_LIBRARIES, TARGET};
-use crate::{paths, Failure, Outcome};
+use super::permission::{self, Permission};
+use super::{install_step, report_ready, system};
+use crate::process::{shell_quote, Process};
+use crate::toolchain::{
+    debian_version, WasmToolchain, DEBIAN, DEBIAN_LIBRARIES, TARGET, VERSION_STAMP,
+};
+use crate::{paths, Error, Result};
 
-/// How long rustup may take in all.
-const RUSTUP_LIMIT: Duration = Duration::from_secs(300);
+/// Timeout for a whole rustup command.
+const RUSTUP_TIMEOUT: Duration = Duration::from_secs(300);
 
-/// For how many seconds rustup's servers may say nothing.
-const RUSTUP_SILENCE_SECS: &str = "30";
+/// Timeout in seconds for a stalled download.
+const RUSTUP_DOWNLOAD_TIMEOUT_SECS: &str = "30";
 
 const COMPILER_PACKAGES: [&str; 6] =
     ["rustc-web", "cargo-web", "rust-web-src", "rust-web-llvm", "lld-22", "rust-web-clippy"];
 
-/// Makes sure that some compiler can build for wasm32, and says which.
-pub fn ensure() -> Outcome<Wasm> {
-    match Wasm::ready()? {
-        Some(Wasm::Same) => ready("standard library for wasm32"),
-        Some(Wasm::Debian) => ready("standard library for wasm32, for Debian's compiler"),
+/// Ensures that a compiler can build for wasm32 and returns it.
+pub fn ensure(permission: Permission) -> Result<WasmToolchain> {
+    match WasmToolchain::detect()? {
+        Some(WasmToolchain::Native) => report_ready("standard library for wasm32"),
+        Some(WasmToolchain::Debian) => {
+            report_ready("standard library for wasm32, for Debian's compiler")
+        }
         None => {
-            if let Err(why) = by_rustup() {
-                println!("     rustup cannot bring it: {}", first_error(&why.0));
-                by_debian(&why)?;
+            if let Err(error) = install_with_rustup() {
+                println!("     rustup failed: {}", first_error(&error.0));
+                install_debian_compiler(&error, permission)?;
             }
         }
     }
-    Wasm::ready()?.ok_or_else(|| {
-        Failure(format!("no compiler has a standard library for {TARGET} after all"))
+    WasmToolchain::detect()?.ok_or_else(|| {
+        Error(format!("the standard library for {TARGET} is still missing after installation"))
     })
 }
 
-fn by_rustup() -> Outcome {
-    bring("standard library for wasm32 by rustup", "seconds", || {
-        let job = Job::new("rustup")?
+fn install_with_rustup() -> Result {
+    install_step("standard library for wasm32 with rustup", "seconds", || {
+        let process = Process::new("rustup")?
             .args(["target", "add", TARGET])
             .env("RUSTUP_MAX_RETRIES", "1")
-            .env("RUSTUP_DOWNLOAD_TIMEOUT", RUSTUP_SILENCE_SECS);
-        job.quietly("rustup", Some(RUSTUP_LIMIT))
+            .env("RUSTUP_DOWNLOAD_TIMEOUT", RUSTUP_DOWNLOAD_TIMEOUT_SECS);
+        process.run_logged("rustup", Some(RUSTUP_TIMEOUT))
     })
 }
 
-/// What went wrong, out of all that rustup said: the beginning of its line of error.
-fn first_error(said: &str) -> String {
-    const LONGEST: usize = 100;
-    let mut lines = said.lines().map(str::trim);
+/// The start of the first error line in rustup's output.
+fn first_error(output: &str) -> String {
+    const MAX_CHARS: usize = 100;
+    let mut lines = output.lines().map(str::trim);
     let error = lines.find(|line| line.starts_with("error:"));
-    error.or_else(|| said.lines().next()).unwrap_or_default().chars().take(LONGEST).collect()
+    error.or_else(|| output.lines().next()).unwrap_or_default().chars().take(MAX_CHARS).collect()
 }
 
-fn by_debian(rustup_said: &Failure) -> Outcome {
-    if paths::which("rustup")?.is_none() || !system::has_packages(&COMPILER_PACKAGES)? {
-        return Err(Failure(format!(
-            "building the page needs Rust's standard library for {TARGET}. rustup could not bring it, and \
-             this system has no package of a compiler that could stand in (Debian's rustc-web). With a \
-             network that reaches rustup's servers, run\n\n  rustup target add {TARGET}\n\nWhat was said:\n\
-             {rustup_said}"
+fn install_debian_compiler(rustup_error: &Error, permission: Permission) -> Result {
+    let failure = |detail: &str| {
+        Error(format!(
+            "{rustup_error}\n\nBuilding the page needs the standard library for {TARGET}. Check \
+             the network and run\n\n  rustup target add {TARGET}\n\n{detail}"
+        ))
+    };
+    let unavailable = "The fallback compiler (Debian's rustc-web) is not available on this system.";
+    if paths::which("rustup")?.is_none() || !system::has_apt()? {
+        return Err(failure(unavailable));
+    }
+    if !permission.confirm("Install Debian's rustc-web as a second Rust compiler?")? {
+        return Err(failure(&format!(
+            "To install Debian's rustc-web as a second compiler instead, run `cargo xtask setup {}`.",
+            permission::FLAG
         )));
     }
-    println!("     So Debian's compiler builds the page instead, with a library that it builds itself once.");
+    if !system::has_packages(&COMPILER_PACKAGES)? {
+        return Err(failure(unavailable));
+    }
+    println!("     Falling back to Debian's compiler for the page.");
     let version = debian_version()?;
     if version.is_empty()
         || !Path::new("/usr/bin/cargo").exists()
         || !Path::new("/usr/bin/cargo-clippy").exists()
     {
-        bring("Debian's Rust compiler by apt", "about a minute", || {
-            let why =
-                format!("building the page needs a compiler with a standard library for {TARGET}");
-            system::install("compiler", &COMPILER_PACKAGES, &why)
+        install_step("Debian's Rust compiler with apt", "about a minute", || {
+            system::install("compiler", &COMPILER_PACKAGES)
         })?;
     }
-    bring("standard library for wasm32 from source", "1 to 3 minutes", build_std)?;
-    let link = Job::new("rustup")?.args(["toolchain", "link", DEBIAN, "/usr"]);
-    link.quietly("rustup-link", Some(RUSTUP_LIMIT))
+    install_step("standard library for wasm32 from source", "1 to 3 minutes", build_std)?;
+    let link = Process::new("rustup")?.args(["toolchain", "link", DEBIAN, "/usr"]);
+    link.run_logged("rustup-link", Some(RUSTUP_TIMEOUT))
 }
 
-/// Builds the library as a by-product of an empty crate, and puts it where the compiler
-/// looks. With bitcode, or link-time optimisation could not use it.
-fn build_std() -> Outcome {
-    let folder = paths::cache()?.join("wasm-std");
-    let library = folder.join("lib");
+/// Builds the standard library as a dependency of an empty crate and installs it. Bitcode is
+/// embedded because link-time optimization needs it.
+fn build_std() -> Result {
+    let dir = paths::cache()?.join("wasm-std");
+    let library = dir.join("lib");
     let version = debian_version()?;
-    // Built before, but by someone who was not root and has yet to hand it over?
-    if fs::read_to_string(library.join(BUILT_FOR)).unwrap_or_default() != version {
-        fs::create_dir_all(folder.join("src"))?;
+    // An earlier run without root access may have built the library but not installed it.
+    if fs::read_to_string(library.join(VERSION_STAMP)).unwrap_or_default() != version {
+        fs::create_dir_all(dir.join("src"))?;
         fs::write(
-            folder.join("Cargo.toml"),
-            "[package]\nname = \"nothing\"\nedition = \"2021\"\n[workspace]\n",
+            dir.join("Cargo.toml"),
+            "[package]\nname = \"empty\"\nedition = \"2021\"\n[workspace]\n",
         )?;
-        fs::write(folder.join("src/lib.rs"), "#![no_std]\n")?;
-        let target = folder.join("target");
-        Job::new("/usr/bin/cargo")?
+        fs::write(dir.join("src/lib.rs"), "#![no_std]\n")?;
+        let target = dir.join("target");
+        Process::new("/usr/bin/cargo")?
             .args(["build", "--release", "-Zbuild-std=std,panic_abort,test", "--target", TARGET])
-            .dir(&folder)
+            .current_dir(&dir)
             .env("RUSTC", "/usr/bin/rustc")
             .env("RUSTC_BOOTSTRAP", "1")
             .env("RUSTFLAGS", "-Cembed-bitcode=yes")
             .env("CARGO_TARGET_DIR", &target)
-            .quietly("wasm-std", None)?;
-        collect(&target.join(TARGET).join("release/deps"), &library)?;
-        fs::write(library.join(BUILT_FOR), version)?;
+            .run_logged("wasm-std", None)?;
+        copy_rlibs(&target.join(TARGET).join("release/deps"), &library)?;
+        fs::write(library.join(VERSION_STAMP), version)?;
         fs::remove_dir_all(&target)?;
     }
-    hand_over(&library)
+    install_library(&library)
 }
 
-/// Copies what the empty crate was linked with, and not the crate itself.
-fn collect(built: &Path, library: &Path) -> Outcome {
+/// Copies the empty crate's dependencies, but not the crate itself.
+fn copy_rlibs(built: &Path, library: &Path) -> Result {
     if library.exists() {
         fs::remove_dir_all(library)?;
     }
     fs::create_dir_all(library)?;
     for entry in fs::read_dir(built)?.flatten() {
         let name = entry.file_name();
-        let shown = name.to_string_lossy();
-        if shown.ends_with(".rlib") && !shown.starts_with("libnothing-") {
+        let text = name.to_string_lossy();
+        if text.ends_with(".rlib") && !text.starts_with("libempty-") {
             fs::copy(entry.path(), library.join(&name))?;
         }
     }
     Ok(())
 }
 
-/// Puts the library where the compiler looks. An older one goes: two versions side by
-/// side would be ambiguous.
-fn hand_over(library: &Path) -> Outcome {
-    let place = Path::new(DEBIAN_LIBRARIES).parent().map(Path::to_string_lossy).unwrap_or_default();
-    let from = quoted(&library.to_string_lossy());
-    let script = format!("rm -rf {place} && mkdir -p {place} && cp -r {from} {place}/");
+/// Copies the library into the compiler's sysroot. An older copy is removed, because two
+/// versions would be ambiguous.
+fn install_library(library: &Path) -> Result {
+    let destination =
+        Path::new(DEBIAN_LIBRARIES).parent().map(Path::to_string_lossy).unwrap_or_default();
+    let from = shell_quote(&library.to_string_lossy());
+    let script =
+        format!("rm -rf {destination} && mkdir -p {destination} && cp -r {from} {destination}/");
     match system::as_root(&["sh", "-c", &script])? {
-        Some(job) => job.quietly("wasm-std-copy", None),
-        None => Err(Failure(format!(
-            "the library is built, but only root may put it where the compiler looks; please run\n\n  \
-             sudo sh -c {}\n\nthen run this again",
-            quoted(&script)
+        Some(process) => process.run_logged("wasm-std-copy", None),
+        None => Err(Error(format!(
+            "the library is built, but installing it requires root; run\n\n  \
+             sudo sh -c {}\n\nand try again",
+            shell_quote(&script)
         ))),
     }
 }

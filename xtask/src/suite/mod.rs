@@ -1,56 +1,73 @@
-//! Every check and test there is, one after the other, and one line that counts them.
+//! The test commands: each runs a sequence of steps and prints a summary.
 
 mod counts;
+mod report;
 mod steps;
 
-use std::io::{self, Write};
 use std::process::ExitCode;
-use std::time::{Duration, Instant};
 
-use crate::job::seconds;
-use crate::{setup, Outcome};
+use crate::build::Profile;
+use crate::toolchain::WasmToolchain;
+use crate::{setup, Error, Result};
 use counts::Counts;
+use report::Report;
 
-/// Sets up and runs everything.
-pub fn all() -> Outcome<ExitCode> {
+/// Runs set-up and all checks and tests.
+pub fn all() -> Result<ExitCode> {
     let mut report = Report::default();
     let mut wasm = None;
     report.step("set-up", || {
         wasm = Some(setup::for_tests()?);
         Ok(Counts::default())
     });
+    let tools = || wasm.ok_or_else(|| Error::from("not run: set-up failed"));
     native(&mut report);
     report.step("documentation", steps::documentation);
-    let mut built = false;
-    if let Some(wasm) = wasm {
-        report.step("lints, wasm32", || steps::lints_wasm(wasm));
-        report.step("wasm tests in Chromium", || steps::wasm_tests(wasm));
-        report.step("release build", || steps::release_build(wasm, &mut built));
-    } else {
-        for title in ["lints, wasm32", "wasm tests in Chromium", "release build"] {
-            report.step(title, || Err("cannot run: the set-up failed".into()));
-        }
-    }
-    report.step("browser tests", || match built {
-        true => steps::browser_tests(&[]),
-        false => Err("cannot run: there is no page to test, since the release build failed".into()),
-    });
-    report.close()
+    report.step("lints, JavaScript", || tools().and_then(|_| steps::lints_javascript()));
+    report.step("lints, wasm32", || steps::lints_wasm(tools()?));
+    report.step("wasm tests in Chromium", || steps::wasm_tests(tools()?));
+    build_and_test_page(&mut report, tools(), Profile::Release, &[]);
+    report.finish()
 }
 
-/// Runs the native checks and tests, setting nothing up.
-pub fn quick() -> Outcome<ExitCode> {
+/// Runs the native checks and tests, without set-up.
+pub fn quick() -> Result<ExitCode> {
     let mut report = Report::default();
     native(&mut report);
-    report.close()
+    report.finish()
 }
 
-/// Runs the browser tests against what is built, with arguments of theirs.
-pub fn browser_only(args: &[&str]) -> Outcome<ExitCode> {
-    setup::for_tests()?;
+/// Runs the checks for compatibility with the released version.
+pub fn compat() -> Result<ExitCode> {
+    let wasm = setup::for_tests()?;
     let mut report = Report::default();
-    report.step("browser tests", || steps::browser_tests(args));
-    report.close()
+    report.step("library, native", || steps::compat_native("lockstep"));
+    report.step("library, wasm32", || steps::compat_wasm(wasm));
+    report.step("command line", || steps::compat_native("lockstep-cli"));
+    build_and_test_page(&mut report, Ok(wasm), Profile::Dev, &["compat.spec.mjs"]);
+    report.finish()
+}
+
+/// Runs the JavaScript lints and type checks.
+pub fn lint_js() -> Result<ExitCode> {
+    setup::for_javascript()?;
+    let mut report = Report::default();
+    report.step("lints, JavaScript", steps::lints_javascript);
+    report.finish()
+}
+
+/// Runs the browser tests against `dist/`, or with `--dev` against a fresh development build.
+/// All other arguments go to Playwright.
+pub fn e2e(args: &[&str]) -> Result<ExitCode> {
+    let (dev, args): (Vec<&str>, Vec<&str>) = args.iter().partition(|arg| **arg == "--dev");
+    let wasm = setup::for_tests()?;
+    let mut report = Report::default();
+    if dev.is_empty() {
+        report.step("browser tests", || steps::browser_tests(Profile::Release, &args));
+    } else {
+        build_and_test_page(&mut report, Ok(wasm), Profile::Dev, &args);
+    }
+    report.finish()
 }
 
 fn native(report: &mut Report) {
@@ -59,43 +76,19 @@ fn native(report: &mut Report) {
     report.step("tests, native", steps::native_tests);
 }
 
-/// What the steps so far came to.
-#[derive(Default)]
-struct Report {
-    steps: Vec<(String, Counts, Duration)>,
-}
-
-impl Report {
-    /// Runs a step. One that could not do its work counts as one failure.
-    fn step(&mut self, title: &str, work: impl FnOnce() -> Outcome<Counts>) {
-        println!("\n== {title}");
-        let began = Instant::now();
-        let counts = work().unwrap_or_else(|why| {
-            println!("{why}");
-            Counts { passed: 0, failed: 1 }
-        });
-        let elapsed = began.elapsed();
-        println!("-- {title}: {}", verdict(counts, elapsed));
-        self.steps.push((title.to_owned(), counts, elapsed));
-    }
-
-    /// Prints the whole and says by the exit code whether all is well.
-    fn close(self) -> Outcome<ExitCode> {
-        println!("\n== all together");
-        let mut sum = Counts::default();
-        for (title, counts, elapsed) in &self.steps {
-            println!("{title:<24} {}", verdict(*counts, *elapsed));
-            sum += *counts;
-        }
-        println!("{} passed, {} failed", sum.passed, sum.failed);
-        io::stdout().flush()?;
-        let well = sum.failed == 0 && sum.passed > 0;
-        Ok(if well { ExitCode::SUCCESS } else { ExitCode::FAILURE })
-    }
-}
-
-fn verdict(counts: Counts, elapsed: Duration) -> String {
-    let Counts { passed, failed } = counts;
-    let mark = if failed == 0 { "ok    " } else { "FAILED" };
-    format!("{mark} {passed:>5} passed {failed:>3} failed  {:>12}", seconds(elapsed))
+fn build_and_test_page(
+    report: &mut Report,
+    wasm: Result<WasmToolchain>,
+    profile: Profile,
+    playwright_args: &[&str],
+) {
+    let title = match profile {
+        Profile::Dev => "development build",
+        Profile::Release => "release build",
+    };
+    let built = report.step(title, || steps::build_page(wasm?, profile));
+    report.step("browser tests", || match built {
+        true => steps::browser_tests(profile, playwright_args),
+        false => Err(Error(format!("not run: the {title} failed"))),
+    });
 }

@@ -1,28 +1,29 @@
-//! The single steps of the suite.
+//! Individual steps of the test suite.
 
 use std::path::Path;
 
 use super::counts::{Counts, Runner};
-use crate::job::Job;
-use crate::toolchain::{Wasm, TARGET};
-use crate::{build, paths, site, Outcome};
+use crate::build::Profile;
+use crate::process::Process;
+use crate::toolchain::{WasmToolchain, TARGET};
+use crate::{browser, build, paths, static_server, Result};
 
-/// Tests that are meant for a browser are in files with this beginning.
-const WASM_TESTS: &str = "wasm_";
+/// Name prefix of the test binaries that run in a browser.
+const WASM_TEST_PREFIX: &str = "wasm_";
 
-/// Whether everything is formatted as rustfmt does it.
-pub fn formatting() -> Outcome<Counts> {
-    cargo(&["fmt", "--all", "--check"], Runner::Whole)
+/// Checks formatting with rustfmt.
+pub fn formatting() -> Result<Counts> {
+    cargo(&["fmt", "--all", "--check"], Runner::ExitStatus)
 }
 
-/// Clippy on everything that is built natively.
-pub fn lints_native() -> Outcome<Counts> {
-    cargo(&["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"], Runner::Whole)
+/// Runs Clippy on all native targets.
+pub fn lints_native() -> Result<Counts> {
+    cargo(&["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"], Runner::ExitStatus)
 }
 
-/// Clippy on the page as it is built for the browser.
-pub fn lints_wasm(wasm: Wasm) -> Outcome<Counts> {
-    let job = Job::new("cargo")?.args([
+/// Runs Clippy on the page, compiled for wasm32.
+pub fn lints_wasm(wasm: WasmToolchain) -> Result<Counts> {
+    let process = Process::new("cargo")?.args([
         "clippy",
         "--package",
         "lockstep",
@@ -33,88 +34,132 @@ pub fn lints_wasm(wasm: Wasm) -> Outcome<Counts> {
         "-D",
         "warnings",
     ]);
-    run(wasm.applied(job), Runner::Whole)
+    run(wasm.configure(process), Runner::ExitStatus)
 }
 
-/// The native tests, those in the documentation too. By plain `cargo test`, so that the
-/// same runs everywhere, and test programs with a harness of their own take part.
-pub fn native_tests() -> Outcome<Counts> {
+/// Runs ESLint and the TypeScript checker; their configurations list the exempt files.
+pub fn lints_javascript() -> Result<Counts> {
+    let eslint = npm_tool("eslint/bin/eslint.js")?.args([
+        "--config",
+        "tests/e2e/eslint.config.mjs",
+        "--max-warnings",
+        "0",
+        ".",
+    ]);
+    let tsc = npm_tool("typescript/bin/tsc")?.args(["--project", "tests/e2e/tsconfig.json"]);
+    let mut counts = run(eslint, Runner::ExitStatus)?;
+    counts += run(tsc, Runner::ExitStatus)?;
+    Ok(counts)
+}
+
+/// Runs the native tests and doctests. Plain `cargo test` is available everywhere and also
+/// runs test binaries with a custom harness.
+pub fn native_tests() -> Result<Counts> {
     cargo(&["test", "--workspace", "--no-fail-fast"], Runner::Libtest)
 }
 
-/// Whether the documentation builds without a warning.
-pub fn documentation() -> Outcome<Counts> {
-    let job = Job::new("cargo")?
+/// Checks that the documentation builds without warnings.
+pub fn documentation() -> Result<Counts> {
+    let process = Process::new("cargo")?
         .args(["doc", "--workspace", "--lib", "--no-deps"])
         .env("RUSTDOCFLAGS", "-D warnings");
-    run(job, Runner::Whole)
+    run(process, Runner::ExitStatus)
 }
 
-/// The tests that run as wasm in Chromium: those of the page, and those of the core.
-pub fn wasm_tests(wasm: Wasm) -> Outcome<Counts> {
+/// Runs the wasm tests of the page and the core in Chromium.
+pub fn wasm_tests(wasm: WasmToolchain) -> Result<Counts> {
     let mut counts = wasm_tests_of("lockstep", &["--lib"], &paths::root().join("tests"), wasm)?;
     counts += wasm_tests_of("lockstep-core", &[], &paths::root().join("src/core/tests"), wasm)?;
     Ok(counts)
 }
 
-fn wasm_tests_of(package: &str, targets: &[&str], folder: &Path, wasm: Wasm) -> Outcome<Counts> {
+fn wasm_tests_of(
+    package: &str,
+    targets: &[&str],
+    dir: &Path,
+    wasm: WasmToolchain,
+) -> Result<Counts> {
     let mut targets = targets.to_vec();
-    let pattern = format!("{WASM_TESTS}*");
-    if has_wasm_tests(folder) {
+    let pattern = format!("{WASM_TEST_PREFIX}*");
+    if has_wasm_tests(dir) {
         targets.extend(["--test", &pattern]);
     }
     if targets.is_empty() {
-        println!("{package} has no tests for wasm");
+        println!("{package} has no wasm tests");
         return Ok(Counts::default());
     }
-    let job = Job::new("cargo")?
+    let process = Process::new("cargo")?
         .args(["test", "--package", package, "--target", TARGET, "--no-fail-fast"])
         .args(targets)
-        // The counts of the conformance cases are told by the browser's console.
+        // The conformance test prints its counts to the browser console.
         .args(["--", "--nocapture"])
-        .env("CHROMEDRIVER", paths::chromedriver()?.unwrap_or_default())
+        .env("CHROMEDRIVER", browser::chromedriver()?.unwrap_or_default())
+        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", browser::write_capabilities()?)
         .env("WASM_BINDGEN_USE_BROWSER", "1")
         .env("WASM_BINDGEN_TEST_TIMEOUT", "300");
-    run(wasm.applied(job), Runner::Libtest)
+    run(wasm.configure(process), Runner::Libtest)
 }
 
-/// Builds the page as for release; `built` says whether there is one now.
-pub fn release_build(wasm: Wasm, built: &mut bool) -> Outcome<Counts> {
-    let said = build::page(wasm)?;
-    *built = said.ok;
-    if said.ok {
-        build::sizes()?;
+/// Runs the compatibility tests of one package.
+pub fn compat_native(package: &str) -> Result<Counts> {
+    cargo(&["test", "--package", package, "--test", "compat"], Runner::Libtest)
+}
+
+/// Type-checks the compatibility tests for wasm32, which covers the browser-only API.
+pub fn compat_wasm(wasm: WasmToolchain) -> Result<Counts> {
+    let process = Process::new("cargo")?.args([
+        "check",
+        "--package",
+        "lockstep",
+        "--test",
+        "compat",
+        "--target",
+        TARGET,
+    ]);
+    run(wasm.configure(process), Runner::ExitStatus)
+}
+
+/// Builds the page and, for a release build, prints its size.
+pub fn build_page(wasm: WasmToolchain, profile: Profile) -> Result<Counts> {
+    let output = build::page(wasm, profile)?;
+    if output.success && profile == Profile::Release {
+        build::print_sizes()?;
     }
-    Ok(Runner::Whole.count(said.ok, &said.text))
+    Ok(Runner::ExitStatus.count(output.success, &output.text))
 }
 
-/// The browser tests of `tests/e2e` against `dist/`.
-pub fn browser_tests(args: &[&str]) -> Outcome<Counts> {
-    let job = Job::new("node")?
-        .args(["tests/e2e/node_modules/@playwright/test/cli.js", "test"])
+/// Runs the Playwright specs against the existing build of a profile.
+pub fn browser_tests(profile: Profile, args: &[&str]) -> Result<Counts> {
+    let process = npm_tool("@playwright/test/cli.js")?
+        .args(["test"])
         .args(["--config", "tests/e2e/playwright.config.mjs"])
         .args(args)
-        .env("BASE_URL", site::start(paths::dist())?)
-        .env("CHROMIUM", paths::chromium()?.unwrap_or_default());
-    run(job, Runner::Playwright)
+        .env("BASE_URL", static_server::start(profile.output_dir())?)
+        .env("CHROMIUM", browser::chromium()?.unwrap_or_default());
+    run(process, Runner::Playwright)
 }
 
-fn cargo(words: &[&str], runner: Runner) -> Outcome<Counts> {
-    run(Job::new("cargo")?.args(words), runner)
+fn npm_tool(script: &str) -> Result<Process> {
+    Ok(Process::new("node")?.args([format!("tests/e2e/node_modules/{script}")]))
 }
 
-fn run(job: Job, runner: Runner) -> Outcome<Counts> {
-    let said = job.aloud()?;
-    Ok(runner.count(said.ok, &said.text))
+fn cargo(args: &[&str], runner: Runner) -> Result<Counts> {
+    run(Process::new("cargo")?.args(args), runner)
 }
 
-fn has_wasm_tests(folder: &Path) -> bool {
-    let Ok(entries) = std::fs::read_dir(folder) else {
+fn run(process: Process, runner: Runner) -> Result<Counts> {
+    let output = process.run_streaming()?;
+    Ok(runner.count(output.success, &output.text))
+}
+
+fn has_wasm_tests(dir: &Path) -> bool {
+    let Ok(entries) = std::fs::read_dir(dir) else {
         return false;
     };
     entries.flatten().any(|entry| {
         let name = entry.file_name();
         let name = name.to_string_lossy();
-        name.starts_with(WASM_TESTS) && name.ends_with(".rs")
+        name.starts_with(WASM_TEST_PREFIX)
+            && (name.ends_with(".rs") || entry.path().join("main.rs").is_file())
     })
 }

@@ -1,0 +1,50 @@
+//! Native and in-browser benchmarks, and the recording of the README animation.
+
+mod compare;
+
+pub use compare::compare;
+
+use crate::build::Profile;
+use crate::process::Process;
+use crate::{browser, build, paths, setup, static_server, Error, Result};
+
+/// Runs the benchmarks sequentially, so that they do not compete for the CPU.
+pub fn bench() -> Result {
+    let wasm = setup::for_tests()?;
+    println!("\n== core, native");
+    let native = Process::new("cargo")?
+        .args(["run", "--release", "-p", "lockstep-core", "--example", "bench"])
+        .run_streaming()?;
+    println!("\n== core in Chromium, release build");
+    let browser = build::page(wasm, Profile::Release)?.success && browser_benchmarks()?;
+    build::print_sizes()?;
+    match (native.success, browser) {
+        (true, true) => Ok(()),
+        (false, _) => Err(Error::from("the native benchmark failed")),
+        (true, false) => Err(Error::from("the browser benchmark failed")),
+    }
+}
+
+/// Records the README animation from the page in `dist/`.
+pub fn animation() -> Result {
+    setup::for_tests()?;
+    match run_browser_script(&static_server::start(paths::dist())?, "tests/e2e/animation.mjs")? {
+        true => Ok(()),
+        false => Err(Error::from("recording the animation failed")),
+    }
+}
+
+fn browser_benchmarks() -> Result<bool> {
+    let url = static_server::start(paths::dist())?;
+    let core = run_browser_script(&url, "tests/e2e/bench.mjs")?;
+    println!("\n== page in Chromium");
+    let page = run_browser_script(&url, "tests/e2e/bench-page.mjs")?;
+    Ok(core && page)
+}
+
+/// Runs a Node.js script that drives the browser and returns whether it succeeded.
+fn run_browser_script(url: &str, script: &str) -> Result<bool> {
+    let chromium = browser::chromium()?.unwrap_or_default();
+    let node = Process::new("node")?.args([script]).env("BASE_URL", url).env("CHROMIUM", chromium);
+    Ok(node.run_streaming()?.success)
+}

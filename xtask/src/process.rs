@@ -1,0 +1,284 @@
+//! Child processes: output is captured, streamed to the terminal or written to a log.
+
+use std::ffi::OsStr;
+use std::fs::{self, File};
+use std::io::{BufRead, BufReader, Read};
+use std::path::Path;
+use std::process::{Child, Command, ExitStatus, Stdio};
+use std::sync::Mutex;
+use std::thread;
+use std::time::{Duration, Instant};
+
+use crate::{paths, Error, Result};
+
+/// Interval between progress lines of a logged process.
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(15);
+
+/// Number of log lines shown when a logged process fails.
+const FAILURE_LOG_LINES: usize = 30;
+
+/// Exit status and output of a process.
+pub struct Output {
+    /// Whether the process exited successfully.
+    pub success: bool,
+    /// The output, in the order in which it arrived.
+    pub text: String,
+}
+
+/// Builder for a child process.
+pub struct Process {
+    /// The program name as given, for messages.
+    name: String,
+    command: Command,
+}
+
+impl Process {
+    /// Prepares a program to run in the repository root, with [`paths::search_path`] as its
+    /// `PATH` and without the variables that `cargo run` set for xtask itself.
+    pub fn new(program: impl AsRef<OsStr>) -> Result<Self> {
+        let program = program.as_ref();
+        let path = paths::search_path()?;
+        // On Windows, `Command` only tries `.exe` and would not find `npm.cmd`.
+        let mut command = Command::new(paths::which(program)?.unwrap_or_else(|| program.into()));
+        command.current_dir(paths::root()).env("PATH", path).stdin(Stdio::null());
+        for (name, _) in std::env::vars_os() {
+            let text = name.to_string_lossy();
+            if text.starts_with("CARGO_PKG_")
+                || text.starts_with("CARGO_MANIFEST_")
+                || text == "CARGO"
+            {
+                command.env_remove(&name);
+            }
+        }
+        Ok(Self { name: program.to_string_lossy().into_owned(), command })
+    }
+
+    /// Adds arguments.
+    #[must_use]
+    pub fn args<S: AsRef<OsStr>>(mut self, args: impl IntoIterator<Item = S>) -> Self {
+        self.command.args(args);
+        self
+    }
+
+    /// Sets an environment variable.
+    #[must_use]
+    pub fn env(mut self, name: &str, value: impl AsRef<OsStr>) -> Self {
+        self.command.env(name, value);
+        self
+    }
+
+    /// Removes an environment variable.
+    #[must_use]
+    pub fn env_remove(mut self, name: &str) -> Self {
+        self.command.env_remove(name);
+        self
+    }
+
+    /// Sets the working directory.
+    #[must_use]
+    pub fn current_dir(mut self, dir: &Path) -> Self {
+        self.command.current_dir(dir);
+        self
+    }
+
+    /// Runs the process silently and returns its trimmed standard output. A missing program
+    /// counts as a failure with empty output.
+    pub fn capture(mut self) -> Output {
+        match self.command.output() {
+            Ok(output) => Output {
+                success: output.status.success(),
+                text: String::from_utf8_lossy(&output.stdout).trim().to_owned(),
+            },
+            Err(_) => Output { success: false, text: String::new() },
+        }
+    }
+
+    /// Runs the process, printing both output streams and returning a copy of them.
+    pub fn run_streaming(mut self) -> Result<Output> {
+        println!("$ {}", self.command_line());
+        self.command.stdout(Stdio::piped()).stderr(Stdio::piped());
+        let mut child = self.spawn()?;
+        let copy = Mutex::new(String::new());
+        let (stdout, stderr) = (child.stdout.take(), child.stderr.take());
+        thread::scope(|scope| {
+            scope.spawn(|| tee(stdout, &copy));
+            scope.spawn(|| tee(stderr, &copy));
+        });
+        let success = child.wait()?.success();
+        let text = copy.into_inner().unwrap_or_else(std::sync::PoisonError::into_inner);
+        Ok(Output { success, text })
+    }
+
+    /// Runs the process attached to the terminal and returns whether it succeeded.
+    pub fn run_interactive(mut self) -> Result<bool> {
+        self.command.stdin(Stdio::inherit());
+        Ok(self.spawn()?.wait()?.success())
+    }
+
+    /// Hands the terminal over to the process. On Unix it replaces xtask, so it receives
+    /// Ctrl-C directly.
+    pub fn exec(mut self) -> Result {
+        self.command.stdin(Stdio::inherit());
+        let line = self.command_line();
+        #[cfg(unix)]
+        let error = std::os::unix::process::CommandExt::exec(&mut self.command);
+        #[cfg(not(unix))]
+        let error = match self.command.status() {
+            Ok(status) if status.success() => return Ok(()),
+            Ok(status) => return Err(Error(format!("`{line}` failed ({status})"))),
+            Err(error) => error,
+        };
+        Err(Error(format!("`{line}` cannot be started: {error}")))
+    }
+
+    /// Runs the process with its output in the log file `name`, printing periodic progress.
+    /// A process that exceeds `timeout` is killed and reported as failed.
+    pub fn run_logged(mut self, name: &str, timeout: Option<Duration>) -> Result {
+        let dir = paths::cache()?.join("logs");
+        fs::create_dir_all(&dir)?;
+        let log = dir.join(format!("{name}.log"));
+        let file = File::create(&log)?;
+        // A tool's backtrace would push its error message out of the log tail.
+        self.command.env("RUST_BACKTRACE", "0");
+        self.command.stdout(file.try_clone()?).stderr(file);
+        let started = Instant::now();
+        let mut child = self.spawn()?;
+        let status = wait_with_progress(&mut child, name, &log, started, timeout)?;
+        match status {
+            Some(status) if status.success() => Ok(()),
+            status => {
+                let outcome = status.map_or_else(
+                    || format!("timed out after {}", format_duration(started.elapsed())),
+                    |status| format!("failed ({status})"),
+                );
+                let tail = last_lines(&log, FAILURE_LOG_LINES).join("\n  ");
+                Err(Error(format!(
+                    "`{}` {outcome}:\n  {tail}\nFull log: {}",
+                    self.command_line(),
+                    log.display()
+                )))
+            }
+        }
+    }
+
+    /// The command line, quoted for a POSIX shell.
+    pub fn command_line(&self) -> String {
+        let words = std::iter::once(OsStr::new(&self.name)).chain(self.command.get_args());
+        words.map(|word| shell_quote(&word.to_string_lossy())).collect::<Vec<_>>().join(" ")
+    }
+
+    fn spawn(&mut self) -> Result<Child> {
+        let line = self.command_line();
+        self.command.spawn().map_err(|error| Error(format!("`{line}` cannot be started: {error}")))
+    }
+}
+
+/// Formats a duration as `1.2 s` or `2 min 05 s`.
+pub fn format_duration(duration: Duration) -> String {
+    let secs = duration.as_secs();
+    if secs < 60 {
+        format!("{:.1} s", duration.as_secs_f64())
+    } else {
+        format!("{} min {:02} s", secs / 60, secs % 60)
+    }
+}
+
+/// Quotes a word for a POSIX shell, if necessary.
+pub fn shell_quote(word: &str) -> String {
+    let plain = |c: char| c.is_ascii_alphanumeric() || "-_=./:,@+%".contains(c);
+    if !word.is_empty() && word.chars().all(plain) {
+        word.to_owned()
+    } else {
+        format!("'{}'", word.replace('\'', r"'\''"))
+    }
+}
+
+fn tee(stream: Option<impl Read>, copy: &Mutex<String>) {
+    let Some(stream) = stream else { return };
+    let mut reader = BufReader::new(stream);
+    let mut line = Vec::new();
+    while matches!(reader.read_until(b'\n', &mut line), Ok(1..)) {
+        let text = String::from_utf8_lossy(&line);
+        print!("{text}");
+        if let Ok(mut copy) = copy.lock() {
+            copy.push_str(&text);
+        }
+        line.clear();
+    }
+}
+
+/// Waits for the child to exit. Returns `None` if it was killed at the timeout.
+fn wait_with_progress(
+    child: &mut Child,
+    name: &str,
+    log: &Path,
+    started: Instant,
+    timeout: Option<Duration>,
+) -> Result<Option<ExitStatus>> {
+    let mut next_progress = PROGRESS_INTERVAL;
+    loop {
+        if let Some(status) = child.try_wait()? {
+            return Ok(Some(status));
+        }
+        let elapsed = started.elapsed();
+        if timeout.is_some_and(|timeout| elapsed > timeout) {
+            child.kill()?;
+            child.wait()?;
+            return Ok(None);
+        }
+        if elapsed >= next_progress {
+            next_progress += PROGRESS_INTERVAL;
+            let latest = last_lines(log, 1).pop().unwrap_or_default();
+            println!("     {name}: {}  {}", format_duration(elapsed), latest.trim());
+        }
+        thread::sleep(Duration::from_millis(50));
+    }
+}
+
+fn last_lines(log: &Path, count: usize) -> Vec<String> {
+    let bytes = fs::read(log).unwrap_or_default();
+    let text = String::from_utf8_lossy(&bytes);
+    // A progress bar redraws its line after a carriage return.
+    let lines: Vec<&str> =
+        text.split(['\n', '\r']).filter(|line| !line.trim().is_empty()).collect();
+    let first = lines.len().saturating_sub(count);
+    lines[first..].iter().map(|line| (*line).to_owned()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn words_are_quoted_only_where_a_shell_needs_it() {
+        assert_eq!(shell_quote("--port=8080"), "--port=8080");
+        assert_eq!(shell_quote("two words"), "'two words'");
+        assert_eq!(shell_quote("it's"), r"'it'\''s'");
+        assert_eq!(shell_quote(""), "''");
+    }
+
+    #[test]
+    fn durations_use_seconds_then_minutes() {
+        assert_eq!(format_duration(Duration::from_millis(1_240)), "1.2 s");
+        assert_eq!(format_duration(Duration::from_secs(125)), "2 min 05 s");
+    }
+
+    #[test]
+    fn streaming_keeps_both_output_streams() {
+        let (shell, args) = match cfg!(windows) {
+            true => ("cmd", ["/C", "echo one& echo two>&2& exit 3"]),
+            false => ("sh", ["-c", "echo one; echo two >&2; exit 3"]),
+        };
+        let output = Process::new(shell).and_then(|process| process.args(args).run_streaming());
+        let output = output.unwrap();
+        assert!(!output.success);
+        let mut lines: Vec<_> = output.text.lines().collect();
+        lines.sort_unstable();
+        assert_eq!(lines, ["one", "two"]);
+    }
+
+    #[test]
+    fn a_missing_program_counts_as_a_failure() {
+        assert!(!Process::new("no-such-program-at-all").unwrap().capture().success);
+    }
+}
