@@ -1,5 +1,5 @@
-//! Reads the lessons' heads, so that the page can list them without loading them: one place for
-//! every title, the lesson's own file.
+//! Generates the lesson catalogue from the headers of the lesson files, so that the page can list
+//! lessons without fetching them and each title is defined only once.
 
 use std::error::Error;
 use std::fmt::Write as _;
@@ -9,13 +9,13 @@ use std::{env, fs};
 use lockstep_scenario::{Lang, Program};
 
 const LESSONS: &str = "www/lessons";
-/// What a lesson costs a person at least, and what each part of it adds, in seconds.
+/// Base time for a lesson and additional time per beat, question and goal, in seconds.
 const BASE_S: usize = 30;
 const BEAT_S: usize = 20;
 const ASK_S: usize = 30;
 const GOAL_S: usize = 60;
 
-/// How long somebody needs for a lesson, in minutes.
+/// Estimates the time to complete a lesson, in minutes.
 fn minutes(program: &Program) -> usize {
     let beats = program.beats.len() * BEAT_S;
     let seconds = BASE_S + beats + program.asks.len() * ASK_S + program.goals.len() * GOAL_S;
@@ -51,7 +51,7 @@ fn main() -> Result<(), Box<dyn Error>> {
                     minutes(&program),
                 )?;
             }
-            // A test says which line is wrong; the page is built without it.
+            // Build without the invalid lesson; a test reports the failing line.
             Err(_) => println!("cargo::warning={} cannot be read", path.display()),
         }
     }
@@ -59,7 +59,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let out = env::var("OUT_DIR")?;
     texts.push_str("]\n");
     fs::write(Path::new(&out).join("lessons.rs"), table)?;
-    // Whole texts, for tests that run where there are no files.
+    // Full sources, for tests that run without a file system.
     fs::write(Path::new(&out).join("lesson_texts.rs"), texts)?;
     Ok(())
 }

@@ -1,5 +1,5 @@
-//! The page of Lockstep: it translates between people and the core. Texts, clock and geometry
-//! know no browser and are tested natively; everything else is built for wasm32 alone.
+//! The Lockstep web application, a Yew front end for the simulation. Texts, clock and geometry are
+//! independent of the browser and tested natively; everything else builds only for wasm32.
 
 pub mod app;
 mod compat;

@@ -1,5 +1,6 @@
-//! What `cargo xtask bench` opens instead of the page: with `?bench=1` the core is measured, with
-//! `?floor=300` so many SVG groups move and nothing else, as the least that a moving picture costs.
+//! In-browser benchmarks that `cargo xtask bench` opens instead of the application. `?bench=1`
+//! measures the core. `?floor=300` animates that many bare SVG groups, as a baseline for drawing
+//! cost.
 
 use std::rc::Rc;
 
@@ -8,22 +9,22 @@ use web_sys::{Document, Element};
 
 use crate::platform::animation_frame::Frames;
 
-/// Name of the window's property that takes the report.
+/// Name of the `window` property that receives the report.
 const REPORT: &str = "__lockstepBench";
 
-/// Where SVG elements come from.
+/// The SVG namespace.
 const SVG: &str = "http://www.w3.org/2000/svg";
 
-/// What an address asks to be measured.
+/// The benchmark requested in the query string.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Asked {
-    /// The core.
+    /// The core benchmarks.
     Core,
-    /// The floor of drawing, with so many groups.
+    /// The drawing baseline, with this many SVG groups.
     Floor(u32),
 }
 
-/// What the address asks for, if it asks for a measurement instead of the page.
+/// Returns the benchmark that the URL requests, if any.
 pub fn asked() -> Option<Asked> {
     let search = web_sys::window()?.location().search().ok()?;
     search.trim_start_matches('?').split('&').find_map(|part| match part.split_once('=')? {
@@ -33,7 +34,7 @@ pub fn asked() -> Option<Asked> {
     })
 }
 
-/// Measures.
+/// Runs a benchmark.
 pub fn run(asked: Asked) {
     match asked {
         Asked::Core => core(),
@@ -42,17 +43,17 @@ pub fn run(asked: Asked) {
     }
 }
 
-/// Runs the core's measurements and leaves the report on the window.
+/// Runs the core benchmarks and stores the report on `window`.
 fn core() {
     let Some(window) = web_sys::window() else { return };
     let Some(performance) = window.performance() else { return };
     let report = lockstep_core::bench::run(&|| performance.now());
     let text = JsValue::from_str(&report.to_string());
-    // The property is the only way out of here; a window that refuses it shows no report.
+    // The property is the only output channel, so a failure cannot be reported.
     let _set = js_sys::Reflect::set(&window, &JsValue::from_str(REPORT), &text);
 }
 
-/// Groups like tokens, a rectangle with a letter, each moved in every frame by one attribute.
+/// Animates token-like groups (a rectangle and a label) with one attribute write each per frame.
 fn floor(count: u32) -> Option<()> {
     let document = web_sys::window()?.document()?;
     let body = document.body()?;
@@ -75,7 +76,7 @@ fn floor(count: u32) -> Option<()> {
                 let place = index as f64;
                 let x = (place * 37.0 + real_ms * 0.1) % 1_200.0;
                 let y = (place * 53.0) % 900.0;
-                // A failure could only mean that the name is not a name.
+                // Fails only for an invalid attribute name.
                 let _ = group.set_attribute("transform", &format!("translate({x:.1} {y})"));
             }
             if let Some(frames) = next.get() {

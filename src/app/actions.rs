@@ -1,4 +1,4 @@
-//! What people do to the run by hand: sends, faults, repairs.
+//! Manual actions on a run (sends, faults, recoveries): injection, undo and the action menu.
 
 use std::rc::Rc;
 
@@ -16,31 +16,31 @@ use super::playback::Playback;
 use super::App;
 use crate::state::actions::{ActionMenu, LastAction, MenuKind};
 
-/// The text of a run with what was done in it by hand.
+/// Scenario source with the manually injected commands written into it.
 pub struct EditedSource {
-    /// The text.
+    /// The edited source.
     pub text: Rc<str>,
-    /// When that run ends, in ms.
+    /// End time of the edited scenario, in ms.
     pub until_ms: Ms,
-    /// When something was done by hand first, in ms.
+    /// Time of the first manual action, in ms.
     pub from_ms: Ms,
 }
 
 impl EditedSource {
-    /// None when nothing was done by hand.
+    /// Returns `None` if the session has no injected commands.
     pub fn of(text: &str, session: &Session) -> Option<Self> {
         let first = session.injected().first()?.index as usize;
         let (from_ms, _) = *session.journal().get(first)?;
         let text = with_injected_commands(text, session);
-        // A text that can be read stays one that can.
+        // Inserting commands into a valid scenario keeps it valid.
         let until_ms = load(&text).map_or(0, |program| program.until_ms);
         Some(Self { text: text.into(), until_ms, from_ms })
     }
 }
 
 impl Playback {
-    /// Does something by hand in a run at the present instant, or in the millisecond behind it where that
-    /// has begun. What had been recorded of its future is replaced.
+    /// Injects a command at the current time, or in the next millisecond if events of the current
+    /// one have already run. Discards the recorded future.
     fn by_hand(&mut self, side: Side, command: &Command) -> LastAction {
         let now_ms = self.now();
         let mut core = self.core_of(side).write();
@@ -51,20 +51,20 @@ impl Playback {
         drop(core);
         self.clock.set_now(at_ms as f64);
         if self.second.is_some() {
-            // The other run comes to the same instant.
+            // Bring the other run to the same time.
             self.runs(|runs| runs.seek_time(at_ms));
         }
         self.write_down(side);
         LastAction { side, at_ms, command: Some(command.clone()), refusal }
     }
 
-    /// Whether something was done by hand in one of the runs.
+    /// Whether either run contains a manual action.
     fn has_hands(&self) -> bool {
         let second = self.second.as_ref().and_then(|second| second.written.as_ref());
         self.written.as_ref().or(second).is_some()
     }
 
-    /// Takes back what was done last in a run; false when nothing was.
+    /// Undoes the last manual action in a run. Returns false if there is none.
     fn undo(&mut self, side: Side) -> bool {
         let now_ms = self.now();
         let mut core = self.core_of(side).write();
@@ -81,10 +81,10 @@ impl Playback {
 }
 
 impl App {
-    /// Does something by hand in a run.
+    /// Injects commands into a run and updates the URL.
     pub(super) fn do_by_hand(&mut self, side: Side, commands: &[Command]) {
         self.forget_told(side);
-        // The way back leads to the run in which nothing was done; what is done more belongs to the same.
+        // Only the first action adds a history entry, so Back returns to the unmodified run.
         let entry = if self.play.has_hands() { Entry::Same } else { Entry::New };
         if entry == Entry::New {
             self.keep_place();
@@ -95,7 +95,7 @@ impl App {
         self.keep_address(entry, Some(self.play.now()));
     }
 
-    /// Takes back what was done by hand last.
+    /// Undoes the last manual action.
     pub(super) fn undo(&mut self, side: Side) {
         if self.play.undo(side) {
             self.forget_told(side);
@@ -106,7 +106,7 @@ impl App {
         }
     }
 
-    /// What was told of may not come to pass any more.
+    /// Deselects a violation that lies in the future, because it may not recur in the changed run.
     fn forget_told(&mut self, side: Side) {
         let event = self.play.core_of(side).read().session.event();
         let stays =
@@ -117,7 +117,7 @@ impl App {
         }
     }
 
-    /// Opens what can be done by hand, or closes it. The run stands while people choose.
+    /// Opens or closes the action menu. Playback pauses while it is open.
     pub(super) fn hands(&mut self, hands: Option<ActionMenu>) {
         let hands = hands.map(|hands| self.about_selected(hands));
         let playing = self.play.clock.playing();
@@ -130,7 +130,7 @@ impl App {
         self.state.hands = hands;
     }
 
-    /// What a key or a button opens is about what is selected, in the run that the panel tells of.
+    /// Points a menu opened by a key or button at the selection of the focused run.
     fn about_selected(&self, hands: ActionMenu) -> ActionMenu {
         let beside = self.beside.as_ref();
         let general = !matches!(hands.what, MenuKind::To(_) | MenuKind::Send(Some(_)));
@@ -150,7 +150,7 @@ impl App {
         ActionMenu { what, side, ..hands }
     }
 
-    /// Lets the timeline show the time of what is about a thing.
+    /// Zooms the timeline to the time span of the facts that involve `subject`.
     pub(super) fn zoom(&mut self, side: Side, subject: Subject) {
         let core = self.play.core_of(side).read();
         let mut about = core
@@ -162,7 +162,7 @@ impl App {
         let second = self.frame.pair.as_ref().filter(|_| side == Side::Second);
         let stage = &second.map_or(&self.frame, |pair| &pair.second).stage;
         let mut living = stage.tokens.iter().filter(|token| token.state != TokenState::Dead);
-        // Waiting makes no facts, and is part of a message's time.
+        // Waiting records no facts, so the span of a live message extends to the current time.
         let last_ms = match living.any(|token| Subject::Message(token.name.msg) == subject) {
             true => self.play.now(),
             false => about.next_back().map_or(first_ms, |record| record.at_ms),

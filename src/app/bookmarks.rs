@@ -1,4 +1,4 @@
-//! Instants of a run that people marked. Those of a lesson are remembered in this browser.
+//! Timeline bookmarks. A lesson's bookmarks are persisted in local storage.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -7,20 +7,20 @@ use lockstep_sim::base::ids::Ms;
 
 use crate::platform::storage::{read, write};
 
-/// Most bookmarks of one run; the next one is refused.
+/// Maximum number of bookmarks per run; further ones are ignored.
 const MOST: usize = 200;
 
-/// The bookmarks of the run that is played.
+/// Bookmarks of the current run.
 #[derive(Clone, Debug, Default)]
 pub struct Bookmarks {
-    /// The lesson they are remembered for; empty = none.
+    /// Id of the lesson they are persisted for; empty if they are not persisted.
     lesson: Rc<str>,
     at_ms: BTreeSet<Ms>,
 }
 
 impl Bookmarks {
-    /// Those of a lesson. A text that has no name keeps the present ones: it is mostly the same
-    /// scenario with a change.
+    /// Loads a lesson's bookmarks. A custom scenario (empty id) keeps the current ones, because it
+    /// is usually an edit of the same scenario.
     pub fn open(&mut self, lesson: &Rc<str>) {
         self.lesson = Rc::clone(lesson);
         if !lesson.is_empty() {
@@ -28,7 +28,7 @@ impl Bookmarks {
         }
     }
 
-    /// Marks an instant, or takes its mark away.
+    /// Adds or removes the bookmark at `at_ms`.
     pub fn toggle(&mut self, at_ms: Ms) {
         if !self.at_ms.remove(&at_ms) && self.at_ms.len() < MOST {
             self.at_ms.insert(at_ms);
@@ -38,17 +38,17 @@ impl Bookmarks {
         }
     }
 
-    /// The first one after an instant.
+    /// Returns the first bookmark after `at_ms`.
     pub fn after(&self, at_ms: Ms) -> Option<Ms> {
         self.at_ms.range(at_ms + 1..).next().copied()
     }
 
-    /// The last one before an instant.
+    /// Returns the last bookmark before `at_ms`.
     pub fn before(&self, at_ms: Ms) -> Option<Ms> {
         self.at_ms.range(..at_ms).next_back().copied()
     }
 
-    /// All of them, in order.
+    /// Returns all bookmarks in ascending order.
     pub fn all(&self) -> Rc<[Ms]> {
         self.at_ms.iter().copied().collect()
     }
@@ -58,7 +58,7 @@ impl Bookmarks {
     }
 }
 
-/// `5000 12000`; what is no instant is left out.
+/// Parses a list such as `5000 12000`, skipping invalid times.
 fn parse(text: &str) -> BTreeSet<Ms> {
     let instants = text.split_whitespace().filter_map(|word| word.parse().ok());
     instants.filter(|at_ms| *at_ms >= 0).take(MOST).collect()

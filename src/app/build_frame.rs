@@ -1,4 +1,4 @@
-//! How a frame is made of the present state.
+//! Construction of the immutable [`Frame`] from playback and view state.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -19,7 +19,7 @@ use crate::state::selected_violation::SelectedViolation;
 use crate::state::settings::Settings;
 use crate::ui::stage::layout::{Layout, MAX_LANES};
 
-/// The frame of the present state, with that of the run beside it.
+/// Builds the frame for the current state, including the second run's frame in a comparison.
 pub(super) fn frame(
     play: &Playback,
     state: &ViewState,
@@ -70,7 +70,7 @@ pub(super) fn frame(
     Rc::new(Frame { pair: Some(pair), ..one.frame(play, state, settings, revision) })
 }
 
-/// What is shown of one run.
+/// Per-run inputs of a frame.
 struct View<'a> {
     core: &'a RunOwner,
     scenario: &'a Rc<Scenario>,
@@ -153,7 +153,7 @@ impl View<'_> {
         }
     }
 
-    /// The stage as wide as it is.
+    /// Projects the stage view for the current stage size.
     fn stage(&self, core: &RunData, now_ms: Ms) -> StageView {
         let session = &core.session;
         let brokers = session.world().brokers.len();

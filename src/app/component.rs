@@ -1,4 +1,4 @@
-//! The component [`App`].
+//! The root Yew component, [`App`].
 
 use std::rc::Rc;
 
@@ -40,17 +40,17 @@ use crate::ui::timeline::Timeline;
 use crate::ui::token::Patterns;
 use crate::ui::transport::Transport;
 
-/// The stage's size at the reference window, until it is measured.
+/// Stage size in the reference window, used until the stage is measured.
 const DEFAULT_SIZE: (u32, u32) = (1_064, 612);
 
-/// The page. The only component that changes anything.
+/// The root component, and the only one that mutates application state.
 pub struct App {
     pub(super) play: Playback,
     pub(super) settings: Settings,
     pub(super) state: ViewState,
-    /// What the stage shows.
+    /// The frame that the stage renders.
     pub(super) frame: Rc<Frame>,
-    /// What everything else shows; while the run plays it is older than the stage's.
+    /// The throttled frame that all other components render; lags behind `frame` during playback.
     calm: Rc<Frame>,
     pace: RenderSchedule,
     published: Published,
@@ -59,7 +59,7 @@ pub struct App {
     pub(super) painter: Painter,
     pub(super) frames: Frames,
     pub(super) on: Callback<Msg>,
-    /// As `on`, for what is meant for the second run.
+    /// Like `on`, but addresses the second run.
     pub(super) on_second: Callback<Msg>,
     pub(super) beside: Option<ComparisonState>,
     pub(super) keeps: Keeps,
@@ -73,7 +73,7 @@ fn window() -> web_sys::Window {
     web_sys::window().expect("a page has a window")
 }
 
-/// What the page hears of its window.
+/// Registers the window event listeners.
 fn listeners(on: &Callback<Msg>) -> Vec<EventListener> {
     let window = window();
     let tell = |(name, msg): (&'static str, Msg)| {
@@ -84,7 +84,7 @@ fn listeners(on: &Callback<Msg>) -> Vec<EventListener> {
     flush_render::before_acts(&window).chain(told).collect()
 }
 
-/// The classes of everything.
+/// Returns the CSS classes of the page's root element.
 pub(super) fn shell(frame: &Frame) -> Classes {
     classes!(
         "shell",
@@ -97,7 +97,7 @@ pub(super) fn shell(frame: &Frame) -> Classes {
     )
 }
 
-/// Starts the page in the element `#app`.
+/// Mounts the application in the `#app` element.
 pub fn mount() {
     crate::platform::panic::watch();
     let root = window().document().and_then(|document| document.get_element_by_id("app"));
@@ -217,8 +217,8 @@ impl Component for App {
                         <SheetHandle open={frame.panel_open} locale={frame.locale} on={on.clone()} />
                         <Panel frame={told} on={told_on.clone()} />
                     </aside>
-                    // With a key, as all its neighbours: where one has none, Yew takes them by their places,
-                    // and the stage of the first frame would be made once more.
+                    // Every sibling needs a key. Otherwise Yew matches them by position and
+                    // recreates the stage of the first frame.
                     <key="leave">{ leave_present(frame, on) }</>
                     <Keys key="keys" frame={self.frame.clone()} on={on.clone()} />
                     <Legend key="legend" frame={frame.clone()} on={on.clone()} />
@@ -238,13 +238,13 @@ impl Component for App {
 }
 
 impl App {
-    /// An animation frame; true when the page has to be rendered.
+    /// Handles an animation frame. Returns whether to render.
     fn tick(&mut self, real_ms: f64) -> bool {
         self.real_ms = real_ms;
         let playing = self.play.clock.playing();
         let state = &self.state;
-        // Two runs side by side are looked at, and nobody is asked. Where another tab is open, the
-        // narration says that a question waits.
+        // Questions do not pause a comparison. If another tab is open, the narration announces the
+        // pending question.
         let alone = self.beside.is_none();
         let asks = || alone;
         let second = self.beside.as_ref().and_then(|beside| beside.selection);
@@ -254,7 +254,7 @@ impl App {
             self.frames.request();
         }
         let stops = playing != self.play.clock.playing();
-        // In a room the panel is closed, and the answers are to be seen.
+        // Presentation mode keeps the panel closed, so open it to show the choices.
         if stops && self.state.presenting {
             self.show_question();
         }
@@ -274,20 +274,20 @@ impl App {
         if turn != RenderScope::Stage {
             self.calm();
             if !playing {
-                // What a step took away may have had the focus.
+                // The step may have removed the focused element.
                 self.keeper.soon();
             }
         }
         true
     }
 
-    /// Lets everything but the stage show what the stage shows.
+    /// Brings the throttled frame up to date with the stage's frame.
     fn calm(&mut self) {
         self.pace.caught_up(self.real_ms);
         self.calm = Rc::clone(&self.frame);
     }
 
-    /// Projects the present for the stage.
+    /// Rebuilds the stage's frame from the current state.
     fn renew(&mut self) {
         self.pace.drawn(self.real_ms);
         if let Some((events, at_ms)) = self.play.cut_short() {
@@ -301,11 +301,11 @@ impl App {
         self.pace.keep_steady(self.frame.stage.lanes.len() > MAX_LANES);
     }
 
-    /// Shows the consumer group that the lesson is about, when it has come to another beat or question.
+    /// Switches to the consumer group that the lesson discusses when the beat or question changes.
     pub(super) fn follow_lesson(&mut self) {
         let (play, shown) = (&self.play, self.state.group);
         let place = (play.run, play.beat(), play.asked());
-        // A topic that people chose stays until the next beat, as a group does.
+        // Like a group, a topic that the user chose stays until the next beat.
         let moves = self.follower.moves(place);
         self.state.topic = self.state.topic.filter(|_| !moves);
         let core = play.core.read();
@@ -329,8 +329,8 @@ impl App {
         }
     }
 
-    /// Tells tests and embedding pages where the run is: the body's data attributes. The hash is
-    /// only there while the clock stands and all that is read shows its instant.
+    /// Publishes the playback state as data attributes of the body, for tests and embedding pages.
+    /// The hash is present only while playback is paused and all components show the current frame.
     fn publish(&mut self) {
         let frame = &self.frame;
         if !frame.playing && (self.calm != self.frame || self.opening != Opening::Over) {

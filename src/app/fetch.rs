@@ -1,4 +1,4 @@
-//! The texts of lessons, which lie beside the page and come when they are asked for.
+//! On-demand loading of lesson sources from the page's `lessons/` directory.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -10,18 +10,18 @@ use yew::Callback;
 use crate::state::lesson::scenario::{FIRST, FIRST_TEXT};
 use crate::state::msg::{Against, Msg, Notice, Start, With};
 
-/// What was asked for last. Texts come in any order; one that comes after something else was asked
-/// for, or opened, is not wanted any more.
+/// Counter that identifies the latest request. Responses arrive in any order; one that arrives
+/// after another scenario was requested or opened is discarded.
 #[derive(Default)]
 pub(super) struct Wanted(Rc<Cell<u32>>);
 
 impl Wanted {
-    /// Forgets what is on its way.
+    /// Invalidates the requests in flight.
     pub fn forget(&self) {
         self.0.set(self.0.get().wrapping_add(1));
     }
 
-    /// Asks for something new: true as long as it is the last that was asked for.
+    /// Starts a request. The returned closure reports whether it is still the latest.
     fn ask(&self) -> impl Fn() -> bool + 'static {
         self.forget();
         let (last, own) = (Rc::clone(&self.0), self.0.get());
@@ -29,7 +29,7 @@ impl Wanted {
     }
 }
 
-/// Fetches the text of a lesson and opens it. A lesson that does not come leaves the run in place.
+/// Fetches a lesson and opens it. On failure the current run stays open.
 pub(super) fn fetch_lesson(
     wanted: &Wanted,
     on: &Callback<Msg>,
@@ -43,7 +43,7 @@ pub(super) fn fetch_lesson(
     });
 }
 
-/// Fetches the text of the lesson that a text is a changed version of, and opens the changed one.
+/// Fetches the lesson that `text` is an edit of, then opens `text`.
 pub(super) fn fetch_changed(
     wanted: &Wanted,
     on: &Callback<Msg>,
@@ -57,7 +57,7 @@ pub(super) fn fetch_changed(
     });
 }
 
-/// Fetches the text of a lesson and puts its run beside the one that is there.
+/// Fetches a lesson and compares the current run with it.
 pub(super) fn fetch_beside(wanted: &Wanted, on: &Callback<Msg>, id: Rc<str>) {
     fetch(wanted, on, id, |id, text| match text {
         Some(text) => Msg::Beside(Against::Lesson(id), text),
@@ -65,8 +65,7 @@ pub(super) fn fetch_beside(wanted: &Wanted, on: &Callback<Msg>, id: Rc<str>) {
     });
 }
 
-/// Fetches the text of a lesson and says what is to be done with it, unless something else was asked
-/// for meanwhile.
+/// Fetches a lesson and emits `message`, unless a newer request has superseded this one.
 fn fetch(
     wanted: &Wanted,
     on: &Callback<Msg>,

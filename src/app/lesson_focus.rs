@@ -1,5 +1,5 @@
-//! Which consumer group the stage shows while a lesson is told: the one that its beat or its open
-//! question is about. What people choose themselves stays until the next beat.
+//! Automatic choice of the consumer group on the stage: the one that the lesson's current beat or
+//! open question mentions. The user's own choice holds until the next beat.
 
 use lockstep_scenario::{Lang, Program};
 use lockstep_sim::base::ids::{ClientId, GroupId, TopicId};
@@ -7,29 +7,29 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
-/// Where a lesson stands: the run, its beat, its open question.
+/// Position in a lesson: run number, beat index and index of the open question.
 pub type Place = (u32, Option<usize>, Option<usize>);
 
-/// Follows a lesson.
+/// Tracker of the lesson position that decides which consumer group to show.
 #[derive(Debug, Default)]
 pub struct Follower {
     at: Place,
-    /// Whether people chose a group since the last beat.
+    /// Whether the user chose a group since the last beat.
     own: bool,
 }
 
 impl Follower {
-    /// People chose a group.
+    /// Records that the user chose a group.
     pub fn chosen(&mut self) {
         self.own = true;
     }
 
-    /// Whether the lesson has come to another beat.
+    /// Whether the run or the beat has changed since the last update.
     pub fn moves(&self, (run, beat, _): Place) -> bool {
         (self.at.0, self.at.1) != (run, beat)
     }
 
-    /// The group to show when the lesson has come to another place; None = the one that is shown.
+    /// Updates the position and returns the group to switch to, or `None` to keep `shown`.
     pub fn group(
         &mut self,
         place: Place,
@@ -57,15 +57,15 @@ impl Follower {
     }
 }
 
-/// A run, and the group that is shown of it.
+/// A session and its currently shown consumer group.
 struct Scene<'a> {
     session: &'a Session,
     shown: GroupId,
 }
 
 impl Scene<'_> {
-    /// The group that a text is about. A group that it names counts more than a consumer, that more
-    /// than a topic, and that more than a message; of several the first.
+    /// Returns the consumer group that a text refers to. Names rank in this order: group, consumer,
+    /// topic, message. The first mention of a kind wins.
     fn about(&self, text: &str) -> Option<GroupId> {
         let names = &self.session.world().shared.names;
         let words = || text.split(|c: char| !(c.is_alphanumeric() || c == '-' || c == '_'));
@@ -76,7 +76,7 @@ impl Scene<'_> {
         group().or_else(member).or_else(topic).or_else(message)
     }
 
-    /// The group of a consumer, one that starts later included.
+    /// Returns a consumer's group, even if the consumer has not started yet.
     fn group_of(&self, consumer: &str) -> Option<GroupId> {
         let journal = self.session.journal();
         let group = journal.iter().find_map(|(_, command)| match command {
@@ -91,7 +91,7 @@ impl Scene<'_> {
         group.and_then(|group| world.shared.names.group(group)).or_else(living)
     }
 
-    /// The group that reads a topic: the one that is shown, else the first.
+    /// Returns a group that subscribes to `topic`, preferring the shown one.
     fn reader(&self, topic: TopicId) -> Option<GroupId> {
         self.reads(self.shown, topic)
             .then_some(self.shown)
@@ -108,8 +108,8 @@ impl Scene<'_> {
         group.is_some_and(|group| group.subscriptions.iter().any(|s| s.topic == topic))
     }
 
-    /// The group that has a message still to do: the one that is shown if it has, else the first
-    /// that has. Where none has, the one that is shown if it reads its topic, else the first.
+    /// Returns a group that has yet to consume the message, or else one that subscribes to its
+    /// topic. The shown group is preferred in both cases.
     fn handles(&self, label: &str) -> Option<GroupId> {
         let world = self.session.world();
         let stored = self.session.facts().iter().find_map(|record| match record.fact {
@@ -125,7 +125,7 @@ impl Scene<'_> {
         };
         let broker = world.brokers.get(queue.broker.index())?;
         let group_of = |client: ClientId| world.clients.get(client.index()).map(|c| c.group());
-        // The broker hears of what is done some seconds later.
+        // The offset commit reaches the broker seconds later, so check acknowledgements too.
         let acknowledged = |group: GroupId| {
             self.session.facts().iter().any(|record| match record.fact {
                 Fact::MessageAcknowledged { client, msg, .. } => {
@@ -143,7 +143,7 @@ impl Scene<'_> {
         shown.or_else(|| self.groups().find(open)).or_else(|| self.reader(queue.topic))
     }
 
-    /// The topic that a message is sent to.
+    /// Returns the topic that a message is sent to.
     fn topic_of(&self, label: &str) -> Option<TopicId> {
         let journal = self.session.journal();
         let sent = journal.iter().find_map(|(_, command)| match command {
@@ -170,7 +170,7 @@ mod tests {
 
     use super::*;
 
-    /// The groups that are shown at each beat and question of a lesson, in their order.
+    /// Returns the group shown at each beat and question of a lesson, in time order.
     fn followed(id: &str) -> Vec<(i64, String)> {
         let text = std::fs::read_to_string(format!("www/lessons/{id}.scn")).unwrap();
         let program = lockstep_scenario::load(&text).unwrap();
@@ -203,7 +203,7 @@ mod tests {
             names("03-4-four-combinations"),
             ["strict", "strict", "strict", "eager", "queued", "strict"]
         );
-        // Consumers stand for their groups, and topics for whoever reads them.
+        // A consumer resolves to its group, and a topic to a subscribing group.
         assert_eq!(names("05-8-wrong-answer").last().unwrap(), "forgets");
         assert_eq!(names("10-6-died-with-a-batch").last().unwrap(), "late");
         assert_eq!(names("09-4-global-order"), ["one", "one", "many", "many", "one"]);
@@ -212,10 +212,10 @@ mod tests {
     #[test]
     fn a_message_is_told_of_where_it_is_still_to_do() {
         let shown = followed("01-2-life-of-a-message");
-        // The beat before told of audit, which has done A2 long since.
+        // The previous beat was about audit, which consumed A2 long ago.
         assert!(shown.contains(&(4_000, "audit".to_owned())), "{shown:?}");
         assert!(shown.contains(&(7_200, "billing".to_owned())), "{shown:?}");
-        // T1 lies on the delay shelf yet; it was sent to the topic that cancel reads.
+        // T1 is still delayed; it was sent to the topic that cancel subscribes to.
         assert_eq!(
             names("07-1-unpaid-order-30m"),
             ["cancel", "shop", "cancel", "cancel", "cancel"]
@@ -229,12 +229,12 @@ mod tests {
         let mut session = Session::new(program.seed, program.model.clone(), program.journal());
         session.seek_time(5_500);
         let mut follower = Follower::default();
-        // The second beat names no group, and the question names the other one than is shown.
+        // The second beat names no group, and the question names a group that is not shown.
         assert_eq!(follower.group((1, Some(1), None), &program, &session, 0), None);
         follower.chosen();
         assert_eq!(follower.group((1, Some(1), Some(0)), &program, &session, 0), None);
         assert_eq!(follower.group((1, Some(2), None), &program, &session, 0), Some(1));
-        // Another run begins anew.
+        // A new run resets the user's choice.
         follower.chosen();
         assert_eq!(follower.group((2, Some(2), None), &program, &session, 0), Some(1));
     }

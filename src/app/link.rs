@@ -1,9 +1,10 @@
-//! Links: a scenario and an instant in the part of the address that no server sees.
+//! Shareable links: a scenario and a time encoded in the URL fragment.
 //!
-//! `#s=05-1-poison-message&t=11900` names a lesson, `#x=…&t=11900` holds a whole text; `&b=3` in
-//! the place of an instant names the third beat. `&c=05-5-neighbour-pays-repaired` puts the run of a
-//! lesson beside it, `&c=concurrent` the same scenario with one thing changed, `&y=…` another text.
-//! `#k=…` stands for what is too long for an address and lies in the entry of the browser's history.
+//! - `#s=05-1-poison-message&t=11900` names a lesson; `#x=…&t=11900` contains a whole scenario.
+//! - `&b=3` instead of a time names the third beat.
+//! - `&c=05-5-neighbour-pays-repaired` compares with a lesson, `&c=concurrent` with a variant, and
+//!   `&y=…` with another scenario source.
+//! - `#k=…` replaces a link that is too long for a URL and is stored in the history entry's state.
 
 use std::rc::Rc;
 
@@ -15,51 +16,50 @@ use wasm_bindgen::JsValue;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Against, Start, With};
 
-/// What an address asks for.
+/// A parsed URL fragment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Link {
     /// The scenario.
     pub what: What,
-    /// Where to stand; None = play from the beginning.
+    /// Start position; `None` plays from the beginning.
     pub at: Option<Start>,
-    /// What to put beside it.
+    /// The comparison to open, if any.
     pub with: Option<With>,
 }
 
-/// Which scenario a link holds.
+/// The scenario that a link refers to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum What {
     /// A lesson, by its id.
     Lesson(Rc<str>),
-    /// A text.
+    /// An inline scenario source.
     Text(Rc<str>),
-    /// A link that was cut off or changed on its way.
+    /// A truncated or corrupted link.
     Damaged,
-    /// A text that lies in the history of another tab.
+    /// A source stored in the history of another browser tab.
     Elsewhere,
-    /// Nothing: the page as it opens.
+    /// No scenario; the page opens with its default lesson.
     Nothing,
 }
 
-/// Which entry of the browser's history an address is written into.
+/// The browser history entry that a URL is written to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Entry {
-    /// A new one: the way back leads to what was open before.
+    /// A new entry (`pushState`); Back returns to the previous scenario.
     New,
-    /// The present one.
+    /// The current entry (`replaceState`).
     Same,
 }
 
-/// Longest part of an address, in bytes, that is written behind its `#`. Browsers take more, but each
-/// has a bound of its own, and what shows or stores addresses has lower ones.
+/// Maximum length of the URL fragment, in bytes. Browsers accept more, but their limits differ, and
+/// tools that display or store URLs have lower ones.
 const LONGEST: usize = 32 * 1024;
 
-/// What an entry of the history holds whose instant this page has written: a link that comes from
-/// elsewhere has nothing there.
+/// History state that marks a URL whose time this page wrote. External links have no state.
 const STOOD: &str = "stood";
 
 impl Link {
-    /// The link in the page's address.
+    /// Parses the link in the page's URL.
     pub fn of_page() -> Option<Self> {
         let window = web_sys::window()?;
         let hash = window.location().hash().ok()?;
@@ -72,7 +72,7 @@ impl Link {
         Some(kept.and_then(|kept| Self::parse(&kept)).map_or(elsewhere, Self::stood))
     }
 
-    /// The same, where this page has written it: people stood there.
+    /// Marks the start time as one that this page saved, so that the lesson state is restored too.
     fn stood(self) -> Self {
         let at = self.at.map(|at| match at {
             Start::Instant(at_ms) => Start::Stood(at_ms),
@@ -81,18 +81,18 @@ impl Link {
         Self { at, ..self }
     }
 
-    /// What stands behind the `#` of the page's address, as it is written there.
+    /// Returns the page's raw URL fragment, including the `#`.
     pub fn written() -> String {
         let hash = web_sys::window().and_then(|window| window.location().hash().ok());
         hash.unwrap_or_default()
     }
 
-    /// Whether the address names nothing.
+    /// Whether the link names no scenario.
     pub fn is_nothing(&self) -> bool {
         self.what == What::Nothing
     }
 
-    /// Whether another link asks for the same, at any instant.
+    /// Whether both links name the same scenario and comparison, ignoring the time.
     pub fn is_beside(&self, other: &Self) -> bool {
         (&self.what, &self.with) == (&other.what, &other.with)
     }
@@ -119,7 +119,7 @@ impl Link {
                     );
                 }
                 Some(("t", ms)) => at = ms.parse().ok().map(Start::Instant),
-                // Beats are counted from 1, as people see them.
+                // Beat numbers in links are 1-based, as in the UI.
                 Some(("b", beat)) => {
                     at = beat.parse().ok().and_then(|n: usize| n.checked_sub(1)).map(Start::Beat);
                 }
@@ -129,20 +129,20 @@ impl Link {
         what.map(|what| Self { what, at, with })
     }
 
-    /// Writes into the page's address which lesson was chosen, as a new entry of the history: a
-    /// reload shows it again, and the browser's way back leads to what was open before.
+    /// Pushes a history entry for the chosen lesson, so that a reload reopens it and Back returns
+    /// to the previous scenario.
     pub fn show(id: &str) {
         write(Entry::New, &format!("s={id}"));
     }
 
-    /// Writes into the page's address what plays, unless it stands there.
+    /// Writes this link to the page's URL unless it is already there.
     pub fn keep(&self, entry: Entry) {
         if Self::of_page() != Some(self.clone().stood()) {
             write(entry, &self.print());
         }
     }
 
-    /// Makes a new entry of the history of the address as it is.
+    /// Pushes a copy of the current history entry.
     pub fn again() {
         let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else {
             return;
@@ -151,7 +151,7 @@ impl Link {
         let _ = history.push_state_with_url(&state, "", None);
     }
 
-    /// The link to a scenario, or to its text that has what was done by hand.
+    /// Creates the link to a scenario, or to `written`, its source with manual actions included.
     pub fn of(
         scenario: &Scenario,
         written: Option<&str>,
@@ -166,13 +166,13 @@ impl Link {
         Self { what, at: at.map(Start::Instant), with: with.map(With::Run) }
     }
 
-    /// The whole address of this page with it.
+    /// Returns the page's absolute URL with this link as its fragment.
     pub fn address(&self) -> Option<String> {
         let page = web_sys::window()?.location().href().ok()?;
         Some(format!("{}#{}", page.split('#').next().unwrap_or_default(), self.print()))
     }
 
-    /// What stands behind the `#`.
+    /// Formats the URL fragment, without the `#`.
     fn print(&self) -> String {
         let what = match &self.what {
             What::Text(text) => format!("x={}", js_sys::encode_uri_component(text)),
@@ -190,7 +190,7 @@ impl Link {
             Some(With::Run(Against::Text(text))) => {
                 format!("&y={}", js_sys::encode_uri_component(text))
             }
-            // A change that was tried has no text.
+            // A previewed change has no source form.
             Some(With::Run(Against::Before | Against::Tried(_)) | With::Damaged) | None => {
                 String::new()
             }
@@ -199,9 +199,8 @@ impl Link {
     }
 }
 
-/// Writes what stands behind the `#` of the page's address. What is too long for it is put into the
-/// history's entry, which a reload and the way back find again; the address then has a number of it,
-/// so that no two of them are the same.
+/// Writes the URL fragment. An overlong link goes into the history entry's state, which survives
+/// reload and Back; the fragment then holds its hash, so that different links have different URLs.
 fn write(entry: Entry, link: &str) {
     let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else { return };
     let (state, address) = match link.len() > LONGEST {
@@ -209,14 +208,14 @@ fn write(entry: Entry, link: &str) {
         false if link.contains("&t=") => (JsValue::from_str(STOOD), format!("#{link}")),
         false => (JsValue::NULL, format!("#{link}")),
     };
-    // Refused only in documents without an address of their own; nothing is lost then.
+    // This fails only in documents without a URL of their own, where nothing is lost.
     let _ = match entry {
         Entry::New => history.push_state_with_url(&state, "", Some(&address)),
         Entry::Same => history.replace_state_with_url(&state, "", Some(&address)),
     };
 }
 
-/// What a name asks to put beside a scenario: a variant, or a lesson.
+/// Parses the `c` parameter: a variant name or a lesson id.
 fn beside(name: &str) -> With {
     match Variant::of_name(name) {
         Some(variant) => With::Run(Against::Variant(variant)),
@@ -227,7 +226,7 @@ fn beside(name: &str) -> With {
     }
 }
 
-/// Ids become a part of a path, so nothing else is let through.
+/// Whether a byte is allowed in a lesson id. The set is strict because ids become part of a path.
 fn is_id(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'.'
 }

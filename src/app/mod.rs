@@ -1,4 +1,4 @@
-//! The page as one component that owns the session: it alone changes anything. Views send it
+//! The root component, which owns the session and performs all state changes. Views send it
 //! `crate::state::msg::Msg`s and read `crate::state::frame::Frame`s.
 
 pub mod lesson_focus;

@@ -1,6 +1,5 @@
-//! What this tab of the browser keeps of a lesson, so that loading the page again, or coming back to the
-//! lesson by the browser's way back, finds it as it was left: what was answered and opened in it, the
-//! open tab of the panel, and what was selected. Another tab of the browser begins anew.
+//! Lesson state in session storage: answers, revealed hints, the open panel tab and the selection.
+//! It is restored after a reload or Back navigation. Each browser tab has its own copy.
 
 use std::rc::Rc;
 
@@ -18,17 +17,17 @@ use crate::state::lesson::answers::Answers;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Msg, Tab};
 
-/// Beginning of the names under which it lies.
+/// Prefix of the storage keys for lesson state.
 const LESSON: &str = "lockstep.lesson.";
 
-/// Where the run stood when the page was left.
+/// Storage key for the playback time at which the page was left.
 const LEFT: &str = "lockstep.left";
 
-/// How long people stand at an instant before the address follows. Browsers refuse to have it written
-/// more than some three times a second.
+/// Debounce delay before the URL follows the paused time. Browsers limit history updates to about
+/// three per second.
 const STANDS_MS: u32 = 400;
 
-/// What is kept of a lesson.
+/// The persisted state of a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Kept {
     given: Rc<Answers>,
@@ -53,7 +52,7 @@ impl Kept {
     }
 }
 
-/// What was kept last, and where the clock stood when the address was looked at last.
+/// The last saved state and the last playback position, used to detect changes.
 #[derive(Default)]
 pub(super) struct Keeps {
     of: usize,
@@ -63,13 +62,13 @@ pub(super) struct Keeps {
 }
 
 impl App {
-    /// Keeps what people gave and chose, and lets the address follow where they stand.
+    /// Saves changed lesson state and schedules a URL update when the paused position changes.
     pub(super) fn keep(&mut self) {
         let (given, scenario) = (Rc::clone(&self.play.given), &self.play.scenario);
         let kept = Kept { given, tab: self.state.tab, selection: self.state.selection };
         let of = Rc::as_ptr(scenario) as usize;
-        // Before anything else, what the address asks for is taken up; a lesson that is begun anew has
-        // nothing of what was kept of it.
+        // Skip the first call, which precedes restoring the state for the URL. After that, opening
+        // a lesson from the start overwrites its saved state.
         if self.keeps.of != 0 && (self.keeps.of != of || self.keeps.kept != kept) {
             kept.save(scenario);
         }
@@ -80,7 +79,8 @@ impl App {
         if self.keeps.place != place {
             self.keeps.place = place;
             let (on, address) = (self.on.clone(), Link::written());
-            // The browser changes the address first and tells of it later: another one is about to be opened.
+            // The URL changes before `hashchange` fires; do not overwrite a link that is about to
+            // open.
             let stood = move || {
                 if Link::written() == address {
                     on.emit(Msg::Stood);
@@ -90,8 +90,8 @@ impl App {
         }
     }
 
-    /// Writes where people stand into the page's address, so that loading the page again finds it.
-    /// Whatever else the address names stays: it is about to be opened, or could not be.
+    /// Writes the current time to the URL, so that a reload restores it. A URL that names another
+    /// scenario is left alone: it is about to open, or failed to open.
     pub(super) fn keep_place(&self) {
         let link = self.link(Some(self.play.now()));
         let of_page = Link::of_page().filter(|page| page.is_nothing() || page.is_beside(&link));
@@ -100,14 +100,15 @@ impl App {
         }
     }
 
-    /// The page is left: where a run plays, the address does not say at which instant.
+    /// Saves the current time when the page is left during playback, since the URL does not have
+    /// it.
     pub(super) fn leave(&self) {
         if self.play.clock.playing() {
             keep(LEFT, &format!("{}\n{}", self.play.now(), Link::written()));
         }
     }
 
-    /// Takes up what was given and chosen when people were here last.
+    /// Restores the saved answers, panel tab and selection.
     pub(super) fn take_up(&mut self) {
         let kept = Kept::load(&self.play.scenario);
         self.play.given = Rc::clone(&kept.given);
@@ -116,17 +117,17 @@ impl App {
     }
 }
 
-/// The instant at which the page of this address was left while it played; told once.
+/// Takes the time saved when this URL was left during playback. Returns it only once.
 pub(super) fn left_at() -> Option<Ms> {
     let storage = storage()?;
     let left = storage.get_item(LEFT).ok()??;
-    // Kept by a browser that takes nothing away, it would be told again.
+    // If the removal fails, the same time is merely restored again.
     let _ = storage.remove_item(LEFT);
     let (at_ms, address) = left.split_once('\n')?;
     (address == Link::written()).then(|| at_ms.parse().ok()).flatten()
 }
 
-/// Lessons by their ids, other texts by what they say.
+/// Returns the storage key: by id for a lesson, by a hash of the source for a custom scenario.
 fn name(scenario: &Scenario) -> String {
     match scenario.lesson_id() {
         Some(id) => format!("{LESSON}{id}"),
@@ -134,7 +135,7 @@ fn name(scenario: &Scenario) -> String {
     }
 }
 
-/// A thing in one word: its kind and its numbers, which are the same whenever the run is played.
+/// Serializes a subject as its kind and ids, which are the same in every replay.
 fn word(subject: Subject) -> String {
     let queue = |kind, of: MessageQueue| format!("{kind} {} {} {}", of.topic.0, of.broker.0, of.id);
     match subject {
@@ -148,7 +149,7 @@ fn word(subject: Subject) -> String {
     }
 }
 
-/// The thing of a word; a run that has none of it selects nothing.
+/// Parses a serialized subject. One that does not exist in the run selects nothing.
 fn subject(word: &str) -> Option<Subject> {
     let mut parts = word.split(' ');
     let kind = parts.next()?;
@@ -172,7 +173,7 @@ fn subject(word: &str) -> Option<Subject> {
 }
 
 fn keep(name: &str, text: &str) {
-    // A full or forbidden storage costs only what a page that is loaded again would know.
+    // If storage is full or blocked, only the state after a reload is lost.
     if let Some(storage) = storage() {
         let _ = storage.set_item(name, text);
     }

@@ -1,56 +1,56 @@
-//! When the page is rendered while a run plays: the stage some twenty times a second, what is read
-//! rather than watched less often and in other animation frames. Positions, rings and clocks do not
-//! wait for it, they are painted in every frame.
+//! Render throttling during playback. The stage renders about 20 times per second; the rest of the
+//! page renders less often and in other animation frames. Positions, rings and clocks are painted
+//! in every frame, independently of rendering.
 //!
-//! Whatever people do themselves is rendered at once; a step or a jump forward shows its picture first, and
-//! the rest in the next frame, so that neither misses the screen for the sake of a list.
+//! User input renders immediately. A forward step or jump renders the stage first and the rest a
+//! frame later, so that long lists do not delay the stage.
 
-/// Least real time between two renderings of the stage: every third frame of 60 in a second.
+/// Minimum real time between stage renders: every third frame at 60 fps.
 const STAGE_MS: f64 = 45.0;
 
-/// Animation frames between two renderings of the stage that only paint or render the rest. Where
-/// frames come slowly, what moves keeps its share of them.
+/// Minimum number of animation frames between stage renders. At low frame rates this reserves a
+/// share of the frames for animation.
 const BETWEEN: u8 = 2;
 
-/// The same for a stage on which nothing travels and only bars grow: every sixth frame.
+/// The same limits for a stage without moving tokens, where only bars grow: every sixth frame.
 const STEADY_MS: f64 = 95.0;
 const BETWEEN_STEADY: u8 = 5;
 
-/// After so much real time the stage is rendered however few frames there were.
+/// Real time after which the stage renders regardless of the frame count.
 const STAGE_LATE_MS: f64 = 150.0;
 
-/// Least real time between two renderings of everything else.
+/// Minimum real time between renders of the rest of the page.
 const CALM_MS: f64 = 150.0;
 
-/// What an animation frame does.
+/// The work done in one animation frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RenderScope {
-    /// It paints what moved.
+    /// Paint animations without rendering.
     Paint,
-    /// It renders the stage.
+    /// Render the stage.
     Stage,
-    /// It renders everything but the stage, as the stage is already.
+    /// Render everything except the stage, using the stage's frame.
     Calm,
-    /// It renders all.
+    /// Render everything.
     All,
 }
 
-/// Shares the animation frames out.
+/// Scheduler that assigns rendering work to animation frames.
 #[derive(Clone, Copy, Debug)]
 pub struct RenderSchedule {
     stage_ms: f64,
     calm_ms: f64,
-    /// Frames since the stage was rendered.
+    /// Frames since the last stage render.
     between: u8,
-    /// Nothing travels on the stage.
+    /// Whether the stage has no moving tokens.
     steady: bool,
-    /// The next frame brings a step's picture to the screen, and nothing else.
+    /// Whether the next frame is reserved for displaying a step's stage render.
     held: bool,
-    /// Since when one step has followed the other, so that only pictures were shown.
+    /// Start of the current series of steps during which only the stage was rendered.
     only_pictures_ms: Option<f64>,
-    /// Something happened that the stage does not show yet.
+    /// Whether events have run that the stage does not show yet.
     late: bool,
-    /// The stage shows something that the rest does not.
+    /// Whether the rest of the page lags behind the stage.
     behind: bool,
 }
 
@@ -70,11 +70,11 @@ impl Default for RenderSchedule {
 }
 
 impl RenderSchedule {
-    /// What a frame at `real_ms` is for; `changed` when an event ran in it.
+    /// Returns the work for the frame at `real_ms`. `changed` is true if an event ran in it.
     pub fn turn(&mut self, real_ms: f64, changed: bool) -> RenderScope {
         self.late |= changed;
         if std::mem::take(&mut self.held) {
-            // A pointer that drags on would keep the rest away for as long as it does.
+            // Bound the delay, or continuous scrubbing would starve the rest of the page.
             let since_ms = *self.only_pictures_ms.get_or_insert(real_ms);
             if real_ms - since_ms < CALM_MS {
                 return RenderScope::Paint;
@@ -100,7 +100,7 @@ impl RenderSchedule {
         is_paced || passed_ms >= STAGE_LATE_MS
     }
 
-    /// Notes that the stage is rendered.
+    /// Records a stage render.
     pub fn drawn(&mut self, real_ms: f64) {
         self.stage_ms = real_ms;
         self.between = 0;
@@ -108,24 +108,24 @@ impl RenderSchedule {
         self.behind = true;
     }
 
-    /// Notes whether anything travels on the stage that is shown.
+    /// Sets whether the stage has no moving tokens and can render less often.
     pub fn keep_steady(&mut self, steady: bool) {
         self.steady = steady;
     }
 
-    /// Lets the rest be rendered as soon as the picture of a step is on the screen: the next frame brings
-    /// that, the one after it the rest.
+    /// Schedules the rest of the page right after a step: the next frame displays the stage, and
+    /// the one after it renders the rest.
     pub fn hurry(&mut self) {
         self.calm_ms = f64::MIN;
         self.held = true;
     }
 
-    /// True while the stage shows something that the rest does not.
+    /// Whether the rest of the page lags behind the stage.
     pub fn is_behind(&self) -> bool {
         self.behind
     }
 
-    /// Notes that the rest is rendered as the stage is.
+    /// Records that the rest of the page has caught up with the stage.
     pub fn caught_up(&mut self, real_ms: f64) {
         self.calm_ms = real_ms;
         self.only_pictures_ms = None;
@@ -137,7 +137,7 @@ impl RenderSchedule {
 mod tests {
     use super::*;
 
-    /// The turns of so many frames, so many in a second, in which something happens all the time.
+    /// Returns the scopes of `frames` frames at the given rate, with an event in every frame.
     fn turns(frames: u32, per_second: f64) -> Vec<RenderScope> {
         turns_of(RenderSchedule::default(), frames, per_second)
     }
@@ -173,7 +173,7 @@ mod tests {
         let count = |wanted| turns.iter().filter(|turn| **turn == wanted).count();
         assert_eq!(count(RenderScope::Stage), 100);
         assert!((45..=67).contains(&count(RenderScope::Calm)), "{}", count(RenderScope::Calm));
-        // On a slow machine it is as late as any other stage, and no later.
+        // At low frame rates a steady stage has the same deadline as any other.
         let mut pace = RenderSchedule::default();
         pace.keep_steady(true);
         let of_slow = turns_of(pace, 60, 6.0);
@@ -187,7 +187,7 @@ mod tests {
             |turns: &[RenderScope], wanted| turns.iter().filter(|turn| **turn == wanted).count();
         assert_eq!(count(&of_slow, RenderScope::Stage), 100);
         assert!(count(&of_slow, RenderScope::Paint) >= 100, "{of_slow:?}");
-        // With fewer than seven frames in a second, each shows the newest.
+        // Below seven frames per second, every frame renders the stage.
         assert_eq!(count(&turns(60, 6.0), RenderScope::Stage), 60);
     }
 
@@ -196,7 +196,7 @@ mod tests {
         let mut pace = RenderSchedule::default();
         pace.drawn(0.0);
         pace.caught_up(0.0);
-        // A second step within the same frame: its picture, and one rest for both.
+        // Two steps within one frame share a single render of the rest.
         for _ in 0..2 {
             pace.drawn(10.0);
             pace.hurry();

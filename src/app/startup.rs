@@ -1,4 +1,4 @@
-//! The first frames of the page: the stage comes alone, and everything else a frame later.
+//! Two-phase first render: the stage first, and the rest of the page one frame later.
 
 use yew::prelude::*;
 
@@ -13,21 +13,21 @@ use crate::ui::notice::notice;
 use crate::ui::stage::Stage;
 use crate::ui::token::Patterns;
 
-/// Until when only the stage is there.
+/// Startup phase.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Opening {
-    /// No frame has come.
+    /// No animation frame has run yet.
     #[default]
     Begun,
-    /// One frame has the stage alone.
+    /// One frame has shown only the stage.
     Stage,
-    /// Everything is there.
+    /// The whole page is rendered.
     Over,
 }
 
 impl App {
-    /// What the first frame shows: the stage. What is read around it takes longer to make than a frame
-    /// has, and nobody reads before something moves.
+    /// Renders only the stage. The surrounding components take longer than a frame to build and are
+    /// not needed for the first paint.
     pub(super) fn first_view(&self) -> Html {
         let (frame, on) = (&self.frame, &self.on);
         html! {
@@ -38,13 +38,14 @@ impl App {
                     <header key="header-first" class="header"><span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span></header>
                     <main key="stage" class="stage-region" id="stage" tabindex="-1">
                         <Stage key="one" frame={frame.clone()} calm={frame.clone()} on={on.clone()} />
-                        // As in the whole view, so that the stage stays the same one.
+                        // Same siblings as in the full view, so that Yew reuses the stage
+                        // component.
                         { notice(frame, on) }
                         <LastActionNote key="done" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
                     </main>
                     <section key="timeline-first" class="timeline-region"></section>
                     <aside key="panel-first" class="panel-region"></aside>
-                    // A key is heard from the first picture on.
+                    // Keyboard shortcuts work from the first frame.
                     <Keys key="keys" frame={frame.clone()} on={on.clone()} />
                 </div>
             </ContextProvider<Painter>>
@@ -52,7 +53,7 @@ impl App {
         }
     }
 
-    /// Counts the first frames; true when the rest of the page has to follow now.
+    /// Advances the startup phase. Returns true when the rest of the page is due.
     pub(super) fn opens(&mut self) -> bool {
         let was = self.opening;
         self.opening = match was {

@@ -1,4 +1,4 @@
-//! What the owner of the page does with what people ask of it.
+//! The main message handler of [`App`], including opening scenarios and following links.
 
 use std::rc::Rc;
 
@@ -22,9 +22,9 @@ use crate::state::msg::{Against, Msg, Notice, Start, Tab};
 use crate::state::settings;
 
 impl App {
-    /// Everything but an animation frame; true when the page has to be rendered.
+    /// Handles every message except animation frames. Returns whether to render.
     pub(super) fn act(&mut self, msg: Msg) -> bool {
-        // A room that goes on from a question wants the whole stage back.
+        // In presentation mode, continuing from a question closes the panel again.
         let goes_on =
             matches!(msg, Msg::Play | Msg::Toggle | Msg::StepForward(_) | Msg::SeekBeat(_));
         if goes_on && self.state.presenting && self.frame.is_at_question() {
@@ -69,19 +69,19 @@ impl App {
             Msg::Hands(hands) => self.hands(hands),
             Msg::Zoom(subject) => self.zoom(Side::First, subject),
             Msg::OpenScenario(id) => {
-                // Whoever chooses a lesson wants to read it.
+                // Choosing a lesson switches to the lesson tab.
                 (self.state.picker_open, self.state.tab) = (false, Tab::Lesson);
                 self.keep_place();
                 Link::show(&id);
                 fetch_lesson(&self.wanted, &self.on, id, None, None);
             }
             Msg::Opened { id, text, at, with } => {
-                // A server may answer with a page of its own instead of a lesson.
+                // The server may respond with a fallback page instead of the lesson.
                 if !self.run(&id, &text, at) {
                     self.state.notice = Some(Notice::NoLesson(id));
                     return true;
                 }
-                // A link to an instant is looked at first.
+                // A link to a specific time does not enter reading mode.
                 if !matches!(at, Some(Start::Instant(_))) {
                     self.play.read_along();
                 }
@@ -109,7 +109,7 @@ impl App {
             }
             Msg::InSecond(msg) => return self.in_second(*msg),
             Msg::Select(subject) => {
-                // Whoever selects something asks about that.
+                // A selection replaces the violation shown in the panel.
                 (self.state.selection, self.state.told) = (subject, None);
                 if let Some(beside) = &mut self.beside {
                     beside.selection = beside.select(Side::First, subject);
@@ -170,8 +170,8 @@ impl App {
         true
     }
 
-    /// Goes to where the answer to a question is decided, and asks there for the reason of what it is
-    /// about.
+    /// Seeks to the time at which a question's answer is decided and explains the question's
+    /// subject in the Why tab.
     fn see_why(&mut self, ask: usize) -> bool {
         let scenario = Rc::clone(&self.play.scenario);
         let program = &scenario.program;
@@ -181,7 +181,8 @@ impl App {
             return false;
         };
         let (mut subject, tells) = self.stand_at(program, ask, decided_ms);
-        // What is handled then waited before, and why it did is why the answer is right.
+        // If the message is already being consumed, the reason it was blocked earlier explains
+        // more.
         if tells == Relevance::Little {
             let (before, tells) = self.stand_at(program, ask, asked.at_ms);
             subject = match tells {
@@ -193,7 +194,7 @@ impl App {
         self.state.act(Msg::OpenTab(Tab::Why))
     }
 
-    /// Goes to an instant; what a question is about there, and how much its reason tells.
+    /// Seeks to `at_ms` and returns the question's subject with the relevance of its explanation.
     fn stand_at(
         &mut self,
         program: &Program,
@@ -209,16 +210,16 @@ impl App {
         (subject, question::tells(&Run::of(&core.session, &ledger), subject, shown))
     }
 
-    /// Opens the panel where it is closed, when a walk through the beats has come to a question. Who
-    /// reads another tab is told of it by the narration.
+    /// Opens the panel if navigation stopped at a question and the lesson tab is active. With
+    /// another tab active, the narration announces the question.
     pub(super) fn show_question(&mut self) {
         if self.play.asked().is_some() && self.state.tab == Tab::Lesson {
             self.state.panel_open = true;
         }
     }
 
-    /// Runs a text from its beginning. A text that cannot be read leaves the last run in place;
-    /// the editor shows what is wrong with it.
+    /// Parses and opens a scenario. If it is invalid, returns false and keeps the current run; the
+    /// editor shows the errors.
     pub(super) fn run(&mut self, id: &str, text: &str, at: Option<Start>) -> bool {
         let scenario = match id {
             "" => Scenario::of_own(text, &self.play.scenario),
@@ -229,7 +230,7 @@ impl App {
         true
     }
 
-    /// Runs a text of people's own from its beginning, as a new entry of the history.
+    /// Runs a custom scenario from the start and adds a history entry.
     fn run_own(&mut self, text: &str) -> bool {
         self.keep_place();
         let runs = self.run("", text, None);
@@ -239,7 +240,7 @@ impl App {
         runs
     }
 
-    /// Runs a scenario from its beginning.
+    /// Resets the view state and opens a scenario at the given position.
     fn open(&mut self, scenario: Scenario, at: Option<Start>) {
         self.wanted.forget();
         self.state.previous_text = Some(self.play.text());
@@ -264,7 +265,7 @@ impl App {
         }
     }
 
-    /// Opens what the page's address names; true when it is there at once.
+    /// Opens the scenario named in the URL. Returns true if the page changed without a fetch.
     fn follow(&mut self) -> bool {
         let left = left_at().map(Start::Stood);
         let of_page = Link::of_page().map(|page| Link { at: left.or(page.at), ..page });
@@ -295,7 +296,7 @@ impl App {
                 self.state.notice = Some(Notice::TextElsewhere);
                 true
             }
-            // The page has opened with the first lesson; who comes back to where it was gets it again.
+            // An empty fragment means the default lesson; reopen it when the user navigates back.
             Some(Link { what: What::Nothing, at, .. }) if at.is_some() || !self.is_first() => {
                 self.run(FIRST, FIRST_TEXT, at)
             }
@@ -303,18 +304,18 @@ impl App {
         }
     }
 
-    /// Whether the first lesson plays as it is.
+    /// Whether the default lesson is open, unmodified and without a comparison.
     fn is_first(&self) -> bool {
         let is_changed = self.play.written.is_some() || self.beside.is_some();
         *self.play.scenario.id == *FIRST && !is_changed
     }
 
-    /// Writes into the page's address what plays, so that nothing of it is lost by loading the page again.
+    /// Writes the current link to the URL, so that the run survives a reload.
     pub(super) fn keep_address(&self, entry: Entry, at: Option<Ms>) {
         self.link(at).keep(entry);
     }
 
-    /// The link to what plays.
+    /// Returns the link to the current run.
     pub(super) fn link(&self, at: Option<Ms>) -> Link {
         let play = &self.play;
         let with = self.beside.as_ref().and_then(|beside| beside.linked(play));

@@ -1,4 +1,4 @@
-//! What people chose, apart from the run.
+//! UI state that does not affect the simulation.
 
 use std::rc::Rc;
 
@@ -9,7 +9,7 @@ use crate::state::actions::{ActionMenu, LastAction};
 use crate::state::msg::{Msg, Notice, StepSize, Tab};
 use crate::state::selected_violation::SelectedViolation;
 
-/// What people chose, apart from the run.
+/// Selection, open panels and other UI state.
 #[derive(Default)]
 pub(super) struct ViewState {
     pub dark: bool,
@@ -20,38 +20,38 @@ pub(super) struct ViewState {
     pub picker_open: bool,
     pub help_open: bool,
     pub compare_open: bool,
-    /// The page is shown for a room; never remembered.
+    /// Whether presentation mode is on. Not persisted.
     pub presenting: bool,
     pub selection: Option<Subject>,
-    /// The broken guarantee that is told of.
+    /// The violation that the panel explains.
     pub told: Option<Rc<SelectedViolation>>,
     pub hover: Option<Subject>,
     pub lit: Rc<[Subject]>,
-    /// A link was copied, and nothing was done since.
+    /// Whether the last action was copying a link.
     pub shared: bool,
     pub size: (u32, u32),
     pub previous_text: Option<Rc<str>>,
     pub notice: Option<Notice>,
-    /// A text with mistakes that came by a link.
+    /// An invalid scenario source from a link, to be shown in the editor.
     pub offered: Option<Rc<str>>,
-    /// The consumer group on the stage, by its place.
+    /// Index of the consumer group on the stage.
     pub group: usize,
-    /// The lesson has turned to another group with its present beat.
+    /// Whether the current beat switched the stage to another consumer group.
     pub turned: bool,
-    /// What is open of what can be done by hand.
+    /// The open action menu.
     pub hands: Option<ActionMenu>,
-    /// The run goes on when that is closed.
+    /// Whether playback resumes when the action menu closes.
     pub goes_on: bool,
-    /// What was done by hand, until it has been read.
+    /// The last manual action, until its note is dismissed.
     pub done: Option<Rc<LastAction>>,
-    /// Counts the wishes to see a thing's time, with the last of these times.
+    /// Number of timeline zoom requests and the time range of the latest.
     pub zoom: Option<(u32, (Ms, Ms))>,
-    /// The topic on the stage, where people chose another than the group's.
+    /// The topic on the stage, if the user chose one other than the group's.
     pub topic: Option<TopicId>,
 }
 
 impl ViewState {
-    /// What does not touch the run; true when the page has to be rendered.
+    /// Handles the messages that affect only UI state. Returns whether to render.
     pub fn act(&mut self, msg: Msg) -> bool {
         match msg {
             Msg::Hover(subject) if self.hover == subject => return false,

@@ -1,4 +1,4 @@
-//! One animation-frame request at a time, and none while nothing moves.
+//! `requestAnimationFrame` wrappers: at most one pending request, and none while idle.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -6,16 +6,16 @@ use std::rc::Rc;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::JsCast;
 
-/// Calls back in the next animation frame. What a timer renders between two frames the browser lays
-/// out by itself, and the frame after it once more.
+/// Runs `call` in the next animation frame. Rendering from a timer instead would cost an extra
+/// layout between two frames.
 pub fn in_frame(call: impl FnOnce() + 'static) {
     let call = Closure::once_into_js(move |_real_ms: f64| call());
-    // A window that gives no frames shows nothing either.
+    // A window that refuses animation frames displays nothing, so the error is ignored.
     let _asked = web_sys::window()
         .and_then(|window| window.request_animation_frame(call.unchecked_ref()).ok());
 }
 
-/// Asks the browser for animation frames. Clones ask for the same one.
+/// On-demand source of animation frames. Clones share one pending request.
 #[derive(Clone)]
 pub struct Frames {
     closure: Rc<Closure<dyn FnMut(f64)>>,
@@ -23,7 +23,7 @@ pub struct Frames {
 }
 
 impl Frames {
-    /// Frames that call `tick` with their real time in ms.
+    /// Creates a source that calls `tick` with each frame's real time in ms.
     pub fn new(mut tick: impl FnMut(f64) + 'static) -> Self {
         let waiting = Rc::new(Cell::new(false));
         let over = Rc::clone(&waiting);
@@ -34,7 +34,7 @@ impl Frames {
         Self { closure: Rc::new(closure), waiting }
     }
 
-    /// Asks for one more frame; nothing when one is asked for already.
+    /// Requests one frame unless a request is already pending.
     pub fn request(&self) {
         if self.waiting.replace(true) {
             return;

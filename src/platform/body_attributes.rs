@@ -1,15 +1,15 @@
-//! Where the run is, for tests and embedding pages: data attributes of the body.
+//! Playback state as data attributes of `<body>`, for tests and embedding pages.
 
-/// Their names.
+/// The attribute names.
 const NAMES: [&str; 6] =
     ["data-event", "data-time", "data-playing", "data-run", "data-scenario", "data-hash"];
 
-/// The attributes as they were written last.
+/// The last written attribute values.
 #[derive(Default)]
 pub struct Published([Option<String>; 6]);
 
 impl Published {
-    /// Says that the others are about to change: the hash is empty.
+    /// Clears the hash to signal that the other attributes are about to change.
     pub fn withdraw_hash(&mut self) {
         if let [Some(event), Some(time), Some(playing), Some(run), Some(scenario), _] =
             self.0.clone()
@@ -18,14 +18,14 @@ impl Published {
         }
     }
 
-    /// Writes those that changed: event, virtual time in ms, whether the clock runs, number of the
-    /// run, scenario, hash of the run.
+    /// Writes the values that changed. In order: event number, virtual time in ms, playing flag,
+    /// run number, scenario id and run hash.
     pub fn write(&mut self, values: [String; 6]) {
         let document = web_sys::window().and_then(|window| window.document());
         let Some(body) = document.and_then(|document| document.body()) else { return };
         for ((name, value), last) in NAMES.into_iter().zip(values).zip(&mut self.0) {
             if last.as_ref() != Some(&value) {
-                // A failure could only mean that the name is not a name.
+                // Fails only for an invalid attribute name.
                 let _ = body.set_attribute(name, &value);
                 *last = Some(value);
             }

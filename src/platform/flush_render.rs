@@ -1,8 +1,8 @@
-//! No rendering is left half done.
+//! Synchronous flushing of pending Yew renders.
 //!
-//! Yew interrupts work that has taken 16 ms, goes on by a timer, and renders nothing until then. The
-//! browser puts keys, clicks and frames before timers: on a slow machine a key would be judged by the
-//! page as it was before the last one, and tokens be seen at their goals before they set out.
+//! Yew's scheduler yields after 16 ms, resumes from a timer, and renders nothing in between.
+//! Browsers prioritize input and animation frames over timers, so on a slow machine a key press
+//! would be handled by stale components, and tokens would appear at their targets before moving.
 
 use std::future::Future;
 use std::pin::pin;
@@ -12,22 +12,22 @@ use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Window;
 
-/// What people's acts begin with. Not `input`: a rendering at that moment would give a field its
-/// text of before.
+/// DOM events that start a user interaction. `input` is excluded, because rendering at that point
+/// would reset a field to its previous text.
 const BEGINNINGS: [&str; 4] = ["keydown", "beforeinput", "pointerdown", "click"];
 
-/// Renders what waits to be rendered.
+/// Runs all pending renders.
 fn now() {
-    // The first poll does the work; all that it would wait for is Yew's timer.
+    // The first poll does the work; the future would only go on to wait for Yew's timer.
     let _ = pin!(yew::scheduler::flush()).poll(&mut Context::from_waker(Waker::noop()));
 }
 
-/// Renders what waits before the browser has its next turn.
+/// Flushes pending renders in a microtask, before control returns to the browser.
 pub fn soon() {
     spawn_local(async { now() });
 }
 
-/// Renders what waits before anybody hears of people's next act, for as long as the listeners live.
+/// Returns capture-phase listeners that flush pending renders before user input is handled.
 pub fn before_acts(window: &Window) -> impl Iterator<Item = EventListener> + '_ {
     let options = EventListenerOptions::run_in_capture_phase();
     let listen = move |name| EventListener::new_with_options(window, name, options, |_| now());

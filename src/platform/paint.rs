@@ -1,11 +1,12 @@
-//! What changes with every animation frame is written here, straight through web-sys and only
-//! where it differs: remaining times, rings, clocks, and whatever components add.
+//! Per-frame DOM updates that bypass Yew: countdowns, rings, clocks and callbacks registered by
+//! components. Only changed values are written.
 //!
-//! Yew owns the structure. An element that carries the attribute `data-timed` gets its text or its
-//! dashes from here and no children from Yew. The attribute's value is made by [`Timed`].
+//! Yew owns the DOM structure. An element with a `data-timed` attribute gets its text or dash
+//! pattern from this module and must have no Yew children. [`Timed`] builds the attribute value.
 //!
-//! The list of these elements is made anew after each rendering, so it has to be cheap: one selector,
-//! one attribute, and what an element showed last is kept under a number on the element itself.
+//! These elements are collected again after every render, so collection must be cheap: it uses one
+//! selector and one attribute, and finds an element's cached output through an index stored on the
+//! element.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -15,28 +16,28 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, Node};
 use yew::prelude::*;
 
-/// Least real time between two paintings of rings.
+/// Minimum real time between ring updates.
 const RINGS_MS: f64 = 30.0;
 
-/// One moment to paint.
+/// Timing information for one paint.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Instant {
-    /// Virtual time, with its fraction.
+    /// Virtual time in fractional ms.
     pub now_ms: f64,
-    /// Real time of the frame, from the same origin as `performance.now()`.
+    /// Real time of the frame, with the same origin as `performance.now()`.
     pub real_ms: f64,
-    /// True while the clock runs.
+    /// Whether playback is running.
     pub playing: bool,
-    /// Virtual milliseconds in a real one.
+    /// Playback speed, in virtual ms per real ms.
     pub speed: f64,
-    /// Revision of the frame that is on the screen.
+    /// Revision of the displayed frame.
     pub revision: u64,
 }
 
-/// Paints; true when it has to paint again in the next animation frame even if the clock stands.
+/// A paint callback. Returns true to request another animation frame even while paused.
 pub type Paint = Box<dyn FnMut(&Instant) -> bool>;
 
-/// The list of everything that is painted. Clones share it.
+/// Registry of paint callbacks and timed elements. Clones share it.
 #[derive(Clone, Default)]
 pub struct Painter {
     shared: Rc<Shared>,
@@ -50,7 +51,7 @@ struct Shared {
     stale: Cell<bool>,
     waker: RefCell<Option<Box<dyn Fn()>>>,
     rings_ms: Cell<f64>,
-    /// The tenth of a virtual second that figures show.
+    /// The virtual time that countdowns show, in tenths of a second.
     tenth: Cell<Ms>,
 }
 
@@ -60,7 +61,7 @@ impl PartialEq for Painter {
     }
 }
 
-/// Keeps a paint in the list for as long as it lives.
+/// Guard that unregisters a paint callback when dropped.
 pub struct Handle {
     painter: Painter,
     id: u32,
@@ -68,7 +69,7 @@ pub struct Handle {
 
 impl Drop for Handle {
     fn drop(&mut self) {
-        // While the list is in use (a paint that drops a handle), the entry stays until it is free.
+        // If a paint callback drops a handle, the list is borrowed and the entry is not removed.
         if let Ok(mut paints) = self.painter.shared.paints.try_borrow_mut() {
             paints.retain(|(id, _)| *id != self.id);
         }
@@ -76,7 +77,7 @@ impl Drop for Handle {
 }
 
 impl Painter {
-    /// Adds a paint. It is called once per animation frame and after each rendering of the page.
+    /// Registers a callback that runs once per animation frame and after each page render.
     pub fn add(&self, paint: impl FnMut(&Instant) -> bool + 'static) -> Handle {
         let id = self.shared.next_id.get();
         self.shared.next_id.set(id + 1);
@@ -84,32 +85,32 @@ impl Painter {
         Handle { painter: self.clone(), id }
     }
 
-    /// Says that elements with data attributes came or went. Rendering of the whole page says so
-    /// by itself; a component that renders by its own state has to.
+    /// Marks the list of timed elements as stale. A page render does this automatically; a
+    /// component that re-renders from its own state must call it.
     pub fn renew(&self) {
         self.shared.stale.set(true);
     }
 
-    /// Asks for an animation frame, for a paint that has something to do though the clock stands.
+    /// Requests an animation frame for a callback that has work to do while paused.
     pub fn wake(&self) {
         if let Some(waker) = &*self.shared.waker.borrow() {
             waker();
         }
     }
 
-    /// Sets what asks for an animation frame.
+    /// Sets the function that requests an animation frame.
     pub(crate) fn set_waker(&self, waker: impl Fn() + 'static) {
         *self.shared.waker.borrow_mut() = Some(Box::new(waker));
     }
 
-    /// Paints everything; true when something has to be painted again in the next frame.
+    /// Paints everything. Returns whether another frame is needed.
     pub(crate) fn paint(&self, at: &Instant) -> bool {
         let stale = self.shared.stale.replace(false);
         if stale {
             let mut timers = self.shared.timers.borrow_mut();
             *timers = collect(std::mem::take(&mut *timers));
         }
-        // All rings in the same frames, so that the frames between them have nothing to paint.
+        // Update all rings together, so that the frames in between have nothing to repaint.
         let rings = stale || !at.playing || at.real_ms - self.shared.rings_ms.get() >= RINGS_MS;
         if rings {
             self.shared.rings_ms.set(at.real_ms);
@@ -134,52 +135,52 @@ impl Painter {
     }
 }
 
-/// The painter of the page.
+/// Returns the page's painter from the Yew context.
 #[hook]
 pub fn use_painter() -> Painter {
     use_context::<Painter>().unwrap_or_default()
 }
 
-/// What an element shows of the time, as the value of its attribute `data-timed`.
+/// A time-dependent display, encoded in an element's `data-timed` attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timed<'a> {
-    /// The time left, as text.
+    /// Remaining time, as text.
     Left {
-        /// Until when.
+        /// The deadline.
         until_ms: Ms,
-        /// In whole seconds, or finer.
+        /// Whether to show whole seconds only.
         seconds: bool,
-        /// A word for when it is over.
+        /// Text to show after the deadline.
         past: Option<&'a str>,
     },
-    /// The time passed, as text.
+    /// Elapsed time, as text.
     Since {
-        /// Since when.
+        /// Start time.
         from_ms: Ms,
     },
-    /// The share of a span that is left, as the dash of a path with `pathLength="100"`.
+    /// Remaining fraction of an interval, as the dash of a path with `pathLength="100"`.
     Drains {
-        /// Beginning.
+        /// Start time.
         from_ms: Ms,
-        /// End.
+        /// End time.
         until_ms: Ms,
     },
-    /// The share of a span that is over, likewise.
+    /// Elapsed fraction of an interval, drawn like [`Self::Drains`].
     Fills {
-        /// Beginning.
+        /// Start time.
         from_ms: Ms,
-        /// End.
+        /// End time.
         until_ms: Ms,
     },
-    /// The clock.
+    /// The current virtual time, as text.
     Clock,
 }
 
 impl Timed<'_> {
-    /// The attribute.
+    /// The attribute name.
     pub const ATTRIBUTE: &'static str = "data-timed";
 
-    /// The attribute's value.
+    /// Encodes the attribute value.
     pub fn value(self) -> String {
         match self {
             Self::Left { until_ms, seconds, past } => {
@@ -218,15 +219,15 @@ impl Timed<'_> {
         }
     }
 
-    /// What it shows.
+    /// Returns the text or dash pattern at virtual time `exact`.
     fn shown(self, exact: f64) -> String {
         let now = exact as i64;
-        // All figures in tenths change in the same frame, whenever their spans end.
+        // Quantize the time, so that all countdowns change in the same frame.
         let tenth = now - now.rem_euclid(100);
         match self {
             Self::Left { until_ms, past: Some(past), .. } if until_ms <= now => past.to_owned(),
             Self::Left { until_ms, seconds: true, .. } => crate::i18n::left_seconds(until_ms - now),
-            // Rounded up from where it will be at the end of the tenth.
+            // Round up from the value at the end of the current tenth.
             Self::Left { until_ms, .. } => crate::i18n::left(until_ms - tenth - 99),
             Self::Since { from_ms } => crate::i18n::left(tenth - from_ms),
             Self::Clock => crate::i18n::clock(now),
@@ -241,14 +242,14 @@ fn share((from_ms, until_ms): (Ms, Ms), exact: f64) -> f64 {
     ((exact - from) / (until - from).max(1.0)).clamp(0.0, 1.0)
 }
 
-/// Half a percent is finer than a pixel of the longest ring: a lease of a minute is written three times
-/// a second, not in every frame that paints rings.
+/// Formats a dash pattern in steps of 0.5%, which is less than a pixel on the longest ring. A
+/// one-minute lease then needs about three DOM writes per second.
 fn dash(share: f64) -> String {
     let halves = (share * 200.0).round() as u32;
     format!("{}.{} 200", halves / 2, halves % 2 * 5)
 }
 
-/// How often something is looked at while the clock runs.
+/// Update frequency of a timed element during playback.
 #[derive(Clone, Copy, PartialEq)]
 enum Cadence {
     Frame,
@@ -259,7 +260,7 @@ enum Cadence {
 struct Timer {
     cadence: Cadence,
     element: Element,
-    /// The text that the element was given; another one in its place would be laid out from nothing.
+    /// The element's text node. It is reused, because a new node would need a full layout.
     text: Option<Node>,
     value: String,
     last: String,
@@ -273,7 +274,7 @@ impl Timer {
             return;
         }
         if self.cadence == Cadence::Rings {
-            // A failure could only mean that the name is not a name.
+            // Fails only for an invalid attribute name.
             let _ = self.element.set_attribute("stroke-dasharray", &shown);
         } else {
             self.write(&shown);
@@ -292,11 +293,11 @@ impl Timer {
     }
 }
 
-/// Name of the property that holds an element's number in the list.
+/// Name of the JavaScript property that holds an element's index in the timer list.
 const NUMBER: &str = "__timed";
 
-/// The list after a rendering. What is known of an element from the list before is kept, so that
-/// nothing is read back from the page.
+/// Collects the timed elements after a render. Cached output carries over from `before`, so that it
+/// is not read back from the DOM.
 fn collect(before: Vec<Timer>) -> Vec<Timer> {
     let Some(document) = web_sys::window().and_then(|window| window.document()) else {
         return Vec::new();
@@ -308,12 +309,12 @@ fn collect(before: Vec<Timer>) -> Vec<Timer> {
         let Some(value) = element.get_attribute(Timed::ATTRIBUTE) else { continue };
         let Some(cadence) = Timed::of(&value).map(Timed::cadence) else { continue };
         let number = js_sys::Reflect::get(&element, &name).ok().and_then(|n| n.as_f64());
-        // One that was out of the list for a while has another one's number.
+        // An element that was absent for a while has a stale index, so check its identity.
         let known =
             number.and_then(|n| before.get_mut(n as usize)?.take_if(|t| t.element == element));
         let place = list.len() as f64;
         if number != Some(place) {
-            // An element takes any property.
+            // Setting a property on an element cannot fail.
             let _ = js_sys::Reflect::set(&element, &name, &place.into());
         }
         let (text, last) = known.map(|timer| (timer.text, timer.last)).unwrap_or_default();
@@ -322,7 +323,7 @@ fn collect(before: Vec<Timer>) -> Vec<Timer> {
     list
 }
 
-/// The elements that a selector finds.
+/// Returns the elements that match a selector.
 pub fn elements(document: &Document, selector: &str) -> impl Iterator<Item = Element> {
     let list = document.query_selector_all(selector).ok();
     let count = list.as_ref().map_or(0, web_sys::NodeList::length);

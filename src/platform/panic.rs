@@ -1,11 +1,11 @@
-//! A panic ends the program: the page says so, instead of standing still without a word.
+//! Panic hook that replaces the page with an error screen, so that it does not freeze silently.
 
 use std::panic::PanicHookInfo;
 
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
 
-/// Makes panics a screen. Also writes them to the console, for whoever looks there.
+/// Installs the panic hook, which also logs to the console.
 pub fn watch() {
     yew::set_custom_panic_hook(Box::new(show));
 }

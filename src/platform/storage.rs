@@ -6,14 +6,14 @@ fn storage() -> Option<Storage> {
     window()?.local_storage().ok()?
 }
 
-/// A remembered value.
+/// Reads a value; `None` if it is missing or storage is unavailable.
 pub fn read(key: &str) -> Option<String> {
     storage()?.get_item(key).ok()?
 }
 
-/// Remembers a value.
+/// Stores a value.
 pub fn write(key: &str, value: &str) {
-    // A full or forbidden storage costs only the memory of a choice.
+    // If storage is full or blocked, the value is simply not persisted.
     if let Some(storage) = storage() {
         let _ = storage.set_item(key, value);
     }

@@ -6,46 +6,46 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
 
-/// What is open of what can be done by hand.
+/// An open menu of manual actions.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct ActionMenu {
-    /// What.
+    /// The kind of menu.
     pub what: MenuKind,
-    /// Where a pointer asked for it, in CSS pixels of the window.
+    /// Pointer position that opened it, in CSS pixels relative to the viewport.
     pub at: Option<(i32, i32)>,
-    /// In which run.
+    /// The run it acts on.
     pub side: Side,
 }
 
-/// What people choose from.
+/// The contents of an action menu.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MenuKind {
-    /// What can be done to a thing.
+    /// Actions available for one target.
     To(ActionTarget),
-    /// Faults, of anything; first of this.
+    /// All faults, with those for the given subject first.
     Faults(Option<Subject>),
-    /// The form for a message; first about this.
+    /// The send form, prefilled from the given subject.
     Send(Option<Subject>),
-    /// Sends and faults, where there is one button for both.
+    /// Sends and faults, for layouts with one button for both.
     All,
 }
 
 impl ActionMenu {
-    /// Opened by a key or a button.
+    /// Creates a menu opened by a key or button.
     pub fn of(what: MenuKind) -> Self {
         Self { what, at: None, side: Side::First }
     }
 }
 
-/// What was done last.
+/// The most recent manual action.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LastAction {
-    /// In which run.
+    /// The run it applied to.
     pub side: Side,
-    /// When, in ms.
+    /// Its time, in ms.
     pub at_ms: Ms,
-    /// What; None when the last thing was taken back.
+    /// The command; `None` if the action was an undo.
     pub command: Option<Command>,
-    /// Why it was refused.
+    /// The reason the command was rejected, if it was.
     pub refusal: Option<Refusal>,
 }

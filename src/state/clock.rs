@@ -1,16 +1,16 @@
-//! The play clock: how much virtual time an animation frame asks for.
+//! The playback clock, which converts real time to virtual time.
 //!
-//! Virtual time depends on real time alone, never on how many frames were drawn: a late frame asks
-//! for more. Only a frame that is later than [`LONGEST_FRAME_MS`] (a tab that was in the
-//! background) is cut, and a frame whose events do not fit its budget takes what it reached.
+//! Virtual time depends only on real time, not on the frame rate: a late frame advances further.
+//! There are two exceptions. A frame longer than [`LONGEST_FRAME_MS`] (a background tab) is
+//! clamped, and a frame that exceeds its event budget stops at the time it reached.
 
-/// The longest real time that one frame may account for.
+/// Maximum real time counted for one frame.
 pub const LONGEST_FRAME_MS: f64 = 100.0;
 
-/// The speeds that people can choose, in virtual milliseconds for a real one.
+/// Selectable playback speeds, in virtual ms per real ms.
 pub const SPEEDS: [f64; 11] = [0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 100.0, 1_000.0];
 
-/// The play clock.
+/// The playback clock.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Clock {
     now_ms: f64,
@@ -26,22 +26,22 @@ impl Default for Clock {
 }
 
 impl Clock {
-    /// Virtual time, with its fraction.
+    /// Returns the virtual time in fractional ms.
     pub fn now_ms(&self) -> f64 {
         self.now_ms
     }
 
-    /// True while it runs.
+    /// Whether the clock is running.
     pub fn playing(&self) -> bool {
         self.playing
     }
 
-    /// Virtual milliseconds in a real one.
+    /// Returns the speed, in virtual ms per real ms.
     pub fn speed(&self) -> f64 {
         self.speed
     }
 
-    /// Starts or stops it.
+    /// Starts or pauses the clock.
     pub fn set_playing(&mut self, playing: bool) {
         self.playing = playing;
         self.last_real_ms = None;
@@ -52,12 +52,12 @@ impl Clock {
         self.speed = speed.clamp(SPEEDS[0], SPEEDS[SPEEDS.len() - 1]);
     }
 
-    /// Goes to an instant.
+    /// Sets the virtual time.
     pub fn set_now(&mut self, now_ms: f64) {
         self.now_ms = now_ms.max(0.0);
     }
 
-    /// Accounts for a frame at `real_ms`; the virtual instant that it should reach.
+    /// Advances the clock for a frame at `real_ms` and returns the virtual time to simulate up to.
     pub fn advance(&mut self, real_ms: f64) -> f64 {
         let passed =
             self.last_real_ms.map_or(0.0, |last| (real_ms - last).clamp(0.0, LONGEST_FRAME_MS));

@@ -16,7 +16,7 @@ use super::msg::Against;
 pub struct ComparisonHandle(Rc<RefCell<Comparison>>);
 
 impl ComparisonHandle {
-    /// Reads it. Only the app writes, and never across a rendering.
+    /// Borrows the comparison. Only the app writes, and it holds no borrow across a render.
     pub fn read(&self) -> Ref<'_, Comparison> {
         self.0.borrow()
     }
@@ -34,28 +34,28 @@ impl PartialEq for ComparisonHandle {
     }
 }
 
-/// What components read of two runs.
+/// Snapshot of a comparison for one render.
 #[derive(Clone, Debug)]
 pub struct ComparisonFrame {
-    /// What the first run is compared with.
+    /// The comparison target.
     pub against: Against,
-    /// The second run.
+    /// The second run's frame.
     pub second: Rc<Frame>,
     /// The comparison.
     pub compared: ComparisonHandle,
-    /// True when both runs were played ahead to their ends.
+    /// Whether the look-ahead has reached the end of both runs.
     pub done: bool,
-    /// Where they part.
+    /// The first divergence.
     pub first: Option<Divergence>,
-    /// What differs now.
+    /// Differences at the current time.
     pub found: Rc<Differences>,
-    /// The queues of each run in which something parts, anywhere in the run.
+    /// Each run's queues that contain a divergence at any time.
     pub queues: [Rc<BTreeSet<MessageQueue>>; 2],
-    /// The run that the panel tells of.
+    /// The run that the panel describes.
     pub focus: Side,
-    /// The run that is shown where there is no room for both.
+    /// The visible run when the window fits only one.
     pub shown: Side,
-    /// True when the second run is the newer one.
+    /// Whether the second run is the newer version.
     pub is_newer: bool,
 }
 

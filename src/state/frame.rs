@@ -1,4 +1,5 @@
-//! What one rendering of the page shows: immutable, shared, equal exactly when its revision is.
+//! The immutable snapshot that one render of the page reads. Frames are equal if their revisions
+//! are.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -19,104 +20,104 @@ use super::selected_violation::SelectedViolation;
 use crate::i18n::Locale;
 use crate::platform::media::is_narrow;
 
-/// Everything that components read. They get it as `Rc<Frame>`.
+/// Snapshot of the application state, passed to components as `Rc<Frame>`.
 #[derive(Clone, Debug)]
 pub struct Frame {
-    /// Grows with every change of anything below.
+    /// Incremented whenever any other field changes.
     pub revision: u64,
-    /// Virtual time of this projection. The running clock is painted, see [`crate::platform::paint`].
+    /// Virtual time of this snapshot. The running clock is painted; see [`crate::platform::paint`].
     pub now_ms: Ms,
     /// Number of the last event.
     pub event: u32,
-    /// True while the clock runs.
+    /// Whether playback is running.
     pub playing: bool,
-    /// Virtual milliseconds in a real one.
+    /// Playback speed, in virtual ms per real ms.
     pub speed: f64,
-    /// What the step buttons do.
+    /// Granularity of the step buttons.
     pub step: StepSize,
-    /// What ends a run by itself.
+    /// The auto-pause condition.
     pub stop: StopAt,
     /// The open tab of the panel.
     pub tab: Tab,
-    /// True when the panel is open where it is a drawer or a sheet.
+    /// Whether the panel is open, in layouts where it is a drawer or a bottom sheet.
     pub panel_open: bool,
-    /// True when the sheet of a phone covers the stage.
+    /// Whether the bottom sheet on a phone covers the stage.
     pub panel_full: bool,
-    /// What is selected; nothing before the instant from which on it is there.
+    /// The selected entity, if it exists at the current time.
     pub selection: Option<Subject>,
-    /// What people selected, whether it is there now or not.
+    /// The selected entity, even if it does not exist yet.
     pub chosen: Option<Subject>,
-    /// The broken guarantee that the panel tells of.
+    /// The selected violation, which the panel explains.
     pub told: Option<Rc<SelectedViolation>>,
-    /// What the pointer is over.
+    /// The hovered entity.
     pub hover: Option<Subject>,
-    /// What is lit up because the pointer or the focus is on something that is about it.
+    /// Entities highlighted because a related element is hovered or focused.
     pub lit: Rc<[Subject]>,
-    /// The scenario that runs.
+    /// The current scenario.
     pub scenario: Rc<Scenario>,
-    /// When everything is over, in ms: of two runs the later end.
+    /// End time in ms; in a comparison, the later of the two.
     pub until_ms: Ms,
-    /// Which of two runs this is; None while there is one.
+    /// This run's side in a comparison; `None` for a single run.
     pub side: Option<Side>,
-    /// What differs between two runs now.
+    /// Differences between the compared runs at the current time.
     pub found: Option<Rc<Differences>>,
-    /// The queues of this run in which something parts from the other one, anywhere in the run.
+    /// This run's queues that diverge from the other run at any time.
     pub parting: Rc<BTreeSet<MessageQueue>>,
-    /// The run beside this one, in the frame of the first.
+    /// The comparison; set only in the first run's frame.
     pub pair: Option<Rc<ComparisonFrame>>,
-    /// The current beat, counted from 0; None before the first.
+    /// Index of the current beat (lesson step); `None` before the first.
     pub beat: Option<usize>,
-    /// The lesson has turned to another consumer group with its present beat.
+    /// Whether the current beat switched the stage to another consumer group.
     pub turned: bool,
-    /// What was answered and opened of the lesson.
+    /// The user's answers and revealed hints.
     pub given: Rc<Answers>,
-    /// The open question at which the clock stands, counted from 0.
+    /// Index of the unanswered question at which playback is paused.
     pub asked: Option<usize>,
-    /// When the first question comes that nobody has answered, in ms: what lies after it is not told.
+    /// Time of the next unanswered question, in ms. Later lesson content stays hidden.
     pub open_ms: Option<Ms>,
-    /// The stage.
+    /// View model of the stage.
     pub stage: Rc<StageView>,
     /// Width and height of the stage in CSS pixels.
     pub size: (u32, u32),
-    /// The run itself, for what is too large to be copied: the log, the timeline's window.
+    /// The live run, for data too large to copy, such as the log and the timeline.
     pub core: RunHandle,
-    /// Instants that people marked, in order.
+    /// Bookmarked times, in ascending order.
     pub bookmarks: Rc<[Ms]>,
-    /// Broken guarantees up to the present, in order.
+    /// Guarantee violations up to the current time, in order.
     pub violations: Rc<[Violation]>,
-    /// Grows whenever recorded facts were replaced.
+    /// Incremented whenever recorded facts are replaced.
     pub generation: u32,
-    /// The text that ran before this one, for going back to it.
+    /// The previously run source, which the user can restore.
     pub previous_text: Option<Rc<str>>,
-    /// True while the list of scenarios is open.
+    /// Whether the scenario picker is open.
     pub picker_open: bool,
-    /// True while the list of what the run can be compared with is open.
+    /// Whether the comparison menu is open.
     pub compare_open: bool,
-    /// True while the page is shown for a room.
+    /// Whether presentation mode is on.
     pub presenting: bool,
-    /// True while the legend of keys is open.
+    /// Whether the keyboard help is open.
     pub help_open: bool,
-    /// True when a link was copied just now.
+    /// Whether a link was just copied.
     pub shared: bool,
-    /// What could not be done.
+    /// The error notice to display.
     pub notice: Option<Notice>,
-    /// What is open of what can be done by hand.
+    /// The open action menu.
     pub hands: Option<ActionMenu>,
-    /// What was done by hand, until it has been read.
+    /// The last manual action, until its note is dismissed.
     pub done: Option<Rc<LastAction>>,
-    /// The text of the run with what was done in it by hand; None when nothing was.
+    /// The source including manual actions; `None` if there are none.
     pub written: Option<Rc<str>>,
-    /// When something was done by hand first, in ms.
+    /// Time of the first manual action, in ms.
     pub by_hand_ms: Option<Ms>,
-    /// Counts the wishes to see a thing's time, with the last of these times.
+    /// Number of timeline zoom requests and the time range of the latest.
     pub zoom: Option<(u32, (Ms, Ms))>,
-    /// A text with mistakes that came by a link, for the editor to take up.
+    /// An invalid scenario source from a link, to be shown in the editor.
     pub offered: Option<Rc<str>>,
     /// The language.
     pub locale: Locale,
-    /// The theme that people chose.
+    /// The user's theme setting.
     pub theme: Theme,
-    /// True when the page is dark now, whoever decided it.
+    /// Whether the effective theme is dark, by user setting or system preference.
     pub dark: bool,
 }
 
@@ -126,12 +127,12 @@ impl PartialEq for Frame {
     }
 }
 
-/// How long the two messages of a broken order stay marked, in virtual ms.
+/// Duration for which the two messages of an order violation stay marked, in virtual ms.
 const MARKED_MS: Ms = 3_000;
 
 impl Frame {
-    /// Whether no run has gone back since. Only then may this frame stay on the page: components look
-    /// up its ids in the present world, which does not know what comes later.
+    /// Whether no run was rewound between this frame and `later`. Only then may this frame stay on
+    /// screen: components look up its ids in the live world, which lacks entities from its future.
     pub fn is_past_of(&self, later: &Self) -> bool {
         let mut seconds = self.pair.iter().zip(&later.pair);
         self.generation == later.generation
@@ -139,28 +140,28 @@ impl Frame {
             && seconds.all(|(own, later)| own.second.is_past_of(&later.second))
     }
 
-    /// Whether the clock stands at a question, answered or not.
+    /// Whether playback is paused at a question, answered or not.
     pub fn is_at_question(&self) -> bool {
         !self.playing && self.scenario.program.asks.iter().any(|ask| ask.at_ms == self.now_ms)
     }
 
-    /// Whether the panel is a drawer or a sheet, which is only seen while it is open.
+    /// Whether the panel is a drawer or a bottom sheet, which is visible only while open.
     pub fn has_drawer(&self) -> bool {
         self.presenting || self.pair.is_some() || is_narrow()
     }
 
-    /// The guarantee that was broken by the present event.
+    /// Returns the violation caused by the current event.
     pub fn violation_now(&self) -> Option<Violation> {
         self.violations.last().copied().filter(|violation| violation.event == self.event)
     }
 
-    /// Whether a message stands differently in the other run.
+    /// Whether a message's state differs in the other run.
     pub fn differs(&self, msg: MsgId) -> bool {
         let (Some(side), Some(found)) = (self.side, &self.found) else { return false };
         found.marked[side.index()].contains(&msg)
     }
 
-    /// The frame of the run that the panel tells of.
+    /// Returns the frame of the run that the panel describes.
     pub fn focused(self: &Rc<Self>) -> Rc<Self> {
         match &self.pair {
             Some(pair) if pair.focus == Side::Second => Rc::clone(&pair.second),
@@ -168,12 +169,12 @@ impl Frame {
         }
     }
 
-    /// The text that runs, with what was done by hand.
+    /// Returns the current source, including manual actions.
     pub fn text(&self) -> &Rc<str> {
         self.written.as_ref().unwrap_or(&self.scenario.text)
     }
 
-    /// What is known of the lesson that people have changed: by its text, or by what they did in the run.
+    /// Describes the lesson that the user changed, by editing its source or by a manual action.
     pub fn changed(&self) -> Option<Changed> {
         let scenario = &self.scenario;
         let parts_ms = |known: Option<Ms>| known.into_iter().chain(self.by_hand_ms).min();
@@ -190,12 +191,13 @@ impl Frame {
         }
     }
 
-    /// Whether what the lesson says of an instant was written for another run than this one.
+    /// Whether the lesson text for `at_ms` is outdated, because this run has diverged by then.
     pub fn told_before(&self, at_ms: Ms) -> bool {
         self.by_hand_ms.is_some_and(|ms| at_ms >= ms) || self.scenario.told_before(at_ms)
     }
 
-    /// The two messages of the last order that the shown consumer group broke, while it is recent.
+    /// Returns the two messages of the shown consumer group's last order violation, if it is
+    /// recent.
     pub fn broken_pair(&self) -> [Option<MsgId>; 2] {
         let shown = self.stage.group.as_ref().map(|group| group.index);
         let mut recent =

@@ -1,4 +1,4 @@
-//! What people ask of the page. Views send these; [`crate::app::App`] alone acts on them.
+//! Messages from views to [`crate::app::App`], which alone handles them, and their payload types.
 
 use std::rc::Rc;
 
@@ -13,122 +13,122 @@ use lockstep_view::compare::Side;
 use super::actions::ActionMenu;
 use crate::i18n::Locale;
 
-/// A message to the one owner of the session.
+/// A message to the root component.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Msg {
-    /// Lets the virtual clock run.
+    /// Starts playback.
     Play,
-    /// Stops it.
+    /// Pauses playback.
     Pause,
     /// Plays or pauses.
     Toggle,
-    /// One step of this size forward; pauses.
+    /// Pauses and steps forward.
     StepForward(StepSize),
-    /// One step of this size back; pauses.
+    /// Pauses and steps back.
     StepBack(StepSize),
-    /// Jumps over idle time to the next event.
+    /// Skips idle time up to the next visible event.
     NextDue,
-    /// Goes to an instant; pauses.
+    /// Pauses and seeks to a time.
     SeekTime(Ms),
-    /// As [`Self::SeekTime`], while the pointer drags; may come with every frame.
+    /// Like [`Self::SeekTime`], during a drag; may be sent in every frame.
     Scrub(Ms),
-    /// Goes to an event; pauses.
+    /// Pauses and seeks to an event.
     SeekEvent(u32),
-    /// Goes to a beat of the lesson, counted from 0.
+    /// Seeks to a beat (lesson step), by 0-based index.
     SeekBeat(usize),
-    /// Marks the present instant, or takes its mark away.
+    /// Toggles a bookmark at the current time.
     Bookmark,
-    /// Goes to the next (true) or the last bookmark; pauses.
+    /// Pauses and seeks to the next (`true`) or previous bookmark.
     SeekBookmark(bool),
-    /// A question of the lesson was answered, with an option of it; both counted from 0.
+    /// Answers a question: question index and option index, both 0-based.
     Answer(usize, usize),
-    /// A question of the lesson is to be asked again, counted from 0: goes to it.
+    /// Clears the answer to a question (0-based) and seeks to it.
     AskAgain(usize),
-    /// Goes to where the answer to a question is decided, and asks there for its reason.
+    /// Seeks to the time at which a question's answer is decided and explains it.
     SeeWhy(usize),
-    /// Opens one more hint of a goal, counted from 0.
+    /// Reveals the next hint for a goal (0-based).
     MoreHints(usize),
-    /// Sets how many virtual milliseconds pass in a real one.
+    /// Sets the playback speed, in virtual ms per real ms.
     SetSpeed(f64),
-    /// Sets what the step buttons do.
+    /// Sets the granularity of the step buttons.
     SetStep(StepSize),
-    /// Sets what ends a run by itself.
+    /// Sets the auto-pause condition.
     SetStop(StopAt),
-    /// Selects a thing, or nothing.
+    /// Sets or clears the selection.
     Select(Option<Subject>),
-    /// Goes to a broken guarantee and tells how it came to that.
+    /// Seeks to a violation and shows its report.
     Tell(Breach),
-    /// The pointer is over a thing, or over nothing.
+    /// Sets or clears the hovered entity.
     Hover(Option<Subject>),
-    /// These are lit up; the first of them is hovered. None of them: nothing is.
+    /// Highlights entities and treats the first as hovered. An empty list clears both.
     Light(Rc<[Subject]>),
     /// Opens a scenario of the catalogue by its id.
     OpenScenario(Rc<str>),
-    /// Runs a scenario text; a text that cannot be read leaves the last run in place.
+    /// Runs a scenario source. If it is invalid, the current run stays open.
     RunText(Rc<str>),
-    /// Runs a scenario to begin with, and opens its text.
+    /// Runs the starter scenario and opens it in the editor.
     New,
-    /// The text of a scenario of the catalogue has come.
+    /// A lesson's source has been fetched.
     Opened {
-        /// Its id.
+        /// The lesson id.
         id: Rc<str>,
-        /// Its text.
+        /// The lesson source.
         text: Rc<str>,
-        /// Where to stand; None = play from the beginning.
+        /// Start position; `None` plays from the beginning.
         at: Option<Start>,
-        /// What to put beside it.
+        /// The comparison to open, if any.
         with: Option<With>,
     },
-    /// The text of the lesson has come that a text of a link is a changed version of.
+    /// The fetch of the original of a linked, edited lesson has finished.
     Changed {
-        /// Its id and text; None when it did not come.
+        /// Id and source of the original; `None` if the fetch failed.
         lesson: Option<(Rc<str>, Rc<str>)>,
-        /// The changed text.
+        /// The edited source.
         text: Rc<str>,
-        /// Where to stand; None = play from the beginning.
+        /// Start position; `None` plays from the beginning.
         at: Option<Start>,
-        /// What to put beside it.
+        /// The comparison to open, if any.
         with: Option<With>,
     },
-    /// The page's address names another scenario.
+    /// Opens the scenario named in the URL.
     Follow,
-    /// The clock has stood at its instant for a moment.
+    /// Playback has been paused long enough to write the time to the URL.
     Stood,
-    /// The page is being left.
+    /// The page is being unloaded (`pagehide`).
     Leave,
-    /// Copies a link to this scenario at this instant.
+    /// Copies a link to this scenario at the current time.
     Share,
-    /// Something that was asked for could not be done.
+    /// Shows an error notice.
     Notice(Notice),
-    /// The notice has been read.
+    /// Dismisses the notice.
     Dismiss,
-    /// Runs the text that ran before.
+    /// Runs the previous source.
     RestorePrevious,
-    /// Does something by hand at the present instant.
+    /// Injects commands at the current time (a manual action).
     Do(Rc<[Command]>),
-    /// Takes back what was done by hand last.
+    /// Undoes the last manual action.
     TakeBack,
-    /// Opens what can be done by hand, or closes it.
+    /// Opens or closes the action menu.
     Hands(Option<ActionMenu>),
-    /// What was done has been read.
+    /// Dismisses the note about the last manual action.
     Forget,
-    /// Shows the legend of the stage, or hides it.
+    /// Shows or hides the stage legend.
     ToggleLegend,
-    /// The timeline shows the time of a thing.
+    /// Zooms the timeline to an entity's time span.
     Zoom(Subject),
-    /// Lets the timeline show what it showed before that.
+    /// Restores the timeline range from before the zoom.
     Unzoom,
-    /// Puts a run beside this one.
+    /// Starts a comparison.
     Compare(Against),
-    /// The text of the run beside this one has come.
+    /// The source of the comparison target has been fetched.
     Beside(Against, Rc<str>),
-    /// Opens or closes the list of what the run can be compared with.
+    /// Opens or closes the comparison menu.
     ToggleCompare,
-    /// Takes the second run away.
+    /// Ends the comparison.
     EndCompare,
-    /// Shows one of two runs where there is no room for both.
+    /// Chooses the visible run when the window fits only one.
     ShowRun(Side),
-    /// What follows is meant for the second run.
+    /// Addresses the wrapped message to the second run.
     InSecond(Box<Msg>),
     /// Changes the language.
     SetLocale(Locale),
@@ -136,19 +136,19 @@ pub enum Msg {
     SetTheme(Theme),
     /// Opens a tab of the panel.
     OpenTab(Tab),
-    /// Opens or closes the panel where it is a drawer or a sheet.
+    /// Opens or closes the panel, in layouts where it is a drawer or a bottom sheet.
     SetPanel(bool),
-    /// The next stop of the sheet: a glimpse, half, all.
+    /// Cycles the bottom sheet's height: collapsed, half, full.
     NextStop,
-    /// Opens or closes the list of scenarios.
+    /// Opens or closes the scenario picker.
     TogglePicker,
-    /// Shows the page for a room: the stage, what is told, and the transport, larger; or as usual.
+    /// Turns presentation mode (enlarged stage, narration and playback controls) on or off.
     Present(bool),
-    /// Opens or closes the legend of keys.
+    /// Opens or closes the keyboard help.
     ToggleHelp,
-    /// The consumer group whose tokens the stage shows, by its place in the list of groups.
+    /// Shows the consumer group with this index on the stage.
     ChooseGroup(usize),
-    /// The topic whose queues the stage shows, instead of the one that the group reads.
+    /// Shows this topic's queues instead of those of the group's topic.
     ChooseTopic(TopicId),
     /// The stage changed its size, in CSS pixels.
     Resized(u32, u32),
@@ -157,7 +157,7 @@ pub enum Msg {
 }
 
 impl Msg {
-    /// Whether it only moves in the run: what is read may show that a frame after the picture.
+    /// Whether this only steps or seeks, so that the rest of the page may render after the stage.
     pub(crate) fn walks(&self) -> bool {
         matches!(
             self,
@@ -172,87 +172,87 @@ impl Msg {
     }
 }
 
-/// What a run is compared with.
+/// The target of a comparison.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Against {
     /// A lesson, by its id.
     Lesson(Rc<str>),
-    /// The same scenario with one thing changed.
+    /// The same scenario with one setting changed.
     Variant(Variant),
-    /// Another text.
+    /// Another scenario source.
     Text(Rc<str>),
-    /// The text that ran before: it becomes the first run, and this one the second.
+    /// The previous source, which becomes the first run; the current one becomes the second.
     Before,
-    /// The same run with a change that was tried.
+    /// The same run with a previewed change.
     Tried(Box<Change>),
 }
 
-/// What a link asks to put beside its scenario.
+/// The comparison that a link requests.
 #[derive(Clone, Debug, PartialEq)]
 pub enum With {
-    /// This.
+    /// A valid target.
     Run(Against),
-    /// Something that cannot be read.
+    /// A target that cannot be parsed.
     Damaged,
 }
 
-/// Where a scenario that is opened stands.
+/// The position at which a scenario opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Start {
-    /// At an instant.
+    /// A time, in ms.
     Instant(Ms),
-    /// At the instant at which people stood in it before, with what they had answered and chosen.
+    /// The time of an earlier visit, whose answers and selection are restored too.
     Stood(Ms),
-    /// At a beat, counted from 0.
+    /// A beat, by 0-based index.
     Beat(usize),
 }
 
-/// What could not be done, for people to read.
+/// An error shown to the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Notice {
-    /// The page's address cannot be read.
+    /// The link cannot be parsed.
     DamagedLink,
-    /// The text of the page's address was kept in another tab.
+    /// The link's source is stored in another browser tab's history.
     TextElsewhere,
-    /// The address names a lesson that does not come.
+    /// The lesson could not be loaded.
     NoLesson(Rc<str>),
-    /// The text of a link has mistakes; the editor shows it.
+    /// The link's source has errors; the editor shows it.
     LinkWithMistakes,
-    /// What a link asks to put beside its scenario cannot be read.
+    /// The link's comparison target cannot be parsed.
     DamagedComparison,
-    /// The scenario cannot be played with the change.
+    /// The scenario to compare with is invalid.
     NoComparison,
-    /// The change would change nothing.
+    /// The variant is identical to the scenario.
     NothingToCompare,
     /// A file is larger than this many bytes.
     FileTooLarge(u32),
-    /// The run has no room for more events than so many.
+    /// The run reached its limit of this many events.
     CutShort(u32),
 }
 
-/// How far a step goes.
+/// Granularity of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
 pub enum StepSize {
     /// One event of the simulation.
     #[default]
     Event,
-    /// To the next decision: deliver, lock, retry, skip, put back.
+    /// One decision, such as a delivery, lock, retry, skip or requeue.
     Decision,
-    /// To the next beat of the lesson.
+    /// One beat (lesson step).
     Beat,
 }
 
-/// What ends a run by itself.
+/// The condition that pauses playback automatically.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
 pub enum StopAt {
-    /// The first broken guarantee.
+    /// The first guarantee violation.
     #[default]
     FirstViolation,
-    /// Nothing.
+    /// No automatic pause.
     Never,
-    /// The next beat of the lesson, and the first broken guarantee: nobody reads past that.
+    /// The next beat, and also the first guarantee violation.
     Beat,
-    /// The next event that has to do with the selected thing.
+    /// The next event that involves the selected entity.
     Selected,
     /// The next bookmark.
     Bookmark,
@@ -264,26 +264,26 @@ pub enum Tab {
     /// The lesson's text, questions and goals.
     #[default]
     Lesson,
-    /// Why the selected thing is as it is.
+    /// The explanation of the selected entity's state.
     Why,
-    /// All values of the selected thing.
+    /// All fields of the selected entity.
     Inspect,
-    /// Everything that happened.
+    /// The event log.
     Log,
     /// The charts.
     Charts,
     /// The order strips, under the same button as the charts.
     Order,
-    /// The routing microscope, under the same button as the charts.
+    /// The queue selection view, under the same button as the charts.
     Routing,
-    /// The scenario's text.
+    /// The scenario editor.
     Scenario,
 }
 
 /// A colour theme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
 pub enum Theme {
-    /// As the system has it.
+    /// Follows the system preference.
     #[default]
     System,
     /// Light.
@@ -293,7 +293,7 @@ pub enum Theme {
 }
 
 impl Tab {
-    /// All of them.
+    /// All tabs.
     const ALL: [Self; 8] = [
         Self::Lesson,
         Self::Why,
@@ -305,7 +305,7 @@ impl Tab {
         Self::Scenario,
     ];
 
-    /// Its word in ids, in the style sheet, and in what is kept.
+    /// Returns the name used in element ids, the style sheet and session storage.
     pub fn word(self) -> &'static str {
         match self {
             Self::Lesson => "lesson",
@@ -319,7 +319,7 @@ impl Tab {
         }
     }
 
-    /// The tab of a word.
+    /// Parses a name returned by [`Self::word`].
     pub fn of_word(word: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|tab| tab.word() == word)
     }
@@ -335,7 +335,7 @@ impl Theme {
         }
     }
 
-    /// The theme of a stored setting; the system's when it is none of ours.
+    /// Parses a stored setting, falling back to [`Self::System`].
     pub fn of_name(name: &str) -> Self {
         match name {
             "light" => Self::Light,

@@ -1,4 +1,4 @@
-//! The run and what is built from it, shared with every component for reading.
+//! The session and its derived data, shared read-only with components.
 
 use std::cell::{Cell, Ref, RefCell, RefMut};
 use std::ops::Deref;
@@ -11,39 +11,39 @@ use lockstep_sim::world::World;
 use lockstep_view::history::History;
 use lockstep_view::timeline::Timeline;
 
-/// The run and what is built from it.
+/// A session and the data derived from its facts.
 pub struct RunData {
-    /// The run.
+    /// The simulation session.
     pub session: Session,
-    /// What the timeline shows.
+    /// View model of the timeline.
     pub timeline: Timeline,
-    /// The past of the run, as the stage needs it.
+    /// Past events that the stage needs.
     pub history: History,
-    /// Grows whenever recorded facts were replaced: a new run, a command after stepping back.
+    /// Incremented whenever recorded facts are replaced: by a new run, or a command after a rewind.
     pub generation: u32,
-    /// The instant of the page's clock, in ms: at the present event or behind it. A picture of the page
-    /// may be older.
+    /// Time of the playback clock, in ms; at or after the current event. A rendered frame may be
+    /// older.
     pub now_ms: Cell<Ms>,
     ledger: RefCell<FactIndex>,
 }
 
 impl RunData {
-    /// The facts by what they are about, for explanations. Facts that are new are read when somebody
-    /// asks, so that a run of which nobody asks pays nothing.
+    /// Returns the fact index for explanations. It is updated lazily, so it costs nothing if
+    /// unused.
     pub fn ledger(&self) -> Ref<'_, FactIndex> {
         self.ledger.borrow_mut().update(self.session.recorded_facts(), self.generation);
         self.ledger.borrow()
     }
 
-    /// The world at the instant of a clock that stands at the present event or behind it: whoever asks stands
-    /// there, and not at the last event.
+    /// Returns a copy of the world advanced to `now_ms`, which is at or after the current event.
+    /// Queries then see the clock's time instead of the last event's.
     pub fn world_at(&self, now_ms: Ms) -> World {
         let mut world = self.session.world().clone();
         world.wait_until(now_ms);
         world
     }
 
-    /// Lets the timeline and the stage's history read the facts that are new to them.
+    /// Updates the timeline and the stage history with new facts.
     pub(crate) fn renew(&mut self) {
         let facts = self.session.recorded_facts();
         self.timeline.update(facts, self.generation);
@@ -53,7 +53,7 @@ impl RunData {
     }
 }
 
-/// Access to the [`RunData`]. Components read; only the app writes, and never across a rendering.
+/// Read access to [`RunData`]. Only the app writes, and it holds no borrow across a render.
 #[derive(Clone)]
 pub struct RunHandle(Rc<RefCell<RunData>>);
 
@@ -70,7 +70,7 @@ impl std::fmt::Debug for RunHandle {
 }
 
 impl RunHandle {
-    /// Borrows the present state.
+    /// Borrows the current state.
     pub fn read(&self) -> Ref<'_, RunData> {
         self.0.borrow()
     }

@@ -1,5 +1,5 @@
-//! A broken guarantee that somebody asked about: its story, and the world at its instant. It stays
-//! while people walk along its steps.
+//! The violation selected for explanation. It stays selected while the user steps through its
+//! report.
 
 use lockstep_analysis::violation::{violation_report, ViolationReport};
 use lockstep_sim::monitor::tracker::Breach;
@@ -7,23 +7,23 @@ use lockstep_sim::world::World;
 
 use super::run::RunData;
 
-/// A broken guarantee as the panel tells it.
+/// A violation report and the world at the time of the violation.
 #[derive(Debug)]
 pub struct SelectedViolation {
-    /// Its story.
+    /// The violation report.
     pub story: ViolationReport,
-    /// The world at its instant: where names come from, and branches begin.
+    /// The world at the violation, used to resolve names and to start what-if branches.
     pub world: World,
 }
 
 impl SelectedViolation {
-    /// Tells of a breach at which the run stands.
+    /// Builds the report. The session must be positioned at the violation.
     pub(crate) fn of(core: &RunData, breach: &Breach) -> Option<Self> {
         let story = violation_report(&core.session, &core.ledger(), breach)?;
         Some(Self { story, world: core.session.world().clone() })
     }
 
-    /// The event of the breach.
+    /// Returns the number of the violating event.
     pub fn event(&self) -> u32 {
         self.story.breach.event
     }

@@ -1,4 +1,4 @@
-//! What the page remembers in the browser, and what the system prefers.
+//! User settings persisted in local storage, with browser preferences as defaults.
 
 use web_sys::window;
 
@@ -11,7 +11,7 @@ const THEME: &str = "lockstep.theme";
 const LOCALE: &str = "lockstep.locale";
 const LEGEND: &str = "lockstep.legend";
 
-/// Remembered and preferred settings.
+/// Theme, language and legend settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// Chosen theme.
@@ -23,7 +23,7 @@ pub struct Settings {
 }
 
 impl Settings {
-    /// Reads them. A browser that stores nothing gets the defaults.
+    /// Loads the settings, using defaults for those that are not stored.
     pub fn load() -> Self {
         let theme = read(THEME).map_or(Theme::System, |name| Theme::of_name(&name));
         let tag = read(LOCALE).or_else(|| window()?.navigator().language()).unwrap_or_default();
@@ -31,7 +31,8 @@ impl Settings {
         Self { theme, locale: Locale::of_tag(&tag), legend }
     }
 
-    /// Writes them to the browser's storage and to the page's root element; true when the page is dark now.
+    /// Applies the settings to the root element and, if `remember` is set, persists them. Returns
+    /// whether the effective theme is dark.
     pub fn apply(self, remember: bool) -> bool {
         if remember {
             write(THEME, self.theme.name());
@@ -39,7 +40,7 @@ impl Settings {
             write(LEGEND, if self.legend { "on" } else { "off" });
         }
         if let Some(root) = window().and_then(|window| window.document()?.document_element()) {
-            // A failure could only mean that the name is not a name.
+            // Fails only for an invalid attribute name.
             let _ = root.set_attribute("lang", self.locale.tag());
             let _ = root.toggle_attribute_with_force("data-no-legend", !self.legend);
             let _ = match self.theme {
@@ -55,11 +56,11 @@ impl Settings {
     }
 }
 
-/// Tells the style sheet that the page is shown for a room. It stands on the root, which everything is
-/// measured by.
+/// Toggles presentation mode in the style sheet. The attribute is on the root element, because all
+/// sizes are relative to it.
 pub fn present(on: bool) {
     if let Some(root) = window().and_then(|window| window.document()?.document_element()) {
-        // A failure could only mean that the name is not a name.
+        // Fails only for an invalid attribute name.
         let _ = root.toggle_attribute_with_force("data-present", on);
     }
 }

@@ -1,5 +1,4 @@
-//! The run beside the first one: what it is compared with, what people chose in it, and where the two
-//! part.
+//! Side-by-side comparison: the second run's view state and the search for the first divergence.
 
 #[cfg(target_arch = "wasm32")]
 mod update;
@@ -21,32 +20,32 @@ use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Against, Notice};
 use crate::state::selected_violation::SelectedViolation;
 
-/// Events of both runs that are played ahead in one animation frame.
+/// Number of events of both runs that the look-ahead simulates per animation frame.
 const EVENTS_AHEAD: usize = 20_000;
 
-/// What people chose in the second run, and what is known of both.
+/// View state of the second run and cached comparison results.
 pub struct ComparisonState {
-    /// What the first run is compared with.
+    /// The comparison target.
     pub against: Against,
-    /// What is selected in the second run.
+    /// Selection in the second run.
     pub selection: Option<Subject>,
-    /// What the pointer is over in it.
+    /// Hovered entity in the second run.
     pub hover: Option<Subject>,
-    /// The broken guarantee of it that the panel tells of.
+    /// The second run's violation that the panel explains.
     pub told: Option<Rc<SelectedViolation>>,
-    /// What is lit up in it.
+    /// Highlighted entities in the second run.
     pub lit: Rc<[Subject]>,
-    /// The consumer group on its stage.
+    /// Index of the consumer group on the second stage.
     pub group: usize,
-    /// The topic on its stage, where people chose one.
+    /// Topic on the second stage, if the user chose one.
     pub topic: Option<TopicId>,
-    /// The size of its stage.
+    /// Size of the second stage, in CSS pixels.
     pub size: (u32, u32),
-    /// The run that the panel tells of.
+    /// The run that the panel describes.
     pub focus: Side,
-    /// The run that is shown where there is no room for both.
+    /// The visible run when the window fits only one.
     pub shown: Side,
-    /// True when the second run is the newer one: what played when its run before was put beside it.
+    /// Whether the second run is the newer version in a comparison with the previous source.
     pub is_newer: bool,
     compared: ComparisonOwner,
     generations: (u32, u32),
@@ -55,10 +54,10 @@ pub struct ComparisonState {
 }
 
 impl ComparisonState {
-    /// Puts the run of a text beside the one that plays.
+    /// Starts a comparison with the scenario in `text`.
     ///
     /// # Errors
-    /// What keeps it from being played.
+    /// Returns [`Notice::NoComparison`] if the scenario is invalid.
     pub fn open(play: &mut Playback, against: Against, text: &str) -> Result<Self, Notice> {
         let id = match &against {
             Against::Lesson(id) => Rc::clone(id),
@@ -72,17 +71,17 @@ impl ComparisonState {
         Ok(Self::of(play, against, Rc::new(scenario), run))
     }
 
-    /// Puts the run with one thing changed beside the one that plays.
+    /// Starts a comparison with a variant of the current scenario.
     ///
     /// # Errors
-    /// Why there is none.
+    /// Returns a notice if the variant is invalid or changes nothing.
     pub fn vary(play: &mut Playback, variant: Variant) -> Result<Self, Notice> {
         let text = vary(&play.scenario.text, variant).map_err(|_| Notice::NoComparison)?;
         let text = text.ok_or(Notice::NothingToCompare)?;
         Self::open(play, Against::Variant(variant), &text)
     }
 
-    /// Puts the run with a change that was tried beside the one that plays.
+    /// Starts a comparison with the current run plus a previewed change.
     pub fn tried(play: &mut Playback, against: Against) -> Option<Self> {
         let Against::Tried(change) = &against else { return None };
         let run = with_change(&play.core.read().session, change, play.now());
@@ -112,13 +111,13 @@ impl ComparisonState {
         }
     }
 
-    /// The same, where the second run is the newer one.
+    /// Marks the second run as the newer version.
     pub fn newer(self) -> Self {
         Self { is_newer: true, ..self }
     }
 
-    /// Plays both runs ahead for a while; true when that has just shown where they part. A command
-    /// that was given in one of them begins it anew.
+    /// Advances the look-ahead by one batch of events. Returns true if this call finished it. A
+    /// command injected into either run restarts the look-ahead.
     pub fn look_ahead(&mut self, play: &Playback) -> bool {
         let now = generations(play);
         if self.generations != now {
@@ -133,19 +132,20 @@ impl ComparisonState {
         found
     }
 
-    /// True while there is more to look at ahead.
+    /// Whether the look-ahead is still running.
     pub fn looks(&self) -> bool {
         !self.compared.read().done()
     }
 
-    /// What a link has to ask for, so that it shows the same; None for a change that was tried, which has
-    /// no text.
+    /// Returns the target that a link needs to reproduce this comparison, or `None` for a previewed
+    /// change that has no source form.
     pub fn linked(&self, play: &Playback) -> Option<Against> {
         let second = play.second.as_ref()?;
         let its_own = || Some(Against::Text(second.text()));
         match &self.against {
             Against::Lesson(_) if second.written.is_some() => its_own(),
-            // What was done in the first run before is done in the changed one too.
+            // The variant's name suffices only if applying it to the edited source gives the second
+            // run.
             Against::Variant(variant) => match vary(&play.text(), *variant) {
                 Ok(Some(text)) if *text == *second.text() => Some(self.against.clone()),
                 _ => its_own(),
@@ -157,15 +157,15 @@ impl ComparisonState {
         }
     }
 
-    /// Selects something in a run, and the same thing in the other one.
+    /// Records a selection in one run and returns its counterpart in the other.
     pub fn select(&mut self, side: Side, subject: Option<Subject>) -> Option<Subject> {
         self.focus = subject.map_or(self.focus, |_| side);
-        // Whoever selects something asks about that.
+        // A selection replaces the violation shown in the panel.
         self.told = None;
         subject.and_then(|subject| self.compared.read().counterpart(side, subject))
     }
 
-    /// What differs when the runs stand behind these events.
+    /// Returns the differences between the runs after the given events (cached).
     pub fn found(&mut self, events: [u32; 2]) -> Rc<Differences> {
         match &self.found {
             Some((at, found)) if *at == events => Rc::clone(found),
@@ -177,14 +177,14 @@ impl ComparisonState {
         }
     }
 
-    /// The queues of each run in which something parts; none before both were played ahead.
+    /// Returns each run's queues that contain a divergence; empty until the look-ahead finishes.
     pub fn queues(&mut self) -> [Rc<BTreeSet<MessageQueue>>; 2] {
         let compared = self.compared.read();
         let found = || Side::BOTH.map(|side| Rc::new(compared.queues(side)));
         self.queues.get_or_insert_with(found).clone()
     }
 
-    /// What components read. `second` is the frame of the second run.
+    /// Builds the snapshot that components read. `second` is the second run's frame.
     pub fn pair(&mut self, found: Rc<Differences>, second: Rc<Frame>) -> ComparisonFrame {
         let queues = self.queues();
         let compared = self.compared.read();
@@ -203,7 +203,7 @@ impl ComparisonState {
     }
 }
 
-/// A run of a scenario, with the commands that were given in another one.
+/// Creates a session for `scenario` that includes the commands injected into `other`.
 fn with_injected(scenario: &Scenario, other: &Session) -> Session {
     let program = &scenario.program;
     let given = other.injected().iter().filter_map(|i| other.journal().get(i.index as usize));
@@ -216,7 +216,7 @@ fn generations(play: &Playback) -> (u32, u32) {
     (play.core.read().generation, second)
 }
 
-/// A comparison of the runs as they are.
+/// Creates a comparison of the current runs and returns it with their generations.
 fn compared(play: &Playback) -> (ComparisonOwner, (u32, u32)) {
     let first = play.core.read();
     let second = play.second.as_ref().map(|second| second.core.read());

@@ -1,4 +1,4 @@
-//! What the owner of the page does with the run beside the first one.
+//! Message handlers for starting and ending a comparison, and for the second run.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ use crate::state::msg::{Against, Msg, Notice, Start, Tab, With};
 use crate::state::selected_violation::SelectedViolation;
 
 impl App {
-    /// Puts beside the run what a link asks for.
+    /// Starts the comparison that a link requests.
     pub(in crate::app) fn with(&mut self, with: Option<With>) {
         match with {
             Some(With::Run(against)) => self.compare(against),
@@ -24,7 +24,7 @@ impl App {
         }
     }
 
-    /// Puts another run beside this one.
+    /// Starts a comparison of the current run with `against`.
     pub(in crate::app) fn compare(&mut self, against: Against) {
         let play = &mut self.play;
         let beside = match against {
@@ -33,7 +33,7 @@ impl App {
                 if own.strip_suffix("-repaired") != Some(&*id) {
                     return fetch_beside(&self.wanted, &self.on, id);
                 }
-                // What breaks comes first, from whichever side one asks.
+                // The failing lesson is always the first run and its repaired version the second.
                 let at = Start::Instant(play.now());
                 let with = With::Run(Against::Lesson(own));
                 return fetch_lesson(&self.wanted, &self.on, id, Some(at), Some(with));
@@ -62,7 +62,7 @@ impl App {
         self.put(beside);
     }
 
-    /// Ends the comparison. Of a text and the one that ran before it the newer one stays.
+    /// Ends the comparison. If it compared two versions of the source, the newer one stays open.
     pub(in crate::app) fn end_compare(&mut self) {
         let Some(beside) = self.beside.take() else { return };
         let newer = self.play.second.as_ref().filter(|_| beside.is_newer).map(SecondRun::text);
@@ -80,10 +80,10 @@ impl App {
             Ok(mut beside) => {
                 beside.selection = beside.select(Side::First, self.state.selection);
                 self.beside = Some(beside);
-                // A sheet would cover what was asked for, however far it was raised.
+                // Close the panel, which would cover the comparison.
                 self.state.act(Msg::SetPanel(false));
                 self.state.notice = None;
-                // A link that asks for it says so already, and where to stand.
+                // Leave the URL and its start position alone if it already names this comparison.
                 let link = self.link(Some(self.play.now()));
                 if Link::of_page().is_none_or(|of_page| of_page.with != link.with) {
                     link.keep(Entry::Same);
@@ -93,7 +93,7 @@ impl App {
         }
     }
 
-    /// Goes to a broken guarantee of a run and tells how it came to that.
+    /// Seeks to a violation and shows its report in the panel.
     pub(in crate::app) fn tell(&mut self, side: Side, breach: &Breach) -> bool {
         self.play.seek_event(side, breach.event);
         let core = match (side, &self.play.second) {
@@ -101,7 +101,7 @@ impl App {
             _ => &self.play.core,
         };
         let told = SelectedViolation::of(&core.read(), breach).map(Rc::new);
-        // The stage shows the consumer group of which it is told.
+        // Switch the stage to the violation's consumer group.
         let group = breach.group.map(|group| group.index());
         match (side, &mut self.beside) {
             (Side::Second, Some(beside)) => {
@@ -119,7 +119,7 @@ impl App {
         self.state.act(Msg::OpenTab(Tab::Why))
     }
 
-    /// What is meant for the second run.
+    /// Handles a message addressed to the second run. Returns whether to render.
     pub(in crate::app) fn in_second(&mut self, msg: Msg) -> bool {
         let Some(beside) = &mut self.beside else { return false };
         match msg {
@@ -140,9 +140,9 @@ impl App {
             Msg::Resized(width, height) => beside.size = (width, height),
             Msg::ChooseGroup(group) => (beside.group, beside.topic) = (group, None),
             Msg::ChooseTopic(topic) => beside.topic = Some(topic),
-            // The text of the second run was changed.
+            // The second run's source was edited.
             Msg::RunText(text) => {
-                // The way back leads to the text before.
+                // Add a history entry, so that Back returns to the previous source.
                 Link::again();
                 self.compare(Against::Text(text));
             }

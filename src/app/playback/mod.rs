@@ -1,4 +1,4 @@
-//! The run that is played: the session with its clock, and what ends it by itself.
+//! Playback: the session, its clock and the conditions that pause it automatically.
 
 mod navigation;
 mod questions;
@@ -19,59 +19,59 @@ use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::StopAt;
 use crate::state::run::RunOwner;
 
-/// Most events that one animation frame runs. What is left runs in the next; the virtual clock
-/// then shows what was reached.
+/// Maximum number of events per animation frame. The rest run in the next frame, and the virtual
+/// clock shows the time reached.
 pub const EVENTS_PER_FRAME: usize = 20_000;
 
-/// Most events that one jump runs while it looks for its end.
+/// Maximum number of events that one jump runs while searching for its target.
 pub const EVENTS_PER_JUMP: usize = 1_000_000;
 
-/// A run that is played.
+/// Playback state of the current run.
 pub struct Playback {
-    /// The run and what is built from it.
+    /// The session and its derived data.
     pub(crate) core: RunOwner,
-    /// Its clock.
+    /// The playback clock.
     pub clock: Clock,
-    /// What it runs.
+    /// The scenario being played.
     pub scenario: Rc<Scenario>,
-    /// What ends it by itself.
+    /// The auto-pause condition.
     pub stop: StopAt,
-    /// What was answered and opened of the lesson. Questions that are answered no longer stop the run.
+    /// The user's answers and revealed hints. Answered questions do not pause playback.
     pub given: Rc<Answers>,
-    /// The instants that people marked.
+    /// The user's bookmarks.
     pub bookmarks: Bookmarks,
-    /// Counts the runs of this page.
+    /// Run counter, incremented whenever a run is opened or closed.
     pub run: u32,
-    /// The run beside it, on the same clock.
+    /// The second run of a comparison, driven by the same clock.
     pub second: Option<SecondRun>,
-    /// Its text with what was done by hand.
+    /// The source including manual actions, if there are any.
     pub written: Option<EditedSource>,
 }
 
-/// A run beside the first one.
+/// The second run of a comparison.
 pub struct SecondRun {
-    /// The run and what is built from it.
+    /// The session and its derived data.
     pub(crate) core: RunOwner,
-    /// What it runs.
+    /// The scenario being played.
     pub scenario: Rc<Scenario>,
-    /// Its text with what was done by hand.
+    /// The source including manual actions, if there are any.
     pub written: Option<EditedSource>,
 }
 
-/// The text of a run, with what was done in it by hand.
+/// Returns a run's source, including manual actions.
 fn text_of(scenario: &Scenario, written: Option<&EditedSource>) -> Rc<str> {
     Rc::clone(written.map_or(&scenario.text, |written| &written.text))
 }
 
 impl SecondRun {
-    /// Its text, with what was done by hand.
+    /// Returns the source, including manual actions.
     pub fn text(&self) -> Rc<str> {
         text_of(&self.scenario, self.written.as_ref())
     }
 }
 
 impl Playback {
-    /// The beginning of a scenario.
+    /// Creates a paused playback at the start of a scenario.
     pub fn new(scenario: Rc<Scenario>) -> Self {
         let core = RunOwner::new(session(&scenario));
         let (clock, stop) = (Clock::default(), StopAt::default());
@@ -82,14 +82,14 @@ impl Playback {
         Self { core, clock, scenario, stop, given, bookmarks, run: 1, second, written }
     }
 
-    /// Lets happen at once what happens at the very beginning, instead of in the first animation
+    /// Starts playing and runs the events at time 0 at once, instead of in the first animation
     /// frame.
     pub fn begin(&mut self) {
         self.clock.set_playing(true);
         self.runs(|runs| runs.seek_time(0));
     }
 
-    /// Replaces the run by the beginning of another scenario.
+    /// Replaces the run with the start of another scenario.
     pub fn open(&mut self, scenario: Rc<Scenario>) {
         self.run += 1;
         if !scenario.goes_on() {
@@ -107,8 +107,8 @@ impl Playback {
         self.scenario = scenario;
     }
 
-    /// Lets people read: at the speed of the clock, from beat to beat. Whoever chose another end of
-    /// a run than the usual one keeps it.
+    /// Enters reading mode: real-time speed, with a pause at each beat unless the user chose
+    /// another auto-pause condition.
     pub fn read_along(&mut self) {
         self.clock.set_speed(1.0);
         if self.stop == StopAt::default() {
@@ -116,14 +116,14 @@ impl Playback {
         }
     }
 
-    /// What people changed, and two runs side by side, are looked at, not read.
+    /// Stops pausing at beats, which is not useful in edited runs and comparisons.
     fn read_no_more(&mut self) {
         if self.stop == StopAt::Beat {
             self.stop = StopAt::default();
         }
     }
 
-    /// Puts a run beside this one, at the same instant.
+    /// Adds a second run and seeks it to the current time.
     pub fn put_beside(&mut self, scenario: Rc<Scenario>, mut session: Session) {
         self.run += 1;
         self.read_no_more();
@@ -132,7 +132,7 @@ impl Playback {
         self.second = Some(SecondRun { core: RunOwner::new(session), scenario, written });
     }
 
-    /// Lets the text of a run have what was done in it by hand.
+    /// Regenerates a run's edited source from its injected commands.
     pub(super) fn write_down(&mut self, side: Side) {
         let of = |scenario: &Scenario, core: &RunOwner| {
             EditedSource::of(&scenario.text, &core.read().session)
@@ -146,12 +146,12 @@ impl Playback {
         }
     }
 
-    /// The text that runs, with what was done by hand.
+    /// Returns the current source, including manual actions.
     pub fn text(&self) -> Rc<str> {
         text_of(&self.scenario, self.written.as_ref())
     }
 
-    /// One of the runs; the first where there is no second.
+    /// Returns the run on `side`, or the first run if there is no second.
     pub(crate) fn core_of(&self, side: Side) -> &RunOwner {
         match (side, &self.second) {
             (Side::Second, Some(second)) => &second.core,
@@ -159,16 +159,16 @@ impl Playback {
         }
     }
 
-    /// Takes the second run away.
+    /// Removes the second run.
     pub fn take_away(&mut self) {
         self.run += 1;
         self.second = None;
-        // The clock may stand at an event of the other run, or behind the end of this one.
+        // The clock may be at an event of the removed run, or past the end of this one.
         let now = self.now().min(self.until_ms());
         self.clock.set_now(now as f64);
     }
 
-    /// When everything is over, in ms.
+    /// Returns the end time in ms; in a comparison, the later of the two.
     pub fn until_ms(&self) -> Ms {
         let end = |scenario: &Scenario, written: &Option<EditedSource>| {
             scenario.program.until_ms.max(written.as_ref().map_or(0, |written| written.until_ms))
@@ -178,7 +178,7 @@ impl Playback {
         end(&self.scenario, &self.written).max(second)
     }
 
-    /// The last event's number and instant, where a run ends before its time for want of room.
+    /// Returns the number and time of the last event if a run has hit the event limit.
     pub fn cut_short(&self) -> Option<(u32, Ms)> {
         let cut = |core: &RunOwner| {
             let core = core.read();
@@ -189,7 +189,7 @@ impl Playback {
         cut(&self.core).or_else(|| self.second.as_ref().and_then(|second| cut(&second.core)))
     }
 
-    /// Works on the run, or on both.
+    /// Calls `work` with mutable access to the session, or to both in a comparison.
     pub(super) fn runs<T>(&self, work: impl FnOnce(&mut Runs<'_>) -> T) -> T {
         let mut first = self.core.write();
         let mut second = self.second.as_ref().map(|second| second.core.write());
@@ -197,13 +197,13 @@ impl Playback {
         work(&mut Runs { first: &mut first.session, second })
     }
 
-    /// The beat of the present instant.
+    /// Returns the index of the current beat.
     pub fn beat(&self) -> Option<usize> {
         self.scenario.beat_at(self.now())
     }
 
-    /// Accounts for an animation frame; true when an event ran. `asks` says whether people see
-    /// the question that would stop the run.
+    /// Advances playback by one animation frame and returns whether any event ran. `asks` reports
+    /// whether questions pause playback.
     pub fn tick(
         &mut self,
         real_ms: f64,
@@ -225,7 +225,7 @@ impl Playback {
         if let Some(at) = stop_ms.map(|at| at as f64).filter(|at| *at <= target) {
             end = at.min(end);
         }
-        // The clock stands at a question until people let it run on.
+        // Pause at the next unanswered question.
         let stops_here = |at: &f64| self.stop != StopAt::Never && *at <= target && asks();
         if let Some(at) = question_ms.filter(stops_here) {
             end = at.min(end);
@@ -244,7 +244,8 @@ impl Playback {
                     return ran;
                 }
             }
-            // What is left runs in the next frame; the clock shows what was reached.
+            // The event budget is spent: hold the clock at the time reached and continue next
+            // frame.
             reached = runs.next(target as Ms).map(|(_, at)| at);
             ran
         });
@@ -261,7 +262,7 @@ impl Playback {
         ran
     }
 
-    /// Plays; from the end of the run it plays from the beginning.
+    /// Starts playback, rewinding first if the run is at its end.
     pub fn play(&mut self) {
         if !self.clock.playing() && self.now() >= self.until_ms() {
             self.seek_time(0);
@@ -277,7 +278,7 @@ impl Playback {
         }
     }
 
-    /// The present, in ms.
+    /// Returns the current virtual time, in ms.
     pub fn now(&self) -> Ms {
         self.clock.now_ms() as Ms
     }
@@ -286,7 +287,7 @@ impl Playback {
         self.scenario.program.beats.iter().map(|beat| beat.at_ms)
     }
 
-    /// Lets components know the instant of the clock.
+    /// Copies the clock's time into the run data that components read.
     pub fn tell_now(&self) {
         let now_ms = self.now();
         self.core.read().now_ms.set(now_ms);
@@ -296,19 +297,19 @@ impl Playback {
     }
 }
 
-/// Facts and violations so far.
+/// Returns the numbers of facts and violations recorded so far.
 fn past(run: &Session) -> (usize, usize) {
     (run.facts().len(), run.violations().len())
 }
 
-/// The beginning of a scenario's run.
+/// Creates a session at the start of a scenario.
 pub fn session(scenario: &Scenario) -> Session {
     let program = &scenario.program;
     Session::new(program.seed, program.model.clone(), program.journal())
 }
 
-/// Whether the last event ends a run by itself. `past` counts the facts and the violations before
-/// it.
+/// Whether the last event meets the auto-pause condition. `past` holds the numbers of facts and
+/// violations before that event.
 fn stops(
     session: &Session,
     past: (usize, usize),

@@ -1,4 +1,4 @@
-//! Every way to move in the run: steps, beats, bookmarks, instants.
+//! Stepping and seeking by event, decision, beat, bookmark or time.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
@@ -10,7 +10,7 @@ use super::{Playback, EVENTS_PER_JUMP};
 use crate::state::msg::StepSize;
 
 impl Playback {
-    /// One step forward.
+    /// Pauses and steps forward.
     pub fn forward(&mut self, size: StepSize) {
         self.clock.set_playing(false);
         match size {
@@ -28,7 +28,7 @@ impl Playback {
         self.follow();
     }
 
-    /// One step back, exactly as fine as [`Self::forward`].
+    /// Pauses and steps back, with the same granularity as [`Self::forward`].
     pub fn back(&mut self, size: StepSize) {
         self.clock.set_playing(false);
         match size {
@@ -42,7 +42,7 @@ impl Playback {
             StepSize::Beat => {
                 let now = self.now();
                 let earlier = self.beats().take_while(|&at| at < now).last();
-                // Before the first beat is the beginning, and not the end of its instant.
+                // Before the first beat, go to event 0 rather than to the last event at time 0.
                 return match earlier {
                     Some(at) => self.seek_time(at),
                     None => self.seek_event(Side::First, 0),
@@ -52,13 +52,13 @@ impl Playback {
         self.follow();
     }
 
-    /// Jumps over idle time: to the next thing that people can see. Playing goes on.
+    /// Skips idle time up to the next decision or stored message, without pausing.
     pub fn next_due(&mut self) {
         self.until(|f| is_decision(&f.fact) || matches!(f.fact, Fact::MessageStored { .. }));
         self.follow();
     }
 
-    /// Goes to an instant.
+    /// Pauses and seeks to a time.
     pub fn seek_time(&mut self, at_ms: Ms) {
         self.clock.set_playing(false);
         let at_ms = at_ms.clamp(0, self.until_ms());
@@ -66,7 +66,7 @@ impl Playback {
         self.clock.set_now(at_ms as f64);
     }
 
-    /// Goes to a beat, counted from 0; nothing when there is none of that number.
+    /// Seeks to a beat (0-based). Does nothing if there is no such beat.
     pub fn seek_beat(&mut self, beat: usize) {
         let at_ms = self.beats().nth(beat);
         if let Some(at_ms) = at_ms {
@@ -74,8 +74,8 @@ impl Playback {
         }
     }
 
-    /// As [`Self::seek_beat`], but no further than to the first open question on the way: what comes
-    /// after it is its answer.
+    /// Like [`Self::seek_beat`], but stops at the first unanswered question on the way, so that the
+    /// answer is not revealed.
     pub fn walk_to_beat(&mut self, beat: usize) {
         let at_ms = self.beats().nth(beat);
         if let Some(at_ms) = at_ms {
@@ -83,7 +83,7 @@ impl Playback {
         }
     }
 
-    /// Goes to the next (true) or the last bookmark; nothing when there is none.
+    /// Seeks to the next (`true`) or previous bookmark, if there is one.
     pub fn seek_bookmark(&mut self, next: bool) {
         let now = self.now();
         let at_ms = if next { self.bookmarks.after(now) } else { self.bookmarks.before(now) };
@@ -92,20 +92,20 @@ impl Playback {
         }
     }
 
-    /// Goes to an event of a run.
+    /// Pauses and seeks to an event of one run.
     pub fn seek_event(&mut self, side: Side, event: u32) {
         self.clock.set_playing(false);
         self.runs(|runs| runs.seek_event(side, event));
         self.follow();
     }
 
-    /// Sets the clock to where the session is.
+    /// Sets the clock to the session's time.
     fn follow(&mut self) {
         let now = self.runs(|runs| runs.now_ms());
         self.clock.set_now(now as f64);
     }
 
-    /// Runs on until an event has recorded a fact of a kind, or the scenario ends.
+    /// Runs until an event records a matching fact or the scenario ends.
     fn until(&mut self, wanted: impl Fn(&FactRecord) -> bool) {
         let end = self.until_ms();
         self.runs(|runs| {
@@ -124,12 +124,12 @@ impl Playback {
     }
 }
 
-/// The last decision before the present, in the order of both runs.
+/// Returns the last decision before the current event, in the merged order of both runs.
 fn decision_before(runs: &Runs<'_>) -> Option<(Side, u32)> {
     let last = runs.last()?;
     let found = |side: Side| {
         let run = runs.run(side)?;
-        // The present event itself belongs to the run that moved last.
+        // Only the run that advanced last has the current event, which is excluded.
         let before = run.event() + u32::from(side != last);
         let earlier = run.facts().iter().rev().filter(|f| f.event < before);
         let record = earlier.into_iter().find(|f| is_decision(&f.fact))?;

@@ -1,9 +1,9 @@
-//! What somebody answered and opened in a lesson. It outlives the tab of the panel, another run of the
-//! lesson's text, and loading the page again.
+//! The user's answers and revealed hints in a lesson. They survive switching panel tabs, rerunning
+//! the lesson's source and reloading the page.
 
 use std::collections::BTreeMap;
 
-/// The answers to the questions of a lesson and the open hints of its goals, all counted from 0.
+/// Answers by question and revealed hint counts by goal. All indices are 0-based.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answers {
     answers: BTreeMap<usize, usize>,
@@ -11,42 +11,42 @@ pub struct Answers {
 }
 
 impl Answers {
-    /// The option that was chosen for a question.
+    /// Returns the option chosen for a question.
     pub fn answer(&self, ask: usize) -> Option<usize> {
         self.answers.get(&ask).copied()
     }
 
-    /// How many questions are answered.
+    /// Returns the number of answered questions.
     pub fn answered(&self) -> usize {
         self.answers.len()
     }
 
-    /// How many hints of a goal are open.
+    /// Returns the number of revealed hints for a goal.
     pub fn hints(&self, goal: usize) -> usize {
         self.hints.get(&goal).copied().unwrap_or(0)
     }
 
-    /// Whether nothing was answered and no hint opened.
+    /// Whether there are no answers and no revealed hints.
     pub fn is_empty(&self) -> bool {
         self.answers.is_empty() && self.hints.is_empty()
     }
 
-    /// One more answer; the first one counts.
+    /// Records an answer unless the question already has one.
     pub fn give(&mut self, ask: usize, option: usize) {
         self.answers.entry(ask).or_insert(option);
     }
 
-    /// A question is asked again.
+    /// Clears the answer to a question.
     pub fn take_back(&mut self, ask: usize) {
         self.answers.remove(&ask);
     }
 
-    /// One more hint of a goal.
+    /// Reveals the next hint for a goal.
     pub fn open_hint(&mut self, goal: usize) {
         *self.hints.entry(goal).or_default() += 1;
     }
 
-    /// What [`Self::print`] wrote; what is not understood is left out.
+    /// Parses the output of [`Self::print`], skipping invalid entries.
     pub fn parse(text: &str) -> Self {
         let mut given = Self::default();
         for word in text.split_whitespace() {
@@ -66,7 +66,7 @@ impl Answers {
         given
     }
 
-    /// `a0=2 h0=1`: the third answer to the first question, one hint of the first goal.
+    /// Serializes the state. `a0=2 h0=1` means option 2 for question 0 and one hint for goal 0.
     pub fn print(&self) -> String {
         let words = |kind: char, of: &BTreeMap<usize, usize>| {
             of.iter().map(|(which, what)| format!("{kind}{which}={what} ")).collect::<String>()

@@ -1,4 +1,4 @@
-//! The list of lessons: chapters in their order; titles come from the lessons' own files.
+//! The lesson catalogue: order, numbering and search. Metadata comes from the lesson files.
 
 use std::sync::OnceLock;
 
@@ -9,42 +9,42 @@ use crate::i18n::picker::{Chapter, PickerText};
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::Scenario;
 
-/// A lesson, as its file's head has it.
+/// Metadata from the header of a lesson file.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Lesson {
-    /// Name of its file without the ending.
+    /// File name without the extension.
     pub id: &'static str,
     /// Title, English and Chinese.
     pub title: (&'static str, &'static str),
-    /// What it shows.
+    /// Summary, English and Chinese.
     pub about: (&'static str, &'static str),
-    /// What it answers, as people ask it; empty for a repaired version.
+    /// The user question that the lesson answers; empty for a repaired version.
     pub question: (&'static str, &'static str),
-    /// How long its run is, in virtual ms.
+    /// Duration of the run, in virtual ms.
     pub until_ms: Ms,
-    /// How many beats it has.
+    /// Number of beats (lesson steps).
     pub beats: usize,
-    /// How long somebody needs for it, in minutes.
+    /// Estimated time to complete, in minutes.
     pub minutes: usize,
 }
 
 impl Lesson {
-    /// Title in a language.
+    /// Returns the localized title.
     pub fn title(&self, locale: Locale) -> &'static str {
         locale.pick(self.title.0, self.title.1)
     }
 
-    /// What it answers, in a language.
+    /// Returns the localized question.
     pub fn question(&self, locale: Locale) -> &'static str {
         locale.pick(self.question.0, self.question.1)
     }
 
-    /// Whether it is the repaired version of the lesson with its number.
+    /// Whether this is the repaired version of the lesson with the same number.
     pub fn is_repaired(&self) -> bool {
         self.id.ends_with("-repaired")
     }
 
-    /// What it shows, in a language.
+    /// Returns the localized summary.
     pub fn about(&self, locale: Locale) -> &'static str {
         locale.pick(self.about.0, self.about.1)
     }
@@ -54,36 +54,36 @@ impl Lesson {
 /// lesson in it: `05-1-poison-message`. A repaired version has the number of its lesson.
 pub const LESSONS: &[Lesson] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
-/// Where a lesson stands.
+/// A lesson's position in the catalogue.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct LessonPosition {
     /// Its chapter.
     pub chapter: Chapter,
     /// Number of the chapter.
     pub chapter_number: usize,
-    /// Number in the chapter, as its id has it.
+    /// Lesson number within the chapter, taken from the id.
     pub number: usize,
-    /// Place in the chapter, from 1.
+    /// 1-based position within the chapter.
     pub nth: usize,
-    /// Lessons of the chapter.
+    /// Number of lessons in the chapter.
     pub count: usize,
     /// The lesson.
     pub lesson: &'static Lesson,
 }
 
 impl LessonPosition {
-    /// The place of a lesson; None for a text of one's own.
+    /// Looks up a lesson by id; `None` for a custom scenario.
     pub fn of(id: &str) -> Option<Self> {
         let at = LESSONS.iter().position(|lesson| lesson.id == id)?;
         places().get(at).copied()
     }
 
-    /// The place of the lesson that a scenario is, changed or not.
+    /// Looks up the lesson that a scenario is, or is an edit of.
     pub fn of_scenario(scenario: &Scenario) -> Option<Self> {
         scenario.lesson_id().and_then(Self::of)
     }
 
-    /// `Failure and retry · lesson 1 of 4 · 4 min`.
+    /// Formats the position, as in `Failure and retry · lesson 1 of 4 · 4 min`.
     pub fn text(&self, locale: Locale) -> String {
         let texts = PickerText(locale);
         let lesson = texts.lesson_of(self.nth, self.count);
@@ -94,8 +94,8 @@ impl LessonPosition {
         format!("{} · {lesson} · {last}", self.chapter.name(locale))
     }
 
-    /// Whether all words that somebody looks for are words of the lesson, in any language. A number
-    /// is the lesson's (`5.1`, `05-1`, `5-1`, `5.`) or its chapter's (`5`), from its beginning.
+    /// Whether every search word matches the lesson's text in either language, or a prefix of its
+    /// number (`5.1`, `05-1`, `5-1`, `5.`, or the chapter number `5`).
     pub fn is_found(&self, locale: Locale, words: &str) -> bool {
         let lesson = self.lesson;
         let pairs = [lesson.title, lesson.question, lesson.about];
@@ -106,7 +106,7 @@ impl LessonPosition {
         words.split_whitespace().all(|word| self.is_number(word) || text.contains(word))
     }
 
-    /// Whether a word is the number of the lesson, or the beginning of it.
+    /// Whether a word is the lesson's number or its chapter prefix.
     fn is_number(&self, word: &str) -> bool {
         let mut parts = word.splitn(2, ['.', '-', '．', '。']);
         let chapter = parts.next().and_then(|part| part.parse().ok());
@@ -114,20 +114,20 @@ impl LessonPosition {
             && parts.next().is_none_or(|part| part.is_empty() || part.parse() == Ok(self.number))
     }
 
-    /// `5.1`.
+    /// Formats the lesson number, as in `5.1`.
     pub fn number_text(&self) -> String {
         format!("{}.{}", self.chapter_number, self.number)
     }
 }
 
-/// Chapter and number of an id; 0 where there is none.
+/// Parses the chapter and lesson numbers of an id; a missing number is 0.
 fn numbers(id: &str) -> (usize, usize) {
     let mut parts = id.split('-').map(|part| part.parse().unwrap_or(0));
     (parts.next().unwrap_or(0), parts.next().unwrap_or(0))
 }
 
-/// The places of all lessons, in the order of [`LESSONS`]. Found once: views ask for them whenever
-/// they are drawn.
+/// Returns the positions of all lessons, in the order of [`LESSONS`]. They are cached, because
+/// views read them on every render.
 fn places() -> &'static [LessonPosition] {
     static PLACES: OnceLock<Vec<LessonPosition>> = OnceLock::new();
     PLACES.get_or_init(|| {
@@ -135,7 +135,7 @@ fn places() -> &'static [LessonPosition] {
         let place = |&(lesson, (chapter_number, number), _): &(&'static Lesson, _, _)| {
             let same =
                 || known.iter().filter(|(_, n, repaired)| !repaired && n.0 == chapter_number);
-            // A repaired version stands where its lesson does.
+            // A repaired version shares the position of its lesson.
             let nth = same().position(|(_, n, _)| n.1 == number).unwrap_or(0) + 1;
             let chapter = Chapter::of(chapter_number);
             LessonPosition { chapter, chapter_number, number, nth, count: same().count(), lesson }
@@ -144,17 +144,17 @@ fn places() -> &'static [LessonPosition] {
     })
 }
 
-/// All lessons in their order; repaired versions are reached from the lessons that break.
+/// Returns all lessons in order, except repaired versions, which their lessons link to.
 pub fn all() -> impl Iterator<Item = LessonPosition> {
     places().iter().filter(|place| !place.lesson.is_repaired()).copied()
 }
 
-/// The id of the lesson with an English title; None when no lesson is called so.
+/// Returns the id of the lesson with the given English title.
 pub fn titled(title: &str) -> Option<&'static str> {
     LESSONS.iter().find(|lesson| lesson.title.0 == title).map(|lesson| lesson.id)
 }
 
-/// The lessons that words find, those whose number they are first.
+/// Searches the lessons. Matches by number come first.
 pub fn find(locale: Locale, words: &str) -> Vec<LessonPosition> {
     let mut found: Vec<LessonPosition> =
         all().filter(|place| place.is_found(locale, words)).collect();
@@ -162,7 +162,7 @@ pub fn find(locale: Locale, words: &str) -> Vec<LessonPosition> {
     found
 }
 
-/// The lesson after a lesson, or after a repaired version; None behind the last one.
+/// Returns the lesson that follows a lesson or its repaired version; `None` after the last.
 pub fn next_of(id: &str) -> Option<LessonPosition> {
     let here = numbers(id);
     all().skip_while(|place| (place.chapter_number, place.number) != here).nth(1)

@@ -1,4 +1,4 @@
-//! Which lessons somebody has begun and done. Remembered in this browser only.
+//! Lesson progress, persisted in local storage.
 
 use std::collections::BTreeMap;
 
@@ -6,36 +6,36 @@ use crate::platform::storage::{read, write};
 
 const PROGRESS: &str = "lockstep.progress";
 
-/// How far somebody came with a lesson.
+/// Completion status of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mark {
-    /// A beat of it was seen.
+    /// At least one beat was seen.
     Begun,
-    /// Its last beat was seen and its questions are answered.
+    /// The last beat was seen and all questions are answered.
     Done,
 }
 
-/// The marks of all lessons, by id.
+/// Completion status by lesson id.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress(BTreeMap<String, Mark>);
 
 impl Progress {
-    /// What this browser remembers; nothing where it stores nothing.
+    /// Loads the progress; empty if storage is unavailable.
     pub fn load() -> Self {
         Self::parse(&read(PROGRESS).unwrap_or_default())
     }
 
-    /// Whether no lesson was ever begun here but the one that the page opens with.
+    /// Whether no lesson other than the default one has been started.
     pub fn is_new(&self) -> bool {
         self.0.keys().all(|id| id == super::scenario::FIRST)
     }
 
-    /// The mark of a lesson; None when it was never begun.
+    /// Returns a lesson's status; `None` if it was never started.
     pub fn of(&self, id: &str) -> Option<Mark> {
         self.0.get(id).copied()
     }
 
-    /// Remembers a mark. What is done stays done.
+    /// Persists a status. A completed lesson stays completed.
     pub fn remember(id: &str, mark: Mark) {
         let mut progress = Self::load();
         if progress.of(id) < Some(mark) {
@@ -44,7 +44,7 @@ impl Progress {
         }
     }
 
-    /// `05-1-poison-message=done 05-2-max-reconsume=begun`; what is not understood is left out.
+    /// Parses `05-1-poison-message=done 05-2-max-reconsume=begun`, skipping invalid entries.
     fn parse(text: &str) -> Self {
         let pair = |part: &str| {
             let (id, word) = part.split_once('=')?;

@@ -1,5 +1,4 @@
-//! What a question of a lesson is about, and when what it asks for happens: there its answer has a
-//! reason.
+//! The subject of a lesson question and the time at which its answer can be explained.
 
 use lockstep_analysis::explain::{reason, Reason, Run};
 use lockstep_scenario::{Lang, Program};
@@ -8,30 +7,30 @@ use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 
-/// The beat that tells what comes of a question, counted from 0: the first one behind it.
+/// Returns the index of the beat that reveals the answer: the first at or after the question.
 pub fn told_by(program: &Program, ask: usize) -> Option<usize> {
     let asked_ms = program.asks.get(ask)?.at_ms;
     program.beats.iter().position(|beat| beat.at_ms >= asked_ms)
 }
 
-/// When what a question asks for happens, in ms: with the beat that tells it.
+/// Returns the time at which the answer is decided, in ms: that of the revealing beat.
 pub fn decided_ms(program: &Program, ask: usize) -> Option<Ms> {
     let beat = told_by(program, ask).and_then(|beat| program.beats.get(beat));
     beat.map(|beat| beat.at_ms).or_else(|| program.asks.get(ask).map(|ask| ask.at_ms))
 }
 
-/// How much the reason of a thing says of the answer to a question about it.
+/// Usefulness of a subject's current state for explaining the answer to a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Relevance {
-    /// It is held up by something that has a name.
+    /// The message is blocked by a specific cause.
     Held,
-    /// It is being handled, or done: that it came to that is no news.
+    /// The message is being consumed or is done, which explains little.
     Little,
-    /// Anything else: refused, dead, passed over, a queue, a consumer.
+    /// Anything else: a rejected, dead-lettered or skipped message, a queue or a consumer.
     Other,
 }
 
-/// What the reason of a thing tells at an instant. `shown` is the group on the stage.
+/// Classifies the subject's current state. `shown` is the consumer group on the stage.
 pub fn tells(run: &Run<'_>, subject: Option<Subject>, shown: GroupId) -> Relevance {
     let Some(Subject::Message(msg)) = subject else { return Relevance::Other };
     match reason(run, msg, Some(shown)) {
@@ -47,9 +46,9 @@ pub fn tells(run: &Run<'_>, subject: Option<Subject>, shown: GroupId) -> Relevan
     }
 }
 
-/// The thing that a question is about, where the run stands at its answer: what the right answer names,
-/// else what the beat that tells of it names, else the question. `shown` is the group on the stage,
-/// whose queues are meant.
+/// Returns the entity that a question is about, given a session at the time of the answer. Searches
+/// the correct choice, the revealing beat's heading, the question and the rest of the beat, in that
+/// order. Queue names refer to the topic of `shown`, the consumer group on the stage.
 pub fn about(program: &Program, ask: usize, session: &Session, shown: GroupId) -> Option<Subject> {
     let question = program.asks.get(ask)?;
     let right = question.choices.iter().find(|choice| choice.right);
@@ -58,11 +57,11 @@ pub fn about(program: &Program, ask: usize, session: &Session, shown: GroupId) -
     let told = beat.map_or(["", ""], |beat| [beat.heading(Lang::En), beat.rest(Lang::En)]);
     let texts = [right, told[0], question.question.get(Lang::En), told[1]];
     let named = texts.into_iter().find_map(|text| thing(text, session.world(), shown));
-    // What is asked of threads or of a whole group shows at its queues.
+    // Questions about threads or a whole group fall back to the group's first queue.
     named.or_else(|| queue_of(session.world(), shown, 0).map(Subject::Queue))
 }
 
-/// A queue of the topic that a group reads.
+/// Returns a queue of the first topic that a group subscribes to.
 fn queue_of(world: &World, group: GroupId, id: u16) -> Option<MessageQueue> {
     let subscriptions = &world.shared.names.groups.get(group.index())?.subscriptions;
     let topic = subscriptions.first()?.topic;
@@ -70,14 +69,14 @@ fn queue_of(world: &World, group: GroupId, id: u16) -> Option<MessageQueue> {
     (id < queues).then_some(MessageQueue { topic, broker: BrokerId(0), id })
 }
 
-/// The first thing in a text that has reasons: a message, a queue, or a consumer.
+/// Returns the first explainable entity named in a text: a message, a queue or a consumer.
 fn thing(text: &str, world: &World, shown: GroupId) -> Option<Subject> {
     let words = || text.split(|c: char| !(c.is_alphanumeric() || c == '-' || c == '_'));
     let names = &world.shared.names;
     let message = |word: &str| {
         let mut ids = (0..world.shared.messages.len() as u32).map(MsgId);
         let msg = ids.find(|msg| world.shared.label(*msg).to_string() == word)?;
-        // What another group reads is nothing to the one on the stage.
+        // Ignore messages on topics that the shown group does not subscribe to.
         let topic = world.shared.message(msg).topic;
         let group = names.groups.get(shown.index())?;
         let is_read = group.subscriptions.iter().any(|s| s.topic == topic);
@@ -88,7 +87,7 @@ fn thing(text: &str, world: &World, shown: GroupId) -> Option<Subject> {
     };
     let known = |subject: &Subject| subject.is_in(world);
     let first = |find: &dyn Fn(&str) -> Option<Subject>| words().filter_map(find).find(known);
-    // A queue holds many messages, and a consumer many queues.
+    // Prefer the most specific kind.
     first(&message)
         .or_else(|| first(&queue))
         .or_else(|| first(&|word| names.client(word).map(Subject::Client)))

@@ -1,5 +1,4 @@
-//! The scenario that runs, as the page needs it: the program of the core, its text, and where it
-//! stands in the list of lessons.
+//! The loaded scenario: its parsed program, its source and its relation to a catalogue lesson.
 
 use std::rc::Rc;
 
@@ -12,37 +11,37 @@ use lockstep_view::compare::Comparison;
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::titled;
 
-/// The scenario that a page opens with; its text is part of the program, so nothing is waited for.
+/// Id of the default lesson. Its source is embedded, so startup needs no fetch.
 pub const FIRST: &str = "05-1-poison-message";
 
-/// The text of [`FIRST`].
+/// The source of [`FIRST`].
 pub const FIRST_TEXT: &str = include_str!("../../../www/lessons/05-1-poison-message.scn");
 
-/// A scenario that could be read.
+/// A successfully parsed scenario.
 pub struct Scenario {
-    /// Its id: the name of its file without the ending; empty for a text of one's own.
+    /// File name without the extension; empty for a custom scenario.
     pub id: Rc<str>,
-    /// Its text as it was read.
+    /// The source text.
     pub text: Rc<str>,
-    /// What runs.
+    /// The parsed program.
     pub program: Program,
-    /// The lesson that the text is a changed version of.
+    /// The lesson that this source is an edit of.
     pub changed: Option<Changed>,
-    /// The id and the text of the last lesson that was open, for the way back to it.
+    /// Id and source of the last open lesson, used to recognize and restore it.
     behind: Option<(Rc<str>, Rc<str>)>,
-    /// Whether it came by a link, and nobody has read its lesson before.
+    /// Whether the scenario came from a link rather than from editing the open lesson.
     came: bool,
 }
 
-/// What is known of the lesson that somebody has changed.
+/// The original of an edited lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Changed {
-    /// Its id.
+    /// The lesson id.
     pub id: Rc<str>,
-    /// Its own text; None when the changed text came without it, by a link.
+    /// The original source; `None` if the edit came from a link without it.
     pub text: Option<Rc<str>>,
-    /// From when on the run is another one than the lesson's, in ms: what the lesson says of later
-    /// instants was written before the change. None when the runs do not part.
+    /// Time at which the edited run diverges from the original, in ms. Lesson text from then on
+    /// describes the original run. `None` if the runs do not diverge.
     pub parts_ms: Option<Ms>,
 }
 
@@ -54,16 +53,16 @@ impl std::fmt::Debug for Scenario {
 
 impl PartialEq for Scenario {
     fn eq(&self, other: &Self) -> bool {
-        // Everything else follows from these.
+        // The other fields are derived from these.
         (&self.id, &self.text, &self.changed) == (&other.id, &other.text, &other.changed)
     }
 }
 
 impl Scenario {
-    /// Reads a text.
+    /// Parses a scenario.
     ///
     /// # Errors
-    /// Everything that is wrong with it, in the order of its lines.
+    /// Returns all diagnostics, in line order.
     pub fn read(id: &str, text: &str) -> Result<Self, Vec<Diagnostic>> {
         let program = lockstep_scenario::load(text)?;
         Ok(Self {
@@ -76,8 +75,8 @@ impl Scenario {
         })
     }
 
-    /// The line of the text that a command of a run's journal comes from; None for one that the text does not
-    /// make, as by hand or in a run that somebody changed.
+    /// Returns the source line of a journal command, or `None` if the command is not from this
+    /// source, as with a manual action or a modified run.
     pub fn quote(&self, journal: &[(Ms, Command)], index: u32) -> Option<Quote> {
         let quote = self.program.quote(&self.text, index)?;
         let is_its = |index: &u32| {
@@ -90,11 +89,11 @@ impl Scenario {
         quote.commands.iter().all(is_its).then_some(quote)
     }
 
-    /// Reads a text of somebody's own, who had `open` before. A text with the title of a lesson is
-    /// that lesson, changed; with the very text of the lesson it is the lesson again.
+    /// Parses a user's source, where `open` is the previously open scenario. A source with a
+    /// lesson's title is an edit of that lesson; one identical to the lesson is the lesson itself.
     ///
     /// # Errors
-    /// As [`Self::read`].
+    /// See [`Self::read`].
     pub fn of_own(text: &str, open: &Self) -> Result<Self, Vec<Diagnostic>> {
         let own = Self { behind: open.last_lesson(), ..Self::read("", text)? };
         let Some(id) = titled(own.program.title.get(Lang::En)) else { return Ok(own) };
@@ -109,35 +108,35 @@ impl Scenario {
         Ok(Self { changed: Some(Changed { id: id.into(), text: lesson, parts_ms }), ..own })
     }
 
-    /// Reads a text that came by a link, and the lesson that it is a changed version of.
+    /// Parses a source from a link as an edit of the given lesson.
     ///
     /// # Errors
-    /// As [`Self::read`].
+    /// See [`Self::read`].
     pub fn of_link(text: &str, id: &str, lesson: &str) -> Result<Self, Vec<Diagnostic>> {
         Ok(Self { came: true, ..Self::of_own(text, &Self::read(id, lesson)?)? })
     }
 
-    /// The lesson that a text is a changed version of, unless that is the one that is open, or was before.
+    /// Returns the id of the lesson that `text` is an edit of, unless that is the last open lesson.
     pub fn lesson_behind(&self, text: &str) -> Option<&'static str> {
         let title = lockstep_scenario::load(text).ok()?.title;
         let known = self.last_lesson().map(|(id, _)| id);
         titled(title.get(Lang::En)).filter(|id| known.as_deref() != Some(id))
     }
 
-    /// The lesson that is open, or that was before.
+    /// Returns the id and source of the current or last open lesson.
     fn last_lesson(&self) -> Option<(Rc<str>, Rc<str>)> {
         let own = (!self.id.is_empty()).then(|| (Rc::clone(&self.id), Rc::clone(&self.text)));
         own.or_else(|| self.behind.clone())
     }
 
-    /// Whether people go on with the lesson that was open: they ran its text from the editor, changed or
-    /// not. What they have answered and were told in it is not asked and told again.
+    /// Whether this continues the previously open lesson, rerun from the editor with or without
+    /// changes. Answered questions and seen text are then not presented again.
     pub fn goes_on(&self) -> bool {
         let goes_on = |(id, _): &(Rc<str>, Rc<str>)| Some(&**id) == self.lesson_id();
         !self.came && self.behind.as_ref().is_some_and(goes_on)
     }
 
-    /// The lesson that it is, changed or not.
+    /// Returns the id of the lesson that this is, or is an edit of.
     pub fn lesson_id(&self) -> Option<&str> {
         match &self.changed {
             Some(changed) => Some(&changed.id),
@@ -145,7 +144,7 @@ impl Scenario {
         }
     }
 
-    /// The text of that lesson as it is in the library, where it is known.
+    /// Returns the unedited source of that lesson, if known.
     pub fn lesson_text(&self) -> Option<Rc<str>> {
         match &self.changed {
             Some(changed) => changed.text.clone(),
@@ -153,44 +152,44 @@ impl Scenario {
         }
     }
 
-    /// Whether what the lesson says of an instant was written for another run than this one.
+    /// Whether the lesson text for `at_ms` is outdated, because this run has diverged by then.
     pub fn told_before(&self, at_ms: Ms) -> bool {
         let parts_ms = self.changed.as_ref().and_then(|changed| changed.parts_ms);
         parts_ms.is_some_and(|parts_ms| at_ms >= parts_ms)
     }
 
-    /// Its title in a language.
+    /// Returns the localized title.
     pub fn title(&self, locale: Locale) -> &str {
         self.program.title.get(lang(locale))
     }
 
-    /// The beat that an instant belongs to, counted from 0.
+    /// Returns the index of the beat that is current at `now_ms`.
     pub fn beat_at(&self, now_ms: Ms) -> Option<usize> {
         self.program.beats.iter().take_while(|beat| beat.at_ms <= now_ms).count().checked_sub(1)
     }
 }
 
-/// What a lesson tells: lines that begin so change nothing of the run.
+/// Keywords of narrative lines, which do not affect the run.
 const TOLD: [&str; 14] = [
     "title", "zh", "about", "question", "source", "watch", "beat", "note", "ask", "goal", "hint",
     "twist", "repaired", "see",
 ];
 
-/// Whether a line of a text is told to people; the others make the run, or say what is expected of it.
+/// Whether a source line is narrative, as opposed to a command or an expectation.
 pub fn is_told(line: &str) -> bool {
     line.split_whitespace().next().is_some_and(|word| TOLD.contains(&word))
 }
 
-/// Most events that two runs are played for, to find where they part. Every lesson has fewer.
+/// Event limit of the search for a divergence. Every lesson has fewer events.
 const MAX_EVENTS: usize = 120_000;
 
-/// When a changed run parts from that of its lesson, in ms; the beginning when that takes too long
-/// to find.
+/// Returns the time at which an edited run diverges from its lesson, in ms, or 0 if the search hits
+/// the event limit.
 fn parting(lesson: &str, changed: &Program) -> Option<Ms> {
     let Ok(lesson) = lockstep_scenario::load(lesson) else { return Some(0) };
     let run =
         |program: &Program| Session::new(program.seed, program.model.clone(), program.journal());
-    // A run that ends earlier is played on: what happens behind its end may be what was changed.
+    // Compare up to the later end, because the edit may take effect after the earlier one.
     let until_ms = lesson.until_ms.max(changed.until_ms);
     let mut compared = Comparison::new([&run(&lesson), &run(changed)], until_ms);
     match compared.advance(MAX_EVENTS) {
@@ -199,7 +198,7 @@ fn parting(lesson: &str, changed: &Program) -> Option<Ms> {
     }
 }
 
-/// The language of scenario texts.
+/// Maps a UI locale to the language of scenario texts.
 pub fn lang(locale: Locale) -> Lang {
     locale.pick(Lang::En, Lang::Zh)
 }
@@ -239,11 +238,11 @@ mod tests {
         assert_ne!(text, FIRST_TEXT);
         let changed = Scenario::of_own(&text, &lesson()).unwrap();
         assert_eq!((&*changed.id, changed.lesson_id()), ("", Some(FIRST)));
-        // The first failure is the same in both, and the second attempt is not.
+        // The first failure is the same in both runs; a later attempt differs.
         let parts_ms = changed.changed.as_ref().unwrap().parts_ms.unwrap();
         assert!(changed.told_before(parts_ms) && !changed.told_before(parts_ms - 1));
         assert!(parts_ms > 3_000, "{parts_ms}");
-        // Changed a second time it is the same lesson, and with its own text it is itself again.
+        // A second edit still belongs to the lesson, and the original source restores it.
         let again = Scenario::of_own(&format!("{text}\n# more\n"), &changed).unwrap();
         assert_eq!(again.lesson_id(), Some(FIRST));
         let back = Scenario::of_own(FIRST_TEXT, &again).unwrap();
@@ -289,7 +288,7 @@ mod tests {
         let parts_ms = came.changed.as_ref().unwrap().parts_ms;
         assert!(parts_ms.is_some_and(|ms| ms > 0), "{parts_ms:?}");
         assert!(!came.goes_on());
-        // What is run from the editor then goes on with it.
+        // Rerunning from the editor then continues the lesson.
         assert!(Scenario::of_own(FIRST_TEXT, &came).unwrap().goes_on());
     }
 
@@ -316,7 +315,7 @@ mod tests {
         let text: String = FIRST_TEXT.lines().skip(2).map(|line| format!("{line}\n")).collect();
         let own = Scenario::of_own(&text, &lesson()).unwrap();
         assert_eq!((own.lesson_id(), &own.changed), (None, &None));
-        // The text before is the lesson again.
+        // Restoring the previous source restores the lesson.
         let back = Scenario::of_own(FIRST_TEXT, &own).unwrap();
         assert_eq!((&*back.id, back.changed), (FIRST, None));
     }
