@@ -1,4 +1,4 @@
-//! Consumers and their rows.
+//! Projection of the group's consumers and of their per-queue rows.
 
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, Ms, Party};
 use lockstep_sim::base::listener::ListenerKind;
@@ -9,8 +9,8 @@ use lockstep_sim::nodes::consumer::status::Status;
 use super::project::Scene;
 use super::{ConsumerKind, ConsumerState, ConsumerView, Idle, LaneView, RowState, RowView};
 
-/// What each consumer of the group does with a queue. A process that has ended has a row only
-/// while one of its listener calls still runs.
+/// Returns the activity of each of the group's consumers on a queue. A terminated process has a row
+/// only while one of its listener calls is still running.
 pub(super) fn rows(scene: &Scene<'_>, queue: MessageQueue) -> Vec<RowView> {
     scene.clients().filter_map(|client| row(scene, client, queue)).collect()
 }
@@ -34,7 +34,8 @@ fn is_cut(scene: &Scene<'_>, client: &Client, broker: BrokerId) -> bool {
     scene.world.shared.net.is_cut(Party::Client(client.id), Party::Broker(broker))
 }
 
-/// The first end of a local lock that the next renewal comes too late for, or does not get through for.
+/// Returns the earliest local lock expiry that the next renewal cannot prevent, because it is too
+/// late or the broker is unreachable.
 fn trusts_ms(scene: &Scene<'_>, client: &Client) -> Option<Ms> {
     let live_ms = scene.world.shared.model.client_lock_max_live_time_ms;
     let locked = client
@@ -89,7 +90,7 @@ fn waiting(scene: &Scene<'_>, client: &Client, queue: MessageQueue, pq: &Process
     })
 }
 
-/// The pause after a failure, as `submitConsumeRequestLater` bounds it.
+/// Returns the suspension time after a failure, clamped as in `submitConsumeRequestLater`.
 fn suspend_ms(scene: &Scene<'_>, client: &Client) -> Ms {
     let model = &scene.world.shared.model;
     let own = scene.world.shared.group(client.group).suspend_ms;
@@ -97,7 +98,7 @@ fn suspend_ms(scene: &Scene<'_>, client: &Client) -> Ms {
     wanted.clamp(model.suspend_min_ms, model.suspend_max_ms)
 }
 
-/// Consumers that run or stand still, or that still have a row.
+/// Returns the consumers that are running, are hung, or still have a row.
 pub(super) fn consumers(scene: &Scene<'_>, lanes: &[LaneView]) -> Vec<ConsumerView> {
     let of_group = |process: &&Process| Some(process.group()) == scene.group;
     let view = |process: &Process| match process {

@@ -1,5 +1,5 @@
-//! Consumer groups other than the chosen one: who is in them and what they have in hand. They colour
-//! nothing on the lanes, where they are offset markers only.
+//! Summary of the consumer groups that are not selected: their members and in-flight messages. On
+//! the lanes these groups appear only as offset markers.
 
 use std::rc::Rc;
 
@@ -12,10 +12,10 @@ use super::holds::{self, ConsumerKind, HoldState};
 use super::project::Scene;
 use super::{ConsumerState, GroupView, Named, TokenState};
 
-/// Messages of a consumer that are shown.
+/// Maximum number of messages shown per consumer.
 const SHOWN_OF_MEMBER: usize = 3;
 
-/// A consumer group that is not the chosen one.
+/// A consumer group other than the selected one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OtherGroupView {
     /// The group.
@@ -31,17 +31,17 @@ pub struct MemberView {
     pub id: ClientId,
     /// Name.
     pub name: Rc<str>,
-    /// What it is doing.
+    /// Process state.
     pub state: ConsumerState,
-    /// Which client it is.
+    /// Client type.
     pub kind: ConsumerKind,
-    /// What it has in hand, as many as are shown.
+    /// Its in-flight messages, truncated for display.
     pub names: Vec<(Named, TokenState)>,
-    /// Messages with it in all.
+    /// Total number of cached messages.
     pub cached: u32,
 }
 
-/// All other groups.
+/// Returns all groups except the selected one.
 pub(super) fn other_groups(scene: &Scene<'_>) -> Vec<OtherGroupView> {
     (0..scene.world.shared.names.groups.len())
         .map(|index| GroupId(index as u16))

@@ -1,5 +1,5 @@
-//! What gRPC consumers hold: messages that they received and have not finished. Nobody owns a queue
-//! here, so these consumers have no rows on the lanes' lines but entries of their own.
+//! Projection of gRPC consumers and their holds: messages that are received but not finished. POP
+//! has no queue ownership, so these consumers have their own entries instead of rows on the lanes.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, Party};
@@ -12,7 +12,7 @@ use lockstep_sim::world::World;
 use super::project::{Scene, Tokens};
 use super::{ConsumerState, ConsumerView, Named, TokenLocation, TokenState};
 
-/// Which client a consumer is.
+/// Client type of a consumer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ConsumerKind {
     /// The 4.x push consumer.
@@ -24,80 +24,80 @@ pub enum ConsumerKind {
     Simple,
 }
 
-/// What a gRPC consumer handles one after the other: a batch, or the part of it with one message
-/// group. For a `SimpleConsumer` that is called by hand: everything that it holds.
+/// Messages that a gRPC consumer processes serially: a batch, or the part of a batch with one
+/// message group. For a scripted `SimpleConsumer`, all messages that it holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HoldView {
-    /// The messages, the one that is handled first; at most `SHOWN_OF_HOLD`.
+    /// The messages in processing order; at most `SHOWN_OF_HOLD`.
     pub messages: Vec<HeldView>,
-    /// Messages that follow.
+    /// Number of further messages.
     pub more: u32,
-    /// Attempt of the first one, from 1.
+    /// Attempt number of the first message, from 1.
     pub attempt: u32,
-    /// What the first one is doing.
+    /// State of the first message.
     pub state: HoldState,
 }
 
-/// A message with a gRPC consumer.
+/// A message held by a gRPC consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HeldView {
     /// The message.
     pub name: Named,
-    /// Where it is stored.
+    /// The queue that stores it.
     pub queue: MessageQueue,
-    /// Its offset there.
+    /// Queue offset.
     pub offset: i64,
-    /// The lane of the queue, by its place in [`super::StageView::lanes`].
+    /// Index of the queue's lane in [`super::StageView::lanes`].
     pub lane: Option<usize>,
-    /// When it was delivered.
+    /// Delivery time.
     pub from_ms: Ms,
-    /// When it is visible again; its receipt handle is worth nothing from then on.
+    /// End of the invisible time, when its receipt handle expires.
     pub until_ms: Ms,
 }
 
-/// What the first message of a hold is doing.
+/// State of the first message of a hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HoldState {
-    /// It waits for a thread.
+    /// Waiting for a consume thread.
     NoThread,
-    /// A listener call runs.
+    /// A listener call is running.
     Handling {
-        /// When the call began.
+        /// Start of the call.
         from_ms: Ms,
-        /// When it ends, as the simulation knows.
+        /// Scheduled end of the call.
         until_ms: Ms,
     },
-    /// It failed and waits for its next attempt.
+    /// Failed and waiting for the next attempt.
     BackOff {
-        /// When the attempt before ended.
+        /// End of the previous attempt.
         from_ms: Ms,
-        /// When the next one starts.
+        /// Start of the next attempt.
         until_ms: Ms,
     },
-    /// The proxy is asked for something.
+    /// A request to the proxy (ack, change invisible time or dead-letter) is in flight.
     Acting(ActKind),
-    /// That failed and is asked for again.
+    /// The request to the proxy failed and will be retried.
     ActAgain {
-        /// What.
+        /// Request type.
         act: ActKind,
-        /// When.
+        /// Time of the retry.
         at_ms: Ms,
     },
-    /// The application has it and has not said anything about it.
+    /// Received by the application and not acknowledged yet.
     InHand,
 }
 
-/// Messages of one hold that are looked at.
+/// Maximum number of messages listed per hold.
 pub const SHOWN_OF_HOLD: usize = 32;
-/// Messages of one hold that have a token.
-const TOKENS: usize = 16;
-/// Holds of one consumer that are looked at.
+/// Maximum number of tokens per hold.
+const MAX_TOKENS_PER_HOLD: usize = 16;
+/// Maximum number of holds listed per consumer.
 const SHOWN_HOLDS: usize = 24;
 
-/// Entries that a card has room for at least when any number of messages are handled at once.
-const USUAL_ROWS: u32 = 3;
+/// Entries reserved on the card of a consumer that processes messages concurrently.
+const CONCURRENT_ROWS: u32 = 3;
 
-/// The view of a gRPC consumer; None when it has ended.
+/// Returns the view of a gRPC consumer, or `None` if it has terminated.
 pub(super) fn consumer(scene: &Scene<'_>, client: &GrpcClient) -> Option<ConsumerView> {
     use lockstep_sim::nodes::consumer::status::Status;
     let state = match client.status {
@@ -109,7 +109,7 @@ pub(super) fn consumer(scene: &Scene<'_>, client: &GrpcClient) -> Option<Consume
     let cached = client.lanes.iter().map(|lane| lane.messages.len()).sum::<usize>();
     let queues = scene.queues.iter().filter(|queue| queue.topic == scene.topic).count();
     let (kind, rows) = match client.kind {
-        GrpcKind::Push if client.fifo == Some(false) => (ConsumerKind::Push, USUAL_ROWS),
+        GrpcKind::Push if client.fifo == Some(false) => (ConsumerKind::Push, CONCURRENT_ROWS),
         GrpcKind::Push => (ConsumerKind::Push, queues as u32),
         GrpcKind::Simple(SimpleMode::Scripted) => (ConsumerKind::Simple, 1),
         GrpcKind::Simple(SimpleMode::Loops { loops, .. }) => {
@@ -132,7 +132,8 @@ pub(super) fn consumer(scene: &Scene<'_>, client: &GrpcClient) -> Option<Consume
     })
 }
 
-/// Receives of all gRPC consumers that wait at brokers, with the end of their time.
+/// Returns the long-polling receives of all gRPC consumers pending at brokers, with their
+/// deadlines.
 pub(super) fn all_polls(world: &World) -> Vec<(ClientId, Ms)> {
     let waiting = world.brokers.iter().flat_map(|broker| broker.pop.polls.iter());
     let asker = |request: &PopRequest| {
@@ -146,13 +147,13 @@ pub(super) fn all_polls(world: &World) -> Vec<(ClientId, Ms)> {
     waiting.filter_map(asker).collect()
 }
 
-/// Receives of a consumer that wait, and the end of the first one's time.
+/// Returns the number of a consumer's pending receives and their earliest deadline.
 fn polls(scene: &Scene<'_>, client: &GrpcClient) -> (u32, Ms) {
     let own = scene.polls.iter().filter(|(of, _)| *of == client.id).map(|(_, until_ms)| *until_ms);
     own.fold((0, Ms::MAX), |(count, first), until_ms| (count + 1, first.min(until_ms)))
 }
 
-/// What a consumer holds, in the order of the lanes that it came from.
+/// Returns a consumer's holds, sorted by source lane.
 pub(super) fn holds(scene: &Scene<'_>, client: &GrpcClient) -> Vec<HoldView> {
     let held = |delivery: &Delivery| held_view(scene, client, delivery);
     let more = |all: usize| all.saturating_sub(SHOWN_OF_HOLD) as u32;
@@ -189,15 +190,15 @@ fn held_view(scene: &Scene<'_>, client: &GrpcClient, delivery: &Delivery) -> Hel
     }
 }
 
-/// The handle as its proxy has renewed it.
+/// Returns the receipt handle as last renewed by the proxy.
 fn current(scene: &Scene<'_>, client: &GrpcClient, handle: Handle) -> Handle {
     let key = TrackKey::of(&scene.world.shared.model, client.id, client.group, &handle);
     let tracked = scene.world.proxies.iter().find_map(|proxy| proxy.tracked.get(&key));
     tracked.map_or(handle, |tracked| tracked.handle)
 }
 
-/// The wait before the attempt that a lane waits for.
-pub(super) fn wait_ms(client: &GrpcClient, lane: &Lane) -> Ms {
+/// Returns the back-off delay before the next attempt of a client's processing lane.
+pub(super) fn backoff_ms(client: &GrpcClient, lane: &Lane) -> Ms {
     let settings = client.settings.as_ref();
     let before = lane.attempt.saturating_sub(1).max(1);
     settings.map_or(0, |settings| settings.backoff.policy().next_attempt_delay_ms(before))
@@ -219,23 +220,23 @@ fn state(client: &GrpcClient, lane: &Lane) -> HoldState {
             })
         }
         LaneState::BackOff { until_ms } => {
-            HoldState::BackOff { from_ms: until_ms - wait_ms(client, lane), until_ms }
+            HoldState::BackOff { from_ms: until_ms - backoff_ms(client, lane), until_ms }
         }
         LaneState::Acting { act } => HoldState::Acting(kind(act)),
         LaneState::ActAgain { act, at_ms } => HoldState::ActAgain { act: kind(act), at_ms },
     }
 }
 
-/// Tokens of what the group's consumers hold, the message that is handled last, so that it lies on
-/// top.
+/// Adds tokens for the messages that the group's consumers hold. The message being processed is
+/// added last, so that it is drawn on top.
 pub(super) fn add_tokens(scene: &Scene<'_>, consumers: &[ConsumerView], tokens: &mut Tokens) {
     if (scene.options.columns)(scene.queues.len()) == 0 {
-        // Beside strips no consumer is drawn.
+        // Consumers are not drawn in strip mode.
         return;
     }
     for consumer in consumers {
         for (index, hold) in consumer.holds.iter().enumerate() {
-            for (nth, held) in hold.messages.iter().enumerate().take(TOKENS).rev() {
+            for (nth, held) in hold.messages.iter().enumerate().take(MAX_TOKENS_PER_HOLD).rev() {
                 let place =
                     TokenLocation::Hold { client: consumer.id, hold: index, nth: nth as u32 };
                 tokens.add(scene, held.name.clone(), place, token_state(hold, nth));
@@ -247,7 +248,7 @@ pub(super) fn add_tokens(scene: &Scene<'_>, consumers: &[ConsumerView], tokens: 
 fn token_state(hold: &HoldView, nth: usize) -> TokenState {
     match hold.state {
         HoldState::InHand => TokenState::Held,
-        // Received, and not begun.
+        // Received but not started.
         _ if nth > 0 => TokenState::Ready,
         HoldState::Handling { from_ms, until_ms } => {
             TokenState::InFlight { from_ms, until_ms, again: false }

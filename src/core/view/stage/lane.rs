@@ -1,4 +1,5 @@
-//! What a lane shows: offsets, records, the lock or the order block, why it stands still.
+//! View types of a lane (one queue): offsets, records, the lock or POP order block, and the stall
+//! cause.
 
 use std::rc::Rc;
 
@@ -12,183 +13,183 @@ use crate::history::Run;
 pub struct LaneView {
     /// The queue.
     pub queue: MessageQueue,
-    /// Its short name, such as `q1`.
+    /// Short name, such as `q1`.
     pub name: Rc<str>,
     /// True for the queue of a retry topic.
     pub retry: bool,
-    /// Whether consumers are given it: its id is below `readQueueNums`.
+    /// Whether it is assigned to consumers: its id is below `readQueueNums`.
     pub readable: bool,
     /// Whether producers may choose it: its id is below `writeQueueNums`.
     pub writable: bool,
-    /// Whether its broker runs.
+    /// Whether its broker is running.
     pub up: bool,
     /// Minimum offset.
     pub min: i64,
-    /// Offsets below the minimum that can be seen, from [`Self::first`] on: deleted records.
+    /// Number of visible offsets below the minimum (deleted records), starting at [`Self::first`].
     pub deleted: i64,
-    /// Next offset that the group consumes; below the minimum when retention was faster.
+    /// Next offset that the group consumes; below the minimum if retention deleted unconsumed
+    /// records.
     pub next: i64,
-    /// Offset that the broker has recorded for the group.
+    /// The group's committed offset on the broker.
     pub recorded: i64,
-    /// Offset of a reset that waits for the next pull or POP of the queue.
+    /// Target of a pending offset reset, applied by the next pull or POP of the queue.
     pub reset: Option<i64>,
     /// Maximum offset: the next to be written.
     pub max: i64,
     /// The next offset of each other consumer group, with the group's mark
-    /// ([`GroupView::mark`](super::GroupView::mark)). It is counted as [`Self::next`] is: by the
-    /// consumer that holds the queue, else by the broker.
+    /// ([`GroupView::mark`](super::GroupView::mark)). As for [`Self::next`], it comes from the
+    /// consumer that owns the queue, or else from the broker.
     pub others: Vec<(char, i64)>,
-    /// The first offset that can be seen.
+    /// First visible offset.
     pub first: i64,
-    /// Records that can be seen: from the first on, and the last one if others are hidden between.
+    /// Visible records: a contiguous range from the first, plus the last record if some are hidden.
     pub slots: Vec<SlotView>,
-    /// Number of records between the last two of [`Self::slots`] that cannot be seen.
+    /// Number of hidden records between the last two of [`Self::slots`].
     pub hidden: i64,
-    /// Messages on their way to it.
+    /// Number of sends in flight to the queue.
     pub arriving: u32,
-    /// The lock, for orderly groups; the order block, where POP gives messages in order.
+    /// The queue lock of an orderly group, or the order block of ordered POP.
     pub lock: LockView,
-    /// Why the lane stands still.
+    /// Stall cause; `None` if the queue is not stalled.
     pub stands: Option<StallCause>,
-    /// Since when it does.
+    /// Start of the stall.
     pub since_ms: Option<Ms>,
-    /// How many messages waited in the last [`STRIP_MS`](super::STRIP_MS); empty where lanes are drawn.
+    /// Backlog over the last [`STRIP_MS`](super::STRIP_MS); empty unless queues are drawn as
+    /// strips.
     pub history: Vec<Run>,
-    /// Rows of the consumers that have the queue.
+    /// One row for each consumer that the queue is assigned to.
     pub rows: Vec<RowView>,
 }
 
 impl LaneView {
-    /// Maximum minus next: what waits, messages in flight included.
+    /// Returns the consumer lag, `max - next`, which includes in-flight messages.
     pub fn lag(&self) -> i64 {
         (self.max - self.next).max(0)
     }
 
-    /// How many offsets from the first on can be seen without a gap.
+    /// Returns the number of contiguous visible offsets from the first.
     pub fn shown(&self) -> i64 {
         self.deleted + self.slots.len() as i64 - i64::from(self.hidden > 0)
     }
 }
 
-/// A record's place in its lane.
+/// The position of one record in a lane.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SlotView {
     /// Offset.
     pub offset: i64,
     /// The message.
     pub name: Named,
-    /// What the record is to the group.
+    /// Consumption state for the selected group.
     pub state: SlotState,
 }
 
-/// What a record is to the consumer group.
+/// Consumption state of a record for one consumer group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SlotState {
-    /// Can be delivered; its token lies in the slot.
+    /// Deliverable; its token is in the slot.
     Ready,
-    /// With a consumer; its token is away.
+    /// In flight; its token is drawn at the consumer.
     Away,
-    /// Waiting for retry after so many failures.
+    /// Waiting for a retry, with the number of failures.
     Retry(u32),
-    /// Held back by another message.
+    /// Blocked by an earlier message.
     Blocked,
-    /// Delivered by POP, not acknowledged, and with no consumer: nobody is given it before the
-    /// second instant.
+    /// Delivered by POP, unacknowledged and held by no consumer. Not redelivered before `until_ms`.
     Invisible {
-        /// Its delivery.
+        /// Delivery time.
         from_ms: Ms,
-        /// When it is visible again.
+        /// End of the invisible time.
         until_ms: Ms,
     },
     /// Acknowledged.
     Done,
-    /// A dead letter of the group: it was given up, and its offset passed.
+    /// Moved to the group's dead-letter queue; the consumer offset is past it.
     Dead,
-    /// The group's offset went past it, and it was never delivered to the group.
+    /// Skipped: the consumer offset is past it, but it was never delivered to the group.
     Passed,
 }
 
 impl SlotState {
-    /// Whether the group is through with the record.
+    /// Whether the group has finished with the record.
     pub fn is_over(self) -> bool {
         matches!(self, Self::Done | Self::Dead | Self::Passed)
     }
 }
 
-/// Why a lane stands still.
+/// The reason why a queue is stalled.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StallCause {
-    /// A failed message suspended it until an instant.
+    /// The queue is suspended after a message failed.
     Suspended {
         /// The message.
         name: Named,
-        /// When it began.
+        /// Start of the suspension.
         from_ms: Ms,
-        /// When the message is handled again.
+        /// Time of the retry.
         until_ms: Ms,
     },
-    /// A failed message that holds others back is being handled again.
+    /// A failed message that blocks others is being retried.
     Retrying {
         /// The message.
         name: Named,
     },
-    /// POP: a consumer waits before it tries a failed message again; the queue yields nothing
-    /// meanwhile.
+    /// POP: a consumer is backing off before it retries a failed message, and the queue is blocked.
     BackOff {
         /// The message.
         name: Named,
-        /// When the attempt before ended.
+        /// End of the previous attempt.
         from_ms: Ms,
-        /// When the next attempt starts.
+        /// Start of the next attempt.
         until_ms: Ms,
     },
-    /// POP: nobody works on a delivered message; the queue yields nothing before it is acknowledged
-    /// or visible again.
+    /// POP: no consumer is processing a delivered message. The queue is blocked until the message
+    /// is acknowledged or becomes visible again.
     Unacknowledged {
         /// The message.
         name: Named,
-        /// Its delivery.
+        /// Delivery time.
         from_ms: Ms,
-        /// When it is visible again.
+        /// End of the invisible time.
         until_ms: Ms,
     },
-    /// Its owner is gone; its lock lives on.
+    /// The lock owner has terminated, but its lock has not been released.
     OwnerGone,
-    /// Nobody holds its lock though somebody should.
+    /// Messages are waiting, but no consumer holds the lock.
     NoOwner,
 }
 
-/// A queue lock at the broker.
+/// State of a queue lock, or of a POP order block, on the broker.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum LockView {
     /// The group takes no locks.
     #[default]
     None,
-    /// Nobody holds it.
+    /// Unlocked.
     Free,
-    /// Somebody holds it.
+    /// Locked by a consumer.
     Held {
-        /// Who.
+        /// Lock owner.
         owner: ClientId,
-        /// Its name.
+        /// Name of the owner.
         name: Rc<str>,
-        /// True when that process is gone.
+        /// Whether the owner has terminated.
         gone: bool,
         /// Last grant or renewal.
         from_ms: Ms,
-        /// The first instant at which the lease is not over yet is before this one.
+        /// Expiry time of the lease.
         until_ms: Ms,
     },
-    /// Messages are given in order by POP, and nothing holds the queue back.
+    /// Ordered POP: the queue is not blocked.
     Open,
-    /// Messages are given in order by POP; the queue yields nothing before this one is acknowledged
-    /// or visible again (in the articles' model: nothing of its message group).
+    /// Ordered POP: the queue (with message-group blocking, only the message group) is blocked
+    /// until this message is acknowledged or becomes visible again.
     Block {
-        /// The first message that is neither.
+        /// The first message that is unacknowledged and invisible.
         name: Named,
-        /// Its delivery.
+        /// Delivery time.
         from_ms: Ms,
-        /// When it is visible again.
+        /// End of the invisible time.
         until_ms: Ms,
     },
 }

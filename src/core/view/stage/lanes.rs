@@ -1,4 +1,5 @@
-//! Lanes: the window of records that can be seen, what each record is to the group, the lock.
+//! Projection of queues to lanes: the window of visible records, their consumption states, the lock
+//! and the stall cause.
 
 use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms};
 use lockstep_sim::base::listener::ListenerKind;
@@ -15,13 +16,14 @@ use super::{
     STRIP_MS,
 };
 
-/// Records before the consumer offset that stay in sight.
-const BEHIND: i64 = 2;
+/// Number of consumed records that stay visible before the consumer offset.
+const SHOWN_CONSUMED: i64 = 2;
 
-/// So many records behind a failing one are searched for one that it holds back: more than a lane shows.
-const LOOK_BEHIND: usize = 64;
+/// Number of records after a failing one that are searched for a blocked record; more than a lane
+/// shows.
+const BLOCKED_SEARCH_LIMIT: usize = 64;
 
-/// All lanes; what lies in them or with consumers becomes tokens.
+/// Builds all lanes and adds tokens for their stored and in-flight messages.
 pub(super) fn lanes(scene: &Scene<'_>, tokens: &mut Tokens) -> Vec<LaneView> {
     let columns = (scene.options.columns)(scene.queues.len());
     scene
@@ -43,7 +45,7 @@ fn lane(
     let (min, max) = broker.store.range(queue);
     let holder = scene.group.and_then(|group| holder(scene, group, queue));
     let recorded = recorded(scene, scene.group, queue);
-    let next = counted(holder, queue).or(recorded).unwrap_or(min).clamp(0, max);
+    let next = local_offset(holder, queue).or(recorded).unwrap_or(min).clamp(0, max);
     let topic = &scene.world.shared.names.topics[queue.topic.index()];
     let mut view = LaneView {
         queue,
@@ -70,8 +72,8 @@ fn lane(
         rows: rows(scene, queue),
     };
     if scene.pop {
-        // What the slots are depends on it.
-        view.stands = pop::stands(scene, &view);
+        // The slot states depend on the stall cause.
+        view.stands = pop::stall_cause(scene, &view);
     }
     let is_strip = scene.queues.len() > scene.options.most_lanes;
     if !is_strip || scene.options.opened == Some(queue) {
@@ -82,20 +84,20 @@ fn lane(
         view.history = scene.options.history.runs(scene.group, queue, now_ms - STRIP_MS, now_ms);
     }
     if !scene.pop {
-        view.stands = stands(scene, &view, holder);
+        view.stands = stall_cause(scene, &view, holder);
     }
     view.since_ms = view.stands.as_ref().and_then(|stands| since_ms(scene, &view, stands));
     add_tokens(scene, index, &view, tokens);
     view
 }
 
-/// Number of messages on their way to a queue.
+/// Returns the number of sends in flight to a queue.
 fn arriving(scene: &Scene<'_>, queue: MessageQueue) -> u32 {
     let sendings = scene.world.producers.iter().flat_map(|producer| &producer.sending);
     sendings.filter(|s| s.queue == queue && !is_stored(scene, s.msg)).count() as u32
 }
 
-/// The running consumer of a group that has the queue, the one that still counts first.
+/// Returns the live consumer of a group that has the queue, preferring one that has not dropped it.
 fn holder<'a>(
     scene: &Scene<'a>,
     group: GroupId,
@@ -108,8 +110,8 @@ fn holder<'a>(
         .min_by_key(|(client, pq)| (pq.dropped, client.id))
 }
 
-/// The next offset as the consumer that has the queue counts it (`RemoteBrokerOffsetStore`).
-fn counted(holder: Option<(&Client, &ProcessQueue)>, queue: MessageQueue) -> Option<i64> {
+/// Returns the next offset in the owning consumer's local store (`RemoteBrokerOffsetStore`).
+fn local_offset(holder: Option<(&Client, &ProcessQueue)>, queue: MessageQueue) -> Option<i64> {
     holder.and_then(|(client, _)| client.offsets.get(&queue).copied())
 }
 
@@ -117,7 +119,7 @@ fn recorded(scene: &Scene<'_>, group: Option<GroupId>, queue: MessageQueue) -> O
     scene.world.brokers[queue.broker.index()].offsets.get(&(group?, queue)).copied()
 }
 
-/// The next offsets of other groups that read the topic, with the groups' marks.
+/// Returns the marks and next offsets of the other groups that subscribe to the topic.
 fn others(scene: &Scene<'_>, queue: MessageQueue, max: i64) -> Vec<(char, i64)> {
     let groups = &scene.world.shared.names.groups;
     (0..groups.len() as u16)
@@ -125,15 +127,15 @@ fn others(scene: &Scene<'_>, queue: MessageQueue, max: i64) -> Vec<(char, i64)> 
         .filter(|group| Some(*group) != scene.group)
         .filter(|group| groups[group.index()].subscriptions.iter().any(|s| s.topic == queue.topic))
         .filter_map(|group| {
-            let counted = counted(holder(scene, group, queue), queue);
-            let next = counted.or_else(|| recorded(scene, Some(group), queue))?;
+            let local_offset = local_offset(holder(scene, group, queue), queue);
+            let next = local_offset.or_else(|| recorded(scene, Some(group), queue))?;
             Some((scene.mark(group), next.clamp(0, max)))
         })
         .collect()
 }
 
-/// Chooses the window: two records before the consumer offset, then as many as fit; if more wait,
-/// a gap and the last one.
+/// Fills the visible window: two records before the consumer offset, then as many as fit. If more
+/// are waiting, a gap and the last record follow.
 fn fill(
     scene: &Scene<'_>,
     view: &mut LaneView,
@@ -142,21 +144,21 @@ fn fill(
 ) {
     let pop = scene.pop.then(|| PopStates::new(scene, view)).flatten();
     let next = pop.as_ref().map_or(view.next, PopStates::first_open);
-    // One column is for the place of the next record and what is on its way there.
-    let places = (columns - 1 - i64::from(view.arriving)).max(3);
-    // Deleted records are a gap before the minimum.
-    let lowest = view.min - BEHIND.min(view.min);
-    view.first = if view.max - lowest <= places {
+    // Reserve a column for the next offset and one for each send in flight.
+    let capacity = (columns - 1 - i64::from(view.arriving)).max(3);
+    // Deleted records are drawn as a gap before the minimum offset.
+    let lowest = view.min - SHOWN_CONSUMED.min(view.min);
+    view.first = if view.max - lowest <= capacity {
         lowest
     } else {
-        (next - BEHIND).clamp(lowest, view.max - places)
+        (next - SHOWN_CONSUMED).clamp(lowest, view.max - capacity)
     };
-    // A pill for two records would take the room that they take.
-    if view.max - view.first == places + 1 && view.first < next {
+    // A gap marker for two records would be as wide as the records themselves.
+    if view.max - view.first == capacity + 1 && view.first < next {
         view.first += 1;
     }
     view.deleted = (view.min - view.first).max(0);
-    let offsets: Vec<i64> = if view.max - view.first > places {
+    let offsets: Vec<i64> = if view.max - view.first > capacity {
         // The gap takes two columns and the last record one.
         let shown = (columns - 3).max(1);
         view.hidden = view.max - view.first - shown - 1;
@@ -165,7 +167,7 @@ fn fill(
         (view.first..view.max).collect()
     };
     let store = &scene.world.brokers[view.queue.broker.index()].store;
-    let states = States::new(scene, view, holder);
+    let states = SlotStates::new(scene, view, holder);
     let state = |offset| pop.as_ref().map_or_else(|| states.of(offset), |pop| pop.of(offset));
     view.slots = offsets
         .into_iter()
@@ -176,18 +178,18 @@ fn fill(
         .collect();
 }
 
-/// What is needed to say what a record is to the group.
-struct States<'a> {
+/// Context for computing the [`SlotState`] of a record for classic consumers.
+struct SlotStates<'a> {
     scene: &'a Scene<'a>,
     queue: MessageQueue,
     next: i64,
     holder: Option<(&'a Client, &'a ProcessQueue)>,
     concurrent: bool,
-    /// The first record that is not consumed, when it has failed and holds others back.
+    /// Offset of the first unconsumed record, if it has failed and can block others.
     failing: Option<i64>,
 }
 
-impl<'a> States<'a> {
+impl<'a> SlotStates<'a> {
     fn new(
         scene: &'a Scene<'a>,
         view: &LaneView,
@@ -216,7 +218,7 @@ impl<'a> States<'a> {
             return SlotState::Away;
         }
         if offset < self.next {
-            return over(self.scene, self.queue, offset);
+            return finished_state(self.scene, self.queue, offset);
         }
         let Some((_, pq)) = self.holder else { return SlotState::Ready };
         if let Some(cached) = pq.waiting().find(|m| m.offset == offset) {
@@ -225,23 +227,25 @@ impl<'a> States<'a> {
             }
         } else if pq.taken().iter().any(|m| m.offset == offset) {
             return if self.concurrent { SlotState::Ready } else { SlotState::Away };
-        } else if self.goes_past() && offset < pq.next_offset {
+        } else if self.can_finish_out_of_order() && offset < pq.next_offset {
             return SlotState::Done;
         }
-        if self.is_held_back(offset) {
+        if self.is_blocked(offset) {
             SlotState::Blocked
         } else {
             SlotState::Ready
         }
     }
 
-    /// Whether messages may be finished behind one that is not: the offset says nothing of them then.
-    fn goes_past(&self) -> bool {
+    /// Whether messages can finish after an unfinished one, in which case the consumer offset does
+    /// not reflect their state.
+    fn can_finish_out_of_order(&self) -> bool {
         self.concurrent || self.scene.world.shared.model.blocking == Blocking::MessageGroup
     }
 
-    /// True when the failing head holds a record back: all of its queue, or its own message group.
-    fn is_held_back(&self, offset: i64) -> bool {
+    /// Whether the failing head blocks a record. It blocks either the whole queue or its message
+    /// group.
+    fn is_blocked(&self, offset: i64) -> bool {
         let Some(head) = self.failing.filter(|head| *head < offset) else { return false };
         let world = self.scene.world;
         if world.shared.model.blocking == Blocking::Queue {
@@ -253,8 +257,8 @@ impl<'a> States<'a> {
     }
 }
 
-/// What a record is that the group's offset has passed.
-pub(super) fn over(scene: &Scene<'_>, queue: MessageQueue, offset: i64) -> SlotState {
+/// Returns the state of a record that the group has finished with: dead-lettered, done or skipped.
+pub(super) fn finished_state(scene: &Scene<'_>, queue: MessageQueue, offset: i64) -> SlotState {
     let Some(group) = scene.group else { return SlotState::Done };
     let (history, now_ms) = (scene.options.history, scene.world.now_ms());
     let record = scene.world.brokers[queue.broker.index()].store.at(queue, offset);
@@ -289,7 +293,7 @@ fn lock(scene: &Scene<'_>, queue: MessageQueue) -> LockView {
     }
 }
 
-fn stands(
+fn stall_cause(
     scene: &Scene<'_>,
     view: &LaneView,
     holder: Option<(&Client, &ProcessQueue)>,
@@ -311,20 +315,21 @@ fn stands(
     }
 }
 
-/// The head that has failed, where it holds a record back, in sight or not.
+/// Returns [`StallCause::Retrying`] if the head has failed and blocks a record, visible or not.
 fn retrying(
     scene: &Scene<'_>,
     view: &LaneView,
     holder: Option<(&Client, &ProcessQueue)>,
 ) -> Option<StallCause> {
-    let states = States::new(scene, view, holder);
-    let mut behind = (states.failing?..view.max).take(LOOK_BEHIND);
-    behind.find(|offset| states.of(*offset) == SlotState::Blocked)?;
+    let states = SlotStates::new(scene, view, holder);
+    let mut following = (states.failing?..view.max).take(BLOCKED_SEARCH_LIMIT);
+    following.find(|offset| states.of(*offset) == SlotState::Blocked)?;
     let head = scene.world.brokers[view.queue.broker.index()].store.at(view.queue, view.next)?;
     Some(StallCause::Retrying { name: scene.name(head.msg) })
 }
 
-/// Since when a lane stands still: the first failure of its head, the end of its owner.
+/// Returns the start of a stall: the head's first failure or delivery, or the lock owner's
+/// termination.
 fn since_ms(scene: &Scene<'_>, view: &LaneView, stands: &StallCause) -> Option<Ms> {
     let history = scene.options.history;
     match (stands, &view.lock) {
@@ -340,7 +345,7 @@ fn since_ms(scene: &Scene<'_>, view: &LaneView, stands: &StallCause) -> Option<M
     }
 }
 
-/// Tokens of a lane, higher offsets first, so that a badge is never covered.
+/// Adds the tokens of a lane, higher offsets first, so that no badge is covered.
 fn add_tokens(scene: &Scene<'_>, lane: usize, view: &LaneView, tokens: &mut Tokens) {
     for slot in view.slots.iter().rev() {
         let state = match slot.state {

@@ -1,5 +1,5 @@
-//! Lanes of a group whose messages are taken by POP: what each record is to it, what holds the queue
-//! back, why it stands still. The broker's own records say it, not the consumers'.
+//! Lane projection for groups that consume by POP: record states, the order block and the stall
+//! cause, derived mainly from the broker's POP state.
 
 use std::collections::BTreeMap;
 
@@ -11,11 +11,11 @@ use lockstep_sim::nodes::broker::Broker;
 use lockstep_sim::nodes::consumer::grpc::{GrpcClient, LaneState};
 use lockstep_sim::nodes::consumer::status::Status;
 
-use super::lanes::over;
+use super::lanes::finished_state;
 use super::project::Scene;
 use super::{LaneView, LockView, SlotState, StallCause};
 
-/// What is needed to say what a record of a queue is to the group.
+/// Context for computing the [`SlotState`] of a record under POP.
 pub(super) struct PopStates<'a> {
     scene: &'a Scene<'a>,
     queue: MessageQueue,
@@ -26,19 +26,20 @@ pub(super) struct PopStates<'a> {
     flights: Option<&'a BTreeMap<i64, Flight>>,
     /// Offsets that consumers hold, sorted.
     held: Vec<i64>,
-    /// Offsets in flight without order: the offset, its delivery, when it is visible again. Sorted.
+    /// Unordered in-flight messages as (offset, delivery time, end of invisible time), sorted.
     open: Vec<(i64, Ms, Ms)>,
-    /// The offset that holds others back without being handled for the first time.
-    standing: Option<i64>,
+    /// Offset of the message that stalls the queue: it blocks others and is not in its first
+    /// listener call.
+    stalled_at: Option<i64>,
 }
 
 impl<'a> PopStates<'a> {
-    /// For a lane of a group. None without a group.
+    /// Creates the context for a lane. Returns `None` if no group is selected.
     pub fn new(scene: &'a Scene<'a>, view: &LaneView) -> Option<Self> {
         let (group, queue) = (scene.group?, view.queue);
         let broker: &Broker = scene.world.brokers.get(queue.broker.index())?;
         let key = (group, queue);
-        let forgotten = forgets(scene, broker, group, queue);
+        let discarded = reset_discards_order(scene, broker, group, queue);
         let mut held: Vec<i64> = clients(scene).flat_map(|client| offsets(client, queue)).collect();
         held.order();
         let mut states = Self {
@@ -47,17 +48,17 @@ impl<'a> PopStates<'a> {
             next: view.next,
             group,
             broker,
-            order: broker.pop.order.get(key).filter(|_| !forgotten),
-            flights: broker.pop.flights.get(key).filter(|_| !forgotten),
+            order: broker.pop.order.get(key).filter(|_| !discarded),
+            flights: broker.pop.flights.get(key).filter(|_| !discarded),
             held,
             open: open(broker, group, queue),
-            standing: None,
+            stalled_at: None,
         };
-        states.standing = view.stands.as_ref().and_then(|_| states.block()).map(|b| b.offset);
+        states.stalled_at = view.stands.as_ref().and_then(|_| states.block()).map(|b| b.offset);
         Some(states)
     }
 
-    /// The first offset that is not finished; without order that may be below the consumer offset.
+    /// Returns the first unfinished offset. With unordered POP it can be below the consumer offset.
     pub fn first_open(&self) -> i64 {
         self.open.first().map_or(self.next, |open| open.0.min(self.next))
     }
@@ -70,12 +71,12 @@ impl<'a> PopStates<'a> {
         self.scene.world.shared.model.blocking == Blocking::MessageGroup
     }
 
-    /// What holds the queue back.
+    /// Returns the queue's order block.
     fn block(&self) -> Option<Block> {
         block(self.scene, self.broker, self.group, self.queue)
     }
 
-    /// What the record at an offset is.
+    /// Returns the state of the record at `offset`.
     pub fn of(&self, offset: i64) -> SlotState {
         let now_ms = self.scene.world.now_ms();
         let hidden = |from_ms: Ms, until_ms: Ms, count: u32| {
@@ -87,32 +88,32 @@ impl<'a> PopStates<'a> {
                 SlotState::Retry(count + 1)
             }
         };
-        if let Ok(place) = self.open.binary_search_by_key(&offset, |open| open.0) {
-            let (_, from_ms, until_ms) = self.open[place];
+        if let Ok(index) = self.open.binary_search_by_key(&offset, |open| open.0) {
+            let (_, from_ms, until_ms) = self.open[index];
             return hidden(from_ms, until_ms.max(now_ms + 1), 0);
         }
         if offset < self.next {
             return match self.held.binary_search(&offset) {
-                // Acknowledged by somebody else, or skipped by a reset: its handle may be old.
+                // Acknowledged by another consumer or skipped by a reset; the handle may be stale.
                 Ok(_) => SlotState::Away,
-                Err(_) => over(self.scene, self.queue, offset),
+                Err(_) => finished_state(self.scene, self.queue, offset),
             };
         }
         if let Some(flight) = self.flight(offset) {
             return match flight.acked {
-                true => over(self.scene, self.queue, offset),
+                true => finished_state(self.scene, self.queue, offset),
                 false => hidden(flight.pop_ms, flight.visible_ms, flight.count),
             };
         }
-        if let Some((order, place)) = self.in_order(offset) {
-            return match order.is_acked(place) {
-                true => over(self.scene, self.queue, offset),
+        if let Some((order, index)) = self.in_order(offset) {
+            return match order.is_acked(index) {
+                true => finished_state(self.scene, self.queue, offset),
                 false => hidden(order.pop_ms, order.visible_ms(offset), order.count(offset)),
             };
         }
         match self.held.binary_search(&offset) {
             Ok(_) => SlotState::Away,
-            Err(_) if self.is_held_back(offset) => SlotState::Blocked,
+            Err(_) if self.is_blocked(offset) => SlotState::Blocked,
             Err(_) => SlotState::Ready,
         }
     }
@@ -122,8 +123,8 @@ impl<'a> PopStates<'a> {
         Some((order, order.offsets().iter().position(|o| *o == offset)?))
     }
 
-    fn is_held_back(&self, offset: i64) -> bool {
-        let Some(head) = self.standing.filter(|head| *head < offset) else { return false };
+    fn is_blocked(&self, offset: i64) -> bool {
+        let Some(head) = self.stalled_at.filter(|head| *head < offset) else { return false };
         let series = |offset| {
             let record = self.broker.store.at(self.queue, offset)?;
             self.scene.world.shared.message_group(record.msg)
@@ -132,19 +133,19 @@ impl<'a> PopStates<'a> {
     }
 }
 
-/// gRPC consumers of the group.
+/// Returns the gRPC consumers of the selected group.
 fn clients<'a>(scene: &'a Scene<'_>) -> impl Iterator<Item = &'a GrpcClient> + 'a {
     let grpc = scene.world.clients.iter().filter_map(|process| process.grpc());
     grpc.filter(|client| Some(client.group) == scene.group)
 }
 
-/// Offsets of a queue that a consumer holds.
+/// Returns the offsets of a queue that a consumer holds.
 fn offsets(client: &GrpcClient, queue: MessageQueue) -> impl Iterator<Item = i64> + '_ {
     let all = client.lanes.iter().flat_map(|lane| &lane.messages).chain(&client.held);
     all.map(|d| d.handle).filter(move |handle| handle.queue == queue).map(|handle| handle.offset)
 }
 
-/// Offsets of a queue that were delivered without order and are not acknowledged.
+/// Returns the unacknowledged offsets of a queue that were delivered by unordered POP.
 fn open(broker: &Broker, group: GroupId, queue: MessageQueue) -> Vec<(i64, Ms, Ms)> {
     let of = broker.pop.checkpoints.iter();
     let of = of.filter(|(key, _)| (key.group, key.queue) == (group, queue));
@@ -158,14 +159,20 @@ fn open(broker: &Broker, group: GroupId, queue: MessageQueue) -> Vec<(i64, Ms, M
     open
 }
 
-/// Whether the next POP forgets what is in flight in order: it takes a pending reset up first.
-fn forgets(scene: &Scene<'_>, broker: &Broker, group: GroupId, queue: MessageQueue) -> bool {
+/// Whether the next POP discards the ordered in-flight state because it applies a pending reset
+/// first.
+fn reset_discards_order(
+    scene: &Scene<'_>,
+    broker: &Broker,
+    group: GroupId,
+    queue: MessageQueue,
+) -> bool {
     scene.world.shared.group(group).pop.orderly && broker.has_reset(group, queue)
 }
 
-/// What holds an ordered queue back: the lowest offset that is neither acknowledged nor visible.
+/// Returns the block of an ordered queue: the lowest offset that is unacknowledged and invisible.
 fn block(scene: &Scene<'_>, broker: &Broker, group: GroupId, queue: MessageQueue) -> Option<Block> {
-    if forgets(scene, broker, group, queue) {
+    if reset_discards_order(scene, broker, group, queue) {
         return None;
     }
     let (key, now_ms) = ((group, queue), scene.world.now_ms());
@@ -179,7 +186,7 @@ fn block(scene: &Scene<'_>, broker: &Broker, group: GroupId, queue: MessageQueue
     broker.pop.order.get(key)?.block(OrderRules::of(model.version), now_ms)
 }
 
-/// The order block of a queue, where POP gives messages in order.
+/// Returns the view of a queue's order block, or [`LockView::None`] for unordered POP.
 pub(super) fn order_block(scene: &Scene<'_>, queue: MessageQueue) -> LockView {
     let Some(group) = scene.group.filter(|g| scene.world.shared.group(*g).pop.orderly) else {
         return LockView::None;
@@ -199,8 +206,9 @@ pub(super) fn order_block(scene: &Scene<'_>, queue: MessageQueue) -> LockView {
     found.unwrap_or(LockView::Open)
 }
 
-/// Why a queue stands still: its block is not being handled for the first time.
-pub(super) fn stands(scene: &Scene<'_>, view: &LaneView) -> Option<StallCause> {
+/// Returns the stall cause of a blocked queue, or `None` while the blocking message is in its first
+/// attempt.
+pub(super) fn stall_cause(scene: &Scene<'_>, view: &LaneView) -> Option<StallCause> {
     let LockView::Block { name, from_ms, until_ms } = &view.lock else { return None };
     let unacknowledged = || StallCause::Unacknowledged {
         name: name.clone(),
@@ -220,10 +228,10 @@ pub(super) fn stands(scene: &Scene<'_>, view: &LaneView) -> Option<StallCause> {
     }
     let head = lane.messages.front().map(|d| d.handle.msg);
     match lane.state {
-        // The block is a message behind the one that is handled.
+        // The blocking message is queued after the one being processed.
         _ if head != Some(name.msg) => None,
         LaneState::BackOff { until_ms } => {
-            let from_ms = until_ms - super::holds::wait_ms(client, lane);
+            let from_ms = until_ms - super::holds::backoff_ms(client, lane);
             Some(StallCause::BackOff { name: name.clone(), from_ms, until_ms })
         }
         _ if lane.attempt > 1 => Some(StallCause::Retrying { name: name.clone() }),

@@ -1,4 +1,4 @@
-//! Producers, and the ports of message groups with their routes.
+//! Projection of producers and of ports, which show the route of each message group.
 
 use std::rc::Rc;
 
@@ -17,26 +17,26 @@ use super::{
 };
 use crate::known_queues::known_queues;
 
-/// Most ports that are drawn; with more message groups no port is.
+/// Maximum number of ports; if more are needed, none is drawn.
 pub const MAX_PORTS: usize = 16;
-/// How many planned commands are searched for the next send.
+/// Number of scheduled commands searched for the next send.
 const LOOK_AHEAD: usize = 400;
 
 /// A port with the producers that send through it.
 pub(super) struct Port {
     pub view: PortView,
     pub producers: Vec<usize>,
-    /// Whether the proxy places its requests in turn, whatever their message group.
-    pub in_turn: bool,
+    /// Whether the proxy routes its requests round robin, ignoring the message group.
+    pub round_robin: bool,
 }
 
-/// Ports of all message groups of the run, in the order of their lanes: one for each way that the
-/// messages of a group are sent. They come from the planned commands, so that the picture does not move
-/// when a group sends its first message.
+/// Returns the ports of all message groups, sorted by lane: one for each distinct route of a group.
+/// They are derived from the scheduled commands, so the layout does not shift at a group's first
+/// send.
 pub(super) fn ports(scene: &Scene<'_>) -> Vec<Port> {
     let mut ports: Vec<Port> = Vec::new();
-    for (letter, producer, in_turn) in senders(scene) {
-        let mut port = port(scene, letter, producer, in_turn);
+    for (letter, producer, round_robin) in senders(scene) {
+        let mut port = port(scene, letter, producer, round_robin);
         let same = |other: &&mut Port| {
             let (a, b) = (&other.view, &port.view);
             (&a.letter, a.rule, a.index, a.proxied) == (&b.letter, b.rule, b.index, b.proxied)
@@ -57,16 +57,16 @@ pub(super) fn ports(scene: &Scene<'_>) -> Vec<Port> {
     ports
 }
 
-/// The message groups that are sent to the topic, by letter, each with every producer that sends it, and
-/// whether in requests that the proxy places in turn; no more than it takes to see that they are too many.
+/// Returns the distinct (message group, producer index, routed round robin by the proxy) triples of
+/// sends to the topic, sorted. Stops as soon as there are too many groups to draw.
 fn senders<'a>(scene: &Scene<'a>) -> Vec<(&'a str, usize, bool)> {
     let names = &scene.world.shared.names;
     let mut found: Vec<(&str, usize, bool)> = Vec::new();
     for (_, command) in scene.options.journal {
-        let (producer, topic, messages, in_turn) = match command {
+        let (producer, topic, messages, round_robin) = match command {
             Command::Send { producer, topic, messages, .. } => (producer, topic, messages, false),
             Command::Pop(PopCommand::SendTogether { producer, topic, messages, .. }) => {
-                (producer, topic, messages, is_in_turn(scene, messages))
+                (producer, topic, messages, is_round_robin(scene, messages))
             }
             _ => continue,
         };
@@ -76,9 +76,9 @@ fn senders<'a>(scene: &Scene<'a>) -> Vec<(&'a str, usize, bool)> {
             continue;
         }
         for message in messages {
-            let way = (message.label.series.as_str(), id.index(), in_turn);
-            if let Err(place) = found.binary_search(&way) {
-                found.insert(place, way);
+            let route_key = (message.label.series.as_str(), id.index(), round_robin);
+            if let Err(place) = found.binary_search(&route_key) {
+                found.insert(place, route_key);
             }
         }
         if found.chunk_by(|a, b| a.0 == b.0).count() > MAX_PORTS {
@@ -88,21 +88,22 @@ fn senders<'a>(scene: &Scene<'a>) -> Vec<(&'a str, usize, bool)> {
     found
 }
 
-/// Whether the proxy places a request of these messages in turn: it looks at the message group of one
-/// message alone, and where that is mended of several with the same one.
-fn is_in_turn(scene: &Scene<'_>, messages: &[MessageSpec]) -> bool {
+/// Whether the proxy routes a request with these messages round robin. It uses the message group
+/// only for a single message or, with `multiMessageKeepsGroup`, for several messages of the same
+/// group.
+fn is_round_robin(scene: &Scene<'_>, messages: &[MessageSpec]) -> bool {
     let series = |message: &MessageSpec| message.label.series.clone();
     let same = messages.windows(2).all(|two| series(&two[0]) == series(&two[1]));
     let keeps = scene.world.shared.model.multi_message_keeps_group == 1;
     messages.len() > 1 && !(keeps && same)
 }
 
-/// Whether a message under way is the first of a request that the proxy places in turn.
-fn goes_in_turn(scene: &Scene<'_>, producer: &Producer, msg: MsgId) -> bool {
+/// Whether an in-flight message is the first of a request that the proxy routes round robin.
+fn is_sent_round_robin(scene: &Scene<'_>, producer: &Producer, msg: MsgId) -> bool {
     producer.is_together(msg) && scene.world.shared.model.multi_message_keeps_group == 0
 }
 
-fn port(scene: &Scene<'_>, letter: &str, producer: usize, in_turn: bool) -> Port {
+fn port(scene: &Scene<'_>, letter: &str, producer: usize, round_robin: bool) -> Port {
     let shared = &scene.world.shared;
     let group = shared.names.series(letter);
     let unknown = || MessageGroup {
@@ -113,10 +114,10 @@ fn port(scene: &Scene<'_>, letter: &str, producer: usize, in_turn: bool) -> Port
     let series = group.map_or_else(unknown, |id| shared.names.series[id.index()].clone());
     let sender = scene.world.producers.get(producer);
     let selector = sender.map(|p| p.selector);
-    // What is sent now goes where the sender's own list says, however many queues there are.
+    // Sends use the sender's cached route, which may differ from the actual queue count.
     let queues = sender.map(|p| known_queues(scene.world, p, scene.topic)).unwrap_or_default();
     let n = queues.len() as u32;
-    let (rule, index) = match in_turn {
+    let (rule, index) = match round_robin {
         true => (Rule::RoundRobin, None),
         false => route(selector.unwrap_or(Selector::RoundRobin), &series, n),
     };
@@ -125,14 +126,14 @@ fn port(scene: &Scene<'_>, letter: &str, producer: usize, in_turn: bool) -> Port
         _ => queues.get(index as usize).copied(),
     });
     let sent_here = |s: &&Sending| {
-        let turns = sender.is_some_and(|p| goes_in_turn(scene, p, s.msg));
-        let own = Some(shared.message(s.msg).series) == group && turns == in_turn;
+        let turns = sender.is_some_and(|p| is_sent_round_robin(scene, p, s.msg));
+        let own = Some(shared.message(s.msg).series) == group && turns == round_robin;
         s.queue.topic == scene.topic && own
     };
-    let mut under_way = sender.into_iter().flat_map(|p| p.sending.iter().filter(sent_here));
-    let sending = under_way.find(|s| !is_stored(scene, s.msg));
-    // What is on its way goes where it was sent, whatever its sender has learned since. By gRPC the
-    // proxy decides when it is there.
+    let mut in_flight = sender.into_iter().flat_map(|p| p.sending.iter().filter(sent_here));
+    let sending = in_flight.find(|s| !is_stored(scene, s.msg));
+    // An in-flight send keeps its queue even if the route has changed since. For gRPC, the proxy
+    // selects the queue on arrival.
     let is_grpc = sender.is_some_and(|p| p.is_grpc(shared));
     let queue = match (rule, sending) {
         (Rule::RoundRobin, _) | (_, None) => queue,
@@ -158,10 +159,10 @@ fn port(scene: &Scene<'_>, letter: &str, producer: usize, in_turn: bool) -> Port
         proxied: sender.is_some_and(|p| p.speaks_to(shared).is_some()),
         lit: sending.is_some(),
     };
-    Port { view, producers: vec![producer], in_turn }
+    Port { view, producers: vec![producer], round_robin }
 }
 
-/// The colour that a group of this name will have; see [`hue`].
+/// Returns the colour that a group with this name will have; see [`hue`].
 fn letter_hue(letter: &str) -> u8 {
     match letter.as_bytes() {
         [byte @ b'A'..=b'Z'] => (byte - b'A') % 8,
@@ -169,7 +170,7 @@ fn letter_hue(letter: &str) -> u8 {
     }
 }
 
-/// The rule by which a selector picks the queue of a group, and the index that it picks.
+/// Returns the rule that a selector applies to a message group, and the selected queue index.
 fn route(selector: Selector, series: &MessageGroup, n: u32) -> (Rule, Option<u32>) {
     let hash = i64::from(series.hash);
     let rule = match (selector, series.key.as_deref()) {
@@ -183,13 +184,14 @@ fn route(selector: Selector, series: &MessageGroup, n: u32) -> (Rule, Option<u32
     (rule, index.and_then(|index| selected(index, n)))
 }
 
-/// Takes the views out of the ports, and notes where a group has messages left in another lane.
+/// Converts ports to views and sets `former` where a group has unconsumed messages in another lane.
 pub(super) fn former(ports: Vec<Port>, lanes: &[LaneView], scene: &Scene<'_>) -> Vec<PortView> {
     let series = |msg: MsgId| Some(scene.world.shared.message(msg).series);
-    // By another way its messages go elsewhere, now as before.
-    let ways: Vec<_> = ports.iter().map(|port| (port.view.group, port.view.lane)).collect();
-    let goes_there =
-        |group, lane: usize| ways.contains(&(group, Some(lane))) || ways.contains(&(group, None));
+    // A lane that another current route of the group leads to is not a former lane.
+    let routes: Vec<_> = ports.iter().map(|port| (port.view.group, port.view.lane)).collect();
+    let goes_there = |group, lane: usize| {
+        routes.contains(&(group, Some(lane))) || routes.contains(&(group, None))
+    };
     ports
         .into_iter()
         .map(|Port { mut view, .. }| {
@@ -212,8 +214,8 @@ pub(super) fn former(ports: Vec<Port>, lanes: &[LaneView], scene: &Scene<'_>) ->
         .collect()
 }
 
-/// True when a message is in the store already; its send is only waiting for the answer. Looks at
-/// the newest records, which is where it would be.
+/// Whether a message is already stored, so that its send is only awaiting the response. Searches
+/// only the newest records.
 pub(super) fn is_stored(scene: &Scene<'_>, msg: MsgId) -> bool {
     scene.world.brokers.iter().any(|broker| {
         let count = broker.store.record_count() as u32;
@@ -224,34 +226,34 @@ pub(super) fn is_stored(scene: &Scene<'_>, msg: MsgId) -> bool {
     })
 }
 
-/// All producers; what is on its way becomes a token on a wire.
+/// Builds the views of all producers and adds a token for each send in flight.
 pub(super) fn producers(
     scene: &Scene<'_>,
     ports: &[Port],
     tokens: &mut Tokens,
 ) -> Vec<ProducerView> {
-    let mut under_way: Vec<Option<usize>> = Vec::new();
+    let mut in_flight: Vec<Option<usize>> = Vec::new();
     let mut views = Vec::with_capacity(scene.world.producers.len());
     for (index, producer) in scene.world.producers.iter().enumerate() {
         let mut lit = Vec::new();
         for sending in producer.sending.iter().filter(|s| !is_stored(scene, s.msg)) {
             let series = scene.world.shared.message(sending.msg).series;
-            let in_turn = goes_in_turn(scene, producer, sending.msg);
+            let round_robin = is_sent_round_robin(scene, producer, sending.msg);
             let own = |p: &Port| {
-                let way = p.in_turn == in_turn || p.view.rule == Rule::RoundRobin;
-                p.view.group == Some(series) && p.producers.contains(&index) && way
+                let same_route = p.round_robin == round_robin || p.view.rule == Rule::RoundRobin;
+                p.view.group == Some(series) && p.producers.contains(&index) && same_route
             };
             let port = ports.iter().position(own);
-            // What a gRPC client has chosen is an endpoint; the proxy chooses the queue.
+            // A gRPC client selects only an endpoint; the proxy selects the queue.
             let placed =
                 ports.iter().find(|p| own(p)).filter(|_| producer.is_grpc(&scene.world.shared));
             let lane = match placed {
                 Some(port) => port.view.lane,
                 None => scene.lane(sending.queue),
             };
-            let nth = under_way.iter().filter(|other| **other == lane).count() as u32;
+            let nth = in_flight.iter().filter(|other| **other == lane).count() as u32;
             let place = TokenLocation::Wire { port, lane, nth };
-            under_way.push(lane);
+            in_flight.push(lane);
             lit.extend(port);
             tokens.add(scene, scene.name(sending.msg), place, TokenState::Initialised);
         }
@@ -298,11 +300,11 @@ fn thread(scene: &Scene<'_>, producer: &Producer, thread: usize) -> ThreadView {
         return ThreadView { next: named(&shared.label(msg), None) };
     }
     if let Some(spec) = producer.planned(thread as u8) {
-        let hand = shared.agenda.unsorted().filter_map(|(at_ms, event)| match event {
+        let send_times = shared.agenda.unsorted().filter_map(|(at_ms, event)| match event {
             Event::Producer(id, ProducerTimer::Hand { .. }) if *id == producer.id => Some(at_ms),
             _ => None,
         });
-        return ThreadView { next: named(&spec.label, hand.min()) };
+        return ThreadView { next: named(&spec.label, send_times.min()) };
     }
     let name = &shared.names.producers[producer.id.index()];
     let next = planned(scene).find_map(|(at_ms, command)| match command {
@@ -318,7 +320,7 @@ fn thread(scene: &Scene<'_>, producer: &Producer, thread: usize) -> ThreadView {
     ThreadView { next: next.and_then(|(label, at_ms)| named(&label, Some(at_ms))) }
 }
 
-/// The commands that are still to come, as far as is looked ahead.
+/// Returns the upcoming commands, at most [`LOOK_AHEAD`].
 fn planned<'a>(scene: &Scene<'a>) -> impl Iterator<Item = &'a (Ms, Command)> {
     let now_ms = scene.world.now_ms();
     let journal = scene.options.journal;

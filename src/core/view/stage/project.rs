@@ -1,4 +1,4 @@
-//! The stage of a world.
+//! Entry point of the stage projection: builds a [`StageView`] from a [`World`].
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -24,28 +24,28 @@ use super::{
 };
 use crate::history::History;
 
-/// What the page wants to see.
+/// Display options of the stage projection.
 pub struct Options<'a> {
-    /// Place of the consumer group in the list of groups.
+    /// Index of the selected consumer group.
     pub group: usize,
-    /// The topic whose queues are lanes; None = the one that the group reads. Where the group does
-    /// not read it, the first group that does is shown, or none.
+    /// The topic to draw as lanes; `None` for the one that the group subscribes to. If the selected
+    /// group does not subscribe to it, the first group that does is shown, if any.
     pub topic: Option<TopicId>,
-    /// All commands of the run, sorted by their instants as far as they were planned.
+    /// All commands of the run; the scheduled ones are sorted by time.
     pub journal: &'a [(Ms, Command)],
-    /// How many slots fit into a lane when there are so many lanes.
+    /// Maps the number of lanes to the number of slots that fit in one lane.
     pub columns: &'a dyn Fn(usize) -> usize,
-    /// More queues than these are strips.
+    /// Maximum number of lanes; with more queues, all are drawn as strips.
     pub most_lanes: usize,
-    /// The instant of the page's clock, at the last event or behind it: strips end there.
+    /// Playback time, at or after the last event. Strips end at this time.
     pub clock_ms: Ms,
-    /// A strip that is opened as a lane.
+    /// The strip that is expanded to a lane.
     pub opened: Option<MessageQueue>,
-    /// The past of the run.
+    /// History of the run.
     pub history: &'a History,
 }
 
-/// The stage at the present of `world`.
+/// Projects the current state of `world` onto the stage.
 pub fn project(world: &World, options: &Options<'_>) -> StageView {
     let scene = Scene::new(world, options);
     let Some(scene) = scene else {
@@ -79,17 +79,17 @@ pub fn project(world: &World, options: &Options<'_>) -> StageView {
     }
 }
 
-/// What every part of the projection needs.
+/// Context shared by all parts of the projection.
 pub(super) struct Scene<'a> {
     pub world: &'a World,
     pub options: &'a Options<'a>,
     pub topic: TopicId,
     pub group: Option<GroupId>,
-    /// True when the group's messages are taken by POP.
+    /// Whether the group consumes by POP.
     pub pop: bool,
-    /// Receives of gRPC consumers that wait at brokers, with the end of their time.
+    /// Long-polling receives of gRPC consumers pending at brokers, with their deadlines.
     pub polls: Vec<(ClientId, Ms)>,
-    /// The queues that are lanes, in their order.
+    /// The queues drawn as lanes, in order.
     pub queues: Vec<MessageQueue>,
     /// The marks of all groups, see [`Self::mark`].
     marks: Vec<char>,
@@ -126,8 +126,8 @@ impl<'a> Scene<'a> {
         Some(scene)
     }
 
-    /// Queues of the topic that can be read or written, and the group's retry queues once they were
-    /// used; those of one broker stand together.
+    /// Returns the topic's readable or writable queues and the group's used retry queues, grouped
+    /// by broker.
     fn lane_queues(&self) -> Vec<MessageQueue> {
         let names = &self.world.shared.names;
         let of = |topic: TopicId| {
@@ -149,30 +149,31 @@ impl<'a> Scene<'a> {
         all
     }
 
-    /// The lane of a queue.
+    /// Returns the lane index of a queue.
     pub fn lane(&self, queue: MessageQueue) -> Option<usize> {
         self.queues.iter().position(|q| *q == queue)
     }
 
-    /// A message with its label and its colour.
+    /// Returns a message with its label and colour.
     pub fn name(&self, msg: MsgId) -> Named {
         let shared = &self.world.shared;
         let series = shared.message(msg).series;
         Named { msg, label: shared.label(msg).to_string().into(), hue: hue(&shared.names, series) }
     }
 
-    /// Consumers of the group, ended ones included.
+    /// Returns the classic consumers of the selected group, including terminated ones.
     pub fn clients(&self) -> impl Iterator<Item = &'a Client> + '_ {
         self.group.into_iter().flat_map(|group| self.clients_of(group))
     }
 
-    /// Classic consumers of any group, ended ones included.
+    /// Returns the classic consumers of `group`, including terminated ones.
     pub fn clients_of(&self, group: GroupId) -> impl Iterator<Item = &'a Client> + use<'a> {
         let classic = self.world.clients.iter().filter_map(|process| process.classic());
         classic.filter(move |client| client.group == group)
     }
 
-    /// The mark of a group on the lanes: the first letter of its name that no group before it has.
+    /// Returns a group's mark on the lanes: the first letter of its name that no earlier group
+    /// uses.
     pub fn mark(&self, group: GroupId) -> char {
         self.marks.get(group.index()).copied().unwrap_or('?')
     }
@@ -187,7 +188,7 @@ impl<'a> Scene<'a> {
         self.group.map(|group| self.group_of(group))
     }
 
-    /// Any group.
+    /// Returns the view of any consumer group.
     pub fn group_of(&self, id: GroupId) -> GroupView {
         let group = self.world.shared.group(id);
         GroupView {
@@ -210,14 +211,14 @@ impl<'a> Scene<'a> {
         self.world.brokers.iter().filter_map(view).collect()
     }
 
-    /// Sends that a proxy refused.
+    /// Returns the number of sends that a proxy rejected.
     fn refused_by(&self, proxy: ProxyId) -> u32 {
         let shared = &self.world.shared;
         let own = self.world.producers.iter().filter(|p| p.speaks_to(shared) == Some(proxy));
         own.map(|p| self.options.history.refused(p.id, self.world.now_ms())).sum()
     }
 
-    /// Proxies that the topic's messages pass on their way in or out.
+    /// Returns the proxies through which the topic's messages are sent or received.
     fn proxies(&self, consumers: &[ConsumerView]) -> Vec<ProxyView> {
         let names = &self.world.shared.names.proxies;
         let view = |proxy: &Rc<lockstep_sim::nodes::proxy::Proxy>| {
@@ -240,7 +241,7 @@ impl<'a> Scene<'a> {
     }
 }
 
-/// A letter for each name, no letter twice: the first of the name that is free, else a digit.
+/// Assigns a unique character to each name: its first unused letter, or else a digit.
 fn marks<'a>(names: impl Iterator<Item = &'a str>) -> Vec<char> {
     let mut marks: Vec<char> = Vec::new();
     for name in names {
@@ -251,8 +252,8 @@ fn marks<'a>(names: impl Iterator<Item = &'a str>) -> Vec<char> {
     marks
 }
 
-/// Whether POP serves a group: its living consumers decide, else the last one that it had, else its
-/// attribute `consumeMessageOrderly`, which nothing but POP reads.
+/// Whether a group consumes by POP. Decided by its live consumers, else by its last consumer, else
+/// by its `consumeMessageOrderly` attribute, which only POP reads.
 fn is_pop(world: &World, group: GroupId) -> bool {
     let of = || world.clients.iter().filter(|process| process.group() == group);
     let lives = |process: &&Process| !matches!(process.status(), Status::Ended(_));
@@ -264,11 +265,11 @@ fn is_pop(world: &World, group: GroupId) -> bool {
     }
 }
 
-/// The tokens of a stage, each message once; a second place of the same message is a copy.
+/// Collector of the stage's tokens. Further tokens of the same message are numbered as copies.
 #[derive(Default)]
 pub(super) struct Tokens {
     list: Vec<TokenView>,
-    /// How many each message has.
+    /// Number of tokens per message.
     copies: BTreeMap<MsgId, u32>,
 }
 

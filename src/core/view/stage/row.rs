@@ -1,4 +1,4 @@
-//! What a consumer shows, and what it does with each queue that it has.
+//! View types of a consumer and of its rows: its activity on each assigned queue.
 
 use std::rc::Rc;
 
@@ -13,99 +13,101 @@ pub struct ConsumerView {
     pub id: ClientId,
     /// Name.
     pub name: Rc<str>,
-    /// What it is doing.
+    /// Process state.
     pub state: ConsumerState,
-    /// The next renewal of its locks.
+    /// Time of the next lock renewal.
     pub renews_ms: Option<Ms>,
-    /// Until when it trusts its oldest lock (`ProcessQueue.isLockExpired`), where no renewal will come in time.
+    /// Local expiry of its oldest lock (`ProcessQueue.isLockExpired`), if no renewal will arrive in
+    /// time.
     pub trusts_ms: Option<Ms>,
-    /// The network is cut between it and a broker or its proxy.
+    /// Whether it is partitioned from a broker or from its proxy.
     pub cut: bool,
-    /// Lanes that it has a row in, by their place in [`StageView::lanes`](super::StageView::lanes).
+    /// Indices in [`StageView::lanes`](super::StageView::lanes) of the lanes where it has a row.
     pub lanes: Vec<usize>,
-    /// Which client it is.
+    /// Client type.
     pub kind: ConsumerKind,
-    /// gRPC: what it holds, one entry for what it handles one after the other.
+    /// gRPC: its cached messages, one entry for each sequence that is processed serially.
     pub holds: Vec<HoldView>,
-    /// gRPC: how many entries a card has room for at least, so that it keeps its height.
+    /// gRPC: minimum number of entries that its card reserves, to keep the height stable.
     pub rows: u32,
     /// gRPC: messages that it received and has not finished.
     pub cached: u32,
-    /// gRPC: its receives that wait at a broker, and when the first of them is answered at the latest.
+    /// gRPC: number of its long-polling receives pending at brokers, and their earliest deadline.
     pub polls: (u32, Ms),
 }
 
-/// What a consumer process is doing.
+/// State of a consumer process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConsumerState {
-    /// It runs.
+    /// Running.
     Running,
-    /// It stands still.
+    /// Hung.
     Hanging,
-    /// It is gone.
+    /// Terminated.
     Gone,
 }
 
-/// What a consumer does with a queue.
+/// Activity of one consumer on one queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RowView {
     /// The consumer.
     pub client: ClientId,
     /// Messages in its cache.
     pub cached: u32,
-    /// The network is cut between it and the queue's broker.
+    /// Whether the consumer is partitioned from the queue's broker.
     pub cut: bool,
-    /// What it does.
+    /// Current activity.
     pub state: RowState,
 }
 
-/// What a consumer does with a queue.
+/// Current activity of a consumer on a queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RowState {
-    /// A listener call runs; the messages are tokens at this row.
+    /// A listener call is running; its messages are drawn as tokens in this row.
     Handling {
         /// The messages.
         names: Vec<Named>,
-        /// When the call began.
+        /// Start of the call.
         from_ms: Ms,
-        /// When it ends, as the simulation knows.
+        /// Scheduled end of the call.
         until_ms: Ms,
     },
-    /// Suspended until the message is handled again.
+    /// Suspended until the failed message is retried.
     Suspended {
         /// The message.
         name: Named,
-        /// When it began.
+        /// Start of the suspension.
         from_ms: Ms,
-        /// When it ends.
+        /// End of the suspension.
         until_ms: Ms,
     },
-    /// The lock is asked for again at an instant.
+    /// Waiting to request the lock again.
     Relock {
-        /// When.
+        /// Time of the request.
         at_ms: Ms,
     },
-    /// Nothing to do, for a reason.
+    /// Idle, with the reason.
     Idle(Idle),
 }
 
-/// Why a consumer has nothing to do with a queue.
+/// The reason why a consumer is idle on a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Idle {
     /// Everything is consumed.
     NothingToPull,
-    /// The first pull or the next pull has not come yet.
+    /// The first or next pull has not returned yet.
     NotPulledYet,
-    /// It does not hold the lock.
+    /// The consumer does not hold the lock.
     NoLock,
-    /// With autoCommit off: all that it pulled is handled, and the listener has not said COMMIT.
+    /// With `autoCommit` off: all pulled messages are processed, but the listener has not returned
+    /// `COMMIT`.
     NotCommitted,
     /// Every thread is busy.
     NoThread,
-    /// The queue was given away and the listener is waited for.
+    /// The queue was revoked; the consumer is waiting for the listener to return.
     Leaving,
     /// Consumption is paused.
     Paused,
-    /// The process stands still or is gone.
+    /// The process is hung or has terminated.
     Still,
 }

@@ -1,4 +1,5 @@
-//! The delay shelf, the tray of dead letters, and topics that are folded.
+//! Projection of delayed messages (the shelf), dead letters (the tray), half messages and collapsed
+//! topics.
 
 use std::rc::Rc;
 
@@ -14,15 +15,15 @@ use lockstep_sim::runtime::names::TopicUse;
 use super::project::{Scene, Tokens};
 use super::{FoldedView, LevelView, ShelfView, TokenLocation, TokenState, TrayView};
 
-/// Tokens of a level that are drawn, from its head.
+/// Number of tokens drawn per delay level, from its head.
 pub const SHOWN_OF_LEVEL: usize = 2;
-/// Half messages that are drawn.
+/// Maximum number of half messages drawn.
 const SHOWN_HALVES: u32 = 5;
-/// Dead letters that are drawn.
+/// Maximum number of dead letters drawn.
 pub const SHOWN_DEAD: i64 = 8;
 
-/// Whether anything of the run is ever delayed: a message, a table of levels that is set, or a retry of a
-/// concurrent listener. Known before it happens, so that the picture does not move then.
+/// Whether the run uses delays at any time: a delayed message, a custom level table or a concurrent
+/// listener's retries. Determined in advance so that the layout does not shift.
 fn is_ever_used(scene: &Scene<'_>) -> bool {
     let delayed = |message: &MessageSpec| message.delay_level > 0 || message.timer_delay_ms > 0;
     let delays = |command: &Command| match command {
@@ -37,8 +38,9 @@ fn is_ever_used(scene: &Scene<'_>) -> bool {
         || scene.options.journal.iter().any(|(_, command)| delays(command))
 }
 
-/// All levels of the table that the brokers run with, and the timer wheel while it holds something;
-/// the heads become tokens. Messages of all brokers stand together. A run without delays has none.
+/// Builds the shelf: all levels of the brokers' delay table, plus the timer wheel while it is not
+/// empty. Messages of all brokers are merged, and the first of each level become tokens. Empty for
+/// a run without delays.
 pub(super) fn shelf(scene: &Scene<'_>, tokens: &mut Tokens) -> ShelfView {
     let brokers = &scene.world.brokers;
     let Some(broker) = brokers.first() else { return ShelfView::default() };
@@ -57,18 +59,19 @@ pub(super) fn shelf(scene: &Scene<'_>, tokens: &mut Tokens) -> ShelfView {
         let waiting = brokers.iter().flat_map(of).collect();
         add_level(scene, &mut view, tokens, (level, *delay_ms, duration(*delay_ms)), waiting);
     }
-    // What nobody delays may wait all the same: old releases put aside what has used up its attempts.
+    // Messages can be delayed without a delayed send: old releases send a message back to the
+    // broker when its attempts are exhausted.
     match view.levels.iter().any(|level| level.count > 0) || is_ever_used(scene) {
         true => view,
         false => ShelfView::default(),
     }
 }
 
-/// A message that waits for its time.
+/// A delayed message that is not due yet.
 struct Waiting {
     msg: MsgId,
     due_ms: Ms,
-    /// Where it is put back.
+    /// Destination queue.
     queue: MessageQueue,
 }
 
@@ -79,14 +82,14 @@ impl Waiting {
     }
 }
 
-/// Messages on a broker's timer wheel with their instants.
+/// Returns the messages on a broker's timer wheel.
 fn on_wheel(broker: &Broker) -> impl Iterator<Item = Waiting> + '_ {
     let slots = broker.delay.wheel.iter();
     let ids = slots.flat_map(|(due_ms, ids)| ids.iter().map(move |id| (*id, *due_ms)));
     ids.filter_map(|(id, due_ms)| Some(Waiting::of(broker, broker.store.record(id)?, due_ms)))
 }
 
-/// A level with what waits under it; its first messages become tokens.
+/// Adds a level to the shelf, and tokens for its first messages.
 fn add_level(
     scene: &Scene<'_>,
     view: &mut ShelfView,
@@ -94,7 +97,7 @@ fn add_level(
     (level, delay_ms, text): (u8, Ms, Rc<str>),
     mut waiting: Vec<Waiting>,
 ) {
-    // Each broker's messages are in order already.
+    // Merge the brokers' lists, each of which is already sorted.
     waiting.order_by_key(|waiting| waiting.due_ms);
     let due_ms = waiting.first().map(|waiting| waiting.due_ms);
     for (nth, Waiting { msg, due_ms: due, queue }) in
@@ -112,7 +115,7 @@ fn add_level(
     view.levels.push(LevelView { level, text, delay_ms, due_ms, count });
 }
 
-/// A duration as a level table writes it.
+/// Formats a duration as in a delay level table.
 fn duration(ms: Ms) -> Rc<str> {
     const UNITS: [(Ms, &str); 4] =
         [(86_400_000, "d"), (3_600_000, "h"), (60_000, "m"), (1_000, "s")];
@@ -123,7 +126,7 @@ fn duration(ms: Ms) -> Rc<str> {
     }
 }
 
-/// Dead letters of the group; the newest become tokens.
+/// Builds the view of the group's dead letters; the newest become tokens.
 pub(super) fn tray(scene: &Scene<'_>, tokens: &mut Tokens) -> TrayView {
     let Some(group) = scene.group.map(|g| scene.world.shared.group(g)) else {
         return TrayView::default();
@@ -154,7 +157,7 @@ pub(super) fn tray(scene: &Scene<'_>, tokens: &mut Tokens) -> TrayView {
     }
 }
 
-/// Dead letters of the groups that are not shown.
+/// Returns the dead-letter counts of the other groups.
 fn elsewhere(scene: &Scene<'_>) -> Vec<(Rc<str>, u32)> {
     let groups = scene.world.shared.names.groups.iter().enumerate();
     let others = groups.filter(|(index, _)| scene.group.is_none_or(|g| g.index() != *index));
@@ -169,7 +172,7 @@ fn elsewhere(scene: &Scene<'_>) -> Vec<(Rc<str>, u32)> {
     counted.filter(|(_, count)| *count > 0).collect()
 }
 
-/// Messages of a topic that wait for their time, under a level or on the timer wheel.
+/// Returns the number of a topic's messages in delay levels or on the timer wheel.
 fn scheduled(scene: &Scene<'_>, topic: TopicId) -> u32 {
     let of = |broker: &Rc<Broker>| {
         let levels = 1..=broker.delay.table.delays_ms().len() as u8;
@@ -180,13 +183,13 @@ fn scheduled(scene: &Scene<'_>, topic: TopicId) -> u32 {
     scene.world.brokers.iter().map(of).sum::<usize>() as u32
 }
 
-/// Half messages of a topic.
+/// Returns the half messages of a topic.
 fn halves_of<'a>(scene: &Scene<'a>, topic: TopicId) -> impl Iterator<Item = &'a Half> {
     let of = scene.world.brokers.iter().flat_map(|broker| broker.halves.values());
     of.filter(move |half| half.queue.topic == topic)
 }
 
-/// Half messages of the topic: nobody can read them. The first of them become tokens.
+/// Counts the topic's half messages and adds tokens for the first few.
 pub(super) fn halves(scene: &Scene<'_>, tokens: &mut Tokens) -> u32 {
     let mut count = 0;
     for half in halves_of(scene, scene.topic) {
@@ -199,7 +202,7 @@ pub(super) fn halves(scene: &Scene<'_>, tokens: &mut Tokens) -> u32 {
     count
 }
 
-/// Topics of people whose queues are not lanes.
+/// Summarizes the user topics that are not drawn as lanes.
 pub(super) fn folded(scene: &Scene<'_>) -> Vec<FoldedView> {
     let names = &scene.world.shared.names;
     let group = scene.group;

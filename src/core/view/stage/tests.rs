@@ -1,4 +1,4 @@
-//! The stage's projection on small runs.
+//! Tests of the stage projection on small runs.
 
 mod pop;
 mod strips;
@@ -26,12 +26,12 @@ at 30s p1 sends A4
 run until 60s
 ";
 
-/// The stage of a text at an instant, with room for so many slots in a lane.
+/// Runs a scenario until `at_ms` and projects it with `columns` slots per lane.
 fn stage(text: &str, at_ms: Ms, columns: usize) -> StageView {
     stage_of(text, at_ms, columns, None)
 }
 
-/// The same with the queues of a topic as lanes.
+/// Like [`stage`], with the topic to draw as lanes.
 fn stage_of(text: &str, at_ms: Ms, columns: usize, topic: Option<&str>) -> StageView {
     let program = lockstep_scenario::load(text).expect("the text is right");
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
@@ -62,7 +62,7 @@ fn named(list: &[(&str, SlotState)]) -> Vec<(String, SlotState)> {
 }
 
 #[test]
-fn a_topic_can_be_chosen_whoever_reads_it() {
+fn any_topic_can_be_selected() {
     let topic = |view: &StageView| view.topic.as_ref().map(|topic| topic.name.to_string());
     let folded = |view: &StageView| -> Vec<String> {
         view.folded.iter().map(|topic| topic.name.to_string()).collect()
@@ -73,7 +73,7 @@ fn a_topic_can_be_chosen_whoever_reads_it() {
     assert_eq!((topic(&other), folded(&other)), (Some("timeouts".into()), vec!["orders".into()]));
     assert_eq!(other.lanes.len(), 1);
     assert!(other.group.is_none() && other.consumers.is_empty(), "nobody reads it");
-    // Where several groups are, the one that reads it is shown, whichever was chosen.
+    // With several groups, the topic's subscriber is shown regardless of the selection.
     let two = format!("{POISON}topic bills FIFO 2 queues\ngroup audit reads bills orderly\nconsumer a1 in audit\n");
     let bills = stage_of(&two, 5_000, 8, Some("bills"));
     assert_eq!(bills.group.as_ref().map(|group| group.name.to_string()), Some("audit".into()));
@@ -81,7 +81,7 @@ fn a_topic_can_be_chosen_whoever_reads_it() {
 }
 
 #[test]
-fn a_suspended_lane_shows_what_failed_and_what_it_holds_back() {
+fn suspended_lane_shows_failed_and_blocked_messages() {
     use SlotState::{Blocked, Done, Retry};
     let view = stage(POISON, 5_000, 8);
     let q1 = &view.lanes[1];
@@ -99,12 +99,12 @@ fn a_suspended_lane_shows_what_failed_and_what_it_holds_back() {
 }
 
 #[test]
-fn what_went_past_a_suspended_message_group_is_done() {
+fn message_consumed_past_a_suspended_group_is_done() {
     use SlotState::{Blocked, Done, Retry};
     let text = format!("blocking message-group\n{POISON}");
     let view = stage(&text, 5_500, 8);
     let q1 = &view.lanes[1];
-    // B2 is acknowledged behind A2, so the consumer offset has not passed it.
+    // B2 is acknowledged but follows A2, so the consumer offset has not passed it.
     let expected = [("A1", Done), ("B1", Done), ("A2", Retry(1)), ("B2", Done), ("A3", Blocked)];
     assert_eq!(states(q1), named(&expected));
     assert_eq!(q1.next, 2);
@@ -124,7 +124,7 @@ fn a_message_in_flight_leaves_its_slot_and_has_one_token() {
         of_a1[0].state,
         TokenState::InFlight { from_ms: 3_000, until_ms: 3_600, again: false }
     );
-    // Retried: the lane is still held back, and says so.
+    // During the retry the lane is still reported as stalled.
     let view = stage(POISON, 6_000, 8);
     assert!(
         matches!(&view.lanes[1].stands, Some(StallCause::Retrying { name }) if &*name.label == "A2")
@@ -132,7 +132,7 @@ fn a_message_in_flight_leaves_its_slot_and_has_one_token() {
 }
 
 #[test]
-fn ports_stand_before_their_first_message_and_say_their_rule() {
+fn ports_show_their_rule_before_the_first_send() {
     let view = stage(POISON, 0, 8);
     let letters: Vec<(&str, Option<usize>, u8)> =
         view.ports.iter().map(|port| (&*port.letter, port.lane, port.hue)).collect();
@@ -144,7 +144,7 @@ fn ports_stand_before_their_first_message_and_say_their_rule() {
 }
 
 #[test]
-fn a_producer_says_what_its_load_still_sends() {
+fn producer_shows_its_remaining_load() {
     let text = "topic orders FIFO 2 queues\ngroup billing reads orders orderly\n\
         producer p1 selects by hash\nconsumer c1 in billing\n\
         at 2s p1 sends 40 messages over 4 groups, 10 a second\nrun until 20s\n";
@@ -155,7 +155,7 @@ fn a_producer_says_what_its_load_still_sends() {
 }
 
 #[test]
-fn the_shelf_holds_what_is_delayed_and_names_what_is_due_next() {
+fn shelf_lists_delayed_messages_and_the_next_due() {
     let view = stage(POISON, 2_000, 8);
     let held: Vec<(u8, u32, Option<Ms>)> = view
         .shelf
@@ -214,7 +214,7 @@ fn nothing_is_shown_of_an_empty_world() {
     assert!(view.topic.is_none() && view.lanes.is_empty() && view.tokens.is_empty());
 }
 
-const FORGETS: &str = "\
+const NO_AUTO_COMMIT: &str = "\
 topic orders FIFO 1 queue
 series A message-group order-1
 group billing reads orders orderly, handles in 100ms, autocommit off
@@ -227,18 +227,18 @@ run until 20s
 ";
 
 #[test]
-fn a_consumer_that_has_not_committed_is_said_to_wait_for_that() {
+fn consumer_without_commit_is_idle_as_not_committed() {
     let state = |text: &str, at_ms: Ms| stage(text, at_ms, 8).lanes[0].rows[0].state.clone();
-    assert_eq!(state(FORGETS, 2_900), RowState::Idle(Idle::NothingToPull));
-    assert_eq!(state(FORGETS, 4_000), RowState::Idle(Idle::NotCommitted));
-    assert!(matches!(state(FORGETS, 9_000), RowState::Handling { .. }));
-    let commits = FORGETS.replace("at 3s", "at 2s A2 returns commit\nat 3s");
+    assert_eq!(state(NO_AUTO_COMMIT, 2_900), RowState::Idle(Idle::NothingToPull));
+    assert_eq!(state(NO_AUTO_COMMIT, 4_000), RowState::Idle(Idle::NotCommitted));
+    assert!(matches!(state(NO_AUTO_COMMIT, 9_000), RowState::Handling { .. }));
+    let commits = NO_AUTO_COMMIT.replace("at 3s", "at 2s A2 returns commit\nat 3s");
     assert_eq!(state(&commits, 4_000), RowState::Idle(Idle::NothingToPull));
-    let pauses = FORGETS.replace("at 8s", "at 3.5s billing pauses\nat 8s");
+    let pauses = NO_AUTO_COMMIT.replace("at 8s", "at 3.5s billing pauses\nat 8s");
     assert_eq!(state(&pauses, 4_000), RowState::Idle(Idle::Paused));
 }
 
-const GIVEN_UP: &str = "\
+const DEAD_LETTER: &str = "\
 topic orders FIFO 1 queue
 series A message-group order-1002
 group billing reads orders orderly, handles in 1s, max-reconsume-times 1
@@ -253,22 +253,22 @@ run until 20s
 ";
 
 #[test]
-fn what_is_not_stored_yet_is_initialised() {
-    let view = stage(GIVEN_UP, 3_200, 8);
+fn unstored_message_is_initialised() {
+    let view = stage(DEAD_LETTER, 3_200, 8);
     let of_a1: Vec<_> = view.tokens.iter().filter(|t| &*t.name.label == "A1").collect();
     assert!(matches!(of_a1[..], [TokenView { state: TokenState::Initialised, .. }]), "{of_a1:?}");
 }
 
 #[test]
-fn a_dead_letter_is_one_in_its_slot_too() {
-    let states_at = |at_ms| states(&stage(GIVEN_UP, at_ms, 8).lanes[0]);
+fn dead_letter_is_marked_in_its_slot() {
+    let states_at = |at_ms| states(&stage(DEAD_LETTER, at_ms, 8).lanes[0]);
     assert_eq!(states_at(8_900)[1], ("A2".to_owned(), SlotState::Away));
     let expected = [("A1", SlotState::Done), ("A2", SlotState::Dead), ("A3", SlotState::Done)];
     assert_eq!(states_at(12_000), named(&expected));
 }
 
 #[test]
-fn what_the_offset_went_past_undelivered_is_not_acknowledged() {
+fn skipped_message_is_not_shown_as_acknowledged() {
     let text = "\
 topic orders FIFO 1 queue
 series A message-group order-1002
@@ -286,16 +286,16 @@ run until 20s
 }
 
 #[test]
-fn other_groups_are_counted_as_the_chosen_one_is_and_each_has_a_mark_of_its_own() {
-    // At 4 s o1 has handled A1, and the broker has not heard of it.
-    let view = stage(GIVEN_UP, 4_000, 8);
+fn other_groups_show_local_offsets_and_unique_marks() {
+    // At 4 s o1 has consumed A1 but has not committed the offset to the broker.
+    let view = stage(DEAD_LETTER, 4_000, 8);
     let group = view.group.as_ref().expect("there are groups");
     assert_eq!((group.mark, view.other_groups[0].group.mark), ('b', 'o'));
     assert_eq!(view.lanes[0].others, [('o', 1)]);
 }
 
 #[test]
-fn what_nobody_can_read_yet_is_counted_in_its_topic_and_a_refusal_where_it_was() {
+fn delayed_half_and_rejected_messages_are_counted() {
     let text = include_str!("../../../../tests/found/five-types-of-topics.scn");
     let view = stage(text, 7_500, 8);
     let folded: Vec<_> =
@@ -311,7 +311,7 @@ fn what_nobody_can_read_yet_is_counted_in_its_topic_and_a_refusal_where_it_was()
     let end = stage(text, 17_000, 8);
     let refused: Vec<_> =
         end.producers.iter().map(|p| (&*p.name, p.grpc, p.failed, p.refused)).collect();
-    // sdk looks at the type itself; nobody refuses what old sends.
+    // `sdk` validates the message type itself; nothing validates the sends of `old`.
     let expected =
         [("app", true, 1, 1), ("pick", false, 2, 2), ("sdk", true, 1, 0), ("old", false, 0, 0)];
     assert_eq!(refused, expected);
@@ -322,17 +322,17 @@ fn what_nobody_can_read_yet_is_counted_in_its_topic_and_a_refusal_where_it_was()
 }
 
 #[test]
-fn what_is_sent_in_one_request_has_a_port_of_its_own() {
+fn multi_message_request_has_its_own_port() {
     let text = include_str!("../../../../www/lessons/02-4-two-in-one-request.scn");
     let view = stage(text, 0, 8);
     let rules: Vec<(&str, Option<usize>)> =
         view.ports.iter().map(|port| (&*port.letter, port.lane)).collect();
-    // One message alone follows its message group; of two the proxy asks nothing.
+    // A single message is routed by its message group; for two, the proxy ignores the group.
     assert_eq!(rules, [("A", Some(0)), ("A", None)]);
     assert_eq!(view.ports[1].rule, Rule::RoundRobin);
     assert_eq!(view.producers[0].wires.len(), 2);
-    let mended = text.replace("model      5.3", "model 5.3\nset multiMessageKeepsGroup 1");
-    assert_eq!(stage(&mended, 0, 8).ports.len(), 1);
+    let fixed = text.replace("model      5.3", "model 5.3\nset multiMessageKeepsGroup 1");
+    assert_eq!(stage(&fixed, 0, 8).ports.len(), 1);
 }
 
 #[test]
@@ -342,15 +342,15 @@ fn a_run_without_delays_has_no_shelf() {
     let delayed =
         orderly.replace("p1 sends A1..A8, every 1s", "p1 sends A1..A8, every 1s, delay level 3");
     assert!(!stage(&delayed, 2_000, 8).shelf.levels.is_empty());
-    // An old release puts aside what has used up its attempts.
+    // An old release sends a message back with a delay when its attempts are exhausted.
     let old = include_str!("../../../../www/lessons/05-3-max-reconsume-5.0.scn");
     assert!(stage(old, 60_000, 8).shelf.levels.iter().any(|level| level.count > 0));
-    // A concurrent listener's retries come back by the levels.
+    // Retries of a concurrent listener go through the delay levels.
     let concurrent = orderly.replace("orderly", "concurrent");
     assert!(!stage(&concurrent, 2_000, 8).shelf.levels.is_empty());
 }
 
-/// The queues that a port counts, and the lane that it leads to.
+/// Returns the queue count and target lane of each port.
 fn counted(view: &StageView) -> Vec<(u32, Option<usize>)> {
     let count = |port: &PortView| match port.rule {
         Rule::Remainder { n, .. } | Rule::Consistent { n, .. } => (n, port.lane),
@@ -376,24 +376,24 @@ run until 70s
 "
         )
     };
-    // A classic client looks at the name server every 30 s.
+    // A classic client polls the name server every 30 s.
     let classic = text(" selects by hash");
     for (at_ms, expected) in [(3_500, (4, Some(2))), (5_500, (4, Some(2))), (40_000, (8, Some(6)))]
     {
         assert_eq!(counted(&stage(&classic, at_ms, 8)), [expected], "at {at_ms}");
     }
-    // For a gRPC client the proxy knows them, and looks again behind the first use after 20 s.
+    // For a gRPC client the proxy caches the route and refreshes it on the first use after 20 s.
     let grpc = format!("{}at 30s p1 sends A3\n", text(""));
     assert_eq!(counted(&stage(&grpc, 5_500, 8))[0].0, 4);
     assert_eq!(counted(&stage(&grpc, 29_000, 8))[0].0, 4);
     assert_eq!(counted(&stage(&grpc, 31_000, 8))[0].0, 8);
-    // The order conf says which queues there are, whatever else the brokers have.
+    // The order conf determines the queues, regardless of what the brokers have.
     let conf = format!("order-conf of orders is broker:2\n{}", text(" selects by hash"));
     assert_eq!(counted(&stage(&conf, 5_500, 8))[0].0, 2);
 }
 
 #[test]
-fn what_is_on_its_way_goes_where_it_was_sent() {
+fn in_flight_send_keeps_its_queue() {
     let text = "\
 set pollNameServerInterval 500ms
 topic orders FIFO 4 queues
@@ -412,7 +412,7 @@ run until 20s
 }
 
 #[test]
-fn a_message_group_has_a_port_for_each_way_that_it_is_sent_and_failures_are_counted() {
+fn each_route_has_a_port_and_failures_are_counted() {
     let text = "\
 topic orders FIFO 4 queues
 series A message-group order-1
@@ -435,7 +435,7 @@ run until 20s
     let expected =
         [("A", Some(2), false), ("A", Some(3), true), ("P", Some(2), false), ("P", Some(2), true)];
     assert_eq!(ports, expected);
-    // What old sends goes by its own way.
+    // Sends of `old` use their own port.
     let lit: Vec<_> = view.ports.iter().filter(|port| port.lit).collect();
     assert!(matches!(lit[..], [port] if !port.proxied && &*port.letter == "A"), "{lit:?}");
     assert!(view.ports.iter().all(|port| port.former.is_none()));
@@ -444,7 +444,7 @@ run until 20s
 }
 
 #[test]
-fn what_is_scheduled_says_into_which_lane_it_is_put_back() {
+fn delayed_message_shows_its_destination_lane() {
     let text = "\
 model 4.9
 topic orders FIFO 2 queues

@@ -1,4 +1,4 @@
-//! Where the tokens of a stage are, and in which state.
+//! Tokens, the markers of messages on the stage: their location and state.
 
 use lockstep_sim::base::ids::{ClientId, Ms};
 
@@ -9,68 +9,68 @@ use super::Named;
 pub struct TokenView {
     /// The message.
     pub name: Named,
-    /// Where it is.
+    /// Location.
     pub place: TokenLocation,
-    /// Its state.
+    /// State.
     pub state: TokenState,
-    /// 0, or the number of the copy where a message is in several places at once.
+    /// Copy number for a message that is in several locations at once; 0 for the first.
     pub copy: u32,
-    /// Which producer it came from, by its place in [`StageView::producers`](super::StageView::producers).
+    /// Index of its producer in [`StageView::producers`](super::StageView::producers).
     pub producer: usize,
 }
 
-/// Where a token is. Numbers are places in the lists of [`StageView`](super::StageView).
+/// Location of a token. Indices refer to the lists of [`StageView`](super::StageView).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TokenLocation {
-    /// On the wire to a lane, as the n-th of those that are under way to it.
+    /// In flight from a producer to a lane.
     Wire {
         /// Port; None without a message group.
         port: Option<usize>,
         /// Lane; None when the topic is folded.
         lane: Option<usize>,
-        /// N-th.
+        /// Position among the sends in flight to the lane.
         nth: u32,
     },
-    /// In its slot.
+    /// Stored in its queue slot.
     Slot {
         /// Lane.
         lane: usize,
         /// Offset.
         offset: i64,
     },
-    /// With a consumer, as the n-th message of its call.
+    /// In a listener call of a classic consumer.
     Row {
         /// Lane.
         lane: usize,
         /// Consumer.
         client: ClientId,
-        /// N-th.
+        /// Position in the call's batch.
         nth: u32,
     },
-    /// Under a delay level.
+    /// Waiting in a delay level.
     Shelf {
         /// Level from 1; 0 = the timer wheel.
         level: u8,
-        /// N-th from the head.
+        /// Position from the head of the level.
         nth: u32,
     },
-    /// With a gRPC consumer.
+    /// Cached by a gRPC consumer.
     Hold {
         /// Consumer.
         client: ClientId,
-        /// Place in its [`ConsumerView::holds`](super::ConsumerView::holds).
+        /// Index in the consumer's [`ConsumerView::holds`](super::ConsumerView::holds).
         hold: usize,
-        /// N-th message of it.
+        /// Position in that entry.
         nth: u32,
     },
     /// A half message.
     Half {
-        /// N-th.
+        /// Position among the visible half messages.
         nth: u32,
     },
     /// A dead letter.
     Tray {
-        /// N-th.
+        /// Position among the visible dead letters.
         nth: u32,
     },
 }
@@ -78,33 +78,33 @@ pub enum TokenLocation {
 /// State of a token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TokenState {
-    /// Built and on its way to the broker, which has not stored it. RocketMQ's state *initialized*.
+    /// Built and being sent, but not stored yet. RocketMQ's state *initialized*.
     Initialised,
     /// Deliverable.
     Ready,
-    /// With a consumer, between two instants.
+    /// Being processed by a listener.
     InFlight {
-        /// Beginning of the listener call.
+        /// Start of the listener call.
         from_ms: Ms,
-        /// Its end.
+        /// End of the listener call.
         until_ms: Ms,
-        /// True when it was handled before.
+        /// Whether it was processed before.
         again: bool,
     },
-    /// With a consumer that does not handle it at the moment.
+    /// Held by a consumer that is not currently processing it.
     Held,
-    /// Delivered by POP, not acknowledged, and with no consumer, between two instants.
+    /// Delivered by POP, unacknowledged and held by no consumer.
     Invisible {
-        /// Its delivery.
+        /// Delivery time.
         from_ms: Ms,
-        /// When it is visible again.
+        /// End of the invisible time.
         until_ms: Ms,
     },
-    /// Waiting for retry after so many failures.
+    /// Waiting for a retry, with the number of failures.
     Retry(u32),
-    /// Held back by another message.
+    /// Blocked by an earlier message.
     Blocked,
-    /// Under a delay level.
+    /// Not consumable yet: a delayed message or a half message.
     Scheduled,
     /// A dead letter.
     Dead,

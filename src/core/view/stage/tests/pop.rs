@@ -1,4 +1,4 @@
-//! The stage of the second stack: order blocks, what gRPC consumers hold, minimum offsets, resets,
+//! Tests of the stage with gRPC/POP: order blocks, held messages, minimum offsets, resets, and
 //! several groups and brokers.
 
 use super::*;
@@ -24,7 +24,7 @@ fn place_of(view: &StageView, label: &str) -> Vec<(TokenLocation, TokenState)> {
 
 #[test]
 fn a_delivered_batch_is_with_its_consumer_and_blocks_the_queue() {
-    // A1 came alone, to the receive that was waiting; the rest is the next batch.
+    // A1 was delivered alone to the pending receive; the rest form the next batch.
     let view = stage(FIFO, 3_800, 8);
     assert!(view.group.as_ref().is_some_and(|group| group.pop && group.pop_orderly));
     let lane = &view.lanes[0];
@@ -41,7 +41,7 @@ fn a_delivered_batch_is_with_its_consumer_and_blocks_the_queue() {
         }
         other => panic!("{other:?}"),
     }
-    // Nothing has failed: the lane does not stand still.
+    // Nothing has failed, so the lane is not stalled.
     assert_eq!(lane.stands, None);
     let consumer = &view.consumers[0];
     assert_eq!((consumer.kind, consumer.cached, consumer.rows), (ConsumerKind::Push, 3, 1));
@@ -85,7 +85,7 @@ fn a_failed_message_backs_off_in_its_client_and_holds_the_queue_back() {
 }
 
 #[test]
-fn what_nobody_works_on_is_invisible_in_its_slot_and_then_waits_for_retry() {
+fn abandoned_message_is_invisible_then_waits_for_retry() {
     let text = "\
 topic orders FIFO 1 queue
 group billing reads orders fifo
@@ -138,7 +138,7 @@ run until 30s
     assert_eq!((consumer.kind, consumer.cached), (ConsumerKind::Simple, 2));
     assert_eq!(consumer.polls, (1, 25_000));
     assert_eq!(view.proxies[0].polls, 1);
-    // The second queue has nothing in flight any more.
+    // The second queue has no message left in flight.
     assert_eq!(view.lanes[1].lock, LockView::Open);
     assert!(matches!(&view.lanes[0].lock, LockView::Block { until_ms: 63_000, .. }));
 }
@@ -180,7 +180,7 @@ run until 30s
     let hidden = SlotState::Invisible { from_ms: 2_000, until_ms: 12_000 };
     let expected = [("A1", hidden), ("A2", SlotState::Done), ("A3", SlotState::Ready)];
     assert_eq!(states(lane), named(&expected));
-    // Revived: the copy has a lane of its own.
+    // After the revive, the retry queue has its own lane.
     let view = stage(text, 20_000, 8);
     let retry = view.lanes.iter().find(|lane| lane.retry).expect("the retry topic is a lane");
     assert_eq!(states(retry), named(&[("A1", SlotState::Ready)]));
@@ -219,7 +219,7 @@ run until 60s
 ";
     let view = stage(text, 5_000, 8);
     assert!(matches!(&view.lanes[0].lock, LockView::Block { until_ms: 32_000, .. }));
-    // The next receive forgets the block and reads from the beginning.
+    // The next receive discards the block and reads from the beginning.
     let view = stage(text, 7_000, 8);
     let lane = &view.lanes[0];
     assert_eq!(
@@ -250,7 +250,7 @@ run until 3m
 }
 
 #[test]
-fn every_group_is_there_and_one_colours_the_lanes() {
+fn all_groups_are_listed_and_only_the_selected_has_tokens() {
     let text = "\
 topic orders FIFO 2 queues
 group billing reads orders orderly, handles in 5s
@@ -274,7 +274,7 @@ run until 60s
 }
 
 #[test]
-fn lanes_of_one_broker_stand_together_and_say_what_cannot_be_read_or_written() {
+fn lanes_are_grouped_by_broker_and_show_read_write_access() {
     let text = "\
 topic orders FIFO 2 queues
 group billing reads orders orderly

@@ -1,10 +1,10 @@
-//! Queues as strips say what they would say as lanes.
+//! Tests that strips report the same state as lanes.
 
 use super::{stage, POISON};
 use crate::stage::StallCause;
 
 #[test]
-fn a_strip_stands_still_while_its_head_is_tried_again() {
+fn strip_is_stalled_while_its_head_is_retried() {
     let mut retried = 0;
     for at_ms in (3_000..9_000).step_by(200) {
         let [lanes, strips] = [8, 0].map(|columns| stage(POISON, at_ms, columns).lanes);
@@ -17,7 +17,7 @@ fn a_strip_stands_still_while_its_head_is_tried_again() {
 }
 
 #[test]
-fn a_backlog_is_dark_before_anybody_reads_it() {
+fn strip_shows_backlog_before_any_consumer_starts() {
     let alone = "topic orders FIFO 1 queue\nproducer p1 selects by hash\n\
         at 1s p1 sends 60 messages over 6 groups, 400 a second\nrun until 30s\n";
     let unread = format!("{alone}group billing reads orders orderly, handles in 10ms\n");
