@@ -1,38 +1,38 @@
-//! What is wrong with a scenario's text.
+//! Diagnostics for syntax and semantic errors in scenario source.
 
 use std::fmt;
 
 use crate::syntax::slot::{NameKind, SlotRow};
 use crate::syntax::span::Span;
 
-/// A mistake: where, what, and how it could be mended.
+/// An error in scenario source, with its location and an optional suggested fix.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnostic {
-    /// Where.
+    /// Location of the error.
     pub span: Span,
-    /// What.
+    /// Kind of error, with its details.
     pub kind: DiagnosticKind,
-    /// A replacement that is probably meant.
+    /// Suggested replacement.
     pub fix: Option<Fix>,
 }
 
-/// A replacement for a piece of the text.
+/// A suggested replacement for a span of the source.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fix {
-    /// What it replaces.
+    /// The span to replace.
     pub span: Span,
-    /// By what.
+    /// The replacement text.
     pub replacement: String,
 }
 
-/// Something that may stand at a place.
+/// A token that the parser would accept at some position.
 #[derive(Clone, Copy, Debug)]
 pub enum Expected {
-    /// A word.
+    /// A literal keyword.
     Word(&'static str),
     /// A comma.
     Comma,
-    /// A value.
+    /// A value of the given kind.
     Value(&'static SlotRow),
     /// The end of the line.
     End,
@@ -50,150 +50,150 @@ impl PartialEq for Expected {
 }
 impl Eq for Expected {}
 
-/// What is wrong.
+/// The kind of a [`Diagnostic`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DiagnosticKind {
-    /// Something else may stand here.
+    /// An unexpected token or an unexpected end of line.
     Expected {
-        /// What may stand here; never empty.
+        /// Tokens accepted here; never empty.
         expected: Vec<Expected>,
-        /// What stands here; None at the end of the line.
+        /// The token found; `None` at the end of the line.
         found: Option<String>,
-        /// What the sentence is about, when its first word is a declared name.
+        /// Kind and name of the statement's subject, if it is a declared name.
         subject: Option<(NameKind, String)>,
     },
     /// A quote is never closed.
     UnclosedQuote,
-    /// Nothing has this name.
+    /// An undeclared name.
     UnknownName {
-        /// What was looked for.
+        /// The kind of name expected.
         kind: NameKind,
         /// The name.
         name: String,
-        /// What has the name instead.
+        /// The kind that the name is actually declared as, if any.
         instead: Option<NameKind>,
     },
-    /// A sentence begins with what is done instead of with whom it is about: `kill c1`.
+    /// An action has its verb before its subject: `kill c1`.
     VerbFirst {
-        /// Its first word.
+        /// The verb.
         verb: String,
     },
-    /// Two things have one name.
+    /// A name is declared twice.
     NameTaken {
         /// The name.
         name: String,
-        /// Line of the first.
+        /// Line of the first declaration.
         line: u32,
     },
-    /// A message that no `sends` sends.
+    /// A reference to a message that no statement sends.
     NeverSent {
         /// Its label.
         label: String,
     },
-    /// A queue that the topic never has.
+    /// A queue id that is out of range for the whole run.
     NoSuchQueue {
         /// Topic.
         topic: String,
         /// Queue id.
         id: u16,
-        /// How many queues the topic has at most.
+        /// Highest queue count that the topic ever has.
         queues: u16,
     },
-    /// A reset of a queue that the topic has never had by that instant.
+    /// An offset reset names a queue that has not existed up to that time.
     QueueNeverWas {
         /// Topic.
         topic: String,
         /// Queue id.
         id: u16,
-        /// How many queues the topic had at most.
+        /// Highest queue count that the topic has had up to that time.
         queues: u16,
     },
-    /// It is not clear which one is meant: there are several, or none.
+    /// An omitted name cannot be inferred, because there are several candidates or none.
     WhichOne {
-        /// What has to be named.
+        /// The kind of name required.
         kind: NameKind,
-        /// How many there are.
+        /// Number of candidates.
         count: usize,
-        /// How it is named, with the kind of name in capitals.
+        /// Syntax for supplying the name, with the placeholder in capitals.
         form: &'static str,
     },
-    /// A reset to an offset that does not say of which queue.
+    /// A reset to an explicit offset names no queue.
     OffsetOfNoQueue,
-    /// A statement that may stand only once.
+    /// A duplicate of a statement that may appear only once.
     Twice {
-        /// Its word.
+        /// The statement's keyword.
         word: &'static str,
-        /// Line of the first.
+        /// Line of the first occurrence.
         line: u32,
     },
-    /// A translation, note or continuation without a text that it belongs to.
+    /// A translation, note or hint has no preceding statement to attach to.
     NothingAbove {
-        /// Its word.
+        /// The statement's keyword.
         word: &'static str,
     },
-    /// A question needs a question mark, at least two answers and one that is right.
+    /// A quiz question lacks a question mark, at least two answers, or a correct answer.
     BadQuestion,
-    /// A translated question with another number of answers.
+    /// A translated quiz question has a different number of answers than the original.
     AnswerCount {
-        /// Answers of the original.
+        /// Number of answers in the original.
         expected: usize,
-        /// Answers of the translation.
+        /// Number of answers in the translation.
         found: usize,
     },
-    /// Something is said of an event that it does not have.
+    /// A qualifier or option is not supported by this event or kind of consumer.
     DoesNotApply {
-        /// What is said.
+        /// The qualifier or option.
         word: &'static str,
-        /// The event.
+        /// The event or kind of consumer.
         event: &'static str,
     },
-    /// A goal without condition.
+    /// A goal has no `when` condition.
     GoalWithoutWhen,
-    /// A statement stands earlier in time than what it needs.
+    /// A name is used at a time before its declaration.
     TooEarly {
         /// The name that does not exist yet.
         name: String,
-        /// When it begins, in ms.
+        /// Time of the declaration, in ms.
         from_ms: i64,
     },
-    /// A constant that cannot have this value.
+    /// A model constant is set to a value outside its range.
     OutOfRange {
-        /// Its name.
+        /// Name of the constant.
         name: &'static str,
-        /// Smallest legal value; -1 where it may be `never`.
+        /// Minimum value; -1 if `never` is allowed.
         least: i64,
-        /// Greatest legal value.
+        /// Maximum value.
         most: i64,
     },
-    /// A statement that the run does not live to see.
+    /// A statement is scheduled after the end of the run.
     AfterTheRun {
-        /// When the run ends, in ms.
+        /// End time of the run, in ms.
         until_ms: i64,
     },
-    /// A character that cannot be shown, as files have that are no text.
+    /// A control character, as found in binary files.
     ControlCharacter {
-        /// Its number in Unicode.
+        /// Unicode code point.
         code: u32,
     },
-    /// More lines than a scenario may have.
+    /// The source has too many lines.
     TooManyLines {
-        /// How many there are.
+        /// Number of lines.
         lines: usize,
-        /// How many there may be.
+        /// Maximum number of lines.
         most: usize,
     },
-    /// A line that is longer than one may be.
+    /// A line is too long.
     LineTooLong {
-        /// Its length, in bytes of UTF-8.
+        /// Length of the line, in UTF-8 bytes.
         bytes: usize,
-        /// How many bytes there may be.
+        /// Maximum length, in bytes.
         most: usize,
     },
-    /// A text that has to exist in every language of the page.
+    /// A text is missing in one of the supported languages.
     MissingTranslation {
-        /// The statement's word.
+        /// The statement's keyword.
         word: &'static str,
-        /// The language.
+        /// Code of the missing language.
         language: &'static str,
     },
 }
@@ -203,7 +203,7 @@ impl Diagnostic {
         Self { span, kind, fix: None }
     }
 
-    /// Boxed, for results that are passed on.
+    /// Creates a boxed diagnostic, to keep `Result` values small.
     pub(crate) fn boxed(span: Span, kind: DiagnosticKind) -> Box<Self> {
         Box::new(Self::new(span, kind))
     }
@@ -213,7 +213,7 @@ impl Diagnostic {
         self
     }
 
-    /// A stable name of the kind of mistake.
+    /// Returns a stable identifier for the kind of error.
     pub fn code(&self) -> &'static str {
         match &self.kind {
             DiagnosticKind::Expected { found: Some(_), .. } => "expected",
@@ -244,8 +244,8 @@ impl Diagnostic {
     }
 }
 
-/// For logs of programs: the stable name and the typed mistake. People read the sentence that
-/// `lockstep-i18n` makes of it, in their language.
+/// Formats the stable code and the `Debug` form of the kind, for logs. The localized message for
+/// users comes from `lockstep-i18n`.
 impl fmt::Display for Diagnostic {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}: {:?}", self.code(), self.kind)?;

@@ -1,8 +1,8 @@
-//! The scenario language: one text format for what the page plays, a link carries, the command
-//! line checks, a lesson is and a test is.
+//! The scenario language: the text format shared by the web page, share links, the command line,
+//! lessons and tests.
 //!
-//! [`parse`] reads a text without losing a character, [`compile`] turns it into a [`Program`]
-//! (seed, model, commands with their lines), [`check`] compares a run with what the text expects.
+//! [`parse`] builds a lossless syntax tree, [`compile`] turns it into a [`Program`] (seed, model,
+//! and commands with their source lines), and [`check`] evaluates its expectations against a run.
 
 mod compile;
 mod diagnostic;

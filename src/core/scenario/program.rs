@@ -1,4 +1,4 @@
-//! What a scenario is made of once its lines are understood: a run and a lesson.
+//! The compiled form of a scenario: simulation input and lesson content.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::Model;
@@ -7,7 +7,7 @@ use lockstep_sim::protocol::command::Command;
 use crate::syntax::condition::Condition;
 use crate::syntax::span::Span;
 
-/// A language of the page.
+/// A user interface language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
 pub enum Lang {
     /// English.
@@ -17,7 +17,7 @@ pub enum Lang {
     Zh,
 }
 
-/// A text in the languages of the page.
+/// A text with its optional translation.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Text {
     /// English.
@@ -27,7 +27,7 @@ pub struct Text {
 }
 
 impl Text {
-    /// The text in a language; in English when that is missing.
+    /// Returns the text in `lang`, falling back to English.
     pub fn get(&self, lang: Lang) -> &str {
         match (lang, &self.zh) {
             (Lang::Zh, Some(zh)) => zh,
@@ -35,8 +35,8 @@ impl Text {
         }
     }
 
-    /// The text up to its last question mark, and what follows: the answer. No answer without a
-    /// question.
+    /// Splits the text after its last question mark into question and answer. The answer is empty
+    /// if there is no question mark.
     pub fn answered(&self, lang: Lang) -> (&str, &str) {
         let text = self.get(lang);
         let end =
@@ -46,10 +46,10 @@ impl Text {
     }
 }
 
-/// A command with its instant and the line that it comes from.
+/// A scheduled command with its source line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Planned {
-    /// Instant, in ms.
+    /// Execution time, in ms.
     pub at_ms: Ms,
     /// The command.
     pub command: Command,
@@ -57,43 +57,43 @@ pub struct Planned {
     pub line: u32,
 }
 
-/// A step of a lesson.
+/// A lesson step, shown at a given simulation time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Beat {
     /// Line, from 1.
     pub line: u32,
-    /// Instant, in ms.
+    /// Simulation time, in ms.
     pub at_ms: Ms,
-    /// What is said.
+    /// Narration.
     pub text: Text,
-    /// What only the presenter sees.
+    /// Presenter notes.
     pub notes: Vec<Text>,
 }
 
 impl Beat {
-    /// Most characters of a heading: what fits into one line of the list of beats.
+    /// Maximum heading length in characters, so that it fits on one line of the step list.
     pub const HEADING_MAX: usize = 60;
 
-    /// The first sentence without its full stop: the beat's name in lists.
+    /// Returns the first sentence without its full stop, which names the step in lists.
     pub fn heading(&self, lang: Lang) -> &str {
         let text = self.text.get(lang);
         sentence_end(text).map_or(text, |(end, _)| &text[..end])
     }
 
-    /// How many characters the heading has, where that is more than [`Self::HEADING_MAX`].
+    /// Returns the heading's length in characters if it exceeds [`Self::HEADING_MAX`].
     pub fn too_long(&self, lang: Lang) -> Option<usize> {
         Some(self.heading(lang).chars().count()).filter(|count| *count > Self::HEADING_MAX)
     }
 
-    /// What follows the first sentence.
+    /// Returns the text after the first sentence.
     pub fn rest(&self, lang: Lang) -> &str {
         let text = self.text.get(lang);
         sentence_end(text).map_or("", |(_, next)| text[next..].trim_start())
     }
 }
 
-/// Bytes before and after the full stop of the first sentence. A dot inside a number or name is
-/// none.
+/// Returns the byte range of the first sentence's full stop, ignoring dots inside numbers and
+/// names.
 fn sentence_end(text: &str) -> Option<(usize, usize)> {
     let mut chars = text.char_indices().peekable();
     while let Some((at, c)) = chars.next() {
@@ -105,95 +105,95 @@ fn sentence_end(text: &str) -> Option<(usize, usize)> {
     None
 }
 
-/// A question to predict what comes.
+/// A multiple-choice quiz question that asks the user to predict what happens next.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ask {
     /// Line, from 1.
     pub line: u32,
-    /// Instant, in ms.
+    /// Simulation time, in ms.
     pub at_ms: Ms,
     /// The question.
     pub question: Text,
     /// The answers.
     pub choices: Vec<Choice>,
-    /// What only the presenter sees.
+    /// Presenter notes.
     pub notes: Vec<Text>,
 }
 
-/// An answer.
+/// One answer to a quiz question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
     /// The answer.
     pub text: Text,
-    /// Whether it is right.
+    /// Whether the answer is correct.
     pub right: bool,
 }
 
-/// Something to achieve.
+/// An exercise for the user, with its success condition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Goal {
     /// Line, from 1.
     pub line: u32,
-    /// What.
+    /// Description of the goal.
     pub text: Text,
-    /// When it is achieved.
+    /// Success condition.
     pub when: Condition,
-    /// Steps towards it, each of them telling more than the one before.
+    /// Hints, from least to most revealing.
     pub hints: Vec<Text>,
-    /// What only the presenter sees.
+    /// Presenter notes.
     pub notes: Vec<Text>,
 }
 
-/// What frames a lesson: where its question comes from, and where one may go from it.
+/// Lesson metadata: the motivating question, its sources and follow-up material.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Framing {
-    /// What the lesson answers, as people ask it; empty if there is none.
+    /// The question that the lesson answers, as users phrase it; may be empty.
     pub question: Text,
-    /// Where somebody asked it in public: addresses or titles.
+    /// URLs or titles of public discussions of the question.
     pub sources: Vec<String>,
-    /// What to look at while it runs; empty if nothing is said.
+    /// Advice on what to watch during the run; may be empty.
     pub watch: Text,
-    /// Settings to change one at a time, with what to look for then.
+    /// Follow-up experiments: one setting to change in each, and the effect to look for.
     pub twists: Vec<Text>,
-    /// The lesson in which nothing breaks: the name of its file without the ending.
+    /// File name, without extension, of the lesson that shows the fixed scenario.
     pub repaired: Option<String>,
-    /// Where the rule can be read: addresses or places in RocketMQ's source.
+    /// References for the behaviour: URLs or locations in RocketMQ's source.
     pub see: Vec<String>,
 }
 
-/// Something that has to hold at the end of the run.
+/// A condition that must hold at the end of the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Expectation {
     /// Line, from 1.
     pub line: u32,
-    /// Where the condition stands.
+    /// Location of the condition.
     pub span: Span,
-    /// The condition as the text has it.
+    /// Source text of the condition.
     pub text: String,
     /// The condition, its names resolved.
     pub condition: Condition,
 }
 
-/// A run and a lesson.
+/// A compiled scenario: simulation input and lesson content.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Program {
-    /// Seed.
+    /// Random seed.
     pub seed: u64,
-    /// The modelled RocketMQ, constants of the text included.
+    /// The RocketMQ model, with the scenario's constant overrides applied.
     pub model: Model,
-    /// Commands in the order in which they take effect; the index is that of the journal.
+    /// Commands in execution order; indices match the session journal.
     pub commands: Vec<Planned>,
-    /// When the run ends, in ms.
+    /// End time of the run, in ms.
     pub until_ms: Ms,
     /// Title.
     pub title: Text,
-    /// What it shows.
+    /// Short description.
     pub about: Text,
-    /// Where it comes from and where it leads.
+    /// Lesson metadata.
     pub framing: Framing,
-    /// Steps, by instant.
+    /// Lesson steps, sorted by time.
     pub beats: Vec<Beat>,
-    /// Questions, by instant.
+    /// Quiz questions, sorted by time.
     pub asks: Vec<Ask>,
     /// Goals.
     pub goals: Vec<Goal>,
@@ -202,12 +202,12 @@ pub struct Program {
 }
 
 impl Program {
-    /// The commands as a session takes them.
+    /// Returns the commands as a session journal.
     pub fn journal(&self) -> Vec<(Ms, Command)> {
         self.commands.iter().map(|planned| (planned.at_ms, planned.command.clone())).collect()
     }
 
-    /// The line that a command of the journal comes from; None for commands of other origin.
+    /// Returns the source line of a journal command; `None` if it does not come from the source.
     pub fn line_of(&self, index: u32) -> Option<u32> {
         self.commands.get(index as usize).map(|planned| planned.line)
     }

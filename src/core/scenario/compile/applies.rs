@@ -1,8 +1,8 @@
-//! What can be said of an event.
+//! Table of the filter qualifiers (`in QUEUE`, `by CONSUMER`, ...) that each event accepts.
 
 use crate::syntax::events::{MessageEvent, QueueEvent};
 
-/// What can be said of an event.
+/// The filter qualifiers that an event accepts.
 pub(super) struct Applies {
     pub queue: bool,
     pub group: bool,
@@ -16,7 +16,7 @@ pub(super) struct Applies {
 }
 
 impl Applies {
-    /// What can be said of something that happened to a message.
+    /// Returns the qualifiers that a message event accepts.
     pub fn to_message(event: MessageEvent) -> Self {
         use MessageEvent as E;
         let consuming = matches!(
@@ -85,7 +85,7 @@ impl Applies {
         }
     }
 
-    /// What can be said of something that happened to a queue.
+    /// Returns the qualifiers that a queue event accepts.
     pub fn to_queue(event: QueueEvent) -> Self {
         use QueueEvent as E;
         let by_broker = matches!(

@@ -1,4 +1,4 @@
-//! Commands from the sentences that declare and do things.
+//! Compiles declarations and actions into simulation commands.
 
 use std::collections::BTreeMap;
 
@@ -16,19 +16,20 @@ use crate::syntax::action::{Action, ProducerOptions, Reads};
 use crate::syntax::slot::NameKind;
 use crate::syntax::span::{Name, Spanned};
 
-/// Declarations without `at` take effect first, in an order in which each finds what it needs.
+/// Sort rank of statements with `at`. Declarations without `at` have lower ranks, so they take
+/// effect first, in dependency order.
 const RANK_TIMED: u8 = 9;
 
-/// Collects commands.
+/// Builder of a program's command list.
 pub(super) struct Commands<'a> {
     pub(super) scope: &'a Scope,
     planned: Vec<Entry>,
-    /// The command that a consumer was started with, for `starts`.
+    /// Start command of each consumer, reused by `starts`.
     pub(super) consumers: BTreeMap<String, Command>,
     pub(super) last_ms: Ms,
 }
 
-/// One sentence that is being compiled.
+/// Context of the statement being compiled.
 pub(super) struct Sentence<'p> {
     pub line: u32,
     pub at_ms: Ms,
@@ -47,7 +48,7 @@ impl<'a> Commands<'a> {
         Self { scope, planned: Vec::new(), consumers: BTreeMap::new(), last_ms: 0 }
     }
 
-    /// The commands in the order in which they take effect, and the last instant of them.
+    /// Returns the commands in execution order, and the latest time that they reach.
     pub fn finish(mut self, problems: &mut Vec<Diagnostic>) -> (Vec<Planned>, Ms) {
         self.planned.order_by_key(|e| (e.planned.at_ms, e.rank, e.planned.line));
         settle(&mut self.planned, problems);
@@ -58,7 +59,7 @@ impl<'a> Commands<'a> {
         self.push_open(s, rank, command, Open::Nothing);
     }
 
-    /// Adds a command that leaves something to the instant at which it takes effect.
+    /// Adds a command with a part that is resolved only after all commands have been sorted.
     pub(super) fn push_open(&mut self, s: &Sentence<'_>, rank: u8, command: Command, open: Open) {
         let rank = if s.timed { RANK_TIMED } else { rank };
         self.last_ms = self.last_ms.max(s.at_ms);
@@ -76,7 +77,7 @@ impl<'a> Commands<'a> {
         self.needs(s, NameKind::Party, name)
     }
 
-    /// Adds the commands of a sentence.
+    /// Adds the commands for one statement.
     pub fn action(
         &mut self,
         line: u32,
@@ -203,7 +204,7 @@ impl<'a> Commands<'a> {
         self.producer_settings(s, &name, &options.settings);
     }
 
-    /// Settings of a producer's SDK.
+    /// Adds the commands that configure a producer's SDK.
     pub(super) fn producer_settings(
         &mut self,
         s: &Sentence<'_>,
@@ -217,7 +218,7 @@ impl<'a> Commands<'a> {
         }
     }
 
-    /// Processes and constants; the rest is in other files.
+    /// Compiles process lifecycle actions and `set`, and delegates all other actions.
     fn event(&mut self, s: &mut Sentence<'_>, action: &Action) {
         match action {
             Action::Start { .. }
@@ -244,7 +245,7 @@ impl<'a> Commands<'a> {
                 self.producer_settings(s, &producer, settings);
             }
             Action::Set { constant, value } => {
-                // Any release will do: the bounds are the same for all.
+                // The bounds are the same in every release, so any model can validate the value.
                 let mut model = Model::of(Version(5, 3, 3));
                 s.problems.extend(super::set(&mut model, constant, value));
                 self.push(

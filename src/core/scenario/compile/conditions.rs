@@ -1,4 +1,4 @@
-//! Resolves the names in conditions and finds what cannot be said.
+//! Name resolution and validation of conditions.
 
 use lockstep_sim::base::ids::Ms;
 
@@ -10,18 +10,18 @@ use crate::syntax::events::ClientEvent;
 use crate::syntax::slot::NameKind;
 use crate::syntax::span::{Name, Span, Spanned};
 
-/// Resolves a condition. A goal may speak of messages that a learner has yet to send.
+/// Resolves the names in a condition. A goal may refer to messages that the user has yet to send.
 pub(super) struct Resolver<'a> {
     pub scope: &'a Scope,
     pub problems: &'a mut Vec<Diagnostic>,
-    /// Whether messages have to be sent by a line.
+    /// Whether every referenced message must be sent by some statement.
     pub strict: bool,
-    /// The last instant that a condition names.
+    /// Latest time mentioned in a condition.
     pub last_ms: Ms,
 }
 
 impl Resolver<'_> {
-    /// The condition with its queues and groups filled in.
+    /// Returns the condition with implicit topics and consumer groups filled in.
     pub fn condition(&mut self, condition: &Condition) -> Condition {
         match condition {
             Condition::Term(term) => {
@@ -43,7 +43,7 @@ impl Resolver<'_> {
     fn term(&mut self, term: &mut Term, span: Span) {
         match term {
             Term::Order { series, at, group, .. } => {
-                // `in billing` after `order kept` may be a group as well as a series.
+                // In `order kept in billing`, the name may be a consumer group or a series.
                 if group.is_none() && series.len() == 1 && !self.scope.has_series(&series[0].value)
                 {
                     let named =
@@ -149,7 +149,7 @@ impl Resolver<'_> {
         self.problems.push(Diagnostic::new(name.span, problem).with_fix(near));
     }
 
-    /// Fills in the only topic, and checks the queue id.
+    /// Defaults the topic to the only one declared, and validates the queue id.
     fn queue(&mut self, queue: &mut QueueName) {
         let topic = match &queue.topic {
             Some(topic) => {
@@ -177,7 +177,7 @@ impl Resolver<'_> {
         queue.topic.get_or_insert(Spanned { value: topic, span });
     }
 
-    /// Fills in the only group.
+    /// Defaults the consumer group to the only one declared.
     fn group(&mut self, group: &mut Option<Name>, span: Span) {
         match group {
             Some(name) => self.scope.needs(NameKind::Group, name, None, self.problems),

@@ -1,4 +1,4 @@
-//! Commands from the sentences about consumer processes.
+//! Compiles consumer statements into commands.
 
 use lockstep_sim::protocol::command::{Command, Subscription};
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
@@ -9,12 +9,12 @@ use crate::syntax::action::{Action, ConsumerKind, ConsumerOptions, OwnKey, Reads
 use crate::syntax::slot::NameKind;
 use crate::syntax::span::{Name, Span, Spanned};
 
-/// What a receive asks for when nothing is said: RocketMQ's own example of a `SimpleConsumer`.
+/// Defaults of a receive call, taken from RocketMQ's `SimpleConsumer` example.
 const RECEIVE_MAX: u32 = 16;
 const RECEIVE_INVISIBLE_MS: i64 = 15_000;
 const RECEIVE_AWAIT_MS: i64 = 30_000;
 
-/// Messages, invisible time and waiting time of a receive.
+/// Returns `maxMessageNum`, `invisibleDuration` and `awaitDuration`, with defaults applied.
 fn receive(options: &ReceiveOptions) -> (u32, i64, i64) {
     fn or<T: Copy>(said: &Option<Spanned<T>>, default: T) -> T {
         said.as_ref().map_or(default, |s| s.value)
@@ -38,7 +38,7 @@ impl ConsumerKind {
 }
 
 impl Commands<'_> {
-    /// Sentences about a consumer that exists.
+    /// Compiles an action of an already declared consumer.
     pub(super) fn consumer(&mut self, s: &mut Sentence<'_>, action: &Action) {
         match action {
             Action::Start { name, anew: Some((group, options)) } => {
@@ -90,7 +90,7 @@ impl Commands<'_> {
         }
     }
 
-    /// The start of a consumer, and what it is told before it starts.
+    /// Adds a consumer's configuration commands, followed by its start command.
     pub(super) fn start(
         &mut self,
         s: &mut Sentence<'_>,
@@ -145,7 +145,7 @@ impl Commands<'_> {
     }
 }
 
-/// Finds options that a kind of consumer does not have.
+/// Reports options that this kind of consumer does not support.
 fn check_options(s: &mut Sentence<'_>, options: &ConsumerOptions) {
     let kind = options.kind;
     let in_loop = kind == ConsumerKind::SimpleLoop;

@@ -1,4 +1,4 @@
-//! Commands from the sentences about brokers, proxies, the network, clocks and resets.
+//! Compiles broker, proxy, network, clock and offset reset statements into commands.
 
 use lockstep_sim::protocol::command::{Command, ResetTarget};
 use lockstep_sim::protocol::pop::PopCommand;
@@ -12,7 +12,7 @@ use crate::syntax::slot::NameKind;
 use crate::syntax::span::Name;
 
 impl Commands<'_> {
-    /// Everything that happens to the machinery.
+    /// Compiles a fault injection or another infrastructure action.
     pub(super) fn fault(&mut self, s: &mut Sentence<'_>, action: &Action) {
         match action {
             Action::Cut { a, b } => {
@@ -98,7 +98,7 @@ impl Commands<'_> {
         self.push(s, 0, Command::Pop(command));
     }
 
-    /// A broker as commands name it: None is the first one.
+    /// Returns the broker name as commands expect it: `None` for the first broker.
     fn broker_name(&self, s: &mut Sentence<'_>, broker: &Name) -> Option<String> {
         let name = self.needs(s, NameKind::Broker, broker);
         (name != BROKER).then_some(name)

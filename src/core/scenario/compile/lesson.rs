@@ -1,4 +1,4 @@
-//! Texts, beats, questions, goals and expectations.
+//! Collects lesson content: texts, steps (`beat`), quiz questions, goals and expectations.
 
 use lockstep_sim::base::ids::Ms;
 
@@ -10,7 +10,7 @@ use crate::program::{Ask, Beat, Choice, Expectation, Framing, Goal, Text};
 use crate::syntax::ast::{Scenario, Statement};
 use crate::syntax::prose::question;
 
-/// What belongs to the lesson and not to the run.
+/// The parts of a program that do not affect the simulation.
 #[derive(Default)]
 pub(super) struct Lesson {
     pub title: Text,
@@ -20,11 +20,11 @@ pub(super) struct Lesson {
     pub asks: Vec<Ask>,
     pub goals: Vec<Goal>,
     pub expectations: Vec<Expectation>,
-    /// The last instant that it names.
+    /// Latest time mentioned in the lesson.
     pub last_ms: Ms,
 }
 
-/// The text that a `zh` or `note` line belongs to.
+/// The preceding statement that a `zh`, `note` or `hint` line attaches to.
 #[derive(Clone, Copy)]
 enum Above {
     Nothing,
@@ -38,10 +38,10 @@ enum Above {
     Twist,
 }
 
-/// What stands between a text and its `zh` line.
+/// The part of the preceding statement that a `zh` line translates.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 enum Below {
-    /// Nothing: the line translates the text itself.
+    /// The statement's own text.
     #[default]
     Text,
     Note,
@@ -49,7 +49,7 @@ enum Below {
 }
 
 impl Lesson {
-    /// The text that was added last under a heading; None for questions and when there is none.
+    /// Returns the most recent text of this kind; `None` for a quiz question or if there is none.
     fn text(&mut self, above: Above) -> Option<&mut Text> {
         match above {
             Above::Title => Some(&mut self.title),
@@ -79,7 +79,7 @@ impl Lesson {
         }
     }
 
-    /// Adds a note or hint to what stands above it.
+    /// Attaches a note or hint to the preceding statement.
     fn add_below(&mut self, below: Below, above: Above, text: &str) -> Result<(), &'static str> {
         let (list, word) = match below {
             Below::Hint => (self.hints(above), "hint"),
@@ -89,7 +89,7 @@ impl Lesson {
         Ok(())
     }
 
-    /// Takes the Chinese text of what stands above it.
+    /// Stores the Chinese translation of the preceding text.
     fn translate(&mut self, below: Below, above: Above, text: &str) {
         let place = match below {
             Below::Note => self.notes(above).and_then(|notes| notes.last_mut()),
@@ -110,7 +110,7 @@ impl Lesson {
         }
     }
 
-    /// Takes what frames the lesson; None for any other statement.
+    /// Stores a lesson metadata statement. Returns `None` for any other statement.
     fn frame(&mut self, statement: &Statement) -> Option<Above> {
         let framing = &mut self.framing;
         match statement {
@@ -131,7 +131,7 @@ impl Lesson {
     }
 }
 
-/// Collects the lesson of a scenario.
+/// Collects the lesson content of a scenario.
 pub(super) fn collect(
     scenario: &Scenario,
     scope: &Scope,
@@ -223,7 +223,7 @@ fn plain(text: &str) -> Text {
     Text { en: text.to_owned(), zh: None }
 }
 
-/// The texts of a scenario that are missing in one of the page's languages.
+/// Returns a diagnostic for each text that has no Chinese (`zh`) translation.
 pub fn missing_translations(scenario: &Scenario) -> Vec<Diagnostic> {
     let mut missing = Vec::new();
     let mut statements = scenario.statements().peekable();

@@ -1,4 +1,4 @@
-//! Turns the lines of a scenario into a program, and finds what is wrong with their meaning.
+//! Compiler from a parsed scenario to a program, including semantic checks.
 
 mod applies;
 mod commands;
@@ -25,16 +25,16 @@ use crate::syntax::parse::parse;
 use crate::syntax::prose::first_word;
 use crate::syntax::span::{split, Name, Span};
 
-/// How long a run goes on after the last instant that the scenario names.
+/// Time for which a run continues after the latest time mentioned in the scenario.
 pub const MARGIN_MS: Ms = 10_000;
 
-/// The seed of a scenario that names none.
+/// Seed used when a scenario has no `seed` statement.
 pub const DEFAULT_SEED: u64 = 1;
 
-/// Reads and compiles a text.
+/// Parses and compiles scenario source.
 ///
 /// # Errors
-/// All mistakes of the text, in the order of its lines.
+/// Returns all syntax and semantic errors, in source order.
 pub fn load(text: &str) -> Result<Program, Vec<Diagnostic>> {
     let parsed = parse(text);
     let mut problems = parsed.problems;
@@ -51,8 +51,8 @@ pub fn load(text: &str) -> Result<Program, Vec<Diagnostic>> {
     Err(problems)
 }
 
-/// Whether a problem is there only because the line that declares its name cannot be read: that
-/// line has a problem of its own.
+/// Whether a diagnostic is a follow-up error: the line that declares the name failed to parse and
+/// already has its own diagnostic.
 fn follows(problem: &Diagnostic, declared: &Declared) -> bool {
     match &problem.kind {
         DiagnosticKind::UnknownName { kind, name, .. } => declared.is(name, *kind),
@@ -62,10 +62,10 @@ fn follows(problem: &Diagnostic, declared: &Declared) -> bool {
     }
 }
 
-/// Compiles the lines that could be read.
+/// Compiles the lines that were parsed successfully.
 ///
 /// # Errors
-/// Everything that is wrong with their meaning, in the order of the lines.
+/// Returns all semantic errors, in source order.
 pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Diagnostic>> {
     let mut problems = Vec::new();
     let scope = Scope::collect(scenario, &mut problems);
@@ -109,7 +109,7 @@ pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Diagnostic>> {
     })
 }
 
-/// Seed, model and horizon of the run.
+/// Returns the seed, the model and the explicit end time of the run.
 fn settings(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> (u64, Model, Option<Ms>) {
     let mut seed = DEFAULT_SEED;
     let mut until = None;
@@ -123,7 +123,7 @@ fn settings(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> (u64, Model,
             _ => {}
         }
     }
-    // The model's own constants come first, wherever its line stands.
+    // Second pass, so that overrides apply even if they precede the `model` line.
     for (_, statement) in scenario.statements() {
         match statement {
             Statement::Blocking(blocking) => model.blocking = *blocking,
@@ -136,14 +136,14 @@ fn settings(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> (u64, Model,
     (seed, model, until)
 }
 
-/// Sets a constant of a model, or says what it can be.
+/// Sets a model constant. Returns a diagnostic with the valid range if the value is outside it.
 fn set(
     model: &mut Model,
     name: &Name,
     value: &crate::syntax::span::Spanned<i64>,
 ) -> Option<Diagnostic> {
     match model.set_constant(&name.value, value.value) {
-        // The grammar lets only names of constants through.
+        // The grammar accepts only known constant names.
         Ok(()) | Err(NotSet::Unknown) => None,
         Err(NotSet::OutOfRange { name: constant, least, most }) => {
             let kind = DiagnosticKind::OutOfRange { name: constant, least, most };
@@ -152,7 +152,7 @@ fn set(
     }
 }
 
-/// Statements that may stand only once.
+/// Reports duplicates of statements that may appear only once.
 fn once(scenario: &Scenario, problems: &mut Vec<Diagnostic>) {
     let mut seen: Vec<(&'static str, u32)> = Vec::new();
     for (line, statement) in scenario.statements() {
@@ -178,7 +178,7 @@ fn once(scenario: &Scenario, problems: &mut Vec<Diagnostic>) {
     }
 }
 
-/// The span of a line's first word.
+/// Returns the span of a line's leading keyword.
 pub(super) fn head_span(scenario: &Scenario, number: u32, word: &str) -> Span {
     let mut base = 0;
     for line in &scenario.lines {

@@ -1,5 +1,5 @@
-//! How many queues topics have at each instant of a text: counts that a sentence leaves out, and
-//! queues that it names, are looked at when all commands stand in the order in which they take effect.
+//! Tracks each topic's queue counts over time. Omitted counts are filled in and queue ids are
+//! validated after all commands have been sorted into execution order.
 
 use std::collections::BTreeMap;
 
@@ -11,25 +11,25 @@ use crate::program::Planned;
 use crate::syntax::action::QueueCounts;
 use crate::syntax::span::Span;
 
-/// What a sentence leaves to the instant at which its command takes effect.
+/// The part of a command that depends on the queue counts at its execution time.
 pub(super) enum Open {
     Nothing,
-    /// The topic keeps the counts that are not said.
+    /// Omitted counts keep their current value.
     Counts(QueueCounts),
-    /// The queue that a reset names, here, has to be one that the topic has or had.
+    /// The queue named at this span by an offset reset must exist or have existed.
     ResetOf(Span),
 }
 
-/// A command with its rank among the commands of its instant.
+/// A command with its sort rank among commands at the same time.
 pub(super) struct Entry {
     pub rank: u8,
     pub planned: Planned,
     pub open: Open,
 }
 
-/// Goes through the commands in their order, fills in the counts and reports queues that there are not.
+/// Walks the sorted commands, fills in omitted queue counts and reports nonexistent queues.
 pub(super) fn settle(entries: &mut [Entry], problems: &mut Vec<Diagnostic>) {
-    // Read and write queues of each topic that the text makes or changes, and the most it ever had.
+    // Per topic: the current read and write queue counts, and the highest count so far.
     let mut known: BTreeMap<String, (u16, u16)> = BTreeMap::new();
     let mut most: BTreeMap<String, u16> = BTreeMap::new();
     for Entry { planned, open, .. } in entries {

@@ -1,4 +1,4 @@
-//! Commands from the sentences that send messages.
+//! Compiles `sends` statements into commands.
 
 use lockstep_sim::protocol::command::{Command, Label, Load, MessageSpec, TransactionScript};
 use lockstep_sim::protocol::pop::PopCommand;
@@ -9,7 +9,7 @@ use crate::syntax::action::{Action, MessageOptions, RequestPart, SendOptions};
 use crate::syntax::slot::NameKind;
 use crate::syntax::span::{Name, Spanned};
 
-/// The message of a label with what a sentence says about it: the first of the options that does.
+/// Builds the message for a label. Each property comes from the first of `options` that sets it.
 fn message(label: &Label, options: &[&MessageOptions]) -> MessageSpec {
     fn first<T>(
         options: &[&MessageOptions],
@@ -31,7 +31,7 @@ fn message(label: &Label, options: &[&MessageOptions]) -> MessageSpec {
 }
 
 impl Commands<'_> {
-    /// Sentences that send messages.
+    /// Compiles any `sends` statement.
     pub(super) fn sends(&mut self, s: &mut Sentence<'_>, action: &Action) {
         match action {
             Action::Send { producer, labels, options } => self.send(s, producer, labels, options),
@@ -64,7 +64,8 @@ impl Commands<'_> {
         self.last_ms = self.last_ms.max(s.at_ms.saturating_add(lasts_ms));
     }
 
-    /// A producer and the topic that a sentence sends to; one of them has to name a topic.
+    /// Resolves the producer and explicit topic of a send, and reports an error if no topic can be
+    /// determined.
     fn sender(
         &self,
         s: &mut Sentence<'_>,

@@ -1,4 +1,4 @@
-//! What the editor needs beside mistakes: what may stand at a place, and what to mark.
+//! Editor support: code completion and syntax highlighting.
 
 use std::collections::BTreeSet;
 
@@ -13,19 +13,19 @@ use crate::syntax::span::{split, Place, Span};
 use crate::syntax::statement::expected_at;
 use crate::syntax::value::label_range;
 
-/// Something that may stand at a place.
+/// A completion candidate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Completion {
-    /// What to write.
+    /// Text to insert.
     pub text: String,
-    /// What it means, if the tables say so.
+    /// Description from the grammar tables, if there is one.
     pub meaning: Option<&'static str>,
-    /// What it replaces: the part of a word before the place.
+    /// Span to replace: the partial word before the cursor.
     pub replaces: Span,
 }
 
-/// What may stand at a place (line and column from 1, in characters), given what stands before it
-/// in its line. Values that are not words, such as times and labels, are not offered.
+/// Returns the completions at a cursor position (1-based line and column, in characters), based on
+/// the preceding text of that line. Free-form values such as times and labels are not suggested.
 pub fn completions(text: &str, line: u32, column: u32) -> Vec<Completion> {
     let lines = split(text);
     let declared = Declared::collect(lines.iter().map(|(place, _)| *place));
@@ -61,7 +61,7 @@ pub fn completions(text: &str, line: u32, column: u32) -> Vec<Completion> {
     words.into_iter().map(|(text, meaning)| Completion { text, meaning, replaces }).collect()
 }
 
-/// The words that may begin a line.
+/// Returns the keywords that can start a line.
 fn heads(line: u32, end: usize) -> Vec<Completion> {
     let replaces = Span { line, column: 1, width: 0, start: end, end };
     let mut seen = BTreeSet::new();
@@ -72,7 +72,7 @@ fn heads(line: u32, end: usize) -> Vec<Completion> {
         .collect()
 }
 
-/// The meaning of the form that a word begins.
+/// Returns the description of the first grammar form that starts with `word`.
 fn meaning(word: &str) -> Option<&'static str> {
     let begins =
         |form: &str| form.split([' ', '(', '|', ')']).find(|w| !w.is_empty()) == Some(word);
@@ -83,29 +83,29 @@ fn meaning(word: &str) -> Option<&'static str> {
         .map(|form| form.meaning)
 }
 
-/// What a mark marks.
+/// Syntax highlighting category.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MarkKind {
-    /// The word that begins a statement.
+    /// The keyword that starts a statement.
     Keyword,
-    /// The time that belongs to it.
+    /// The time after that keyword.
     Time,
-    /// A message's label, or a range of them; holds the series.
+    /// A message label or label range; holds the series name.
     Label(String),
     /// A comment.
     Comment,
 }
 
-/// A piece of the text that is shown in its own way.
+/// A highlighted span of the source.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// Where.
+    /// Location in the source.
     pub span: Span,
-    /// What it is.
+    /// Highlighting category.
     pub kind: MarkKind,
 }
 
-/// Keywords, times, labels (in prose too) and comments, in the order of the text.
+/// Returns the keywords, times, labels (also in prose) and comments to highlight, in source order.
 pub fn marks(text: &str) -> Vec<Mark> {
     let scenario = parse(text).scenario;
     let known = series(&scenario);
@@ -137,7 +137,7 @@ pub fn marks(text: &str) -> Vec<Mark> {
     marks
 }
 
-/// The series that the scenario sends messages of.
+/// Returns the series of all messages that the scenario sends.
 fn series(scenario: &Scenario) -> BTreeSet<String> {
     let sent = scenario.statements().filter_map(|(_, statement)| match statement {
         Statement::Do(_, action) => Some(action.sent()),
@@ -146,7 +146,7 @@ fn series(scenario: &Scenario) -> BTreeSet<String> {
     sent.flatten().map(|label| label.value.series.clone()).collect()
 }
 
-/// Labels of known series among the words of a line; punctuation around a word does not count.
+/// Marks the labels of known series in a line, ignoring surrounding punctuation.
 fn labels(
     place: Place<'_>,
     range: std::ops::Range<usize>,
@@ -160,7 +160,7 @@ fn labels(
         let start = at;
         at += word.len();
         at += content[at..].chars().next().map_or(0, char::len_utf8);
-        // A Chinese sentence has no blanks: its labels stand between ideographs.
+        // Chinese text has no spaces, so a label can sit directly between ideographs.
         let mut piece = 0;
         for latin in word.split(|c: char| !c.is_ascii()) {
             let from = start + piece;

@@ -1,38 +1,38 @@
-//! The canonical form of a text: columns that line up, nothing else changed.
+//! Source formatter: aligns columns and changes only whitespace.
 
 use crate::syntax::ast::{Line, LineKind, Scenario, Statement};
 use crate::syntax::lex::{is_blank, lex, Lexed, TokenKind};
 use crate::syntax::parse::parse;
 use crate::syntax::prose::{first_word, lex_statement, question, when_start, PROSE};
 
-/// Narrowest first column; the longest keywords have this many characters.
+/// Minimum width of the first column: the length of the longest keywords.
 const HEAD_MIN: usize = 8;
-/// A longer head does not widen the first column.
+/// Heads wider than this do not widen the first column.
 const HEAD_MAX: usize = 14;
-/// A longer line does not push the comments to the right.
+/// Maximum column for aligned trailing comments; longer lines do not affect the alignment.
 const COMMENT_MAX: usize = 60;
-/// Blanks before a comment behind a statement.
+/// Minimum number of spaces before a trailing comment.
 const COMMENT_GAP: usize = 2;
 
-/// The canonical form of a text. Words, comments, line ends and lines that cannot be read stay as
-/// they are; the form of a canonical text is that text.
+/// Formats scenario source. Words, comments, line endings and unparsable lines are preserved.
+/// Formatting is idempotent.
 pub fn format(text: &str) -> String {
     parse(text).scenario.format()
 }
 
-/// A line in its canonical form.
+/// A line split into its formatted columns.
 #[derive(Default)]
 struct Laid {
-    /// Keyword, and the time that belongs to it; None for lines without columns.
+    /// The keyword and its time, if any; `None` for lines without columns.
     head: Option<String>,
-    /// Blanks behind the head at least: two behind a time.
+    /// Minimum number of spaces after the head: two after a time, otherwise one.
     gap: usize,
     content: String,
     comment: String,
 }
 
 impl Scenario {
-    /// The canonical form, see [`format()`].
+    /// Returns the formatted source; see [`format()`].
     pub fn format(&self) -> String {
         let mut above = None;
         let mut laid = Vec::new();
@@ -81,7 +81,7 @@ impl Laid {
     }
 }
 
-/// Columns that a text takes: two for each wide character.
+/// Returns the display width in columns, counting wide characters as two.
 fn width(text: &str) -> usize {
     let wide = |c: char| {
         matches!(c, '\u{1100}'..='\u{115f}' | '\u{2e80}'..='\u{a4cf}' | '\u{ac00}'..='\u{d7a3}' | '\u{f900}'..='\u{faff}'
@@ -132,7 +132,7 @@ fn lay_statement(line: &Line, statement: &Statement, above: Option<&Statement>) 
     Laid { head: Some(head), gap, content, comment: comment(line, &lexed) }
 }
 
-/// The words of a sentence with one blank between them and none before a comma.
+/// Joins tokens with single spaces, with no space before a comma.
 fn sentence(lexed: &Lexed<'_>, from: usize) -> String {
     let mut text = String::new();
     for token in lexed.tokens.iter().skip(from) {
@@ -152,14 +152,15 @@ fn lay_question(prose: &str) -> String {
         .map(|(answer, right)| if *right { format!("{answer} *") } else { answer.clone() })
         .collect();
     let laid = format!("{}  {}", asked.question, answers.join(" | "));
-    // Blanks before a `#` would turn the rest into a comment.
+    // A space before `#` would turn the rest of the line into a comment.
     match lex(&laid, true).comment {
         Some(_) => prose.to_owned(),
         None => laid,
     }
 }
 
-/// The goal's text, two blanks, its condition. A goal of several lines has none in the first.
+/// Formats a goal as its text, two spaces and its condition. The first line of a multi-line goal
+/// has no condition and is left unchanged.
 fn lay_goal(prose: &str) -> String {
     let Some(when) = when_start(prose) else { return prose.to_owned() };
     let condition = sentence(&lex(&prose[when..], false), 0);

@@ -1,4 +1,4 @@
-//! A text with what was done by hand written into it.
+//! Writes the commands injected during a run back into the scenario source.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
@@ -9,9 +9,9 @@ use crate::syntax::ast::{Line, LineKind, Statement};
 use crate::syntax::parse::parse;
 use crate::syntax::value::write_time;
 
-/// The text of a session's scenario with the commands that were given during the run as lines behind the
-/// last line that does anything, in their order. A command that was given behind an event of its own
-/// instant is written for the next millisecond: at the instant itself it would come before that event.
+/// Returns `text` with the session's injected commands inserted, in order, after the last
+/// declaration or action. A command injected after an event with the same timestamp is written 1 ms
+/// later, because on replay it would otherwise run before that event.
 pub fn with_injected_commands(text: &str, session: &Session) -> String {
     let journal = session.journal();
     let given = session.injected().iter().filter_map(|i| Some((i, journal.get(i.index as usize)?)));
@@ -28,8 +28,8 @@ pub fn with_injected_commands(text: &str, session: &Session) -> String {
     }
 }
 
-/// Puts lines behind the last statement that declares or does something. A run that would end before them
-/// goes on for as long as others do behind their last line.
+/// Inserts `lines` after the last declaration or action. A `run until` that does not extend past
+/// `last_ms` is moved to [`MARGIN_MS`] after it.
 fn put(text: &str, lines: &[String], last_ms: Ms) -> String {
     let parsed = parse(text).scenario;
     let statement = |kind: &LineKind, is_it: fn(&Statement, Ms) -> bool| match kind {
@@ -72,7 +72,7 @@ mod tests {
     use super::*;
     use crate::load;
 
-    /// The text with a crash of c1 at an instant.
+    /// Returns `text` with a crash of c1 injected at `at_ms`.
     fn crashed(text: &str, at_ms: Ms) -> String {
         let program = load(text).unwrap_or_else(|problems| panic!("{problems:?}"));
         let mut run = Session::new(program.seed, program.model.clone(), program.journal());
@@ -93,7 +93,7 @@ mod tests {
             "{HEAD}at 2s p1 sends A1\nat 1.337s c1 crashes\n\nexpect every message stored\n"
         );
         assert_eq!(crashed(&text, 1_337), said);
-        // A last line without an end gets one.
+        // A missing final line ending is added.
         let text = format!("{HEAD}at 2s p1 sends A1");
         assert_eq!(crashed(&text, 1_337), format!("{text}\nat 1.337s c1 crashes\n"));
     }

@@ -1,4 +1,4 @@
-//! The same scenario with one thing changed, for a comparison of both.
+//! Scenario variants with a single change, for side-by-side comparison.
 
 use lockstep_sim::base::listener::ListenerKind;
 
@@ -9,29 +9,29 @@ use crate::syntax::ast::{Line, LineKind, Scenario, Statement};
 use crate::syntax::parse::parse;
 use crate::syntax::prose::lex_statement;
 
-/// One thing to change.
+/// A single change to a scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Variant {
-    /// Every group registers a concurrent listener.
+    /// Every consumer group uses a concurrent listener.
     Concurrent,
-    /// Every group registers an orderly listener.
+    /// Every consumer group uses an orderly listener.
     Orderly,
-    /// A failed message holds back its queue.
+    /// A failed message blocks its whole queue.
     BlocksQueue,
-    /// A failed message holds back its message group only.
+    /// A failed message blocks only its message group.
     BlocksMessageGroup,
-    /// As release 4.9 does it.
+    /// Behaviour of RocketMQ 4.9.
     Model49,
-    /// As release 5.1 does it.
+    /// Behaviour of RocketMQ 5.1.
     Model51,
-    /// As release 5.3 does it.
+    /// Behaviour of RocketMQ 5.3.
     Model53,
-    /// As the documents describe it.
+    /// The `documents` model: 5.3, except that a failed message blocks only its message group.
     Documents,
 }
 
 impl Variant {
-    /// All of them, in the order of a menu.
+    /// All variants, in menu order.
     pub const ALL: [Self; 8] = [
         Self::Concurrent,
         Self::Orderly,
@@ -43,7 +43,7 @@ impl Variant {
         Self::Documents,
     ];
 
-    /// Its name in links and on the command line.
+    /// Returns the name used in links and on the command line.
     pub fn name(self) -> &'static str {
         match self {
             Self::Concurrent => "concurrent",
@@ -57,12 +57,12 @@ impl Variant {
         }
     }
 
-    /// The variant of a name.
+    /// Looks up a variant by name.
     pub fn of_name(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|variant| variant.name() == name)
     }
 
-    /// The line that has to stand in the head, and its keyword.
+    /// Returns the keyword and value of the run setting that selects this variant, if there is one.
     fn head(self) -> Option<(&'static str, &'static str)> {
         Some(match self {
             Self::Concurrent | Self::Orderly => return None,
@@ -76,11 +76,11 @@ impl Variant {
     }
 }
 
-/// The text with one thing changed and everything else as it was; what it expects is left out,
-/// because it was written for the other run. None when the change would change nothing.
+/// Returns the source with the variant applied. Expectations are removed, because they describe the
+/// original run. Returns `None` if the variant has no effect.
 ///
 /// # Errors
-/// What is wrong with the text, or with the changed one.
+/// Returns the diagnostics of the original or the modified source.
 pub fn vary(text: &str, variant: Variant) -> Result<Option<String>, Vec<Diagnostic>> {
     let before = load(text)?;
     let scenario = parse(text).scenario;
@@ -93,7 +93,7 @@ pub fn vary(text: &str, variant: Variant) -> Result<Option<String>, Vec<Diagnost
     Ok((!same).then_some(changed))
 }
 
-/// The lines without expectations.
+/// Returns all lines except expectations.
 fn lines(scenario: &Scenario) -> impl Iterator<Item = &Line> {
     let mut expects = false;
     scenario.lines.iter().filter(move |line| {

@@ -1,4 +1,4 @@
-//! What happened instead, in English.
+//! English descriptions of expectation results and rejected commands.
 
 use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::protocol::command::Refusal;
@@ -8,10 +8,10 @@ use super::{Evaluation, Instead};
 use crate::fact_text::{tell_at, time};
 use crate::syntax::condition::{Condition, Term};
 
-/// Most labels of a sequence that are written out.
+/// Maximum number of labels printed for a sequence.
 const SEQUENCE_MAX: usize = 40;
 
-/// What happened, as a sentence without full stop.
+/// Describes the observed outcome as a sentence without a full stop.
 pub(crate) fn finding(
     condition: &Condition,
     finding: &Evaluation,
@@ -75,7 +75,7 @@ fn plural(count: u32, word: &str) -> String {
     }
 }
 
-/// The message for which it never happened, and what.
+/// Returns the label of the message and the keyword of the event that never occurred.
 fn missing(
     term: Option<&Term>,
     finding: &Evaluation,
@@ -119,7 +119,7 @@ fn violation(evidence: &Evidence<'_>, index: usize) -> String {
     }
 }
 
-/// Why a statement was refused, in English.
+/// Describes why a statement was rejected.
 pub(crate) fn refusal(refusal: &Refusal) -> String {
     match refusal {
         Refusal::Unknown { what, name } => format!("refused: there is no {what} called `{name}`"),

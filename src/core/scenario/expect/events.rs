@@ -1,4 +1,4 @@
-//! Facts in the words of the expectations.
+//! Maps simulation facts to the events that conditions refer to.
 
 use lockstep_sim::base::ids::{ClientId, MessageQueue, MsgId, Party};
 use lockstep_sim::base::listener::Outcome;
@@ -9,7 +9,7 @@ use super::evidence::{Circumstances, Evidence};
 use crate::syntax::events::{ClientEvent, MessageEvent, PartyEvent, QueueEvent, Reason};
 
 impl Evidence<'_> {
-    /// A fact as something that happened to a message.
+    /// Maps a fact to a message event.
     pub(super) fn message_event(
         &self,
         fact: &Fact,
@@ -90,7 +90,7 @@ impl Evidence<'_> {
         })
     }
 
-    /// A fact as something that the store or a transaction did with a message.
+    /// Maps a store or transaction fact to a message event.
     fn store_event(&self, fact: &Fact) -> Option<(MessageEvent, MsgId, Circumstances)> {
         use MessageEvent as E;
         let none = Circumstances::default();
@@ -123,7 +123,7 @@ impl Evidence<'_> {
         })
     }
 
-    /// A fact as something that happened to a queue.
+    /// Maps a fact to a queue event.
     pub(super) fn queue_event(
         &self,
         fact: &Fact,
@@ -167,7 +167,7 @@ impl Evidence<'_> {
         })
     }
 
-    /// The rest of what can happen to a queue.
+    /// Maps the facts that [`Self::queue_event`] does not handle itself.
     fn more_queue_event(&self, fact: &Fact) -> Option<(QueueEvent, MessageQueue, Circumstances)> {
         use QueueEvent as E;
         let by = |client| Circumstances {
@@ -211,7 +211,7 @@ impl Evidence<'_> {
         })
     }
 
-    /// A fact as something that happened to a consumer, with the code of a receive.
+    /// Maps a fact to a consumer event, with the status code of an empty or failed receive.
     pub(super) fn client_event(fact: &Fact) -> Option<(ClientEvent, ClientId, Option<i64>)> {
         use ClientEvent as E;
         Some(match *fact {
@@ -234,7 +234,7 @@ impl Evidence<'_> {
         })
     }
 
-    /// A fact as something that happened to a party.
+    /// Maps a fact to an event of a broker, proxy, producer or consumer.
     pub(super) fn party_event(fact: &Fact) -> Option<(PartyEvent, Party)> {
         use PartyEvent as E;
         Some(match *fact {

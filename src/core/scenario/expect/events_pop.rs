@@ -1,4 +1,4 @@
-//! Facts of the second stack in the words of the expectations.
+//! Maps gRPC and POP facts to the events that conditions refer to.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
 use lockstep_sim::protocol::fact::Fact;
@@ -10,13 +10,13 @@ use crate::syntax::events::MessageEvent;
 
 type Happened = (MessageEvent, MsgId, Circumstances);
 
-/// The code of an answer.
+/// Returns the numeric value of a response code.
 fn number(code: Option<GrpcCode>) -> Option<i64> {
     code.map(|code| i64::from(code.number()))
 }
 
 impl Evidence<'_> {
-    /// A fact as something that happened to a message.
+    /// Maps a gRPC or POP fact to a message event.
     pub(super) fn pop_event(&self, fact: &PopFact) -> Option<Happened> {
         use MessageEvent as E;
         let none = Circumstances::default();
@@ -71,7 +71,7 @@ impl Evidence<'_> {
         })
     }
 
-    /// What POP did with a message at the broker.
+    /// Maps a broker-side POP fact to a message event.
     fn broker_event(&self, fact: &PopFact) -> Option<Happened> {
         use MessageEvent as E;
         let of = |group, queue, offset| Circumstances {
@@ -107,8 +107,8 @@ impl Evidence<'_> {
         })
     }
 
-    /// Until when a message is invisible for a group at the end of an instant, and the fact that
-    /// says so; None when it is not, or not any more.
+    /// Returns the end of a message's invisible time as of the end of `at_ms`, and the index of the
+    /// fact that set it. Returns `None` if the message is not invisible to the consumer group then.
     pub(super) fn invisible(
         &self,
         msg: MsgId,

@@ -1,4 +1,4 @@
-//! What is known of a run, and the facts in the words of the expectations.
+//! The run data that conditions are evaluated against, and filtered queries over its facts.
 
 use std::collections::BTreeMap;
 
@@ -13,22 +13,22 @@ use crate::syntax::condition::{Filter, QueueName};
 use crate::syntax::events::{MessageEvent, Reason};
 use crate::syntax::span::{Name, Spanned};
 
-/// What is known of a run.
+/// A read-only view of a run, for evaluating conditions.
 #[derive(Clone, Copy)]
 pub struct Evidence<'a> {
-    /// What happened, in order.
+    /// All facts so far, in order.
     pub facts: &'a [FactRecord],
-    /// Guarantees that were broken.
+    /// Guarantee violations so far.
     pub violations: &'a [Violation],
-    /// The system, for its names and messages.
+    /// Simulation state, used to look up names and messages.
     pub world: &'a World,
-    /// How far the run has come, in ms.
+    /// Current simulation time, in ms.
     pub now_ms: Ms,
-    /// Whether nothing more will happen.
+    /// Whether the run has ended.
     pub ended: bool,
 }
 
-/// A message event with its circumstances.
+/// The attributes of an event that a filter can match.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Circumstances {
     pub queue: Option<MessageQueue>,
@@ -43,7 +43,7 @@ pub(super) struct Circumstances {
 }
 
 impl<'a> Evidence<'a> {
-    /// The evidence of a session up to its present, which stands at `now_ms`.
+    /// Creates a view of a session whose current time is `now_ms`.
     pub fn of(session: &'a Session, now_ms: Ms, ended: bool) -> Self {
         Self {
             facts: session.facts(),
@@ -54,17 +54,17 @@ impl<'a> Evidence<'a> {
         }
     }
 
-    /// Whether everything of an instant has happened.
+    /// Whether all events at `at_ms` have been processed.
     pub(super) fn past(&self, at_ms: Ms) -> bool {
         self.ended || self.now_ms > at_ms
     }
 
-    /// The group of a consumer process.
+    /// Returns the consumer group of a consumer process.
     pub(super) fn group_of(&self, client: ClientId) -> Option<GroupId> {
         self.world.clients.get(client.index()).map(|c| c.group())
     }
 
-    /// The messages of a label: more than one when the label was used again.
+    /// Returns the messages with these labels. A reused label matches several messages.
     pub(super) fn labelled<'l>(
         &self,
         labels: impl Iterator<Item = &'l Label>,
@@ -82,7 +82,7 @@ impl<'a> Evidence<'a> {
         found
     }
 
-    /// All facts that are this event and pass the filter, with their messages.
+    /// Returns the fact index and message of every occurrence of `event` that matches the filter.
     pub(super) fn occurrences(&self, event: MessageEvent, filter: &Filter) -> Vec<(usize, MsgId)> {
         let filter = self.resolve(filter);
         let mut attempts: BTreeMap<(ClientId, MsgId), u32> = BTreeMap::new();
@@ -112,7 +112,7 @@ impl<'a> Evidence<'a> {
     }
 }
 
-/// A filter with its names looked up. A name that does not exist (yet) matches nothing.
+/// A filter with names resolved to ids. A name that does not exist (yet) matches nothing.
 pub(super) struct Wanted<'f> {
     pub queue: Option<Option<MessageQueue>>,
     group: Option<Option<GroupId>>,
@@ -159,12 +159,13 @@ impl Evidence<'_> {
             && wanted.broker.is_none_or(|b| b.is_some() && b == of.queue.map(|q| q.broker))
     }
 
-    /// Whether a consumer process has this name; a restarted one is another process of the same name.
+    /// Whether a consumer process has this name. A restart creates a new process with the same
+    /// name.
     pub(super) fn is_client(&self, client: ClientId, name: &str) -> bool {
         self.world.shared.names.clients.get(client.index()).is_some_and(|n| n == name)
     }
 
-    /// A queue by the names of a scenario, on the first broker when none is named.
+    /// Resolves a queue name, defaulting to the first broker.
     pub(super) fn queue_named(&self, queue: &QueueName) -> Option<MessageQueue> {
         let names = &self.world.shared.names;
         let topic = names.topic(&queue.topic.as_ref()?.value)?;
@@ -175,7 +176,7 @@ impl Evidence<'_> {
         Some(MessageQueue { topic, broker, id: queue.id.value })
     }
 
-    /// Whether a party has this name.
+    /// Whether a node has this name.
     pub(super) fn is_party(&self, party: Party, name: &str) -> bool {
         self.world.shared.names.party_name(party) == name
     }
@@ -184,14 +185,14 @@ impl Evidence<'_> {
         self.world.shared.names.group(&group.value)
     }
 
-    /// The place of the first fact that is this event of this message.
+    /// Returns the index of the first fact that records `event` for this message.
     pub(super) fn first(&self, label: &Spanned<Label>, event: MessageEvent) -> Option<usize> {
         let messages = self.labelled(std::iter::once(&label.value));
         let all = self.occurrences(event, &Filter::default());
         all.into_iter().find(|(_, msg)| messages.contains_key(msg)).map(|(index, _)| index)
     }
 
-    /// The last facts about a message that are events, at most `count`.
+    /// Returns the indices of the last `count` or fewer message events about these messages.
     pub(super) fn last_about(&self, messages: &BTreeMap<MsgId, Label>, count: usize) -> Vec<usize> {
         let about = |record: &FactRecord| {
             self.message_event(&record.fact).is_some_and(|(_, msg, _)| messages.contains_key(&msg))

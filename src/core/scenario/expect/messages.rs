@@ -1,4 +1,4 @@
-//! What happened to messages.
+//! Evaluation of conditions on messages.
 
 use std::collections::BTreeMap;
 
@@ -13,10 +13,10 @@ use crate::syntax::condition::{Filter, Times, When, Who};
 use crate::syntax::events::MessageEvent;
 use crate::syntax::span::{Name, Spanned};
 
-/// Most facts that a finding names.
+/// Maximum number of facts cited in an evaluation.
 const NAMED_MAX: usize = 5;
 
-/// An event and where it should have happened.
+/// An event and the filter that it must match.
 type Event<'a> = (MessageEvent, &'a Filter);
 
 /// `A1 A2 handled before 5s`, `every message handled`, `no message dead-lettered`,
@@ -79,7 +79,7 @@ fn each(
     open.unwrap_or(holds)
 }
 
-/// What happened to a message instead.
+/// Builds a failed evaluation that cites what happened to the message instead.
 fn failed(
     evidence: &Evidence<'_>,
     mut places: Vec<usize>,
@@ -89,7 +89,7 @@ fn failed(
 ) -> Evaluation {
     let count = u32::try_from(places.len()).unwrap_or(u32::MAX);
     if places.is_empty() && *filter != Filter::default() {
-        // The same event under other circumstances is nearer than any other event.
+        // The same event outside the filter is more informative than any other event.
         let anywhere = evidence.occurrences(event, &Filter::default());
         places = anywhere
             .into_iter()
@@ -179,8 +179,8 @@ fn counted(
     Evaluation::new(state, Instead::Messages(found), last.into_iter().collect())
 }
 
-/// `A1 A2 B1 handled in this order`: the first times, or the n-th time of a label that is
-/// repeated n times.
+/// `A1 A2 B1 handled in this order`. The n-th mention of a label refers to the n-th occurrence of
+/// the event for that message.
 pub(super) fn in_order(
     evidence: &Evidence<'_>,
     labels: &[Spanned<Label>],
@@ -275,7 +275,7 @@ pub(super) fn invisible(
     Evaluation::new(state, instead, facts)
 }
 
-/// `P1 with message-group`. What nobody has sent yet can still go either way.
+/// `P1 with message-group`. Stays open while a message has not been sent.
 pub(super) fn grouped(
     evidence: &Evidence<'_>,
     labels: &[Spanned<Label>],
@@ -304,7 +304,7 @@ pub(super) fn grouped(
     Evaluation::new(state, instead, facts)
 }
 
-/// The labels of the messages that facts are about.
+/// Returns the label of the message in each of these facts.
 fn sequence(evidence: &Evidence<'_>, places: &[usize]) -> Vec<String> {
     let shared = &evidence.world.shared;
     let label = |place: &usize| {

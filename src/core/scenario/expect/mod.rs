@@ -1,4 +1,4 @@
-//! Compares a run with what a scenario expects of it.
+//! Evaluation of expectations and goals against a run.
 
 pub(crate) mod describe;
 mod events;
@@ -19,14 +19,14 @@ use crate::program::{Goal, Program};
 use crate::syntax::condition::{Condition, Term};
 use crate::syntax::events::RefusalKind;
 
-/// Whether a condition holds.
+/// Three-valued result of a condition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
-    /// It holds, and will go on to hold.
+    /// The condition holds, whatever happens later.
     Holds,
-    /// It does not, and never will.
+    /// The condition fails, whatever happens later.
     Fails,
-    /// It can still go either way.
+    /// The result is not decided yet.
     Open,
 }
 
@@ -39,7 +39,7 @@ impl State {
         }
     }
 
-    /// The state of the opposite.
+    /// Returns the logical negation.
     fn turned(self) -> Self {
         match self {
             State::Holds => State::Fails,
@@ -49,39 +49,39 @@ impl State {
     }
 }
 
-/// What happened instead of, or as, what was expected.
+/// The observed outcome, reported alongside what was expected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Instead {
-    /// The facts speak for themselves.
+    /// No detail beyond the cited facts.
     Facts,
-    /// It never happened; the facts are the last ones about the same subject.
+    /// The event never occurred; the cited facts are the latest about the same subject.
     Never,
-    /// It happened so often.
+    /// The event occurred this many times.
     Times(u32),
-    /// It happened to so many messages.
+    /// The event occurred for this many messages.
     Messages(u32),
-    /// It happened to messages in this order (labels of the messages).
+    /// The event occurred for the messages with these labels, in this order.
     Sequence(Vec<String>),
     /// These consumers held the queue.
     Owners(Vec<ClientId>),
-    /// The offset was this.
+    /// The actual offset or lag.
     Offset(i64),
-    /// The violations speak for themselves (indices into them).
+    /// Indices of the relevant violations.
     Violations(Vec<usize>),
-    /// They have a message group (or none, as it is).
+    /// Whether the messages actually have a message group.
     MessageGroup(bool),
-    /// Nothing of the kind was broken.
+    /// No violation of this kind occurred.
     NotBroken,
 }
 
-/// The judgement of a condition.
+/// The result of evaluating a condition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Evaluation {
-    /// Whether it holds.
+    /// Whether the condition holds.
     pub state: State,
-    /// What happened.
+    /// The observed outcome.
     pub instead: Instead,
-    /// The facts that it comes from, or the nearest ones: indices into the evidence's facts.
+    /// Indices into [`Evidence::facts`] of the deciding facts, or of the closest related ones.
     pub facts: Vec<usize>,
 }
 
@@ -91,12 +91,12 @@ impl Evaluation {
     }
 }
 
-/// Judges a condition by what happened so far, or by the whole run when that has ended.
+/// Evaluates a condition against the run so far, or against the whole run if it has ended.
 pub fn evaluate(condition: &Condition, evidence: &Evidence<'_>) -> Evaluation {
     decide(condition, evidence).0
 }
 
-/// The judgement of a condition, and the statement in it that it comes from.
+/// Evaluates a condition and returns the term that determined the result.
 fn decide<'c>(condition: &'c Condition, evidence: &Evidence<'_>) -> (Evaluation, Option<&'c Term>) {
     match condition {
         Condition::Term(term) => (judge_term(&term.value, evidence), Some(&term.value)),
@@ -109,7 +109,7 @@ fn decide<'c>(condition: &'c Condition, evidence: &Evidence<'_>) -> (Evaluation,
     }
 }
 
-/// `deciding` is the state of one part that decides the whole.
+/// Evaluates `and` or `or`, short-circuiting on the first part whose state is `deciding`.
 fn combine<'c>(
     parts: &'c [Condition],
     evidence: &Evidence<'_>,
@@ -188,34 +188,34 @@ fn refused(
     }
 }
 
-/// Whether a goal is achieved at the present: what has not happened by now has not happened.
+/// Whether a goal is achieved at the current time, evaluated as if the run ended here.
 pub fn achieved(goal: &Goal, evidence: &Evidence<'_>) -> bool {
     let now = Evidence { ended: true, ..*evidence };
     evaluate(&goal.when, &now).state == State::Holds
 }
 
-/// What a line of a scenario was judged by.
+/// The subject of a [`Verdict`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Judged {
-    /// An expectation; its index in the program.
+    /// An expectation, by index in [`Program::expectations`].
     Expectation(usize),
-    /// A statement that was refused although nothing expects it; its index in the journal.
+    /// A command that was rejected unexpectedly, with its journal index.
     Refusal(u32, Refusal),
 }
 
-/// The judgement of a line.
+/// The check result for one source line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
     /// Line, from 1.
     pub line: u32,
-    /// What was judged.
+    /// The expectation or rejected command that was checked.
     pub judged: Judged,
-    /// The judgement; a refusal that nothing expects fails.
+    /// The result. An unexpected rejection always fails.
     pub finding: Evaluation,
 }
 
 impl Verdict {
-    /// What happened, in an English sentence without full stop.
+    /// Describes the observed outcome as an English sentence without a full stop.
     pub fn describe(&self, program: &Program, evidence: &Evidence<'_>) -> String {
         match &self.judged {
             Judged::Refusal(_, refusal) => describe::refusal(refusal),
@@ -229,14 +229,14 @@ impl Verdict {
     }
 }
 
-/// Plays a program from its beginning to its end.
+/// Runs a program from start to end.
 pub fn play(program: &Program) -> Session {
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
     session.run_until(program.until_ms);
     session
 }
 
-/// Judges all expectations of a program, and refusals that nothing expects.
+/// Evaluates all expectations of a program and reports unexpectedly rejected commands.
 pub fn check(program: &Program, evidence: &Evidence<'_>) -> Vec<Verdict> {
     let mut verdicts: Vec<Verdict> = program
         .expectations

@@ -1,4 +1,4 @@
-//! What happened to queues and consumers, who held what, offsets, broken guarantees.
+//! Evaluation of conditions on queues, nodes, queue ownership, offsets and guarantee violations.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms};
 use lockstep_sim::base::listener::ListenerKind;
@@ -13,7 +13,7 @@ use crate::syntax::condition::{Filter, OffsetKind, QueueName, Times, When};
 use crate::syntax::events::{ClientEvent, PartyEvent, QueueEvent};
 use crate::syntax::span::{Name, Spanned};
 
-/// Most facts that a finding names.
+/// Maximum number of facts cited in an evaluation.
 const NAMED_MAX: usize = 5;
 
 fn judged(
@@ -110,7 +110,7 @@ pub(super) fn owner(
     Evaluation::new(state, Instead::Owners(owners), place.into_iter().collect())
 }
 
-/// Who holds a queue at the end of an instant, and the last fact that changed it.
+/// Returns the owners of a queue at the end of `at_ms`, and the last fact that changed them.
 fn owners(
     evidence: &Evidence<'_>,
     queue: MessageQueue,
@@ -234,7 +234,8 @@ pub(super) fn one_owner(evidence: &Evidence<'_>, group: Option<&Name>) -> Evalua
     broken(evidence, true, fits, is)
 }
 
-/// Judges whether violations that fit exist; `kin` are the ones to name when none fits.
+/// Evaluates whether a violation matches `fits`. If one was expected and none matches, the result
+/// cites the violations that match `kin`.
 fn broken(
     evidence: &Evidence<'_>,
     kept: bool,

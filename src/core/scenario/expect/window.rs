@@ -1,4 +1,4 @@
-//! Instants and counts: whether what happened, happened when and as often as it should.
+//! Time windows and occurrence counts in conditions.
 
 use lockstep_sim::base::ids::Ms;
 
@@ -6,14 +6,14 @@ use super::evidence::Evidence;
 use super::State;
 use crate::syntax::condition::{Moment, Times, When};
 
-/// When something should happen, with its moment looked up in a run.
+/// A condition's time constraint, with event references resolved to fact indices.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Window {
     Ever,
-    /// Before or after an instant.
+    /// Strictly before or after a time.
     Before(Ms),
     After(Ms),
-    /// Before or after a fact, if it has happened.
+    /// Strictly before or after a fact; `None` if that fact has not occurred.
     BeforeFact(Option<usize>),
     AfterFact(Option<usize>),
     Between(Ms, Ms),
@@ -36,7 +36,7 @@ impl Window {
         }
     }
 
-    /// Whether a fact lies inside.
+    /// Whether the fact at this index is inside the window.
     pub fn holds(self, evidence: &Evidence<'_>, fact: usize) -> bool {
         let at_ms = evidence.facts[fact].at_ms;
         match self {
@@ -49,7 +49,7 @@ impl Window {
         }
     }
 
-    /// Whether nothing that happens from now on can lie inside.
+    /// Whether no future event can fall inside the window.
     pub fn closed(self, evidence: &Evidence<'_>) -> bool {
         evidence.ended
             || match self {
@@ -60,8 +60,8 @@ impl Window {
             }
     }
 
-    /// Judges the places of what happened (ascending). Without a count, `before` and `after` look
-    /// at the first time only.
+    /// Evaluates the occurrences at these ascending fact indices. Without a count, `before` and
+    /// `after` consider only the first occurrence.
     pub fn judge(self, evidence: &Evidence<'_>, places: &[usize], times: Option<Times>) -> State {
         let inside = places.iter().filter(|place| self.holds(evidence, **place)).count();
         let inside = u32::try_from(inside).unwrap_or(u32::MAX);

@@ -1,4 +1,4 @@
-//! Facts about locks, members, queues, pulls, processes and the network, as lines of English.
+//! English text for facts about locks, membership, queues, pulls, processes and the network.
 
 use lockstep_sim::base::ids::Party;
 use lockstep_sim::protocol::fact::{
@@ -10,7 +10,7 @@ use super::{time, Teller};
 use crate::expect::describe::refusal;
 
 impl Teller<'_> {
-    /// Locks, membership, allocation.
+    /// Formats lock and queue allocation facts.
     pub(super) fn lock(&self, fact: &Fact) -> Option<String> {
         Some(match *fact {
             Fact::LockGranted { client, queue, how, .. } => {
@@ -78,7 +78,7 @@ impl Teller<'_> {
         })
     }
 
-    /// Pulls and offsets.
+    /// Formats pull and offset facts.
     pub(super) fn pull(&self, fact: &Fact) -> Option<String> {
         Some(match *fact {
             Fact::MessagesPulled { client, queue, offset, count } => {
@@ -121,7 +121,7 @@ impl Teller<'_> {
         })
     }
 
-    /// Processes, the network, commands; a fact that no part tells is told by its name.
+    /// Formats process, membership, network and command facts. Falls back to the `Debug` form.
     pub(super) fn other(&self, fact: &Fact) -> String {
         let party = |party| self.world.shared.names.party_name(party);
         match *fact {
@@ -192,7 +192,7 @@ impl Teller<'_> {
                 let broker = party(Party::Broker(broker));
                 format!("connection of {} to {broker} closed ({why})", party(who))
             }
-            // The other facts are told by the other parts; each of them is asked first.
+            // Fallback: the other formatters are tried first and cover the remaining facts.
             ref fact => format!("{fact:?}"),
         }
     }

@@ -1,4 +1,4 @@
-//! A fact as one line of English, for the command line.
+//! One-line English descriptions of facts, for the command line.
 
 mod clients;
 mod pop;
@@ -12,12 +12,12 @@ use lockstep_sim::world::World;
 use crate::fact_text::store::failure;
 use crate::syntax::value::write_time;
 
-/// An instant with its unit.
+/// Formats a time with its unit.
 pub(crate) fn time(at_ms: Ms) -> String {
     write_time(at_ms)
 }
 
-/// The message that a fact is about.
+/// Returns the message that a fact is about.
 pub(crate) fn message_of(fact: &Fact) -> Option<MsgId> {
     match *fact {
         Fact::MessageBuilt { msg, .. }
@@ -49,7 +49,7 @@ pub(crate) fn message_of(fact: &Fact) -> Option<MsgId> {
     }
 }
 
-/// What happened: `A2 handled by c1`.
+/// Describes a fact: `A2 handled by c1`.
 pub fn describe_fact(fact: &Fact, world: &World) -> String {
     let teller = Teller { world };
     if let Fact::Pop(fact) = fact {
@@ -66,7 +66,7 @@ pub fn describe_fact(fact: &Fact, world: &World) -> String {
         .unwrap_or_else(|| teller.other(fact))
 }
 
-/// What happened, with its instant: `A2 handled by c1 at 4.8s`.
+/// Describes a fact with its time: `A2 handled by c1 at 4.8s`.
 pub(crate) fn tell_at(record: &FactRecord, world: &World) -> String {
     format!("{} at {}", describe_fact(&record.fact, world), time(record.at_ms))
 }
@@ -101,7 +101,7 @@ impl Teller<'_> {
         }
     }
 
-    /// Messages on their way to a queue.
+    /// Formats facts on the send path.
     fn message(&self, fact: &Fact) -> Option<String> {
         Some(match *fact {
             Fact::MessageBuilt { producer, msg } => {
@@ -150,7 +150,7 @@ impl Teller<'_> {
         })
     }
 
-    /// Listener calls and what comes of them.
+    /// Formats listener calls and their results.
     fn handling(&self, fact: &Fact) -> Option<String> {
         Some(match *fact {
             Fact::HandlingStarted { client, msg, attempt, queue, .. } => {

@@ -1,4 +1,4 @@
-//! Facts about the proxy, POP and gRPC consumers, as lines of English.
+//! English text for facts about the proxy, POP and gRPC consumers.
 
 use lockstep_sim::base::ids::ProxyId;
 use lockstep_sim::protocol::pop::{AckResult, ActKind, Cache, PopFact, RenewalEnd, Wake};
@@ -6,7 +6,7 @@ use lockstep_sim::protocol::pop_packet::GrpcCode;
 
 use super::{time, Teller};
 
-/// Number and name of a code; the end of the time-out without one.
+/// Formats a status code as number and name. `None` means that the request timed out.
 fn code_words(code: Option<GrpcCode>) -> String {
     match code.map(GrpcCode::named) {
         Some((number, name)) => format!("{number} {name}"),
@@ -19,7 +19,7 @@ impl Teller<'_> {
         &self.world.shared.names.proxies[proxy.index()]
     }
 
-    /// POP at the broker.
+    /// Formats broker-side POP facts.
     pub(super) fn pop(&self, fact: &PopFact) -> Option<String> {
         let party = |party| self.world.shared.names.party_name(party);
         let which =
@@ -103,7 +103,7 @@ impl Teller<'_> {
         })
     }
 
-    /// Proxies, gRPC consumers and producers.
+    /// Formats facts about proxies, gRPC consumers and gRPC producers.
     pub(super) fn grpc(&self, fact: &PopFact) -> Option<String> {
         let topic =
             |id: lockstep_sim::base::ids::TopicId| &self.world.shared.names.topics[id.index()].name;
@@ -149,7 +149,7 @@ impl Teller<'_> {
         })
     }
 
-    /// What becomes of a message that a gRPC consumer has.
+    /// Formats facts about messages in flight at a gRPC consumer.
     pub(super) fn held(&self, fact: &PopFact) -> Option<String> {
         Some(match *fact {
             PopFact::Renewed { proxy, client, msg, times, until_ms } => format!(

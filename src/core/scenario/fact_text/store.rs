@@ -1,5 +1,5 @@
-//! Facts about brokers, routes, clocks, subscriptions, resets, retention and transactions, as lines
-//! of English.
+//! English text for facts about brokers, routes, clocks, subscriptions, offset resets, retention
+//! and transactions.
 
 use lockstep_sim::base::ids::BrokerId;
 use lockstep_sim::protocol::fact::{
@@ -9,7 +9,7 @@ use lockstep_sim::protocol::fact::{
 
 use super::{time, Teller};
 
-/// Why a send failed, in words.
+/// Formats the reason for a failed send.
 pub(super) fn failure(reason: SendFailure) -> String {
     let words = match reason {
         SendFailure::SelectorThrew => "the selector threw an exception",
@@ -44,7 +44,7 @@ impl Teller<'_> {
         &self.world.shared.names.brokers[broker.index()]
     }
 
-    /// Brokers, routes, clocks, subscriptions.
+    /// Formats broker, route, clock and subscription facts.
     pub(super) fn cluster(&self, fact: &Fact) -> Option<String> {
         let party = |party| self.world.shared.names.party_name(party);
         Some(match *fact {
@@ -106,7 +106,7 @@ impl Teller<'_> {
         })
     }
 
-    /// Resets, retention, transactions.
+    /// Formats offset reset, retention and transaction facts.
     pub(super) fn store(&self, fact: &Fact) -> Option<String> {
         Some(match *fact {
             Fact::OffsetReset { group, queue, offset, how } => {

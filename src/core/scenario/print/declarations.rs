@@ -1,4 +1,4 @@
-//! Sentences that declare things and change their settings.
+//! Prints declarations and setting changes as scenario source.
 
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::command::{
@@ -10,7 +10,7 @@ use lockstep_sim::rules::message_type::TopicType;
 use crate::syntax::lex::quote;
 use crate::syntax::value::write_time;
 
-/// Topics, series, groups, producers.
+/// Prints a topic, series, consumer group or producer command.
 pub(super) fn declaration(command: &Command) -> String {
     match command {
         Command::CreateTopic { name, kind, read_queues, write_queues } => {
@@ -44,7 +44,7 @@ pub(super) fn declaration(command: &Command) -> String {
     }
 }
 
-/// Group, kind and options of a consumer that a command starts.
+/// Prints the consumer group, kind and options of a consumer start command.
 pub(super) fn consumer(command: &Command) -> String {
     let count = |n: u16| match n {
         1 => "1 thread".to_owned(),
@@ -72,7 +72,7 @@ pub(super) fn consumer(command: &Command) -> String {
     }
 }
 
-/// What is read: topics with their tags.
+/// Prints subscriptions: topics with their tags.
 pub(super) fn reads(subscriptions: &[Subscription]) -> String {
     let one = |s: &Subscription| {
         let tags: Vec<String> = s.tags.iter().map(|tag| quote(tag)).collect();
@@ -88,7 +88,7 @@ pub(super) fn reads(subscriptions: &[Subscription]) -> String {
     }
 }
 
-/// The word for a topic type.
+/// Returns the keyword for a topic type.
 pub(crate) fn topic_type(kind: TopicType) -> &'static str {
     match kind {
         TopicType::Normal => "NORMAL",
@@ -107,7 +107,7 @@ fn queues(read: u16, write: u16) -> String {
     }
 }
 
-/// A setting of a group, that of the second stack excepted.
+/// Prints a consumer group setting. gRPC/POP settings are printed by the parent module.
 pub(super) fn setting(setting: &GroupSetting) -> String {
     match setting {
         GroupSetting::MaxReconsumeTimes(n) => format!("max-reconsume-times {n}"),

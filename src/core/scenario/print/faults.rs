@@ -1,4 +1,4 @@
-//! Sentences about brokers, proxies, the network, clocks and resets, and about gRPC clients.
+//! Prints broker, proxy, network, clock, offset reset and gRPC client commands as scenario source.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{Command, ResetTarget};
@@ -10,12 +10,12 @@ use crate::syntax::lex::quote;
 use crate::syntax::names::BROKER;
 use crate::syntax::value::write_time;
 
-/// ` from c1`, or nothing.
+/// Prints an optional phrase such as ` from c1`; empty if there is no name.
 fn phrase(word: &str, name: &Option<String>) -> String {
     name.as_ref().map_or(String::new(), |name| format!(" {word} {}", quote(name)))
 }
 
-/// What happens to the machinery.
+/// Prints a fault injection or another infrastructure command.
 pub(super) fn fault(command: &Command) -> String {
     match command {
         Command::Cut { a, b } => format!("cut {} from {}", quote(a), quote(b)),
@@ -81,7 +81,7 @@ fn reset(command: &Command) -> String {
     format!("reset {group} in {topic}{queue}{broker} to {to}{force}")
 }
 
-/// The second stack.
+/// Prints a gRPC/POP command.
 pub(super) fn pop(command: &PopCommand) -> String {
     match command {
         PopCommand::Start { name, .. } => {
@@ -121,7 +121,7 @@ pub(super) fn pop(command: &PopCommand) -> String {
     }
 }
 
-/// A setting of a producer.
+/// Prints a producer setting.
 pub(super) fn producer_setting(setting: ProducerSetting) -> String {
     match setting {
         ProducerSetting::Sdk(sdk) => format!("sdk {}", word_of(SDKS, &sdk)),
@@ -135,7 +135,7 @@ fn changed(consumer: &str, label: &str, invisible_ms: Ms) -> String {
     format!("{} changes invisible-duration of {label} to {to}", quote(consumer))
 }
 
-/// The table as plain words where that says the same, in quotes otherwise.
+/// Prints a delay level table, quoted unless it parses back unchanged without quotes.
 fn table_words(table: &str) -> String {
     let words: Vec<&str> = table.split_whitespace().collect();
     let plain =

@@ -1,4 +1,4 @@
-//! The sentence that says a command: what a button of the page did, as a line of a scenario.
+//! Prints commands as scenario source, for example to record actions taken in the UI.
 
 mod declarations;
 mod faults;
@@ -14,8 +14,8 @@ use lockstep_sim::protocol::pop::{PopCommand, PopSetting};
 use crate::syntax::lex::quote;
 use crate::syntax::value::write_time;
 
-/// The line that does what a command does at an instant; reading it back gives the same command.
-/// A send whose messages differ in more than their labels takes several lines.
+/// Prints a command at `at_ms` as a line that compiles back to the same command. A send whose
+/// messages differ in more than their labels takes several lines.
 pub fn print_command(at_ms: Ms, command: &Command) -> String {
     let Command::Send { producer, topic, thread, messages, every_ms } = command else {
         return format!("at {} {}", write_time(at_ms), sentence(command));
@@ -31,7 +31,8 @@ pub fn print_command(at_ms: Ms, command: &Command) -> String {
     lines.join("\n")
 }
 
-/// The same behind a journal: a consumer that was started there before `starts` again.
+/// Like [`print_command`], for a command that follows `journal`: a consumer that was already
+/// started there is printed as a restart (`starts`).
 pub fn say_behind(journal: &[(Ms, Command)], at_ms: Ms, command: &Command) -> String {
     let name = started(command);
     let before = journal.iter().rev().find(|(_, c)| name.is_some() && started(c) == name);
@@ -47,7 +48,7 @@ pub fn say_behind(journal: &[(Ms, Command)], at_ms: Ms, command: &Command) -> St
     }
 }
 
-/// The words of a setting that may stand in the line which declares its group or its producer; None for
+/// Prints a setting as an option of a consumer group or producer declaration. Returns `None` for
 /// other commands.
 pub fn print_setting(command: &Command) -> Option<String> {
     match command {
@@ -61,7 +62,7 @@ pub fn print_setting(command: &Command) -> Option<String> {
     }
 }
 
-/// Name and group of a consumer that a command starts.
+/// Returns the name of the consumer that a command starts.
 fn started(command: &Command) -> Option<&str> {
     match command {
         Command::StartConsumer { name, .. } | Command::Pop(PopCommand::Start { name, .. }) => {
@@ -71,7 +72,7 @@ fn started(command: &Command) -> Option<&str> {
     }
 }
 
-/// A whole journal as lines. A consumer that starts for the second time `starts` again.
+/// Prints a whole journal. Repeated starts of a consumer are printed as `starts`.
 pub fn print_commands(journal: &[(Ms, Command)]) -> String {
     let lines = journal.iter().enumerate().map(|(place, (at_ms, command))| {
         let before = started(command).map_or(&[][..], |_| &journal[..place]);
@@ -143,7 +144,7 @@ fn pop_setting(setting: &PopSetting) -> String {
     }
 }
 
-/// A number of hundredths with as few decimals as it needs.
+/// Formats a number given in hundredths, without trailing zeros.
 fn hundredths(number: u32) -> String {
     let text = format!("{}.{:02}", number / 100, number % 100);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()

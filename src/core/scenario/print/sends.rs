@@ -1,4 +1,4 @@
-//! Sentences that send messages.
+//! Prints send commands as scenario source.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{Command, Label, Load, MessageSpec, TransactionScript};
@@ -7,12 +7,12 @@ use lockstep_sim::protocol::fact::Decision;
 use crate::syntax::lex::quote;
 use crate::syntax::value::write_time;
 
-/// Whether two messages differ in nothing but their labels.
+/// Whether two messages differ only in their labels.
 pub(super) fn alike(a: &MessageSpec, b: &MessageSpec) -> bool {
     MessageSpec { label: b.label.clone(), ..a.clone() } == *b
 }
 
-/// Sends of one sentence.
+/// Prints a send command as a single statement.
 pub(super) fn sentence(command: &Command) -> String {
     match command {
         Command::Send { producer, topic, thread, messages, every_ms } => {
@@ -59,7 +59,7 @@ fn script_words(script: &TransactionScript) -> String {
     text
 }
 
-/// Several messages in one request.
+/// Prints a batch of messages sent in one request.
 pub(super) fn together(
     producer: &str,
     topic: Option<&str>,
@@ -77,7 +77,7 @@ pub(super) fn together(
     text
 }
 
-/// One `sends` says the same of all its messages; the first one speaks for all.
+/// Prints one `sends` statement, applying the properties of the first message to all of them.
 pub(super) fn send(
     producer: &str,
     topic: Option<&str>,
@@ -94,7 +94,7 @@ pub(super) fn send(
     text
 }
 
-/// What is said of a message besides its label.
+/// Prints a message's non-default properties.
 fn properties(message: &MessageSpec) -> Vec<String> {
     let plain = MessageSpec::new("", 0);
     let mut said = Vec::new();
@@ -119,14 +119,14 @@ fn properties(message: &MessageSpec) -> Vec<String> {
     said
 }
 
-/// By which thread, to which topic.
+/// Prints the sending thread and topic options.
 fn way(topic: Option<&str>, thread: u8) -> Vec<String> {
     let thread = (thread > 0).then(|| format!("on thread {}", u32::from(thread) + 1));
     let topic = topic.map(|topic| format!("to {}", quote(topic)));
     thread.into_iter().chain(topic).collect()
 }
 
-/// Labels with runs of numbers as ranges.
+/// Prints labels, collapsing consecutive numbers into ranges.
 fn labels(messages: &[MessageSpec]) -> String {
     let mut words: Vec<String> = Vec::new();
     let mut index = 0;

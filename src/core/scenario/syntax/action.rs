@@ -1,4 +1,4 @@
-//! What the sentences of a scenario declare and do.
+//! Syntax tree nodes for declarations and actions.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
@@ -14,7 +14,7 @@ use lockstep_sim::rules::message_type::TopicType;
 use super::condition::QueueName;
 use super::span::{Name, Spanned};
 
-/// Which queue counts a statement gives.
+/// The queue counts given in a statement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct QueueCounts {
     /// `readQueueNums`
@@ -23,7 +23,7 @@ pub struct QueueCounts {
     pub write: Option<u16>,
 }
 
-/// What a group or a consumer reads.
+/// A subscription of a consumer group or consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reads {
     /// Topic.
@@ -32,7 +32,7 @@ pub struct Reads {
     pub tags: Vec<String>,
 }
 
-/// What a sentence says about messages that it sends.
+/// Message properties given in a `sends` statement.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct MessageOptions {
     /// Tag.
@@ -43,35 +43,35 @@ pub struct MessageOptions {
     pub delay_level: Option<u8>,
     /// Arbitrary delay in ms.
     pub timer_delay_ms: Option<Ms>,
-    /// Extra time on the way in ms.
+    /// Extra network delay in ms.
     pub travel_ms: Option<Ms>,
     /// Body size in bytes.
     pub body_bytes: Option<u32>,
 }
 
-/// What one `sends` says about its messages and the way they are sent.
+/// Options of a `sends` statement.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct SendOptions {
     /// Topic.
     pub topic: Option<Name>,
     /// Thread, from 0.
     pub thread: u8,
-    /// Distance of the messages in ms.
+    /// Interval between messages in ms.
     pub every_ms: Ms,
-    /// What holds for all of the messages.
+    /// Properties shared by all messages.
     pub message: MessageOptions,
 }
 
-/// Messages of a request that have something in common.
+/// Messages within a batch request that share their properties.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestPart {
     /// Messages.
     pub labels: Vec<Spanned<Label>>,
-    /// What is said about them.
+    /// Their properties.
     pub options: MessageOptions,
 }
 
-/// Which client a consumer is.
+/// The client type of a consumer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum ConsumerKind {
     /// The 4.x push consumer.
@@ -79,13 +79,13 @@ pub enum ConsumerKind {
     Push,
     /// The gRPC `PushConsumer`.
     GrpcPush,
-    /// A `SimpleConsumer` that only sentences call.
+    /// A `SimpleConsumer` driven by explicit `receives` and `acks` statements.
     SimpleByHand,
     /// A `SimpleConsumer` whose application receives, handles and acknowledges in a loop.
     SimpleLoop,
 }
 
-/// What is said about a receive.
+/// Parameters of a receive call.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct ReceiveOptions {
     /// `maxMessageNum`
@@ -96,66 +96,66 @@ pub struct ReceiveOptions {
     pub await_ms: Option<Spanned<Ms>>,
 }
 
-/// The only key that a consumer handles, and what it returns for messages with others.
+/// A listener that processes only one message key and returns a fixed result for all others.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OwnKey {
     /// The key.
     pub key: String,
-    /// What is returned for the others.
+    /// Listener result for messages with any other key.
     pub foreign: Outcome,
 }
 
-/// What is said about a consumer.
+/// Options of a consumer declaration.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct ConsumerOptions {
     /// Kind.
     pub kind: ConsumerKind,
     /// Threads.
     pub threads: Option<Spanned<u16>>,
-    /// Receives of a loop.
+    /// Receive parameters of a `SimpleConsumer` loop.
     pub receive: ReceiveOptions,
-    /// The proxy that it speaks to.
+    /// The proxy that it connects to.
     pub proxy: Option<Name>,
-    /// What it reads, other than its group.
+    /// Subscriptions that override those of its consumer group.
     pub reads: Option<Vec<Reads>>,
-    /// The only key that it handles.
+    /// The only message key that its listener processes.
     pub own_key: Option<OwnKey>,
 }
 
-/// What is said about a producer.
+/// Options of a producer declaration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProducerOptions {
-    /// The topic it sends to.
+    /// Default topic.
     pub topic: Option<Name>,
-    /// Queue choice.
+    /// Queue selector.
     pub selector: Selector,
-    /// Mode.
+    /// Send mode: synchronous or asynchronous.
     pub mode: SendMode,
     /// Sending threads.
     pub threads: u8,
-    /// The proxy that it speaks to.
+    /// The proxy that it connects to.
     pub proxy: Option<Name>,
     /// Settings of its SDK.
     pub settings: Vec<ProducerSetting>,
 }
 
-/// What a reset of consumer offsets covers.
+/// The scope of a consumer offset reset.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ResetScope {
-    /// Group.
+    /// Consumer group.
     pub group: Name,
-    /// Topic; None = the queue's, or the only one.
+    /// Topic; `None` means the queue's topic, or the only topic.
     pub topic: Option<Name>,
-    /// One queue.
+    /// Restricts the reset to one queue.
     pub queue: Option<QueueName>,
-    /// One broker.
+    /// Restricts the reset to one broker.
     pub broker: Option<Name>,
 }
 
-/// A consumer group's setting with its place.
+/// A consumer group setting with its source span.
 pub type Setting = Spanned<GroupSetting>;
 
-/// What is declared or done.
+/// A declaration or action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are those of the command of the same name")]
 pub enum Action {
@@ -195,7 +195,7 @@ pub enum Action {
     },
     /// `consumer c1 in billing`, `c1 joins billing`
     Consumer { name: Name, group: Name, options: ConsumerOptions },
-    /// `c1 starts`, as before or as something else
+    /// `c1 starts`, with its previous configuration or with the group and options in `anew`
     Start { name: Name, anew: Option<(Name, ConsumerOptions)> },
     /// `c1 stops`, `crashes`, `vanishes`, `hangs`
     Stop { name: Name, how: StopKind },
@@ -259,7 +259,7 @@ pub enum Action {
 }
 
 impl Action {
-    /// The messages that a sentence sends by their labels.
+    /// Returns the labels of the messages that this action sends explicitly.
     pub fn sent(&self) -> Vec<&Spanned<Label>> {
         match self {
             Action::Send { labels, .. } => labels.iter().collect(),

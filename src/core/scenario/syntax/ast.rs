@@ -1,4 +1,4 @@
-//! What the lines of a scenario say.
+//! Lossless, line-based syntax tree of a scenario.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::Blocking;
@@ -7,7 +7,7 @@ use super::action::Action;
 use super::condition::Condition;
 use super::span::{Eol, Name, Spanned};
 
-/// A scenario: its lines, in order. Every character of the text is kept.
+/// A parsed scenario. Every character of the source is preserved.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Scenario {
     /// The lines.
@@ -19,26 +19,26 @@ pub struct Scenario {
 pub struct Line {
     /// Line number, from 1.
     pub number: u32,
-    /// The line without its end.
+    /// Text of the line, without its line ending.
     pub text: String,
-    /// Its end.
+    /// Line ending.
     pub eol: Eol,
-    /// What it is.
+    /// Parse result.
     pub kind: LineKind,
 }
 
-/// What a line is.
+/// The parse result of a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LineKind {
-    /// Nothing but white space.
+    /// Whitespace only.
     Blank,
-    /// Nothing but a comment.
+    /// A comment only.
     Comment,
-    /// The rest of the text that begins in an earlier line.
+    /// Continuation of a prose statement that starts on an earlier line.
     Continuation,
     /// A statement.
     Statement(Box<Statement>),
-    /// A line that could not be read.
+    /// A line that failed to parse.
     Unreadable,
 }
 
@@ -49,9 +49,9 @@ pub enum Statement {
     Title(String),
     /// `about`
     About(String),
-    /// `zh`: the text above in Chinese.
+    /// `zh`: Chinese translation of the preceding text.
     Chinese(Spanned<String>),
-    /// `note`: what a presenter reads with the beat above.
+    /// `note`: presenter note for the preceding step, quiz question or goal.
     Note(String),
     /// `seed`
     Seed(u64),
@@ -59,33 +59,33 @@ pub enum Statement {
     Model(String),
     /// `blocking`
     Blocking(Blocking),
-    /// `set`: a constant of the model, from the start.
+    /// `set`: overrides a model constant from the start of the run.
     Set(Name, Spanned<i64>),
     /// `run until`
     RunUntil(Ms),
-    /// Something is declared (at 0) or done at an instant.
+    /// A declaration (at time 0 by default) or a timed action.
     Do(Ms, Box<Action>),
     /// `expect`
     Expect(Spanned<Condition>),
-    /// `beat`
+    /// `beat`: a lesson step.
     Beat(Ms, String),
-    /// `ask`
+    /// `ask`: a quiz question.
     Ask(Ms, Question),
     /// `goal`
     Goal(String, Condition),
-    /// `hint`: a step towards the goal above.
+    /// `hint`: a hint for the preceding goal.
     Hint(String),
-    /// `question`: what the lesson answers, as people ask it.
+    /// `question`: the question that the lesson answers, as users phrase it.
     Question(String),
-    /// `source`: where somebody asked it in public.
+    /// `source`: a public discussion of that question.
     Source(String),
-    /// `watch`: what to look at.
+    /// `watch`: what to watch during the run.
     Watch(String),
-    /// `twist`: one setting to change.
+    /// `twist`: a follow-up experiment that changes one setting.
     Twist(String),
-    /// `repaired`: the lesson in which nothing breaks.
+    /// `repaired`: the lesson that shows the fixed scenario.
     Repaired(String),
-    /// `see`: where the rule can be read.
+    /// `see`: a reference for the behaviour.
     See(String),
 }
 
@@ -94,12 +94,12 @@ pub enum Statement {
 pub struct Question {
     /// The question, with its question mark.
     pub question: String,
-    /// The answers; true for the right ones.
+    /// The answers, each with whether it is correct.
     pub answers: Vec<(String, bool)>,
 }
 
 impl Scenario {
-    /// The text that was read, byte for byte.
+    /// Returns the original source, byte for byte.
     pub fn print(&self) -> String {
         let mut text = String::new();
         for line in &self.lines {
@@ -109,7 +109,7 @@ impl Scenario {
         text
     }
 
-    /// The statements with their lines.
+    /// Iterates over the statements with their lines.
     pub fn statements(&self) -> impl Iterator<Item = (&Line, &Statement)> {
         self.lines.iter().filter_map(|line| match &line.kind {
             LineKind::Statement(statement) => Some((line, &**statement)),

@@ -1,4 +1,4 @@
-//! What a form has taken from a line.
+//! Values captured while matching a grammar form against a line.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Label;
@@ -6,14 +6,14 @@ use lockstep_sim::protocol::command::Label;
 use super::condition::QueueName;
 use super::span::{Name, Span, Spanned};
 
-/// A value that a form has taken.
+/// A captured value.
 #[derive(Clone, Debug)]
 pub(crate) enum Value {
     /// A word, name or text.
     Text(String),
     /// A time, in ms.
     Ms(Ms),
-    /// Two times, in ms.
+    /// A time range, in ms.
     Range(Ms, Ms),
     /// A number.
     Number(i64),
@@ -23,7 +23,7 @@ pub(crate) enum Value {
     Queue(QueueName),
 }
 
-/// A value with the name that it is stored under; literal words are stored as themselves.
+/// A named capture. A literal keyword is captured under its own text.
 #[derive(Clone, Debug)]
 pub(crate) struct Cap {
     pub name: &'static str,
@@ -32,36 +32,36 @@ pub(crate) struct Cap {
     pub span: Span,
 }
 
-/// What a form has taken.
+/// All captures of one form.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Caps {
     pub list: Vec<Cap>,
-    /// How many names are declared as something else than the form needs.
+    /// Number of captured names that are declared as a different kind than the form expects.
     pub mismatches: usize,
 }
 
 impl Caps {
-    /// Whether a literal word was taken.
+    /// Whether this literal keyword was matched.
     pub fn has(&self, word: &str) -> bool {
         self.list.iter().any(|cap| cap.literal && cap.name == word)
     }
 
-    /// The value stored under a name.
+    /// Returns the value captured under `name`.
     pub fn get(&self, name: &str) -> Option<&Cap> {
         self.list.iter().find(|cap| !cap.literal && cap.name == name)
     }
 
-    /// A word or text.
+    /// Returns a captured word or text.
     pub fn text(&self, name: &str) -> Option<String> {
         self.name(name).map(|name| name.value)
     }
 
-    /// A word or text with its place.
+    /// Returns a captured word or text with its span.
     pub fn name(&self, name: &str) -> Option<Name> {
         self.get(name).and_then(Cap::name)
     }
 
-    /// A time in ms.
+    /// Returns a captured time, in ms.
     pub fn ms(&self, name: &str) -> Option<Ms> {
         match self.get(name)?.value {
             Value::Ms(ms) => Some(ms),
@@ -69,7 +69,7 @@ impl Caps {
         }
     }
 
-    /// A number that fits into `T`.
+    /// Returns a captured number if it fits into `T`.
     pub fn number<T: TryFrom<i64>>(&self, name: &str) -> Option<T> {
         match self.get(name)?.value {
             Value::Number(number) => T::try_from(number).ok(),
@@ -77,7 +77,7 @@ impl Caps {
         }
     }
 
-    /// A number with its place.
+    /// Returns a captured number with its span.
     pub fn placed_number(&self, name: &str) -> Option<Spanned<i64>> {
         let cap = self.get(name)?;
         match cap.value {
@@ -86,7 +86,7 @@ impl Caps {
         }
     }
 
-    /// Labels with their places.
+    /// Returns captured labels with their spans.
     pub fn labels(&self, name: &str) -> Option<Vec<Spanned<Label>>> {
         match &self.get(name)?.value {
             Value::Labels(labels) => Some(labels.clone()),
@@ -94,12 +94,12 @@ impl Caps {
         }
     }
 
-    /// One label with its place.
+    /// Returns the first captured label with its span.
     pub fn label(&self, name: &str) -> Option<Spanned<Label>> {
         self.labels(name)?.into_iter().next()
     }
 
-    /// A queue.
+    /// Returns a captured queue.
     pub fn queue(&self, name: &str) -> Option<QueueName> {
         match &self.get(name)?.value {
             Value::Queue(queue) => Some(queue.clone()),
@@ -109,7 +109,7 @@ impl Caps {
 }
 
 impl Cap {
-    /// A word or text with its place.
+    /// Returns the word or text with its span.
     pub fn name(&self) -> Option<Name> {
         match &self.value {
             Value::Text(text) => Some(Spanned { value: text.clone(), span: self.span }),

@@ -1,4 +1,4 @@
-//! What can be expected of a run, and what a goal waits for.
+//! Syntax tree nodes for the conditions of expectations and goals.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Label;
@@ -6,20 +6,20 @@ use lockstep_sim::protocol::command::Label;
 use super::events::{ClientEvent, MessageEvent, PartyEvent, QueueEvent, Reason, RefusalKind};
 use super::span::{Name, Spanned};
 
-/// A condition over what happened in a run.
+/// A boolean condition over the events of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Condition {
-    /// One statement.
+    /// A single predicate.
     Term(Box<Spanned<Term>>),
-    /// The opposite.
+    /// Negation (`not`).
     Not(Box<Condition>),
-    /// All of them.
+    /// Conjunction (`and`).
     All(Vec<Condition>),
-    /// At least one of them.
+    /// Disjunction (`or`).
     Any(Vec<Condition>),
 }
 
-/// One statement about a run.
+/// A single predicate about a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Term {
     /// `order kept` or `order broken`, see [`lockstep_sim::monitor::invariants::ViolationKind::Order`].
@@ -28,100 +28,101 @@ pub enum Term {
         kept: bool,
         /// The series; empty means all.
         series: Vec<Name>,
-        /// The message that overtook, for `broken`.
+        /// For `broken`: the message that was consumed too early.
         at: Option<Spanned<Label>>,
         /// One consumer group only.
         group: Option<Name>,
     },
-    /// Something happened to messages.
+    /// An event occurred for some messages.
     Messages {
-        /// Which messages.
+        /// The messages.
         who: Who,
         /// `not`.
         negated: bool,
-        /// What.
+        /// The event.
         event: MessageEvent,
-        /// Where and by whom.
+        /// Attributes that the event must match.
         filter: Filter,
-        /// When.
+        /// Time constraint.
         when: When,
-        /// How often; None = at least once.
+        /// Number of occurrences; `None` means at least once.
         times: Option<Times>,
     },
-    /// It happened to these messages in this order (first times).
+    /// An event first occurred for these messages in this order.
     InOrder {
         /// The messages.
         labels: Vec<Spanned<Label>>,
-        /// What.
+        /// The event.
         event: MessageEvent,
-        /// Where and by whom.
+        /// Attributes that the event must match.
         filter: Filter,
-        /// When.
+        /// Time constraint.
         when: When,
     },
-    /// It happened to exactly these messages, in exactly this order.
+    /// An event occurred for exactly these messages, in exactly this order.
     Exactly {
-        /// What.
+        /// The event.
         event: MessageEvent,
         /// The messages, repeats included.
         labels: Vec<Spanned<Label>>,
-        /// Where and by whom.
+        /// Attributes that the event must match.
         filter: Filter,
-        /// When.
+        /// Time constraint.
         when: When,
     },
-    /// Something happened to a queue.
+    /// An event occurred on a queue.
     Queue {
-        /// Which queue.
+        /// The queue.
         queue: QueueName,
         /// `not`.
         negated: bool,
-        /// What.
+        /// The event.
         event: QueueEvent,
-        /// For which group and client.
+        /// Attributes that the event must match, such as consumer group and consumer.
         filter: Filter,
-        /// When.
+        /// Time constraint.
         when: When,
-        /// How often; None = at least once.
+        /// Number of occurrences; `None` means at least once.
         times: Option<Times>,
     },
-    /// Something happened to a consumer.
+    /// An event occurred on a consumer.
     Client {
-        /// Which consumer.
+        /// The consumer.
         client: Name,
         /// `not`.
         negated: bool,
-        /// What.
+        /// The event.
         event: ClientEvent,
-        /// With this code of the gRPC protocol (receives that brought nothing).
+        /// Required gRPC status code, for `received-nothing`.
         code: Option<i64>,
-        /// When.
+        /// Time constraint.
         when: When,
-        /// How often; None = at least once.
+        /// Number of occurrences; `None` means at least once.
         times: Option<Times>,
     },
-    /// Something happened to a party of any kind.
+    /// An event occurred on a node: a broker, proxy, producer or consumer.
     Party {
-        /// Which party.
+        /// The node.
         party: Name,
         /// `not`.
         negated: bool,
-        /// What.
+        /// The event.
         event: PartyEvent,
-        /// When.
+        /// Time constraint.
         when: When,
-        /// How often; None = at least once.
+        /// Number of occurrences; `None` means at least once.
         times: Option<Times>,
     },
-    /// These messages are invisible at an instant: popped, not acknowledged, their time not over.
+    /// These messages are invisible at a given time: popped, not acknowledged, and still within
+    /// their invisible time.
     Invisible {
         /// The messages.
         labels: Vec<Spanned<Label>>,
         /// `not`.
         negated: bool,
-        /// When.
+        /// Time of the check, in ms.
         at_ms: Ms,
-        /// For this group; None = for any.
+        /// Consumer group; `None` means any.
         group: Option<Name>,
     },
     /// These messages have a message group, or have none.
@@ -131,28 +132,29 @@ pub enum Term {
         /// `without`.
         negated: bool,
     },
-    /// Who holds a queue at an instant: its broker lock (orderly) or the queue itself (concurrent).
+    /// The owner of a queue at a given time: the holder of its broker lock (orderly listener) or
+    /// the consumer it is assigned to (concurrent listener).
     Owner {
-        /// Which queue.
+        /// The queue.
         queue: QueueName,
-        /// The consumer; None = nobody.
+        /// The expected owner; `None` means no owner.
         owner: Option<Name>,
-        /// When.
+        /// Time of the check, in ms.
         at_ms: Ms,
-        /// Which group; None = the owner's, or the only one.
+        /// Consumer group; `None` means the owner's group, or the only group.
         group: Option<Name>,
     },
-    /// An offset as the broker has it.
+    /// The value of an offset on the broker.
     Offset {
-        /// Which.
+        /// Kind of offset.
         kind: OffsetKind,
-        /// Of which queue.
+        /// The queue.
         queue: QueueName,
-        /// Its value.
+        /// Expected value.
         value: i64,
-        /// When; None = at the end of the run.
+        /// Time of the check, in ms; `None` means the end of the run.
         at_ms: Option<Ms>,
-        /// Which group; None = the only one.
+        /// Consumer group; `None` means the only group.
         group: Option<Name>,
     },
     /// No two consumers of a group were inside a listener call for one queue at the same time.
@@ -160,40 +162,40 @@ pub enum Term {
         /// One consumer group only.
         group: Option<Name>,
     },
-    /// A statement of the scenario at this instant was refused.
+    /// A statement scheduled at this time was rejected.
     Refused {
-        /// When.
+        /// Time of the statement, in ms.
         at_ms: Ms,
-        /// Why; None = for any reason.
+        /// Required reason; `None` means any.
         kind: Option<RefusalKind>,
-        /// With this code of the broker.
+        /// Required broker response code.
         code: Option<i64>,
     },
 }
 
-/// The messages that a statement is about.
+/// The messages that a term applies to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Who {
     /// Each of these.
     Each(Vec<Spanned<Label>>),
     /// Every message that was sent.
     Every,
-    /// None at all.
+    /// No message.
     None,
-    /// So many different messages.
+    /// This many distinct messages.
     Count(Times),
 }
 
-/// How often something happens.
+/// An inclusive range for a count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Times {
-    /// At least.
+    /// Minimum.
     pub min: u32,
-    /// At most; None = without limit.
+    /// Maximum; `None` means unbounded.
     pub max: Option<u32>,
 }
 
-/// Where, by whom, and how something happened.
+/// Attributes that an event must match. `None` matches any value.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Filter {
     /// In this queue.
@@ -208,7 +210,7 @@ pub struct Filter {
     pub reason: Option<Reason>,
     /// With this code.
     pub code: Option<i64>,
-    /// Until this instant (invisible times, blocked queues).
+    /// With this end time, in ms (invisible times, blocked queues).
     pub until_ms: Option<Ms>,
     /// On this attempt, from 1 (deliveries).
     pub attempt: Option<u32>,
@@ -218,7 +220,7 @@ pub struct Filter {
     pub level: Option<u8>,
 }
 
-/// When something happened.
+/// A time constraint on an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum When {
     /// At any time.
@@ -227,22 +229,22 @@ pub enum When {
     Before(Moment),
     /// Strictly after.
     After(Moment),
-    /// At exactly this instant.
+    /// At exactly this time.
     At(Ms),
-    /// From one instant to another, both included.
+    /// Between two times, inclusive.
     Between(Ms, Ms),
 }
 
-/// An instant, or the first time something happened to a message.
+/// A point in a run: a time, or the first occurrence of a message event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Moment {
-    /// An instant.
+    /// A time, in ms.
     Time(Ms),
-    /// The first time.
+    /// The first occurrence of this event for this message.
     Event(Spanned<Label>, MessageEvent),
 }
 
-/// A queue as a scenario names it.
+/// A queue reference in scenario source.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QueueName {
     /// Topic; None = the only one.
@@ -253,15 +255,15 @@ pub struct QueueName {
     pub broker: Option<Name>,
 }
 
-/// Which offset.
+/// The kind of offset that a condition checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OffsetKind {
-    /// The consumer offset that the broker has recorded; 0 before the first record.
+    /// The consumer offset committed on the broker; 0 before the first commit.
     Consumer,
-    /// The first one that is still stored.
+    /// The lowest offset still stored.
     Min,
-    /// Where the next message will be stored.
+    /// The offset at which the next message will be stored.
     Max,
-    /// Maximum minus consumer offset.
+    /// Maximum offset minus consumer offset.
     Lag,
 }

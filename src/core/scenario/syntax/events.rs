@@ -1,13 +1,13 @@
-//! The words for what can happen, with their meanings.
+//! Keyword tables for the events and failure reasons used in conditions.
 
 use lockstep_sim::protocol::command::Refusal;
 use lockstep_sim::protocol::fact::SendFailure;
 
-/// A keyword of the expectations with its meaning.
+/// A condition keyword with its description.
 pub struct EventRow<T: 'static> {
-    /// The word.
+    /// The keyword.
     pub word: &'static str,
-    /// What it means, and what RocketMQ calls it.
+    /// Description, including the RocketMQ term.
     pub meaning: &'static str,
     pub(crate) event: T,
 }
@@ -19,7 +19,7 @@ macro_rules! events {
         pub enum $name { $(#[doc = $meaning] $variant,)* }
 
         impl $name {
-            /// The word in the scenario's text.
+            /// Returns the keyword used in scenario source.
             pub fn word(self) -> &'static str {
                 match self { $(Self::$variant => $word,)* }
             }
@@ -33,7 +33,7 @@ macro_rules! events {
 }
 
 events! {
-    /// What can happen to a message.
+    /// Message events.
     MessageEvent in MESSAGE_EVENTS {
         Built "built" "the application handed it to a producer's thread";
         Requested "requested" "a send request left the producer for a queue";
@@ -81,7 +81,7 @@ events! {
 }
 
 events! {
-    /// What can happen to a queue.
+    /// Queue events.
     QueueEvent in QUEUE_EVENTS {
         Locked "locked" "the broker granted its lock to a new owner";
         Renewed "renewed" "the broker renewed its owner's lock";
@@ -112,7 +112,7 @@ events! {
 }
 
 events! {
-    /// What can happen to a consumer.
+    /// Consumer events.
     ClientEvent in CLIENT_EVENTS {
         Started "started" "its process started";
         Stopped "stopped" "its process ended or stood still";
@@ -131,7 +131,7 @@ events! {
 }
 
 events! {
-    /// What can happen to any party: brokers, proxies, producers, consumers.
+    /// Events of any node: broker, proxy, producer or consumer.
     PartyEvent in PARTY_EVENTS {
         Started "started" "a broker came up";
         Stopped "stopped" "a broker went down";
@@ -148,7 +148,7 @@ events! {
 }
 
 events! {
-    /// Why sends are refused; codes can be named instead.
+    /// Reasons for a failed send. A condition may give a response code instead.
     Reason in REASONS {
         SelectorThrew "selector-threw" "the selector returned an index outside the queue list";
         TimedOut "timed-out" "no answer within sendMsgTimeout";
@@ -165,7 +165,7 @@ events! {
 }
 
 events! {
-    /// Why statements are refused; codes of a broker can be named instead.
+    /// Reasons for a rejected statement. A condition may give a broker response code instead.
     RefusalKind in REFUSALS {
         Unknown "unknown" "nothing has this name";
         Exists "exists" "the name is taken";
@@ -184,7 +184,7 @@ events! {
 }
 
 impl Reason {
-    /// The reason of a failure, and the code that the producer sees, if there is one.
+    /// Returns the reason for a send failure and the code that the producer sees, if any.
     pub(crate) fn of(failure: SendFailure, illegal_queue_code: i64) -> (Self, Option<i64>) {
         use lockstep_sim::protocol::fact::TypeCheck;
         match failure {
@@ -211,7 +211,7 @@ impl Reason {
 }
 
 impl RefusalKind {
-    /// The kind of a refusal, and the broker's code, if there is one.
+    /// Returns the kind of a rejection and the broker's response code, if any.
     pub(crate) fn of(refusal: &Refusal) -> (Self, Option<i64>) {
         let kind = match refusal {
             Refusal::Unknown { .. } => Self::Unknown,

@@ -1,9 +1,9 @@
-//! The notation of the grammar tables: a form such as
-//! `<producer> sends <labels> {send}` is read here and followed by [`super::matcher`].
+//! Parser for the notation of the grammar tables. A form such as `<producer> sends <labels> {send}`
+//! is parsed here and matched by [`super::matcher`].
 //!
-//! Words stand for themselves, `<kind:name>` is a value, `[..]` may be missing, `[..]*` may be
-//! repeated, `(a | b)` is a choice, `{set other}` is any selection of the options of these sets in
-//! any order with or without commas, `{set}+` at least one of them.
+//! Plain words are literals, `<kind:name>` is a value, `[..]` is optional, `[..]*` repeats, and `(a
+//! | b)` is a choice. `{set other}` matches any options of these sets in any order, with or without
+//! commas; `{set}+` requires at least one.
 
 use winnow::combinator::{alt, delimited, opt, preceded, repeat, separated};
 use winnow::error::EmptyError;
@@ -12,33 +12,33 @@ use winnow::token::take_while;
 
 use super::slot::{slot, SlotRow};
 
-/// One part of a form.
+/// One element of a form.
 #[derive(Clone, Debug)]
 pub(crate) enum Elem {
     /// A literal word.
     Word(&'static str),
     /// A comma.
     Comma,
-    /// A value and the name that it is stored under.
+    /// A value and its capture name.
     Slot(&'static SlotRow, &'static str),
-    /// May be missing.
+    /// An optional sequence.
     Optional(Vec<Elem>),
-    /// Any number of times.
+    /// A sequence repeated zero or more times.
     Many(Vec<Elem>),
-    /// The first that fits.
+    /// Ordered choice: the first alternative that matches.
     Choice(Vec<Vec<Elem>>),
-    /// A selection of the options of some sets.
+    /// Any options from the given sets, in any order.
     Options {
         /// The sets' names.
         sets: Vec<&'static str>,
-        /// Whether there has to be one.
+        /// Whether at least one option is required.
         needed: bool,
     },
 }
 
 type Answer<T> = Result<T, EmptyError>;
 
-/// Reads a form. None when the table holds something that is not a form; a test sees to that.
+/// Parses a form. Returns `None` for invalid notation; a test checks every form in the tables.
 pub(crate) fn read(form: &'static str) -> Option<Vec<Elem>> {
     sequence.parse(form).ok()
 }
@@ -92,7 +92,7 @@ fn options(input: &mut &'static str) -> Answer<Elem> {
     Ok(Elem::Options { sets, needed: plus.is_some() })
 }
 
-/// A form as people read it: the names that values are stored under are left out.
+/// Returns a form for display, without its capture names.
 pub(crate) fn shown(form: &str) -> String {
     let mut text = String::new();
     let mut hidden = false;

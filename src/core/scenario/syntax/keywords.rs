@@ -1,4 +1,4 @@
-//! Words for values of the core that are chosen from a list.
+//! Keyword tables for simulation enums: packet kinds, request kinds, SDKs and gRPC status codes.
 
 use lockstep_sim::protocol::event::PacketKind;
 use lockstep_sim::protocol::fact::RequestKind;
@@ -62,34 +62,34 @@ pub(crate) const SDKS: &[(&str, Sdk)] = &[
     ("csharp", Sdk::CSharp),
 ];
 
-/// The words of a table.
+/// Returns all keywords of a table.
 pub(crate) fn words<T>(table: &[(&'static str, T)]) -> Vec<&'static str> {
     table.iter().map(|(word, _)| *word).collect()
 }
 
-/// What a word of a table stands for.
+/// Returns the value for a keyword.
 pub(crate) fn meant<T: Copy>(table: &[(&'static str, T)], word: &str) -> Option<T> {
     table.iter().find(|(w, _)| *w == word).map(|(_, value)| *value)
 }
 
-/// The word of a value.
+/// Returns the keyword for a value.
 pub(crate) fn word_of<T: PartialEq>(table: &[(&'static str, T)], value: &T) -> &'static str {
     table.iter().find(|(_, v)| v == value).map_or("", |(word, _)| word)
 }
 
-/// The codes of the gRPC protocol, by name.
+/// Returns the names of all gRPC status codes.
 pub(crate) fn code_names() -> Vec<&'static str> {
     GrpcCode::ALL.iter().map(|code| code.named().1).collect()
 }
 
-/// A code of the gRPC protocol by its name or its number.
+/// Parses a gRPC status code from its name or number.
 pub(crate) fn grpc_code(word: &str) -> Option<GrpcCode> {
     GrpcCode::ALL
         .into_iter()
         .find(|code| code.named().1 == word || code.number().to_string() == word)
 }
 
-/// A code by its number.
+/// Looks up a gRPC status code by number.
 pub(crate) fn grpc_code_of(number: i64) -> Option<GrpcCode> {
     GrpcCode::ALL.into_iter().find(|code| i64::from(code.number()) == number)
 }

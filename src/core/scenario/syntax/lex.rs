@@ -1,4 +1,4 @@
-//! Words, quoted words and commas of one line, and where its comment starts.
+//! Line lexer: words, quoted strings, commas and the start of a comment.
 
 use winnow::combinator::{alt, delimited, repeat};
 use winnow::error::EmptyError;
@@ -6,17 +6,17 @@ use winnow::prelude::*;
 use winnow::stream::{LocatingSlice, Location};
 use winnow::token::{any, one_of, take_while};
 
-/// White space, the byte order mark included that some editors put before a text.
+/// Whether `c` is whitespace or the byte order mark that some editors add.
 pub(crate) fn is_blank(c: char) -> bool {
     c.is_whitespace() || c == '\u{feff}'
 }
 
-/// What a token is.
+/// The kind of a token.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum TokenKind {
     /// Characters without white space, comma or quote.
     Word,
-    /// `"..."`, with `\"` and `\\`; holds what is meant.
+    /// `"..."` with the escapes `\"` and `\\`; holds the unescaped content.
     Quoted(String),
     /// `,`
     Comma,
@@ -27,18 +27,18 @@ pub(crate) enum TokenKind {
 /// A token of one line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Token<'a> {
-    /// As it stands in the text.
+    /// Source text of the token.
     pub raw: &'a str,
-    /// What it is.
+    /// Token kind.
     pub kind: TokenKind,
-    /// First byte in the line.
+    /// Start byte offset within the line.
     pub start: usize,
-    /// Byte after the last one in the line.
+    /// End byte offset within the line, exclusive.
     pub end: usize,
 }
 
 impl Token<'_> {
-    /// What the token means as a name: its word, or what stands between its quotes.
+    /// Returns the token as a name: the word itself or the unescaped content of a quoted string.
     pub fn text(&self) -> Option<&str> {
         match &self.kind {
             TokenKind::Word => Some(self.raw),
@@ -48,19 +48,19 @@ impl Token<'_> {
     }
 }
 
-/// A line taken apart.
+/// A tokenized line.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Lexed<'a> {
     /// The tokens before the comment.
     pub tokens: Vec<Token<'a>>,
-    /// Byte at which the comment starts (`#`).
+    /// Byte offset of the `#` that starts the comment.
     pub comment: Option<usize>,
-    /// Byte after the last character that is neither white space nor comment.
+    /// End byte offset of the content, excluding the comment and trailing whitespace.
     pub content_end: usize,
 }
 
-/// Takes a line apart. In prose a `#` starts a comment only when white space follows it, so that
-/// a text may say `#7`.
+/// Tokenizes a line. In prose, `#` starts a comment only if whitespace follows it, so that a text
+/// can contain `#7`.
 pub(crate) fn lex(line: &str, prose: bool) -> Lexed<'_> {
     let comment = comment_start(line, prose);
     let content = &line[..comment.unwrap_or(line.len())];
@@ -83,8 +83,8 @@ pub(crate) fn lex(line: &str, prose: bool) -> Lexed<'_> {
     Lexed { tokens, comment, content_end: content.trim_end_matches(is_blank).len() }
 }
 
-/// Byte of the `#` that starts a comment: at the start of the line or after white space, outside
-/// quotes.
+/// Returns the byte offset of the `#` that starts a comment: at the start of the line or after
+/// whitespace, and outside quotes.
 pub(crate) fn comment_start(line: &str, prose: bool) -> Option<usize> {
     let mut free = true;
     let mut quoted = false;
@@ -108,7 +108,7 @@ pub(crate) fn comment_start(line: &str, prose: bool) -> Option<usize> {
 
 type Input<'a> = LocatingSlice<&'a str>;
 
-/// White space, then a token; its range is that of the token alone.
+/// Skips whitespace and parses one token. The range excludes the whitespace.
 fn token(input: &mut Input<'_>) -> Result<(TokenKind, std::ops::Range<usize>), EmptyError> {
     take_while(0.., is_blank).parse_next(input)?;
     let start = input.current_token_start();
@@ -132,7 +132,7 @@ fn unclosed(input: &mut Input<'_>) -> Result<TokenKind, EmptyError> {
     ('"', winnow::token::rest).value(TokenKind::Unclosed).parse_next(input)
 }
 
-/// A name as it has to be written: quoted when it would not be read back as one word.
+/// Returns a name as scenario source, quoted if it would not parse back as a single word.
 pub fn quote(name: &str) -> String {
     let plain = !name.is_empty()
         && !name.starts_with('#')

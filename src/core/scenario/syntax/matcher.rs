@@ -1,5 +1,5 @@
-//! Follows the forms of the grammar tables over the tokens of a line, and remembers how far the
-//! best of them came and what it would have taken to go on.
+//! Backtracking matcher of grammar forms against the tokens of a line. Records the furthest failure
+//! and the tokens expected there, for diagnostics and completion.
 
 use winnow::error::EmptyError;
 use winnow::stream::{Stream, TokenSlice};
@@ -12,41 +12,41 @@ use super::names::Declared;
 use super::span::{Place, Span};
 use crate::diagnostic::Expected;
 
-/// The tokens that are left of a line.
+/// The remaining tokens of a line.
 pub(crate) type Tokens<'t> = TokenSlice<'t, Token<'t>>;
 
-/// Whether a step succeeded; what was missing is in [`Reading::misses`].
+/// Result of a matching step. Failure details are in [`Reading::misses`].
 pub(crate) type Step<T = ()> = Result<T, EmptyError>;
 
-/// The furthest place that any form reached, and what could have stood there.
+/// The furthest position at which any form failed, and the tokens expected there.
 #[derive(Debug, Default)]
 pub(crate) struct Misses {
     /// Token index.
     pub position: usize,
     clean: bool,
-    /// What could have stood there.
+    /// Tokens that would have been accepted.
     pub expected: Vec<Expected>,
 }
 
-/// A line that is being read.
+/// Matcher state for one line.
 pub(crate) struct Reading<'a> {
     pub grammar: &'static Grammar,
     pub declared: &'a Declared,
     pub place: Place<'a>,
-    /// Byte of the line after its content.
+    /// End byte offset of the line's content.
     pub content_end: usize,
-    /// How many tokens the line has.
+    /// Number of tokens in the line.
     pub count: usize,
     pub misses: Misses,
 }
 
 impl Reading<'_> {
-    /// Index of the next token.
+    /// Returns the index of the next token.
     pub fn position(&self, input: &Tokens<'_>) -> usize {
         self.count - input.eof_offset()
     }
 
-    /// The span of the next token, or the place after the last one.
+    /// Returns the span of the next token, or an empty span after the last one.
     pub fn next_span(&self, input: &Tokens<'_>) -> Span {
         match input.peek_token() {
             Some(token) => self.place.span(token.start, token.end),
@@ -54,7 +54,7 @@ impl Reading<'_> {
         }
     }
 
-    /// Notes that something else was needed here.
+    /// Records that `expected` was required at the current position, and fails.
     pub fn miss<T>(&mut self, input: &Tokens<'_>, caps: &Caps, expected: Expected) -> Step<T> {
         let here = (self.position(input), caps.mismatches == 0);
         let best = (self.misses.position, self.misses.clean);
@@ -66,8 +66,8 @@ impl Reading<'_> {
         Err(EmptyError)
     }
 
-    /// The form that fits best and what it took: the first one with the fewest names that are
-    /// declared as something else. `ends` says whether a sentence may end before a token.
+    /// Returns the best matching form with its captures: the first one with the fewest names of the
+    /// wrong kind. `ends` decides whether a form may end before a given token.
     pub fn best<'f>(
         &mut self,
         forms: impl Iterator<Item = &'f Compiled> + Clone,
@@ -105,8 +105,9 @@ impl Reading<'_> {
         }
     }
 
-    /// The next token when it opens some of the forms and names nothing: who writes `disk 92 full`
-    /// means the disk, and is not to hear what could be said of a topic of that name.
+    /// Returns the next token if it starts some of the forms and is not a declared name. Only those
+    /// forms are then tried, so `disk 92 full` gets an error about `disk` and not about a topic of
+    /// that name.
     fn keyword<'f>(
         &self,
         mut forms: impl Iterator<Item = &'f Compiled>,
@@ -123,7 +124,7 @@ impl Reading<'_> {
         elems.iter().try_for_each(|elem| self.one(elem, input, caps))
     }
 
-    /// Follows `elems`, or leaves everything as it was.
+    /// Matches `elems`, restoring the input and captures on failure.
     fn attempt(&mut self, elems: &[Elem], input: &mut Tokens<'_>, caps: &mut Caps) -> Step {
         let start = input.checkpoint();
         let (taken, mismatches) = (caps.list.len(), caps.mismatches);
@@ -192,7 +193,7 @@ impl Reading<'_> {
         }
     }
 
-    /// Each option at most once, in any order, commas before them as one likes.
+    /// Matches each option at most once, in any order, each with an optional leading comma.
     fn options(
         &mut self,
         sets: &[&str],

@@ -1,5 +1,5 @@
-//! The names that a scenario declares, collected before its lines are read so that a message
-//! about `billing` can speak of consumer groups.
+//! Pre-pass that collects declared names before parsing, so that the parser and its diagnostics
+//! know, for example, that `billing` is a consumer group.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,23 +8,23 @@ use super::slot::NameKind;
 use super::span::Place;
 use super::value::{label_range, queue_id};
 
-/// Names and what they name; a name may be declared as several things.
+/// Declared names and their kinds. One name may have several kinds.
 #[derive(Debug, Default)]
 pub(crate) struct Declared {
     names: BTreeMap<String, Vec<NameKind>>,
-    /// Series that are declared, or that messages of are sent.
+    /// Series that are declared or have sent messages.
     series: BTreeSet<String>,
 }
 
-/// The parties that are always there.
+/// The nodes that exist without a declaration.
 pub(crate) const ALWAYS: [(&str, NameKind); 2] =
     [(BROKER, NameKind::Broker), ("proxy", NameKind::Proxy)];
 
-/// The first broker.
+/// Name of the first broker.
 pub(crate) const BROKER: &str = "broker";
 
 impl Declared {
-    /// Looks through all lines for declarations; lines that cannot be read count too.
+    /// Scans all lines for declarations, including lines with syntax errors.
     pub fn collect<'a>(lines: impl Iterator<Item = Place<'a>>) -> Self {
         let mut declared = Declared::default();
         for (name, kind) in ALWAYS {
@@ -66,8 +66,8 @@ impl Declared {
         }
     }
 
-    /// Whether a word that stands for a name is declared as something else than is needed, or is
-    /// the label of a message.
+    /// Whether a word used as a name is declared as a different kind than `needed`, or is a message
+    /// label.
     pub fn differs(&self, name: &str, needed: NameKind) -> bool {
         let fits = |kind: &NameKind| needed == NameKind::Series || kind.serves(needed);
         match self.names.get(name) {
@@ -76,7 +76,7 @@ impl Declared {
         }
     }
 
-    /// Whether a name is declared as a thing of a kind.
+    /// Whether a name is declared as this kind.
     pub fn is(&self, name: &str, kind: NameKind) -> bool {
         self.names.get(name).is_some_and(|kinds| kinds.iter().any(|k| k.serves(kind)))
     }
@@ -92,12 +92,12 @@ impl Declared {
         label_range(word).is_some_and(|(first, _)| self.series.contains(&first.series))
     }
 
-    /// What the name is declared as; the first kind when there are several.
+    /// Returns the kind of a name; the first one if it has several.
     pub fn kind(&self, name: &str) -> Option<NameKind> {
         self.names.get(name).and_then(|kinds| kinds.first().copied())
     }
 
-    /// All names of a kind, in alphabetical order.
+    /// Returns all names of a kind, in alphabetical order.
     pub fn of(&self, kind: NameKind) -> impl Iterator<Item = &str> {
         let fits = move |kinds: &[NameKind]| kinds.iter().any(|k| k.serves(kind));
         self.names.iter().filter(move |(_, kinds)| fits(kinds)).map(|(name, _)| name.as_str())

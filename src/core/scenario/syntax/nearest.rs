@@ -1,12 +1,12 @@
-//! The word that is probably meant.
+//! "Did you mean" suggestions, by edit distance.
 
 use strsim::damerau_levenshtein;
 
-/// Longer words are not compared: they are no slips of the keyboard.
+/// Maximum word length to compare; longer input is not treated as a typo.
 const WORD_MAX: usize = 64;
 
-/// The candidate that is nearest to a word, if one is near enough: at most a third of the
-/// characters differ (three at most), or the word is a part of it. Case does not count.
+/// Returns the candidate closest to `word`, ignoring case. A candidate qualifies if it contains the
+/// word or differs in at most a third of its characters (three at most).
 pub fn nearest<'c>(word: &str, candidates: impl Iterator<Item = &'c str>) -> Option<&'c str> {
     let length = word.chars().count();
     if length == 0 || length > WORD_MAX {

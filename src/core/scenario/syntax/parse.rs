@@ -1,4 +1,4 @@
-//! Reads a whole text: every line is kept, every mistake is reported.
+//! Parser entry point: preserves every line and reports every syntax error.
 
 use super::ast::{Line, LineKind, Scenario, Statement};
 use super::lex::is_blank;
@@ -8,23 +8,23 @@ use super::span::{split, Eol, Place, Span, Spanned};
 use super::statement::statement;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 
-/// A text that was read.
+/// The result of parsing scenario source.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Parsed {
-    /// All lines; those with mistakes are marked as unreadable.
+    /// All lines. Those with errors are [`LineKind::Unreadable`].
     pub scenario: Scenario,
-    /// The mistakes, in the order of the lines.
+    /// Syntax errors, in source order.
     pub problems: Vec<Diagnostic>,
 }
 
-/// Most lines of a scenario. Loads need one line for any number of messages, so a longer text is
-/// a file of something else.
+/// Maximum number of lines. A generated load of any size needs only one line, so longer input is
+/// unlikely to be a scenario.
 pub(crate) const LINES_MAX: usize = 20_000;
 
-/// Longest line of a scenario, in bytes.
+/// Maximum line length, in bytes.
 pub(crate) const LINE_MAX: usize = 16_384;
 
-/// Reads a text. Reading goes on behind a mistake, so all mistakes are found at once.
+/// Parses scenario source. Parsing continues after an error, so all errors are reported together.
 pub fn parse(text: &str) -> Parsed {
     let lines = split(text);
     if let Some(problem) = too_large(&lines) {
@@ -43,7 +43,7 @@ pub fn parse(text: &str) -> Parsed {
     Parsed { scenario: Scenario { lines: reader.lines }, problems: reader.problems }
 }
 
-/// What makes a text too large to be read while a person waits.
+/// Returns a diagnostic if the input exceeds the size limits that keep parsing interactive.
 fn too_large(lines: &[(Place<'_>, Eol)]) -> Option<Diagnostic> {
     if let Some((first, _)) = lines.get(LINES_MAX) {
         let kind = DiagnosticKind::TooManyLines { lines: lines.len(), most: LINES_MAX };
@@ -58,10 +58,10 @@ fn line(place: Place<'_>, eol: Eol, kind: LineKind) -> Line {
     Line { number: place.line, text: place.text.to_owned(), eol, kind }
 }
 
-/// The first control character outside the comment; tabs are white space.
+/// Reports the first control character outside the comment. Tabs count as whitespace.
 fn control_character(place: Place<'_>) -> Option<Box<Diagnostic>> {
     let content = &place.text[..lex_statement(place.text).content_end];
-    // White space around the content is not a part of it, old line ends included.
+    // Skip surrounding whitespace, which includes stray carriage returns.
     let begin = content.len() - content.trim_start_matches(is_blank).len();
     let mut chars = content.char_indices().skip_while(|(at, _)| *at < begin);
     let (at, c) = chars.find(|(_, c)| c.is_control() && *c != '\t')?;
@@ -69,7 +69,8 @@ fn control_character(place: Place<'_>) -> Option<Box<Diagnostic>> {
     Some(Diagnostic::boxed(span, DiagnosticKind::ControlCharacter { code: u32::from(c) }))
 }
 
-/// How many lines belong together: a text and the lines that are indented further than it.
+/// Returns the number of lines in the statement at `index`. Prose continues on following lines that
+/// are indented further.
 fn block(lines: &[(Place<'_>, Eol)], index: usize) -> usize {
     let text = lines[index].0.text;
     if !PROSE.contains(&first_word(text)) {
@@ -90,7 +91,7 @@ fn is_empty(line: &str) -> bool {
     line.trim_matches(is_blank).is_empty()
 }
 
-/// What a translation can belong to: a text, or a question with so many answers.
+/// The target of a translation: plain text, or a quiz question with this many answers.
 #[derive(Clone, Copy)]
 enum TextAbove {
     Plain,
@@ -101,7 +102,7 @@ struct Reader {
     declared: Declared,
     lines: Vec<Line>,
     problems: Vec<Diagnostic>,
-    /// The text that a `zh` line would belong to.
+    /// The text that a following `zh` line would translate.
     text_above: Option<TextAbove>,
 }
 
@@ -155,7 +156,7 @@ impl Reader {
         }
     }
 
-    /// Checks what a translation belongs to.
+    /// Validates a translation against the preceding text.
     fn complete(
         &self,
         statement: Box<Statement>,

@@ -1,4 +1,4 @@
-//! Takes values from the tokens of a line.
+//! Parses the value slots of a form from the tokens of a line.
 
 use lockstep_sim::model::{Model, NEVER};
 use lockstep_sim::protocol::command::Label;
@@ -15,7 +15,7 @@ use super::value;
 use crate::diagnostic::Expected;
 
 impl Reading<'_> {
-    /// Takes a value of a kind, or notes that one was needed.
+    /// Parses a value of the given kind, or records that one was expected.
     pub(crate) fn value(
         &mut self,
         row: &'static SlotRow,
@@ -35,7 +35,7 @@ impl Reading<'_> {
         }
     }
 
-    /// A value that is one token.
+    /// Parses a single-token value.
     fn simple(&mut self, row: &SlotRow, input: &mut Tokens<'_>, caps: &mut Caps) -> Option<Value> {
         let token = input.peek_token()?;
         let word = token.text()?;
@@ -86,7 +86,7 @@ impl Reading<'_> {
         Some(value)
     }
 
-    /// Labels and ranges, with or without commas between them.
+    /// Parses labels and label ranges, with optional commas between them.
     fn labels(
         &mut self,
         row: &'static SlotRow,
@@ -145,7 +145,7 @@ impl Reading<'_> {
         queue.map(|queue| Value::Queue(QueueName { broker: self.on_broker(input), ..queue }))
     }
 
-    /// `on b` behind a queue, when `b` is a broker.
+    /// Parses `on b` after a queue, if `b` is a declared broker.
     fn on_broker(&self, input: &mut Tokens<'_>) -> Option<Name> {
         let start = input.checkpoint();
         let on = input.next_token().is_some_and(|t| t.kind == TokenKind::Word && t.raw == "on");
@@ -167,7 +167,8 @@ impl Reading<'_> {
     }
 }
 
-/// All tokens that are left: one quoted text as it is, or words with one blank between them.
+/// Consumes the remaining tokens: a single quoted string verbatim, or words joined by single
+/// spaces.
 fn words(input: &mut Tokens<'_>) -> Option<Value> {
     let tokens = input.finish();
     let text = match tokens {
@@ -178,7 +179,7 @@ fn words(input: &mut Tokens<'_>) -> Option<Value> {
     Some(Value::Text(text))
 }
 
-/// A whole number, with thin grouping allowed nowhere: digits only, a sign in front at most.
+/// Parses an integer: digits with an optional leading minus sign and no digit separators.
 fn whole(word: &str) -> Option<i64> {
     let digits = word.strip_prefix('-').unwrap_or(word);
     (!digits.is_empty() && digits.chars().all(|c| c.is_ascii_digit())).then(|| word.parse().ok())?

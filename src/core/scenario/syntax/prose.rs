@@ -1,5 +1,4 @@
-//! Texts: which lines hold them, how they go on in further lines, what questions and goals are
-//! made of.
+//! Parsing of free-text statements: continuation lines, quiz questions and goals.
 
 use lockstep_sim::base::ids::Ms;
 
@@ -8,29 +7,29 @@ use super::lex::{is_blank, lex, Lexed};
 use super::span::Span;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 
-/// Statements whose sentence is prose.
+/// Keywords of the statements that take free text.
 pub(crate) const PROSE: &[&str] = &[
     "title", "about", "zh", "note", "question", "source", "watch", "beat", "ask", "goal", "hint",
     "twist", "see",
 ];
 
-/// The first word of a line.
+/// Returns the first word of a line.
 pub(crate) fn first_word(line: &str) -> &str {
     let trimmed = line.trim_start_matches(is_blank);
     trimmed.split(|c: char| is_blank(c) || c == ',' || c == '"').next().unwrap_or_default()
 }
 
-/// Takes a line apart, by the rules of prose when its first word asks for it.
+/// Tokenizes a line, using the prose rules if its keyword is in [`PROSE`].
 pub(crate) fn lex_statement(line: &str) -> Lexed<'_> {
     lex(line, PROSE.contains(&first_word(line)))
 }
 
-/// The text of a continuation line.
+/// Returns the text of a continuation line, without indentation and comment.
 pub(crate) fn content(line: &str) -> &str {
     line[..lex(line, true).content_end].trim_matches(is_blank)
 }
 
-/// Joins two pieces of prose: with a blank, except between Chinese characters.
+/// Joins two pieces of prose with a space, except between Chinese characters.
 pub(crate) fn join(mut text: String, more: &str) -> String {
     let wide = |c: Option<char>| {
         c.is_some_and(|c| {
@@ -44,7 +43,7 @@ pub(crate) fn join(mut text: String, more: &str) -> String {
     text
 }
 
-/// A question with its answers.
+/// Builds an `ask` statement, which requires at least one correct answer.
 pub(crate) fn ask(at_ms: Ms, text: &str, span: Span) -> Result<Box<Statement>, Box<Diagnostic>> {
     match question(text) {
         Some(question) if question.answers.iter().any(|(_, right)| *right) => {
@@ -54,7 +53,7 @@ pub(crate) fn ask(at_ms: Ms, text: &str, span: Span) -> Result<Box<Statement>, B
     }
 }
 
-/// Takes a question apart: the text up to the last question mark before the first `|`, then the
+/// Splits a quiz question into the text up to the last question mark before the first `|`, and the
 /// answers.
 pub(crate) fn question(text: &str) -> Option<Question> {
     let bar = text.find('|')?;
@@ -75,7 +74,8 @@ pub(crate) fn question(text: &str) -> Option<Question> {
     (complete && question.chars().count() > 1).then_some(Question { question, answers })
 }
 
-/// Byte of the word `when` that begins a goal's condition: the last one between white space.
+/// Returns the byte offset of the `when` that starts a goal's condition: the last one surrounded by
+/// whitespace.
 pub(crate) fn when_start(text: &str) -> Option<usize> {
     let mut end = text.len();
     while let Some(at) = text[..end].rfind("when") {

@@ -1,4 +1,4 @@
-//! The reference of the language, from the tables that the parser follows.
+//! Generates the language reference from the parser's grammar tables.
 
 use super::events::{
     EventRow, CLIENT_EVENTS, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS, REASONS, REFUSALS,
@@ -7,7 +7,7 @@ use super::form::shown;
 use super::grammar::GRAMMAR;
 use super::slot::{SlotRow, SLOTS};
 
-/// The reference as Markdown.
+/// Returns the language reference as Markdown.
 pub fn reference() -> String {
     let mut text = String::from(INTRO);
     for section in GRAMMAR {
@@ -61,7 +61,7 @@ A scenario is a text file (`*.scn`): what the page plays, what a link carries, w
 How to read a form: words stand for themselves, `<...>` is a value, `[...]` may be left out, `[...]*` may be repeated, `(a | b)` is a choice, `{...}` is any selection of the options listed under that name, in any order, with or without commas, `{...}+` at least one of them. Names of options are those of RocketMQ; every default is RocketMQ's.
 ";
 
-/// A table cell: `|` would end it.
+/// Escapes `|` for use in a Markdown table cell.
 fn cell(text: &str) -> String {
     text.replace('|', "\\|")
 }
@@ -79,7 +79,7 @@ fn events<T>(title: &str, rows: &[EventRow<T>]) -> String {
     text
 }
 
-/// The lists of words that have no meaning of their own to explain.
+/// Lists the keyword values that have no individual description.
 fn keywords() -> String {
     let listed = |row: &&SlotRow| {
         matches!(row.kind, "type" | "packet" | "request" | "sdk" | "grpc-code" | "constant")

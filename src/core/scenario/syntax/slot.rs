@@ -1,4 +1,4 @@
-//! The kinds of values that forms hold, and the words that keyword values are chosen from.
+//! Value slots of grammar forms: their kinds, ranges and allowed keywords.
 
 use lockstep_sim::model::CONSTANTS;
 
@@ -7,7 +7,7 @@ use super::events::{
 };
 use super::keywords::{code_names, words, PACKETS, REQUESTS, SDKS};
 
-/// What a name names.
+/// The kind of entity that a name refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum NameKind {
     /// A topic.
@@ -29,7 +29,7 @@ pub enum NameKind {
 }
 
 impl NameKind {
-    /// Whether something of this kind can be meant where `needed` is.
+    /// Whether a name of this kind is accepted where `needed` is expected.
     pub(crate) fn serves(self, needed: NameKind) -> bool {
         match needed {
             NameKind::Party => matches!(
@@ -41,28 +41,28 @@ impl NameKind {
     }
 }
 
-/// How a value is read.
+/// The parsing rule for a value.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Reader {
-    /// An instant or a duration.
+    /// A time or a duration.
     Time,
-    /// Two durations with `..` between, or one.
+    /// A duration, or a range of two joined by `..`.
     TimeRange,
-    /// A whole number within bounds.
+    /// An integer within inclusive bounds.
     Number(i64, i64),
     /// A number with up to two decimals, in hundredths.
     Decimal,
     /// A number, a duration or `never`.
     Value,
-    /// A whole number of percent: `92%`.
+    /// An integer percentage: `92%`.
     Percent,
-    /// A code: of the gRPC protocol by name or number, or any other number.
+    /// A gRPC status code by name or number, or any other numeric code.
     Code,
-    /// A code of the gRPC protocol by name or number.
+    /// A gRPC status code by name or number.
     GrpcCode,
-    /// A name that exists.
+    /// A reference to a declared name.
     Name(NameKind),
-    /// A name that is given here.
+    /// A name being declared.
     NewName(NameKind),
     /// Message labels and ranges of them.
     Labels,
@@ -72,9 +72,9 @@ pub(crate) enum Reader {
     Queue,
     /// Any word.
     Word,
-    /// All words that are left.
+    /// All remaining words.
     Words,
-    /// The line's text from here on.
+    /// The rest of the line, verbatim.
     Text,
     /// One of a list of words.
     Keyword(fn() -> Vec<&'static str>),
@@ -83,11 +83,11 @@ pub(crate) enum Reader {
 /// One kind of value.
 #[derive(Debug)]
 pub struct SlotRow {
-    /// How forms call it.
+    /// Name of the slot in forms.
     pub kind: &'static str,
-    /// What it is, for messages and the reference.
+    /// Description, for diagnostics and the reference.
     pub meaning: &'static str,
-    /// How it is written.
+    /// Example value.
     pub example: &'static str,
     pub(crate) reader: Reader,
 }
@@ -209,13 +209,13 @@ pub const SLOTS: &[SlotRow] = &[
     row("sdk", Reader::Keyword(sdks), "an SDK of the gRPC protocol", "node"),
 ];
 
-/// The kind of value that forms call `kind`.
+/// Looks up a slot by the name used in forms.
 pub(crate) fn slot(kind: &str) -> Option<&'static SlotRow> {
     SLOTS.iter().find(|row| row.kind == kind)
 }
 
 impl SlotRow {
-    /// The words to choose from, when this is a keyword.
+    /// Returns the allowed keywords; empty unless this is a keyword or code slot.
     pub fn words(&self) -> Vec<&'static str> {
         match self.reader {
             Reader::Keyword(words) => words(),
@@ -224,7 +224,7 @@ impl SlotRow {
         }
     }
 
-    /// What a name of this kind names, when this is a name that has to exist.
+    /// Returns the kind of name that this slot refers to, if it takes a declared name.
     pub fn names(&self) -> Option<NameKind> {
         match self.reader {
             Reader::Name(kind) => Some(kind),
@@ -233,10 +233,10 @@ impl SlotRow {
     }
 }
 
-/// The topic types with their words.
+/// Topic type keywords.
 pub(crate) const TOPIC_TYPES: &[&str] = &["NORMAL", "FIFO", "DELAY", "TRANSACTION", "MIXED"];
 
-/// The models that have a name; exact releases are accepted too.
+/// Named models. Exact release numbers are also accepted.
 pub(crate) const MODELS: &[&str] = &["5.3", "5.1", "4.9", "documents"];
 
 fn models() -> Vec<&'static str> {

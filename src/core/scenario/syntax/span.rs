@@ -1,22 +1,22 @@
-//! Places in a scenario's text.
+//! Source locations and line splitting.
 
-/// Where something stands in the text.
+/// A location in scenario source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
 pub struct Span {
     /// Line, from 1.
     pub line: u32,
     /// Column in characters, from 1.
     pub column: u32,
-    /// Width in characters; 0 for a place between two characters.
+    /// Width in characters; 0 for a position between two characters.
     pub width: u32,
-    /// First byte, counted from the start of the text.
+    /// Start byte offset from the beginning of the source.
     pub start: usize,
-    /// Byte after the last one.
+    /// End byte offset, exclusive.
     pub end: usize,
 }
 
 impl Span {
-    /// The smallest span that covers both; both must be on one line.
+    /// Returns the span from the start of `self` to the end of `other`. Both must be on one line.
     pub fn to(self, other: Span) -> Span {
         Span {
             width: (other.column + other.width).saturating_sub(self.column),
@@ -26,22 +26,22 @@ impl Span {
     }
 }
 
-/// A value and where it stands.
+/// A value with its source location.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Spanned<T> {
     /// The value.
     pub value: T,
-    /// Its place.
+    /// Its source location.
     pub span: Span,
 }
 
-/// A name as the text has it.
+/// A name with its source location.
 pub type Name = Spanned<String>;
 
-/// How a line ends.
+/// A line ending.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Eol {
-    /// The text ends here.
+    /// End of input.
     None,
     /// `\n`
     Lf,
@@ -50,7 +50,7 @@ pub enum Eol {
 }
 
 impl Eol {
-    /// The characters themselves.
+    /// Returns the characters of the line ending.
     pub fn text(self) -> &'static str {
         match self {
             Eol::None => "",
@@ -60,19 +60,19 @@ impl Eol {
     }
 }
 
-/// One line of a text with its place, so that spans inside it can be made.
+/// One source line with its position, used to create spans within it.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Place<'a> {
-    /// The line without its end.
+    /// Text of the line, without its line ending.
     pub text: &'a str,
     /// Line number, from 1.
     pub line: u32,
-    /// Byte in the whole text at which the line starts.
+    /// Byte offset of the line within the source.
     pub base: usize,
 }
 
 impl Place<'_> {
-    /// The span of the bytes `start..end` of this line. Both must lie on character borders.
+    /// Returns the span of bytes `start..end` of this line. Both must be character boundaries.
     pub fn span(&self, start: usize, end: usize) -> Span {
         let chars = |range: &str| u32::try_from(range.chars().count()).unwrap_or(u32::MAX);
         Span {
@@ -85,7 +85,7 @@ impl Place<'_> {
     }
 }
 
-/// Splits a text into lines. A text that ends with a line end has no further, empty line.
+/// Splits source into lines. A trailing line ending does not add an empty line.
 pub(crate) fn split(text: &str) -> Vec<(Place<'_>, Eol)> {
     let mut lines = Vec::new();
     let mut base = 0;

@@ -1,4 +1,4 @@
-//! Reads one line: its keyword, then the sentence that belongs to it.
+//! Statement parser: dispatches on a line's keyword and parses the rest.
 
 use lockstep_sim::base::ids::Ms;
 use winnow::error::EmptyError;
@@ -19,7 +19,7 @@ use super::syntax_error::words_of;
 use super::{syntax_error, value};
 use crate::diagnostic::{Diagnostic, DiagnosticKind, Expected};
 
-/// Reads a statement and the lines that continue its text.
+/// Parses a statement and its continuation lines.
 pub(crate) fn statement(
     place: Place<'_>,
     rest: &[Place<'_>],
@@ -67,11 +67,11 @@ pub(crate) fn statement(
     }
 }
 
-/// How many words before the furthest place may be the ones that are misspelt.
+/// Number of words before the failure position to check for typos.
 const LOOK_BACK: usize = 2;
 
-/// A misspelt word that was taken for a name, so that only what comes behind it did not fit: a word
-/// that names nothing and is near to one that could stand there.
+/// Finds a misspelt keyword that was parsed as a name, which moved the failure to a later token.
+/// The word must be undeclared and similar to a keyword accepted at its position.
 fn misspelt_before(
     place: Place<'_>,
     declared: &Declared,
@@ -81,9 +81,9 @@ fn misspelt_before(
     (position.saturating_sub(LOOK_BACK)..position).rev().find_map(|index| {
         let token = lexed.tokens.get(index).filter(|t| t.kind == TokenKind::Word)?;
         let is_name = declared.kind(token.raw).is_some() || declared.is_label(token.raw);
-        // The words between conditions stand outside the forms.
+        // Boolean operators are not part of any form.
         let joins = matches!(token.raw, "not" | "and" | "or");
-        // Whether it is known or not, a word with a number behind it is a message or a queue.
+        // A word containing a digit is a message label or a queue, even if it is unknown.
         let numbered = token.raw.contains(|c: char| c.is_ascii_digit());
         if is_name || joins || numbered {
             return None;
@@ -100,7 +100,7 @@ fn misspelt_before(
     })
 }
 
-/// What may stand behind the words of an unfinished line, in the order of the tables.
+/// Returns the tokens accepted at the end of a partial line, in grammar table order.
 pub(crate) fn expected_at(place: Place<'_>, declared: &Declared) -> Vec<Expected> {
     let lexed = lex_statement(place.text);
     let mut line = LineReader::new(place, declared, &lexed);
@@ -114,7 +114,7 @@ pub(crate) fn expected_at(place: Place<'_>, declared: &Declared) -> Vec<Expected
     }
 }
 
-/// What a line says; a question and a goal still have to be taken apart.
+/// The parse result of a line. Quiz questions and goals need a second parsing step.
 enum Read {
     Done(Box<Statement>),
     Ask(Ms, Spanned<String>),
@@ -174,7 +174,7 @@ impl<'a> LineReader<'a> {
         }
     }
 
-    /// Whether a word begins a sentence that `at` and a time are missing before.
+    /// Whether a word is the subject of an action, which means that `at <time>` is missing.
     fn begins_sentence(&self, word: &str) -> bool {
         let declared = self.reading.declared;
         declared.kind(word).is_some() || declared.is_label(word)
@@ -218,7 +218,7 @@ impl<'a> LineReader<'a> {
         }
     }
 
-    /// `a and b or c`, `and` first.
+    /// Parses `a and b or c`; `and` binds tighter than `or`.
     fn condition(&mut self, input: &mut Tokens<'_>) -> Step<Condition> {
         let mut any = vec![self.conjunction(input)?];
         while take(input, "or") {
@@ -256,7 +256,7 @@ fn done(statement: Option<Statement>) -> Step<Read> {
     statement.map(|s| Read::Done(Box::new(s))).ok_or(EmptyError)
 }
 
-/// Takes the word if it comes next.
+/// Consumes the next token if it is `word`.
 fn take(input: &mut Tokens<'_>, word: &str) -> bool {
     let fits = input.peek_token().is_some_and(|t| t.kind == TokenKind::Word && t.raw == word);
     if fits {
@@ -265,7 +265,7 @@ fn take(input: &mut Tokens<'_>, word: &str) -> bool {
     fits
 }
 
-/// A goal's text and its condition, which stands in the last line of the goal.
+/// Parses a goal's text and its condition, which must be on the goal's last line.
 fn goal(
     place: Place<'_>,
     text: &Spanned<String>,

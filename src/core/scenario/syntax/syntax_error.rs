@@ -1,5 +1,5 @@
-//! What a line that fits no form is told: where it went wrong, what could have stood there, and what was
-//! probably meant.
+//! Builds the diagnostic for a line that matches no form: the position, the expected tokens and a
+//! suggested fix.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 
@@ -10,8 +10,8 @@ use super::slot::{NameKind, Reader};
 use super::value;
 use crate::diagnostic::{Diagnostic, DiagnosticKind, Expected};
 
-/// What an `at` sentence does, when it comes first and whom it is about comes behind: `stop c1`. As a
-/// name that is not declared it would make the name behind it the mistake.
+/// Detects an action with the verb before its subject: `stop c1`. Otherwise the verb would be
+/// parsed as an undeclared name and the error would point at the real subject.
 fn verb_first(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Option<Diagnostic> {
     let Reading { declared, grammar, misses, place, .. } = reading;
     let [at, _, verb, name, ..] = tokens else { return None };
@@ -42,7 +42,7 @@ fn verb_first(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Option<Diagnostic>
     Some(Diagnostic::new(span, kind).with_fix(sentence))
 }
 
-/// The mistake that the furthest form met.
+/// Builds the diagnostic for the furthest match failure.
 pub(crate) fn problem(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Diagnostic {
     if let Some(problem) = verb_first(reading, tokens) {
         return problem;
@@ -63,7 +63,7 @@ pub(crate) fn problem(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Diagnostic
         .with_fix(replacement)
 }
 
-/// What an `at` sentence is about, when the mistake comes after it.
+/// Returns the subject of a timed action, if the error comes after it.
 fn subject(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Option<(NameKind, String)> {
     let index = if tokens.first()?.raw == "at" { 2 } else { return None };
     let name = tokens.get(index)?.text()?;
@@ -71,7 +71,7 @@ fn subject(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Option<(NameKind, Str
     (reading.misses.position > index).then(|| (kind, name.to_owned()))
 }
 
-/// What is probably meant by a word that cannot stand at its place.
+/// Suggests a replacement for an unexpected word.
 fn probably(word: &str, expected: &[Expected]) -> Option<String> {
     let words = expected.iter().flat_map(words_of);
     if let Some(near) = nearest(word, words) {
@@ -91,7 +91,7 @@ fn probably(word: &str, expected: &[Expected]) -> Option<String> {
     (wants_time && digits).then(|| format!("{word}{unit}"))
 }
 
-/// The words that something expected can be.
+/// Returns the keywords that satisfy an expected token.
 pub(crate) fn words_of(expected: &Expected) -> Vec<&'static str> {
     match expected {
         Expected::Word(word) => vec![word],

@@ -1,4 +1,4 @@
-//! Times, numbers and message labels inside a word.
+//! Parsing and formatting of single-word values: times, numbers and message labels.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Label;
@@ -9,17 +9,18 @@ use winnow::prelude::*;
 
 type Answer<T> = Result<T, EmptyError>;
 
-/// Longest time that can be written.
+/// Maximum time accepted in scenario source.
 pub(crate) const TIME_MAX_MS: Ms = lockstep_sim::protocol::command::MAX_TIME_MS;
 
-/// A time: `400ms`, `1.5s`, `1m30s`, `2h`, `3d`, `00:11.900`, `1:00:00` or `0`. In milliseconds.
+/// Parses a time into milliseconds: `400ms`, `1.5s`, `1m30s`, `2h`, `3d`, `00:11.900`, `1:00:00` or
+/// `0`.
 pub fn time(word: &str) -> Option<Ms> {
     let zero = terminated('0'.value(0), eof);
     let ms = alt((zero, clock, units)).parse(word).ok()?;
     (ms <= TIME_MAX_MS).then_some(ms)
 }
 
-/// Two times with `..` between them, or one time for both.
+/// Parses `from..to`, or a single time as both bounds.
 pub(crate) fn time_range(word: &str) -> Option<(Ms, Ms)> {
     match word.split_once("..") {
         None => time(word).map(|t| (t, t)),
@@ -27,7 +28,7 @@ pub(crate) fn time_range(word: &str) -> Option<(Ms, Ms)> {
     }
 }
 
-/// A time as it is written best: `0`, `400ms`, `1.5s`, `1m30s`. Negative times are written as 0.
+/// Formats a time in canonical form: `0`, `400ms`, `1.5s`, `1m30s`. Negative times become `0`.
 pub fn write_time(ms: Ms) -> String {
     if ms <= 0 {
         return "0".to_owned();
@@ -83,7 +84,7 @@ fn units(word: &mut &str) -> Answer<Ms> {
     parts.iter().try_fold(0i64, |sum, (ms, _)| sum.checked_add(*ms)).ok_or(EmptyError)
 }
 
-/// A number with a unit: its milliseconds and those of the unit.
+/// Parses a number with a unit. Returns the value and the size of the unit, both in ms.
 fn part(word: &mut &str) -> Answer<(Ms, Ms)> {
     let whole: u32 = dec_uint.parse_next(word)?;
     let fraction = opt(preceded('.', thousandths)).parse_next(word)?;
@@ -122,8 +123,8 @@ pub(crate) fn hundredths(word: &str) -> Option<u32> {
     whole.checked_mul(100)?.checked_add(below)
 }
 
-/// A message label: a series name that does not end in a digit, then its number without leading
-/// zeros: `A2`, `order-1002`.
+/// Parses a message label: a series name that does not end in a digit, followed by a number without
+/// leading zeros (`A2`, `order-1002`).
 pub fn label(word: &str) -> Option<Label> {
     if joined(word).is_some() {
         return None;
@@ -141,8 +142,7 @@ fn numbered(word: &str) -> Option<Label> {
     Some(Label { series: series.to_owned(), number: digits.parse().ok()? })
 }
 
-/// Several labels that are written as one word, the way other notations join them: `A1-A5`, `A1、A2`.
-/// Returns how they are written here.
+/// Converts labels joined by an unsupported separator (`A1-A5`, `A1、A2`) to scenario syntax.
 pub(crate) fn joined(word: &str) -> Option<String> {
     let list = |c: char| "、，；;/+&|".contains(c);
     let range = |c: char| "-–—－~～…".contains(c);
@@ -151,7 +151,7 @@ pub(crate) fn joined(word: &str) -> Option<String> {
     let [first, rest @ ..] = parts.as_slice() else { return None };
     let mut labels = vec![numbered(first)?];
     for part in rest {
-        // In `A1-5` the series goes on.
+        // In `A1-5`, the bare number belongs to the first label's series.
         let bare = || part.parse().ok().map(|number| Label { number, ..labels[0].clone() });
         labels.push(numbered(part).or_else(bare)?);
     }
@@ -172,10 +172,10 @@ pub(crate) fn is_series(word: &str) -> bool {
         && !word.contains("..")
 }
 
-/// Most messages that one range may name.
+/// Maximum number of messages in a label range.
 pub(crate) const RANGE_MAX: u32 = 10_000;
 
-/// One label, or a range of one series: `A1..A100`.
+/// Parses a label or a range within one series (`A1..A100`) into the first label and last number.
 pub(crate) fn label_range(word: &str) -> Option<(Label, u32)> {
     match word.split_once("..") {
         None => label(word).map(|l| {
@@ -192,7 +192,7 @@ pub(crate) fn label_range(word: &str) -> Option<(Label, u32)> {
     }
 }
 
-/// A queue's short name, `q3`.
+/// Parses a queue id such as `q3`.
 pub(crate) fn queue_id(word: &str) -> Option<u16> {
     let digits = word.strip_prefix('q')?;
     let canonical = digits == "0" || !digits.starts_with('0');

@@ -167,7 +167,7 @@ fn every_example_of_the_tables_is_read() {
                 _ => example.to_owned(),
             };
             let problems = parse(&format!("{ground}{line}\n")).problems;
-            // `zh`, `note` and `hint` need a text above them, which a single line does not have.
+            // `zh`, `note` and `hint` need a preceding text, which these one-line examples lack.
             let problems: Vec<_> =
                 problems.iter().filter(|p| p.code() != "nothing-above").collect();
             assert!(problems.is_empty(), "{line}\n{problems:#?}");
@@ -175,7 +175,7 @@ fn every_example_of_the_tables_is_read() {
     }
 }
 
-/// A subject to which the example applies.
+/// Returns a message event that accepts the example qualifier.
 fn subject(example: &str) -> &'static str {
     match example {
         "with selector-threw" => "A1 refused",

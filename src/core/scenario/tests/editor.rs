@@ -2,7 +2,7 @@ use super::*;
 
 const GROUND: &str = "topic orders FIFO 2 queues\ngroup billing reads orders orderly\nproducer p1\nconsumer c1 in billing\n";
 
-/// What is offered at the end of a line below the ground.
+/// Returns the completions at the end of `line`, appended to `GROUND`.
 fn offered(line: &str) -> Vec<String> {
     let text = format!("{GROUND}{line}");
     let column = line.chars().count() as u32 + 1;

@@ -16,7 +16,7 @@ fn after_ground(line: &str) -> Diagnostic {
     problem
 }
 
-/// Whether a value of a kind may stand at the place of a problem.
+/// Whether the diagnostic lists this kind of value as expected.
 fn expects(p: &Diagnostic, kind: &str) -> bool {
     let DiagnosticKind::Expected { expected, .. } = &p.kind else { return false };
     expected.iter().any(|one| matches!(one, Expected::Value(row) if row.kind == kind))
@@ -32,7 +32,7 @@ fn a_wrong_setting_names_the_nearest_one() {
     assert_eq!(subject, &Some((NameKind::Group, "billing".to_owned())));
 }
 
-/// A topic could begin the same way; the first word decides what is spoken of.
+/// The keyword could also be a topic name, but the keyword's form takes precedence.
 #[test]
 fn a_sentence_with_a_keyword_in_front_is_told_what_that_sentence_needs() {
     for (line, column) in [
@@ -66,12 +66,12 @@ fn a_sentence_that_begins_with_what_is_done_is_turned_round() {
             load(&format!("{GROUND}at 3s {meant}\n")).expect(meant);
         }
     }
-    // A name that is not declared is told as that.
+    // An undeclared subject is reported as an unknown name.
     assert_eq!(after_ground("at 3s c3 stops").code(), "unknown-name");
     assert_eq!(after_ground("at 3s c3 stop").code(), "expected");
 }
 
-/// Other notations join labels by other signs; as a series of that name they would be one message.
+/// Without this check, labels joined by other separators would parse as a single label.
 #[test]
 fn labels_that_are_joined_by_a_sign_are_told_how_to_be_written() {
     for (labels, meant) in [
@@ -135,11 +135,10 @@ fn the_queues_of_a_reset_are_those_that_there_were_by_its_instant() {
     let grown = "at 5s orders 8 queues\nat 9s orders 2 read queues\n";
     let at = |time: &str| resets(&format!("{grown}at {time} reset billing in q7 to latest"));
     assert_eq!(["4s", "5s", "6s", "9s"].map(at), [1, 0, 0, 0]);
-    // Lines in another order than the instants. A queue that was cut off, or that can only be written
-    // to, has offsets all the same.
+    // Line order differs from time order. Removed and write-only queues still have offsets.
     assert_eq!(resets("at 6s reset billing in q3 to latest\nat 5s orders 4 queues"), 0);
     assert_eq!(resets("at 5s orders 4 write queues\nat 6s reset billing in q3 to latest"), 0);
-    // What the text does not say is found out at run time.
+    // Queue ids of undeclared topics are validated at run time.
     assert_eq!(resets("at 6s reset billing in %RETRY%billing q3 to latest"), 0);
 }
 
@@ -154,7 +153,7 @@ fn a_count_that_is_not_said_is_the_one_of_its_instant() {
         _ => None,
     });
     assert_eq!(counts.collect::<Vec<_>>(), [(3, 2), (8, 8)]);
-    // A topic of which one count is said has the usual number of the others.
+    // If only one count is given, the other has its default.
     let text = GROUND.replace("2 queues", "2 read queues");
     load(&format!("{text}expect q3 locked\n")).expect("it has four write queues");
     assert_eq!(problem(&format!("{text}expect q4 locked\n")).code(), "no-such-queue");
@@ -310,7 +309,7 @@ fn a_declaration_with_a_mistake_is_the_only_one_that_is_told_of() {
     assert_eq!((p.span.line, p.code()), (1, "expected"));
     let p = problem(&format!("{GROUND}at 2s p1 sends B1 B2 evry 2s\nexpect B1 B2 handled\n"));
     assert_eq!((p.span.line, p.code()), (6, "expected"));
-    // What no line declares is told of all the same.
+    // A name that no line declares is still reported.
     let problems = load(&format!("{GROUND}sed 7\nat 2s c9 stops\n")).expect_err("two");
     assert_eq!(
         problems.iter().map(Diagnostic::code).collect::<Vec<_>>(),
@@ -332,7 +331,7 @@ fn control_characters_are_named_at_their_place() {
         let p = problem(&format!("{line}\n"));
         assert_eq!((p.code(), p.span.column), ("control-character", column), "{line:?}");
     }
-    // A file with line ends of old would be one line that says nothing it means.
+    // With CR-only line endings, the file would otherwise parse as one meaningless line.
     assert_eq!(problem("title x\rtopic t\rproducer p").code(), "control-character");
     assert!(load("topic\tt\nproducer\u{a0}p\n\u{3000}at 1s p sends A1\r\n# \0").is_ok());
 }
@@ -373,7 +372,7 @@ fn a_misspelt_word_is_found_where_a_name_could_stand_too() {
         ("at 5s reste billing to latest", 7, "reset"),
         ("expect A1 delivered on atetmpt 2", 24, "attempt"),
         ("expect not one woner per queue", 16, "owner"),
-        // A message that nobody sends is a message still.
+        // A label that is never sent still parses as a label.
         ("expect Z9 handeld", 11, "handled"),
         ("expect not Z9 handeld", 15, "handled"),
     ] {
@@ -381,7 +380,7 @@ fn a_misspelt_word_is_found_where_a_name_could_stand_too() {
         let fix = p.fix.as_ref().map(|f| f.replacement.as_str());
         assert_eq!((p.span.column, fix), (column, Some(meant)), "{line}: {p}");
     }
-    // A name that is declared is no slip, however near to a word it is.
+    // A declared name is not a typo, however similar it is to a keyword.
     let text = GROUND.replace("billing", "ever") + "at 5s ever elephants\n";
     assert_eq!(problem(&text).span.column, 12);
 }

@@ -1,4 +1,4 @@
-//! Expectations against real runs: what holds, what fails, and what is said of it.
+//! Tests of expectation results and their descriptions against simulated runs.
 
 use lockstep_sim::session::Session;
 
@@ -136,7 +136,7 @@ fn what_happened_instead_is_told() {
         "A2 was never dead-lettered; the last of it: A2 delivered to c1 from orders q0 (attempt 3) at 5s; \
          A2 handled by c1 at 5s; A2 acknowledged by c1 at 5s"
     );
-    // Of several statements, the one that decides is told.
+    // A compound condition is described by its deciding term.
     for joined in [
         "A1 handled and A2 dead-lettered",
         "A1 handled and A2 dead-lettered and A3 failed",
@@ -224,7 +224,7 @@ fn whether_a_message_has_a_message_group_is_said_by_its_series() {
     }
     let told = state("P1 with message-group", 4_000).1;
     assert!(told.starts_with("it has no message group"), "{told}");
-    // A goal may speak of what is never sent.
+    // A goal may refer to a message that is never sent.
     let program = load(&format!("{run}goal g  when B1 without message-group\n")).expect("fine");
     let session = play(&program);
     assert!(!achieved(&program.goals[0], &Evidence::of(&session, program.until_ms, true)));

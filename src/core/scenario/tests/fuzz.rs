@@ -1,4 +1,4 @@
-//! Whatever the text: nothing panics, nothing is lost, the canonical form is stable.
+//! Fuzz tests: for any input, nothing panics, parsing is lossless and formatting is idempotent.
 
 use super::*;
 
@@ -16,7 +16,7 @@ fn holds(text: &str) {
         t.split(|c: char| c.is_whitespace() || ",|?？\u{feff}".contains(c)).collect::<String>()
     };
     assert_eq!(words(&canonical), words(text), "something was lost of {text:?}");
-    // Reading the canonical form gives the same statements.
+    // Formatting does not change the number of syntax errors.
     let again = parse(&canonical);
     assert_eq!(again.problems.len(), parsed.problems.len(), "{text:?}\n{canonical:?}");
 }

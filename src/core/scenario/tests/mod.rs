@@ -1,4 +1,4 @@
-//! Tests of the scenario language: reading, mistakes, canonical form, meaning.
+//! Tests of the scenario language: parsing, diagnostics, formatting and compilation.
 
 mod compile;
 mod editor;
@@ -13,7 +13,7 @@ mod subjects;
 
 use super::*;
 
-/// The sketch that the language grew from.
+/// A sample scenario that uses the main language features.
 pub(super) const SKETCH: &str = "\
 title    The poison message
 zh       毒消息
@@ -41,7 +41,7 @@ ask  4s  What is handled next in this queue?  A2 again * | B2 | A3 | nothing
 goal     Get B2 handled without losing A2.  when B2 acknowledged and A2 not dead-lettered
 ";
 
-/// The only problem of a text.
+/// Returns the single diagnostic that `text` must produce.
 fn problem(text: &str) -> Diagnostic {
     let problems = load(text).expect_err(text);
     assert_eq!(problems.len(), 1, "{problems:#?}");

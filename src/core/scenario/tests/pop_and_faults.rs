@@ -1,8 +1,8 @@
-//! The second stack, brokers, faults and resets: sentences against real runs, and their mistakes.
+//! Tests of gRPC/POP, broker, fault and offset reset statements, and of their diagnostics.
 
 use super::*;
 
-/// Everything that a text expects holds.
+/// Asserts that all expectations in `text` hold.
 fn holds(text: &str) {
     let program = load(text).unwrap_or_else(|problems| panic!("{text}\n{problems:#?}"));
     let session = play(&program);

@@ -5,7 +5,7 @@ use lockstep_sim::rules::message_type::TopicType;
 
 use super::*;
 
-/// One command of every kind, and of every variant inside it.
+/// Returns one command of every kind and variant.
 fn commands() -> Vec<Command> {
     let name = |n: &str| n.to_owned();
     let spec = |n| MessageSpec::new("A", n);
@@ -176,7 +176,7 @@ fn commands() -> Vec<Command> {
     all
 }
 
-/// The series that the sends and the declarations of [`commands`] name: no load makes them.
+/// Returns the series named in [`commands`], which generated loads must not reuse.
 fn beside() -> Vec<String> {
     ["A", "N"].map(str::to_owned).into()
 }

@@ -1,4 +1,4 @@
-//! One command of every kind of the second stack, of brokers and of faults.
+//! Sample gRPC/POP, broker and fault commands for the printer's round-trip test.
 
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::*;
@@ -21,7 +21,7 @@ fn label(n: u32) -> Label {
     spec(n).label
 }
 
-/// All of them.
+/// Returns all sample commands.
 pub(super) fn commands() -> Vec<Command> {
     let mut all = pop_commands();
     all.extend(faults());

@@ -1,4 +1,4 @@
-//! A subject exists in the world from its creation on.
+//! Tests that a subject exists in the world from the time of its creation.
 
 use lockstep_sim::base::ids::{MessageQueue, MsgId};
 use lockstep_sim::session::Session;

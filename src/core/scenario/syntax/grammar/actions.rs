@@ -1,4 +1,4 @@
-//! What can be done during a run.
+//! Grammar of timed actions: listener rules and setting changes.
 
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::Attempts;
@@ -9,7 +9,7 @@ use super::{form, Make, Section};
 use crate::syntax::action::Action;
 use crate::syntax::captures::Caps;
 
-/// Sentences after `at` and a time.
+/// Actions that follow `at <time>`.
 pub(super) const ACTIONS: Section = Section {
     name: "actions",
     title: "What can happen at an instant",
@@ -37,7 +37,7 @@ pub(super) const ACTIONS: Section = Section {
     ],
 };
 
-/// The outcome that a sentence names.
+/// Returns the listener result named in a statement.
 pub(super) fn outcome(c: &Caps) -> Option<Outcome> {
     let words = [
         ("fails", Outcome::Later),

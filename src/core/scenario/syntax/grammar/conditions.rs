@@ -1,4 +1,4 @@
-//! What can be expected.
+//! Grammar of the conditions used in expectations and goals.
 
 use super::{form, Make, Section};
 use crate::syntax::captures::Caps;
@@ -207,7 +207,7 @@ fn times(c: &Caps, n: &str, m: &str, min: &str, max: &str) -> Option<Times> {
 }
 
 impl Condition {
-    /// All terms, in the order of the text.
+    /// Returns all terms, in source order.
     pub fn terms(&self) -> Vec<&crate::syntax::span::Spanned<Term>> {
         match self {
             Condition::Term(term) => vec![&**term],

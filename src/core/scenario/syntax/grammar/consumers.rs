@@ -1,4 +1,4 @@
-//! Sentences about consumer processes.
+//! Grammar of consumer actions and options.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
@@ -12,7 +12,7 @@ use crate::syntax::action::{Action, ConsumerKind, ConsumerOptions, OwnKey, Recei
 use crate::syntax::captures::Caps;
 use crate::syntax::span::Spanned;
 
-/// Sentences after `at` and a time.
+/// Consumer actions that follow `at <time>`.
 pub(super) const CONSUMERS: Section = Section {
     name: "consumers",
     title: "What consumers do",

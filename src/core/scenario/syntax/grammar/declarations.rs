@@ -1,4 +1,4 @@
-//! What there is: topics, series, groups, producers, consumers, the network.
+//! Grammar of declarations: topics, series, consumer groups, producers, consumers and the network.
 
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::command::{GroupSetting, Selector, SendMode};
@@ -12,7 +12,7 @@ use crate::syntax::action::{Action, ProducerOptions, QueueCounts, Reads};
 use crate::syntax::captures::Caps;
 use crate::syntax::span::Spanned;
 
-/// Declarations. After `at` and a time they take effect at that instant.
+/// Declarations. They take effect at time 0 unless prefixed with `at <time>`.
 pub(super) const DECLARATIONS: Section = Section {
     name: "declarations",
     title: "Declarations",
@@ -90,13 +90,13 @@ fn topic(c: &Caps) -> Option<Action> {
     Some(Action::Topic { name: c.name("new-topic")?, kind, queues: queue_counts(c) })
 }
 
-/// The queue counts that a sentence gives.
+/// Returns the queue counts given in a statement.
 pub(super) fn queue_counts(c: &Caps) -> QueueCounts {
     let both: Option<u16> = c.number("both");
     QueueCounts { read: c.number("read-queues").or(both), write: c.number("write-queues").or(both) }
 }
 
-/// The topics and tags that a sentence names.
+/// Returns the subscriptions (topics and tags) given in a statement.
 pub(super) fn reads(c: &Caps) -> Option<Vec<Reads>> {
     let mut reads: Vec<Reads> = Vec::new();
     for cap in &c.list {

@@ -1,4 +1,4 @@
-//! Sentences about brokers, proxies, the network, clocks and resets.
+//! Grammar of broker, proxy, network, clock and offset reset actions.
 
 use lockstep_sim::protocol::command::ResetTarget;
 use lockstep_sim::protocol::fact::BrokerStop;
@@ -9,7 +9,7 @@ use crate::syntax::action::{Action, ResetScope};
 use crate::syntax::captures::Caps;
 use crate::syntax::keywords::{grpc_code_of, meant, PACKETS, REQUESTS};
 
-/// Sentences after `at` and a time.
+/// Infrastructure actions that follow `at <time>`.
 pub(super) const FAULTS: Section = Section {
     name: "faults",
     title: "Brokers, proxies, the network, resets",

@@ -1,4 +1,4 @@
-//! Statements that begin a line and are not declarations.
+//! Grammar of top-level statements other than declarations.
 
 use lockstep_sim::model::Blocking;
 
@@ -15,7 +15,7 @@ const fn statement(
     form(f, meaning, default, example, Make::Statement(make))
 }
 
-/// Texts about the scenario.
+/// Title, description and translations.
 pub(super) const TEXTS: Section = Section {
     name: "texts",
     title: "Texts",
@@ -40,7 +40,7 @@ pub(super) const TEXTS: Section = Section {
     ],
 };
 
-/// What holds for the whole run.
+/// Settings for the whole run.
 pub(super) const SETTINGS: Section = Section {
     name: "settings",
     title: "Settings of the run",
@@ -83,7 +83,7 @@ pub(super) const SETTINGS: Section = Section {
     ],
 };
 
-/// The statement that does something at an instant.
+/// The `at <time>` prefix of timed actions.
 pub(super) const TIMED: Section = Section {
     name: "timed",
     title: "What happens when",
@@ -97,7 +97,7 @@ pub(super) const TIMED: Section = Section {
     )],
 };
 
-/// The statement that expects something.
+/// The `expect` statement.
 pub(super) const EXPECTATIONS: Section = Section {
     name: "expectations",
     title: "Expectations",
@@ -105,7 +105,7 @@ pub(super) const EXPECTATIONS: Section = Section {
     forms: &[form("expect", "Followed by a condition.", "", "expect A2 dead-lettered before 25s", Make::Sentence)],
 };
 
-/// The statements of a lesson.
+/// Lesson statements.
 pub(super) const LESSON: Section = Section {
     name: "lesson",
     title: "Lessons",

@@ -1,5 +1,5 @@
-//! The grammar as tables: every form with its meaning, default and example. The parser, the
-//! completion and the reference all come from them.
+//! Grammar tables: every form with its description, default and example. They drive the parser,
+//! code completion and the generated language reference.
 
 mod actions;
 mod conditions;
@@ -19,31 +19,31 @@ use super::captures::Caps;
 use super::condition::Term;
 use super::form::{self, Elem};
 
-/// One form of the language.
+/// One grammar rule, with its documentation.
 pub struct Form {
-    /// The form in the tables' notation.
+    /// The syntax, in the notation of the grammar tables.
     pub form: &'static str,
-    /// What it means.
+    /// Description.
     pub meaning: &'static str,
-    /// What holds when it, or an optional part of it, is left out; empty when nothing has to be said.
+    /// Default that applies when the form or an optional part is omitted; may be empty.
     pub default: &'static str,
-    /// A line (or part of one) that uses it.
+    /// An example line or line fragment.
     pub example: &'static str,
     pub(crate) make: Make,
 }
 
-/// What a form that fits turns into.
+/// The syntax tree node that a matched form produces.
 #[derive(Clone, Copy)]
 pub(crate) enum Make {
     /// A statement.
     Statement(fn(&Caps) -> Option<Statement>),
-    /// Something to do.
+    /// An action.
     Action(fn(&Caps) -> Option<Action>),
     /// A term of a condition.
     Term(fn(&Caps) -> Option<Term>),
-    /// A statement that contains another kind of sentence; [`super::parse`] knows it.
+    /// A statement with nested syntax, which [`super::statement`] parses itself.
     Sentence,
-    /// A part of other forms.
+    /// An option used inside other forms.
     Part,
 }
 
@@ -53,7 +53,7 @@ pub struct Section {
     pub name: &'static str,
     /// Heading in the reference.
     pub title: &'static str,
-    /// What the forms have in common.
+    /// Introduction in the reference.
     pub intro: &'static str,
     /// The forms.
     pub forms: &'static [Form],
@@ -90,7 +90,7 @@ pub const GRAMMAR: &[Section] = &[
     qualifiers::PLACE,
 ];
 
-/// Shortens the tables.
+/// Shorthand constructor for the tables.
 const fn form(
     form: &'static str,
     meaning: &'static str,
@@ -101,14 +101,14 @@ const fn form(
     Form { form, meaning, default, example, make }
 }
 
-/// A form that is ready to be followed.
+/// A form parsed into elements, ready for matching.
 pub(crate) struct Compiled {
     pub elems: Vec<Elem>,
     pub make: Make,
 }
 
 impl Compiled {
-    /// The literal word that the form begins with.
+    /// Returns the literal keyword that starts the form, if any.
     pub fn first_word(&self) -> Option<&'static str> {
         match self.elems.first() {
             Some(Elem::Word(word)) => Some(word),
@@ -117,19 +117,19 @@ impl Compiled {
     }
 }
 
-/// All forms, ready to be followed.
+/// All forms, ready for matching.
 pub(crate) struct Grammar {
     sections: Vec<(&'static str, Vec<Compiled>)>,
     /// Statements that may begin a line, declarations included.
     pub heads: Vec<Compiled>,
-    /// What may follow `at` and a time.
+    /// Forms that may follow `at <time>`.
     pub timed: Vec<Compiled>,
     /// Terms of conditions.
     pub conditions: Vec<Compiled>,
 }
 
 impl Grammar {
-    /// The grammar; compiled when it is first asked for.
+    /// Returns the grammar, compiling it on first use.
     pub fn get() -> &'static Grammar {
         static GRAMMAR_COMPILED: OnceLock<Grammar> = OnceLock::new();
         GRAMMAR_COMPILED.get_or_init(|| {
@@ -157,7 +157,7 @@ impl Grammar {
         })
     }
 
-    /// The options of a set.
+    /// Returns the forms of an option set.
     pub fn options(&self, set: &str) -> &[Compiled] {
         self.sections.iter().find(|(name, _)| *name == set).map_or(&[], |(_, forms)| forms)
     }

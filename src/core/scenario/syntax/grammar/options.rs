@@ -1,4 +1,4 @@
-//! Parts that several forms share. They come in any order, with or without commas.
+//! Option sets shared by several forms. Options come in any order, with or without commas.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{FromWhere, GroupSetting};
@@ -115,7 +115,7 @@ pub(super) const WHERE_RULE: Section = Section {
     ],
 };
 
-/// The group settings that a sentence gives, in its order.
+/// Returns the consumer group settings in a statement, in source order.
 pub(super) fn settings(c: &Caps) -> Vec<Setting> {
     let mut settings: Vec<Setting> = Vec::new();
     let mut word = "";
@@ -134,7 +134,7 @@ pub(super) fn settings(c: &Caps) -> Vec<Setting> {
     settings
 }
 
-/// The setting that a value or word behind `word` gives.
+/// Returns the setting for a capture that follows the keyword `word`.
 fn setting(cap: &Cap, word: &str) -> Option<GroupSetting> {
     let number = match cap.value {
         Value::Number(n) | Value::Ms(n) => n,
@@ -161,7 +161,7 @@ fn setting(cap: &Cap, word: &str) -> Option<GroupSetting> {
     })
 }
 
-/// `groupRetryPolicy` of type EXPONENTIAL without further values.
+/// Defaults of an EXPONENTIAL `groupRetryPolicy`.
 const EXPONENTIAL: Backoff =
     Backoff::Exponential { initial_ms: 5_000, max_ms: 7_200_000, multiplier: 2 };
 
@@ -174,7 +174,7 @@ fn switch(word: &str, on: bool) -> Option<GroupSetting> {
     })
 }
 
-/// Whether a value says more about the setting before it.
+/// Applies a capture as a parameter of the preceding setting. Returns whether it was one.
 fn refine(last: &mut GroupSetting, cap: &Cap) -> bool {
     let (GroupSetting::FromWhere(FromWhere::Timestamp(_))
     | GroupSetting::Pop(PopSetting::Backoff(_))) = last
@@ -209,7 +209,7 @@ fn refine(last: &mut GroupSetting, cap: &Cap) -> bool {
     true
 }
 
-/// The settings of a producer's SDK that a sentence gives, in its order.
+/// Returns the producer SDK settings in a statement, in source order.
 pub(super) fn producer_settings(c: &Caps) -> Vec<ProducerSetting> {
     let one = |cap: &Cap| match (cap.name, &cap.value) {
         ("sdk", Value::Text(word)) if !cap.literal => meant(SDKS, word).map(ProducerSetting::Sdk),

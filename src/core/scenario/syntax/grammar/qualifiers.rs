@@ -1,4 +1,4 @@
-//! Parts that say how often, when and where something is expected.
+//! Grammar of condition qualifiers: counts, time constraints and event filters.
 
 use super::options::part;
 use super::Section;

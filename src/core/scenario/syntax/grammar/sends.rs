@@ -1,4 +1,4 @@
-//! Sentences that send messages.
+//! Grammar of `sends` statements and their options.
 
 use lockstep_sim::protocol::command::TransactionScript;
 use lockstep_sim::protocol::fact::Decision;
@@ -8,7 +8,7 @@ use super::{form, Make, Section};
 use crate::syntax::action::{Action, MessageOptions, RequestPart, SendOptions};
 use crate::syntax::captures::{Cap, Caps, Value};
 
-/// Sentences after `at` and a time.
+/// Send actions that follow `at <time>`.
 pub(super) const SENDS: Section = Section {
     name: "sends",
     title: "Sending messages",
@@ -191,7 +191,7 @@ fn transaction(c: &Caps) -> Option<Action> {
     })
 }
 
-/// What a `sends` says about its messages and their way.
+/// Returns the options of a `sends` statement.
 fn send_options(c: &Caps) -> SendOptions {
     SendOptions {
         topic: c.name("topic"),
