@@ -1,5 +1,5 @@
-//! Facts as steps of a chain: each is said in a sentence, leads to its instant and lights up what it is
-//! about on stage and timeline, by pointer and by keyboard.
+//! Steps of a cause chain. Each step describes a fact, links to its time, and highlights its
+//! subjects on the stage and timeline when hovered or focused.
 
 use std::rc::Rc;
 
@@ -13,23 +13,23 @@ use crate::state::msg::Msg;
 use crate::state::run::RunData;
 use crate::ui::highlight::subjects;
 
-/// A step.
+/// One step of a cause chain.
 pub struct Step {
-    /// What happened.
+    /// Description of the fact.
     pub sentence: String,
-    /// The way to its instant.
+    /// Button that seeks to the fact's event.
     pub link: Html,
-    /// The pointer or the focus comes to it.
+    /// Handler for `pointerenter`.
     pub enter: Callback<PointerEvent>,
-    /// The pointer leaves it.
+    /// Handler for `pointerleave`.
     pub leave: Callback<PointerEvent>,
-    /// The focus comes to it.
+    /// Handler for gaining focus.
     pub focus: Callback<FocusEvent>,
-    /// The focus leaves it.
+    /// Handler for losing focus.
     pub blur: Callback<FocusEvent>,
 }
 
-/// The step of a recorded fact; it may lie after the present.
+/// Builds the step for a recorded fact, which may be later than the current event.
 pub fn step(core: &RunData, speaker: &Speaker<'_>, fact: u32, on: &Callback<Msg>) -> Option<Step> {
     let record = core.session.recorded_facts().get(fact as usize)?;
     let command = match record.fact {

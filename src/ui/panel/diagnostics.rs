@@ -1,4 +1,4 @@
-//! A problem of the text: its place, what is wrong, the nearest word, and the button that mends it.
+//! Diagnostic card of the editor: position, message, suggestion and quick-fix button.
 
 use lockstep_scenario::Diagnostic;
 use yew::prelude::*;
@@ -7,17 +7,17 @@ use crate::i18n::panel::EditorText;
 use crate::i18n::{diagnostics, Locale};
 use crate::ui::icon::{sized, Icon};
 
-/// What a problem's buttons do; each is told which problem.
+/// Callbacks for the card's buttons. The argument is the index of the diagnostic.
 pub struct Deeds {
-    /// Goes to its place.
+    /// Moves the caret to the diagnostic's position.
     pub place: Callback<usize>,
-    /// Mends it.
+    /// Applies the suggested fix.
     pub fix: Callback<usize>,
-    /// Goes to the next one.
+    /// Moves to the next diagnostic.
     pub next: Callback<()>,
 }
 
-/// A problem of several; `line` is the text of its line.
+/// Renders the diagnostic at `index`; `line` is its source line.
 pub fn problem_card(
     problems: &[Diagnostic],
     index: usize,
@@ -62,7 +62,7 @@ pub fn problem_card(
     }
 }
 
-/// Pieces between backticks are text of the file.
+/// Renders text between backticks as code.
 fn with_code(text: &str) -> Html {
     html! {<>
         { for text.split('`').enumerate().map(|(index, piece)| {

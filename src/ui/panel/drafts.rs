@@ -1,32 +1,32 @@
-//! Texts that were changed and not run yet, kept by this tab of the browser: a page that is loaded again, or
-//! comes back to the scenario, has them still.
+//! Editor drafts: edits that have not been run yet. They are kept in `sessionStorage`, so they
+//! survive reloading the page and switching scenarios.
 
 use lockstep_sim::base::hash::StableHasher;
 use web_sys::Storage;
 
-/// Beginning of the names under which they lie.
+/// Prefix of the storage keys of drafts.
 const DRAFT: &str = "lockstep.draft.";
 
-/// The name of the one that was worked on last.
+/// Storage key that holds the key of the most recently edited draft.
 const OPEN: &str = "lockstep.draft";
 
-/// Keeps what became of a text; None = nothing, it is as it was.
+/// Saves the draft of the source `of`, or removes it if `draft` is `None`.
 pub fn keep(of: &str, draft: Option<&str>) {
     let Some(storage) = storage() else { return };
     let name = name(of);
-    // A full or forbidden storage costs only what a page that is loaded again would know.
+    // If storage is full or disabled, the draft is only lost on reload.
     let _ = match draft {
         Some(draft) => storage.set_item(&name, draft).and_then(|()| storage.set_item(OPEN, &name)),
         None => storage.remove_item(&name).and_then(|()| storage.remove_item(OPEN)),
     };
 }
 
-/// What became of a text.
+/// Returns the saved draft of the source `of`, if it differs from that source.
 pub fn kept(of: &str) -> Option<String> {
     storage()?.get_item(&name(of)).ok()?.filter(|draft| draft != of)
 }
 
-/// Whether a text was worked on when the page was loaded again; asked for once.
+/// Whether this source was being edited before the page was reloaded. Clears the marker.
 pub fn was_open(of: &str) -> bool {
     let Some(storage) = storage() else { return false };
     let is_open = storage.get_item(OPEN).ok().flatten() == Some(name(of));
@@ -36,7 +36,7 @@ pub fn was_open(of: &str) -> bool {
     is_open
 }
 
-/// Another text is worked on from now on.
+/// Clears the marker of the most recently edited draft.
 pub fn close() {
     if let Some(storage) = storage() {
         let _ = storage.remove_item(OPEN);

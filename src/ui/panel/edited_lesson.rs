@@ -1,4 +1,4 @@
-//! A lesson whose text somebody has changed: what is still told of this run, and the way back.
+//! Lesson cards: the notice for an edited lesson and the "goal reached" card.
 
 use std::rc::Rc;
 
@@ -13,7 +13,8 @@ use crate::state::msg::Msg;
 use crate::ui::focus;
 use crate::ui::icon::{sized, Icon};
 
-/// What became of the lesson, and the way back to its text; nothing for a lesson as it is.
+/// Renders the effect of the user's edits and a button that restores the lesson. Empty for an
+/// unedited lesson.
 pub fn changed_card(frame: &Frame, texts: PanelText, on: &Callback<Msg>) -> Html {
     let Some(changed) = frame.changed() else { return Html::default() };
     let words = match changed.parts_ms {
@@ -29,7 +30,7 @@ pub fn changed_card(frame: &Frame, texts: PanelText, on: &Callback<Msg>) -> Html
     }
 }
 
-/// The button that runs the lesson's own text again.
+/// Renders the button that reopens the original lesson.
 fn back(changed: &Changed, texts: PanelText, on: &Callback<Msg>) -> Html {
     let (on, id) = (on.clone(), Rc::clone(&changed.id));
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -41,7 +42,8 @@ fn back(changed: &Changed, texts: PanelText, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// That the goals are reached, and the way on. `runs` is false for a text that is only written.
+/// Renders the "goal reached" card with a link to the next lesson. `runs` is false for a draft that
+/// has not been run.
 pub fn reached_card(scenario: &Scenario, runs: bool, locale: Locale, on: &Callback<Msg>) -> Html {
     let texts = PanelText(locale);
     let next = scenario.lesson_id().and_then(next_of).filter(|_| runs);

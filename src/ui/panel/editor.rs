@@ -1,5 +1,5 @@
-//! The scenario's text: a text field over its coloured image, read 150 ms after the last key.
-//! A mistake never stops the run; the last text that could be read keeps running.
+//! Scenario editor: a transparent textarea over syntax-highlighted source, checked 150 ms after the
+//! last keystroke. Errors never stop the run; the last valid source keeps running.
 
 use std::rc::Rc;
 
@@ -22,43 +22,43 @@ use crate::state::msg::Msg;
 use crate::state::run::RunHandle;
 use crate::ui::icon::{sized, Icon};
 
-/// Wait after the last key before the text is read.
+/// Debounce delay before the source is checked, in ms.
 const READ_AFTER_MS: u32 = 150;
 
-/// A text that was changed and not run yet.
+/// Edited source that has not been run yet.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Draft {
-    /// The text.
+    /// The edited source.
     pub text: Rc<str>,
 }
 
-/// Properties of [`Editor`]: of a frame only what the editor depends on, so that a run that plays
-/// does not draw it again.
+/// Properties of [`Editor`]. They hold only the parts of a frame that the editor uses, so that
+/// playback does not re-render it.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// The scenario that runs.
+    /// The running scenario.
     pub scenario: Rc<Scenario>,
-    /// Its text, with what was done by hand.
+    /// Source of the running scenario, including manual actions.
     pub running: Rc<str>,
-    /// A text with mistakes that came by a link in place of one that runs.
+    /// Source from a link that could not run because it has errors.
     pub offered: Option<Rc<str>>,
-    /// The hint that was read last.
+    /// The most recently opened hint.
     pub hint: Option<AttrValue>,
-    /// Whether another text ran before.
+    /// Whether there is a previous version to restore.
     pub before: bool,
-    /// The language.
+    /// UI language.
     pub locale: Locale,
-    /// For the colours of message groups.
+    /// The run, used for the colours of message groups.
     pub core: RunHandle,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
-    /// The changed text; None while it is the one that runs.
+    /// The edited source; `None` while it equals the running source.
     pub draft: UseStateHandle<Option<Draft>>,
-    /// Whether it was opened for changing the text: then the text has the focus.
+    /// Whether the textarea takes the focus when the editor opens.
     pub edit: UseStateHandle<bool>,
 }
 
-/// The editor.
+/// The scenario editor.
 #[component]
 pub fn Editor(props: &Props) -> Html {
     let Props { scenario, running, offered, hint, before, locale, core, on, draft, edit } = props;
@@ -91,18 +91,18 @@ pub fn Editor(props: &Props) -> Html {
             draft.set((text != running).then_some(Draft { text }));
         })
     };
-    // What was found belongs to the text only while the text is still the same.
+    // A check result is valid only for the source it was computed from.
     let known = (*checked).clone().filter(|c| c.text == text);
     let shown = (*checked).clone();
     let problems = shown.as_ref().map(|c| c.problems.clone()).unwrap_or_default();
-    // A text that was typed a moment ago is read when it is to run.
+    // Source that has not been checked yet may be submitted; it is checked then.
     let readable = known.as_ref().is_none_or(|c| c.problems.is_empty());
     let run = {
         let (on, text, field) = (on.clone(), text.clone(), field.clone());
         let (checked, scenario) = (checked.clone(), Rc::clone(scenario));
         let of = offered.clone().unwrap_or_else(|| running.clone());
         Callback::from(move |()| {
-            // What stands in the field may be newer than what was drawn of it.
+            // The textarea may be newer than the last render.
             let written = field.cast::<HtmlTextAreaElement>().map(|field| field.value());
             let text = written.map_or_else(|| text.clone(), Rc::from);
             if lockstep_scenario::load(&text).is_ok() {
@@ -124,7 +124,7 @@ pub fn Editor(props: &Props) -> Html {
                 edit.set(false);
                 goto.emit((start, start));
             } else if let Some(field) = field.cast::<HtmlTextAreaElement>() {
-                // A lesson's text begins with its prose; what can be changed stands below.
+                // Scroll past the lesson's prose to the part worth editing.
                 show_below(&field, &text, start);
             }
         });
@@ -178,7 +178,7 @@ pub fn Editor(props: &Props) -> Html {
         changed: draft.is_some(),
         before: *before,
     };
-    // The lesson's own text may reach its goal only in the run, and says so there.
+    // For an unedited lesson, a reached goal is reported only in the Lesson tab.
     let own = scenario.changed.is_some() || draft.is_some() || *running != scenario.text;
     let reached = own && known.as_ref().is_some_and(|checked| checked.reached);
     let judged = shown.as_ref().filter(|c| c.problems.is_empty());
@@ -194,15 +194,14 @@ pub fn Editor(props: &Props) -> Html {
     </>}
 }
 
-/// The text with a fix applied; None when the text has changed under it.
+/// Applies a fix to the source. Returns `None` if the fix's span is no longer valid.
 fn mend(text: &str, fix: &lockstep_scenario::Fix) -> Option<String> {
     let before = text.get(..fix.span.start)?;
     let after = text.get(fix.span.end..)?;
     Some(format!("{before}{}{after}", fix.replacement))
 }
 
-/// First byte of the first line that a hint names: pieces of it between backticks are lines of the
-/// text, or parts of one.
+/// Returns the byte offset of the first line that a hint quotes, fully or partly, in backticks.
 fn named_line(text: &str, hint: &str) -> Option<usize> {
     let words = |line: &str| line.split_whitespace().collect::<Vec<_>>().join(" ");
     let codes: Vec<String> = hint.split('`').skip(1).step_by(2).map(words).collect();
@@ -214,26 +213,26 @@ fn named_line(text: &str, hint: &str) -> Option<usize> {
     Some(line_start(text, named as u32 + 1))
 }
 
-/// First byte of the first line that lets something happen; None where nothing does.
+/// Returns the byte offset of the first `at` statement, if any.
 fn first_command(text: &str) -> Option<usize> {
     let line = text.lines().position(|line| line.split_whitespace().next() == Some("at"))?;
     Some(line_start(text, line as u32 + 1))
 }
 
-/// First byte of a line, counted from 1.
+/// Returns the byte offset of a 1-based line.
 fn line_start(text: &str, line: u32) -> usize {
     let lines = text.split_inclusive('\n').take(line.saturating_sub(1) as usize);
     lines.map(str::len).sum()
 }
 
-/// Selects a piece of the text, given in bytes, and shows it.
+/// Returns a callback that selects a byte range of the source and scrolls it into view.
 fn goto(field: &NodeRef, text: &Rc<str>) -> Callback<(usize, usize)> {
     let (field, text) = (field.clone(), text.clone());
     Callback::from(move |(start, end): (usize, usize)| {
         // The browser counts UTF-16 units.
         let units = |byte: usize| text.get(..byte).map_or(0, |t| t.encode_utf16().count() as u32);
         if let Some(field) = field.cast::<HtmlTextAreaElement>() {
-            // Focus and selection can only be refused by an element that is gone.
+            // These calls fail only if the element has been removed.
             let _ = field.focus();
             let _ = field.set_selection_range(units(start), units(end));
             show_line(&field, &text, start);
@@ -241,8 +240,8 @@ fn goto(field: &NodeRef, text: &Rc<str>) -> Callback<(usize, usize)> {
     })
 }
 
-/// Scrolls the line of a byte into the middle, and back to the line's beginning: selecting alone
-/// scrolls nothing, since not the field scrolls but the sheet around it.
+/// Centres the line containing `byte` and scrolls to its start. Selecting text does not scroll,
+/// because the scroll container is the textarea's ancestor.
 fn show_line(field: &HtmlTextAreaElement, text: &str, byte: usize) {
     let Ok(Some(sheet)) = field.closest(".editor-scroll") else { return };
     let breaks = |t: &str| t.matches('\n').count() as i32;
@@ -252,8 +251,8 @@ fn show_line(field: &HtmlTextAreaElement, text: &str, byte: usize) {
     sheet.set_scroll_left(0);
 }
 
-/// Scrolls to a line that is no place of a mistake: near the upper edge, since what stands below the field
-/// takes its room when the text has been checked.
+/// Scrolls the line containing `byte` near the top edge, where it stays visible when the check
+/// results appear and shrink the editor.
 fn show_below(field: &HtmlTextAreaElement, text: &str, byte: usize) {
     let Ok(Some(sheet)) = field.closest(".editor-scroll") else { return };
     let breaks = |t: &str| t.matches('\n').count() as i32;
@@ -262,10 +261,10 @@ fn show_below(field: &HtmlTextAreaElement, text: &str, byte: usize) {
     sheet.set_scroll_top(row * (line - LINES_ABOVE).max(0));
 }
 
-/// Lines that are seen above the one that is scrolled to.
+/// Lines of context above the line scrolled to.
 const LINES_ABOVE: i32 = 3;
 
-/// Line numbers with what is wrong and what holds, the coloured text, and the field over it.
+/// Renders the gutter with error and expectation marks, the highlighted source and the textarea.
 #[allow(clippy::too_many_arguments, reason = "the editor's parts; a struct would be made once")]
 fn field_sheet(
     core: &RunHandle,

@@ -1,4 +1,4 @@
-//! What can be done with the scenario's text: run, format, open, save.
+//! Editor toolbar: run, format, open and save.
 
 use std::rc::Rc;
 
@@ -11,25 +11,25 @@ use crate::state::lesson::scenario::is_told;
 use crate::state::msg::{Msg, Notice};
 use crate::ui::icon::{icon, sized, Icon};
 
-/// What the bar shows of the text.
+/// Editor state shown by the toolbar.
 pub struct Edited<'a> {
-    /// Name of its file without the ending; empty for a text of one's own.
+    /// File name without extension; empty for a custom scenario.
     pub id: &'a str,
-    /// The text.
+    /// Source in the editor.
     pub text: &'a Rc<str>,
-    /// The text that runs.
+    /// Source of the running scenario.
     pub running: &'a Rc<str>,
-    /// How many problems it has.
+    /// Number of diagnostics.
     pub problems: usize,
-    /// Whether it may run, as far as is known.
+    /// Whether the source has no known errors.
     pub readable: bool,
-    /// Whether it is another than the one that runs.
+    /// Whether the source differs from the running one.
     pub changed: bool,
-    /// Whether another text ran before.
+    /// Whether there is a previous version to restore.
     pub before: bool,
 }
 
-/// What can be done with the text.
+/// Renders the toolbar.
 pub fn bar(
     edited: &Edited<'_>,
     texts: EditorText,
@@ -54,14 +54,14 @@ pub fn bar(
         let set = set.clone();
         let too_large = on.reform(|()| Msg::Notice(Notice::FileTooLarge(files::MAX_BYTES)));
         Callback::from(move |event: Event| {
-            // A file that cannot be read changes nothing; the browser says why.
+            // An unreadable file leaves the editor unchanged; the browser reports the error.
             let _ = files::read(&event.target_unchecked_into(), set.clone(), &too_large);
         })
     };
     let onsave = {
         let (file, text) = (file.clone(), text.clone());
         Callback::from(move |_: MouseEvent| {
-            // A browser that refuses downloads says so itself.
+            // The browser reports a blocked download itself.
             let _ = files::save(&file, &text);
         })
     };
@@ -98,7 +98,7 @@ pub fn bar(
                 <input ref={picker} type="file" accept=".scn,text/plain" hidden=true onchange={onfile} aria-hidden="true" tabindex="-1" />
             </div>
             <p key="status" class="small muted" role="status">{ status }</p>
-            // Of a lesson's text people change the smaller part.
+            // Most of a lesson's source is prose that does not affect the run.
             <p key="told" class="small muted" hidden={!text.lines().any(is_told)}>{ texts.told_lines() }</p>
     </>}
 }

@@ -1,4 +1,4 @@
-//! What a scenario expects and what became of it, and the goals of a lesson.
+//! Evaluation and display of a scenario's expectations and a lesson's goals.
 
 use std::rc::Rc;
 
@@ -14,42 +14,42 @@ use crate::state::frame::Frame;
 use crate::state::lesson::scenario::Scenario;
 use crate::ui::icon::{sized, Icon};
 
-/// Most events that a check runs while somebody types.
+/// Event limit for the background check that runs while the user types.
 const MAX_EVENTS: usize = 60_000;
-/// Most facts that are listed below an expectation.
+/// Maximum number of facts listed below an expectation.
 const MAX_FACTS: usize = 4;
 
-/// A text that was read, and what its run showed.
+/// Result of compiling and running a source in the background.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Checked {
-    /// The text.
+    /// The checked source.
     pub text: Rc<str>,
-    /// What is wrong with it.
+    /// Compile errors.
     pub problems: Rc<Vec<Diagnostic>>,
-    /// What became of its expectations; None when it cannot be read or runs too long.
+    /// Results of the expectations; `None` if the source has errors or exceeds the event limit.
     pub verdicts: Option<Rc<Vec<VerdictView>>>,
-    /// Whether its run ends with every goal reached.
+    /// Whether every goal is reached at the end of the run.
     pub reached: bool,
 }
 
-/// An expectation and what became of it.
+/// An expectation and its result.
 #[derive(Clone, Debug, PartialEq)]
 pub struct VerdictView {
-    /// Its line.
+    /// Source line.
     pub line: u32,
-    /// Its text.
+    /// Source text of the expectation.
     pub text: String,
     /// Whether it holds; None when the run could not decide.
     pub holds: Option<bool>,
-    /// Whether the lesson expects it of its own text, which somebody has changed.
+    /// Whether it fails and was inherited from the original lesson, which the user has edited.
     pub was: bool,
-    /// What happened instead, in a sentence.
+    /// Description of the actual outcome.
     pub instead: Option<String>,
-    /// The facts that it comes from, or the nearest ones, as sentences with their instants.
+    /// Times and descriptions of the supporting facts, or of the closest ones.
     pub facts: Vec<(Ms, String)>,
 }
 
-/// Reads a text, runs it aside from the run on the stage, and checks what it expects. `open` is the
+/// Compiles a source, runs it in a separate session and evaluates its expectations. `open` is the
 /// scenario on the stage.
 pub fn check(text: Rc<str>, open: &Scenario, locale: Locale) -> Checked {
     match lockstep_scenario::load(&text) {
@@ -66,15 +66,15 @@ pub fn check(text: Rc<str>, open: &Scenario, locale: Locale) -> Checked {
     }
 }
 
-/// What a lesson expects.
+/// Returns the source text of a lesson's expectations.
 fn expected(lesson: Option<&str>) -> Vec<String> {
     let lesson = lesson.and_then(|text| lockstep_scenario::load(text).ok());
     let expectations = lesson.map(|lesson| lesson.expectations).unwrap_or_default();
     expectations.into_iter().map(|expectation| expectation.text).collect()
 }
 
-/// What became of the expectations, and whether all goals are reached; `before` are expectations of
-/// the text before it was changed.
+/// Returns the results of the expectations and whether all goals are reached. `before` holds the
+/// expectations of the unedited lesson.
 fn run(program: &Program, before: &[String], locale: Locale) -> Option<(Vec<VerdictView>, bool)> {
     if program.expectations.is_empty() && program.goals.is_empty() {
         return Some((Vec::new(), false));
@@ -120,13 +120,13 @@ fn run(program: &Program, before: &[String], locale: Locale) -> Option<(Vec<Verd
 /// State of a goal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GoalState {
-    /// Its condition holds.
+    /// The condition holds.
     Reached,
-    /// It does not, or not yet.
+    /// The condition does not hold, or not yet.
     Open,
 }
 
-/// The goals of a scenario at the present.
+/// Evaluates the scenario's goals at the current time.
 pub fn goal_states(frame: &Frame) -> Vec<GoalState> {
     let core = frame.core.read();
     let program = &frame.scenario.program;
@@ -139,8 +139,8 @@ pub fn goal_states(frame: &Frame) -> Vec<GoalState> {
     program.goals.iter().map(state).collect()
 }
 
-/// The list of expectations. `checked` is None before the first check; `onseek` while the run on
-/// the stage is another one.
+/// Renders the list of expectations. `checked` is `None` before the first check; `onseek` is `None`
+/// while the checked source is not the running one.
 pub fn verdict_list(
     checked: Option<&Checked>,
     locale: Locale,

@@ -1,11 +1,11 @@
-//! A plain table of fields under RocketMQ's names.
+//! Name/value table for RocketMQ fields.
 
 use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
 use super::breakable;
 
-/// A field.
+/// One row of the table.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
     /// Name, as RocketMQ spells it where it has one.
@@ -15,14 +15,13 @@ pub struct Line {
 }
 
 impl Line {
-    /// A field.
+    /// Creates a row.
     pub fn new(name: &'static str, value: impl Into<AttrValue>) -> Self {
         Self { name: AttrValue::Static(name), value: value.into() }
     }
 }
 
-/// What was shown of the selected thing before the last step, so that what the step changed can be
-/// marked.
+/// Fields of the selected entity before and after the last step, used to mark changed values.
 #[derive(Default)]
 pub struct Seen {
     of: Option<(Subject, u32)>,
@@ -32,7 +31,7 @@ pub struct Seen {
 }
 
 impl Seen {
-    /// Takes the fields of a thing in a run as they are at an event.
+    /// Records the fields at `event`. `of` is the entity and the run's generation.
     pub fn update(&mut self, of: (Subject, u32), event: u32, lines: &[Line]) {
         if self.of != Some(of) {
             *self = Self { of: Some(of), event, now: lines.to_vec(), before: Vec::new() };
@@ -42,18 +41,18 @@ impl Seen {
         }
     }
 
-    /// Whether a field was not there with this value before the last step.
+    /// Whether the last step added or changed this field.
     pub fn is_new(&self, line: &Line) -> bool {
         !self.before.is_empty() && !self.before.contains(line)
     }
 }
 
-/// A table of fields.
+/// Renders a table of fields.
 pub fn table(lines: Vec<Line>) -> Html {
     marked(lines, &|_| false)
 }
 
-/// A table of fields, some of which are marked as changed.
+/// Renders a table of fields, marking those for which `changed` returns true.
 pub fn marked(lines: Vec<Line>, changed: &dyn Fn(&Line) -> bool) -> Html {
     html! {
         <dl class="fields">

@@ -1,4 +1,4 @@
-//! Scenario files: opened from and saved to the reader's own machine, nothing else.
+//! Opening and saving local files. Nothing is uploaded.
 
 use gloo_events::EventListener;
 use js_sys::Array;
@@ -6,11 +6,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Blob, BlobPropertyBag, FileReader, HtmlAnchorElement, HtmlInputElement, Url};
 use yew::prelude::*;
 
-/// Largest file that is read: far more than any lesson has. The editor lays out every line of it.
+/// File size limit, far above the size of any lesson. The editor lays out every line.
 pub const MAX_BYTES: u32 = 250_000;
 
-/// Reads the file that was chosen in an `input`; calls back with its text, or says that it is
-/// too large.
+/// Reads the file chosen in `input` and emits its text on `done`, or emits `too_large`.
 pub fn read(
     input: &HtmlInputElement,
     done: Callback<String>,
@@ -31,12 +30,12 @@ pub fn read(
     })
     .forget();
     reader.read_as_text(&file).ok()?;
-    // The same file can be opened again.
+    // Reset the input so that choosing the same file again fires `change`.
     input.set_value("");
     Some(())
 }
 
-/// Hands a text to the browser as a file.
+/// Downloads `text` as a file.
 pub fn save(name: &str, text: &str) -> Option<()> {
     let parts = Array::of1(&text.into());
     let options = BlobPropertyBag::new();

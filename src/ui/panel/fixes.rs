@@ -1,6 +1,6 @@
-//! What would move the selected thing: changes that are tried in a branch when somebody asks, each
-//! with what came of it beside what comes otherwise. The run itself stays as it is until somebody
-//! carries a change out.
+//! Suggested fixes for the selected entity or violation. On request, each fix is simulated in a
+//! branch and its outcome is compared with the original. The run is unchanged until the user
+//! applies a fix.
 
 use std::rc::Rc;
 
@@ -23,12 +23,12 @@ use crate::state::run::{RunData, RunHandle};
 use crate::state::selected_violation::SelectedViolation;
 use crate::ui::focus;
 
-/// What would be moved, or would have been kept.
+/// The target of the suggested fixes.
 #[derive(Clone, Debug)]
 pub enum Of {
-    /// A thing at the present.
+    /// An entity at the current time.
     About(About),
-    /// A broken guarantee, at its own instant.
+    /// A guarantee violation, at the time it occurred.
     Told(Rc<SelectedViolation>),
 }
 
@@ -43,7 +43,7 @@ impl PartialEq for Of {
 }
 
 impl Of {
-    /// The world at the instant of the clock, or at that of the broken guarantee.
+    /// Returns the world at `now_ms`, or at the time of the violation.
     fn world(&self, core: &RunData, now_ms: Ms) -> World {
         match self {
             Self::About(_) => core.world_at(now_ms),
@@ -51,7 +51,8 @@ impl Of {
         }
     }
 
-    /// The changes that do what they say; what is given now is given at the instant `now_ms`.
+    /// Returns the fixes that have their predicted effect. Immediate commands are applied at
+    /// `now_ms`.
     fn offers(&self, core: &RunData, now_ms: Ms) -> Vec<(Counterfactual, Attempt)> {
         let world = self.world(core, now_ms);
         match self {
@@ -66,44 +67,44 @@ impl Of {
     }
 }
 
-/// Where branches leave the run.
+/// The point at which trial runs branch off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct At {
     /// Generation of the run.
     pub generation: u32,
-    /// Its event.
+    /// Event index.
     pub event: u32,
-    /// The instant, in ms, at that event or behind it: what is offered for now is given then.
+    /// Time at which immediate commands are applied, in ms; at or after that event.
     pub now_ms: Ms,
 }
 
-/// What the section is about.
+/// Properties of the suggested fixes section.
 #[derive(Properties, PartialEq)]
 pub struct Props {
     /// The run.
     pub core: RunHandle,
-    /// What its text says.
+    /// The running scenario.
     pub scenario: Rc<Scenario>,
     /// Language.
     pub locale: Locale,
-    /// What would be moved.
+    /// Target of the fixes.
     pub of: Of,
-    /// Where branches leave the run. What was tried is true there only.
+    /// Branch point. Results are valid only for this point.
     pub at: At,
-    /// Which of two runs this is: what changes the second one cannot be put beside it.
+    /// Side of the comparison, if any. Fixes to the second run cannot be compared with it.
     pub side: Option<Side>,
-    /// Where messages go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
 }
 
-/// What was tried, and where.
+/// Verified fixes, with the target and branch point they were computed for.
 struct Tried {
     of: Of,
     at: At,
     offers: Vec<(Counterfactual, Attempt)>,
 }
 
-/// The section of the Why tab.
+/// The suggested fixes section of the Why tab.
 #[function_component]
 pub fn Moves(props: &Props) -> Html {
     let Props { core, scenario, locale, of, at, side, on } = props;
@@ -114,13 +115,13 @@ pub fn Moves(props: &Props) -> Html {
         let (core, of, at) = (core.clone(), of.clone(), *at);
         let (on, tried, section) = (on.clone(), tried.clone(), section.clone());
         Callback::from(move |_: MouseEvent| {
-            // What comes of it takes the place of the button.
+            // The results replace the button, so move the focus to the section.
             if let Some(section) = section.cast::<Element>() {
                 focus::focus(&section);
             }
             on.emit(Msg::Pause);
             let core = core.read();
-            // The clock may have run on since this was drawn.
+            // The clock may have advanced since the last render.
             let at = match of {
                 Of::About(_) => At {
                     generation: core.generation,
@@ -176,7 +177,7 @@ pub fn Moves(props: &Props) -> Html {
     }
 }
 
-/// A button that puts the run with the change beside the run as it is.
+/// Renders a button that compares the fixed run with the current one.
 fn beside(change: &Change, locale: Locale, on: &Callback<Msg>) -> Html {
     let (change, on) = (change.clone(), on.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -185,12 +186,12 @@ fn beside(change: &Change, locale: Locale, on: &Callback<Msg>) -> Html {
     html! { <button class="button small" {onclick}>{ CompareText(locale).tried() }</button> }
 }
 
-/// A button that gives the commands in the run itself, where they can be given now.
+/// Renders a button that applies a fix to the current run, if it consists of immediate commands.
 fn carry_out(change: &Change, texts: ChangeText, on: &Callback<Msg>) -> Html {
     let Change::Now(commands) = change else { return Html::default() };
     let (commands, on) = (commands.clone(), on.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
-        // What was tried is not true any more, and its buttons go.
+        // Applying a fix invalidates the results and removes this button, so move the focus.
         focus::panel();
         on.emit(Msg::Do(commands.as_slice().into()));
     });

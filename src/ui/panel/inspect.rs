@@ -1,4 +1,4 @@
-//! All values of the selected thing, under RocketMQ's names, and what happened to it lately.
+//! Inspect tab: the selected entity's fields, under their RocketMQ names, and its recent events.
 
 use lockstep_analysis::explain::{why, About, Run};
 use lockstep_sim::base::ids::GroupId;
@@ -16,11 +16,11 @@ use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::run::RunData;
 
-/// How many facts are shown, and how far they are looked for.
+/// Number of recent facts to show, and number of facts to search for them.
 const LATELY: usize = 8;
 const LOOKED_AT: usize = 5_000;
 
-/// All values of the selected thing.
+/// Renders the Inspect tab.
 pub fn inspect(frame: &Frame, on: &Callback<Msg>, seen: &mut Seen) -> Html {
     let texts = PanelText(frame.locale);
     let Some(subject) = frame.selection else {
@@ -29,13 +29,13 @@ pub fn inspect(frame: &Frame, on: &Callback<Msg>, seen: &mut Seen) -> Html {
     let core = frame.core.read();
     let lines = fields_of(frame, &core, subject);
     seen.update((subject, frame.generation), frame.event, &lines);
-    // What changes all the time says nothing.
+    // Do not mark changes during playback, when values change constantly.
     let changed = |line: &Line| !frame.playing && seen.is_new(line);
     let table = marked(lines, &changed);
     values(frame, &core, subject, table, texts, on)
 }
 
-/// Nothing is selected; `hint` says what the tab is for.
+/// Renders the empty state; `hint` explains what the tab is for.
 pub fn nothing(texts: PanelText, hint: &'static str) -> Html {
     html! {
         <div key="nothing" class="nothing">
@@ -45,7 +45,7 @@ pub fn nothing(texts: PanelText, hint: &'static str) -> Html {
     }
 }
 
-/// Name, values and late history of a thing; `table` holds the values.
+/// Renders an entity's title, its fields (`table`) and its recent events.
 pub fn values(
     frame: &Frame,
     core: &RunData,
@@ -65,7 +65,7 @@ pub fn values(
     }
 }
 
-/// How far a message is with each consumer group that reads its topic.
+/// Renders a message's state in each consumer group that subscribes to its topic.
 fn by_group(frame: &Frame, core: &RunData, subject: Subject, texts: PanelText) -> Html {
     let Subject::Message(msg) = subject else { return Html::default() };
     let ledger = core.ledger();
@@ -91,7 +91,7 @@ fn by_group(frame: &Frame, core: &RunData, subject: Subject, texts: PanelText) -
     </>}
 }
 
-/// What the selected thing is called, and what it is.
+/// Returns the title and subtitle for an entity.
 pub fn title_of(frame: &Frame, core: &RunData, subject: Subject) -> (String, String) {
     let world = core.session.world();
     let shared = &world.shared;
@@ -120,7 +120,7 @@ pub fn title_of(frame: &Frame, core: &RunData, subject: Subject) -> (String, Str
     }
 }
 
-/// The latest facts about a thing, newest first, each a link to its instant.
+/// Renders the latest facts about an entity, newest first, each with a link to its time.
 pub fn lately(
     frame: &Frame,
     core: &RunData,

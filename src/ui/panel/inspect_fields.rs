@@ -1,4 +1,4 @@
-//! The fields of each kind of thing, as the broker or a client holds them.
+//! Inspector fields for each kind of entity, as held by the broker or a client.
 
 use lockstep_sim::base::ids::{
     ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId,
@@ -17,7 +17,7 @@ use crate::i18n::{clock, number};
 use crate::state::frame::Frame;
 use crate::state::run::RunData;
 
-/// The fields of a thing.
+/// Returns the fields of an entity.
 pub fn fields_of(frame: &Frame, core: &RunData, subject: Subject) -> Vec<Line> {
     match subject {
         Subject::Message(msg) => message(frame, core, msg),
@@ -33,7 +33,7 @@ fn group_shown(frame: &Frame) -> Option<GroupId> {
     frame.stage.group.as_ref().map(|g| GroupId(g.index as u16))
 }
 
-/// A duration in ms.
+/// Formats a duration in ms.
 pub fn ms(value: Ms) -> String {
     format!("{} ms", number(value))
 }
@@ -69,7 +69,7 @@ fn message(frame: &Frame, core: &RunData, id: MsgId) -> Vec<Line> {
     lines
 }
 
-/// Where a message was stored last and how often it failed, whether the stage shows it or not.
+/// Returns a message's latest storage position and retry count, even if it is not on the stage.
 fn stored(frame: &Frame, core: &RunData, id: MsgId) -> Vec<Line> {
     let (world, facts, ledger) = (core.session.world(), core.session.facts(), core.ledger());
     let mut lines = Vec::new();
@@ -122,7 +122,7 @@ fn queue_fields(frame: &Frame, core: &RunData, queue: MessageQueue) -> Vec<Line>
     let recorded = broker.offsets.get(&(group, queue)).copied();
     let shown = recorded.map_or("\u{2212}1".to_owned(), number);
     lines.push(Line::new("consumerOffset", shown));
-    // As the admin tool counts it: from what the broker knows, and from 0 where it knows nothing.
+    // Computed like the admin tool does: from the broker's committed offset, or 0 if there is none.
     lines.push(Line::new("diffTotal", number(max - recorded.unwrap_or(0))));
     if let Some(lane) = frame.stage.lanes.iter().find(|lane| lane.queue == queue) {
         lines.push(Line::new("nextOffset", number(lane.next)));

@@ -1,4 +1,4 @@
-//! Values of the second stack, as broker, proxy and client hold them, under RocketMQ's names.
+//! Inspector fields for gRPC/POP state in the broker, proxy and client, under their RocketMQ names.
 
 use lockstep_sim::base::ids::{AttemptId, GroupId, MessageQueue, MsgId};
 use lockstep_sim::nodes::broker::pop::OrderInfo;
@@ -14,7 +14,7 @@ use super::inspect_fields::ms;
 use crate::i18n::sentence::queue_name;
 use crate::i18n::{clock, number};
 
-/// What a broker holds of a queue for a group that POP serves.
+/// Returns the broker's POP state for a consumer group and queue.
 pub fn queue(world: &World, broker: &Broker, group: GroupId, queue: MessageQueue) -> Vec<Line> {
     let key = (group, queue);
     let mut lines = Vec::new();
@@ -84,7 +84,7 @@ fn order_info(world: &World, info: &OrderInfo) -> Vec<Line> {
     lines
 }
 
-/// An attempt id: whose it is, and its number there.
+/// Formats an attempt ID as the client's name and sequence number.
 fn attempt(world: &World, id: Option<AttemptId>) -> String {
     let Some(AttemptId(id)) = id else { return "null".to_owned() };
     let (client, number) = ((id >> 32) as usize, id & u64::from(u32::MAX));
@@ -92,7 +92,7 @@ fn attempt(world: &World, id: Option<AttemptId>) -> String {
     format!("{name}-{number}")
 }
 
-/// A gRPC consumer: its settings, its receives, what it has.
+/// Returns a gRPC consumer's settings, receive loops and cached messages.
 pub fn client(world: &World, client: &GrpcClient) -> Vec<Line> {
     let names = &world.shared.names;
     let kind = match client.kind {
@@ -151,7 +151,7 @@ fn backoff(backoff: &Backoff) -> String {
     }
 }
 
-/// The deliveries of a message that gRPC consumers have, with the proxy's record of each.
+/// Returns the deliveries of a message held by gRPC consumers, with the proxy's renewal state.
 pub fn message(world: &World, msg: MsgId) -> Vec<Line> {
     let mut lines = Vec::new();
     for client in world.clients.iter().filter_map(|process| process.grpc()) {

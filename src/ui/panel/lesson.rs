@@ -1,4 +1,4 @@
-//! The lesson: what it is about, its beats, its question, its goals.
+//! Lesson tab: introduction, steps (beats), current question and goals.
 
 use std::rc::Rc;
 
@@ -28,15 +28,15 @@ use crate::ui::{focus, labels};
 /// Properties of [`Lesson`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// Frame to render.
     pub frame: Rc<Frame>,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
-    /// Whether the editor opens with the focus in its text.
+    /// Whether the editor takes the focus when it opens.
     pub edit: UseStateHandle<bool>,
 }
 
-/// The lesson.
+/// The Lesson tab.
 #[component]
 pub fn Lesson(props: &Props) -> Html {
     let Props { frame, on, edit } = props;
@@ -51,14 +51,14 @@ pub fn Lesson(props: &Props) -> Html {
     let place = place.map_or(texts.own_text().to_owned(), |place| place.text(frame.locale));
     let title = frame.scenario.title(frame.locale);
     let title = if changed { texts.changed(title) } else { title.to_owned() };
-    // Of a run that people have made themselves nothing is asked; what was answered before stays.
+    // An edited run asks no new questions, but keeps those already answered.
     let given = &frame.given;
     let ask = current_ask(frame).filter(|ask| !changed || given.answer(*ask).is_some());
     let states = use_goals(frame);
     let asks = program.asks.iter().enumerate();
     let is_open = |(index, _): (usize, _)| !changed && given.answer(index).is_none();
     let all_answered = !asks.into_iter().any(is_open);
-    // What a lesson answers is told when its questions are answered and its beats are over.
+    // The summary appears once all questions are answered and the last step is reached.
     let asks_first = !program.framing.question.en.is_empty();
     let over = all_answered && frame.beat.is_some_and(|beat| beat + 1 >= program.beats.len());
     let is_new = use_memo((), |()| Progress::load().is_new());
@@ -82,7 +82,8 @@ pub fn Lesson(props: &Props) -> Html {
                     Some(now) if index == now => BeatState::Now,
                     _ => BeatState::ToCome,
                 };
-                // What is still to be predicted is not told by the headings of what comes after it.
+                // Hide the headings of steps after an unanswered question; they would reveal the
+                // answer.
                 let told = state != BeatState::ToCome || frame.open_ms.is_none_or(|ms| beat.at_ms < ms);
                 if told {
                     let (heading, rest) = (beat.heading(language), beat.rest(language));
@@ -107,7 +108,7 @@ pub fn Lesson(props: &Props) -> Html {
     </>}
 }
 
-/// The last hint that is open, of the last goal with one; before any, the first goal itself.
+/// Returns the last opened hint of the last goal that has one, or else the first goal's text.
 pub fn last_hint(frame: &Frame) -> Option<String> {
     let goals = frame.scenario.program.goals.iter().enumerate();
     let mut hints = goals.filter_map(|(index, goal)| {
@@ -117,7 +118,7 @@ pub fn last_hint(frame: &Frame) -> Option<String> {
     let language = lang(frame.locale);
     hints.next_back().map(|hint| hint.get(language).to_owned()).or_else(|| {
         let goal = frame.scenario.program.goals.first()?;
-        // What a hint quotes is a line to go to; a goal quotes names.
+        // The editor treats quoted text as a source line to jump to, but goals quote names.
         Some(
             PanelText(frame.locale).goal_before().to_owned()
                 + &goal.text.get(language).replace('`', ""),
@@ -125,11 +126,10 @@ pub fn last_hint(frame: &Frame) -> Option<String> {
     })
 }
 
-/// The lesson for who knows nothing yet.
+/// ID of the introductory lesson.
 const BASICS: &str = "01-1-orders-on-four-queues";
 
-/// The way to the basics, for who has never read a lesson here and stands at the one that the page
-/// opens with.
+/// Renders a link to the introductory lesson for first-time users on the default lesson.
 fn begin(frame: &Frame, is_new: bool, texts: PanelText, on: &Callback<Msg>) -> Html {
     if !is_new || *frame.scenario.id != *FIRST {
         return Html::default();
@@ -139,8 +139,7 @@ fn begin(frame: &Frame, is_new: bool, texts: PanelText, on: &Callback<Msg>) -> H
     html! {<>{ " · " }<button class="link" {onclick} data-testid="begin">{ texts.begin() }</button></>}
 }
 
-/// The way to the beginning of a lesson in which something was answered or a hint opened, with nothing of
-/// that.
+/// Renders a link that restarts the lesson, if a question was answered or a hint opened.
 fn again(frame: &Frame, texts: PanelText, on: &Callback<Msg>) -> Html {
     let Some(id) = frame.scenario.lesson_id().filter(|_| !frame.given.is_empty()) else {
         return Html::default();
@@ -153,7 +152,7 @@ fn again(frame: &Frame, texts: PanelText, on: &Callback<Msg>) -> Html {
     html! {<>{ " · " }<button class="link" {onclick} data-testid="again">{ texts.begin_again() }</button></>}
 }
 
-/// The question that stands now: the latest whose instant has come.
+/// Returns the index of the latest question whose time has been reached.
 fn current_ask(frame: &Frame) -> Option<usize> {
     let asks = &frame.scenario.program.asks;
     asks.iter().rposition(|ask| ask.at_ms <= frame.now_ms)
@@ -166,7 +165,7 @@ enum BeatState {
     ToCome,
 }
 
-/// One beat; clicking goes to it, pointing at it points at what it is about on the stage.
+/// Renders a lesson step. Clicking seeks to it; hovering highlights its subject on the stage.
 fn beat_item(
     number: usize,
     state: BeatState,
@@ -196,14 +195,14 @@ fn beat_item(
                 <span key="text">{ prose(&heading) }{ before.map(|before| html! { <span class="beat-before">{ before }</span> }) }</span>
             </button>
             <p key="rest" class="beat-rest" hidden={state != BeatState::Now || rest.is_empty()}>
-                // Nothing is made of a text that nobody sees.
+                // Skip rendering text that is hidden.
                 { if state == BeatState::Now { reader.told(&format!("beat{number}"), rest) } else { Html::default() } }
             </p>
         </li>
     }
 }
 
-/// The hints of a goal: one after the other, on request.
+/// Renders a goal's hints, revealed one at a time.
 fn hint_list(
     frame: &Rc<Frame>,
     texts: PanelText,
@@ -218,7 +217,7 @@ fn hint_list(
         Callback::from(move |_: MouseEvent| {
             on.emit(Msg::MoreHints(index));
             if last {
-                // The button goes with the last hint, and that is what is done next.
+                // The last hint hides this button, so move the focus to the next action.
                 focus::first_seen(&["[data-testid=change-text]", "#panel-body"]);
             }
         })
@@ -233,7 +232,7 @@ fn hint_list(
     </>}
 }
 
-/// The states of the goals, judged ten times in a second of virtual time at most.
+/// Returns the goal states, evaluated at most once per 100 ms of virtual time.
 #[hook]
 fn use_goals(frame: &Frame) -> Rc<Vec<GoalState>> {
     let cache = use_mut_ref(|| None::<((usize, Ms), Rc<Vec<GoalState>>)>);
@@ -249,12 +248,12 @@ fn use_goals(frame: &Frame) -> Rc<Vec<GoalState>> {
     }
 }
 
-/// Whether people changed the run, and nothing comes of it before the clock runs on.
+/// Whether the user has edited the run and must resume playback to see the effect.
 fn waits_for_play(frame: &Frame) -> bool {
     frame.changed().is_some() && !frame.playing && frame.now_ms < frame.until_ms
 }
 
-/// The goals, ticked off as the run reaches them.
+/// Renders the goals, ticking each one off as the run reaches it.
 fn goals(
     frame: &Rc<Frame>,
     texts: PanelText,

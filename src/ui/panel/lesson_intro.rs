@@ -1,4 +1,4 @@
-//! What frames a lesson: the question that people ask, what to watch, and where to go from it.
+//! Opening and closing sections of a lesson, and formatting of lesson prose.
 
 use yew::prelude::*;
 
@@ -13,7 +13,7 @@ use crate::ui::focus;
 use crate::ui::glossary::Reader;
 use crate::ui::icon::{sized, Icon};
 
-/// The question, where it was asked, and what to watch.
+/// Renders the motivating question, its sources and what to watch for.
 pub fn opening(frame: &Frame, texts: PanelText, reader: &Reader) -> Html {
     let framing = &frame.scenario.program.framing;
     let language = lang(frame.locale);
@@ -33,7 +33,8 @@ pub fn opening(frame: &Frame, texts: PanelText, reader: &Reader) -> Html {
     </>}
 }
 
-/// The twist, the repaired version or the way back from it, what to read, and the next lesson.
+/// Renders the follow-up questions (twists), further reading, and links to the repaired or original
+/// version and the next lesson.
 pub fn closing(frame: &Frame, texts: PanelText, on: &Callback<Msg>) -> Html {
     let framing = &frame.scenario.program.framing;
     let language = lang(frame.locale);
@@ -43,7 +44,7 @@ pub fn closing(frame: &Frame, texts: PanelText, on: &Callback<Msg>) -> Html {
     let next = next_of(id).map(|place| (place.lesson.id, place.lesson.title(frame.locale)));
     html! {<>
         { for framing.twists.iter().enumerate().map(|(index, twist)| html! {
-            // Another lesson's answer is not open because this one's was.
+            // Key by lesson, so that an expanded answer does not stay open in the next lesson.
             <section key={format!("twist-{id}-{index}")} class="lesson-part">
                 <h3 class="section-label">{ texts.twist() }</h3>
                 { answered(twist.answered(language), texts) }
@@ -64,7 +65,7 @@ pub fn closing(frame: &Frame, texts: PanelText, on: &Callback<Msg>) -> Html {
     </>}
 }
 
-/// What a twist asks, and what comes of it for those who want to know.
+/// Renders a follow-up question with a collapsed answer.
 fn answered((question, answer): (&str, &str), texts: PanelText) -> Html {
     html! {<>
         <p class="read">{ prose(question) }</p>
@@ -77,7 +78,7 @@ fn answered((question, answer): (&str, &str), texts: PanelText) -> Html {
     </>}
 }
 
-/// Buttons that put another run beside this one.
+/// Renders the buttons that start a comparison with another run.
 fn compared(frame: &Frame, repaired: bool, on: &Callback<Msg>) -> Html {
     let texts = CompareText(frame.locale);
     if frame.side.is_some() {
@@ -101,18 +102,18 @@ fn compared(frame: &Frame, repaired: bool, on: &Callback<Msg>) -> Html {
     </>}
 }
 
-/// A button that opens a lesson.
+/// Renders a button that opens a lesson.
 fn way(id: &str, text: &str, mark: Icon, on: &Callback<Msg>) -> Html {
     let (on, to) = (on.clone(), id.to_owned());
     let onclick = Callback::from(move |_: MouseEvent| {
         focus::panel();
         on.emit(Msg::OpenScenario(to.as_str().into()));
     });
-    // The repaired version may be the next lesson too.
+    // Key by text, not ID: the repaired version may also be the next lesson.
     html! { <button key={text.to_owned()} class="button" {onclick} data-opens={id.to_owned()}>{ sized(mark, 14) }{ text.to_owned() }</button> }
 }
 
-/// An address as a link with a short name, anything else as code.
+/// Renders an HTTPS URL as a link with a short label, and anything else as code.
 fn reference(text: &str) -> Html {
     match text.strip_prefix("https://") {
         Some(rest) => html! {
@@ -122,7 +123,8 @@ fn reference(text: &str) -> Html {
     }
 }
 
-/// `apache/rocketmq #7999` of a thread, host and path of any other address.
+/// Shortens a GitHub issue or pull request to `apache/rocketmq #7999`, and any other URL to its
+/// host and path.
 fn short(address: &str) -> String {
     let thread = address.strip_prefix("github.com/").and_then(|path| {
         let (repository, number) =
@@ -132,7 +134,7 @@ fn short(address: &str) -> String {
     thread.unwrap_or_else(|| address.trim_end_matches('/').to_owned())
 }
 
-/// A text with what stands between backticks as code.
+/// Renders text, with spans between backticks as code.
 pub fn prose(text: &str) -> Html {
     let pieces = text.split('`').enumerate().map(|(index, piece)| match index % 2 {
         1 => html! { <code key={index}>{ breakable(piece) }</code> },
@@ -141,7 +143,7 @@ pub fn prose(text: &str) -> Html {
     pieces.collect()
 }
 
-/// A path or a long name, whose lines may end behind its points and slashes rather than in a word.
+/// Renders a path or long name with line-break opportunities after dots and slashes.
 pub fn breakable(name: &str) -> Html {
     let pieces = name.split_inclusive(['.', '/']).enumerate();
     pieces

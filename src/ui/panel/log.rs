@@ -1,4 +1,4 @@
-//! The log: one sentence per fact, as many rows in the document as fit on the screen.
+//! Log tab: a filterable, virtualised list with one sentence per fact.
 
 use std::rc::Rc;
 
@@ -25,34 +25,34 @@ use crate::ui::timeline::marks::command_of;
 
 /// Height of a row in pixels; two lines of text fit.
 const ROW_PX: f64 = 38.0;
-/// Rows drawn beyond either edge of the screen.
+/// Extra rows rendered beyond each edge of the viewport.
 const SPARE_ROWS: usize = 6;
-/// Facts that one rendering looks at; a long run is searched in slices.
+/// Maximum facts searched per render; long runs are searched incrementally.
 const SEARCH_BUDGET: usize = 8_000;
 
-/// What the log shows.
+/// Filter settings of the log.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Filter {
-    /// Words that a sentence has to hold.
+    /// Search query.
     pub words: String,
-    /// Kinds, as bits.
+    /// Bit set of the enabled [`LogKind`]s.
     pub kinds: u16,
-    /// Routine facts too.
+    /// Whether to include routine facts.
     pub routine: bool,
-    /// Only what is about the selected thing.
+    /// Whether to show only facts about the selected entity.
     pub selected: bool,
 }
 
 impl Default for Filter {
     fn default() -> Self {
-        // What clients write to their own files is for those who look for a fault in such files.
+        // Client log lines are off by default; they are only useful for matching real log files.
         let kinds = LogKind::ALL.iter().fold(0, |bits, kind| bits | kind.bit());
         let kinds = kinds & !LogKind::Client.bit();
         Self { words: String::new(), kinds, routine: false, selected: false }
     }
 }
 
-/// What the hits were found with.
+/// Cache key of the search results.
 #[derive(Clone, PartialEq)]
 struct Key {
     filter: Filter,
@@ -63,14 +63,14 @@ struct Key {
 }
 
 impl Key {
-    /// Whether the sentence of a fact is shown.
+    /// Whether a fact passes the filter.
     fn lets(&self, world: &World, record: &FactRecord, sentence: &dyn Fn() -> String) -> bool {
         self.filter.kinds & LogKind::of(&record.fact).bit() != 0
             && (self.filter.routine || !is_routine(&record.fact))
             && self.finds(world, record, sentence)
     }
 
-    /// Whether the line that a client writes at a fact is shown.
+    /// Whether the client log line for a fact passes the filter.
     fn lets_client(&self, world: &World, record: &FactRecord) -> bool {
         self.filter.kinds & LogKind::Client.bit() != 0
             && client_line(world, record)
@@ -83,7 +83,7 @@ impl Key {
     }
 }
 
-/// What a client writes to its own log file at a fact, with whose file it is.
+/// Returns the line a client logs for a fact, prefixed with the client's name.
 fn client_line(world: &World, record: &FactRecord) -> Option<String> {
     let line = client_log::line(world, record)?;
     let client = &world.shared.names.clients[line.client.index()];
@@ -93,15 +93,15 @@ fn client_line(world: &World, record: &FactRecord) -> Option<String> {
 /// Properties of [`LogTab`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// Frame to render.
     pub frame: Rc<Frame>,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
     /// The filter.
     pub filter: UseStateHandle<Filter>,
 }
 
-/// The log.
+/// The Log tab.
 #[component]
 pub fn LogTab(props: &Props) -> Html {
     let Props { frame, on, filter } = props;
@@ -136,7 +136,7 @@ pub fn LogTab(props: &Props) -> Html {
     };
     let rows = shown.len();
     {
-        // While the list stands at its end it goes with the run.
+        // Follow new rows while the list is scrolled to the end.
         let (scroller, follows) = (scroller.clone(), follows.clone());
         use_effect_with(rows, move |_| {
             if let (true, Some(element)) = (*follows.borrow(), scroller.cast::<HtmlElement>()) {
@@ -151,7 +151,7 @@ pub fn LogTab(props: &Props) -> Html {
                 let at = f64::from(element.scroll_top());
                 let rest = element.scroll_height() - element.client_height() - element.scroll_top();
                 *follows.borrow_mut() = f64::from(rest) < ROW_PX;
-                // A new row at the edge is what needs drawing, not every pixel.
+                // Re-render per row scrolled, not per pixel.
                 let at = (at / ROW_PX).floor() * ROW_PX;
                 if (at - *top).abs() >= ROW_PX {
                     top.set(at);
@@ -213,7 +213,7 @@ fn search(core: &RunData, key: &Key, [facts, lines]: &mut [Hits; 2]) -> bool {
     lines.update(all, SEARCH_BUDGET, &|record| key.lets_client(world, record)) && done
 }
 
-/// Facts and the lines that clients write at facts, in one order: a line stands behind its fact.
+/// Merges facts and client log lines (marked `true`), placing each line after its fact.
 fn merged(facts: &[u32], lines: &[u32]) -> Vec<(u32, bool)> {
     let mut all: Vec<(u32, bool)> = facts.iter().map(|index| (*index, false)).collect();
     if !lines.is_empty() {
@@ -223,7 +223,7 @@ fn merged(facts: &[u32], lines: &[u32]) -> Vec<(u32, bool)> {
     all
 }
 
-/// What a line shows.
+/// Content of one row.
 struct Line {
     key: u32,
     top: f64,
@@ -235,7 +235,7 @@ struct Line {
     present: bool,
 }
 
-/// One line; clicking goes to its event and selects what it is about.
+/// Renders a row. Clicking seeks to its event and selects its subject.
 fn line(line: Line, on: &Callback<Msg>) -> Html {
     let Line { key, top, at, event, kind, subject, text, present } = line;
     let hover = |over: bool| {
@@ -289,7 +289,7 @@ fn kind_name(kind: LogKind, texts: LogText) -> &'static str {
     }
 }
 
-/// Words, kinds, and what else narrows the log; how many lines of how many are left.
+/// Renders the search field, the filter toggles and the number of matching rows.
 fn filter_bar(
     filter: &UseStateHandle<Filter>,
     texts: LogText,

@@ -1,6 +1,7 @@
-//! The panel at the right: lesson, why, inspect, log, charts, scenario. Only the open tab is mounted;
-//! what has to outlive it (answers, hints, the edited text, the log's filter, the microscope's list) is kept
-//! here. The order strips and the routing microscope stand under the button of the charts.
+//! Side panel with the Lesson, Why, Inspect, Log, Charts and Scenario tabs.
+//!
+//! Only the active tab is mounted, so state that must outlive it (the editor draft, log filter and
+//! routing inputs) is kept here. The order strips and routing microscope are sub-views of Charts.
 
 use std::rc::Rc;
 
@@ -52,16 +53,16 @@ pub use crate::compat::ui::panel::*;
 /// Properties of [`Panel`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// Frame to render.
     pub frame: Rc<Frame>,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
 }
 
-/// The tabs in their order.
+/// Tabs in display order.
 const TABS: [Tab; 6] = [Tab::Lesson, Tab::Why, Tab::Inspect, Tab::Log, Tab::Charts, Tab::Scenario];
 
-/// The tab whose button a tab stands under.
+/// Maps a sub-view to the tab whose button represents it.
 fn button(tab: Tab) -> Tab {
     match tab {
         Tab::Order | Tab::Routing => Tab::Charts,
@@ -80,7 +81,7 @@ fn name(tab: Tab, texts: PanelText) -> &'static str {
     }
 }
 
-/// The panel.
+/// The side panel.
 #[component]
 pub fn Panel(props: &Props) -> Html {
     let Props { frame, on } = props;
@@ -94,13 +95,13 @@ pub fn Panel(props: &Props) -> Html {
     let (list, body) = (use_node_ref(), use_node_ref());
     let seen = use_mut_ref(fields::Seen::default);
     {
-        // The microscope's list is of the run.
+        // Reset the routing inputs when the scenario changes.
         let bench = bench.clone();
         use_effect_with(Rc::as_ptr(&frame.scenario) as usize, move |_| bench.set(Bench::default()));
     }
     use_draft(frame, on, &draft);
     {
-        // Coming back to where it is, or to a scenario in which it was selected, selects nothing anew.
+        // Only a new selection answers a question, not one restored on mount or with a scenario.
         let (on, frame) = (on.clone(), frame.clone());
         let scenario = Rc::as_ptr(&frame.scenario) as usize;
         let last = use_mut_ref(|| None);
@@ -117,8 +118,8 @@ pub fn Panel(props: &Props) -> Html {
         use_effect_with(reached, move |(_, beat, answered)| remember(&frame, *beat, *answered));
     }
     {
-        // What is newly told begins with its title, however far the tab before was scrolled. The
-        // lesson keeps its place: it shows its open question by itself.
+        // Scroll to the top when the content changes. The Lesson tab manages its own scroll
+        // position.
         let body = body.clone();
         let told = frame.selection.filter(|_| matches!(frame.tab, Tab::Why | Tab::Inspect));
         let broken = frame.told.as_ref().map(|told| Rc::as_ptr(told) as usize);
@@ -152,7 +153,7 @@ pub fn Panel(props: &Props) -> Html {
     }
 }
 
-/// Takes up the changed text of the scenario that opens, as far as this tab of the browser has kept it.
+/// Restores the saved draft when a scenario opens.
 #[hook]
 fn use_draft(frame: &Rc<Frame>, on: &Callback<Msg>, draft: &UseStateHandle<Option<Draft>>) {
     let opened = use_mut_ref(|| None::<usize>);
@@ -162,7 +163,7 @@ fn use_draft(frame: &Rc<Frame>, on: &Callback<Msg>, draft: &UseStateHandle<Optio
         use_effect_with(run, move |(scenario, running)| {
             let last = opened.borrow_mut().replace(*scenario);
             if last == Some(*scenario) {
-                // What was done by hand has made another text of it; what is written is kept for that too.
+                // A manual action changed the running source, so save the draft under its key too.
                 if let Some(draft) = &*draft {
                     drafts::keep(running, Some(&draft.text));
                 }
@@ -176,7 +177,7 @@ fn use_draft(frame: &Rc<Frame>, on: &Callback<Msg>, draft: &UseStateHandle<Optio
             }
         });
     }
-    // A text that came by a link and cannot run is for editing.
+    // Invalid source from a link opens as a draft.
     let draft = draft.clone();
     use_effect_with(frame.offered.clone(), move |offered| {
         if let Some(text) = offered.clone() {
@@ -186,8 +187,8 @@ fn use_draft(frame: &Rc<Frame>, on: &Callback<Msg>, draft: &UseStateHandle<Optio
     });
 }
 
-/// Tells the style sheet which tab wants more room than the others. It stands on the root, because
-/// a rule that looks for it inside the page (`:has`) is tried with every change of the page.
+/// Sets `data-panel` on the root element so that CSS can widen the panel for some tabs. A `:has`
+/// rule would be re-evaluated on every DOM change.
 #[hook]
 fn use_room(tab: Tab, wide: bool) {
     let room = match tab {
@@ -197,13 +198,13 @@ fn use_room(tab: Tab, wide: bool) {
     };
     use_effect_with(room, |room| {
         if let Some(root) = web_sys::window().and_then(|w| w.document()?.document_element()) {
-            // A failure could only mean that the name is not a name.
+            // This fails only for an invalid attribute name.
             let _ = root.set_attribute("data-panel", room);
         }
     });
 }
 
-/// Remembers how far somebody came with the lesson that plays.
+/// Saves the user's progress in the current lesson.
 fn remember(frame: &Frame, beat: Option<usize>, answered: usize) {
     let (program, id) = (&frame.scenario.program, &frame.scenario.id);
     if LessonPosition::of(id).is_none_or(|place| place.lesson.is_repaired()) {
@@ -214,7 +215,7 @@ fn remember(frame: &Frame, beat: Option<usize>, answered: usize) {
     Progress::remember(id, if done { Mark::Done } else { Mark::Begun });
 }
 
-/// The row of tabs: one stop of the tab order, arrows move inside.
+/// Renders the tab bar: a single tab stop, navigated with the arrow keys.
 fn tabs(tab: Tab, texts: PanelText, list: &NodeRef, on: &Callback<Msg>) -> Html {
     let onkeydown = {
         let (on, list) = (on.clone(), list.clone());
@@ -235,7 +236,7 @@ fn tabs(tab: Tab, texts: PanelText, list: &NodeRef, on: &Callback<Msg>) -> Html 
                 .and_then(|list| list.children().item(to as u32))
                 .and_then(|button| button.dyn_into::<HtmlElement>().ok());
             if let Some(button) = button {
-                // Focus can only be refused by an element that is gone.
+                // This fails only if the element has been removed.
                 let _ = button.focus();
             }
         })

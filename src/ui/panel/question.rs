@@ -1,4 +1,4 @@
-//! A question: predict first, then see.
+//! Prediction questions in lessons, answered by button, keyboard or selection on the stage.
 
 use lockstep_scenario::{Ask, Lang};
 use lockstep_sim::runtime::names::Names;
@@ -18,7 +18,7 @@ use crate::state::msg::{Msg, Tab};
 use crate::ui::icon::{icon, sized, Icon};
 use crate::ui::{focus, labels};
 
-/// What a question asks for, when every answer is a thing that can be pointed at and nothing else.
+/// Kind of selectable entity that an answer can name.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Message,
@@ -26,7 +26,7 @@ enum Kind {
     Consumer,
 }
 
-/// The thing that an answer is: its first word, when no other thing follows it.
+/// Returns the entity named by an answer's first word, unless the answer names another one too.
 fn thing<'a>(names: &Names, answer: &'a str) -> Option<(Kind, &'a str)> {
     let kind = |(word, is_label): (&str, bool)| {
         let queue = || word.strip_prefix('q').is_some_and(|id| id.parse::<u16>().is_ok());
@@ -43,8 +43,8 @@ fn thing<'a>(names: &Names, answer: &'a str) -> Option<(Kind, &'a str)> {
     kind(first).filter(|_| alone).map(|kind| (kind, first.0))
 }
 
-/// The kind of thing that a question asks to point at; None when an answer is anything else: an
-/// order of messages, `nothing`, what somebody does. The English texts decide for both languages.
+/// Returns the kind of entity that all answers name, or `None` if any answer is something else (a
+/// message sequence, `nothing`, an action). The English text decides for both languages.
 fn asked_kind(frame: &Frame, ask: &Ask) -> Option<Kind> {
     let core = frame.core.read();
     let names = &core.session.world().shared.names;
@@ -53,8 +53,8 @@ fn asked_kind(frame: &Frame, ask: &Ask) -> Option<Kind> {
     kinds.all(|kind| kind == Some(first)).then_some(first)
 }
 
-/// Answers the question at which the clock stands with the thing that was selected on the stage, when
-/// the question asks for such a thing and exactly one answer is it. All else is only selected.
+/// Answers the current question with the entity selected on the stage, if the question asks for an
+/// entity and exactly one answer names it.
 pub fn answer_by_selection(frame: &Frame, selection: Option<Subject>, on: &Callback<Msg>) {
     let (Some(subject), Some(index)) = (selection, frame.asked) else { return };
     let Some(ask) = frame.scenario.program.asks.get(index) else { return };
@@ -65,14 +65,14 @@ pub fn answer_by_selection(frame: &Frame, selection: Option<Subject>, on: &Callb
     let mut fitting = ask.choices.iter().enumerate().filter(|(_, c)| names(c.text.get(Lang::En)));
     if let (Some((option, _)), None) = (fitting.next(), fitting.next()) {
         on.emit(Msg::Answer(index, option));
-        // The click has opened Why; what became of the answer stands in the lesson.
+        // The click opened the Why tab, but the result is shown in the Lesson tab.
         on.emit(Msg::OpenTab(Tab::Lesson));
     }
 }
 
-/// What stands in an answer's disc, and the keys that give the answer, with blanks between them. Keys
-/// go by place. Where an answer begins with a figure, letters stand in the discs, so that no number
-/// stands beside another one; a figure that is an answer is the key of that answer.
+/// Returns each answer's badge and its space-separated shortcut keys. Keys follow the answer's
+/// position. If any answer starts with a digit, the badges are letters, to avoid adjacent numbers.
+/// A single-digit answer is its own key.
 fn marks(ask: &Ask) -> Vec<(char, String)> {
     const LETTERS: [char; 6] = ['a', 'b', 'c', 'd', 'e', 'f'];
     let answers = || ask.choices.iter().map(|choice| choice.text.get(Lang::En));
@@ -82,7 +82,7 @@ fn marks(ask: &Ask) -> Vec<(char, String)> {
     let mark = |(place, own): (usize, &Option<char>)| {
         let number = char::from_digit(place as u32 + 1, 10);
         let letter = LETTERS.get(place).copied().filter(|_| counts);
-        // The place of one answer may be the figure of another.
+        // An answer's position may clash with another answer's digit.
         let by_place = number.filter(|number| !figures.contains(&Some(*number)));
         let mut keys: Vec<char> = [letter, *own, by_place].into_iter().flatten().collect();
         keys.dedup();
@@ -92,8 +92,7 @@ fn marks(ask: &Ask) -> Vec<(char, String)> {
     figures.iter().enumerate().map(mark).collect()
 }
 
-/// Gives the answer of a key, while a question is open and its answers are in view; true when the key
-/// is one of theirs.
+/// Chooses the visible, enabled answer bound to `key`. Returns whether there was one.
 pub fn answer_by_key(key: &str) -> bool {
     let is_key = key.len() == 1 && key.bytes().all(|b| b.is_ascii_alphanumeric());
     let document = web_sys::window().and_then(|window| window.document()).filter(|_| is_key);
@@ -107,7 +106,7 @@ pub fn answer_by_key(key: &str) -> bool {
     seen.is_some()
 }
 
-/// A question; `index` counts the questions of the scenario.
+/// Renders the scenario's question at `index`.
 pub fn ask_card(frame: &Frame, index: usize, on: &Callback<Msg>) -> Html {
     let texts = PanelText(frame.locale);
     let language = lang(frame.locale);
@@ -125,7 +124,7 @@ pub fn ask_card(frame: &Frame, index: usize, on: &Callback<Msg>) -> Html {
                 <button class="link tick-link" onclick={go} aria-label={texts.asked_at(&clock(ask.at_ms))}>{ clock(ask.at_ms) }</button>
             </p>
             <h3 key="text" id="question-text">{ ask.question.get(language).to_owned() }</h3>
-            // Where the answer stands on the stage already, nothing is left to predict.
+            // Past the question's time the stage shows the answer, so there is nothing to predict.
             if chosen.is_none() && frame.now_ms > ask.at_ms {
                 { passed(index, texts, on) }
             } else {
@@ -137,7 +136,7 @@ pub fn ask_card(frame: &Frame, index: usize, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// That a question was passed unanswered, and the way back to it.
+/// Renders the notice for a skipped question, with a button that returns to it.
 fn passed(index: usize, texts: PanelText, on: &Callback<Msg>) -> Html {
     let on = on.clone();
     let back = Callback::from(move |_: MouseEvent| {
@@ -152,7 +151,7 @@ fn passed(index: usize, texts: PanelText, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// The answers.
+/// Renders the answer buttons.
 fn options(
     frame: &Frame,
     (index, ask): (usize, &Ask),
@@ -165,7 +164,7 @@ fn options(
         let on = on.clone();
         Callback::from(move |_: MouseEvent| {
             on.emit(Msg::Answer(index, option));
-            // An answer that is given takes no focus any more; what follows is the run.
+            // Answering disables these buttons, so move the focus to the play button.
             focus::first_seen(&[".question-foot button", "#panel-body"]);
         })
     };
@@ -192,7 +191,7 @@ fn options(
     html! { <ol key="options">{ for items }</ol> }
 }
 
-/// The way on, and what became of the answer.
+/// Renders the play button and the feedback on the answer.
 fn foot(
     frame: &Frame,
     (index, ask): (usize, &Ask),
@@ -211,7 +210,7 @@ fn foot(
     let said = match (chosen, chosen.and_then(text), right(ask).and_then(text)) {
         (Some(option), _, _) if Some(option) == right(ask) => Some(texts.right().to_owned()),
         (Some(_), Some(given), Some(right)) => Some(texts.wrong(given, right)),
-        // A question for a thing on the stage may be answered there.
+        // A question about an entity can also be answered on the stage.
         (None, ..) if frame.asked == Some(index) && asked_kind(frame, ask).is_some() => {
             Some(texts.choose_hint().to_owned())
         }
@@ -225,16 +224,16 @@ fn foot(
     }
 }
 
-/// The right answer.
+/// Returns the index of the correct answer.
 fn right(ask: &Ask) -> Option<usize> {
     ask.choices.iter().position(|choice| choice.right)
 }
 
-/// Behind an answer, which may have been a guess: what happens, in the words of the beat that comes, and
-/// the way to its reason; behind a wrong one also another try.
+/// Renders the explanation shown after answering: the text of the relevant lesson step, a link to
+/// the Why tab and, after a wrong answer, a retry button.
 fn behind(frame: &Frame, (index, ask): (usize, &Ask), option: usize, on: &Callback<Msg>) -> Html {
     let texts = PanelText(frame.locale);
-    // Of a run that people have made the lesson knows no reason.
+    // The lesson's explanation does not apply to an edited run.
     if frame.changed().is_some() {
         return Html::default();
     }
@@ -242,7 +241,7 @@ fn behind(frame: &Frame, (index, ask): (usize, &Ask), option: usize, on: &Callba
     let is_wrong = Some(option) != right(ask);
     let beat = told_by(program, index).and_then(|beat| program.beats.get(beat));
     let told = beat.map(|beat| {
-        // The beat marks its terms when it comes.
+        // Glossary terms are marked when the step itself is shown, not here.
         let words = prose(beat.text.get(lang(frame.locale)));
         html! { <p key="why" class="question-why" data-testid="explained">{ words }</p> }
     });

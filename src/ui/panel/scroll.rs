@@ -1,4 +1,4 @@
-//! What of a lesson is scrolled into view, and when.
+//! Hooks that scroll parts of the Lesson tab into view.
 
 use std::rc::Rc;
 
@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::platform::media::{is_narrow, prefers};
 use crate::state::frame::Frame;
 
-/// Another lesson is read from its top.
+/// Scrolls to the top when the lesson changes.
 #[hook]
 pub fn use_top(frame: &Frame) {
     let lesson = frame.scenario.lesson_id().map(str::to_owned);
@@ -22,12 +22,12 @@ pub fn use_top(frame: &Frame) {
     });
 }
 
-/// Keeps what is told in view: the beat when it becomes another one, and behind the last beat what the
-/// lesson comes to and what is left to do.
+/// Scrolls the current step into view when it changes, and after the last step also the summary and
+/// goals.
 #[hook]
 pub fn use_told_in_view(frame: &Frame, over: bool) {
     let of = (Rc::as_ptr(&frame.scenario) as usize, frame.beat, over, frame.panel_open);
-    // A question at which the clock stands is shown before all else.
+    // A pending question takes priority.
     let asked = frame.asked.is_some();
     use_effect_with(of, move |(_, beat, over, _)| {
         let document = beat.filter(|_| !asked).and_then(|_| web_sys::window()?.document());
@@ -39,7 +39,7 @@ pub fn use_told_in_view(frame: &Frame, over: bool) {
             for part in ["[data-part=short]", "[data-part=goals]"] {
                 found(part).iter().for_each(|part| bring_into(&body, part));
             }
-            // The beat stands in the caption as well, except over the sheet of a phone.
+            // On phones the sheet hides the stage's narration, so keep the step itself visible.
             if prefers("(max-width: 599px)") {
                 bring_into(&body, &told);
             }
@@ -47,7 +47,7 @@ pub fn use_told_in_view(frame: &Frame, over: bool) {
     });
 }
 
-/// Brings what is told behind an answer into view when it is given.
+/// Scrolls the explanation into view when a question is answered.
 #[hook]
 pub fn use_reason_in_view(answered: Option<(usize, usize)>) {
     use_effect_with(answered, |answered| {
@@ -63,7 +63,7 @@ pub fn use_reason_in_view(answered: Option<(usize, usize)>) {
     });
 }
 
-/// Brings the goals into view when the last of them is reached.
+/// Scrolls the goals into view when the last one is reached.
 #[hook]
 pub fn use_goals_in_view(reached: bool) {
     use_effect_with(reached, |reached| {
@@ -77,8 +77,7 @@ pub fn use_goals_in_view(reached: bool) {
     });
 }
 
-/// Scrolls a part of the panel into view, as far as it has to be; of one that is higher than the panel
-/// the beginning is shown.
+/// Scrolls by the minimum needed to show `part`. If it is taller than the panel, shows its top.
 fn bring_into(body: &Element, part: &Element) {
     let (view, rect) = (body.get_bounding_client_rect(), part.get_bounding_client_rect());
     if rect.height() == 0.0 {
@@ -90,10 +89,10 @@ fn bring_into(body: &Element, part: &Element) {
     body.set_scroll_top(body.scroll_top() + by_px.round() as i32);
 }
 
-/// What stays free between a part that is brought into view and the panel's edge, in CSS px.
+/// Margin between a part scrolled into view and the panel's edge, in CSS px.
 const EDGE_PX: f64 = 12.0;
 
-/// Brings the question into view when the run stops at it, and when the panel is opened for it.
+/// Scrolls the question into view when playback stops at it or the panel opens.
 #[hook]
 pub fn use_question_in_view(frame: &Frame, ask: Option<usize>) {
     let asks = &frame.scenario.program.asks;
@@ -105,14 +104,15 @@ pub fn use_question_in_view(frame: &Frame, ask: Option<usize>) {
         let document = stands.and_then(|_| web_sys::window()?.document());
         let card = document.and_then(|document| document.query_selector(".question").ok()?);
         if let Some(card) = card {
-            // A sheet has less height than a question, which begins with what is asked.
+            // The bottom sheet is shorter than the card, so align the card's top there.
             card.scroll_into_view_with_bool(is_narrow());
             show_no_half_line(&card);
         }
     });
 }
 
-/// Scrolls a line out of sight that the upper edge of the panel cuts, as far as the question allows.
+/// Scrolls a line that is clipped by the panel's top edge out of view, unless that would clip the
+/// question.
 fn show_no_half_line(card: &Element) {
     let Ok(Some(body)) = card.closest(".panel-body") else { return };
     let (edge, question) = (body.get_bounding_client_rect().top(), card.get_bounding_client_rect());

@@ -1,5 +1,5 @@
-//! The scenario text as it is shown under the transparent text field: keywords, labels in the
-//! colour of their message group, comments, and what is wrong.
+//! Syntax highlighting for the editor: keywords, comments, errors, and message labels in the colour
+//! of their message group.
 
 use lockstep_scenario::Span;
 use lockstep_sim::runtime::names::Names;
@@ -9,19 +9,19 @@ use crate::state::lesson::scenario::is_told;
 use crate::ui::labels::{hue, pieces};
 use crate::ui::token::Hue;
 
-/// How a piece of a line looks.
+/// Highlight style of a span.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Look {
     Plain,
     /// The first word of a statement.
     Keyword,
-    /// From # on.
+    /// From `#` to the end of the line.
     Comment,
     /// A message's label.
     Label(Hue),
 }
 
-/// The colours of a line's labels.
+/// Returns the colours of the message labels in a line.
 pub fn hues(names: &Names, line: &str) -> Vec<Hue> {
     let code = line.split('#').next().unwrap_or_default();
     pieces(code)
@@ -30,13 +30,13 @@ pub fn hues(names: &Names, line: &str) -> Vec<Hue> {
         .collect()
 }
 
-/// The places that are wrong in a line.
+/// Returns the column and width of each error on a line.
 pub fn wrong<'a>(spans: impl Iterator<Item = &'a Span>, line: u32) -> Vec<(u32, u32)> {
     spans.filter(|span| span.line == line).map(|span| (span.column, span.width.max(1))).collect()
 }
 
-/// One line: its text, the colours of its labels in their order, and what is wrong as columns
-/// and widths.
+/// Renders one line. `hues` holds its label colours in order; `wrong` holds the column and width of
+/// each error.
 pub fn code_line(number: u32, text: &str, hues: &[Hue], wrong: &[(u32, u32)]) -> Html {
     let looks = looks(text, hues);
     let mut runs: Vec<(Look, bool, String)> = Vec::new();
@@ -48,7 +48,7 @@ pub fn code_line(number: u32, text: &str, hues: &[Hue], wrong: &[(u32, u32)]) ->
             _ => runs.push((look, is_wrong, c.to_string())),
         }
     }
-    // What is missing at the end of a line is marked behind its last character.
+    // Mark missing input after the last character.
     let length = text.chars().count() as u32;
     let behind = wrong.iter().any(|(from, _)| *from > length);
     html! {
@@ -69,7 +69,7 @@ pub fn code_line(number: u32, text: &str, hues: &[Hue], wrong: &[(u32, u32)]) ->
     }
 }
 
-/// The look of each character.
+/// Returns the style of each character.
 fn looks(text: &str, hues: &[Hue]) -> Vec<(char, Look)> {
     let comment = text.find('#').unwrap_or(text.len());
     let (code, rest) = text.split_at(comment);

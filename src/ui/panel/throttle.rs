@@ -1,5 +1,4 @@
-//! Views that may lag a little behind the run: they are drawn a few times a second while it plays,
-//! and at once when it stands.
+//! Hooks for expensive views: render throttling during playback, and width measurement.
 
 use std::rc::Rc;
 
@@ -12,10 +11,10 @@ use yew::prelude::*;
 use crate::platform::animation_frame::in_frame;
 use crate::state::frame::Frame;
 
-/// Least time between two drawings while the run plays, in real milliseconds.
+/// Minimum interval between renders during playback, in wall-clock ms.
 const CALM_MS: u32 = 400;
 
-/// What was let through last, and when.
+/// The last frame rendered, and when.
 struct Last {
     frame: Rc<Frame>,
     at_ms: f64,
@@ -29,7 +28,7 @@ fn group(frame: &Frame) -> Option<usize> {
     frame.stage.group.as_ref().map(|group| group.index)
 }
 
-/// The frame to draw: the present one, or while the run plays one that is not much older.
+/// Returns the current frame when paused, and a throttled, slightly older one during playback.
 #[hook]
 pub fn use_calm(frame: &Rc<Frame>) -> Rc<Frame> {
     let last = use_mut_ref(|| None::<Last>);
@@ -38,7 +37,7 @@ pub fn use_calm(frame: &Rc<Frame>) -> Rc<Frame> {
     let mut last = last.borrow_mut();
     let now_ms = now_ms();
     if let Some(Last { frame: shown, at_ms }) = &*last {
-        // Whatever people did themselves is answered at once.
+        // Changes made by the user bypass the throttle.
         let same = shown.playing == frame.playing
             && shown.is_past_of(frame)
             && shown.selection == frame.selection
@@ -60,7 +59,7 @@ pub fn use_calm(frame: &Rc<Frame>) -> Rc<Frame> {
     frame.clone()
 }
 
-/// The width of an element in CSS pixels, kept up to date; 0 before it is known.
+/// Tracks an element's width in CSS pixels. Returns 0 until it is measured.
 #[hook]
 pub fn use_width(node: &NodeRef) -> u32 {
     let width = use_state(|| 0_u32);

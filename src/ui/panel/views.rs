@@ -1,5 +1,5 @@
-//! What the charts, the order strips and the routing microscope share: the row that chooses between
-//! them, cards, tables.
+//! Components shared by the charts, order strips and routing microscope: view switcher, cards and
+//! tables.
 
 use yew::prelude::*;
 
@@ -9,15 +9,15 @@ use crate::i18n::Locale;
 use crate::state::msg::{Msg, Tab};
 use crate::ui::select::{Choice, Select};
 
-/// From this width on two cards stand side by side, in pixels.
+/// Minimum width for two columns of cards, in pixels.
 const TWO_COLUMNS_PX: u32 = 680;
 
-/// Whether two cards stand side by side.
+/// Whether two columns of cards fit.
 pub fn is_two(width: u32) -> bool {
     width >= TWO_COLUMNS_PX
 }
 
-/// The row above the views.
+/// Renders the toolbar above the views.
 pub fn bar(
     tab: Tab,
     locale: Locale,
@@ -50,7 +50,7 @@ pub fn bar(
     </>}
 }
 
-/// Chooses the stretch that the charts show.
+/// Renders the time range selector of the charts.
 fn range_choice(locale: Locale, range: &UseStateHandle<Range>) -> Html {
     let texts = ChartsText(locale);
     let choice = |one: &Range| Choice { text: one.text(texts).into(), chosen: *one == **range };
@@ -66,7 +66,7 @@ fn range_choice(locale: Locale, range: &UseStateHandle<Range>) -> Html {
     }
 }
 
-/// A card with a heading, a note below it and something at the heading's right.
+/// Renders a card with a heading, a note below it and `side` to the right of the heading.
 pub fn card(key: &'static str, title: &str, note: &str, side: Html, body: Html) -> Html {
     html! {
         <section {key} class={classes!("view-card", key)} aria-label={title.to_owned()}>
@@ -77,12 +77,12 @@ pub fn card(key: &'static str, title: &str, note: &str, side: Html, body: Html) 
     }
 }
 
-/// A cell of a table.
+/// A table cell.
 #[derive(Clone, Debug, PartialEq)]
 pub enum TableCell {
-    /// A text.
+    /// Plain text.
     Text(String),
-    /// A button that does something.
+    /// A button with its label and click handler.
     Press(String, Callback<MouseEvent>),
 }
 
@@ -92,7 +92,7 @@ impl From<String> for TableCell {
     }
 }
 
-/// A table that scrolls in its own box.
+/// Renders a table in its own scroll container.
 pub fn table(name: &str, head: Vec<String>, rows: Vec<Vec<TableCell>>) -> Html {
     let cell = |(place, cell): (usize, TableCell)| {
         let content = match cell {

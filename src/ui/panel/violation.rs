@@ -1,5 +1,5 @@
-//! Why a guarantee was broken: the two messages and the instant on top, below it the steps that led to
-//! each of them, then what made it possible, the rule, and what would have kept it.
+//! Violation report in the Why tab: the messages and time involved, their cause chains, the
+//! enabling condition, the rule and suggested fixes.
 
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ use crate::state::run::RunData;
 use crate::state::selected_violation::SelectedViolation;
 use crate::ui::icon::broken_mark;
 
-/// The story of a broken guarantee.
+/// Renders the report for a guarantee violation.
 pub fn broken(frame: &Frame, told: &Rc<SelectedViolation>, on: &Callback<Msg>) -> Html {
     let text = BrokenText(frame.locale);
     let core = frame.core.read();
@@ -30,7 +30,7 @@ pub fn broken(frame: &Frame, told: &Rc<SelectedViolation>, on: &Callback<Msg>) -
         let (on, event) = (on.clone(), told.event());
         Callback::from(move |_: MouseEvent| on.emit(Msg::SeekEvent(event)))
     };
-    // The guilty step stands where it happened, not in both chains.
+    // Show the root cause in only one of the two chains.
     let is_new = |cause: &&Cause| !(cause.fact == story.step && story.later.contains(cause));
     let earlier: Vec<Cause> = story.earlier.iter().filter(is_new).copied().collect();
     let chains = [(Some(story.breach.msg), &story.later), (story.breach.earlier, &earlier)];
@@ -62,7 +62,7 @@ pub fn broken(frame: &Frame, told: &Rc<SelectedViolation>, on: &Callback<Msg>) -
     }
 }
 
-/// The steps that led to one of the messages, the newest on top.
+/// Renders the cause chain of one message, newest first.
 fn chain(
     core: &RunData,
     speaker: &Speaker<'_>,

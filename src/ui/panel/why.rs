@@ -1,5 +1,5 @@
-//! Why the selected thing is as it is: one sentence, the facts that led there, the rule behind it,
-//! the values now, who else waits.
+//! Why tab: explains the selected entity's state with a summary, its causes, the RocketMQ rule
+//! involved, current values and what else is blocked.
 
 use std::rc::Rc;
 
@@ -27,7 +27,7 @@ use crate::state::run::RunData;
 use crate::ui::stage::{resting, token_state};
 use crate::ui::token::{size, Hue, Look, Token, TokenState};
 
-/// Why the selected thing is as it is.
+/// Renders the Why tab.
 pub fn why_tab(frame: &Frame, on: &Callback<Msg>) -> Html {
     let texts = PanelText(frame.locale);
     if let Some(told) = &frame.told {
@@ -72,14 +72,14 @@ pub fn why_tab(frame: &Frame, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// Opens the list of what can be done to the selected thing.
+/// Renders the button that opens the selected entity's action menu.
 fn act(frame: &Frame, subject: Subject, on: &Callback<Msg>) -> Html {
     let hands = ActionMenu::of(MenuKind::To(ActionTarget::Subject(subject)));
     let onclick = on.reform(move |_: MouseEvent| Msg::Hands(Some(hands)));
     html! { <button class="button small" {onclick} aria-haspopup="dialog" data-testid="act">{ DeedText(frame.locale).what_to() }</button> }
 }
 
-/// What would move it, where something might.
+/// Renders the suggested fixes section, if there are candidates.
 fn moves(frame: &Frame, core: &RunData, explanation: &Explanation, on: &Callback<Msg>) -> Html {
     if explanation.counterfactuals.is_empty() {
         return Html::default();
@@ -91,7 +91,7 @@ fn moves(frame: &Frame, core: &RunData, explanation: &Explanation, on: &Callback
     }
 }
 
-/// What is explained when a thing is selected, for the group that the stage shows.
+/// Maps a selection to the subject of an explanation, for the consumer group on the stage.
 fn about(frame: &Frame, subject: Subject) -> Option<About> {
     let group = frame.stage.group.as_ref().map(|g| GroupId(g.index as u16));
     Some(match subject {
@@ -105,7 +105,7 @@ fn about(frame: &Frame, subject: Subject) -> Option<About> {
     })
 }
 
-/// The title, with the message's token where it is about one.
+/// Renders the title, with a token if the subject is a message.
 fn head(frame: &Frame, speaker: &Speaker<'_>, explanation: &Explanation) -> Html {
     let title = speaker.headline_title(&explanation.headline);
     let stored = explanation.values.iter().find_map(|v| match (v.name, v.amount) {
@@ -125,7 +125,8 @@ fn head(frame: &Frame, speaker: &Speaker<'_>, explanation: &Explanation) -> Html
     }
 }
 
-/// How a message's token looks now: as the stage draws it, or its slot; else as acknowledged.
+/// Returns a message's current appearance from its stage token or queue slot, defaulting to
+/// acknowledged.
 fn look(frame: &Frame, speaker: &Speaker<'_>, msg: MsgId) -> Look {
     let token = frame.stage.tokens.iter().find(|token| token.name.msg == msg);
     let slot = || {
@@ -144,8 +145,7 @@ fn look(frame: &Frame, speaker: &Speaker<'_>, msg: MsgId) -> Look {
     }
 }
 
-/// The facts that led here, the newest on top; each leads to its instant and lights up what it is
-/// about.
+/// Renders the causes, newest first. Each links to its time and highlights its subjects.
 fn because(
     core: &RunData,
     speaker: &Speaker<'_>,
@@ -171,7 +171,7 @@ fn because(
     }
 }
 
-/// The rules, their places in RocketMQ's source, and the constants that apply.
+/// Renders the rules that apply, with their RocketMQ source locations and constants.
 fn rule_card(speaker: &Speaker<'_>, explanation: &Explanation, words: RuleText) -> Html {
     let first = (explanation.rule, &explanation.constants);
     let others = explanation.other_rules().map(|also| (also.rule, &also.constants));

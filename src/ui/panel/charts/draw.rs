@@ -1,5 +1,4 @@
-//! From the projection to drawings: which line matters most, what stands at its end, which words say
-//! the same without the picture.
+//! Rendering of chart data as SVG, with series ranking, line labels and text alternatives.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_view::charts::{Bucket, ChartsView, Quantiles};
@@ -16,30 +15,29 @@ use crate::ui::plot::{
 /// Height of a chart over time in pixels.
 const HEIGHT_PX: u32 = 236;
 
-/// The hottest message group of the fullest queue is shown from this part of its messages on, in
-/// hundredths.
+/// Minimum share, in percent, at which the hottest message group of the fullest queue is shown.
 const HOT_PER_CENT: u32 = 25;
 
-/// A chart that is drawn.
+/// A rendered chart.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chart {
-    /// Its name in the page.
+    /// Identifier, used as the element's key and CSS class.
     pub key: &'static str,
     /// Heading.
     pub title: String,
-    /// What it shows, in one line.
+    /// One-line description.
     pub note: String,
     /// Width and height in pixels.
     pub size: (u32, u32),
-    /// Shapes.
+    /// SVG content.
     pub svg: String,
-    /// The same in words.
+    /// Text alternative.
     pub alt: String,
-    /// Beginning and end of its time axis and the present, where it has one.
+    /// Start, end and current time, if the chart has a time axis.
     pub over_time: Option<(Ms, Ms, Ms)>,
 }
 
-/// All charts that have something to show.
+/// Renders all charts that have data.
 pub fn charts(frame: &Frame, view: &ChartsView, width: u32, end_ms: Ms) -> Vec<Chart> {
     if view.lag.is_empty() || view.buckets.is_empty() {
         return Vec::new();
@@ -102,7 +100,7 @@ impl Paper<'_> {
         }
     }
 
-    /// The stretches in which the queue to look at stood still.
+    /// Returns the intervals in which the top-ranked queue was stalled, and their label.
     fn stood(&self) -> (Vec<(Ms, Ms)>, String) {
         let first = self.view.ranked(selected_queue(self.frame)).first().copied();
         let lag = first.and_then(|place| self.view.lag.get(place));
@@ -116,7 +114,7 @@ impl Paper<'_> {
     fn lag(&self) -> Chart {
         let (view, texts) = (self.view, self.texts);
         let ranked = view.ranked(selected_queue(self.frame));
-        // The most important lie above the others.
+        // Draw the highest-ranked lines last, so that they are on top.
         let drawn = ranked.iter().enumerate().rev().map(|(place, queue)| {
             let lag = &view.lag[*queue];
             let name = if place < 2 { lag.name.to_string() } else { String::new() };
@@ -282,24 +280,24 @@ impl Paper<'_> {
     }
 }
 
-/// The stretches in which a value is known, a point in the middle of each bucket.
+/// Splits a series into segments without gaps, with one point in the middle of each bucket.
 fn pieces(buckets: &[Bucket], pick: &dyn Fn(&Bucket) -> Option<u32>) -> Vec<Vec<(Ms, i64)>> {
     let known: Vec<(&Bucket, i64)> =
         buckets.iter().filter_map(|b| Some((b, pick(b)?.into()))).collect();
-    // One empty bucket between two others says nothing; a longer silence is a gap.
+    // Bridge a single empty bucket; anything longer is a gap.
     let stretches = known.chunk_by(|(a, _), (b, _)| b.from_ms - a.to_ms <= a.to_ms - a.from_ms);
     let points = |stretch: &[(&Bucket, i64)]| match *stretch {
-        // A single point is a short stroke, else it could not be seen.
+        // Widen a single point to a short line so that it is visible.
         [(bucket, value)] => vec![(bucket.from_ms, value), (bucket.to_ms, value)],
         _ => stretch.iter().map(|(b, value)| ((b.from_ms + b.to_ms) / 2, *value)).collect(),
     };
     stretches.map(points).collect()
 }
 
-/// Least stretch over which a rate is taken, in ms: over less it says nothing.
+/// Minimum window for a meaningful rate, in ms.
 const RATE_MS: Ms = 1_000;
 
-/// What happened a second, over at least [`RATE_MS`], as steps.
+/// Returns the rate per second as a step line, over windows of at least [`RATE_MS`].
 fn per_second(buckets: &[Bucket], pick: fn(&Bucket) -> u32) -> Vec<(Ms, i64)> {
     let width = buckets.first().map_or(1, |bucket| (bucket.to_ms - bucket.from_ms).max(1));
     let together = usize::try_from((RATE_MS + width - 1) / width).unwrap_or(1).max(1);

@@ -1,5 +1,5 @@
-//! The charts: what the core projects, drawn by [`crate::ui::plot`], each with a text alternative and
-//! a table. Drawn anew a few times a second while the run plays.
+//! Charts tab: run metrics drawn by [`crate::ui::plot`], each with a text alternative and a table
+//! view. Redrawn a few times per second during playback.
 
 use std::rc::Rc;
 
@@ -25,7 +25,7 @@ mod rows;
 use draw::Chart;
 pub use range::Range;
 
-/// Around the values of all charts over time: one cursor fits them all.
+/// Margins shared by all time-series charts, so that the cursor lines up across them.
 pub const OVER_TIME: Margins = Margins { left: 48, top: 12, right: 60, bottom: 26 };
 
 /// Space between cards and inside them, in pixels.
@@ -35,22 +35,22 @@ const PADDING_PX: u32 = 16;
 /// Properties of [`ChartsTab`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// Frame to render.
     pub frame: Rc<Frame>,
-    /// Which stretch of the run.
+    /// Time range to show.
     pub range: Range,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
 }
 
-/// What was drawn, and for what.
+/// Cached charts and the inputs they were drawn for.
 struct Shown {
     of: (u64, u32, Locale, Range),
     view: Rc<ChartsView>,
     charts: Rc<Vec<Chart>>,
 }
 
-/// The charts.
+/// The Charts tab.
 #[component]
 pub fn ChartsTab(props: &Props) -> Html {
     let frame = use_calm(&props.frame);
@@ -93,10 +93,10 @@ fn save_button(
     html! { <button {key} class="button small" {title} {onclick}>{ name }</button> }
 }
 
-/// Projects and draws the present.
+/// Computes and draws the charts up to the current time.
 fn draw(frame: &Frame, width: u32, range: Range, data: &mut Charts) -> Shown {
     if width == 0 {
-        // The first rendering only finds out how much room there is.
+        // The first render only measures the available width.
         return Shown {
             of: (0, 0, frame.locale, range),
             view: Rc::default(),
@@ -153,7 +153,7 @@ fn chart_card(
     card(chart.key, &chart.title, &chart.note, side, body)
 }
 
-/// What the parts of the rows are.
+/// Renders the legend of a chart.
 fn legend(key: &str, locale: Locale) -> Html {
     let texts = ChartsText(locale);
     if key == "lag" || key == "group-lag" {
@@ -185,7 +185,7 @@ fn legend(key: &str, locale: Locale) -> Html {
     }
 }
 
-/// The drawing, with a cursor over it where it has a time axis.
+/// Renders a chart's SVG, with a cursor if it has a time axis.
 fn plot(chart: &Chart, on: &Callback<Msg>, cursor: &UseStateHandle<Option<Ms>>) -> Html {
     let (width, height) = chart.size;
     let svg = format!(
@@ -199,7 +199,7 @@ fn plot(chart: &Chart, on: &Callback<Msg>, cursor: &UseStateHandle<Option<Ms>>) 
     let (left, right) =
         (f64::from(OVER_TIME.left), f64::from(width.saturating_sub(OVER_TIME.right)));
     let at = move |event: &MouseEvent| -> Option<Ms> {
-        // The page's one listener sits at its root, so that is what the event calls current.
+        // Yew delegates events to the root element, so `current_target` is not the chart.
         let target = event.target()?.dyn_into::<Element>().ok()?;
         let rect = target.closest(".plot-box").ok()??.get_bounding_client_rect();
         let x = (f64::from(event.client_x()) - rect.left()) / rect.width() * f64::from(width);
@@ -237,7 +237,7 @@ fn plot(chart: &Chart, on: &Callback<Msg>, cursor: &UseStateHandle<Option<Ms>>) 
     }
 }
 
-/// What the lines say at the cursor, or now.
+/// Describes the lag at the cursor, or at the current time if there is no cursor.
 fn readout(frame: &Frame, view: &ChartsView, cursor: Option<Ms>, texts: ChartsText) -> String {
     let at_ms = cursor.unwrap_or(view.now_ms).clamp(view.from_ms, view.now_ms);
     let value = |place: &usize| {
@@ -261,7 +261,7 @@ fn readout(frame: &Frame, view: &ChartsView, cursor: Option<Ms>, texts: ChartsTe
     )
 }
 
-/// All charts as one file, in the colours of the moment.
+/// Returns all charts as one SVG file in the current theme's colours.
 fn drawing(charts: &[Chart]) -> String {
     let drawings: Vec<Drawn> = charts
         .iter()
@@ -278,7 +278,7 @@ fn drawing(charts: &[Chart]) -> String {
     svg_file(&drawings, &value)
 }
 
-/// A button in a table that goes to an instant.
+/// Returns a table cell that seeks to `at_ms` when clicked.
 pub fn instant(at_ms: Ms, on: &Callback<Msg>) -> TableCell {
     let on = on.clone();
     TableCell::Press(clock(at_ms), Callback::from(move |_| on.emit(Msg::SeekTime(at_ms))))

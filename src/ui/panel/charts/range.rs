@@ -1,21 +1,21 @@
-//! Which stretch of the run the charts show.
+//! Time range shown by the charts.
 
 use lockstep_sim::base::ids::Ms;
 
 use crate::i18n::views::ChartsText;
 
-/// A stretch that ends with the present.
+/// A time range that ends at the current time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Range {
-    /// From the beginning.
+    /// The whole run.
     #[default]
     Whole,
-    /// The last so many ms.
+    /// The most recent interval of this length, in ms.
     Last(Ms),
 }
 
 impl Range {
-    /// The choices, in their order.
+    /// All choices, in display order.
     pub const ALL: [Self; 5] = [
         Self::Whole,
         Self::Last(600_000),
@@ -24,7 +24,7 @@ impl Range {
         Self::Last(2_000),
     ];
 
-    /// What it is called.
+    /// Returns the localised label.
     pub fn text(self, texts: ChartsText) -> String {
         match self {
             Self::Whole => texts.whole_run().to_owned(),
@@ -33,8 +33,9 @@ impl Range {
         }
     }
 
-    /// First and last instant of the axis, at a present, in a run that is known up to `end_ms`. A range
-    /// goes on in steps of a tenth, so that the charts are not read anew for every instant.
+    /// Returns the start and end of the time axis at `now_ms`, for a run recorded up to `end_ms`.
+    /// The window advances in tenths of its length, so that the chart data is not rebuilt on every
+    /// frame.
     pub fn span(self, now_ms: Ms, end_ms: Ms) -> (Ms, Ms) {
         match self {
             Self::Last(ms) if now_ms > ms => {

@@ -1,4 +1,4 @@
-//! The charts as tables.
+//! Table views of the charts.
 
 use lockstep_sim::base::ids::{MessageQueue, Ms};
 use lockstep_sim::world::subject::Subject;
@@ -12,7 +12,7 @@ use crate::i18n::{left, number};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 
-/// Most rows of a table over time, and most queues side by side; a file has all of it.
+/// Maximum rows and queue columns of a time-series table. The CSV export is complete.
 const MAX_ROWS: usize = 30;
 const MAX_COLUMNS: usize = 8;
 
@@ -26,12 +26,12 @@ pub fn selected_queue(frame: &Frame) -> Option<MessageQueue> {
     }
 }
 
-/// Time in which a queue could not get on.
+/// Returns the time a queue spent suspended or without an owner.
 pub fn without_progress(spent: Spent) -> Ms {
     spent.suspended_ms + spent.unowned_ms
 }
 
-/// Head and rows of a chart's table.
+/// Returns the header and rows of a chart's table.
 pub fn rows(key: &str, frame: &Frame, view: &ChartsView, on: &Callback<Msg>) -> Table {
     let texts = ChartsText(frame.locale);
     let owned = |words: &[&str]| words.iter().map(|word| (*word).to_owned()).collect::<Vec<_>>();
@@ -126,7 +126,7 @@ pub fn rows(key: &str, frame: &Frame, view: &ChartsView, on: &Callback<Msg>) -> 
     }
 }
 
-/// A name and its values over time.
+/// A named time series.
 type Line<'a> = (&'a std::rc::Rc<str>, &'a Vec<(Ms, i64)>);
 
 fn over_time(texts: ChartsText, lines: &[Line<'_>], on: &Callback<Msg>) -> Table {
@@ -144,7 +144,7 @@ fn over_time(texts: ChartsText, lines: &[Line<'_>], on: &Callback<Msg>) -> Table
     (head, rows.collect())
 }
 
-/// Some of a long list, the last one among them.
+/// Samples a list evenly down to [`MAX_ROWS`] items, always including the last one.
 fn every<T>(list: Vec<T>) -> Vec<T> {
     let step = list.len().div_ceil(MAX_ROWS).max(1);
     let last = list.len().saturating_sub(1);

@@ -1,4 +1,4 @@
-//! Strips as a drawing.
+//! SVG rendering of a message group's order strips.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::world::subject::Subject;
@@ -17,24 +17,24 @@ use crate::ui::token::{radius, shape, size, Hue, Look, TokenState};
 const FRAME_PX: u32 = 34;
 /// Space between two messages of a strip.
 const SPACE: f64 = 10.0;
-/// Room that a caption beside a message needs.
+/// Width needed for a caption beside a message.
 const CAPTION: f64 = 74.0;
 
 /// A drawing with its size.
 pub struct Drawn {
     /// Width and height in pixels.
     pub size: (f64, f64),
-    /// Its shapes.
+    /// SVG content.
     pub shapes: Html,
 }
 
-/// How many messages of a group find room; none before the width is known.
+/// Returns the number of messages that fit in a strip, or 0 before the width is known.
 pub fn messages(width: u32) -> usize {
     if width == 0 {
         return 0;
     }
     let room = f64::from(width.saturating_sub(FRAME_PX)) - label_width(width);
-    // At least some; a card scrolls sideways when there is less room.
+    // Keep a minimum; a narrower card scrolls horizontally.
     ((room / (size::SHELF.0 + SPACE)) as usize).clamp(6, 40)
 }
 
@@ -46,7 +46,7 @@ fn label_width(width: u32) -> f64 {
     }
 }
 
-/// Where everything lies.
+/// Dimensions and positions of the strips.
 struct Layout {
     label: f64,
     notes: bool,
@@ -92,14 +92,14 @@ impl Layout {
         self.label + self.pitch * place as f64
     }
 
-    /// The middle of a cell's upper or lower edge.
+    /// Returns the midpoint of a cell's upper or lower edge.
     fn end(&self, strip: usize, place: usize, lower: bool) -> (f64, f64) {
         let y = self.y[strip] + if lower { self.cell.1 + 2.0 } else { -2.0 };
         (self.x(place) + self.cell.0 / 2.0, y)
     }
 }
 
-/// The strips of a group in a card of this width.
+/// Draws a message group's strips for a card of the given width.
 pub fn strips(frame: &Frame, group: &GroupStrips, width: u32) -> Drawn {
     let layout = Layout::of(group, width);
     let texts = OrderText(frame.locale);
@@ -145,7 +145,7 @@ pub fn strips(frame: &Frame, group: &GroupStrips, width: u32) -> Drawn {
     Drawn { size: (right, layout.y[4] + layout.cell.1 + 8.0), shapes: draw.finish() }
 }
 
-/// A message in a strip.
+/// Draws one message in a strip.
 fn one(
     draw: &mut Draw,
     layout: &Layout,
@@ -158,7 +158,7 @@ fn one(
         Strip::Sent => TokenState::Initialised,
         Strip::Stored | Strip::Handled => TokenState::Ready,
         Strip::Delivered if retries && cell.failures > 0 => TokenState::Retry(cell.failures),
-        // The whole band: it says that the message came, not how far its call is.
+        // Draw the full band: it marks delivery here, not the progress of the listener call.
         Strip::Delivered => TokenState::InFlight(Some((0, 0))),
         Strip::Acknowledged if cell.dead => TokenState::Dead,
         Strip::Acknowledged => TokenState::Acknowledged,
@@ -202,7 +202,7 @@ fn one(
 }
 
 fn link_lines(draw: &mut Draw, layout: &Layout, upper: usize, links: &[Link]) {
-    // Broken ones lie above the others.
+    // Draw violating links last, so that they are on top.
     let mut order: Vec<&Link> = links.iter().collect();
     order.order_by_key(|link| link.broken);
     for link in order {
@@ -222,7 +222,7 @@ fn link_lines(draw: &mut Draw, layout: &Layout, upper: usize, links: &[Link]) {
     }
 }
 
-/// Octagons where a broken link crosses another one, counts of failures, and what came again.
+/// Draws failure counts, redelivery badges, and an octagon where a violating link crosses another.
 fn link_marks(draw: &mut Draw, layout: &Layout, upper: usize, links: &[Link]) {
     let ends =
         |link: &Link| (layout.end(upper, link.from, true), layout.end(upper + 1, link.to, false));
@@ -254,14 +254,14 @@ fn link_marks(draw: &mut Draw, layout: &Layout, upper: usize, links: &[Link]) {
     }
 }
 
-/// Where two links cross. Both are cubics with vertical ends between the same heights, so each has
-/// gone the same part `s` of its way to the side at the same height.
+/// Returns the intersection of two links. Both are cubic curves with vertical ends between the same
+/// heights, so at any height they have covered the same fraction `s` of their horizontal distance.
 fn crossing(
     ((a1, y1), (a2, y2)): ((f64, f64), (f64, f64)),
     ((b1, _), (b2, _)): ((f64, f64), (f64, f64)),
 ) -> (f64, f64) {
     let s = (b1 - a1) / ((b1 - a1) + (a2 - b2));
-    // s = 3 t² − 2 t³ rises from 0 to 1: halving finds t.
+    // s = 3 t² − 2 t³ rises from 0 to 1, so find t by bisection.
     let (mut low, mut high) = (0.0_f64, 1.0_f64);
     for _ in 0..24 {
         let t = (low + high) / 2.0;
@@ -272,12 +272,12 @@ fn crossing(
         }
     }
     let t = low;
-    // The height's control points lie at half the distance.
+    // Both control points are at half the height.
     let down = 1.5 * t * (1.0 - t) + t * t * t;
     (a1 + (a2 - a1) * s, y1 + (y2 - y1) * down)
 }
 
-/// The mark of a broken guarantee around a point.
+/// Draws the violation marker, centred on the origin.
 fn octagon() -> Draw {
     let mut draw = Draw::new();
     draw.path("octagon", "octagon", "M-3.6 -9h7.2L9 -3.6v7.2L3.6 9h-7.2L-9 3.6v-7.2z");

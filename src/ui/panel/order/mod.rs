@@ -1,4 +1,5 @@
-//! The order strips: one card for each message group, broken ones first.
+//! Order strips: one card per message group that compares its order from sending to
+//! acknowledgement. Groups with violations come first.
 
 use std::rc::Rc;
 
@@ -21,25 +22,25 @@ use crate::ui::token::{Hue, Look, Token, TokenState};
 
 mod draw;
 
-/// Most groups in the page.
+/// Maximum number of message groups shown.
 const MAX_GROUPS: usize = 12;
 
 /// Properties of [`OrderTab`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// Frame to render.
     pub frame: Rc<Frame>,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
 }
 
-/// What was projected, and for what.
+/// Cached view and the inputs it was computed for.
 struct Shown {
     of: (u64, usize),
     view: Rc<OrderView>,
 }
 
-/// What the cards need.
+/// Context shared by the cards.
 struct Desk<'a> {
     frame: &'a Frame,
     on: &'a Callback<Msg>,
@@ -48,7 +49,7 @@ struct Desk<'a> {
     tables: &'a UseStateHandle<Vec<(TopicId, MessageGroupId)>>,
 }
 
-/// The order strips.
+/// The order strips view.
 #[component]
 pub fn OrderTab(props: &Props) -> Html {
     let frame = use_calm(&props.frame);
@@ -78,7 +79,7 @@ pub fn OrderTab(props: &Props) -> Html {
     </>}
 }
 
-/// A group in which anything was overtaken takes the whole width.
+/// Whether a card takes the full width, which it does if its group has any reordering.
 fn is_wide(group: &GroupStrips) -> bool {
     group.broken || !group.overtaken.is_empty()
 }
@@ -167,7 +168,7 @@ fn verdict(group: &GroupStrips, texts: OrderText) -> Html {
         false if !group.overtaken.is_empty() => {
             html! { <span class="chip">{ sized(Icon::Minus, 14) }{ texts.not_promised() }</span> }
         }
-        // What was overtaken is known of the messages that are shown, what was broken of all.
+        // Reordering is known only for the visible messages; violations are known for all.
         false if group.before + group.after > 0 => {
             html! { <span class="chip">{ sized(Icon::Check, 14) }{ texts.none_broken() }</span> }
         }
@@ -175,7 +176,7 @@ fn verdict(group: &GroupStrips, texts: OrderText) -> Html {
     }
 }
 
-/// How many messages, which failed most, how many came again, what lies outside the window.
+/// Summarises a group: message count, most-failed message, redeliveries and messages not shown.
 fn facts(group: &GroupStrips, texts: OrderText) -> String {
     let count = |n: usize| number(n as i64);
     let mut parts = vec![texts.messages(&count(group.messages))];
@@ -194,7 +195,7 @@ fn facts(group: &GroupStrips, texts: OrderText) -> String {
     parts.join(" · ")
 }
 
-/// The drawing. A click on a message selects it and goes to its instant.
+/// Renders the strips. Clicking a message selects it and seeks to its event.
 fn strips(desk: &Desk<'_>, group: &GroupStrips) -> Html {
     let drawn = draw::strips(desk.frame, group, card_width(desk.width, is_wide(group)));
     let hit = |event: &Event| -> Option<Element> {
@@ -235,7 +236,7 @@ fn strips(desk: &Desk<'_>, group: &GroupStrips) -> Html {
     }
 }
 
-/// The same as a table: a row for each message, a column for each strip.
+/// Renders the table view, with a row per message and a column per strip.
 fn as_rows(desk: &Desk<'_>, group: &GroupStrips) -> Html {
     let texts = desk.texts;
     let names = Strip::ALL.map(|strip| strip_name(strip, texts).to_owned());
@@ -250,7 +251,7 @@ fn as_rows(desk: &Desk<'_>, group: &GroupStrips) -> Html {
         let cells = group.strips.iter().map(|strip| {
             let found: Vec<&Cell> =
                 strip.iter().filter(|cell| cell.name.msg == message.name.msg).collect();
-            // With several, the last one is gone to; all are listed.
+            // List every occurrence, but seek to the last one.
             let Some(last) = found.last() else { return texts.not_yet().to_owned().into() };
             let label = found.iter().map(|cell| said(cell, texts)).collect::<Vec<_>>().join(", ");
             let (on, event, msg) = (desk.on.clone(), last.event, last.name.msg);
@@ -291,7 +292,7 @@ fn strip_note(strip: Strip, texts: OrderText) -> &'static str {
     }
 }
 
-/// Who overtook whom, when, and a way to the reason.
+/// Renders one reordering: the two messages, their times and a link to the Why tab.
 fn overtaken(desk: &Desk<'_>, place: usize, row: &Overtaken) -> Html {
     let Desk { texts, on, frame, .. } = desk;
     let (later, earlier) = (&*row.later.name.label, &*row.earlier.name.label);

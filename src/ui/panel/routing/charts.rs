@@ -1,4 +1,5 @@
-//! Load per queue before and after, what moves by which function, and the trap of the absolute value.
+//! Routing charts: load per queue before and after a resize, the share of groups that move under
+//! each function, and the `Math.abs` overflow pitfall.
 
 use lockstep_view::routing::{trap, Load, TrapCell, MIN_VALUE_TEXT};
 use lockstep_view::stage::NO_HUE;
@@ -11,14 +12,14 @@ use crate::ui::plot::{columns, Column, Columns, Margins};
 
 /// Height of a row of columns in pixels.
 const HEIGHT_PX: u32 = 96;
-/// More columns than this would be thinner than can be seen; the sum of neighbours is drawn.
+/// Maximum number of columns; beyond it, neighbouring queues are summed.
 const MAX_COLUMNS: usize = 64;
-/// Parts that the chosen group may send.
+/// Selectable traffic shares of the hot group, in percent.
 const SHARES: [u32; 4] = [10, 20, 50, 80];
-/// Queues of the trap's table.
+/// Largest queue count in the `Math.abs` table.
 const TRAP_QUEUES: u32 = 16;
 
-/// Columns of a load. A hot group's part is in its colour.
+/// Renders load as a column chart, with the hot group's share in its colour.
 fn plot(view: &View<'_>, load: &Load, alt: String) -> Html {
     let (looked, width) = (view.looked, view.inner());
     let together = load.queues.len().div_ceil(MAX_COLUMNS);
@@ -46,13 +47,13 @@ fn plot(view: &View<'_>, load: &Load, alt: String) -> Html {
     html! { <div class="plot-box" role="img" aria-label={alt}>{ Html::from_html_unchecked(AttrValue::from(svg)) }</div> }
 }
 
-/// The load of each queue as words.
+/// Returns the text alternative of a load chart.
 fn words(load: &Load) -> String {
     let queue = |(place, count): (usize, &u32)| format!("q{place} {}", number((*count).into()));
     load.queues.iter().enumerate().take(MAX_COLUMNS).map(queue).collect::<Vec<_>>().join(", ")
 }
 
-/// Load per queue.
+/// Renders the load-per-queue card.
 pub fn load_card(view: &View<'_>) -> Html {
     let (looked, texts) = (view.looked, view.texts);
     let share = view.change(|bench, event: Event| bench.share = value_of(&event).parse().ok());
@@ -103,7 +104,7 @@ fn thrown(view: &View<'_>, load: &Load) -> String {
     }
 }
 
-/// What part of the groups moves, by function and change.
+/// Renders the share of groups that change queue, per routing function and new queue count.
 fn moving(view: &View<'_>) -> Html {
     let (looked, texts) = (view.looked, view.texts);
     let part = |part: &Option<u32>| match part {
@@ -133,7 +134,7 @@ fn moving(view: &View<'_>) -> Html {
     }
 }
 
-/// The trap: `Math.abs` of the smallest int is negative.
+/// Renders the card showing that `Math.abs(Integer.MIN_VALUE)` is negative.
 pub fn trap_card(view: &View<'_>) -> Html {
     let texts = view.texts;
     let is_min = |group: &&String| lockstep_sim::rules::routing::java_hash(group) == i32::MIN;

@@ -1,4 +1,4 @@
-//! What is chosen: the function, the numbers of queues, the list of groups.
+//! Routing inputs: the routing function, the queue counts and the list of message groups.
 
 use lockstep_view::routing::{grow_scenario, Function, NamesProblem, MAX_QUEUES};
 use web_sys::HtmlInputElement;
@@ -10,10 +10,10 @@ use crate::i18n::number;
 use crate::state::msg::Msg;
 use crate::ui::icon::{sized, Icon};
 
-/// Most series of a scenario's text that have a letter.
+/// Maximum number of `series` lines generated, one per letter.
 const MAX_SERIES: usize = 26;
 
-/// The row of choices.
+/// Renders the row of controls.
 pub fn head(view: &View<'_>, on: &Callback<Msg>) -> Html {
     let (looked, texts) = (view.looked, view.texts);
     let choose = view.change(|bench, event: Event| {
@@ -50,7 +50,7 @@ pub fn head(view: &View<'_>, on: &Callback<Msg>) -> Html {
     </>}
 }
 
-/// A number of queues with a button at either side.
+/// Renders a queue count with decrement and increment buttons.
 fn stepper(view: &View<'_>, name: &'static str, n: u32, set: fn(&mut Bench, u32)) -> Html {
     let texts = view.texts;
     let set = move |bench: &mut Bench, n: u32| set(bench, n.clamp(1, MAX_QUEUES));
@@ -74,8 +74,8 @@ struct CountProps {
     ontyped: Callback<u32>,
 }
 
-/// The field of a number of queues. Yew would write a `value` with every rendering, over what is being
-/// typed; so it is written here, when the number changes.
+/// Input for a queue count. A `value` attribute would overwrite the user's typing on every render,
+/// so an effect sets the value only when the count changes.
 #[component]
 fn Count(props: &CountProps) -> Html {
     let CountProps { name, n, ref ontyped } = *props;
@@ -95,7 +95,7 @@ fn Count(props: &CountProps) -> Html {
     html! { <input ref={node} type="number" min="1" max={MAX_QUEUES.to_string()} aria-label={name} {onchange} /> }
 }
 
-/// The list of groups.
+/// Renders the editable list of message groups.
 pub fn groups(view: &View<'_>, copied: &UseStateHandle<bool>) -> Html {
     let (looked, texts) = (view.looked, view.texts);
     let oninput = {
@@ -136,7 +136,7 @@ pub fn groups(view: &View<'_>, copied: &UseStateHandle<bool>) -> Html {
     card("groups", texts.groups(), "", side, body)
 }
 
-/// Lines of a scenario's text that declare the groups.
+/// Returns `series` statements that declare the groups.
 fn series_lines(list: &[String]) -> String {
     let letters = (b'A'..=b'Z').map(char::from).take(MAX_SERIES);
     let line = |(letter, group): (char, &String)| {

@@ -1,5 +1,5 @@
-//! From one number of queues to another: each listed group in its queue before and after, and a link
-//! between the two, bold where it moves.
+//! Resize diagram: each listed message group in its queue before and after, joined by a link that
+//! is bold if the group moves.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_view::routing::{Landing, Row};
@@ -12,14 +12,14 @@ use crate::ui::stage::layout::Rect;
 use crate::ui::stage::svg::wire;
 use crate::ui::token::{shape, Hue, Look, TokenState};
 
-/// Up to so many queues all are drawn; of more only those that a listed group lies in.
+/// Up to this count all queues are drawn; above it, only those that hold a listed group.
 const MAX_BOXES: u32 = 16;
-/// A token, and what it takes with the space around it.
+/// Token size, row height and gap between queues, in pixels.
 const TOKEN: (f64, f64) = (30.0, 24.0);
 const ROW: f64 = 30.0;
 const GAP: f64 = 8.0;
 
-/// A queue, or the place of those on which the selector throws.
+/// A box for one queue, or for the groups on which the selector throws.
 struct Lane<'a> {
     landing: Landing,
     rows: Vec<&'a Row>,
@@ -32,14 +32,14 @@ impl Lane<'_> {
     }
 }
 
-/// The queues of a side from the top.
+/// Lays out the boxes of one side from top to bottom.
 fn lanes<'a>(rows: &'a [Row], n: u32, of: fn(&Row) -> Landing) -> Vec<Lane<'a>> {
     let mut landings: Vec<Landing> = match n {
         0..=MAX_BOXES => (0..n).map(Landing::Queue).collect(),
         _ => Vec::new(),
     };
     for row in rows {
-        // Whatever index it is: nothing is stored.
+        // All invalid indices share one box, because nothing is stored for any of them.
         let landing = match of(row) {
             Landing::Throws(_) => Landing::Throws(-1),
             landing => landing,
@@ -64,7 +64,7 @@ fn lanes<'a>(rows: &'a [Row], n: u32, of: fn(&Row) -> Landing) -> Vec<Lane<'a>> 
     lanes
 }
 
-/// The card.
+/// Renders the resize diagram card.
 pub fn card(view: &View<'_>) -> Html {
     let (looked, texts) = (view.looked, view.texts);
     let width = f64::from(view.inner());
@@ -95,7 +95,7 @@ pub fn card(view: &View<'_>) -> Html {
         })
     };
     let mut inner = Draw::new();
-    // What moves lies above what stays.
+    // Draw moving groups last, so that they are on top.
     let mut rows: Vec<&Row> = looked.rows.iter().collect();
     rows.order_by_key(|row| row.moves());
     for row in rows {

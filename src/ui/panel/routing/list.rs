@@ -1,4 +1,4 @@
-//! Tables: the listed groups with their values, and every function for one of them.
+//! Routing tables: the hash and queue of each listed group, and all functions for one group.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_view::routing::{Bits, Function, Landing, Number, Row};
@@ -9,7 +9,7 @@ use super::{function_name, landing, View};
 use crate::i18n::number;
 use crate::ui::token::{Hue, Look, Token, TokenState};
 
-/// A hash as people compare it.
+/// Formats a hash in its customary notation.
 fn value(value: Option<Number>) -> String {
     match value {
         Some(Number::Int(value)) => number(value),
@@ -22,7 +22,7 @@ fn value(value: Option<Number>) -> String {
     }
 }
 
-/// A group's token; empty where there are more groups than letters.
+/// Renders a group's token, which has no label once the letters run out.
 pub fn token((letter, hue): &(String, u8)) -> Html {
     let look = Look {
         label: AttrValue::from(letter.clone()),
@@ -34,7 +34,7 @@ pub fn token((letter, hue): &(String, u8)) -> Html {
     html! { <Token {look} /> }
 }
 
-/// The bits that decide; those that only the larger number reads are framed.
+/// Renders the hash bits that select the queue, framing those used only by the larger queue count.
 fn bits(bits: &Bits) -> Html {
     html! {
         <span class="bits">
@@ -48,7 +48,7 @@ fn bits(bits: &Bits) -> Html {
     }
 }
 
-/// The listed groups.
+/// Renders the table of listed groups.
 pub fn card_body(view: &View<'_>) -> Html {
     let (looked, texts) = (view.looked, view.texts);
     let with_bits = looked.rows.iter().any(|row| row.bits.is_some());
@@ -84,7 +84,7 @@ pub fn card_body(view: &View<'_>) -> Html {
     }
 }
 
-/// The card of the listed groups.
+/// Renders the card of listed groups.
 pub fn list_card(view: &View<'_>) -> Html {
     let (looked, texts) = (view.looked, view.texts);
     let more = looked.list.len() - looked.rows.len();
@@ -106,7 +106,7 @@ pub fn list_card(view: &View<'_>) -> Html {
     card("list", function_name(looked.function, texts), "", Html::default(), body)
 }
 
-/// Every function for the chosen group.
+/// Renders the result of every routing function for the selected group.
 pub fn every(view: &View<'_>) -> Html {
     let (looked, texts) = (view.looked, view.texts);
     let Some(group) = looked.list.get(looked.chosen as usize) else {

@@ -1,5 +1,5 @@
-//! The routing microscope: where message groups go, by every function, and what a changed number of
-//! queues does to them.
+//! Routing microscope: shows which queue each message group is routed to by each routing function,
+//! and the effect of changing the queue count.
 
 use std::rc::Rc;
 
@@ -23,34 +23,34 @@ mod controls;
 mod links;
 mod list;
 
-/// Most groups in the list and in the drawing; all others count in the load.
+/// Maximum number of groups in the table and diagram. The load charts count all groups.
 const MAX_LISTED: usize = 24;
 
-/// What people put under the microscope. What is None follows the run.
+/// User inputs of the routing microscope. Unset values default to those of the run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Bench {
     text: Option<String>,
     from: Option<u32>,
     to: Option<u32>,
     function: Option<Function>,
-    /// The group that is looked at closely, by its place in the list.
+    /// Index of the selected group in the list.
     chosen: u32,
-    /// What it sends of all messages, in hundredths.
+    /// The selected group's share of all messages, in percent.
     share: Option<u32>,
 }
 
 /// Properties of [`RoutingTab`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// Frame to render.
     pub frame: Rc<Frame>,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
-    /// What is under the microscope.
+    /// User inputs.
     pub bench: UseStateHandle<Bench>,
 }
 
-/// What a bench comes to.
+/// Resolved inputs and the routing results computed from them.
 #[derive(Clone, Debug, PartialEq)]
 struct Looked {
     text: String,
@@ -66,13 +66,13 @@ struct Looked {
     looks: Vec<(String, u8)>,
     loads: [Option<Load>; 2],
     hot: [Option<Load>; 2],
-    /// For some functions: what part moves, in ten-thousandths, from `from` to each of `changes`.
+    /// Queue counts to compare with `from`. For each, `moving` holds the share of groups that move
+    /// per function, in ten-thousandths.
     changes: Vec<u32>,
     moving: Vec<(Function, Vec<Option<u32>>)>,
 }
 
-/// What the run says when people said nothing: its groups, its number of queues, how its first
-/// producer selects.
+/// Defaults taken from the run: its message groups, queue count and first producer's selector.
 #[derive(Clone, PartialEq)]
 struct OfRun {
     keys: Vec<(String, String, u8)>,
@@ -89,7 +89,7 @@ fn of_run(frame: &Frame) -> OfRun {
     });
     let mut keys: Vec<(String, String, u8)> = keyed.collect();
     if keys.is_empty() {
-        // A run that has not begun knows no group yet: its ports say them.
+        // Before the run starts no groups are known, so take them from the stage's ports.
         let port = |port: &lockstep_view::stage::PortView| {
             (port.key.to_string(), port.letter.to_string(), port.hue)
         };
@@ -107,7 +107,7 @@ fn of_run(frame: &Frame) -> OfRun {
     }
 }
 
-/// Looks at a bench.
+/// Resolves the inputs and computes the routing results.
 fn look(bench: &Bench, run: &OfRun) -> Looked {
     let text = bench.text.clone().unwrap_or_else(|| {
         run.keys.iter().map(|(key, ..)| key.as_str()).collect::<Vec<_>>().join("\n")
@@ -150,7 +150,7 @@ fn look(bench: &Bench, run: &OfRun) -> Looked {
     }
 }
 
-/// Groups of the run keep letter and colour; the others get the letters that are left.
+/// Assigns letters and colours. Groups from the run keep theirs; others get unused letters.
 fn looks(rows: &[Row], run: &OfRun) -> Vec<(String, u8)> {
     let of_run = |group: &str| run.keys.iter().find(|(key, ..)| key == group);
     let taken = |letter: &String| {
@@ -166,7 +166,7 @@ fn looks(rows: &[Row], run: &OfRun) -> Vec<(String, u8)> {
         .collect()
 }
 
-/// The name of a function.
+/// Returns the localised name of a routing function.
 fn function_name(function: Function, texts: RoutingText) -> &'static str {
     match function {
         Function::ByHash => texts.by_hash(),
@@ -183,7 +183,7 @@ fn function_name(function: Function, texts: RoutingText) -> &'static str {
     }
 }
 
-/// Where a group comes to lie, in words.
+/// Formats a routing result.
 fn landing(landing: Landing, texts: RoutingText) -> String {
     match landing {
         Landing::Queue(queue) => format!("q{queue}"),
@@ -211,7 +211,7 @@ pub fn RoutingTab(props: &Props) -> Html {
     </>}
 }
 
-/// What the cards need.
+/// Context shared by the cards.
 struct View<'a> {
     looked: &'a Looked,
     texts: RoutingText,
@@ -226,7 +226,7 @@ impl View<'_> {
         ((self.width - 14 * (columns - 1)) / columns).saturating_sub(34)
     }
 
-    /// Something that changes the bench.
+    /// Returns a callback that updates the inputs with `f`.
     fn change<T: 'static>(&self, f: impl Fn(&mut Bench, T) + 'static) -> Callback<T> {
         let bench = (*self.bench).clone();
         Callback::from(move |value: T| {
@@ -252,7 +252,7 @@ fn cards(view: &View<'_>, copied: &UseStateHandle<bool>) -> Html {
     </>}
 }
 
-/// The value of the element that an event came from.
+/// Returns the value of the `select` element that fired an event.
 fn value_of(event: &Event) -> String {
     event.target_unchecked_into::<HtmlSelectElement>().value()
 }
