@@ -1,4 +1,4 @@
-//! The handle of the panel where it is a sheet over the stage.
+//! Drag handle of the panel when it is shown as a bottom sheet on phones.
 
 use yew::prelude::*;
 
@@ -9,18 +9,18 @@ use crate::state::msg::Msg;
 /// Properties of [`SheetHandle`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// True while the sheet shows more than a glimpse.
+    /// Whether the sheet is expanded.
     pub open: bool,
-    /// The language.
+    /// UI language.
     pub locale: Locale,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
 }
 
-/// How far a finger has to move, in CSS pixels, to open or close the sheet.
+/// Minimum swipe distance that closes the sheet, in CSS pixels.
 const SWIPE_PX: i32 = 24;
 
-/// Pressing it goes to the sheet's next stop; dragging it up opens the sheet, down closes it.
+/// The sheet's handle. Tapping or dragging up moves to the next height; dragging down closes it.
 #[component]
 pub fn SheetHandle(props: &Props) -> Html {
     let Props { open, locale, on } = props;
@@ -40,7 +40,7 @@ pub fn SheetHandle(props: &Props) -> Html {
         }
     });
     let press = use_callback(on.clone(), |event: MouseEvent, on| {
-        // A press of a key is a click without a pointer.
+        // Keyboard activation fires a click without pointer events.
         if event.detail() == 0 {
             on.emit(Msg::NextStop);
         }

@@ -1,4 +1,4 @@
-//! What nobody watches closely comes a little later than the picture.
+//! Defers low-priority rendering until after the stage has been drawn.
 
 use std::rc::Rc;
 
@@ -8,13 +8,13 @@ use yew::prelude::*;
 use crate::platform::animation_frame::in_frame;
 use crate::state::frame::Frame;
 
-/// How much later at most while the clock stands, in real milliseconds.
+/// Maximum delay while paused, in wall-clock ms.
 const LATE_MS: u32 = 300;
 
-/// The same while the run plays, when nobody could read a list of everything several times a second.
+/// Maximum delay during playback, when more frequent updates would be unreadable.
 const LATE_PLAYING_MS: u32 = 1_000;
 
-/// The newest frame of at most so long ago; None before the first one is due.
+/// Returns a delayed copy of the latest frame, or `None` until the first delay has elapsed.
 #[hook]
 pub fn use_late(frame: &Rc<Frame>) -> Option<Rc<Frame>> {
     let newest = use_mut_ref(|| frame.clone());
@@ -22,7 +22,7 @@ pub fn use_late(frame: &Rc<Frame>) -> Option<Rc<Frame>> {
     let pending = use_mut_ref(|| None::<(u32, Timeout)>);
     *newest.borrow_mut() = frame.clone();
     let late_ms = if frame.playing { LATE_PLAYING_MS } else { LATE_MS };
-    // Where the clock has stopped meanwhile, the shorter wait counts.
+    // If playback has paused since the timer was set, switch to the shorter delay.
     let waits = pending.borrow().as_ref().is_some_and(|(ms, _)| *ms <= late_ms);
     if shown.as_ref() != Some(frame) && !waits {
         let (late, shown, again) = (newest, shown.clone(), pending.clone());

@@ -1,11 +1,11 @@
-//! Dialogs that the page's state opens and closes.
+//! Hooks for modal dialogs controlled by application state.
 
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use crate::state::msg::Msg;
 
-/// Opens and closes the dialog of the returned reference as the page's state has it.
+/// Returns a ref for a `dialog` element and keeps the dialog open or closed according to `open`.
 #[hook]
 pub fn use_dialog(open: bool) -> NodeRef {
     let dialog = use_node_ref();
@@ -14,7 +14,7 @@ pub fn use_dialog(open: bool) -> NodeRef {
         let Some(dialog) = of.cast::<HtmlDialogElement>() else { return };
         match (*open, dialog.open()) {
             (true, false) => {
-                // Refused only when it is open already.
+                // This fails only if the dialog is already open.
                 let _ = dialog.show_modal();
             }
             (false, true) => dialog.close(),
@@ -24,8 +24,8 @@ pub fn use_dialog(open: bool) -> NodeRef {
     dialog
 }
 
-/// What Escape asks of a dialog: the page's state closes it, so that both always agree. `toggle` is
-/// what opens and closes it.
+/// Returns a `cancel` (Escape) handler that emits `toggle` instead of letting the browser close the
+/// dialog, so that the DOM and the application state stay in sync.
 #[hook]
 pub fn use_cancel(on: &Callback<Msg>, toggle: Msg) -> Callback<Event> {
     use_callback((on.clone(), toggle), |event: Event, (on, toggle)| {

@@ -1,8 +1,9 @@
-//! Builds the children of an SVG group. Every shape has a key, so that Yew never takes one element
-//! for another: rings and figures are painted outside of Yew and must stay with their element.
+//! Builder for the children of an SVG group. Every shape has a key so that Yew never reuses an
+//! element for another shape: rings and countdowns are updated outside Yew and must keep their
+//! element.
 //!
-//! Shapes are made by calls instead of by `html!` in place because there are many of them: the
-//! macro writes out each element's construction, which made the program three times as large.
+//! Shapes are built by function calls because `html!` inlines the construction of each element,
+//! which tripled the binary size.
 
 use std::borrow::Cow;
 
@@ -16,40 +17,40 @@ use super::stage::layout::Rect;
 use super::stage::svg::{num, subject_id, translate, Path};
 use crate::platform::paint;
 
-/// A class, or several.
+/// One or more CSS classes.
 type Class = Cow<'static, str>;
 
-/// The children of a group.
+/// Builder for the children of an SVG group.
 #[derive(Default)]
 pub struct Draw(Vec<VNode>);
 
-/// A word, what is left of a time, a word.
+/// A countdown with text before and after it.
 #[derive(Clone, Default)]
 pub struct Timed {
-    /// Before the figure.
+    /// Text before the remaining time.
     pub before: Cow<'static, str>,
-    /// Until when.
+    /// Deadline.
     pub until_ms: Ms,
-    /// After the figure.
+    /// Text after the remaining time.
     pub after: Cow<'static, str>,
-    /// Whole seconds.
+    /// Whether to show whole seconds.
     pub seconds: bool,
-    /// In place of the figure when the time is over.
+    /// Replacement for the remaining time once the deadline has passed.
     pub past: Option<&'static str>,
 }
 
 impl Draw {
-    /// An empty group.
+    /// Creates an empty builder.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// A rectangle with round corners.
+    /// Adds a rounded rectangle.
     pub fn rect(&mut self, key: &'static str, class: impl Into<Class>, rect: Rect, radius: f64) {
         self.add_rect(key, class.into(), rect, radius, None);
     }
 
-    /// A rectangle with a style of its own.
+    /// Adds a rounded rectangle with an inline style.
     pub fn styled_rect(
         &mut self,
         key: &'static str,
@@ -77,7 +78,7 @@ impl Draw {
         self.0.push(tag("rect", key.into(), KEYS, values, Vec::new()));
     }
 
-    /// A path.
+    /// Adds a path.
     pub fn path(
         &mut self,
         key: &'static str,
@@ -97,7 +98,7 @@ impl Draw {
         ));
     }
 
-    /// A circle.
+    /// Adds a circle.
     pub fn circle(&mut self, key: &'static str, class: impl Into<Class>, at: (f64, f64), r: f64) {
         self.add_circle(key, class.into(), at, r);
     }
@@ -108,7 +109,7 @@ impl Draw {
         self.0.push(tag("circle", key.into(), &["class", "cx", "cy", "r"], values, Vec::new()));
     }
 
-    /// A ring that drains from the first to the second instant, clockwise from the top.
+    /// Adds a ring that drains over the time `span`, clockwise from the top.
     pub fn ring(
         &mut self,
         key: &'static str,
@@ -128,14 +129,14 @@ impl Draw {
         self.0.push(tag("circle", key.into(), KEYS, values, Vec::new()));
     }
 
-    /// A path with a line of its own width.
+    /// Adds a path with the given stroke width.
     pub fn stroke(&mut self, key: &'static str, class: &'static str, d: String, width: f64) {
         let values = vec![Some(class.into()), Some(d.into()), Some(num(width).into())];
         self.0.push(tag("path", key.into(), &["class", "d", "stroke-width"], values, Vec::new()));
     }
 
-    /// A band along a path that fills from the first to the second instant, or drains; a part of it
-    /// without.
+    /// Adds a progress band along a path, which fills or drains over a time span. Without a span, a
+    /// fixed part is drawn.
     pub fn band(
         &mut self,
         key: &'static str,
@@ -167,7 +168,7 @@ impl Draw {
         self.0.push(tag("path", key.into(), KEYS, values, Vec::new()));
     }
 
-    /// A text. Anything may stand in it: it becomes a text node.
+    /// Adds text. It becomes a text node, so it needs no escaping.
     pub fn text(
         &mut self,
         key: &'static str,
@@ -179,7 +180,7 @@ impl Draw {
         self.add_text(key, class.into(), at, vec![content]);
     }
 
-    /// A text with a second part in a class of its own.
+    /// Adds text followed by a note with its own class.
     pub fn text_with_note(
         &mut self,
         key: &'static str,
@@ -193,7 +194,7 @@ impl Draw {
         self.add_text(key, class.into(), at, vec![first, second]);
     }
 
-    /// A text with what is left of a time.
+    /// Adds a countdown.
     pub fn timed(
         &mut self,
         key: &'static str,
@@ -229,7 +230,7 @@ impl Draw {
         self.0.push(tag("text", key.into(), &["class", "x", "y"], values, children));
     }
 
-    /// A text that is squeezed into a width.
+    /// Adds a label, optionally with font size `px` and compressed to `width`.
     pub fn label(
         &mut self,
         key: &'static str,
@@ -253,7 +254,7 @@ impl Draw {
         self.0.push(tag("text", key.into(), KEYS, values, vec![content]));
     }
 
-    /// A group at a place.
+    /// Adds a group at a position.
     pub fn group(
         &mut self,
         key: impl Into<Key>,
@@ -264,7 +265,7 @@ impl Draw {
         self.add_group(key.into(), class.into(), at, [None, None, None], inner);
     }
 
-    /// A group at a place that stands for something that can be selected.
+    /// Adds a group that represents a selectable subject.
     pub fn thing(
         &mut self,
         key: impl Into<Key>,
@@ -277,7 +278,7 @@ impl Draw {
         self.add_group(key.into(), class.into(), at, [subject, None, None], inner);
     }
 
-    /// A group at a place that belongs to another thing: it is lit up with it.
+    /// Adds a group that is highlighted together with the subject `of`.
     pub fn part(
         &mut self,
         key: impl Into<Key>,
@@ -294,7 +295,7 @@ impl Draw {
         self.0.push(tag("g", key.into(), &["class", "transform", "data-of"], values, inner.0));
     }
 
-    /// A group at a place that stands for something at one of its events.
+    /// Adds a group that represents a subject at a specific event.
     pub fn moment(
         &mut self,
         key: impl Into<Key>,
@@ -307,7 +308,7 @@ impl Draw {
         self.add_group(key.into(), class.into(), at, names, inner);
     }
 
-    /// A group that stands for a broker (`b`) or a proxy (`p`), by its number.
+    /// Adds a group that represents a broker (`b`) or proxy (`p`), identified by its index.
     pub fn machine(
         &mut self,
         key: impl Into<Key>,
@@ -319,7 +320,7 @@ impl Draw {
         self.0.push(tag("g", key.into(), &["class", "data-machine"], values, inner.0));
     }
 
-    /// A group at a place that stands for something that the stage can show instead.
+    /// Adds a group that switches the stage to alternative content when clicked.
     pub fn choice(
         &mut self,
         key: impl Into<Key>,
@@ -351,12 +352,12 @@ impl Draw {
         self.0.push(tag("g", key, KEYS, values, inner.0));
     }
 
-    /// Anything else; it must have a key.
+    /// Adds an arbitrary node, which must have a key.
     pub fn node(&mut self, node: Html) {
         self.0.push(node);
     }
 
-    /// The group's children.
+    /// Returns the accumulated children.
     pub fn finish(self) -> Html {
         Html::from_iter(self.0)
     }
@@ -387,7 +388,7 @@ fn tag(
     tag.into()
 }
 
-/// A class with others that apply.
+/// Joins `base` with each class whose condition is true.
 pub fn classes(base: &'static str, more: &[(bool, &'static str)]) -> Cow<'static, str> {
     let mut classes = Cow::Borrowed(base);
     for (_, class) in more.iter().filter(|(applies, _)| *applies) {
@@ -398,7 +399,7 @@ pub fn classes(base: &'static str, more: &[(bool, &'static str)]) -> Cow<'static
     classes
 }
 
-/// The lock glyph around a point: its lines, and its body where it is closed.
+/// Draws an open or closed padlock centred on a point. A closed lock has a filled body.
 pub fn lock(draw: &mut Draw, at: (f64, f64), open: bool, class: &'static str) {
     const BODY: &str = "M-3.4 -.9h6.8a.9 .9 0 0 1 .9 .9v4.1a.9 .9 0 0 1-.9 .9h-6.8a.9 .9 0 0 1-.9-.9v-4.1a.9 .9 0 0 1 .9-.9z";
     let mut glyph = Draw::new();
@@ -412,7 +413,7 @@ pub fn lock(draw: &mut Draw, at: (f64, f64), open: bool, class: &'static str) {
     draw.group("lock", class, at, glyph);
 }
 
-/// A triangle that points up, with its tip at a point.
+/// Returns the path of an upward triangle with its tip at a point.
 pub fn triangle((x, y): (f64, f64), half: f64, height: f64) -> String {
     Path::at(x, y).l(half, height).dh(-2.0 * half).z()
 }

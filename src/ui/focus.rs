@@ -1,6 +1,6 @@
-//! Where the focus goes when the thing that had it is no more: a button that what it asked for has
-//! taken away, an answer that is given, a list that is closed. The browser would leave it nowhere,
-//! and whoever works by keyboard would begin anew at the top of the page.
+//! Keyboard focus management. When the focused element is removed, hidden or disabled, the browser
+//! drops the focus and keyboard users restart at the top of the page; these helpers move it to a
+//! nearby element.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -13,18 +13,18 @@ use web_sys::{Document, Element, HtmlElement};
 #[doc(hidden)]
 pub use crate::compat::ui::focus::*;
 
-/// Wait after a press until what it changed is drawn.
+/// Delay that lets the page re-render after a click, in ms.
 const DRAWN_AFTER_MS: u32 = 60;
 
-/// Focuses the first of some elements that people can see.
+/// Focuses the first visible element among those matching `selectors`.
 pub fn first_seen(selectors: &[&str]) {
     let Some(document) = document() else { return };
     let find = |selector: &&str| document.query_selector(selector).ok().flatten();
-    // One that is not shown takes no focus.
+    // A hidden element refuses the focus, so try the next.
     let _ = selectors.iter().filter_map(find).any(|element| is_seen(&element) && focus(&element));
 }
 
-/// The same, unless something has the focus.
+/// Like [`first_seen`], but only if nothing has the focus.
 pub fn if_nowhere(selectors: &[&str]) {
     let active = document().and_then(|document| document.active_element());
     if active.is_none_or(|element| element.tag_name() == "BODY") {
@@ -32,12 +32,12 @@ pub fn if_nowhere(selectors: &[&str]) {
     }
 }
 
-/// Focuses what the panel tells, or the stage where the panel is closed.
+/// Focuses the panel's content, or the stage if the panel is closed.
 pub fn panel() {
     first_seen(&["#panel-body", "#stage"]);
 }
 
-/// Takes the focus out of a panel that is being closed, to the stage.
+/// Moves the focus to the stage if it is inside the panel, which is about to close.
 pub fn leave_panel() {
     let active = document().and_then(|document| document.active_element());
     if active.is_some_and(|element| matches!(element.closest(".panel"), Ok(Some(_)))) {
@@ -45,20 +45,20 @@ pub fn leave_panel() {
     }
 }
 
-/// Focuses an element; false when it takes no focus.
+/// Focuses an element and returns whether it accepted the focus.
 pub fn focus(element: &Element) -> bool {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
-        // Whether it took it is looked at.
+        // Success is checked below.
         let _ = element.focus();
     }
     document().and_then(|document| document.active_element()).as_ref() == Some(element)
 }
 
-/// Focuses an element, wherever it is scrolled to, when what was asked for is drawn.
+/// Focuses an element after the next render, even if it is scrolled out of view.
 pub fn when_drawn(selector: &'static str) {
     let look = move || {
         let found = document().and_then(|document| document.query_selector(selector).ok()?);
-        // Whatever is not there, or takes no focus, leaves it where it was.
+        // If the element is missing or not focusable, the focus stays where it is.
         found.is_some_and(|element| focus(&element))
     };
     Timeout::new(DRAWN_AFTER_MS, move || {
@@ -67,7 +67,7 @@ pub fn when_drawn(selector: &'static str) {
     .forget();
 }
 
-/// Presses a button when it is drawn, as if people had.
+/// Clicks a button after the next render.
 pub fn press_when_drawn(selector: &'static str) {
     let press = move || {
         let found = document().and_then(|document| document.query_selector(selector).ok()?);
@@ -82,9 +82,9 @@ fn document() -> Option<Document> {
     web_sys::window()?.document()
 }
 
-/// Whether people see an element: it lies in the window, and its panel is not scrolled away from it.
+/// Whether an element is visible, inside the viewport and not scrolled out of its panel.
 pub fn is_in_view(element: &Element) -> bool {
-    // A selector of our own can always be read.
+    // The selector is valid, so this cannot fail.
     let body = element.closest(".panel-body").ok().flatten();
     let middle = |rect: &web_sys::DomRect| (rect.top() + rect.bottom()) / 2.0;
     let shown = body.is_none_or(|body| {
@@ -94,13 +94,13 @@ pub fn is_in_view(element: &Element) -> bool {
     shown && is_seen(element) && is_visible(element)
 }
 
-/// Whether an element is drawn: a closed panel keeps what it holds, out of sight.
+/// Whether an element's `visibility` is `visible`. A closed panel keeps its content but hides it.
 fn is_visible(element: &Element) -> bool {
     let style = web_sys::window().and_then(|window| window.get_computed_style(element).ok()?);
     style.is_none_or(|style| style.get_property_value("visibility").is_ok_and(|v| v == "visible"))
 }
 
-/// Whether an element lies in the window, at least with a line of text.
+/// Whether at least one text line's height of an element is inside the viewport.
 fn is_seen(element: &Element) -> bool {
     const LINE_PX: f64 = 20.0;
     let size = web_sys::window().and_then(|window| {
@@ -112,18 +112,18 @@ fn is_seen(element: &Element) -> bool {
     seen_px >= LINE_PX && rect.right() > 0.0 && rect.left() < width && rect.width() > 0.0
 }
 
-/// Whether an element cannot have the focus any more.
+/// Whether an element is detached, hidden or disabled.
 fn is_lost(element: &Element) -> bool {
-    // A selector of our own can always be read.
+    // The selector is valid, so this cannot fail.
     let hidden = element.closest("[hidden], :disabled").is_ok_and(|found| found.is_some());
     !element.is_connected() || hidden
 }
 
-/// Keeps the focus near where it was.
+/// Restores the focus to a nearby element when the focused one disappears.
 #[derive(Clone, Default)]
 pub struct FocusKeeper(Rc<RefCell<Last>>);
 
-/// The element that had the focus last, and what stood around it, from the inside out.
+/// The last focused element and its focusable ancestors, innermost first.
 #[derive(Default)]
 struct Last {
     element: Option<Element>,
@@ -133,7 +133,7 @@ struct Last {
 }
 
 impl FocusKeeper {
-    /// Begins to watch. Once for a page.
+    /// Installs the document listeners. Call once per page.
     pub fn watch(&self) {
         let Some(document) = document() else { return };
         let options = EventListenerOptions::run_in_capture_phase();
@@ -143,7 +143,7 @@ impl FocusKeeper {
                 let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
                 seen.remember(element);
             });
-        // Who presses beside everything wants the focus nowhere; what takes it says so right after.
+        // A click on the background clears the focus on purpose; otherwise `focusin` follows.
         let aside = EventListener::new_with_options(&document, "pointerdown", options, move |_| {
             left.remember(None);
         });
@@ -161,14 +161,14 @@ impl FocusKeeper {
         last.element = element;
     }
 
-    /// Looks after the focus when what was asked for is drawn.
+    /// Schedules a focus check after the next render.
     pub fn soon(&self) {
         let keeper = self.clone();
         let check = Timeout::new(DRAWN_AFTER_MS, move || keeper.keep());
         self.0.borrow_mut().check = Some(check);
     }
 
-    /// Puts the focus back near where it was, when its element is gone or takes none any more.
+    /// Focuses the nearest focusable ancestor, or the panel, if the last focused element is lost.
     fn keep(&self) {
         let around = {
             let mut last = self.0.borrow_mut();

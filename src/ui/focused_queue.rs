@@ -1,5 +1,5 @@
-//! The queue that matters now. Where there is no room for all of them, the stage and the timeline show
-//! this one when it becomes another; scrolled elsewhere by people, they stay there until then.
+//! Selection of the most relevant queue. When not all queues fit, the stage and timeline scroll to
+//! it whenever it may have changed; in between, the user's scroll position is kept.
 
 use std::rc::Rc;
 
@@ -14,14 +14,14 @@ use yew::prelude::*;
 use super::labels;
 use crate::state::frame::Frame;
 
-/// What decides which queue matters: the run, its beat, its open question, its broken guarantees, what
-/// is selected, and the size of the stage.
+/// Inputs that determine the relevant queue: the run, lesson step, open question, violations,
+/// selection and stage size.
 type Cause = (
     (usize, u32, Option<usize>, Option<usize>, usize),
     (Option<Subject>, (u32, u32), Option<usize>, Option<MessageQueue>),
 );
 
-/// Calls back with the queue that matters, whenever it becomes another one.
+/// Calls `show` with the most relevant queue whenever its inputs change.
 #[hook]
 pub fn use_concern(frame: &Rc<Frame>, show: impl FnOnce(MessageQueue) + 'static) {
     let group = frame.stage.group.as_ref().map(|group| group.index);
@@ -43,8 +43,8 @@ pub fn use_concern(frame: &Rc<Frame>, show: impl FnOnce(MessageQueue) + 'static)
     });
 }
 
-/// Scrolls a part of what scrolls into view, from its upper to its lower edge in px; one that is seen
-/// stays where it is.
+/// Scrolls `host` so that the range from `top` to `bottom`, in px, is visible with a margin `above`
+/// it. Does nothing if it is already visible.
 pub fn bring(host: &Element, (top, bottom): (f64, f64), above: f64) {
     let (from, height) = (f64::from(host.scroll_top()), f64::from(host.client_height()));
     if top < from || bottom > from + height {
@@ -52,8 +52,8 @@ pub fn bring(host: &Element, (top, bottom): (f64, f64), above: f64) {
     }
 }
 
-/// What people selected; else where a guarantee was broken just now; else what the open question is
-/// about, else the beat.
+/// Returns the queue of the selection, or else of the current violation, the open question or the
+/// lesson step, in that order.
 fn queue(frame: &Frame) -> Option<MessageQueue> {
     let of_text = |text: &str| of_subject(frame, labels::subject(frame, text)?);
     let program = &frame.scenario.program;
@@ -72,7 +72,7 @@ fn queue(frame: &Frame) -> Option<MessageQueue> {
         .or_else(|| filled(frame))
 }
 
-/// Where nothing is told of a run: the first queue that has something in it.
+/// Returns the first non-empty queue, for scenarios without lesson steps.
 fn filled(frame: &Frame) -> Option<MessageQueue> {
     let mut lanes = frame.stage.lanes.iter().filter(|_| frame.scenario.program.beats.is_empty());
     lanes.find(|lane| lane.max > lane.min).map(|lane| lane.queue)
@@ -85,7 +85,7 @@ fn of_subject(frame: &Frame, subject: Subject) -> Option<MessageQueue> {
         Subject::Message(msg) => of_message(frame, msg),
         Subject::Client(client) => {
             let its = |lane: &&LaneView| lane.rows.iter().any(|row| row.client == client);
-            // Of several queues none is meant.
+            // Ambiguous if the client has several queues.
             let mut its = lanes.iter().filter(its);
             its.next().filter(|_| its.next().is_none()).map(|lane| lane.queue)
         }
@@ -93,7 +93,7 @@ fn of_subject(frame: &Frame, subject: Subject) -> Option<MessageQueue> {
     }
 }
 
-/// The queue in which a message lies, or from which it was taken.
+/// Returns the queue that stores a message or that it was delivered from.
 fn of_message(frame: &Frame, msg: MsgId) -> Option<MessageQueue> {
     let stage = &frame.stage;
     let lies = |lane: &&LaneView| lane.slots.iter().any(|slot| slot.name.msg == msg);

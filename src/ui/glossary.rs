@@ -1,4 +1,5 @@
-//! Terms in running text: a dotted word that opens its definition, and the list of all terms.
+//! Glossary UI: underlined terms in prose that open a definition popover, and the list of all
+//! terms.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -15,32 +16,31 @@ use crate::i18n::Locale;
 use crate::state::lesson::catalogue::{all, LessonPosition};
 use crate::state::msg::Msg;
 
-/// How long a pointer rests on a word before it is told, and how long it may be on its way from the
-/// word to what is told.
+/// Hover delay before the popover opens, and grace period before it closes, in ms.
 const RESTS_MS: u32 = 250;
-/// Width of what is told, and its distance from the edges of the window.
+/// Width of the popover, and its minimum distance from the window's edges.
 const WIDTH_PX: f64 = 300.0;
 const EDGE_PX: f64 = 8.0;
 
-/// What no line begins with.
+/// Punctuation that must not start a line.
 const CLOSING: &str = ".,:;?)。，、：；？）";
 
-/// What texts with terms need: the language, the lesson that is open, and where requests go.
+/// Context for rendering text with glossary terms.
 #[derive(Clone, PartialEq)]
 pub struct Reader {
-    /// The language.
+    /// UI language.
     pub locale: Locale,
-    /// Chapter and number of the lesson that is open.
+    /// Chapter and number of the open lesson.
     pub lesson: Option<(usize, usize)>,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
 }
 
 impl Reader {
-    /// A text with its terms; `of` tells texts of one lesson apart.
+    /// Renders text with its glossary terms marked. `of` makes element IDs unique within a lesson.
     pub fn told(&self, of: &str, text: &str) -> Html {
         let pieces: Vec<Piece<'_>> = pieces(self.locale, text);
-        // A line may break behind a button, so a term takes the punctuation that follows it along.
+        // A line may break after a button, so keep trailing punctuation with the term.
         let tail = |term: usize| match pieces.get(term..) {
             Some([Piece::Term(..), Piece::Plain(words), ..]) => {
                 &words[..words.find(|c| !CLOSING.contains(c)).unwrap_or(words.len())]
@@ -71,8 +71,7 @@ struct WordProps {
     reader: Reader,
 }
 
-/// A term in a text. The browser opens and closes what is told, by click and keyboard; a mouse that
-/// rests on the word opens it too.
+/// A term in prose. Its native popover opens on click, by keyboard or after a mouse hover.
 #[component]
 fn Word(props: &WordProps) -> Html {
     let WordProps { id, word, term, reader } = props;
@@ -80,12 +79,12 @@ fn Word(props: &WordProps) -> Html {
     let card = use_node_ref();
     let button = use_node_ref();
     let timer = use_mut_ref(|| None::<Timeout>);
-    // Nothing is made of what nobody has asked for.
+    // Render the definition only once it is requested.
     let asked = use_state_eq(|| false);
-    // Opened by a click it stays until it is closed.
+    // A popover opened by a click stays open when the pointer leaves.
     let stays = use_memo((), |()| Cell::new(false));
     let shown = |card: &NodeRef| {
-        // A selector of our own can always be read.
+        // The selector is valid, so this cannot fail.
         card.cast::<Element>().is_some_and(|card| card.matches(":popover-open").unwrap_or(false))
     };
     let over = {
@@ -102,7 +101,7 @@ fn Word(props: &WordProps) -> Html {
             *timer.borrow_mut() = Some(Timeout::new(RESTS_MS, move || {
                 asked.set(true);
                 place(&button, &card);
-                // Refused only when it is open already.
+                // This fails only if the popover is already open.
                 let _ = card.cast::<HtmlElement>().map(|card| card.show_popover());
             }));
         })
@@ -112,10 +111,10 @@ fn Word(props: &WordProps) -> Html {
         Callback::from(move |_: PointerEvent| {
             light(None);
             let card = card.clone();
-            // A word that the pointer only passes is not told.
+            // Replacing the timer also cancels a pending open.
             *timer.borrow_mut() = (!stays.get()).then(|| {
                 Timeout::new(RESTS_MS, move || {
-                    // Refused only when it is closed already.
+                    // This fails only if the popover is already closed.
                     let _ = card.cast::<HtmlElement>().map(|card| card.hide_popover());
                 })
             });
@@ -146,18 +145,18 @@ fn Word(props: &WordProps) -> Html {
     }
 }
 
-/// Lights up on the stage what a term is the name of, by a rule of the style sheet for each such term.
+/// Sets `data-term` on the root element, so that CSS highlights the matching stage elements.
 fn light(term: Option<&Term>) {
     let root = web_sys::window().and_then(|window| window.document()?.document_element());
     let Some(root) = root else { return };
-    // An attribute of a name of our own can always be set and taken away.
+    // The attribute name is valid, so this cannot fail.
     let _ = match term {
         Some(term) => root.set_attribute("data-term", &term.id()),
         None => root.remove_attribute("data-term"),
     };
 }
 
-/// Puts what is told below its word, or above one that stands low in the window.
+/// Positions the popover below its term, or above it if the term is low in the window.
 fn place(word: &NodeRef, card: &NodeRef) {
     let (Some(word), Some(card)) = (word.cast::<Element>(), card.cast::<HtmlElement>()) else {
         return;
@@ -165,7 +164,7 @@ fn place(word: &NodeRef, card: &NodeRef) {
     let px = |value: Result<wasm_bindgen::JsValue, _>| value.ok()?.as_f64();
     let size = web_sys::window().and_then(|w| Some((px(w.inner_width())?, px(w.inner_height())?)));
     let Some((width, height)) = size else { return };
-    // Wide screens are zoomed as a whole; the card's own pixels are the page's.
+    // The page is zoomed on wide screens, so convert viewport pixels to page pixels.
     let body = web_sys::window().and_then(|window| window.document()?.body());
     let own = body.map_or(width, |body| f64::from(body.client_width()));
     let scale = (width / own.max(1.0)).max(1.0);
@@ -177,11 +176,11 @@ fn place(word: &NodeRef, card: &NodeRef) {
         true => ("auto".to_owned(), format!("{}px", height - upper + 4.0)),
         false => (format!("{}px", lower + 4.0), "auto".to_owned()),
     };
-    // A value that the browser does not take leaves the card where it was.
+    // An invalid value leaves the popover where it was.
     let _ = card.style().set_property("inset", &format!("{top} auto {bottom} {left}px"));
 }
 
-/// A token in the state that a term is the name of.
+/// Renders a sample token if the term names a message state.
 fn shape(term: &Term) -> Option<Html> {
     let state = match term.shape? {
         Shape::Initialised => TokenState::Initialised,
@@ -198,7 +197,7 @@ fn shape(term: &Term) -> Option<Html> {
     Some(html! { <Token {look} /> })
 }
 
-/// The way to the lesson that teaches a term; `card` is what it closes.
+/// Renders a link to the lesson that teaches a term. `card` is the ID of the popover to close.
 fn taught(term: &Term, reader: &Reader, card: Option<&AttrValue>) -> Html {
     let Reader { locale, lesson, on } = reader;
     let texts = GlossaryText(*locale);
@@ -222,7 +221,7 @@ fn taught(term: &Term, reader: &Reader, card: Option<&AttrValue>) -> Html {
     }
 }
 
-/// All terms, for the legend of keys.
+/// Renders the list of all terms for the help dialog.
 pub fn list(reader: &Reader) -> Html {
     html! {
         <details class="terms">
@@ -230,7 +229,7 @@ pub fn list(reader: &Reader) -> Html {
             <dl>
                 { for TERMS.iter().map(|term| html! {
                     <div key={term.name(reader.locale)}>
-                        // The name first: its line is the one that the text stands on.
+                        // The name comes first so that it sets the row's baseline.
                         <dt><span>{ term.name(reader.locale) }</span>{ shape(term) }</dt>
                         <dd>{ term.told(reader.locale) }{ " " }{ taught(term, reader, None) }</dd>
                     </div>

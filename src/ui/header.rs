@@ -1,4 +1,4 @@
-//! The header: the scenario, the guarantees, language and theme.
+//! Page header: scenario picker, guarantee status, and the language, theme and other controls.
 
 use std::rc::Rc;
 
@@ -21,9 +21,9 @@ use crate::ui::verdicts::Verdicts;
 /// Properties of [`Header`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// Frame to render.
     pub frame: Rc<Frame>,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
 }
 
@@ -107,7 +107,7 @@ pub fn Header(props: &Props) -> Html {
     }
 }
 
-/// The way out of the view for a room, whose header is not there.
+/// Renders the exit button of presentation mode, in which the header is hidden.
 pub fn leave_present(frame: &Frame, on: &Callback<Msg>) -> Html {
     if !frame.presenting {
         return Html::default();

@@ -1,8 +1,7 @@
-//! What is lit up on stage and timeline because the pointer or the focus is on something that is about
-//! it: lanes, locks, consumers, their threads, delay levels, producers, rows and bands.
+//! Highlighting of stage and timeline elements (lanes, locks, consumers, threads, delay levels,
+//! producers, rows and bands) related to the hovered or focused item.
 //!
-//! One rule of style for each thing does it, so that nothing has to be drawn anew for a pointer that
-//! passes.
+//! Each subject gets a generated CSS rule, so hovering does not re-render the stage.
 
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::participants::participants;
@@ -11,15 +10,15 @@ use lockstep_view::compare::Side;
 
 use super::stage::svg::subject_id;
 
-/// What shapes read: the colour of their edges and its width, the line under their names, and the halo
-/// of a lock, which leaves its lease to be seen.
+/// Custom properties read by highlighted shapes: outline colour and width, name underline, and a
+/// lock halo that keeps the lease ring visible.
 const LIT: &str = "--lit:var(--ink);--lit-w:2.5;--lit-gate:9;--lit-line:underline;--lit-halo:color-mix(in srgb,var(--ink) 28%,transparent)";
-/// The same for the thread of a consumer that works on a queue.
+/// Custom properties for the consumer thread that works on a queue.
 const ROW: &str = "--lit-row:var(--ink);--lit-row-w:2";
-/// Bands of the timeline.
+/// Declarations for the timeline's ownership bands.
 const BAND: &str = "outline:1.5px solid var(--ink);outline-offset:-1.5px";
 
-/// The rules of style for what is lit up in a run; `side` says which of two it is.
+/// Returns the CSS rules that highlight `lit`. `side` selects the run in a comparison.
 pub fn rules(lit: &[Subject], side: Option<Side>) -> String {
     let (stage, run) = match side {
         None => (".stage", ""),
@@ -36,7 +35,7 @@ pub fn rules(lit: &[Subject], side: Option<Side>) -> String {
     }).collect()
 }
 
-/// What a fact is about, the most particular thing first.
+/// Returns the subjects of a fact, most specific first.
 pub fn subjects(fact: &Fact) -> Vec<Subject> {
     let named = participants(fact);
     let lock = match fact {

@@ -1,4 +1,4 @@
-//! Icons: 16 px, drawn with lines of 1.5 in the colour of the text around them.
+//! SVG icons on a 16 px grid, stroked in the current text colour.
 
 use yew::prelude::*;
 
@@ -45,7 +45,7 @@ pub enum Icon {
 }
 
 impl Icon {
-    /// Lines, and filled shapes.
+    /// Returns the stroked path and the filled path.
     fn paths(self) -> (&'static str, &'static str) {
         match self {
             Self::Play => ("", "M4.6 2.7v10.6a.7.7 0 0 0 1.07.6l8.3-5.3a.7.7 0 0 0 0-1.2l-8.3-5.3a.7.7 0 0 0-1.07.6z"),
@@ -88,12 +88,12 @@ impl Icon {
     }
 }
 
-/// The icon, hidden from readers: whatever carries it has a name.
+/// Renders an icon. It is hidden from screen readers, so its container needs an accessible name.
 pub fn icon(icon: Icon) -> Html {
     sized(icon, 16)
 }
 
-/// The icon at another size.
+/// Renders an icon at the given size.
 pub fn sized(icon: Icon, px: u32) -> Html {
     let (lines, shapes) = icon.paths();
     html! {
@@ -104,7 +104,7 @@ pub fn sized(icon: Icon, px: u32) -> Html {
     }
 }
 
-/// The red octagon with the broken line: the mark of a broken guarantee.
+/// Renders the violation marker: a red octagon with a jagged line.
 pub fn broken_mark(px: u32) -> Html {
     html! {
         <svg class="broken-mark" width={px.to_string()} height={px.to_string()} viewBox="0 0 26 26" aria-hidden="true" focusable="false">
@@ -114,7 +114,7 @@ pub fn broken_mark(px: u32) -> Html {
     }
 }
 
-/// The mark of Lockstep: three bars, the last one still open.
+/// Renders the Lockstep logo: three bars, the last one outlined.
 pub fn logo() -> Html {
     html! {
         <svg class="logo" width="28" height="20" viewBox="0 0 28 20" aria-hidden="true" focusable="false">

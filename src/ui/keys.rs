@@ -1,4 +1,4 @@
-//! The keyboard: one listener for the page, never while somebody types, and its legend.
+//! Global keyboard shortcuts, disabled while the user is typing, and their help dialog.
 
 use std::rc::Rc;
 
@@ -22,13 +22,13 @@ use crate::ui::panel::question::answer_by_key;
 /// Properties of [`Keys`] and [`Legend`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// Frame to render.
     pub frame: Rc<Frame>,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
 }
 
-/// Listens to the keyboard. Mounted once.
+/// Installs the global `keydown` listener. Mount it once.
 #[component]
 pub fn Keys(props: &Props) -> Html {
     let Props { frame, on } = props;
@@ -47,7 +47,7 @@ pub fn Keys(props: &Props) -> Html {
                 let plain = !(event.ctrl_key() || event.meta_key() || event.alt_key());
                 let target = event.target().and_then(|t| t.dyn_into::<Element>().ok());
                 if let Some(own) = target.as_ref().and_then(|t| t.closest("dialog").ok()?) {
-                    // A menu or a form has its own keys; Escape closes it.
+                    // The actions dialog handles its own keys, except Escape.
                     if own.class_list().contains("hands") && event.key() != "Escape" {
                         return;
                     }
@@ -66,7 +66,8 @@ pub fn Keys(props: &Props) -> Html {
                     if answer_by_key(&event.key()) {
                         return event.prevent_default();
                     }
-                    // In a room or a drawer the answers are out of sight until the panel is open.
+                    // In presentation mode or a closed drawer the answers are hidden, so open the
+                    // panel first.
                     let digit = matches!(event.key().as_bytes(), [b'1'..=b'9']);
                     if digit && !frame.panel_open && frame.has_drawer() {
                         event.prevent_default();
@@ -84,7 +85,7 @@ pub fn Keys(props: &Props) -> Html {
     html! { <span hidden=true></span> }
 }
 
-/// Whether a key belongs to a field or list that has the focus.
+/// Whether the focused form control should handle the key.
 fn is_typing(event: &KeyboardEvent) -> bool {
     let Some(target) = event.target().and_then(|t| t.dyn_into::<Element>().ok()) else {
         return false;
@@ -92,12 +93,12 @@ fn is_typing(event: &KeyboardEvent) -> bool {
     let tag = target.tag_name();
     match tag.as_str() {
         "TEXTAREA" | "SELECT" => true,
-        // It empties a search; where nothing is left of that, it is the page's.
+        // Escape clears a search field; in an empty field it is a global shortcut.
         "INPUT" if event.key() == "Escape" => {
             !target.unchecked_ref::<HtmlInputElement>().value().is_empty()
         }
         "INPUT" => {
-            // A slider has its own arrows and nothing to type.
+            // A slider uses only the arrow keys.
             target.get_attribute("type").as_deref() != Some("range")
                 || event.key().starts_with("Arrow")
         }
@@ -105,11 +106,11 @@ fn is_typing(event: &KeyboardEvent) -> bool {
     }
 }
 
-/// Whether the key presses a button or link that has the focus.
+/// Whether the key would activate a focused button or link.
 fn presses(event: &KeyboardEvent) -> bool {
     let target = event.target().and_then(|t| t.dyn_into::<Element>().ok());
     let pressed = target.and_then(|t| t.closest("button, a, summary, [role=tab]").ok().flatten());
-    // The open tab has the focus after a click on it, and nothing more to open.
+    // A clicked tab keeps the focus, but activating it again does nothing.
     let is_open_tab = |element: &Element| {
         let is = |name: &str, value: &str| element.get_attribute(name).as_deref() == Some(value);
         is("role", "tab") && is("aria-selected", "true")
@@ -117,13 +118,13 @@ fn presses(event: &KeyboardEvent) -> bool {
     pressed.is_some_and(|element| !is_open_tab(&element))
 }
 
-/// Whether a list is open that the browser closes by itself.
+/// Whether a native popover is open.
 fn is_popover_open() -> bool {
     let document = web_sys::window().and_then(|window| window.document());
     document.is_some_and(|d| matches!(d.query_selector(":popover-open"), Ok(Some(_))))
 }
 
-/// What a key asks for.
+/// Maps a key press to an application message.
 fn message(event: &KeyboardEvent, frame: &Rc<Frame>) -> Option<Msg> {
     if event.ctrl_key() || event.meta_key() {
         let undoes = event.key().eq_ignore_ascii_case("z") && !event.shift_key();
@@ -179,10 +180,10 @@ fn message(event: &KeyboardEvent, frame: &Rc<Frame>) -> Option<Msg> {
     })
 }
 
-/// Escape takes one thing back, the uppermost.
+/// Returns the message for Escape, which dismisses only the topmost layer.
 fn escape(frame: &Frame) -> Option<Msg> {
     Some(match () {
-        // The browser closes what it opened.
+        // The browser closes native popovers and dialogs itself.
         () if is_popover_open() || frame.hands.is_some() => return None,
         () if frame.help_open => Msg::ToggleHelp,
         () if frame.picker_open || frame.compare_open => return None,
@@ -194,7 +195,7 @@ fn escape(frame: &Frame) -> Option<Msg> {
     })
 }
 
-/// Asks it of the run that the panel tells of.
+/// Addresses a message to the run that the panel shows.
 fn in_told(frame: &Rc<Frame>, msg: Msg) -> Msg {
     match frame.focused().side {
         Some(Side::Second) => Msg::InSecond(Box::new(msg)),
@@ -202,12 +203,12 @@ fn in_told(frame: &Rc<Frame>, msg: Msg) -> Msg {
     }
 }
 
-/// Opens what can be done by hand.
+/// Returns the message that opens an action menu.
 fn open(what: MenuKind) -> Msg {
     Msg::Hands(Some(ActionMenu::of(what)))
 }
 
-/// The legend of keys: a dialog.
+/// Help dialog that lists the keyboard shortcuts and the glossary.
 #[component]
 pub fn Legend(props: &Props) -> Html {
     let Props { frame, on } = props;
@@ -252,7 +253,7 @@ pub fn Legend(props: &Props) -> Html {
         <dialog class="legend-dialog" ref={dialog} aria-label={texts.title()} {oncancel}>
             <header><h2>{ texts.title() }</h2><button class="icon-button" aria-label={texts.close()} onclick={close}>{ icon(Icon::Cross) }</button></header>
             <dl>
-                // Nothing is made of it before somebody asks.
+                // Render the rows only while the dialog is open.
                 { for rows.into_iter().filter(|_| frame.help_open).map(|(keys, text)| html! {
                     <div key={text}>
                         <dt>{ for keys.iter().enumerate().map(|(i, key)| html! { <kbd key={i} class="keycap">{ *key }</kbd> }) }</dt>

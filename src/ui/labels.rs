@@ -1,4 +1,4 @@
-//! Message labels in running text, such as `A2`: found, coloured, drawn as tokens.
+//! Recognition, colouring and rendering of message labels such as `A2` in prose.
 
 use lockstep_sim::base::ids::{MessageGroupId, Ms};
 use lockstep_sim::protocol::command::Command;
@@ -10,7 +10,8 @@ use yew::prelude::*;
 use super::token::{size, Hue, Look, Token, TokenState};
 use crate::state::frame::Frame;
 
-/// The pieces of a text, and whether each looks like a label: letters, then digits.
+/// Splits text into words and separators, and flags those that look like a label (letters, then
+/// digits).
 pub fn pieces(text: &str) -> impl Iterator<Item = (&str, bool)> {
     let mut rest = text;
     std::iter::from_fn(move || {
@@ -24,7 +25,7 @@ pub fn pieces(text: &str) -> impl Iterator<Item = (&str, bool)> {
     })
 }
 
-/// Series and number of a label: `A2`, `AB12`.
+/// Splits a label such as `A2` or `AB12` into its series and number.
 pub fn split(word: &str) -> Option<(&str, u32)> {
     let digits = word.find(|c: char| c.is_ascii_digit())?;
     let (series, number) = word.split_at(digits);
@@ -37,16 +38,15 @@ pub fn split(word: &str) -> Option<(&str, u32)> {
     }
 }
 
-/// The colour of a label's series; None when the run has no such series.
+/// Returns the colour of a label's series, or `None` if the run has no such series.
 pub fn hue(names: &Names, word: &str) -> Option<Hue> {
     let (series, _) = split(word)?;
     let id: MessageGroupId = names.series(series)?;
     Some(Hue(stage::hue(names, id)))
 }
 
-/// The message that a text begins with, as a token. One that it names later is not what it is, and
-/// one that nobody sends in the whole run has no picture. It says which message it is, and not how
-/// that stands: of an answer that would tell too much.
+/// Renders a token for the label at the start of `text`, if the run sends that message. The token
+/// always shows the ready state, because the real state could reveal the answer to a question.
 pub fn token(frame: &Frame, text: &str) -> Option<Html> {
     let core = frame.core.read();
     let names = &core.session.world().shared.names;
@@ -58,7 +58,8 @@ pub fn token(frame: &Frame, text: &str) -> Option<Html> {
     Some(html! { <Token {look} /> })
 }
 
-/// Whether a run sends a message of this label. A load draws its messages when they are due.
+/// Whether the run may send a message with this label. Generated load always counts, because its
+/// messages are created during the run.
 fn is_sent(journal: &[(Ms, Command)], label: &str) -> bool {
     journal.iter().any(|(_, command)| match command {
         Command::Send { messages, .. } => messages.iter().any(|m| m.label.to_string() == label),
@@ -67,8 +68,7 @@ fn is_sent(journal: &[(Ms, Command)], label: &str) -> bool {
     })
 }
 
-/// The first thing that a text names and the stage shows: a message, a queue, a consumer or a
-/// producer.
+/// Returns the first message, queue, consumer or producer that `text` names and the stage shows.
 pub fn subject(frame: &Frame, text: &str) -> Option<Subject> {
     let stage = &frame.stage;
     let core = frame.core.read();

@@ -1,5 +1,5 @@
-//! The views: function components that read a `crate::state::frame::Frame` and send
-//! `crate::state::msg::Msg`s. Geometry knows no browser and is tested natively.
+//! Yew function components that render a `crate::state::frame::Frame` and emit
+//! `crate::state::msg::Msg`s. Geometry code is browser-independent and tested natively.
 
 #[cfg(target_arch = "wasm32")]
 pub mod actions;

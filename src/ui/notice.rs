@@ -1,4 +1,4 @@
-//! What could not be done, over the stage, until it is closed or something else runs.
+//! Error notice over the stage, shown until it is dismissed or another scenario runs.
 
 use yew::prelude::*;
 
@@ -9,7 +9,8 @@ use crate::state::frame::Frame;
 use crate::state::msg::{Msg, Notice};
 use crate::ui::icon::{icon, Icon};
 
-/// The notice, if there is one. The region stays, so that screen readers announce what comes.
+/// Renders the notice, if any. The live region stays mounted so that screen readers announce
+/// changes.
 pub fn notice(frame: &Frame, on: &Callback<Msg>) -> Html {
     let text = Shell(frame.locale);
     let said = frame.notice.as_ref().map(|notice| match notice {

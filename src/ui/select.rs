@@ -1,40 +1,40 @@
-//! A small list of choices. It is the browser's own `select`, which every keyboard, reader and
-//! telephone knows; only its closed look is ours.
+//! Styled wrapper around a native `select`, which keeps keyboard, screen reader and mobile support.
+//! Only the closed state is custom.
 
 use yew::prelude::*;
 
 use super::icon::{icon, Icon};
 
-/// One choice.
+/// One option.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Choice {
-    /// Its text.
+    /// Label.
     pub text: AttrValue,
-    /// Whether it is chosen.
+    /// Whether it is selected.
     pub chosen: bool,
 }
 
 /// Properties of [`Select`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// CSS class of the whole.
+    /// CSS class of the wrapper.
     pub class: &'static str,
-    /// Its name for readers.
+    /// Accessible name.
     pub label: &'static str,
-    /// The choices.
+    /// The options.
     pub choices: Vec<Choice>,
-    /// Told the index of the one that was chosen.
+    /// Called with the index of the selected option.
     pub onchoose: Callback<usize>,
 }
 
-/// A list of choices.
+/// A drop-down list.
 #[component]
 pub fn Select(props: &Props) -> Html {
     let Props { class, label, choices, onchoose } = props;
     let chosen = choices.iter().position(|c| c.chosen).unwrap_or(0);
     let node = use_node_ref();
     {
-        // The browser changes the selection by itself; the page's state has the last word.
+        // The browser changes the selection itself, so sync it with the application state.
         let node = node.clone();
         use_effect_with((chosen, choices.len()), move |(chosen, _)| {
             if let Some(select) = node.cast::<web_sys::HtmlSelectElement>() {

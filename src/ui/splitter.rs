@@ -1,11 +1,10 @@
-//! Lines between regions that can be dragged: the panel's width and the timeline's height. Both
-//! are remembered.
+//! Draggable splitters for the panel's width and the timeline's height. Both sizes are persisted.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// Which line.
+/// Identifies a splitter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Line {
     /// Left edge of the panel.
@@ -15,7 +14,7 @@ pub enum Line {
 }
 
 impl Line {
-    /// The custom property that the style sheet reads, and the key under which it is remembered.
+    /// Returns the CSS custom property and the storage key for this size.
     fn names(self) -> (&'static str, &'static str) {
         match self {
             Self::Panel => ("--panel-chosen", "lockstep.panel"),
@@ -30,7 +29,7 @@ impl Line {
         }
     }
 
-    /// A size that the window has room for.
+    /// Clamps a size to what fits in the window.
     fn within(self, px: f64) -> u32 {
         let all = page().map_or(f64::MAX, |page| match self {
             Self::Panel => page.0,
@@ -39,7 +38,7 @@ impl Line {
         px.clamp(self.least_px(), (all * 0.6).max(self.least_px())).round() as u32
     }
 
-    /// The size of the region behind the line when the pointer is at a place in a window of a size.
+    /// Returns the region's size for a pointer position and window size.
     fn size(self, at: (f64, f64), window: (f64, f64)) -> f64 {
         let (from_end, all) = match self {
             Self::Panel => (window.0 - at.0, window.0),
@@ -49,7 +48,7 @@ impl Line {
     }
 }
 
-/// Gives regions their remembered sizes.
+/// Applies the persisted sizes.
 pub fn restore() {
     for line in [Line::Panel, Line::Timeline] {
         let size = crate::platform::storage::read(line.names().1)
@@ -63,26 +62,26 @@ fn set(line: Line, px: Option<u32>) {
         .and_then(|w| w.document()?.document_element()?.dyn_into::<HtmlElement>().ok());
     let Some(style) = root.map(|root| root.style()) else { return };
     let name = line.names().0;
-    // A failure could only mean that the name is not a name.
+    // This fails only for an invalid property name.
     let _ = match px {
         Some(px) => style.set_property(name, &format!("{px}px")),
         None => style.remove_property(name).map(|_| ()),
     };
 }
 
-/// Width and height of the page, in its own pixels: wide screens are zoomed as a whole.
+/// Returns the page size in CSS pixels, excluding the zoom applied on wide screens.
 fn page() -> Option<(f64, f64)> {
     let body: HtmlElement = web_sys::window()?.document()?.body()?;
     Some((f64::from(body.client_width()), f64::from(body.client_height())))
 }
 
-/// The size under the pointer, in the page's own pixels.
+/// Returns the region's size for the pointer position, in the page's CSS pixels.
 fn size_at(line: Line, event: &PointerEvent) -> Option<u32> {
     let window = web_sys::window()?;
     let all = (window.inner_width().ok()?.as_f64()?, window.inner_height().ok()?.as_f64()?);
     let at = (f64::from(event.client_x()), f64::from(event.client_y()));
     let body: HtmlElement = window.document()?.body()?;
-    // Wide screens are zoomed as a whole.
+    // The whole page is zoomed on wide screens.
     let scale = all.0 / f64::from(body.client_width()).max(1.0);
     Some((line.size(at, all) / scale.max(1.0)).round() as u32)
 }
@@ -90,24 +89,24 @@ fn size_at(line: Line, event: &PointerEvent) -> Option<u32> {
 /// Properties of [`Splitter`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// Which line.
+    /// The splitter to render.
     pub line: Line,
-    /// What it does, for readers and for a pointer that rests on it.
+    /// Accessible name and tooltip.
     pub label: &'static str,
 }
 
-/// The line before a region: dragged, or moved by arrow keys; a double click or Home gives the
-/// region its own size back.
+/// A splitter, moved by dragging or with the arrow keys. Double-click or Home restores the default
+/// size.
 #[component]
 pub fn Splitter(props: &Props) -> Html {
     let Props { line, label } = *props;
     let node = use_node_ref();
     let told = node.clone();
-    // The region's size is the browser's to say, once it is laid out.
+    // The region's size is known only after layout.
     use_effect_with((), move |()| tell(line, &told));
     let down = use_callback((), |event: PointerEvent, ()| {
         if let Some(element) = event.target_dyn_into::<HtmlElement>() {
-            // Without capture the drag only ends earlier.
+            // Without capture, the drag merely ends when the pointer leaves the splitter.
             let _ = element.set_pointer_capture(event.pointer_id());
         }
     });
@@ -152,10 +151,10 @@ pub fn Splitter(props: &Props) -> Html {
     }
 }
 
-/// How far an arrow key moves a line.
+/// Distance moved per arrow key press.
 const STEP_PX: f64 = 16.0;
 
-/// Gives the region behind a line a size, or its own, and remembers it.
+/// Sets and persists a region's size; `None` restores the default.
 fn choose(line: Line, px: Option<u32>) {
     crate::platform::storage::write(
         line.names().1,
@@ -164,7 +163,7 @@ fn choose(line: Line, px: Option<u32>) {
     set(line, px);
 }
 
-/// The size of the region behind a line.
+/// Returns the current size of the splitter's region.
 fn region_px(line: Line, node: &NodeRef) -> Option<f64> {
     let region = node.cast::<HtmlElement>()?.parent_element()?;
     Some(f64::from(match line {
@@ -173,10 +172,10 @@ fn region_px(line: Line, node: &NodeRef) -> Option<f64> {
     }))
 }
 
-/// Tells readers the size of the region behind a line.
+/// Reports the region's size to screen readers through `aria-valuenow`.
 fn tell(line: Line, node: &NodeRef) {
     if let Some((px, element)) = region_px(line, node).zip(node.cast::<HtmlElement>()) {
-        // A failure could only mean that the name is not a name.
+        // This fails only for an invalid attribute name.
         let _ = element.set_attribute("aria-valuenow", &px.round().to_string());
     }
 }

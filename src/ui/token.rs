@@ -1,4 +1,4 @@
-//! The token: colour and letter say the message group, shape says the state.
+//! Message token: colour and letter show the message group, and shape shows the state.
 
 use yew::prelude::*;
 
@@ -6,7 +6,7 @@ use super::draw::Draw;
 use super::stage::layout::Rect;
 use super::stage::svg::Path;
 
-/// A colour of the palette: 0 to 7, or none.
+/// Palette index from 0 to 7; any other value is the neutral colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Hue(pub u8);
 
@@ -20,7 +20,7 @@ impl Hue {
         CLASSES.get(usize::from(self.0)).copied().unwrap_or("gn")
     }
 
-    /// The style that fills with its stripes.
+    /// Returns the inline style that fills a shape with this colour's stripes.
     fn stripes(self) -> &'static str {
         const STRIPES: [&str; 8] = [
             "fill:url(#stripes-g0)",
@@ -36,37 +36,38 @@ impl Hue {
     }
 }
 
-/// The state of a message, as its shape.
+/// Message state, as shown by the token's shape.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TokenState {
-    /// Built, and not stored yet.
+    /// Created but not yet stored.
     Initialised,
-    /// Can be delivered.
+    /// Ready for delivery.
     Ready,
-    /// With a consumer. The band fills from the first to the second instant in ms; None = full.
+    /// Delivered to a consumer. The band fills over the given time span in ms; with `None`, a fixed
+    /// part is drawn.
     InFlight(Option<(i64, i64)>),
-    /// Delivered, and with nobody. The band drains from the first to the second instant in ms;
-    /// None = a part of it.
+    /// Delivered but held by no consumer until its invisible time ends. The band drains over the
+    /// given time span in ms; with `None`, a fixed part is drawn.
     Invisible(Option<(i64, i64)>),
-    /// The place in the lane of one that is with a consumer.
+    /// The queue slot of a message that a consumer currently holds.
     Away,
     /// Waiting for retry after this many failures.
     Retry(u32),
-    /// Held back by another message.
+    /// Blocked by another message.
     Blocked,
-    /// Under a delay level.
+    /// Waiting in a delay level.
     Scheduled,
     /// Consumed.
     Acknowledged,
     /// A dead letter.
     Dead,
-    /// Passed over by the group's offset, and never delivered.
+    /// Skipped by the consumer offset and never delivered.
     Passed,
-    /// A place that is reserved for a message on its way.
+    /// A slot reserved for a message in transit.
     Arriving,
 }
 
-/// Everything about the look of a token.
+/// Appearance of a token.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Look {
     /// Label, such as `A2`.
@@ -77,41 +78,41 @@ pub struct Look {
     pub state: TokenState,
     /// Width and height.
     pub size: (f64, f64),
-    /// Delivered before to somebody whose result did not count.
+    /// Whether this is a redelivery after an earlier result was discarded.
     pub again: bool,
 }
 
-/// Sizes that the design names.
+/// Standard token sizes, as width and height.
 pub mod size {
     /// In a full lane.
     pub const STANDARD: (f64, f64) = (36.0, 30.0);
     /// In a compact lane.
     pub const COMPACT: (f64, f64) = (36.0, 24.0);
-    /// On the shelf.
+    /// On the shelf of delayed messages.
     pub const SHELF: (f64, f64) = (36.0, 26.0);
     /// In a producer.
     pub const SMALL: (f64, f64) = (28.0, 23.0);
     /// In the legend and the trays.
     pub const LEGEND: (f64, f64) = (22.0, 18.0);
-    /// In the head of the panel.
+    /// In the panel's heading.
     pub const HEAD: (f64, f64) = (46.0, 38.0);
 }
 
-/// Radius of a token of a height.
+/// Returns the corner radius for a token height.
 pub fn radius(height: f64) -> f64 {
     (height * 0.24).min(7.0)
 }
 
-/// Width of a label at 13 px and weight 650, scaled to the token's height.
+/// Estimates the width of a label at 13 px and weight 650, scaled to the token's height.
 fn label_width(label: &str, height: f64) -> f64 {
     label.chars().map(|c| if c.is_ascii() { 8.7 } else { 13.0 }).sum::<f64>() * font_px(height)
         / 13.0
 }
 
-/// No text is smaller.
+/// Minimum font size.
 const LEAST_FONT_PX: f64 = 11.0;
 
-/// Size of the label: 13 at the standard height, never below 11.
+/// Returns the label's font size: 13 at the standard height, never below 11.
 fn font_px(height: f64) -> f64 {
     (13.0 * (height / 30.0)).clamp(11.0, 22.0).max(if height >= 23.0 {
         13.0_f64.min(height * 0.5)
@@ -120,14 +121,14 @@ fn font_px(height: f64) -> f64 {
     })
 }
 
-/// Adds the token as a group of shapes with its left upper corner at 0, 0.
+/// Adds a token with its top-left corner at the origin.
 pub fn shape(draw: &mut Draw, look: &Look) {
     shape_at(draw, look, (0.0, 0.0));
 }
 
-/// Adds the token as a group of shapes with its left upper corner at a place. The place is in the
-/// shapes themselves: each `transform` costs the browser time in every frame. Only stripes and
-/// hatching need one, they begin at the corner.
+/// Adds a token with its top-left corner at `at`. The position is built into the shapes, because
+/// each `transform` costs time in every frame. Only striped and hatched tokens use one, to align
+/// their pattern with the corner.
 pub fn shape_at(draw: &mut Draw, look: &Look, at: (f64, f64)) {
     let patterned = matches!(look.state, TokenState::Retry(_) | TokenState::Blocked);
     let (group_at, at) = if patterned { (at, (0.0, 0.0)) } else { ((0.0, 0.0), at) };
@@ -141,7 +142,7 @@ pub fn shape_at(draw: &mut Draw, look: &Look, at: (f64, f64)) {
         inner.rect("ground", "token-ground", body, rx);
     }
     inside(&mut inner, look, &whole);
-    // A style, because the style sheet's own fill would win over an attribute.
+    // Use an inline style, because the style sheet would override a `fill` attribute.
     let stripes = matches!(look.state, TokenState::Retry(_)).then(|| look.hue.stripes());
     inner.styled_rect("body", "token-body", body, rx, stripes);
     plate(&mut inner, look, &whole);
@@ -151,8 +152,8 @@ pub fn shape_at(draw: &mut Draw, look: &Look, at: (f64, f64)) {
     draw.group("token", class, group_at, inner);
 }
 
-/// Whether what lies below is covered by a ground of its own: a full token covers it anyway, an
-/// outline shows it.
+/// Whether the token needs an opaque background. Solid tokens do not, and outline-only tokens are
+/// meant to be transparent.
 fn has_ground(state: TokenState) -> bool {
     !matches!(
         state,
@@ -164,7 +165,7 @@ fn has_ground(state: TokenState) -> bool {
     )
 }
 
-/// The label; smaller where it is long, and squeezed where even that does not fit.
+/// Draws the label, shrinking and then compressing it if it is too wide.
 fn label(draw: &mut Draw, look: &Look, whole: &Rect) {
     let (width, height) = look.size;
     if look.state == TokenState::Arriving {
@@ -205,7 +206,7 @@ fn state_class(state: TokenState) -> &'static str {
     }
 }
 
-/// What lies between ground and outline: the band, the hatching, the diagonals.
+/// Draws the interior: progress band, hatching or cross.
 fn inside(draw: &mut Draw, look: &Look, whole: &Rect) {
     let height = whole.h;
     match look.state {
@@ -230,7 +231,7 @@ fn inside(draw: &mut Draw, look: &Look, whole: &Rect) {
     }
 }
 
-/// A rounded rectangle that starts at the top centre and runs clockwise.
+/// Returns a rounded rectangle path that starts at the top centre and runs clockwise.
 fn ring_path(whole: &Rect, inset: f64) -> String {
     let r = (radius(whole.h) - inset).max(1.5);
     let (left, right) = (whole.x + inset + r, whole.right() - inset - r);
@@ -240,7 +241,7 @@ fn ring_path(whole: &Rect, inset: f64) -> String {
     path.h(left).arc(r, -r, -r).dv(-side).arc(r, r, -r).z()
 }
 
-/// The plate under a label that stands on stripes or hatching.
+/// Draws a backing plate for a label on stripes or hatching.
 fn plate(draw: &mut Draw, look: &Look, whole: &Rect) {
     if !matches!(look.state, TokenState::Retry(_) | TokenState::Blocked) {
         return;
@@ -251,7 +252,7 @@ fn plate(draw: &mut Draw, look: &Look, whole: &Rect) {
     draw.rect("plate", "token-plate", Rect { x, y, w, h }, 4.0);
 }
 
-/// The count of failures, or "2nd".
+/// Draws the failure count or the "2nd" redelivery badge.
 fn badge(draw: &mut Draw, look: &Look, at: (f64, f64)) {
     let (label, class) = match (look.state, look.again) {
         (TokenState::Retry(failures), _) if failures > 0 => (format!("×{failures}"), "badge"),
@@ -269,15 +270,15 @@ fn badge(draw: &mut Draw, look: &Look, at: (f64, f64)) {
 /// Properties of [`Token`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// Its look.
+    /// Appearance.
     pub look: Look,
 }
 
-/// A token in running text, in a list, in a heading.
+/// A standalone token for use in prose, lists and headings.
 #[component]
 pub fn Token(props: &Props) -> Html {
     let (width, height) = props.look.size;
-    // Room for the badge and for lines on the edge.
+    // Leave space for the badge and the outline.
     let badge = matches!(props.look.state, TokenState::Retry(1..)) || props.look.again;
     let (over, right) = if badge { (9.0, width * 0.26 + 2.0) } else { (1.0, 1.0) };
     let (w, h) = (width + 1.0 + right, height + 1.0 + over);
@@ -294,7 +295,7 @@ fn token_html(look: &Look) -> Html {
     draw.finish()
 }
 
-/// The patterns that tokens and lanes refer to; once in the page.
+/// SVG patterns referenced by tokens and lanes. Mount it once.
 #[component]
 pub fn Patterns() -> Html {
     const HUES: [u8; 9] = [0, 1, 2, 3, 4, 5, 6, 7, u8::MAX];

@@ -1,4 +1,4 @@
-//! The form for a message.
+//! Form for sending messages manually.
 
 use std::rc::Rc;
 
@@ -20,28 +20,28 @@ use crate::state::msg::Msg;
 use crate::ui::focus;
 use crate::ui::select::{Choice, Select};
 
-/// Most message groups that are offered in the list of the field.
+/// Maximum number of message groups suggested by the input's datalist.
 const MAX_OFFERED: usize = 40;
 
 /// Properties of [`SendForm`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// The run's frame.
+    /// Frame of the target run.
     pub frame: Rc<Frame>,
-    /// What is selected.
+    /// The selected entity, used for the form's defaults.
     pub about: Option<Subject>,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
 }
 
-/// The names of the run that the form offers.
+/// Names from the run that the form offers as choices.
 struct Offered {
     producers: Vec<String>,
     topics: Vec<String>,
     series: Vec<String>,
 }
 
-/// The form.
+/// The send form.
 #[component]
 pub fn SendForm(props: &Props) -> Html {
     let Props { frame, about, on } = props;
@@ -159,7 +159,7 @@ fn set(draft: &mut Draft, field: Field, value: String) {
     }
 }
 
-/// A list of names. What is not in it any more stands first, so that it can be seen.
+/// Renders a labelled select over `names`.
 fn list(
     text: DeedText,
     field: Field,
@@ -183,7 +183,7 @@ fn list(
     }
 }
 
-/// A field, with what is wrong in it.
+/// Renders a text input with its validation error.
 fn input(
     text: DeedText,
     field: Field,

@@ -1,4 +1,4 @@
-//! What was done by hand, in a sentence over the stage, with the way back.
+//! Notice over the stage that describes the last manual action and offers to undo it.
 
 use std::rc::Rc;
 
@@ -15,10 +15,10 @@ use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::icon::{icon, Icon};
 
-/// How long it stays, in ms of real time. Afterwards the menus still take it back.
+/// Display time in wall-clock ms. Undo remains available in the menus afterwards.
 const STAYS_MS: u32 = 8_000;
 
-/// The sentence. Its region stays, so that screen readers announce what comes.
+/// The last-action notice. Its live region stays mounted so that screen readers announce changes.
 #[component]
 pub fn LastActionNote(props: &Props) -> Html {
     let Props { frame, on, on_second } = props;
@@ -36,7 +36,7 @@ pub fn LastActionNote(props: &Props) -> Html {
         let back = Callback::from(move |_: MouseEvent| to.emit(Msg::TakeBack));
         let close = on.reform(|_: MouseEvent| Msg::Forget);
         let play = on.reform(|_: MouseEvent| Msg::Play);
-        // Nothing moves before the clock runs again, and the end of the run cannot be played on.
+        // Offer to resume, since the effect shows only during playback, unless the run has ended.
         let stands = !frame.playing && frame.now_ms < frame.until_ms;
         html! {
             <div class="done-note">

@@ -1,4 +1,4 @@
-//! Menus: what can be done to a thing, and faults of anything.
+//! Action menus: the actions available on one entity, and fault injection for any node.
 
 use std::rc::Rc;
 
@@ -25,31 +25,31 @@ use crate::ui::select::{Choice as Option_, Select};
 /// Properties of [`Menu`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// The run's frame.
+    /// Frame of the target run.
     pub frame: Rc<Frame>,
-    /// What was asked for.
+    /// The menu to show.
     pub hands: ActionMenu,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
 }
 
-/// A line of a menu.
+/// A menu item.
 #[derive(Clone, Debug, PartialEq)]
 struct Item {
     label: String,
-    /// The line of the scenario that does it.
+    /// The equivalent scenario statement.
     line: String,
     msg: Msg,
 }
 
-/// Lines that belong together, with what they are done to where that has to be said.
+/// A group of items, with the name of their target if it is not the menu's own.
 #[derive(Clone, Debug, PartialEq)]
 struct Section {
     name: Option<String>,
     items: Vec<Item>,
 }
 
-/// What a menu needs to know of the run.
+/// Run context used to build menu items.
 struct Making<'r, 'a> {
     run: &'r Run<'a>,
     at_ms: Ms,
@@ -57,7 +57,7 @@ struct Making<'r, 'a> {
     frame: &'r Frame,
 }
 
-/// A menu.
+/// An action menu.
 #[component]
 pub fn Menu(props: &Props) -> Html {
     let Props { frame, hands, on } = props;
@@ -129,13 +129,13 @@ pub fn Menu(props: &Props) -> Html {
     }
 }
 
-/// The number of the line of a menu that an event is about.
+/// Returns the index of the menu item that an event targets.
 fn index_at(event: &Event) -> Option<usize> {
     let target = event.target_dyn_into::<Element>()?;
     target.closest("[data-index]").ok()??.get_attribute("data-index")?.parse().ok()
 }
 
-/// What a fault can be caused to, with its name.
+/// Returns the possible fault targets with their names.
 fn things(frame: &Frame, hands: &ActionMenu) -> Vec<(ActionTarget, String)> {
     if let MenuKind::To(_) = hands.what {
         return Vec::new();
@@ -146,8 +146,8 @@ fn things(frame: &Frame, hands: &ActionMenu) -> Vec<(ActionTarget, String)> {
     })
 }
 
-/// What is probably meant: what is selected, or what stands behind it; else the first consumer of the group
-/// that is looked at.
+/// Returns the default fault target: the selected client or producer, the selected queue's broker,
+/// or else the first consumer on the stage.
 fn wished(frame: &Frame, hands: &ActionMenu) -> Option<ActionTarget> {
     let selected = match hands.what {
         MenuKind::Faults(selected) => selected,
@@ -202,14 +202,14 @@ impl Making<'_, '_> {
         }
     }
 
-    /// Opens the form for a message.
+    /// Returns the item that opens the send form.
     fn send(&self, about: Option<Subject>) -> Item {
         let what = MenuKind::Send(about);
         let msg = Msg::Hands(Some(ActionMenu::of(what)));
         Item { label: DeedText(self.locale).send_form().to_owned(), line: String::new(), msg }
     }
 
-    /// Takes the last deed back.
+    /// Returns the item that undoes the last action.
     fn back(&self) -> Item {
         let last = self.run.journal.last();
         let what = last.map(|(_, command)| self.speaker().command(command)).unwrap_or_default();
@@ -217,7 +217,7 @@ impl Making<'_, '_> {
         Item { label, line: String::new(), msg: Msg::TakeBack }
     }
 
-    /// A thing, with the machinery behind it.
+    /// Returns the sections for an entity and for the nodes it depends on.
     fn to(&self, on: ActionTarget) -> Vec<Section> {
         let group = group(self.frame);
         let own = available_actions(self.run, on, group);
@@ -241,7 +241,7 @@ impl Making<'_, '_> {
     }
 }
 
-/// The line of a scenario that does a command.
+/// Formats a command as a scenario statement.
 pub fn line(run: &Run<'_>, at_ms: Ms, command: &Command) -> String {
     say_behind(run.journal, at_ms, command)
 }

@@ -1,5 +1,5 @@
-//! What people can do to the run by hand: menus on things, faults, the form for a message. All of it is
-//! one dialog; the run stands while it is open.
+//! Manual actions: context menus, fault injection and the send form. They share one modal dialog,
+//! and playback pauses while it is open.
 
 mod form;
 mod last_action;
@@ -32,15 +32,15 @@ use crate::ui::icon::{icon, Icon};
 /// Properties of [`ActionsDialog`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// Frame to render.
     pub frame: Rc<Frame>,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
-    /// The same, for what is meant for the second run.
+    /// Callback for messages to the second run of a comparison.
     pub on_second: Callback<Msg>,
 }
 
-/// The dialog.
+/// The actions dialog.
 #[component]
 pub fn ActionsDialog(props: &Props) -> Html {
     let Props { frame, on, on_second } = props;
@@ -48,7 +48,7 @@ pub fn ActionsDialog(props: &Props) -> Html {
     use_focus_behind(frame.hands.is_some());
     let oncancel = use_cancel(on, Msg::Hands(None));
     let close = use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::Hands(None)));
-    // What surrounds the dialog is the dialog's own element.
+    // A click on the backdrop targets the dialog element itself.
     let beside = use_callback(on.clone(), |event: MouseEvent, on| {
         let target = event.target_dyn_into::<Element>();
         if target.is_some_and(|target| target.tag_name() == "DIALOG") {
@@ -83,8 +83,7 @@ pub fn ActionsDialog(props: &Props) -> Html {
     }
 }
 
-/// When the dialog closes, the browser gives the focus back to what had it; where nothing had it, the
-/// stage has it then.
+/// Focuses the stage when the dialog closes and the browser has no element to restore focus to.
 #[hook]
 fn use_focus_behind(open: bool) {
     let was_open = use_mut_ref(|| false);
@@ -95,11 +94,11 @@ fn use_focus_behind(open: bool) {
     });
 }
 
-/// At the pointer, or in the middle.
+/// Returns the classes and style that position the dialog at the pointer, or centre it.
 fn place(hands: &ActionMenu) -> (Classes, Option<String>) {
     let height = web_sys::window().and_then(|window| window.inner_height().ok()?.as_f64());
     let Some((x, y)) = hands.at else { return (classes!("hands"), None) };
-    // In the lower half there is more room above.
+    // In the lower half of the window, open upwards.
     let above = height.is_some_and(|height| f64::from(y) > height / 2.0);
     let class = classes!("hands", "is-at", above.then_some("is-above"));
     (class, Some(format!("--x:{x}px;--y:{y}px")))
@@ -118,7 +117,7 @@ fn title(frame: &Frame, hands: &ActionMenu, text: DeedText) -> String {
     }
 }
 
-/// What a thing is called.
+/// Returns the display name of an action target.
 fn name(speaker: &Speaker<'_>, on: ActionTarget) -> String {
     let names = &speaker.world.shared.names;
     match on {
@@ -136,7 +135,7 @@ fn name(speaker: &Speaker<'_>, on: ActionTarget) -> String {
     }
 }
 
-/// The run as people look at it: at the instant of the clock.
+/// Calls `look` with the run at the current playback time.
 fn with_run<T>(frame: &Frame, look: impl FnOnce(&Run<'_>, &RunData, Ms) -> T) -> T {
     let core = frame.core.read();
     let now_ms = core.now_ms.get();
@@ -146,12 +145,12 @@ fn with_run<T>(frame: &Frame, look: impl FnOnce(&Run<'_>, &RunData, Ms) -> T) ->
     look(&run, &core, core.session.free_instant(now_ms))
 }
 
-/// The consumer group that is looked at.
+/// Returns the consumer group shown on the stage.
 fn group(frame: &Frame) -> Option<GroupId> {
     frame.stage.group.as_ref().map(|group| GroupId(group.index as u16))
 }
 
-/// Up and down, to the first and to the last line of a menu.
+/// Handles menu navigation with the arrow, Home and End keys.
 fn walk(event: &KeyboardEvent) {
     let Some(target) = event.target_dyn_into::<Element>() else { return };
     if !matches!(target.get_attribute("role").as_deref(), Some("menuitem")) {

@@ -1,4 +1,4 @@
-//! How people ask what can be done to a thing: by the pointer's other button, a long press, or the menu key.
+//! Opening the context menu by right-click, long press or the menu key.
 
 use std::rc::Rc;
 
@@ -14,10 +14,10 @@ use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::stage::svg::{subject_id, subject_of};
 
-/// What the nearest element that stands for something stands for.
+/// Returns the action target represented by an element or its nearest ancestor.
 pub fn on_thing(element: &Element) -> Option<ActionTarget> {
     let near = element.closest("[data-subject], [data-machine], [data-msg]").ok()??;
-    // A call on the timeline stands for its message.
+    // A listener call on the timeline represents its message.
     if let Some(msg) = near.get_attribute("data-msg") {
         return msg.parse().ok().map(|msg| ActionTarget::Subject(Subject::Message(MsgId(msg))));
     }
@@ -34,7 +34,7 @@ pub fn on_thing(element: &Element) -> Option<ActionTarget> {
     })
 }
 
-/// A press on the stage or its list that asks for the menu of what is under it.
+/// Handles a `contextmenu` event by opening the menu of the entity under the pointer.
 pub fn asked(event: &MouseEvent, on: &Callback<Msg>) {
     event.prevent_default();
     let thing = event.target_dyn_into::<Element>().and_then(|element| on_thing(&element));
@@ -46,12 +46,12 @@ pub fn asked(event: &MouseEvent, on: &Callback<Msg>) {
     on.emit(Msg::Hands(Some(ActionMenu { what, at, side: Side::First })));
 }
 
-/// What shows the second of two runs: its stage, and its rows of the timeline. The body has an attribute
-/// of that name too, for something else.
+/// Selector for the second run's stage and timeline rows. A bare `[data-run]` would also match
+/// `body`, which uses that attribute for another purpose.
 const OF_SECOND: &str =
     ".pair-run[data-run=\"2\"], .tl-row[data-run=\"2\"], .tl-name[data-run=\"2\"]";
 
-/// The run that an element shows.
+/// Returns the run that an element belongs to.
 pub fn run_of(element: &Element) -> Side {
     match element.closest(OF_SECOND) {
         Ok(Some(_)) => Side::Second,
@@ -59,8 +59,8 @@ pub fn run_of(element: &Element) -> Side {
     }
 }
 
-/// The menu of what has the focus, in the list or in the timeline, else of what is selected: what the
-/// menu key asks for. None where the browser's own menu is wanted.
+/// Returns the menu to open for the menu key: that of the focused entity in the stage list or
+/// timeline, or else of the selection. `None` leaves the key to the browser.
 pub fn by_key(target: Option<&Element>, frame: &Rc<Frame>) -> Option<ActionMenu> {
     let ours = target.is_none_or(|target| {
         let region = target.closest(".stage-region, .timeline-region");
@@ -87,7 +87,7 @@ pub fn by_key(target: Option<&Element>, frame: &Rc<Frame>) -> Option<ActionMenu>
     Some(ActionMenu { what, at, side })
 }
 
-/// Where the stage draws something.
+/// Finds the stage element that represents a subject.
 fn drawn(subject: Subject, side: Option<Side>) -> Option<Element> {
     let run = side.map(|side| format!(".pair-run[data-run=\"{}\"] ", side.index() + 1));
     let subject = subject_id(subject);

@@ -1,4 +1,4 @@
-//! What this run can be compared with: a dialog.
+//! Dialog for choosing a run to compare with.
 
 use std::rc::Rc;
 
@@ -15,20 +15,20 @@ use crate::ui::icon::{icon, Icon};
 /// Properties of [`CompareMenu`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// Frame to render.
     pub frame: Rc<Frame>,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
 }
 
-/// What this run can be compared with.
+/// The comparison dialog.
 #[component]
 pub fn CompareMenu(props: &Props) -> Html {
     let Props { frame, on } = props;
     let texts = CompareText(frame.locale);
     let dialog = use_dialog(frame.compare_open);
     let oncancel = use_cancel(on, Msg::ToggleCompare);
-    // Which changes change anything is looked at when somebody asks.
+    // Compute the applicable variants only while the dialog is open.
     let scenario = (Rc::as_ptr(&frame.scenario) as usize, frame.compare_open);
     let choices = {
         let frame = frame.clone();
@@ -52,7 +52,7 @@ pub fn CompareMenu(props: &Props) -> Html {
     }
 }
 
-/// What can be chosen: what it is, its name, its text.
+/// Returns each choice with its identifier and label.
 fn choices(frame: &Frame) -> Vec<(Against, &'static str, String)> {
     let texts = CompareText(frame.locale);
     let mut choices = Vec::new();
@@ -73,12 +73,12 @@ fn choices(frame: &Frame) -> Vec<(Against, &'static str, String)> {
     choices
 }
 
-/// Whether another text ran before.
+/// Whether there is a previous source that differs from the current one.
 pub fn has_before(frame: &Frame) -> bool {
     frame.previous_text.as_ref().is_some_and(|text| *text != frame.scenario.text)
 }
 
-/// The repaired version of a lesson, or the lesson of a repaired version.
+/// Returns the ID of a lesson's repaired version, or of the original for a repaired version.
 pub fn counterpart(frame: &Frame) -> Option<&str> {
     let id = &*frame.scenario.id;
     let repaired = frame.scenario.program.framing.repaired.as_deref();

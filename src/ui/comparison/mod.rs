@@ -1,4 +1,4 @@
-//! Two runs side by side on one clock.
+//! Comparison of two runs, side by side on a shared clock.
 
 mod menu;
 mod summary;
@@ -18,13 +18,13 @@ use crate::state::frame::Frame;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::Against;
 
-/// The sign of a run: a black square, a white square. Never a colour.
+/// Renders a run's badge: a black or white numbered square. Colour is reserved for message groups.
 pub fn sign(side: Side) -> Html {
     let number = side.index() + 1;
     html! { <span class="run-sign" data-run={number.to_string()} aria-hidden="true">{ number }</span> }
 }
 
-/// What the two runs are called.
+/// Returns the titles of the two runs.
 fn titles(frame: &Frame, pair: &ComparisonFrame) -> [String; 2] {
     let texts = CompareText(frame.locale);
     if pair.is_newer {
@@ -40,7 +40,7 @@ fn titles(frame: &Frame, pair: &ComparisonFrame) -> [String; 2] {
     ]
 }
 
-/// What the second run is called.
+/// Returns the title of the second run.
 fn second_title(frame: &Frame, against: &Against, second: &Scenario) -> String {
     let texts = CompareText(frame.locale);
     match against {
@@ -58,7 +58,7 @@ fn second_title(frame: &Frame, against: &Against, second: &Scenario) -> String {
     }
 }
 
-/// A scenario's title, or a word for one that has none; one that people changed says so.
+/// Returns a scenario's title, marked if it was edited, or a placeholder if it has none.
 fn titled(scenario: &Scenario, changed: bool, locale: Locale) -> String {
     match scenario.title(locale) {
         "" => CompareText(locale).own_text().to_owned(),

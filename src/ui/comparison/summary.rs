@@ -1,4 +1,4 @@
-//! What is said of two runs: where they part, and which messages stand differently now.
+//! Comparison summary: where two runs diverge, and which messages currently differ in state.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ use crate::i18n::compare::{CompareText, Contrast};
 use crate::state::msg::{Msg, Tab};
 use crate::ui::icon::{sized, Icon};
 
-/// What is said of two runs.
+/// The comparison summary.
 #[component]
 pub fn Told(props: &Props) -> Html {
     let Props { frame, pair, .. } = props;
@@ -32,7 +32,7 @@ pub fn Told(props: &Props) -> Html {
     }
 }
 
-/// The list of what differs, which is cut off between two of its rows and through none of them.
+/// Returns a ref for the differences table and keeps its height at a whole number of rows.
 #[hook]
 fn use_whole_rows(props: &Props) -> NodeRef {
     let list = use_node_ref();
@@ -42,7 +42,7 @@ fn use_whole_rows(props: &Props) -> NodeRef {
         let list = list.clone();
         use_effect_with(drawn, move |_| {
             if let Some(list) = list.cast::<Element>() {
-                // A style of our own can always be written.
+                // Setting this style cannot fail.
                 let _ = show_whole_rows(&list);
             }
         });
@@ -50,7 +50,7 @@ fn use_whole_rows(props: &Props) -> NodeRef {
     list
 }
 
-/// Makes a list that scrolls as high as the rows that fit into it as a whole.
+/// Limits a scrolling table's height to the rows that fit completely.
 fn show_whole_rows(list: &Element) -> Result<(), wasm_bindgen::JsValue> {
     list.remove_attribute("style")?;
     let room_px = list.client_height();
@@ -70,7 +70,7 @@ fn show_whole_rows(list: &Element) -> Result<(), wasm_bindgen::JsValue> {
     }
 }
 
-/// Where they part.
+/// Renders the first divergence.
 fn parting(props: &Props, texts: CompareText) -> Html {
     let Props { frame, pair, on, on_second, .. } = props;
     let Some(first) = pair.first else {
@@ -108,7 +108,7 @@ fn parting(props: &Props, texts: CompareText) -> Html {
     }
 }
 
-/// What differs now.
+/// Renders the current differences.
 fn differences(props: &Props, texts: CompareText, list: &NodeRef) -> Html {
     let Props { frame, pair, .. } = props;
     let compared = pair.compared.read();
@@ -150,7 +150,7 @@ fn differences(props: &Props, texts: CompareText, list: &NodeRef) -> Html {
     }
 }
 
-/// The message of a row; choosing it selects it in both runs and says why it stands as it does.
+/// Renders a row's message as a button that selects it in both runs and opens the Why tab.
 fn message(props: &Props, row: &Difference, name: String) -> Html {
     let Props { on, on_second, .. } = props;
     let msgs: Vec<(Side, Subject)> = Side::BOTH

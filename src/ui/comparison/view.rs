@@ -1,4 +1,4 @@
-//! The component [`ComparisonView`]: a stage for each run, and below them what differs.
+//! [`ComparisonView`]: one stage per run, with the summary of differences below.
 
 use std::rc::Rc;
 
@@ -18,26 +18,26 @@ use crate::ui::verdicts::checked;
 /// Properties of [`ComparisonView`].
 #[derive(Clone, Debug, Properties)]
 pub struct Props {
-    /// The first run as the stages show it, with the second one.
+    /// Current frame of the first run, which includes the second; used for the stages.
     pub frame: Rc<Frame>,
-    /// The same for what is read; it may be older while the runs play.
+    /// Throttled frame used for text; it may lag during playback.
     pub calm: Rc<Frame>,
-    /// The second one, and what is known of both.
+    /// The second run and the comparison results.
     pub pair: Rc<ComparisonFrame>,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
-    /// The same, for what is meant for the second run.
+    /// Callback for messages to the second run.
     pub on_second: Callback<Msg>,
 }
 
 impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
-        // The pair is a part of the frame.
+        // `pair` is part of the frame, so it needs no comparison.
         self.frame == other.frame && self.calm == other.calm
     }
 }
 
-/// Two runs.
+/// Two runs side by side.
 #[component]
 pub fn ComparisonView(props: &Props) -> Html {
     let Props { frame, calm, pair, on, on_second } = props;
@@ -77,7 +77,7 @@ pub fn ComparisonView(props: &Props) -> Html {
                 }) }
             </div>
             { for Side::BOTH.into_iter().zip(&titles).map(|(side, title)| run(side, title)) }
-            // The lesson goes on: its captions are of the first run, and Next moves both.
+            // Lesson narration describes the first run, and Next advances both.
             { has_beats.then(|| html! { <Narration key="narration" frame={calm.clone()} on={on.clone()} /> }) }
             <Told key="told" frame={calm.clone()} calm={calm.clone()} pair={pair.clone()} on={on.clone()} on_second={on_second.clone()} />
             <p key="step" class="visually-hidden" role="status">{ step(calm, pair) }</p>
@@ -85,7 +85,7 @@ pub fn ComparisonView(props: &Props) -> Html {
     }
 }
 
-/// The last thing that happened in the run that moved last, while the clock stands.
+/// Describes the latest event of either run for screen readers. `None` during playback.
 fn step(frame: &Rc<Frame>, pair: &ComparisonFrame) -> Option<String> {
     if frame.playing {
         return None;

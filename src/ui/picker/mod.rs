@@ -1,4 +1,4 @@
-//! The list of scenarios, a popover below the header's button.
+//! Scenario picker, a popover below the header's scenario button.
 
 #[cfg(target_arch = "wasm32")]
 mod popover;

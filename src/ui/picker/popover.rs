@@ -1,4 +1,4 @@
-//! The popover: chapters and lessons, found by typing, chosen by arrows or pointer.
+//! Picker popover: a searchable list of chapters and lessons with keyboard navigation.
 
 use std::rc::Rc;
 
@@ -19,13 +19,13 @@ use crate::ui::icon::{icon, sized, Icon};
 /// Properties of [`Picker`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// Frame to render.
     pub frame: Rc<Frame>,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
 }
 
-/// The list of scenarios; empty while it is closed.
+/// The scenario picker. Its list is rendered only while it is open.
 #[component]
 pub fn Picker(props: &Props) -> Html {
     let Props { frame, on } = props;
@@ -40,7 +40,7 @@ pub fn Picker(props: &Props) -> Html {
     }
 }
 
-/// Closes the list on Escape and on a press outside; gives the focus back.
+/// Closes the picker on a click outside, or on Escape, which also restores the focus.
 #[hook]
 fn use_dismiss(root: &NodeRef, open: bool, on: &Callback<Msg>) {
     let (root, on) = (root.clone(), on.clone());
@@ -50,7 +50,7 @@ fn use_dismiss(root: &NodeRef, open: bool, on: &Callback<Msg>) {
                 return Vec::new();
             };
             let (close, beside) = (on.clone(), root.clone());
-            // The button that opened the list stands beside it and closes it by itself.
+            // The parent includes the toggle button, which closes the picker itself.
             let outside = EventListener::new(&document, "pointerdown", move |event| {
                 let target = event.target().and_then(|t| t.dyn_into::<Node>().ok());
                 let area = root.cast::<Element>().and_then(|e| e.parent_element());
@@ -71,7 +71,7 @@ fn use_dismiss(root: &NodeRef, open: bool, on: &Callback<Msg>) {
     });
 }
 
-/// Focuses the button that opened the list: the first one of the element they share.
+/// Focuses the toggle button, which is the first button in the picker's parent.
 fn give_focus_back(root: &NodeRef) {
     let area = root.cast::<Element>().and_then(|e| e.parent_element());
     let button = area.and_then(|area| area.query_selector("button").ok().flatten());
@@ -109,12 +109,12 @@ fn List(props: &ListProps) -> Html {
         })
     };
     let shown = find(locale, &words);
-    // What was looked for is opened by Enter; the field alone, without a word, opens nothing.
+    // Enter opens the best match, but only if there is a query.
     let best = shown.first().filter(|_| !words.trim().is_empty()).map(|place| place.lesson.id);
     let onenter = {
         let on = on.clone();
         Callback::from(move |event: KeyboardEvent| {
-            // Enter may also end the writing of a Chinese word.
+            // Ignore an Enter that confirms IME composition.
             if let Some(id) = best.filter(|_| event.key() == "Enter" && !event.is_composing()) {
                 event.prevent_default();
                 focus::panel();
@@ -194,7 +194,7 @@ fn List(props: &ListProps) -> Html {
     }
 }
 
-/// Moves the focus among the entries of the list; from the field to the first or last one.
+/// Moves the focus through the list, or from the search field to the first or last entry.
 fn move_focus(list: &NodeRef, by: i32) {
     let Some(list) = list.cast::<Element>() else { return };
     let Ok(items) = list.query_selector_all("button") else { return };
@@ -212,7 +212,7 @@ fn move_focus(list: &NodeRef, by: i32) {
     }
 }
 
-/// A lesson of the list.
+/// Renders a lesson entry.
 fn item(
     place: &LessonPosition,
     enters: bool,
@@ -225,7 +225,7 @@ fn item(
     let texts = PickerText(locale);
     let lesson = place.lesson;
     let onclick = Callback::from(move |_: MouseEvent| {
-        // The list closes, and what was chosen is read in the panel.
+        // The picker closes, so move the focus to the lesson in the panel.
         focus::panel();
         on.emit(Msg::OpenScenario(lesson.id.into()));
     });

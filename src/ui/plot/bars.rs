@@ -1,4 +1,4 @@
-//! Bars: columns side by side, and shares of a whole one below the other.
+//! Column charts and stacked horizontal bar charts.
 
 use std::convert::Infallible;
 
@@ -11,42 +11,42 @@ use super::svg_backend::{text, Role, Sheet, UNITS};
 use super::{ticks, Margins};
 use crate::i18n::number;
 
-/// Coordinates of a column's place: a hundred for each.
+/// Axis units per column or row.
 const PLACE: i64 = 100;
 
-/// One column alone would be as wide as the chart.
+/// Minimum number of column slots, so that a single column does not fill the chart.
 const LEAST_PLACES: i64 = 4;
 
 /// A column.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Column {
-    /// What stands below it.
+    /// Label below the column.
     pub name: String,
-    /// How high it is.
+    /// Value.
     pub value: i64,
-    /// A part of it, from the ground, that is one message group's: how high, colour, name.
+    /// Bottom segment that belongs to one message group: value, colour and label.
     pub part: Option<(i64, u8, String)>,
 }
 
-/// Columns side by side.
+/// A column chart.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Columns {
     /// Width and height in pixels.
     pub size: (u32, u32),
-    /// Around the columns.
+    /// Margins around the plot area.
     pub margins: Margins,
     /// The columns.
     pub columns: Vec<Column>,
-    /// A dotted line at this height.
+    /// Value at which to draw a dotted line.
     pub mean: Option<i64>,
-    /// An axis with marks; else only the ground.
+    /// Whether to draw a value axis with ticks, or only the baseline.
     pub axis: bool,
 }
 
-/// The chart as SVG shapes.
+/// Renders a column chart as SVG content.
 pub fn columns(chart: &Columns) -> String {
     let mut out = String::new();
-    // The backend cannot fail; plotters refuses only areas without size, and then there is nothing.
+    // The backend is infallible. plotters rejects only an empty area, which has nothing to draw.
     let _ = draw_columns(chart, &mut out);
     out
 }
@@ -78,7 +78,7 @@ fn draw_columns(chart: &Columns, out: &mut String) -> Result<(), DrawingAreaErro
         .draw()?;
     let ground = [(0, 0), ((count * PLACE).max(1), 0)];
     context.draw_series(std::iter::once(PathElement::new(ground, Role::Axis.color())))?;
-    // Figures that would not fit over their columns are left out: the table has them.
+    // Omit value labels that do not fit; the table view has them.
     let room = (chart.size.0.saturating_sub(left + right)) as usize / count as usize;
     for (place, column) in (0..).zip(&chart.columns) {
         let (from, to) = (place * PLACE + 8, (place + 1) * PLACE - 8);
@@ -116,23 +116,23 @@ fn draw_columns(chart: &Columns, out: &mut String) -> Result<(), DrawingAreaErro
     Ok(())
 }
 
-/// A whole and its parts, which add up to at most the end of the axis.
+/// One stacked bar. Its parts add up to at most the end of the axis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Share {
-    /// What stands before it.
+    /// Label before the bar.
     pub name: String,
-    /// Handling, suspended, without an owner; the rest is left empty. In ms.
+    /// Time spent handling, suspended and without an owner, in ms. The remainder is left empty.
     pub parts: [i64; 3],
-    /// What stands behind it.
+    /// Label after the bar.
     pub note: String,
 }
 
-/// Shares one below the other.
+/// A chart of stacked horizontal bars.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shares {
     /// Width in pixels; the height follows from the number of rows.
     pub width: u32,
-    /// Around the rows.
+    /// Margins around the plot area.
     pub margins: Margins,
     /// The end of the axis, in ms.
     pub end_ms: i64,
@@ -151,10 +151,10 @@ impl Shares {
     }
 }
 
-/// The chart as SVG shapes.
+/// Renders stacked bars as SVG content.
 pub fn shares(chart: &Shares) -> String {
     let mut out = String::new();
-    // As for the columns.
+    // Errors are ignored for the same reason as in `columns`.
     let _ = draw_shares(chart, &mut out);
     out
 }
@@ -181,7 +181,7 @@ fn draw_shares(chart: &Shares, out: &mut String) -> Result<(), DrawingAreaErrorK
         .x_label_formatter(&|ms| ticks::duration(*ms))
         .draw()?;
     for (place, row) in (0..).zip(&chart.rows) {
-        // The first row is the highest.
+        // The first row is at the top.
         let (high, low) = ((count - place) * PLACE - 16, (count - place - 1) * PLACE + 16);
         let whole = Rectangle::new([(0, high), (chart.end_ms, low)], Role::Empty.color().filled());
         context.draw_series(std::iter::once(whole))?;

@@ -1,15 +1,15 @@
-//! Charts as files: all points as CSV, the drawings as one SVG.
+//! Chart export: data as CSV and all charts as one SVG file.
 
 use lockstep_view::charts::ChartsView;
 
 use super::svg_backend::escape;
 use crate::ui::stage::svg::num;
 
-/// The rules of the shapes; a saved drawing carries them with it.
+/// Chart style sheet, embedded in exported SVG files.
 const STYLE: &str = include_str!("../../../www/styles/plot.css");
 
-/// The names of the style sheet's variables that a drawing needs. A file knows no theme, so it gets
-/// the values of the moment.
+/// CSS variables that an exported SVG needs. The file has no theme, so their current values are
+/// inlined.
 pub const VARIABLES: [&str; 39] = [
     "--family",
     "--ink",
@@ -52,21 +52,21 @@ pub const VARIABLES: [&str; 39] = [
     "--mono",
 ];
 
-/// A drawing with its title.
+/// A rendered chart with its title.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Drawn {
-    /// What stands above it.
+    /// Title above the chart.
     pub title: String,
     /// Width and height in pixels.
     pub size: (u32, u32),
-    /// Its shapes.
+    /// SVG content.
     pub svg: String,
 }
 
-/// Room above a drawing for its title, in pixels.
+/// Height reserved for a chart's title, in pixels.
 const TITLE_PX: u32 = 28;
 
-/// Drawings one below the other as one file; `value` gives the value of a variable.
+/// Stacks charts vertically in one SVG document. `value` resolves a CSS variable.
 pub fn svg_file(drawings: &[Drawn], value: &dyn Fn(&str) -> String) -> String {
     let width = drawings.iter().map(|drawn| drawn.size.0).max().unwrap_or(0);
     let height: u32 = drawings.iter().map(|drawn| drawn.size.1 + TITLE_PX).sum();
@@ -103,8 +103,8 @@ pub fn svg_file(drawings: &[Drawn], value: &dyn Fn(&str) -> String) -> String {
     out
 }
 
-/// A style sheet with the values of its variables in their places. Variables of message groups stay:
-/// each group's rule follows.
+/// Substitutes the values of [`VARIABLES`] into a style sheet. Message group variables remain,
+/// because a later rule overrides them for each group.
 fn resolved(style: &str, value: &dyn Fn(&str) -> String) -> String {
     let mut out = String::new();
     let mut rest = style;
@@ -119,8 +119,8 @@ fn resolved(style: &str, value: &dyn Fn(&str) -> String) -> String {
     out
 }
 
-/// All points of the lines: the lag of each queue and consumer group at the end of each bucket, and
-/// what happened in it. Instants and durations in ms.
+/// Returns a CSV row per bucket with the lag of each queue and consumer group at its end, its
+/// message counts and its latencies. Times and durations are in ms.
 pub fn csv(view: &ChartsView) -> String {
     let mut out = String::from("at_ms");
     let lines: Vec<&[(i64, i64)]> = view
@@ -137,7 +137,7 @@ pub fn csv(view: &ChartsView) -> String {
     for (place, bucket) in view.buckets.iter().enumerate() {
         out.push_str(&bucket.to_ms.to_string());
         for line in &lines {
-            // The first point is the beginning of the run.
+            // Skip the first point, which is the start of the run.
             let value = line.get(place + 1).or(line.last()).map_or(0, |(_, value)| *value);
             out.push_str(&format!(",{value}"));
         }
@@ -153,7 +153,7 @@ pub fn csv(view: &ChartsView) -> String {
     out
 }
 
-/// A field of a CSV file, quoted where it has to be.
+/// Quotes a CSV field if necessary.
 fn field(text: &str) -> String {
     if text.contains([',', '"', '\n', '\r']) {
         return format!("\"{}\"", text.replace('"', "\"\""));
@@ -215,7 +215,7 @@ mod tests {
         let file = svg_file(&[drawn("<path/>"), drawn("<rect/>")], &|name| format!("[{name}]"));
         assert!(file.contains("height=\"456\"") && file.contains("Lag &lt;1&gt;"), "{file}");
         assert!(file.contains("stroke: [--line]") && file.contains(".p-hot.g1{fill:[--b-fill]"));
-        // What is left are the groups' own, which a rule for each group follows.
+        // Only message group variables remain; per-group rules override them.
         let left = file.split("var(").skip(1).map(|rest| rest.split(')').next().unwrap_or(""));
         assert!(left.clone().all(|name| ["--fill", "--edge", "--on-fill"].contains(&name)));
         assert!(left.count() >= 3);

@@ -1,4 +1,4 @@
-//! Lines over time.
+//! Time-series line charts.
 
 use std::convert::Infallible;
 
@@ -12,12 +12,12 @@ use plotters::style::text_anchor::{HPos, VPos};
 use super::svg_backend::{text, Role, Sheet, UNITS};
 use super::{ticks, Margins};
 
-/// How much a line matters.
+/// Visual emphasis of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rank {
-    /// The one to look at.
+    /// The primary line.
     First,
-    /// The one beside it.
+    /// The secondary line.
     Second,
     /// All others.
     Rest,
@@ -26,42 +26,42 @@ pub enum Rank {
 /// A line.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// Its pieces: instants and values. Between them nothing is known.
+    /// Continuous segments of (time, value) points. There is no data between segments.
     pub pieces: Vec<Vec<(Ms, i64)>>,
-    /// How much it matters.
+    /// Emphasis.
     pub rank: Rank,
-    /// What stands at its end; nothing when empty.
+    /// Label at the end of the line; omitted if empty.
     pub name: String,
 }
 
-/// Lines over time on one pair of axes.
+/// A line chart with a time axis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lines {
     /// Width and height in pixels.
     pub size: (u32, u32),
-    /// Around the values.
+    /// Margins around the plot area.
     pub margins: Margins,
-    /// The beginning of the time axis.
+    /// Start of the time axis.
     pub from_ms: Ms,
-    /// Its end.
+    /// End of the time axis.
     pub end_ms: Ms,
-    /// The present: what follows it is not known yet.
+    /// Current time; there is no data after it.
     pub now_ms: Ms,
-    /// The lines; later ones lie above.
+    /// The lines; later ones are drawn on top.
     pub lines: Vec<Line>,
-    /// Durations on a logarithmic axis instead of counts.
+    /// Whether values are durations on a logarithmic axis rather than counts.
     pub log: bool,
-    /// Stretches that are hatched, and what they are.
+    /// Time intervals to hatch, and their label.
     pub hatched: (Vec<(Ms, Ms)>, String),
 }
 
-/// Least distance between two names at the lines' ends, in pixels.
+/// Minimum distance between end labels, in pixels.
 const NAME_PX: i64 = 13;
 
-/// The chart as SVG shapes, without the element around them.
+/// Renders a line chart as SVG content, without the enclosing `svg` element.
 pub fn lines(chart: &Lines) -> String {
     let mut out = String::new();
-    // The backend cannot fail; plotters refuses only areas without size, and then there is nothing.
+    // The backend is infallible. plotters rejects only an empty area, which has nothing to draw.
     let _ = draw(chart, &mut out);
     out
 }
@@ -109,7 +109,7 @@ fn draw(chart: &Lines, out: &mut String) -> Result<(), DrawingAreaErrorKind<Infa
     context.draw_series(std::iter::once(PathElement::new(ground, Role::Axis.color())))?;
     if let Some((from_ms, to_ms)) = chart.hatched.0.iter().max_by_key(|(from, to)| to - from) {
         let (x, y) = context.backend_coord(&((from_ms + to_ms) / 2, high));
-        // Beside the line of the present, not across it.
+        // Keep the label from crossing the current-time line.
         let now = context.backend_coord(&(chart.now_ms, high)).0;
         let half = chart.hatched.1.chars().count() as i32 * 4 * UNITS as i32;
         let (x, anchor) = match x + half > now {
@@ -137,7 +137,7 @@ fn draw(chart: &Lines, out: &mut String) -> Result<(), DrawingAreaErrorKind<Infa
             ends.push((i64::from(y), line));
         }
     }
-    // What follows the present is not known yet.
+    // Mark the current time, where the data ends.
     if chart.now_ms < chart.end_ms {
         let later = [(chart.now_ms, low), (chart.now_ms, high)];
         context.draw_series(std::iter::once(PathElement::new(later, Role::Axis.color())))?;
@@ -152,7 +152,7 @@ fn draw(chart: &Lines, out: &mut String) -> Result<(), DrawingAreaErrorKind<Infa
     Ok(())
 }
 
-/// The ends of the vertical axis.
+/// Returns the range of the vertical axis.
 fn range(chart: &Lines) -> (i64, i64) {
     let values = || chart.lines.iter().flat_map(|line| &line.pieces).flatten().map(|(_, v)| *v);
     let highest = values().max().unwrap_or(0);
@@ -164,7 +164,7 @@ fn range(chart: &Lines) -> (i64, i64) {
     (low, high.max(low + 1_000))
 }
 
-/// Moves names apart that would lie on each other; the order stays.
+/// Moves overlapping labels apart, preserving their order.
 fn apart(mut ends: Vec<(i64, &Line)>, axis: i64) -> Vec<(i64, &Line)> {
     let least = NAME_PX * i64::from(UNITS);
     ends.order_by_key(|(y, line)| (*y, line.rank));
@@ -173,7 +173,7 @@ fn apart(mut ends: Vec<(i64, &Line)>, axis: i64) -> Vec<(i64, &Line)> {
         *y = (*y).max(last + least);
         last = *y;
     }
-    // What lies on the axis or below it goes up again.
+    // Push labels back up if they reach the axis.
     let mut lowest = axis - least * 2 / 3;
     for (y, _) in ends.iter_mut().rev() {
         *y = (*y).min(lowest);

@@ -1,6 +1,6 @@
-//! Charts as SVG texts, drawn with plotters on a backend of our own: shapes carry classes, so that
-//! the page's style sheet gives them their colours and widths in both themes, and no text has to be
-//! measured. Knows no browser.
+//! Browser-independent SVG charts, drawn with plotters on a custom backend. Shapes carry CSS
+//! classes, so the style sheet sets their colours and widths in both themes, and no text needs to
+//! be measured.
 
 mod bars;
 mod export;
@@ -12,17 +12,16 @@ pub use bars::{columns, shares, Column, Columns, Share, Shares};
 pub use export::{csv, svg_file, Drawn, VARIABLES};
 pub use lines::{lines, Line, Lines, Rank};
 
-/// Left, top, right and bottom of the area in which values are drawn, in pixels from the chart's
-/// upper left corner.
+/// Margins between a chart's edges and its plot area, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Margins {
-    /// Room for the labels of the vertical axis.
+    /// Space for the labels of the vertical axis.
     pub left: u32,
-    /// Room for what stands above the values.
+    /// Space for labels above the values.
     pub top: u32,
-    /// Room for the names at the lines' ends.
+    /// Space for the labels at the ends of lines.
     pub right: u32,
-    /// Room for the labels of the horizontal axis.
+    /// Space for the labels of the horizontal axis.
     pub bottom: u32,
 }
 

@@ -1,4 +1,4 @@
-//! The drawing backend: writes SVG with classes.
+//! plotters drawing backend that writes SVG with CSS classes.
 
 use std::convert::Infallible;
 
@@ -10,10 +10,12 @@ use plotters_backend::{
 
 use crate::ui::stage::svg::num;
 
-/// Units of plotters' whole coordinates in a pixel: curves are as fine as a quarter of one.
+/// Backend units per pixel. plotters uses integer coordinates, so this gives quarter-pixel
+/// precision.
 pub const UNITS: u32 = 4;
 
-/// What a shape is. plotters knows colours only; each of these is one.
+/// Semantic role of a shape. plotters passes only colours to a backend, so roles are encoded as
+/// colours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Role {
@@ -63,33 +65,33 @@ const CLASSES: [&str; 19] = [
 const HUES: [&str; 9] = [" g0", " g1", " g2", " g3", " g4", " g5", " g6", " g7", " gn"];
 
 impl Role {
-    /// The colour that stands for it.
+    /// Encodes this role as a colour.
     pub fn color(self) -> RGBColor {
         RGBColor(self as u8, 0, 0)
     }
 
-    /// The colour that stands for it in the colour of a message group.
+    /// Encodes this role and a message group's hue as a colour.
     pub fn of_group(self, hue: u8) -> RGBColor {
         RGBColor(self as u8, hue.min(8) + 1, 0)
     }
 }
 
-/// A text style of a role, with its anchor.
+/// Returns a text style for an encoded role and an anchor.
 pub fn text(role: RGBColor, h: HPos, v: VPos) -> TextStyle<'static> {
     use plotters::style::text_anchor::Pos;
-    // The size only tells plotters how far labels are from each other; the style sheet has its own.
+    // plotters uses this size only to space labels; the style sheet sets the real one.
     let font = TextStyle::from(("inherit", 11 * UNITS)).font;
     TextStyle { font, color: role.to_backend_color(), pos: Pos::new(h, v) }
 }
 
-/// An SVG that is being written.
+/// Drawing backend that appends SVG to a string.
 pub struct Sheet<'a> {
     size: (u32, u32),
     out: &'a mut String,
 }
 
 impl<'a> Sheet<'a> {
-    /// A sheet of this size in pixels; what is drawn is appended to `out`.
+    /// Creates a backend of the given size in pixels that appends to `out`.
     pub fn new(size: (u32, u32), out: &'a mut String) -> Self {
         Self { size, out }
     }
@@ -125,7 +127,7 @@ fn px(units: i32) -> String {
     num(f64::from(units) / f64::from(UNITS))
 }
 
-/// Appends a text so that it is one, whatever stands in it.
+/// Appends XML-escaped text.
 pub fn escape(out: &mut String, text: &str) {
     for c in text.chars() {
         match c {
@@ -155,7 +157,7 @@ impl DrawingBackend for Sheet<'_> {
         Ok(())
     }
 
-    /// Nothing is drawn by pixels.
+    /// Does nothing; no chart draws single pixels.
     fn draw_pixel(&mut self, _point: BackendCoord, _color: BackendColor) -> Done {
         Ok(())
     }
@@ -235,7 +237,7 @@ impl DrawingBackend for Sheet<'_> {
     fn draw_text<T: BackendTextStyle>(&mut self, text: &str, style: &T, at: BackendCoord) -> Done {
         self.open("text", style.color());
         let anchor = style.anchor();
-        // plotters sets labels of axes on the axis where there are no marks at them.
+        // With a tick size of 0, plotters puts labels directly on the axis, so add a gap.
         let gap = if style.color().rgb.0 == Role::Tick as u8 { 6 * UNITS as i32 } else { 0 };
         let (dx, dy) = match anchor.h_pos {
             HPos::Right => (-gap, 0),
@@ -258,7 +260,7 @@ impl DrawingBackend for Sheet<'_> {
         Ok(())
     }
 
-    /// A guess. Labels have fixed room, so nothing depends on it.
+    /// Returns a rough estimate. Label areas have a fixed size, so layout does not depend on it.
     fn estimate_text_size<T: BackendTextStyle>(
         &self,
         text: &str,

@@ -1,4 +1,4 @@
-//! Charts as texts.
+//! Tests of the generated SVG.
 
 use super::*;
 
@@ -43,7 +43,7 @@ fn lines_have_axes_names_and_their_rank() {
         assert_eq!(count(&svg, class), expected, "{class}: {svg}");
     }
     assert!(svg.contains(">5 s</text>") && svg.contains(">10 s</text>"), "{svg}");
-    // 8 is at the top, half of the time in the middle (to a quarter of a pixel).
+    // Value 8 at half time maps to the top centre, within a quarter of a pixel.
     assert!(svg.contains("L189.75 10L"), "{svg}");
     assert!(svg.contains("q1 &lt;suspended&gt;"));
     assert!(!svg.contains("NaN") && !svg.contains("<suspended"));

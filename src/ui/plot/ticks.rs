@@ -1,8 +1,8 @@
-//! Where an axis is marked.
+//! Axis ticks and their labels.
 
 use lockstep_sim::base::ids::Ms;
 
-/// Distances between marks of a time axis.
+/// Candidate tick intervals for a time axis.
 const TIMES_MS: [Ms; 22] = [
     100,
     200,
@@ -28,7 +28,7 @@ const TIMES_MS: [Ms; 22] = [
     604_800_000,
 ];
 
-/// The instants that are marked between two others, at most `most` and the first.
+/// Returns round tick times between `from_ms` and `end_ms`: at most `most`, plus the first.
 pub fn times(from_ms: Ms, end_ms: Ms, most: usize) -> Vec<Ms> {
     let most = most.max(1) as Ms;
     let span_ms = (end_ms - from_ms).max(0);
@@ -40,7 +40,7 @@ pub fn times(from_ms: Ms, end_ms: Ms, most: usize) -> Vec<Ms> {
         .collect()
 }
 
-/// The counts that are marked between 0 and an end: steps of 1, 2 or 5 times a power of ten.
+/// Returns ticks from 0 to `end`, in steps of 1, 2 or 5 times a power of ten.
 pub fn counts(end: i64, most: usize) -> Vec<i64> {
     let most = most.max(1) as i64;
     let mut unit = 1;
@@ -58,7 +58,7 @@ fn multiples(step: i64, end: i64) -> Vec<i64> {
     (0..=end / step).map(|n| n * step).collect()
 }
 
-/// The end of an axis on which the highest value has some room: the next mark above it.
+/// Returns the end of an axis: `highest` rounded up to a tick.
 pub fn end(highest: i64, most: usize) -> i64 {
     let highest = highest.max(1);
     let marks = counts(highest, most);
@@ -66,7 +66,7 @@ pub fn end(highest: i64, most: usize) -> i64 {
     (highest + step - 1) / step * step
 }
 
-/// A duration as a short label: `500 ms`, `15 s`, `2 min`, `1 h`.
+/// Formats a duration as a short label: `500 ms`, `15 s`, `2 min`, `1 h`.
 pub fn duration(ms: Ms) -> String {
     match ms {
         0 => "0 s".to_owned(),
@@ -78,7 +78,7 @@ pub fn duration(ms: Ms) -> String {
     }
 }
 
-/// Thousandths of the decimal logarithm of a duration; of 1 ms for less.
+/// Returns 1,000 times the base-10 logarithm of a duration, clamped to at least 1 ms.
 pub fn log(ms: Ms) -> i64 {
     ((ms.max(1) as f64).log10() * 1_000.0).round() as i64
 }

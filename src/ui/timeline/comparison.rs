@@ -1,5 +1,5 @@
-//! The rows of one run, or of two: the same queue of both stands together, and a queue that is the
-//! same in both has one row.
+//! Timeline rows for one run or a comparison. Rows for the same queue in both runs are adjacent,
+//! and merge into one if they are identical.
 
 use std::rc::Rc;
 
@@ -19,21 +19,21 @@ use crate::ui::icon::{sized, Icon};
 
 /// One row.
 pub struct PairRow {
-    /// Which of two runs it belongs to; None while there is one.
+    /// The run it belongs to; `None` outside a comparison.
     pub side: Option<Side>,
-    /// What it shows.
+    /// Row content.
     pub named: Rc<Named>,
-    /// Its name.
+    /// Row label.
     pub label: Label,
     /// Whether its queue is selected.
     pub selected: bool,
     /// The selected and the hovered message.
     pub marked: (Option<MsgId>, Option<MsgId>),
-    /// Whether it stands for both runs.
+    /// Whether it represents both runs.
     pub both: bool,
 }
 
-/// The rows from the top to the bottom.
+/// Returns the rows from top to bottom.
 pub fn rows(frame: &Frame, first: &Projection, second: &Projection) -> Vec<PairRow> {
     let Some(pair) = &frame.pair else {
         let all = 0..first.rows.len();
@@ -60,13 +60,13 @@ pub fn rows(frame: &Frame, first: &Projection, second: &Projection) -> Vec<PairR
     rows
 }
 
-/// The row of the same thing in the second run.
+/// Returns the index of the matching row in the second run.
 fn counterpart(pair: &ComparisonFrame, subject: Subject, second: &Projection) -> Option<usize> {
     let there = pair.compared.read().counterpart(Side::First, subject)?;
     second.labels.iter().position(|label| label.subject == there)
 }
 
-/// Nothing parts in this queue in the whole runs, and both rows show the same.
+/// Whether the runs never diverge in this queue and both rows show the same content.
 fn is_same(pair: &ComparisonFrame, first: &Named, second: &Named) -> bool {
     let parts = match first.row.key {
         RowKey::Queue(queue) => pair.queues[0].contains(&queue),
@@ -98,7 +98,7 @@ fn row(
     })
 }
 
-/// The timers of the rows, with the upper edges of their rows.
+/// Returns each timer with the top edge of its row.
 pub fn timers<'a>(
     rows: &[PairRow],
     first: &'a Projection,
@@ -118,7 +118,7 @@ pub fn timers<'a>(
     timers
 }
 
-/// The signs of the runs that a row stands for.
+/// Renders the badges of the runs that a row represents.
 pub fn signs(row: &PairRow) -> Html {
     match row.side {
         None => Html::default(),
@@ -127,12 +127,12 @@ pub fn signs(row: &PairRow) -> Html {
     }
 }
 
-/// The place at which the two runs part.
+/// Returns the x position of the first divergence.
 pub fn parting_x(frame: &Frame, sheet: &Sheet) -> Option<f64> {
     frame.pair.as_ref()?.first.map(|first| sheet.x(first.at_ms))
 }
 
-/// Where the two runs part.
+/// Renders the marker for the first divergence.
 pub fn parting(frame: &Frame, sheet: &Sheet) -> Html {
     parting_x(frame, sheet).map_or_else(Html::default, |x| {
         html! {

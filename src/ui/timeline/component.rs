@@ -1,4 +1,4 @@
-//! The component [`Timeline`].
+//! The [`Timeline`] component.
 
 use std::rc::Rc;
 
@@ -26,21 +26,21 @@ use crate::ui::icon::{broken_mark, icon, Icon};
 use crate::ui::select::{Choice, Select};
 use crate::ui::stage::svg::subject_id;
 
-/// What the browser remembers the arrangement under.
+/// Storage key of the row arrangement.
 const ROWS: &str = "lockstep.rows";
 
-/// The arrangements, in the order of their list.
+/// Row arrangements in display order.
 const ARRANGEMENTS: [Arrangement; 3] =
     [Arrangement::Queues, Arrangement::MessageGroups, Arrangement::Consumers];
 
 /// Properties of [`Timeline`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// Frame to render.
     pub frame: Rc<Frame>,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
-    /// The same, for what is meant for the second run.
+    /// Callback for messages to the second run of a comparison.
     pub on_second: Callback<Msg>,
 }
 
@@ -77,12 +77,12 @@ pub fn Timeline(props: &Props) -> Html {
     let timers = comparison::timers(&rows, &projection, &second);
     let count = if frame.pair.is_some() { rows.len() } else { projection.count };
     let height = format!("height:{}px", count.max(1) as f64 * PITCH);
-    // Rows above those that are drawn leave their room.
+    // Reserve space for the unrendered rows above the viewport.
     let top = projection.first as f64 * PITCH;
     let hands = pointer::use_handlers(&root, &tracks, &view, &again, (on, on_second));
     let end_ms = frame.until_ms;
     {
-        // The row of the queue that matters is seen, where there is no room for all.
+        // Scroll the most relevant queue's row into view.
         let (body, stage) = (body.clone(), frame.stage.clone());
         let alone = frame.pair.is_none() && arrangement == Arrangement::Queues;
         use_concern(frame, move |queue| {
@@ -150,7 +150,7 @@ pub fn Timeline(props: &Props) -> Html {
     }
 }
 
-/// Shows the time of a thing while people want that, and afterwards the window of before.
+/// Zooms to the time span of an entity while requested, then restores the previous window.
 #[hook]
 fn use_zoom(frame: &Frame, view: &SharedView, again: &Callback<()>) {
     let before = use_mut_ref(|| None::<View>);
@@ -171,7 +171,7 @@ fn use_zoom(frame: &Frame, view: &SharedView, again: &Callback<()>) {
     });
 }
 
-/// The window goes with the playhead of another scenario, wherever people left it in the last one.
+/// Resets the window to follow the playhead when the scenario changes.
 #[hook]
 fn use_rewind(frame: &Frame, view: &SharedView, again: &Callback<()>) {
     let (view, again) = (view.clone(), again.clone());
@@ -184,7 +184,7 @@ fn use_rewind(frame: &Frame, view: &SharedView, again: &Callback<()>) {
     });
 }
 
-/// How the rows are told apart, remembered in the browser, and how to change it.
+/// Returns the persisted row arrangement and a callback that changes it.
 #[hook]
 fn use_arrangement() -> (Arrangement, Callback<usize>) {
     let chosen = use_state(|| {
@@ -202,7 +202,7 @@ fn use_arrangement() -> (Arrangement, Callback<usize>) {
     (arrangement, choose)
 }
 
-/// The list of arrangements.
+/// Renders the row arrangement selector.
 fn arrangements(chosen: Arrangement, texts: TimelineText, onchoose: &Callback<usize>) -> Html {
     let names = [texts.by_queue(), texts.by_group(), texts.by_consumer()];
     let choices: Vec<Choice> = ARRANGEMENTS
@@ -213,7 +213,7 @@ fn arrangements(chosen: Arrangement, texts: TimelineText, onchoose: &Callback<us
     html! { <Select class="tl-rows-select" label={texts.rows()} {choices} onchoose={onchoose.clone()} /> }
 }
 
-/// The key of a row among its siblings.
+/// Returns a row's Yew key.
 fn key(row: &PairRow) -> String {
     let run = if row.side == Some(Side::Second) { "b" } else { "" };
     match row.named.row.key {
@@ -223,7 +223,7 @@ fn key(row: &PairRow) -> String {
     }
 }
 
-/// The name of a row; choosing it selects what it is about.
+/// Renders a row's label, which selects its subject when clicked.
 fn name(row: &PairRow, on: &Callback<Msg>) -> Html {
     let (on, label) = (on.clone(), &row.label);
     let subject = Some(label.subject);
@@ -245,7 +245,7 @@ fn name(row: &PairRow, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// The present as readers are told it: while the clock runs only once a second.
+/// Returns the time reported to screen readers, rounded down to whole seconds during playback.
 fn steady(frame: &Frame) -> Ms {
     if frame.playing {
         frame.now_ms / 1_000 * 1_000
@@ -254,7 +254,7 @@ fn steady(frame: &Frame) -> Ms {
     }
 }
 
-/// How much time the screen shows.
+/// Renders the zoom control with the visible time span.
 fn zoom(span_ms: Ms, texts: TimelineText, onzoom: &Callback<bool>) -> Html {
     let button = |closer: bool, name: &'static str, sign: Icon| {
         let onzoom = onzoom.clone();

@@ -1,47 +1,47 @@
-//! Time and pixels of the timeline: zoom, window, ticks. Knows no browser.
+//! Browser-independent timeline geometry: time-to-pixel mapping, zoom, panning and ticks.
 
 use std::ops::Range;
 
 use lockstep_sim::base::ids::Ms;
 
-/// How much time a screen can show, from 0.1 s to 2 h.
+/// Zoom levels as visible time spans, from 0.1 s to 2 h.
 pub const SPANS_MS: [Ms; 17] = [
     100, 200, 500, 1_000, 2_000, 4_000, 8_000, 16_000, 30_000, 60_000, 120_000, 300_000, 600_000,
     1_200_000, 1_800_000, 3_600_000, 7_200_000,
 ];
 
-/// What a screen shows at first.
+/// Initial visible time span.
 pub const FIRST_SPAN_MS: Ms = 16_000;
 
-/// Distance of two rows in pixels.
+/// Row pitch in pixels.
 pub const PITCH: f64 = 32.0;
 
-/// Share of the width that the playhead passes before the window follows it.
+/// Fraction of the width at which the window starts to follow the playhead.
 const FOLLOW_AT: f64 = 0.8;
 
-/// Least distance of two tick labels.
+/// Minimum distance between tick labels.
 const TICK_PX: f64 = 72.0;
 
-/// What the screen shows, and the wider sheet that is drawn for it.
+/// The visible time window and its sheet: a pre-rendered strip twice as wide that slides under it.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct View {
-    /// First instant of the screen.
+    /// Start of the visible window.
     pub from_ms: f64,
-    /// Time on the screen.
+    /// Visible time span.
     pub span_ms: f64,
-    /// Width of the screen in pixels.
+    /// Width of the window in pixels.
     pub width_px: f64,
-    /// First instant of the sheet.
+    /// Start of the sheet.
     pub base_ms: f64,
-    /// Whether the window goes with the playhead.
+    /// Whether the window follows the playhead.
     pub follows: bool,
-    /// From which share of the width on it does so now.
+    /// Current fraction of the width at which following starts.
     pub follows_at: f64,
-    /// The playhead, as painted last.
+    /// Time of the playhead when it was last painted.
     pub playhead_ms: f64,
-    /// How far the rows are scrolled, in pixels.
+    /// Vertical scroll position in pixels.
     pub top_px: f64,
-    /// Height of what can be seen of the rows, in pixels.
+    /// Height of the rows' viewport in pixels.
     pub height_px: f64,
 }
 
@@ -63,40 +63,41 @@ impl Default for View {
 }
 
 impl View {
-    /// Pixels of a millisecond.
+    /// Returns the scale in pixels per millisecond.
     pub fn px_per_ms(&self) -> f64 {
         self.width_px / self.span_ms
     }
 
-    /// Which of so many rows are drawn: those that can be seen, and one more on either side.
+    /// Returns the range of `count` rows to render: the visible ones plus one on each side.
     pub fn rows(&self, count: usize) -> Range<usize> {
-        // No row stands above the first.
+        // A negative scroll position saturates to row 0.
         let first = (self.top_px / PITCH) as usize;
         let end = ((self.top_px + self.height_px) / PITCH).ceil() as usize;
         first.saturating_sub(1).min(count)..(end + 1).min(count)
     }
 
-    /// Place of an instant on the screen.
+    /// Returns the x position of a time in the window.
     pub fn screen_x(&self, at_ms: f64) -> f64 {
         (at_ms - self.from_ms) * self.px_per_ms()
     }
 
-    /// Place of an instant on the sheet.
+    /// Returns the x position of a time on the sheet.
     pub fn sheet_x(&self, at_ms: Ms) -> f64 {
         (at_ms as f64 - self.base_ms) * self.px_per_ms()
     }
 
-    /// Place of the sheet on the screen.
+    /// Returns the sheet's offset relative to the window.
     pub fn shift_px(&self) -> f64 {
         (self.base_ms - self.from_ms) * self.px_per_ms()
     }
 
-    /// First and last instant of the sheet: half a screen more on either side.
+    /// Returns the start and end of the sheet, which covers twice the visible span.
     pub fn sheet_ms(&self) -> (Ms, Ms) {
         (self.base_ms as Ms, (self.base_ms + 2.0 * self.span_ms) as Ms)
     }
 
-    /// Puts the playhead at a share of the width, and gives its instant. The window stays under the pointer.
+    /// Moves the playhead to a fraction of the width and returns its time. The window does not
+    /// move.
     pub fn point_at(&mut self, share: f64) -> Ms {
         self.playhead_ms = (self.from_ms + share * self.span_ms).round().max(self.from_ms.ceil());
         self.follows_at = ((self.playhead_ms - self.from_ms) / self.span_ms).max(FOLLOW_AT);
@@ -104,9 +105,9 @@ impl View {
         self.playhead_ms as Ms
     }
 
-    /// Goes with the playhead if it should; true when a new sheet is needed.
+    /// Moves the window with the playhead if following. Returns whether a new sheet is needed.
     pub fn follow(&mut self, now_ms: f64) -> bool {
-        // What it was held back by a pointer it makes up for as the playhead goes on.
+        // Scrubbing may have raised the threshold; lower it gradually as the playhead moves.
         let gone = (now_ms - self.playhead_ms).abs() / self.span_ms;
         self.follows_at = (self.follows_at - gone).max(FOLLOW_AT);
         self.playhead_ms = now_ms;
@@ -114,7 +115,7 @@ impl View {
         if !self.follows {
             self.follows = (0.0..=FOLLOW_AT).contains(&share);
         } else if share > self.follows_at {
-            // A little beyond the mark is drift of the clock; far beyond it was a jump.
+            // Pin the playhead at the threshold, whether it drifted or jumped past it.
             self.from_ms = now_ms - self.follows_at * self.span_ms;
         } else if share < 0.0 {
             self.from_ms = (now_ms - 0.2 * self.span_ms).max(0.0);
@@ -122,7 +123,7 @@ impl View {
         self.renew_sheet()
     }
 
-    /// Moves the sheet when the screen left it; true when it did.
+    /// Recentres the sheet if the window has left it. Returns whether it moved.
     fn renew_sheet(&mut self) -> bool {
         let ahead = self.from_ms - self.base_ms;
         if (0.0..=self.span_ms).contains(&ahead) {
@@ -132,7 +133,7 @@ impl View {
         true
     }
 
-    /// Shows another span; the instant `keep_ms` stays where it is if it is on the screen.
+    /// Changes the visible span, keeping `keep_ms` at the same position if it is visible.
     pub fn zoom(&mut self, span_ms: Ms, keep_ms: f64) {
         let share = ((keep_ms - self.from_ms) / self.span_ms).clamp(0.0, 1.0);
         self.span_ms = span_ms as f64;
@@ -140,21 +141,21 @@ impl View {
         self.base_ms = (self.from_ms - 0.5 * self.span_ms).max(0.0).floor();
     }
 
-    /// Moves the window by a share of its width.
+    /// Moves the window by a fraction of its width.
     pub fn pan(&mut self, share: f64) {
         self.from_ms = (self.from_ms + share * self.span_ms).max(0.0);
         self.follows = false;
         self.renew_sheet();
     }
 
-    /// Shows an instant in the middle of the screen.
+    /// Centres the window on a time.
     pub fn centre(&mut self, at_ms: f64) {
         self.from_ms = (at_ms - self.span_ms / 2.0).max(0.0);
         self.follows = false;
         self.renew_sheet();
     }
 
-    /// Shows all from one instant to another, with some room on either side.
+    /// Zooms and pans to show a time range with a margin on each side.
     pub fn show(&mut self, (from_ms, to_ms): (Ms, Ms)) {
         let least_ms = (to_ms - from_ms) * 5 / 4;
         let span_ms = SPANS_MS.iter().copied().find(|ms| *ms >= least_ms);
@@ -163,7 +164,7 @@ impl View {
         self.base_ms = (self.from_ms - 0.5 * self.span_ms).max(0.0).floor();
     }
 
-    /// The next span: `closer` shows less time.
+    /// Returns the next zoom level; `closer` selects a shorter span.
     pub fn next_span(&self, closer: bool) -> Ms {
         let now_ms = self.span_ms.round() as Ms;
         let next = if closer {
@@ -174,7 +175,7 @@ impl View {
         next.copied().unwrap_or(now_ms)
     }
 
-    /// Distance of two ticks.
+    /// Returns the interval between ticks.
     pub fn tick_ms(&self) -> Ms {
         const STEPS_MS: [Ms; 22] = [
             1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000,
@@ -184,7 +185,7 @@ impl View {
         STEPS_MS.iter().copied().find(|ms| *ms as f64 >= least_ms).unwrap_or(STEPS_MS[21])
     }
 
-    /// The ticks of the sheet.
+    /// Returns the tick times on the sheet.
     pub fn ticks(&self) -> impl Iterator<Item = Ms> {
         let step_ms = self.tick_ms();
         let (from_ms, to_ms) = self.sheet_ms();
@@ -193,7 +194,7 @@ impl View {
     }
 }
 
-/// A tick's label: as fine as the step needs, with its unit.
+/// Formats a tick label with its unit, at the precision that `step_ms` needs.
 pub fn tick_text(at_ms: Ms, step_ms: Ms) -> String {
     let (hours, minutes) = (at_ms / 3_600_000, at_ms / 60_000 % 60);
     let seconds_ms = at_ms % 60_000;
@@ -223,17 +224,17 @@ pub fn tick_text(at_ms: Ms, step_ms: Ms) -> String {
     parts.join(" ")
 }
 
-/// A span for the zoom control: `16 s`, `0.5 s`, `2 m`.
+/// Formats a span for the zoom control: `16 s`, `0.5 s`, `2 m`.
 pub fn span_text(span_ms: Ms) -> String {
     tick_text(span_ms, if span_ms < 1_000 { 100 } else { 1_000 })
 }
 
-/// A length in tenths of a pixel, written without the cost of a real number.
+/// A pixel length, displayed to one decimal place without the cost of float formatting.
 pub struct Px(pub f64);
 
 impl std::fmt::Display for Px {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        // Digits from the last to the first: a row of the timeline writes hundreds of these.
+        // Write digits backwards into a buffer; each row formats hundreds of these.
         let tenths = (self.0 * 10.0).round() as i64;
         let (mut rest, mut digits, mut first) = (tenths.unsigned_abs(), [0_u8; 24], 24);
         let mut put = |digit: u8| {
@@ -258,12 +259,12 @@ impl std::fmt::Display for Px {
     }
 }
 
-/// Width of a label at 11 px and weight 650.
+/// Estimates the width of a label at 11 px and weight 650.
 pub fn label_px(label: &str) -> f64 {
     label.chars().map(|c| if c.is_ascii() { 7.4 } else { 11.5 }).sum()
 }
 
-/// Puts places, which ascend, together as long as each is nearer than `room` to the one before it.
+/// Groups ascending positions into runs whose neighbours are less than `room` apart.
 pub fn clusters(places: &[f64], room: f64) -> Vec<Range<usize>> {
     let mut clusters: Vec<Range<usize>> = Vec::new();
     for (index, place) in places.iter().enumerate() {
@@ -275,8 +276,8 @@ pub fn clusters(places: &[f64], room: f64) -> Vec<Range<usize>> {
     clusters
 }
 
-/// The stretches of a band that are free and wide enough for its owner's name, between what stands
-/// there, which is sorted by its beginning.
+/// Returns the gaps of a band that are at least `need` wide, for placing the owner's name. `busy`
+/// holds the occupied ranges, sorted by start.
 pub fn free((from, to): (f64, f64), need: f64, busy: Vec<(f64, f64)>) -> Vec<(f64, f64)> {
     let mut stretches = Vec::new();
     let mut begin = from;
@@ -301,7 +302,7 @@ mod tests {
         assert_eq!(view.span_ms, 4_000.0);
         assert!(view.screen_x(4_000.0) >= 0.0 && view.screen_x(6_400.0) <= view.width_px);
         assert!(!view.follows && view.base_ms <= view.from_ms);
-        // An instant takes the smallest span, all there is the largest.
+        // A single instant uses the smallest span, and an overlong range the largest.
         view.show((500, 500));
         assert_eq!(view.span_ms, 100.0);
         view.show((0, 1_000_000_000));

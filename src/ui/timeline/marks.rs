@@ -1,4 +1,5 @@
-//! What stands below the rows: beats of the lesson, faults, and delayed messages that will be due.
+//! Marks below the timeline rows: lesson steps, bookmarks, faults and due times of delayed
+//! messages.
 
 use std::ops::Range;
 
@@ -21,69 +22,69 @@ use crate::state::msg::Msg;
 use crate::state::run::RunData;
 use crate::ui::icon::{icon, Icon};
 
-/// Most marks of one screen; the rest are ticks without words.
+/// Maximum number of labelled marks; further ones are unlabelled ticks.
 const MAX_WORDS: usize = 40;
 
-/// Beats nearer to each other than this share a mark: a disc and a little room, in pixels.
+/// Lesson steps closer than this share a mark, in pixels: one disc plus a small gap.
 const BEAT_PX: f64 = 19.0;
 
-/// What of the line of marks stands left of the tracks, in pixels.
+/// Overhang of the marks row to the left of the tracks, in pixels.
 pub const MARGIN_PX: f64 = 12.0;
 
-/// Half the width of a disc, of two discs in one mark, and of a bookmark.
+/// Half-widths of a single step's mark, a merged mark and a bookmark.
 const HALF_PX: [f64; 3] = [8.5, 15.5, 9.0];
 
 /// One mark.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MarkView {
-    /// When.
+    /// Time of the mark.
     pub at_ms: Ms,
-    /// What kind, and what it says.
+    /// Kind and content.
     pub look: MarkLook,
 }
 
-/// How a mark looks.
+/// Kind and content of a mark.
 #[derive(Clone, Debug, PartialEq)]
 pub enum MarkLook {
-    /// Beats of the lesson.
+    /// One or more lesson steps.
     Beats(Beats),
-    /// A tick with a word; the word is empty when there is no room.
+    /// A labelled tick; the label is empty if it does not fit.
     Tick(Word),
-    /// An instant that people marked.
+    /// A user's bookmark.
     Bookmark,
-    /// A timer that will run out: a tick with a word.
+    /// A labelled tick for a pending timer.
     Due(Word),
 }
 
-/// The word of a tick.
+/// Label of a tick.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Word {
     text: AttrValue,
-    /// How far right of the tick its middle is, in pixels.
+    /// Offset of the label's centre to the right of the tick, in pixels.
     aside: f64,
 }
 
-/// A beat of the lesson, or several that stand too close together for a disc each.
+/// A lesson step, or several that are too close together for separate marks.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Beats {
-    /// The first of them, from 0.
+    /// Zero-based index of the first step.
     pub first: usize,
-    /// The last of them, from 0.
+    /// Zero-based index of the last step.
     pub last: usize,
-    /// How many of them are over.
+    /// Number of these steps already reached.
     pub seen: usize,
-    /// What they say, one line each.
+    /// Their headings, one per line.
     pub text: AttrValue,
 }
 
 impl Beats {
-    /// Where a press leads: to the next of them, or to the first again.
+    /// Returns the step to seek to on click: the next one not reached, or else the first.
     fn next(&self) -> usize {
         self.first + if self.seen > self.last - self.first { 0 } else { self.seen }
     }
 }
 
-/// The words of a mark; None when it is not worth one.
+/// Returns the label of a mark, or `None` if the event is not shown.
 pub fn word(
     kind: &MarkKind,
     core: &RunData,
@@ -115,12 +116,12 @@ pub fn word(
     })
 }
 
-/// The command of a place in the journal.
+/// Returns the command at an index of the journal.
 pub fn command_of(core: &RunData, index: u32) -> Option<&Command> {
     core.session.journal().get(index as usize).map(|(_, command)| command)
 }
 
-/// Puts all marks in order and drops words that would lie over each other.
+/// Lays out all marks, dropping labels that would overlap.
 pub fn layout(
     frame: &Frame,
     view: &View,
@@ -141,7 +142,7 @@ pub fn layout(
         let (x, px) = (view.sheet_x(at_ms), word_px(&text));
         let room = |aside: f64| around(x + aside, px + 8.0);
         let is_free = |(from, to): (f64, f64)| taken.iter().all(|t| to <= t.0 || from >= t.1);
-        // A beat is mostly about the fault of its instant: the word then stands beside its disc.
+        // A lesson step often coincides with a fault, so try placing the label beside its disc.
         let (least, beside) = (nudge(view.base_ms, x, px), px / 2.0 + BEAT_PX);
         let mut places = [least, -beside, beside]
             .into_iter()
@@ -179,12 +180,12 @@ pub fn layout(
     all
 }
 
-/// The beats on the sheet, with those that would lie on each other in one mark.
+/// Returns the lesson steps on the sheet, merging those that would overlap.
 fn beats(frame: &Frame, view: &View, texts: TimelineText) -> Vec<MarkView> {
     let (from_ms, to_ms) = view.sheet_ms();
     let beats = &frame.scenario.program.beats;
     let places: Vec<f64> = beats.iter().map(|beat| view.sheet_x(beat.at_ms)).collect();
-    // As in the panel, what an open question asks for is not told by what comes after it.
+    // As in the panel, hide headings that would reveal the answer to an open question.
     let hidden = |at_ms: Ms| at_ms > frame.now_ms && frame.open_ms.is_some_and(|ms| at_ms >= ms);
     let heading = |number: usize| -> String {
         let heading = match hidden(beats[number].at_ms) {
@@ -204,12 +205,12 @@ fn beats(frame: &Frame, view: &View, texts: TimelineText) -> Vec<MarkView> {
     marks.filter(|mark| (from_ms..=to_ms).contains(&mark.at_ms)).collect()
 }
 
-/// Width of a mark's word.
+/// Estimates the width of a mark's label.
 fn word_px(word: &str) -> f64 {
     label_px(word) * 0.94
 }
 
-/// How far a word at the very beginning of a run is moved from its instant, so that it is not cut.
+/// Returns how far to shift a label near the start of the run so that it is not clipped.
 fn nudge(base_ms: f64, x: f64, px: f64) -> f64 {
     if base_ms > 0.0 {
         return 0.0;
@@ -221,7 +222,7 @@ fn around(x: f64, width: f64) -> (f64, f64) {
     (x - width / 2.0, x + width / 2.0)
 }
 
-/// Timers that belong to a row: a dotted line with a word, in the future only.
+/// Renders the rows' pending timers as labelled dotted lines.
 pub fn row_timers(timers: &[(&TimerView, f64)], view: &Sheet) -> Html {
     html! {<>
         { for timers.iter().enumerate().map(|(index, (timer, top))| html! {
@@ -233,7 +234,7 @@ pub fn row_timers(timers: &[(&TimerView, f64)], view: &Sheet) -> Html {
     </>}
 }
 
-/// The line of marks.
+/// Renders the row of marks.
 pub fn marks(
     view: &Sheet,
     marks: &[MarkView],
@@ -264,11 +265,11 @@ fn one(
 ) -> Html {
     let x = view.x(mark.at_ms);
     let style = AttrValue::from(format!("left:{}px", Px(x)));
-    // What the frame loop has to know to take out of the line what its ends would cut.
+    // Position and half-width, which the paint loop uses to hide clipped marks.
     let place = |half: f64| format!("{} {}", Px(x), Px(half));
     let tick = |Word { text, aside }: &Word, key: String, class: &'static str| {
         let word = (*aside != 0.0).then(|| format!("margin-left:{}px", Px(*aside)));
-        // A little less than it is, so that rounding does not take a word at the very edge out.
+        // Understate the width slightly, so that rounding does not hide a label at the edge.
         let place = format!("{} {}", Px(x + aside), Px((word_px(text) / 2.0 - 0.5).max(1.0)));
         html! {
             <span {key} {class} style={style.clone()} data-mark={place}><i></i><span style={word}>{ text.clone() }</span></span>

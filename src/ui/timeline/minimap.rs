@@ -1,5 +1,4 @@
-//! The whole run in one thin strip, where the screen shows less: how much was handled when, broken
-//! guarantees, bookmarks, and the window, which can be dragged.
+//! Minimap of the whole run: consumption activity, violations, bookmarks and a draggable viewport.
 
 use std::fmt::Write;
 
@@ -14,13 +13,13 @@ use crate::state::frame::Frame;
 
 /// Height of the strip in pixels.
 const HEIGHT: f64 = 10.0;
-/// Width of a column of the activity in pixels.
+/// Width of an activity column in pixels.
 const COLUMN_PX: f64 = 3.0;
-/// The strip is there when the run is longer than the screen by this factor.
+/// The minimap appears when the run is this many times longer than the visible span.
 const LONGER: f64 = 1.2;
 
-/// The strip; hidden where the screen shows the whole run. The animation frame moves the window
-/// and the present in it.
+/// Renders the minimap, hidden if the whole run is visible. The paint loop moves its viewport and
+/// playhead.
 pub fn map(frame: &Frame, view: &View, projection: &Projection, hands: &MapHands) -> Html {
     let end_ms = frame.until_ms;
     let texts = TimelineText(frame.locale);
@@ -40,12 +39,12 @@ pub fn map(frame: &Frame, view: &View, projection: &Projection, hands: &MapHands
     }
 }
 
-/// Whether a run is so much longer than the screen that the strip is worth its place.
+/// Whether the run is long enough to need the minimap.
 pub fn is_longer(end_ms: Ms, view: &View) -> bool {
     end_ms as f64 >= view.span_ms * LONGER
 }
 
-/// A tick at each place, one where several would lie on each other.
+/// Returns a path with a tick at each position, merging those that would overlap.
 fn ticks(places: impl Iterator<Item = f64>) -> String {
     let (mut d, mut last) = (String::new(), f64::MIN);
     for x in places.filter(|x| x.is_finite()) {
@@ -58,13 +57,13 @@ fn ticks(places: impl Iterator<Item = f64>) -> String {
     d
 }
 
-/// How many columns the activity has on a strip of this width.
+/// Returns the number of activity columns for a width.
 pub fn columns(width_px: f64) -> usize {
     (width_px / COLUMN_PX).max(1.0) as usize
 }
 
-/// The activity as a path: columns as high as the share of the busiest, at least one pixel where
-/// anything happened.
+/// Returns the activity histogram as a path, scaled to the busiest column. Non-empty columns are at
+/// least one pixel high.
 pub fn activity_path(counts: &[u32]) -> String {
     let most = f64::from(counts.iter().copied().max().unwrap_or(0).max(1));
     let mut d = String::new();

@@ -1,6 +1,7 @@
-//! The timeline: what happened in every queue, under one ruler. Yew draws sheets that are wider
-//! than the screen and only when something on them changes; the playhead, the place of the sheets
-//! and the cover over the future are written by the animation frame.
+//! Timeline of each queue's history under a shared ruler.
+//!
+//! Yew renders sheets that are wider than the viewport, and only when their content changes. Each
+//! animation frame positions the sheets, the playhead and the cover that hides the future.
 
 #[cfg(target_arch = "wasm32")]
 mod comparison;
@@ -27,6 +28,6 @@ mod size;
 #[cfg(target_arch = "wasm32")]
 pub use component::Timeline;
 
-/// The window, shared by the renderer, the pointer and the animation frame.
+/// The visible window, shared by the component, the pointer handlers and the paint loop.
 #[cfg(target_arch = "wasm32")]
 pub(crate) type SharedView = std::rc::Rc<std::cell::RefCell<geometry::View>>;

@@ -1,5 +1,5 @@
-//! What of the timeline changes with every animation frame: the place of the sheets, the
-//! playhead, the cover, the few labels that depend on them. Written only where it differs.
+//! Per-frame DOM updates of the timeline, outside Yew: sheet offset, playhead, cover and dependent
+//! labels. Values are written only when they change.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -13,24 +13,24 @@ use super::marks::MARGIN_PX;
 use super::SharedView;
 use crate::platform::paint::{Instant, Painter};
 
-/// Tick labels this close to the playhead give way to its knob.
+/// Tick labels within this distance of the playhead's knob are hidden.
 const KNOB_PX: f64 = 34.0;
-/// What of the line of marks stands right of the tracks, at the least.
+/// Minimum overhang of the marks row to the right of the tracks.
 const END_PX: f64 = 12.0;
-/// Room between the zoom control and the tracks.
+/// Gap between the zoom control and the tracks.
 const ZOOM_GAP_PX: f64 = 14.0;
 
-/// Adds the timeline to what is painted, for as long as the component lives.
+/// Registers the timeline with the paint loop while the component is mounted.
 #[hook]
 pub fn use_paint(painter: &Painter, root: &NodeRef, view: &SharedView, again: &Callback<()>) {
     let (painter, root, view, again) = (painter.clone(), root.clone(), view.clone(), again.clone());
-    // Counts the renderings, so that the elements are looked up once after each.
+    // Count renders, so that elements are looked up only once after each.
     let renderings: Rc<Cell<u64>> = use_memo((), |()| Cell::new(1));
     {
         let (renderings, painter) = (renderings.clone(), painter.clone());
         use_effect(move || {
             renderings.set(renderings.get() + 1);
-            // The window may have been moved while the clock stands, when nothing else paints.
+            // The window may have moved while paused, when the paint loop is idle.
             painter.wake();
         });
     }
@@ -51,7 +51,7 @@ pub fn use_paint(painter: &Painter, root: &NodeRef, view: &SharedView, again: &C
     });
 }
 
-/// What was written last, in tenths of a pixel.
+/// The last values written, in tenths of a pixel.
 #[derive(Clone, Copy, Default, PartialEq)]
 struct Written {
     head: i64,
@@ -59,7 +59,7 @@ struct Written {
     width: i64,
 }
 
-/// A label of the ruler: its place on the sheet, half its width, and whether it is hidden.
+/// A ruler label with its position on the sheet, half-width and visibility.
 struct Tick {
     element: HtmlElement,
     x: f64,
@@ -67,13 +67,13 @@ struct Tick {
     hidden: bool,
 }
 
-/// An owner's name: where its band begins, the room that it needs, and where there is room.
+/// An owner label with the start of its band, the width it needs and the free ranges.
 struct Owner {
     element: HtmlElement,
     from: f64,
     need: f64,
     free: Vec<(f64, f64)>,
-    /// Its place in the band as it was written last, in tenths of a pixel; None when it is hidden.
+    /// Last offset written, in tenths of a pixel; the inner `None` means hidden.
     written: Option<Option<i64>>,
 }
 
@@ -87,12 +87,12 @@ impl Owner {
             free.push(pair);
         }
         let element: HtmlElement = element.dyn_into().ok()?;
-        // One that is hidden already is left as it is.
+        // Record that it is already hidden, to avoid a redundant write.
         let written = element.hidden().then_some(None);
         Some(Self { element, from, need, free, written })
     }
 
-    /// Stands at the left edge of the window, or where the next room is; the future has none.
+    /// Places the label at the window's left edge or in the next free range before the playhead.
     fn paint(&mut self, left: f64, head: f64) {
         let fits = |&(from, to): &(f64, f64)| {
             let x = left.max(from);
@@ -113,7 +113,7 @@ impl Owner {
     }
 }
 
-/// A mark: its place on the sheet, half its width, and whether an end of the line would cut it.
+/// A mark with its position on the sheet, half-width and whether an edge would clip it.
 struct Mark {
     element: Element,
     x: f64,
@@ -126,14 +126,14 @@ impl Mark {
         let (left, right) = (self.x + shift - self.half, self.x + shift + self.half);
         let out = left < -MARGIN_PX || right > width + END_PX;
         if self.out.replace(out) != Some(out) {
-            // A failure could only mean that the class is not a class.
+            // This fails only for an invalid class name.
             let _ = self.element.class_list().toggle_with_force("is-out", out);
         }
     }
 }
 
-/// A bar that runs: its place on the sheet, the width from which its label fits inside, and
-/// whether it does.
+/// The bar of a running listener call: its position on the sheet, the width at which its label fits
+/// inside, and whether it does.
 struct Growing {
     element: Element,
     x: f64,
@@ -156,12 +156,12 @@ struct Parts {
     gone: Option<bool>,
 }
 
-/// The strip of the whole run: its length in time, and what moves in it.
+/// The minimap's duration and moving elements.
 struct Map {
     end_ms: f64,
     lens: HtmlElement,
     head: HtmlElement,
-    /// Places of the two as they were written last, in tenths of a pixel.
+    /// Last positions written for the viewport and playhead, in tenths of a pixel.
     written: (i64, i64),
 }
 
@@ -173,7 +173,7 @@ impl Map {
         Some(Self { end_ms, lens, head, written: (i64::MIN, i64::MIN) })
     }
 
-    /// Puts the window and the present where they are.
+    /// Positions the viewport and the playhead.
     fn paint(&mut self, from_ms: f64, now_ms: f64, width_px: f64) {
         let x = |ms: f64| (ms / self.end_ms.max(1.0)).clamp(0.0, 1.0) * width_px;
         let (lens, head) = (x(from_ms), x(now_ms));
@@ -187,7 +187,7 @@ impl Map {
     }
 }
 
-/// The elements that a selector finds below another.
+/// Returns the descendants of `root` that match a selector.
 fn elements_in(root: &Element, selector: &str) -> impl Iterator<Item = Element> {
     let list = root.query_selector_all(selector).ok();
     let count = list.as_ref().map_or(0, web_sys::NodeList::length);
@@ -198,7 +198,7 @@ fn one(root: &Element, selector: &str) -> Option<HtmlElement> {
     root.query_selector(selector).ok()??.dyn_into().ok()
 }
 
-/// The numbers of an attribute.
+/// Parses an attribute that holds two space-separated numbers.
 fn numbers(element: &Element, name: &str) -> Option<(f64, f64)> {
     let value = element.get_attribute(name)?;
     let (a, b) = value.split_once(' ')?;
@@ -210,7 +210,7 @@ fn tenths(x: f64) -> i64 {
 }
 
 fn move_to(element: &HtmlElement, x: f64) {
-    // A failure could only mean that the property is not a property.
+    // This fails only for an invalid property name.
     let _ = element.style().set_property("transform", &format!("translateX({}px)", Px(x)));
 }
 
@@ -274,7 +274,7 @@ impl Parts {
             return;
         }
         let last = std::mem::replace(&mut self.written, next);
-        // Beyond the edges nothing is drawn; the playhead is put where the overflow hides it.
+        // Clamp an off-screen playhead to just beyond the edge, where it is clipped.
         let seen = head.clamp(-20.0, width + 20.0);
         move_to(&self.head, seen);
         let gone = head < -1.0 || head > width + 1.0;
@@ -307,14 +307,14 @@ impl Parts {
         for bar in &mut self.growing {
             let is_wide = head - shift - bar.x >= bar.wide_px;
             if bar.is_wide.replace(is_wide) != Some(is_wide) {
-                // A failure could only mean that the class is not a class.
+                // This fails only for an invalid class name.
                 let _ = bar.element.class_list().toggle_with_force("is-wide", is_wide);
             }
         }
     }
 }
 
-/// Whether a label would reach into the zoom control at the left or beyond the right edge.
+/// Whether a label would overlap the zoom control on the left or pass the right edge.
 fn beyond(x: f64, half: f64, width: f64) -> bool {
     x < -2.0 || x - half < -ZOOM_GAP_PX || x > width + 2.0
 }

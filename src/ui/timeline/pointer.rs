@@ -1,4 +1,4 @@
-//! Hands on the timeline: dragging and clicking move the present, the wheel zooms and pans.
+//! Timeline input handling: clicking and dragging seek, and the wheel zooms and pans.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -16,13 +16,13 @@ use crate::state::msg::{Msg, Tab};
 use crate::ui::actions;
 use crate::ui::stage::svg::subject_of;
 
-/// A pointer that moved less than this clicked.
+/// Pointer movement below this distance counts as a click.
 const CLICK_PX: i32 = 4;
 
-/// A bar: its message, and whether it belongs to the second of two runs.
+/// A bar's message, and whether it belongs to the second run of a comparison.
 type Bar = (MsgId, bool);
 
-/// A drag: whether the button is down, and the bar it went down on if it has not moved since.
+/// Drag state: whether the button is down, and the bar pressed if the pointer has not moved since.
 #[derive(Clone, Copy, Default)]
 struct Drag {
     active: bool,
@@ -30,7 +30,7 @@ struct Drag {
     from_x: i32,
 }
 
-/// What the handlers work on.
+/// State shared by the handlers.
 #[derive(Clone)]
 struct Hands {
     root: NodeRef,
@@ -43,54 +43,54 @@ struct Hands {
     /// The bar that was pressed last.
     pressed: Rc<Cell<Option<Bar>>>,
     hovered: Rc<Cell<Option<Bar>>>,
-    /// Whether the window is dragged on the strip of the whole run.
+    /// Whether the minimap's viewport is being dragged.
     on_map: Rc<Cell<bool>>,
 }
 
-/// The event handlers of the timeline. Made once.
+/// Event handlers of the timeline, created once.
 #[derive(Clone)]
 pub struct Handlers {
     /// Begins a drag.
     pub down: Callback<PointerEvent>,
-    /// Goes on with it.
+    /// Continues a drag.
     pub go: Callback<PointerEvent>,
-    /// Ends it; a click on a bar selects its message.
+    /// Ends a drag; a click on a bar selects its message.
     pub up: Callback<PointerEvent>,
-    /// The pointer is over something.
+    /// Updates the hovered bar.
     pub over: Callback<PointerEvent>,
-    /// The pointer is gone.
+    /// Clears the hovered bar.
     pub leave: Callback<PointerEvent>,
-    /// Shows the time of the thing that was pressed twice.
+    /// Zooms to the double-clicked entity.
     pub twice: Callback<MouseEvent>,
-    /// Lists what can be done to a thing.
+    /// Opens the context menu.
     pub menu: Callback<MouseEvent>,
-    /// Zooms with plus and minus, pans by screens.
+    /// Zooms with plus and minus, and pans with Page Up and Page Down.
     pub key: Callback<KeyboardEvent>,
-    /// Shows less (true) or more time.
+    /// Zooms in (`true`) or out.
     pub zoom: Callback<bool>,
-    /// The focus came.
+    /// Shows the focus ring.
     pub focus: Callback<FocusEvent>,
-    /// The focus went.
+    /// Hides the focus ring.
     pub blur: Callback<FocusEvent>,
-    /// The focus came to a mark: it is brought into the window.
+    /// Pans a focused mark into view.
     pub reveal: Callback<FocusEvent>,
-    /// Those of the strip of the whole run.
+    /// Handlers of the minimap.
     pub map: MapHands,
 }
 
-/// The event handlers of the strip of the whole run: pressing or dragging moves the window.
+/// Event handlers of the minimap, where clicking or dragging moves the window.
 #[derive(Clone)]
 pub struct MapHands {
     /// Begins a drag.
     pub down: Callback<PointerEvent>,
-    /// Goes on with it.
+    /// Continues a drag.
     pub go: Callback<PointerEvent>,
-    /// Ends it.
+    /// Ends a drag.
     pub up: Callback<PointerEvent>,
 }
 
-/// The handlers of a timeline. The wheel is listened to here: the page must be able to keep the
-/// browser from zooming, which a listener of Yew's may not.
+/// Creates the timeline's handlers. The wheel listener is attached directly, because Yew's passive
+/// listeners cannot prevent the browser's own zoom.
 #[hook]
 pub fn use_handlers(
     root: &NodeRef,
@@ -128,7 +128,7 @@ pub fn use_handlers(
 
 impl Handlers {
     fn of(hands: &Hands) -> Self {
-        /// A callback that works on `hands`.
+        /// Binds a handler to the shared state.
         fn bound<E: 'static>(hands: &Hands, f: impl Fn(&Hands, E) + 'static) -> Callback<E> {
             let hands = hands.clone();
             Callback::from(move |event: E| f(&hands, event))
@@ -155,7 +155,7 @@ impl Handlers {
     }
 }
 
-/// The message of the bar that an event is about.
+/// Returns the bar that an event targets.
 fn bar_of(event: &PointerEvent) -> Option<Bar> {
     let target: Element = event.target()?.dyn_into().ok()?;
     let bar = target.closest("[data-msg]").ok()??;
@@ -163,20 +163,20 @@ fn bar_of(event: &PointerEvent) -> Option<Bar> {
     Some((MsgId(bar.get_attribute("data-msg")?.parse().ok()?), second))
 }
 
-/// The thing whose name an event is about, and whether it belongs to the second of two runs.
+/// Returns the subject of the row label that an event targets, and whether it is in the second run.
 fn name_of(event: &MouseEvent) -> Option<(Subject, bool)> {
     let name = event.target_dyn_into::<Element>()?.closest(".tl-name").ok()??;
     let subject = subject_of(&name.get_attribute("data-subject")?)?;
     Some((subject, name.has_attribute("data-run")))
 }
 
-/// The strip of the whole run that an event is about.
+/// Returns the minimap element that an event targets.
 fn strip_of(event: &PointerEvent) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(".tl-map").ok()?
 }
 
 impl Hands {
-    /// The share of the tracks' width at a place of the screen.
+    /// Converts a client x coordinate to a fraction of the tracks' width.
     fn share(&self, client_x: i32) -> Option<f64> {
         let rect = self.tracks.cast::<HtmlElement>()?.get_bounding_client_rect();
         Some(((f64::from(client_x) - rect.left()) / rect.width().max(1.0)).clamp(0.0, 1.0))
@@ -189,15 +189,15 @@ impl Hands {
         }
     }
 
-    /// Tells the style sheet that the keyboard is on the tracks: the ring around them stands outside
-    /// of what scrolls.
+    /// Sets `data-focused` on the root, because the focus ring is drawn outside the scroll
+    /// container.
     fn show_focus(&self, has_focus: bool) {
         let (Some(root), Some(tracks)) =
             (self.root.cast::<Element>(), self.tracks.cast::<Element>())
         else {
             return;
         };
-        // Failures could only mean that a name is not a name.
+        // These calls fail only for an invalid attribute name.
         let _ = match has_focus && tracks.matches(":focus-visible").unwrap_or(false) {
             true => root.set_attribute("data-focused", ""),
             false => root.remove_attribute("data-focused"),
@@ -212,7 +212,7 @@ impl Hands {
         self.pressed.set(on_bar);
         self.drag.set(Drag { active: true, on_bar, from_x: event.client_x() });
         if let Some(tracks) = self.tracks.cast::<HtmlElement>() {
-            // A pointer that is gone already cannot be captured; nothing is lost then.
+            // Capture fails only if the pointer is already gone, which is harmless.
             let _ = tracks.set_pointer_capture(event.pointer_id());
         }
         if on_bar.is_none() {
@@ -245,7 +245,8 @@ impl Hands {
         }
     }
 
-    /// The tracks have captured the pointer, so that the event itself does not name a bar.
+    /// Handles a double-click. The tracks capture the pointer, so the event's target is never a
+    /// bar.
     fn twice(&self, event: MouseEvent) {
         let bar = || self.pressed.get().map(|(msg, second)| (Subject::Message(msg), second));
         if let Some((subject, second)) = name_of(&event).or_else(bar) {
@@ -265,7 +266,7 @@ impl Hands {
         }
     }
 
-    /// Where requests about a run go.
+    /// Returns the message callback of the first or second run.
     fn on_run(&self, second: bool) -> &Callback<Msg> {
         if second {
             &self.on_second
@@ -316,13 +317,13 @@ impl Hands {
         let Some(strip) = strip_of(&event) else { return };
         if event.button() == 0 {
             self.on_map.set(true);
-            // A pointer that is gone already cannot be captured; nothing is lost then.
+            // Capture fails only if the pointer is already gone, which is harmless.
             let _ = strip.set_pointer_capture(event.pointer_id());
             self.map_go(event);
         }
     }
 
-    /// Shows the instant under the pointer.
+    /// Centres the window on the time under the pointer.
     fn map_go(&self, event: PointerEvent) {
         let Some(strip) = strip_of(&event).filter(|_| self.on_map.get()) else { return };
         let Some(end_ms) = strip.get_attribute("data-end").and_then(|end| end.parse::<f64>().ok())
@@ -335,7 +336,7 @@ impl Hands {
         self.again.emit(());
     }
 
-    /// Shows the instant of the mark that has the focus, if it is out of the window.
+    /// Centres the window on the focused mark if it is out of view.
     fn reveal(&self, event: FocusEvent) {
         let mark = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let at_ms = mark.and_then(|mark| mark.get_attribute("data-at")?.parse::<f64>().ok());
@@ -354,7 +355,7 @@ impl Hands {
         self.again.emit(());
     }
 
-    /// Zooms around a share of the width, or around the playhead.
+    /// Zooms around a fraction of the width, or around the playhead.
     fn zoom(&self, closer: bool, share: Option<f64>) {
         let mut view = self.view.borrow_mut();
         let keep_ms = match share {

@@ -1,4 +1,4 @@
-//! One queue of the timeline: who owned it, what was handled, when it stood still.
+//! One timeline row: queue ownership, listener calls and stalls.
 
 use std::rc::Rc;
 
@@ -16,51 +16,51 @@ use crate::ui::token::Hue;
 
 /// Height of a row.
 const HEIGHT: f64 = 28.0;
-/// Height of a bar when no other stands above it.
+/// Height of a bar in a row without concurrent calls.
 const BAR: f64 = 16.0;
-/// Narrowest band that carries its owner's name, narrowest pause that carries its count.
+/// Minimum width at which a band shows its owner and a pause shows its failure count.
 const NAMED_PX: f64 = 26.0;
-/// Room around an owner's name.
+/// Padding around an owner's name.
 const NAME_GAP_PX: f64 = 10.0;
-/// A gap that nobody sees.
+/// Gaps narrower than this are invisible.
 const TOUCH_PX: f64 = 0.5;
 
-/// Names of what a row shows, made once for each row.
+/// A row's content with its labels and colours resolved.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Named {
-    /// What is shown.
+    /// Row content.
     pub row: RowView,
     /// Label and colour of each bar's message, in the order of the bars.
     pub bars: Vec<(AttrValue, Hue)>,
-    /// Colour of each piece.
+    /// Colour of each narrow call (`Bit`).
     pub bits: Vec<Hue>,
     /// Name of each band's owner.
     pub owners: Vec<AttrValue>,
-    /// Cause of each gap, in words.
+    /// Description of each gap's cause.
     pub causes: Vec<AttrValue>,
 }
 
 /// Properties of [`Row`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// Which of two runs it belongs to.
+    /// The run it belongs to, in a comparison.
     pub side: Option<Side>,
-    /// What to show.
+    /// Row content.
     pub named: Rc<Named>,
-    /// Which sheet it is drawn on.
+    /// The sheet it is drawn on.
     pub view: Sheet,
     /// The selected and the hovered message.
     pub marked: (Option<MsgId>, Option<MsgId>),
 }
 
-/// What of a view decides the places on a sheet.
+/// The parts of a [`View`] that determine positions on a sheet.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Sheet {
-    /// First instant.
+    /// Start of the sheet.
     pub base_ms: f64,
-    /// Time on the screen.
+    /// Visible time span.
     pub span_ms: f64,
-    /// Width of the screen in pixels.
+    /// Width of the visible window in pixels.
     pub width_px: f64,
 }
 
@@ -71,25 +71,25 @@ impl From<View> for Sheet {
 }
 
 impl Sheet {
-    /// Place of an instant; what lies outside the sheet is put a little beyond its edge.
+    /// Returns the x position of a time, clamped to just beyond the sheet's edges.
     pub fn x(&self, at_ms: Ms) -> f64 {
         let x = (at_ms.min(1 << 52) as f64 - self.base_ms) * self.width_px / self.span_ms;
         x.clamp(-40.0, self.end() + 40.0)
     }
 
-    /// Width of the sheet.
+    /// Returns the width of the sheet.
     pub fn end(&self) -> f64 {
         2.0 * self.width_px
     }
 
-    /// Place and width of a span.
+    /// Returns the position and width of a time span.
     fn span(&self, from_ms: Ms, to_ms: Ms) -> (f64, f64) {
         let (from, to) = (self.x(from_ms), self.x(to_ms));
         (from, (to - from).max(0.0))
     }
 }
 
-/// One queue.
+/// One timeline row.
 #[component]
 pub fn Row(props: &Props) -> Html {
     let Props { side, named, view, marked } = props;
@@ -118,7 +118,7 @@ pub fn Row(props: &Props) -> Html {
     }
 }
 
-/// What a row is about.
+/// Returns the subject of a row.
 fn subject(key: RowKey) -> Subject {
     match key {
         RowKey::Queue(queue) => Subject::Queue(queue),
@@ -127,7 +127,7 @@ fn subject(key: RowKey) -> Subject {
     }
 }
 
-/// Place and width as a style.
+/// Formats a position and width as an inline style.
 fn across(x: f64, width: f64) -> String {
     format!("left:{}px;width:{}px", Px(x), Px(width))
 }
@@ -147,11 +147,11 @@ fn band(view: &Sheet, band: &BandView, name: &AttrValue, named: &Named) -> Html 
     }
 }
 
-/// Where a row's calls and pauses stand, from left to right as they begin.
+/// Returns the x ranges occupied by a row's calls and pauses, sorted by start.
 fn busy(view: &Sheet, named: &Named) -> Vec<(f64, f64)> {
     let row = &named.row;
     let bars = row.bars.iter().zip(&named.bars).map(|(bar, (label, _))| {
-        // The label of a call that has only begun stands before it.
+        // The label of a call that has just started is drawn to its left.
         let before = if bar.shade == Shade::Running { label_px(label) + 8.0 } else { 0.0 };
         (view.x(bar.from_ms) - before, view.x(bar.to_ms))
     });
@@ -176,8 +176,8 @@ fn gap(view: &Sheet, gap: &GapView, cause: &AttrValue) -> Html {
     }
 }
 
-/// The count stands in the middle of the whole pause, which is known as soon as it begins; what
-/// has not happened yet is covered.
+/// Renders a retry pause. The count is centred on the whole pause, whose length is known from its
+/// start; the cover hides the part still in the future.
 fn pause(view: &Sheet, pause: &PauseView) -> Html {
     let (x, width) = view.span(pause.from_ms, pause.to_ms);
     let count = format!("×{}", pause.failures);
@@ -190,7 +190,7 @@ fn pause(view: &Sheet, pause: &PauseView) -> Html {
     }
 }
 
-/// Where a bar stands: top and height.
+/// Returns the top and height of a bar.
 fn place(lane: u8, lanes: u8) -> (f64, f64) {
     if lanes <= 1 {
         return ((HEIGHT - BAR) / 2.0, BAR);
@@ -199,7 +199,7 @@ fn place(lane: u8, lanes: u8) -> (f64, f64) {
     (1.0 + f64::from(lane.min(lanes - 1)) * each, each - 1.0)
 }
 
-/// Free room left of a bar, for the label of one that has only begun.
+/// Returns the free width left of a bar, for the label of a call that has just started.
 fn free_px(view: &Sheet, row: &RowView, index: usize) -> f64 {
     let bar = &row.bars[index];
     let before = row.bars[..index].iter().filter(|b| b.lane == bar.lane).map(|b| b.to_ms).max();
@@ -245,7 +245,7 @@ fn bar(
     }
 }
 
-/// Narrow calls: one path for each colour and look.
+/// Renders calls too narrow for a bar, as one path per colour and outcome.
 fn bits(view: &Sheet, named: &Named) -> Html {
     let mut paths: Vec<((Hue, Shade), String)> = Vec::new();
     for (bit, hue) in joined(view, named) {
@@ -265,8 +265,8 @@ fn bits(view: &Sheet, named: &Named) -> Html {
     }
 }
 
-/// The pieces with their colours; handled ones that touch and look alike as one, which is the same
-/// picture for a fraction of the drawing.
+/// Returns the narrow calls with their colours. Touching successful calls of the same colour are
+/// merged, which looks identical and is cheaper to draw.
 fn joined(view: &Sheet, named: &Named) -> Vec<(Bit, Hue)> {
     let mut pieces: Vec<(Bit, Hue)> = Vec::new();
     for (bit, hue) in named.row.bits.iter().zip(&named.bits) {

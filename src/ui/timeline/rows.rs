@@ -1,4 +1,4 @@
-//! What the timeline shows of a frame: which queues, their names, their spans, marks and timers.
+//! Projection of a frame into timeline rows, labels, marks and timers.
 
 use std::rc::Rc;
 
@@ -23,75 +23,75 @@ use crate::state::frame::Frame;
 use crate::state::run::RunData;
 use crate::ui::token::Hue;
 
-/// Timers that are looked at; the rest of a long shelf would not fit on the screen.
+/// Maximum number of timers considered; more would not fit on the screen.
 const MAX_TIMERS: usize = 400;
-/// Width of the mark of a broken guarantee.
+/// Width of the violation marker.
 const BROKEN_PX: f64 = 18.0;
 
-/// By what the rows are told apart.
+/// Grouping of the timeline's rows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Arrangement {
     /// One row for each queue.
     #[default]
     Queues,
-    /// One for each message group.
+    /// One row for each message group.
     MessageGroups,
-    /// One for each consumer of the chosen consumer group.
+    /// One row for each consumer of the selected consumer group.
     Consumers,
 }
 
-/// The name of a row.
+/// Label of a row.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Label {
-    /// What choosing it selects.
+    /// The subject selected by clicking it.
     pub subject: Subject,
     /// Short name.
     pub name: AttrValue,
-    /// The broker of a queue; empty where there is one broker.
+    /// The queue's broker; empty if there is only one broker.
     pub broker: AttrValue,
-    /// Messages waiting; empty where rows are no queues.
+    /// Formatted lag; empty for rows that are not queues.
     pub lag: AttrValue,
-    /// Whether any do.
+    /// Whether the lag is positive.
     pub lags: bool,
-    /// Name with everything.
+    /// Full name.
     pub full: AttrValue,
 }
 
-/// A timer that is set at the present, with the row it belongs to, if it belongs to one.
+/// A pending timer and its row.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TimerView {
-    /// When.
+    /// Due time.
     pub due_ms: Ms,
-    /// Row.
+    /// Row index.
     pub row: usize,
-    /// Words.
+    /// Label.
     pub text: AttrValue,
 }
 
-/// What the timeline shows. Parts that stay the same stay the same `Rc`.
+/// Timeline content. Unchanged parts keep their `Rc` between updates.
 #[derive(Clone, Default)]
 pub struct Projection {
-    /// How many queues there are.
+    /// Total number of rows.
     pub count: usize,
-    /// Place of the first one that is drawn.
+    /// Index of the first rendered row.
     pub first: usize,
-    /// Queues that are drawn: those that can be seen.
+    /// The rendered rows, which are those in view.
     pub rows: Vec<Rc<Named>>,
-    /// Their names.
+    /// Labels of the rendered rows.
     pub labels: Vec<Label>,
     /// Timers of the rows.
     pub timers: Vec<TimerView>,
-    /// What stands below the rows.
+    /// Marks below the rows.
     pub marks: Rc<Vec<MarkView>>,
-    /// Instants of broken guarantees.
+    /// Times of violations.
     pub broken: Rc<Vec<Ms>>,
-    /// How much was handled when, as the path of the whole run's strip.
+    /// SVG path of the minimap's activity histogram.
     pub activity: AttrValue,
 }
 
 impl Projection {
-    /// Projects a frame through a window. Of two runs every row is drawn, because which of them can be
-    /// seen depends on both.
+    /// Projects a frame for the given window. In a comparison all rows are projected, because their
+    /// visibility depends on both runs.
     pub fn update(&mut self, frame: &Frame, view: &View, arrangement: Arrangement) {
         let group = frame.stage.group.as_ref().map(|g| GroupId(g.index as u16));
         let core = frame.core.read();
@@ -124,13 +124,13 @@ impl Projection {
         let old = std::mem::take(&mut self.rows);
         let keep = |row: RowView| {
             let named = named(shared, row, TimelineText(frame.locale));
-            // The same content keeps its Rc, so that the row is not even compared again.
+            // Reuse the `Rc` of an unchanged row, so that Yew's comparison is cheap.
             let kept = old.iter().find(|old| ***old == named).cloned();
             kept.unwrap_or_else(|| Rc::new(named))
         };
         self.rows = rows.into_iter().map(keep).collect();
         self.labels = keys.iter().map(|key| label(frame, shared, *key)).collect();
-        // A timer that is set may be what an open question asks for.
+        // A pending timer could reveal the answer to an open question.
         let most = if frame.asked.is_some() { 0 } else { MAX_TIMERS };
         let timers = core.timeline.timers(frame.now_ms, facts, most);
         let speaker = Speaker { world: core.session.world(), locale: frame.locale };
@@ -160,7 +160,7 @@ impl Projection {
         }
     }
 
-    /// A timer that belongs to a row.
+    /// Returns the view of a timer if it belongs to a rendered row.
     fn timer(
         &self,
         timer: &Timer,
@@ -188,7 +188,7 @@ impl Projection {
     }
 }
 
-/// Instants of the broken guarantees on the sheet, no two so close that their marks would touch.
+/// Returns the times of violations on the sheet, omitting those whose markers would overlap.
 fn broken(core: &RunData, view: &View) -> Vec<Ms> {
     let (from_ms, to_ms) = view.sheet_ms();
     let mut instants: Vec<Ms> = Vec::new();
@@ -203,7 +203,7 @@ fn broken(core: &RunData, view: &View) -> Vec<Ms> {
     instants
 }
 
-/// The consumer group of a client.
+/// Returns the consumer group of a client.
 fn group_of(core: &RunData, client: ClientId) -> Option<GroupId> {
     core.session.world().clients.get(client.index()).map(|c| c.group())
 }
@@ -232,7 +232,7 @@ fn named(shared: &Shared, row: RowView, texts: TimelineText) -> Named {
     }
 }
 
-/// Whose rows there are, from top to bottom.
+/// Returns the row keys from top to bottom.
 fn keys(
     frame: &Frame,
     shared: &Shared,
@@ -255,7 +255,7 @@ fn keys(
     }
 }
 
-/// A queue's row; an empty one where nothing has happened yet.
+/// Returns a queue's row, which is empty if the queue has no history yet.
 fn queue_row(core: &RunData, key: RowKey, window: &Window<'_>) -> RowView {
     let known = match key {
         RowKey::Queue(queue) => core.timeline.row_view(queue, window),
@@ -264,7 +264,7 @@ fn queue_row(core: &RunData, key: RowKey, window: &Window<'_>) -> RowView {
     known.unwrap_or_else(|| RowView::empty(key))
 }
 
-/// The name of a row.
+/// Returns the label of a row.
 fn label(frame: &Frame, shared: &Shared, key: RowKey) -> Label {
     let texts = TimelineText(frame.locale);
     let (subject, name, full, lag) = match key {
@@ -302,7 +302,7 @@ fn label(frame: &Frame, shared: &Shared, key: RowKey) -> Label {
     }
 }
 
-/// The colour of a message's group.
+/// Returns the colour of a message's message group.
 pub fn hue(shared: &Shared, msg: MsgId) -> Hue {
     Hue(stage::hue(&shared.names, shared.message(msg).series))
 }

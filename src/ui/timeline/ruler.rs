@@ -1,4 +1,4 @@
-//! The ruler and its lines. They are drawn once for a sheet.
+//! Timeline ruler and grid lines, rendered once per sheet.
 
 use lockstep_sim::base::ids::Ms;
 use yew::prelude::*;
@@ -8,15 +8,15 @@ use super::row::Sheet;
 use crate::ui::stage::layout::Rect;
 use crate::ui::stage::svg::{num, Path};
 
-/// Half of the sign of the parting, with room beside it, in px.
+/// Half-width of the divergence marker including its padding, in px.
 const PARTING_PX: f64 = 12.0;
 
 /// Properties of [`Ruler`] and [`Lines`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// What they are drawn on.
+    /// The sheet to draw on.
     pub sheet: Sheet,
-    /// Where the sign stands at which two runs part.
+    /// Position of the divergence marker in a comparison.
     #[prop_or_default]
     pub parting_x: Option<f64>,
 }
@@ -25,7 +25,7 @@ fn view_of(Sheet { base_ms, span_ms, width_px }: Sheet) -> View {
     View { base_ms, span_ms, width_px, ..View::default() }
 }
 
-/// The labels, without those that the sign of the parting would lie on.
+/// Tick labels, except those that the divergence marker would cover.
 #[component]
 pub fn Ruler(Props { sheet, parting_x }: &Props) -> Html {
     let view = view_of(*sheet);
@@ -41,7 +41,7 @@ pub fn Ruler(Props { sheet, parting_x }: &Props) -> Html {
     html! { <div class="tl-sheet">{ for view.ticks().filter_map(label) }</div> }
 }
 
-/// The lines through all rows, as one path.
+/// Vertical grid lines through all rows, as one path.
 #[component]
 pub fn Lines(Props { sheet, .. }: &Props) -> Html {
     let line = |path: Path, at_ms| path.rect(Rect { x: sheet.x(at_ms), y: 0.0, w: 1.0, h: 1.0 });

@@ -1,5 +1,5 @@
-//! How wide the tracks are, how much of the rows can be seen, and how far they are scrolled. Asking
-//! for it in every frame would make the browser lay the page out in every frame.
+//! Tracking of the timeline's size and scroll position. Querying them in every frame would force a
+//! layout each time.
 
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::JsCast;
@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::SharedView;
 
-/// Follows the width of the tracks and the height of what can be seen of the rows.
+/// Tracks the width of the tracks and the height of the rows' viewport.
 #[hook]
 pub fn use_size(tracks: &NodeRef, body: &NodeRef, view: &SharedView, again: &Callback<()>) {
     let (tracks, body) = (tracks.clone(), body.clone());
@@ -41,7 +41,7 @@ pub fn use_size(tracks: &NodeRef, body: &NodeRef, view: &SharedView, again: &Cal
     });
 }
 
-/// Follows the scrolling of the rows; draws others when they come into sight.
+/// Returns a scroll handler that re-renders when other rows come into view.
 #[hook]
 pub fn use_scroll(body: &NodeRef, view: &SharedView, again: &Callback<()>) -> Callback<Event> {
     let (body, view, again) = (body.clone(), view.clone(), again.clone());

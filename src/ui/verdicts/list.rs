@@ -1,5 +1,5 @@
-//! All guarantees of the run: what became of each, what it would need, and the way to the instant that
-//! shows it.
+//! Popover that lists every guarantee with its verdict, unmet preconditions and a link to the
+//! relevant time.
 
 use std::rc::Rc;
 
@@ -19,17 +19,17 @@ use crate::ui::icon::{icon, Icon};
 /// Properties of [`List`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// What became of the guarantees.
+    /// Verdicts of all guarantees.
     pub verdicts: Rc<Vec<Verdict>>,
     /// The run.
     pub core: RunHandle,
     /// Language.
     pub locale: Locale,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
 }
 
-/// The list; the browser opens and closes it.
+/// The list of guarantees, shown as a native popover.
 #[component]
 pub fn List(props: &Props) -> Html {
     let Props { verdicts, core, locale, on } = props;
@@ -52,11 +52,11 @@ pub fn List(props: &Props) -> Html {
     }
 }
 
-/// A guarantee.
+/// Renders one guarantee.
 fn row(speaker: &Speaker<'_>, verdict: &Verdict, on: &Callback<Msg>) -> Html {
     let (class, mark) = match (verdict.promise, verdict.breaches) {
         (Promise::Given, 0) => ("holds", Icon::Check),
-        // As in the header: what the checks found is red whether it was promised or not.
+        // As in the header, invariant violations are red even if the guarantee did not apply.
         (Promise::Given, _) => ("broken", Icon::Broken),
         (_, 1..) if is_checked(verdict.guarantee) => ("broken", Icon::Broken),
         _ => ("open", Icon::Minus),
@@ -73,7 +73,7 @@ fn row(speaker: &Speaker<'_>, verdict: &Verdict, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// Where a guarantee leads: to its first breach, to the first repeat, into the longest standstill.
+/// Renders a link to the first violation, the first redelivery or the longest stall.
 fn link(speaker: &Speaker<'_>, verdict: &Verdict, on: &Callback<Msg>) -> Html {
     let name = speaker.guarantee(verdict.guarantee);
     let (at_ms, messages): (Ms, Vec<Msg>) = if let Some(first) = verdict.first {
@@ -82,7 +82,7 @@ fn link(speaker: &Speaker<'_>, verdict: &Verdict, on: &Callback<Msg>) -> Html {
         let again = Some(Subject::Message(first.msg));
         (first.at_ms, vec![Msg::SeekEvent(first.event), Msg::Select(again), Msg::OpenTab(Tab::Why)])
     } else if let Some(block) = verdict.longest {
-        // While it lasts the present shows it, later its last moment.
+        // Seek to the current time for an ongoing stall, and otherwise to its last millisecond.
         let at_ms = if block.lasts { block.until_ms } else { (block.until_ms - 1).max(0) };
         let msg = block.by.map_or(Subject::Queue(block.queue), Subject::Message);
         (block.from_ms, vec![Msg::SeekTime(at_ms), Msg::Select(Some(msg)), Msg::OpenTab(Tab::Why)])

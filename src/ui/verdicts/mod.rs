@@ -1,5 +1,5 @@
-//! The guarantees in the header: broken ones first, then those that people ask for most, then what
-//! waits. The list behind them has all of them.
+//! Guarantee status chips in the header: violations first, then the main guarantees, then stalled
+//! queues. The chips open a list of all guarantees.
 
 use std::rc::Rc;
 
@@ -22,19 +22,19 @@ mod fit;
 mod list;
 mod throttle;
 
-/// The id of the list, which the buttons open.
+/// Element ID of the popover list.
 const LIST: &str = "guarantees";
 
 /// Properties of [`Verdicts`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// Frame to render.
     pub frame: Rc<Frame>,
-    /// Where requests go.
+    /// Callback for application messages.
     pub on: Callback<Msg>,
 }
 
-/// The chips of the header.
+/// The guarantee chips in the header.
 #[component]
 pub fn Verdicts(props: &Props) -> Html {
     let Props { frame, on } = props;
@@ -47,7 +47,7 @@ pub fn Verdicts(props: &Props) -> Html {
         let is_broken = broken.iter().any(|(_, breach)| breach.guarantee == guarantee);
         (own, is_broken)
     };
-    // What was not promised and did not hold either is worth a word, since it is what people look for.
+    // Report out-of-order storage even when order was not guaranteed, because users look for it.
     let stored = |v: &&Verdict| v.guarantee == Guarantee::OrderStored && v.breaches > 0;
     let mixed = verdicts.iter().filter(stored).any(|v| v.promise != Promise::Given);
     let kept = [
@@ -85,7 +85,7 @@ pub fn Verdicts(props: &Props) -> Html {
     }
 }
 
-/// All that decides the words of the chips.
+/// Returns a key that changes whenever the text of the chips does.
 fn line(locale: Locale, broken: &[(String, Breach)], verdicts: &[Verdict]) -> String {
     let mut line = format!("{locale:?}");
     for (words, _) in broken {
@@ -99,8 +99,8 @@ fn line(locale: Locale, broken: &[(String, Breach)], verdicts: &[Verdict]) -> St
     line
 }
 
-/// What the checks found in one of two runs, for its own head: both stand side by side, so there
-/// is room for no more.
+/// Renders the compact status of one run in a comparison: only the order and single-owner
+/// invariants.
 pub fn checked(frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
     let text = Shell(frame.locale);
     let broken = broken(frame, &[]);
@@ -121,17 +121,18 @@ pub fn checked(frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// Promised and so.
+/// Whether a guarantee applies and was not violated.
 fn is_kept(verdict: &Verdict) -> bool {
     verdict.promise == Promise::Given && verdict.breaches == 0
 }
 
-/// Whether the checks that end a run look at it.
+/// Whether a guarantee is one of the invariants that the simulation checks.
 fn is_checked(guarantee: Guarantee) -> bool {
     matches!(guarantee, Guarantee::OrderHandled | Guarantee::OneOwner)
 }
 
-/// What is red: what the checks found, promised or not, and every promise that was broken.
+/// Returns the violations shown in red: invariant violations, whether guaranteed or not, and
+/// violations of every guarantee that applies.
 fn broken(frame: &Frame, verdicts: &[Verdict]) -> Vec<(String, Breach)> {
     let text = Shell(frame.locale);
     let core = frame.core.read();
@@ -167,7 +168,7 @@ fn broken(frame: &Frame, verdicts: &[Verdict]) -> Vec<(String, Breach)> {
     found
 }
 
-/// A guarantee that is not broken, for all consumer groups.
+/// Renders the chip of a guarantee that is not violated, aggregated over all consumer groups.
 fn chip<'a>(guarantee: Guarantee, own: impl Iterator<Item = &'a Verdict>, text: Shell) -> Html {
     let (mut promised, mut again) = (true, 0);
     for verdict in own {
@@ -185,7 +186,7 @@ fn chip<'a>(guarantee: Guarantee, own: impl Iterator<Item = &'a Verdict>, text: 
         _ => text.at_least_once().to_owned(),
     };
     let (class, mark) = if promised { ("holds", Icon::Check) } else { ("open", Icon::Minus) };
-    // What it is comes first, then what it means that nothing promises it.
+    // The tooltip defines the guarantee, then explains what "not guaranteed" means.
     let told = match guarantee {
         Guarantee::OrderHandled => text.order_told(),
         Guarantee::OneOwner => text.owner_told(),
@@ -198,7 +199,7 @@ fn chip<'a>(guarantee: Guarantee, own: impl Iterator<Item = &'a Verdict>, text: 
     }
 }
 
-/// The queue that stands still longest, or how many do.
+/// Renders the stalled queue with its stall time, or the number of stalled queues.
 fn waits(frame: &Frame, text: Shell) -> Html {
     let standing: Vec<(&str, Option<Ms>)> = frame
         .stage

@@ -1,4 +1,5 @@
-//! What became of the guarantees, judged a few times a second at most however often the page is drawn.
+//! Throttled evaluation of the guarantees: at most a few times per second, regardless of the render
+//! rate.
 
 use std::rc::Rc;
 
@@ -10,10 +11,10 @@ use yew::prelude::*;
 use crate::platform::animation_frame::in_frame;
 use crate::state::frame::Frame;
 
-/// Least time between two judgements of a run that goes on, in real milliseconds.
+/// Minimum interval between evaluations of an advancing run, in wall-clock ms.
 const REST_MS: u32 = 400;
 
-/// The last judgement, of which instant of which run it is, and when it was made.
+/// The last verdicts, the run state they describe and the wall-clock time of their evaluation.
 struct Last {
     verdicts: Rc<Vec<Verdict>>,
     of: (u32, u32, usize),
@@ -25,21 +26,22 @@ fn real_ms() -> f64 {
     web_sys::window().and_then(|window| window.performance()).map_or(0.0, |p| p.now())
 }
 
-/// The verdicts at the present, or at one not much older. Another run and the first broken order
-/// are judged at once; so is an earlier event, whose world does not know what later verdicts name.
+/// Returns current or slightly stale verdicts. A new run, the first violation and a backward seek
+/// bypass the throttle; after a backward seek, stale verdicts could name entities that do not exist
+/// yet.
 #[hook]
 pub fn use_verdicts(frame: &Rc<Frame>) -> Rc<Vec<Verdict>> {
     let last = use_mut_ref(|| None::<Last>);
     let pending = use_mut_ref(|| None::<Timeout>);
     let redraw = use_force_update();
     let mut last = last.borrow_mut();
-    // The event that is judged: the run may be ahead of the frame.
+    // Use the session's event, which may be ahead of the frame.
     let of = (frame.generation, frame.core.read().session.event(), frame.violations.len());
     let second = frame.now_ms / 1_000;
     if let Some(known) = &*last {
         let rested_ms = real_ms() - known.at_ms;
         let at_once = (known.of.0, known.of.2 > 0) != (of.0, of.2 > 0) || of.1 < known.of.1;
-        // What stands still stands longer with every second, without any event.
+        // An ongoing stall grows every second, even without events.
         let lasts = || known.verdicts.iter().any(|v| v.longest.is_some_and(|block| block.lasts));
         if known.of == of && (known.second == second || !lasts()) {
             *pending.borrow_mut() = None;
