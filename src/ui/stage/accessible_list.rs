@@ -1,5 +1,5 @@
-//! The stage as a list: queues with their owners, offsets and messages. It says what the drawing
-//! shows; choosing something in it selects it on the stage.
+//! Text alternative to the stage for screen readers and keyboard users: a list of queues with their
+//! owners, offsets and messages. Activating an entry selects it on the stage.
 
 use std::rc::Rc;
 
@@ -22,14 +22,14 @@ use crate::ui::deferred::use_late;
 /// Properties of [`AccessibleList`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// The frame to render.
     pub frame: Rc<Frame>,
-    /// Where requests go.
+    /// Callback for messages to the app.
     pub on: Callback<Msg>,
 }
 
-/// The stage as a list; on the screen while something in it has the focus. It comes after the
-/// picture, so that neither a step nor a playing run waits for it.
+/// The stage as a list, visible while it contains the focus. Its rendering is deferred, so that it
+/// delays neither steps nor playback.
 #[component]
 pub fn AccessibleList(props: &Props) -> Html {
     let frame = use_late(&props.frame);
@@ -49,7 +49,7 @@ fn List(props: &Props) -> Html {
         }
     });
     let menu = use_callback(on.clone(), |event: MouseEvent, on| asked(&event, on));
-    // Of two runs each has its own list.
+    // In a comparison, label each list with its run.
     let name = match frame.side {
         Some(side) => {
             let texts = CompareText(frame.locale);
@@ -72,7 +72,7 @@ fn List(props: &Props) -> Html {
     }
 }
 
-/// The queue's own line: what holds it, its offsets, why it stands still.
+/// Describes a queue: its owner, its offsets and the cause of a stall.
 fn queue_words(lane: &LaneView, consumers: &[ConsumerView], text: StageText) -> String {
     let owner = match &lane.lock {
         LockView::Held { name, gone: false, .. } => text.owned_by(name),
@@ -134,7 +134,7 @@ fn line(subject: String, words: String) -> Html {
     html! { <button data-subject={subject}>{ words }</button> }
 }
 
-/// A gRPC consumer and what it holds.
+/// Renders a gRPC consumer and the messages it has received.
 fn consumer(consumer: &ConsumerView, text: StageText) -> Html {
     let id = subject_id(Subject::Client(consumer.id));
     let cached = text.cached_in_all(&crate::i18n::number(i64::from(consumer.cached)));
@@ -157,7 +157,7 @@ fn consumer(consumer: &ConsumerView, text: StageText) -> Html {
     }
 }
 
-/// The delay levels that hold something.
+/// Renders the non-empty delay levels.
 fn levels(view: &StageView, text: StageText) -> Html {
     let held = view.shelf.levels.iter().filter(|level| level.count > 0);
     let level = |level: &LevelView| {
@@ -172,7 +172,7 @@ fn levels(view: &StageView, text: StageText) -> Html {
     }
 }
 
-/// The dead letters of the chosen group, and who else has some.
+/// Renders the shown group's dead letters and the counts of other groups.
 fn dead_letters(view: &StageView, text: StageText) -> Html {
     let tray = &view.tray;
     if tray.count == 0 && tray.elsewhere.is_empty() {
@@ -196,7 +196,7 @@ fn dead_letters(view: &StageView, text: StageText) -> Html {
     }
 }
 
-/// A topic whose queues are not shown; choosing it shows them.
+/// Renders a collapsed topic as a button that shows its queues.
 fn folded(topic: &FoldedView, text: StageText, on: &Callback<Msg>) -> Html {
     let (on, id) = (on.clone(), topic.id);
     let onclick = Callback::from(move |_: MouseEvent| on.emit(Msg::ChooseTopic(id)));
@@ -204,7 +204,7 @@ fn folded(topic: &FoldedView, text: StageText, on: &Callback<Msg>) -> Html {
     html! { <li key={&*topic.name}><button {onclick}>{ words }</button></li> }
 }
 
-/// Another consumer group and its members.
+/// Renders another consumer group and its members.
 fn group(other: &OtherGroupView, text: StageText) -> Html {
     html! {
         <li key={other.group.index}>

@@ -1,4 +1,4 @@
-//! Which way each token takes after a rendering.
+//! The hook that assigns each token its animation path after a render.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -16,15 +16,15 @@ use crate::platform::media::prefers;
 use crate::platform::paint::use_painter;
 use crate::state::frame::Frame;
 
-/// A jump in time by more than this many ms puts tokens in place instead of moving them.
+/// Largest time jump that is animated, in ms; after a larger one, tokens snap into place.
 const JUMP_MS: i64 = 5_000;
 
-/// Left edges and widths of the shelf's levels.
+/// Returns the left edge and width of each delay level.
 pub fn levels(frame: &Frame, layout: &Layout) -> Vec<(f64, f64)> {
     layout.shelf.map(|rect| delay_shelf::columns(&frame.stage.shelf, &rect)).unwrap_or_default()
 }
 
-/// Aims tokens after each rendering and moves them in each animation frame.
+/// Retargets tokens after each render and moves them in each animation frame.
 #[hook]
 pub fn use_motion(frame: &Rc<Frame>, layout: &Rc<Layout>, rests: &Rc<Rests>, ghosts: &NodeRef) {
     let painter = use_painter();
@@ -63,7 +63,7 @@ pub fn use_motion(frame: &Rc<Frame>, layout: &Rc<Layout>, rests: &Rc<Rests>, gho
     });
 }
 
-/// The way of a token that is new: from its producer, as far as it has come.
+/// Returns the path of a new token, from its producer to its current location.
 fn entry(routes: &Routes<'_>, token: &TokenView) -> Vec<Point> {
     match token.place {
         TokenLocation::Wire { port, .. } => routes.entry(token.producer, port),
@@ -93,8 +93,8 @@ fn entry(routes: &Routes<'_>, token: &TokenView) -> Vec<Point> {
     }
 }
 
-/// Whether a token only comes into sight, and nobody has sent it just now: its record was there before,
-/// beyond the lane's window, acknowledged, or in a topic that was not shown.
+/// Whether a token is only becoming visible rather than newly sent: its record was already stored,
+/// but outside the lane's window, acknowledged, or in a topic that was not shown.
 fn was_stored(token: &TokenView, view: &StageView, before: &StageView) -> bool {
     let TokenLocation::Slot { lane, offset } = token.place else { return false };
     let Some(lane) = view.lanes.get(lane) else { return false };

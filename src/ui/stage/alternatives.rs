@@ -1,21 +1,21 @@
-//! What the stage can show instead of what it shows: another consumer group, another topic.
+//! Click targets that switch the stage to another consumer group or topic.
 
 use lockstep_sim::base::ids::TopicId;
 
 #[cfg(target_arch = "wasm32")]
 use crate::state::msg::Msg;
 
-/// Something that the stage can show instead.
+/// A consumer group or topic that the stage can switch to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Alternatives {
-    /// A consumer group, by its place in the list of groups.
+    /// A consumer group, by index.
     Group(usize),
     /// A topic.
     Topic(TopicId),
 }
 
 impl Alternatives {
-    /// `g1` or `t2`, as elements carry it.
+    /// Returns the value of the `data-shows` attribute, such as `g1` or `t2`.
     pub fn id(self) -> String {
         match self {
             Self::Group(group) => format!("g{group}"),
@@ -23,7 +23,7 @@ impl Alternatives {
         }
     }
 
-    /// Reads [`Self::id`].
+    /// Parses the output of [`Self::id`].
     pub fn of_id(id: &str) -> Option<Self> {
         let number = id.get(1..)?;
         match id.get(..1)? {
@@ -33,7 +33,7 @@ impl Alternatives {
         }
     }
 
-    /// The request to show it.
+    /// Returns the message that switches to this alternative.
     #[cfg(target_arch = "wasm32")]
     pub fn msg(self) -> Msg {
         match self {

@@ -1,5 +1,5 @@
-//! The wire of a port whose next queue nobody knows before the message is sent: it leads to a line
-//! before the lanes from which each of them can be reached.
+//! Wiring for round-robin ports, whose target queue is unknown until the send. Their wires join a
+//! vertical bus that connects to every lane.
 
 use lockstep_view::stage::{PortView, Rule, StageView, TokenLocation};
 
@@ -8,10 +8,10 @@ use super::producer::PORT;
 use super::svg::{wire, Path};
 use crate::ui::draw::Draw;
 
-/// How far before the lanes, or before the bar of the proxies, the line stands.
+/// Distance from the bus to the lanes, or to the proxy bar.
 const BEFORE_LANES: f64 = 12.0;
 const BEFORE_BAR: f64 = 6.0;
-/// What a wire keeps from the ends of the bar of the proxies.
+/// Margin between a wire and the ends of the proxy bar.
 const END: f64 = 8.0;
 
 /// Whether the messages of a port may go to any lane.
@@ -19,12 +19,12 @@ pub fn is_any(port: &PortView) -> bool {
     port.lane.is_none() && port.rule == Rule::RoundRobin
 }
 
-/// Whether a port leads to any lane past the proxies.
+/// Whether a port sends to any lane without going through a proxy.
 pub fn is_direct(port: &PortView) -> bool {
     is_any(port) && !port.proxied
 }
 
-/// Draws the wires of the ports that lead to any lane: `starts` are the ends of their texts.
+/// Draws the wires of round-robin ports. `starts` holds each port's index and wire start.
 pub fn wires(
     draw: &mut Draw,
     (view, layout): (&StageView, &Layout),
@@ -40,7 +40,7 @@ pub fn wires(
         let Some(way) = way else { continue };
         let mut inner = Draw::new();
         inner.path("line", "", way);
-        // Where the message on its way goes is known.
+        // The target lane of an in-flight message is known.
         for lane in under_way(view, index).filter(|_| bar.is_none()) {
             if let Some(to) = to_lane(start, layout, lane) {
                 let mut way = Draw::new();
@@ -53,7 +53,7 @@ pub fn wires(
     }
 }
 
-/// Draws the line before the lanes, where a port leads to it, and the wires of producers without ports.
+/// Draws the bus, if a port uses it, and the wires of producers without ports.
 pub fn before_lanes(draw: &mut Draw, view: &StageView, layout: &Layout) {
     let direct = view.ports.iter().zip(&layout.ports).filter(|(port, _)| is_direct(port));
     let mut ys: Vec<f64> = direct.map(|(_, (_, y))| y + PORT.1 / 2.0).collect();
@@ -82,7 +82,7 @@ pub fn before_lanes(draw: &mut Draw, view: &StageView, layout: &Layout) {
     }
 }
 
-/// Where a wire passes the ports of others, at a height or the next free one below; None without ports.
+/// Returns the first gap between ports at or below `y`, or `None` if there are no ports.
 fn between_ports(layout: &Layout, y: f64) -> Option<(f64, f64)> {
     let below = |y: f64, &(_, top): &(f64, f64)| {
         let taken = top - END..top + PORT.1 + END;
@@ -95,7 +95,7 @@ fn between_ports(layout: &Layout, y: f64) -> Option<(f64, f64)> {
     Some((layout.ports.first()?.0, layout.ports.iter().fold(y, below)))
 }
 
-/// The lanes that messages from a port are on their way to.
+/// Returns the target lanes of a port's in-flight messages.
 fn under_way(view: &StageView, index: usize) -> impl Iterator<Item = usize> + '_ {
     view.tokens.iter().filter_map(move |token| match token.place {
         TokenLocation::Wire { port, lane, .. } if port == Some(index) => lane,
@@ -103,19 +103,19 @@ fn under_way(view: &StageView, index: usize) -> impl Iterator<Item = usize> + '_
     })
 }
 
-/// A proxy chooses the queue: the wire ends at its bar.
+/// Returns a wire that ends at the proxy bar, because the proxy selects the queue.
 fn into_bar(start: (f64, f64), bar: &Rect) -> Option<String> {
     let y = start.1.clamp(bar.y + END, bar.bottom() - END);
     Some(wire(start, (bar.x, y)))
 }
 
-/// Where the line stands.
+/// Returns the x coordinate of the bus.
 fn line_x(layout: &Layout) -> Option<f64> {
     let lane = layout.lanes.first()?;
     Some(layout.proxies[0].map_or(lane.x - BEFORE_LANES, |bar| bar.x - BEFORE_BAR))
 }
 
-/// Of a single lane the wire leads to it, else to the line before the lanes.
+/// Returns a wire to the bus, or directly to the lane if there is only one.
 fn onto_line(start: (f64, f64), layout: &Layout) -> Option<String> {
     match layout.lanes.as_slice() {
         [lane] => Some(wire(start, (lane.x, lane.y + layout.style.write_y))),
@@ -123,14 +123,14 @@ fn onto_line(start: (f64, f64), layout: &Layout) -> Option<String> {
     }
 }
 
-/// From a port along the line to a lane.
+/// Returns the path from a port along the bus to a lane.
 fn to_lane(start: (f64, f64), layout: &Layout, lane: usize) -> Option<String> {
     let rect = layout.lanes.get(lane).filter(|_| layout.lanes.len() > 1)?;
     let y = rect.y + layout.style.write_y;
     Some(Path::at(start.0, start.1).h(line_x(layout)?).v(y).h(rect.x).done())
 }
 
-/// The line from the first lane to the last one, or as far as a port stands, with a way into each.
+/// Returns the bus path, spanning all lanes and connected ports, with a branch into each lane.
 fn line(layout: &Layout, ports: &[f64]) -> Option<String> {
     let ends: Vec<(f64, f64)> =
         layout.lanes.iter().map(|lane| (lane.x, lane.y + layout.style.write_y)).collect();

@@ -1,4 +1,4 @@
-//! The component [`Stage`].
+//! The [`Stage`] component: SVG layers, pointer and keyboard handling, and size tracking.
 
 use std::rc::Rc;
 
@@ -38,11 +38,11 @@ use crate::ui::highlight::rules;
 /// Properties of [`Stage`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// The frame to render.
     pub frame: Rc<Frame>,
-    /// What to tell in words; it may be older while the run plays.
+    /// The throttled frame for text content; may lag behind `frame` during playback.
     pub calm: Rc<Frame>,
-    /// Where requests go.
+    /// Callback for messages to the app.
     pub on: Callback<Msg>,
 }
 
@@ -54,7 +54,7 @@ struct DrawingProps {
     on: Callback<Msg>,
 }
 
-/// The stage: the drawing, and what it shows in words.
+/// The stage: the drawing, its accessible list, the legend and the narration.
 #[component]
 pub fn Stage(props: &Props) -> Html {
     let Props { frame, calm, on } = props;
@@ -74,16 +74,16 @@ pub fn Stage(props: &Props) -> Html {
         <div {class}>
             <Drawing key="drawing" frame={frame.clone()} {layout} on={on.clone()} />
             <AccessibleList key="twin" frame={calm.clone()} on={on.clone()} />
-            // On a phone it stands in what scrolls.
+            // On a phone the legend is inside the scrolling area.
             { (!is_phone).then(|| told_of(frame)) }
-            // Of two runs, one narration stands below both.
+            // A comparison has one narration below both stages.
             { frame.side.is_none().then(|| html! { <Narration key="narration" frame={calm.clone()} on={on.clone()} /> }) }
             <style key="light">{ rules(&frame.lit, frame.side) }</style>
         </div>
     }
 }
 
-/// The drawing.
+/// The scrollable, interactive drawing.
 #[component]
 fn Drawing(props: &DrawingProps) -> Html {
     let DrawingProps { frame, layout, on } = props;
@@ -125,7 +125,7 @@ fn Drawing(props: &DrawingProps) -> Html {
             return;
         }
         if let Some(arrow) = Arrow::of_key(&event.key()) {
-            // Else the page's own arrow keys would step through the run.
+            // Keep the global arrow-key shortcuts from stepping through the run.
             event.prevent_default();
             if let Some(subject) = moved(&frame.stage, frame.selection, arrow) {
                 on.emit(Msg::Select(Some(subject)));
@@ -149,7 +149,7 @@ fn Drawing(props: &DrawingProps) -> Html {
         <div class="stage-scroll" ref={host} tabindex="0" role="group" aria-label={text.arrows()}
             onkeydown={arrow} onclick={select} ondblclick={zoom} oncontextmenu={menu} onpointerover={hover} onpointerleave={leave} onscroll={scroll}>
             <div class="stage-canvas" {style}>
-                // The list's keys and clicks are its own: an arrow in it chooses a group, not a queue.
+                // Stop propagation, so that arrow keys in the selector choose a group, not a queue.
                 <div key="choice" onkeydown={|event: KeyboardEvent| event.stop_propagation()} onclick={|event: MouseEvent| event.stop_propagation()}>
                     { choice(&frame.stage, layout, text, on) }
                 </div>
@@ -160,8 +160,8 @@ fn Drawing(props: &DrawingProps) -> Html {
                     { timed(frame, layout, text) }
                 </svg>
                 <div key="figures" aria-hidden="true">{ strips::figures(&frame.stage, layout) }</div>
-                // Each on its own, so that the browser prepares anew only what changed: the tokens of
-                // a lane, and those that travel or show how long they take.
+                // Separate SVG elements limit repaints: one for each lane's tokens, and one for the
+                // tokens that move or show progress.
                 <div key="carried">{ carried(frame, &rests, &view_box) }</div>
                 <svg class="stage-svg is-moving" key="free" viewBox={view_box} aria-hidden="true">
                     <g key="ghosts" ref={ghosts}></g>
@@ -173,18 +173,18 @@ fn Drawing(props: &DrawingProps) -> Html {
     }
 }
 
-/// The legend of what a frame shows.
+/// Renders the legend for a frame.
 fn told_of(frame: &Frame) -> Html {
     let props = legend::Props::of(&frame.stage, StageText(frame.locale));
     html! { <Legend key="legend" ..props /> }
 }
 
-/// Layers from the lowest to the highest.
+/// Drawing layers, from bottom to top.
 #[derive(Default)]
 struct Layers(Draw);
 
 impl Layers {
-    /// Adds a layer, empty where it is not shown, so that the others keep their elements.
+    /// Adds a layer. A hidden layer is added empty, so that Yew reuses the others' elements.
     fn add(&mut self, key: &'static str, shown: bool, draw: impl FnOnce(&mut Draw)) {
         let mut inner = Draw::new();
         if shown {
@@ -194,7 +194,7 @@ impl Layers {
     }
 }
 
-/// What stands.
+/// Renders the static layers.
 fn ground(frame: &Rc<Frame>, layout: &Rc<Layout>, text: StageText) -> Html {
     let view = &*frame.stage;
     let mut layers = Layers::default();
@@ -217,7 +217,7 @@ fn ground(frame: &Rc<Frame>, layout: &Rc<Layout>, text: StageText) -> Html {
     layers.0.finish()
 }
 
-/// What stands and shows what is left of a time, or goes with it: locks, consumers, the shades of strips.
+/// Renders the time-dependent layers: locks, consumers and strip shading.
 fn timed(frame: &Frame, layout: &Layout, text: StageText) -> Html {
     let view = &*frame.stage;
     let shown = !matches!(layout.density, Density::Phone | Density::Strips);
@@ -233,7 +233,7 @@ fn timed(frame: &Frame, layout: &Layout, text: StageText) -> Html {
     layers.0.finish()
 }
 
-/// Tokens on the carriers of their lanes.
+/// Renders the tokens inside lane carriers.
 fn carried(frame: &Frame, rests: &Rests, view_box: &AttrValue) -> Html {
     let broken = frame.broken_pair();
     let carrier = |Carrier { queue, node, .. }: &Carrier| {
@@ -246,14 +246,14 @@ fn carried(frame: &Frame, rests: &Rests, view_box: &AttrValue) -> Html {
     rests.carriers.iter().map(carrier).collect()
 }
 
-/// All other tokens.
+/// Renders the tokens that are not in a carrier.
 fn free(frame: &Frame, rests: &Rests) -> Html {
     let broken = frame.broken_pair();
     let own = rests.tokens.iter().filter(|(_, rest)| rest.carrier.is_none());
     own.filter_map(|rest| token(frame, broken, rest)).map(tokens::node).collect()
 }
 
-/// A token as it is drawn.
+/// Builds the properties of a token.
 fn token(
     frame: &Frame,
     broken: [Option<MsgId>; 2],
@@ -291,7 +291,7 @@ fn lanes(draw: &mut Draw, frame: &Rc<Frame>, layout: &Layout, text: StageText) {
     }
 }
 
-/// The selected message, where a lane has it.
+/// Returns the selected message if it is in this lane.
 fn marked_in(frame: &Frame, lane: &LaneView) -> Option<MsgId> {
     let Some(Subject::Message(msg)) = frame.selection else { return None };
     lane.slots.iter().any(|slot| slot.name.msg == msg).then_some(msg)
@@ -316,14 +316,14 @@ fn gates(draw: &mut Draw, frame: &Frame, layout: &Layout, text: StageText) {
     }
 }
 
-/// Two runs are compared queue by queue: where one of them is scrolled, the other one follows.
+/// Synchronizes the scroll positions of the two stages in a comparison.
 fn scroll_both(event: &Event) {
     let Some(host) = event.target_dyn_into::<Element>() else { return };
     let Ok(Some(pair)) = host.closest(".pair") else { return };
     let Ok(hosts) = pair.query_selector_all(".stage-scroll") else { return };
     let hosts =
         (0..hosts.length()).filter_map(|index| hosts.item(index)?.dyn_into::<Element>().ok());
-    // One that cannot be scrolled further does not hold the other one back.
+    // A stage that is scrolled to its end must not pull the other one back.
     let top = host.scroll_top();
     let at_end = top + host.client_height() >= host.scroll_height();
     let follows = |other: &Element| match other.scroll_top() {
@@ -335,18 +335,18 @@ fn scroll_both(event: &Event) {
     }
 }
 
-/// The subject under the pointer: the nearest element that names one.
+/// Returns the subject of the event target or of its nearest ancestor that has one.
 fn subject_at(event: &Event) -> Option<Subject> {
     subject_of(&attribute_at(event, "data-subject")?)
 }
 
-/// An attribute of the nearest element under the pointer that has it.
+/// Returns an attribute of the event target or of its nearest ancestor that has it.
 fn attribute_at(event: &Event, name: &str) -> Option<String> {
     let target: Element = event.target()?.dyn_into().ok()?;
     target.closest(&format!("[{name}]")).ok()??.get_attribute(name)
 }
 
-/// Tells the app the size of the stage's drawing, now and whenever it changes.
+/// Reports the drawing area's size to the app, initially and on every resize.
 #[hook]
 fn use_size(host: &NodeRef, on: &Callback<Msg>) {
     let on = on.clone();

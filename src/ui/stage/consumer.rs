@@ -1,5 +1,4 @@
-//! Consumers: a card for each run of neighbouring lanes, a row for each lane on the lane's own
-//! line.
+//! Classic consumers: one card per range of adjacent lanes, with a status row beside each lane.
 
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{
@@ -13,8 +12,8 @@ use super::text_width;
 use crate::i18n::stage::StageText;
 use crate::ui::draw::{classes, Draw, Timed};
 
-/// Where the row of a consumer stands. Rows share the height of a lane when several consumers
-/// have it at once.
+/// Returns the rectangle of a consumer's row. Consumers that hold the same queue at once share the
+/// lane's height.
 pub fn row_rect(
     layout: &Layout,
     view: &StageView,
@@ -38,7 +37,7 @@ pub fn row_rect(
     })
 }
 
-/// All cards, with the rows in them.
+/// Draws the cards of all classic consumers, with their rows.
 pub fn cards(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     let mut waiting = 0;
     for consumer in view.consumers.iter().filter(|c| c.kind == ConsumerKind::Classic) {
@@ -81,7 +80,7 @@ fn card(
         let (Some(top), Some(end)) = (layout.lanes.get(first), layout.lanes.get(last)) else {
             continue;
         };
-        // Of a lane that others have as well a card takes only its own row.
+        // On a shared lane, the card covers only its own row.
         let own = |lane: usize| {
             let shared = view.lanes.get(lane).is_some_and(|lane| lane.rows.len() > 1);
             shared.then(|| row_rect(layout, view, lane, consumer.id)).flatten()
@@ -91,8 +90,8 @@ fn card(
         let rect = Rect { x: layout.cards.x, y, w: layout.cards.w, h: bottom - y };
         let mut run = Draw::new();
         run.rect("frame", "card-frame", rect, 10.0);
-        // Where several consumers share the first lane, their rows stand in the place of the head, and
-        // each says whose it is.
+        // On a shared first lane, the rows replace the card header and each shows its consumer's
+        // name.
         let shared = view.lanes.get(first).is_some_and(|lane| lane.rows.len() > 1);
         if layout.density == Density::Full && !shared {
             head(&mut run, consumer, &rect, view, text);
@@ -131,7 +130,7 @@ fn head(draw: &mut Draw, consumer: &ConsumerView, rect: &Rect, view: &StageView,
         until_ms,
         ..Timed::default()
     };
-    // How long it trusts its lock may be what an open question asks for.
+    // The local lock expiry could reveal the answer to an open question.
     match (consumer.state, consumer.trusts_ms.filter(|_| !view.withheld), consumer.renews_ms) {
         (ConsumerState::Hanging, ..) => draw.text("hangs", "card-note", at, text.hanging()),
         (ConsumerState::Gone, ..) => draw.text("gone", "card-note", at, text.gone()),
@@ -149,7 +148,8 @@ fn head(draw: &mut Draw, consumer: &ConsumerView, rect: &Rect, view: &StageView,
     }
 }
 
-/// Where the n-th consumer without a queue stands: in a lane that nobody has, or below the lanes.
+/// Returns the y coordinate of the nth consumer without a queue: beside an unassigned lane, or
+/// below the lanes.
 fn free_y(view: &StageView, layout: &Layout, nth: usize) -> f64 {
     let free = view.lanes.iter().zip(&layout.lanes).filter(|(lane, _)| lane.rows.is_empty());
     let free: Vec<f64> = free.map(|(_, rect)| rect.y + (rect.h - 32.0) / 2.0).collect();
@@ -170,18 +170,18 @@ fn waiting_card(draw: &mut Draw, consumer: &ConsumerView, layout: &Layout, text:
         false if consumer.cut => [text.cut_off(), text.cut_off()],
         false => [text.no_queue(), text.no_queue_brief()],
     };
-    // The name is larger than the notes.
+    // The name uses a larger font than the notes.
     let room = rect.w - 30.0 - 1.3 * text_width::width(&consumer.name);
     let note = text_width::fitting(&notes, room).unwrap_or_default();
     draw.text("note", "card-note", (rect.w - 10.0, 21.0), note);
 }
 
-/// How much a row says.
+/// Level of detail of a row's text.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Words {
     /// Two lines.
     Full,
-    /// One line, and the consumer's name where its run of lanes begins.
+    /// One line, plus the consumer's name in the first row of a card.
     Compact,
     /// A short line under the consumer's name.
     Narrow,
@@ -197,7 +197,7 @@ impl Words {
     }
 }
 
-/// The row's frame, and whose it is.
+/// Draws a row's frame, captions and network partition mark.
 fn captions(
     draw: &mut Draw,
     consumer: &ConsumerView,
@@ -209,7 +209,7 @@ fn captions(
 ) {
     draw.rect("frame", "row-frame", Rect { x: 0.0, y: 0.0, ..*rect }, 8.0);
     if row.cut && words != Words::Narrow {
-        // Two strokes through the line that leads to it.
+        // Two slashes across the connecting line.
         let (x, y) = (-24.0, rect.h / 2.0 + 7.0);
         draw.path(
             "cut",
@@ -233,10 +233,10 @@ fn captions(
     }
 }
 
-/// Room that a bare countdown and the consumer's name take, in px.
+/// Width of a bare countdown plus the consumer's name, in px.
 const ROOM_FOR_TIME: f64 = 56.0;
 
-/// Narrowest row of a compact lane that has room for a message's name beside its countdown, in px.
+/// Minimum width of a compact row that fits a message label beside its countdown, in px.
 const ROOM_FOR_NAME: f64 = 150.0;
 
 fn row_state(
@@ -253,7 +253,7 @@ fn row_state(
             let shown = names.len().clamp(1, IN_ROW);
             let x = 54.0 + 40.0 * (shown as f64 - 1.0);
             let left = match (names.len().saturating_sub(IN_ROW), words) {
-                // The bare time beside how many more there are.
+                // Show only the time and the number of further messages.
                 (more @ 1.., Words::Full) => Timed {
                     until_ms: *until_ms,
                     after: format!(" · +{more}").into(),
@@ -276,7 +276,7 @@ fn row_state(
                     draw.text("word", "row-word", (x, 17.0), text.handling());
                     draw.timed("left", "row-note", (x, 32.0), left);
                 }
-                // The bare time, or none, where the consumer's name has the rest of the row.
+                // The consumer's name takes the rest of the row, so show at most the bare time.
                 Words::Compact if rect.w < ROOM_FOR_NAME => {
                     if x + ROOM_FOR_TIME <= rect.w {
                         let bare = Timed { until_ms: *until_ms, ..Timed::default() };
@@ -300,7 +300,7 @@ fn row_state(
                     draw.text("word", "row-word", (54.0, 17.0), text.suspended());
                     draw.timed("again", "row-note", (54.0, 32.0), again);
                 }
-                // Of which message is seen in its lane, where there is no room for its name.
+                // The message label does not fit; it is visible in the lane.
                 Words::Compact if rect.w < ROOM_FOR_NAME => {
                     draw.timed("again", "row-note", (46.0, middle), in_a_while(again, text));
                 }
@@ -329,12 +329,13 @@ fn row_state(
     }
 }
 
-/// The same without the message's name.
+/// Shortens a countdown to "in …", without its label.
 fn in_a_while(again: Timed, text: StageText) -> Timed {
     Timed { before: text.in_before().into(), after: text.in_after().into(), ..again }
 }
 
-/// When a message is handled again; without its name while a question is open, which it may answer.
+/// Returns the countdown to a retry. `label` is `None` while it could reveal the answer to a
+/// question.
 pub fn again(label: Option<&str>, until_ms: i64, text: StageText) -> Timed {
     let whole = Timed {
         before: label.map(|label| text.again_before(label)).unwrap_or_default().into(),
@@ -348,7 +349,7 @@ pub fn again(label: Option<&str>, until_ms: i64, text: StageText) -> Timed {
     }
 }
 
-/// When a lock is asked for again.
+/// Returns the countdown to the next lock request.
 pub fn relock(until_ms: i64, text: StageText) -> Timed {
     Timed {
         before: text.relock_before().into(),
@@ -358,7 +359,7 @@ pub fn relock(until_ms: i64, text: StageText) -> Timed {
     }
 }
 
-/// The same in a word, where a name stands beside it.
+/// Returns the shortest form of [`idle_text`], for rows that also show a name.
 fn idle_brief(idle: Idle, text: StageText) -> &'static str {
     match idle {
         Idle::NothingToPull => text.idle_short(),
@@ -372,7 +373,7 @@ fn idle_brief(idle: Idle, text: StageText) -> &'static str {
     }
 }
 
-/// Why a row is idle, in words; short where rows are narrow.
+/// Returns the reason a row is idle, shortened unless `full` is set.
 pub fn idle_text(idle: Idle, full: bool, text: StageText) -> &'static str {
     match idle {
         Idle::NothingToPull if full => text.idle(),

@@ -1,4 +1,4 @@
-//! The delay shelf, folded topics and the tray of dead letters.
+//! Drawing of the delay levels (the "shelf"), collapsed topics and the dead-letter tray.
 
 use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::world::subject::Subject;
@@ -11,27 +11,27 @@ use super::text_width;
 use crate::i18n::stage::StageText;
 use crate::ui::draw::{Draw, Timed};
 
-/// Width of a level that holds something.
+/// Width of a non-empty level.
 const USED_W: f64 = 104.0;
-/// Least width of an empty level.
+/// Minimum width of an empty level.
 const LEAST_W: f64 = 28.0;
-/// A narrower shelf gives its empty levels no more than their ticks.
+/// Shelf width below which empty levels shrink to their tick marks.
 const NARROW_W: f64 = 420.0;
-/// Width of a tick with room beside it.
+/// Width of a tick mark, including spacing.
 const TICK_W: f64 = 8.0;
-/// What the words about what is due next take, with room before them.
+/// Width of the "next due" text, including its left margin.
 const DUE_W: f64 = 200.0;
-/// The narrowest box with room for a ring beside the figure.
+/// Minimum width of a box that fits a ring beside the countdown.
 const RING_AND_TIME_W: f64 = 92.0;
-/// From so many levels on only every second duration is written.
+/// Number of levels from which only every second duration is labelled.
 const MANY_LEVELS: usize = 28;
 
-/// Left edge and width of each level on the shelf.
+/// Returns the left edge and width of each level.
 pub fn columns(shelf: &ShelfView, rect: &Rect) -> Vec<(f64, f64)> {
     let used = shelf.levels.iter().filter(|level| level.count > 0).count() as f64;
     let empty = shelf.levels.len() as f64 - used;
     let least = if rect.w < NARROW_W { TICK_W } else { LEAST_W };
-    // When everything does not fit, boxes give up what they have more than the least.
+    // If space is short, shrink the boxes toward their minimum width.
     let used_w =
         if used > 0.0 { ((rect.w - empty * least) / used).clamp(60.0, USED_W) } else { USED_W };
     let empty_w =
@@ -46,7 +46,7 @@ pub fn columns(shelf: &ShelfView, rect: &Rect) -> Vec<(f64, f64)> {
     shelf.levels.iter().map(column).collect()
 }
 
-/// The shelf.
+/// Draws the delay levels, or a one-line summary if they do not fit.
 pub fn shelf(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     let Some(rect) = layout.shelf else { return line(draw, view, layout, text) };
     // A phone has no room beside its lanes.
@@ -54,7 +54,7 @@ pub fn shelf(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText
         put_back(draw, view, layout, &rect, text);
     }
     if layout.density == Density::Phone {
-        // The topic's name would stand in the way of what is due next.
+        // Omit the topic name, which would overlap the "next due" text.
         draw.text("heading", "heading on-wires", (rect.x, rect.y), text.delay_levels());
     } else {
         let note = ("mono heading-note", "SCHEDULE_TOPIC_XXXX".to_owned());
@@ -84,8 +84,8 @@ pub fn shelf(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText
     }
 }
 
-/// Which levels are written out: those that hold something, and of the others as many as do not run
-/// into each other.
+/// Returns which levels are labelled: all non-empty ones, and as many others as fit without
+/// overlapping.
 fn written(shelf: &ShelfView, columns: &[(f64, f64)]) -> Vec<bool> {
     let every = if shelf.levels.len() >= MANY_LEVELS { 2 } else { 1 };
     let taken = |level: &LevelView, (x, w): (f64, f64)| {
@@ -109,7 +109,7 @@ fn written(shelf: &ShelfView, columns: &[(f64, f64)]) -> Vec<bool> {
     all().enumerate().map(write).collect()
 }
 
-/// What is due next, and when.
+/// Draws the next due message and its countdown.
 fn next_due(draw: &mut Draw, view: &StageView, at: (f64, f64), text: StageText) {
     match &view.shelf.next {
         Some((name, until_ms)) => {
@@ -130,7 +130,7 @@ fn next_due(draw: &mut Draw, view: &StageView, at: (f64, f64), text: StageText) 
     }
 }
 
-/// The shelf in one line of counts, where there is no room for it.
+/// Draws the delay levels as one line of counts.
 fn line(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     let Some(y) = layout.shelf_line else { return };
     let held = view.shelf.levels.iter().filter(|level| level.count > 0);
@@ -139,7 +139,7 @@ fn line(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
         _ => level.text.to_string(),
     };
     let held: Vec<String> = held.map(|level| format!("{} ×{}", name(level), level.count)).collect();
-    // Beside it, below the consumers, the tray may stand.
+    // Stay within the lanes' width, because the tray may be to the right.
     let (x, right) = layout.lanes.first().map_or((20.0, 412.0), |lane| (lane.x, lane.right()));
     let room = right - x - text_width::width(text.delay_levels()) - DUE_W;
     let mut note = text.held_levels(&held.join(", "));
@@ -151,13 +151,13 @@ fn line(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     next_due(draw, view, (right, y), text);
 }
 
-/// A level, seen from the left end of its piece of the axis.
+/// Draws a level, relative to the left end of its axis segment.
 fn level_parts(draw: &mut Draw, level: &LevelView, w: f64, written: bool, text: StageText) {
     let middle = w / 2.0;
     draw.rect("hit", "level-hit", Rect { x: 0.0, y: -4.0, w, h: 36.0 }, 0.0);
     draw.path("tick", "tick-mark", Path::at(middle, 0.0).dv(4.0).done());
     if written {
-        // The timer wheel has no number.
+        // The timer wheel has no level number.
         let wheel = level.level == 0;
         let name = if wheel { text.wheel().to_owned() } else { level.text.to_string() };
         let number = if wheel { "\u{2013}".to_owned() } else { level.level.to_string() };
@@ -182,21 +182,21 @@ fn level_parts(draw: &mut Draw, level: &LevelView, w: f64, written: bool, text: 
     draw.group("box", "", ((w - box_w) / 2.0, -60.0), inner);
 }
 
-/// The dashed path from the shelf to where messages are put back.
+/// Draws the dashed path from the shelf to the queue that receives the next due message.
 fn put_back(draw: &mut Draw, view: &StageView, layout: &Layout, rect: &Rect, text: StageText) {
     let Some(last) = layout.lanes.last() else { return };
     if view.shelf.levels.iter().all(|level| level.count == 0) {
         return;
     }
     let x = layout.put_back_x();
-    // What is due next goes back into its own queue, or into a topic whose queues are not drawn.
+    // The target is the message's own lane, or a collapsed topic.
     let own = view.shelf.lane.and_then(|lane| layout.lanes.get(lane));
     let lane = own.or(layout.folded.first()).unwrap_or(last);
     let target = match own {
         Some(lane) => lane.y + layout.style.write_y,
         None => layout.folded.first().map_or(lane.bottom() - 12.0, Rect::middle),
     };
-    // It begins above a box that stands in its way.
+    // Start above any box that is in the way.
     let columns = columns(&view.shelf, rect);
     let in_the_way = |(level, &(left, w)): (&LevelView, &(f64, f64))| {
         level.count > 0 && left <= x && x <= left + w
@@ -215,8 +215,8 @@ fn put_back(draw: &mut Draw, view: &StageView, layout: &Layout, rect: &Rect, tex
     }
 }
 
-/// The lane whose record due next passes by the bar of the proxies on its way back, and at which
-/// height.
+/// Returns the lane of the next due message and the y coordinate at which its path bypasses the
+/// proxy bar.
 pub fn put_back_past_bar(view: &StageView, layout: &Layout) -> Option<(usize, f64)> {
     layout.proxies[0].and(layout.shelf)?;
     let held = view.shelf.levels.iter().any(|level| level.count > 0);
@@ -224,7 +224,7 @@ pub fn put_back_past_bar(view: &StageView, layout: &Layout) -> Option<(usize, f6
     Some((lane, layout.lanes.get(lane)?.y + layout.style.write_y))
 }
 
-/// True when a box of the shelf stands where the words of the path would.
+/// Whether a level's box would overlap the label of the dashed path.
 fn text_collides(view: &StageView, rect: &Rect, x: f64) -> bool {
     let columns = columns(&view.shelf, rect);
     view.shelf
@@ -234,7 +234,7 @@ fn text_collides(view: &StageView, rect: &Rect, x: f64) -> bool {
         .any(|(level, &(left, w))| level.count > 0 && left < x + 130.0 && left + w > x)
 }
 
-/// Folded topics.
+/// Draws the collapsed topics and the count of half messages.
 pub fn folded(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     for (topic, rect) in view.folded.iter().zip(&layout.folded) {
         let mut inner = Draw::new();
@@ -254,16 +254,16 @@ pub fn folded(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageTex
     }
 }
 
-/// What is said of a folded topic beside its name.
+/// Returns the summary shown beside a collapsed topic's name.
 pub fn fold_note(topic: &FoldedView, text: StageText) -> String {
     fold_parts(topic, text).join(" · ")
 }
 
-/// The same in a room: what lies in the topic is said before what it is.
+/// Like [`fold_note`], but shortened to fit `room`. Message counts have priority.
 fn fold_note_in(topic: &FoldedView, room: f64, text: StageText) -> String {
     let mut parts = fold_parts(topic, text);
     let mut told = parts.join(" · ");
-    // Its queues go first, then its type.
+    // Drop the queue count first, then the topic type.
     for left_out in [1, 0] {
         if text_width::width_at(&told, NOTE_W) > room && parts.len() > 1 {
             parts.remove(left_out.min(parts.len() - 2));
@@ -273,7 +273,7 @@ fn fold_note_in(topic: &FoldedView, room: f64, text: StageText) -> String {
     told
 }
 
-/// About how wide a letter of a note is.
+/// Approximate character width of a note.
 const NOTE_W: f64 = 6.8;
 
 fn fold_parts(topic: &FoldedView, text: StageText) -> Vec<String> {
@@ -286,14 +286,14 @@ fn fold_parts(topic: &FoldedView, text: StageText) -> Vec<String> {
         (_, Some(waiting)) => Some(text.waiting(&number(waiting))),
         (stored, None) => Some(text.stored(&number(stored))),
     };
-    // What nobody can read yet lies in no queue, and is the topic's all the same.
+    // Scheduled and half messages belong to the topic but are not in its queues yet.
     let scheduled = (topic.scheduled > 0).then(|| text.on_time(&number(topic.scheduled)));
     let halves = (topic.halves > 0).then(|| text.half(topic.halves));
     let parts = [Some(kind.to_owned()), Some(queues), state, scheduled, halves];
     parts.into_iter().flatten().collect()
 }
 
-/// A topic type as RocketMQ writes it.
+/// Returns RocketMQ's name for a topic type.
 pub fn kind_name(kind: TopicType) -> &'static str {
     match kind {
         TopicType::Normal => "NORMAL",
@@ -304,7 +304,7 @@ pub fn kind_name(kind: TopicType) -> &'static str {
     }
 }
 
-/// The tray of dead letters; its tokens are drawn with all others.
+/// Draws the dead-letter tray. Its tokens are drawn with all other tokens.
 pub fn tray(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     let Some(rect) = layout.tray else { return };
     let tray = &view.tray;

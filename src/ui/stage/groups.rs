@@ -1,4 +1,4 @@
-//! Several consumer groups on one topic: which of them colours the lanes, and who is in the others.
+//! Multiple consumer groups on one topic: the group selector and the members of the other groups.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::world::subject::Subject;
@@ -15,8 +15,8 @@ use crate::ui::draw::{classes, Draw};
 use crate::ui::select::{Choice, Select};
 use crate::ui::token::{shape, size, Hue, Look};
 
-/// The list in the heading of the consumers from which the group is chosen whose states the lanes
-/// show; nothing while there is only one group.
+/// Renders the selector for the group whose message states the lanes show. Empty if there is only
+/// one group.
 pub fn choice(view: &StageView, layout: &Layout, text: StageText, on: &Callback<Msg>) -> Html {
     let Some(chosen) = view.group.as_ref().filter(|_| !view.other_groups.is_empty()) else {
         return Html::default();
@@ -24,7 +24,7 @@ pub fn choice(view: &StageView, layout: &Layout, text: StageText, on: &Callback<
     let mut groups: Vec<&GroupView> = view.other_groups.iter().map(|other| &other.group).collect();
     groups.push(chosen);
     groups.order_by_key(|group| group.index);
-    // The list holds every group, in the order of their numbers.
+    // The list contains every group in index order, so an option's index is the group's index.
     let onchoose = on.reform(Msg::ChooseGroup);
     let choice = |group: &GroupView| Choice {
         text: AttrValue::from(group.name.clone()),
@@ -43,14 +43,14 @@ pub fn choice(view: &StageView, layout: &Layout, text: StageText, on: &Callback<
     html! {
         <div class="group-choice" key="groups" {style}>
             <Select class="group-select" label={text.choose_group()} {choices} {onchoose} />
-            // Made anew with each other group, it shows that it is another one.
+            // Keyed by group, so that switching recreates it and replays its highlight.
             <span key={chosen.index} class="group-new" aria-hidden="true"></span>
             <span key="told" class="visually-hidden" role="status">{ text.of_group(&chosen.name) }</span>
         </div>
     }
 }
 
-/// The other groups below the chosen one's consumers.
+/// Draws the other groups below the shown group's consumers.
 pub fn others(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     for (other, place) in view.other_groups.iter().zip(&layout.side.others) {
         let mut inner = Draw::new();
@@ -72,7 +72,7 @@ pub fn others(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageTex
     }
 }
 
-/// A member in one line: its name, what it has in hand, how much more.
+/// Draws a member on one line: its name, its in-flight messages and a count of further cached ones.
 fn member_card(draw: &mut Draw, member: &MemberView, rect: &Rect, text: StageText) {
     draw.rect("frame", "card-frame", Rect { x: 0.0, y: 0.0, ..*rect }, 8.0);
     draw.text("name", "member-name", (12.0, 18.5), member.name.to_string());
@@ -100,7 +100,7 @@ fn member_card(draw: &mut Draw, member: &MemberView, rect: &Rect, text: StageTex
     }
 }
 
-/// In one line there is no room for a badge.
+/// Removes the retry badge, which does not fit on one line.
 fn without_badge(state: crate::ui::token::TokenState) -> crate::ui::token::TokenState {
     use crate::ui::token::TokenState::Retry;
     match state {

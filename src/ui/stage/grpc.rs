@@ -1,5 +1,5 @@
-//! gRPC consumers: a card for each, with a row for what it handles one after the other; the bars
-//! that stand for the proxies between them and the brokers.
+//! gRPC consumers and proxies. Each consumer has a card with one row per hold (received messages
+//! that it processes in sequence). Proxies are bars between the clients and the brokers.
 
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{
@@ -15,10 +15,10 @@ use super::text_width;
 use crate::i18n::stage::StageText;
 use crate::ui::draw::{classes, Draw, Timed};
 
-/// Upper edge of the bar with the invisible time below a token, and its width.
+/// Top edge and width of the invisible-time bar below a token.
 const BAR: (f64, f64) = (33.0, 36.0);
 
-/// All cards.
+/// Draws the cards of all gRPC consumers.
 pub fn cards(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     for (consumer, card) in view.consumers.iter().zip(&layout.side.cards) {
         let Some(card) = card else { continue };
@@ -40,7 +40,7 @@ pub fn cards(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText
     }
 }
 
-/// What a card is drawn from.
+/// Inputs for drawing one card.
 struct Parts<'a> {
     consumer: &'a ConsumerView,
     card: &'a GrpcCard,
@@ -50,7 +50,7 @@ struct Parts<'a> {
 }
 
 impl Parts<'_> {
-    /// Name and kind, and at the right what does not belong to a row.
+    /// Draws the header: name and kind on the left, a status note on the right.
     fn head(&self, draw: &mut Draw) {
         let Self { consumer, card, layout, text, .. } = self;
         let (x, y) = (card.rect.x + 12.0, card.rect.y + 21.0);
@@ -66,7 +66,7 @@ impl Parts<'_> {
             }
             _ if consumer.cut => draw.text("cut", "card-note is-urgent", at, text.cut_off()),
             Some(hold) if card.rows.len() == 1 => {
-                // The name is larger than the notes.
+                // The name uses a larger font than the notes.
                 let room = card.rect.w - 28.0 - 1.3 * text_width::width(&consumer.name);
                 draw.text("note", "card-note", at, self.caption(hold, room));
             }
@@ -97,7 +97,7 @@ impl Parts<'_> {
             }
         }
         let free = card.rows.iter().skip(consumer.holds.len());
-        // A push consumer has a receive for each queue; one idle row stands for nothing at all.
+        // A push consumer has one pending receive per queue. Without any, draw a single idle row.
         let waiting = (consumer.polls.0 as usize).max(usize::from(consumer.holds.is_empty()));
         for (i, rect) in free.take(waiting).enumerate() {
             let mut idle = Draw::new();
@@ -107,7 +107,7 @@ impl Parts<'_> {
         }
     }
 
-    /// A row that nothing is in.
+    /// Draws an idle row.
     fn idle(&self, draw: &mut Draw, rect: &Rect) {
         let Self { consumer, layout, text, .. } = self;
         let at = (12.0, rect.h / 2.0 + 4.0);
@@ -121,7 +121,7 @@ impl Parts<'_> {
         }
     }
 
-    /// Queue, attempt, and how many messages follow, as far as there is room, in px.
+    /// Returns a hold's caption (queue, attempt, message count), shortened to fit `room` px.
     fn caption(&self, hold: &HoldView, room: f64) -> String {
         let Self { view, text, .. } = self;
         let Some(first) = hold.messages.first() else { return String::new() };
@@ -146,7 +146,7 @@ impl Parts<'_> {
         text_width::fitting(&[&whole, &caption], room).unwrap_or(&caption).to_owned()
     }
 
-    /// What is said about a hold, and the invisible time of what can be seen of it.
+    /// Draws a hold's status and the invisible time of its visible messages.
     fn hold(&self, draw: &mut Draw, hold: &HoldView) {
         let Self { layout, text, .. } = self;
         let shown = hold_tokens(hold, layout);
@@ -158,7 +158,7 @@ impl Parts<'_> {
         if hold.messages.len() > 1 && shown > 1 {
             return self.side_by_side(draw, hold, shown);
         }
-        // Beside the badge of a message that failed.
+        // Leave room for the retry badge of a failed message.
         let x = if matches!(hold.state, HoldState::BackOff { .. }) { 55.0 } else { 52.0 };
         let (first_line, second_line) = ((x, 16.0), (x, 31.0));
         let timed = |(before, after): (&'static str, &'static str), until_ms| Timed {
@@ -167,7 +167,7 @@ impl Parts<'_> {
             until_ms,
             ..Timed::default()
         };
-        // A narrow row has room for the figure alone.
+        // A narrow row fits only the countdown.
         let words = |words| if layout.narrow { ("", "") } else { words };
         match hold.state {
             HoldState::Handling { until_ms, .. } => {
@@ -192,8 +192,8 @@ impl Parts<'_> {
         draw.timed("left", "row-note", second_line, invisible);
     }
 
-    /// Beside messages that stand side by side: how many more there are, and when the first handle
-    /// is worth nothing any more.
+    /// Draws the text beside side-by-side messages: the number of further ones and the time until
+    /// the first receipt handle expires.
     fn side_by_side(&self, draw: &mut Draw, hold: &HoldView, shown: usize) {
         let all = hold.messages.len() + hold.more as usize;
         if all > shown {
@@ -205,7 +205,7 @@ impl Parts<'_> {
         draw.timed("left", "row-note", (92.0, if all > shown { 31.0 } else { 23.0 }), left);
     }
 
-    /// A card in one line: the first message, its remaining time, the name.
+    /// Draws a one-line card: the first message's remaining time and the consumer's name.
     fn line(&self, draw: &mut Draw) {
         let Self { consumer, card, text, .. } = self;
         let (rect, base) = (&card.rect, card.rect.y + 20.5);
@@ -230,7 +230,7 @@ impl Parts<'_> {
     }
 }
 
-/// What is left of a message's invisible time, as a bar below its token that drains to the left.
+/// Draws a message's remaining invisible time as a shrinking bar below its token.
 fn invisible_bar(draw: &mut Draw, key: &'static str, x: f64, held: &HeldView) {
     let (y, w) = BAR;
     let line = Path::at(x, y).dh(w).done();
@@ -240,7 +240,7 @@ fn invisible_bar(draw: &mut Draw, key: &'static str, x: f64, held: &HeldView) {
     draw.group(key, "", (0.0, 0.0), bar);
 }
 
-/// The bars that stand for the proxies, and the lines from the last one to the rows.
+/// Draws the proxy bars and the lines from the consumer-side bar to the rows.
 pub fn proxies(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     for (key, rect, behind) in [("in", layout.proxies[0], false), ("out", layout.proxies[1], true)]
     {
@@ -273,7 +273,7 @@ pub fn proxies(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageTe
         }
         let refused: u32 = used().map(|proxy| proxy.refused).sum();
         if !behind && refused > 0 && !layout.narrow {
-            // Where a message was refused, and how many were.
+            // Mark rejected sends and show their count.
             let (x, y) = (rect.x - 6.0, rect.y - 6.0);
             inner.path("cross", "refused-mark", cross(x, y));
             inner.text(
@@ -293,7 +293,7 @@ pub fn proxies(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageTe
     }
 }
 
-/// Where the name of the proxies stands: in the middle of their bar, or where no line passes it.
+/// Returns the y coordinate of the proxy name: the middle of the bar, or clear of crossing lines.
 fn name_y(view: &StageView, layout: &Layout, (bar, behind): (&Rect, bool)) -> f64 {
     let passed = put_back_past_bar(view, layout).is_some()
         || (0..layout.lanes.len()).any(|lane| passes_by(view, layout, lane).is_some());
@@ -301,7 +301,7 @@ fn name_y(view: &StageView, layout: &Layout, (bar, behind): (&Rect, bool)) -> f6
     first.map_or(bar.middle(), |lane| lane.y + layout.style.write_y + layout.style.pitch / 2.0)
 }
 
-/// Gaps in the bar where lines of 4.x producers pass it by.
+/// Draws gaps in the bar where wires of 4.x producers bypass the proxy.
 fn gaps(draw: &mut Draw, view: &StageView, layout: &Layout) {
     for lane in 0..layout.lanes.len() {
         let Some((gap, lit)) = passes_by(view, layout, lane) else { continue };
@@ -310,7 +310,7 @@ fn gaps(draw: &mut Draw, view: &StageView, layout: &Layout) {
         inner.path("line", "", Path::at(gap.x, gap.middle()).h(gap.right() + 4.0).done());
         draw.group(format!("by{lane}"), classes("wire", &[(lit, "is-lit")]), (0.0, 0.0), inner);
     }
-    // What is put back by the broker passes no proxy either.
+    // Delayed messages that the broker requeues also bypass the proxy.
     if let Some(((_, y), bar)) = put_back_past_bar(view, layout).zip(layout.proxies[0]) {
         let gap = Rect { x: bar.x - 1.0, y: y - 4.0, w: bar.w + 2.0, h: 8.0 };
         let mut inner = Draw::new();
@@ -322,7 +322,7 @@ fn gaps(draw: &mut Draw, view: &StageView, layout: &Layout) {
     }
 }
 
-/// From the bar to the rows that something is in.
+/// Draws lines from the bar to the rows in use.
 fn lines(draw: &mut Draw, view: &StageView, layout: &Layout, x: f64) {
     let cards = view.consumers.iter().zip(&layout.side.cards);
     for (consumer, card) in cards.filter_map(|(consumer, card)| Some((consumer, card.as_ref()?))) {

@@ -1,4 +1,4 @@
-//! Names over the columns, and over the lanes of each broker.
+//! Column headings and broker names.
 
 use lockstep_view::stage::{LockView, StageView};
 
@@ -7,27 +7,27 @@ use super::layout::{Layout, GUTTER};
 use crate::i18n::stage::StageText;
 use crate::ui::draw::Draw;
 
-/// What the name of the consumers' column takes, in px.
+/// Width of the consumer column's heading, in px.
 const ROOM_OF_NAME: f64 = 72.0;
 
-/// About how wide a note is, in px.
+/// Estimates the width of a note, in px.
 fn wide(text: &str) -> f64 {
     text.chars().map(|c| if c.is_ascii() { 6.1 } else { 12.0 }).sum()
 }
 
-/// Names of the columns.
+/// Draws the column headings.
 pub fn headings(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     let mut heading = |key: &'static str, x: f64, name: &'static str, note: String| {
         draw.text_with_note(key, "heading", (x, 28.0), name, ("heading-note", note));
     };
     let lane_x = layout.lanes.first().map_or(layout.port_exit + 50.0, |r| r.x);
     let topic = topic(view, layout, lane_x, text);
-    // With several groups a list to choose from stands there.
+    // With several groups, the group selector takes this place.
     let alone = view.group.as_ref().filter(|_| view.other_groups.is_empty());
     let room = layout.cards.w - ROOM_OF_NAME;
     let group = alone.map(|group| {
         let whole = text.group(group);
-        // How it reads its messages is told where there is room for it; Inspect has it always.
+        // Show the consumption mode only if it fits; the Inspect tab always has it.
         if wide(&whole) <= room {
             whole
         } else {
@@ -38,7 +38,7 @@ pub fn headings(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageT
         heading("producers", GUTTER, text.producers(), String::new());
     }
     if let Some(&(x, _)) = layout.ports.first().filter(|_| layout.port_texts) {
-        // How many queues the rule knows stands in every port as well.
+        // The short form omits the queue count, which every port also shows.
         let room = lane_x - x - wide(text.routing()) - 36.0;
         let rule = text.rule(view);
         let rule = if wide(&rule) <= room { rule } else { text.short_rule(view) };
@@ -56,7 +56,7 @@ pub fn headings(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageT
     }
 }
 
-/// The topic whose queues are lanes; with several consumer groups also whose states they show.
+/// Describes the shown topic, and the shown consumer group if there are several.
 fn topic(view: &StageView, layout: &Layout, lane_x: f64, text: StageText) -> Option<String> {
     let topic = view.topic.as_ref()?;
     let kind = delay_shelf::kind_name(topic.kind);
@@ -67,7 +67,7 @@ fn topic(view: &StageView, layout: &Layout, lane_x: f64, text: StageText) -> Opt
     Some(with_group.filter(|said| wide(said) <= room).unwrap_or(said))
 }
 
-/// Names of the brokers above their lanes.
+/// Draws each broker's name above its lanes.
 pub fn brokers(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     for (id, (broker, at)) in view.brokers.iter().zip(&layout.broker_names).enumerate() {
         let note = if broker.up { "" } else { text.down() };

@@ -1,24 +1,24 @@
-//! Moving through the stage with the arrow keys: up and down through queues, left and right
-//! through the records of a queue.
+//! Arrow-key navigation on the stage: up and down between queues, left and right between the
+//! records of a queue.
 
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{LaneView, StageView};
 
-/// A step with an arrow key.
+/// An arrow key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrow {
     /// To the queue above.
     Up,
     /// To the queue below.
     Down,
-    /// To the record before.
+    /// To the previous record.
     Left,
-    /// To the record behind.
+    /// To the next record.
     Right,
 }
 
 impl Arrow {
-    /// The arrow of a key.
+    /// Parses a `KeyboardEvent.key` value.
     pub fn of_key(key: &str) -> Option<Self> {
         Some(match key {
             "ArrowUp" => Self::Up,
@@ -30,7 +30,8 @@ impl Arrow {
     }
 }
 
-/// What an arrow key selects. Without a selection on the stage it is the first queue.
+/// Returns the selection after an arrow key. Without a selection in a lane, returns the first
+/// queue.
 pub fn moved(view: &StageView, selection: Option<Subject>, arrow: Arrow) -> Option<Subject> {
     let lanes = &view.lanes;
     let queue = |lane: Option<&LaneView>| lane.map(|lane| Subject::Queue(lane.queue));
@@ -44,7 +45,7 @@ pub fn moved(view: &StageView, selection: Option<Subject>, arrow: Arrow) -> Opti
             let next = match (slot, arrow) {
                 (Some(slot), Arrow::Left) => slot.checked_sub(1)?,
                 (Some(slot), _) => slot + 1,
-                // From the queue itself, the first record that is not consumed.
+                // From the queue itself, go to the first unconsumed record.
                 (None, _) => slots.iter().position(|s| s.offset >= lanes[lane].next).unwrap_or(0),
             };
             slots.get(next).map(|slot| Subject::Message(slot.name.msg))
@@ -52,7 +53,7 @@ pub fn moved(view: &StageView, selection: Option<Subject>, arrow: Arrow) -> Opti
     }
 }
 
-/// The lane of a selection, and the place of its record in the lane.
+/// Returns the lane index of a selection and, for a message, its slot index.
 fn place(view: &StageView, selection: Option<Subject>) -> Option<(usize, Option<usize>)> {
     view.lanes.iter().enumerate().find_map(|(i, lane)| match selection? {
         Subject::Queue(queue) | Subject::Lock(queue) => (lane.queue == queue).then_some((i, None)),

@@ -1,4 +1,5 @@
-//! A lane: offset ruler, rails, the consumer offset, and the slots of its records.
+//! Drawing of one queue (a "lane"): offset ruler, write and read rails, consumer offset and record
+//! slots.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::MsgId;
@@ -19,50 +20,50 @@ use crate::ui::token::{radius, shape_at, Hue, Look, TokenState};
 pub struct Props {
     /// The queue.
     pub lane: LaneView,
-    /// Where it stands.
+    /// Position and size.
     pub rect: Rect,
-    /// Measures inside it.
+    /// Inner dimensions.
     pub style: LaneStyle,
-    /// Left edge of the first slot after the window's gap and all others, see [`Layout::slot_x`].
+    /// Horizontal slot positions; see [`Layout::column_x`].
     pub columns: Columns,
-    /// True for lanes without offsets.
+    /// Whether to omit the offset labels.
     pub compact: bool,
-    /// True when it is selected.
+    /// Whether the queue is selected.
     pub selected: bool,
-    /// A record of the lane that is selected.
+    /// The selected message, if it is in this lane.
     pub marked: Option<MsgId>,
     /// The language.
     pub locale: Locale,
 }
 
-/// Left edges of slots in one lane.
+/// Mapping from offsets to horizontal slot positions in one lane.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Columns {
-    /// First slot.
+    /// Left edge of the first slot.
     pub x: f64,
     /// Offset of the first slot.
     pub first: i64,
-    /// Records before the gap, when there is one.
+    /// Number of records before the gap that stands for hidden records, if there is one.
     pub gap: Option<i64>,
     /// The next offset to be written.
     pub max: i64,
 }
 
 impl Columns {
-    /// The columns of a lane.
+    /// Computes the columns of a lane.
     pub fn of(lane: &LaneView, style: &LaneStyle) -> Self {
         let gap = (lane.hidden > 0).then(|| lane.shown());
         Self { x: style.slot_x, first: lane.first, gap, max: lane.max }
     }
 
-    /// Left edge of an offset's slot, relative to the lane.
+    /// Returns the left edge of an offset's slot, relative to the lane.
     pub fn at(&self, offset: i64) -> f64 {
         let gap = self.gap.map(|shown| (shown, offset - (self.max - 1)));
         Layout::column_x(self.x, offset - self.first, gap)
     }
 }
 
-/// A lane of the desk's stage.
+/// A lane in the desktop layout.
 #[component]
 pub fn Lane(props: &Props) -> Html {
     let Props { lane, rect, style, columns, compact, selected, marked, locale } = props;
@@ -89,12 +90,13 @@ pub fn Lane(props: &Props) -> Html {
     outer.finish()
 }
 
-/// The class of a lane.
+/// Returns a lane's CSS classes.
 pub fn class(lane: &LaneView, selected: bool) -> std::borrow::Cow<'static, str> {
     classes("lane", &[(lane.stands.is_some(), "is-blocked"), (selected, "is-selected")])
 }
 
-/// Room for the lag before the first slot, and for one that does not come near the consumer offset.
+/// Width available for the lag label before the first slot, and the width up to which it stays
+/// clear of the consumer offset marker.
 const LAG_W: f64 = 43.0;
 const LAG_CLEAR_W: f64 = 40.0;
 
@@ -125,7 +127,7 @@ fn names(
     if is_short {
         draw.text("lag", lag_class, (12.0, 49.0), lag_text);
     } else {
-        // A long figure stands below its word.
+        // Put a long number on its own line.
         draw.text("lag-word", "lag-text is-long", (12.0, 47.0), text.lag("").trim().to_owned());
         draw.text("lag", "lag-text is-long", (12.0, 61.0), crate::i18n::number(lag));
     }
@@ -139,7 +141,7 @@ fn names(
     }
 }
 
-/// Hatching over what is held back.
+/// Draws hatching over the blocked records.
 pub(super) fn hatch(draw: &mut Draw, lane: &LaneView, style: &LaneStyle, columns: &Columns) {
     let head = match &lane.stands {
         None => return,
@@ -168,7 +170,7 @@ pub(super) fn rails(
     let lit = [(lane.arriving > 0, "is-lit"), (!lane.writable, "is-cut")];
     let write_end = match lane.hidden {
         0 => columns.at(lane.max + i64::from(lane.arriving)) + 15.0,
-        // Behind a gap there is no room for the next slot: the rail ends right behind the last record.
+        // After a gap there is no room for the next slot, so the rail ends at the last record.
         _ => (columns.at(lane.max) - 1.0).min(rect.w - style.lag_w - 6.0),
     };
     let (drop, arrow) = if style.h > 60.0 { (5.0, 5.5) } else { (4.0, 4.5) };
@@ -188,7 +190,7 @@ pub(super) fn rails(
     }
 }
 
-/// The consumer offset.
+/// Draws the consumer offset marker.
 pub(super) fn marker(draw: &mut Draw, lane: &LaneView, style: &LaneStyle, columns: &Columns) {
     let x = columns.at(lane.next) - 3.0;
     let (half, height) = if style.h > 60.0 { (5.0, 8.5) } else { (4.0, 6.0) };
@@ -202,7 +204,8 @@ pub(super) fn marker(draw: &mut Draw, lane: &LaneView, style: &LaneStyle, column
     draw.path("offset-mark", "offset-mark", triangle((x, style.read_y + 1.0), half, height));
 }
 
-/// Where a reset that waits for the queue to be read will go on: a dashed line with a hollow mark.
+/// Draws the target of a pending offset reset, which applies at the next read, as a dashed line
+/// with a hollow marker.
 pub(super) fn reset(draw: &mut Draw, lane: &LaneView, style: &LaneStyle, columns: &Columns) {
     let Some(offset) = lane.reset else { return };
     let x = columns.at(offset.clamp(lane.first, lane.max)) - 3.0;
@@ -212,8 +215,8 @@ pub(super) fn reset(draw: &mut Draw, lane: &LaneView, style: &LaneStyle, columns
     draw.path("reset-mark", "offset-other is-reset", mark);
 }
 
-/// Offsets of other consumer groups: hollow triangles with the group's first letter. Groups at one
-/// offset share a mark, and so do those at the chosen group's offset.
+/// Draws the offsets of other consumer groups as hollow triangles with the group's initial. Groups
+/// at the same offset share a marker, including the shown group's.
 pub(super) fn others(draw: &mut Draw, lane: &LaneView, style: &LaneStyle, columns: &Columns) {
     let mut offsets: Vec<i64> = lane.others.iter().map(|(_, offset)| *offset).collect();
     offsets.order();
@@ -224,7 +227,7 @@ pub(super) fn others(draw: &mut Draw, lane: &LaneView, style: &LaneStyle, column
         if offset != lane.next {
             mark.path("mark", "offset-other", triangle((0.0, 2.0), 4.0, 7.0));
         }
-        // A letter on each side; below a slot stands its number.
+        // One letter on each side, because the offset label is below the slot.
         if let Some(letter) = letters.next() {
             mark.text("letter", "tick-left", (6.0, 11.0), letter.to_string());
         }
@@ -238,13 +241,13 @@ pub(super) fn others(draw: &mut Draw, lane: &LaneView, style: &LaneStyle, column
     }
 }
 
-/// Whether so many groups share a mark that their number takes the place of the offset before it.
+/// Whether so many groups share a marker that their count replaces the previous offset's label.
 fn is_crowded(lane: &LaneView, offset: i64) -> bool {
     lane.others.iter().filter(|(_, other)| *other == offset).count() > 2
 }
 
-/// What stays in the lane: outlines of records that are away or done, places of messages that are
-/// on their way, offsets.
+/// Draws the stationary slot contents: outlines of delivered or finished records, placeholders for
+/// arriving messages, and offset labels.
 pub(super) fn slots(
     draw: &mut Draw,
     lane: &LaneView,
@@ -254,7 +257,7 @@ pub(super) fn slots(
     marked: Option<MsgId>,
 ) {
     let size = (TOKEN_W, style.token_h);
-    // The baseline of offsets.
+    // Baseline of the offset labels.
     let offset_y = style.read_y + 15.0;
     let look = |label: AttrValue, hue: u8, state: TokenState| Look {
         label,
@@ -307,7 +310,8 @@ pub(super) fn slots(
         let mut inner = Draw::new();
         inner.circle("dot", "deleted", (18.0, style.token_h - 4.0), 2.0);
         if !compact {
-            // A consumer offset that lies further back is marked at the first dot, which then has its number.
+            // A consumer offset before the window is marked at the first dot, which then shows that
+            // offset.
             let number = match offset - lane.first {
                 _ if lane.next >= lane.first => crate::i18n::number(offset),
                 0 => crate::i18n::number(lane.next),
@@ -319,7 +323,7 @@ pub(super) fn slots(
     }
 }
 
-/// The look of a record whose token does not lie in its slot; a token there says everything itself.
+/// Returns the appearance of a slot whose token has left, or `None` if the token is in the slot.
 pub fn resting(state: SlotState) -> Option<TokenState> {
     match state {
         SlotState::Done => Some(TokenState::Acknowledged),
@@ -330,13 +334,13 @@ pub fn resting(state: SlotState) -> Option<TokenState> {
     }
 }
 
-/// The ring around a token or a slot that is selected or hovered, so far away.
+/// Draws the selection or hover outline around a token or slot, at distance `away`.
 pub fn ring(draw: &mut Draw, (x, y): (f64, f64), (w, h): (f64, f64), away: f64) {
     let rect = Rect { x, y, w, h }.grown(away);
     draw.rect("ring", "ring", rect, radius(h) + away + 0.5);
 }
 
-/// The count of records between the last two that can be seen.
+/// Draws the pill with the number of records hidden in the gap.
 pub fn pill(draw: &mut Draw, lane: &LaneView, style: &LaneStyle, columns: &Columns) {
     let Some(shown) = columns.gap else { return };
     let mut pill = Draw::new();
@@ -347,7 +351,7 @@ pub fn pill(draw: &mut Draw, lane: &LaneView, style: &LaneStyle, columns: &Colum
     draw.group("pill", "", (columns.x + SLOT_PITCH * shown as f64, style.slot_y), pill);
 }
 
-/// Whether a density draws offsets.
+/// Whether a density omits the offset labels.
 pub fn is_compact(density: Density) -> bool {
     density == Density::Compact
 }

@@ -1,4 +1,4 @@
-//! The legend: every state of a message once, and the marks on the lanes.
+//! The stage legend: message states and lane markers.
 
 use std::rc::Rc;
 
@@ -11,20 +11,20 @@ use crate::ui::token::{size, Hue, Look, Token, TokenState};
 /// Properties of [`Legend`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// The language.
+    /// Localized texts.
     pub text: StageText,
-    /// With what only POP knows.
+    /// Whether to include POP-only states.
     pub pop: bool,
-    /// With records that the group's offset went past.
+    /// Whether to include skipped records.
     pub passed: bool,
-    /// With sends that were refused.
+    /// Whether to include rejected sends.
     pub refused: bool,
-    /// The consumer groups whose offsets are marks on the lanes, with those marks.
+    /// Marker letter and name of each other consumer group whose offset is marked on a lane.
     pub others: Vec<(char, Rc<str>)>,
 }
 
 impl Props {
-    /// What has to be told of a view.
+    /// Determines the legend entries that a view needs.
     pub fn of(view: &StageView, text: StageText) -> Self {
         let mut slots = view.lanes.iter().flat_map(|lane| &lane.slots);
         let marked = |mark: char| {
@@ -43,7 +43,7 @@ impl Props {
     }
 }
 
-/// Groups that have a line of their own; more would fill the legend.
+/// Maximum number of other groups listed in the legend.
 const MAX_GROUPS: usize = 4;
 
 /// The legend below the stage's drawing.
@@ -69,7 +69,7 @@ pub fn Legend(props: &Props) -> Html {
     html! {
         <ul class="legend" key="legend" aria-label={text.legend()}>
             { for items.into_iter().filter(|(_, _, shown)| *shown).map(|(state, name, _)| sign(state, name)) }
-            // The states, and below them the marks.
+            // Line break between the states and the markers.
             <li key="marks" class="legend-break" aria-hidden="true"></li>
             <li key="read">
                 <svg width="11" height="18" viewBox="0 0 11 18" aria-hidden="true">
@@ -87,7 +87,7 @@ pub fn Legend(props: &Props) -> Html {
                 <svg width="10" height="18" viewBox="0 0 10 18" aria-hidden="true"><path class="rail-arrow" d="M1 6h8l-4 6z" /></svg>
                 { text.next_to_write() }
             </li>
-            // These come and go: in the line of the marks they take no line of their own.
+            // These entries are transient, so they share the markers' line instead of adding one.
             { passed.then(|| sign(TokenState::Passed, text.passed_over())) }
             { refused.then(|| html! {
                 <li key="refused">

@@ -1,5 +1,5 @@
-//! Gates on the line from a lane to its consumers: a ring that drains with the lease of the lock, or
-//! with the invisible time of the message that holds the queue back.
+//! The gate between a lane and its consumers: a ring that shows the remaining lock lease, or the
+//! remaining invisible time of the message that blocks the queue.
 
 use lockstep_view::stage::{LaneView, LockView, StallCause};
 
@@ -8,14 +8,13 @@ use super::svg::Path;
 use crate::i18n::stage::StageText;
 use crate::ui::draw::{classes, lock, Draw, Timed};
 
-/// Half of what a gate takes of its line: the ring, its stroke and a gap.
+/// Half the width of a gate: ring, stroke and margin.
 const HALF: f64 = 19.0;
-/// The ring.
+/// Radius of the ring.
 const RADIUS: f64 = 13.0;
 
-/// The gate of a lane, and the line through it from the lane to the consumer. All queues of one
-/// consumer are renewed together, so that where lanes are close only the first of them is `named`
-/// with what is left of the lease.
+/// Draws a lane's gate and the line through it to the consumer. A consumer renews all its locks
+/// together, so compact lanes show the remaining lease only on its first lane (`named`).
 pub fn gate(
     draw: &mut Draw,
     lane: &LaneView,
@@ -27,17 +26,17 @@ pub fn gate(
     let compact = layout.density == Density::Compact;
     let y = if compact { rect.middle() } else { rect.y + layout.style.read_y };
     let x = layout.gate_x;
-    // A consumer's row stands a little inside its card; without one the line ends before the column.
+    // Rows are inset in their card; without a row the line ends before the column.
     let inside = if lane.rows.is_empty() { -4.0 } else { 10.0 };
     let end = layout.proxies[1].map_or(layout.cards.x + inside, |bar| bar.x);
-    // Narrow stages have less room behind the gate than before it.
+    // Narrow stages have less room right of the gate than left of it.
     let shift = if layout.narrow { 5.0 } else { 0.0 };
     reset(draw, lane, (x - shift, y + 27.0), text);
     let waits =
         matches!(lane.stands, Some(StallCause::Suspended { .. } | StallCause::BackOff { .. }));
     let from = Path::at(rect.right(), y);
     let (span, gone) = match &lane.lock {
-        // Where nobody reads, no line leads on.
+        // A queue without consumers has no line.
         LockView::None if lane.rows.is_empty() && layout.proxies[1].is_none() => return,
         LockView::None => return draw.path("line", "rail", from.h(end).done()),
         LockView::Free | LockView::Open => {
@@ -80,7 +79,7 @@ pub fn gate(
             }
         }
         LockView::Block { name, .. } => {
-            // The message that the queue waits for.
+            // The message that blocks the queue.
             draw.label("label", "gate-label", (x, y), &name.label, None, fit(&name.label));
             if !compact {
                 draw.timed("lease", "lease", (x - shift, y - 22.0), left);
@@ -90,15 +89,15 @@ pub fn gate(
     }
 }
 
-/// Room for a label in a ring.
+/// Width available for a label inside a ring.
 const LABEL_W: f64 = 19.0;
 
-/// The width that a label has to be squeezed into.
+/// Returns the width to compress a label to, if it is too long.
 fn fit(label: &str) -> Option<f64> {
     (label.chars().count() > 2).then_some(LABEL_W)
 }
 
-/// A reset that waits for the queue to be read.
+/// Draws the label of a pending offset reset.
 fn reset(draw: &mut Draw, lane: &LaneView, at: (f64, f64), text: StageText) {
     if let Some(offset) = lane.reset {
         draw.text("reset", "reset", at, text.reset(&crate::i18n::number(offset)));

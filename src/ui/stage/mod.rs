@@ -1,5 +1,12 @@
-//! The stage: one drawing with fixed geometry. Structure comes from Yew; positions of tokens,
-//! rings and figures are painted.
+//! The stage: the SVG diagram of producers, queues and consumers. Yew renders its structure; token
+//! positions, rings and countdowns are painted per animation frame.
+//!
+//! Terms used in this module:
+//! - lane: one queue; slot: one record in it; strip: a queue drawn as a heat map
+//! - token: one copy of a message; carrier: the SVG group that scrolls a lane's tokens
+//! - port: the routing of one message group to its queue
+//! - gate: a queue's lock, or its POP ordering block
+//! - shelf: the delay levels; tray: the dead-letter queue
 
 pub mod alternatives;
 pub mod keyboard;
@@ -67,7 +74,7 @@ pub use tokens::state as token_state;
 #[doc(hidden)]
 pub use crate::compat::ui::stage::*;
 
-/// Left upper corner of the n-th dead letter, relative to the tray.
+/// Returns the top-left corner of the nth dead letter, relative to the tray.
 pub fn tray_place(nth: u32) -> (f64, f64) {
     let (column, row) = (f64::from(nth % 4), f64::from(nth / 4));
     (12.0 + 40.0 * column, 52.0 + 26.0 * row)

@@ -1,5 +1,5 @@
-//! Moves tokens and the carriers of lanes. Yew makes their elements; how far each is from where it
-//! was drawn is written here, once per animation frame and only while it moves.
+//! Animation of tokens and lane carriers. Yew creates the elements; this module writes their
+//! `transform` offsets, once per animation frame and only while they move.
 
 use std::collections::HashMap;
 
@@ -17,14 +17,14 @@ struct Mover {
     element: Element,
     place: TokenLocation,
     carrier: Option<MessageQueue>,
-    /// Where its middle is drawn.
+    /// Rendered centre, before any transform.
     own: Point,
-    /// Where its middle is on the stage while it travels.
+    /// Current centre on the stage during an animation.
     at: Point,
     travel: Option<Travel>,
-    /// The `transform` that the element has.
+    /// The element's current `transform`.
     written: Written,
-    /// Gone from the view: fades out after its travel.
+    /// Fade-out start time of a token that left the view; NaN until the fade begins.
     leaving: Option<f64>,
 }
 
@@ -34,24 +34,23 @@ struct Travel {
     lasts_ms: f64,
 }
 
-/// How long a token that has left takes to fade.
+/// Fade-out duration of a removed token.
 const FADE_MS: f64 = 160.0;
 
-/// All tokens on a stage.
+/// Animation state of all tokens on a stage.
 #[derive(Default)]
 pub struct Motion {
     movers: HashMap<Key, Mover>,
     slides: HashMap<MessageQueue, Slide>,
     ghosts: Vec<Mover>,
-    /// False while tokens do not travel: reduced motion, jumps in time, high speed.
+    /// Whether animation is off: for reduced motion, time jumps or high speed.
     still: bool,
     speed: f64,
 }
 
 impl Motion {
-    /// Takes the places of a view that has just been rendered. `still` puts everything in place at
-    /// once; `way` gives the points between a token's last place and its next one; `layer` holds
-    /// what fades.
+    /// Sets new targets after a render. `still` snaps everything into place, `way` returns the
+    /// waypoints from a token's previous location to its new one, and `layer` holds fading tokens.
     pub fn retarget(
         &mut self,
         rests: &Rests,
@@ -75,7 +74,7 @@ impl Motion {
                 self.movers.insert(rest.key, mover);
             }
         }
-        // Tokens that have arrived leave by opacity; all others are simply gone.
+        // Tokens that leave a consumer or the shelf fade out; all others disappear at once.
         let fades = |mover: &Mover| {
             matches!(
                 mover.place,
@@ -94,7 +93,7 @@ impl Motion {
         }
     }
 
-    /// Lets the carriers go to where a view has them.
+    /// Moves the carriers toward their new positions.
     fn slide(&mut self, carriers: &[Carrier]) {
         let mut old = std::mem::take(&mut self.slides);
         for carrier in carriers {
@@ -116,18 +115,18 @@ impl Motion {
             Some(mover) => mover,
             None => match way().first() {
                 Some(start) => Mover::new(rest, *start)?,
-                // It comes from nowhere: it is in its place, and goes with its carrier.
+                // Without an entry path, the token appears in place and moves with its carrier.
                 None => return Mover::new(rest, rest.at),
             },
         };
         if mover.carrier != rest.carrier || !mover.element.is_connected() {
-            // A token that goes into a carrier or out of it has another element.
+            // Moving into or out of a carrier replaces the token's element.
             mover.element = rest.node.cast()?;
             mover.written = Written::default();
         }
         let end = match &mover.travel {
             Some(travel) => travel.way.last().copied().unwrap_or(mover.at),
-            // One at rest goes with its carrier.
+            // A token at rest moves with its carrier.
             None if mover.carrier == rest.carrier && mover.own == rest.own => rest.at,
             None => mover.at,
         };
@@ -137,13 +136,13 @@ impl Motion {
             self.send(&mut mover, rest, way);
         }
         mover.place = rest.place;
-        // At once: where it is drawn is where it will rest.
+        // Write the transform now, because the element is rendered at its destination.
         mover.write(shift_of(&self.slides, mover.carrier));
         Some(mover)
     }
 
-    /// Starts a travel from where the token is. What is left of a travel that was under way comes
-    /// first, so that no corner is cut.
+    /// Starts an animation from the token's current position. The remaining waypoints of an
+    /// unfinished one come first, so that no corner is cut.
     fn send(&self, mover: &mut Mover, rest: &Rest, way: &dyn Fn() -> Vec<Point>) {
         let before = mover.travel.take();
         if self.still {
@@ -160,7 +159,7 @@ impl Motion {
         mover.travel = Some(Travel { way: points, began_ms: None, lasts_ms });
     }
 
-    /// Writes what moved; true while something travels or fades.
+    /// Advances all animations. Returns whether any token is still moving or fading.
     pub fn paint(&mut self, at: &Instant) -> bool {
         let mut busy = false;
         for slide in self.slides.values_mut() {
@@ -183,7 +182,7 @@ fn shift_of(slides: &HashMap<MessageQueue, Slide>, carrier: Option<MessageQueue>
     carrier.and_then(|queue| slides.get(&queue)).map_or(0.0, Slide::x)
 }
 
-/// The corners that are still before a token on its travel.
+/// Returns the waypoints that a token has yet to pass.
 fn rest_of(travel: &Travel, at: Point) -> Vec<Point> {
     let nearest = travel
         .way
@@ -222,7 +221,7 @@ impl Mover {
         self.at = along(&travel.way, ease(share)).0;
         if share >= 1.0 {
             self.at = travel.way.last().copied().unwrap_or(self.at);
-            // Until its carrier stands as well, it has to be held where it is.
+            // Keep compensating for the carrier until it stops too.
             if !slide.is_some_and(Slide::is_busy) {
                 self.travel = None;
             }
@@ -231,7 +230,7 @@ impl Mover {
         self.travel.is_some()
     }
 
-    /// Puts the element where the token is, `shift` being how far its carrier is.
+    /// Writes the token's transform; `shift` is its carrier's offset.
     fn write(&mut self, shift: f64) {
         let goes = self.travel.is_some() || self.leaving.is_some();
         let by = goes.then_some((self.at.0 - self.own.0 - shift, self.at.1 - self.own.1));

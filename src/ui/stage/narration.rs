@@ -1,5 +1,5 @@
-//! The narration: the current beat in words, and the way to the other beats. It is the page's
-//! live region.
+//! The narration bar: the text of the current beat (lesson step) and navigation between beats. It
+//! is the page's ARIA live region.
 
 use std::rc::Rc;
 
@@ -29,9 +29,9 @@ use crate::ui::panel::prose;
 /// Properties of [`Narration`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// The frame to render.
     pub frame: Rc<Frame>,
-    /// Where requests go.
+    /// Callback for messages to the app.
     pub on: Callback<Msg>,
 }
 
@@ -55,17 +55,17 @@ pub fn Narration(props: &Props) -> Html {
             on.emit(Msg::SeekBeat(beat));
         }
     });
-    // A question that nobody sees, since its tab or the panel is closed, has to be heard of.
+    // Announce a question that is hidden because its tab or the panel is closed.
     let closed = || frame.tab != Tab::Lesson || (!frame.panel_open && frame.has_drawer());
     let question = frame.asked.filter(|_| closed());
     let waits = question.and_then(|index| frame.scenario.program.asks.get(index));
     let answer = use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::OpenTab(Tab::Lesson)));
     let words = current.and_then(|beat| beats.get(beat)).map(|beat| said(beat, frame));
     let at_end = current.is_some_and(|beat| beat + 1 >= beats.len()) || beats.is_empty();
-    // An open question is left unanswered by nobody who does not say so.
+    // Make it explicit that continuing skips the open question.
     let onward =
         if frame.asked.is_some() && !at_end { text.skip_question() } else { text.next_beat() };
-    // The words change when a question comes; the caption keeps its width.
+    // Reserve the width of the "skip" label, so that the button does not resize.
     let asks = !frame.scenario.program.asks.is_empty();
     let skips = asks.then(|| one_room(0, "", text.skip_question()));
     let (back_button, next_button) = (use_node_ref(), use_node_ref());
@@ -74,7 +74,7 @@ pub fn Narration(props: &Props) -> Html {
         .violation_now()
         .map(|violation| broken_text(&frame.core.read().session, violation, text));
     let step = last_sentence(frame);
-    // What a lesson answers is not told before its question.
+    // Prefer the lesson's question to its summary, which could reveal the answer.
     let about = || {
         let program = &frame.scenario.program;
         let (question, about) = (&program.framing.question, &program.about);
@@ -87,9 +87,9 @@ pub fn Narration(props: &Props) -> Html {
     let waiting = waits.map(|ask| text.question_waits(ask.question.get(lang(frame.locale))));
     let waiting_room = waiting.clone();
     let words = broken.clone().or(waiting).or(words).or_else(|| step.clone()).unwrap_or_else(about);
-    // While the clock stands, each step is told; while it runs, each beat. Of two runs whoever shows
-    // both tells the steps.
-    // Another consumer group's numbers on the stage are not to be taken for those of the last one.
+    // Steps are announced while paused and beats during playback; the comparison view announces its
+    // own steps. A switch of consumer group is announced, so that its numbers are not mistaken for
+    // the previous group's.
     let is_told = broken.is_none() && waits.is_none();
     let group = frame.stage.group.as_ref().filter(|_| frame.turned && is_told);
     let turned = group.map(|group| text.group_turns(&group.name));
@@ -97,7 +97,7 @@ pub fn Narration(props: &Props) -> Html {
     let told = step.filter(|_| !frame.playing && broken.is_none() && frame.side.is_none());
     html! {
         <div class={classes!("narration", broken.is_some().then_some("is-broken"), waits.is_some().then_some("is-waiting"))}>
-            // Of two runs the first one's beats are told.
+            // A comparison narrates the first run's beats.
             <key="run">{ frame.pair.is_some().then(|| sign(Side::First)) }</>
             <span class="narration-mark" key="mark">{ if broken.is_some() { broken_mark(22) } else { Html::default() } }</span>
             <ol class="narration-beats" key="beats" onclick={jump} aria-label={text.beats()}>
@@ -127,7 +127,7 @@ pub fn Narration(props: &Props) -> Html {
     }
 }
 
-/// What a beat says.
+/// Returns a beat's text, marked as outdated if the run has diverged from the lesson.
 fn said(beat: &Beat, frame: &Frame) -> String {
     let words = beat.text.get(lang(frame.locale));
     match frame.told_before(beat.at_ms) {
@@ -136,11 +136,11 @@ fn said(beat: &Beat, frame: &Frame) -> String {
     }
 }
 
-/// Room for the longest beat, so that the stage stands still from one to the next: each of them
-/// out of sight at the same place, and none of them in what is read or searched. A question that
-/// waits stands alone, beside a button more: what the beats would take there would be the lanes'.
+/// Reserves space for the longest beat, so that the stage does not resize between beats. All beats
+/// are stacked invisibly, hidden from screen readers and text search. A pending question is
+/// measured alone, because beside its extra button the beats would take height from the lanes.
 fn room(frame: &Frame, waiting: Option<&str>, text: Shell) -> Html {
-    // The same name whichever group is shown, or the room would change with it.
+    // Use the longest name, so that the reserved space does not depend on the shown group.
     let groups = frame.stage.groups.iter().filter(|_| !frame.stage.other_groups.is_empty());
     let longest = groups.max_by_key(|name| name.len());
     let turned = longest.map_or_else(String::new, |name| text.group_turns(name) + " ");
@@ -151,7 +151,7 @@ fn room(frame: &Frame, waiting: Option<&str>, text: Shell) -> Html {
     words.enumerate().map(|(index, (turned, words))| one_room(index, turned, &words)).collect()
 }
 
-/// Room for words; what is written bold takes more of it.
+/// Renders one invisible spacer. The bold prefix is separate because it is wider.
 fn one_room(index: usize, bold: &str, words: &str) -> Html {
     let words = words.replace('`', "");
     html! {
@@ -159,8 +159,8 @@ fn one_room(index: usize, bold: &str, words: &str) -> Html {
     }
 }
 
-/// Next takes no focus at the last beat; then the way back has it, and where that is not shown the
-/// stage.
+/// Moves the focus when Next becomes disabled at the last beat: to Previous, or to the stage if
+/// that is hidden.
 #[hook]
 fn use_focus_at_end(at_end: bool, back: &NodeRef, next: &NodeRef) {
     let (back, next) = (back.clone(), next.clone());
@@ -175,10 +175,10 @@ fn use_focus_at_end(at_end: bool, back: &NodeRef, next: &NodeRef) {
     });
 }
 
-/// How many facts are searched for one that is worth a sentence.
+/// Number of recent facts searched for a notable one.
 const LOOK_BACK: usize = 400;
 
-/// The last thing that happened, in one sentence.
+/// Describes the latest notable fact in one sentence.
 pub fn last_sentence(frame: &Frame) -> Option<String> {
     let core = frame.core.read();
     let speaker = Speaker { world: core.session.world(), locale: frame.locale };
@@ -193,8 +193,8 @@ pub fn last_sentence(frame: &Frame) -> Option<String> {
     recent.into_iter().find(worth).map(|record| speaker.fact(&record.fact, None))
 }
 
-/// Whether a queue belongs to a retry topic that was never used. Each consumer group has such a topic, and
-/// takes its queues as it takes all others; before a message fails nobody needs to know of it.
+/// Whether a queue belongs to a retry topic and has never been written to. Every consumer group is
+/// assigned its retry queues like any others, which is noise until a message fails.
 fn is_idle_retry(session: &Session, queue: MessageQueue) -> bool {
     let world = session.world();
     let topic = world.shared.names.topics.get(queue.topic.index());
@@ -204,7 +204,7 @@ fn is_idle_retry(session: &Session, queue: MessageQueue) -> bool {
     retry && broker.is_some_and(|broker| broker.store.range(queue).1 == 0)
 }
 
-/// A broken guarantee in one sentence.
+/// Describes a violation in one sentence.
 fn broken_text(session: &Session, violation: Violation, text: Shell) -> String {
     let shared = &session.world().shared;
     match violation.broken {

@@ -1,5 +1,5 @@
-//! A lane on a phone: as wide as the screen, with the lock in its head; and the routing of message
-//! groups and the producers, which stand below the lanes.
+//! Phone drawing: full-width lanes with the lock in the header, and the routing and producer lists
+//! below them.
 
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::world::subject::Subject;
@@ -18,7 +18,7 @@ use crate::i18n::stage::StageText;
 use crate::ui::draw::{classes, lock, Draw, Timed};
 use crate::ui::token::{shape, Hue, Look, TokenState};
 
-/// A lane of the phone's stage.
+/// Draws a lane in the phone layout.
 pub fn lane(
     draw: &mut Draw,
     lane: &LaneView,
@@ -30,7 +30,7 @@ pub fn lane(
 ) {
     let columns = Columns::of(lane, style);
     let empty = lane.max == lane.min && lane.arriving == 0;
-    // The head's baseline: in the middle of a lane that is only a head.
+    // Header baseline; centred in an empty lane, which has only a header.
     let head = if empty { 25.0 } else { 22.0 };
     let name = text.lane(lane);
     let lag_x = 26.0 + text_width::width_at(name, 9.0);
@@ -58,7 +58,8 @@ pub fn lane(
     draw.thing(subject_id(subject), class(lane, selected), (rect.x, rect.y), Some(subject), inner);
 }
 
-/// The lock and its owner at the right end of the head, and what the owner does before it.
+/// Draws the lock and its owner at the right end of the header, with the owner's status to the
+/// left.
 fn owner(
     draw: &mut Draw,
     lane: &LaneView,
@@ -101,7 +102,7 @@ fn owner(
     draw.text("name", classes("phone-owner", &[(gone, "is-gone")]), (right, 0.0), name);
 }
 
-/// What a consumer holds of a lane.
+/// Returns a consumer's holds that contain messages of a lane.
 fn holds_of<'a>(
     consumer: &'a ConsumerView,
     lane: &'a LaneView,
@@ -110,12 +111,12 @@ fn holds_of<'a>(
     consumer.holds.iter().filter(of)
 }
 
-/// Of whom a lane's head tells, and how much.
+/// Inputs for the status text in a lane header.
 struct Told<'a> {
     consumers: &'a [ConsumerView],
-    /// Who reads the queue.
+    /// Name of the consumer that reads the queue.
     reader: &'a str,
-    /// Whether what is to come is told without its message.
+    /// Whether to hide the label of the next message, which could reveal an answer.
     withheld: bool,
 }
 
@@ -170,7 +171,7 @@ fn state(draw: &mut Draw, lane: &LaneView, told: &Told<'_>, at: (f64, f64), text
     }
 }
 
-/// Where each message group goes, and by which rule: two beside each other.
+/// Draws each message group's queue and selection rule, in two columns.
 pub fn routing(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     let Some(rect) = layout.routing else { return };
     let note = ("heading-note", text.short_rule(view));
@@ -191,7 +192,7 @@ pub fn routing(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageTe
     }
 }
 
-/// Each producer with what it has sent and what failed: two beside each other.
+/// Draws each producer with its sent and failed counts, in two columns.
 pub fn senders(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     let Some(rect) = layout.senders else { return };
     draw.text("heading", "heading", (rect.x, rect.y + 14.0), text.producers());
@@ -215,13 +216,13 @@ pub fn senders(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageTe
     }
 }
 
-/// Left upper corner of an entry in a list of two columns.
+/// Returns the top-left corner of an entry in a two-column list.
 fn cell(list: &Rect, index: usize) -> (f64, f64) {
     let (column, row) = ((index % 2) as f64, (index / 2) as f64);
     (list.x + list.w / 2.0 * column, list.y + ROUTING_HEAD_H + ROUTING_PITCH * row)
 }
 
-/// A message group with its key and its rule.
+/// Draws a message group with its key and selection rule.
 fn route(draw: &mut Draw, port: &PortView, (key, width): (String, f64), text: StageText) {
     let (letter, hue) = (port.letter.clone().into(), Hue(port.hue));
     let look = Look { label: letter, hue, state: TokenState::Ready, size: PORT, again: false };

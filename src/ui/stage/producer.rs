@@ -1,4 +1,4 @@
-//! Producers, ports and the wires between them and the lanes.
+//! Drawing of producers, ports (the routing of each message group) and their wires to the lanes.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::SendMode;
@@ -17,16 +17,16 @@ use crate::ui::token::{shape, size, Hue, Look, TokenState};
 /// Size of a port's token.
 pub const PORT: (f64, f64) = (30.0, 26.0);
 
-/// About how wide a letter of a producer's name is, and of a port's key and figures.
+/// Approximate character widths of a producer name, a port key and a port rule.
 const NAME_W: f64 = 9.4;
 const KEY_W: f64 = 7.6;
 const RULE_W: f64 = 6.4;
-/// Left edge of a port's texts, seen from the port.
+/// Left edge of a port's labels, relative to the port.
 const TEXT_X: f64 = 38.0;
-/// What a wire needs between a port's texts and its lane.
+/// Minimum wire length between a port's labels and its lane.
 const WIRE_W: f64 = 32.0;
 
-/// Where the wires of a port to the lanes begin: behind its texts.
+/// Returns the x coordinate at which a port's wires start, right of its labels.
 fn exit(port: &PortView, is_twice: bool, layout: &Layout, text: StageText) -> f64 {
     if !layout.port_texts {
         return layout.port_exit;
@@ -37,14 +37,14 @@ fn exit(port: &PortView, is_twice: bool, layout: &Layout, text: StageText) -> f6
     end.clamp(layout.port_exit, last_exit(layout))
 }
 
-/// The last place at which a wire to the lanes may begin.
+/// Returns the rightmost x coordinate at which a wire to the lanes may start.
 fn last_exit(layout: &Layout) -> f64 {
     let lane_x = layout.lanes.first().map_or(f64::MAX, |lane| lane.x);
     (lane_x - WIRE_W).max(layout.port_exit)
 }
 
-/// Wires from producers to ports and from ports to lanes; the lit ones last, so that they lie on
-/// top.
+/// Draws the wires from producers to ports and from ports to lanes. Active wires come last, so that
+/// they are on top.
 pub fn wires(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     bus::before_lanes(draw, view, layout);
     for lit in [false, true] {
@@ -78,7 +78,7 @@ fn wire_class(lit: bool) -> &'static str {
     }
 }
 
-/// Where the wire of a port to the lanes begins.
+/// Returns the start point of a port's wire to the lanes.
 fn start(
     index: usize,
     port: &PortView,
@@ -89,7 +89,7 @@ fn start(
     Some((exit(port, is_twice(view, port), layout, text), y + PORT.1 / 2.0))
 }
 
-/// The wire of a port to its lane, and to the lane where its messages went before.
+/// Draws a port's wires to its current lane and to its previous one.
 fn to_lanes(
     draw: &mut Draw,
     (index, port): (usize, &PortView),
@@ -101,7 +101,7 @@ fn to_lanes(
     let to = |lane: usize| {
         let rect = layout.lanes.get(lane)?;
         let y = rect.y + layout.style.write_y;
-        // Beside a line that passes by the proxy, one into the proxy ends there.
+        // If another line bypasses the proxy here, end this wire at the proxy bar.
         let due = put_back_past_bar(view, layout).is_some_and(|(own, _)| own == lane);
         let into = bar.filter(|_| due || passes_by(view, layout, lane).is_some());
         Some(into.map_or((rect.x, y), |bar| (bar.x, y + BESIDE_PX)))
@@ -118,11 +118,11 @@ fn to_lanes(
     }
 }
 
-/// How far below a line that passes by the proxy one ends that goes into it.
+/// Vertical offset of a wire into the proxy from a line that bypasses it.
 const BESIDE_PX: f64 = 10.0;
 
-/// Where the line of a 4.x producer to a lane passes by the bar of the proxies, and whether something is on
-/// it.
+/// Returns the gap where a 4.x producer's wire to a lane crosses the proxy bar, and whether that
+/// wire is active.
 pub fn passes_by(view: &StageView, layout: &Layout, lane: usize) -> Option<(Rect, bool)> {
     let bar = layout.proxies[0]?;
     let own = |port: &&PortView| !port.proxied && (port.lane == Some(lane) || bus::is_direct(port));
@@ -133,15 +133,15 @@ pub fn passes_by(view: &StageView, layout: &Layout, lane: usize) -> Option<(Rect
     Some((Rect { x: bar.x - 1.0, y: y - 4.0, w: bar.w + 2.0, h: 8.0 }, lit))
 }
 
-/// What the kind of a client takes over its card.
+/// Height of the client type label above a card.
 const KIND_H: f64 = 12.0;
 
-/// All producers.
+/// Draws all producers.
 pub fn producers(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     let is_mixed = view.producers.iter().any(|p| p.grpc) && view.producers.iter().any(|p| !p.grpc);
     for (index, (producer, rect)) in view.producers.iter().zip(&layout.producers).enumerate() {
         let mut inner = Draw::new();
-        // Which kind of client each is stands over its card, where there are both.
+        // Label the client type only if both gRPC and 4.x producers exist.
         let above = index.checked_sub(1).and_then(|last| layout.producers.get(last));
         if is_mixed && above.is_none_or(|above| rect.y - above.bottom() >= KIND_H) {
             let kind = if producer.grpc { "gRPC" } else { "4.x" };
@@ -163,26 +163,26 @@ fn card(
     let sent = text.sent(&crate::i18n::number(i64::from(producer.sent)));
     draw.rect("frame", "producer-frame", Rect { x: 0.0, y: 0.0, ..*rect }, 10.0);
     let room = rect.w - 24.0;
-    // A name that does not fit is written smaller before it is cut.
+    // Try a smaller font before truncating the name.
     let fits = text_width::width_at(&producer.name, NAME_W) <= room;
     let (class, room_of_name, letter_w) = match fits {
         true => ("card-name", room, NAME_W),
         false => ("port-key", rect.w - 14.0, KEY_W),
     };
     let name = text_width::cut(&producer.name, room_of_name, letter_w);
-    // Beside a long name there is no room; then the count stands below it, as in narrow cards.
+    // If the count does not fit beside the name, it goes below, as in narrow cards.
     let beside =
         wide && text_width::width_at(&name, letter_w) + 8.0 + text_width::width(&sent) <= room;
     draw.text("name", class, (if fits { 12.0 } else { 10.0 }, 24.0), name);
     let failed = (producer.failed > 0)
         .then(|| text.failed(&crate::i18n::number(i64::from(producer.failed))));
-    // What a proxy refused is marked there.
+    // Sends that a proxy rejected are marked at the proxy.
     let here = producer.failed > producer.refused;
     match (beside, wide) {
         (true, _) => {
             draw.text("sent", "small end", (rect.w - 12.0, 24.0), sent);
             match failed {
-                // What was not sent counts more than how.
+                // Failures take priority over the send mode.
                 Some(failed) => refused(draw, (12.0, 43.0), failed, here),
                 None => draw.text("mode", "small", (12.0, 43.0), mode(producer, text)),
             }
@@ -218,7 +218,7 @@ fn card(
     draw.circle("exit", classes("exit", &[(lit, "is-lit")]), (rect.w, rect.h / 2.0), 3.0);
 }
 
-/// How many sends failed, behind a cross where one of them failed here or at the broker.
+/// Draws the number of failed sends, with a cross if any failed in the client or at the broker.
 fn refused(draw: &mut Draw, (x, y): (f64, f64), failed: String, here: bool) {
     if here {
         draw.path("cross", "refused-mark", cross(x, y));
@@ -226,7 +226,7 @@ fn refused(draw: &mut Draw, (x, y): (f64, f64), failed: String, here: bool) {
     draw.text("failed", "small refused", (if here { x + 12.0 } else { x }, y), failed);
 }
 
-/// The same in a narrow card, where the words come first.
+/// Like [`refused`], for a narrow card: the cross is dropped if the text needs the room.
 fn refused_in_brief(draw: &mut Draw, w: f64, failed: String, here: bool) {
     let words = text_width::width_at(&failed, RULE_W);
     let marked = here && words + 24.0 <= w;
@@ -236,7 +236,7 @@ fn refused_in_brief(draw: &mut Draw, w: f64, failed: String, here: bool) {
     draw.text("failed", "tick-left refused", (if marked { 19.0 } else { 8.0 }, 42.0), failed);
 }
 
-/// A cross, over the line of a text.
+/// Returns the path of a cross on the text baseline `y`.
 pub fn cross(x: f64, y: f64) -> String {
     Path::at(x, y - 8.0).l(7.0, 7.0).m(x + 7.0, y - 8.0).l(-7.0, 7.0).done()
 }
@@ -250,7 +250,7 @@ fn mode(producer: &ProducerView, text: StageText) -> String {
     }
 }
 
-/// What a load still sends, or when the next one begins.
+/// Draws the remaining message count of a load, or the countdown to the next load.
 fn to_come(draw: &mut Draw, load: LoadView, wide: bool, text: StageText) {
     let left = crate::i18n::number(i64::from(load.left));
     match load.at_ms {
@@ -275,7 +275,7 @@ fn next(draw: &mut Draw, next: &NextSend, now_ms: Ms, wide: bool, text: StageTex
     shape(draw, &look);
     match next.at_ms {
         Some(until_ms) if wide => {
-            // Minutes leave no room for words.
+            // A countdown in minutes leaves no room for words.
             let timed = match until_ms - now_ms < 60_000 {
                 true => Timed {
                     before: text.in_before().into(),
@@ -287,7 +287,7 @@ fn next(draw: &mut Draw, next: &NextSend, now_ms: Ms, wide: bool, text: StageTex
             };
             draw.timed("in", "small", (36.0, 16.0), timed);
         }
-        // Seconds too have no room in a narrow card.
+        // A narrow card fits only whole minutes.
         Some(until_ms) if until_ms - now_ms >= 60_000 => {
             let minutes = (until_ms - now_ms + 59_999) / 60_000;
             draw.text("in-minutes", "tick-left", (30.0, 15.0), format!("{minutes} m"));
@@ -300,7 +300,7 @@ fn next(draw: &mut Draw, next: &NextSend, now_ms: Ms, wide: bool, text: StageTex
     }
 }
 
-/// All ports.
+/// Draws all ports.
 pub fn ports(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     // Several producers may send a message group by different rules.
     for (index, (port, &at)) in view.ports.iter().zip(&layout.ports).enumerate() {
@@ -318,7 +318,7 @@ pub fn ports(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText
             inner.text("key", "port-key", (TEXT_X, 11.0), key);
             inner.text("rule", "tick-left", (TEXT_X, 25.0), rule_text(port.rule, port, text));
         } else if !layout.narrow && has_room_below(layout, index) {
-            // The key is pressed as the port is.
+            // Make the key label part of the port's click target.
             let hit = Rect { x: 0.0, y: 0.0, w: PORT_KEY_W, h: PORT.1 + 14.0 };
             inner.rect("hit", "level-hit", hit, 0.0);
             let key = match is_twice(view, port) {
@@ -337,23 +337,23 @@ pub fn ports(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText
     }
 }
 
-/// Whether the key of a port fits between it and the next one.
+/// Whether a port's key fits between it and the next port.
 fn has_room_below(layout: &Layout, index: usize) -> bool {
     let y = |index: usize| layout.ports.get(index).map(|(_, y)| *y);
     y(index).zip(y(index + 1)).is_none_or(|(own, next)| next - own >= PORT.1 + 14.0)
 }
 
-/// What the key of a port has of the width below it.
+/// Width available for a key below its port.
 const PORT_KEY_W: f64 = 74.0;
 
-/// The key of a port, as much of it as there is room for.
+/// Returns a port's key, truncated to fit.
 fn port_key(port: &PortView, is_twice: bool, layout: &Layout, text: StageText) -> String {
     let port_x = layout.ports.first().map_or(0.0, |(x, _)| *x);
     let room = last_exit(layout) - 4.0 - port_x - TEXT_X;
     text_width::cut(&whole_key(port, is_twice, text), room, KEY_W)
 }
 
-/// The key of a port; of two ways of one message group each says whose it is.
+/// Returns a port's key, prefixed with its producers if the message group has several ports.
 pub fn whole_key(port: &PortView, is_twice: bool, text: StageText) -> String {
     let key = key_of(port, text);
     match is_twice {
@@ -362,12 +362,12 @@ pub fn whole_key(port: &PortView, is_twice: bool, text: StageText) -> String {
     }
 }
 
-/// Whether a message group is sent by others in another way.
+/// Whether other producers send the same message group through a different port.
 pub fn is_twice(view: &StageView, port: &PortView) -> bool {
     view.ports.iter().any(|other| other.letter == port.letter && other.senders != port.senders)
 }
 
-/// What the messages of a port have in common.
+/// Returns a port's message group key, or a placeholder if it has none.
 fn key_of(port: &PortView, text: StageText) -> &str {
     if port.key.is_empty() {
         text.no_group()
@@ -376,7 +376,7 @@ fn key_of(port: &PortView, text: StageText) -> &str {
     }
 }
 
-/// How the queue is chosen, in figures: `…869 mod 4 = 1`.
+/// Formats the queue selection rule, as in `…869 mod 4 = 1`.
 pub fn rule_text(rule: Rule, port: &PortView, text: StageText) -> String {
     let queue = port.index.map_or_else(|| "–".to_owned(), |index| index.to_string());
     match rule {
@@ -387,7 +387,7 @@ pub fn rule_text(rule: Rule, port: &PortView, text: StageText) -> String {
     }
 }
 
-/// The last three digits of a number.
+/// Abbreviates a number to its last three digits.
 fn tail(value: i64) -> String {
     let digits = value.unsigned_abs();
     let sign = if value < 0 { "\u{2212}" } else { "" };

@@ -1,9 +1,9 @@
-//! Where each token of a view belongs. Tokens that rest in a lane are drawn inside the lane's
-//! carrier, at a place that their offset alone decides: when the window of the lane goes on, only
-//! the carrier is moved. All others are drawn where they rest on the stage.
+//! Rest positions of tokens. A token in a lane is drawn inside the lane's carrier (an SVG group),
+//! at a position that depends only on its offset, so scrolling the lane's window moves only the
+//! carrier. All other tokens are drawn in stage coordinates.
 //!
-//! A token at rest has no `transform` of its own: a drawing with hundreds of them takes the browser
-//! several times as long to prepare for the screen.
+//! A token at rest has no `transform`, because hundreds of transforms make the browser's paint
+//! preparation several times slower.
 
 use std::collections::HashMap;
 
@@ -14,62 +14,62 @@ use yew::NodeRef;
 use super::layout::SLOT_PITCH;
 use super::route::{Point, Routes};
 
-/// A token's key: the message and the number of its copy.
+/// A token's key: the message id and the copy number.
 pub type Key = (MsgId, u32);
 
-/// From so many records on a carrier is begun anew: a browser's coordinates are not exact at
-/// hundred thousands of pixels.
+/// Distance in records after which a carrier is rebased, because browsers lose coordinate precision
+/// at hundreds of thousands of pixels.
 const FAR: i64 = 1_000;
 
-/// Where a token belongs.
+/// The rest position of a token.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Rest {
-    /// The token.
+    /// The token's key.
     pub key: Key,
-    /// Its place.
+    /// Logical location.
     pub place: TokenLocation,
-    /// The lane whose carrier holds it.
+    /// The queue whose carrier contains the token, if any.
     pub carrier: Option<MessageQueue>,
-    /// Where its middle rests on the stage.
+    /// Centre in stage coordinates.
     pub at: Point,
-    /// Where its middle is drawn: on the stage, or on its carrier.
+    /// Centre in the parent's coordinates: the carrier's or the stage's.
     pub own: Point,
-    /// Its size.
+    /// Width and height.
     pub size: (f64, f64),
-    /// Its element.
+    /// The token's element.
     pub node: NodeRef,
 }
 
 impl Rest {
-    /// Left upper corner of the drawing.
+    /// Returns the top-left corner in the parent's coordinates.
     pub fn corner(&self) -> Point {
         (self.own.0 - self.size.0 / 2.0, self.own.1 - self.size.1 / 2.0)
     }
 }
 
-/// What holds the tokens of a lane.
+/// The SVG group that contains a lane's tokens.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Carrier {
     /// The lane's queue.
     pub queue: MessageQueue,
-    /// The offset for which it stands where it was drawn.
+    /// The first visible offset at which the carrier's shift is zero.
     pub base: i64,
-    /// How far it has to be to the right.
+    /// Horizontal translation, in px.
     pub shift: f64,
-    /// Its element.
+    /// The carrier's element.
     pub node: NodeRef,
 }
 
-/// Everything that moves, as one rendering places it.
+/// Rest positions of all carriers and tokens for one render.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Rests {
-    /// One for each lane with slots.
+    /// One carrier per lane that has slots.
     pub carriers: Vec<Carrier>,
-    /// Tokens on the stage, in the order in which they are drawn, each with its place in the view.
+    /// Visible tokens in drawing order, each with its index in the view.
     pub tokens: Vec<(usize, Rest)>,
 }
 
-/// The elements of tokens and carriers, kept from one rendering to the next.
+/// Node references of tokens and carriers, preserved across renders.
 #[derive(Default)]
 pub struct Nodes {
     tokens: HashMap<Key, NodeRef>,
@@ -77,7 +77,7 @@ pub struct Nodes {
 }
 
 impl Nodes {
-    /// Where everything belongs.
+    /// Computes the rest positions for a view.
     pub fn rests(&mut self, routes: &Routes<'_>) -> Rests {
         let lanes = routes.view.lanes.iter().filter(|lane| !lane.slots.is_empty());
         let carriers: Vec<Carrier> = lanes.map(|lane| self.carrier(lane)).collect();
@@ -109,8 +109,8 @@ impl Nodes {
     }
 }
 
-/// The queue of the lane that a token rests in. The last record behind a gap does not go with the
-/// window.
+/// Returns the queue whose carrier contains a token. The last record after a gap does not scroll
+/// with the window, so it has none.
 fn carried(token: &TokenView, routes: &Routes<'_>) -> Option<MessageQueue> {
     let TokenLocation::Slot { lane, offset } = token.place else { return None };
     let lane = routes.view.lanes.get(lane)?;

@@ -1,15 +1,15 @@
-//! Where a token is at rest, and the way from one place to another: along the rails and wires, so
-//! that nothing passes through a waiting message.
+//! Token positions and the paths between them. Paths follow the rails and wires, so that no token
+//! passes through a waiting message.
 
 use lockstep_sim::base::ids::ClientId;
 use lockstep_view::stage::{HoldState, HoldView, StageView, TokenLocation};
 
 use super::layout::{Density, GrpcCard, Layout, Rect};
 
-/// Messages in hand that a consumer's row has room for; the others lie below the last of them.
+/// Number of in-flight messages that fit in a consumer's row; the rest are stacked under the last.
 pub const IN_ROW: usize = 2;
 
-/// A point: the middle of a token.
+/// The centre of a token.
 pub type Point = (f64, f64);
 
 /// Geometry of one view.
@@ -18,14 +18,14 @@ pub struct Routes<'a> {
     pub view: &'a StageView,
     /// Its layout.
     pub layout: &'a Layout,
-    /// Where rows of consumers stand.
+    /// Returns the rectangle of a consumer's row in a lane.
     pub row: &'a dyn Fn(usize, lockstep_sim::base::ids::ClientId) -> Option<Rect>,
-    /// Left edge and width of the shelf's levels.
+    /// Left edge and width of each delay level.
     pub levels: &'a [(f64, f64)],
 }
 
 impl Routes<'_> {
-    /// Size of a token at a place.
+    /// Returns the size of a token at a location.
     pub fn size(&self, place: &TokenLocation) -> (f64, f64) {
         match place {
             TokenLocation::Shelf { .. } => (36.0, 26.0),
@@ -49,7 +49,7 @@ impl Routes<'_> {
         }
     }
 
-    /// Where a token at a place has its middle; None when the place is not on the stage.
+    /// Returns the centre of a token at a location, or `None` if the location is not drawn.
     pub fn rest(&self, place: &TokenLocation) -> Option<Point> {
         let layout = self.layout;
         Some(match *place {
@@ -96,15 +96,15 @@ impl Routes<'_> {
         })
     }
 
-    /// The card of a gRPC consumer, and the row of one of its holds.
+    /// Returns a gRPC consumer's card and the row of one of its holds.
     fn hold(&self, client: ClientId, hold: usize) -> Option<(&GrpcCard, Rect)> {
         let index = self.view.consumers.iter().position(|consumer| consumer.id == client)?;
         let card = self.layout.side.cards.get(index)?.as_ref()?;
         Some((card, *card.rows.get(hold)?))
     }
 
-    /// The first message of a hold stands alone, what it received with it behind it as a pile;
-    /// what an application has in its hands stands side by side.
+    /// Returns the position of a message in a hold. A batch is stacked behind its first message;
+    /// messages that the application has received but not acknowledged are side by side.
     fn in_hold(&self, client: ClientId, hold: usize, nth: usize) -> Option<Point> {
         let consumer = self.view.consumers.iter().find(|consumer| consumer.id == client)?;
         let view = consumer.holds.get(hold)?;
@@ -129,7 +129,7 @@ impl Routes<'_> {
         }
     }
 
-    /// A message on its way rests in the middle of the wire from its port to its lane.
+    /// Positions a message being sent at the midpoint of the wire from its port to its lane.
     fn on_wire(&self, port: Option<usize>, lane: Option<usize>, nth: u32) -> Option<Point> {
         let layout = self.layout;
         if layout.density == Density::Strips {
@@ -137,7 +137,7 @@ impl Routes<'_> {
         }
         let end = match lane.and_then(|l| layout.lanes.get(l)) {
             Some(rect) => (rect.x, rect.y + layout.style.write_y),
-            // Which queue it will be is known behind the proxy.
+            // The queue is unknown until the proxy selects it.
             None => match (layout.folded.first(), layout.proxies[0]) {
                 (Some(r), _) => (r.x, r.middle()),
                 (None, Some(bar)) => (bar.x, port.and_then(|p| layout.ports.get(p))?.1 + 13.0),
@@ -154,13 +154,13 @@ impl Routes<'_> {
         let start = port
             .and_then(|p| layout.ports.get(p))
             .map_or((layout.port_exit, end.1), |&(_, y)| (layout.port_exit, y + 13.0));
-        // Several stand one below the other, so that it is seen which overtakes which; more are a pile.
+        // Place up to three below each other, so that overtaking is visible; stack the rest.
         let (apart, piled) = (nth.min(2), nth.saturating_sub(2).min(3));
         let down = (layout.style.token_h + 3.0) * f64::from(apart) + 2.0 * f64::from(piled);
         Some(((start.0 + end.0) / 2.0, (start.1 + end.1) / 2.0 + down))
     }
 
-    /// The way of a token that was not on the stage: from its producer through its port.
+    /// Returns the path of a new token, from its producer through its port.
     pub fn entry(&self, producer: usize, port: Option<usize>) -> Vec<Point> {
         let mut way = Vec::new();
         if let Some(rect) = self.layout.producers.get(producer) {
@@ -173,7 +173,7 @@ impl Routes<'_> {
         way
     }
 
-    /// The points between two places, ends excluded.
+    /// Returns the waypoints between two locations, excluding both ends.
     pub fn between(&self, from: &TokenLocation, to: &TokenLocation) -> Vec<Point> {
         if self.layout.density == Density::Phone {
             return Vec::new();
@@ -218,7 +218,7 @@ impl Routes<'_> {
         }
     }
 
-    /// Along the write rail and down.
+    /// Returns the path along the write rail and down into a slot.
     fn way_into_slot(&self, lane: usize, slot: &TokenLocation) -> Vec<Point> {
         let (Some(rect), Some(end)) = (self.layout.lanes.get(lane), self.rest(slot)) else {
             return Vec::new();
@@ -227,7 +227,7 @@ impl Routes<'_> {
         vec![(rect.x, y), (end.0, y)]
     }
 
-    /// Down to the read rail, along it and through the gate.
+    /// Returns the path down to the read rail, along it and through the gate.
     fn way_out_of_slot(
         &self,
         lane: usize,
@@ -248,7 +248,7 @@ impl Routes<'_> {
         ]
     }
 
-    /// Down to the read rail, through the gate, and along the proxies' bar.
+    /// Returns the path down to the read rail, through the gate and along the proxy bar.
     fn way_to_hold(&self, lane: usize, slot: &TokenLocation, hold: &TokenLocation) -> Vec<Point> {
         let mut way = self.way_out_of_slot(lane, slot, hold);
         let end = self.rest(hold);
@@ -260,17 +260,17 @@ impl Routes<'_> {
         way
     }
 
-    /// From the shelf to the left edge of the lanes.
+    /// Returns the path from the shelf to the left edge of the lanes.
     fn up_the_dashes(&self, from: &TokenLocation) -> Vec<Point> {
         let Some(start) = self.rest(from) else { return Vec::new() };
         vec![(self.layout.put_back_x(), start.1)]
     }
 }
 
-/// Messages of a hold that have a token: as many as come out of the window of a lane.
+/// Maximum number of tokens per hold, matching the size of a lane's window.
 const PILE: usize = 8;
 
-/// How many messages of a hold stand side by side; the rest is a count.
+/// Returns how many messages of a hold are drawn side by side; the rest are shown as a count.
 pub fn hold_tokens(view: &HoldView, layout: &Layout) -> usize {
     match view.state {
         HoldState::InHand if !layout.narrow => 2,
@@ -278,12 +278,12 @@ pub fn hold_tokens(view: &HoldView, layout: &Layout) -> usize {
     }
 }
 
-/// Length of a way.
+/// Returns the length of a path.
 pub fn length(way: &[Point]) -> f64 {
     way.windows(2).map(|w| (w[1].0 - w[0].0).hypot(w[1].1 - w[0].1)).sum()
 }
 
-/// The point at a share of a way, and the index of the leg that it lies on.
+/// Returns the point at a fraction of a path, and the index of its segment.
 pub fn along(way: &[Point], share: f64) -> (Point, usize) {
     let mut left = length(way) * share.clamp(0.0, 1.0);
     for (leg, w) in way.windows(2).enumerate() {
@@ -297,16 +297,17 @@ pub fn along(way: &[Point], share: f64) -> (Point, usize) {
     (way.last().copied().unwrap_or_default(), way.len().saturating_sub(2))
 }
 
-/// Screen time of a travel in ms: longer ways take longer, within bounds; fast play is shorter.
+/// Returns an animation's duration in ms. It grows with the path length, within bounds, and shrinks
+/// at higher playback speeds.
 pub fn travel_ms(length: f64, speed: f64) -> f64 {
     let base = (260.0 + 0.35 * length).clamp(300.0, 600.0);
     (base / speed.max(1.0).sqrt()).max(120.0)
 }
 
-/// Speed from which on tokens do not travel.
+/// Playback speed from which tokens are not animated.
 pub const NO_TRAVEL_SPEED: f64 = 20.0;
 
-/// The easing of travels, `cubic-bezier(.22, .61, .24, 1)`.
+/// Applies the easing curve `cubic-bezier(.22, .61, .24, 1)`.
 pub fn ease(t: f64) -> f64 {
     bezier(t, 0.22, 0.61, 0.24, 1.0)
 }
@@ -317,7 +318,7 @@ fn bezier(x: f64, x1: f64, y1: f64, x2: f64, y2: f64) -> f64 {
         3.0 * u * u * t * a + 3.0 * u * t * t * b + t * t * t
     };
     let (mut low, mut high) = (0.0, 1.0);
-    // Twelve halvings are finer than a pixel of the longest way.
+    // Twelve bisection steps give sub-pixel precision on the longest path.
     for _ in 0..12 {
         let middle = (low + high) / 2.0;
         if at(middle, x1, x2) < x {

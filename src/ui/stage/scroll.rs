@@ -1,5 +1,5 @@
-//! Which queue is shown of more than the stage has room for: the one that matters now, and where two
-//! runs part.
+//! Automatic scrolling of the stage to the relevant queue or topic, or to a comparison's first
+//! diverging queue.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ use crate::state::frame::Frame;
 use crate::ui::focused_queue::{bring, use_concern};
 use crate::ui::labels::{pieces, subject};
 
-/// Brings the first queue in which two runs part into view, once it is known.
+/// Scrolls the first diverging queue into view once it is known.
 #[hook]
 pub fn use_parting_in_view(frame: &Frame, layout: &Layout, host: &NodeRef) {
     let parts = |lane: &LaneView| frame.parting.contains(&lane.queue);
@@ -26,7 +26,8 @@ pub fn use_parting_in_view(frame: &Frame, layout: &Layout, host: &NodeRef) {
     use_effect_with(of, move |_| {
         let Some((rect, host)) = rect.zip(host.cast::<Element>()) else { return };
         let height = f64::from(host.client_height());
-        // The numbers above the strips scroll with them; a lane is seen whole.
+        // The axis labels scroll with the strips, so leave more room above a strip than above a
+        // lane.
         let above = if lines { height / 3.0 } else { 12.0 };
         if rect.bottom() > height {
             host.set_scroll_top((rect.y - above).max(0.0) as i32);
@@ -34,7 +35,7 @@ pub fn use_parting_in_view(frame: &Frame, layout: &Layout, host: &NodeRef) {
     });
 }
 
-/// Where a lane stands on the screen, as a lane or as a strip.
+/// Returns the zoomed rectangle of a lane or strip.
 fn rect_of(layout: &Layout, index: usize) -> Option<Rect> {
     let Rect { x, y, w, h } = drawn(layout, index)?;
     let z = layout.zoom;
@@ -51,7 +52,7 @@ fn drawn(layout: &Layout, index: usize) -> Option<Rect> {
     strips.find(|(at, _)| *at == index).map(|(_, rect)| *rect)
 }
 
-/// Brings the queue that matters now into view. Of two runs the queue in which they part is shown.
+/// Scrolls the currently relevant queue into view, except in a comparison.
 #[hook]
 pub fn use_concern_in_view(frame: &Rc<Frame>, layout: &Rc<Layout>, host: &NodeRef) {
     let (host, layout, stage) = (host.clone(), Rc::clone(layout), Rc::clone(&frame.stage));
@@ -65,7 +66,7 @@ pub fn use_concern_in_view(frame: &Rc<Frame>, layout: &Rc<Layout>, host: &NodeRe
     });
 }
 
-/// Brings a folded topic into view when a beat names it, and nothing that the lanes show.
+/// Scrolls a collapsed topic into view if the beat names it and nothing in the lanes.
 #[hook]
 pub fn use_topic_in_view(frame: &Rc<Frame>, layout: &Rc<Layout>, host: &NodeRef) {
     let (frame, layout, host) = (Rc::clone(frame), Rc::clone(layout), host.clone());
@@ -76,7 +77,7 @@ pub fn use_topic_in_view(frame: &Rc<Frame>, layout: &Rc<Layout>, host: &NodeRef)
     });
 }
 
-/// Upper and lower edge of that topic on the screen.
+/// Returns the zoomed top and bottom edges of the collapsed topic that the beat names.
 fn named_topic(frame: &Frame, layout: &Layout) -> Option<(f64, f64)> {
     let beat = frame.beat.and_then(|beat| frame.scenario.program.beats.get(beat));
     let beat = beat.filter(|_| frame.asked.is_none() && frame.selection.is_none());

@@ -1,4 +1,4 @@
-//! The carrier of a lane on its way to the right or left.
+//! Horizontal scrolling animation of a lane's carrier.
 
 use web_sys::Element;
 
@@ -6,7 +6,7 @@ use super::rests::Carrier;
 use super::route::{ease, travel_ms, Point};
 use super::svg::translate;
 
-/// A carrier and how far it is from where it was drawn.
+/// A carrier's element and its horizontal offset.
 pub struct Slide {
     element: Element,
     base: i64,
@@ -16,12 +16,13 @@ pub struct Slide {
     written: Written,
 }
 
-/// The `transform` of an element as it was written last, in hundredths of a pixel.
+/// The last written `transform` of an element, in hundredths of a pixel.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Written(Option<(i64, i64)>);
 
 impl Written {
-    /// Moves the element by so much, or puts it where it was drawn; writes nothing that is there.
+    /// Sets the element's translation, or removes it for `None`. Skips the write if it is
+    /// unchanged.
     pub fn renew(&mut self, element: &Element, by: Option<Point>) {
         let hundredths = |value: f64| (value * 100.0).round() as i64;
         let next = Self(by.map(|(x, y)| (hundredths(x), hundredths(y))));
@@ -29,7 +30,7 @@ impl Written {
             return;
         }
         *self = next;
-        // A failure could only mean that the name is not a name.
+        // Fails only for an invalid attribute name.
         let _ = match by {
             Some((x, y)) => element.set_attribute("transform", &translate(x, y)),
             None => element.remove_attribute("transform"),
@@ -44,7 +45,7 @@ struct Travel {
 }
 
 impl Slide {
-    /// A carrier that stands where it has to be; None while it has no element.
+    /// Creates a slide at the carrier's target position; `None` if it has no element yet.
     pub fn of(carrier: &Carrier) -> Option<Self> {
         let (base, x) = (carrier.base, carrier.shift);
         let (element, written) = (carrier.node.cast()?, Written::default());
@@ -53,22 +54,23 @@ impl Slide {
         Some(slide)
     }
 
-    /// How far it is.
+    /// Returns the current horizontal offset.
     pub fn x(&self) -> f64 {
         self.x
     }
 
-    /// Whether it moves.
+    /// Whether the animation is running.
     pub fn is_busy(&self) -> bool {
         self.travel.is_some()
     }
 
-    /// Whether its element is still on the page.
+    /// Whether the element is still in the document.
     pub fn is_there(&self) -> bool {
         self.element.is_connected()
     }
 
-    /// Lets it go to where a view has it; at once if `still`, and where it was begun anew.
+    /// Starts moving to the carrier's new position. Snaps there if `still` is set or the carrier
+    /// was rebased.
     pub fn go(&mut self, carrier: &Carrier, still: bool, speed: f64) {
         let begun_anew = self.base != carrier.base;
         if !begun_anew && self.to == carrier.shift && !(still && self.is_busy()) {
@@ -84,7 +86,7 @@ impl Slide {
         }
     }
 
-    /// Writes where it is in a frame at `real_ms`; true while it moves.
+    /// Advances the animation to `real_ms`. Returns whether it is still running.
     pub fn step(&mut self, real_ms: f64) -> bool {
         let Some(travel) = &mut self.travel else { return false };
         let began = *travel.began_ms.get_or_insert(real_ms);

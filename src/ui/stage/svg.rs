@@ -1,4 +1,4 @@
-//! Small helpers for drawing.
+//! SVG helpers: number formatting, path data and `data-subject` attributes.
 
 use lockstep_sim::base::ids::{
     BrokerId, ClientId, MessageGroupId, MessageQueue, MsgId, ProducerId, TopicId,
@@ -7,8 +7,8 @@ use lockstep_sim::world::subject::Subject;
 
 use super::layout::Rect;
 
-/// A number with at most two decimals. Whole numbers do the work: the formatting of floats would
-/// be a large part of the program.
+/// Formats a number with at most two decimals. Uses integer arithmetic, because float formatting
+/// would add considerably to the binary size.
 pub fn num(value: f64) -> String {
     let mut out = String::new();
     push_num(&mut out, value);
@@ -16,7 +16,7 @@ pub fn num(value: f64) -> String {
 }
 
 fn push_num(out: &mut String, value: f64) {
-    // What is drawn lies within some thousand pixels.
+    // Coordinates stay within a few thousand pixels, so this cannot overflow.
     let hundredths = (value * 100.0).round() as i64;
     let size = hundredths.unsigned_abs();
     if hundredths < 0 {
@@ -33,7 +33,7 @@ fn push_num(out: &mut String, value: f64) {
     }
 }
 
-/// Without a string of its own for each of a frame's hundreds of numbers.
+/// Appends digits without allocating, since a frame formats hundreds of numbers.
 fn push_digits(out: &mut String, whole: u64) {
     if whole >= 10 {
         push_digits(out, whole / 10);
@@ -41,7 +41,7 @@ fn push_digits(out: &mut String, whole: u64) {
     out.push(char::from(b'0' + (whole % 10) as u8));
 }
 
-/// A `transform` that moves.
+/// Formats a `translate(x y)` transform.
 pub fn translate(x: f64, y: f64) -> String {
     let mut out = String::with_capacity(32);
     out.push_str("translate(");
@@ -52,12 +52,12 @@ pub fn translate(x: f64, y: f64) -> String {
     out
 }
 
-/// The data of a path, written step by step. Capitals of SVG are absolute, `d` marks a difference.
+/// Builder for SVG path data. Parameters `x` and `y` are absolute; `dx` and `dy` are relative.
 #[derive(Default)]
 pub struct Path(String);
 
 impl Path {
-    /// Begins at a point.
+    /// Starts a path at a point.
     pub fn at(x: f64, y: f64) -> Self {
         Self(String::new()).m(x, y)
     }
@@ -73,54 +73,54 @@ impl Path {
         self
     }
 
-    /// Goes on at another point without a line.
+    /// Moves to a point without drawing.
     pub fn m(self, x: f64, y: f64) -> Self {
         self.put('M', &[x, y])
     }
 
-    /// A horizontal line to.
+    /// Adds a horizontal line to `x`.
     pub fn h(self, x: f64) -> Self {
         self.put('H', &[x])
     }
 
-    /// A horizontal line by.
+    /// Adds a relative horizontal line.
     pub fn dh(self, dx: f64) -> Self {
         self.put('h', &[dx])
     }
 
-    /// A vertical line to.
+    /// Adds a vertical line to `y`.
     pub fn v(self, y: f64) -> Self {
         self.put('V', &[y])
     }
 
-    /// A vertical line by.
+    /// Adds a relative vertical line.
     pub fn dv(self, dy: f64) -> Self {
         self.put('v', &[dy])
     }
 
-    /// A line by.
+    /// Adds a relative line.
     pub fn l(self, dx: f64, dy: f64) -> Self {
         self.put('l', &[dx, dy])
     }
 
-    /// A quarter of a circle by, clockwise.
+    /// Adds a relative clockwise quarter circle.
     pub fn arc(self, r: f64, dx: f64, dy: f64) -> Self {
         self.put('a', &[r, r, 0.0, 0.0, 1.0, dx, dy])
     }
 
-    /// A cubic with horizontal ends to, control points at half the distance.
+    /// Adds a cubic Bézier curve with horizontal tangents and control points at half the distance.
     pub fn wire(self, from_x: f64, from_y: f64, x: f64, y: f64) -> Self {
         let middle = (from_x + x) / 2.0;
         self.put('C', &[middle, from_y, middle, y, x, y])
     }
 
-    /// A cubic with vertical ends to, control points at half the distance.
+    /// Adds a cubic Bézier curve with vertical tangents and control points at half the distance.
     pub fn fall(self, from_y: f64, from_x: f64, x: f64, y: f64) -> Self {
         let middle = (from_y + y) / 2.0;
         self.put('C', &[from_x, middle, x, middle, x, y])
     }
 
-    /// A rectangle to be filled; nothing for one without width.
+    /// Adds a rectangle for filling, unless it has no width.
     pub fn rect(self, Rect { x, y, w, h }: Rect) -> Self {
         match w > 0.0 {
             true => self.m(x, y).dh(w).dv(h).dh(-w),
@@ -128,29 +128,29 @@ impl Path {
         }
     }
 
-    /// Ends it.
+    /// Returns the path data.
     pub fn done(self) -> String {
         self.0
     }
 
-    /// Closes and ends it.
+    /// Closes the path and returns its data.
     pub fn z(mut self) -> String {
         self.0.push('z');
         self.0
     }
 }
 
-/// A link from a point down to another one.
+/// Returns a vertical S-curve between two points.
 pub fn fall((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> String {
     Path::at(x1, y1).fall(y1, x1, x2, y2).done()
 }
 
-/// A wire between two points.
+/// Returns a horizontal S-curve between two points.
 pub fn wire((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> String {
     Path::at(x1, y1).wire(x1, y1, x2, y2).done()
 }
 
-/// A subject as a `data-subject` attribute.
+/// Encodes a subject as a `data-subject` attribute value.
 pub fn subject_id(subject: Subject) -> String {
     match subject {
         Subject::Message(id) => format!("m{}", id.0),
@@ -163,7 +163,7 @@ pub fn subject_id(subject: Subject) -> String {
     }
 }
 
-/// The subject of a `data-subject` attribute.
+/// Parses a `data-subject` attribute value.
 pub fn subject_of(id: &str) -> Option<Subject> {
     let (kind, rest) = id.split_at_checked(1)?;
     Some(match kind {

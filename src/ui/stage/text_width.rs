@@ -1,22 +1,22 @@
-//! How much room words take, before they are drawn: an estimate that is never too small for the
-//! page's small type.
+//! Text width estimation without DOM measurement. Estimates are upper bounds for the page's small
+//! font.
 
 /// Widths of a letter and of a Chinese character at 12 px, in px.
 const LETTER_W: f64 = 7.0;
 const CHARACTER_W: f64 = 12.5;
 
-/// The room that words take, in px.
+/// Estimates the width of a text, in px.
 pub fn width(words: &str) -> f64 {
     width_at(words, LETTER_W)
 }
 
-/// The room that words take in a type whose letters are so wide.
+/// Estimates the width of a text in a font whose letters are `letter_w` wide.
 pub fn width_at(words: &str, letter_w: f64) -> f64 {
     let character_w = letter_w * CHARACTER_W / LETTER_W;
     words.chars().map(|c| if c.is_ascii() { letter_w } else { character_w }).sum()
 }
 
-/// As much of a name as fits into a room, with a sign where something is missing.
+/// Truncates a name with an ellipsis to fit `room`.
 pub fn cut(name: &str, room: f64, letter_w: f64) -> String {
     if width_at(name, letter_w) <= room {
         return name.to_owned();
@@ -28,7 +28,7 @@ pub fn cut(name: &str, room: f64, letter_w: f64) -> String {
     cut + "…"
 }
 
-/// The first of some ways to say a thing that fits into a room.
+/// Returns the first alternative that fits `room`.
 pub fn fitting<'a>(ways: &[&'a str], room: f64) -> Option<&'a str> {
     ways.iter().copied().find(|words| width(words) <= room)
 }

@@ -1,4 +1,4 @@
-//! The tokens that move.
+//! Components for the animated message tokens.
 
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::world::subject::Subject;
@@ -12,40 +12,39 @@ use super::svg::{subject_id, Path};
 use crate::ui::draw::{classes, Draw};
 use crate::ui::token::{shape_at, Hue, Look, TokenState};
 
-/// What is special about a token.
+/// Highlights applied to a token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct Marks {
-    /// It is selected.
+    /// Whether the message is selected.
     pub selected: bool,
-    /// The pointer is over it, here or elsewhere.
+    /// Whether the message is hovered, here or in another view.
     pub hovered: bool,
-    /// It belongs to a pair that broke the order.
+    /// Whether the message is one of the two in an order violation.
     pub broken: bool,
-    /// It is under way to the broker, and the first on its wire.
+    /// Whether the message is being sent and is the first on its wire.
     pub under_way: bool,
-    /// It stands differently in the other run.
+    /// Whether the message's state differs in the other run.
     pub differs: bool,
 }
 
-/// A token as it is drawn.
+/// Properties of [`Node`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     /// The message.
     pub msg: MsgId,
-    /// The number of its copy.
+    /// The copy number.
     pub copy: u32,
-    /// Its look.
+    /// Appearance.
     pub look: Look,
-    /// Left upper corner, where it rests.
+    /// Top-left corner at rest.
     pub at: Point,
-    /// What is special about it.
+    /// Highlights.
     pub marks: Marks,
-    /// Its element, for the hand that moves it.
+    /// The element, which the animation moves.
     pub node: NodeRef,
 }
 
-/// One token. It renders only when its look or its rest changes; how far it is from there is
-/// painted.
+/// One token. It renders only when its appearance or rest position changes; movement is painted.
 #[component]
 pub fn Node(props: &Props) -> Html {
     let Props { msg, look, at, marks, node, .. } = props;
@@ -63,7 +62,8 @@ pub fn Node(props: &Props) -> Html {
     );
     let mut draw = Draw::new();
     if marks.selected || marks.hovered || marks.broken {
-        // Two of a broken pair may lie beside each other, and their rings not on each other.
+        // The two messages of a violation may be adjacent, so use tighter rings that do not
+        // overlap.
         ring(&mut draw, *at, look.size, if marks.broken { 1.6 } else { 3.0 });
     }
     shape_at(&mut draw, look, *at);
@@ -86,7 +86,7 @@ pub fn Node(props: &Props) -> Html {
 pub struct CarriedProps {
     /// The tokens.
     pub tokens: Vec<Props>,
-    /// What the drawing shows.
+    /// The SVG `viewBox`.
     pub view_box: AttrValue,
     /// The carrier's element.
     pub node: NodeRef,
@@ -106,13 +106,13 @@ pub fn Carried(props: &CarriedProps) -> Html {
     }
 }
 
-/// The node of a token, with its key.
+/// Renders a keyed token.
 pub fn node(props: Props) -> Html {
     let key = format!("{}-{}", props.msg.0, props.copy);
     html! { <Node {key} ..props /> }
 }
 
-/// A token of a view as it is drawn.
+/// Builds the properties of a token.
 pub fn props(token: &TokenView, rest: &Rest, marks: Marks) -> Props {
     let look = Look {
         label: AttrValue::from(token.name.label.clone()),
@@ -125,7 +125,7 @@ pub fn props(token: &TokenView, rest: &Rest, marks: Marks) -> Props {
     Props { msg, copy, look, at: rest.corner(), marks, node: rest.node.clone() }
 }
 
-/// The look of a state.
+/// Maps a message state to its token appearance.
 pub fn state(state: State) -> TokenState {
     match state {
         State::Initialised => TokenState::Initialised,

@@ -1,4 +1,4 @@
-//! The transport: everything that moves the clock.
+//! Playback controls: play, step, speed, auto-pause, the clock and the manual action buttons.
 
 use std::rc::Rc;
 
@@ -21,13 +21,13 @@ use crate::ui::stage::layout::PHONE_WIDTH;
 /// Properties of [`Transport`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct Props {
-    /// What to show.
+    /// The frame to render.
     pub frame: Rc<Frame>,
-    /// Where requests go.
+    /// Callback for messages to the app.
     pub on: Callback<Msg>,
 }
 
-/// The transport.
+/// The playback control bar.
 #[component]
 pub fn Transport(props: &Props) -> Html {
     let Props { frame, on } = props;
@@ -47,7 +47,8 @@ pub fn Transport(props: &Props) -> Html {
             <Controls key="controls" playing={frame.playing} step={frame.step} speed={frame.speed} stop={frame.stop} {texts} on={on.clone()} />
             <div key="clock" class="transport-clock">
                 <span class="visually-hidden">{ texts.clock() }</span>
-                // As wide as the clock, whose own text is laid out apart from the page.
+                // A spacer reserves the clock's width, so that its text is laid out independently
+                // of the page.
                 <span class="clock-box">
                     <span class="clock-room" aria-hidden="true">{ room(frame.now_ms) }</span>
                     <span class="clock" data-timed={Timed::Clock.value()}></span>
@@ -58,13 +59,13 @@ pub fn Transport(props: &Props) -> Html {
     }
 }
 
-/// The clock's text with all digits alike: the room that it takes.
+/// Returns the clock text with all digits set to 0, for reserving its width.
 fn room(now_ms: Ms) -> String {
     clock(now_ms).replace(|c: char| c.is_ascii_digit(), "0")
 }
 
-/// The whole run as a slider, where there is no room for a timeline. The animation frame moves it
-/// where it may be `shown`.
+/// Drives the slider that replaces the timeline in narrow layouts. While `shown`, it follows the
+/// clock in every animation frame.
 #[hook]
 fn use_slider(until_ms: Ms, shown: bool) -> NodeRef {
     let node = use_node_ref();
@@ -82,7 +83,7 @@ fn use_slider(until_ms: Ms, shown: bool) -> NodeRef {
                 written = thousandths;
                 slider.set_value(&at.now_ms.round().to_string());
                 let done = format!("{}.{}%", thousandths / 10, thousandths % 10);
-                // A failure could only mean that the property is not a property.
+                // Setting a custom property on an inline style cannot fail.
                 let _ = slider.style().set_property("--done", &done);
             }
             false
@@ -92,7 +93,7 @@ fn use_slider(until_ms: Ms, shown: bool) -> NodeRef {
     node
 }
 
-/// What the buttons need to know; everything else of a frame leaves them alone.
+/// The parts of a frame that the buttons depend on, so that other changes do not render them.
 #[derive(Clone, PartialEq, Properties)]
 struct ControlProps {
     playing: bool,
@@ -103,7 +104,7 @@ struct ControlProps {
     on: Callback<Msg>,
 }
 
-/// Everything but the clock, which the style sheet puts in the middle.
+/// All controls except the clock, which the style sheet places between them.
 #[component]
 fn Controls(props: &ControlProps) -> Html {
     let ControlProps { playing, step, speed, stop, texts, on } = props;
@@ -146,7 +147,7 @@ fn Controls(props: &ControlProps) -> Html {
     </>}
 }
 
-/// A button for what is done by hand: with a word where there is room.
+/// Renders a manual action button, with a label if there is room.
 fn hand(
     class: &'static str,
     (name, word): (&'static str, &'static str),
@@ -160,7 +161,7 @@ fn hand(
     }
 }
 
-/// Event, decision, beat: a segment, or a list where the width does not suffice.
+/// Renders the step size control: a segmented control, or a drop-down in narrow layouts.
 fn steps(step: StepSize, texts: TransportText, on: &Callback<Msg>) -> Html {
     let sizes = [
         (StepSize::Event, texts.by_event()),
@@ -195,7 +196,7 @@ fn stops(texts: TransportText) -> [(Msg, String); 5] {
     ]
 }
 
-/// A list of requests of which one is in force.
+/// Renders a drop-down of messages, with `now` selected.
 fn choice(
     class: &'static str,
     label: &'static str,
@@ -216,7 +217,7 @@ fn choice(
     html! { <Select key={class} {class} {label} {choices} {onchoose} /> }
 }
 
-/// `1/10`, `1/4`, `1`, `1 000`.
+/// Formats a speed factor, as in `1/10`, `1/4`, `1` or `1 000`.
 fn factor_text(factor: f64) -> String {
     if factor < 1.0 {
         format!("1/{}", number((1.0 / factor).round() as i64))

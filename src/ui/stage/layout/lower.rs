@@ -1,14 +1,14 @@
-//! What stands below the lanes of a desk's stage: the delay shelf and the tray of dead letters.
+//! Desktop layout below the lanes: the delay shelf and the dead-letter tray.
 
 use lockstep_view::stage::StageView;
 
 use super::plan::Plan;
 use super::{Rect, GUTTER};
 
-/// Height of the tray of dead letters while it is empty.
+/// Height of the empty dead-letter tray.
 pub(super) const TRAY_H: f64 = 112.0;
 
-/// What stands below the lanes.
+/// Positions of the elements below the lanes.
 pub(super) struct Lower {
     pub shelf: Option<Rect>,
     pub shelf_line: Option<f64>,
@@ -17,17 +17,18 @@ pub(super) struct Lower {
 }
 
 impl Lower {
-    /// `side_end`: where the lanes and the consumers' column end; `below`: where the topics end.
+    /// `side_end` is the bottom of the lanes and the consumer column; `below` is the bottom of the
+    /// topics.
     pub fn of(view: &StageView, plan: &Plan, height: f64, (side_end, below): (f64, f64)) -> Self {
         let x = if plan.narrow { plan.port_x } else { GUTTER };
-        // Heading, boxes, axis; two lines of figures below it.
+        // The shelf holds the heading, boxes and axis; two lines of labels follow below it.
         let shelf = Rect { x, y: below + 26.0, w: plan.lane_right - x, h: 70.0 };
         let room = shelf.bottom() + 40.0 <= height && !view.shelf.levels.is_empty();
         let used = view.shelf.levels.iter().any(|level| level.count > 0);
         let shelf_line = (!room && used).then_some(below + 20.0);
         let shelf = room.then_some(shelf);
         let y = side_end + 8.0;
-        // Words, or up to two rows of dead letters.
+        // The tray holds explanatory text or up to two rows of dead letters.
         let rows = view.tray.count.min(8).div_ceil(4);
         let least = if rows > 0 { 60.0 + 26.0 * f64::from(rows) } else { TRAY_H };
         let bottom = shelf.map_or(0.0, |s| s.bottom()).max(y + least);

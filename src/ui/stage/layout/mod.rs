@@ -1,5 +1,5 @@
-//! Where everything stands on the stage, in CSS pixels. Computed from the size of the stage and
-//! from how many things there are, so that the same view can be drawn at any width.
+//! Stage layout in CSS pixels, computed from the stage size and the number of elements, so that a
+//! view can be drawn at any width.
 
 mod lower;
 mod phone;
@@ -15,16 +15,16 @@ use plan::{ports, producers, Plan};
 pub use side::{GrpcCard, OtherGroup, Side, WAITING_PITCH};
 pub use strips::{StripColumn, FIRST_STRIP_Y};
 
-/// How lanes are drawn.
+/// Level of detail at which lanes are drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Density {
-    /// 72 high, with offsets: up to five lanes.
+    /// 72 px high, with offset labels; up to five lanes, or more on a tall stage.
     Full,
-    /// 44 high: up to twelve.
+    /// 44 px high; up to twelve lanes.
     Compact,
-    /// One strip for each queue.
+    /// One heat-map strip per queue.
     Strips,
-    /// As wide as the screen, with the lock in the lane's head.
+    /// Full width, with the lock in the lane header.
     Phone,
 }
 
@@ -52,12 +52,12 @@ impl Rect {
         self.y + self.h
     }
 
-    /// The rectangle with so much more on each side.
+    /// Returns the rectangle expanded by `by` on each side.
     pub fn grown(&self, by: f64) -> Self {
         Self { x: self.x - by, y: self.y - by, w: self.w + 2.0 * by, h: self.h + 2.0 * by }
     }
 
-    /// Middle of the height.
+    /// Vertical centre.
     pub fn middle(&self) -> f64 {
         self.y + self.h / 2.0
     }
@@ -67,20 +67,21 @@ impl Rect {
 pub const SLOT_PITCH: f64 = 42.0;
 /// Width of a token in a lane.
 pub const TOKEN_W: f64 = 36.0;
-/// Left edge of the stage's things.
+/// Horizontal margin of the stage.
 pub const GUTTER: f64 = 20.0;
-/// Height of the band of one folded topic.
+/// Height of a collapsed topic.
 const FOLD_H: f64 = 26.0;
 
-/// Height of the heading of the routing below the lanes.
+/// Height of the heading of the routing list below the lanes.
 pub const ROUTING_HEAD_H: f64 = 24.0;
-/// From one row of it to the next.
+/// Row spacing of the routing list.
 pub const ROUTING_PITCH: f64 = 34.0;
 
-/// Room at the right end of a compact lane for its lag; a narrow stage leaves it to the timeline.
+/// Width reserved for the lag at the right end of a compact lane. A narrow stage shows lag only in
+/// the timeline.
 pub const LAG_PX: f64 = 58.0;
 
-/// The measures inside a lane.
+/// Inner dimensions of a lane.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct LaneStyle {
     /// Height.
@@ -93,13 +94,13 @@ pub struct LaneStyle {
     pub slot_y: f64,
     /// Height of a token.
     pub token_h: f64,
-    /// The write rail.
+    /// Y coordinate of the write rail.
     pub write_y: f64,
-    /// The read rail.
+    /// Y coordinate of the read rail.
     pub read_y: f64,
-    /// Radius of the frame.
+    /// Corner radius of the frame.
     pub radius: f64,
-    /// Room at the right end for the lag; 0 where it stands elsewhere.
+    /// Width reserved for the lag at the right end; 0 if it is shown elsewhere.
     pub lag_w: f64,
 }
 
@@ -137,70 +138,70 @@ const PHONE: LaneStyle = LaneStyle {
     lag_w: 0.0,
 };
 
-/// Where everything stands.
+/// Positions of all stage elements.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
-    /// How lanes are drawn.
+    /// Level of detail of the lanes.
     pub density: Density,
-    /// How much larger than its own pixels the drawing is.
+    /// Scale factor from drawing coordinates to CSS pixels.
     pub zoom: f64,
     /// Width of the drawing.
     pub width: f64,
-    /// Height of the drawing; the stage scrolls when it is higher than the stage.
+    /// Height of the drawing; the stage scrolls if this exceeds its own height.
     pub height: f64,
-    /// Measures inside a lane.
+    /// Inner dimensions of the lanes.
     pub style: LaneStyle,
     /// Lanes.
     pub lanes: Vec<Rect>,
     /// Producers.
     pub producers: Vec<Rect>,
-    /// False where producers show only their name and what is next.
+    /// False if producer cards show only their name and next message.
     pub wide_producers: bool,
-    /// Left upper corners of the ports.
+    /// Top-left corners of the ports (one per message group and route).
     pub ports: Vec<(f64, f64)>,
-    /// True where ports show their key and hash.
+    /// Whether ports show their key and hash.
     pub port_texts: bool,
-    /// Where the wires from ports to lanes begin.
+    /// X coordinate at which the wires from ports to lanes start.
     pub port_exit: f64,
-    /// Middle of the lock gates.
+    /// X coordinate of the centre of the lock gates.
     pub gate_x: f64,
-    /// The column of the consumers.
+    /// The consumer column.
     pub cards: Rect,
-    /// What stands in that column without belonging to a lane.
+    /// Elements of the consumer column that do not belong to a lane.
     pub side: Side,
-    /// Where the brokers' names stand, where there are several brokers.
+    /// Positions of the broker names, if there are several brokers.
     pub broker_names: Vec<(f64, f64)>,
-    /// The proxies' bar before the lanes, and the one behind them.
+    /// The proxy bars on the producer side and on the consumer side.
     pub proxies: [Option<Rect>; 2],
-    /// The routing of message groups, where it stands below the lanes.
+    /// The message group routing list below the lanes (phone layout).
     pub routing: Option<Rect>,
-    /// The producers, where they are a list below the lanes.
+    /// The producer list below the lanes (phone layout).
     pub senders: Option<Rect>,
-    /// Folded topics.
+    /// Collapsed topics.
     pub folded: Vec<Rect>,
     /// Half messages.
     pub halves: Option<Rect>,
-    /// Where the delay shelf stands; its lower edge is the axis. None when there is no room.
+    /// The delay shelf, whose bottom edge is the axis; `None` if it does not fit.
     pub shelf: Option<Rect>,
-    /// Baseline of the line that stands for the shelf where there is no room for it.
+    /// Baseline of the one-line summary that replaces a shelf that does not fit.
     pub shelf_line: Option<f64>,
-    /// True where consumers have a row without a card, and producers are not drawn.
+    /// Whether consumers have rows without cards and producers are omitted.
     pub narrow: bool,
-    /// The tray of dead letters.
+    /// The dead-letter tray.
     pub tray: Option<Rect>,
-    /// Columns of strips, where lanes are strips.
+    /// Strip columns, for [`Density::Strips`].
     pub strips: Vec<StripColumn>,
 }
 
-/// Height of the line with a broker's name, where there are several.
+/// Height of a broker name row, shown if there are several brokers.
 const BROKER_H: f64 = 22.0;
-/// Width of a bar that stands for proxies.
+/// Width of a proxy bar.
 const PROXY_W: f64 = 12.0;
-/// Height of the head over the lanes.
+/// Height of the headings above the lanes.
 const TOP: f64 = 42.0;
-/// Most lanes that are drawn in full.
+/// Maximum number of lanes drawn in full detail, unless the shelf also fits.
 const MAX_FULL: usize = 5;
-/// Most lanes that are drawn at all; more are strips.
+/// Maximum number of queues drawn as lanes; more are drawn as strips.
 pub const MAX_LANES: usize = 12;
 /// Below this width producers are left out and message groups are letters.
 const NARROW_WIDTH: f64 = 840.0;
@@ -208,7 +209,7 @@ const NARROW_WIDTH: f64 = 840.0;
 pub const PHONE_WIDTH: f64 = 600.0;
 
 impl Layout {
-    /// The layout of a view in a stage of a size.
+    /// Lays out a view in a stage of the given size.
     pub fn new(view: &StageView, width: f64, height: f64) -> Self {
         let names_h = Self::broker_names_h(view.brokers.len());
         let zoom = zoom(view.lanes.len(), width, height - names_h);
@@ -222,7 +223,7 @@ impl Layout {
         Self { zoom, ..layout }
     }
 
-    /// What the brokers' names take of the height of the lanes.
+    /// Returns the total height of the broker name rows.
     pub fn broker_names_h(brokers: usize) -> f64 {
         if brokers > 1 {
             BROKER_H * brokers as f64
@@ -231,14 +232,15 @@ impl Layout {
         }
     }
 
-    /// Where messages that are put back go up, left of the lanes.
+    /// Returns the x coordinate, left of the lanes, of the path on which due messages return to a
+    /// queue.
     pub fn put_back_x(&self) -> f64 {
         let lane_x = self.lanes.first().map_or(0.0, |lane| lane.x);
         self.proxies[0].map_or(lane_x - 16.0, |bar| bar.x - 7.0)
     }
 
-    /// How many slots fit into a lane of a stage with so many lanes, the place of the next record
-    /// included; of strips, into the one that is opened.
+    /// Returns the number of slots that fit in a lane, including the next write position. With
+    /// strips, this applies to the expanded lane.
     pub fn columns(width: f64, height: f64, lanes: usize) -> usize {
         let zoom = zoom(lanes, width, height);
         let (width, height) = ((width / zoom).floor(), (height / zoom).floor());
@@ -251,12 +253,13 @@ impl Layout {
                 (plan.lane_right - plan.lane_x - style.lag_w, style)
             }
         };
-        // At least: two before the offset, the head, the pill (two), the last.
+        // Minimum: two records before the consumer offset, the head, the pill (two) and the last.
         ((room - style.slot_x + 6.0) / SLOT_PITCH).max(6.0) as usize
     }
 
-    /// Left edge of a slot, relative to its lane. `column` counts from the window's first record;
-    /// with a gap after so many records, what lies behind it counts from the last record.
+    /// Returns the left edge of a slot, relative to its lane. `column` counts from the window's
+    /// first record. `gap` holds the number of records before the gap and the slot's position
+    /// relative to the last record, which is used for slots after the gap.
     pub fn column_x(slot_x: f64, column: i64, gap: Option<(i64, i64)>) -> f64 {
         let column = match gap {
             // The gap takes two columns.
@@ -267,15 +270,15 @@ impl Layout {
     }
 }
 
-/// What a stage keeps of its width: room for a dozen slots, and with two queues at most, which leave
-/// most of it empty, for as many as the reference has.
+/// Unzoomed width that zooming must preserve: a dozen slots, or the reference width if there are at
+/// most two queues, which leave most of the stage empty.
 const ZOOM_FROM_W: (f64, f64) = (1_190.0, 1_064.0);
-/// What it keeps of its height below the lanes: room for the delay levels.
+/// Height below the lanes that zooming must preserve for the delay levels.
 const ZOOM_FROM_H: f64 = 180.0;
-/// The largest.
+/// Maximum zoom factor.
 const MAX_ZOOM: f64 = 1.35;
 
-/// How much larger a stage with few queues is drawn on a large screen, which it would else leave half
+/// Returns the zoom factor that keeps a stage with few queues from leaving a large screen half
 /// empty.
 fn zoom(lanes: usize, width: f64, height: f64) -> f64 {
     if lanes == 0 || lanes > MAX_FULL {
@@ -284,12 +287,12 @@ fn zoom(lanes: usize, width: f64, height: f64) -> f64 {
     let whole = TOP + FULL.pitch * lanes as f64 + ZOOM_FROM_H;
     let least_w = if lanes > 2 { ZOOM_FROM_W.0 } else { ZOOM_FROM_W.1 };
     let room = (width / least_w).min(height / whole);
-    // In steps, so that dragging a border does not redraw everything with every pixel.
+    // Quantize, so that dragging a splitter does not redraw everything for each pixel.
     ((room * 20.0).floor() / 20.0).clamp(1.0, MAX_ZOOM)
 }
 
 fn density(lanes: usize, width: f64, height: f64) -> Density {
-    // What lies below the lanes may scroll out of sight; the lanes themselves should not.
+    // Content below the lanes may scroll out of view; the lanes themselves should not.
     let fit = ((height - TOP + 8.0) / FULL.pitch) as usize;
     let with_shelf = ((height - TOP - 180.0) / FULL.pitch) as usize;
     if lanes > MAX_LANES {
@@ -367,8 +370,8 @@ fn desk(view: &StageView, width: f64, height: f64, density: Density) -> Layout {
     }
 }
 
-/// How much closer lanes stand where that keeps the other topics and the tray of dead letters in
-/// sight.
+/// Returns the reduction in lane spacing that keeps the collapsed topics and the dead-letter tray
+/// in view.
 fn closer(view: &StageView, height: f64, style: &LaneStyle) -> f64 {
     let lanes = view.lanes.len().max(1) as f64;
     let bands = view.folded.len() + usize::from(view.halves > 0);
@@ -383,8 +386,8 @@ fn closer(view: &StageView, height: f64, style: &LaneStyle) -> f64 {
     }
 }
 
-/// Upper edges of lanes that follow each other from `top` on, and the places of the brokers'
-/// names between them, where there are several brokers.
+/// Returns the top edges of lanes stacked from `top`, and the positions of the broker names between
+/// them if there are several brokers.
 fn lane_ys(
     view: &StageView,
     (x, top): (f64, f64),
@@ -403,7 +406,7 @@ fn lane_ys(
     (ys, names)
 }
 
-/// The bars of proxies: between the ports and the lanes, between the gates and the consumers.
+/// Positions the proxy bars: between ports and lanes, and between gates and consumers.
 fn proxies(view: &StageView, plan: &Plan, lanes_end: f64, cards_end: f64) -> [Option<Rect>; 2] {
     let bar = |x: f64, end: f64| Rect { x, y: plan.top, w: PROXY_W, h: end - plan.top };
     let sends = view.proxies.iter().any(|proxy| proxy.sends) && !plan.narrow;
@@ -414,7 +417,7 @@ fn proxies(view: &StageView, plan: &Plan, lanes_end: f64, cards_end: f64) -> [Op
     [left, right]
 }
 
-/// What the list of consumer groups takes where it has no place in a heading.
+/// Returns the height of the group selector, for layouts without a heading to put it in.
 fn choice_h(view: &StageView) -> f64 {
     if view.other_groups.is_empty() {
         0.0

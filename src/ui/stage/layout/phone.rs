@@ -1,5 +1,4 @@
-//! The stage of a phone: lanes below each other, as wide as the screen, and below them what a desk's
-//! stage has beside them and below.
+//! Phone layout: full-width lanes, with all other elements stacked below them.
 
 use lockstep_view::stage::StageView;
 
@@ -7,7 +6,7 @@ use super::{
     choice_h, lane_ys, Density, Layout, Rect, Side, FOLD_H, PHONE, ROUTING_HEAD_H, ROUTING_PITCH,
 };
 
-/// The layout.
+/// Computes the phone layout.
 pub(super) fn layout(view: &StageView, width: f64) -> Layout {
     let height = |lane: usize| {
         let lane = &view.lanes[lane];
@@ -52,7 +51,7 @@ pub(super) fn layout(view: &StageView, width: f64) -> Layout {
     }
 }
 
-/// What follows below the lanes.
+/// Positions of the elements below the lanes.
 struct Below {
     routing: Option<Rect>,
     senders: Option<Rect>,
@@ -64,8 +63,8 @@ struct Below {
 }
 
 impl Below {
-    /// The routing of message groups, producers, other topics, half messages, the delay levels while
-    /// they hold something, dead letters while any group has some.
+    /// Stacks the routing list, producers, other topics, half messages, delay levels (if not empty)
+    /// and dead letters (if any group has some).
     fn of(view: &StageView, width: f64, lanes_end: f64) -> Self {
         let mut end = lanes_end;
         let mut next = |gap: f64, h: f64| {
@@ -80,7 +79,7 @@ impl Below {
         let folded: Vec<Rect> = view.folded.iter().map(|_| next(8.0, FOLD_H)).collect();
         let halves = (view.halves > 0).then(|| next(8.0, FOLD_H));
         let held = view.shelf.levels.iter().any(|level| level.count > 0);
-        // A heading above it, two lines of figures below it.
+        // Leave room for a heading above the shelf and two lines of labels below it.
         let shelf = held.then(|| next(30.0, 70.0));
         let rows = view.tray.count.min(8).div_ceil(4);
         let dead = view.tray.count > 0 || !view.tray.elsewhere.is_empty();

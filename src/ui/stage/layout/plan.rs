@@ -1,10 +1,10 @@
-//! The columns of a desk's stage, and what stands in the left ones.
+//! Columns of the desktop layout, and the placement of ports and producers.
 
 use lockstep_view::stage::StageView;
 
 use super::{Rect, GUTTER, NARROW_WIDTH, TOP};
 
-/// The columns of a desk's stage, from left to right.
+/// Column positions of the desktop layout, from left to right.
 pub(super) struct Plan {
     pub top: f64,
     pub producer_w: f64,
@@ -20,7 +20,7 @@ pub(super) struct Plan {
 }
 
 impl Plan {
-    /// The widest columns that leave room for lanes.
+    /// Returns the widest columns that leave enough room for the lanes.
     pub fn of(width: f64) -> Self {
         if width < NARROW_WIDTH {
             let card_x = width - 12.0 - 114.0;
@@ -40,7 +40,7 @@ impl Plan {
         }
         let wide = width >= 1_040.0;
         let producer_w = if wide { 120.0 } else { 72.0 };
-        // Keys and hashes come where the lanes keep the eight slots that lessons count on.
+        // Show keys and hashes only if the lanes keep the eight slots that lessons rely on.
         let port_texts = width >= 960.0;
         let (to_ports, to_lanes) = match width {
             _ if wide => (48.0, 50.0),
@@ -67,7 +67,7 @@ impl Plan {
     }
 }
 
-/// Ports stand near their lanes, in the order of the lanes, and never closer than they are high.
+/// Places the ports near their lanes, in lane order and without overlap.
 pub(super) fn ports(view: &StageView, lanes: &[Rect], plan: &Plan) -> Vec<(f64, f64)> {
     let count = view.ports.len();
     if count == 0 {
@@ -76,7 +76,7 @@ pub(super) fn ports(view: &StageView, lanes: &[Rect], plan: &Plan) -> Vec<(f64, 
     let first = plan.top + 2.0;
     let last = lanes.last().map_or(plan.top + 72.0, Rect::bottom) - 28.0;
     let gap = ((last - first) / (count.max(2) - 1) as f64).clamp(28.0, 42.0);
-    // Where each would like to stand: around the middle of its lane.
+    // Preferred positions: spread around the centre of each port's lane.
     let mut wanted: Vec<f64> = Vec::with_capacity(count);
     for (i, port) in view.ports.iter().enumerate() {
         let of_lane = |p: usize| view.ports.get(p).and_then(|other| other.lane) == port.lane;
@@ -86,7 +86,7 @@ pub(super) fn ports(view: &StageView, lanes: &[Rect], plan: &Plan) -> Vec<(f64, 
             port.lane.and_then(|l| lanes.get(l)).map_or((first + last) / 2.0, Rect::middle);
         wanted.push(middle - 21.0 + gap * (before as f64 - (all as f64 - 1.0) / 2.0));
     }
-    // Down, then up: the order stays and nothing overlaps.
+    // Resolve overlaps with a downward and an upward pass, preserving order.
     let mut floor = first;
     for y in &mut wanted {
         *y = y.max(floor);
@@ -100,7 +100,7 @@ pub(super) fn ports(view: &StageView, lanes: &[Rect], plan: &Plan) -> Vec<(f64, 
     wanted.into_iter().map(|y| (plan.port_x, y.round())).collect()
 }
 
-/// Producers stand at the middle of their ports.
+/// Centres each producer vertically on its ports.
 pub(super) fn producers(
     view: &StageView,
     ports: &[(f64, f64)],
@@ -127,7 +127,7 @@ pub(super) fn producers(
         floor = y + h + 16.0;
         rects.push(Rect { x: GUTTER, y, w: plan.producer_w, h });
     }
-    // As far up as they have to be to end with the lanes, when they have the room for it.
+    // Shift producers up to end with the lanes, if there is room.
     let gaps = 16.0 * (count.max(1) - 1) as f64;
     let whole = plan.top + 8.0 + rects.iter().map(|rect| rect.h).sum::<f64>() + gaps;
     let mut ceiling = lanes_end.max(whole);

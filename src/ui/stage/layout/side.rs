@@ -1,45 +1,45 @@
-//! The consumers' column where nobody owns queues: cards of gRPC consumers from the top, and below
-//! them the members of the other consumer groups.
+//! Layout of consumers that are not aligned with a lane: gRPC consumer cards at the top of the
+//! column, then the members of other consumer groups.
 
 use lockstep_view::stage::{ConsumerKind, ConsumerView, StageView};
 
 use super::plan::Plan;
 use super::Rect;
 
-/// Height of a card's head.
+/// Height of a card header.
 const HEAD_H: f64 = 30.0;
-/// Distance from one row of a card to the next: a caption and the row.
+/// Row spacing within a card: a caption and the row.
 const ROW_PITCH: f64 = 56.0;
 /// Height of a row.
 const ROW_H: f64 = 38.0;
-/// Height of a card with one row, whose caption stands in the head.
+/// Height of a single-row card, whose caption is in the header.
 const SINGLE_H: f64 = 74.0;
-/// Height of a card in one line.
+/// Height of a one-line card.
 const LINE_H: f64 = 32.0;
-/// Between two cards.
+/// Spacing between cards.
 const GAP: f64 = 8.0;
-/// So many consumers get cards with a row even if there is no room beside the lanes.
+/// Number of consumers that get full cards even if they do not fit beside the lanes.
 const MAX_CARDS: usize = 4;
-/// Height of the name of a group.
+/// Height of a group name.
 const NAME_H: f64 = 18.0;
-/// Height of a member of another group, and the distance to the next one.
+/// Height and spacing of the members of another group.
 const MEMBER: (f64, f64) = (28.0, 31.0);
-/// From one classic consumer without a queue to the next.
+/// Spacing of classic consumers that have no queue.
 pub const WAITING_PITCH: f64 = 36.0;
-/// What the tray of dead letters wants below the column.
+/// Height reserved for the dead-letter tray below the column.
 const TRAY_H: f64 = 128.0;
 
 /// The card of a gRPC consumer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct GrpcCard {
-    /// Its frame.
+    /// The card's frame.
     pub rect: Rect,
-    /// Its rows; one that is as high as the card stands for a card in one line.
+    /// The card's rows. A one-line card has a single row of its full height.
     pub rows: Vec<Rect>,
 }
 
 impl GrpcCard {
-    /// True for a card in one line.
+    /// Whether this is a one-line card.
     pub fn is_line(&self) -> bool {
         self.rect.h <= LINE_H
     }
@@ -69,13 +69,13 @@ fn is_grpc(consumer: &ConsumerView) -> bool {
     consumer.kind != ConsumerKind::Classic
 }
 
-/// What another group takes of the height.
+/// Returns the height of another group with this many members.
 fn group_h(members: usize) -> f64 {
     NAME_H + MEMBER.1 * members as f64 + GAP - (MEMBER.1 - MEMBER.0)
 }
 
-/// How the cards of consumers are drawn in a room: with as many rows as they want, as long as there
-/// are enough. A consumer that holds more than its share gets rows that others do not need.
+/// Distributes the available rows among the cards. A consumer with more holds than its share gets
+/// rows that others do not need.
 fn forms(consumers: &[&ConsumerView], room: f64) -> Vec<Form> {
     let count = consumers.len();
     let gaps = GAP * (count.max(1) - 1) as f64;
@@ -101,37 +101,37 @@ fn forms(consumers: &[&ConsumerView], room: f64) -> Vec<Form> {
     rows.into_iter().map(Form::Rows).collect()
 }
 
-/// Another consumer group: its name's baseline and its members.
+/// Layout of another consumer group.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OtherGroup {
-    /// Baseline of its name.
+    /// Baseline of the group name.
     pub name_y: f64,
-    /// Its members.
+    /// Member cards.
     pub members: Vec<Rect>,
 }
 
-/// The column.
+/// Layout of the consumer column.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Side {
-    /// Cards of gRPC consumers, one for each consumer of the view; None for classic ones.
+    /// One entry per consumer in the view: its gRPC card, or `None` for a classic consumer.
     pub cards: Vec<Option<GrpcCard>>,
     /// The other groups.
     pub others: Vec<OtherGroup>,
-    /// Lower end of the cards.
+    /// Bottom edge of the cards.
     pub cards_end: f64,
-    /// Lower end of what stands in the column.
+    /// Bottom edge of the column's contents.
     pub end: f64,
 }
 
 impl Side {
-    /// The column of a stage of a height, beside lanes that end at `lanes_end`.
+    /// Lays out the column for a stage of the given height, beside lanes that end at `lanes_end`.
     pub(super) fn of(view: &StageView, plan: &Plan, height: f64, lanes_end: f64) -> Self {
         let (x, w) = (plan.card_x, plan.card_w);
         let grpc: Vec<&ConsumerView> = view.consumers.iter().filter(|c| is_grpc(c)).collect();
-        // Classic consumers stand beside their lanes.
+        // Classic consumers occupy the space beside their lanes.
         let free = grpc.len() == view.consumers.len() && view.group.as_ref().is_some_and(|g| g.pop);
         let mut y = if free { plan.top } else { lanes_end + GAP };
-        // Those who have no queue stand in lanes that nobody has, else below the lanes.
+        // Consumers without a queue go beside unassigned lanes, or else below the lanes.
         let idle = |c: &&ConsumerView| !is_grpc(c) && c.lanes.is_empty();
         let lanes_free = view.lanes.iter().filter(|lane| lane.rows.is_empty()).count();
         let idle = view.consumers.iter().filter(idle).count().saturating_sub(lanes_free);

@@ -1,4 +1,4 @@
-//! Where strips stand: in one or two columns, with the opened lane between them.
+//! Strip layout for many queues: one or two columns, with the selected queue expanded to a lane.
 
 use lockstep_view::stage::StageView;
 
@@ -6,17 +6,17 @@ use super::{Density, Layout, Rect, Side, BROKER_H, FULL, GUTTER, PHONE_WIDTH};
 
 /// Upper edge of the first strip.
 pub const FIRST_STRIP_Y: f64 = 77.0;
-/// Most strips in a column while there is room for a second one.
+/// Nominal number of strips per column; more than half of it uses two columns if they fit.
 const ROWS: usize = 32;
-/// What the numbers of stored messages take, and the width of a column from which on they have it.
+/// Width of the stored-message counts, and the minimum column width at which they are shown.
 const STORED_W: f64 = 52.0;
 const STORED_FROM_W: f64 = 420.0;
-/// What a stage is taken to have at least; one that is hidden has no width at all.
+/// Minimum assumed stage width; a hidden stage reports zero.
 const LEAST_W: f64 = 320.0;
-/// Height that an opened lane takes.
+/// Height of an expanded lane.
 const OPENED_H: f64 = 94.0;
 
-/// A column of strips: which lanes it holds and where their strips are.
+/// A column of strips.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StripColumn {
     /// The first lane of the column.
@@ -25,32 +25,32 @@ pub struct StripColumn {
     pub x: f64,
     /// The strips, one for each lane.
     pub strips: Vec<Rect>,
-    /// From one strip to the next, where nothing stands between them.
+    /// Spacing of adjacent strips.
     pub pitch: f64,
-    /// What the numbers of stored messages take behind the strips; 0 where there is no room for them.
+    /// Width of the stored-message counts right of the strips; 0 if they do not fit.
     pub stored_w: f64,
 }
 
-/// How many columns so many strips have in a stage, and how wide each is.
+/// Returns the number of columns and their width.
 fn columns(count: usize, width: f64) -> (usize, f64) {
     let columns = if count > ROWS / 2 && width >= 840.0 { 2 } else { 1 };
     (columns, (width.max(LEAST_W) - 2.0 * GUTTER - 12.0 * (columns as f64 - 1.0)) / columns as f64)
 }
 
-/// Width of the one of so many strips that is opened as a lane.
+/// Returns the width of the expanded lane.
 pub(super) fn opened_w(count: usize, width: f64) -> f64 {
     (columns(count, width).1 - 12.0).min(500.0)
 }
 
-/// The layout with strips. `lanes` holds the opened lane's rectangle at its place, and the strips'
-/// own rectangles otherwise.
+/// Computes the strip layout. `lanes` holds each strip's rectangle, or the lane's for the expanded
+/// queue.
 pub(super) fn layout(view: &StageView, width: f64, height: f64) -> Layout {
     let count = view.lanes.len();
     let (columns, column_w) = columns(count, width);
     let rows = count.div_ceil(columns).max(1);
     let named = view.brokers.len() > 1;
     let names_h = Layout::broker_names_h(view.brokers.len());
-    // A finger has to hit a strip.
+    // Strips on a phone must be large enough to tap.
     let least = if width < PHONE_WIDTH { 24.0 } else { 14.0 };
     let pitch = ((height - FIRST_STRIP_Y - 8.0 - names_h) / rows as f64).clamp(least, 48.0).floor();
     let stored_w = if column_w >= STORED_FROM_W { STORED_W } else { 0.0 };

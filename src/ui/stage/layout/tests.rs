@@ -1,4 +1,4 @@
-//! Nothing lies over anything else and nothing leaves the drawing, at any width.
+//! Layout tests: elements neither overlap nor leave the drawing, at any width.
 
 use lockstep_sim::session::Session;
 use lockstep_view::history::History;
@@ -6,7 +6,8 @@ use lockstep_view::stage::{project, Options, StageView};
 
 use super::*;
 
-/// The stage of a run with so many queues, two producers, four message groups and delayed messages.
+/// Returns a view with the given number of queues, two producers, four message groups and delayed
+/// messages.
 fn view(queues: usize) -> StageView {
     let text = format!(
         "\
@@ -28,7 +29,7 @@ run until 20s
     projected(&text, 0)
 }
 
-/// The second stack: gRPC consumers, two other groups, two brokers, a half message.
+/// Returns a view with gRPC consumers, two other groups, two brokers and a half message.
 fn second_stack(queues: usize, consumers: usize) -> StageView {
     let mut text = format!(
         "\
@@ -133,7 +134,7 @@ fn cards_groups_brokers_and_the_tray_never_overlap_and_stay_inside() {
             let layout = Layout::new(&view, width, height);
             let at = format!("{queues} queues, {consumers} consumers at {width} x {height}");
             assert!(apart(&layout.lanes), "{at}: {:?}", layout.lanes);
-            // A broker's name stands above its first lane and below the one before.
+            // A broker name lies between its first lane and the previous lane.
             for (broker, (x, y)) in view.brokers.iter().zip(&layout.broker_names) {
                 let first = broker.first_lane;
                 let floor = first.checked_sub(1).map_or(0.0, |i| layout.lanes[i].bottom());
@@ -328,7 +329,7 @@ at 1s A1 fails always
 at 1s p1 sends A1
 at 2s p1 sends A2, delay level 5
 ";
-    // billing has the dead letter; seen from audit it is the other group's.
+    // The dead letter belongs to billing; audit sees it as another group's.
     for group in [0, 1] {
         let view = projected(text, group);
         let elsewhere: u32 = view.tray.elsewhere.iter().map(|(_, count)| count).sum();
@@ -349,7 +350,7 @@ at 2s p1 sends A2, delay level 5
         assert!(parts.iter().all(|r| r.x >= 0.0 && r.right() <= 390.0), "{parts:?}");
         assert!(parts.iter().all(|r| r.bottom() < layout.height), "{parts:?}");
     }
-    // A stage on which nothing of it is used is as it was.
+    // Unused elements take no space.
     let plain = "topic orders FIFO 2 queues\ngroup billing reads orders orderly\n";
     let layout = Layout::new(&projected(plain, 0), 390.0, 560.0);
     assert!(layout.shelf.is_none() && layout.tray.is_none() && layout.folded.is_empty());
@@ -357,7 +358,7 @@ at 2s p1 sends A2, delay level 5
 
 #[test]
 fn few_queues_are_drawn_larger_where_they_would_leave_half_of_the_stage_empty() {
-    // A screen of 3840 x 2160, of 2560 x 1440, of 1920 x 1080, of 1440 x 900, a telephone.
+    // Stage sizes on screens of 3840 x 2160, 2560 x 1440, 1920 x 1080, 1440 x 900 and a phone.
     for (size, queues, wanted) in [
         ((1_646.0, 830.0), 4, 1.35),
         ((1_786.0, 850.0), 1, 1.35),
@@ -371,7 +372,7 @@ fn few_queues_are_drawn_larger_where_they_would_leave_half_of_the_stage_empty() 
         let layout = Layout::new(&view(queues), size.0, size.1);
         assert!((layout.zoom - wanted).abs() < 1e-9, "{queues} at {size:?}: {}", layout.zoom);
         assert!(layout.width * layout.zoom <= size.0, "{queues} at {size:?}");
-        // The records that are asked for are those that have room.
+        // The number of requested records fits the lane.
         let lane = layout.lanes[0];
         let columns = Layout::columns(size.0, size.1, queues) as f64;
         let end = layout.style.slot_x + SLOT_PITCH * columns;
@@ -379,7 +380,7 @@ fn few_queues_are_drawn_larger_where_they_would_leave_half_of_the_stage_empty() 
     }
 }
 
-/// Five topics, and a consumer group whose dead letters have a tray.
+/// Uses five topics and a consumer group with a dead-letter tray.
 #[test]
 fn lanes_stand_closer_before_another_topic_or_the_tray_is_cut_off() {
     let mut text = String::from("topic orders FIFO 4 queues\n");

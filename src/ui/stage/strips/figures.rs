@@ -1,5 +1,5 @@
-//! The numbers behind the strips. They change with every message, and a browser sets a column of lines
-//! in a fraction of the time that as many texts of a drawing take: they are plain text over it.
+//! The counts to the right of the strips. They change with every message, so they are an HTML
+//! overlay: browsers lay out a column of text lines much faster than as many SVG text elements.
 
 use lockstep_view::stage::{LaneView, StageView};
 use yew::prelude::*;
@@ -8,10 +8,10 @@ use super::{rows, LAG_END, STORED_END};
 use crate::ui::stage::layout::{Layout, Rect};
 use crate::ui::stage::svg::num;
 
-/// Room for a number, in px.
+/// Width of a number, in px.
 const WIDTH: f64 = 52.0;
 
-/// What each queue stores, and its lag.
+/// Renders each queue's stored message count and lag.
 pub fn figures(view: &StageView, layout: &Layout) -> Html {
     let mut blocks = Vec::new();
     for column in &layout.strips {
@@ -40,13 +40,13 @@ pub fn figures(view: &StageView, layout: &Layout) -> Html {
 /// Properties of [`Block`].
 #[derive(Clone, PartialEq, Properties)]
 struct Props {
-    /// The first line.
+    /// Rectangle of the first line.
     line: Rect,
     values: Vec<i64>,
     still: bool,
 }
 
-/// The numbers of neighbouring strips, a line each.
+/// The numbers of adjacent strips, one per line.
 #[component]
 fn Block(Props { line, values, still }: &Props) -> Html {
     let [x, y, w, h, all] = [line.x, line.y, line.w, line.h, line.h * values.len() as f64].map(num);

@@ -1,5 +1,5 @@
-//! More queues than lanes fit: one strip for each, over the last minute, darker where more
-//! messages waited. A selected strip is opened as a lane.
+//! Heat-map view for more queues than fit as lanes. Each queue is a strip that covers the last
+//! minute and is darker where its lag was higher. The selected strip expands to a lane.
 
 mod figures;
 mod shades;
@@ -21,28 +21,28 @@ use crate::i18n::stage::StageText;
 use crate::i18n::Locale;
 use crate::ui::draw::{classes, Draw};
 
-/// The class of each of the steps of darkness.
+/// CSS class of each shade level.
 const SHADES: [&str; 6] = ["shade-0", "shade-1", "shade-2", "shade-3", "shade-4", "shade-5"];
 
-/// Waiting messages for one pixel of the bar behind a strip, and its longest.
+/// Messages per pixel of the lag bar right of a strip, and the bar's maximum length.
 const BAR: (f64, f64) = (23.0, 44.0);
 
-/// Left edge of the bar, from the end of what is stored.
+/// Left edge of the lag bar, relative to the end of the stored count.
 const BAR_X: f64 = 45.0;
 
-/// Right edges of the two numbers, likewise.
+/// Right edges of the stored count and the lag, relative to the same point.
 const STORED_END: f64 = -4.0;
 const LAG_END: f64 = 36.0;
 
-/// Least distance of two labels of the axis.
+/// Minimum spacing of axis labels.
 const TICK_W: f64 = 62.0;
 
-/// Width of the scale.
+/// Width of the colour scale.
 const SCALE_W: f64 = 310.0;
-/// Greatest width of the list of consumer groups beside it.
+/// Maximum width of the group selector beside the scale.
 pub const CHOICE_W: f64 = 130.0;
 
-/// What stands: empty strips, and the one that is opened.
+/// Draws the static layer: strip backgrounds and the expanded lane.
 pub fn ground(
     draw: &mut Draw,
     view: &StageView,
@@ -71,7 +71,7 @@ pub fn ground(
     }
 }
 
-/// What goes with time, but for the [`figures`](figures()).
+/// Draws the time-dependent layer, except for the [`figures`](figures()).
 pub fn timed(draw: &mut Draw, view: &StageView, now_ms: Ms, layout: &Layout, text: StageText) {
     heading(draw, view, layout, text);
     for column in &layout.strips {
@@ -83,7 +83,7 @@ pub fn timed(draw: &mut Draw, view: &StageView, now_ms: Ms, layout: &Layout, tex
     }
 }
 
-/// The topic and the scale, as far as there is room.
+/// Draws the topic heading and, if it fits, the colour scale.
 fn heading(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     let Some(topic) = &view.topic else { return };
     let stored: i64 = view.lanes.iter().map(|lane| lane.max - lane.min).sum();
@@ -114,7 +114,7 @@ struct ScaleProps {
     locale: Locale,
 }
 
-/// What the darkness means.
+/// The colour scale.
 #[component]
 fn Scale(props: &ScaleProps) -> Html {
     let text = StageText(props.locale);
@@ -135,7 +135,7 @@ fn Scale(props: &ScaleProps) -> Html {
     draw.finish()
 }
 
-/// The strips of a column with their queues.
+/// Pairs the strips of a column with their queues.
 fn rows<'a>(
     view: &'a StageView,
     column: &'a StripColumn,
@@ -143,7 +143,7 @@ fn rows<'a>(
     view.lanes.iter().skip(column.first).zip(&column.strips)
 }
 
-/// What of a strip does not go with time.
+/// The time-independent properties of a strip.
 #[derive(Clone, PartialEq)]
 struct Strip {
     queue: MessageQueue,
@@ -160,7 +160,7 @@ struct ColumnProps {
     locale: Locale,
 }
 
-/// Empty strips under their axis.
+/// The strip backgrounds of a column, with their axis.
 #[component]
 fn Column(ColumnProps { column, strips, locale }: &ColumnProps) -> Html {
     let mut draw = Draw::new();
@@ -185,7 +185,7 @@ fn Column(ColumnProps { column, strips, locale }: &ColumnProps) -> Html {
     draw.finish()
 }
 
-/// The seconds, as many as have room, and the names of the numbers.
+/// Draws as many time labels as fit, and the headings of the counts.
 fn axis(draw: &mut Draw, column: &StripColumn, text: StageText) {
     let Some(first) = column.strips.first() else { return };
     let y = FIRST_STRIP_Y - 9.0;
@@ -203,7 +203,7 @@ fn axis(draw: &mut Draw, column: &StripColumn, text: StageText) {
     draw.text("lag", "strip-lag", (behind + LAG_END, y), text.lag_word());
 }
 
-/// The bars of the lags, and hatching over the time that queues stand still.
+/// Draws the lag bars, and hatching over the duration of each stall.
 fn bars(draw: &mut Draw, view: &StageView, now_ms: Ms, column: &StripColumn) {
     let [mut bars, mut dark, mut light] = <[Path; 3]>::default();
     for (lane, rect) in rows(view, column) {
@@ -227,7 +227,8 @@ fn bars(draw: &mut Draw, view: &StageView, now_ms: Ms, column: &StripColumn) {
     draw.path("light", "strip-hatch is-light", light.done());
 }
 
-/// Brackets around neighbouring strips of one owner: on the left, or on the right when it is gone.
+/// Draws brackets around adjacent strips with the same lock owner: on the left, or on the right if
+/// the owner is gone.
 fn owners<'a>(
     draw: &mut Draw,
     strips: impl Iterator<Item = (&'a LaneView, &'a Rect)>,

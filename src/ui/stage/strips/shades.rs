@@ -1,4 +1,4 @@
-//! How many messages waited when, as darkness.
+//! Heat-map shading of each queue's lag over time.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_view::history::Run;
@@ -10,8 +10,8 @@ use crate::ui::draw::Draw;
 use crate::ui::stage::layout::Rect;
 use crate::ui::stage::svg::{num, translate, Path};
 
-/// The darkness of all strips of a column. It goes to the left with time as one group behind a
-/// window, pixel by pixel, so that it is drawn anew only when a strip grows darker or lighter.
+/// Draws the shading of a column. It scrolls left as one clipped group, in whole pixels, so it is
+/// rendered again only when a shade changes.
 pub fn shades<'a>(
     draw: &mut Draw,
     strips: &[Rect],
@@ -33,7 +33,8 @@ pub fn shades<'a>(
     });
 }
 
-/// A run whose ends at the edges of the strip are left open, so that time alone does not change it.
+/// Makes an interval unbounded where it touches the strip's edges, so that passing time does not
+/// change it.
 fn open_ended(run: &Run, now_ms: Ms) -> Run {
     Run {
         from_ms: if run.from_ms <= now_ms - STRIP_MS { Ms::MIN } else { run.from_ms },
@@ -45,18 +46,18 @@ fn open_ended(run: &Run, now_ms: Ms) -> Run {
 /// Properties of [`Shades`].
 #[derive(Clone, PartialEq, Properties)]
 struct ShadesProps {
-    /// Each with the upper edge of its strip.
+    /// Intervals of constant shade, each with the top edge of its strip.
     runs: Vec<(f64, Run)>,
     base_ms: Ms,
     w: f64,
     h: f64,
 }
 
-/// One path for each step of darkness: a seek makes no elements and takes none away.
+/// One path per shade level, so that seeking neither creates nor removes elements.
 #[component]
 fn Shades(props: &ShadesProps) -> Html {
     let ShadesProps { runs, base_ms, w, h } = props;
-    // What is open ends beyond the window, wherever it is within a strip's time.
+    // Unbounded ends lie outside the clip window at every scroll position.
     let x = |ms: Ms| match ms {
         Ms::MIN => -2.0 * w,
         Ms::MAX => 2.0 * w,
@@ -67,7 +68,7 @@ fn Shades(props: &ShadesProps) -> Html {
         path.rect(Rect { x: from, y: *y, w: x(run.until_ms) - from, h: *h })
     };
     let mut draw = Draw::new();
-    // The first step is the ground itself.
+    // The first level is the background itself.
     for (step, shade) in SHADES.into_iter().enumerate().skip(1) {
         let own = runs.iter().filter(|(_, run)| run.step == step);
         draw.path(shade, shade, own.fold(Path::default(), add).done());
