@@ -1,8 +1,8 @@
-//! Options that have values.
+//! Parser of the command-line options of `explain`, `diagnose` and `compare`.
 
 use lockstep_i18n::cli::CliText;
 
-/// What a command line asks for.
+/// Parsed arguments of a command.
 #[derive(Default)]
 pub(crate) struct Args<'a> {
     /// `--at`
@@ -13,15 +13,15 @@ pub(crate) struct Args<'a> {
     pub(crate) with: Option<&'a str>,
     /// `--guarantees`
     pub(crate) guarantees: bool,
-    /// Words that belong to no option; the first one is the file.
+    /// Positional arguments; the first one is the file.
     pub(crate) words: Vec<&'a str>,
 }
 
 impl<'a> Args<'a> {
-    /// Reads the words behind a command.
+    /// Parses the arguments after the command name.
     ///
     /// # Errors
-    /// An option that `command` does not have, or one without its value: the sentence that says so.
+    /// Returns a message for an option that `command` does not have or that lacks its value.
     pub(crate) fn read(
         command: &str,
         words: &[&'a str],
@@ -53,7 +53,7 @@ impl<'a> Args<'a> {
     }
 }
 
-/// That a command does not have an option, and which ones it has.
+/// Formats the error for an unknown option, listing the valid ones.
 pub(crate) fn no_option(text: CliText, command: &str, option: &str, known: &[&str]) -> String {
     let known: Vec<String> = known.iter().map(|option| format!("`{option}`")).collect();
     match known.is_empty() {

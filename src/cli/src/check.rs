@@ -1,4 +1,4 @@
-//! `lockstep check`
+//! `lockstep check`: runs scenarios and verifies their expectations.
 
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::sentence::Speaker;
@@ -10,7 +10,7 @@ use lockstep_scenario::{
 use crate::console::Console;
 use crate::{Outcome, Written};
 
-/// Plays each file and writes what is not as expected.
+/// Runs each file and reports unmet expectations.
 pub(crate) fn check(files: &[&str], console: &mut Console<'_>) -> Written {
     let mut worst = Outcome::Good;
     for file in files {
@@ -46,7 +46,7 @@ fn one(file: &str, console: &mut Console<'_>) -> Written {
     Ok(Outcome::Found)
 }
 
-/// Mentions headings that a lesson may not have. Whoever writes for themselves may leave them.
+/// Warns about step headings that are too long for a lesson. They do not fail the check.
 fn headings(file: &str, program: &Program, console: &mut Console<'_>) -> std::io::Result<()> {
     let texts = console.text();
     for beat in &program.beats {
@@ -62,7 +62,7 @@ fn headings(file: &str, program: &Program, console: &mut Console<'_>) -> std::io
     Ok(())
 }
 
-/// What the line says.
+/// Describes the unmet expectation or rejected command.
 fn said(text: &str, program: &Program, verdict: &Verdict, texts: CliText) -> String {
     match &verdict.judged {
         Judged::Expectation(index) => {
@@ -76,7 +76,7 @@ fn said(text: &str, program: &Program, verdict: &Verdict, texts: CliText) -> Str
     }
 }
 
-/// What happened instead, with the facts and their instants.
+/// Describes what happened instead, with the relevant facts and their times.
 fn happened(verdict: &Verdict, evidence: &Evidence<'_>, locale: Locale) -> String {
     let speaker = Speaker { world: evidence.world, locale };
     if let Judged::Refusal(_, refusal) = &verdict.judged {

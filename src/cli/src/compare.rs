@@ -1,4 +1,4 @@
-//! `lockstep compare`
+//! `lockstep compare`: reports the first divergence and the differences between two runs.
 
 use lockstep_i18n::compare::{CompareText, Contrast};
 use lockstep_i18n::explain::PageText;
@@ -11,7 +11,7 @@ use crate::args::Args;
 use crate::console::Console;
 use crate::{diagnostics, Outcome, Written};
 
-/// Plays two files, or a file and a variant of it, and says where they part.
+/// Compares two files, or a file and a variant of it.
 pub(crate) fn compare(words: &[&str], console: &mut Console<'_>) -> Written {
     let (text, locale) = (console.text(), console.locale);
     let asked = match Args::read("compare", words, &["--with"], text) {

@@ -1,4 +1,4 @@
-//! Where a command writes, and in which language.
+//! Output streams, locale, and file loading with error reporting.
 
 use std::io::{self, Write};
 use std::path::Path;
@@ -11,29 +11,29 @@ use lockstep_sim::session::Session;
 
 use crate::{diagnostics, Outcome, Written};
 
-/// The two streams and the language of everything that people read there.
+/// The output streams and the language of all messages.
 pub(crate) struct Console<'w> {
-    /// What was asked for.
+    /// Standard output.
     pub(crate) out: &'w mut dyn Write,
-    /// What is wrong.
+    /// Standard error.
     pub(crate) err: &'w mut dyn Write,
     /// The language.
     pub(crate) locale: Locale,
 }
 
 impl Console<'_> {
-    /// The sentences.
+    /// Returns the message catalogue.
     pub(crate) fn text(&self) -> CliText {
         CliText(self.locale)
     }
 
-    /// Writes what cannot be done.
+    /// Writes an error message.
     pub(crate) fn error(&mut self, what: &str) -> Written<()> {
         let line = self.text().error(what);
         writeln!(self.err, "{line}")
     }
 
-    /// The command line makes no sense: why, and how it is used.
+    /// Writes a usage error followed by the help text.
     pub(crate) fn usage(&mut self, what: &str) -> Written {
         self.error(what)?;
         let help = self.text().help();
@@ -41,7 +41,7 @@ impl Console<'_> {
         Ok(Outcome::Unable)
     }
 
-    /// Reads a file; says why when that is not possible.
+    /// Reads a UTF-8 file. On failure, reports the error and returns `None`.
     pub(crate) fn read(&mut self, file: &str) -> Written<Option<String>> {
         let text = self.text();
         let why = match std::fs::read(Path::new(file)) {
@@ -56,7 +56,7 @@ impl Console<'_> {
         Ok(None)
     }
 
-    /// Warns of a run that has no room for all its events; true when it is cut short.
+    /// Reports an error and returns `true` if a run hit the event limit before `until_ms`.
     pub(crate) fn cut_short(
         &mut self,
         file: &str,
@@ -72,7 +72,7 @@ impl Console<'_> {
         Ok(true)
     }
 
-    /// Reads a scenario file; what keeps it from being played is written.
+    /// Loads a scenario file. On failure, reports the errors and returns `None`.
     pub(crate) fn open(&mut self, file: &str) -> Written<Option<(String, Program)>> {
         let Some(text) = self.read(file)? else { return Ok(None) };
         match load(&text) {

@@ -1,4 +1,4 @@
-//! Mistakes in a text, with the line and a mark below the place.
+//! Rendering of scenario diagnostics with the source line and a caret marker.
 
 use lockstep_i18n::diagnostics;
 use lockstep_scenario::Diagnostic;
@@ -6,7 +6,7 @@ use lockstep_scenario::Diagnostic;
 use crate::console::Console;
 use crate::Written;
 
-/// Writes all mistakes of a file.
+/// Writes all diagnostics of a file.
 pub(crate) fn write(
     file: &str,
     text: &str,
@@ -35,7 +35,7 @@ pub(crate) fn write(
     writeln!(err, "{count}")
 }
 
-/// What stands below the line: white space as wide as what is before the place, and the mark.
+/// Returns the padding and the carets that underline a span of a line.
 fn mark(line: &str, column: usize, width: usize) -> (String, String) {
     let mut chars = line.chars();
     let before = chars
@@ -47,7 +47,7 @@ fn mark(line: &str, column: usize, width: usize) -> (String, String) {
     (before, "^".repeat(marked.max(1)))
 }
 
-/// Columns that a character takes on a terminal.
+/// Returns the terminal width of a character.
 fn columns(c: char) -> usize {
     match c {
         '\u{feff}' | '\u{300}'..='\u{36f}' | '\u{200b}'..='\u{200f}' => 0,

@@ -1,4 +1,4 @@
-//! `lockstep explain` and `lockstep diagnose`
+//! `lockstep explain` and `lockstep diagnose`: explain an entity's state and list a run's problems.
 
 use lockstep_analysis::explain::{resolve_later_subject, resolve_subject, why, ResolveError, Run};
 use lockstep_analysis::guarantee::verdicts_at;
@@ -13,7 +13,7 @@ use crate::args::Args;
 use crate::console::Console;
 use crate::{Outcome, Written};
 
-/// Plays a file up to an instant and explains a thing.
+/// Runs a file up to a given time and explains an entity.
 pub(crate) fn explain(words: &[&str], console: &mut Console<'_>) -> Written {
     let text = console.text();
     let asked = match Args::read("explain", words, &["--at", "--in"], text) {
@@ -55,7 +55,7 @@ fn tell(
             return Ok(Outcome::Unable);
         }
     };
-    // Whoever asks stands at the instant of `--at`, not at the last event before it.
+    // Explain the state at the time of `--at`, not at the last event before it.
     let mut world = session.world().clone();
     world.wait_until(at_ms);
     let run = Run { world: &world, ..Run::of(&session, &ledger) };
@@ -72,7 +72,7 @@ fn tell(
     Ok(Outcome::Good)
 }
 
-/// What is named only by something behind the session's present.
+/// Returns a more specific error if the entity appears only after the session's current time.
 fn comes_later(
     session: &mut Session,
     until_ms: Ms,
@@ -85,7 +85,7 @@ fn comes_later(
     resolve_later_subject(session, &ledger, thing, group)
 }
 
-/// Plays files to their ends and says what is wrong with them.
+/// Runs each file to its end and reports the problems found.
 pub(crate) fn diagnose(words: &[&str], console: &mut Console<'_>) -> Written {
     let asked = match Args::read("diagnose", words, &["--guarantees"], console.text()) {
         Ok(asked) => asked,

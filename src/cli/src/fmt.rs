@@ -1,12 +1,12 @@
-//! `lockstep fmt`
+//! `lockstep fmt`: the scenario formatter.
 
 use lockstep_scenario::{format, parse};
 
 use crate::console::Console;
 use crate::{diagnostics, Outcome, Written};
 
-/// Brings each file into its canonical form, or only says which are not. Lines that cannot be
-/// read stay as they are and are reported.
+/// Formats each file in place or, with `only_check`, lists the unformatted ones. Lines that do not
+/// parse are reported and left unchanged.
 pub(crate) fn fmt(files: &[&str], only_check: bool, console: &mut Console<'_>) -> Written {
     let said = console.text();
     let mut worst = Outcome::Good;

@@ -18,22 +18,22 @@ use lockstep_i18n::cli::CliText;
 use lockstep_i18n::Locale;
 use trace::Shown;
 
-/// The commands, for those who misspell one.
+/// Command names, for spelling suggestions.
 const COMMANDS: [&str; 7] =
     ["check", "trace", "explain", "diagnose", "compare", "fmt", "reference"];
 
-/// How a command ended.
+/// Outcome of a command, which determines the exit code.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Outcome {
-    /// As it should be.
+    /// Success (exit code 0).
     Good,
-    /// Something was found.
+    /// The command found a failure, problem or difference (exit code 1).
     Found,
-    /// It could not be done.
+    /// The command could not be completed (exit code 2).
     Unable,
 }
 
-/// Why nothing more can be written.
+/// Result of a command; `Err` means that writing the output failed.
 pub(crate) type Written<T = Outcome> = io::Result<T>;
 
 fn main() -> ExitCode {
@@ -47,7 +47,7 @@ fn main() -> ExitCode {
         Ok(Outcome::Good) => ExitCode::SUCCESS,
         Ok(Outcome::Found) => ExitCode::from(1),
         Ok(Outcome::Unable) => ExitCode::from(2),
-        // Whoever reads has gone away (`lockstep trace x | head`); there is nobody to tell.
+        // The reader closed the pipe (`lockstep trace x | head`), which is not an error.
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
         Err(_) => ExitCode::from(2),
     }
@@ -75,8 +75,8 @@ fn run(arguments: &[String], out: &mut dyn Write, err: &mut dyn Write) -> Writte
     }
 }
 
-/// Takes `--lang LANGUAGE` out of the words, wherever it stands: what is wrong with the rest is said in
-/// that language. The last one counts.
+/// Removes every `--lang LANGUAGE` from the arguments; the last one wins. It is parsed first so
+/// that other argument errors are localized.
 fn take_language(words: &mut Vec<&str>) -> Result<Locale, String> {
     let text = CliText(Locale::En);
     let mut locale = Locale::En;
@@ -94,7 +94,7 @@ fn take_language(words: &mut Vec<&str>) -> Result<Locale, String> {
     Ok(locale)
 }
 
-/// The commands that take files and switches.
+/// Dispatches the commands that take only files and flags.
 fn on_files(command: &str, rest: &[&str], console: &mut Console<'_>) -> Written {
     let text = console.text();
     let (flags, files): (Vec<&str>, Vec<&str>) = rest.iter().partition(|w| w.starts_with("--"));

@@ -1,4 +1,4 @@
-//! `lockstep trace`
+//! `lockstep trace`: prints the facts of a run as text or JSON.
 
 use std::io::Write;
 
@@ -15,23 +15,23 @@ use lockstep_view::client_log::ClientLine;
 use crate::console::Console;
 use crate::{json, Outcome, Written};
 
-/// What a trace shows.
+/// Output options of a trace.
 #[derive(Clone, Copy)]
 pub(crate) struct Shown {
     /// One JSON object for each fact.
     json: bool,
-    /// What the clients would write to their own log files, too.
+    /// Whether to include the simulated client log lines.
     client_log: bool,
 }
 
 impl Shown {
-    /// As the options say.
+    /// Reads the options from command-line flags.
     pub(crate) fn of(flags: &[&str]) -> Self {
         Self { json: flags.contains(&"--json"), client_log: flags.contains(&"--client-log") }
     }
 }
 
-/// Plays a file and writes what happens: one line for each fact.
+/// Runs a file and writes one line for each fact.
 pub(crate) fn trace(file: &str, shown: Shown, console: &mut Console<'_>) -> Written {
     let Shown { json, client_log } = shown;
     let Some((text, program)) = console.open(file)? else { return Ok(Outcome::Unable) };
@@ -82,13 +82,13 @@ pub(crate) fn trace(file: &str, shown: Shown, console: &mut Console<'_>) -> Writ
     Ok(if is_cut { Outcome::Unable } else { Outcome::Good })
 }
 
-/// A line of a client's log file, with whose file it is.
+/// Formats a client log line, prefixed with the client's name.
 fn logged(line: &ClientLine, world: &World) -> String {
     let client = &world.shared.names.clients[line.client.index()];
     format!("{client}: {} {} - {}", line.level.name(), line.class, line.text)
 }
 
-/// A line of the scenario, with its number.
+/// Formats a scenario line with its number.
 fn statement(text: &str, line: u32, texts: CliText) -> String {
     let said = text.lines().nth(line as usize - 1).unwrap_or_default();
     texts.line(line, &said.split_whitespace().collect::<Vec<_>>().join(" "))

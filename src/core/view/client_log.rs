@@ -1,8 +1,7 @@
-//! What the clients would write to their own log files, at the instant at which they would write it.
+//! Simulated log lines of the RocketMQ clients, derived from facts.
 //!
-//! People who look for a fault have these files and not ours, so each line keeps what makes the real
-//! one findable: its level, its class, its key words, and the values in it. Log files are written in
-//! English wherever they are read; these lines are not translated.
+//! Users troubleshoot with real client logs, so each line keeps what they would search for: the
+//! level, class, keywords and values. Like the real logs, the lines are always in English.
 
 use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, MsgId};
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
@@ -13,7 +12,7 @@ use lockstep_sim::protocol::fact::{
 use lockstep_sim::protocol::pop::{ActKind, PopFact};
 use lockstep_sim::world::World;
 
-/// Level of a line.
+/// Log level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Level {
     /// INFO
@@ -25,7 +24,7 @@ pub enum Level {
 }
 
 impl Level {
-    /// As it stands in the file.
+    /// Returns the level as written in the log file.
     pub fn name(self) -> &'static str {
         match self {
             Self::Info => "INFO",
@@ -38,7 +37,7 @@ impl Level {
 /// A line of a client's log file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientLine {
-    /// Whose file.
+    /// The client that writes it.
     pub client: ClientId,
     /// Level.
     pub level: Level,
@@ -48,7 +47,7 @@ pub struct ClientLine {
     pub text: String,
 }
 
-/// The line that a client writes when a fact happens, if it writes one.
+/// Returns the line that a client logs for a fact, if any.
 pub fn line(world: &World, record: &FactRecord) -> Option<ClientLine> {
     let fact = &record.fact;
     let (client, level, class, text) = match *fact {
@@ -73,7 +72,7 @@ fn name(world: &World, client: ClientId) -> &str {
     &world.shared.names.clients[client.index()]
 }
 
-/// A queue as `MessageQueue.toString` gives it.
+/// Formats a queue like `MessageQueue.toString`.
 fn mq(world: &World, queue: MessageQueue) -> String {
     let names = &world.shared.names;
     format!(
@@ -88,7 +87,7 @@ fn label(world: &World, msg: MsgId) -> String {
     world.shared.label(msg).to_string()
 }
 
-/// A listener returned something else than success.
+/// Returns the line for a failed listener call.
 fn ended(
     world: &World,
     client: ClientId,
@@ -123,7 +122,7 @@ fn ended(
     Some((client, Level::Warn, class, text))
 }
 
-/// Locks, renewals, and what an orderly consumer does without one.
+/// Returns the line for a granted, refused, missing or released queue lock.
 fn lock(world: &World, fact: &Fact) -> Option<Parts> {
     const CLASS: &str = "RebalanceImpl";
     const ORDERLY: &str = "ConsumeMessageOrderlyService";
@@ -166,7 +165,7 @@ fn lock(world: &World, fact: &Fact) -> Option<Parts> {
     })
 }
 
-/// Rebalance rounds, and queues that come and go.
+/// Returns the line for a rebalance notification or an added or removed queue.
 fn rebalance(world: &World, fact: &Fact) -> Option<Parts> {
     const CLASS: &str = "RebalanceImpl";
     Some(match *fact {
@@ -208,7 +207,7 @@ fn rebalance(world: &World, fact: &Fact) -> Option<Parts> {
     })
 }
 
-/// Pulls, suspends, send-backs.
+/// Returns the line for a pull, suspension, send-back, discarded result or offset reset.
 fn work(world: &World, now_ms: Ms, fact: &Fact) -> Option<Parts> {
     const PULL: &str = "DefaultMQPushConsumerImpl";
     const ORDERLY: &str = "ConsumeMessageOrderlyService";
@@ -293,7 +292,7 @@ fn work(world: &World, now_ms: Ms, fact: &Fact) -> Option<Parts> {
     })
 }
 
-/// The 5.x SDK's lines.
+/// Returns the line that the 5.x SDK logs.
 fn grpc(world: &World, now_ms: Ms, fact: &PopFact) -> Option<Parts> {
     const CLASS: &str = "ProcessQueueImpl";
     let id = |client| name(world, client);
@@ -344,7 +343,7 @@ mod tests {
 
     use super::*;
 
-    /// The lines of a run, oldest first.
+    /// Returns the client log of a run, oldest line first.
     fn lines(text: &str) -> Vec<String> {
         let session = play(&load(text).unwrap());
         let world = session.world();

@@ -1,41 +1,41 @@
-//! What the stage needs to know of the past: how many messages waited in each queue for each
-//! consumer group, what each group was ever given and gave up, since when a message fails, when a
-//! consumer ended. Read once from the facts as they come, so that no projection has to look back.
+//! Incremental index of past facts for the stage: backlog per queue and consumer group, deliveries,
+//! dead letters, first failures and consumer stops. It saves the projection from scanning the
+//! facts.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::pop::PopFact;
 
-/// Changes within this time share one sample.
+/// Sampling interval of the backlog; changes within it share one sample.
 pub const SAMPLE_MS: Ms = 500;
 
-/// Messages waiting from which on a strip is darker; the last step has no end.
+/// Backlog thresholds of the shades of a strip; the last step is unbounded.
 pub const STEPS: [i64; 6] = [0, 10, 50, 100, 200, 500];
 
-/// A stretch of equal darkness.
+/// A time interval with a constant backlog step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Run {
-    /// Beginning.
+    /// Start.
     pub from_ms: Ms,
     /// End.
     pub until_ms: Ms,
-    /// Place in [`STEPS`].
+    /// Index in [`STEPS`].
     pub step: usize,
 }
 
-/// The step that so many waiting messages are in.
+/// Returns the index in [`STEPS`] for a backlog.
 pub fn step(waiting: i64) -> usize {
     STEPS.partition_point(|from| *from <= waiting).saturating_sub(1)
 }
 
-/// Next offset of a group and its samples: instant and the step of what waited from then on.
+/// A group's next offset and its backlog samples as (time, step).
 #[derive(Clone, Debug, Default)]
 struct Track {
     next: i64,
     samples: Vec<(Ms, usize)>,
 }
 
-/// The past of a run, as the stage needs it.
+/// History of a run, indexed for the stage.
 #[derive(Clone, Debug, Default)]
 pub struct History {
     seen: usize,
@@ -48,11 +48,11 @@ pub struct History {
     refused: Table<ProducerId, Vec<Ms>>,
 }
 
-/// The past of a queue.
+/// History of a queue.
 #[derive(Clone, Debug, Default)]
 struct Queue {
     max: i64,
-    /// As a group finds it that has not read it yet: everything waits.
+    /// Backlog of a group that has not consumed from the queue yet.
     unread: Track,
     tracks: Table<GroupId, Option<Track>>,
     delivered: Table<GroupId, Firsts>,
@@ -61,7 +61,7 @@ struct Queue {
 impl Queue {
     fn stored(&mut self, at_ms: Ms, offset: u32) {
         self.max = i64::from(offset) + 1;
-        // Where a broker lost the end of a queue, offsets are given out anew.
+        // Offsets are reused after a broker loses the tail of a queue.
         for (_, Firsts(firsts)) in &mut self.delivered.0 {
             if let Some(first) = firsts.get_mut(offset as usize) {
                 *first = Ms::MAX;
@@ -74,11 +74,11 @@ impl Queue {
     }
 }
 
-/// By offset, the instant of the first delivery; [`Ms::MAX`] where there was none.
+/// Time of the first delivery, indexed by offset; [`Ms::MAX`] if never delivered.
 #[derive(Clone, Debug, Default)]
 struct Firsts(Vec<Ms>);
 
-/// A small sorted table. Most of its entries come in their order.
+/// A small map stored as a sorted vector; most keys are inserted in order.
 #[derive(Clone, Debug)]
 struct Table<K, V>(Vec<(K, V)>);
 
@@ -94,7 +94,7 @@ impl<K: Ord + Copy, V: Default> Table<K, V> {
         self.0.get(place).map(|(_, value)| value)
     }
 
-    /// The entry of a key, made when it is new.
+    /// Returns the value of a key, inserting the default if it is missing.
     fn entry(&mut self, key: K) -> &mut V {
         let place = match self.0.binary_search_by(|(k, _)| k.cmp(&key)) {
             Ok(place) => place,
@@ -108,7 +108,7 @@ impl<K: Ord + Copy, V: Default> Table<K, V> {
 }
 
 impl History {
-    /// Reads the facts that are new. Another generation starts anew.
+    /// Reads new facts. Starts over if `generation` has changed.
     pub fn update(
         &mut self,
         facts: &[FactRecord],
@@ -178,12 +178,12 @@ impl History {
         }
     }
 
-    /// When a message failed for the first time in a queue.
+    /// Returns the time of a message's first failure in a queue.
     pub fn failing_since(&self, queue: MessageQueue, msg: MsgId) -> Option<Ms> {
         self.failing.get((queue, msg)).copied()
     }
 
-    /// When a consumer ended or stood still.
+    /// Returns the time at which a consumer terminated or hung.
     pub fn ended_at(&self, client: ClientId) -> Option<Ms> {
         self.ended.get(client).copied()
     }
@@ -198,7 +198,7 @@ impl History {
         firsts[place] = firsts[place].min(at_ms);
     }
 
-    /// Whether the record at an offset was delivered to a group, up to an instant.
+    /// Whether the record at an offset had been delivered to a group by `now_ms`.
     pub fn was_delivered(
         &self,
         group: GroupId,
@@ -210,18 +210,18 @@ impl History {
         first.is_some_and(|first_ms| *first_ms <= now_ms)
     }
 
-    /// Whether a message was a dead letter of a group at an instant.
+    /// Whether a group had dead-lettered a message by `now_ms`.
     pub fn is_dead(&self, group: GroupId, msg: MsgId, now_ms: Ms) -> bool {
         self.dead.get((group, msg)).is_some_and(|at_ms| *at_ms <= now_ms)
     }
 
-    /// How many messages a producer could not send, up to an instant.
+    /// Returns the number of a producer's failed sends up to `now_ms`.
     pub fn failed(&self, producer: ProducerId, now_ms: Ms) -> u32 {
         let failed = self.failed.get(producer);
         failed.map_or(0, |all| all.partition_point(|at_ms| *at_ms <= now_ms) as u32)
     }
 
-    /// How many of these a proxy has refused.
+    /// Returns the number of a producer's sends that a proxy rejected up to `now_ms`.
     pub fn refused(&self, producer: ProducerId, now_ms: Ms) -> u32 {
         let refused = self.refused.get(producer);
         refused.map_or(0, |all| all.partition_point(|at_ms| *at_ms <= now_ms) as u32)
@@ -242,7 +242,8 @@ impl History {
         track.sample(at_ms, of.max);
     }
 
-    /// Stretches of equal darkness between two instants, for a consumer group or where there is none.
+    /// Returns the intervals of constant backlog step in a time range. Without a group, all stored
+    /// messages count as backlog.
     pub fn runs(
         &self,
         group: Option<GroupId>,
@@ -325,10 +326,10 @@ mod tests {
         let steps: Vec<usize> = runs.iter().map(|run| run.step).collect();
         assert_eq!(steps, [1, 2]);
         assert_eq!(runs.last().map(|run| run.until_ms), Some(9_000));
-        // For a group that never read it, all of it still waits.
+        // For a group that never consumed from the queue, the whole backlog remains.
         let unread = history.runs(Some(GroupId(1)), QUEUE, 0, 20_000);
         assert_eq!(unread.last().map(|run| (run.step, run.until_ms)), Some((2, 20_000)));
-        // Another generation knows nothing of it.
+        // A new generation clears the history.
         history.update(&[], 2, &|_| None);
         assert!(history.runs(Some(GroupId(0)), QUEUE, 0, 20_000).is_empty());
     }

@@ -1,4 +1,4 @@
-//! The queues among which a producer's next message is placed, as far as those know of them who place it.
+//! The cached route from which the queue of a producer's next message is selected.
 
 use std::rc::Rc;
 
@@ -6,8 +6,8 @@ use lockstep_sim::base::ids::{MessageQueue, ProxyId, TopicId};
 use lockstep_sim::nodes::producer::Producer;
 use lockstep_sim::world::World;
 
-/// The queues that may be written, in the order in which a selector counts them. A classic client has them
-/// from its last look at the name server; by gRPC the proxy places the message, from what it remembers.
+/// Returns the writable queues in selector order. A classic client has them from its last name
+/// server poll; for gRPC the proxy selects from its own route cache.
 pub fn known_queues(world: &World, producer: &Producer, topic: TopicId) -> Rc<[MessageQueue]> {
     let shared = &world.shared;
     let proxy = producer.speaks_to(shared).filter(|_| producer.is_grpc(shared));
@@ -20,13 +20,13 @@ pub fn known_queues(world: &World, producer: &Producer, topic: TopicId) -> Rc<[M
     let now = || shared.name_server.route(&shared.names, topic).write_list(topic).into();
     let known = known.unwrap_or_else(now);
     match known.is_empty() {
-        // Before any broker has registered, those of the scenario are shown.
+        // Until a broker has registered, show the queues that the scenario declares.
         true => declared(world, topic),
         false => known,
     }
 }
 
-/// The queues of all brokers, in the order in which routes list them.
+/// Returns the declared write queues of all brokers, in route order.
 fn declared(world: &World, topic: TopicId) -> Rc<[MessageQueue]> {
     let names = &world.shared.names;
     let count = names.topics[topic.index()].write_queues;

@@ -1,5 +1,5 @@
-//! Projections: pure functions from the world and its facts to what a screen shows. They know
-//! no screen; positions in pixels are the page's business.
+//! View models: pure projections from the simulation state and its facts to the data that the page
+//! displays. Pixel layout is left to the page.
 
 pub mod actions;
 pub mod charts;

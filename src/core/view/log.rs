@@ -1,18 +1,18 @@
-//! The log: which kind of thing a fact is, which facts are decisions, and which lines a filter
-//! leaves. The sentences themselves belong to the page, one per fact and language.
+//! Classification and filtering of facts for the event log. The log's sentences are in
+//! `lockstep-i18n`.
 
 use lockstep_sim::protocol::fact::{DropReason, Fact, FactRecord, GrantKind, PullPause};
 
-/// Kinds that a log is filtered by.
+/// Categories of the log filter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum LogKind {
-    /// Messages on their way into a queue.
+    /// Sends and message storage.
     Send,
     /// Delay levels.
     Delay,
     /// Listener calls and their results.
     Handle,
-    /// Failures, pauses, repeats, dead letters.
+    /// Failures, suspensions, retries and dead letters.
     Retry,
     /// Queue locks.
     Lock,
@@ -22,8 +22,8 @@ pub enum LogKind {
     Pull,
     /// Commands and faults.
     Fault,
-    /// What clients write to their own log files: see [`crate::client_log`]. No fact is of this kind;
-    /// a fact may have such a line beside its own.
+    /// Client log lines; see [`crate::client_log`]. No fact has this category, but a fact may have
+    /// such a line in addition to its own.
     Client,
 }
 
@@ -41,7 +41,7 @@ impl LogKind {
         Self::Client,
     ];
 
-    /// The kind of a fact.
+    /// Returns the category of a fact.
     pub fn of(fact: &Fact) -> Self {
         match fact {
             Fact::Pop(fact) => crate::log_pop::kind(fact),
@@ -114,13 +114,13 @@ impl LogKind {
         }
     }
 
-    /// The bit of this kind in a set of kinds.
+    /// Returns this category's bit in a bit set.
     pub fn bit(self) -> u16 {
         1 << self as u16
     }
 }
 
-/// Whether a fact is part of the machinery's steady hum, which a reader rarely wants to see.
+/// Whether a fact is routine background activity, which the log hides by default.
 pub fn is_routine(fact: &Fact) -> bool {
     if let Fact::Pop(fact) = fact {
         return crate::log_pop::is_routine(fact);
@@ -142,8 +142,8 @@ pub fn is_routine(fact: &Fact) -> bool {
     )
 }
 
-/// Whether a fact decides something about order or ownership: delivered, locked, refused,
-/// retried, skipped, put back. The middle one of the three step sizes stops here.
+/// Whether a fact is a decision: one that affects order or ownership, such as a delivery, lock
+/// change, retry, skip or due delayed message. Stepping by decision stops at these facts.
 pub fn is_decision(fact: &Fact) -> bool {
     match fact {
         Fact::Pop(fact) => crate::log_pop::is_decision(fact),
@@ -171,7 +171,7 @@ pub fn is_decision(fact: &Fact) -> bool {
     }
 }
 
-/// The facts that a filter lets through, found once and extended as facts come.
+/// Incremental index of the facts that match a filter.
 #[derive(Clone, Debug, Default)]
 pub struct Hits {
     seen: usize,
@@ -179,7 +179,7 @@ pub struct Hits {
 }
 
 impl Hits {
-    /// Looks at no more than `budget` facts that it has not seen; true when it has seen them all.
+    /// Examines at most `budget` new facts. Returns `true` once all have been examined.
     pub fn update(
         &mut self,
         facts: &[FactRecord],
@@ -197,7 +197,7 @@ impl Hits {
         self.seen >= facts.len()
     }
 
-    /// The indexes of the facts let through, of those that had happened when there were `facts`.
+    /// Returns the indices of the matches among the first `facts` facts.
     pub fn until(&self, facts: usize) -> &[u32] {
         &self.indexes[..self.indexes.partition_point(|i| (*i as usize) < facts)]
     }

@@ -1,10 +1,10 @@
-//! Kinds, weights and names of the facts of the second stack, for the log.
+//! Classification of gRPC/POP facts for the event log.
 
 use lockstep_sim::protocol::pop::{AckResult, PopFact, Wake};
 
 use crate::log::LogKind;
 
-/// The kind of a fact.
+/// Returns the category of a fact.
 pub(super) fn kind(fact: &PopFact) -> LogKind {
     match fact {
         PopFact::EndpointChosen { .. } | PopFact::SendAttemptFailed { .. } => LogKind::Send,
@@ -33,7 +33,7 @@ pub(super) fn kind(fact: &PopFact) -> LogKind {
     }
 }
 
-/// True for what happens all the time and means little by itself.
+/// Whether a fact is routine background activity.
 pub(super) fn is_routine(fact: &PopFact) -> bool {
     matches!(
         fact,
@@ -47,7 +47,7 @@ pub(super) fn is_routine(fact: &PopFact) -> bool {
     )
 }
 
-/// Whether a fact decides something about order or ownership.
+/// Whether a fact affects order or ownership.
 pub(super) fn is_decision(fact: &PopFact) -> bool {
     matches!(
         fact,

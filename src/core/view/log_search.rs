@@ -1,4 +1,4 @@
-//! What people type to narrow the log: message groups, names of parties and messages, other words.
+//! Text search in the event log by message group, node or message name, and free text.
 
 use lockstep_sim::base::ids::MessageGroupId;
 use lockstep_sim::protocol::fact::Fact;
@@ -7,7 +7,7 @@ use lockstep_sim::runtime::names::Names;
 use lockstep_sim::runtime::shared::Shared;
 use lockstep_sim::world::subject::Subject;
 
-/// All that a line has to be about, or to hold.
+/// A parsed query; a line must match all of its terms.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Search {
     groups: Vec<MessageGroupId>,
@@ -15,7 +15,7 @@ pub struct Search {
 }
 
 impl Search {
-    /// Reads what was typed. A word that is the very name or key of a message group stands for it.
+    /// Parses a query. A word that equals the name or key of a message group selects that group.
     pub fn new(typed: &str, names: &Names) -> Self {
         let mut search = Self::default();
         for word in typed.split_whitespace() {
@@ -28,7 +28,7 @@ impl Search {
         search
     }
 
-    /// Whether a fact is found; its `line` is only made where words are looked for.
+    /// Whether a fact matches. `line` is called only if the query has free-text words.
     pub fn finds(&self, fact: &Fact, shared: &Shared, line: &dyn Fn() -> String) -> bool {
         let has_words = || {
             let line = line().to_lowercase();
@@ -41,7 +41,8 @@ impl Search {
     }
 }
 
-/// A name with a number is found whole: `A1` neither in `A12` nor in `BA1`. Any other word also in part.
+/// Whether a line contains a word. A name ending in a digit must match whole (`A1` matches neither
+/// `A12` nor `BA1`); other words match as substrings.
 fn has(line: &str, word: &str) -> bool {
     let is_name =
         word.starts_with(char::is_alphabetic) && word.ends_with(|c: char| c.is_ascii_digit());

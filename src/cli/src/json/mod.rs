@@ -1,4 +1,4 @@
-//! Facts as JSON.
+//! JSON serialization of facts and violations.
 
 mod pop;
 mod store;
@@ -13,7 +13,7 @@ use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use serde_json::{json, Map, Value};
 
-/// Fields of a fact, by name.
+/// Builder of a fact's JSON fields.
 pub(crate) struct Fields<'w> {
     pub(crate) world: &'w World,
     map: Map<String, Value>,
@@ -58,13 +58,13 @@ impl Fields<'_> {
         self.set("producer", name)
     }
 
-    /// A value whose name is its `Debug` form.
+    /// Sets a field to the `Debug` text of a value.
     pub(crate) fn named(&mut self, key: &str, value: impl std::fmt::Debug) -> &mut Self {
         self.set(key, format!("{value:?}"))
     }
 }
 
-/// A fact as one JSON object: instant, number of the event, kind, a sentence, and its fields.
+/// Serializes a fact as a JSON object: time, event number, kind, description and fields.
 pub(crate) fn json(record: &FactRecord, session: &Session, program: &Program) -> Value {
     let world = session.world();
     let command = match record.fact {
@@ -219,7 +219,7 @@ fn other(f: &mut Fields<'_>, fact: &Fact, program: &Program) {
     };
 }
 
-/// A broken guarantee as one JSON object.
+/// Serializes a guarantee violation as a JSON object.
 pub(crate) fn violation_json(violation: &Violation, world: &World) -> Value {
     let kind = match violation.broken {
         ViolationKind::Order { .. } => "Order",
@@ -229,7 +229,7 @@ pub(crate) fn violation_json(violation: &Violation, world: &World) -> Value {
     json!({ "at_ms": violation.at_ms, "violation": kind, "text": text })
 }
 
-/// JSON has one language.
+/// Returns the English formatter; JSON output is not localized.
 fn english(world: &World) -> Speaker<'_> {
     Speaker { world, locale: Locale::En }
 }

@@ -1,4 +1,4 @@
-//! Facts about the proxy, POP and gRPC consumers as JSON.
+//! JSON fields of proxy, POP and gRPC facts.
 
 use lockstep_sim::base::ids::ProxyId;
 use lockstep_sim::protocol::pop::PopFact;
@@ -17,7 +17,7 @@ impl Fields<'_> {
     }
 }
 
-/// The fields of a fact of the second stack.
+/// Adds the fields of a gRPC/POP fact.
 pub(crate) fn pop(f: &mut Fields<'_>, fact: &PopFact) {
     if !at_broker(f, fact) {
         grpc(f, fact);

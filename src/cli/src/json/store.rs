@@ -1,4 +1,4 @@
-//! Facts about brokers, routes, resets, retention and transactions as JSON.
+//! JSON fields of facts about brokers, routes, resets, retention and transactions.
 
 use lockstep_sim::base::ids::{BrokerId, Party};
 use lockstep_sim::protocol::fact::Fact;
@@ -11,7 +11,7 @@ impl Fields<'_> {
         self.set("broker", name)
     }
 
-    /// A party under the given name.
+    /// Sets the field `key` to a node's name.
     pub(crate) fn party(&mut self, key: &str, party: Party) -> &mut Self {
         let name = self.world.shared.names.party_name(party).to_owned();
         self.set(key, name)
@@ -23,7 +23,8 @@ impl Fields<'_> {
     }
 }
 
-/// Brokers, routes, clocks, subscriptions; false for any other fact.
+/// Adds the fields of a broker, route, clock or subscription fact. Returns `false` for any other
+/// fact.
 pub(crate) fn cluster(f: &mut Fields<'_>, fact: &Fact) -> bool {
     match *fact {
         Fact::BrokerStopped { broker, how } => f.broker(broker).named("how", how),
@@ -47,7 +48,7 @@ pub(crate) fn cluster(f: &mut Fields<'_>, fact: &Fact) -> bool {
     true
 }
 
-/// Resets, retention, transactions; false for any other fact.
+/// Adds the fields of a reset, retention or transaction fact. Returns `false` for any other fact.
 pub(crate) fn store(f: &mut Fields<'_>, fact: &Fact) -> bool {
     match *fact {
         Fact::OffsetReset { group, queue, offset, how } => {

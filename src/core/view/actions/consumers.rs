@@ -1,4 +1,4 @@
-//! What can be done to consumers.
+//! Manual actions on consumers.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, Party};
 use lockstep_sim::base::listener::ListenerKind;
@@ -11,13 +11,14 @@ use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
 
 use super::{ActionCategory, Making};
 
-/// What a call takes at a consumer that is made slow.
+/// Listener duration of a slowed consumer.
 const SLOW_MS: Ms = 5_000;
-/// How long an application by hand asks for a message to stay invisible.
+/// Invisible time that a manual `receive` requests.
 const INVISIBLE_MS: Ms = 30_000;
 
 impl Making<'_, '_> {
-    /// A consumer: by its name, so that an older process stands for the latest one.
+    /// Adds the actions on a consumer. It is resolved by name, so an earlier process refers to the
+    /// latest one.
     pub(super) fn consumer(&mut self, client: ClientId) {
         let world = self.run.world;
         let name = world.shared.names.clients[client.index()].clone();
@@ -49,14 +50,14 @@ impl Making<'_, '_> {
         }
     }
 
-    /// As it was started last.
+    /// Adds a restart with the consumer's last start command.
     fn starts_again(&mut self, name: &str) {
         if let Some(command) = self.last_start(name) {
             self.add(ActionCategory::Mend, command);
         }
     }
 
-    /// The last command up to now that started a consumer of this name.
+    /// Returns the last command so far that started a consumer with this name.
     fn last_start(&self, name: &str) -> Option<Command> {
         let now_ms = self.run.world.now_ms();
         let before = self.run.journal.iter().rev().filter(|(at_ms, _)| *at_ms <= now_ms);
@@ -64,7 +65,7 @@ impl Making<'_, '_> {
         commands.find(|command| started(command) == Some(name)).cloned()
     }
 
-    /// Another consumer of the same group and kind, under a name that is free.
+    /// Adds the start of another consumer of the same group and type, under an unused name.
     fn another(&mut self, process: &Process, name: &str) {
         let Some(mut command) = self.last_start(name) else { return };
         let free = self.free_name();
@@ -79,7 +80,7 @@ impl Making<'_, '_> {
         self.add(ActionCategory::Change, command);
     }
 
-    /// The first of c1, c2 and so on that nothing of the run has or will have.
+    /// Returns the first of `c1`, `c2`, ... that is unused throughout the run.
     fn free_name(&self) -> String {
         let names = &self.run.world.shared.names;
         let is_free = |name: &str| {
@@ -91,7 +92,7 @@ impl Making<'_, '_> {
         tried.find(|name| is_free(name)).unwrap_or_else(|| "c-new".to_owned())
     }
 
-    /// What the application of a SimpleConsumer does that only commands call.
+    /// Adds `receive` and `ack` for a scripted `SimpleConsumer`.
     fn by_hand(&mut self, process: &Process, name: &str) {
         let Some(client) = process.grpc() else { return };
         if client.kind != GrpcKind::Simple(SimpleMode::Scripted) {
@@ -106,7 +107,7 @@ impl Making<'_, '_> {
         }
     }
 
-    /// Its way to the brokers, or to its proxy.
+    /// Adds network faults between a consumer and the brokers or its proxy.
     fn network(&mut self, process: &Process) {
         let (world, own) = (self.run.world, Party::Client(process.id()));
         match process {
@@ -130,7 +131,7 @@ impl Making<'_, '_> {
         }
     }
 
-    /// Its listener takes long, or as long as it did.
+    /// Adds an action that slows the listener, or restores its normal duration.
     fn slow(&mut self, process: &Process, name: &str) {
         let shared = &self.run.world.shared;
         let slowed = shared.rules.iter().rev().find(|rule| {
@@ -156,7 +157,7 @@ impl Making<'_, '_> {
         );
     }
 
-    /// `suspend()` or `resume()` of the classic consumers of a group.
+    /// Adds `suspend()` or `resume()` for the classic consumers of a group.
     fn pause(&mut self, group: GroupId) {
         let of_group = self.run.world.clients.iter().filter(|p| p.group() == group);
         let running = of_group.filter_map(Process::classic).filter(|client| client.is_running());
@@ -171,7 +172,7 @@ impl Making<'_, '_> {
     }
 }
 
-/// The consumer that a command starts.
+/// Returns the name of the consumer that a command starts.
 fn started(command: &Command) -> Option<&str> {
     match command {
         Command::StartConsumer { name, .. } | Command::Pop(PopCommand::Start { name, .. }) => {
@@ -181,7 +182,7 @@ fn started(command: &Command) -> Option<&str> {
     }
 }
 
-/// The party, topic or group that a command makes.
+/// Returns the name of the node, topic or group that a command creates.
 fn named(command: &Command) -> Option<&str> {
     match command {
         Command::CreateTopic { name, .. }

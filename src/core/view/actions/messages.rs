@@ -1,4 +1,4 @@
-//! What can be done to messages, their groups and their queues.
+//! Manual actions on messages, message groups and queues.
 
 use lockstep_analysis::explain::{lies_at, reason, Reason};
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId};
@@ -11,9 +11,9 @@ use lockstep_sim::runtime::names::TopicUse;
 
 use super::{send, ActionCategory, Making};
 
-/// What a message takes that is made slow.
+/// Listener duration of a slowed message.
 const SLOW_MS: Ms = 5_000;
-/// How long a message is made invisible.
+/// Invisible time that a manual change requests.
 const INVISIBLE_MS: Ms = 60_000;
 
 impl Making<'_, '_> {
@@ -42,10 +42,10 @@ impl Making<'_, '_> {
         self.offset(msg, group, done);
     }
 
-    /// The listener fails with it or succeeds, whatever it would do otherwise, or takes long.
+    /// Adds actions that make the listener fail, succeed or run slowly for a message.
     fn listener(&mut self, msg: MsgId, group: GroupId) {
         let shared = &self.run.world.shared;
-        // A rule for all attempts holds at any of them; a rule for the first ones may be over.
+        // A rule for all attempts always applies; a rule for the first attempts may be exhausted.
         let (outcome, handle_ms) = shared.scripted(group, ClientId(0), msg, u32::MAX);
         let (first, _) = shared.scripted(group, ClientId(0), msg, 1);
         let is_failure = |outcome| !matches!(outcome, Outcome::Success | Outcome::Commit);
@@ -67,7 +67,7 @@ impl Making<'_, '_> {
         }
     }
 
-    /// Applications that only commands call acknowledge it, or ask for more time.
+    /// Adds `ack` and `changeInvisibleDuration` for scripted consumers that hold the message.
     fn held(&mut self, msg: MsgId) {
         let shared = &self.run.world.shared;
         for client in self.run.world.clients.iter().filter_map(Process::grpc) {
@@ -87,7 +87,7 @@ impl Making<'_, '_> {
         }
     }
 
-    /// The offset of its queue goes past it, or back to it.
+    /// Adds an offset reset that skips the message or, if it is consumed, rewinds to it.
     fn offset(&mut self, msg: MsgId, group: GroupId, done: bool) {
         let Some((queue, offset)) = lies_at(self.run, msg, group) else { return };
         let target = ResetTarget::Offset(if done { offset } else { offset + 1 });
@@ -97,7 +97,7 @@ impl Making<'_, '_> {
     fn reset(&mut self, queue: MessageQueue, group: GroupId, target: ResetTarget) {
         let names = &self.run.world.shared.names;
         let topic = &names.topics[queue.topic.index()];
-        // The scenario language names queues of people's own topics only.
+        // The scenario language can address only queues of user topics.
         if topic.usage != TopicUse::User {
             return;
         }
@@ -113,14 +113,14 @@ impl Making<'_, '_> {
         self.add(ActionCategory::Change, command);
     }
 
-    /// The next message of a message group, by whoever sent its last one.
+    /// Adds a send of a message group's next message, from the producer of its last one.
     pub(super) fn send_next(&mut self, series: MessageGroupId) {
         if let Some(command) = send::next_of(self.run, series) {
             self.add(ActionCategory::Send, command);
         }
     }
 
-    /// More or fewer queues of its topic, and where consumer groups read on, the one that is looked at
+    /// Adds the actions on a queue: resizing its topic, and offset resets with the selected group
     /// first.
     pub(super) fn queue(&mut self, queue: MessageQueue, group: Option<GroupId>) {
         let world = self.run.world;
@@ -146,7 +146,7 @@ impl Making<'_, '_> {
         }
     }
 
-    /// To the end of a queue and to its beginning, for a consumer group.
+    /// Adds resets of a group's offset to the end and to the start of a queue.
     fn resets(&mut self, queue: MessageQueue, group: GroupId) {
         let broker = &self.run.world.brokers[queue.broker.index()];
         let (min, max) = broker.store.range(queue);

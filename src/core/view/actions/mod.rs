@@ -1,6 +1,6 @@
-//! What people can do by hand to a run that stands or plays: for each thing the commands that make sense
-//! at the present instant. Each of them is a statement of the scenario language, and none would be
-//! refused: it is tried on a copy of the world before it is offered.
+//! Manual actions: the commands that apply to an entity at the current time of a run. Each is a
+//! statement of the scenario language and is tried on a copy of the world first, so none is
+//! rejected.
 
 mod consumers;
 mod messages;
@@ -15,10 +15,10 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::world::subject::Subject;
 pub use send::{next_of, Delay, Draft, DraftError, Field, MAX_AT_ONCE};
 
-/// What something can be done to.
+/// The entity that an action applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ActionTarget {
-    /// A thing of the stage.
+    /// An entity on the stage.
     Subject(Subject),
     /// A broker.
     Broker(BrokerId),
@@ -26,30 +26,30 @@ pub enum ActionTarget {
     Proxy(ProxyId),
 }
 
-/// What kind of deed it is.
+/// Category of an action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ActionCategory {
-    /// A message is sent.
+    /// Sends a message.
     Send,
-    /// Something goes on again, or gets better.
+    /// Recovers from a fault, or resumes.
     Mend,
-    /// Something fails.
+    /// Injects a fault.
     Fault,
-    /// Operators or applications do what they do in a healthy system too.
+    /// A normal operation by an operator or an application.
     Change,
 }
 
-/// Something that can be done now.
+/// An action that can be applied at the current time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AvailableAction {
-    /// Its kind.
+    /// Category.
     pub sort: ActionCategory,
-    /// What does it.
+    /// The command that performs it.
     pub command: Command,
 }
 
-/// What can be done to a thing at the instant of the run's world. `group` is the consumer group that is
-/// looked at.
+/// Returns the actions available on a target at the run's current time. `group` is the selected
+/// consumer group.
 pub fn available_actions(
     run: &Run<'_>,
     on: ActionTarget,
@@ -74,8 +74,8 @@ pub fn available_actions(
     found
 }
 
-/// The machinery behind a thing, whose deeds are listed with its own: the brokers of a queue or a delay
-/// level, the owner of a lock.
+/// Returns the related nodes whose actions are listed with a target's own: the brokers of a queue
+/// or delay level, and the owner of a lock.
 pub fn behind(run: &Run<'_>, on: ActionTarget, group: Option<GroupId>) -> Vec<ActionTarget> {
     let world = run.world;
     match on {
@@ -93,8 +93,8 @@ pub fn behind(run: &Run<'_>, on: ActionTarget, group: Option<GroupId>) -> Vec<Ac
     }
 }
 
-/// Everything that a fault can be caused to: brokers, proxies that somebody speaks to, consumers by their
-/// latest process, producers.
+/// Returns all targets for fault injection: brokers, proxies in use, the latest process of each
+/// consumer, and producers.
 pub fn machinery(run: &Run<'_>) -> Vec<ActionTarget> {
     let (world, names) = (run.world, &run.world.shared.names);
     let latest = |process: &&Process| {
@@ -111,14 +111,14 @@ pub fn machinery(run: &Run<'_>) -> Vec<ActionTarget> {
         .collect()
 }
 
-/// Whether a consumer or a producer speaks to a proxy.
+/// Whether a consumer or a producer uses the proxy.
 fn is_used(run: &Run<'_>, proxy: ProxyId) -> bool {
     let world = run.world;
     let by_consumer = world.clients.iter().any(|p| p.grpc().is_some_and(|c| c.proxy == proxy));
     by_consumer || world.producers.iter().any(|p| p.speaks_to(&world.shared) == Some(proxy))
 }
 
-/// Whether a world carries a command out. It is tried on a copy.
+/// Whether the world accepts a command, tested on a copy.
 fn is_taken(run: &Run<'_>, command: &Command) -> bool {
     let mut world = run.world.clone();
     let index = run.journal.len() as u32;
@@ -126,7 +126,7 @@ fn is_taken(run: &Run<'_>, command: &Command) -> bool {
     !world.shared.refusals.contains_key(&index)
 }
 
-/// Collects what can be done.
+/// Collector of available actions.
 struct Making<'r, 'a> {
     run: &'r Run<'a>,
     found: Vec<AvailableAction>,
@@ -141,7 +141,7 @@ impl Making<'_, '_> {
         self.run.world.shared.names.party_name(party).to_owned()
     }
 
-    /// Cuts two parties off from each other, or heals that.
+    /// Adds an action that partitions two nodes, or heals their partition.
     fn cut(&mut self, a: Party, b: Party) {
         let (a_name, b_name) = (self.party_name(a), self.party_name(b));
         match self.run.world.shared.net.is_cut(a, b) {
@@ -150,9 +150,9 @@ impl Making<'_, '_> {
         }
     }
 
-    /// Sets a wall clock ahead, or right again.
+    /// Adds an action that sets a node's wall clock ahead, or corrects it.
     fn clock(&mut self, party: String, ahead_ms: i64) {
-        // More than the 30 s after which a client no longer trusts its lock.
+        // More than the 30 s after which a client's local lock expires.
         const AHEAD_MS: i64 = 40_000;
         match ahead_ms {
             0 => self.add(ActionCategory::Fault, Command::SetClock { party, ahead_ms: AHEAD_MS }),
@@ -160,7 +160,7 @@ impl Making<'_, '_> {
         }
     }
 
-    /// Loses the next packet of a kind, unless one is about to be lost already.
+    /// Adds an action that drops the next packet of a kind, unless such a drop is already pending.
     fn lose(&mut self, kind: lockstep_sim::protocol::event::PacketKind, from: Party, to: Party) {
         let drops = self.run.world.shared.net.drops();
         let waits = |rule: &lockstep_sim::runtime::net::DropRule| {

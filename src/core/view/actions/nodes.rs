@@ -1,4 +1,4 @@
-//! What can be done to brokers, proxies and producers.
+//! Manual actions on brokers, proxies and producers.
 
 use lockstep_sim::base::ids::{BrokerId, Party, ProducerId, ProxyId};
 use lockstep_sim::protocol::command::Command;
@@ -9,9 +9,9 @@ use lockstep_sim::protocol::pop_packet::GrpcCode;
 
 use super::{ActionCategory, Making};
 
-/// A disk that is this full, in percent, takes no more messages.
+/// Disk usage, in percent, at which the broker rejects writes.
 const FULL_PERCENT: u8 = 92;
-/// A disk with room.
+/// Disk usage, in percent, after space is freed.
 const ROOM_PERCENT: u8 = 50;
 
 impl Making<'_, '_> {
@@ -19,7 +19,7 @@ impl Making<'_, '_> {
         let world = self.run.world;
         let Some(broker) = world.brokers.get(id.index()) else { return };
         let name = world.shared.names.brokers[id.index()].clone();
-        // The first broker is meant where none is named.
+        // A command without a broker name applies to the first broker.
         let named = Some(name.clone()).filter(|_| id != BrokerId(0));
         if !broker.up {
             return self.add(ActionCategory::Mend, Command::StartBroker { broker: named });
@@ -69,8 +69,8 @@ impl Making<'_, '_> {
         }
     }
 
-    /// Its way to the brokers, or to its proxy, and the answers to its sends; the next message of what it
-    /// sent last.
+    /// Adds the actions on a producer: sending the next message of its last series, network
+    /// partitions and lost send responses.
     pub(super) fn producer(&mut self, id: ProducerId) {
         let world = self.run.world;
         let Some(producer) = world.producers.get(id.index()) else { return };

@@ -1,4 +1,4 @@
-//! The message group of a message that is sent by hand, and the queue that it will go to.
+//! Resolution of the message group of a manual send, and preview of its target queue.
 
 use lockstep_analysis::explain::Run;
 use lockstep_scenario::parse_label;
@@ -12,24 +12,24 @@ use super::send::{free_series, is_of_load, is_plain};
 use super::{Draft, DraftError};
 use crate::known_queues::known_queues;
 
-/// The series of a message group as people have named it: by the series' own name, by the name of the
-/// message group, or by a name that nobody has used yet.
+/// The message series that the user entered: by series name, by message group name, or as a new
+/// name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Chosen {
     /// The series.
     pub series: String,
-    /// The message group that the series has to be declared with first.
+    /// The message group to declare for the series before sending, if it is new.
     pub declared: Option<String>,
 }
 
 impl Chosen {
-    /// What `text` names.
+    /// Resolves the entered `text`.
     pub fn of(run: &Run<'_>, text: &str) -> Result<Self, DraftError> {
         let text = text.trim();
         let names = &run.world.shared.names;
         let own = |series: &str| Self { series: series.to_owned(), declared: None };
         let named = names.series.iter().find(|s| s.key.as_deref() == Some(text));
-        // A message of the run is no message group.
+        // The label of a message is not a message group.
         let is_label =
             || parse_label(text).is_some_and(|label| names.series(&label.series).is_some());
         let chosen = match () {
@@ -37,7 +37,7 @@ impl Chosen {
             () if names.series(text).is_some() => own(text),
             () if named.is_some() => named.map(|s| own(&s.name)).ok_or(DraftError::NoSeries)?,
             () if is_label() => return Err(DraftError::NoSeries),
-            // A word that labels can begin with is a series that is called like its message group.
+            // A valid label prefix becomes a series with the same name as its message group.
             () if is_series(text) => own(text),
             () => Self { series: free_series(run), declared: Some(text.to_owned()) },
         };
@@ -47,7 +47,7 @@ impl Chosen {
         }
     }
 
-    /// The message group, as the run has it or will have it.
+    /// Returns the message group as it exists or will be created.
     fn group(&self, run: &Run<'_>) -> MessageGroup {
         let names = &run.world.shared.names;
         let known = names.series(&self.series).filter(|_| self.declared.is_none());
@@ -59,14 +59,14 @@ impl Chosen {
     }
 }
 
-/// Whether labels can begin with a word: `A` and `order-`, not `order-7`.
+/// Whether a word is a valid label prefix: `A` and `order-` are, `order-7` is not.
 fn is_series(word: &str) -> bool {
     parse_label(&format!("{word}1")).is_some_and(|label| label.series == word)
 }
 
 impl Draft {
-    /// The queue that the messages will go to; None where the queues take turns, where a selector throws,
-    /// and while something is wrong with the form.
+    /// Returns the queue that the messages will be sent to; `None` for round robin, if the selector
+    /// throws, or if the form is invalid.
     pub fn queue(&self, run: &Run<'_>) -> Option<MessageQueue> {
         let names = &run.world.shared.names;
         let producer = run.world.producers.get(names.producer(&self.producer)?.index())?;

@@ -1,47 +1,48 @@
-//! Equal stretches of time with what happened in them. When there are too many, each two become
-//! one and the width doubles.
+//! Fixed-width time buckets of message counts and durations. At the limit, adjacent pairs are
+//! merged and the width doubles.
 
 use std::borrow::Cow;
 
 use lockstep_sim::base::ids::Ms;
 
-/// Most points of a line.
+/// Maximum number of points in a line.
 pub const MAX_POINTS: usize = 256;
 
-/// Width of a bucket while there are few.
+/// Initial bucket width.
 const FIRST_MS: Ms = 100;
 
-/// Quantiles of one or two durations are noise: buckets are pooled until they have so many, or are so wide.
+/// Quantiles of one or two samples are noise, so buckets are pooled up to this many samples or
+/// `POOLED_MS`.
 const POOLED: usize = 20;
 const POOLED_MS: Ms = 1_000;
 
-/// Some of a sorted list of durations, in ms. Nearest rank: `p95` is a duration that occurred.
+/// Quantiles of durations, in ms. They use the nearest rank, so each is an observed value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quantiles {
-    /// How many there are.
+    /// Number of samples.
     pub count: u32,
     /// The median.
     pub p50: u32,
-    /// 95 of 100 are no longer.
+    /// The 95th percentile.
     pub p95: u32,
-    /// The longest.
+    /// The maximum.
     pub max: u32,
 }
 
-/// What happened in a stretch of time.
+/// Statistics of one time interval.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bucket {
-    /// Its beginning.
+    /// Start of the interval.
     pub from_ms: Ms,
-    /// Its end.
+    /// End of the interval.
     pub to_ms: Ms,
     /// Messages stored in their own topics.
     pub stored: u32,
-    /// Messages handled for the first time.
+    /// Messages consumed successfully for the first time.
     pub handled: u32,
-    /// From stored to handled, of the messages that were handled in it.
+    /// Latency from storage to consumption, for the messages consumed in the interval.
     pub latency: Option<Quantiles>,
-    /// How long listener calls took that ended in it.
+    /// Duration of the listener calls that ended in the interval.
     pub calls: Option<Quantiles>,
 }
 
@@ -87,7 +88,7 @@ fn quantiles(sorted: &[u32]) -> Option<Quantiles> {
 /// The buckets of a run; the last one is open.
 #[derive(Clone, Debug)]
 pub(super) struct Buckets {
-    /// Where the first one begins.
+    /// Start of the first bucket.
     pub from_ms: Ms,
     pub width_ms: Ms,
     list: Vec<Counts>,
@@ -100,22 +101,22 @@ impl Default for Buckets {
 }
 
 impl Buckets {
-    /// Buckets from an instant on.
+    /// Creates buckets that start at `from_ms`.
     pub fn since(from_ms: Ms) -> Self {
         Self { from_ms, ..Self::default() }
     }
 
-    /// How many are closed.
+    /// Returns the number of closed buckets.
     pub fn closed(&self) -> usize {
         self.list.len() - 1
     }
 
-    /// Whether an instant lies behind the open bucket.
+    /// Whether a time is past the end of the open bucket.
     pub fn is_behind(&self, at_ms: Ms) -> bool {
         at_ms >= self.from_ms + self.list.len() as Ms * self.width_ms
     }
 
-    /// The open bucket.
+    /// Returns the open bucket.
     pub fn open(&mut self) -> &mut Counts {
         if self.list.is_empty() {
             self.list.push(Counts::default());
@@ -124,7 +125,7 @@ impl Buckets {
         &mut self.list[last]
     }
 
-    /// Closes the open bucket; true when each two became one.
+    /// Closes the open bucket. Returns `true` if adjacent pairs were merged.
     pub fn close(&mut self) -> bool {
         self.list.push(Counts::default());
         if self.closed() < MAX_POINTS {
@@ -142,12 +143,12 @@ impl Buckets {
         true
     }
 
-    /// All of them up to the present.
+    /// Returns all buckets up to `now_ms`.
     pub fn view(&self, now_ms: Ms) -> Vec<Bucket> {
         self.joined(now_ms, 0)
     }
 
-    /// The same with neighbours joined that have few durations.
+    /// Like [`Self::view`], but pools adjacent buckets that have few samples.
     pub fn pooled(&self, now_ms: Ms) -> Vec<Bucket> {
         self.joined(now_ms, POOLED)
     }

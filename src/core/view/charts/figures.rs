@@ -1,4 +1,4 @@
-//! What the charts answer from what they read.
+//! Queries on the accumulated chart data: lag lines, queue time, load and backlog.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -12,7 +12,7 @@ use super::queue_time::{Spent, Watch};
 use super::{Points, Waiting, MAX_WAITING};
 
 impl Charts {
-    /// The sum of the lags of some tracks: at the end of each bucket, and now.
+    /// Returns the total lag of the matching tracks at the end of each bucket and at `now_ms`.
     pub(super) fn points(
         &self,
         counts: impl Fn(GroupId, MessageQueue) -> bool,
@@ -46,10 +46,10 @@ impl Charts {
         self.watch_of(queue).until(now_ms, self.by_pop).1
     }
 
-    /// What a queue did in the range.
+    /// Returns the time accounting of a queue for the charted range.
     fn watch_of(&self, queue: MessageQueue) -> Watch {
         let mut watch = self.watches.get(&queue).cloned().unwrap_or_default();
-        // Since then nothing has happened, or nothing ever did in this queue.
+        // No fact has occurred since the range began, or none ever for this queue.
         if !self.begun || !self.watches.contains_key(&queue) {
             watch.begin_at(self.begins_ms());
         }

@@ -1,4 +1,4 @@
-//! How facts become the figures of the charts.
+//! Incremental accumulation of chart data from facts.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,14 +11,14 @@ use lockstep_sim::world::World;
 use super::buckets::{Buckets, MAX_POINTS};
 use super::queue_time::Watch;
 
-/// How far a consumer group is in a queue.
+/// Progress of a consumer group in a queue.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Track {
-    /// Behind what it finished without a gap.
+    /// First unfinished offset.
     pub(super) next: i64,
-    /// Finished, with a gap before it.
+    /// Finished offsets beyond `next`.
     ahead: BTreeSet<i64>,
-    /// The lag where the range begins, and at the end of each closed bucket.
+    /// Lag at the start of the range; `samples` has the lag at the end of each closed bucket.
     pub(super) before: i64,
     pub(super) samples: Vec<i64>,
 }
@@ -39,7 +39,7 @@ impl Track {
     }
 }
 
-/// What a queue was given.
+/// Counts of the messages stored in a queue.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Given {
     pub(super) max: i64,
@@ -47,30 +47,30 @@ pub(super) struct Given {
     pub(super) by_series: BTreeMap<MessageGroupId, u32>,
 }
 
-/// The charts of a run for one consumer group, read from the facts up to the present.
+/// Chart data of a run for one consumer group, accumulated from the facts so far.
 #[derive(Clone, Debug, Default)]
 pub struct Charts {
     of: Option<(u32, GroupId, Ms)>,
     seen: usize,
-    /// The range has begun.
+    /// Whether a fact in the charted range has been read.
     pub(super) begun: bool,
     pub(super) buckets: Buckets,
     pub(super) given: BTreeMap<MessageQueue, Given>,
     pub(super) tracks: BTreeMap<(GroupId, MessageQueue), Track>,
     pub(super) watches: BTreeMap<MessageQueue, Watch>,
-    /// Messages that are stored and not consumed, and since when.
+    /// Storage time of each unconsumed message.
     pub(super) waiting: BTreeMap<MsgId, Ms>,
-    /// Messages that were not handled yet, and when they were stored.
+    /// Storage time of each message without a successful listener call.
     unhandled: BTreeMap<MsgId, Ms>,
-    /// Listener calls that run: since when, and of which record.
+    /// Start time, queue and offset of listener calls.
     calls: BTreeMap<(ClientId, MsgId), (Ms, MessageQueue, u32)>,
     pub(super) by_pop: bool,
 }
 
 impl Charts {
-    /// Reads the facts that are new. After a step back, in another run, for another consumer group or
-    /// another range it reads from the beginning. `facts` are those up to the present of `world`; what
-    /// happened before `from_ms` only says how things stood then.
+    /// Reads new facts. Starts over after a step back or if the run, group or range has changed.
+    /// `facts` end at the current state of `world`; those before `from_ms` only establish the
+    /// initial state.
     pub fn update(
         &mut self,
         facts: &[FactRecord],
@@ -93,7 +93,7 @@ impl Charts {
         self.seen = facts.len();
     }
 
-    /// The range begins.
+    /// Records the state at the start of the range.
     fn begin(&mut self, from_ms: Ms) {
         self.begun = true;
         for ((_, queue), track) in &mut self.tracks {
@@ -103,12 +103,12 @@ impl Charts {
         self.watches.values_mut().for_each(|watch| watch.begin_at(from_ms));
     }
 
-    /// The consumer group whose charts these are.
+    /// Returns the charted consumer group.
     pub(super) fn group(&self) -> GroupId {
         self.of.map_or(GroupId(0), |(_, group, _)| group)
     }
 
-    /// Where the range begins.
+    /// Returns the start of the range.
     pub(super) fn begins_ms(&self) -> Ms {
         self.buckets.from_ms
     }
@@ -125,7 +125,7 @@ impl Charts {
         buckets
     }
 
-    /// Closes the buckets that end at or before an instant.
+    /// Closes the buckets that end at or before `at_ms`.
     fn pass(&mut self, at_ms: Ms) {
         while self.buckets.is_behind(at_ms) {
             let place = self.buckets.closed();
@@ -224,7 +224,7 @@ impl Charts {
         }
     }
 
-    /// Facts about offsets, and those of the second stack.
+    /// Reads offset facts and gRPC/POP facts.
     fn read_rest(&mut self, record: &FactRecord, world: &World) {
         let at_ms = record.at_ms;
         let of = |client: ClientId| world.clients.get(client.index()).map(|c| c.group());
@@ -261,7 +261,8 @@ impl Charts {
         }
     }
 
-    /// Ordered POP: an invisible message holds its queue back, whether anybody asks for the next or not.
+    /// Ordered POP: tracks invisible messages, which block their queue whether or not a consumer is
+    /// polling.
     fn read_invisible(&mut self, record: &FactRecord, world: &World) {
         let counts = |group| group == self.group() && world.shared.group(group).pop.orderly;
         match record.fact {
@@ -283,7 +284,7 @@ impl Charts {
         }
     }
 
-    /// Ordered POP: nothing of the queue is delivered until then.
+    /// Ordered POP: marks the queue as blocked until `until_ms`.
     fn hold_back(
         &mut self,
         at_ms: Ms,

@@ -1,5 +1,5 @@
-//! Charts of a run for one consumer group: lag, latency, throughput, where the time went, load.
-//! Everything is bounded: however long a run is, a line has at most [`MAX_POINTS`] points.
+//! Charts of a run for one consumer group: lag, latency, throughput, queue time and load. A line
+//! has at most [`MAX_POINTS`] points, however long the run is.
 
 mod buckets;
 mod figures;
@@ -17,56 +17,56 @@ pub use queue_time::Spent;
 
 use crate::stage::hue;
 
-/// Most message groups in [`ChartsView::waiting`].
+/// Maximum number of message groups in [`ChartsView::waiting`].
 pub const MAX_WAITING: usize = 12;
 
-/// A line: instants and values, from left to right.
+/// A line of (time, value) points in time order.
 pub type Points = Vec<(Ms, i64)>;
 
-/// How the lag of a queue went.
+/// Lag of a queue over time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QueueLag {
     /// The queue.
     pub queue: MessageQueue,
-    /// Its name, with its broker's where there are several.
+    /// Queue name, including the broker if there are several.
     pub name: Rc<str>,
-    /// Stored, not yet consumed.
+    /// Number of stored, unconsumed messages over time.
     pub points: Points,
-    /// Now.
+    /// Current lag.
     pub now: i64,
-    /// The highest of the points.
+    /// Highest lag among the points.
     pub peak: i64,
-    /// When it stood still after a failure.
+    /// Intervals in which the queue was stalled.
     pub stood: Vec<(Ms, Ms)>,
 }
 
-/// How the lag of a consumer group went.
+/// Lag of a consumer group over time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupLag {
     /// The consumer group.
     pub name: Rc<str>,
     /// Sum over its queues.
     pub points: Points,
-    /// Now.
+    /// Current lag.
     pub now: i64,
 }
 
-/// What waits of a message group.
+/// Backlog of a message group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waiting {
     /// The message group.
     pub series: MessageGroupId,
-    /// Its short name.
+    /// Short name of the message group.
     pub letter: Rc<str>,
-    /// Its colour; see [`hue`].
+    /// Colour index; see [`hue`].
     pub hue: u8,
-    /// Messages that are stored and not consumed.
+    /// Number of stored, unconsumed messages.
     pub messages: u32,
-    /// How long the oldest of them waits, in ms.
+    /// Age of the oldest of them, in ms.
     pub oldest_ms: Ms,
 }
 
-/// What a queue was given.
+/// Number of messages that a queue received.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QueueLoad {
     /// The queue.
@@ -75,50 +75,50 @@ pub struct QueueLoad {
     pub name: Rc<str>,
     /// Messages stored in it.
     pub messages: u32,
-    /// The message group with the most of them: which, its short name, its colour, how many.
+    /// The busiest message group: id, short name, colour index and message count.
     pub hottest: Option<(MessageGroupId, Rc<str>, u8, u32)>,
 }
 
-/// Where the time of a queue went.
+/// Time breakdown of a queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QueueTime {
     /// The queue.
     pub queue: MessageQueue,
     /// Its name.
     pub name: Rc<str>,
-    /// The parts, which add up to the time so far.
+    /// Time in each state; the parts add up to the elapsed time.
     pub spent: Spent,
 }
 
-/// Everything that the charts show.
+/// Data of all charts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ChartsView {
-    /// Where the range begins, and the lines with it.
+    /// Start of the charted range.
     pub from_ms: Ms,
-    /// The present: the lines end here.
+    /// Current time, where the lines end.
     pub now_ms: Ms,
     /// Width of a bucket in ms.
     pub bucket_ms: Ms,
-    /// The queues, in their order.
+    /// Lag of each queue, in queue order.
     pub lag: Vec<QueueLag>,
-    /// The consumer groups, in their order.
+    /// Lag of each consumer group, in group order.
     pub groups: Vec<GroupLag>,
-    /// Buckets of stored and handled messages and of latencies; the last one ends now.
+    /// Throughput and latency buckets; the last one ends at `now_ms`.
     pub buckets: Vec<Bucket>,
-    /// The same, joined up to a second where they have too few latencies for quantiles.
+    /// The same buckets, pooled up to one second where they have too few samples for quantiles.
     pub latencies: Vec<Bucket>,
-    /// Where the time went, by queue.
+    /// Time breakdown of each queue.
     pub time: Vec<QueueTime>,
-    /// What each queue was given.
+    /// Load of each queue.
     pub load: Vec<QueueLoad>,
-    /// What waits, by message group, most first.
+    /// Backlog by message group, largest first.
     pub waiting: Vec<Waiting>,
-    /// Message groups of which something waits and that are not listed.
+    /// Number of further message groups with a backlog.
     pub waiting_hidden: usize,
 }
 
 impl ChartsView {
-    /// The queues by how much they are worth looking at: the selected one, then the highest peaks.
+    /// Returns indices into `lag` by relevance: the selected queue, then by descending peak lag.
     pub fn ranked(&self, selected: Option<MessageQueue>) -> Vec<usize> {
         let mut ranked: Vec<usize> = (0..self.lag.len()).collect();
         ranked.order_by_key(|place| {
@@ -130,7 +130,8 @@ impl ChartsView {
 }
 
 impl Charts {
-    /// The charts of these queues at `now_ms`, the present of `world`. See [`Charts::update`].
+    /// Builds the charts of `queues` at `now_ms`, the current time of `world`. See
+    /// [`Charts::update`].
     pub fn view(&self, world: &World, queues: &[MessageQueue], now_ms: Ms) -> ChartsView {
         let names = &world.shared.names;
         let brokers = world.brokers.len();

@@ -1,24 +1,23 @@
-//! Where the time of a queue went: a listener ran, it was suspended, nobody owned it, or nothing
-//! was to do.
+//! Time accounting of a queue: processing, suspended, unowned or idle.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_sim::base::ids::{ClientId, Ms};
 
-/// The time of a queue, in ms.
+/// Time that a queue spent in each state, in ms.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Spent {
-    /// At least one listener call ran.
+    /// At least one listener call was running.
     pub handling_ms: Ms,
-    /// It stood still after a failure, or behind a message that is not acknowledged (ordered POP).
+    /// Stalled after a failure or, with ordered POP, blocked by an unacknowledged message.
     pub suspended_ms: Ms,
-    /// No consumer owned it. Always 0 where consumers take messages by POP.
+    /// No consumer owned the queue. Always 0 for POP.
     pub unowned_ms: Ms,
-    /// An owner had nothing to handle, or was not handling it.
+    /// Owned, but no listener call was running.
     pub idle_ms: Ms,
 }
 
-/// What a queue is doing.
+/// Tracker of a queue's state and of the time spent in each state.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Watch {
     since_ms: Ms,
@@ -26,7 +25,7 @@ pub(super) struct Watch {
     running: BTreeSet<(ClientId, u32)>,
     owners: BTreeSet<ClientId>,
     blocked_until_ms: Ms,
-    /// Ordered POP: offsets that are delivered and not acknowledged, and until when they are invisible.
+    /// Ordered POP: the end of the invisible time of each delivered, unacknowledged offset.
     invisible: BTreeMap<u32, Ms>,
     stood: Vec<(Ms, Ms)>,
 }
@@ -53,7 +52,7 @@ impl Watch {
         self.invisible.insert(offset, until_ms);
     }
 
-    /// The offsets that are `over` hold nothing back any more.
+    /// Stops counting the offsets that match `over` as blocking.
     pub fn release(&mut self, at_ms: Ms, over: impl Fn(u32) -> bool) {
         self.settle(at_ms);
         self.invisible.retain(|offset, _| !over(*offset));
@@ -68,7 +67,7 @@ impl Watch {
         }
     }
 
-    /// A process is gone; after a clean stop its calls go on until they return.
+    /// Removes a terminated consumer. After a clean shutdown its calls continue until they return.
     pub fn lose(&mut self, at_ms: Ms, client: ClientId, clean: bool) {
         self.own(at_ms, client, false);
         if !clean {
@@ -100,8 +99,7 @@ impl Watch {
         }
     }
 
-    /// Joins stretches that are nearer to each other than `gap_ms`, so that there are never more than
-    /// can be seen.
+    /// Merges stall intervals that are less than `gap_ms` apart, to bound their number.
     pub fn join(&mut self, gap_ms: Ms) {
         let mut joined: Vec<(Ms, Ms)> = Vec::new();
         for (from_ms, to_ms) in std::mem::take(&mut self.stood) {
@@ -113,7 +111,7 @@ impl Watch {
         self.stood = joined;
     }
 
-    /// Counts from an instant on; what the queue is doing then goes on.
+    /// Restarts the accounting at `from_ms`, keeping the current state.
     pub fn begin_at(&mut self, from_ms: Ms) {
         self.settle(from_ms);
         self.spent = Spent::default();
@@ -124,7 +122,7 @@ impl Watch {
         self.stood.len()
     }
 
-    /// The parts and the stretches in which it stood still, up to the present.
+    /// Returns the time breakdown and the stall intervals up to `now_ms`.
     pub fn until(&self, now_ms: Ms, by_pop: bool) -> (Spent, Vec<(Ms, Ms)>) {
         let mut watch = self.clone();
         watch.settle(now_ms);
@@ -149,7 +147,7 @@ mod tests {
         watch.block(600, 1_600);
         let expected = Spent { handling_ms: 300, suspended_ms: 400, unowned_ms: 100, idle_ms: 200 };
         assert_eq!(watch.until(1_000, false), (expected, vec![(600, 1_000)]));
-        // The pause runs out by itself; a crash leaves the queue to nobody.
+        // The suspension expires; after the crash the queue is unowned.
         watch.lose(2_000, c1, false);
         let (spent, stood) = watch.until(2_500, false);
         assert_eq!((spent.suspended_ms, spent.idle_ms, spent.unowned_ms), (1_000, 600, 600));

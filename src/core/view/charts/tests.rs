@@ -1,4 +1,4 @@
-//! Charts of small runs.
+//! Tests of the charts on small runs.
 
 use lockstep_sim::session::Session;
 
@@ -41,7 +41,7 @@ fn a_failed_message_raises_the_lag_of_its_queue_and_takes_its_time() {
     let (session, charts) = run(POISON, 5_000);
     let now = view(&session, &charts, 5_000);
     let [b, a] = &now.lag[..] else { panic!("{:?}", now.lag) };
-    // A1 is done; A2 and what waits behind it is not.
+    // A1 is consumed; A2 and the messages after it are not.
     assert_eq!((&*a.name, a.now, &*b.name, b.now), ("q1", 5, "q0", 0));
     assert_eq!(now.ranked(None), [1, 0]);
     assert_eq!(now.ranked(Some(b.queue)), [0, 1]);
@@ -78,7 +78,7 @@ fn the_end_of_the_run_has_no_lag_and_every_latency() {
     assert_eq!(end.load.iter().map(|load| load.messages).collect::<Vec<_>>(), [2, 6]);
     let hottest = end.load[1].hottest.as_ref().expect("it has messages");
     assert_eq!((&*hottest.1, hottest.3), ("A", 6));
-    // What a step back shows is what was there then.
+    // After a step back the charts match those of the earlier time.
     let mut back = charts.clone();
     let (early, _) = run(POISON, 5_000);
     back.update(early.facts(), 1, early.world(), GroupId(0), 0);
@@ -96,7 +96,7 @@ fn a_long_run_has_few_points_and_loses_nothing() {
     assert!(end.buckets.len() <= MAX_POINTS + 1);
     assert_eq!(end.buckets.iter().map(|b| b.stored).sum::<u32>(), 2_000);
     assert!(end.lag[1].points.is_sorted_by_key(|(at, _)| *at));
-    // Read in one piece or as it comes: the same.
+    // Incremental updates give the same result as a single one.
     let mut bit_by_bit = Charts::default();
     for until in (0..=session.facts().len()).step_by(97).chain([session.facts().len()]) {
         bit_by_bit.update(&session.facts()[..until], 1, session.world(), GroupId(0), 0);
@@ -159,7 +159,7 @@ fn a_range_shows_what_happened_in_it_and_how_things_stood_before() {
         assert!(sum(&part, |b| b.handled) >= sum(&whole, |b| b.handled));
         assert!(part.buckets.iter().all(|b| b.from_ms >= from_ms));
     }
-    // Nothing happened since: the last value stands.
+    // Without facts in the range, the last value is kept.
     let mut later = Charts::default();
     later.update(session.facts(), 1, session.world(), GroupId(0), 9_500);
     let later = view(&session, &later, 9_900);

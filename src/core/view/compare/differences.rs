@@ -1,4 +1,4 @@
-//! What became of the messages in each run, up to the present of both.
+//! Per-message differences between two runs at their current positions.
 
 use std::collections::BTreeSet;
 
@@ -10,41 +10,41 @@ use super::holders::Hands;
 use super::strand::{Item, Key, What};
 use super::{Comparison, Side, TOLERANCE_MS};
 
-/// Most messages that are looked at, those that part first; the others that part anywhere in the runs
-/// are counted as different.
+/// Maximum number of diverging strands examined, earliest first. Messages of the remaining ones are
+/// counted as different.
 const MAX_LOOKED_AT: usize = 2_000;
-/// Most rows that are listed.
+/// Maximum number of rows listed.
 pub const MAX_ROWS: usize = 12;
-/// Most messages of an order.
+/// Maximum number of messages in an [`OrderRow`].
 pub const MAX_ORDER: usize = 8;
 
-/// What became of a message.
+/// State of a message in one run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
-    /// It is not in any queue yet.
+    /// Not stored in any queue yet.
     NotStored,
-    /// It waits under a delay level.
+    /// Waiting in a delay level.
     Scheduled,
-    /// Its send failed.
+    /// The send failed.
     NotSent,
-    /// It is in its queue, and nobody has begun with it.
+    /// Stored and waiting for delivery.
     Waiting,
-    /// A consumer has it.
+    /// In flight at a consumer.
     InHand(ClientId),
-    /// It failed and is to be tried again.
+    /// Failed and waiting for a retry.
     Retrying,
-    /// It is acknowledged.
+    /// Acknowledged.
     Done,
-    /// It is a dead letter.
+    /// Dead-lettered.
     Dead,
-    /// It is deleted or lost.
+    /// Deleted or lost.
     Gone,
-    /// It is in its queue, and this run has no such consumer group.
+    /// Stored, but this run does not have the consumer group.
     NoGroup,
 }
 
 impl State {
-    /// The same to people; who has it is compared by name.
+    /// Returns the discriminant. Consumers are compared separately, by name.
     fn kind(self) -> u8 {
         match self {
             Self::NotStored => 0,
@@ -61,71 +61,71 @@ impl State {
     }
 }
 
-/// How a message stands in a run.
+/// Status of a message in one run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Standing {
-    /// The message; None when this run has not built it.
+    /// The message; `None` if this run has not built it.
     pub msg: Option<MsgId>,
-    /// What became of it.
+    /// Current state.
     pub state: State,
-    /// Since when, in ms.
+    /// Time of entering the state, in ms.
     pub at_ms: Ms,
-    /// Where it was stored first.
+    /// The queue that first stored it.
     pub queue: Option<MessageQueue>,
-    /// Which attempt the last one is that was begun; 0 before the first.
+    /// Number of the latest attempt; 0 before the first.
     pub attempts: u32,
     /// Another consumer that has it at the same time.
     pub also: Option<ClientId>,
-    /// Whether the last consumer that had it gave it back to the broker, to come again.
+    /// Whether its last consumer sent it back to the broker for redelivery.
     pub(super) sent_back: bool,
-    /// The event of its last failure; None when it was begun with since.
+    /// Event of its last failure; `None` if another attempt has started since.
     pub(super) failed: Option<u32>,
 }
 
-/// A message that stands differently in the two runs.
+/// A message whose status differs between the two runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// Its common number.
+    /// Shared ids of the message and the consumer group.
     key: (u32, Option<u32>),
-    /// The consumer group, in each run; None for a message that no group has begun with.
+    /// The consumer group in each run; `None` if no group has started the message.
     pub group: [Option<GroupId>; 2],
-    /// How it stands in each run.
+    /// Status in each run.
     pub sides: [Standing; 2],
-    /// Whether it is in another queue.
+    /// Whether the runs stored it in different queues.
     pub elsewhere: bool,
 }
 
-/// A message group whose messages were begun in different orders.
+/// A message group whose messages were started in different orders.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OrderRow {
-    /// The messages in the order of each run, from the last one before they part.
+    /// The order in each run, from the last message before the divergence.
     pub sides: [Vec<MsgId>; 2],
 }
 
-/// What differs at the present.
+/// Differences between the runs at their current positions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Differences {
-    /// Messages that stand differently, those that ended worst first, at most [`MAX_ROWS`].
+    /// Differing messages, most severe first; at most [`MAX_ROWS`].
     pub rows: Vec<Difference>,
-    /// How many more.
+    /// Number of further differing messages.
     pub more: usize,
-    /// Message groups that were begun in different orders.
+    /// Message groups whose messages were started in different orders.
     pub orders: Vec<OrderRow>,
-    /// Messages of each run that stand differently, for marking them.
+    /// The differing messages of each run, for highlighting.
     pub marked: [BTreeSet<MsgId>; 2],
-    /// Messages of either run that are the same in both.
+    /// Number of messages that do not differ.
     pub same: usize,
 }
 
 impl Comparison {
-    /// What differs when each run stands behind its event of `events`. Empty until both runs were
-    /// played to their ends.
+    /// Returns the differences after the given event of each run. Empty until both runs have been
+    /// played to the end.
     pub fn differences(&self, events: [u32; 2]) -> Differences {
         let mut found = Differences::default();
         let mut known: BTreeSet<(u32, Option<u32>)> = BTreeSet::new();
         let mut rows: Vec<Difference> = Vec::new();
         let keys = self.parted.iter().take(MAX_LOOKED_AT);
-        // A message that a consumer group has begun with has its row there.
+        // A message that a consumer group has started is listed under that group.
         let at_work: BTreeSet<u32> = keys
             .clone()
             .filter_map(|(_, key)| match key {
@@ -137,7 +137,7 @@ impl Comparison {
             let of = match *key {
                 Key::Work { msg, group } => (msg, Some(group)),
                 Key::Message(msg) if !at_work.contains(&msg) => {
-                    // The groups do the same with it, wherever it lies.
+                    // Only its storage differs; the groups process it identically.
                     let groups = self.groups_of(msg);
                     let of = groups.into_iter().map(|group| (msg, Some(group)));
                     let of: Vec<_> = of.filter(|of| known.insert(*of)).collect();
@@ -177,7 +177,7 @@ impl Comparison {
         found
     }
 
-    /// The consumer groups that have begun with a message in either run.
+    /// Returns the consumer groups that have started a message in either run.
     fn groups_of(&self, msg: u32) -> Vec<u32> {
         let all = Key::Work { msg, group: 0 }..=Key::Work { msg, group: u32::MAX };
         let group = |(key, _): (&Key, &super::strand::Strand)| match key {
@@ -216,7 +216,7 @@ impl Comparison {
         differs.then_some(Difference { key, group: groups, sides: [a, b], elsewhere })
     }
 
-    /// How a message stands in a run, and where it was stored.
+    /// Returns the status of a message in a run, and where it was stored.
     fn standing(
         &self,
         side: Side,
@@ -237,7 +237,7 @@ impl Comparison {
         let stored = self.items(side, Key::Message(msg), event);
         for item in stored {
             if let (What::Stored { queue, kind, .. }, None) = (item.what, standing.queue) {
-                // Where it is counts, and not which offset it has there.
+                // Compare the queue but not the offset.
                 place = Some(What::Stored { queue, kind, offset: 0 });
                 standing.queue = self.queue_of(side, item);
             }
@@ -246,7 +246,7 @@ impl Comparison {
         let (mut hands, work) = (Hands::default(), self.work_of(side, (msg, group), event));
         for item in work {
             hands.follow(item, self.actor(side, item));
-            // An orderly consumer of 5.0 has its exhausted message scheduled without another word.
+            // A 5.0 orderly consumer schedules an exhausted message without a `SentBack` fact.
             standing.sent_back |= standing.failed.is_some_and(|failed| {
                 stored.iter().any(|s| {
                     matches!(s.what, What::Scheduled { .. })
@@ -266,17 +266,17 @@ impl Comparison {
         (standing, place)
     }
 
-    /// What happened to a thing in a run, up to an event.
+    /// Returns the items of a strand in one run, up to an event.
     fn items(&self, side: Side, key: Key, event: u32) -> &[Item] {
         self.strands.get(&key).map_or(&[][..], |strand| strand.until(side, event))
     }
 
-    /// What a consumer group did with a message, up to an event.
+    /// Returns a consumer group's items for a message, up to an event.
     fn work_of(&self, side: Side, (msg, group): (u32, Option<u32>), event: u32) -> &[Item] {
         group.map_or(&[][..], |group| self.items(side, Key::Work { msg, group }, event))
     }
 
-    /// The queues in which a message was stored in a run.
+    /// Returns the queues in which a run stored a message.
     pub(super) fn stored_in(&self, side: Side, msg: u32) -> Vec<MessageQueue> {
         let strand = self.strands.get(&Key::Message(msg));
         let items = strand.map_or(&[][..], |strand| strand.until(side, u32::MAX));
@@ -290,7 +290,8 @@ impl Comparison {
         }
     }
 
-    /// A message group whose messages were first begun in different orders.
+    /// Returns the row of a message group if the runs first started its messages in different
+    /// orders.
     fn order(&self, key: &Key, events: [u32; 2]) -> Option<OrderRow> {
         let strand = self.strands.get(key)?;
         let begun = |side: Side| {
@@ -313,8 +314,8 @@ impl Comparison {
     }
 }
 
-/// Where a difference stands in the list: lost and dead first, then other states, places, delays; at last
-/// what one run has no consumer group for.
+/// Returns the sort key of a difference: lost and dead messages first, then other states, queues or
+/// attempts, timing, and last a consumer group that one run lacks.
 fn weight(row: &Difference) -> u8 {
     let [a, b] = row.sides;
     let worst = |s: Standing| matches!(s.state, State::Dead | State::Gone | State::NotSent);

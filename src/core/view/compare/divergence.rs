@@ -1,4 +1,4 @@
-//! The first divergence.
+//! Detection and explanation of the first divergence between two runs.
 
 use lockstep_analysis::explain::{why, About, Headline, Reason, Run};
 use lockstep_analysis::index::FactIndex;
@@ -11,47 +11,47 @@ use lockstep_sim::world::subject::Subject;
 use super::strand::{Item, Key, Strand, What};
 use super::{Comparison, Side, TOLERANCE_MS};
 
-/// Where two runs part.
+/// The first divergence between two runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Divergence {
-    /// The earliest instant at which one run does what the other does not do then, in ms.
+    /// Earliest time at which one run does something that the other does not, in ms.
     pub at_ms: Ms,
-    /// What each run does.
+    /// Behaviour of each run.
     pub sides: [Did; 2],
 }
 
-/// What a run does where it parts from the other.
+/// Behaviour of one run at the divergence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Did {
-    /// How that relates to the other run.
+    /// Relation to the other run.
     pub how: How,
-    /// The fact; None when nothing more happens.
+    /// The fact; `None` if nothing further happens.
     pub record: Option<FactRecord>,
-    /// Why it does not do at that instant what the other run does to a message.
+    /// The reason why this run does not do the same to the message at that time.
     pub why: Option<Headline>,
 }
 
-/// How what a run does relates to the other run.
+/// Relation of a run's behaviour at the divergence to the other run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum How {
-    /// It does this then, and the other one does not.
+    /// This run produces the fact at that time and the other does not.
     Does,
-    /// It does the same as the other one, at another time.
+    /// This run produces the same fact as the other, but later.
     Later,
-    /// What it does next to the same thing, later.
+    /// This run produces a different, later fact for the same entity.
     Next,
-    /// It does nothing more to the same thing.
+    /// This run produces no further fact for the entity.
     Nothing,
 }
 
 impl Divergence {
-    /// What a run's fact is about.
+    /// Returns the subject of a run's fact.
     pub fn subject(&self, side: Side) -> Option<Subject> {
         participants(&self.sides[side.index()].record?.fact).subject()
     }
 }
 
-/// A strand in which the runs part, with what each run does there.
+/// A diverging strand, with the first differing item of each run.
 struct Parting<'a> {
     key: Key,
     strand: &'a Strand,
@@ -63,7 +63,7 @@ impl Parting<'_> {
         self.items.iter().flatten().map(|item| item.at_ms).min()
     }
 
-    /// By how much people see it, then by its instant and place.
+    /// Returns the sort key: visibility to the user, then time, then strand key.
     fn rank(&self, until_ms: Ms) -> (u8, Ms, Key) {
         let now = |item: &&&Item| item.at_ms < until_ms;
         let both = self.items.iter().flatten().filter(now).count() == 2;
@@ -79,15 +79,15 @@ impl Parting<'_> {
     }
 }
 
-/// Whether a message needs nothing more, by what is said of it.
+/// Whether an explanation says that the message is consumed.
 fn is_done(headline: &Headline) -> bool {
     let Headline::Message { reason, .. } = headline else { return false };
     matches!(reason, Reason::Done | Reason::DoneBehind { .. } | Reason::DoneLost)
 }
 
 impl Comparison {
-    /// Finds where the runs part, once both are over: whether the one does later what the other does
-    /// now is known only then.
+    /// Finds the divergences. Both runs must have ended, because only then is it known whether one
+    /// produces the other's fact later.
     pub(super) fn settle(&mut self) {
         let parts = |(key, strand): (&Key, &Strand)| {
             let items = strand.parting(self.until_ms)?;
@@ -99,7 +99,7 @@ impl Comparison {
         self.explain();
     }
 
-    /// Asks the run that does not do what the other does, why not.
+    /// Explains why a run does not produce the other run's fact.
     fn explain(&mut self) {
         let Some(first) = self.first else { return };
         for side in Side::BOTH {
@@ -113,20 +113,20 @@ impl Comparison {
             let queue = self.queue_about(other, &record).filter(|_| mine.how == How::Later);
             let run = &mut self.runs[side.index()];
             run.seek_time(first.at_ms);
-            // A message that is not built yet has no place to be explained from.
+            // A message that is not built yet cannot be explained.
             let known = |about: &About| match about {
                 About::Message { msg, .. } => msg.index() < run.world().shared.messages.len(),
                 _ => true,
             };
             let ledger = FactIndex::of(run.facts());
-            // The last event of this run may be long past; leases and times have run on since.
+            // Advance the clock: leases and timers have aged since this run's last event.
             let mut world = run.world().clone();
             world.wait_until(first.at_ms);
             let now = Run { world: &world, ..Run::of(run, &ledger) };
             let asked = |about| why(&now, about).map(|reason| reason.headline);
             let reason = about.filter(known).and_then(asked);
-            // That it was consumed before is no reason why it is handled again only later: its
-            // queue has one.
+            // "Already consumed" does not explain a later redelivery; use the queue's explanation
+            // instead.
             let reason = reason.filter(|headline| queue.is_none() || !is_done(headline));
             let reason = reason.or_else(|| queue.and_then(asked));
             run.seek_event(run.recorded_events());
@@ -136,8 +136,8 @@ impl Comparison {
         }
     }
 
-    /// Whether it is only a process or a consumer group that the other run does not have: a setting,
-    /// and nothing that happens.
+    /// Whether the divergence is only a configuration difference: a process or consumer group that
+    /// the other run lacks.
     fn is_setting(&self, parting: &Parting<'_>) -> bool {
         match parting.key {
             Key::Party(_) => {
@@ -148,7 +148,7 @@ impl Comparison {
         }
     }
 
-    /// The message of a run's fact as the other run has it, in the consumer group of that fact.
+    /// Maps the message and consumer group of a run's fact to the other run.
     fn about(&self, side: Side, record: &FactRecord) -> Option<About> {
         let (world, other) = (self.world(side), self.world(side.other()));
         let named = participants(&record.fact);
@@ -161,7 +161,7 @@ impl Comparison {
         Some(About::Message { msg, group })
     }
 
-    /// The queue of a run's fact as the other run has it, in the consumer group of that fact.
+    /// Maps the queue and consumer group of a run's fact to the other run.
     fn queue_about(&self, side: Side, record: &FactRecord) -> Option<About> {
         let Some(About::Message { group: Some(group), .. }) = self.about(side, record) else {
             return None;
@@ -180,7 +180,7 @@ impl Comparison {
         let partings = self.parted.iter().filter_map(parting);
         let (settings, events): (Vec<_>, Vec<_>) =
             partings.partition(|parting| self.is_setting(parting));
-        // Where nothing else differs, a group that one run does not have is what differs.
+        // Report a configuration difference only if nothing else differs.
         let partings = if events.is_empty() { settings } else { events };
         let at_ms = partings.iter().filter_map(Parting::at_ms).min()?;
         let until_ms = at_ms + TOLERANCE_MS;

@@ -1,5 +1,5 @@
-//! Who has a message in hand. Two consumers may have it at once: where two readers of a queue
-//! overlap, and where a result came too late to be waited for.
+//! Tracking of the consumers that hold a message in flight. There can be two at once: when two
+//! consumers of a queue overlap, or when a result is late and the message is redelivered.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, Ms};
@@ -9,21 +9,21 @@ use lockstep_sim::protocol::participants::participants;
 use super::strand::{Item, Key, What};
 use super::{Comparison, Side};
 
-/// The consumers that have a message, in the order in which they took it.
+/// The consumers that hold a message, in order of receipt.
 #[derive(Debug, Default)]
 pub(super) struct Hands(Vec<Hand>);
 
 #[derive(Debug)]
 struct Hand {
     client: ClientId,
-    /// Its name, in the numbering of both runs.
+    /// Shared id of the consumer's name.
     name: u32,
     since_ms: Ms,
     attempt: u32,
 }
 
 impl Hands {
-    /// What an event changes; `client` is the process that it is about.
+    /// Applies an item; `client` is the consumer that it concerns.
     pub fn follow(&mut self, item: &Item, client: Option<ClientId>) {
         let Some(client) = client else { return };
         let had = self.0.iter().position(|hand| hand.client == client);
@@ -35,7 +35,7 @@ impl Hands {
         };
         let hand = Hand { client, name, since_ms, attempt };
         match had.and_then(|place| self.0.get_mut(place)).filter(|_| begun) {
-            // Its call begins with what it has; whoever took it since is still the last one.
+            // Starting a call on a held message does not change the order of receipt.
             Some(old) => *old = hand,
             None => {
                 self.0.retain(|hand| hand.client != client);
@@ -44,50 +44,50 @@ impl Hands {
         }
     }
 
-    /// The names of the consumers that have it, in the numbering of both runs.
+    /// Returns the shared name ids of the holders, sorted.
     pub fn names(&self) -> Vec<u32> {
         let mut names: Vec<u32> = self.0.iter().map(|hand| hand.name).collect();
         names.order();
         names
     }
 
-    /// The consumer that took it last, and when, in ms.
+    /// Returns the latest holder and the time it took the message, in ms.
     pub fn last(&self) -> Option<(ClientId, Ms)> {
         self.0.last().map(|hand| (hand.client, hand.since_ms))
     }
 
-    /// Which attempt that is. It is the last one that is begun, and not the highest: a reset makes a
-    /// consumer count anew.
+    /// Returns the attempt number of the latest holder. It need not be the highest, because an
+    /// offset reset restarts the count.
     pub fn attempt(&self) -> Option<u32> {
         self.0.last().map(|hand| hand.attempt)
     }
 
-    /// A consumer that has it besides another one.
+    /// Returns a holder other than `client`.
     pub fn besides(&self, client: ClientId) -> Option<ClientId> {
         self.0.iter().map(|hand| hand.client).rfind(|other| *other != client)
     }
 }
 
 impl Comparison {
-    /// Who has a message of a run in hand behind an event; `items` is what its consumer group did
-    /// with it.
+    /// Returns the holders of a message after an event; `items` are its consumer group's items for
+    /// it.
     pub(super) fn hands(&self, side: Side, items: &[Item], event: u32) -> Hands {
         let mut hands = Hands::default();
         for item in items {
             hands.follow(item, self.actor(side, item));
         }
-        // Whoever stops has nothing any more.
+        // A terminated consumer holds nothing.
         hands.0.retain(|hand| self.stopped(side, hand.name, hand.since_ms, event).is_none());
         hands
     }
 
-    /// The consumer that an item is about.
+    /// Returns the consumer that an item concerns.
     pub(super) fn actor(&self, side: Side, item: &Item) -> Option<ClientId> {
         self.record(side, item.fact).and_then(|fact| participants(&fact.fact).client)
     }
 
-    /// When a process ended, in ms: from an instant on, up to an event. One that stands still keeps
-    /// what it has.
+    /// Returns the time, in ms, at which a process terminated between `from_ms` and `event`. A hung
+    /// process does not count; it keeps its messages.
     pub(super) fn stopped(&self, side: Side, name: u32, from_ms: Ms, event: u32) -> Option<Ms> {
         let strand = self.strands.get(&Key::Party(name));
         let items = strand.map_or(&[][..], |strand| strand.until(side, event));

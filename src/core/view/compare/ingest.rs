@@ -1,4 +1,4 @@
-//! How facts become strands.
+//! Conversion of the facts of both runs into strand items.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
 use lockstep_sim::protocol::command::Command;
@@ -9,7 +9,7 @@ use super::strand::{Item, Key, What};
 use super::{Comparison, Side};
 
 impl Comparison {
-    /// Reads the facts that are new.
+    /// Reads the new facts of both runs.
     pub(super) fn read(&mut self) {
         for side in Side::BOTH {
             let count = self.runs[side.index()].recorded_facts().len();
@@ -61,7 +61,7 @@ impl Comparison {
         }
     }
 
-    /// Listener calls and what comes of them.
+    /// Records listener calls and their results.
     fn listener(&mut self, at: (Side, u32, &FactRecord)) {
         match at.2.fact {
             Fact::HandlingStarted { client, msg, attempt, .. } => {
@@ -127,7 +127,7 @@ impl Comparison {
         self.add(at, Key::Message(msg), what);
     }
 
-    /// A message in a consumer group, or in the group of a process.
+    /// Adds an item for a message in a consumer group, given directly or through a consumer.
     fn work(
         &mut self,
         at: (Side, u32, &FactRecord),
@@ -144,7 +144,7 @@ impl Comparison {
         self.add(at, Key::Work { msg, group }, what);
     }
 
-    /// A consumer group goes on to a message of a message group.
+    /// Records that a consumer group starts the next message of a message group.
     fn next(&mut self, at: (Side, u32, &FactRecord), client: ClientId, msg: MsgId) {
         let world = self.runs[at.0.index()].world();
         let Some((topic, series)) = self.names.series(&world.shared, msg) else { return };
@@ -159,7 +159,8 @@ impl Comparison {
         self.add(at, Key::Party(name), what);
     }
 
-    /// A consumer that does not start: what one run has and the other refuses is no mere setting.
+    /// Records a rejected consumer start, which counts as an event and not as a configuration
+    /// difference.
     fn refused(&mut self, at: (Side, u32, &FactRecord), index: u32) {
         let command = self.runs[at.0.index()].journal().get(index as usize);
         let name = match command.map(|(_, command)| command) {

@@ -1,16 +1,16 @@
-//! Two runs on one clock: where they part, and what became of the messages in each.
+//! Comparison of two runs on a shared clock: their first divergence and the outcome of each
+//! message.
 //!
-//! **What a divergence is.** Of each run people see what happens to its messages, and which
-//! processes start and stop. Facts about one thing form a strand: a message on its way into a queue;
-//! a message in a consumer group; the order in which a group begins with the messages of a message
-//! group; a process. Runs agree in a strand as long as the same things happen in it in the same
-//! order, each less than [`TOLERANCE_MS`] apart; ids do not count, names do. In the order of a
-//! message group instants do not count at all, so that an overtaking of a few milliseconds is seen.
-//! The first divergence is the earliest instant at which one run does something that the other
-//! does not do then: something else happens there, or the same later, or nothing any more.
+//! The facts about one entity form a *strand*. The entities are a message being sent and stored, a
+//! message in a consumer group, the order in which a consumer group starts the messages of a
+//! message group, and a process. Two runs agree in a strand while it has the same items in the same
+//! order, each less than [`TOLERANCE_MS`] apart. Entities are matched by name, not by id. Order
+//! strands ignore time, so a reordering within a few milliseconds is detected. The first divergence
+//! is the earliest time at which one run does something that the other does differently, later or
+//! never.
 //!
-//! Locks, pulls, offsets and rounds are not looked at: they differ all the time and matter where a
-//! message notices.
+//! Locks, pulls, offsets and rebalances are ignored: they differ constantly and matter only where
+//! they affect a message.
 
 mod differences;
 mod divergence;
@@ -35,13 +35,13 @@ use names::Names;
 pub use shared_clock::Runs;
 use strand::{Key, Strand};
 
-/// Instants closer than this are the same to people: the page's clocks show tenths of a second.
+/// Times closer than this count as equal, because the page shows tenths of a second.
 pub const TOLERANCE_MS: Ms = 100;
 
 /// One of the two runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub enum Side {
-    /// The run that was there.
+    /// The original run.
     #[default]
     First,
     /// The run that it is compared with.
@@ -49,15 +49,15 @@ pub enum Side {
 }
 
 impl Side {
-    /// Both, in their order.
+    /// Both sides, in order.
     pub const BOTH: [Self; 2] = [Self::First, Self::Second];
 
-    /// The place among the two.
+    /// Returns 0 for the first run and 1 for the second.
     pub fn index(self) -> usize {
         self as usize
     }
 
-    /// The other run.
+    /// Returns the other side.
     pub fn other(self) -> Self {
         match self {
             Self::First => Self::Second,
@@ -66,8 +66,8 @@ impl Side {
     }
 }
 
-/// Two runs that are played ahead to their end and compared. It has sessions of its own, so the runs
-/// on the screen stay where they are.
+/// Comparison of two runs, each played to its end. It uses its own sessions, so the displayed runs
+/// keep their positions.
 pub struct Comparison {
     runs: [Session; 2],
     until_ms: Ms,
@@ -75,14 +75,14 @@ pub struct Comparison {
     names: Names,
     strands: BTreeMap<Key, Strand>,
     first: Option<Divergence>,
-    /// Strands that part, by the instant, once both runs are over.
+    /// Diverging strands sorted by time; filled once both runs have ended.
     parted: Vec<(Ms, Key)>,
     done: bool,
 }
 
 impl Comparison {
-    /// A comparison of two runs up to an instant. What the sessions have already played does not
-    /// matter: their journals are played anew.
+    /// Creates a comparison of two runs up to `until_ms`. Their journals are replayed from the
+    /// start, regardless of the sessions' positions.
     pub fn new(runs: [&Session; 2], until_ms: Ms) -> Self {
         let anew = |run: &Session| {
             let (journal, injected) = (run.journal().to_vec(), run.injected().to_vec());
@@ -100,7 +100,7 @@ impl Comparison {
         }
     }
 
-    /// Plays and compares, at most `budget` events of both runs together; true when it is done.
+    /// Plays and compares at most `budget` events in total. Returns `true` when finished.
     pub fn advance(&mut self, budget: usize) -> bool {
         if self.done {
             return true;
@@ -119,27 +119,27 @@ impl Comparison {
         self.done
     }
 
-    /// True when both runs were played to their end.
+    /// Whether both runs have been played to the end.
     pub fn done(&self) -> bool {
         self.done
     }
 
-    /// The first divergence, once both runs were played; None where they do not part.
+    /// Returns the first divergence once both runs have been played; `None` if they do not diverge.
     pub fn first(&self) -> Option<&Divergence> {
         self.first.as_ref()
     }
 
-    /// A run, as far as it was played ahead.
+    /// Returns the comparison's own session of a run.
     pub fn session(&self, side: Side) -> &Session {
         &self.runs[side.index()]
     }
 
-    /// The world of a run at its end; the names of its facts are looked up in it.
+    /// Returns the final world of a run, for resolving the names in its facts.
     pub fn world(&self, side: Side) -> &World {
         self.runs[side.index()].world()
     }
 
-    /// The queues in which messages of a run part from their counterparts, once both runs were played.
+    /// Returns the queues of a run that store diverging messages, once both runs have been played.
     pub fn queues(&self, side: Side) -> BTreeSet<MessageQueue> {
         let parted = self.parted.iter().flat_map(|(_, key)| match *key {
             Key::Message(msg) | Key::Work { msg, .. } => self.stored_in(side, msg),
@@ -148,7 +148,7 @@ impl Comparison {
         parted.collect()
     }
 
-    /// The command that a fact of a run applied or refused; None for any other fact.
+    /// Returns the command that a fact applied or rejected; `None` for any other fact.
     pub fn command(&self, side: Side, fact: &Fact) -> Option<&Command> {
         match *fact {
             Fact::CommandApplied { index } | Fact::CommandRefused { index } => {
@@ -163,7 +163,7 @@ impl Comparison {
         self.runs[side.index()].recorded_facts().get(fact as usize).copied()
     }
 
-    /// The same thing in the other run, by its name.
+    /// Returns the entity with the same name in the other run.
     pub fn counterpart(&self, side: Side, subject: Subject) -> Option<Subject> {
         let (mine, other) = (self.world(side), self.world(side.other()));
         let (names, others) = (&mine.shared.names, &other.shared.names);

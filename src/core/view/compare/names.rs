@@ -1,5 +1,4 @@
-//! The names of two runs in one numbering, so that things are the same when they are called the
-//! same.
+//! Name interning across two runs, so that entities with equal names get the same shared id.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +8,7 @@ use lockstep_sim::world::World;
 
 use super::Side;
 
-/// A queue by its names.
+/// A queue identified by shared ids.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Queue {
     topic: u32,
@@ -17,23 +16,23 @@ pub(super) struct Queue {
     id: u16,
 }
 
-/// The numbering.
+/// Table of shared ids.
 #[derive(Default)]
 pub(super) struct Names {
     names: BTreeMap<String, u32>,
-    /// The names by their numbers.
+    /// Names, indexed by shared id.
     called: Vec<String>,
     /// The consumer groups of each run.
     groups: [BTreeSet<u32>; 2],
     messages: BTreeMap<(u32, u32, u32, u32), u32>,
-    /// The messages of both runs, by their common number.
+    /// The message's id in each run, indexed by shared id.
     both: Vec<[Option<MsgId>; 2]>,
-    /// The common numbers of the messages of each run.
+    /// Shared id of each message, per run.
     numbers: [BTreeMap<MsgId, u32>; 2],
 }
 
 impl Names {
-    /// The number of a name.
+    /// Interns a name and returns its shared id.
     pub fn name(&mut self, name: &str) -> u32 {
         if let Some(number) = self.names.get(name) {
             return *number;
@@ -44,12 +43,12 @@ impl Names {
         number
     }
 
-    /// The number of a name that was met already.
+    /// Returns the shared id of an already interned name.
     pub fn known(&self, name: &str) -> Option<u32> {
         self.names.get(name).copied()
     }
 
-    /// A consumer group as a run has it; None when there is no group of that name.
+    /// Returns a run's consumer group for a shared id; `None` if it has no group of that name.
     pub fn group_in(&self, world: &World, group: u32) -> Option<GroupId> {
         world.shared.names.group(self.called.get(group as usize)?)
     }
@@ -64,12 +63,12 @@ impl Names {
         number
     }
 
-    /// Whether a consumer group is at work in both runs.
+    /// Whether a consumer group is active in both runs.
     pub fn in_both(&self, group: u32) -> bool {
         self.groups.iter().all(|groups| groups.contains(&group))
     }
 
-    /// The consumer group of a process.
+    /// Returns the shared id of a consumer's group.
     pub fn group_of(&mut self, side: Side, world: &World, client: ClientId) -> u32 {
         match world.clients.get(client.index()) {
             Some(process) => self.group(side, world, process.group()),
@@ -85,8 +84,8 @@ impl Names {
         }
     }
 
-    /// The topic and the message group of a message; None for a series of messages without message
-    /// group, which have no order.
+    /// Returns the shared ids of a message's topic and message group; `None` if it has no message
+    /// group and thus no order.
     pub fn series(&mut self, shared: &Shared, msg: MsgId) -> Option<(u32, u32)> {
         let message = shared.message(msg);
         let group = &shared.names.series[message.series.index()];
@@ -95,7 +94,8 @@ impl Names {
         Some((topic, self.name(&group.name)))
     }
 
-    /// A message: by its topic and label, and among several of one label by their order.
+    /// Returns the shared id of a message, matched by topic and label, and among duplicates by
+    /// occurrence.
     pub fn message(&mut self, side: Side, shared: &Shared, msg: MsgId) -> u32 {
         if let Some(number) = self.numbers[side.index()].get(&msg) {
             return *number;
@@ -122,17 +122,17 @@ impl Names {
         number
     }
 
-    /// A message of a run by its common number.
+    /// Returns a run's message for a shared id.
     pub fn msg(&self, side: Side, number: u32) -> Option<MsgId> {
         self.both.get(number as usize)?[side.index()]
     }
 
-    /// The same message in the other run.
+    /// Returns the same message in the other run.
     pub fn counterpart(&self, side: Side, msg: MsgId) -> Option<MsgId> {
         self.msg(side.other(), *self.numbers[side.index()].get(&msg)?)
     }
 
-    /// How many messages there are in either run.
+    /// Returns the number of distinct messages across both runs.
     pub fn messages(&self) -> usize {
         self.both.len()
     }

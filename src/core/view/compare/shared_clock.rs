@@ -1,5 +1,5 @@
-//! One clock for two runs: their events are one sequence, by instant; within an instant those of the
-//! first run come before those of the second.
+//! Stepping of two runs on one clock. Their events are merged by time; at equal times the first run
+//! goes first.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
@@ -15,7 +15,7 @@ pub struct Runs<'a> {
 }
 
 impl Runs<'_> {
-    /// A run; None when there is no second one.
+    /// Returns a run; `None` if there is no second run.
     pub fn run(&self, side: Side) -> Option<&Session> {
         match side {
             Side::First => Some(&*self.first),
@@ -30,7 +30,7 @@ impl Runs<'_> {
         }
     }
 
-    /// The run whose event is next, and when; None when neither has one left up to `end_ms`.
+    /// Returns the side and time of the next event; `None` if neither run has one up to `end_ms`.
     pub fn next(&self, end_ms: Ms) -> Option<(Side, Ms)> {
         let at = |side: Side| self.run(side)?.next_event_at().filter(|at_ms| *at_ms <= end_ms);
         match (at(Side::First), at(Side::Second)) {
@@ -41,13 +41,13 @@ impl Runs<'_> {
         }
     }
 
-    /// One event forward: the next one of either run. The run that moved; None when neither could.
+    /// Executes the next event of either run. Returns its side, or `None` if there is none.
     pub fn step(&mut self, end_ms: Ms) -> Option<Side> {
         let (side, _) = self.next(end_ms)?;
         self.run_mut(side)?.step().then_some(side)
     }
 
-    /// The run that moved last; None at the beginning.
+    /// Returns the side of the last event; `None` at the start.
     pub fn last(&self) -> Option<Side> {
         let at = |side: Side| {
             self.run(side).filter(|run| run.event() > 0).map(|run| run.world().now_ms())
@@ -60,13 +60,13 @@ impl Runs<'_> {
         }
     }
 
-    /// One event back, exactly as fine as [`Self::step`]. The run that moved.
+    /// Undoes one [`Self::step`] and returns its side.
     pub fn back(&mut self) -> Option<Side> {
         let side = self.last()?;
         self.run_mut(side)?.back().then_some(side)
     }
 
-    /// Goes to the last event of either run at or before an instant.
+    /// Moves each run to its last event at or before `at_ms`.
     pub fn seek_time(&mut self, at_ms: Ms) {
         for side in Side::BOTH {
             if let Some(run) = self.run_mut(side) {
@@ -75,7 +75,8 @@ impl Runs<'_> {
         }
     }
 
-    /// Goes to an event of one run; the other one goes to where it was just then.
+    /// Moves one run to an event, and the other to its position at that point in the merged
+    /// sequence.
     pub fn seek_event(&mut self, side: Side, event: u32) {
         let Some(run) = self.run_mut(side) else { return };
         run.seek_event(event);
@@ -83,13 +84,13 @@ impl Runs<'_> {
         let Some(other) = self.run_mut(side.other()) else { return };
         match side {
             _ if begins => other.seek_event(0),
-            // The events of an instant: first those of the first run.
+            // At equal times, the first run's events come first.
             Side::First => other.seek_time(at_ms - 1),
             Side::Second => other.seek_time(at_ms),
         }
     }
 
-    /// The instant of the present: that of the last event of either run.
+    /// Returns the time of the last event of either run.
     pub fn now_ms(&self) -> Ms {
         let at = |side: Side| self.run(side).map(|run| run.world().now_ms());
         Side::BOTH.into_iter().filter_map(at).max().unwrap_or(0)

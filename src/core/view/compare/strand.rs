@@ -1,4 +1,4 @@
-//! What happens to one thing in two runs, side by side.
+//! Strands: the histories of one entity in two runs, compared item by item.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
@@ -7,20 +7,20 @@ use lockstep_sim::protocol::fact::{Decision, StopKind, StoredKind};
 use super::names::Queue;
 use super::{Side, TOLERANCE_MS};
 
-/// A thing, by the common numbers of its names.
+/// The entity of a strand, identified by shared ids.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Key {
     /// A process or a broker.
     Party(u32),
-    /// A message on its way into its queue, and in the store.
+    /// A message being sent and stored.
     Message(u32),
     /// A message in a consumer group.
     Work { msg: u32, group: u32 },
-    /// A message group in a consumer group: the order in which its messages are begun.
+    /// The order in which a consumer group starts the messages of a message group.
     Order { topic: u32, series: u32, group: u32 },
 }
 
-/// What happened to it. Equal when it is the same to people.
+/// Content of a strand item, reduced to the details that are compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum What {
     Stored {
@@ -55,13 +55,13 @@ pub(super) enum What {
         msg: u32,
     },
     Started,
-    /// Its start was refused.
+    /// The start of the process was rejected.
     Refused,
     Stopped(StopKind),
     Down,
 }
 
-/// One thing that happened.
+/// One entry of a strand.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Item {
     pub at_ms: Ms,
@@ -71,17 +71,17 @@ pub(super) struct Item {
     pub what: What,
 }
 
-/// What happened to one thing in each run.
+/// The history of one entity in each run.
 #[derive(Debug, Default)]
 pub(super) struct Strand {
     pub sides: [Vec<Item>; 2],
-    /// How many things are the same in both.
+    /// Length of the common prefix.
     agreed: usize,
     parted: bool,
 }
 
 impl Strand {
-    /// Adds what happened next in a run.
+    /// Appends the next item of one run.
     pub fn add(&mut self, key: Key, side: Side, item: Item) {
         self.sides[side.index()].push(item);
         let timeless = matches!(key, Key::Order { .. });
@@ -100,22 +100,22 @@ impl Strand {
         }
     }
 
-    /// What each run does where they part, when both were played up to `horizon_ms`; None while they
-    /// do the same.
+    /// Returns the first differing item of each run, given that both were played to `horizon_ms`;
+    /// `None` if they agree.
     pub fn parting(&self, horizon_ms: Ms) -> Option<[Option<&Item>; 2]> {
         let items = [self.sides[0].get(self.agreed), self.sides[1].get(self.agreed)];
-        // The other run may be a moment later with the same.
+        // Near the horizon, the other run may still produce the same item within the tolerance.
         let judged = |item: &&Item| item.at_ms + TOLERANCE_MS <= horizon_ms;
         let parts = self.parted || items.iter().flatten().any(judged);
         parts.then_some(items)
     }
 
-    /// The same thing as `item`, later in a run.
+    /// Finds an item equal to `item` after the common prefix of a run.
     pub fn later(&self, side: Side, item: &Item) -> Option<&Item> {
         self.sides[side.index()].get(self.agreed..)?.iter().find(|other| other.what == item.what)
     }
 
-    /// What had happened in a run up to an event.
+    /// Returns the items of a run up to an event.
     pub fn until(&self, side: Side, event: u32) -> &[Item] {
         let items = &self.sides[side.index()];
         &items[..items.partition_point(|item| item.event <= event)]

@@ -1,4 +1,4 @@
-//! Comparisons of small runs.
+//! Tests of comparisons on small runs.
 
 mod differences;
 
@@ -14,7 +14,7 @@ fn session(text: &str) -> (Session, Ms) {
     (Session::new(program.seed, program.model.clone(), program.journal()), until_ms)
 }
 
-/// The comparison of two texts, played to the end of the longer one.
+/// Compares two scenarios up to the end of the longer one.
 fn compared(a: &str, b: &str) -> Comparison {
     let ((a, a_ms), (b, b_ms)) = (session(a), session(b));
     let mut whole = Comparison::new([&a, &b], a_ms.max(b_ms));
@@ -29,7 +29,7 @@ fn varied(text: &str, variant: Variant) -> String {
     lockstep_scenario::vary(text, variant).expect("it can be read").expect("it changes something")
 }
 
-/// The ends of both runs.
+/// Returns the last event of each run.
 fn ends(compared: &Comparison) -> [u32; 2] {
     Side::BOTH.map(|side| compared.world(side).event())
 }
@@ -63,7 +63,7 @@ fn queue_and_message_group_blocking_part_where_the_first_failure_ends() {
     let other = varied(POISON, Variant::BlocksMessageGroup);
     let compared = compared(POISON, &other);
     let first = *compared.first().expect("they part");
-    // Here B2 is never begun, because A2 suspends the queue.
+    // In the first run B2 never starts, because A2 suspends the queue.
     assert_eq!((first.sides[0].how, first.sides[0].record), (How::Nothing, None));
     let Some(Headline::Message { msg, reason: Reason::Behind { head, .. }, .. }) =
         first.sides[0].why
@@ -119,7 +119,7 @@ fn a_concurrent_group_begins_the_next_message_at_once() {
     let Fact::HandlingStarted { msg, .. } = later.fact else { panic!("{first:?}") };
     assert_eq!(label(&compared, Side::First, Some(msg)), "B1");
     assert!(later.at_ms >= first.at_ms + TOLERANCE_MS, "{first:?}");
-    // A2 goes back to the broker there, and A3 is handled before it.
+    // In the second run A2 is sent back to the broker, and A3 is consumed before it.
     let found = compared.differences(ends(&compared));
     assert!(found.rows.iter().any(|row| row.sides[1].state == State::Done), "{found:?}");
 }
@@ -147,9 +147,9 @@ run until 5s
     }
     let found = parts.differences(ends(&parts));
     assert!(found.rows.iter().all(|row| row.elsewhere), "{found:?}");
-    // What the group did with it is the same, and is told.
+    // The consumption state is the same in both runs and is reported.
     assert!(found.rows.iter().flat_map(|row| row.sides).all(|side| side.state == State::Done));
-    // 40 ms are nothing that people see; 400 ms are.
+    // 40 ms is within the tolerance; 400 ms is not.
     let slower = |ms: u32| text.replace("handles in 10ms", &format!("handles in {ms}ms"));
     assert_eq!(compared(text, &slower(50)).first(), None);
     let late = compared(text, &slower(410));
@@ -217,7 +217,7 @@ fn one_clock_goes_back_as_it_went_forward() {
         assert_eq!(state(&runs), *expected);
     }
     assert_eq!(runs.back(), None);
-    // An event of a run, and the other run where it was then.
+    // Seeking one run to an event moves the other to the matching position.
     for side in Side::BOTH {
         runs.seek_event(side, middle[side.index()].unwrap_or_default());
         assert!(states.contains(&state(&runs)), "{:?} was never there", state(&runs));
@@ -228,7 +228,7 @@ fn one_clock_goes_back_as_it_went_forward() {
 
 #[test]
 fn a_thing_has_its_counterpart_by_name() {
-    // Another consumer and another message come first in the second run, so every id is another.
+    // The second run starts with an extra consumer and message, so all ids differ.
     let other = POISON
         .replace("consumer c1", "consumer c0 in billing\nconsumer c1")
         .replace("sends A1 B1", "sends C1 A1 B1");
@@ -303,12 +303,12 @@ fn a_message_in_two_hands_stands_differently_from_one_in_a_single_hand() {
     });
     let both = [("c2".to_owned(), Some("c1".to_owned())), ("c1".to_owned(), None)];
     assert_eq!(told, both);
-    // c1 is done at 10.9 s; one consumer has it then, and another one than in the second run.
+    // c1 finishes at 10.9 s, which leaves a single holder in each run.
     let found = at(10_920);
     assert!(found.rows.iter().all(|row| row.sides[0].also.is_none()), "{found:?}");
 }
 
-/// The second run refuses one of the consumers, and the group is at work in both.
+/// The second run rejects one of the consumers; the group is active in both.
 const SIMPLE: &str = "\
 topic orders FIFO 1 queue
 series A message-group order-1

@@ -1,4 +1,4 @@
-//! What happens to a message changes how it stands.
+//! State transitions of a message's [`Standing`].
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
@@ -12,7 +12,7 @@ impl Standing {
         (self.state, self.at_ms) = (state, at_ms);
     }
 
-    /// What happens to it on its way into its queue.
+    /// Applies a send or storage item.
     pub(super) fn store(&mut self, item: &Item) {
         match item.what {
             What::Stored { .. } if self.state != State::Gone => {
@@ -27,7 +27,7 @@ impl Standing {
         }
     }
 
-    /// Whoever took it last and still has it; where nobody has it, `otherwise`.
+    /// Sets the state to in flight at the latest holder, or to `otherwise` if there is none.
     pub(super) fn held(&mut self, hands: &Hands, otherwise: State, at_ms: Ms) {
         match hands.last() {
             Some((client, since_ms)) => self.set(State::InHand(client), since_ms),
@@ -35,7 +35,7 @@ impl Standing {
         }
     }
 
-    /// What a consumer group does with it; `hands` are those that have it behind that.
+    /// Applies a consumer group's item; `holders` are the holders after it.
     pub(super) fn work(&mut self, item: &Item, hands: &Hands) {
         let ok = |outcome| matches!(outcome, Outcome::Success | Outcome::Commit);
         match item.what {
@@ -49,7 +49,7 @@ impl Standing {
                 self.sent_back = true;
                 self.held(hands, State::Retrying, item.at_ms);
             }
-            // A dead letter is acknowledged as well, and so is what was sent back and is to come again.
+            // Dead letters and messages sent back for redelivery are acknowledged too.
             What::Done if self.state != State::Dead && !self.sent_back => {
                 self.set(State::Done, item.at_ms);
             }

@@ -1,4 +1,4 @@
-//! How facts become places in strips.
+//! Incremental construction of the order strips from facts.
 
 use std::collections::BTreeMap;
 
@@ -12,10 +12,10 @@ use lockstep_sim::world::World;
 
 use super::Strip;
 
-/// Most times that one message is listed in one strip; more are only counted.
+/// Maximum number of entries per message in one strip; further occurrences are only counted.
 const MAX_TIMES: u32 = 3;
 
-/// Where a message was.
+/// Location of a message at a strip entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Where {
     Producer(ProducerId),
@@ -24,7 +24,7 @@ pub(super) enum Where {
     Nobody,
 }
 
-/// A message in a strip.
+/// One occurrence of a message in a strip.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Place {
     pub msg: MsgId,
@@ -33,27 +33,27 @@ pub(super) struct Place {
     pub at: Where,
     pub nth: u32,
     pub dead: bool,
-    /// Failures of the message until then.
+    /// Number of failures up to this entry.
     pub failures: u32,
 }
 
-/// How far a message got in the consumer group.
+/// Progress of a message in the consumer group.
 #[derive(Clone, Debug, Default)]
 struct Progress {
     times: [u32; 5],
     failures: u32,
-    /// The last attempt failed, and another one is to follow.
+    /// Whether the last attempt failed and a retry is pending.
     retried: bool,
-    /// The applications that have it, and whose listener or loop has not begun.
+    /// Consumers that have received it but not started processing it.
     received: Vec<ClientId>,
     dead: bool,
 }
 
-/// A message group.
+/// Accumulated strips of one message group.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Track {
     pub strips: [Vec<Place>; 5],
-    /// The messages as they first came.
+    /// Messages in order of first appearance.
     pub order: Vec<MsgId>,
     pub twice: u32,
     pub failed: Option<(MsgId, u32)>,
@@ -61,24 +61,24 @@ pub(super) struct Track {
 }
 
 impl Track {
-    /// Failed attempts of a message so far.
+    /// Returns the number of failed attempts of a message so far.
     pub fn failures(&self, msg: MsgId) -> u32 {
         self.progress.get(&msg).map_or(0, |progress| progress.failures)
     }
 }
 
-/// The strips of a run for one consumer group, read from the facts up to the present.
+/// Order strips of a run for one consumer group, accumulated from the facts so far.
 #[derive(Clone, Debug, Default)]
 pub struct Order {
     of: Option<(u32, GroupId)>,
     seen: usize,
-    /// By topic and message group: order is promised within a topic.
+    /// Keyed by topic and message group, because order is guaranteed only within a topic.
     tracks: BTreeMap<(TopicId, MessageGroupId), Track>,
 }
 
 impl Order {
-    /// Reads the facts that are new. After a step back, in another run or for another consumer group
-    /// it reads from the beginning. `facts` are those up to the present of `world`.
+    /// Reads new facts. Starts over after a step back or if the run or group has changed. `facts`
+    /// end at the current state of `world`.
     pub fn update(&mut self, facts: &[FactRecord], generation: u32, world: &World, group: GroupId) {
         if self.of != Some((generation, group)) || facts.len() < self.seen {
             *self = Self { of: Some((generation, group)), ..Self::default() };
@@ -98,7 +98,7 @@ impl Order {
             world.clients.get(client.index()).is_some_and(|c| c.group() == group)
         };
         match record.fact {
-            // A further attempt is the same message on its way.
+            // Send retries add no entry.
             Fact::SendStarted { producer, msg, .. }
             | Fact::Pop(PopFact::EndpointChosen { producer, msg, .. })
                 if self.times(world, msg, Strip::Sent) == 0 =>
@@ -125,7 +125,7 @@ impl Order {
                     self.fail(world, msg);
                 }
             }
-            // A dead letter is acknowledged as well, and is in the strip already.
+            // A dead letter is acknowledged too, but is already in the strip.
             Fact::MessageAcknowledged { client, msg, .. }
                 if of_group(client) && !self.is_dead(world, msg) =>
             {
@@ -153,7 +153,7 @@ impl Order {
         self.tracks.get(&place(world, msg))?.progress.get(&msg)
     }
 
-    /// How often a message was in a strip.
+    /// Returns the number of occurrences of a message in a strip.
     fn times(&self, world: &World, msg: MsgId, strip: Strip) -> u32 {
         self.known(world, msg).map_or(0, |progress| progress.times[strip as usize])
     }
@@ -179,8 +179,8 @@ impl Order {
         }
     }
 
-    /// A consumer begins with a message. It is a further attempt when the last one failed, and the
-    /// call that belongs to a receipt; else the message comes (again).
+    /// Records a receive or the start of a listener call as a delivery, unless it is a local retry
+    /// or the call for a message that was just received.
     fn begin(
         &mut self,
         record: &FactRecord,
@@ -219,7 +219,7 @@ impl Order {
     }
 }
 
-/// The topic and the message group of a message.
+/// Returns the topic and the message group of a message.
 pub(super) fn place(world: &World, msg: MsgId) -> (TopicId, MessageGroupId) {
     let message = world.shared.message(msg);
     (message.topic, world.shared.names.order_of(message.series))

@@ -1,4 +1,4 @@
-//! Links between neighbouring strips, and what crosses.
+//! Links between adjacent strips, and detection of reordered messages.
 
 use std::collections::BTreeSet;
 
@@ -6,8 +6,8 @@ use lockstep_sim::base::ids::MsgId;
 
 use super::{Cell, Link, Overtaken, Strip};
 
-/// Links each cell of the lower strip with its message in the upper one: the n-th time with the n-th
-/// time, or with the last one before.
+/// Links each cell of the lower strip to the same occurrence of its message in the upper one, or
+/// else to the last earlier occurrence.
 pub(super) fn linked(upper: &[Cell], lower: &[Cell]) -> Vec<Link> {
     let from = |cell: &Cell| {
         let same = upper.iter().enumerate().filter(|(_, u)| u.name.msg == cell.name.msg);
@@ -21,7 +21,7 @@ pub(super) fn linked(upper: &[Cell], lower: &[Cell]) -> Vec<Link> {
     lower.iter().enumerate().filter_map(link).collect()
 }
 
-/// Finds the links that cross, and marks those where a guarantee was broken.
+/// Finds crossing links and marks those that violate a guarantee.
 pub(super) fn cross(
     strips: &mut [Vec<Cell>; 5],
     links: &mut [Link],
@@ -30,7 +30,8 @@ pub(super) fn cross(
     overtaken: &mut Vec<Overtaken>,
 ) {
     let at = strip as usize;
-    // Consumers keep the stored order; an acknowledgement follows a result that counted already.
+    // Consumers must preserve the stored order; an acknowledgement only follows a result that was
+    // already checked.
     let judged = matches!(strip, Strip::Delivered | Strip::Handled);
     for i in 0..links.len() {
         let (a, first) = (links[i], &strips[at][links[i].to]);
@@ -56,8 +57,8 @@ pub(super) fn cross(
     }
 }
 
-/// Broken pairs whose links do not cross: the later message began before the earlier one was
-/// finished.
+/// Adds the violations without crossing links, where the later message started before the earlier
+/// one finished.
 pub(super) fn begun_too_early(
     strips: &[Vec<Cell>; 5],
     pairs: &BTreeSet<(MsgId, MsgId)>,

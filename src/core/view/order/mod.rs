@@ -1,6 +1,6 @@
-//! Order strips: for each message group of a topic the order in which its messages were sent, stored,
-//! delivered, handled and acknowledged, and the links between neighbouring strips. Parallel links
-//! are order kept, crossing links are messages that were overtaken.
+//! Order strips: for each message group of a topic, the order in which its messages were sent,
+//! stored, delivered, handled and acknowledged. Links join adjacent strips: parallel links mean
+//! that order is preserved, and crossing links show reordering.
 
 mod ingest;
 mod links;
@@ -19,23 +19,23 @@ use lockstep_sim::world::World;
 
 use crate::stage::{hue, Named};
 
-/// The strips from the top to the bottom.
+/// The strips, from top to bottom.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Strip {
     /// The producer sent the message for the first time.
     Sent,
     /// The broker stored it in its topic.
     Stored,
-    /// A consumer began with it: its listener was called, or its application received it.
+    /// A listener was called with it, or an application received it.
     Delivered,
-    /// A listener call for it ended well.
+    /// A listener call for it succeeded.
     Handled,
     /// A consumer counted it as consumed, or it became a dead letter.
     Acknowledged,
 }
 
 impl Strip {
-    /// All of them, from the top.
+    /// All strips, from the top.
     pub const ALL: [Self; 5] =
         [Self::Sent, Self::Stored, Self::Delivered, Self::Handled, Self::Acknowledged];
 }
@@ -45,51 +45,51 @@ impl Strip {
 pub struct Cell {
     /// The message.
     pub name: Named,
-    /// When.
+    /// Time.
     pub at_ms: Ms,
-    /// In which event.
+    /// Event number.
     pub event: u32,
-    /// Who, or where: a producer, `q1 · 4`, a consumer.
+    /// Location label: a producer, a queue and offset such as `q1 · 4`, or a consumer.
     pub place: Rc<str>,
-    /// How often it was there before.
+    /// Number of earlier occurrences of the message in this strip.
     pub nth: u32,
-    /// It was overtaken against a guarantee, here or in a strip above.
+    /// Whether it was overtaken in violation of a guarantee, here or in a strip above.
     pub late: bool,
-    /// It ended as a dead letter.
+    /// Whether it was dead-lettered.
     pub dead: bool,
-    /// Failed attempts before its result that counted; in the delivered strip, so far.
+    /// Failed attempts before this entry; in the delivered strip, all failed attempts so far.
     pub failures: u32,
 }
 
-/// Between two neighbouring strips.
+/// A link between the cells of one message in adjacent strips.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Link {
-    /// Place in the upper strip.
+    /// Index in the upper strip.
     pub from: usize,
-    /// Place in the lower strip.
+    /// Index in the lower strip.
     pub to: usize,
-    /// Whether the message comes here for a further time.
+    /// Whether the lower cell is a repeated occurrence.
     pub again: bool,
-    /// Whether it was overtaken against a guarantee on this way.
+    /// Whether the message was overtaken on this link in violation of a guarantee.
     pub broken: bool,
-    /// Failures on this way.
+    /// Number of failures between the two cells.
     pub failures: u32,
 }
 
 /// A message that another one overtook.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Overtaken {
-    /// It was first.
+    /// The message that was originally first.
     pub earlier: Cell,
-    /// It overtook.
+    /// The message that overtook it.
     pub later: Cell,
-    /// In which strip they stand the other way round; for a broken guarantee without crossing links,
-    /// the strip in which the later one began too early.
+    /// The strip in which their order is reversed or, without crossing links, in which the later
+    /// one started too early.
     pub strip: Strip,
-    /// Whether a guarantee was broken. It is not where producers send in another order than their
-    /// messages are stored in: the stored order is the one that consumers keep.
+    /// Whether a guarantee was violated. Reordering between send and storage is no violation:
+    /// consumers preserve the stored order.
     pub broken: bool,
-    /// Whether links cross. They do not where the later message only began too early.
+    /// Whether their links cross; `false` if the later message only started too early.
     pub crosses: bool,
 }
 
@@ -100,13 +100,13 @@ pub struct GroupStrips {
     pub series: MessageGroupId,
     /// The topic.
     pub topic: TopicId,
-    /// The topic's name, where messages of the group are in several topics.
+    /// Topic name, set if the message group occurs in several topics.
     pub topic_name: Option<Rc<str>>,
-    /// Its short name.
+    /// Short name of the message group.
     pub letter: Rc<str>,
-    /// Its key.
+    /// Sharding key.
     pub key: Rc<str>,
-    /// Its colour; see [`hue`].
+    /// Colour index; see [`hue`].
     pub hue: u8,
     /// Messages of the group so far.
     pub messages: usize,
@@ -118,48 +118,49 @@ pub struct GroupStrips {
     pub strips: [Vec<Cell>; 5],
     /// The links below each strip but the last.
     pub links: [Vec<Link>; 4],
-    /// Messages that were overtaken, broken guarantees first, at most [`MAX_OVERTAKEN`].
+    /// Overtaken messages, violations first; at most [`MAX_OVERTAKEN`].
     pub overtaken: Vec<Overtaken>,
-    /// Whether the order of this group was broken.
+    /// Whether the group's order was violated.
     pub broken: bool,
-    /// Messages that came to a strip more than once, anywhere in the group.
+    /// Number of messages that occur repeatedly in a strip, summed over all strips, visible or not.
     pub twice: u32,
-    /// The message with the most failed attempts, and how many failed.
+    /// The message with the most failed attempts, and their number.
     pub failed: Option<(Named, u32)>,
 }
 
-/// Most rows below a group's strips.
+/// Maximum length of [`GroupStrips::overtaken`].
 pub const MAX_OVERTAKEN: usize = 8;
 
 /// A message group in a topic.
 type Of = (TopicId, MessageGroupId);
 
-/// All strips that are shown.
+/// The visible order strips.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OrderView {
-    /// The groups: broken first, then those with repetitions, then as they came.
+    /// Message groups: those with violations first, then those with duplicates, then in order of
+    /// appearance.
     pub groups: Vec<GroupStrips>,
-    /// Message groups that are not shown.
+    /// Number of message groups that are not shown.
     pub hidden: usize,
 }
 
-/// What to show.
+/// Display options of the order strips.
 #[derive(Clone, Copy, Debug)]
 pub struct Options<'a> {
-    /// Most groups.
+    /// Maximum number of message groups.
     pub groups: usize,
-    /// Most messages of a group.
+    /// Maximum number of messages per group.
     pub messages: usize,
-    /// This message is among those that are shown, and its group comes first.
+    /// The selected message, which is kept visible and whose group is listed first.
     pub selected: Option<MsgId>,
-    /// This group comes first.
+    /// The group to list first if no message is selected.
     pub first: Option<MessageGroupId>,
-    /// Broken guarantees up to the present.
+    /// Guarantee violations so far.
     pub violations: &'a [Violation],
 }
 
 impl Order {
-    /// The strips of one consumer group. See [`Order::update`].
+    /// Builds the strips of one consumer group. See [`Order::update`].
     pub fn view(&self, world: &World, group: GroupId, options: &Options<'_>) -> OrderView {
         let mut pairs: BTreeMap<Of, BTreeSet<(MsgId, MsgId)>> = BTreeMap::new();
         for violation in options.violations.iter().filter(|v| v.group == group) {
@@ -217,7 +218,7 @@ fn strips(
 ) -> GroupStrips {
     let shared = &world.shared;
     let names = &shared.names.series[series.index()];
-    // What is shown: the selected message, the first broken pair, else the newest messages.
+    // Show the selected message, else the first violation, else the newest messages.
     let place_of = |msg: MsgId| track.order.iter().position(|m| *m == msg);
     let focus = options.selected.or_else(|| pairs.first().map(|(earlier, _)| *earlier));
     let last = track.order.len().saturating_sub(options.messages);

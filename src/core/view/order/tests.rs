@@ -1,4 +1,4 @@
-//! Strips of small runs.
+//! Tests of the order strips on small runs.
 
 use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::session::Session;
@@ -6,7 +6,8 @@ use lockstep_sim::session::Session;
 use super::*;
 use crate::routing::{grow_scenario, Function};
 
-/// The strips of a text at an instant for its first consumer group, with the messages asked for.
+/// Returns the strips of a scenario's first consumer group at `at_ms`, with at most `messages` per
+/// group.
 fn at(text: &str, at_ms: Ms, messages: usize) -> OrderView {
     let program = lockstep_scenario::load(text).unwrap_or_else(|p| panic!("{text}\n{p:?}"));
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
@@ -16,7 +17,7 @@ fn at(text: &str, at_ms: Ms, messages: usize) -> OrderView {
     let violations = session.violations();
     let options = Options { groups: 4, messages, selected: None, first: None, violations };
     let view = order.view(session.world(), GroupId(0), &options);
-    // A step back and forward again ends in the same place.
+    // Stepping back and forward again gives the same view.
     let half = &session.facts()[..session.facts().len() / 2];
     order.update(half, 1, session.world(), GroupId(0));
     order.update(session.facts(), 1, session.world(), GroupId(0));
@@ -84,7 +85,7 @@ fn a_group_that_moves_is_overtaken_and_its_links_cross() {
         let link = group.links[1].iter().find(|link| link.broken).expect("a red link");
         let cell = &group.strips[2][link.to];
         assert!(cell.late && cell.name == *earlier);
-        // Late from there on, and not before.
+        // The message is marked late from that strip on.
         let late = |strip: usize| group.strips[strip].iter().any(|cell| cell.late);
         assert_eq!([0, 1, 2, 3, 4].map(late), [false, false, true, true, true]);
         let place = |strip: usize, name: &Named| {
@@ -92,7 +93,7 @@ fn a_group_that_moves_is_overtaken_and_its_links_cross() {
         };
         assert!(place(1, earlier) < place(1, later) && place(2, earlier) > place(2, later));
     }
-    // Broken groups come first.
+    // Groups with violations come first.
     let flags: Vec<bool> = view.groups.iter().map(|group| group.broken).collect();
     assert!(flags.is_sorted_by(|a, b| a >= b));
 }
@@ -110,7 +111,7 @@ at 3s p1 sends A1 A2
 at 5s c1 crashes
 run until 3m
 ";
-    // Which of the two had the queue is the allocation's: one of both runs has the repetition.
+    // The allocation decides which consumer has the queue, so exactly one run has the redelivery.
     let twice: Vec<GroupStrips> = ["c1", "c2"]
         .map(|who| at(&text.replace("c1 crashes", &format!("{who} crashes")), 180_000, 20))
         .map(|view| view.groups[0].clone())
@@ -163,7 +164,7 @@ fn concurrent_listeners_break_the_order_without_crossing_first() {
     assert!(a.overtaken.iter().all(|row| row.broken));
 }
 
-/// The same message group in two topics, which are read side by side.
+/// The same message group in two topics that are consumed in parallel.
 const TWO_TOPICS: &str = "\
 topic payments FIFO 1 queue
 topic orders FIFO 1 queue

@@ -1,14 +1,14 @@
-//! A scenario in which the number of queues changes while messages of the groups wait.
+//! Generator of a scenario that resizes a topic while messages are waiting.
 
 use lockstep_scenario::quote;
 
 use super::Function;
 
-/// Most groups of the scenario: as many as the palette has colours.
+/// Maximum number of message groups in the scenario: one per palette colour.
 const MAX_SERIES: usize = 8;
 
-/// The text of a scenario: the first groups of a list send, the topic goes from `from` to `to`
-/// queues while their messages wait, and they send again.
+/// Returns the source of a scenario that sends to the first groups of `list`, resizes the topic
+/// from `from` to `to` queues while those messages wait, and sends again.
 pub fn grow_scenario(list: &[String], function: Function, from: u32, to: u32) -> String {
     let selects = match function {
         Function::ByHash => "hash",
@@ -23,7 +23,7 @@ pub fn grow_scenario(list: &[String], function: Function, from: u32, to: u32) ->
     };
     let mut text =
         format!("title    From {from} to {to} queues while messages wait\n\nmodel    5.3\n");
-    // Clients learn of the change within a second, not within half a minute.
+    // Make clients see the change within a second instead of 30 s.
     for line in [
         "set      pollNameServerInterval 500ms\n",
         "set      rocketmq.client.rebalance.waitInterval 1s\n",
@@ -40,7 +40,7 @@ pub fn grow_scenario(list: &[String], function: Function, from: u32, to: u32) ->
     text.push_str(&format!("producer p1 selects by {selects}\n"));
     text.push_str("consumer c1 in G\nconsumer c2 in G\n\n");
     text.push_str(&format!("at 3s    p1 sends{}\n", messages(&|l| format!("{l}1..{l}4"))));
-    // What was written to a queue that is gone could not be read any more: only writing ends.
+    // Shrink only the write queues, so that messages in the removed queues stay readable.
     let kind = if to < from { "write " } else { "" };
     text.push_str(&format!("at 4s    T {to} {kind}{}\n", queues(to)));
     text.push_str(&format!("at 6s    p1 sends{}\n", messages(&|l| format!("{l}5 {l}6"))));

@@ -1,5 +1,5 @@
-//! The routing microscope: what each function makes of a list of message groups, for one number of
-//! queues and then for another. Pure; nothing of a run is needed.
+//! Routing calculator: the queue that each selection function picks for a list of message groups,
+//! before and after the queue count changes. Independent of any run.
 
 mod grow;
 mod names;
@@ -11,25 +11,25 @@ use lockstep_sim::rules::routing::{
 };
 pub use names::{names, Names, NamesProblem, MAX_NAMES};
 
-/// Most queues that are looked at, as in the scenario language.
+/// Maximum number of queues, as in the scenario language.
 pub const MAX_QUEUES: u32 = 1_024;
 
-/// A text whose `hashCode` is `Integer.MIN_VALUE`: the usual example.
+/// The well-known string whose `hashCode` is `Integer.MIN_VALUE`.
 pub const MIN_VALUE_TEXT: &str = "polygenelubricants";
 
-/// Messages that [`load`] shares out when one group is hot.
+/// Number of messages that [`hot_load`] distributes.
 pub const HOT_MESSAGES: u32 = 10_000;
 
-/// Something that chooses a queue.
+/// A queue selection function.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Function {
     /// The classic client's `SelectMessageQueueByHash`: `|hash % n|`.
     ByHash,
-    /// Written by hand: `Math.abs(hash) % n`.
+    /// Custom selector: `Math.abs(hash) % n`.
     AbsHash,
-    /// Written by hand: `id % n`; the id is the number that the group is, or its hash.
+    /// Custom selector: `id % n`, where the id is the group parsed as a number, or else its hash.
     Modulo,
-    /// No selector: the queues in turn.
+    /// No selector: round robin.
     RoundRobin,
     /// The proxy's consistent hash. The only one that decides where a gRPC message is stored.
     Proxy,
@@ -38,7 +38,7 @@ pub enum Function {
 }
 
 impl Function {
-    /// All of them, classic ones first. Go's SDK does as Java's and is not listed twice.
+    /// All functions, classic ones first. The Go SDK behaves like the Java SDK and is omitted.
     pub const ALL: [Self; 11] = [
         Self::ByHash,
         Self::AbsHash,
@@ -53,8 +53,8 @@ impl Function {
         Self::Sdk(Sdk::CSharp),
     ];
 
-    /// The number that it makes of a group; None where there is none (round robin) or where it
-    /// depends on the platform (C++, C#).
+    /// Returns the hash or id of a group; `None` for round robin and for platform-dependent hashes
+    /// (C++, C#).
     pub fn number(self, group: &str) -> Option<Number> {
         let sip = |k0, k1| sip_hash24(group.as_bytes(), k0, k1);
         Some(match self {
@@ -68,13 +68,13 @@ impl Function {
         })
     }
 
-    /// Where it sends a group that stands at `place` of the list, with `n` queues.
+    /// Returns the result for the group at index `place` of the list, with `n` queues.
     pub fn landing(self, group: &str, place: u32, n: u32) -> Landing {
         let index = match self {
             Self::ByHash => select_by_hash(java_hash(group), n).into(),
             Self::AbsHash => abs_hash(java_hash(group), n).into(),
             Self::Modulo => modulo(id(group), n),
-            // The start is random; here it is such that the first message goes to queue 0.
+            // The real start is random; here the first message goes to queue 0.
             Self::RoundRobin => RoundRobin::classic(place as i32 - 1).next(n).into(),
             Self::Proxy => proxy_queue(group, n).into(),
             Self::Sdk(sdk) => match sdk.candidate(group, n) {
@@ -85,8 +85,8 @@ impl Function {
         selected(index, n).map_or(Landing::Throws(index), Landing::Queue)
     }
 
-    /// The last bits of what it takes the remainder of, where two numbers of queues that are powers
-    /// of two make bits decide.
+    /// Returns the low bits that determine the queue, if `from` and `to` are different powers of
+    /// two and the function takes a remainder.
     pub fn bits(self, group: &str, from: u32, to: u32) -> Option<Bits> {
         if from == to || !from.is_power_of_two() || !to.is_power_of_two() {
             return None;
@@ -106,7 +106,7 @@ impl Function {
     }
 }
 
-/// The number in a group's name, as `id % n` takes it.
+/// Returns the id for `id % n`: the group parsed as a number, or else its hash.
 fn id(group: &str) -> i64 {
     group.parse().unwrap_or_else(|_| java_hash(group).into())
 }
@@ -122,19 +122,19 @@ pub enum Number {
     Digest([u8; 32]),
 }
 
-/// Where a group comes to lie.
+/// Result of queue selection for a group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Landing {
-    /// In this queue.
+    /// The selected queue.
     Queue(u32),
-    /// Nowhere: the index lies outside the list, the selector throws and the send fails.
+    /// The index is out of range, so the selector throws and the send fails.
     Throws(i64),
-    /// It depends on the platform; no number would be true.
+    /// The result depends on the platform.
     Platform,
 }
 
 impl Landing {
-    /// The queue, if there is one.
+    /// Returns the selected queue, if any.
     pub fn queue(self) -> Option<u32> {
         match self {
             Self::Queue(queue) => Some(queue),
@@ -143,40 +143,40 @@ impl Landing {
     }
 }
 
-/// The bits that decide, the highest first.
+/// The hash bits that determine the queue, most significant first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bits {
-    /// As many as the larger number of queues reads.
+    /// The bits that the larger queue count uses.
     pub bits: Vec<bool>,
-    /// How many of them, from the first, the smaller number does not read.
+    /// Number of leading bits that the smaller queue count does not use.
     pub fresh: u32,
 }
 
-/// A group under the microscope.
+/// Routing result of one message group.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// Its place in the list, from 0.
+    /// Index in the list.
     pub place: u32,
     /// The group.
     pub group: String,
-    /// What the function makes of it.
+    /// Its hash or id.
     pub number: Option<Number>,
-    /// The bits that decide.
+    /// The bits that determine the queue.
     pub bits: Option<Bits>,
-    /// Where it goes with the first number of queues.
+    /// Result with the first queue count.
     pub from: Landing,
-    /// Where it goes with the second.
+    /// Result with the second queue count.
     pub to: Landing,
 }
 
 impl Row {
-    /// Whether its new messages no longer queue behind its old ones.
+    /// Whether the group changes queue, so that new messages are not ordered after its old ones.
     pub fn moves(&self) -> bool {
         self.from != self.to
     }
 }
 
-/// The first `limit` groups of a list.
+/// Returns the rows of the first `limit` groups of a list.
 pub fn rows(list: &[String], limit: usize, function: Function, from: u32, to: u32) -> Vec<Row> {
     let row = |(place, group): (u32, &String)| Row {
         place,
@@ -189,18 +189,18 @@ pub fn rows(list: &[String], limit: usize, function: Function, from: u32, to: u3
     (0..).zip(list).take(limit).map(row).collect()
 }
 
-/// What each queue gets.
+/// Distribution of message groups or messages over queues.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Load {
-    /// By queue.
+    /// Count per queue.
     pub queues: Vec<u32>,
-    /// What the selector throws on.
+    /// Count for which the selector throws.
     pub thrown: u32,
-    /// What the hot group adds: its queue, and how much.
+    /// Queue and message count of the hot group.
     pub hot: Option<(u32, u32)>,
 }
 
-/// Groups for each of `n` queues; None for a function whose value depends on the platform.
+/// Counts the groups on each of `n` queues. Returns `None` for a platform-dependent function.
 pub fn load(list: &[String], function: Function, n: u32) -> Option<Load> {
     let mut load = Load { queues: vec![0; n as usize], ..Load::default() };
     for (place, group) in (0..).zip(list) {
@@ -213,9 +213,9 @@ pub fn load(list: &[String], function: Function, n: u32) -> Option<Load> {
     Some(load)
 }
 
-/// Messages for each of `n` queues, of [`HOT_MESSAGES`], when the group at `place` sends `share`
-/// per cent of them and the others send the rest in equal parts. None as for [`load`], or when
-/// there are fewer than two groups.
+/// Distributes [`HOT_MESSAGES`] messages over `n` queues: the group at index `place` sends `share`
+/// percent and the others split the rest evenly. Returns `None` as [`load`] does, or if there are
+/// fewer than two groups.
 pub fn hot_load(
     list: &[String],
     function: Function,
@@ -242,7 +242,7 @@ pub fn hot_load(
     })
 }
 
-/// How many groups of a list change their queue; None as for [`load`].
+/// Counts the groups that change queue. Returns `None` as [`load`] does, and for round robin.
 pub fn moving(list: &[String], function: Function, from: u32, to: u32) -> Option<Moved> {
     if list.iter().any(|group| function.landing(group, 0, from) == Landing::Platform) {
         return None;
@@ -257,7 +257,7 @@ pub fn moving(list: &[String], function: Function, from: u32, to: u32) -> Option
     }))
 }
 
-/// One column of the trap's table.
+/// One column of the table that demonstrates the `Math.abs(Integer.MIN_VALUE)` overflow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TrapCell {
     /// Number of queues.
@@ -268,7 +268,7 @@ pub struct TrapCell {
     pub abs_last: i32,
 }
 
-/// The two ways to write the absolute value, for 1 to `until` queues.
+/// Evaluates both placements of `Math.abs` for 1 to `until` queues.
 pub fn trap(group: &str, until: u32) -> Vec<TrapCell> {
     let hash = java_hash(group);
     let cell = |n| TrapCell { n, abs_first: abs_hash(hash, n), abs_last: select_by_hash(hash, n) };

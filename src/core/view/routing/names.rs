@@ -1,26 +1,26 @@
-//! Reading the list of message groups that people type or paste.
+//! Parser of the routing calculator's list of message groups.
 
-/// Most groups of a list.
+/// Maximum number of groups in a list.
 pub const MAX_NAMES: usize = 10_000;
 
-/// A list as it was read.
+/// A parsed list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names {
-    /// The groups, each once, in the order in which they came.
+    /// The distinct groups, in input order.
     pub list: Vec<String>,
-    /// What could not be taken, the first one.
+    /// The first error, if any.
     pub problem: Option<NamesProblem>,
 }
 
-/// What was wrong with a list, and in which line (from 1).
+/// An error in a list, with its line number (from 1).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NamesProblem {
-    /// The list is longer than [`MAX_NAMES`]; what follows was left out.
+    /// The list is longer than [`MAX_NAMES`]; the rest was dropped.
     TooMany {
         /// The line.
         line: u32,
     },
-    /// The end of a range lies before its beginning, or is too long a number.
+    /// A range ends before it starts, or a bound is too large.
     Range {
         /// The line.
         line: u32,
@@ -29,8 +29,8 @@ pub enum NamesProblem {
     },
 }
 
-/// Reads groups that are parted by commas, semicolons, blanks or line ends. `order-0..9999` stands for
-/// `order-0` to `order-9999`.
+/// Parses groups separated by commas, semicolons or whitespace. `order-0..9999` expands to
+/// `order-0` through `order-9999`.
 pub fn names(text: &str) -> Names {
     let mut names = Names::default();
     let mut seen = std::collections::BTreeSet::new();
@@ -58,7 +58,7 @@ pub fn names(text: &str) -> Names {
 
 type Bound = Result<u64, std::num::ParseIntError>;
 
-/// The ends of a range, and what stands before each number.
+/// Splits a range into its two bounds and the name prefix.
 fn range(word: &str) -> Option<(Bound, Bound, &str)> {
     let (before, last) = word.split_once("..")?;
     let digits = before.len() - before.trim_end_matches(|c: char| c.is_ascii_digit()).len();
@@ -68,7 +68,7 @@ fn range(word: &str) -> Option<(Bound, Bound, &str)> {
 }
 
 impl Names {
-    /// False when the list is full.
+    /// Adds a name unless it is a duplicate. Returns `false` if the list is full.
     fn add(
         &mut self,
         seen: &mut std::collections::BTreeSet<String>,

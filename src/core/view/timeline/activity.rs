@@ -1,13 +1,13 @@
-//! How much was handled when, over the whole run: the ground of the minimap.
+//! Histogram of listener calls over the whole run, for the minimap.
 
 use lockstep_sim::base::ids::Ms;
 
 use super::Timeline;
 
-/// Virtual time over which calls are counted together.
+/// Width of a histogram bucket in simulation time.
 pub const BUCKET_MS: Ms = 250;
 
-/// Most buckets that are kept: 6 hours. What begins later is counted in the last one.
+/// Maximum number of buckets (6 hours). Later calls are counted in the last one.
 const MAX_BUCKETS: usize = 86_400;
 
 impl Timeline {
@@ -19,9 +19,9 @@ impl Timeline {
         self.begun[bucket] += 1;
     }
 
-    /// Listener calls that began in each of `pieces` equal pieces of the time up to `end_ms`,
-    /// as far as they were before `now_ms`, to 250 ms exact: shorter pieces each have the calls of
-    /// their 250 ms, so that steady work has no gaps.
+    /// Splits the time up to `end_ms` into `pieces` equal intervals and counts the calls started in
+    /// each by `now_ms`. The resolution is 250 ms: shorter intervals repeat their bucket's count,
+    /// so steady work shows no gaps.
     pub fn activity(&self, pieces: usize, end_ms: Ms, now_ms: Ms) -> Vec<u32> {
         let mut counts = vec![0; pieces];
         let end_ms = end_ms.max(1);

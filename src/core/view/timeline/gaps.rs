@@ -1,5 +1,5 @@
-//! When nothing of a queue could be handled, and why: nobody owned it, the broker refused its lock, or a
-//! message was delivered by POP and neither handled nor acknowledged.
+//! Gaps in the consumption of a queue: it had no owner, the broker refused its lock, or a message
+//! delivered by POP was neither being processed nor acknowledged.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -11,29 +11,29 @@ use lockstep_sim::protocol::pop::{AckResult, PopFact};
 
 use super::{Row, RowView, Span, Spans, Timeline, Window};
 
-/// A stretch of time in which nothing of a queue was handled, for a cause.
+/// An interval in which a queue could not be consumed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct GapView {
-    /// Begin.
+    /// Start.
     pub from_ms: Ms,
     /// End, or [`OPEN_MS`](super::OPEN_MS).
     pub to_ms: Ms,
-    /// Why.
+    /// Cause.
     pub cause: GapCause,
 }
 
-/// Why nothing of a queue was handled.
+/// Cause of a gap.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GapCause {
-    /// Nobody owned it.
+    /// The queue had no owner.
     NoOwner,
-    /// Nobody owned it, and who asked was refused because this client had the lock.
+    /// The queue had no owner, and lock requests were refused because this client held the lock.
     LockOf(ClientId),
-    /// This message was invisible, the first of them where several were.
+    /// This message was invisible; the first one if there were several.
     Invisible(MsgId),
 }
 
-/// A lock that the broker refused.
+/// A lock request that the broker refused.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Refusal {
     pub at_ms: Ms,
@@ -41,7 +41,7 @@ pub(super) struct Refusal {
     pub owner: ClientId,
 }
 
-/// A delivery by POP, with the end of its invisible time as it was set last.
+/// A POP delivery with the latest end of its invisible time.
 #[derive(Clone, Copy, Debug)]
 struct Flight {
     group: GroupId,
@@ -49,7 +49,7 @@ struct Flight {
     until_ms: Ms,
 }
 
-/// The deliveries by POP from one queue.
+/// The POP deliveries of one queue.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Flights {
     spans: Spans<Flight>,
@@ -66,7 +66,7 @@ impl Flights {
 }
 
 impl Timeline {
-    /// Facts that begin, move or end an invisible time.
+    /// Reads the facts that start, change or end an invisible time.
     pub(super) fn read_flight(&mut self, index: u32, record: &FactRecord) {
         let now = (record.at_ms, index);
         match record.fact {
@@ -122,7 +122,7 @@ impl Timeline {
 }
 
 impl Row {
-    /// A time without owner.
+    /// Returns the gap for an interval without an owner.
     pub(super) fn unowned(&self, from_ms: Ms, to_ms: Ms, window: &Window<'_>) -> GapView {
         let since = &self.refusals[self.refusals.partition_point(|r| r.at_ms < from_ms)..];
         let mut known = since.iter().take_while(|r| r.at_ms < to_ms && r.fact < window.facts);
@@ -134,7 +134,8 @@ impl Row {
         }
     }
 
-    /// The invisible times that none of the calls in `view` fills, where they are wide enough to be seen.
+    /// Returns the parts of invisible times that no call in `view` covers and that are wide enough
+    /// to draw.
     pub(super) fn invisible(&self, view: &RowView, window: &Window<'_>) -> Vec<GapView> {
         let mut gaps = Vec::new();
         if self.flights.spans.is_empty() {

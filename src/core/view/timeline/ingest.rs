@@ -1,4 +1,4 @@
-//! How facts become spans, timers and marks.
+//! Conversion of facts into timeline spans, timers and marks.
 
 use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms};
 use lockstep_sim::base::listener::Outcome;
@@ -82,7 +82,7 @@ impl Timeline {
         }
     }
 
-    /// When a consumer's process begins and ends. One that stands still is there.
+    /// Tracks the lifetime of consumer processes. A hung process is still alive.
     fn read_process(&mut self, index: u32, record: &FactRecord) {
         match record.fact {
             Fact::ConsumerStarted { client } => {
@@ -98,7 +98,7 @@ impl Timeline {
         }
     }
 
-    /// Facts that leave a mark, and what they end.
+    /// Adds marks, and closes the spans of a terminated consumer.
     fn read_mark(&mut self, index: u32, record: &FactRecord) {
         let at_ms = record.at_ms;
         let what = match record.fact {
@@ -119,8 +119,8 @@ impl Timeline {
         self.marks.push(Mark { at_ms, fact: index, what });
     }
 
-    /// A process is gone: it owns nothing and waits for nothing. A clean stop does not wait for
-    /// running listeners, so their bars go on until they return.
+    /// Closes the ownership spans and timers of a terminated consumer. A clean shutdown does not
+    /// wait for running listeners, so their bars continue until they return.
     fn end_client(&mut self, index: u32, at_ms: Ms, client: ClientId, how: StopKind) {
         let queues: Vec<MessageQueue> = self.rows.keys().copied().collect();
         for queue in queues {

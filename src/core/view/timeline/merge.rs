@@ -1,6 +1,5 @@
-//! How listener calls become bars that a screen can hold: those that are wide enough for a label
-//! stay themselves, narrower ones are drawn together, so that the cost depends on the width of
-//! the screen and never on the length of the run.
+//! Level of detail for listener calls: a call wide enough for a label becomes a bar, and narrower
+//! ones are merged. Drawing cost thus depends on the screen width, not on the length of the run.
 
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
 use lockstep_sim::base::listener::Outcome;
@@ -8,16 +7,16 @@ use lockstep_sim::base::listener::Outcome;
 use super::spans::{Span, OPEN_MS};
 use super::Bar;
 
-/// How a listener call looks.
+/// Display status of a listener call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Shade {
-    /// It succeeded.
+    /// Succeeded.
     Handled,
-    /// It failed.
+    /// Failed.
     Failed,
-    /// It runs.
+    /// Still running.
     Running,
-    /// It never returned: its process ended.
+    /// Never returned, because its process terminated.
     Cut,
 }
 
@@ -37,48 +36,48 @@ impl Shade {
 /// A call that is wide enough to carry its label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BarView {
-    /// Begin.
+    /// Start.
     pub from_ms: Ms,
     /// End, or [`OPEN_MS`] while it runs.
     pub to_ms: Ms,
     /// Message.
     pub msg: MsgId,
-    /// Where.
+    /// The consumer that ran it.
     pub client: ClientId,
     /// Attempt, from 1.
     pub attempt: u32,
-    /// Look.
+    /// Display status.
     pub shade: Shade,
-    /// Place among the calls of the same time.
+    /// Stacking position among concurrent calls.
     pub lane: u8,
 }
 
 /// One or more narrow calls, drawn as one piece.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bit {
-    /// Begin.
+    /// Start.
     pub from_ms: Ms,
     /// End.
     pub to_ms: Ms,
     /// A message of the piece; all of one message group unless `mixed`.
     pub msg: MsgId,
-    /// Whether it holds several message groups.
+    /// Whether it contains several message groups.
     pub mixed: bool,
-    /// The worst look in it.
+    /// The worst status among its calls.
     pub shade: Shade,
-    /// Place among the calls of the same time.
+    /// Stacking position among concurrent calls.
     pub lane: u8,
-    /// How many calls.
+    /// Number of calls.
     pub count: u32,
 }
 
-/// Sorts calls into bars and bits.
+/// Builder that turns calls into labelled bars and merged [`Bit`]s.
 pub(super) struct Merger<'a> {
     /// Calls shorter than this become bits.
     pub wide_ms: Ms,
     /// Bits closer than this are drawn as one.
     pub near_ms: Ms,
-    /// The series number of a message, to keep one colour per piece.
+    /// Maps a message to its series, to keep one colour per piece.
     pub series: &'a dyn Fn(MsgId) -> u16,
     pub bars: Vec<BarView>,
     pub bits: Vec<Bit>,
@@ -101,7 +100,7 @@ impl<'a> Merger<'a> {
             return;
         }
         if let Some(bit) = self.open[lane as usize].map(|index| &mut self.bits[index]) {
-            // A piece never grows so wide that it could be taken for one call.
+            // Limit the width so that a merged piece is not mistaken for a single call.
             let joins = from_ms - bit.to_ms < self.near_ms;
             let fits = to_ms - bit.from_ms < self.wide_ms.max(4 * self.near_ms);
             let one_group = || (self.series)(bit.msg) == (self.series)(msg);

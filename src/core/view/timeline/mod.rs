@@ -1,6 +1,6 @@
-//! The timeline: what each queue went through, built once from the facts as they come and read
-//! through a window. Stepping back costs nothing: every span knows the fact that began it and the
-//! one that ended it, so the present is a number of facts and the same spans show any present.
+//! Timeline model: the history of each queue, built incrementally from facts and read through a
+//! window. Every span records the facts that opened and closed it, so any earlier state can be
+//! shown from a fact count without rebuilding.
 
 use std::collections::BTreeMap;
 
@@ -21,17 +21,17 @@ pub use merge::{BarView, Bit, Shade};
 pub use spans::{Life, Span, Spans, OPEN_MS};
 pub use window::{BandView, PauseView, RowView, Window};
 
-/// Bars of one row that may stand one above the other; more share the last place.
+/// Maximum number of stacked bars in a row; further ones share the last position.
 pub const MAX_LANES: u8 = 4;
 
-/// Whose row it is.
+/// The entity that a row shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RowKey {
-    /// A queue's: owners, pauses, calls.
+    /// A queue: its owners, suspensions and calls.
     Queue(MessageQueue),
-    /// A message group's: its messages' calls and the pauses after their failures, in any queue.
+    /// A message group: the calls and suspensions of its messages, in any queue.
     MessageGroup(MessageGroupId),
-    /// A consumer's: its calls and pauses in all its queues.
+    /// A consumer: its calls and suspensions in all its queues.
     Consumer(ClientId),
 }
 
@@ -40,57 +40,57 @@ pub enum RowKey {
 pub struct Bar {
     /// The message.
     pub msg: MsgId,
-    /// Where the call ran.
+    /// The consumer that ran the call.
     pub client: ClientId,
     /// Offset of the record.
     pub offset: u32,
     /// Attempt, from 1.
     pub attempt: u32,
-    /// What the listener returned; None while it runs or when it never returned.
+    /// The listener's result; `None` while it runs or if it never returned.
     pub outcome: Option<Outcome>,
-    /// Place among the calls that run at the same time, from 0.
+    /// Stacking position among concurrent calls, from 0.
     pub lane: u8,
 }
 
-/// A pause of a queue after a failed ordered message.
+/// A suspension of a queue after an ordered message failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pause {
     /// The message that failed.
     pub msg: MsgId,
-    /// Where.
+    /// The consumer that suspended the queue.
     pub client: ClientId,
     /// Failures of the message so far.
     pub failures: u32,
-    /// When it is handled again.
+    /// Time of the retry.
     pub until_ms: Ms,
 }
 
-/// Something that a timer will do.
+/// A pending timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timer {
-    /// When.
+    /// Due time.
     pub due_ms: Ms,
-    /// What.
+    /// Action on expiry.
     pub what: TimerKind,
 }
 
-/// What a timer will do.
+/// Action of a timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TimerKind {
-    /// A suspended queue is handled again, its failed message first.
+    /// A suspended queue resumes by retrying its failed message.
     Again {
         /// Queue.
         queue: MessageQueue,
         /// Message.
         msg: MsgId,
-        /// Where.
+        /// Consumer.
         client: ClientId,
     },
-    /// A client asks for a lock again.
+    /// A client requests a lock again.
     Relock {
         /// Queue.
         queue: MessageQueue,
-        /// Who asks.
+        /// Requesting client.
         client: ClientId,
     },
     /// A delayed message is due (`level` from 1; 0 = the timer wheel).
@@ -102,25 +102,25 @@ pub enum TimerKind {
     },
 }
 
-/// Something worth a mark below the rows.
+/// A notable event, marked below the rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// When.
+    /// Time.
     pub at_ms: Ms,
     /// Index of the fact.
     pub fact: u32,
-    /// What.
+    /// Type of event.
     pub what: MarkKind,
 }
 
-/// What a mark stands for.
+/// Type of a marked event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
     /// A consumer process started during the run.
     Started(ClientId),
-    /// A consumer process ended or stands still.
+    /// A consumer process terminated or hung.
     Stopped(ClientId, StopKind),
-    /// A consumer process goes on.
+    /// A hung consumer process resumed.
     Resumed(ClientId),
     /// A broker went down.
     BrokerDown,
@@ -137,7 +137,7 @@ struct Row {
     bars: Spans<Bar>,
     owners: Spans<ClientId>,
     pauses: Spans<Pause>,
-    /// Lock renewals: instant, fact, client.
+    /// Lock renewals as (time, fact index, client).
     renewals: Vec<(Ms, u32, ClientId)>,
     refusals: Vec<gaps::Refusal>,
     flights: gaps::Flights,
@@ -146,17 +146,17 @@ struct Row {
     open_pauses: Vec<usize>,
 }
 
-/// Everything the timeline knows about a run.
+/// Timeline data of a run.
 #[derive(Clone, Debug, Default)]
 pub struct Timeline {
     generation: u32,
     seen: usize,
     last_ms: Ms,
     rows: BTreeMap<MessageQueue, Row>,
-    /// When each consumer's process was there.
+    /// Lifetimes of the consumer processes.
     processes: Spans<ClientId>,
     open_processes: BTreeMap<ClientId, usize>,
-    /// Listener calls begun in each `activity::BUCKET_MS`.
+    /// Number of listener calls started in each `activity::BUCKET_MS`.
     begun: Vec<u32>,
     timers: Spans<Timer>,
     open_again: BTreeMap<(MessageQueue, ClientId), usize>,
@@ -166,13 +166,13 @@ pub struct Timeline {
 }
 
 impl Timeline {
-    /// An empty timeline.
+    /// Creates an empty timeline.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Reads the facts that it has not read yet. `generation` is raised by the caller whenever
-    /// facts that were recorded have been replaced; everything is read anew then.
+    /// Reads new facts. The caller increments `generation` whenever recorded facts are replaced,
+    /// which rebuilds the timeline.
     pub fn update(&mut self, facts: &[FactRecord], generation: u32) {
         if generation != self.generation {
             *self = Self { generation, ..Self::default() };
@@ -183,29 +183,29 @@ impl Timeline {
         self.seen = self.seen.max(facts.len());
     }
 
-    /// The queues that anything happened in, in RocketMQ's order.
+    /// Returns the queues with any activity, in RocketMQ's order.
     pub fn queues(&self) -> impl Iterator<Item = MessageQueue> + '_ {
         self.rows.keys().copied()
     }
 
-    /// Whether a message of the queue was ever handled.
+    /// Whether the queue has any listener call.
     pub fn has_bars(&self, queue: MessageQueue) -> bool {
         self.rows.get(&queue).is_some_and(|row| !row.bars.is_empty())
     }
 
-    /// Latest instant that was read.
+    /// Returns the time of the latest fact read.
     pub fn last_ms(&self) -> Ms {
         self.last_ms
     }
 
-    /// The marks of the closed window that were there when `facts` facts had happened.
+    /// Returns the marks in `from_ms..=to_ms` among the first `facts` facts.
     pub fn marks(&self, from_ms: Ms, to_ms: Ms, facts: u32) -> &[Mark] {
         let start = self.marks.partition_point(|m| m.at_ms < from_ms);
         let end = self.marks.partition_point(|m| m.at_ms <= to_ms && m.fact < facts);
         &self.marks[start.min(end)..end]
     }
 
-    /// The timers that are set at the present and due after it, soonest first, at most `limit`.
+    /// Returns at most `limit` timers that are pending at `now_ms` and due after it, soonest first.
     pub fn timers(&self, now_ms: Ms, facts: u32, limit: usize) -> Vec<Timer> {
         let mut soonest: Vec<Timer> = Vec::new();
         for span in self.timers.touching(now_ms, now_ms) {
@@ -214,7 +214,7 @@ impl Timeline {
             if !is_set || timer.due_ms <= now_ms {
                 continue;
             }
-            // Timers are mostly set in the order in which they run out, so this rarely moves any.
+            // Timers are mostly set in due order, so this rarely shifts elements.
             let place = soonest.partition_point(|other| other.due_ms <= timer.due_ms);
             if place < limit {
                 soonest.truncate(limit - 1);
@@ -224,7 +224,8 @@ impl Timeline {
         soonest
     }
 
-    /// The listener call of `queue` that ran at an instant, the latest one when there are several.
+    /// Returns the listener call on `queue` that was running at `at_ms`; the latest if there are
+    /// several.
     pub fn bar_at(&self, queue: MessageQueue, at_ms: Ms, facts: u32) -> Option<Bar> {
         let bars = &self.rows.get(&queue)?.bars;
         bars.touching(at_ms, at_ms).filter(|s| s.life.begun(facts)).last().map(|s| s.what)

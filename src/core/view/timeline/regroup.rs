@@ -1,5 +1,5 @@
-//! The same calls told apart otherwise: by message group, which shows at a glance whether a group's
-//! messages were handled one after the other, or by consumer, which shows who had how much to do.
+//! Timeline rows by message group, which show whether a group was processed serially, and by
+//! consumer, which show each consumer's workload.
 
 use std::collections::BTreeMap;
 
@@ -10,19 +10,19 @@ use super::spans::{Life, Span};
 use super::window::add_pause;
 use super::{BandView, Bar, Pause, PauseView, RowKey, RowView, Timeline, Window, MAX_LANES};
 
-/// A row while calls are put into it.
+/// A row under construction.
 struct Open<'a> {
     merger: Merger<'a>,
     pauses: Vec<PauseView>,
-    /// When each place among the calls of the same time is free again.
+    /// Time at which each stacking position becomes free.
     free_ms: Vec<Ms>,
 }
 
 impl Timeline {
-    /// The rows of message groups or consumers, in the order of `keys`. What belongs to none of
-    /// them is left out. A queue has its own row: [`Timeline::row_view`].
+    /// Returns the rows of message groups or consumers, in the order of `keys`, omitting calls that
+    /// match no key. For queues, see [`Timeline::row_view`].
     ///
-    /// Calls of the same time stand one above the other in the order in which they began.
+    /// Concurrent calls are stacked in start order.
     pub fn rows_by(&self, keys: &[RowKey], window: &Window<'_>) -> Vec<RowView> {
         let mut rows: Vec<Open<'_>> = keys.iter().map(|_| Open::new(window)).collect();
         let places: BTreeMap<RowKey, usize> =
@@ -47,7 +47,7 @@ impl Timeline {
         keys.iter().zip(rows).map(finish).collect()
     }
 
-    /// The calls of all queues, as they began.
+    /// Returns the calls of all queues in start order.
     fn bars_in(&self, window: &Window<'_>) -> Vec<Span<Bar>> {
         let queues = self.rows.values();
         let mut bars: Vec<Span<Bar>> =
@@ -56,7 +56,7 @@ impl Timeline {
         bars
     }
 
-    /// The pauses of all queues, as they began.
+    /// Returns the suspensions of all queues in start order.
     fn pauses_in(&self, window: &Window<'_>) -> Vec<Span<Pause>> {
         let queues = self.rows.values();
         let mut pauses: Vec<Span<Pause>> =
@@ -65,7 +65,7 @@ impl Timeline {
         pauses
     }
 
-    /// When a consumer's process was there; nothing for other rows.
+    /// Returns the lifetime of a consumer's process; empty for other rows.
     fn processes_of(&self, key: RowKey, window: &Window<'_>) -> Vec<BandView> {
         let band = |Span { life, what: client }: &Span<ClientId>| BandView {
             from_ms: life.from_ms,
@@ -88,7 +88,7 @@ impl<'a> Open<'a> {
         self.merger.add(&bar, facts);
     }
 
-    /// The first place that is free, or the last one.
+    /// Takes the first free stacking position, or else the last one.
     fn lane(&mut self, life: Life, facts: u32) -> u8 {
         let free = self.free_ms.iter().position(|free_ms| *free_ms <= life.from_ms);
         let most = usize::from(MAX_LANES);

@@ -1,20 +1,19 @@
-//! Spans of virtual time that are appended as they begin and closed when they end, with quick
-//! access to those that touch a window however many there are.
+//! Append-only list of time spans, with a block index for fast window queries.
 
 use lockstep_sim::base::ids::Ms;
 
-/// The end of a span that has not ended.
+/// End time of a span that is still open.
 pub const OPEN_MS: Ms = Ms::MAX;
 
 /// Spans per entry of the index.
 const BLOCK: usize = 64;
 
-/// When something lasted, by the clock and by the numbers of the facts that began and ended it.
+/// Extent of a span, in time and in fact indices.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Life {
-    /// First instant.
+    /// Start time.
     pub from_ms: Ms,
-    /// Last instant, or [`OPEN_MS`].
+    /// End time, or [`OPEN_MS`].
     pub to_ms: Ms,
     /// Index of the fact that began it.
     pub from_fact: u32,
@@ -23,12 +22,12 @@ pub struct Life {
 }
 
 impl Life {
-    /// Whether it had begun when `facts` facts had happened.
+    /// Whether the span starts within the first `facts` facts.
     pub fn begun(&self, facts: u32) -> bool {
         self.from_fact < facts
     }
 
-    /// Its end as known when `facts` facts had happened.
+    /// Returns the end time as known from the first `facts` facts.
     pub fn end_ms(&self, facts: u32) -> Ms {
         if self.to_fact < facts {
             self.to_ms
@@ -38,16 +37,16 @@ impl Life {
     }
 }
 
-/// One span and what it is about.
+/// A span with its payload.
 #[derive(Clone, Copy, Debug)]
 pub struct Span<T> {
-    /// When.
+    /// Extent.
     pub life: Life,
-    /// What.
+    /// Payload.
     pub what: T,
 }
 
-/// Spans in the order of their beginnings.
+/// Spans sorted by start time.
 #[derive(Clone, Debug)]
 pub struct Spans<T> {
     items: Vec<Span<T>>,
@@ -62,7 +61,7 @@ impl<T> Default for Spans<T> {
 }
 
 impl<T> Spans<T> {
-    /// Begins a span; the result names it until it is closed.
+    /// Opens a span and returns its index.
     pub fn open(&mut self, from_ms: Ms, from_fact: u32, what: T) -> usize {
         let index = self.items.len();
         if index.is_multiple_of(BLOCK) {
@@ -74,7 +73,7 @@ impl<T> Spans<T> {
         index
     }
 
-    /// Ends a span.
+    /// Closes a span.
     pub fn close(&mut self, index: usize, to_ms: Ms, to_fact: u32) {
         let life = &mut self.items[index].life;
         life.to_ms = to_ms;
@@ -84,27 +83,27 @@ impl<T> Spans<T> {
         self.block_ends_ms[block] = members.iter().map(|s| s.life.to_ms).max().unwrap_or(OPEN_MS);
     }
 
-    /// What a span is about.
+    /// Returns the payload of a span for modification.
     pub fn what_mut(&mut self, index: usize) -> &mut T {
         &mut self.items[index].what
     }
 
-    /// The span of this index.
+    /// Returns the span at `index`.
     pub fn get(&self, index: usize) -> Option<&Span<T>> {
         self.items.get(index)
     }
 
-    /// How many there are.
+    /// Returns the number of spans.
     pub fn len(&self) -> usize {
         self.items.len()
     }
 
-    /// Whether there is none.
+    /// Whether there are no spans.
     pub fn is_empty(&self) -> bool {
         self.items.is_empty()
     }
 
-    /// The spans that touch the closed window, in the order of their beginnings.
+    /// Returns the spans that overlap `from_ms..=to_ms`, sorted by start time.
     pub fn touching(&self, from_ms: Ms, to_ms: Ms) -> impl Iterator<Item = &Span<T>> {
         let end = self.items.partition_point(|s| s.life.from_ms <= to_ms);
         self.items[..end]

@@ -81,7 +81,7 @@ fn a_step_back_shows_what_was_known_then() {
     assert_eq!(row.bars[1].shade, Shade::Running);
     assert!(row.pauses.is_empty());
     assert!(timeline.timers(1_600, 4, 10).is_empty());
-    // Five facts have happened: the failure of the second call is known, its pause is not.
+    // After five facts the failure of the second call is known, but its suspension is not.
     let row = timeline.row_view(Q0, &window(5, 2_200)).unwrap();
     assert_eq!(row.bars[1].shade, Shade::Failed);
     assert!(row.pauses.is_empty());
@@ -216,7 +216,7 @@ fn rows_by_message_group_hold_the_calls_of_all_queues_and_their_own_pauses() {
     assert_eq!(shades(&rows[1]), [(101, Shade::Handled), (102, Shade::Cut)]);
     assert_eq!((rows[0].pauses.len(), rows[1].pauses.len()), (1, 0));
     assert!(rows[0].bands.is_empty());
-    // At an earlier present the second group has begun one call and no more.
+    // At an earlier time the second group has started only one call.
     let rows = timeline.rows_by(&keys, &window(5, 1_600));
     assert_eq!(shades(&rows[1]), [(101, Shade::Running)]);
     assert_eq!(shades(&rows[0]), [(1, Shade::Failed)]);

@@ -1,4 +1,4 @@
-//! The part of the timeline that a screen shows.
+//! The visible window of the timeline and its row views.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 
@@ -6,39 +6,39 @@ use super::merge::{BarView, Bit, Merger};
 use super::spans::{Span, Spans, OPEN_MS};
 use super::{GapView, Pause, RowKey, Timeline, MAX_LANES};
 
-/// What to show.
+/// Parameters of the visible window.
 pub struct Window<'a> {
-    /// First instant.
+    /// Start time.
     pub from_ms: Ms,
-    /// Last instant.
+    /// End time.
     pub to_ms: Ms,
-    /// The present.
+    /// Current time.
     pub now_ms: Ms,
-    /// How many facts have happened at the present.
+    /// Number of facts up to the current position.
     pub facts: u32,
-    /// Virtual time that one pixel stands for.
+    /// Simulation time per pixel.
     pub ms_per_px: f64,
-    /// The consumer group that is shown.
+    /// The selected consumer group.
     pub group: Option<GroupId>,
-    /// Whether a client belongs to it.
+    /// Whether a client belongs to the selected group.
     pub shows: &'a dyn Fn(ClientId) -> bool,
-    /// Number of a message's series, which decides its colour.
+    /// Maps a message to its series, which determines its colour.
     pub series: &'a dyn Fn(MsgId) -> u16,
 }
 
 /// Narrowest bar that carries a label, in pixels.
 const LABEL_PX: f64 = 14.0;
-/// Narrowest pause with its own hatch, in pixels.
+/// Narrowest suspension that is drawn separately, in pixels.
 const PAUSE_PX: f64 = 5.0;
-/// Least distance of two renewal ticks, in pixels.
+/// Minimum distance between renewal ticks, in pixels.
 const RENEWAL_PX: f64 = 4.0;
-/// What is closer than this is drawn as one, in pixels.
+/// Distance below which calls are merged, in pixels.
 const NEAR_PX: f64 = 1.5;
 
-/// A stretch of time in which one client owned the queue.
+/// An interval in which one client owned the queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BandView {
-    /// Begin.
+    /// Start.
     pub from_ms: Ms,
     /// End, or [`OPEN_MS`].
     pub to_ms: Ms,
@@ -46,44 +46,45 @@ pub struct BandView {
     pub client: ClientId,
 }
 
-/// A pause of the queue, or several short ones drawn as one.
+/// A suspension of the queue, or several short ones merged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PauseView {
-    /// Begin.
+    /// Start.
     pub from_ms: Ms,
     /// End, or [`OPEN_MS`].
     pub to_ms: Ms,
     /// The message that failed.
     pub msg: MsgId,
-    /// Failures of the message at the end of the pause.
+    /// Failures of the message by the end of the suspension.
     pub failures: u32,
-    /// When it was set to end.
+    /// Scheduled end.
     pub until_ms: Ms,
 }
 
 /// One row: a queue, a message group or a consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RowView {
-    /// Whose row it is.
+    /// The entity that the row shows.
     pub key: RowKey,
-    /// Who owned the queue when; in a consumer's row, when its process was there.
+    /// Ownership intervals of the queue; in a consumer's row, the lifetime of its process.
     pub bands: Vec<BandView>,
-    /// When nobody owned the queue, from the first owner on; when a message was invisible and none was handled.
+    /// Intervals without an owner (after the first owner), and invisible times without a listener
+    /// call.
     pub gaps: Vec<GapView>,
     /// Lock renewals.
     pub renewals: Vec<Ms>,
-    /// Pauses.
+    /// Suspensions.
     pub pauses: Vec<PauseView>,
     /// Labelled bars.
     pub bars: Vec<BarView>,
     /// Bars without a label.
     pub bits: Vec<Bit>,
-    /// How many calls stand one above the other, at least 1.
+    /// Number of stacking positions in use, at least 1.
     pub lanes: u8,
 }
 
 impl RowView {
-    /// A row in which nothing has happened.
+    /// Creates an empty row.
     pub fn empty(key: RowKey) -> Self {
         Self {
             key,
@@ -99,7 +100,7 @@ impl RowView {
 }
 
 impl Timeline {
-    /// What one queue shows. None when nothing is known of the queue.
+    /// Returns the row of a queue; `None` if the queue has no activity.
     pub fn row_view(&self, queue: MessageQueue, window: &Window<'_>) -> Option<RowView> {
         let row = self.rows.get(&queue)?;
         let mut merger = window.merger();
@@ -123,8 +124,9 @@ impl Timeline {
         Some(view)
     }
 
-    /// Owners, and the gaps between them. What lies before the first owner is no gap: the group
-    /// had not asked for the queue yet. An owner before the window counts.
+    /// Returns the ownership intervals and the gaps between them. The time before the first owner
+    /// is not a gap, because the group had not requested the queue yet. Owners before the window
+    /// count.
     fn bands(&self, queue: MessageQueue, window: &Window<'_>) -> (Vec<BandView>, Vec<GapView>) {
         let (mut bands, mut gaps): (Vec<BandView>, Vec<GapView>) = (Vec::new(), Vec::new());
         let Some(row) = self.rows.get(&queue) else { return (bands, gaps) };
@@ -139,7 +141,7 @@ impl Timeline {
                 gaps.push(row.unowned(before_ms, from_ms, window));
             }
             covered_ms = covered_ms.max(Some(to_ms));
-            // A drop and a return in the same instant is one stretch.
+            // Dropping and regaining the queue at the same time yields one interval.
             match bands.last_mut() {
                 Some(band) if band.client == *client && band.to_ms >= from_ms => {
                     band.to_ms = band.to_ms.max(to_ms);
@@ -155,7 +157,7 @@ impl Timeline {
         (bands, gaps)
     }
 
-    /// Pauses; those too narrow for a hatch of their own are joined while they follow closely.
+    /// Returns the suspensions, merging narrow ones that follow each other closely.
     fn pauses(&self, queue: MessageQueue, wide_ms: Ms, window: &Window<'_>) -> Vec<PauseView> {
         let mut pauses = Vec::new();
         let Some(row) = self.rows.get(&queue) else { return pauses };
@@ -167,12 +169,13 @@ impl Timeline {
 }
 
 impl Window<'_> {
-    /// A number of pixels as virtual time, rounded up.
+    /// Converts pixels to simulation time, rounding up.
     pub(super) fn ms(&self, pixels: f64) -> Ms {
         (pixels * self.ms_per_px).ceil() as Ms
     }
 
-    /// The spans of the window that had begun at the present, of the clients that are shown.
+    /// Returns the shown clients' spans that overlap the window and have started by the current
+    /// position.
     pub(super) fn of<'s, T>(
         &'s self,
         spans: &'s Spans<T>,
@@ -182,18 +185,18 @@ impl Window<'_> {
         touching.filter(move |s| s.life.begun(self.facts) && (self.shows)(client(&s.what)))
     }
 
-    /// Sorts the calls of one row into bars and bits.
+    /// Creates the [`Merger`] for one row.
     pub(super) fn merger(&self) -> Merger<'_> {
         Merger::new(self.ms(LABEL_PX), self.ms(NEAR_PX), self.series)
     }
 
-    /// Pauses shorter than this are joined.
+    /// Returns the duration below which suspensions are merged.
     pub(super) fn narrow_pause_ms(&self) -> Ms {
         self.ms(PAUSE_PX)
     }
 }
 
-/// Adds a pause to those of a row, joined with the last one if both are narrow and close.
+/// Appends a suspension to a row, merging it with the previous one if it is narrow and close.
 pub(super) fn add_pause(
     pauses: &mut Vec<PauseView>,
     Span { life, what }: &Span<Pause>,
@@ -223,7 +226,7 @@ pub(super) fn add_pause(
     }
 }
 
-/// Renewal ticks of the window, no two closer than `near_ms`.
+/// Returns the renewal ticks of the window, at least `near_ms` apart.
 fn renewals(all: &[(Ms, u32, ClientId)], near_ms: Ms, window: &Window<'_>) -> Vec<Ms> {
     let start = all.partition_point(|(at_ms, ..)| *at_ms < window.from_ms);
     let mut ticks: Vec<Ms> = Vec::new();

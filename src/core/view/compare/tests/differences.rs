@@ -1,9 +1,8 @@
-//! How messages stand, where a run has another state than it first seems.
+//! Tests of message status in edge cases.
 
 use super::*;
 
-/// How a message stands in a consumer group of the first run, beside another run in which more is
-/// different than that; at the last event up to an instant.
+/// Compares two scenarios at `at_ms` and returns the difference row of the named message, if any.
 fn row_at(a: &str, b: &str, name: &str, at_ms: Ms) -> (Comparison, Option<Difference>) {
     let compared = compared(a, b);
     let event = |text: &str| {
@@ -121,13 +120,13 @@ run until 8s
     let [crashed, other] = row.expect("only one of them has it").sides;
     assert_eq!((crashed.state, crashed.at_ms), (State::Waiting, 4_000));
     assert!(matches!(other.state, State::InHand(_)), "{other:?}");
-    // One that only stands still goes on with it.
+    // A hung process keeps the message.
     let hangs = text.replace("crashes", "hangs");
     let (_, row) = row_at(&hangs, &alive, "A1", 4_500);
     assert_eq!(row, None);
 }
 
-/// A2 fails for ever; at 12 s c1 drops its queue, and begins it anew ten seconds later.
+/// A2 always fails; at 12 s c1 drops its queue and restarts it ten seconds later.
 const RESET: &str = "\
 model 5.1
 topic orders FIFO 1 queue
@@ -152,7 +151,7 @@ fn a_reset_begins_to_count_attempts_anew() {
     assert!(reset < 10 && goes_on > 20, "{reset} beside {goes_on}");
 }
 
-/// c1 has A1 still when c2 gets it again; its call begins with what it has.
+/// c1 still holds A1 when it is redelivered to c2.
 #[test]
 fn the_attempt_is_that_of_the_consumer_that_took_it_last() {
     let other = LATE_ACK.replace("at 15s c1 acks A1\n", "");
