@@ -3,7 +3,7 @@
 use crate::syntax::events::{MessageEvent, QueueEvent};
 
 /// The filter qualifiers that an event accepts.
-pub(super) struct Applies {
+pub(super) struct Qualifiers {
     pub queue: bool,
     pub group: bool,
     pub client: bool,
@@ -15,7 +15,7 @@ pub(super) struct Applies {
     pub until: bool,
 }
 
-impl Applies {
+impl Qualifiers {
     /// Returns the qualifiers that a message event accepts.
     pub fn to_message(event: MessageEvent) -> Self {
         use MessageEvent as E;

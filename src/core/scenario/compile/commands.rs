@@ -8,7 +8,7 @@ use lockstep_sim::model::{Model, Version};
 use lockstep_sim::protocol::command::{Command, GroupSetting, HandlerRule, Subscription};
 use lockstep_sim::protocol::pop::{PopCommand, ProducerSetting};
 
-use super::queues::{settle, Entry, Open};
+use super::queues::{resolve_queue_counts, Deferred, Entry};
 use super::scope::{Scope, DEFAULT_QUEUES};
 use crate::diagnostic::Diagnostic;
 use crate::program::Planned;
@@ -30,14 +30,14 @@ pub(super) struct Commands<'a> {
 }
 
 /// Context of the statement being compiled.
-pub(super) struct Sentence<'p> {
+pub(super) struct StatementContext<'p> {
     pub line: u32,
     pub at_ms: Ms,
     pub timed: bool,
     pub problems: &'p mut Vec<Diagnostic>,
 }
 
-impl Sentence<'_> {
+impl StatementContext<'_> {
     fn used(&self) -> Option<(Ms, bool, u32)> {
         Some((self.at_ms, self.timed, self.line))
     }
@@ -51,29 +51,40 @@ impl<'a> Commands<'a> {
     /// Returns the commands in execution order, and the latest time that they reach.
     pub fn finish(mut self, problems: &mut Vec<Diagnostic>) -> (Vec<Planned>, Ms) {
         self.planned.order_by_key(|e| (e.planned.at_ms, e.rank, e.planned.line));
-        settle(&mut self.planned, problems);
+        resolve_queue_counts(&mut self.planned, problems);
         (self.planned.into_iter().map(|entry| entry.planned).collect(), self.last_ms)
     }
 
-    pub(super) fn push(&mut self, s: &Sentence<'_>, rank: u8, command: Command) {
-        self.push_open(s, rank, command, Open::Nothing);
+    pub(super) fn push(&mut self, s: &StatementContext<'_>, rank: u8, command: Command) {
+        self.push_deferred(s, rank, command, Deferred::Nothing);
     }
 
     /// Adds a command with a part that is resolved only after all commands have been sorted.
-    pub(super) fn push_open(&mut self, s: &Sentence<'_>, rank: u8, command: Command, open: Open) {
+    pub(super) fn push_deferred(
+        &mut self,
+        s: &StatementContext<'_>,
+        rank: u8,
+        command: Command,
+        open: Deferred,
+    ) {
         let rank = if s.timed { RANK_TIMED } else { rank };
         self.last_ms = self.last_ms.max(s.at_ms);
         let planned = Planned { at_ms: s.at_ms, command, line: s.line };
         self.planned.push(Entry { rank, planned, open });
     }
 
-    pub(super) fn needs(&self, s: &mut Sentence<'_>, kind: NameKind, name: &Name) -> String {
+    pub(super) fn needs(
+        &self,
+        s: &mut StatementContext<'_>,
+        kind: NameKind,
+        name: &Name,
+    ) -> String {
         let used = s.used();
         self.scope.needs(kind, name, used, s.problems);
         name.value.clone()
     }
 
-    pub(super) fn party(&self, s: &mut Sentence<'_>, name: &Name) -> String {
+    pub(super) fn party(&self, s: &mut StatementContext<'_>, name: &Name) -> String {
         self.needs(s, NameKind::Party, name)
     }
 
@@ -86,7 +97,7 @@ impl<'a> Commands<'a> {
         action: &Action,
         problems: &mut Vec<Diagnostic>,
     ) {
-        let s = &mut Sentence { line, at_ms, timed, problems };
+        let s = &mut StatementContext { line, at_ms, timed, problems };
         match action {
             Action::Topic { .. }
             | Action::Series { .. }
@@ -97,7 +108,7 @@ impl<'a> Commands<'a> {
             Action::Queues { topic, queues } => {
                 let name = self.needs(s, NameKind::Topic, topic);
                 let command = Command::UpdateTopic { name, read_queues: 0, write_queues: 0 };
-                self.push_open(s, 0, command, Open::Counts(*queues));
+                self.push_deferred(s, 0, command, Deferred::Counts(*queues));
             }
             Action::Group { name, reads, listener, settings } => {
                 let subscriptions = reads.iter().map(|r| self.subscription(s, r)).collect();
@@ -154,7 +165,7 @@ impl<'a> Commands<'a> {
         }
     }
 
-    fn declaration(&mut self, s: &mut Sentence<'_>, action: &Action) {
+    fn declaration(&mut self, s: &mut StatementContext<'_>, action: &Action) {
         match action {
             Action::Topic { name, kind, queues } => {
                 let of = |count: Option<u16>| count.unwrap_or(DEFAULT_QUEUES);
@@ -185,7 +196,7 @@ impl<'a> Commands<'a> {
         }
     }
 
-    fn producer(&mut self, s: &mut Sentence<'_>, name: &str, options: &ProducerOptions) {
+    fn producer(&mut self, s: &mut StatementContext<'_>, name: &str, options: &ProducerOptions) {
         let topic = match &options.topic {
             Some(topic) => Some(self.needs(s, NameKind::Topic, topic)),
             None => self.scope.only(NameKind::Topic).ok().map(str::to_owned),
@@ -207,7 +218,7 @@ impl<'a> Commands<'a> {
     /// Adds the commands that configure a producer's SDK.
     pub(super) fn producer_settings(
         &mut self,
-        s: &Sentence<'_>,
+        s: &StatementContext<'_>,
         producer: &str,
         settings: &[ProducerSetting],
     ) {
@@ -219,7 +230,7 @@ impl<'a> Commands<'a> {
     }
 
     /// Compiles process lifecycle actions and `set`, and delegates all other actions.
-    fn event(&mut self, s: &mut Sentence<'_>, action: &Action) {
+    fn event(&mut self, s: &mut StatementContext<'_>, action: &Action) {
         match action {
             Action::Start { .. }
             | Action::Subscribe { .. }
@@ -258,14 +269,19 @@ impl<'a> Commands<'a> {
         }
     }
 
-    pub(super) fn subscription(&self, s: &mut Sentence<'_>, reads: &Reads) -> Subscription {
+    pub(super) fn subscription(&self, s: &mut StatementContext<'_>, reads: &Reads) -> Subscription {
         Subscription {
             topic: self.needs(s, NameKind::Topic, &reads.topic),
             tags: reads.tags.clone(),
         }
     }
 
-    fn settings(&mut self, s: &Sentence<'_>, group: &str, settings: &[Spanned<GroupSetting>]) {
+    fn settings(
+        &mut self,
+        s: &StatementContext<'_>,
+        group: &str,
+        settings: &[Spanned<GroupSetting>],
+    ) {
         for setting in settings {
             let command =
                 Command::SetGroup { group: group.to_owned(), setting: setting.value.clone() };

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::Ms;
 
-use super::applies::Applies;
+use super::applies::Qualifiers;
 use super::scope::Scope;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::syntax::condition::{Condition, Filter, Moment, OffsetKind, QueueName, Term, When, Who};
@@ -65,19 +65,19 @@ impl Resolver<'_> {
                 if let Who::Each(labels) = who {
                     labels.iter().for_each(|label| self.label(label));
                 }
-                self.message_filter(&Applies::to_message(*event), event.word(), filter, span);
+                self.message_filter(&Qualifiers::to_message(*event), event.word(), filter, span);
                 self.when(when);
             }
             Term::InOrder { labels, event, filter, when }
             | Term::Exactly { event, labels, filter, when } => {
                 labels.iter().for_each(|label| self.label(label));
-                self.message_filter(&Applies::to_message(*event), event.word(), filter, span);
+                self.message_filter(&Qualifiers::to_message(*event), event.word(), filter, span);
                 self.when(when);
             }
             Term::Queue { queue, event, filter, when, .. } => {
                 self.queue(queue);
                 filter.queue = None;
-                self.filter(&Applies::to_queue(*event), event.word(), filter, span);
+                self.filter(&Qualifiers::to_queue(*event), event.word(), filter, span);
                 self.when(when);
             }
             Term::Client { client, event, code, when, .. } => {
@@ -207,7 +207,7 @@ impl Resolver<'_> {
 
     fn message_filter(
         &mut self,
-        applies: &Applies,
+        applies: &Qualifiers,
         event: &'static str,
         filter: &mut Filter,
         span: Span,
@@ -218,14 +218,14 @@ impl Resolver<'_> {
         self.filter(applies, event, filter, span);
     }
 
-    fn filter(&mut self, applies: &Applies, event: &'static str, filter: &Filter, span: Span) {
+    fn filter(&mut self, applies: &Qualifiers, event: &'static str, filter: &Filter, span: Span) {
         self.name(NameKind::Group, filter.group.as_ref());
         self.name(NameKind::Consumer, filter.client.as_ref());
         self.name(NameKind::Broker, filter.broker.as_ref());
         let place = |name: &Option<Name>| name.as_ref().map(|n| n.span);
         let queue = filter.queue.as_ref().map(|q| q.id.span);
-        let unplaced = |said: bool| said.then_some(span);
-        let said: [(&'static str, Option<Span>, bool); 10] = [
+        let unplaced = |given: bool| given.then_some(span);
+        let given: [(&'static str, Option<Span>, bool); 10] = [
             ("in QUEUE", queue, applies.queue),
             ("on BROKER", place(&filter.broker), applies.queue),
             ("in GROUP", place(&filter.group), applies.group),
@@ -237,7 +237,7 @@ impl Resolver<'_> {
             ("with", unplaced(filter.reason.is_some()), applies.reason),
             ("with", unplaced(filter.code.is_some()), applies.code),
         ];
-        for (word, place, applies) in said {
+        for (word, place, applies) in given {
             if let (Some(place), false) = (place, applies) {
                 self.problems
                     .push(Diagnostic::new(place, DiagnosticKind::DoesNotApply { word, event }));

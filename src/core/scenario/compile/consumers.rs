@@ -3,7 +3,7 @@
 use lockstep_sim::protocol::command::{Command, Subscription};
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
 
-use super::commands::{Commands, Sentence};
+use super::commands::{Commands, StatementContext};
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::syntax::action::{Action, ConsumerKind, ConsumerOptions, OwnKey, Reads, ReceiveOptions};
 use crate::syntax::slot::NameKind;
@@ -16,8 +16,8 @@ const RECEIVE_AWAIT_MS: i64 = 30_000;
 
 /// Returns `maxMessageNum`, `invisibleDuration` and `awaitDuration`, with defaults applied.
 fn receive(options: &ReceiveOptions) -> (u32, i64, i64) {
-    fn or<T: Copy>(said: &Option<Spanned<T>>, default: T) -> T {
-        said.as_ref().map_or(default, |s| s.value)
+    fn or<T: Copy>(given: &Option<Spanned<T>>, default: T) -> T {
+        given.as_ref().map_or(default, |s| s.value)
     }
     (
         or(&options.max, RECEIVE_MAX),
@@ -39,7 +39,7 @@ impl ConsumerKind {
 
 impl Commands<'_> {
     /// Compiles an action of an already declared consumer.
-    pub(super) fn consumer(&mut self, s: &mut Sentence<'_>, action: &Action) {
+    pub(super) fn consumer(&mut self, s: &mut StatementContext<'_>, action: &Action) {
         match action {
             Action::Start { name, anew: Some((group, options)) } => {
                 self.needs(s, NameKind::Consumer, name);
@@ -93,7 +93,7 @@ impl Commands<'_> {
     /// Adds a consumer's configuration commands, followed by its start command.
     pub(super) fn start(
         &mut self,
-        s: &mut Sentence<'_>,
+        s: &mut StatementContext<'_>,
         name: &str,
         group: &Name,
         options: &ConsumerOptions,
@@ -133,31 +133,31 @@ impl Commands<'_> {
         self.push(s, 6, command);
     }
 
-    fn subscribe(&mut self, s: &mut Sentence<'_>, consumer: String, reads: &[Reads]) {
+    fn subscribe(&mut self, s: &mut StatementContext<'_>, consumer: String, reads: &[Reads]) {
         let subscriptions: Vec<Subscription> =
             reads.iter().map(|r| self.subscription(s, r)).collect();
         self.push(s, 6, Command::Subscribe { consumer, subscriptions });
     }
 
-    fn own_key(&mut self, s: &Sentence<'_>, consumer: String, own: &OwnKey) {
+    fn own_key(&mut self, s: &StatementContext<'_>, consumer: String, own: &OwnKey) {
         let (key, foreign) = (own.key.clone(), own.foreign);
         self.push(s, 6, Command::OwnKey { consumer, key, foreign });
     }
 }
 
 /// Reports options that this kind of consumer does not support.
-fn check_options(s: &mut Sentence<'_>, options: &ConsumerOptions) {
+fn check_options(s: &mut StatementContext<'_>, options: &ConsumerOptions) {
     let kind = options.kind;
     let in_loop = kind == ConsumerKind::SimpleLoop;
     let receive = &options.receive;
-    let said: [(&'static str, Option<Span>, bool); 5] = [
+    let given: [(&'static str, Option<Span>, bool); 5] = [
         ("max-message-num", receive.max.as_ref().map(|v| v.span), in_loop),
         ("invisible-duration", receive.invisible_ms.as_ref().map(|v| v.span), in_loop),
         ("await-duration", receive.await_ms.as_ref().map(|v| v.span), in_loop),
         ("threads", options.threads.as_ref().map(|v| v.span), kind != ConsumerKind::SimpleByHand),
         ("through PROXY", options.proxy.as_ref().map(|v| v.span), kind != ConsumerKind::Push),
     ];
-    for (word, span, applies) in said {
+    for (word, span, applies) in given {
         if let (Some(span), false) = (span, applies) {
             let problem = DiagnosticKind::DoesNotApply { word, event: kind.word() };
             s.problems.push(Diagnostic::new(span, problem));

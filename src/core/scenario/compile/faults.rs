@@ -3,8 +3,8 @@
 use lockstep_sim::protocol::command::{Command, ResetTarget};
 use lockstep_sim::protocol::pop::PopCommand;
 
-use super::commands::{Commands, Sentence};
-use super::queues::Open;
+use super::commands::{Commands, StatementContext};
+use super::queues::Deferred;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::syntax::action::{Action, ResetScope};
 use crate::syntax::names::BROKER;
@@ -13,7 +13,7 @@ use crate::syntax::span::Name;
 
 impl Commands<'_> {
     /// Compiles a fault injection or another infrastructure action.
-    pub(super) fn fault(&mut self, s: &mut Sentence<'_>, action: &Action) {
+    pub(super) fn fault(&mut self, s: &mut StatementContext<'_>, action: &Action) {
         match action {
             Action::Cut { a, b } => {
                 let (a, b) = (self.party(s, a), self.party(s, b));
@@ -48,7 +48,7 @@ impl Commands<'_> {
         }
     }
 
-    fn broker(&mut self, s: &mut Sentence<'_>, action: &Action) {
+    fn broker(&mut self, s: &mut StatementContext<'_>, action: &Action) {
         match action {
             Action::DelayLevels { table } => {
                 self.push(s, 0, Command::SetDelayLevels { table: table.clone() });
@@ -78,7 +78,7 @@ impl Commands<'_> {
         }
     }
 
-    fn proxy(&mut self, s: &mut Sentence<'_>, action: &Action) {
+    fn proxy(&mut self, s: &mut StatementContext<'_>, action: &Action) {
         let command = match action {
             Action::AddProxy { name } => PopCommand::AddProxy { name: name.value.clone() },
             Action::RunProxy { proxy, up } => {
@@ -99,14 +99,14 @@ impl Commands<'_> {
     }
 
     /// Returns the broker name as commands expect it: `None` for the first broker.
-    fn broker_name(&self, s: &mut Sentence<'_>, broker: &Name) -> Option<String> {
+    fn broker_name(&self, s: &mut StatementContext<'_>, broker: &Name) -> Option<String> {
         let name = self.needs(s, NameKind::Broker, broker);
         (name != BROKER).then_some(name)
     }
 
     fn reset(
         &mut self,
-        s: &mut Sentence<'_>,
+        s: &mut StatementContext<'_>,
         scope: &ResetScope,
         target: ResetTarget,
         force: bool,
@@ -133,8 +133,8 @@ impl Commands<'_> {
         let broker = broker.or(scope.broker.as_ref());
         let broker = broker.map(|name| self.needs(s, NameKind::Broker, name));
         let queue = scope.queue.as_ref().map(|q| q.id.value);
-        let open = scope.queue.as_ref().map_or(Open::Nothing, |q| Open::ResetOf(q.id.span));
+        let open = scope.queue.as_ref().map_or(Deferred::Nothing, |q| Deferred::ResetOf(q.id.span));
         let command = Command::ResetOffset { group, topic, broker, queue, target, force };
-        self.push_open(s, 0, command, open);
+        self.push_deferred(s, 0, command, open);
     }
 }

@@ -44,7 +44,7 @@ pub fn load(text: &str) -> Result<Program, Vec<Diagnostic>> {
         Err(more) if problems.is_empty() => problems = more,
         Err(more) => {
             let declared = Declared::collect(split(text).iter().map(|(place, _)| *place));
-            problems.extend(more.into_iter().filter(|problem| !follows(problem, &declared)));
+            problems.extend(more.into_iter().filter(|problem| !is_follow_up(problem, &declared)));
         }
     }
     problems.order_by_key(|p| (p.span.line, p.span.column));
@@ -53,7 +53,7 @@ pub fn load(text: &str) -> Result<Program, Vec<Diagnostic>> {
 
 /// Whether a diagnostic is a follow-up error: the line that declares the name failed to parse and
 /// already has its own diagnostic.
-fn follows(problem: &Diagnostic, declared: &Declared) -> bool {
+fn is_follow_up(problem: &Diagnostic, declared: &Declared) -> bool {
     match &problem.kind {
         DiagnosticKind::UnknownName { kind, name, .. } => declared.is(name, *kind),
         DiagnosticKind::WhichOne { kind, count: 0, .. } => declared.of(*kind).next().is_some(),
@@ -69,7 +69,7 @@ fn follows(problem: &Diagnostic, declared: &Declared) -> bool {
 pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Diagnostic>> {
     let mut problems = Vec::new();
     let scope = Scope::collect(scenario, &mut problems);
-    once(scenario, &mut problems);
+    report_duplicates(scenario, &mut problems);
     let (seed, model, until) = settings(scenario, &mut problems);
     let mut commands = Commands::new(&scope);
     for (line, statement) in scenario.statements() {
@@ -87,8 +87,8 @@ pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Diagnostic>> {
     lesson.asks.order_by_key(|ask| ask.at_ms);
     let (commands, last_ms) = commands.finish(&mut problems);
     let until_ms = until.unwrap_or_else(|| {
-        let told = lesson.last_ms.max(last_ms);
-        told.saturating_add(MARGIN_MS)
+        let latest_ms = lesson.last_ms.max(last_ms);
+        latest_ms.saturating_add(MARGIN_MS)
     });
     problems.order_by_key(|p| (p.span.line, p.span.column));
     if !problems.is_empty() {
@@ -153,7 +153,7 @@ fn set(
 }
 
 /// Reports duplicates of statements that may appear only once.
-fn once(scenario: &Scenario, problems: &mut Vec<Diagnostic>) {
+fn report_duplicates(scenario: &Scenario, problems: &mut Vec<Diagnostic>) {
     let mut seen: Vec<(&'static str, u32)> = Vec::new();
     for (line, statement) in scenario.statements() {
         let word = match statement {
@@ -183,7 +183,7 @@ pub(super) fn head_span(scenario: &Scenario, number: u32, word: &str) -> Span {
     let mut base = 0;
     for line in &scenario.lines {
         if line.number == number {
-            let place = crate::syntax::span::Place { text: &line.text, line: number, base };
+            let place = crate::syntax::span::SourceLine { text: &line.text, line: number, base };
             let start = line.text.find(word).unwrap_or(0);
             return place.span(start, (start + word.len()).min(line.text.len()));
         }

@@ -12,7 +12,7 @@ use crate::syntax::action::QueueCounts;
 use crate::syntax::span::Span;
 
 /// The part of a command that depends on the queue counts at its execution time.
-pub(super) enum Open {
+pub(super) enum Deferred {
     Nothing,
     /// Omitted counts keep their current value.
     Counts(QueueCounts),
@@ -24,11 +24,11 @@ pub(super) enum Open {
 pub(super) struct Entry {
     pub rank: u8,
     pub planned: Planned,
-    pub open: Open,
+    pub open: Deferred,
 }
 
 /// Walks the sorted commands, fills in omitted queue counts and reports nonexistent queues.
-pub(super) fn settle(entries: &mut [Entry], problems: &mut Vec<Diagnostic>) {
+pub(super) fn resolve_queue_counts(entries: &mut [Entry], problems: &mut Vec<Diagnostic>) {
     // Per topic: the current read and write queue counts, and the highest count so far.
     let mut known: BTreeMap<String, (u16, u16)> = BTreeMap::new();
     let mut most: BTreeMap<String, u16> = BTreeMap::new();
@@ -38,7 +38,10 @@ pub(super) fn settle(entries: &mut [Entry], problems: &mut Vec<Diagnostic>) {
                 known.insert(name.clone(), (*read_queues, *write_queues));
                 most.insert(name.clone(), (*read_queues).max(*write_queues));
             }
-            (Command::UpdateTopic { name, read_queues, write_queues }, Open::Counts(counts)) => {
+            (
+                Command::UpdateTopic { name, read_queues, write_queues },
+                Deferred::Counts(counts),
+            ) => {
                 let counts_of =
                     known.entry(name.clone()).or_insert((DEFAULT_QUEUES, DEFAULT_QUEUES));
                 let (read, write) = *counts_of;
@@ -47,7 +50,7 @@ pub(super) fn settle(entries: &mut [Entry], problems: &mut Vec<Diagnostic>) {
                 let most = most.entry(name.clone()).or_insert(DEFAULT_QUEUES);
                 *most = (*most).max(*read_queues).max(*write_queues);
             }
-            (Command::ResetOffset { topic, queue: Some(id), .. }, Open::ResetOf(span)) => {
+            (Command::ResetOffset { topic, queue: Some(id), .. }, Deferred::ResetOf(span)) => {
                 let Some(queues) = most.get(topic).copied() else { continue };
                 if *id >= queues {
                     let problem =

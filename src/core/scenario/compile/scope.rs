@@ -8,7 +8,7 @@ use lockstep_sim::protocol::command::Label;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::syntax::action::{Action, QueueCounts};
 use crate::syntax::ast::{Line, Scenario, Statement};
-use crate::syntax::names::ALWAYS;
+use crate::syntax::names::BUILT_IN_NODES;
 use crate::syntax::nearest::nearest;
 use crate::syntax::prose::first_word;
 use crate::syntax::slot::NameKind;
@@ -51,7 +51,7 @@ impl Scope {
             since: (0, false, 0),
         };
         let mut scope = Scope {
-            entries: ALWAYS.map(always).into(),
+            entries: BUILT_IN_NODES.map(always).into(),
             queues: BTreeMap::new(),
             groups: BTreeMap::new(),
             topics: BTreeMap::new(),

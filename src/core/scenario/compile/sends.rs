@@ -3,7 +3,7 @@
 use lockstep_sim::protocol::command::{Command, Label, Load, MessageSpec, TransactionScript};
 use lockstep_sim::protocol::pop::PopCommand;
 
-use super::commands::{Commands, Sentence};
+use super::commands::{Commands, StatementContext};
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::syntax::action::{Action, MessageOptions, RequestPart, SendOptions};
 use crate::syntax::slot::NameKind;
@@ -32,7 +32,7 @@ fn message(label: &Label, options: &[&MessageOptions]) -> MessageSpec {
 
 impl Commands<'_> {
     /// Compiles any `sends` statement.
-    pub(super) fn sends(&mut self, s: &mut Sentence<'_>, action: &Action) {
+    pub(super) fn sends(&mut self, s: &mut StatementContext<'_>, action: &Action) {
         match action {
             Action::Send { producer, labels, options } => self.send(s, producer, labels, options),
             Action::SendTogether { producer, parts, options } => {
@@ -46,7 +46,7 @@ impl Commands<'_> {
     }
 
     /// `p1 sends 1000 messages`.
-    fn load(&mut self, s: &mut Sentence<'_>, action: &Action) {
+    fn load(&mut self, s: &mut StatementContext<'_>, action: &Action) {
         let Action::Load { producer, topic, count, groups, per_second, skew_percent } = action
         else {
             return;
@@ -68,7 +68,7 @@ impl Commands<'_> {
     /// determined.
     fn sender(
         &self,
-        s: &mut Sentence<'_>,
+        s: &mut StatementContext<'_>,
         producer: &Name,
         topic: Option<&Name>,
     ) -> (String, Option<String>) {
@@ -87,7 +87,7 @@ impl Commands<'_> {
     /// `p1 sends A1 A2`.
     fn send(
         &mut self,
-        s: &mut Sentence<'_>,
+        s: &mut StatementContext<'_>,
         producer: &Name,
         labels: &[Spanned<Label>],
         options: &SendOptions,
@@ -110,15 +110,15 @@ impl Commands<'_> {
     /// `p1 sends A1 A2 in one request`.
     fn together(
         &mut self,
-        s: &mut Sentence<'_>,
+        s: &mut StatementContext<'_>,
         producer: &Name,
         parts: &[RequestPart],
         options: &SendOptions,
     ) {
         let (producer, topic) = self.sender(s, producer, options.topic.as_ref());
         let of_part = |part: &RequestPart| -> Vec<MessageSpec> {
-            let said = [&part.options, &options.message];
-            part.labels.iter().map(|l| message(&l.value, &said)).collect()
+            let given = [&part.options, &options.message];
+            part.labels.iter().map(|l| message(&l.value, &given)).collect()
         };
         let messages = parts.iter().flat_map(of_part).collect();
         let command =
@@ -129,7 +129,7 @@ impl Commands<'_> {
     /// `p1 sends A1 in a transaction that commits`.
     fn transaction(
         &mut self,
-        s: &mut Sentence<'_>,
+        s: &mut StatementContext<'_>,
         producer: &Name,
         (label, script): (&Spanned<Label>, &TransactionScript),
         options: &SendOptions,

@@ -9,7 +9,7 @@ use crate::syntax::lex::{is_blank, lex};
 use crate::syntax::names::Declared;
 use crate::syntax::parse::parse;
 use crate::syntax::prose::{first_word, lex_statement, PROSE};
-use crate::syntax::span::{split, Place, Span};
+use crate::syntax::span::{split, SourceLine, Span};
 use crate::syntax::statement::expected_at;
 use crate::syntax::value::label_range;
 
@@ -40,7 +40,7 @@ pub fn completions(text: &str, line: u32, column: u32) -> Vec<Completion> {
         .map_or(0, |at| at + before[at..].chars().next().map_or(1, char::len_utf8));
     let started = &before[start..];
     let replaces = place.span(start, end);
-    let short = Place { text: &before[..start], ..*place };
+    let short = SourceLine { text: &before[..start], ..*place };
     let mut words: Vec<(String, Option<&'static str>)> = Vec::new();
     for expected in expected_at(short, &declared) {
         match expected {
@@ -148,7 +148,7 @@ fn series(scenario: &Scenario) -> BTreeSet<String> {
 
 /// Marks the labels of known series in a line, ignoring surrounding punctuation.
 fn labels(
-    place: Place<'_>,
+    place: SourceLine<'_>,
     range: std::ops::Range<usize>,
     known: &BTreeSet<String>,
     marks: &mut Vec<Mark>,

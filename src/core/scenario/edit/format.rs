@@ -22,7 +22,7 @@ pub fn format(text: &str) -> String {
 
 /// A line split into its formatted columns.
 #[derive(Default)]
-struct Laid {
+struct FormattedLine {
     /// The keyword and its time, if any; `None` for lines without columns.
     head: Option<String>,
     /// Minimum number of spaces after the head: two after a time, otherwise one.
@@ -35,31 +35,33 @@ impl Scenario {
     /// Returns the formatted source; see [`format()`].
     pub fn format(&self) -> String {
         let mut above = None;
-        let mut laid = Vec::new();
+        let mut formatted = Vec::new();
         for line in &self.lines {
-            laid.push(lay(line, above));
+            formatted.push(format_line(line, above));
             if let LineKind::Statement(statement) = &line.kind {
                 above = Some(&**statement);
             }
         }
-        let heads = laid.iter().filter_map(|l| Some(width(l.head.as_deref()?) + l.gap - 1));
+        let heads = formatted.iter().filter_map(|l| Some(width(l.head.as_deref()?) + l.gap - 1));
         let head_width = heads.filter(|w| *w <= HEAD_MAX).fold(HEAD_MIN, usize::max);
-        let bodies: Vec<String> = laid.iter().map(|l| l.body(head_width)).collect();
-        let commented =
-            laid.iter().zip(&bodies).filter(|(l, body)| !l.comment.is_empty() && !body.is_empty());
+        let bodies: Vec<String> = formatted.iter().map(|l| l.body(head_width)).collect();
+        let commented = formatted
+            .iter()
+            .zip(&bodies)
+            .filter(|(l, body)| !l.comment.is_empty() && !body.is_empty());
         let column = commented
             .map(|(_, body)| width(body) + COMMENT_GAP)
             .filter(|column| *column <= COMMENT_MAX)
             .fold(0, usize::max);
         let mut text = String::new();
-        for ((line, laid), body) in self.lines.iter().zip(&laid).zip(&bodies) {
+        for ((line, formatted), body) in self.lines.iter().zip(&formatted).zip(&bodies) {
             text.push_str(body);
-            if !laid.comment.is_empty() {
+            if !formatted.comment.is_empty() {
                 if !body.is_empty() {
                     let gap = column.saturating_sub(width(body)).max(COMMENT_GAP);
                     text.extend(std::iter::repeat_n(' ', gap));
                 }
-                text.push_str(&laid.comment);
+                text.push_str(&formatted.comment);
             }
             text.push_str(line.eol.text());
         }
@@ -67,7 +69,7 @@ impl Scenario {
     }
 }
 
-impl Laid {
+impl FormattedLine {
     fn body(&self, head_width: usize) -> String {
         let Some(head) = &self.head else { return self.content.clone() };
         if self.content.is_empty() {
@@ -90,18 +92,25 @@ fn width(text: &str) -> usize {
     text.chars().map(|c| if wide(c) { 2 } else { 1 }).sum()
 }
 
-fn lay(line: &Line, above: Option<&Statement>) -> Laid {
+fn format_line(line: &Line, above: Option<&Statement>) -> FormattedLine {
     let text = line.text.trim_matches(is_blank);
     match &line.kind {
-        LineKind::Blank => Laid::default(),
-        LineKind::Comment => Laid { comment: text.to_owned(), ..Laid::default() },
-        LineKind::Unreadable => Laid { content: text.to_owned(), ..Laid::default() },
+        LineKind::Blank => FormattedLine::default(),
+        LineKind::Comment => FormattedLine { comment: text.to_owned(), ..FormattedLine::default() },
+        LineKind::Unreadable => {
+            FormattedLine { content: text.to_owned(), ..FormattedLine::default() }
+        }
         LineKind::Continuation => {
             let lexed = lex(&line.text, true);
             let content = line.text[..lexed.content_end].trim_matches(is_blank).to_owned();
-            Laid { head: Some(String::new()), gap: 1, content, comment: comment(line, &lexed) }
+            FormattedLine {
+                head: Some(String::new()),
+                gap: 1,
+                content,
+                comment: comment(line, &lexed),
+            }
         }
-        LineKind::Statement(statement) => lay_statement(line, statement, above),
+        LineKind::Statement(statement) => format_statement(line, statement, above),
     }
 }
 
@@ -109,7 +118,11 @@ fn comment(line: &Line, lexed: &Lexed<'_>) -> String {
     lexed.comment.map_or(String::new(), |at| line.text[at..].trim_end_matches(is_blank).to_owned())
 }
 
-fn lay_statement(line: &Line, statement: &Statement, above: Option<&Statement>) -> Laid {
+fn format_statement(
+    line: &Line,
+    statement: &Statement,
+    above: Option<&Statement>,
+) -> FormattedLine {
     let lexed = lex_statement(&line.text);
     let keyword = first_word(&line.text);
     let timed = matches!(keyword, "at" | "beat" | "ask");
@@ -123,13 +136,15 @@ fn lay_statement(line: &Line, statement: &Statement, above: Option<&Statement>) 
     let prose = line.text.get(start..lexed.content_end).unwrap_or_default().trim_matches(is_blank);
     let content = match statement {
         _ if !PROSE.contains(&keyword) => sentence(&lexed, in_head),
-        Statement::Ask(..) => lay_question(prose),
-        Statement::Chinese(_) if matches!(above, Some(Statement::Ask(..))) => lay_question(prose),
-        Statement::Goal(..) => lay_goal(prose),
+        Statement::Ask(..) => format_question(prose),
+        Statement::Chinese(_) if matches!(above, Some(Statement::Ask(..))) => {
+            format_question(prose)
+        }
+        Statement::Goal(..) => format_goal(prose),
         _ => prose.to_owned(),
     };
     let gap = if timed { 2 } else { 1 };
-    Laid { head: Some(head), gap, content, comment: comment(line, &lexed) }
+    FormattedLine { head: Some(head), gap, content, comment: comment(line, &lexed) }
 }
 
 /// Joins tokens with single spaces, with no space before a comma.
@@ -144,24 +159,24 @@ fn sentence(lexed: &Lexed<'_>, from: usize) -> String {
     text
 }
 
-fn lay_question(prose: &str) -> String {
+fn format_question(prose: &str) -> String {
     let Some(asked) = question(prose) else { return prose.to_owned() };
     let answers: Vec<String> = asked
         .answers
         .iter()
         .map(|(answer, right)| if *right { format!("{answer} *") } else { answer.clone() })
         .collect();
-    let laid = format!("{}  {}", asked.question, answers.join(" | "));
+    let formatted = format!("{}  {}", asked.question, answers.join(" | "));
     // A space before `#` would turn the rest of the line into a comment.
-    match lex(&laid, true).comment {
+    match lex(&formatted, true).comment {
         Some(_) => prose.to_owned(),
-        None => laid,
+        None => formatted,
     }
 }
 
 /// Formats a goal as its text, two spaces and its condition. The first line of a multi-line goal
 /// has no condition and is left unchanged.
-fn lay_goal(prose: &str) -> String {
+fn format_goal(prose: &str) -> String {
     let Some(when) = when_start(prose) else { return prose.to_owned() };
     let condition = sentence(&lex(&prose[when..], false), 0);
     format!("{}  {condition}", prose[..when].trim_end_matches(is_blank))

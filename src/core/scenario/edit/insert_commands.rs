@@ -17,20 +17,21 @@ pub fn with_injected_commands(text: &str, session: &Session) -> String {
     let given = session.injected().iter().filter_map(|i| Some((i, journal.get(i.index as usize)?)));
     let (mut lines, mut last_ms) = (Vec::new(), 0);
     for (injected, (at_ms, command)) in given {
-        let behind = session.event_at(injected.after_event).is_some_and(|ms| ms >= *at_ms);
-        let at_ms = at_ms + Ms::from(behind);
+        let after_same_time_event =
+            session.event_at(injected.after_event).is_some_and(|ms| ms >= *at_ms);
+        let at_ms = at_ms + Ms::from(after_same_time_event);
         last_ms = at_ms.max(last_ms);
         lines.push(say_behind(&journal[..injected.index as usize], at_ms, command));
     }
     match lines.is_empty() {
         true => text.to_owned(),
-        false => put(text, &lines, last_ms),
+        false => insert_lines(text, &lines, last_ms),
     }
 }
 
 /// Inserts `lines` after the last declaration or action. A `run until` that does not extend past
 /// `last_ms` is moved to [`MARGIN_MS`] after it.
-fn put(text: &str, lines: &[String], last_ms: Ms) -> String {
+fn insert_lines(text: &str, lines: &[String], last_ms: Ms) -> String {
     let parsed = parse(text).scenario;
     let statement = |kind: &LineKind, is_it: fn(&Statement, Ms) -> bool| match kind {
         LineKind::Statement(statement) => is_it(statement, last_ms),
@@ -87,31 +88,31 @@ mod tests {
                         consumer c1 in billing\n";
 
     #[test]
-    fn a_deed_stands_behind_the_last_line_that_does_something() {
+    fn injected_command_is_inserted_after_the_last_action() {
         let text = format!("{HEAD}at 2s p1 sends A1\n\nexpect every message stored\n");
-        let said = format!(
+        let updated = format!(
             "{HEAD}at 2s p1 sends A1\nat 1.337s c1 crashes\n\nexpect every message stored\n"
         );
-        assert_eq!(crashed(&text, 1_337), said);
+        assert_eq!(crashed(&text, 1_337), updated);
         // A missing final line ending is added.
         let text = format!("{HEAD}at 2s p1 sends A1");
         assert_eq!(crashed(&text, 1_337), format!("{text}\nat 1.337s c1 crashes\n"));
     }
 
     #[test]
-    fn at_an_instant_of_the_text_it_comes_a_millisecond_later() {
+    fn command_after_a_simultaneous_event_is_delayed_by_one_ms() {
         let text = format!("{HEAD}at 2s p1 sends A1\n");
         assert_eq!(crashed(&text, 2_000), format!("{text}at 2.001s c1 crashes\n"));
     }
 
     #[test]
-    fn a_run_that_is_over_goes_on() {
+    fn run_end_is_extended_past_the_injected_command() {
         let text = format!("run until 3s\n{HEAD}at 2s p1 sends A1\n");
-        let said = crashed(&text, 3_000);
+        let updated = crashed(&text, 3_000);
         assert!(
-            said.starts_with("run until 13s\n") && said.ends_with("at 3s c1 crashes\n"),
-            "{said}"
+            updated.starts_with("run until 13s\n") && updated.ends_with("at 3s c1 crashes\n"),
+            "{updated}"
         );
-        assert!(load(&said).is_ok());
+        assert!(load(&updated).is_ok());
     }
 }

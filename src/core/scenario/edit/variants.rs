@@ -116,15 +116,15 @@ fn with_head(scenario: &Scenario, keyword: &str, value: &str) -> String {
         _ => false,
     };
     let acts = |line: &Line| matches!(&line.kind, LineKind::Statement(s) if matches!(**s, Statement::Do(..)));
-    let stands = scenario.lines.iter().any(is_it);
-    let (mut text, mut put) = (String::new(), stands);
+    let present = scenario.lines.iter().any(is_it);
+    let (mut text, mut inserted) = (String::new(), present);
     for line in lines(scenario) {
         if is_it(line) {
             text.push_str(&format!("{keyword:<12}{value}{}", line.eol.text()));
             continue;
         }
-        if !put && acts(line) {
-            put = true;
+        if !inserted && acts(line) {
+            inserted = true;
             text.push_str(&format!("{keyword:<12}{value}\n"));
         }
         text.push_str(&line.text);

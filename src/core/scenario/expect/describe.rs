@@ -5,7 +5,7 @@ use lockstep_sim::protocol::command::Refusal;
 
 use super::evidence::Evidence;
 use super::{Evaluation, Instead};
-use crate::fact_text::{tell_at, time};
+use crate::fact_text::{describe_with_time, time};
 use crate::syntax::condition::{Condition, Term};
 
 /// Maximum number of labels printed for a sequence.
@@ -18,9 +18,12 @@ pub(crate) fn finding(
     evidence: &Evidence<'_>,
 ) -> String {
     let facts = || {
-        let told: Vec<String> =
-            finding.facts.iter().map(|i| tell_at(&evidence.facts[*i], evidence.world)).collect();
-        told.join("; ")
+        let descriptions: Vec<String> = finding
+            .facts
+            .iter()
+            .map(|i| describe_with_time(&evidence.facts[*i], evidence.world))
+            .collect();
+        descriptions.join("; ")
     };
     let with_facts =
         |text: String| if finding.facts.is_empty() { text } else { format!("{text}: {}", facts()) };
@@ -58,8 +61,9 @@ pub(crate) fn finding(
         }
         Instead::Offset(value) => with_facts(format!("it was {value}")),
         Instead::Violations(list) => {
-            let told: Vec<String> = list.iter().map(|index| violation(evidence, *index)).collect();
-            told.join("; ")
+            let descriptions: Vec<String> =
+                list.iter().map(|index| violation(evidence, *index)).collect();
+            descriptions.join("; ")
         }
         Instead::MessageGroup(true) => with_facts("it has a message group".to_owned()),
         Instead::MessageGroup(false) => with_facts("it has no message group".to_owned()),

@@ -5,7 +5,7 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Decision, Fact, GrantKind, StoredKind};
 use lockstep_sim::protocol::pop::PopFact;
 
-use super::evidence::{Circumstances, Evidence};
+use super::evidence::{EventAttributes, Evidence};
 use crate::syntax::events::{ClientEvent, MessageEvent, PartyEvent, QueueEvent, Reason};
 
 impl Evidence<'_> {
@@ -13,10 +13,10 @@ impl Evidence<'_> {
     pub(super) fn message_event(
         &self,
         fact: &Fact,
-    ) -> Option<(MessageEvent, MsgId, Circumstances)> {
+    ) -> Option<(MessageEvent, MsgId, EventAttributes)> {
         use MessageEvent as E;
-        let none = Circumstances::default();
-        let at = |client, queue, offset| Circumstances {
+        let none = EventAttributes::default();
+        let at = |client, queue, offset| EventAttributes {
             client: Some(client),
             group: self.group_of(client),
             queue: Some(queue),
@@ -26,30 +26,32 @@ impl Evidence<'_> {
         Some(match *fact {
             Fact::MessageBuilt { msg, .. } => (E::Built, msg, none),
             Fact::SendCompleted { msg, queue, .. } => {
-                (E::Sent, msg, Circumstances { queue: Some(queue), ..none })
+                (E::Sent, msg, EventAttributes { queue: Some(queue), ..none })
             }
             Fact::SendStarted { msg, queue, attempt, .. } => {
                 let attempt = Some(u32::from(attempt));
-                (E::Requested, msg, Circumstances { queue: Some(queue), attempt, ..none })
+                (E::Requested, msg, EventAttributes { queue: Some(queue), attempt, ..none })
             }
             Fact::SendFailed { msg, reason, .. } => {
                 let illegal_queue = self.world.shared.model.illegal_queue_code;
                 let (reason, code) = Reason::of(reason, illegal_queue);
-                (E::Refused, msg, Circumstances { reason: Some(reason), code, ..none })
+                (E::Refused, msg, EventAttributes { reason: Some(reason), code, ..none })
             }
-            Fact::MessageStored { msg, queue, offset, kind } if kind != StoredKind::DeadLetter => {
-                (E::Stored, msg, Circumstances { queue: Some(queue), offset: Some(offset), ..none })
-            }
+            Fact::MessageStored { msg, queue, offset, kind } if kind != StoredKind::DeadLetter => (
+                E::Stored,
+                msg,
+                EventAttributes { queue: Some(queue), offset: Some(offset), ..none },
+            ),
             Fact::MessageScheduled { msg, level, .. } => {
-                (E::Scheduled, msg, Circumstances { level: Some(level), ..none })
+                (E::Scheduled, msg, EventAttributes { level: Some(level), ..none })
             }
             Fact::MessagePutBack { msg, level } => {
-                (E::PutBack, msg, Circumstances { level: Some(level), ..none })
+                (E::PutBack, msg, EventAttributes { level: Some(level), ..none })
             }
             Fact::HandlingStarted { client, queue, offset, msg, attempt } => (
                 E::Delivered,
                 msg,
-                Circumstances { attempt: Some(attempt), ..at(client, queue, offset) },
+                EventAttributes { attempt: Some(attempt), ..at(client, queue, offset) },
             ),
             Fact::HandlingEnded { client, queue, offset, msg, outcome } => {
                 let good = matches!(outcome, Outcome::Success | Outcome::Commit);
@@ -66,18 +68,18 @@ impl Evidence<'_> {
                 (
                     E::SentBack,
                     msg,
-                    Circumstances { client: Some(client), group, level: Some(level), ..none },
+                    EventAttributes { client: Some(client), group, level: Some(level), ..none },
                 )
             }
             Fact::SendBackFailed { client, msg } => {
                 let group = self.group_of(client);
-                (E::SendBackFailed, msg, Circumstances { client: Some(client), group, ..none })
+                (E::SendBackFailed, msg, EventAttributes { client: Some(client), group, ..none })
             }
             Fact::ConsumeTimedOut { client, queue, offset, msg } => {
                 (E::ConsumeTimedOut, msg, at(client, queue, offset))
             }
             Fact::DeadLettered { group, msg, queue, offset } => {
-                let of = Circumstances {
+                let of = EventAttributes {
                     group: Some(group),
                     queue: Some(queue),
                     offset: Some(offset),
@@ -91,22 +93,22 @@ impl Evidence<'_> {
     }
 
     /// Maps a store or transaction fact to a message event.
-    fn store_event(&self, fact: &Fact) -> Option<(MessageEvent, MsgId, Circumstances)> {
+    fn store_event(&self, fact: &Fact) -> Option<(MessageEvent, MsgId, EventAttributes)> {
         use MessageEvent as E;
-        let none = Circumstances::default();
-        let placed = |queue, offset| Circumstances {
+        let none = EventAttributes::default();
+        let placed = |queue, offset| EventAttributes {
             queue: Some(queue),
             offset: Some(offset),
-            ..Circumstances::default()
+            ..EventAttributes::default()
         };
         Some(match *fact {
             Fact::MessageDeleted { msg, queue, offset } => (E::Deleted, msg, placed(queue, offset)),
             Fact::MessageLost { msg, queue, offset } => (E::Lost, msg, placed(queue, offset)),
             Fact::WheelGaveUp { msg, queue } => {
-                (E::Lost, msg, Circumstances { queue: Some(queue), ..none })
+                (E::Lost, msg, EventAttributes { queue: Some(queue), ..none })
             }
             Fact::TransactionPrepared { msg, queue } => {
-                (E::Prepared, msg, Circumstances { queue: Some(queue), ..none })
+                (E::Prepared, msg, EventAttributes { queue: Some(queue), ..none })
             }
             Fact::TransactionEnded { msg, decision: Decision::Commit } => {
                 (E::TransactionCommitted, msg, none)
@@ -116,7 +118,7 @@ impl Evidence<'_> {
             }
             Fact::TransactionChecked { msg, .. } => (E::Checked, msg, none),
             Fact::SentNowhere { group, msg } => {
-                (E::SentNowhere, msg, Circumstances { group: Some(group), ..none })
+                (E::SentNowhere, msg, EventAttributes { group: Some(group), ..none })
             }
             Fact::TransactionGivenUp { msg } => (E::GivenUp, msg, none),
             _ => return None,
@@ -127,14 +129,14 @@ impl Evidence<'_> {
     pub(super) fn queue_event(
         &self,
         fact: &Fact,
-    ) -> Option<(QueueEvent, MessageQueue, Circumstances)> {
+    ) -> Option<(QueueEvent, MessageQueue, EventAttributes)> {
         use QueueEvent as E;
-        let by = |client| Circumstances {
+        let by = |client| EventAttributes {
             client: Some(client),
             group: self.group_of(client),
-            ..Circumstances::default()
+            ..EventAttributes::default()
         };
-        let from = |client, offset| Circumstances { offset: Some(offset), ..by(client) };
+        let from = |client, offset| EventAttributes { offset: Some(offset), ..by(client) };
         Some(match *fact {
             Fact::LockGranted { client, queue, how: GrantKind::Renewed, .. } => {
                 (E::Renewed, queue, by(client))
@@ -157,10 +159,10 @@ impl Evidence<'_> {
             Fact::OffsetCommitted { group, queue, offset } => (
                 E::Committed,
                 queue,
-                Circumstances {
+                EventAttributes {
                     group: Some(group),
                     offset: Some(offset),
-                    ..Circumstances::default()
+                    ..EventAttributes::default()
                 },
             ),
             _ => return self.more_queue_event(fact),
@@ -168,18 +170,18 @@ impl Evidence<'_> {
     }
 
     /// Maps the facts that [`Self::queue_event`] does not handle itself.
-    fn more_queue_event(&self, fact: &Fact) -> Option<(QueueEvent, MessageQueue, Circumstances)> {
+    fn more_queue_event(&self, fact: &Fact) -> Option<(QueueEvent, MessageQueue, EventAttributes)> {
         use QueueEvent as E;
-        let by = |client| Circumstances {
+        let by = |client| EventAttributes {
             client: Some(client),
             group: self.group_of(client),
-            ..Circumstances::default()
+            ..EventAttributes::default()
         };
-        let from = |client, offset| Circumstances { offset: Some(offset), ..by(client) };
-        let of = |group, offset| Circumstances {
+        let from = |client, offset| EventAttributes { offset: Some(offset), ..by(client) };
+        let of = |group, offset| EventAttributes {
             group: Some(group),
             offset: Some(offset),
-            ..Circumstances::default()
+            ..EventAttributes::default()
         };
         Some(match *fact {
             Fact::RelockScheduled { client, queue, .. } => (E::RelockScheduled, queue, by(client)),
@@ -198,11 +200,11 @@ impl Evidence<'_> {
                 (E::UpdateIgnored, queue, of(group, offset))
             }
             Fact::MinOffsetRaised { queue, min } => {
-                (E::MinRaised, queue, Circumstances { offset: Some(min), ..Default::default() })
+                (E::MinRaised, queue, EventAttributes { offset: Some(min), ..Default::default() })
             }
             Fact::Pop(PopFact::PopBlocked { group, queue, offset, until_ms }) => {
                 let until_ms = Some(until_ms);
-                (E::Blocked, queue, Circumstances { until_ms, ..of(group, offset) })
+                (E::Blocked, queue, EventAttributes { until_ms, ..of(group, offset) })
             }
             Fact::Pop(PopFact::PopOffsetChosen { group, queue, offset }) => {
                 (E::OffsetChosen, queue, of(group, offset))

@@ -5,10 +5,10 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::{AckResult, ActKind, PopFact};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
-use super::evidence::{Circumstances, Evidence};
+use super::evidence::{EventAttributes, Evidence};
 use crate::syntax::events::MessageEvent;
 
-type Happened = (MessageEvent, MsgId, Circumstances);
+type Occurrence = (MessageEvent, MsgId, EventAttributes);
 
 /// Returns the numeric value of a response code.
 fn number(code: Option<GrpcCode>) -> Option<i64> {
@@ -17,11 +17,11 @@ fn number(code: Option<GrpcCode>) -> Option<i64> {
 
 impl Evidence<'_> {
     /// Maps a gRPC or POP fact to a message event.
-    pub(super) fn pop_event(&self, fact: &PopFact) -> Option<Happened> {
+    pub(super) fn pop_event(&self, fact: &PopFact) -> Option<Occurrence> {
         use MessageEvent as E;
-        let none = Circumstances::default();
-        let of = |group: GroupId| Circumstances { group: Some(group), ..none };
-        let by = |client: ClientId| Circumstances {
+        let none = EventAttributes::default();
+        let of = |group: GroupId| EventAttributes { group: Some(group), ..none };
+        let by = |client: ClientId| EventAttributes {
             client: Some(client),
             group: self.group_of(client),
             ..none
@@ -29,22 +29,22 @@ impl Evidence<'_> {
         Some(match *fact {
             PopFact::SendAttemptFailed { msg, attempt, code, .. } => {
                 let attempt = Some(u32::from(attempt));
-                (E::SendRepeated, msg, Circumstances { attempt, code: number(code), ..none })
+                (E::SendRepeated, msg, EventAttributes { attempt, code: number(code), ..none })
             }
             PopFact::Received { client, queue, offset, msg, attempt } => {
                 let (queue, offset) = (Some(queue), Some(offset));
                 let attempt = Some(u32::from(attempt));
-                (E::Received, msg, Circumstances { queue, offset, attempt, ..by(client) })
+                (E::Received, msg, EventAttributes { queue, offset, attempt, ..by(client) })
             }
             PopFact::Renewed { client, msg, until_ms, .. } => {
-                (E::Renewed, msg, Circumstances { until_ms: Some(until_ms), ..by(client) })
+                (E::Renewed, msg, EventAttributes { until_ms: Some(until_ms), ..by(client) })
             }
             PopFact::RenewalEnded { client, msg, until_ms, .. } => {
-                (E::RenewalEnded, msg, Circumstances { until_ms: Some(until_ms), ..by(client) })
+                (E::RenewalEnded, msg, EventAttributes { until_ms: Some(until_ms), ..by(client) })
             }
             PopFact::HandleExpired { client, queue, offset, msg } => {
                 let (queue, offset) = (Some(queue), Some(offset));
-                (E::HandleExpired, msg, Circumstances { queue, offset, ..by(client) })
+                (E::HandleExpired, msg, EventAttributes { queue, offset, ..by(client) })
             }
             PopFact::ActFailed { client, msg, act, code, .. } => {
                 let event = match act {
@@ -52,19 +52,19 @@ impl Evidence<'_> {
                     ActKind::Change => E::ChangeFailed,
                     ActKind::DeadLetter => E::ForwardFailed,
                 };
-                (event, msg, Circumstances { code: number(code), ..by(client) })
+                (event, msg, EventAttributes { code: number(code), ..by(client) })
             }
             PopFact::AttemptFailed { client, queue, msg, attempt, .. } => {
                 let (queue, attempt) = (Some(queue), Some(u32::from(attempt)));
-                (E::AttemptFailed, msg, Circumstances { queue, attempt, ..by(client) })
+                (E::AttemptFailed, msg, EventAttributes { queue, attempt, ..by(client) })
             }
             PopFact::ForwardedToDeadLetter { client, msg, attempt } => {
                 let attempt = Some(u32::from(attempt));
-                (E::Forwarded, msg, Circumstances { attempt, ..by(client) })
+                (E::Forwarded, msg, EventAttributes { attempt, ..by(client) })
             }
             PopFact::DeadOnReceive { group, msg, attempt, .. } => {
                 let attempt = Some(u32::from(attempt));
-                (E::DeadOnReceive, msg, Circumstances { attempt, ..of(group) })
+                (E::DeadOnReceive, msg, EventAttributes { attempt, ..of(group) })
             }
             PopFact::FilteredOnReceive { group, msg, .. } => (E::FilteredOnReceive, msg, of(group)),
             _ => return self.broker_event(fact),
@@ -72,18 +72,18 @@ impl Evidence<'_> {
     }
 
     /// Maps a broker-side POP fact to a message event.
-    fn broker_event(&self, fact: &PopFact) -> Option<Happened> {
+    fn broker_event(&self, fact: &PopFact) -> Option<Occurrence> {
         use MessageEvent as E;
-        let of = |group, queue, offset| Circumstances {
+        let of = |group, queue, offset| EventAttributes {
             group: Some(group),
             queue: Some(queue),
             offset: Some(offset),
-            ..Circumstances::default()
+            ..EventAttributes::default()
         };
         Some(match *fact {
             PopFact::Popped { group, queue, offset, msg, attempt, until_ms } => {
                 let (attempt, until_ms) = (Some(u32::from(attempt)), Some(until_ms));
-                (E::Popped, msg, Circumstances { attempt, until_ms, ..of(group, queue, offset) })
+                (E::Popped, msg, EventAttributes { attempt, until_ms, ..of(group, queue, offset) })
             }
             PopFact::Acked { group, queue, offset, msg, result } => {
                 let event = match result {
@@ -97,7 +97,7 @@ impl Evidence<'_> {
             }
             PopFact::InvisibleChanged { group, queue, offset, msg, until_ms } => {
                 let until_ms = Some(until_ms);
-                let of = Circumstances { until_ms, ..of(group, queue, offset) };
+                let of = EventAttributes { until_ms, ..of(group, queue, offset) };
                 (E::InvisibleChanged, msg, of)
             }
             PopFact::Revived { group, queue, offset, msg } => {

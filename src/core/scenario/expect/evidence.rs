@@ -30,7 +30,7 @@ pub struct Evidence<'a> {
 
 /// The attributes of an event that a filter can match.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Circumstances {
+pub(super) struct EventAttributes {
     pub queue: Option<MessageQueue>,
     pub client: Option<ClientId>,
     pub group: Option<GroupId>,
@@ -113,7 +113,7 @@ impl<'a> Evidence<'a> {
 }
 
 /// A filter with names resolved to ids. A name that does not exist (yet) matches nothing.
-pub(super) struct Wanted<'f> {
+pub(super) struct ResolvedFilter<'f> {
     pub queue: Option<Option<MessageQueue>>,
     group: Option<Option<GroupId>>,
     client: Option<&'f str>,
@@ -127,8 +127,8 @@ pub(super) struct Wanted<'f> {
 }
 
 impl Evidence<'_> {
-    pub(super) fn resolve<'f>(&self, filter: &'f Filter) -> Wanted<'f> {
-        Wanted {
+    pub(super) fn resolve<'f>(&self, filter: &'f Filter) -> ResolvedFilter<'f> {
+        ResolvedFilter {
             queue: filter.queue.as_ref().map(|queue| self.queue_named(queue)),
             group: filter.group.as_ref().map(|group| self.group_named(group)),
             client: filter.client.as_ref().map(|name| name.value.as_str()),
@@ -142,7 +142,7 @@ impl Evidence<'_> {
         }
     }
 
-    pub(super) fn passes(&self, wanted: &Wanted<'_>, of: &Circumstances) -> bool {
+    pub(super) fn passes(&self, wanted: &ResolvedFilter<'_>, of: &EventAttributes) -> bool {
         fn is<T: PartialEq>(wanted: Option<T>, found: Option<T>) -> bool {
             wanted.is_none() || wanted == found
         }

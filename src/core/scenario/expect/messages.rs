@@ -14,7 +14,7 @@ use crate::syntax::events::MessageEvent;
 use crate::syntax::span::{Name, Spanned};
 
 /// Maximum number of facts cited in an evaluation.
-const NAMED_MAX: usize = 5;
+const MAX_CITED: usize = 5;
 
 /// An event and the filter that it must match.
 type Event<'a> = (MessageEvent, &'a Filter);
@@ -37,7 +37,7 @@ pub(super) fn messages(
     for (place, msg) in occurrences {
         by_message.entry(msg).or_default().push(place);
     }
-    let judge = |places: &[usize]| window.judge(evidence, places, times);
+    let judge = |indices: &[usize]| window.judge(evidence, indices, times);
     match who {
         Who::Every => every(evidence, &by_message, judge),
         Who::None => none(evidence, &by_message, judge),
@@ -58,40 +58,40 @@ fn each(
     let mut holds = Evaluation::new(State::Holds, Instead::Facts, Vec::new());
     for label in labels {
         let of_label = |msg: &MsgId| messages.get(msg) == Some(&label.value);
-        let places: Vec<usize> =
+        let indices: Vec<usize> =
             occurrences.iter().filter(|(_, msg)| of_label(msg)).map(|(p, _)| *p).collect();
-        let state = window.judge(evidence, &places, times);
-        let state = if negated { state.turned() } else { state };
+        let state = window.judge(evidence, &indices, times);
+        let state = if negated { state.negate() } else { state };
         match state {
-            State::Holds => holds.facts.extend(places.first()),
+            State::Holds => holds.facts.extend(indices.first()),
             State::Fails => {
                 let own: BTreeMap<MsgId, Label> = messages
                     .iter()
                     .filter(|(msg, _)| of_label(msg))
                     .map(|(m, l)| (*m, l.clone()))
                     .collect();
-                return failed(evidence, places, &own, (event, filter), times.is_some());
+                return failed(evidence, indices, &own, (event, filter), times.is_some());
             }
-            State::Open => open = Some(Evaluation::new(state, Instead::Facts, places)),
+            State::Open => open = Some(Evaluation::new(state, Instead::Facts, indices)),
         }
     }
-    holds.facts.truncate(NAMED_MAX);
+    holds.facts.truncate(MAX_CITED);
     open.unwrap_or(holds)
 }
 
 /// Builds a failed evaluation that cites what happened to the message instead.
 fn failed(
     evidence: &Evidence<'_>,
-    mut places: Vec<usize>,
+    mut indices: Vec<usize>,
     messages: &BTreeMap<MsgId, Label>,
     (event, filter): Event<'_>,
     counted: bool,
 ) -> Evaluation {
-    let count = u32::try_from(places.len()).unwrap_or(u32::MAX);
-    if places.is_empty() && *filter != Filter::default() {
+    let count = u32::try_from(indices.len()).unwrap_or(u32::MAX);
+    if indices.is_empty() && *filter != Filter::default() {
         // The same event outside the filter is more informative than any other event.
         let anywhere = evidence.occurrences(event, &Filter::default());
-        places = anywhere
+        indices = anywhere
             .into_iter()
             .filter(|(_, msg)| messages.contains_key(msg))
             .map(|(p, _)| p)
@@ -99,14 +99,14 @@ fn failed(
     }
     let instead = match () {
         _ if counted => Instead::Times(count),
-        _ if places.is_empty() => Instead::Never,
+        _ if indices.is_empty() => Instead::Never,
         _ => Instead::Facts,
     };
-    if places.is_empty() {
-        places = evidence.last_about(messages, 3);
+    if indices.is_empty() {
+        indices = evidence.last_about(messages, 3);
     }
-    places.truncate(NAMED_MAX);
-    Evaluation::new(State::Fails, instead, places)
+    indices.truncate(MAX_CITED);
+    Evaluation::new(State::Fails, instead, indices)
 }
 
 fn every(
@@ -118,15 +118,18 @@ fn every(
     let mut open = !evidence.ended || total == 0;
     for index in 0..total {
         let msg = MsgId(index as u32);
-        let places = by_message.get(&msg).map_or(&[][..], Vec::as_slice);
-        match judge(places) {
+        let indices = by_message.get(&msg).map_or(&[][..], Vec::as_slice);
+        match judge(indices) {
             State::Holds => {}
             State::Open => open = true,
             State::Fails => {
                 let own = BTreeMap::from([(msg, evidence.world.shared.label(msg))]);
-                let near =
-                    if places.is_empty() { evidence.last_about(&own, 3) } else { places.to_vec() };
-                let instead = if places.is_empty() { Instead::Never } else { Instead::Facts };
+                let near = if indices.is_empty() {
+                    evidence.last_about(&own, 3)
+                } else {
+                    indices.to_vec()
+                };
+                let instead = if indices.is_empty() { Instead::Never } else { Instead::Facts };
                 return Evaluation::new(State::Fails, instead, near);
             }
         }
@@ -144,12 +147,12 @@ fn none(
     by_message: &BTreeMap<MsgId, Vec<usize>>,
     judge: impl Fn(&[usize]) -> State,
 ) -> Evaluation {
-    for places in by_message.values() {
-        if judge(places) == State::Holds {
+    for indices in by_message.values() {
+        if judge(indices) == State::Holds {
             return Evaluation::new(
                 State::Fails,
                 Instead::Facts,
-                places.iter().copied().take(NAMED_MAX).collect(),
+                indices.iter().copied().take(MAX_CITED).collect(),
             );
         }
     }
@@ -165,7 +168,7 @@ fn counted(
     window: Window,
 ) -> Evaluation {
     let holding: Vec<&Vec<usize>> =
-        by_message.values().filter(|places| judge(places) == State::Holds).collect();
+        by_message.values().filter(|indices| judge(indices) == State::Holds).collect();
     let found = u32::try_from(holding.len()).unwrap_or(u32::MAX);
     let enough = found >= count.min;
     let too_many = count.max.is_some_and(|max| found > max);
@@ -175,7 +178,7 @@ fn counted(
         _ if window.closed(evidence) => State::of(enough),
         _ => State::Open,
     };
-    let last = holding.iter().filter_map(|places| places.first().copied()).max();
+    let last = holding.iter().filter_map(|indices| indices.first().copied()).max();
     Evaluation::new(state, Instead::Messages(found), last.into_iter().collect())
 }
 
@@ -189,10 +192,10 @@ pub(super) fn in_order(
 ) -> Evaluation {
     let window = Window::of(when, evidence);
     let messages = evidence.labelled(labels.iter().map(|l| &l.value));
-    let mut places: BTreeMap<&Label, Vec<usize>> = BTreeMap::new();
+    let mut indices: BTreeMap<&Label, Vec<usize>> = BTreeMap::new();
     for (place, msg) in evidence.occurrences(event, filter) {
         if let (Some(label), true) = (messages.get(&msg), window.holds(evidence, place)) {
-            places.entry(label).or_default().push(place);
+            indices.entry(label).or_default().push(place);
         }
     }
     let mut used: BTreeMap<&Label, usize> = BTreeMap::new();
@@ -200,7 +203,7 @@ pub(super) fn in_order(
     let mut missing = false;
     for label in labels {
         let nth = used.entry(&label.value).or_default();
-        match places.get(&label.value).and_then(|all| all.get(*nth)) {
+        match indices.get(&label.value).and_then(|all| all.get(*nth)) {
             Some(place) => found.push(*place),
             None => missing = true,
         }
@@ -229,8 +232,8 @@ pub(super) fn exactly(
 ) -> Evaluation {
     let window = Window::of(when, evidence);
     let all = evidence.occurrences(event, filter).into_iter();
-    let places: Vec<usize> = all.map(|(p, _)| p).filter(|p| window.holds(evidence, *p)).collect();
-    let found = sequence(evidence, &places);
+    let indices: Vec<usize> = all.map(|(p, _)| p).filter(|p| window.holds(evidence, *p)).collect();
+    let found = sequence(evidence, &indices);
     let differs =
         found.iter().zip(labels).position(|(found, label)| *found != label.value.to_string());
     let state = match differs {
@@ -241,7 +244,7 @@ pub(super) fn exactly(
         None => State::Open,
     };
     let first_wrong = differs.or((found.len() > labels.len()).then_some(labels.len()));
-    let place = first_wrong.and_then(|index| places.get(index).copied());
+    let place = first_wrong.and_then(|index| indices.get(index).copied());
     Evaluation::new(state, Instead::Sequence(found), place.into_iter().collect())
 }
 
@@ -270,7 +273,7 @@ pub(super) fn invisible(
     if facts.is_empty() {
         facts = evidence.last_about(&messages, 3);
     }
-    facts.truncate(NAMED_MAX);
+    facts.truncate(MAX_CITED);
     let instead = if facts.is_empty() { Instead::Never } else { Instead::Facts };
     Evaluation::new(state, instead, facts)
 }
@@ -305,11 +308,11 @@ pub(super) fn grouped(
 }
 
 /// Returns the label of the message in each of these facts.
-fn sequence(evidence: &Evidence<'_>, places: &[usize]) -> Vec<String> {
+fn sequence(evidence: &Evidence<'_>, indices: &[usize]) -> Vec<String> {
     let shared = &evidence.world.shared;
     let label = |place: &usize| {
         crate::fact_text::message_of(&evidence.facts[*place].fact)
             .map(|m| shared.label(m).to_string())
     };
-    places.iter().filter_map(label).collect()
+    indices.iter().filter_map(label).collect()
 }

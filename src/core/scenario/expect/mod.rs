@@ -40,7 +40,7 @@ impl State {
     }
 
     /// Returns the logical negation.
-    fn turned(self) -> Self {
+    fn negate(self) -> Self {
         match self {
             State::Holds => State::Fails,
             State::Fails => State::Holds,
@@ -99,10 +99,10 @@ pub fn evaluate(condition: &Condition, evidence: &Evidence<'_>) -> Evaluation {
 /// Evaluates a condition and returns the term that determined the result.
 fn decide<'c>(condition: &'c Condition, evidence: &Evidence<'_>) -> (Evaluation, Option<&'c Term>) {
     match condition {
-        Condition::Term(term) => (judge_term(&term.value, evidence), Some(&term.value)),
+        Condition::Term(term) => (evaluate_term(&term.value, evidence), Some(&term.value)),
         Condition::Not(inner) => {
             let (finding, term) = decide(inner, evidence);
-            (Evaluation { state: finding.state.turned(), ..finding }, term)
+            (Evaluation { state: finding.state.negate(), ..finding }, term)
         }
         Condition::All(parts) => combine(parts, evidence, State::Fails),
         Condition::Any(parts) => combine(parts, evidence, State::Holds),
@@ -125,11 +125,11 @@ fn combine<'c>(
             _ => last = Some(decided),
         }
     }
-    let nothing = Evaluation::new(deciding.turned(), Instead::Facts, Vec::new());
+    let nothing = Evaluation::new(deciding.negate(), Instead::Facts, Vec::new());
     open.or(last).unwrap_or((nothing, None))
 }
 
-fn judge_term(term: &Term, evidence: &Evidence<'_>) -> Evaluation {
+fn evaluate_term(term: &Term, evidence: &Evidence<'_>) -> Evaluation {
     match term {
         Term::Messages { who, negated, event, filter, when, times } => {
             messages::messages(evidence, who, *negated, (*event, filter), (when, *times))
@@ -209,7 +209,7 @@ pub struct Verdict {
     /// Line, from 1.
     pub line: u32,
     /// The expectation or rejected command that was checked.
-    pub judged: Judged,
+    pub evaluate_occurrences: Judged,
     /// The result. An unexpected rejection always fails.
     pub finding: Evaluation,
 }
@@ -217,7 +217,7 @@ pub struct Verdict {
 impl Verdict {
     /// Describes the observed outcome as an English sentence without a full stop.
     pub fn describe(&self, program: &Program, evidence: &Evidence<'_>) -> String {
-        match &self.judged {
+        match &self.evaluate_occurrences {
             Judged::Refusal(_, refusal) => describe::refusal(refusal),
             Judged::Expectation(index) => match program.expectations.get(*index) {
                 Some(expectation) => {
@@ -244,7 +244,7 @@ pub fn check(program: &Program, evidence: &Evidence<'_>) -> Vec<Verdict> {
         .enumerate()
         .map(|(index, expectation)| Verdict {
             line: expectation.line,
-            judged: Judged::Expectation(index),
+            evaluate_occurrences: Judged::Expectation(index),
             finding: evaluate(&expectation.condition, evidence),
         })
         .collect();
@@ -264,9 +264,9 @@ pub fn check(program: &Program, evidence: &Evidence<'_>) -> Vec<Verdict> {
             continue;
         };
         if !expected.contains(&record.at_ms) {
-            let judged = Judged::Refusal(index, refusal.clone());
+            let evaluate_occurrences = Judged::Refusal(index, refusal.clone());
             let finding = Evaluation::new(State::Fails, Instead::Facts, vec![place]);
-            verdicts.push(Verdict { line, judged, finding });
+            verdicts.push(Verdict { line, evaluate_occurrences, finding });
         }
     }
     verdicts.order_by_key(|verdict| verdict.line);

@@ -14,22 +14,22 @@ use crate::syntax::events::{ClientEvent, PartyEvent, QueueEvent};
 use crate::syntax::span::{Name, Spanned};
 
 /// Maximum number of facts cited in an evaluation.
-const NAMED_MAX: usize = 5;
+const MAX_CITED: usize = 5;
 
-fn judged(
+fn evaluate_occurrences(
     evidence: &Evidence<'_>,
-    places: Vec<usize>,
+    indices: Vec<usize>,
     negated: bool,
     (when, times): (&When, Option<Times>),
 ) -> Evaluation {
-    let state = Window::of(when, evidence).judge(evidence, &places, times);
-    let state = if negated { state.turned() } else { state };
+    let state = Window::of(when, evidence).judge(evidence, &indices, times);
+    let state = if negated { state.negate() } else { state };
     let instead = match () {
-        _ if times.is_some() => Instead::Times(u32::try_from(places.len()).unwrap_or(u32::MAX)),
-        _ if places.is_empty() => Instead::Never,
+        _ if times.is_some() => Instead::Times(u32::try_from(indices.len()).unwrap_or(u32::MAX)),
+        _ if indices.is_empty() => Instead::Never,
         _ => Instead::Facts,
     };
-    Evaluation::new(state, instead, places.into_iter().take(NAMED_MAX).collect())
+    Evaluation::new(state, instead, indices.into_iter().take(MAX_CITED).collect())
 }
 
 /// `q0 locked by c2 at 81s`.
@@ -41,7 +41,7 @@ pub(super) fn queue(
     when: (&When, Option<Times>),
 ) -> Evaluation {
     let Some(queue) = evidence.queue_named(queue) else {
-        return judged(evidence, Vec::new(), negated, when);
+        return evaluate_occurrences(evidence, Vec::new(), negated, when);
     };
     let filter = evidence.resolve(filter);
     let is = |fact: &Fact| {
@@ -49,9 +49,9 @@ pub(super) fn queue(
             what == event && of == queue && evidence.passes(&filter, &by)
         })
     };
-    let places =
+    let indices =
         (0..evidence.facts.len()).filter(|place| is(&evidence.facts[*place].fact)).collect();
-    judged(evidence, places, negated, when)
+    evaluate_occurrences(evidence, indices, negated, when)
 }
 
 /// `c1 left after 120s`.
@@ -69,9 +69,9 @@ pub(super) fn client(
                 && evidence.is_client(client, &name.value)
         })
     };
-    let places =
+    let indices =
         (0..evidence.facts.len()).filter(|place| is(&evidence.facts[*place].fact)).collect();
-    judged(evidence, places, negated, when)
+    evaluate_occurrences(evidence, indices, negated, when)
 }
 
 /// `p1 timed-out twice`.
@@ -86,9 +86,9 @@ pub(super) fn party(
         Evidence::party_event(fact)
             .is_some_and(|(what, party)| what == event && evidence.is_party(party, &name.value))
     };
-    let places =
+    let indices =
         (0..evidence.facts.len()).filter(|place| is(&evidence.facts[*place].fact)).collect();
-    judged(evidence, places, negated, when)
+    evaluate_occurrences(evidence, indices, negated, when)
 }
 
 /// `q0 owned by c2 at 82s`.
@@ -235,23 +235,23 @@ pub(super) fn one_owner(evidence: &Evidence<'_>, group: Option<&Name>) -> Evalua
 }
 
 /// Evaluates whether a violation matches `fits`. If one was expected and none matches, the result
-/// cites the violations that match `kin`.
+/// cites the violations that match `related`.
 fn broken(
     evidence: &Evidence<'_>,
     kept: bool,
     fits: impl Fn(&Violation) -> bool,
-    kin: impl Fn(&Violation) -> bool,
+    related: impl Fn(&Violation) -> bool,
 ) -> Evaluation {
     let all = evidence.violations;
     let found: Vec<usize> =
-        (0..all.len()).filter(|index| fits(&all[*index])).take(NAMED_MAX).collect();
+        (0..all.len()).filter(|index| fits(&all[*index])).take(MAX_CITED).collect();
     let state = match (found.is_empty(), evidence.ended) {
         (false, _) => State::of(!kept),
         (true, true) => State::of(kept),
         (true, false) => State::Open,
     };
     let named = if found.is_empty() && !kept {
-        (0..all.len()).filter(|index| kin(&all[*index])).take(NAMED_MAX).collect()
+        (0..all.len()).filter(|index| related(&all[*index])).take(MAX_CITED).collect()
     } else {
         found
     };

@@ -62,15 +62,15 @@ impl Window {
 
     /// Evaluates the occurrences at these ascending fact indices. Without a count, `before` and
     /// `after` consider only the first occurrence.
-    pub fn judge(self, evidence: &Evidence<'_>, places: &[usize], times: Option<Times>) -> State {
-        let inside = places.iter().filter(|place| self.holds(evidence, **place)).count();
+    pub fn judge(self, evidence: &Evidence<'_>, indices: &[usize], times: Option<Times>) -> State {
+        let inside = indices.iter().filter(|place| self.holds(evidence, **place)).count();
         let inside = u32::try_from(inside).unwrap_or(u32::MAX);
         let Some(times) = times else {
             let first_decides = matches!(
                 self,
                 Window::Before(_) | Window::After(_) | Window::BeforeFact(_) | Window::AfterFact(_)
             );
-            return match places.first() {
+            return match indices.first() {
                 Some(first) if first_decides => State::of(self.holds(evidence, *first)),
                 _ if inside > 0 => State::Holds,
                 _ if self.closed(evidence) => State::Fails,

@@ -6,10 +6,10 @@ use lockstep_sim::protocol::fact::{
     RoundCause, StopKind,
 };
 
-use super::{time, Teller};
+use super::{time, FactFormatter};
 use crate::expect::describe::refusal;
 
-impl Teller<'_> {
+impl FactFormatter<'_> {
     /// Formats lock and queue allocation facts.
     pub(super) fn lock(&self, fact: &Fact) -> Option<String> {
         Some(match *fact {

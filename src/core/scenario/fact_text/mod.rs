@@ -51,31 +51,32 @@ pub(crate) fn message_of(fact: &Fact) -> Option<MsgId> {
 
 /// Describes a fact: `A2 handled by c1`.
 pub fn describe_fact(fact: &Fact, world: &World) -> String {
-    let teller = Teller { world };
+    let formatter = FactFormatter { world };
     if let Fact::Pop(fact) = fact {
-        let told = teller.pop(fact).or_else(|| teller.grpc(fact)).or_else(|| teller.held(fact));
-        return told.unwrap_or_else(|| format!("{fact:?}"));
+        let text =
+            formatter.pop(fact).or_else(|| formatter.grpc(fact)).or_else(|| formatter.held(fact));
+        return text.unwrap_or_else(|| format!("{fact:?}"));
     }
-    teller
+    formatter
         .message(fact)
-        .or_else(|| teller.handling(fact))
-        .or_else(|| teller.lock(fact))
-        .or_else(|| teller.pull(fact))
-        .or_else(|| teller.cluster(fact))
-        .or_else(|| teller.store(fact))
-        .unwrap_or_else(|| teller.other(fact))
+        .or_else(|| formatter.handling(fact))
+        .or_else(|| formatter.lock(fact))
+        .or_else(|| formatter.pull(fact))
+        .or_else(|| formatter.cluster(fact))
+        .or_else(|| formatter.store(fact))
+        .unwrap_or_else(|| formatter.other(fact))
 }
 
 /// Describes a fact with its time: `A2 handled by c1 at 4.8s`.
-pub(crate) fn tell_at(record: &FactRecord, world: &World) -> String {
+pub(crate) fn describe_with_time(record: &FactRecord, world: &World) -> String {
     format!("{} at {}", describe_fact(&record.fact, world), time(record.at_ms))
 }
 
-pub(crate) struct Teller<'w> {
+pub(crate) struct FactFormatter<'w> {
     pub(crate) world: &'w World,
 }
 
-impl Teller<'_> {
+impl FactFormatter<'_> {
     pub(crate) fn label(&self, msg: MsgId) -> String {
         self.world.shared.label(msg).to_string()
     }

@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::ProxyId;
 use lockstep_sim::protocol::pop::{AckResult, ActKind, Cache, PopFact, RenewalEnd, Wake};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
-use super::{time, Teller};
+use super::{time, FactFormatter};
 
 /// Formats a status code as number and name. `None` means that the request timed out.
 fn code_words(code: Option<GrpcCode>) -> String {
@@ -14,7 +14,7 @@ fn code_words(code: Option<GrpcCode>) -> String {
     }
 }
 
-impl Teller<'_> {
+impl FactFormatter<'_> {
     fn proxy(&self, proxy: ProxyId) -> &str {
         &self.world.shared.names.proxies[proxy.index()]
     }

@@ -7,7 +7,7 @@ use lockstep_sim::protocol::fact::{
     SendFailure, TypeCheck,
 };
 
-use super::{time, Teller};
+use super::{time, FactFormatter};
 
 /// Formats the reason for a failed send.
 pub(super) fn failure(reason: SendFailure) -> String {
@@ -39,7 +39,7 @@ pub(super) fn failure(reason: SendFailure) -> String {
     words.to_owned()
 }
 
-impl Teller<'_> {
+impl FactFormatter<'_> {
     pub(super) fn broker(&self, broker: BrokerId) -> &str {
         &self.world.shared.names.brokers[broker.index()]
     }

@@ -26,8 +26,9 @@ pub(super) fn sentence(command: &Command) -> String {
                 message.label,
                 script_words(script)
             );
-            let said = properties(message).into_iter().chain(way(topic.as_deref(), *thread));
-            said.for_each(|option| text += &format!(", {option}"));
+            let options =
+                properties(message).into_iter().chain(routing_options(topic.as_deref(), *thread));
+            options.for_each(|option| text += &format!(", {option}"));
             text
         }
         _ => String::new(),
@@ -67,13 +68,13 @@ pub(super) fn together(
     messages: &[MessageSpec],
 ) -> String {
     let part = |run: &[MessageSpec]| {
-        let said = run.first().map(properties).unwrap_or_default();
-        let words = said.iter().map(|option| format!(" {option}")).collect::<String>();
+        let options = run.first().map(properties).unwrap_or_default();
+        let words = options.iter().map(|option| format!(" {option}")).collect::<String>();
         format!("{}{words}", labels(run))
     };
     let parts: Vec<String> = messages.chunk_by(alike).map(part).collect();
     let mut text = format!("{} sends {} in one request", quote(producer), parts.join(" and "));
-    way(topic, thread).into_iter().for_each(|option| text += &format!(", {option}"));
+    routing_options(topic, thread).into_iter().for_each(|option| text += &format!(", {option}"));
     text
 }
 
@@ -87,8 +88,8 @@ pub(super) fn send(
 ) -> String {
     let mut text = format!("{} sends {}", quote(producer), labels(messages));
     let every = (every_ms > 0).then(|| format!("every {}", write_time(every_ms)));
-    let said = messages.first().map(properties).unwrap_or_default();
-    for option in every.into_iter().chain(said).chain(way(topic, thread)) {
+    let options = messages.first().map(properties).unwrap_or_default();
+    for option in every.into_iter().chain(options).chain(routing_options(topic, thread)) {
         text += &format!(", {option}");
     }
     text
@@ -97,30 +98,30 @@ pub(super) fn send(
 /// Prints a message's non-default properties.
 fn properties(message: &MessageSpec) -> Vec<String> {
     let plain = MessageSpec::new("", 0);
-    let mut said = Vec::new();
+    let mut options = Vec::new();
     if let Some(tag) = &message.tag {
-        said.push(format!("tag {}", quote(tag)));
+        options.push(format!("tag {}", quote(tag)));
     }
     if let Some(key) = &message.key {
-        said.push(format!("key {}", quote(key)));
+        options.push(format!("key {}", quote(key)));
     }
     if message.delay_level > 0 {
-        said.push(format!("delay level {}", message.delay_level));
+        options.push(format!("delay level {}", message.delay_level));
     }
     if message.timer_delay_ms > 0 {
-        said.push(format!("delay {}", write_time(message.timer_delay_ms)));
+        options.push(format!("delay {}", write_time(message.timer_delay_ms)));
     }
     if message.travel_ms > 0 {
-        said.push(format!("travel {}", write_time(message.travel_ms)));
+        options.push(format!("travel {}", write_time(message.travel_ms)));
     }
     if message.body_bytes != plain.body_bytes {
-        said.push(format!("body {} bytes", message.body_bytes));
+        options.push(format!("body {} bytes", message.body_bytes));
     }
-    said
+    options
 }
 
 /// Prints the sending thread and topic options.
-fn way(topic: Option<&str>, thread: u8) -> Vec<String> {
+fn routing_options(topic: Option<&str>, thread: u8) -> Vec<String> {
     let thread = (thread > 0).then(|| format!("on thread {}", u32::from(thread) + 1));
     let topic = topic.map(|topic| format!("to {}", quote(topic)));
     thread.into_iter().chain(topic).collect()

@@ -25,7 +25,7 @@ pub(crate) enum Value {
 
 /// A named capture. A literal keyword is captured under its own text.
 #[derive(Clone, Debug)]
-pub(crate) struct Cap {
+pub(crate) struct Capture {
     pub name: &'static str,
     pub literal: bool,
     pub value: Value,
@@ -34,20 +34,20 @@ pub(crate) struct Cap {
 
 /// All captures of one form.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Caps {
-    pub list: Vec<Cap>,
+pub(crate) struct Captures {
+    pub list: Vec<Capture>,
     /// Number of captured names that are declared as a different kind than the form expects.
     pub mismatches: usize,
 }
 
-impl Caps {
+impl Captures {
     /// Whether this literal keyword was matched.
     pub fn has(&self, word: &str) -> bool {
         self.list.iter().any(|cap| cap.literal && cap.name == word)
     }
 
     /// Returns the value captured under `name`.
-    pub fn get(&self, name: &str) -> Option<&Cap> {
+    pub fn get(&self, name: &str) -> Option<&Capture> {
         self.list.iter().find(|cap| !cap.literal && cap.name == name)
     }
 
@@ -58,7 +58,7 @@ impl Caps {
 
     /// Returns a captured word or text with its span.
     pub fn name(&self, name: &str) -> Option<Name> {
-        self.get(name).and_then(Cap::name)
+        self.get(name).and_then(Capture::name)
     }
 
     /// Returns a captured time, in ms.
@@ -78,7 +78,7 @@ impl Caps {
     }
 
     /// Returns a captured number with its span.
-    pub fn placed_number(&self, name: &str) -> Option<Spanned<i64>> {
+    pub fn spanned_number(&self, name: &str) -> Option<Spanned<i64>> {
         let cap = self.get(name)?;
         match cap.value {
             Value::Number(value) => Some(Spanned { value, span: cap.span }),
@@ -108,7 +108,7 @@ impl Caps {
     }
 }
 
-impl Cap {
+impl Capture {
     /// Returns the word or text with its span.
     pub fn name(&self) -> Option<Name> {
         match &self.value {

@@ -36,28 +36,28 @@ pub(crate) enum Elem {
     },
 }
 
-type Answer<T> = Result<T, EmptyError>;
+type ParseResult<T> = Result<T, EmptyError>;
 
 /// Parses a form. Returns `None` for invalid notation; a test checks every form in the tables.
 pub(crate) fn read(form: &'static str) -> Option<Vec<Elem>> {
     sequence.parse(form).ok()
 }
 
-fn blank(input: &mut &'static str) -> Answer<()> {
+fn blank(input: &mut &'static str) -> ParseResult<()> {
     take_while(0.., ' ').void().parse_next(input)
 }
 
-fn sequence(input: &mut &'static str) -> Answer<Vec<Elem>> {
+fn sequence(input: &mut &'static str) -> ParseResult<Vec<Elem>> {
     let elems: Vec<Elem> = repeat(0.., preceded(blank, elem)).parse_next(input)?;
     blank(input)?;
     Ok(elems)
 }
 
-fn choice(input: &mut &'static str) -> Answer<Vec<Vec<Elem>>> {
+fn choice(input: &mut &'static str) -> ParseResult<Vec<Vec<Elem>>> {
     separated(1.., sequence, '|').parse_next(input)
 }
 
-fn elem(input: &mut &'static str) -> Answer<Elem> {
+fn elem(input: &mut &'static str) -> ParseResult<Elem> {
     alt((
         ','.value(Elem::Comma),
         value,
@@ -76,17 +76,17 @@ fn elem(input: &mut &'static str) -> Answer<Elem> {
     .parse_next(input)
 }
 
-fn name(input: &mut &'static str) -> Answer<&'static str> {
+fn name(input: &mut &'static str) -> ParseResult<&'static str> {
     take_while(1.., |c: char| c.is_ascii_alphanumeric() || c == '-').parse_next(input)
 }
 
-fn value(input: &mut &'static str) -> Answer<Elem> {
+fn value(input: &mut &'static str) -> ParseResult<Elem> {
     let (kind, stored) = delimited('<', (name, opt(preceded(':', name))), '>').parse_next(input)?;
     let row = slot(kind).ok_or(EmptyError)?;
     Ok(Elem::Slot(row, stored.unwrap_or(kind)))
 }
 
-fn options(input: &mut &'static str) -> Answer<Elem> {
+fn options(input: &mut &'static str) -> ParseResult<Elem> {
     let (sets, plus) =
         (delimited('{', separated(1.., name, ' '), '}'), opt('+')).parse_next(input)?;
     Ok(Elem::Options { sets, needed: plus.is_some() })

@@ -68,7 +68,7 @@ pub(crate) fn words<T>(table: &[(&'static str, T)]) -> Vec<&'static str> {
 }
 
 /// Returns the value for a keyword.
-pub(crate) fn meant<T: Copy>(table: &[(&'static str, T)], word: &str) -> Option<T> {
+pub(crate) fn value_of<T: Copy>(table: &[(&'static str, T)], word: &str) -> Option<T> {
     table.iter().find(|(w, _)| *w == word).map(|(_, value)| *value)
 }
 

@@ -4,12 +4,12 @@
 use winnow::error::EmptyError;
 use winnow::stream::{Stream, TokenSlice};
 
-use super::captures::{Cap, Caps, Value};
+use super::captures::{Capture, Captures, Value};
 use super::form::Elem;
 use super::grammar::{Compiled, Grammar};
 use super::lex::{Token, TokenKind};
 use super::names::Declared;
-use super::span::{Place, Span};
+use super::span::{SourceLine, Span};
 use crate::diagnostic::Expected;
 
 /// The remaining tokens of a line.
@@ -29,10 +29,10 @@ pub(crate) struct Misses {
 }
 
 /// Matcher state for one line.
-pub(crate) struct Reading<'a> {
+pub(crate) struct Matcher<'a> {
     pub grammar: &'static Grammar,
     pub declared: &'a Declared,
-    pub place: Place<'a>,
+    pub place: SourceLine<'a>,
     /// End byte offset of the line's content.
     pub content_end: usize,
     /// Number of tokens in the line.
@@ -40,7 +40,7 @@ pub(crate) struct Reading<'a> {
     pub misses: Misses,
 }
 
-impl Reading<'_> {
+impl Matcher<'_> {
     /// Returns the index of the next token.
     pub fn position(&self, input: &Tokens<'_>) -> usize {
         self.count - input.eof_offset()
@@ -55,7 +55,7 @@ impl Reading<'_> {
     }
 
     /// Records that `expected` was required at the current position, and fails.
-    pub fn miss<T>(&mut self, input: &Tokens<'_>, caps: &Caps, expected: Expected) -> Step<T> {
+    pub fn miss<T>(&mut self, input: &Tokens<'_>, caps: &Captures, expected: Expected) -> Step<T> {
         let here = (self.position(input), caps.mismatches == 0);
         let best = (self.misses.position, self.misses.clean);
         if self.misses.expected.is_empty() || here > best {
@@ -73,14 +73,14 @@ impl Reading<'_> {
         forms: impl Iterator<Item = &'f Compiled> + Clone,
         input: &mut Tokens<'_>,
         ends: fn(&Token<'_>) -> bool,
-    ) -> Step<(&'f Compiled, Caps)> {
+    ) -> Step<(&'f Compiled, Captures)> {
         let start = input.checkpoint();
         let mut found = None;
         let mut fewest = usize::MAX;
         let keyword = self.keyword(forms.clone(), input);
         for form in forms.filter(|form| keyword.is_none() || form.first_word() == keyword) {
             input.reset(&start);
-            let mut caps = Caps::default();
+            let mut caps = Captures::default();
             if self.follow(&form.elems, input, &mut caps).is_err() {
                 continue;
             }
@@ -120,12 +120,12 @@ impl Reading<'_> {
         forms.find_map(|form| form.first_word().filter(|word| *word == token.raw))
     }
 
-    fn follow(&mut self, elems: &[Elem], input: &mut Tokens<'_>, caps: &mut Caps) -> Step {
+    fn follow(&mut self, elems: &[Elem], input: &mut Tokens<'_>, caps: &mut Captures) -> Step {
         elems.iter().try_for_each(|elem| self.one(elem, input, caps))
     }
 
     /// Matches `elems`, restoring the input and captures on failure.
-    fn attempt(&mut self, elems: &[Elem], input: &mut Tokens<'_>, caps: &mut Caps) -> Step {
+    fn attempt(&mut self, elems: &[Elem], input: &mut Tokens<'_>, caps: &mut Captures) -> Step {
         let start = input.checkpoint();
         let (taken, mismatches) = (caps.list.len(), caps.mismatches);
         self.follow(elems, input, caps).inspect_err(|_| {
@@ -135,7 +135,7 @@ impl Reading<'_> {
         })
     }
 
-    fn one(&mut self, elem: &Elem, input: &mut Tokens<'_>, caps: &mut Caps) -> Step {
+    fn one(&mut self, elem: &Elem, input: &mut Tokens<'_>, caps: &mut Captures) -> Step {
         match elem {
             Elem::Word(word) => self.word(word, input, caps),
             Elem::Comma => match input.peek_token() {
@@ -153,7 +153,7 @@ impl Reading<'_> {
                     .next()
                     .map_or(start, |t| self.place.span(t.start, t.end));
                 let span = start.to(end);
-                caps.list.push(Cap { name, literal: false, value, span });
+                caps.list.push(Capture { name, literal: false, value, span });
                 Ok(())
             }
             Elem::Optional(inner) => {
@@ -176,12 +176,12 @@ impl Reading<'_> {
         }
     }
 
-    fn word(&mut self, word: &'static str, input: &mut Tokens<'_>, caps: &mut Caps) -> Step {
+    fn word(&mut self, word: &'static str, input: &mut Tokens<'_>, caps: &mut Captures) -> Step {
         let span = self.next_span(input);
         match input.peek_token() {
             Some(token) if token.kind == TokenKind::Word && token.raw == word => {
                 input.next_token();
-                caps.list.push(Cap {
+                caps.list.push(Capture {
                     name: word,
                     literal: true,
                     value: Value::Text(word.to_owned()),
@@ -199,7 +199,7 @@ impl Reading<'_> {
         sets: &[&str],
         needed: bool,
         input: &mut Tokens<'_>,
-        caps: &mut Caps,
+        caps: &mut Captures,
     ) -> Step {
         let grammar = self.grammar;
         let forms: Vec<&Compiled> = sets.iter().flat_map(|set| grammar.options(set)).collect();

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::lex::{lex, Token};
 use super::slot::NameKind;
-use super::span::Place;
+use super::span::SourceLine;
 use super::value::{label_range, queue_id};
 
 /// Declared names and their kinds. One name may have several kinds.
@@ -17,7 +17,7 @@ pub(crate) struct Declared {
 }
 
 /// The nodes that exist without a declaration.
-pub(crate) const ALWAYS: [(&str, NameKind); 2] =
+pub(crate) const BUILT_IN_NODES: [(&str, NameKind); 2] =
     [(BROKER, NameKind::Broker), ("proxy", NameKind::Proxy)];
 
 /// Name of the first broker.
@@ -25,9 +25,9 @@ pub(crate) const BROKER: &str = "broker";
 
 impl Declared {
     /// Scans all lines for declarations, including lines with syntax errors.
-    pub fn collect<'a>(lines: impl Iterator<Item = Place<'a>>) -> Self {
+    pub fn collect<'a>(lines: impl Iterator<Item = SourceLine<'a>>) -> Self {
         let mut declared = Declared::default();
-        for (name, kind) in ALWAYS {
+        for (name, kind) in BUILT_IN_NODES {
             declared.add(name, kind);
         }
         for place in lines {

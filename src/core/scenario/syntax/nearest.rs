@@ -35,7 +35,7 @@ mod tests {
     use super::nearest;
 
     #[test]
-    fn slips_are_mended_and_other_words_left_alone() {
+    fn suggests_only_for_near_misses() {
         let words = [
             "max-reconsume-times",
             "suspend",

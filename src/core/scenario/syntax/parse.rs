@@ -4,7 +4,7 @@ use super::ast::{Line, LineKind, Scenario, Statement};
 use super::lex::is_blank;
 use super::names::Declared;
 use super::prose::{first_word, lex_statement, question, PROSE};
-use super::span::{split, Eol, Place, Span, Spanned};
+use super::span::{split, Eol, SourceLine, Span, Spanned};
 use super::statement::statement;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 
@@ -28,7 +28,8 @@ pub(crate) const LINE_MAX: usize = 16_384;
 pub fn parse(text: &str) -> Parsed {
     let lines = split(text);
     if let Some(problem) = too_large(&lines) {
-        let unread = |(place, eol): &(Place<'_>, Eol)| line(*place, *eol, LineKind::Unreadable);
+        let unread =
+            |(place, eol): &(SourceLine<'_>, Eol)| line(*place, *eol, LineKind::Unreadable);
         let scenario = Scenario { lines: lines.iter().map(unread).collect() };
         return Parsed { scenario, problems: vec![problem] };
     }
@@ -44,7 +45,7 @@ pub fn parse(text: &str) -> Parsed {
 }
 
 /// Returns a diagnostic if the input exceeds the size limits that keep parsing interactive.
-fn too_large(lines: &[(Place<'_>, Eol)]) -> Option<Diagnostic> {
+fn too_large(lines: &[(SourceLine<'_>, Eol)]) -> Option<Diagnostic> {
     if let Some((first, _)) = lines.get(LINES_MAX) {
         let kind = DiagnosticKind::TooManyLines { lines: lines.len(), most: LINES_MAX };
         return Some(Diagnostic::new(first.span(0, 0), kind));
@@ -54,12 +55,12 @@ fn too_large(lines: &[(Place<'_>, Eol)]) -> Option<Diagnostic> {
     Some(Diagnostic::new(long.span(0, 0), kind))
 }
 
-fn line(place: Place<'_>, eol: Eol, kind: LineKind) -> Line {
+fn line(place: SourceLine<'_>, eol: Eol, kind: LineKind) -> Line {
     Line { number: place.line, text: place.text.to_owned(), eol, kind }
 }
 
 /// Reports the first control character outside the comment. Tabs count as whitespace.
-fn control_character(place: Place<'_>) -> Option<Box<Diagnostic>> {
+fn control_character(place: SourceLine<'_>) -> Option<Box<Diagnostic>> {
     let content = &place.text[..lex_statement(place.text).content_end];
     // Skip surrounding whitespace, which includes stray carriage returns.
     let begin = content.len() - content.trim_start_matches(is_blank).len();
@@ -71,7 +72,7 @@ fn control_character(place: Place<'_>) -> Option<Box<Diagnostic>> {
 
 /// Returns the number of lines in the statement at `index`. Prose continues on following lines that
 /// are indented further.
-fn block(lines: &[(Place<'_>, Eol)], index: usize) -> usize {
+fn block(lines: &[(SourceLine<'_>, Eol)], index: usize) -> usize {
     let text = lines[index].0.text;
     if !PROSE.contains(&first_word(text)) {
         return 1;
@@ -107,7 +108,7 @@ struct Reader {
 }
 
 impl Reader {
-    fn block(&mut self, block: &[(Place<'_>, Eol)]) {
+    fn block(&mut self, block: &[(SourceLine<'_>, Eol)]) {
         let Some(((place, _), rest)) = block.split_first() else { return };
         let kind = if is_empty(place.text) {
             LineKind::Blank
@@ -122,8 +123,8 @@ impl Reader {
         }
     }
 
-    fn statement(&mut self, place: Place<'_>, rest: &[(Place<'_>, Eol)]) -> LineKind {
-        let rest: Vec<Place<'_>> = rest.iter().map(|(place, _)| *place).collect();
+    fn statement(&mut self, place: SourceLine<'_>, rest: &[(SourceLine<'_>, Eol)]) -> LineKind {
+        let rest: Vec<SourceLine<'_>> = rest.iter().map(|(place, _)| *place).collect();
         let read = match std::iter::once(&place).chain(&rest).find_map(|p| control_character(*p)) {
             Some(problem) => Err(problem),
             None => statement(place, &rest, &self.declared),
@@ -160,7 +161,7 @@ impl Reader {
     fn complete(
         &self,
         statement: Box<Statement>,
-        place: Place<'_>,
+        place: SourceLine<'_>,
     ) -> Result<Box<Statement>, Box<Diagnostic>> {
         if let Statement::Chinese(text) = &*statement {
             self.translation(text, place.span(0, place.text.len()))?;

@@ -4,23 +4,23 @@ use lockstep_sim::model::{Model, NEVER};
 use lockstep_sim::protocol::command::Label;
 use winnow::stream::Stream;
 
-use super::captures::{Caps, Value};
+use super::captures::{Captures, Value};
 use super::condition::QueueName;
 use super::keywords::grpc_code;
 use super::lex::{Token, TokenKind};
-use super::matcher::{Reading, Step, Tokens};
+use super::matcher::{Matcher, Step, Tokens};
 use super::slot::{NameKind, Reader, SlotRow};
 use super::span::{Name, Spanned};
 use super::value;
 use crate::diagnostic::Expected;
 
-impl Reading<'_> {
+impl Matcher<'_> {
     /// Parses a value of the given kind, or records that one was expected.
     pub(crate) fn value(
         &mut self,
         row: &'static SlotRow,
         input: &mut Tokens<'_>,
-        caps: &mut Caps,
+        caps: &mut Captures,
     ) -> Step<Value> {
         let taken = match row.reader {
             Reader::Labels => return self.labels(row, input, caps),
@@ -36,7 +36,12 @@ impl Reading<'_> {
     }
 
     /// Parses a single-token value.
-    fn simple(&mut self, row: &SlotRow, input: &mut Tokens<'_>, caps: &mut Caps) -> Option<Value> {
+    fn simple(
+        &mut self,
+        row: &SlotRow,
+        input: &mut Tokens<'_>,
+        caps: &mut Captures,
+    ) -> Option<Value> {
         let token = input.peek_token()?;
         let word = token.text()?;
         let value = match row.reader {
@@ -45,23 +50,23 @@ impl Reading<'_> {
                 value::time_range(word).map(|(from, to)| Value::Range(from, to))?
             }
             Reader::Number(min, max) => {
-                Value::Number(whole(word).filter(|n| (min..=max).contains(n))?)
+                Value::Number(integer(word).filter(|n| (min..=max).contains(n))?)
             }
             Reader::Decimal => Value::Number(i64::from(value::hundredths(word)?)),
             Reader::Percent => {
                 let digits = word.strip_suffix('%')?;
-                Value::Number(whole(digits).filter(|n| (0..=100).contains(n))?)
+                Value::Number(integer(digits).filter(|n| (0..=100).contains(n))?)
             }
             Reader::Code | Reader::GrpcCode => {
                 let known = grpc_code(word).map(|code| i64::from(code.number()));
                 let any = || match row.reader {
-                    Reader::Code => whole(word).filter(|n| (0..=99_999).contains(n)),
+                    Reader::Code => integer(word).filter(|n| (0..=99_999).contains(n)),
                     _ => None,
                 };
                 Value::Number(known.or_else(any)?)
             }
             Reader::Value if word == "never" => Value::Number(NEVER),
-            Reader::Value => Value::Number(whole(word).or_else(|| value::time(word))?),
+            Reader::Value => Value::Number(integer(word).or_else(|| value::time(word))?),
             Reader::Label => Value::Labels(vec![Spanned {
                 value: value::label(word)?,
                 span: self.next_span(input),
@@ -91,7 +96,7 @@ impl Reading<'_> {
         &mut self,
         row: &'static SlotRow,
         input: &mut Tokens<'_>,
-        caps: &mut Caps,
+        caps: &mut Captures,
     ) -> Step<Value> {
         let mut labels: Vec<Spanned<Label>> = Vec::new();
         loop {
@@ -180,7 +185,7 @@ fn words(input: &mut Tokens<'_>) -> Option<Value> {
 }
 
 /// Parses an integer: digits with an optional leading minus sign and no digit separators.
-fn whole(word: &str) -> Option<i64> {
+fn integer(word: &str) -> Option<i64> {
     let digits = word.strip_prefix('-').unwrap_or(word);
     (!digits.is_empty() && digits.chars().all(|c| c.is_ascii_digit())).then(|| word.parse().ok())?
 }

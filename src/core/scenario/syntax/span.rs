@@ -62,7 +62,7 @@ impl Eol {
 
 /// One source line with its position, used to create spans within it.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Place<'a> {
+pub(crate) struct SourceLine<'a> {
     /// Text of the line, without its line ending.
     pub text: &'a str,
     /// Line number, from 1.
@@ -71,7 +71,7 @@ pub(crate) struct Place<'a> {
     pub base: usize,
 }
 
-impl Place<'_> {
+impl SourceLine<'_> {
     /// Returns the span of bytes `start..end` of this line. Both must be character boundaries.
     pub fn span(&self, start: usize, end: usize) -> Span {
         let chars = |range: &str| u32::try_from(range.chars().count()).unwrap_or(u32::MAX);
@@ -86,7 +86,7 @@ impl Place<'_> {
 }
 
 /// Splits source into lines. A trailing line ending does not add an empty line.
-pub(crate) fn split(text: &str) -> Vec<(Place<'_>, Eol)> {
+pub(crate) fn split(text: &str) -> Vec<(SourceLine<'_>, Eol)> {
     let mut lines = Vec::new();
     let mut base = 0;
     let mut number = 1;
@@ -99,7 +99,7 @@ pub(crate) fn split(text: &str) -> Vec<(Place<'_>, Eol)> {
                 None => (&rest[..at], Eol::Lf, at + 1),
             },
         };
-        lines.push((Place { text: body, line: number, base }, eol));
+        lines.push((SourceLine { text: body, line: number, base }, eol));
         base += used;
         number += 1;
     }

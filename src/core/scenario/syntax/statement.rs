@@ -6,23 +6,23 @@ use winnow::stream::{Stream, TokenSlice};
 
 use super::action::Action;
 use super::ast::Statement;
-use super::captures::Caps;
+use super::captures::Captures;
 use super::condition::Condition;
 use super::grammar::{Compiled, Grammar, Make};
 use super::lex::{is_blank, lex, Lexed, Token, TokenKind};
-use super::matcher::{Misses, Reading, Step, Tokens};
+use super::matcher::{Matcher, Misses, Step, Tokens};
 use super::names::Declared;
 use super::prose::{ask, content, first_word, join, lex_statement, when_start, PROSE};
 use super::slot::slot;
-use super::span::{Place, Span, Spanned};
+use super::span::{SourceLine, Span, Spanned};
 use super::syntax_error::words_of;
 use super::{syntax_error, value};
 use crate::diagnostic::{Diagnostic, DiagnosticKind, Expected};
 
 /// Parses a statement and its continuation lines.
 pub(crate) fn statement(
-    place: Place<'_>,
-    rest: &[Place<'_>],
+    place: SourceLine<'_>,
+    rest: &[SourceLine<'_>],
     declared: &Declared,
 ) -> Result<Box<Statement>, Box<Diagnostic>> {
     let lexed = lex_statement(place.text);
@@ -73,7 +73,7 @@ const LOOK_BACK: usize = 2;
 /// Finds a misspelt keyword that was parsed as a name, which moved the failure to a later token.
 /// The word must be undeclared and similar to a keyword accepted at its position.
 fn misspelt_before(
-    place: Place<'_>,
+    place: SourceLine<'_>,
     declared: &Declared,
     lexed: &Lexed<'_>,
     position: usize,
@@ -95,13 +95,13 @@ fn misspelt_before(
         let misses = &line.reading.misses;
         let spelt_right = misses.expected.iter().flat_map(words_of).any(|word| word == token.raw);
         let problem = syntax_error::problem(&line.reading, &lexed.tokens);
-        let mended = misses.position == index && !spelt_right && problem.fix.is_some();
-        mended.then_some(problem)
+        let fixable = misses.position == index && !spelt_right && problem.fix.is_some();
+        fixable.then_some(problem)
     })
 }
 
 /// Returns the tokens accepted at the end of a partial line, in grammar table order.
-pub(crate) fn expected_at(place: Place<'_>, declared: &Declared) -> Vec<Expected> {
+pub(crate) fn expected_at(place: SourceLine<'_>, declared: &Declared) -> Vec<Expected> {
     let lexed = lex_statement(place.text);
     let mut line = LineReader::new(place, declared, &lexed);
     let mut input = TokenSlice::new(&lexed.tokens);
@@ -122,12 +122,12 @@ enum Read {
 }
 
 struct LineReader<'a> {
-    reading: Reading<'a>,
+    reading: Matcher<'a>,
 }
 
 impl<'a> LineReader<'a> {
-    fn new(place: Place<'a>, declared: &'a Declared, lexed: &Lexed<'_>) -> Self {
-        let reading = Reading {
+    fn new(place: SourceLine<'a>, declared: &'a Declared, lexed: &Lexed<'_>) -> Self {
+        let reading = Matcher {
             grammar: Grammar::get(),
             declared,
             place,
@@ -144,12 +144,13 @@ impl<'a> LineReader<'a> {
         let forms: Vec<&'static Compiled> =
             grammar.heads.iter().filter(|f| f.first_word().is_some_and(|w| w == word)).collect();
         if forms.is_empty() && self.begins_sentence(word) {
-            return self.reading.miss(input, &Caps::default(), Expected::Word("at"));
+            return self.reading.miss(input, &Captures::default(), Expected::Word("at"));
         }
         if forms.is_empty() {
             for form in &grammar.heads {
                 if let Some(word) = form.first_word() {
-                    let _: Step = self.reading.miss(input, &Caps::default(), Expected::Word(word));
+                    let _: Step =
+                        self.reading.miss(input, &Captures::default(), Expected::Word(word));
                 }
             }
             return Err(EmptyError);
@@ -187,7 +188,9 @@ impl<'a> LineReader<'a> {
                 input.next_token();
                 Ok(ms)
             }
-            (None, Some(row)) => self.reading.miss(input, &Caps::default(), Expected::Value(row)),
+            (None, Some(row)) => {
+                self.reading.miss(input, &Captures::default(), Expected::Value(row))
+            }
             (None, None) => Err(EmptyError),
         }
     }
@@ -236,9 +239,9 @@ impl<'a> LineReader<'a> {
     }
 
     fn negation(&mut self, input: &mut Tokens<'_>) -> Step<Condition> {
-        let mut turned = false;
+        let mut negated = false;
         while take(input, "not") {
-            turned = !turned;
+            negated = !negated;
         }
         let start = self.reading.next_span(input);
         let ends = |t: &Token<'_>| t.raw == "and" || t.raw == "or";
@@ -248,7 +251,7 @@ impl<'a> LineReader<'a> {
         let term = make(&caps).ok_or(EmptyError)?;
         let span = caps.list.last().map_or(start, |cap| start.to(cap.span));
         let term = Condition::Term(Box::new(Spanned { value: term, span }));
-        Ok(if turned { Condition::Not(Box::new(term)) } else { term })
+        Ok(if negated { Condition::Not(Box::new(term)) } else { term })
     }
 }
 
@@ -267,10 +270,10 @@ fn take(input: &mut Tokens<'_>, word: &str) -> bool {
 
 /// Parses a goal's text and its condition, which must be on the goal's last line.
 fn goal(
-    place: Place<'_>,
+    place: SourceLine<'_>,
     text: &Spanned<String>,
     declared: &Declared,
-    rest: &[Place<'_>],
+    rest: &[SourceLine<'_>],
 ) -> Result<Box<Statement>, Box<Diagnostic>> {
     let last = rest.last().copied().unwrap_or(place);
     let end = lex(last.text, true).content_end;

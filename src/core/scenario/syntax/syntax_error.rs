@@ -4,7 +4,7 @@
 use lockstep_sim::base::compact_sort::CompactSort as _;
 
 use super::lex::{Token, TokenKind};
-use super::matcher::Reading;
+use super::matcher::Matcher;
 use super::nearest::nearest;
 use super::slot::{NameKind, Reader};
 use super::value;
@@ -12,8 +12,8 @@ use crate::diagnostic::{Diagnostic, DiagnosticKind, Expected};
 
 /// Detects an action with the verb before its subject: `stop c1`. Otherwise the verb would be
 /// parsed as an undeclared name and the error would point at the real subject.
-fn verb_first(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Option<Diagnostic> {
-    let Reading { declared, grammar, misses, place, .. } = reading;
+fn verb_first(reading: &Matcher<'_>, tokens: &[Token<'_>]) -> Option<Diagnostic> {
+    let Matcher { declared, grammar, misses, place, .. } = reading;
     let [at, _, verb, name, ..] = tokens else { return None };
     let begins = || grammar.timed.iter().any(|form| form.first_word() == Some(verb.raw));
     if at.raw != "at"
@@ -43,7 +43,7 @@ fn verb_first(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Option<Diagnostic>
 }
 
 /// Builds the diagnostic for the furthest match failure.
-pub(crate) fn problem(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Diagnostic {
+pub(crate) fn problem(reading: &Matcher<'_>, tokens: &[Token<'_>]) -> Diagnostic {
     if let Some(problem) = verb_first(reading, tokens) {
         return problem;
     }
@@ -54,7 +54,7 @@ pub(crate) fn problem(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Diagnostic
     let span = token.map_or(place.span(end, end), |t| place.span(t.start, t.end));
     let found = token.map(|t| t.raw.to_owned());
     let mut expected = misses.expected.clone();
-    let replacement = found.as_deref().and_then(|word| probably(word, &expected));
+    let replacement = found.as_deref().and_then(|word| suggest(word, &expected));
     if let Some(word) = &replacement {
         expected.order_by_key(|e| !words_of(e).contains(&word.as_str()));
     }
@@ -64,7 +64,7 @@ pub(crate) fn problem(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Diagnostic
 }
 
 /// Returns the subject of a timed action, if the error comes after it.
-fn subject(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Option<(NameKind, String)> {
+fn subject(reading: &Matcher<'_>, tokens: &[Token<'_>]) -> Option<(NameKind, String)> {
     let index = if tokens.first()?.raw == "at" { 2 } else { return None };
     let name = tokens.get(index)?.text()?;
     let kind = reading.declared.kind(name)?;
@@ -72,7 +72,7 @@ fn subject(reading: &Reading<'_>, tokens: &[Token<'_>]) -> Option<(NameKind, Str
 }
 
 /// Suggests a replacement for an unexpected word.
-fn probably(word: &str, expected: &[Expected]) -> Option<String> {
+fn suggest(word: &str, expected: &[Expected]) -> Option<String> {
     let words = expected.iter().flat_map(words_of);
     if let Some(near) = nearest(word, words) {
         return Some(near.to_owned());

@@ -7,7 +7,7 @@ use winnow::combinator::{alt, eof, opt, preceded, repeat, separated_pair, termin
 use winnow::error::EmptyError;
 use winnow::prelude::*;
 
-type Answer<T> = Result<T, EmptyError>;
+type ParseResult<T> = Result<T, EmptyError>;
 
 /// Maximum time accepted in scenario source.
 pub(crate) const TIME_MAX_MS: Ms = lockstep_sim::protocol::command::MAX_TIME_MS;
@@ -54,7 +54,7 @@ pub fn write_time(ms: Ms) -> String {
 }
 
 /// `hours:minutes:seconds` or `minutes:seconds`, the seconds with up to three decimals.
-fn clock(word: &mut &str) -> Answer<Ms> {
+fn clock(word: &mut &str) -> ParseResult<Ms> {
     let (first, second): (u32, u32) = separated_pair(digits, ':', below_60).parse_next(word)?;
     let third = opt(preceded(':', below_60)).parse_next(word)?;
     let fraction = opt(preceded('.', thousandths)).parse_next(word)?.unwrap_or(0);
@@ -66,16 +66,16 @@ fn clock(word: &mut &str) -> Answer<Ms> {
 }
 
 /// A number that may have leading zeros.
-fn digits(word: &mut &str) -> Answer<u32> {
+fn digits(word: &mut &str) -> ParseResult<u32> {
     digit1.parse_to().parse_next(word)
 }
 
-fn below_60(word: &mut &str) -> Answer<u32> {
+fn below_60(word: &mut &str) -> ParseResult<u32> {
     digits.verify(|n| *n < 60).parse_next(word)
 }
 
 /// One or more numbers with units, from the largest unit to the smallest.
-fn units(word: &mut &str) -> Answer<Ms> {
+fn units(word: &mut &str) -> ParseResult<Ms> {
     let parts: Vec<(Ms, Ms)> = repeat(1.., part).parse_next(word)?;
     let descending = parts.windows(2).all(|pair| pair[0].1 > pair[1].1);
     if !descending {
@@ -85,7 +85,7 @@ fn units(word: &mut &str) -> Answer<Ms> {
 }
 
 /// Parses a number with a unit. Returns the value and the size of the unit, both in ms.
-fn part(word: &mut &str) -> Answer<(Ms, Ms)> {
+fn part(word: &mut &str) -> ParseResult<(Ms, Ms)> {
     let whole: u32 = dec_uint.parse_next(word)?;
     let fraction = opt(preceded('.', thousandths)).parse_next(word)?;
     let unit: Ms = alt((
@@ -105,7 +105,7 @@ fn part(word: &mut &str) -> Answer<(Ms, Ms)> {
 }
 
 /// Up to three decimals, in thousandths.
-fn thousandths(word: &mut &str) -> Answer<i64> {
+fn thousandths(word: &mut &str) -> ParseResult<i64> {
     let digits = digit1.verify(|d: &str| d.len() <= 3).parse_next(word)?;
     let number: i64 = digits.parse().map_err(|_| EmptyError)?;
     Ok(number * [100, 10, 1][digits.len() - 1])

@@ -5,8 +5,8 @@ use lockstep_sim::protocol::command::{Attempts, Command, GroupSetting, Selector}
 use super::*;
 
 #[test]
-fn the_sketch_means_what_it_says() {
-    let program = load(SKETCH).expect("fine");
+fn sample_compiles_to_the_expected_program() {
+    let program = load(SAMPLE).expect("fine");
     assert_eq!((program.seed, program.model.version), (7, Version(5, 3, 3)));
     assert_eq!(program.until_ms, 40_000);
     assert_eq!(program.title.get(Lang::Zh), "毒消息");
@@ -28,9 +28,9 @@ fn the_sketch_means_what_it_says() {
 }
 
 #[test]
-fn a_lesson_is_framed() {
+fn lesson_metadata_is_collected() {
     let text = format!(
-        "{SKETCH}note     Wait.\nzh       等。\nhint     Look.\nzh       看。\nhint     Look\n  again.\n\
+        "{SAMPLE}note     Wait.\nzh       等。\nhint     Look.\nzh       看。\nhint     Look\n  again.\n\
          question Why?\nzh       为什么？\nsource   https://a/1#2 # the thread\nsource   A book\nwatch    q0.\nzh       看 q0。\n\
          twist    Write suspend 5s.\nzh       写 suspend 5s。\nrepaired other-one\nsee      Rules.java\n"
     );
@@ -53,7 +53,7 @@ fn a_lesson_is_framed() {
 }
 
 #[test]
-fn declarations_find_what_they_need_in_any_order() {
+fn declarations_are_sorted_by_dependency() {
     let text = "consumer c1 in billing\ngroup billing reads orders concurrent, batch 4, from first\ntopic orders\n";
     let program = load(text).expect("fine");
     let names: Vec<_> = program.commands.iter().map(|p| p.line).collect();
@@ -67,7 +67,7 @@ fn declarations_find_what_they_need_in_any_order() {
 }
 
 #[test]
-fn settings_of_the_run_hold_wherever_they_stand() {
+fn run_settings_apply_in_any_order() {
     let program = load("set pullBatchSize 1\nblocking message-group\nmodel 5.0.0\nrun until 1m\n")
         .expect("fine");
     assert_eq!(program.model.version, Version(5, 0, 0));
@@ -96,7 +96,7 @@ fn a_rule_for_several_messages_is_one_command_each() {
 }
 
 #[test]
-fn queue_counts_that_are_not_named_stay() {
+fn omitted_queue_counts_are_unchanged() {
     let text = "topic t FIFO 4 queues\nat 1s t 8 write queues\nat 2s t 8 read queues\n";
     let program = load(text).expect("fine");
     let counts: Vec<_> = program
@@ -113,7 +113,7 @@ fn queue_counts_that_are_not_named_stay() {
 }
 
 #[test]
-fn keys_may_count() {
+fn key_template_expands_the_message_number() {
     let program = load("topic t\nproducer p\nat 0 p sends A8..A9 key order-{n}\n").expect("fine");
     let Some(Command::Send { messages, .. }) = program.commands.last().map(|p| &p.command) else {
         panic!()
@@ -122,7 +122,7 @@ fn keys_may_count() {
 }
 
 #[test]
-fn conditions_bind_as_they_read() {
+fn and_binds_tighter_than_or() {
     let text = "topic t\nproducer p\nat 0 p sends A1 A2\nexpect A1 handled and not A2 handled or A2 stored between 1s and 2s\n";
     let program = load(text).expect("fine");
     let Condition::Any(parts) = &program.expectations[0].condition else { panic!() };
@@ -131,7 +131,7 @@ fn conditions_bind_as_they_read() {
 }
 
 #[test]
-fn a_group_after_order_kept_is_no_series() {
+fn order_kept_accepts_a_consumer_group() {
     let text = "topic t\ngroup g reads t orderly\nproducer p\nat 0 p sends A1\nexpect order kept in g\nexpect order kept in A in g\n";
     let program = load(text).expect("fine");
     for expectation in &program.expectations {
@@ -142,8 +142,8 @@ fn a_group_after_order_kept_is_no_series() {
 }
 
 #[test]
-fn every_example_of_the_tables_is_read() {
-    let ground = "topic orders FIFO 4 queues\ntopic t2\ngroup billing reads orders orderly\nproducer p9 to orders\n\
+fn every_grammar_example_parses() {
+    let prelude = "topic orders FIFO 4 queues\ntopic t2\ngroup billing reads orders orderly\nproducer p9 to orders\n\
         producer p1 to orders\nconsumer c9 in billing\nat 1s p9 sends A1..A4 B1 B2\n";
     for section in GRAMMAR {
         for form in section.forms {
@@ -166,7 +166,7 @@ fn every_example_of_the_tables_is_read() {
                 "conditions" => format!("expect {example}"),
                 _ => example.to_owned(),
             };
-            let problems = parse(&format!("{ground}{line}\n")).problems;
+            let problems = parse(&format!("{prelude}{line}\n")).problems;
             // `zh`, `note` and `hint` need a preceding text, which these one-line examples lack.
             let problems: Vec<_> =
                 problems.iter().filter(|p| p.code() != "nothing-above").collect();

@@ -1,38 +1,38 @@
 use super::*;
 
-const GROUND: &str = "topic orders FIFO 2 queues\ngroup billing reads orders orderly\nproducer p1\nconsumer c1 in billing\n";
+const PRELUDE: &str = "topic orders FIFO 2 queues\ngroup billing reads orders orderly\nproducer p1\nconsumer c1 in billing\n";
 
-/// Returns the completions at the end of `line`, appended to `GROUND`.
-fn offered(line: &str) -> Vec<String> {
-    let text = format!("{GROUND}{line}");
+/// Returns the completions at the end of `line`, appended to `PRELUDE`.
+fn suggested(line: &str) -> Vec<String> {
+    let text = format!("{PRELUDE}{line}");
     let column = line.chars().count() as u32 + 1;
     completions(&text, 5, column).into_iter().map(|c| c.text).collect()
 }
 
 #[test]
 fn the_settings_of_a_group_are_offered_for_a_group() {
-    let words = offered("at 3s billing ");
+    let words = suggested("at 3s billing ");
     for word in ["handles", "max-reconsume-times", "suspend", "pauses", "resumes"] {
         assert!(words.iter().any(|w| w == word), "{word} in {words:?}");
     }
     assert!(!words.iter().any(|w| w == "crashes"), "{words:?}");
-    assert_eq!(offered("at 3s billing max"), ["max-reconsume-times"]);
+    assert_eq!(suggested("at 3s billing max"), ["max-reconsume-times"]);
 }
 
 #[test]
 fn names_and_keywords_are_offered_where_they_fit() {
-    assert_eq!(offered("consumer c2 in "), ["billing"]);
-    assert_eq!(offered("at 3s cut c1 from b"), ["broker"]);
-    assert_eq!(offered("model 5."), ["5.3", "5.1"]);
-    assert!(offered("expect A1 h").contains(&"handled".to_owned()));
-    assert!(offered("s").iter().eq(["seed", "set", "series", "source", "see"].iter()));
+    assert_eq!(suggested("consumer c2 in "), ["billing"]);
+    assert_eq!(suggested("at 3s cut c1 from b"), ["broker"]);
+    assert_eq!(suggested("model 5."), ["5.3", "5.1"]);
+    assert!(suggested("expect A1 h").contains(&"handled".to_owned()));
+    assert!(suggested("s").iter().eq(["seed", "set", "series", "source", "see"].iter()));
     assert!(completions("", 1, 1).iter().any(|c| c.text == "title" && c.meaning.is_some()));
 }
 
 #[test]
-fn the_second_stack_is_offered() {
+fn grpc_and_pop_keywords_are_suggested() {
     let some = |line: &str, words: &[&str]| {
-        let found = offered(line);
+        let found = suggested(line);
         for word in words {
             assert!(found.iter().any(|w| w == word), "{word} after {line:?} in {found:?}");
         }
@@ -48,8 +48,8 @@ fn the_second_stack_is_offered() {
 }
 
 #[test]
-fn a_completion_replaces_the_word_that_was_begun() {
-    let text = format!("{GROUND}at 3s billing max 3");
+fn completion_replaces_the_partial_word() {
+    let text = format!("{PRELUDE}at 3s billing max 3");
     let found = completions(&text, 5, 18);
     assert_eq!(found.len(), 1);
     assert_eq!(&text[found[0].replaces.start..found[0].replaces.end], "max");

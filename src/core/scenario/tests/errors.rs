@@ -2,7 +2,7 @@ use lockstep_sim::protocol::command::Command;
 
 use super::*;
 
-const GROUND: &str = "\
+const PRELUDE: &str = "\
 topic orders FIFO 2 queues
 group billing reads orders orderly
 producer p1 to orders
@@ -10,8 +10,8 @@ consumer c1 in billing
 at 1s p1 sends A1 A2
 ";
 
-fn after_ground(line: &str) -> Diagnostic {
-    let problem = problem(&format!("{GROUND}{line}\n"));
+fn error_after_prelude(line: &str) -> Diagnostic {
+    let problem = problem(&format!("{PRELUDE}{line}\n"));
     assert_eq!(problem.span.line, 6);
     problem
 }
@@ -24,7 +24,7 @@ fn expects(p: &Diagnostic, kind: &str) -> bool {
 
 #[test]
 fn a_wrong_setting_names_the_nearest_one() {
-    let p = after_ground("at 3s billing max-reconsume-tries 3");
+    let p = error_after_prelude("at 3s billing max-reconsume-tries 3");
     assert_eq!((p.span.column, p.span.width), (15, 19));
     assert_eq!(p.code(), "expected");
     assert_eq!(p.fix.as_ref().map(|f| f.replacement.as_str()), Some("max-reconsume-times"));
@@ -34,47 +34,47 @@ fn a_wrong_setting_names_the_nearest_one() {
 
 /// The keyword could also be a topic name, but the keyword's form takes precedence.
 #[test]
-fn a_sentence_with_a_keyword_in_front_is_told_what_that_sentence_needs() {
+fn leading_keyword_selects_the_form_for_errors() {
     for (line, column) in [
         ("at 3s disk 92 full", 12),
         ("at 3s disk 92", 12),
         ("at 3s disk full 92%", 12),
         ("at 3s disk of broker 92 full", 22),
     ] {
-        let p = after_ground(line);
+        let p = error_after_prelude(line);
         assert_eq!((p.code(), p.span.column), ("expected", column), "{line}");
         assert!(expects(&p, "percent"), "{line}: {p:?}");
     }
     let named = "topic disk FIFO 2 queues\nat 3s disk 4 queues\nat 4s disk 92% full\n";
-    load(&format!("{GROUND}{named}")).expect("a topic may be called so");
+    load(&format!("{PRELUDE}{named}")).expect("a topic may be called so");
 }
 
 #[test]
-fn a_sentence_that_begins_with_what_is_done_is_turned_round() {
-    for (line, verb, meant) in [
+fn verb_before_subject_suggests_swapping_them() {
+    for (line, verb, suggestion) in [
         ("at 3s stop c1", "stop", Some("c1 stops")),
         ("at 3s crash broker", "crash", Some("broker crashes")),
         ("at 3s pause billing", "pause", Some("billing pauses")),
         ("at 3s kill c1", "kill", None),
         ("at 3s send A1 by p1", "send", None),
     ] {
-        let p = after_ground(line);
+        let p = error_after_prelude(line);
         assert_eq!((p.code(), p.span.column), ("verb-first", 7), "{line}");
         assert_eq!(p.kind, DiagnosticKind::VerbFirst { verb: verb.to_owned() });
-        assert_eq!(p.fix.as_ref().map(|f| f.replacement.as_str()), meant, "{line}");
-        if let Some(meant) = meant {
-            load(&format!("{GROUND}at 3s {meant}\n")).expect(meant);
+        assert_eq!(p.fix.as_ref().map(|f| f.replacement.as_str()), suggestion, "{line}");
+        if let Some(suggestion) = suggestion {
+            load(&format!("{PRELUDE}at 3s {suggestion}\n")).expect(suggestion);
         }
     }
     // An undeclared subject is reported as an unknown name.
-    assert_eq!(after_ground("at 3s c3 stops").code(), "unknown-name");
-    assert_eq!(after_ground("at 3s c3 stop").code(), "expected");
+    assert_eq!(error_after_prelude("at 3s c3 stops").code(), "unknown-name");
+    assert_eq!(error_after_prelude("at 3s c3 stop").code(), "expected");
 }
 
 /// Without this check, labels joined by other separators would parse as a single label.
 #[test]
-fn labels_that_are_joined_by_a_sign_are_told_how_to_be_written() {
-    for (labels, meant) in [
+fn unsupported_label_separators_get_a_fix() {
+    for (labels, suggestion) in [
         ("A3-A5", "A3..A5"),
         ("A3-5", "A3..A5"),
         ("A3－A5", "A3..A5"),
@@ -86,13 +86,13 @@ fn labels_that_are_joined_by_a_sign_are_told_how_to_be_written() {
         ("A3-B1", "A3 B1"),
         ("A5-A3", "A5 A3"),
     ] {
-        let p = after_ground(&format!("at 3s p1 sends {labels}"));
+        let p = error_after_prelude(&format!("at 3s p1 sends {labels}"));
         assert_eq!((p.code(), p.span.column), ("expected", 16), "{labels}");
-        assert_eq!(p.fix.as_ref().map(|f| f.replacement.as_str()), Some(meant), "{labels}");
-        load(&format!("{GROUND}at 3s p1 sends {meant}\n")).expect(meant);
+        assert_eq!(p.fix.as_ref().map(|f| f.replacement.as_str()), Some(suggestion), "{labels}");
+        load(&format!("{PRELUDE}at 3s p1 sends {suggestion}\n")).expect(suggestion);
     }
     for label in ["order-1002", "order-vip-7", "order/new-3", "订单3"] {
-        load(&format!("{GROUND}at 3s p1 sends {label}\n")).expect(label);
+        load(&format!("{PRELUDE}at 3s p1 sends {label}\n")).expect(label);
     }
 }
 
@@ -100,29 +100,32 @@ fn labels_that_are_joined_by_a_sign_are_told_how_to_be_written() {
 #[test]
 fn a_multiplier_is_a_whole_number() {
     for wrong in ["1.2", "0", "101"] {
-        let p = after_ground(&format!("at 3s billing retry-policy exponential multiplier {wrong}"));
+        let p = error_after_prelude(&format!(
+            "at 3s billing retry-policy exponential multiplier {wrong}"
+        ));
         assert_eq!((p.code(), p.span.column), ("expected", 51), "{wrong}");
         assert!(expects(&p, "factor"), "{p:?}");
     }
-    load(&format!("{GROUND}at 3s billing retry-policy exponential multiplier 3\n")).expect("right");
+    load(&format!("{PRELUDE}at 3s billing retry-policy exponential multiplier 3\n"))
+        .expect("right");
 }
 
 #[test]
-fn a_reset_to_an_offset_needs_a_queue_that_there_is() {
-    let p = after_ground("at 3s reset billing to offset 0");
+fn reset_to_an_offset_requires_a_queue() {
+    let p = error_after_prelude("at 3s reset billing to offset 0");
     assert_eq!((p.code(), p.span.column, p.span.width), ("offset-of-no-queue", 13, 7));
     assert_eq!(p.fix.as_ref().map(|f| f.replacement.as_str()), Some("billing in q0"));
-    load(&format!("{GROUND}at 3s reset billing in q1 to offset 0\n")).expect("right");
+    load(&format!("{PRELUDE}at 3s reset billing in q1 to offset 0\n")).expect("right");
 }
 
 #[test]
-fn a_reset_of_a_queue_that_there_is_not_is_pointed_at() {
+fn reset_of_a_nonexistent_queue_is_reported() {
     for line in [
         "at 3s reset billing in q9 to latest",
         "at 3s reset billing in orders q2 to time 1s",
         "at 3s reset billing in q2 to offset 0, without force",
     ] {
-        let p = after_ground(line);
+        let p = error_after_prelude(line);
         let at = line.find(" q").expect("it names a queue") as u32 + 2;
         assert_eq!((p.code(), p.span.column, p.span.width), ("queue-never-was", at, 2), "{line}");
         assert!(matches!(p.kind, DiagnosticKind::QueueNeverWas { queues: 2, .. }), "{:?}", p.kind);
@@ -130,8 +133,8 @@ fn a_reset_of_a_queue_that_there_is_not_is_pointed_at() {
 }
 
 #[test]
-fn the_queues_of_a_reset_are_those_that_there_were_by_its_instant() {
-    let resets = |lines: &str| load(&format!("{GROUND}{lines}\n")).err().map_or(0, |p| p.len());
+fn reset_accepts_queues_that_have_existed_by_then() {
+    let resets = |lines: &str| load(&format!("{PRELUDE}{lines}\n")).err().map_or(0, |p| p.len());
     let grown = "at 5s orders 8 queues\nat 9s orders 2 read queues\n";
     let at = |time: &str| resets(&format!("{grown}at {time} reset billing in q7 to latest"));
     assert_eq!(["4s", "5s", "6s", "9s"].map(at), [1, 0, 0, 0]);
@@ -143,8 +146,8 @@ fn the_queues_of_a_reset_are_those_that_there_were_by_its_instant() {
 }
 
 #[test]
-fn a_count_that_is_not_said_is_the_one_of_its_instant() {
-    let text = format!("{GROUND}at 9s orders 8 queues\nat 5s orders 3 read queues\n");
+fn omitted_queue_count_is_resolved_in_time_order() {
+    let text = format!("{PRELUDE}at 9s orders 8 queues\nat 5s orders 3 read queues\n");
     let program = load(&text).expect("right");
     let counts = program.commands.iter().filter_map(|planned| match &planned.command {
         Command::UpdateTopic { read_queues, write_queues, .. } => {
@@ -154,22 +157,22 @@ fn a_count_that_is_not_said_is_the_one_of_its_instant() {
     });
     assert_eq!(counts.collect::<Vec<_>>(), [(3, 2), (8, 8)]);
     // If only one count is given, the other has its default.
-    let text = GROUND.replace("2 queues", "2 read queues");
+    let text = PRELUDE.replace("2 queues", "2 read queues");
     load(&format!("{text}expect q3 locked\n")).expect("it has four write queues");
     assert_eq!(problem(&format!("{text}expect q4 locked\n")).code(), "no-such-queue");
 }
 
 #[test]
-fn a_value_out_of_range_is_pointed_at_itself() {
-    let p = after_ground("set pullBatchSize 0");
+fn out_of_range_error_points_at_the_value() {
+    let p = error_after_prelude("set pullBatchSize 0");
     assert_eq!((p.code(), p.span.column, p.span.width), ("out-of-range", 19, 1));
-    let p = after_ground("at 3s set pullBatchSize 0");
+    let p = error_after_prelude("at 3s set pullBatchSize 0");
     assert_eq!((p.code(), p.span.column, p.span.width), ("out-of-range", 25, 1));
 }
 
 #[test]
-fn whoever_asks_which_one_says_how_to_name_it() {
-    let p = problem(&format!("{GROUND}topic more\nexpect q0 locked\n"));
+fn ambiguity_error_shows_the_explicit_syntax() {
+    let p = problem(&format!("{PRELUDE}topic more\nexpect q0 locked\n"));
     assert!(matches!(p.kind, DiagnosticKind::WhichOne { form: "TOPIC q0", count: 2, .. }), "{p}");
     let p = problem("topic a\ntopic b\nproducer p1\nat 1s p1 sends A1\n");
     assert!(matches!(p.kind, DiagnosticKind::WhichOne { form: "to TOPIC", count: 2, .. }), "{p}");
@@ -177,14 +180,14 @@ fn whoever_asks_which_one_says_how_to_name_it() {
 
 #[test]
 fn only_what_a_group_can_do_is_offered_for_a_group() {
-    let p = after_ground("at 3s billing elephants");
+    let p = error_after_prelude("at 3s billing elephants");
     let DiagnosticKind::Expected { expected, .. } = &p.kind else { panic!("{p:?}") };
     assert!(expected.contains(&Expected::Word("suspend")));
     assert!(!expected.contains(&Expected::Word("crashes")), "{expected:?}");
 }
 
 #[test]
-fn all_mistakes_are_reported() {
+fn all_errors_are_reported() {
     let problems =
         load("sed 7\nmodel 5.4\n\nat 5 p1 sends A1\nexpect A2 handeld\n").expect_err("four");
     let lines: Vec<_> = problems.iter().map(|p| (p.span.line, p.span.column)).collect();
@@ -196,14 +199,14 @@ fn all_mistakes_are_reported() {
 
 #[test]
 fn a_line_that_ends_too_early_says_what_is_missing() {
-    let p = after_ground("at 3s p1 sends");
+    let p = error_after_prelude("at 3s p1 sends");
     assert_eq!((p.code(), p.span.column, p.span.width), ("unfinished", 15, 0));
     assert!(expects(&p, "labels"), "{p}");
 }
 
 #[test]
 fn unknown_names_are_found_with_the_nearest_one() {
-    let p = after_ground("at 3s c11 crashes");
+    let p = error_after_prelude("at 3s c11 crashes");
     assert_eq!(p.code(), "unknown-name");
     assert_eq!((p.span.column, p.span.width), (7, 3));
     let unknown = |name: &str, instead| {
@@ -212,44 +215,44 @@ fn unknown_names_are_found_with_the_nearest_one() {
     };
     assert_eq!(p.kind, unknown("c11", None));
     assert_eq!(p.fix.map(|f| f.replacement).as_deref(), Some("c1"));
-    let p = after_ground("at 3s billing crashes");
+    let p = error_after_prelude("at 3s billing crashes");
     assert_eq!(p.kind, unknown("billing", Some(NameKind::Group)));
 }
 
 #[test]
-fn names_are_given_once() {
-    let p = after_ground("consumer p1 in billing");
+fn duplicate_names_are_rejected() {
+    let p = error_after_prelude("consumer p1 in billing");
     assert_eq!(p.kind, DiagnosticKind::NameTaken { name: "p1".to_owned(), line: 3 });
-    assert_eq!(after_ground("producer broker").code(), "name-taken");
+    assert_eq!(error_after_prelude("producer broker").code(), "name-taken");
 }
 
 #[test]
 fn messages_have_to_be_sent_except_those_of_a_goal() {
     let never = DiagnosticKind::NeverSent { label: "A3".to_owned() };
-    assert_eq!(after_ground("expect A3 handled").kind, never);
-    assert_eq!(after_ground("at 1s B1 fails").code(), "never-sent");
-    assert!(load(&format!("{GROUND}goal Send A3.  when A3 handled\n")).is_ok());
+    assert_eq!(error_after_prelude("expect A3 handled").kind, never);
+    assert_eq!(error_after_prelude("at 1s B1 fails").code(), "never-sent");
+    assert!(load(&format!("{PRELUDE}goal Send A3.  when A3 handled\n")).is_ok());
 }
 
 #[test]
 fn queues_have_to_exist() {
     let none = DiagnosticKind::NoSuchQueue { topic: "orders".to_owned(), id: 2, queues: 2 };
-    assert_eq!(after_ground("expect A1 stored in q2").kind, none);
-    assert_eq!(after_ground("expect lag of orders q7 is 0").code(), "no-such-queue");
+    assert_eq!(error_after_prelude("expect A1 stored in q2").kind, none);
+    assert_eq!(error_after_prelude("expect lag of orders q7 is 0").code(), "no-such-queue");
 }
 
 #[test]
-fn what_is_meant_has_to_be_clear() {
+fn ambiguous_topics_are_rejected() {
     let problems =
-        load(&format!("{GROUND}topic more\nexpect q0 locked\nproducer p2\nat 1s p2 sends B1\n"))
+        load(&format!("{PRELUDE}topic more\nexpect q0 locked\nproducer p2\nat 1s p2 sends B1\n"))
             .expect_err("two");
     let codes: Vec<_> = problems.iter().map(|p| (p.span.line, p.code())).collect();
     assert_eq!(codes, [(7, "which-one"), (9, "which-one")]);
 }
 
 #[test]
-fn nothing_is_said_that_an_event_does_not_have() {
-    let p = after_ground("expect A1 stored by c1");
+fn unsupported_qualifiers_are_rejected() {
+    let p = error_after_prelude("expect A1 stored by c1");
     assert_eq!(p.kind, DiagnosticKind::DoesNotApply { word: "by CONSUMER", event: "stored" });
     assert_eq!((p.span.column, p.span.width), (21, 2));
 }
@@ -288,8 +291,8 @@ fn missing_translations_are_found() {
 }
 
 #[test]
-fn two_mistakes_of_meaning_in_one_line_are_both_found() {
-    let problems = load(&format!("{GROUND}expect A7 handled by c9\n")).expect_err("two");
+fn two_semantic_errors_in_one_line_are_both_reported() {
+    let problems = load(&format!("{PRELUDE}expect A7 handled by c9\n")).expect_err("two");
     let codes: Vec<_> = problems.iter().map(Diagnostic::code).collect();
     assert_eq!(codes, ["never-sent", "unknown-name"]);
 }
@@ -301,16 +304,16 @@ fn a_constant_is_found_by_its_last_word() {
 }
 
 #[test]
-fn a_declaration_with_a_mistake_is_the_only_one_that_is_told_of() {
-    let text = |line: &str| GROUND.replace("group billing reads orders orderly", line);
+fn invalid_declaration_causes_no_follow_up_errors() {
+    let text = |line: &str| PRELUDE.replace("group billing reads orders orderly", line);
     let p = problem(&text("group billing reads orders orderly, handles in 5"));
     assert_eq!((p.span.line, p.code()), (2, "expected"));
-    let p = problem(&GROUND.replace("FIFO 2 queues", "FIFO 0 queues"));
+    let p = problem(&PRELUDE.replace("FIFO 2 queues", "FIFO 0 queues"));
     assert_eq!((p.span.line, p.code()), (1, "expected"));
-    let p = problem(&format!("{GROUND}at 2s p1 sends B1 B2 evry 2s\nexpect B1 B2 handled\n"));
+    let p = problem(&format!("{PRELUDE}at 2s p1 sends B1 B2 evry 2s\nexpect B1 B2 handled\n"));
     assert_eq!((p.span.line, p.code()), (6, "expected"));
     // A name that no line declares is still reported.
-    let problems = load(&format!("{GROUND}sed 7\nat 2s c9 stops\n")).expect_err("two");
+    let problems = load(&format!("{PRELUDE}sed 7\nat 2s c9 stops\n")).expect_err("two");
     assert_eq!(
         problems.iter().map(Diagnostic::code).collect::<Vec<_>>(),
         ["expected", "unknown-name"]
@@ -318,15 +321,15 @@ fn a_declaration_with_a_mistake_is_the_only_one_that_is_told_of() {
 }
 
 #[test]
-fn nothing_is_said_of_the_time_after_the_run() {
-    assert_eq!(problem(&format!("{GROUND}run until 900ms\n")).span.line, 5);
-    let p = problem(&format!("run until 1s\n{GROUND}at 1.001s p1 sends A3\n"));
+fn statements_after_the_run_end_are_rejected() {
+    assert_eq!(problem(&format!("{PRELUDE}run until 900ms\n")).span.line, 5);
+    let p = problem(&format!("run until 1s\n{PRELUDE}at 1.001s p1 sends A3\n"));
     assert_eq!((p.span.line, p.span.column, p.span.width), (7, 1, 2));
     assert_eq!(p.kind, DiagnosticKind::AfterTheRun { until_ms: 1_000 });
 }
 
 #[test]
-fn control_characters_are_named_at_their_place() {
+fn control_characters_are_reported_with_their_position() {
     for (line, column) in [("title a\0b", 8), ("topic t\u{1b}[1m", 8), ("about x\n  y\u{7}", 4)] {
         let p = problem(&format!("{line}\n"));
         assert_eq!((p.code(), p.span.column), ("control-character", column), "{line:?}");
@@ -337,7 +340,7 @@ fn control_characters_are_named_at_their_place() {
 }
 
 #[test]
-fn a_text_that_is_too_large_is_refused_at_once_and_left_as_it_is() {
+fn oversized_input_is_rejected_and_not_reformatted() {
     let lines = "rubbish here\n".repeat(20_001);
     let p = problem(&lines);
     assert_eq!((p.code(), p.span.line), ("too-many-lines", 20_001));
@@ -350,21 +353,21 @@ fn a_text_that_is_too_large_is_refused_at_once_and_left_as_it_is() {
 }
 
 #[test]
-fn limits_are_named_where_they_are_passed() {
+fn errors_state_the_exceeded_limit() {
     for (line, kind, bound) in [
         ("at 2s p1 sends B1..B10001", "labels", "ranges of up to 10000"),
         ("at 1001d p1 sends B1", "time", "up to 1000 days"),
         ("at 2s A1 takes 1001d", "duration", "up to 1000 days"),
     ] {
-        assert!(expects(&after_ground(line), kind), "{line}");
+        assert!(expects(&error_after_prelude(line), kind), "{line}");
         let row = SLOTS.iter().find(|row| row.kind == kind);
         assert!(row.is_some_and(|row| row.meaning.contains(bound)), "{kind}");
     }
 }
 
 #[test]
-fn a_misspelt_word_is_found_where_a_name_could_stand_too() {
-    for (line, column, meant) in [
+fn typos_are_detected_where_a_name_is_also_valid() {
+    for (line, column, suggestion) in [
         ("expect ordre kept", 8, "order"),
         ("expect not eveyr message stored", 12, "every"),
         ("expect A1 handled and offste of q0 is 2", 23, "offset"),
@@ -376,12 +379,12 @@ fn a_misspelt_word_is_found_where_a_name_could_stand_too() {
         ("expect Z9 handeld", 11, "handled"),
         ("expect not Z9 handeld", 15, "handled"),
     ] {
-        let p = after_ground(line);
+        let p = error_after_prelude(line);
         let fix = p.fix.as_ref().map(|f| f.replacement.as_str());
-        assert_eq!((p.span.column, fix), (column, Some(meant)), "{line}: {p}");
+        assert_eq!((p.span.column, fix), (column, Some(suggestion)), "{line}: {p}");
     }
     // A declared name is not a typo, however similar it is to a keyword.
-    let text = GROUND.replace("billing", "ever") + "at 5s ever elephants\n";
+    let text = PRELUDE.replace("billing", "ever") + "at 5s ever elephants\n";
     assert_eq!(problem(&text).span.column, 12);
 }
 
@@ -390,7 +393,7 @@ fn constants_have_bounds() {
     let p = problem("set pullBatchSize 0\n");
     assert_eq!((p.code(), p.span.column), ("out-of-range", 19));
     assert_eq!(p.kind, DiagnosticKind::OutOfRange { name: "pullBatchSize", least: 1, most: 1_024 });
-    let p = after_ground("at 2s set rebalanceLater 9223372036854775807");
+    let p = error_after_prelude("at 2s set rebalanceLater 9223372036854775807");
     let most = 86_400_000_000;
     assert_eq!(p.kind, DiagnosticKind::OutOfRange { name: "rebalanceLater", least: -1, most });
     assert_eq!(

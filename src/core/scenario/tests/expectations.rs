@@ -30,7 +30,7 @@ fn state_at(now_ms: i64, ended: bool, condition: &str) -> (State, String) {
 }
 
 #[test]
-fn what_happened_holds_and_what_did_not_fails() {
+fn conditions_are_decided_at_the_end_of_the_run() {
     for (condition, holds) in [
         ("A2 handled at 5s", true),
         ("A2 handled before 5s", false),
@@ -94,15 +94,15 @@ fn what_happened_holds_and_what_did_not_fails() {
         ("A2 dead-lettered or A1 handled", true),
         ("not A2 dead-lettered and not order broken", true),
     ] {
-        let (state, told) = state_at(12_000, true, condition);
+        let (state, description) = state_at(12_000, true, condition);
         let want = if holds { State::Holds } else { State::Fails };
-        assert_eq!(state, want, "{condition}: {told}");
-        assert!(!told.is_empty(), "{condition}");
+        assert_eq!(state, want, "{condition}: {description}");
+        assert!(!description.is_empty(), "{condition}");
     }
 }
 
 #[test]
-fn what_can_still_happen_is_open() {
+fn undecided_conditions_stay_open() {
     for (condition, state) in [
         ("A2 handled at 5s", State::Open),
         ("A2 handled before 4s", State::Fails),
@@ -122,17 +122,17 @@ fn what_can_still_happen_is_open() {
         ("q0 owned by c1 at 2s", State::Holds),
         ("lag of q0 is 0 in billing", State::Open),
     ] {
-        let (found, told) = state_at(4_500, false, condition);
-        assert_eq!(found, state, "{condition}: {told}");
+        let (found, description) = state_at(4_500, false, condition);
+        assert_eq!(found, state, "{condition}: {description}");
     }
 }
 
 #[test]
-fn what_happened_instead_is_told() {
-    let told = |condition: &str| state_at(12_000, true, condition).1;
-    assert_eq!(told("A2 handled before 4s"), "A2 handled by c1 at 5s");
+fn failures_describe_the_observed_outcome() {
+    let description = |condition: &str| state_at(12_000, true, condition).1;
+    assert_eq!(description("A2 handled before 4s"), "A2 handled by c1 at 5s");
     assert_eq!(
-        told("A2 dead-lettered"),
+        description("A2 dead-lettered"),
         "A2 was never dead-lettered; the last of it: A2 delivered to c1 from orders q0 (attempt 3) at 5s; \
          A2 handled by c1 at 5s; A2 acknowledged by c1 at 5s"
     );
@@ -143,18 +143,30 @@ fn what_happened_instead_is_told() {
         "A3 failed or A2 dead-lettered",
         "not A1 dead-lettered and A2 dead-lettered",
     ] {
-        assert_eq!(told(joined), told("A2 dead-lettered"), "{joined}");
+        assert_eq!(description(joined), description("A2 dead-lettered"), "{joined}");
     }
-    assert_eq!(told("A2 dead-lettered and A1 handled before 1s"), told("A2 dead-lettered"));
-    assert_eq!(told("A2 handled and not A1 handled"), told("A1 not handled"));
-    assert_eq!(told("A2 handled and max-offset of q1 is 0"), told("max-offset of q1 is 0"));
-    assert!(told("A2 delivered 4 times").starts_with("it happened 3 times: A2 delivered"));
-    assert!(told("q0 owned by nobody at 5s in billing").starts_with("c1 held it"));
-    assert_eq!(told("max-offset of q1 is 0"), "it was 1: B1 stored in orders q1 at offset 0 at 3s");
-    assert!(told("delivered exactly A1 A2 A3 in q0")
+    assert_eq!(
+        description("A2 dead-lettered and A1 handled before 1s"),
+        description("A2 dead-lettered")
+    );
+    assert_eq!(description("A2 handled and not A1 handled"), description("A1 not handled"));
+    assert_eq!(
+        description("A2 handled and max-offset of q1 is 0"),
+        description("max-offset of q1 is 0")
+    );
+    assert!(description("A2 delivered 4 times").starts_with("it happened 3 times: A2 delivered"));
+    assert!(description("q0 owned by nobody at 5s in billing").starts_with("c1 held it"));
+    assert_eq!(
+        description("max-offset of q1 is 0"),
+        "it was 1: B1 stored in orders q1 at offset 0 at 3s"
+    );
+    assert!(description("delivered exactly A1 A2 A3 in q0")
         .starts_with("the order was A1 A2 A2 A2 A3: A2 delivered"));
-    assert_eq!(told("order broken"), "nothing was broken");
-    assert_eq!(told("3 messages handled"), "it happened to 4 messages: A3 handled by c1 at 5s");
+    assert_eq!(description("order broken"), "nothing was broken");
+    assert_eq!(
+        description("3 messages handled"),
+        "it happened to 4 messages: A3 handled by c1 at 5s"
+    );
 }
 
 #[test]
@@ -177,7 +189,7 @@ fn a_refused_statement_fails_unless_it_is_expected() {
 }
 
 #[test]
-fn a_goal_is_judged_by_what_happened_up_to_now() {
+fn goals_are_evaluated_at_the_current_time() {
     let text = format!("{RUN}goal Get A3 handled.  when A3 handled and A2 not dead-lettered\n");
     let program = load(&text).expect("fine");
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
@@ -198,7 +210,7 @@ fn a_restarted_consumer_has_the_same_name() {
 }
 
 #[test]
-fn whether_a_message_has_a_message_group_is_said_by_its_series() {
+fn series_determines_whether_a_message_has_a_message_group() {
     let run = "topic t 2 queues\nseries A message-group order-1\nseries P without message-group\n\
         group g reads t orderly\nproducer p1\nconsumer c1 in g\nat 3s p1 sends A1 P1\nat 9s p1 sends P2\n";
     let state = |condition: &str, now_ms: i64| {
@@ -222,8 +234,8 @@ fn whether_a_message_has_a_message_group_is_said_by_its_series() {
     ] {
         assert_eq!(state(condition, now_ms).0, wanted, "{condition} at {now_ms}");
     }
-    let told = state("P1 with message-group", 4_000).1;
-    assert!(told.starts_with("it has no message group"), "{told}");
+    let description = state("P1 with message-group", 4_000).1;
+    assert!(description.starts_with("it has no message group"), "{description}");
     // A goal may refer to a message that is never sent.
     let program = load(&format!("{run}goal g  when B1 without message-group\n")).expect("fine");
     let session = play(&program);

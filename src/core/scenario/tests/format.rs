@@ -1,15 +1,15 @@
 use super::*;
 
 #[test]
-fn the_sketch_is_read_and_canonical() {
-    let parsed = parse(SKETCH);
+fn sample_parses_and_is_already_formatted() {
+    let parsed = parse(SAMPLE);
     assert_eq!(parsed.problems, []);
-    assert_eq!(parsed.scenario.print(), SKETCH);
-    assert_eq!(format(SKETCH), SKETCH);
+    assert_eq!(parsed.scenario.print(), SAMPLE);
+    assert_eq!(format(SAMPLE), SAMPLE);
 }
 
 #[test]
-fn printing_gives_the_text_back_whatever_it_looks_like() {
+fn parse_and_print_round_trip_any_text() {
     for text in [
         "",
         "\n",
@@ -24,7 +24,7 @@ fn printing_gives_the_text_back_whatever_it_looks_like() {
 }
 
 #[test]
-fn the_canonical_form_lines_up_and_keeps_everything() {
+fn formatting_aligns_columns_and_preserves_content() {
     let text = "title A  long   title # not 7 #8\n  goes on   # more\n\n  topic orders   FIFO 4 queues #x\n\
         at 1m30.250s   p1   sends A1,A2 ,  every 2s\nask 4s Why?A *|B  |  C\nbogus   line\n\
         goal Do it.     when   A1   handled\n";
@@ -55,7 +55,7 @@ fn an_unreadable_line_does_not_become_a_continuation() {
 }
 
 #[test]
-fn texts_go_on_in_indented_lines() {
+fn prose_continues_on_indented_lines() {
     let program =
         load("title One\n  two # no\n  # a comment ends it\nabout 中文\n  接着\n").expect("fine");
     assert_eq!(program.title.en, "One two");
@@ -80,7 +80,7 @@ fn the_reference_explains_every_form() {
 }
 
 #[test]
-fn laying_a_question_out_makes_no_comment_of_its_answers() {
+fn formatting_does_not_turn_answers_into_a_comment() {
     for text in ["ask 4s What next?#  A * | B\n", "ask 4s What next? A * |# B\n"] {
         assert_eq!(format(&format(text)), format(text));
         assert_eq!(parse(&format(text)).problems.len(), parse(text).problems.len(), "{text}");

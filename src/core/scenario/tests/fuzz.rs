@@ -2,7 +2,7 @@
 
 use super::*;
 
-fn holds(text: &str) {
+fn assert_invariants(text: &str) {
     let parsed = parse(text);
     assert_eq!(parsed.scenario.print(), text);
     let _ = compile(&parsed.scenario);
@@ -111,9 +111,9 @@ fn random_pieces() {
     for _ in 0..4_000 {
         let count = rng.usize(0..40);
         let text: String = (0..count).map(|_| PIECES[rng.usize(0..PIECES.len())]).collect();
-        holds(&text);
+        assert_invariants(&text);
         let spaced: Vec<&str> = (0..count).map(|_| PIECES[rng.usize(0..PIECES.len())]).collect();
-        holds(&spaced.join(" "));
+        assert_invariants(&spaced.join(" "));
     }
 }
 
@@ -123,9 +123,9 @@ fn random_characters() {
     for _ in 0..2_000 {
         let count = rng.usize(0..60);
         let text: String = (0..count).map(|_| rng.char(..)).collect();
-        holds(&text);
+        assert_invariants(&text);
         let bytes: Vec<u8> = (0..count).map(|_| rng.u8(..)).collect();
-        holds(&String::from_utf8_lossy(&bytes));
+        assert_invariants(&String::from_utf8_lossy(&bytes));
     }
 }
 
@@ -133,7 +133,7 @@ fn random_characters() {
 fn mutated_scenarios() {
     let mut rng = fastrand::Rng::with_seed(9);
     for _ in 0..1_500 {
-        let mut chars: Vec<char> = SKETCH.chars().collect();
+        let mut chars: Vec<char> = SAMPLE.chars().collect();
         for _ in 0..rng.usize(1..6) {
             let at = rng.usize(0..chars.len());
             match rng.u8(0..4) {
@@ -152,15 +152,15 @@ fn mutated_scenarios() {
                 }
             }
         }
-        holds(&chars.into_iter().collect::<String>());
+        assert_invariants(&chars.into_iter().collect::<String>());
     }
 }
 
 #[test]
-fn long_lines_and_many_lines_are_read_in_time() {
-    holds(&"A1 ".repeat(20_000));
-    holds(&format!("at 1s p1 sends {}", "A1..A9999 ".repeat(200)));
-    holds(&"at 1s p1 sends A1\n".repeat(2_000));
-    holds(&format!("expect {}", "not ".repeat(10_000)));
-    holds(&format!("title {}", "\n x".repeat(2_000)));
+fn long_lines_and_many_lines() {
+    assert_invariants(&"A1 ".repeat(20_000));
+    assert_invariants(&format!("at 1s p1 sends {}", "A1..A9999 ".repeat(200)));
+    assert_invariants(&"at 1s p1 sends A1\n".repeat(2_000));
+    assert_invariants(&format!("expect {}", "not ".repeat(10_000)));
+    assert_invariants(&format!("title {}", "\n x".repeat(2_000)));
 }

@@ -14,7 +14,7 @@ mod subjects;
 use super::*;
 
 /// A sample scenario that uses the main language features.
-pub(super) const SKETCH: &str = "\
+pub(super) const SAMPLE: &str = "\
 title    The poison message
 zh       毒消息
 about    One message that always fails stops its whole queue, other message groups included.

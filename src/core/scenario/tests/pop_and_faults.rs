@@ -12,11 +12,11 @@ fn holds(text: &str) {
         .filter(|v| v.finding.state != State::Holds)
         .map(|v| format!("line {}: {}", v.line, v.describe(&program, &evidence)))
         .collect();
-    assert!(failed.is_empty(), "{}\n{}", failed.join("\n"), told(&session));
-    assert!(!told(&session).contains(" { "), "{}", told(&session));
+    assert!(failed.is_empty(), "{}\n{}", failed.join("\n"), description(&session));
+    assert!(!description(&session).contains(" { "), "{}", description(&session));
 }
 
-fn told(session: &lockstep_sim::session::Session) -> String {
+fn description(session: &lockstep_sim::session::Session) -> String {
     let line = |r: &lockstep_sim::protocol::fact::FactRecord| {
         format!("{} {}\n", r.at_ms, describe_fact(&r.fact, session.world()))
     };
@@ -24,7 +24,7 @@ fn told(session: &lockstep_sim::session::Session) -> String {
 }
 
 #[test]
-fn a_simple_consumer_called_by_hand_sees_an_ordered_queue_block() {
+fn scripted_simple_consumer_sees_an_ordered_queue_block() {
     holds(
         "topic T FIFO 1 queue\ngroup G reads T fifo\nproducer p1\nconsumer c1 in G simple\n\
         at 1s p1 sends A1 A2\n\
@@ -124,17 +124,17 @@ fn packets_are_lost_clocks_jump_and_proxies_refuse() {
 }
 
 #[test]
-fn mistakes_in_the_new_sentences_are_found() {
-    let ground = "topic orders FIFO 2 queues\ngroup billing reads orders fifo\nproducer p1\n\
+fn errors_in_pop_and_fault_statements_are_reported() {
+    let prelude = "topic orders FIFO 2 queues\ngroup billing reads orders fifo\nproducer p1\n\
         consumer c1 in billing simple\nat 1s p1 sends A1\n";
     let fix = |line: &str| {
-        let p = problem(&format!("{ground}{line}\n"));
+        let p = problem(&format!("{prelude}{line}\n"));
         assert_eq!(p.span.line, 6, "{line}");
         (p.code(), p.fix.map(|f| f.replacement))
     };
     let fixed = |code, word: &str| (code, Some(word.to_owned()));
     for queue in ["expect q0 renewed by c1 twice", "expect q1 committed at offset 1"] {
-        assert!(load(&format!("{ground}{queue}\n")).is_ok(), "a queue is no message: {queue}");
+        assert!(load(&format!("{prelude}{queue}\n")).is_ok(), "a queue is no message: {queue}");
     }
     assert_eq!(fix("consumer c2 in billing simpel"), fixed("expected", "simple"));
     assert_eq!(fix("at 2s lose next ack-anser"), fixed("expected", "ack-answer"));

@@ -182,7 +182,7 @@ fn beside() -> Vec<String> {
 }
 
 #[test]
-fn every_command_can_be_said_and_read_back() {
+fn every_command_round_trips_through_source() {
     let mut commands = commands();
     commands.extend(super::print_pop::commands());
     let journal: Vec<_> =
@@ -206,7 +206,7 @@ fn a_send_with_different_messages_takes_several_lines() {
 }
 
 #[test]
-fn times_are_written_as_they_are_read() {
+fn time_literals_are_parsed() {
     let program = |text: &str| load(&format!("run until {text}\n")).map(|p| p.until_ms).ok();
     for (text, ms) in [
         ("0", 0),

@@ -5,7 +5,7 @@ use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 
 #[test]
-fn a_thing_is_in_the_world_from_its_beginning_on() {
+fn subject_exists_from_its_creation() {
     let text = "topic orders FIFO 1 queue\ngroup billing reads orders orderly\nproducer p1\n\
                     at 2s c1 joins billing\nat 3s p1 sends A1\nrun until 8s\n";
     let program = crate::load(text).unwrap_or_else(|p| panic!("{p:?}"));
@@ -14,7 +14,7 @@ fn a_thing_is_in_the_world_from_its_beginning_on() {
     let names = &run.world().shared.names;
     let topic = names.topic("orders").expect("it is declared");
     let broker = names.broker("broker").expect("it is the only one");
-    let things = [
+    let subjects = [
         Subject::Client(names.client("c1").expect("it joined")),
         Subject::Message(MsgId(0)),
         Subject::Queue(MessageQueue { topic, broker, id: 0 }),
@@ -23,7 +23,7 @@ fn a_thing_is_in_the_world_from_its_beginning_on() {
         Subject::MessageGroup(names.series("A").expect("it was sent")),
         Subject::Level(3),
     ];
-    let there = |run: &Session| things.map(|thing| thing.is_in(run.world()));
+    let there = |run: &Session| subjects.map(|thing| thing.is_in(run.world()));
     assert_eq!(there(&run), [true; 7]);
     run.seek_time(2_500);
     assert_eq!(there(&run)[..2], [true, false]);

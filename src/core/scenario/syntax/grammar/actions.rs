@@ -7,7 +7,7 @@ use super::declarations::queue_counts;
 use super::options::settings;
 use super::{form, Make, Section};
 use crate::syntax::action::Action;
-use crate::syntax::captures::Caps;
+use crate::syntax::captures::Captures;
 
 /// Actions that follow `at <time>`.
 pub(super) const ACTIONS: Section = Section {
@@ -33,12 +33,12 @@ pub(super) const ACTIONS: Section = Section {
         form("<group> resumes", "resume(): the 4.x consumers of the group rebalance and pull again.", "", "at 9s billing resumes", Make::Action(|c| Some(Action::Resume { name: c.name("group")? }))),
         form("<group> {group}+", "Settings of a consumer group change.", "", "at 20s billing max-reconsume-times 3", Make::Action(|c| Some(Action::Settings { group: c.name("group")?, settings: settings(c) }))),
         form("<topic> {queue-counts}+", "The topic's numbers of queues change.", "", "at 20s orders 8 write queues", Make::Action(|c| Some(Action::Queues { topic: c.name("topic")?, queues: queue_counts(c) }))),
-        form("set <constant> <value>", "A constant of the model changes.", "", "at 5s set pullBatchSize 1", Make::Action(|c| Some(Action::Set { constant: c.name("constant")?, value: c.placed_number("value")? }))),
+        form("set <constant> <value>", "A constant of the model changes.", "", "at 5s set pullBatchSize 1", Make::Action(|c| Some(Action::Set { constant: c.name("constant")?, value: c.spanned_number("value")? }))),
     ],
 };
 
 /// Returns the listener result named in a statement.
-pub(super) fn outcome(c: &Caps) -> Option<Outcome> {
+pub(super) fn outcome(c: &Captures) -> Option<Outcome> {
     let words = [
         ("fails", Outcome::Later),
         ("fail", Outcome::Later),
@@ -53,7 +53,7 @@ pub(super) fn outcome(c: &Caps) -> Option<Outcome> {
     words.into_iter().find(|(word, _)| c.has(word)).map(|(_, outcome)| outcome)
 }
 
-fn handle(c: &Caps) -> Option<Action> {
+fn handle(c: &Captures) -> Option<Action> {
     let attempts = match (c.number("first"), c.number("only")) {
         (Some(n), _) => Attempts::First(n),
         (_, Some(n)) => Attempts::Only(n),

@@ -1,7 +1,7 @@
 //! Grammar of the conditions used in expectations and goals.
 
 use super::{form, Make, Section};
-use crate::syntax::captures::Caps;
+use crate::syntax::captures::Captures;
 use crate::syntax::condition::{Condition, Filter, Moment, OffsetKind, Term, Times, When, Who};
 use crate::syntax::events::{
     EventRow, MessageEvent, CLIENT_EVENTS, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS, REASONS,
@@ -45,7 +45,7 @@ pub(super) const CONDITIONS: Section = Section {
     ],
 };
 
-fn order(c: &Caps, kept: bool) -> Option<Term> {
+fn order(c: &Captures, kept: bool) -> Option<Term> {
     let series = c
         .list
         .iter()
@@ -60,11 +60,11 @@ fn chosen<T: Copy>(table: &[EventRow<T>], word: Option<String>) -> Option<T> {
     table.iter().find(|row| row.word == word).map(|row| row.event)
 }
 
-fn message_event(c: &Caps, name: &str) -> Option<MessageEvent> {
+fn message_event(c: &Captures, name: &str) -> Option<MessageEvent> {
     chosen(MESSAGE_EVENTS, c.text(name))
 }
 
-fn in_order(c: &Caps) -> Option<Term> {
+fn in_order(c: &Captures) -> Option<Term> {
     Some(Term::InOrder {
         labels: c.labels("labels")?,
         event: message_event(c, "event")?,
@@ -73,7 +73,7 @@ fn in_order(c: &Caps) -> Option<Term> {
     })
 }
 
-fn exactly(c: &Caps) -> Option<Term> {
+fn exactly(c: &Captures) -> Option<Term> {
     Some(Term::Exactly {
         event: message_event(c, "event")?,
         labels: c.labels("labels")?,
@@ -82,7 +82,7 @@ fn exactly(c: &Caps) -> Option<Term> {
     })
 }
 
-fn messages(c: &Caps) -> Option<Term> {
+fn messages(c: &Captures) -> Option<Term> {
     let who = match c.labels("labels") {
         Some(labels) => Who::Each(labels),
         None if c.has("every") => Who::Every,
@@ -99,7 +99,7 @@ fn messages(c: &Caps) -> Option<Term> {
     })
 }
 
-fn queue(c: &Caps) -> Option<Term> {
+fn queue(c: &Captures) -> Option<Term> {
     Some(Term::Queue {
         queue: c.queue("queue")?,
         negated: c.has("not"),
@@ -110,7 +110,7 @@ fn queue(c: &Caps) -> Option<Term> {
     })
 }
 
-fn client(c: &Caps) -> Option<Term> {
+fn client(c: &Captures) -> Option<Term> {
     Some(Term::Client {
         client: c.name("consumer")?,
         negated: c.has("not"),
@@ -121,7 +121,7 @@ fn client(c: &Caps) -> Option<Term> {
     })
 }
 
-fn party(c: &Caps) -> Option<Term> {
+fn party(c: &Captures) -> Option<Term> {
     Some(Term::Party {
         party: c.name("party")?,
         negated: c.has("not"),
@@ -131,7 +131,7 @@ fn party(c: &Caps) -> Option<Term> {
     })
 }
 
-fn owner(c: &Caps) -> Option<Term> {
+fn owner(c: &Captures) -> Option<Term> {
     Some(Term::Owner {
         queue: c.queue("queue")?,
         owner: c.name("owner"),
@@ -140,7 +140,7 @@ fn owner(c: &Caps) -> Option<Term> {
     })
 }
 
-fn offset(c: &Caps) -> Option<Term> {
+fn offset(c: &Captures) -> Option<Term> {
     let kind = match () {
         _ if c.has("lag") => OffsetKind::Lag,
         _ if c.has("max-offset") => OffsetKind::Max,
@@ -156,7 +156,7 @@ fn offset(c: &Caps) -> Option<Term> {
     })
 }
 
-fn filter(c: &Caps) -> Filter {
+fn filter(c: &Captures) -> Filter {
     Filter {
         queue: c.queue("queue"),
         broker: c.name("broker"),
@@ -171,7 +171,7 @@ fn filter(c: &Caps) -> Filter {
     }
 }
 
-fn when(c: &Caps) -> When {
+fn when(c: &Captures) -> When {
     let moment = |time: &str, label: &str, event: &str| match c.ms(time) {
         Some(ms) => Some(Moment::Time(ms)),
         None => Some(Moment::Event(c.label(label)?, message_event(c, event)?)),
@@ -189,7 +189,7 @@ fn when(c: &Caps) -> When {
     }
 }
 
-fn occurrence(c: &Caps) -> Option<Times> {
+fn occurrence(c: &Captures) -> Option<Times> {
     match () {
         _ if c.has("once") => Some(Times { min: 1, max: Some(1) }),
         _ if c.has("twice") => Some(Times { min: 2, max: Some(2) }),
@@ -197,7 +197,7 @@ fn occurrence(c: &Caps) -> Option<Times> {
     }
 }
 
-fn times(c: &Caps, n: &str, m: &str, min: &str, max: &str) -> Option<Times> {
+fn times(c: &Captures, n: &str, m: &str, min: &str, max: &str) -> Option<Times> {
     match (c.number(n), c.number(m), c.number(min), c.number(max)) {
         (Some(n), m, _, _) => Some(Times { min: n, max: Some(m.unwrap_or(n)) }),
         (_, _, Some(min), _) => Some(Times { min, max: None }),

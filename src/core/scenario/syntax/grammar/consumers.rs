@@ -9,7 +9,7 @@ use super::declarations::reads;
 use super::options::part;
 use super::{form, Form, Make, Section};
 use crate::syntax::action::{Action, ConsumerKind, ConsumerOptions, OwnKey, ReceiveOptions};
-use crate::syntax::captures::Caps;
+use crate::syntax::captures::Captures;
 use crate::syntax::span::Spanned;
 
 /// Consumer actions that follow `at <time>`.
@@ -129,12 +129,12 @@ const AWAIT: Form = part(
 );
 
 /// `consumer c1 in billing` and `c1 joins billing`.
-pub(super) fn consumer(c: &Caps) -> Option<Action> {
+pub(super) fn consumer(c: &Captures) -> Option<Action> {
     let name = c.name("new-consumer").or_else(|| c.name("consumer"))?;
     Some(Action::Consumer { name, group: c.name("group")?, options: options(c)? })
 }
 
-fn start(c: &Caps) -> Option<Action> {
+fn start(c: &Captures) -> Option<Action> {
     let anew = match c.name("group") {
         Some(group) => Some((group, options(c)?)),
         None => None,
@@ -142,7 +142,7 @@ fn start(c: &Caps) -> Option<Action> {
     Some(Action::Start { name: c.name("consumer")?, anew })
 }
 
-fn options(c: &Caps) -> Option<ConsumerOptions> {
+fn options(c: &Captures) -> Option<ConsumerOptions> {
     let kind = match () {
         _ if c.has("grpc") => ConsumerKind::GrpcPush,
         _ if c.has("loop") => ConsumerKind::SimpleLoop,
@@ -159,11 +159,11 @@ fn options(c: &Caps) -> Option<ConsumerOptions> {
     })
 }
 
-fn spanned<T>(c: &Caps, name: &str, value: Option<T>) -> Option<Spanned<T>> {
+fn spanned<T>(c: &Captures, name: &str, value: Option<T>) -> Option<Spanned<T>> {
     Some(Spanned { value: value?, span: c.get(name)?.span })
 }
 
-fn receive(c: &Caps) -> ReceiveOptions {
+fn receive(c: &Captures) -> ReceiveOptions {
     let time = |name: &str| -> Option<Spanned<Ms>> { spanned(c, name, c.ms(name)) };
     ReceiveOptions {
         max: spanned(c, "max", c.number("max")),
@@ -172,11 +172,11 @@ fn receive(c: &Caps) -> ReceiveOptions {
     }
 }
 
-fn own_key(c: &Caps) -> Option<OwnKey> {
+fn own_key(c: &Captures) -> Option<OwnKey> {
     Some(OwnKey { key: c.text("own-key")?, foreign: outcome(c).unwrap_or(Outcome::Success) })
 }
 
-fn stop(c: &Caps) -> Option<Action> {
+fn stop(c: &Captures) -> Option<Action> {
     let how = match () {
         _ if c.has("stops") => StopKind::Clean,
         _ if c.has("crashes") => StopKind::Crash,

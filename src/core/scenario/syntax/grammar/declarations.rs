@@ -9,7 +9,7 @@ use super::consumers::consumer;
 use super::options::{producer_settings, settings};
 use super::{form, Make, Section};
 use crate::syntax::action::{Action, ProducerOptions, QueueCounts, Reads};
-use crate::syntax::captures::Caps;
+use crate::syntax::captures::Captures;
 use crate::syntax::span::Spanned;
 
 /// Declarations. They take effect at time 0 unless prefixed with `at <time>`.
@@ -79,7 +79,7 @@ pub(super) const DECLARATIONS: Section = Section {
     ],
 };
 
-fn topic(c: &Caps) -> Option<Action> {
+fn topic(c: &Captures) -> Option<Action> {
     let kind = match c.text("type").as_deref() {
         Some("FIFO") => TopicType::Fifo,
         Some("DELAY") => TopicType::Delay,
@@ -91,13 +91,13 @@ fn topic(c: &Caps) -> Option<Action> {
 }
 
 /// Returns the queue counts given in a statement.
-pub(super) fn queue_counts(c: &Caps) -> QueueCounts {
+pub(super) fn queue_counts(c: &Captures) -> QueueCounts {
     let both: Option<u16> = c.number("both");
     QueueCounts { read: c.number("read-queues").or(both), write: c.number("write-queues").or(both) }
 }
 
 /// Returns the subscriptions (topics and tags) given in a statement.
-pub(super) fn reads(c: &Caps) -> Option<Vec<Reads>> {
+pub(super) fn reads(c: &Captures) -> Option<Vec<Reads>> {
     let mut reads: Vec<Reads> = Vec::new();
     for cap in &c.list {
         match cap.name {
@@ -109,7 +109,7 @@ pub(super) fn reads(c: &Caps) -> Option<Vec<Reads>> {
     Some(reads)
 }
 
-fn group(c: &Caps) -> Option<Action> {
+fn group(c: &Captures) -> Option<Action> {
     let fifo = c.list.iter().find(|cap| cap.literal && cap.name == "fifo");
     let listener = match c.has("concurrent") {
         true => ListenerKind::Concurrent,
@@ -125,7 +125,7 @@ fn group(c: &Caps) -> Option<Action> {
     })
 }
 
-fn producer(c: &Caps) -> Option<Action> {
+fn producer(c: &Captures) -> Option<Action> {
     let selector = match (c.number("queue-id"), &c.list) {
         (Some(id), _) => Selector::Queue(id),
         _ if c.has("hash") => Selector::Hash,

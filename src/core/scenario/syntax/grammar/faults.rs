@@ -6,8 +6,8 @@ use lockstep_sim::protocol::fact::BrokerStop;
 use super::options::producer_settings;
 use super::{form, Make, Section};
 use crate::syntax::action::{Action, ResetScope};
-use crate::syntax::captures::Caps;
-use crate::syntax::keywords::{grpc_code_of, meant, PACKETS, REQUESTS};
+use crate::syntax::captures::Captures;
+use crate::syntax::keywords::{grpc_code_of, value_of, PACKETS, REQUESTS};
 
 /// Infrastructure actions that follow `at <time>`.
 pub(super) const FAULTS: Section = Section {
@@ -63,7 +63,7 @@ pub(super) const FAULTS: Section = Section {
     ],
 };
 
-fn broker(c: &Caps) -> Option<Action> {
+fn broker(c: &Captures) -> Option<Action> {
     let broker = c.name("broker")?;
     let how = match () {
         _ if c.has("starts") => return Some(Action::StartBroker { broker }),
@@ -74,23 +74,23 @@ fn broker(c: &Caps) -> Option<Action> {
     Some(Action::StopBroker { broker, how })
 }
 
-fn fail(c: &Caps) -> Option<Action> {
-    let request = meant(REQUESTS, &c.text("request")?)?;
+fn fail(c: &Captures) -> Option<Action> {
+    let request = value_of(REQUESTS, &c.text("request")?)?;
     let code = c.number("grpc-code").and_then(grpc_code_of);
     Some(Action::FailRequests { proxy: c.name("proxy")?, request, code })
 }
 
-fn lose(c: &Caps) -> Option<Action> {
+fn lose(c: &Captures) -> Option<Action> {
     Some(Action::DropNext {
         from: c.name("from"),
         to: c.name("to"),
-        packet: meant(PACKETS, &c.text("packet")?)?,
+        packet: value_of(PACKETS, &c.text("packet")?)?,
         count: c.number("count").unwrap_or(1),
         noticed: c.has("noticed"),
     })
 }
 
-fn reset(c: &Caps) -> Option<Action> {
+fn reset(c: &Captures) -> Option<Action> {
     let target = match (c.ms("to"), c.number("offset")) {
         (Some(ms), _) => ResetTarget::Time(ms),
         (_, Some(offset)) => ResetTarget::Offset(offset),

@@ -10,7 +10,7 @@ const fn statement(
     meaning: &'static str,
     default: &'static str,
     example: &'static str,
-    make: fn(&super::Caps) -> Option<Statement>,
+    make: fn(&super::Captures) -> Option<Statement>,
 ) -> Form {
     form(f, meaning, default, example, Make::Statement(make))
 }
@@ -71,7 +71,7 @@ pub(super) const SETTINGS: Section = Section {
             "Gives a constant of the model another value, in the constant's own unit; durations are written as such.",
             "the model's value",
             "set rocketmq.client.rebalance.lockInterval 10s",
-            |c| Some(Statement::Set(c.name("constant")?, c.placed_number("value")?)),
+            |c| Some(Statement::Set(c.name("constant")?, c.spanned_number("value")?)),
         ),
         statement(
             "run until <time>",

@@ -15,7 +15,7 @@ use std::sync::OnceLock;
 
 use super::action::Action;
 use super::ast::Statement;
-use super::captures::Caps;
+use super::captures::Captures;
 use super::condition::Term;
 use super::form::{self, Elem};
 
@@ -36,11 +36,11 @@ pub struct Form {
 #[derive(Clone, Copy)]
 pub(crate) enum Make {
     /// A statement.
-    Statement(fn(&Caps) -> Option<Statement>),
+    Statement(fn(&Captures) -> Option<Statement>),
     /// An action.
-    Action(fn(&Caps) -> Option<Action>),
+    Action(fn(&Captures) -> Option<Action>),
     /// A term of a condition.
-    Term(fn(&Caps) -> Option<Term>),
+    Term(fn(&Captures) -> Option<Term>),
     /// A statement with nested syntax, which [`super::statement`] parses itself.
     Sentence,
     /// An option used inside other forms.
@@ -175,7 +175,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_form_of_the_tables_is_a_form() {
+    fn every_form_has_valid_notation() {
         for section in GRAMMAR {
             for row in section.forms {
                 assert!(form::read(row.form).is_some(), "{}", row.form);

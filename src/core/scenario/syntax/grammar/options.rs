@@ -6,8 +6,8 @@ use lockstep_sim::protocol::pop::{Backoff, PopSetting, ProducerSetting};
 
 use super::{form, Form, Make, Section};
 use crate::syntax::action::Setting;
-use crate::syntax::captures::{Cap, Caps, Value};
-use crate::syntax::keywords::{meant, SDKS};
+use crate::syntax::captures::{Capture, Captures, Value};
+use crate::syntax::keywords::{value_of, SDKS};
 use crate::syntax::span::Spanned;
 
 pub(super) const fn part(
@@ -116,7 +116,7 @@ pub(super) const WHERE_RULE: Section = Section {
 };
 
 /// Returns the consumer group settings in a statement, in source order.
-pub(super) fn settings(c: &Caps) -> Vec<Setting> {
+pub(super) fn settings(c: &Captures) -> Vec<Setting> {
     let mut settings: Vec<Setting> = Vec::new();
     let mut word = "";
     for cap in &c.list {
@@ -135,7 +135,7 @@ pub(super) fn settings(c: &Caps) -> Vec<Setting> {
 }
 
 /// Returns the setting for a capture that follows the keyword `word`.
-fn setting(cap: &Cap, word: &str) -> Option<GroupSetting> {
+fn setting(cap: &Capture, word: &str) -> Option<GroupSetting> {
     let number = match cap.value {
         Value::Number(n) | Value::Ms(n) => n,
         _ => 0,
@@ -175,7 +175,7 @@ fn switch(word: &str, on: bool) -> Option<GroupSetting> {
 }
 
 /// Applies a capture as a parameter of the preceding setting. Returns whether it was one.
-fn refine(last: &mut GroupSetting, cap: &Cap) -> bool {
+fn refine(last: &mut GroupSetting, cap: &Capture) -> bool {
     let (GroupSetting::FromWhere(FromWhere::Timestamp(_))
     | GroupSetting::Pop(PopSetting::Backoff(_))) = last
     else {
@@ -210,9 +210,11 @@ fn refine(last: &mut GroupSetting, cap: &Cap) -> bool {
 }
 
 /// Returns the producer SDK settings in a statement, in source order.
-pub(super) fn producer_settings(c: &Caps) -> Vec<ProducerSetting> {
-    let one = |cap: &Cap| match (cap.name, &cap.value) {
-        ("sdk", Value::Text(word)) if !cap.literal => meant(SDKS, word).map(ProducerSetting::Sdk),
+pub(super) fn producer_settings(c: &Captures) -> Vec<ProducerSetting> {
+    let one = |cap: &Capture| match (cap.name, &cap.value) {
+        ("sdk", Value::Text(word)) if !cap.literal => {
+            value_of(SDKS, word).map(ProducerSetting::Sdk)
+        }
         ("on" | "off", _) => Some(ProducerSetting::ChecksTypes(cap.name == "on")),
         _ => None,
     };

@@ -6,7 +6,7 @@ use lockstep_sim::protocol::fact::Decision;
 use super::options::part;
 use super::{form, Make, Section};
 use crate::syntax::action::{Action, MessageOptions, RequestPart, SendOptions};
-use crate::syntax::captures::{Cap, Caps, Value};
+use crate::syntax::captures::{Capture, Captures, Value};
 
 /// Send actions that follow `at <time>`.
 pub(super) const SENDS: Section = Section {
@@ -139,7 +139,7 @@ pub(super) const LOAD: Section = Section {
     ],
 };
 
-fn load(c: &Caps) -> Option<Action> {
+fn load(c: &Captures) -> Option<Action> {
     Some(Action::Load {
         producer: c.name("producer")?,
         topic: c.name("topic"),
@@ -150,15 +150,15 @@ fn load(c: &Caps) -> Option<Action> {
     })
 }
 
-fn together(c: &Caps) -> Option<Action> {
+fn together(c: &Captures) -> Option<Action> {
     let end = c.list.iter().position(|cap| cap.literal && cap.name == "request")?;
-    let rest = Caps { list: c.list[end..].to_vec(), mismatches: 0 };
-    let is_labels = |cap: &Cap| matches!(cap.value, Value::Labels(_));
+    let rest = Captures { list: c.list[end..].to_vec(), mismatches: 0 };
+    let is_labels = |cap: &Capture| matches!(cap.value, Value::Labels(_));
     let mut parts = Vec::new();
     let mut from = c.list.iter().position(is_labels)?;
     while from < end {
         let next = c.list[from + 1..end].iter().position(is_labels).map_or(end, |i| from + 1 + i);
-        let part = Caps { list: c.list[from..next].to_vec(), mismatches: 0 };
+        let part = Captures { list: c.list[from..next].to_vec(), mismatches: 0 };
         parts.push(RequestPart { labels: part.labels("labels")?, options: message_options(&part) });
         from = next;
     }
@@ -169,13 +169,13 @@ fn together(c: &Caps) -> Option<Action> {
     })
 }
 
-fn transaction(c: &Caps) -> Option<Action> {
+fn transaction(c: &Captures) -> Option<Action> {
     let decision = match () {
         _ if c.has("commits") => Decision::Commit,
         _ if c.has("rolls") => Decision::Rollback,
         _ => Decision::Unknown,
     };
-    let answer = |cap: &Cap| match cap.name {
+    let answer = |cap: &Capture| match cap.name {
         "commit" => Some(Decision::Commit),
         "rollback" => Some(Decision::Rollback),
         "unknown" => Some(Decision::Unknown),
@@ -192,7 +192,7 @@ fn transaction(c: &Caps) -> Option<Action> {
 }
 
 /// Returns the options of a `sends` statement.
-fn send_options(c: &Caps) -> SendOptions {
+fn send_options(c: &Captures) -> SendOptions {
     SendOptions {
         topic: c.name("topic"),
         thread: c.number::<u8>("thread").map_or(0, |n| n.saturating_sub(1)),
@@ -201,7 +201,7 @@ fn send_options(c: &Caps) -> SendOptions {
     }
 }
 
-fn message_options(c: &Caps) -> MessageOptions {
+fn message_options(c: &Captures) -> MessageOptions {
     MessageOptions {
         tag: c.text("tag"),
         key: c.text("key"),
