@@ -1,5 +1,5 @@
-//! Which RocketMQ is modelled: every constant under its own name, and every difference between
-//! versions as a value of one type. Nothing else in the crate holds a number of RocketMQ's.
+//! The modelled RocketMQ version: named constants and version-dependent behaviour, held in one
+//! [`Model`]. No other module hard-codes a RocketMQ setting.
 
 /// A release of RocketMQ, for broker and clients alike.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -18,12 +18,12 @@ impl std::fmt::Display for Version {
     }
 }
 
-/// What a failed or unfinished ordered message holds back.
+/// Scope blocked by a failed or unfinished ordered message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Blocking {
-    /// Everything behind it in its queue: the open-source broker and clients.
+    /// All later messages in its queue, as in the open-source broker and clients.
     Queue,
-    /// Only later messages of its own message group: the articles' model.
+    /// Only later messages of the same message group, as in the `documents` model.
     MessageGroup,
 }
 
@@ -34,12 +34,12 @@ macro_rules! model {
         pub struct Model {
             /// The modelled release.
             pub version: Version,
-            /// What a blocked message blocks.
+            /// Scope blocked by a failed or unfinished ordered message.
             pub blocking: Blocking,
             $($(#[$doc])* pub $field: i64,)*
         }
 
-        /// One named constant: how it is called, where it stands in RocketMQ.
+        /// A named constant and its location in RocketMQ's source.
         pub struct Constant {
             /// The name, as RocketMQ spells it where it has one.
             pub name: &'static str,
@@ -62,14 +62,14 @@ macro_rules! model {
     };
 }
 
-/// A constant that means "does not happen in this version".
+/// Value of a constant whose behaviour does not exist in this version.
 pub const NEVER: i64 = -1;
 
-/// Greatest value of a constant: 1 000 days in ms, and more than any number or size needs. Sums of
-/// a few of them and the clock stay far inside 64 bits.
+/// Maximum value of a constant: 1 000 days in ms, which also covers every count and size. Sums of a
+/// few constants and the clock cannot overflow 64 bits.
 pub const CONSTANT_MAX: i64 = 86_400_000_000;
 
-/// Constants that may be [`NEVER`], or that leave the choice to a rule with it.
+/// Constants that accept [`NEVER`], meaning "disabled" or "decided by the default rule".
 const MAY_BE_NEVER: [&str; 8] = [
     "UNLOCK_DELAY_TIME_MILLS",
     "rocketmq.client.unlockDelayTimeMills",
@@ -81,8 +81,8 @@ const MAY_BE_NEVER: [&str; 8] = [
     "randomQ",
 ];
 
-/// Periods, pauses before a repetition, and sizes of what is taken at once: with 0 a task would
-/// repeat itself for ever within one instant.
+/// Periods, retry delays and batch sizes. With 0, a task would repeat forever without advancing
+/// virtual time.
 const AT_LEAST_ONE: [&str; 48] = [
     "rocketmq.client.rebalance.lockInterval",
     "rocketmq.client.rebalance.waitInterval",
@@ -134,14 +134,14 @@ const AT_LEAST_ONE: [&str; 48] = [
     "grpcClientConsumerMaxLongPollingTimeoutMillis",
 ];
 
-/// Why a constant was not set.
+/// Error returned by [`Model::set_constant`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NotSet {
-    /// There is none of that name.
+    /// No constant has that name.
     Unknown,
-    /// It cannot have this value.
+    /// The value is out of range.
     OutOfRange {
-        /// Its name.
+        /// Name of the constant.
         name: &'static str,
         /// Smallest legal value; [`NEVER`] where that is legal.
         least: i64,
@@ -160,9 +160,10 @@ impl Constant {
         };
         let most = match self.name {
             name if name.ends_with("Ratio") => 100,
-            // Further ahead than the shortest poll, every request would be woken as it is parked.
+            // With a margin above the shortest poll, every request would wake as soon as it is
+            // parked.
             "popLongPollingAhead" => 1_000,
-            // What DefaultMQPushConsumerImpl.checkConfig lets through.
+            // Limits enforced by DefaultMQPushConsumerImpl.checkConfig.
             "pullBatchSize" | "pullThresholdSizeForQueue" => 1_024,
             "pullThresholdForQueue" | "consumeConcurrentlyMaxSpan" => 65_535,
             _ => CONSTANT_MAX,
@@ -182,15 +183,16 @@ model! {
     lock_renewal_initial_delay_ms = 1_000, "lockRenewalInitialDelay", "ConsumeMessageOrderlyService.start";
     /// Wait between two rebalance rounds of a balanced client.
     rebalance_wait_interval_ms = 20_000, "rocketmq.client.rebalance.waitInterval", "RebalanceService";
-    /// Least distance of two rounds, and wait of an unbalanced client (5.2.0+; 0 before).
+    /// Minimum interval between rebalance rounds, and wait of an unbalanced client (5.2.0+; 0
+    /// before).
     rebalance_min_interval_ms = 1_000, "rocketmq.client.rebalance.minInterval", "RebalanceService";
     /// Wake-up after a round in which a lock was refused (5.0.0+).
     rebalance_later_ms = 500, "rebalanceLater", "RebalanceImpl.updateProcessQueueTableInRebalance";
     /// First pull of a new queue (5.0.0+; 0 before).
     first_pull_delay_ms = 500, "dispatchPullRequest", "RebalanceImpl.updateProcessQueueTableInRebalance";
-    /// How long a round waits for a running listener when it gives a queue away.
+    /// Time a rebalance round waits for a running listener before it releases a queue.
     release_wait_ms = 500, "tryLockTimeout", "RebalancePushImpl.tryRemoveOrderMessageQueue";
-    /// Forced unlock of a given-away queue when its last lock is older (5.2.0+).
+    /// A revoked queue is unlocked by force when its last lock is older than this (5.2.0+).
     force_unlock_after_ms = 20_000, "UNLOCK_DELAY_TIME_MILLS", "RebalancePushImpl.tryRemoveOrderMessageQueue";
     /// Unlock postponed when messages are cached (up to 5.1.4).
     delayed_unlock_ms = NEVER, "rocketmq.client.unlockDelayTimeMills", "RebalancePushImpl.unlockDelay";
@@ -208,15 +210,15 @@ model! {
     pull_threshold_size_for_queue_mib = 100, "pullThresholdSizeForQueue", "DefaultMQPushConsumer";
     /// Widest span of cached offsets in concurrent mode.
     consume_concurrently_max_span = 2_000, "consumeConcurrentlyMaxSpan", "DefaultMQPushConsumer";
-    /// Messages asked for by one pull.
+    /// Messages requested by one pull.
     pull_batch_size = 32, "pullBatchSize", "DefaultMQPushConsumer";
     /// Time-out of a pull at the client.
     consumer_timeout_when_suspend_ms = 30_000, "CONSUMER_TIMEOUT_MILLIS_WHEN_SUSPEND", "DefaultMQPushConsumerImpl";
-    /// How long the broker may hold a pull that finds nothing.
+    /// Maximum time the broker holds a pull that finds no message.
     broker_suspend_max_time_ms = 15_000, "BROKER_SUSPEND_MAX_TIME_MILLIS", "DefaultMQPushConsumerImpl";
     /// Period of the broker's check of held pulls.
     pull_hold_check_ms = 5_000, "longPollingCheck", "PullRequestHoldService";
-    /// An owned queue that was not pulled for longer (strictly) is dropped and added again.
+    /// An owned queue not pulled for strictly longer than this is dropped and added again.
     pull_max_idle_time_ms = 120_000, "rocketmq.client.pull.pullMaxIdleTime", "ProcessQueue";
     /// Longest run of one consume task.
     max_time_consume_continuously_ms = 60_000, "rocketmq.client.maxTimeConsumeContinuously", "ConsumeMessageOrderlyService";
@@ -246,11 +248,11 @@ model! {
     route_poll_initial_delay_ms = 10, "pollNameServerInitialDelay", "MQClientInstance.startScheduledTask";
     /// Period of the route poll.
     poll_name_server_interval_ms = 30_000, "pollNameServerInterval", "ClientConfig";
-    /// Period of the broker's scan for silent clients.
+    /// Period of the broker's scan for inactive clients.
     channel_scan_ms = 10_000, "scanExceptionChannel", "ClientHousekeepingService";
-    /// A client that is silent for longer (strictly) is removed.
+    /// A client without a heartbeat for strictly longer than this is removed.
     channel_expired_timeout_ms = 120_000, "CHANNEL_EXPIRED_TIMEOUT", "ConsumerManager";
-    /// First and further writes of consumer offsets to the broker's disk: initial delay.
+    /// Initial delay before the broker first persists consumer offsets.
     flush_offset_initial_delay_ms = 10_000, "flushConsumerOffsetInitialDelay", "BrokerController";
     /// Period of the write of consumer offsets to disk.
     flush_consumer_offset_interval_ms = 5_000, "flushConsumerOffsetInterval", "BrokerConfig";
@@ -266,11 +268,11 @@ model! {
     timer_precision_ms = 1_000, "timerPrecisionMs", "MessageStoreConfig";
     /// Furthest delivery time of an arbitrary-time message.
     timer_max_delay_ms = 259_200_000, "timerMaxDelaySec", "MessageStoreConfig";
-    /// Attempts of the timer wheel to put a due message before it is dropped (5.3.2+); 0 = without end.
+    /// Attempts of the timer wheel to put a due message before dropping it (5.3.2+); 0 = unlimited.
     timer_put_attempts = 3, "timerPutAttempts", "TimerMessageStore.TimerDequeuePutMessageService";
     /// Threads of the timer wheel that put due messages.
     timer_put_thread_num = 3, "timerPutMessageThreadNum", "MessageStoreConfig";
-    /// Period at which the timer wheel's place is written to disk.
+    /// Period at which the timer wheel's checkpoint is written to disk.
     timer_flush_interval_ms = 1_000, "timerFlushIntervalMs", "MessageStoreConfig";
     /// Deliveries after the first in concurrent mode (client value -1 means 16).
     retry_max_times = 16, "retryMaxTimes", "SubscriptionGroupConfig";
@@ -292,9 +294,9 @@ model! {
     mq_client_api_timeout_ms = 3_000, "mqClientApiTimeout", "ClientConfig";
     /// Limit of an attempt to connect to a broker that does not answer.
     connect_timeout_ms = 3_000, "connectTimeoutMillis", "NettySystemConfig";
-    /// 1 when a synchronous request that gets no answer in time closes its connection.
+    /// 1 when a synchronous request that times out closes its connection.
     close_socket_if_timeout = 1, "com.rocketmq.remoting.client.closeSocketIfTimeout", "NettyRemotingClient.invokeSync";
-    /// Wait for running listeners at a clean stop.
+    /// Wait for running listeners during a graceful shutdown.
     await_termination_when_shutdown_ms = 0, "awaitTerminationMillisWhenShutdown", "DefaultMQPushConsumer";
     /// Error code of an illegal queue id.
     illegal_queue_code = 29, "INVALID_PARAMETER", "AbstractSendMessageProcessor.msgCheck";
@@ -310,47 +312,48 @@ model! {
     disk_space_clean_forcibly_ratio_percent = 85, "diskSpaceCleanForciblyRatio", "DefaultMessageStore.CleanCommitLogService";
     /// Disk use in percent above which writes are refused as well.
     disk_space_warning_level_ratio_percent = 90, "diskSpaceWarningLevelRatio", "DefaultMessageStore.CleanCommitLogService";
-    /// Most segments that one run of the cleaner deletes.
+    /// Maximum number of segments deleted by one run of the cleaner.
     delete_file_batch_max = 10, "deleteFileBatchMax", "MessageStoreConfig";
     /// First run of the cleaner after the start of the broker.
     clean_resource_initial_delay_ms = 60_000, "cleanResourceInitialDelay", "DefaultMessageStore.addScheduleTask";
     /// Period of the cleaner.
     clean_resource_interval_ms = 10_000, "cleanResourceInterval", "MessageStoreConfig";
-    /// First look of the task that asks whether the disk is too full for writes (up to 4.9.8).
+    /// Initial delay of the task that checks whether the disk is too full for writes (up to 4.9.8).
     disk_check_initial_delay_ms = 1_000, "diskCheckInitialDelay", "DefaultMessageStore.addScheduleTask";
-    /// Period of that look.
+    /// Period of the disk check.
     disk_check_interval_ms = 10_000, "diskCheckInterval", "DefaultMessageStore.addScheduleTask";
-    /// Time of day at instant 0 of the run; the simulator's own.
+    /// Time of day at which the run starts. A simulator setting, not a RocketMQ one.
     start_time_of_day_ms = 0, "startTimeOfDay", "Lockstep";
     /// Memory of the broker's machine in MiB, which decides what counts as "in memory".
     total_physical_memory_mib = 16_384, "TOTAL_PHYSICAL_MEMORY_SIZE", "StoreUtil";
-    /// Share of the memory in percent whose worth of newest log counts as in memory.
+    /// Size of the commit log's tail that counts as in memory, in percent of physical memory.
     access_message_in_memory_max_ratio_percent = 40, "accessMessageInMemoryMaxRatio", "MessageStoreConfig";
-    /// Most bytes of one read from memory.
+    /// Maximum bytes of one read from memory.
     max_transfer_bytes_on_message_in_memory = 262_144, "maxTransferBytesOnMessageInMemory", "MessageStoreConfig";
-    /// Most messages of one read from memory.
+    /// Maximum messages of one read from memory.
     max_transfer_count_on_message_in_memory = 32, "maxTransferCountOnMessageInMemory", "MessageStoreConfig";
-    /// Most bytes of one read from disk.
+    /// Maximum bytes of one read from disk.
     max_transfer_bytes_on_message_in_disk = 65_536, "maxTransferBytesOnMessageInDisk", "MessageStoreConfig";
-    /// Most messages of one read from disk.
+    /// Maximum messages of one read from disk.
     max_transfer_count_on_message_in_disk = 8, "maxTransferCountOnMessageInDisk", "MessageStoreConfig";
-    /// Most bytes of index (20 for each entry) that one read walks over.
+    /// Maximum consume-queue bytes (20 per entry) scanned by one read.
     max_filter_message_size_bytes = 16_000, "maxFilterMessageSize", "MessageStoreConfig";
-    /// Whether the message at offset 0 is hot: -1 leaves it to the log's size, 0 never, 1 always.
+    /// Whether the message at offset 0 counts as in memory: -1 = by log size, 0 = never, 1 =
+    /// always.
     offset_zero_in_memory = -1, "checkInMemByConsumeOffset", "ConsumerManageProcessor.queryConsumerOffset";
-    /// 1 when a reset is kept by the broker (default since 5.2.0, possible since 5.1.0).
+    /// 1 when offsets are reset on the server side (default since 5.2.0, available since 5.1.0).
     use_server_side_reset_offset = 1, "useServerSideResetOffset", "BrokerConfig";
     /// Pause of a client in the legacy reset.
     reset_offset_pause_ms = 10_000, "resetOffsetPause", "MQClientInstance.resetOffset";
     /// 1 when the time search gives the lower bound (5.1.1+); 0 for the nearest message.
     time_search_lower_bound = 1, "BoundaryType.LOWER", "ConsumeQueue.binarySearchInQueueByTime";
-    /// How long before its start a consumer with `CONSUME_FROM_TIMESTAMP` begins.
+    /// Look-back from its start time for a consumer with `CONSUME_FROM_TIMESTAMP`.
     consume_timestamp_before_start_ms = 1_800_000, "consumeTimestamp", "DefaultMQPushConsumer";
     /// A message that a concurrent listener holds for longer is sent back; also the check's period.
     consume_timeout_ms = 900_000, "consumeTimeout", "DefaultMQPushConsumer";
-    /// Most messages of a queue that one check of consume time-outs sends back.
+    /// Maximum messages per queue sent back by one consume time-out check.
     clean_expired_batch = 16, "cleanExpiredMsgLoop", "ProcessQueue.cleanExpiredMsg";
-    /// Delay level under which a timed-out message comes again.
+    /// Delay level at which a timed-out message is redelivered.
     clean_expired_level = 3, "cleanExpiredMsgLevel", "ProcessQueue.cleanExpiredMsg";
     /// Time-out of a send-back.
     consumer_send_message_back_timeout_ms = 5_000, "consumerSendMessageBack", "DefaultMQPushConsumerImpl.sendMessageBack";
@@ -358,27 +361,27 @@ model! {
     register_broker_initial_delay_ms = 10_000, "registerBrokerInitialDelay", "BrokerController.start";
     /// Period of a broker's registration with the name server.
     register_name_server_period_ms = 30_000, "registerNameServerPeriod", "BrokerConfig";
-    /// A broker that is silent for longer (strictly) leaves the routes.
+    /// A broker that has not registered for strictly longer than this is removed from the routes.
     broker_channel_expired_time_ms = 120_000, "DEFAULT_BROKER_CHANNEL_EXPIRED_TIME", "RouteInfoManager";
-    /// First scan of the name server for silent brokers.
+    /// Initial delay of the name server's scan for inactive brokers.
     scan_not_active_broker_initial_ms = 5, "scanNotActiveBrokerInitial", "NamesrvController";
     /// Period of that scan (10 000 in 4.x).
     scan_not_active_broker_interval_ms = 5_000, "scanNotActiveBrokerInterval", "NamesrvConfig";
-    /// Period of the pass over unanswered transactions (60 000 before 5.1.1).
+    /// Period of the scan of undecided transactions (60 000 before 5.1.1).
     transaction_check_interval_ms = 30_000, "transactionCheckInterval", "BrokerConfig";
-    /// Age above which an unanswered transaction is checked.
+    /// Age above which an undecided transaction is checked.
     transaction_time_out_ms = 6_000, "transactionTimeOut", "BrokerConfig";
-    /// Period in which notes about decided transactions are written; 0 = each at once (before 5.1.0).
+    /// Period at which transaction op messages are batched; 0 = written immediately (before 5.1.0).
     transaction_op_batch_interval_ms = 3_000, "transactionOpBatchInterval", "BrokerConfig";
-    /// Length of the offsets in such a batch above which it is written at once.
+    /// Body size above which a batched op message is written immediately.
     transaction_op_msg_max_size = 4_096, "transactionOpMsgMaxSize", "BrokerConfig";
-    /// Checks of one transaction before it is set aside.
+    /// Checks of one transaction before the broker discards it.
     transaction_check_max = 15, "transactionCheckMax", "BrokerConfig";
     /// Period of the flush of the commit log.
     flush_interval_commit_log_ms = 500, "flushIntervalCommitLog", "MessageStoreConfig";
     /// Pages of 4 KiB below which a flush waits.
     flush_commit_log_least_pages = 4, "flushCommitLogLeastPages", "MessageStoreConfig";
-    /// A flush no longer waits for pages after this time.
+    /// Interval after which a flush ignores the minimum page count.
     flush_commit_log_thorough_interval_ms = 10_000, "flushCommitLogThoroughInterval", "MessageStoreConfig";
     /// 1 when the proxy checks message types, and tells SDKs to check them.
     enable_topic_message_type_check = 1, "enableTopicMessageTypeCheck", "proxy ProxyConfig";
@@ -386,11 +389,11 @@ model! {
     max_message_group_size = 64, "maxMessageGroupSize", "proxy ProxyConfig";
     /// Furthest delivery time that the proxy accepts.
     proxy_max_delay_time_ms = 86_400_000, "maxDelayTimeMills", "proxy ProxyConfig";
-    /// Age above which an entry of the proxy's caches is loaded again (strictly).
+    /// A proxy cache entry strictly older than this is refreshed.
     proxy_cache_refresh_ms = 20_000, "topicRouteServiceCacheRefreshSeconds", "proxy ProxyConfig";
-    /// An entry of the proxy's caches that was not used for so long is forgotten (5.1.4+).
+    /// A proxy cache entry unused for this long is evicted (5.1.4+).
     proxy_cache_expire_ms = 300_000, "topicRouteServiceCacheExpiredSeconds", "proxy ProxyConfig";
-    /// How long a proxy remembers where the half message of a transaction is.
+    /// Time for which a proxy keeps the location of a transaction's half message.
     proxy_transaction_data_expire_ms = 30_000, "transactionDataExpireMillis", "proxy ProxyConfig";
     /// 1 when the proxy runs inside the broker: no cache, and one delivery count for a whole batch.
     proxy_local = 0, "proxyMode LOCAL", "proxy LocalMessageService";
@@ -398,19 +401,20 @@ model! {
     multi_message_keeps_group = 0, "multiMessageKeepsGroup", "proxy SendMessageActivity.SendMessageQueueSelector";
     /// Period of the scan for handles to renew.
     renew_schedule_period_ms = 5_000, "renewSchedulePeriodMillis", "proxy ProxyConfig";
-    /// A handle is renewed when it has this long or less.
+    /// A receipt handle is renewed when at most this much invisible time remains.
     renew_ahead_time_ms = 10_000, "renewAheadTimeMillis", "proxy ProxyConfig";
     /// Renewal ends when the first receipt is this old; -1 = never (before 5.1.1).
     renew_max_time_ms = 10_800_000, "renewMaxTimeMillis", "proxy ProxyConfig";
-    /// 1 when the proxy keeps one handle for a message of a client, the newest (5.1.4+); 0 = one for each delivery.
+    /// 1 when the proxy keeps only the newest handle per client and message (5.1.4+); 0 = one per
+    /// delivery.
     proxy_handle_by_place = 1, "HandleKey", "proxy ReceiptHandleGroup";
     /// 1 when the proxy passes the attempt id of a receive on to the broker (5.1.4+).
     proxy_passes_attempt_id = 1, "attemptId", "proxy ReceiveMessageActivity";
-    /// Failed renewals of a handle before it is forgotten.
+    /// Failed renewals after which a handle is dropped.
     max_renew_retry_times = 3, "maxRenewRetryTimes", "proxy ProxyConfig";
     /// Fixed extension of a renewal (up to 5.1.0); otherwise the list of RenewStrategyPolicy.
     renew_slice_time_ms = NEVER, "renewSliceTimeMillis", "proxy ProxyConfig";
-    /// Invisible time of the messages of a client that is gone.
+    /// Invisible time given to the messages of a disconnected client.
     invisible_time_when_clear_ms = 1_000, "invisibleTimeMillisWhenClear", "proxy ProxyConfig";
     /// Invisible time of a receive with auto-renewal.
     default_invisible_time_ms = 60_000, "defaultInvisibleTimeMills", "proxy ProxyConfig";
@@ -422,42 +426,43 @@ model! {
     grpc_min_long_polling_ms = 5_000, "grpcClientConsumerMinLongPollingTimeoutMillis", "proxy ProxyConfig";
     /// Longest long poll of a receive.
     grpc_max_long_polling_ms = 20_000, "grpcClientConsumerMaxLongPollingTimeoutMillis", "proxy ProxyConfig";
-    /// Most messages of one POP.
+    /// Maximum messages of one POP.
     max_msg_nums_for_pop = 32, "MAX_MSG_NUMS_FOR_POP_REQUEST", "proxy ProxyUtils";
-    /// Period of the scan of waiting receives.
+    /// Period of the scan of parked POP requests.
     pop_polling_scan_ms = 20, "popLongPollingScan", "PopLongPollingService.run";
-    /// A waiting receive is answered this long before its time is over.
+    /// A parked POP request is answered this long before its poll time ends.
     pop_polling_ahead_ms = 50, "popLongPollingAhead", "PopRequest.isTimeout";
-    /// Each so-manieth place of a queue wakes a waiting receive whatever its filter says (5.3.2+); 0 = none does.
+    /// Every n-th offset of a queue wakes a parked POP request regardless of its filter (5.3.2+); 0
+    /// = disabled.
     pop_force_notify_interval = 800, "popLongPollingForceNotifyInterval", "BrokerConfig";
-    /// 1 when a message wakes only a receive whose filter it passes (5.3.0+).
+    /// 1 when a message wakes only a request whose filter it matches (5.3.0+).
     pop_arrival_filter = 1, "notifyMessageArrivingFilter", "PopLongPollingService.notifyMessageArriving";
-    /// 1 when a receive that found nothing, left messages behind and waits now wakes the next one, which may
-    /// be itself (5.3.1+).
+    /// 1 when a POP request that is parked although messages remain wakes the next parked request,
+    /// which may be itself (5.3.1+).
     pop_notify_after_parking = 1, "notifyAfterPolling", "PopMessageProcessor.processRequest";
-    /// 1 when what lies in a blocked queue counts as left behind (before 5.3.1).
+    /// 1 when messages in a blocked queue count towards `restNum` (before 5.3.1).
     pop_rest_of_blocked = 0, "restNumOfBlockedQueue", "PopMessageProcessor.popMsgFromQueue";
-    /// 1 when a copy that the revive service stores wakes a waiting receive (before 5.2.0).
+    /// 1 when a retry copy stored by the revive service wakes a parked request (before 5.2.0).
     pop_revive_notifies = 0, "notifyAfterRevive", "PopReviveService.reviveRetry";
-    /// Most receives that wait under one topic, group and queue id.
+    /// Maximum parked requests per topic, group and queue id.
     pop_polling_size = 1_024, "popPollingSize", "BrokerConfig";
-    /// 1 when a timer tells waiting receives that an ordered queue is free (5.1.0+).
+    /// 1 when a timer notifies parked requests that an ordered queue is unblocked (5.1.0+).
     enable_notify_after_pop_order_lock_release = 1, "enableNotifyAfterPopOrderLockRelease", "BrokerConfig";
     /// Tick of that timer.
     order_lock_timer_tick_ms = 100, "TIMER_TICK_MS", "ConsumerOrderInfoLockManager";
-    /// 1 when a young queue is read from 0 by a new POP group (5.1.4+).
+    /// 1 when a new POP group starts at offset 0 if that message is still in memory (5.1.4+).
     init_pop_offset_by_check_msg_in_mem = 1, "initPopOffsetByCheckMsgInMem", "BrokerConfig";
-    /// The number from 0 to 99 that decides where a POP begins; -1 = seeded, drawn anew each time.
+    /// Number from 0 to 99 that selects the first queue of a POP; -1 = a seeded draw per request.
     pop_start_random = -1, "randomQ", "PopMessageProcessor.processRequest";
     /// Chance in percent that a POP reads the retry topic first.
     pop_from_retry_probability = 20, "popFromRetryProbability", "BrokerConfig";
     /// 1 when the chance is taken as r mod 5 = 0 (before 5.3.1).
     pop_from_retry_mod_five = 0, "needRetryModFive", "PopMessageProcessor";
-    /// The revive service waits for longer than this (strictly) after a message is visible again.
+    /// The revive service waits strictly longer than this after a message becomes visible again.
     revive_wait_ms = 2_000, "ackTimeInterval + SECOND", "PopReviveService.mergeAndRevive";
-    /// Distance of two looks of the revive service.
+    /// Interval between scans of the revive service.
     revive_scan_ms = 100, "reviveScanSleep", "PopReviveService.consumeReviveMessage";
-    /// First and further writes of the records of ordered POP to disk.
+    /// Initial delay and period for persisting the order info of ordered POP.
     flush_order_info_interval_ms = 10_000, "persistConsumerOrderInfo", "BrokerController.initializeBrokerScheduledTasks";
     /// 1 when ordered groups get one assignment for each queue (5.1.2+).
     assignment_each_queue = 1, "genAssignments", "proxy RouteActivity.queryAssignment";
@@ -465,9 +470,9 @@ model! {
     grpc_heartbeat_initial_delay_ms = 1_000, "HEART_BEAT_INITIAL_DELAY", "clients ClientManagerImpl";
     /// Period of the heartbeat of a gRPC client.
     grpc_heartbeat_period_ms = 10_000, "HEART_BEAT_PERIOD", "clients ClientManagerImpl";
-    /// First look for assignments.
+    /// Initial delay of the assignment scan.
     assignment_initial_delay_ms = 1_000, "scanAssignmentsInitialDelay", "clients PushConsumerImpl.startUp";
-    /// Pause between two looks for assignments.
+    /// Interval between assignment scans.
     assignment_period_ms = 5_000, "scanAssignmentsPeriod", "clients PushConsumerImpl.startUp";
     /// Period of the exchange of settings.
     grpc_settings_period_ms = 300_000, "SYNC_SETTINGS_PERIOD", "clients ClientManagerImpl";
@@ -483,20 +488,21 @@ model! {
     grpc_receive_backoff_ms = 1_000, "RECEIVING_FAILURE_BACKOFF_DELAY", "clients ProcessQueueImpl";
     /// Pause of a receive loop that was throttled.
     grpc_receive_throttled_ms = 20, "RECEIVING_FLOW_CONTROL_BACKOFF_DELAY", "clients ProcessQueueImpl";
-    /// Time-out of a gRPC request; a receive has its long poll on top.
+    /// Time-out of a gRPC request; a receive adds its long-polling time.
     grpc_request_timeout_ms = 3_000, "requestTimeout", "clients ClientConfiguration";
-    /// Distance of two attempts to acknowledge, to change the invisible time, to make a dead letter.
+    /// Retry interval for an ack, a change of the invisible time or a forward to the dead-letter
+    /// queue.
     grpc_ack_backoff_ms = 1_000, "ACK_MESSAGE_FAILURE_BACKOFF_DELAY", "clients ProcessQueueImpl";
     /// Consumption threads of a push consumer.
     consumption_thread_count = 20, "consumptionThreadCount", "clients PushConsumerBuilderImpl";
-    /// 1 when a receive keeps its attempt id after every error and after an empty answer (2026); 0 when only
-    /// after its time-out (up to Java 5.2.1).
+    /// 1 when a receive keeps its attempt id after any error or empty response (2026); 0 when only
+    /// after a time-out (up to Java 5.2.1).
     attempt_id_kept = 1, "attemptIdKept", "clients ProcessQueueImpl.onReceiveMessageException";
-    /// How often a clean stop looks whether its receives are back.
+    /// Interval at which a graceful shutdown checks for outstanding receives.
     grpc_close_check_ms = 100, "waitingReceiveRequestFinished", "clients PushConsumerImpl";
-    /// Pause of a clean stop before it tells the proxy.
+    /// Pause of a graceful shutdown before it notifies the proxy.
     grpc_close_pause_ms = 1_000, "shutDownPause", "clients PushConsumerImpl.shutDown";
-    /// Attempts of a gRPC send in all.
+    /// Total attempts of a gRPC send.
     grpc_producer_max_attempts = 3, "grpcClientProducerMaxAttempts", "proxy ProxyConfig";
     /// First wait of a throttled gRPC send.
     grpc_producer_backoff_initial_ms = 10, "grpcClientProducerBackoffInitialMillis", "proxy ProxyConfig";
@@ -587,7 +593,7 @@ impl Model {
         }
     }
 
-    /// The same model by another release: what was set otherwise than its release has it stays.
+    /// Returns this model for another release, keeping the constants that were overridden.
     #[must_use]
     pub fn at_release(&self, version: Version) -> Self {
         let (was, mut other) = (Self::of(self.version), Self::of(version));
@@ -601,10 +607,10 @@ impl Model {
         other
     }
 
-    /// Sets a constant by its name.
+    /// Sets a constant by name.
     ///
     /// # Errors
-    /// There is none of that name, or it cannot have this value.
+    /// No constant has that name, or the value is out of range.
     pub fn set_constant(&mut self, name: &str, value: i64) -> Result<(), NotSet> {
         let constant = CONSTANTS.iter().find(|c| c.name == name).ok_or(NotSet::Unknown)?;
         let (least, most) = constant.range();

@@ -1,4 +1,5 @@
-//! A run with its history: the journal is the whole truth; snapshots only make it fast.
+//! A run and its history: stepping, seeking, command injection and undo. The journal determines the
+//! run; snapshots only speed up seeking.
 
 use std::rc::Rc;
 
@@ -10,25 +11,25 @@ use crate::protocol::command::Command;
 use crate::protocol::fact::FactRecord;
 use crate::world::World;
 
-/// Events between two snapshots while there are few of them.
+/// Initial number of events between snapshots.
 pub const SNAPSHOT_INTERVAL: u32 = 512;
-/// Most snapshots kept; beyond it every other one goes and the distance doubles.
+/// Maximum number of snapshots. When exceeded, every other one is dropped and the interval doubles.
 pub const MAX_SNAPSHOTS: usize = 256;
-/// How many events before a step back a snapshot is kept for the next steps.
+/// Distance, in events, between a backward step and the extra snapshot taken for further steps.
 const FOOTHOLD_EVENTS: u32 = 64;
-/// Most events of a run.
+/// Default limit on the number of events in a run.
 pub const MAX_EVENTS: u32 = 4_000_000;
 
-/// A command that was given while the run stood behind an event.
+/// A command injected during the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Injected {
     /// The event after which it took effect.
     pub after_event: u32,
-    /// Its number in the journal.
+    /// Its index in the journal.
     pub index: u32,
 }
 
-/// A run and its past.
+/// A run with its recorded history.
 pub struct Session {
     seed: u64,
     model: Model,
@@ -36,13 +37,14 @@ pub struct Session {
     injected: Vec<Injected>,
     world: World,
     facts: Vec<FactRecord>,
-    /// For each recorded event: its instant, and the number of facts up to its end.
+    /// For each recorded event: its time, and the number of facts up to its end.
     events: Vec<(Ms, u32)>,
     checks: Checks,
     watch: GuaranteeMonitor,
     watched: bool,
     snapshots: Vec<Rc<World>>,
-    /// Who steps back mostly does so again, and in a long run snapshots are thousands of events apart.
+    /// Extra snapshot shortly before the current event, so repeated backward steps replay few
+    /// events. In a long run, regular snapshots are thousands of events apart.
     foothold: Option<Rc<World>>,
     interval: u32,
     generation: u32,
@@ -50,12 +52,12 @@ pub struct Session {
 }
 
 impl Session {
-    /// A run that stands before its first event. `commands` are carried out at their instants.
+    /// Creates a run positioned before its first event, with `commands` scheduled at their times.
     pub fn new(seed: u64, model: Model, commands: Vec<(Ms, Command)>) -> Self {
         Self::replay(seed, model, commands, Vec::new())
     }
 
-    /// A run from a journal with injected commands.
+    /// Creates a run from a journal that includes injected commands.
     pub fn replay(
         seed: u64,
         model: Model,
@@ -98,47 +100,47 @@ impl Session {
         &self.model
     }
 
-    /// All commands; with [`Session::injected`] and the seed the whole truth.
+    /// All commands. Together with [`Session::injected`] and the seed, they determine the run.
     pub fn journal(&self) -> &[(Ms, Command)] {
         &self.journal
     }
 
-    /// Which commands of the journal were given during the run.
+    /// The journal's commands that were injected during the run.
     pub fn injected(&self) -> &[Injected] {
         &self.injected
     }
 
-    /// The present.
+    /// The current state.
     pub fn world(&self) -> &World {
         &self.world
     }
 
-    /// Hash of the run up to the present.
+    /// Hash of the run up to the current event.
     pub fn hash(&self) -> u64 {
         self.world.hash()
     }
 
-    /// Number of the present event; 0 before the first.
+    /// Number of the current event; 0 before the first.
     pub fn event(&self) -> u32 {
         self.world.event()
     }
 
-    /// Number of the last event that was recorded; the present may be before it.
+    /// Number of the last recorded event, which may be later than the current one.
     pub fn recorded_events(&self) -> u32 {
         self.events.len() as u32
     }
 
-    /// Raised whenever recorded history was replaced.
+    /// Counter incremented whenever recorded history is replaced.
     pub fn generation(&self) -> u32 {
         self.generation
     }
 
-    /// Facts up to the present, in order.
+    /// Facts up to the current event, in order.
     pub fn facts(&self) -> &[FactRecord] {
         &self.facts[..self.facts_until(self.world.event())]
     }
 
-    /// All recorded facts, those after the present included.
+    /// All recorded facts, including those after the current event.
     pub fn recorded_facts(&self) -> &[FactRecord] {
         &self.facts
     }
@@ -158,12 +160,12 @@ impl Session {
         }
     }
 
-    /// Instant of a recorded event; None for 0 and for what was not recorded yet.
+    /// Time of a recorded event; None for 0 and for events not yet recorded.
     pub fn event_at(&self, event: u32) -> Option<Ms> {
         self.events.get(event.checked_sub(1)? as usize).map(|(at_ms, _)| *at_ms)
     }
 
-    /// Violations up to the present.
+    /// Violations up to the current event.
     pub fn violations(&self) -> &[Violation] {
         let all = self.checks.violations();
         let present = self.world.event();
@@ -175,18 +177,18 @@ impl Session {
         self.checks.violations()
     }
 
-    /// What was seen of the guarantees up to the present.
+    /// The guarantee monitor's results up to the current event.
     pub fn watch(&self) -> MonitorView<'_> {
         self.watch.until(self.world.event())
     }
 
-    /// The same run without checks, to measure what they cost. For runs that have not begun.
+    /// Disables the checks, to measure their cost. Call before the first step.
     pub fn unwatched(mut self) -> Self {
         self.watched = false;
         self
     }
 
-    /// Instant of the next event; None when nothing is left to happen.
+    /// Time of the next event; None when no event remains.
     pub fn next_event_at(&self) -> Option<Ms> {
         match self.injection_due() {
             Some(index) => Some(self.world.reachable(self.journal[index as usize].0)),
@@ -203,20 +205,20 @@ impl Session {
         self.injected.get(place).filter(|i| i.after_event == event).map(|i| i.index)
     }
 
-    /// The same run with room for `most` events instead of [`MAX_EVENTS`].
+    /// Sets the event limit. Defaults to [`MAX_EVENTS`].
     #[must_use]
     pub fn with_event_limit(self, event_limit: u32) -> Self {
         Self { event_limit, ..self }
     }
 
-    /// Whether the present is the last event that there is room for, and others would follow by
-    /// `until_ms`: what happens then is not known.
+    /// Whether the run has reached its event limit while more events are due by `until_ms`, so that
+    /// its outcome is unknown.
     pub fn is_cut_short(&self, until_ms: Ms) -> bool {
         self.world.event() >= self.event_limit
             && self.next_event_at().is_some_and(|next| next <= until_ms)
     }
 
-    /// One event forward; false when there is none, or the run has as many as there is room for.
+    /// Steps one event forward. Returns false when no event remains or the event limit is reached.
     pub fn step(&mut self) -> bool {
         if self.world.event() >= self.event_limit {
             return false;
@@ -256,7 +258,7 @@ impl Session {
         }
     }
 
-    /// One event back; false at the beginning.
+    /// Steps one event back. Returns false at the beginning.
     pub fn back(&mut self) -> bool {
         match self.world.event() {
             0 => false,
@@ -267,7 +269,7 @@ impl Session {
         }
     }
 
-    /// Goes to the state after event `target`, or as far as the run goes.
+    /// Seeks to the state after event `target`, or to the end of the run if that is earlier.
     pub fn seek_event(&mut self, target: u32) {
         let place = self.snapshots.partition_point(|world| world.event() <= target);
         let present = self.world.event();
@@ -290,7 +292,7 @@ impl Session {
         while self.world.event() < event && self.step() {}
     }
 
-    /// Goes to the last event at or before an instant.
+    /// Seeks to the last event at or before `at_ms`.
     pub fn seek_time(&mut self, at_ms: Ms) {
         let recorded = self.events.partition_point(|(at, _)| *at <= at_ms);
         if recorded < self.events.len() {
@@ -300,19 +302,19 @@ impl Session {
         self.run_until(at_ms);
     }
 
-    /// Runs all events up to an instant, that instant included.
+    /// Runs all events up to and including `at_ms`.
     pub fn run_until(&mut self, at_ms: Ms) {
         while self.next_event_at().is_some_and(|next| next <= at_ms) && self.step() {}
     }
 
-    /// Gives a command at the present event's instant. What was recorded after it is replaced.
+    /// Injects a command at the current time and discards the history recorded after the current
+    /// event.
     pub fn inject(&mut self, command: Command) {
         self.inject_at(self.world.now_ms(), command);
     }
 
-    /// Gives a command behind the present event, at an instant in ms to which nothing else happens:
-    /// where a clock stands between two events. An instant that is over is the present one, one
-    /// behind the next event is that event's. What was recorded after the present is replaced.
+    /// Injects a command after the current event and discards the later history. `at_ms` is clamped
+    /// between the current time and the time of the next event.
     pub fn inject_at(&mut self, at_ms: Ms, command: Command) {
         let present = self.world.event();
         if (present as usize) < self.events.len() {
@@ -324,9 +326,9 @@ impl Session {
         self.step();
     }
 
-    /// Gives a command as the scenario's text would: before anything else of its instant, and behind the
-    /// text's own commands, see [`Self::free_instant`]. What comes before that happens first. Gives back
-    /// when it came, in ms.
+    /// Injects a command as if it were a line of the scenario: first in its millisecond, and after
+    /// the scenario's own commands (see [`Self::free_instant`]). Earlier events run first. Returns
+    /// the time at which it was applied, in ms.
     pub fn do_at(&mut self, at_ms: Ms, command: Command) -> Ms {
         let free_ms = self.free_instant(at_ms);
         if free_ms > at_ms {
@@ -336,8 +338,8 @@ impl Session {
         self.world.now_ms()
     }
 
-    /// The first instant, from `at_ms` on, of which nothing has happened yet and for which the text has no
-    /// command, in ms.
+    /// Returns the first time from `at_ms` on, in ms, at which no event has run and the scenario
+    /// has no command.
     pub fn free_instant(&self, at_ms: Ms) -> Ms {
         let planned = &self.journal[..self.journal.len() - self.injected.len()];
         let begun = self.event() > 0 && self.world.now_ms() >= at_ms;
@@ -346,8 +348,8 @@ impl Session {
         (first_ms..).find(is_free).unwrap_or(first_ms)
     }
 
-    /// Takes back the last command that was given during the run, and everything recorded behind it; the
-    /// run then stands before it. False when there is none.
+    /// Undoes the last injected command and all history after it, and seeks to just before it.
+    /// Returns false when there is none.
     pub fn undo(&mut self) -> bool {
         let Some(last) = self.injected.last().copied() else { return false };
         self.seek_event(last.after_event);
@@ -360,12 +362,13 @@ impl Session {
         self.events.truncate(present as usize);
         self.snapshots.retain(|world| world.event() <= present);
         self.foothold = None;
-        // Injected commands stand behind the scenario's, in the order in which they took effect.
+        // Injected commands follow the scenario's in the journal, in the order in which they took
+        // effect.
         let scheduled = self.journal.len() - self.injected.len();
         self.injected.retain(|i| i.after_event < present);
         self.journal.truncate(scheduled + self.injected.len());
         self.generation += 1;
-        // The checks are rebuilt from the facts that stay.
+        // Rebuild the checks from the remaining facts.
         self.checks = Checks::default();
         self.watch = GuaranteeMonitor::default();
         for record in &self.facts {

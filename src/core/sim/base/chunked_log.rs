@@ -1,4 +1,4 @@
-//! An append-only list in shared chunks, so that a snapshot shares what was there before it.
+//! Append-only list of reference-counted chunks, so that snapshots share existing items.
 
 use std::rc::Rc;
 
@@ -36,7 +36,7 @@ impl<T: Clone> ChunkedLog<T> {
         }
     }
 
-    /// Forgets all items from a place on.
+    /// Shortens the list to `len` items.
     pub fn truncate(&mut self, len: usize) {
         if len >= self.len() {
             return;
@@ -48,7 +48,7 @@ impl<T: Clone> ChunkedLog<T> {
         self.tail.truncate(len - self.full.len() * CHUNK);
     }
 
-    /// The item at a place; None behind the end.
+    /// Returns the item at `index`; None past the end.
     pub fn get(&self, index: usize) -> Option<&T> {
         match self.full.get(index / CHUNK) {
             Some(chunk) => chunk.get(index % CHUNK),
@@ -57,7 +57,7 @@ impl<T: Clone> ChunkedLog<T> {
         }
     }
 
-    /// All items from the first.
+    /// Iterates over all items in order.
     pub fn iter(&self) -> impl Iterator<Item = &T> {
         self.full.iter().flat_map(|chunk| chunk.iter()).chain(self.tail.iter())
     }

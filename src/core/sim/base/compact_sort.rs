@@ -1,20 +1,20 @@
-//! Sorting lists that are short, or sorted seldom. The standard library writes its sort out for each kind of
-//! element, which made 127 KiB of the page's program (25 by Brotli); here it is written out once, for places in a
-//! list, and for each kind of element only how two are compared and how they change places.
+//! Stable sort with a small code size, for short or rarely sorted lists. The standard sort is
+//! monomorphized per element type, which cost 127 KiB of wasm (25 KiB after Brotli). Here it is
+//! instantiated once, for indices; only comparing and swapping are generic.
 
 use std::cmp::Ordering;
 
-/// Sorts, equal elements staying as they were.
+/// Stable sorting for slices.
 pub trait CompactSort<T> {
-    /// By how two compare.
+    /// Sorts with a comparison function.
     fn order_by(&mut self, compare: impl FnMut(&T, &T) -> Ordering);
 
-    /// By a key of each.
+    /// Sorts by a key.
     fn order_by_key<K: Ord>(&mut self, mut key: impl FnMut(&T) -> K) {
         self.order_by(|a, b| key(a).cmp(&key(b)));
     }
 
-    /// By themselves.
+    /// Sorts in natural order.
     fn order(&mut self)
     where
         T: Ord,
@@ -29,7 +29,7 @@ impl<T> CompactSort<T> for [T] {
             return;
         }
         let mut places = sorted(self.len(), &mut |a, b| {
-            // Places of this very list.
+            // Both indices are always in range.
             match (self.get(a), self.get(b)) {
                 (Some(a), Some(b)) => compare(a, b),
                 _ => Ordering::Equal,
@@ -49,7 +49,7 @@ impl<T> CompactSort<T> for [T] {
     }
 }
 
-/// The places of a list, in the order of what stands there.
+/// Returns the indices `0..len` in sorted order.
 fn sorted(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
     let mut places: Vec<usize> = (0..len).collect();
     places.sort_by(|a, b| compare(*a, *b));
@@ -64,7 +64,7 @@ mod tests {
     fn lists_of_any_length_come_into_the_order_of_a_stable_sort() {
         let mut random = fastrand::Rng::with_seed(7);
         for len in 0..200 {
-            // Few values, so that many are equal; the second part tells these apart.
+            // Few distinct values force ties; the index distinguishes tied elements.
             let list: Vec<(u8, usize)> = (0..len).map(|place| (random.u8(0..9), place)).collect();
             let (mut ours, mut theirs) = (list.clone(), list);
             ours.order_by_key(|(value, _)| *value);

@@ -1,4 +1,4 @@
-//! Hashes that are equal natively and in wasm, at every optimisation level.
+//! Hashing with identical results on native and wasm targets, at every optimisation level.
 
 use std::hash::{Hash, Hasher};
 
@@ -8,7 +8,7 @@ use std::hash::{Hash, Hasher};
 pub struct StableHasher(u64);
 
 impl StableHasher {
-    /// Begins from an earlier hash; 0 for a new one.
+    /// Continues from an earlier hash; pass 0 to start a new one.
     pub fn from(state: u64) -> Self {
         Self(state ^ 0x9e37_79b9_7f4a_7c15)
     }

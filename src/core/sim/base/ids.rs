@@ -1,5 +1,5 @@
-//! Small copyable names for everything in a run. The tables that translate them to and from
-//! people's names live in [`crate::runtime::shared::Shared`].
+//! Small `Copy` ids for the entities of a run. The tables that map them to names are in
+//! [`crate::runtime::shared::Shared`].
 
 /// An instant or a span of virtual time, in milliseconds since the run began.
 pub type Ms = i64;
@@ -10,7 +10,7 @@ macro_rules! id {
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub struct $name(pub $inner);
         impl $name {
-            /// The place in the table that this id names.
+            /// Returns the id as a table index.
             pub fn index(self) -> usize {
                 self.0 as usize
             }
@@ -26,7 +26,7 @@ id!(/** A broker. */ BrokerId(u8));
 id!(/** A proxy. */ ProxyId(u8));
 id!(/** A message as the application built it; copies of it in the store share this id. */ MsgId(u32));
 id!(/** A message group (or the series of the messages that have none). */ MessageGroupId(u16));
-id!(/** A record's place in one broker's commit log. */ RecordId(u32));
+id!(/** A record's index in one broker's commit log. */ RecordId(u32));
 
 /// One queue of a topic on one broker. Sorts by topic, broker, id, as RocketMQ's
 /// `MessageQueue.compareTo` does.
@@ -40,7 +40,7 @@ pub struct MessageQueue {
     pub id: u16,
 }
 
-/// Whoever takes part in a run and exchanges messages over the network.
+/// A node that exchanges packets over the network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Party {
     /// A broker.
@@ -53,6 +53,6 @@ pub enum Party {
     Proxy(ProxyId),
 }
 
-/// One attempt of a receive; a repeat of a failed receive keeps its id.
+/// Attempt id of a receive; a retry of a failed receive reuses it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct AttemptId(pub u64);

@@ -1,6 +1,6 @@
 //! Listener kinds and the results that a listener returns.
 
-/// Which listener a consumer group registers.
+/// The kind of listener that a consumer group registers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ListenerKind {
     /// `MessageListenerOrderly`
@@ -9,7 +9,7 @@ pub enum ListenerKind {
     Concurrent,
 }
 
-/// What a listener returned.
+/// The result of a listener call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome {
     /// `SUCCESS` / `CONSUME_SUCCESS`.

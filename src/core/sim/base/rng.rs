@@ -2,7 +2,7 @@
 
 use std::hash::{Hash, Hasher};
 
-/// What a random number is for. Each purpose has a stream of its own.
+/// The purpose of a random number. Each purpose has its own stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stream {
     /// Round-robin start of a producer thread.

@@ -2,8 +2,7 @@
 
 use crate::base::ids::Ms;
 
-/// First tick of a periodic task at or after an instant, strictly in the future of `now_ms` unless
-/// it falls on it.
+/// Returns the first tick of a periodic task at or after `now_ms`.
 pub(crate) fn next_tick(first_ms: Ms, period_ms: Ms, now_ms: Ms) -> Ms {
     let period = period_ms.max(1);
     if now_ms <= first_ms {

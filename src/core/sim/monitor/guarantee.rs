@@ -3,25 +3,27 @@
 /// A named guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Guarantee {
-    /// Messages of a message group are stored in the order in which they are meant, in one queue.
+    /// Messages of a message group are stored in their intended order, in one queue.
     OrderStored,
-    /// They are first delivered in their stored order.
+    /// Messages of a message group are first delivered in stored order.
     OrderDelivered,
-    /// None is begun while one before it is unfinished. See [`ViolationKind::Order`].
+    /// No message starts while an earlier one of its group is unfinished. See
+    /// [`ViolationKind::Order`](super::invariants::ViolationKind::Order).
     OrderHandled,
-    /// They are first acknowledged in their stored order.
+    /// Messages of a message group are first acknowledged in stored order.
     OrderAcknowledged,
     /// The records of a queue are first delivered in the order of their offsets.
     QueueOrder,
-    /// Two consumers of a group never handle one queue at once. See [`Broken::TwoOwners`].
+    /// Two consumers of a group never handle one queue at once. See
+    /// [`ViolationKind::TwoOwners`](super::invariants::ViolationKind::TwoOwners).
     OneOwner,
-    /// What was stored is not gone before the groups that read it are done with it.
+    /// No stored message disappears before its subscribing groups have finished it.
     NothingLost,
-    /// What is delivered again is delivered again for a reason; every message is handled.
+    /// Every message is handled, and every redelivery has a known cause.
     AtLeastOnce,
-    /// Something always moves: the longest time a queue stood still.
+    /// Queues make progress; measured by the longest stall.
     Progress,
-    /// No message is handled more often than the limit says.
+    /// No message is handled more often than the retry limit allows.
     Attempts,
 }
 
@@ -40,7 +42,8 @@ impl Guarantee {
         Self::Attempts,
     ];
 
-    /// True when it is about the way to the broker and the same for all consumer groups.
+    /// Whether the guarantee concerns the send path and is therefore the same for all consumer
+    /// groups.
     pub fn is_of_topic(self) -> bool {
         matches!(self, Self::OrderStored)
     }

@@ -1,5 +1,5 @@
-//! Guarantees that are checked with every recorded fact. The first fact that breaks one is the
-//! guilty step.
+//! Ordering and single-owner invariants, checked on every recorded fact. The first fact that
+//! violates one is reported as the root cause.
 
 use std::collections::BTreeMap;
 
@@ -10,16 +10,16 @@ use crate::protocol::fact::{Fact, FactRecord, StopKind};
 use crate::protocol::pop::PopFact;
 use crate::world::World;
 
-/// A broken guarantee.
+/// A violation of an invariant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Violation {
-    /// When.
+    /// Time of the violation.
     pub at_ms: Ms,
-    /// In which event.
+    /// Event in which it occurred.
     pub event: u32,
-    /// Which consumer group.
+    /// The affected consumer group.
     pub group: GroupId,
-    /// What was broken.
+    /// The kind of violation.
     pub broken: ViolationKind,
 }
 
@@ -29,10 +29,10 @@ impl Violation {
     }
 }
 
-/// What was broken.
+/// The invariant that was violated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ViolationKind {
-    /// Two messages of a message group were handled against their stored order.
+    /// Two messages of a message group were handled out of stored order.
     Order {
         /// The message group.
         series: MessageGroupId,
@@ -45,15 +45,16 @@ pub enum ViolationKind {
     TwoOwners {
         /// The queue.
         queue: MessageQueue,
-        /// Who was handling already.
+        /// The consumer that was already handling the queue.
         first: ClientId,
-        /// Who began as well.
+        /// The consumer that started handling it too.
         second: ClientId,
     },
 }
 
-/// The call by which the second one of two owners works on their queue, as a fact, and its message: it began in the
-/// event of the violation, or before its consumer came to stand still, which goes on with it.
+/// For a two-owner violation, returns the fact index and message of the second owner's listener
+/// call. The call began in the violating event, or before that consumer hung if the violation
+/// occurred when it resumed.
 pub fn second_call(facts: &[FactRecord], violation: &Violation) -> Option<(u32, MsgId)> {
     let ViolationKind::TwoOwners { queue, second, .. } = violation.broken else { return None };
     let until = facts.partition_point(|record| record.event <= violation.event);
@@ -67,8 +68,8 @@ pub fn second_call(facts: &[FactRecord], violation: &Violation) -> Option<(u32, 
     own.next()
 }
 
-/// Whether only one consumer of a group is meant to work on a queue: true for classic consumers, and
-/// for gRPC consumers of an ordered group while the block is the queue's.
+/// Whether a queue should have only one consumer of the group: true for classic consumers, and for
+/// gRPC consumers of an ordered group under queue-level blocking.
 fn owns_queues(world: &World, group: GroupId, client: ClientId) -> bool {
     let model = &world.shared.model;
     !is_grpc(world, client)
@@ -79,16 +80,16 @@ fn is_grpc(world: &World, client: ClientId) -> bool {
     world.clients.get(client.index()).is_some_and(|process| process.grpc().is_some())
 }
 
-/// How far a message got in a consumer group.
+/// Progress of a message in a consumer group.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Seen {
     #[default]
     Never,
     Begun,
-    /// Its newest listener call failed.
+    /// Its latest listener call failed.
     Failed,
-    /// By gRPC: a listener succeeded. What comes behind it is in order, whatever becomes of the
-    /// acknowledgement; deliveries that follow are repeated ones.
+    /// gRPC only: a listener succeeded. Later messages are in order whatever happens to the ack,
+    /// and further deliveries are duplicates.
     Handled,
     Finished,
 }
@@ -99,8 +100,8 @@ struct Track {
     /// Ranks begun and not handled, with the event in which they were last begun. Messages of one
     /// listener call begin in one event, and within a call the list is the order.
     open: Vec<(u32, u32)>,
-    /// How far each rank got. What was finished once may be delivered again without harm: at least
-    /// once is the promise.
+    /// Progress of each rank. Redelivering a finished message is no violation, because delivery is
+    /// at least once.
     seen: Vec<Seen>,
     /// Highest rank begun since the last reset.
     highest: Option<u32>,
@@ -115,24 +116,24 @@ impl Track {
         &mut self.seen[place]
     }
 
-    /// The consumer group was sent elsewhere: these ranks are read anew, or passed over, by request.
-    /// What was passed over may begin later without harm; what was begun still has to be finished.
+    /// Applies an offset reset, which replays or skips the matching ranks on request. A skipped
+    /// message may start later without a violation; a started one must still finish.
     fn begin_anew(&mut self, is_reset: impl Fn(u32) -> bool) {
         let begun = |rank: &u32| self.seen[*rank as usize] != Seen::Never && !is_reset(*rank);
         self.highest = (0..self.seen.len() as u32).filter(begun).max();
     }
 }
 
-/// The checks of a run.
+/// Incremental checker of the invariants.
 #[derive(Clone, Debug, Default)]
 pub struct Checks {
     stored: BTreeMap<(TopicId, MessageGroupId), Vec<(MsgId, MessageQueue)>>,
-    /// Of each stored message the order that it is in, and its place there.
+    /// For each stored message: its ordering group and its rank in it.
     ranks: Vec<Option<(MessageGroupId, u32)>>,
-    /// Order is promised within a topic: the same message group in another one is another matter.
+    /// Keyed by topic too, because order is guaranteed only within a topic.
     tracks: BTreeMap<(GroupId, TopicId, MessageGroupId), Track>,
     handling: BTreeMap<(GroupId, MessageQueue), Vec<(ClientId, MsgId)>>,
-    /// Processes that stand still: what they are handling goes on only when they do.
+    /// Hung processes, whose listener calls are suspended until they resume.
     hanging: Vec<ClientId>,
     violations: Vec<Violation>,
 }
@@ -143,7 +144,7 @@ impl Checks {
         &self.violations
     }
 
-    /// Looks at a fact that has just happened in `world`.
+    /// Checks a fact that has just been recorded in `world`.
     pub fn observe(&mut self, world: &World, record: &FactRecord) {
         match record.fact {
             Fact::MessageStored { msg, queue, .. } => self.on_stored(world, msg, queue),
@@ -175,8 +176,9 @@ impl Checks {
             Fact::ResultDiscarded { client, msg, .. } => {
                 self.on_discarded(world, world.clients[client.index()].group(), msg);
             }
-            // What was stored nowhere is lost, and nothing waits for it either. What a proxy gave up
-            // on receipt, or waits to become a dead letter, no listener sees any more.
+            // These messages count as finished: one stored nowhere is lost, and one that the proxy
+            // dead-lettered on receive or that is scheduled for the dead-letter queue never reaches
+            // a listener again.
             Fact::DeadLettered { group, msg, .. }
             | Fact::MessageScheduled { msg, dead_for: Some(group), .. }
             | Fact::SentNowhere { group, msg }
@@ -184,7 +186,7 @@ impl Checks {
                 self.on_done(world, group, msg);
             }
             Fact::ConsumerStopped { client, how: StopKind::Hang } => self.hanging.push(client),
-            // A listener call that outlives a clean stop ends as it would have.
+            // A listener call that outlives a graceful shutdown ends normally.
             Fact::ConsumerStopped { how: StopKind::Clean, .. } => {}
             Fact::ConsumerStopped { client, .. } => {
                 self.hanging.retain(|c| *c != client);
@@ -222,7 +224,7 @@ impl Checks {
         self.ranks.get(msg.index()).copied().flatten()
     }
 
-    /// A consumer handles messages of a queue from now on: nobody else may.
+    /// Reports a two-owner violation if another consumer is handling the queue.
     fn on_joined(
         &mut self,
         world: &World,
@@ -238,7 +240,7 @@ impl Checks {
         }
     }
 
-    /// A process goes on with what it was handling when it stood still.
+    /// Rechecks ownership of the queues that a process was handling when it hung.
     fn on_resumed(&mut self, world: &World, record: &FactRecord, client: ClientId) {
         self.hanging.retain(|c| *c != client);
         let own = self.handling.iter().filter(|(_, list)| list.iter().any(|(c, _)| *c == client));
@@ -284,7 +286,7 @@ impl Checks {
         let before = track.open.iter().filter(|(r, event)| *r < rank && *event != record.event);
         let unfinished = before.map(|(r, _)| *r).min();
         let overtaken_by = track.highest.filter(|h| *h > rank && first_time);
-        // The first one that was begun before it, not the last.
+        // Report the first message that overtook it, not the last.
         let begun = |r: &u32| track.seen[*r as usize] != Seen::Never;
         let overtaken_by = overtaken_by.and_then(|h| (rank + 1..=h).find(begun));
         let pair = unfinished.map(|open| (open, rank)).or(overtaken_by.map(|h| (rank, h)));
@@ -300,8 +302,8 @@ impl Checks {
         }
     }
 
-    /// The track and the rank of a message that is stored; None when the group has begun nothing of
-    /// its message group.
+    /// Returns the track and rank of a stored message; None when the consumer group has not started
+    /// any message of its message group.
     fn track(&mut self, world: &World, group: GroupId, msg: MsgId) -> Option<(&mut Track, u32)> {
         let (of, rank) = self.rank(msg)?;
         let message = world.shared.message(msg);
@@ -309,8 +311,8 @@ impl Checks {
         Some((track, rank))
     }
 
-    /// Without autocommit, and by gRPC until the acknowledgement is there, a message that was handled
-    /// with SUCCESS is not finished, but what comes behind it is in order.
+    /// Records a SUCCESS that does not finish the message (no autocommit, or a gRPC ack is
+    /// outstanding). Later messages are in order from here on.
     fn on_handled(&mut self, world: &World, group: GroupId, msg: MsgId, by_grpc: bool) {
         let Some((track, rank)) = self.track(world, group, msg) else { return };
         track.open.retain(|(open, _)| *open != rank);
@@ -320,7 +322,7 @@ impl Checks {
         }
     }
 
-    /// A listener call for it failed.
+    /// Records a failed listener call.
     fn on_failed(&mut self, world: &World, group: GroupId, msg: MsgId) {
         let Some((track, rank)) = self.track(world, group, msg) else { return };
         let seen = track.seen(rank);
@@ -329,7 +331,7 @@ impl Checks {
         }
     }
 
-    /// Nobody records that it was handled, so it is not finished after all.
+    /// Reopens a message whose result was discarded.
     fn on_discarded(&mut self, world: &World, group: GroupId, msg: MsgId) {
         let Some((track, rank)) = self.track(world, group, msg) else { return };
         let is_open = track.open.iter().any(|(open, _)| *open == rank);
@@ -338,9 +340,9 @@ impl Checks {
         }
     }
 
-    /// A consumer counts it as consumed. A classic one does so even when the newest call failed and a
-    /// copy of it is in the retry topic: from 5.0.0 to 5.1.0 that is what becomes of an ordered message
-    /// with the limit reached. It is unfinished until the copy is.
+    /// Records that a consumer counted the message as consumed. From 5.0.0 to 5.1.0, a classic
+    /// consumer also does so for a failed ordered message that it sent to the retry topic at the
+    /// retry limit; that message stays unfinished until its copy finishes.
     fn on_acknowledged(&mut self, world: &World, group: GroupId, msg: MsgId, by_grpc: bool) {
         self.finish(world, group, msg, |seen| by_grpc || seen != Seen::Failed);
     }
@@ -358,7 +360,7 @@ impl Checks {
     ) {
         let message = world.shared.message(msg);
         let Some((of, rank)) = self.rank(msg) else { return };
-        // It may be over before the group has begun any message of its message group.
+        // A message can finish before the consumer group has started any of its message group.
         let track = self.tracks.entry((group, message.topic, of)).or_default();
         let seen = track.seen(rank);
         if is_over(*seen) {

@@ -1,5 +1,5 @@
-//! What people and scenarios ask for. A command is imperative and may be refused; a refusal is a
-//! value. Commands carry names, not ids, so that a journal can be read and survives edits.
+//! Commands issued by users and scenarios. A command may be refused with a [`Refusal`]. Commands
+//! carry names, not ids, so that a journal is readable and survives edits.
 
 use crate::base::ids::Ms;
 use crate::base::listener::{ListenerKind, Outcome};
@@ -9,7 +9,7 @@ use crate::protocol::fact::{BrokerStop, Decision, StopKind};
 use crate::protocol::pop::{PopCommand, PopSetting};
 use crate::rules::message_type::TopicType;
 
-/// Longest time that a command may name, and latest instant: 1 000 days, in ms.
+/// Maximum duration or time in a command: 1 000 days, in ms.
 pub const MAX_TIME_MS: Ms = 86_400_000_000;
 /// Largest message body in bytes. Source: `DefaultMQProducer.maxMessageSize`.
 pub const MAX_BODY_BYTES: u32 = 4 * 1024 * 1024;
@@ -30,7 +30,7 @@ impl std::fmt::Display for Label {
     }
 }
 
-/// How a producer chooses the queue.
+/// A producer's queue selection strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Selector {
     /// 5.x path: the proxy's consistent hash of the message group; round robin without a group.
@@ -47,16 +47,16 @@ pub enum Selector {
     Queue(u16),
 }
 
-/// How a producer waits for the broker.
+/// A producer's send mode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum SendMode {
-    /// Each thread waits for the answer before it sends its next message.
+    /// Each thread waits for the response before it sends its next message.
     Sync,
-    /// A thread sends on at once.
+    /// A thread sends its next message without waiting.
     Async,
 }
 
-/// Where a new group begins (classic client).
+/// Start position of a new group (classic client).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum FromWhere {
     /// `CONSUME_FROM_LAST_OFFSET`
@@ -68,10 +68,10 @@ pub enum FromWhere {
     Timestamp(Option<Ms>),
 }
 
-/// Where a reset goes.
+/// Target of an offset reset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ResetTarget {
-    /// Behind the newest message (timestamp -1).
+    /// After the newest message (timestamp -1).
     Latest,
     /// The first message stored at or after this instant.
     Time(Ms),
@@ -79,14 +79,14 @@ pub enum ResetTarget {
     Offset(i64),
 }
 
-/// What a producer's transaction does: the local transaction, then the answers to checks.
+/// Scripted behaviour of a transaction: the local result, then the responses to checks.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct TransactionScript {
-    /// How long the local transaction takes after the half message was stored, in ms.
+    /// Duration of the local transaction after the half message is stored, in ms.
     pub after_ms: Ms,
     /// Its decision.
     pub decision: Decision,
-    /// Answers to the broker's checks, in order; the last one is repeated, none means unknown.
+    /// Responses to the broker's checks, in order. The last one repeats; empty means unknown.
     pub checks: Vec<Decision>,
 }
 
@@ -102,7 +102,7 @@ pub struct Subscription {
 /// A setting of a consumer group that may change during the run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum GroupSetting {
-    /// A setting of the second stack.
+    /// A gRPC/POP setting.
     Pop(PopSetting),
     /// `maxReconsumeTimes`: -1 = the default of the listener kind.
     MaxReconsumeTimes(i32),
@@ -114,7 +114,7 @@ pub enum GroupSetting {
     Threads(u16),
     /// `autoCommit` of the orderly context.
     AutoCommit(bool),
-    /// How long a listener call takes (from, to: drawn uniformly when they differ).
+    /// Duration of a listener call (minimum, maximum), drawn uniformly.
     HandleMs(Ms, Ms),
     /// `consumeFromWhere`.
     FromWhere(FromWhere),
@@ -122,7 +122,7 @@ pub enum GroupSetting {
     AwaitTerminationMs(Ms),
     /// Pull on or off (`suspend()` / `resume()` of the consumer).
     Paused(bool),
-    /// `retryQueueNums`; with 0 the broker takes failed messages and stores them nowhere.
+    /// `retryQueueNums`; with 0 the broker accepts failed messages and discards them.
     RetryQueueNums(u16),
 }
 
@@ -139,7 +139,7 @@ pub struct MessageSpec {
     pub delay_level: u8,
     /// Arbitrary delivery delay in ms (`TIMER_DELAY_MS`); 0 = none.
     pub timer_delay_ms: Ms,
-    /// Extra time on the way to the broker, in ms.
+    /// Extra network delay to the broker, in ms.
     pub travel_ms: Ms,
     /// Body size in bytes.
     pub body_bytes: u32,
@@ -160,7 +160,7 @@ impl MessageSpec {
     }
 }
 
-/// When a rule of the listener script applies to an attempt.
+/// The attempts to which a listener script rule applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Attempts {
     /// Every attempt.
@@ -171,7 +171,7 @@ pub enum Attempts {
     Only(u32),
 }
 
-/// What the listener does with a message.
+/// A rule of the listener script: result and duration of matching calls.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct HandlerRule {
     /// For this consumer group only.
@@ -180,7 +180,7 @@ pub struct HandlerRule {
     pub client: Option<String>,
     /// The message; None = every message.
     pub label: Option<Label>,
-    /// Which attempts.
+    /// The matching attempts.
     pub attempts: Attempts,
     /// The outcome; None leaves it to other rules.
     pub outcome: Option<Outcome>,
@@ -188,19 +188,19 @@ pub struct HandlerRule {
     pub handle_ms: Option<Ms>,
 }
 
-/// A load: messages made by the producer itself, seeded.
+/// A seeded workload generated by the producer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Load {
-    /// How many messages.
+    /// Number of messages.
     pub count: u32,
-    /// Over how many message groups; 0 = without message group.
+    /// Number of message groups; 0 = without message group.
     pub groups: u32,
-    /// Per second of virtual time.
+    /// Messages per second of virtual time.
     pub per_second: u32,
     /// Skew: with 0 all groups are equally likely; with s the k-th group is k^-s as likely (in hundredths).
     pub skew_percent: u32,
-    /// Series that are somebody else's at any time of the run: the load's message groups are others, so
-    /// that no two messages have one label. Sorted. Those that exist already when it starts are left out anyway.
+    /// Sorted series names used elsewhere in the run. The load avoids them, and all series that
+    /// exist when it starts, so that labels are unique.
     pub beside: Vec<String>,
 }
 
@@ -239,12 +239,12 @@ pub enum Command {
     CreateGroup {
         /// Name.
         name: String,
-        /// What it reads.
+        /// Subscriptions.
         subscriptions: Vec<Subscription>,
         /// Listener kind.
         listener: ListenerKind,
     },
-    /// Changes a setting of a consumer group; running clients see it at their next look.
+    /// Changes a setting of a consumer group; running clients pick it up on next use.
     SetGroup {
         /// Group name.
         group: String,
@@ -274,7 +274,7 @@ pub enum Command {
         thread: u8,
         /// Messages.
         messages: Vec<MessageSpec>,
-        /// Distance between two of them in ms; 0 = all at once.
+        /// Interval between messages in ms; 0 = all at once.
         every_ms: Ms,
     },
     /// Starts a load.
@@ -295,28 +295,29 @@ pub enum Command {
         /// Consume threads; None = the group's setting.
         threads: Option<u16>,
     },
-    /// Ends a consumer process, or lets it stand still.
+    /// Stops or hangs a consumer process.
     StopConsumer {
         /// Name.
         name: String,
-        /// How.
+        /// The kind of stop.
         how: StopKind,
     },
-    /// Lets a hanging consumer go on.
+    /// Resumes a hung consumer.
     ResumeConsumer {
         /// Name.
         name: String,
     },
     /// Adds a rule to the listener script; later rules win.
     Handle(HandlerRule),
-    /// Cuts two parties off from each other; messages on the way are lost. `broker` names the broker.
+    /// Creates a network partition between two parties; packets in flight are lost. `broker` names
+    /// the broker.
     Cut {
         /// One side.
         a: String,
         /// The other side.
         b: String,
     },
-    /// Ends a cut.
+    /// Ends a network partition.
     Heal {
         /// One side.
         a: String,
@@ -347,7 +348,7 @@ pub enum Command {
     StopBroker {
         /// Name; None = the first broker.
         broker: Option<String>,
-        /// How.
+        /// The kind of stop.
         how: BrokerStop,
     },
     /// Starts a stopped broker.
@@ -355,8 +356,8 @@ pub enum Command {
         /// Name; None = the first broker.
         broker: Option<String>,
     },
-    /// Sets or removes the order conf of a topic in the name server: producers then take their
-    /// queues from it, whether the brokers live or not.
+    /// Sets or removes a topic's order conf in the name server. Producers then take their queues
+    /// from it, whether or not the brokers are up.
     SetOrderConf {
         /// Topic name.
         topic: String,
@@ -373,9 +374,9 @@ pub enum Command {
         broker: Option<String>,
         /// Queue id; None = all queues.
         queue: Option<u16>,
-        /// Where to.
+        /// Target position.
         target: ResetTarget,
-        /// Legacy way only: false moves offsets only backwards.
+        /// Legacy reset only: false moves offsets only backwards.
         force: bool,
     },
     /// Declares that a consumer, running or started later, subscribes to other topics or tags than
@@ -393,7 +394,7 @@ pub enum Command {
         consumer: String,
         /// The key.
         key: String,
-        /// What it returns for the others.
+        /// Result returned for other keys.
         foreign: Outcome,
     },
     /// Sends a message in a transaction.
@@ -406,20 +407,20 @@ pub enum Command {
         thread: u8,
         /// Message.
         message: MessageSpec,
-        /// What the producer decides.
+        /// Scripted decisions of the producer.
         script: TransactionScript,
     },
-    /// Loses the next packets of a kind between two parties.
+    /// Drops the next packets of a kind between two parties.
     DropNext {
         /// Sender; None = any.
         from: Option<String>,
         /// Receiver; None = any.
         to: Option<String>,
-        /// Which packets.
+        /// The kind of packet to drop.
         kind: PacketKind,
-        /// How many.
+        /// Number of packets.
         count: u32,
-        /// True: the connection breaks, and the asker notices at once; false: it waits for its
+        /// True: the connection breaks and the requester fails immediately; false: it waits for its
         /// time-out.
         noticed: bool,
     },
@@ -427,17 +428,17 @@ pub enum Command {
     SetClock {
         /// Party name.
         party: String,
-        /// How far it is ahead of the run's clock, in ms; negative = behind.
+        /// Offset from the run's clock, in ms; negative = behind.
         ahead_ms: Ms,
     },
-    /// Sets how full a broker's disk is.
+    /// Sets a broker's disk usage.
     SetDisk {
         /// Broker name; None = all.
         broker: Option<String>,
         /// Use in percent, 0 to 100.
         used_percent: u8,
     },
-    /// A command of the second stack: gRPC consumers, proxies, the 5.x send path.
+    /// A gRPC/POP command: gRPC consumers, proxies, the 5.x send path.
     Pop(PopCommand),
     /// Overrides a constant of the model by name.
     SetConstant {
@@ -448,20 +449,20 @@ pub enum Command {
     },
 }
 
-/// Why somebody cannot do what was asked for.
+/// The state that prevents a party from executing a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Unfit {
     /// A consumer that runs cannot start.
     Running,
-    /// A consumer that has ended, is stopping or stands still cannot stop.
+    /// A consumer that has ended, is stopping or is hung cannot stop.
     NotRunning,
-    /// Only a consumer that stands still resumes.
+    /// Only a hung consumer can resume.
     NotStanding,
-    /// Only a running SimpleConsumer that is called by hand does what commands say.
+    /// Only a running, scripted SimpleConsumer accepts this command.
     NotByHand,
     /// Only a gRPC producer, which selects by the message group, sends several in one request.
     NotGrpc,
-    /// A 4.x consumer speaks to no proxy.
+    /// A 4.x consumer does not use a proxy.
     Classic,
     /// A broker or a proxy is up already.
     Up,
@@ -469,12 +470,12 @@ pub enum Unfit {
     Down,
 }
 
-/// Why a command was refused.
+/// The reason a command was refused.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Refusal {
     /// Nothing has this name.
     Unknown {
-        /// What was looked for: `topic`, `group`, `producer`, `consumer`, `party`, `constant`.
+        /// Kind of entity: `topic`, `group`, `producer`, `consumer`, `party`, `constant`.
         what: &'static str,
         /// The name.
         name: String,
@@ -486,7 +487,7 @@ pub enum Refusal {
     },
     /// A number is outside its range.
     OutOfRange {
-        /// Which number.
+        /// Name of the parameter.
         what: &'static str,
         /// The value given.
         value: i64,
@@ -495,11 +496,11 @@ pub enum Refusal {
         /// Largest legal value.
         max: i64,
     },
-    /// Somebody is not in a state that allows it.
+    /// A party's state does not allow the command.
     WrongState {
-        /// Name of the thing.
+        /// Name of the party.
         name: String,
-        /// What it is instead.
+        /// Its actual state.
         is: Unfit,
     },
     /// A delay-level table that the broker cannot start with.
@@ -519,18 +520,18 @@ pub enum Refusal {
         /// RocketMQ's text.
         text: String,
     },
-    /// The tool does not do this (a reset to offset 0 of one queue in the legacy way).
+    /// The admin tool skips the operation (a legacy reset of one queue to offset 0).
     SkippedByTool,
     /// No process of the group has `suspend()` and `resume()`: none runs, or only gRPC clients do.
     NobodyToPause {
         /// Group name.
         group: String,
     },
-    /// The modelled release does not have it.
+    /// The modelled release lacks the feature.
     NotInThisVersion {
-        /// What it does not have.
+        /// The missing feature.
         what: &'static str,
-        /// Since which release RocketMQ has it; None = no longer.
+        /// Release that introduced it; None = not supported by this release or later ones.
         since: Option<Version>,
     },
     /// An order conf could not be read.

@@ -1,5 +1,5 @@
-//! What the agenda holds: packets that arrive and timers that fire, each with its place within an
-//! instant (semantics 11.12).
+//! Events in the event queue: commands, packet arrivals and timers. Events with the same timestamp
+//! run in the order given by [`Event::place`].
 
 use std::rc::Rc;
 
@@ -10,10 +10,10 @@ use crate::protocol::fact::{Decision, RequestKind};
 use crate::protocol::pop_packet::PopPacket;
 use crate::protocol::pop_timer::{GrpcTimer, PopTimer, ProxyTimer};
 
-/// Something that will happen.
+/// A scheduled event.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Event {
-    /// A command of the journal, by its number.
+    /// A command, by its journal index.
     Command(u32),
     /// A packet arrives.
     Arrival {
@@ -24,13 +24,13 @@ pub enum Event {
         /// Contents.
         packet: Packet,
     },
-    /// A request got no answer in time.
+    /// A request timed out.
     TimedOut {
-        /// Who asked.
+        /// The requester.
         party: Party,
         /// The request.
         token: u32,
-        /// What it asked for.
+        /// The kind of request.
         request: RequestKind,
     },
     /// A timer of a broker.
@@ -43,19 +43,18 @@ pub enum Event {
     Proxy(ProxyId, ProxyTimer),
 }
 
-/// A request that wants an answer: its number at the asker and the last instant for the answer.
+/// Header of a request that expects a response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rpc {
-    /// Number of the request at the asker.
+    /// Request id, unique per requester.
     pub token: u32,
-    /// The asker gives up at this instant.
+    /// Time at which the request times out.
     pub deadline_ms: Ms,
-    /// Number of the connection that it came over, as the asker counts its own; 0 where no connection
-    /// matters.
+    /// The requester's id for the connection used; 0 where connections are not modelled.
     pub connection: u32,
 }
 
-/// A message as a consumer holds it.
+/// A message cached by a consumer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Cached {
     /// Queue offset.
@@ -66,27 +65,28 @@ pub struct Cached {
     pub reconsume_times: u32,
     /// Body size in bytes, which is what the client's cache counts (`ProcessQueue.msgSize`).
     pub bytes: u32,
-    /// When it was stored.
+    /// Store time.
     pub store_ms: Ms,
 }
 
-/// What parties send each other.
+/// A network packet between two parties.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "each variant's sentence names its fields")]
 #[rustfmt::skip]
 pub enum Packet {
-    /// A packet of the second stack.
+    /// A gRPC/POP packet.
     Pop(PopPacket),
     /// A producer sends a message to a queue.
     Send { rpc: Rpc, msg: MsgId, queue: MessageQueue },
-    /// An orderly consumer sends an exhausted message to its retry topic; the broker decides where it lands.
+    /// An orderly consumer sends a message with exhausted retries to its retry topic; the broker
+    /// decides where to store it.
     SendRetry { rpc: Rpc, group: GroupId, msg: MsgId, reconsume_times: u32, max: i32, delay_level: u8 },
-    /// A concurrent consumer sends a failed message back, or a proxy one that becomes a dead letter: it
-    /// names the place where the message is stored, and the broker looks at what lies there.
+    /// A concurrent consumer sends a failed message back, or a proxy forwards one to the
+    /// dead-letter queue. The broker reads the message stored at `at`.
     SendBack { rpc: Rpc, group: GroupId, msg: MsgId, at: (MessageQueue, i64), delay_level: i8, max: i32 },
-    /// A consumer asks for locks.
+    /// A consumer requests queue locks.
     Lock { rpc: Rpc, group: GroupId, queues: Rc<[MessageQueue]> },
-    /// A consumer gives locks back.
+    /// A consumer releases queue locks.
     Unlock { rpc: Option<Rpc>, group: GroupId, queues: Rc<[MessageQueue]> },
     /// A consumer pushes its offsets (one-way).
     PushOffsets { group: GroupId, offsets: Rc<[(MessageQueue, i64)]> },
@@ -96,14 +96,14 @@ pub enum Packet {
     QueryMaxOffset { rpc: Rpc, queue: MessageQueue },
     /// A consumer searches a queue by time; answered like a query of the maximum offset.
     SearchOffset { rpc: Rpc, queue: MessageQueue, time_ms: Ms },
-    /// A producer tells how its transaction ends (one-way); `half` is the offset in the half topic of
-    /// the copy that it decides about (`tranStateTableOffset`).
+    /// A producer ends its transaction (one-way); `half` is the half message's offset in the half
+    /// topic (`tranStateTableOffset`).
     EndTransaction { msg: MsgId, half: i64, decision: Decision },
     /// A consumer reads the member list of its group.
     QueryMembers { rpc: Rpc, group: GroupId },
-    /// A consumer says that it is alive and what it reads.
+    /// A consumer's heartbeat, with its subscriptions.
     Heartbeat { rpc: Rpc, group: GroupId, versions: Rc<[Ms]>, subscriptions: Rc<[Subscribed]> },
-    /// A consumer leaves.
+    /// A consumer unregisters.
     Unregister { rpc: Rpc, group: GroupId },
     /// A consumer's end of a connection closed.
     Closed { connection: u32 },
@@ -112,28 +112,29 @@ pub enum Packet {
     /// A consumer pulls; `commit` is its in-memory offset if above 0.
     Pull { rpc: Rpc, group: GroupId, queue: MessageQueue, offset: i64, commit: i64, version_ms: Ms },
 
-    /// Answer to a send: accepted under this offset, or refused.
+    /// Response to a send: the stored offset, or a refusal.
     Sent { token: u32, result: Result<i64, Refused> },
-    /// Answer to a send-back: None when it was not taken. The retry count of what was stored is for the
-    /// facts alone; a real answer does not tell it.
+    /// Response to a send-back; None when it was rejected. The stored retry count is used only for
+    /// facts; a real response does not carry it.
     BackTaken { token: u32, taken: Option<u16> },
-    /// Answer to a lock request: the granted subset.
+    /// Response to a lock request: the granted subset.
     Locked { token: u32, granted: Rc<[MessageQueue]> },
-    /// Answer to an unlock.
+    /// Response to an unlock.
     Unlocked { token: u32 },
-    /// Answer to a heartbeat.
+    /// Response to a heartbeat.
     HeartbeatTaken { token: u32 },
-    /// Answer to a consumer that leaves.
+    /// Response to an unregister request.
     Unregistered { token: u32 },
-    /// Answer to a query of the consumer offset; None = not found.
+    /// Response to a consumer offset query; None = not found.
     Offset { token: u32, offset: Option<i64> },
-    /// Answer to a query of the maximum offset.
+    /// Response to a maximum offset query.
     MaxOffset { token: u32, offset: i64 },
-    /// Answer to a query of the members.
+    /// Response to a member list query.
     Members { token: u32, members: Rc<[ClientId]> },
-    /// Answer to a pull.
+    /// Response to a pull.
     Pulled { token: u32, queue: MessageQueue, status: PullStatus, next_offset: i64, messages: Vec<Cached> },
-    /// The broker tells a member that its group changed (one-way); `joiner` when it is the one that joined.
+    /// The broker notifies a member that its group changed (one-way); `joiner` when the receiver is
+    /// the new member.
     MembersChanged { group: GroupId, joiner: bool, connection: u32 },
     /// The broker tells a member to reset its offsets (legacy, one-way).
     ResetOffsets { topic: TopicId, offsets: Rc<[(MessageQueue, i64)]> },
@@ -141,7 +142,7 @@ pub enum Packet {
     CheckTransaction { msg: MsgId, half: i64, count: u8 },
 }
 
-/// Kinds of packets, for losing some of them.
+/// Packet kinds that a drop rule can match.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[allow(missing_docs, reason = "named after the packets")]
 pub enum PacketKind {
@@ -173,7 +174,7 @@ pub enum PacketKind {
     Other,
 }
 
-/// Why a broker refused a send.
+/// The reason a broker refused a send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Refused {
     /// The queue id is illegal.
@@ -184,7 +185,7 @@ pub enum Refused {
     DiskFull,
 }
 
-/// How a pull was answered.
+/// Status of a pull response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum PullStatus {
     /// FOUND (0).
@@ -214,21 +215,21 @@ pub enum BrokerTimer {
     Wheel,
     /// A check of held pulls.
     HoldCheck,
-    /// A scan for silent members.
+    /// A scan for inactive members.
     MemberScan,
-    /// Consumer offsets and cursors go to disk.
+    /// Consumer offsets and cursors are persisted.
     FlushOffsets,
-    /// Delay cursors go to disk.
+    /// Delay cursors are persisted.
     FlushDelayOffsets,
-    /// The broker finds its disk full, or good again.
+    /// The broker checks whether its disk is full.
     DiskLook,
     /// The cleaner deletes segments.
     Clean,
-    /// Notes about decided transactions are written.
+    /// Batched transaction op messages are written.
     TransactionOps,
-    /// Unanswered transactions are checked.
+    /// Undecided transactions are checked.
     TransactionCheck,
-    /// The name server finds this broker silent.
+    /// The name server expires this broker's registration.
     RouteExpiry,
 }
 
@@ -238,7 +239,7 @@ pub enum BrokerTimer {
 pub enum ClientTimer {
     /// A timer of a gRPC consumer.
     Grpc(GrpcTimer),
-    /// The rebalance thread looks whether a round may run.
+    /// The rebalance thread checks whether a round may run.
     Rebalance,
     /// The rebalance thread stops waiting for a listener.
     ReleaseWait { wait: u32 },
@@ -246,11 +247,11 @@ pub enum ClientTimer {
     CorrectionWait { queue: MessageQueue, serial: u32 },
     /// Locks are renewed.
     RenewLocks,
-    /// A lock is asked for again.
+    /// A lock request is retried.
     Relock { queue: MessageQueue, serial: u32 },
     /// A delayed unlock is sent (up to 5.1.4).
     DelayedUnlock { queue: MessageQueue },
-    /// A pull request has its turn.
+    /// A pull request is executed.
     Pull { queue: MessageQueue, serial: u32 },
     /// The pause of a pull request is over.
     PullLater { queue: MessageQueue, serial: u32 },
@@ -258,7 +259,7 @@ pub enum ClientTimer {
     Consume { queue: MessageQueue, serial: u32 },
     /// The pause of an orderly consume task is over.
     ConsumeLater { queue: MessageQueue, serial: u32 },
-    /// A suspended message group is free (articles' model).
+    /// A suspended message group resumes (`documents` model).
     GroupFree { queue: MessageQueue, serial: u32 },
     /// A failed concurrent message is submitted again.
     Resubmit { queue: MessageQueue, serial: u32, message: Cached },
@@ -270,9 +271,9 @@ pub enum ClientTimer {
     Heartbeat,
     /// The route is read.
     RoutePoll,
-    /// A clean stop has waited long enough for running listeners.
+    /// A graceful shutdown stops waiting for running listeners.
     ShutdownWait,
-    /// Messages that are handled for too long are looked for (concurrent).
+    /// A scan for messages that exceeded the consume time-out (concurrent).
     CleanExpired,
     /// The pause of a legacy reset is over.
     ResetDone { reset: u32 },
@@ -290,7 +291,7 @@ pub enum ProducerTimer {
         /// Number of the send.
         token: u32,
     },
-    /// The application hands the next message of a plan to its thread.
+    /// The application passes the next message of a send plan to its thread.
     Hand {
         /// Number of the plan.
         plan: u32,
@@ -312,7 +313,9 @@ pub enum ProducerTimer {
 }
 
 impl Event {
-    /// Class and rank within an instant.
+    /// Returns the priority among events with the same timestamp. Classes run in this order:
+    /// commands, arrivals and time-outs, broker and proxy timers, membership notifications, client
+    /// timers, listener calls and producer threads.
     pub fn place(&self) -> EventPriority {
         match self {
             Self::Command(_) => EventPriority::new(0, 0),
@@ -348,7 +351,7 @@ impl Event {
 }
 
 impl Packet {
-    /// Broker side: append, ack, unlock, offset push, heartbeat or unregister, lock, pull.
+    /// Order at the broker: append, ack, unlock, offset push, heartbeat or unregister, lock, pull.
     fn rank(&self) -> u32 {
         match self {
             Self::Pop(packet) => packet.rank(),
@@ -369,7 +372,7 @@ impl Packet {
         }
     }
 
-    /// For an answer: the number and the kind of the request.
+    /// For a response, returns the id and kind of its request.
     pub fn answered(&self) -> Option<(u32, RequestKind)> {
         match self {
             Self::Pop(packet) => packet.answered(),
@@ -388,7 +391,7 @@ impl Packet {
         }
     }
 
-    /// For a request with an answer: its number, its deadline and its kind.
+    /// For a request that expects a response, returns its header and kind.
     pub fn request(&self) -> Option<(Rpc, RequestKind)> {
         match self {
             Self::Pop(packet) => packet.request(),
@@ -484,7 +487,7 @@ impl ClientTimer {
     }
 }
 
-/// A place within an instant: class first, then rank. See [`crate::protocol::event::Event::place`].
+/// Priority among events with the same timestamp: class first, then rank. See [`Event::place`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct EventPriority(pub u32);
 

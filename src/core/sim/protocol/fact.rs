@@ -1,6 +1,6 @@
-//! What happened, in the past tense. A fact is small and copyable; names are looked up in
-//! [`crate::runtime::shared::Shared`]. Facts are the only thing that checks, projections, the log and
-//! explanations read about the past.
+//! Facts: records of what happened in a run. A fact is small and `Copy`; names are looked up in
+//! [`crate::runtime::shared::Shared`]. Checks, projections, the log and explanations read the past
+//! only through facts.
 
 use crate::base::ids::{
     BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party, ProducerId, TopicId,
@@ -10,25 +10,25 @@ use crate::protocol::pop::PopFact;
 use crate::protocol::pop_packet::GrpcCode;
 use crate::rules::message_type::TopicType;
 
-/// A fact with its instant and the event that caused it.
+/// A fact with its time and the event that caused it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct FactRecord {
-    /// When, in virtual milliseconds.
+    /// Virtual time in milliseconds.
     pub at_ms: Ms,
     /// Number of the event (1 = first event of the run) in which it happened.
     pub event: u32,
-    /// What.
+    /// The fact.
     pub fact: Fact,
 }
 
-/// One thing that happened.
+/// A single occurrence in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "each variant's sentence names its fields")]
 #[rustfmt::skip]
 pub enum Fact {
-    /// Something on the second stack: proxy, POP, gRPC clients.
+    /// A gRPC/POP fact: proxy, POP, gRPC clients.
     Pop(PopFact),
-    /// A command of the scenario or of a person took effect; `index` counts the journal.
+    /// A scenario or user command took effect; `index` is its journal index.
     CommandApplied { index: u32 },
     /// A command was refused; the reason is in [`crate::world::World::refusal`].
     CommandRefused { index: u32 },
@@ -44,20 +44,20 @@ pub enum Fact {
 
     /// The broker appended a message to a queue; it is readable from now on.
     MessageStored { msg: MsgId, queue: MessageQueue, offset: u32, kind: StoredKind },
-    /// The broker put a message aside under a delay level (`level` from 1; 0 = timer wheel), until an
-    /// instant of the run's clock, as long as the broker's is not set meanwhile. `dead_for`: it becomes a
-    /// dead letter of this group then, and nothing else.
+    /// The broker scheduled a message at a delay level (`level` from 1; 0 = timer wheel). `due_ms`
+    /// is on the run's clock and holds unless the broker's clock changes. With `dead_for`, the
+    /// message then becomes a dead letter of that group.
     MessageScheduled { msg: MsgId, level: u8, due_ms: Ms, dead_for: Option<GroupId> },
     /// A due message left its delay level; the append to its own queue follows as `MessageStored`.
     MessagePutBack { msg: MsgId, level: u8 },
 
     /// A consumer process started.
     ConsumerStarted { client: ClientId },
-    /// A consumer process ended or stood still.
+    /// A consumer process ended or hung.
     ConsumerStopped { client: ClientId, how: StopKind },
-    /// A consumer process that stood still went on.
+    /// A hung consumer process resumed.
     ConsumerResumed { client: ClientId },
-    /// The broker took a new member into a consumer group.
+    /// The broker added a member to a consumer group.
     MemberJoined { group: GroupId, client: ClientId },
     /// The broker removed a member.
     MemberLeft { group: GroupId, client: ClientId, reason: LeaveReason },
@@ -79,22 +79,22 @@ pub enum Fact {
     /// A client will ask for the lock again at `at_ms`.
     RelockScheduled { client: ClientId, queue: MessageQueue, at_ms: Ms },
 
-    /// A client took a queue into its process-queue table and will read from `offset`.
+    /// A client added a queue to its process-queue table and will read from `offset`.
     QueueAdded { client: ClientId, queue: MessageQueue, offset: u32 },
     /// A client stopped working on a queue.
     QueueDropped { client: ClientId, queue: MessageQueue, reason: DropReason },
-    /// A client could not give a queue away yet: its listener was running.
+    /// A client could not release a queue yet, because its listener was running.
     ReleasePostponed { client: ClientId, queue: MessageQueue },
-    /// A client forgot a queue; `forced` when its listener was still running.
+    /// A client removed a queue from its table; `forced` when its listener was still running.
     QueueRemoved { client: ClientId, queue: MessageQueue, forced: bool },
 
     /// A pull brought `count` messages from `offset` into the client's cache.
     MessagesPulled { client: ClientId, queue: MessageQueue, offset: u32, count: u16 },
     /// A pull found nothing and is held by the broker.
     PullHeld { client: ClientId, queue: MessageQueue, offset: u32 },
-    /// The client did not pull because of its own limits.
+    /// The client postponed a pull.
     PullPostponed { client: ClientId, queue: MessageQueue, reason: PullPause },
-    /// The broker refused the offset of a pull; the client will go on at `corrected`.
+    /// The broker rejected the offset of a pull; the client will continue at `corrected`.
     OffsetCorrected { client: ClientId, queue: MessageQueue, offset: u32, corrected: u32 },
 
     /// A listener call began for a message (one fact for each message of a batch).
@@ -108,7 +108,7 @@ pub enum Fact {
     ResultDiscarded { client: ClientId, queue: MessageQueue, offset: u32, msg: MsgId },
     /// A failed ordered message suspended its queue; `failures` so far.
     QueueSuspended { client: ClientId, queue: MessageQueue, msg: MsgId, failures: u32, until_ms: Ms },
-    /// A consume task gave its thread back after its longest run.
+    /// A consume task yielded its thread after its maximum continuous run time.
     TaskYielded { client: ClientId, queue: MessageQueue },
     /// A failed message went back to the broker, to be delivered again under a delay level.
     SentBack { client: ClientId, msg: MsgId, level: u8, reconsume_times: u16 },
@@ -119,95 +119,95 @@ pub enum Fact {
 
     /// The broker recorded a consumer offset.
     OffsetCommitted { group: GroupId, queue: MessageQueue, offset: u32 },
-    /// A message between two parties was lost.
+    /// A packet between two parties was lost.
     PacketLost { from: Party, to: Party },
-    /// A request got no answer in time.
+    /// A request timed out.
     RequestTimedOut { party: Party, request: RequestKind },
     /// A broker went down.
     BrokerStopped { broker: BrokerId, how: BrokerStop },
     /// A broker came up (again).
     BrokerStarted { broker: BrokerId },
-    /// The name server put a broker into the routes.
+    /// The name server added a broker to the routes.
     BrokerRegistered { broker: BrokerId },
-    /// The name server took a broker out of all routes.
+    /// The name server removed a broker from all routes.
     BrokerUnregistered { broker: BrokerId, reason: RouteLoss },
-    /// A client read a route of a topic that differs from the one it knew; it counts `queues` now.
+    /// A client fetched a changed route of a topic, which has `queues` queues.
     RouteChanged { party: Party, topic: TopicId, queues: u16 },
     /// The wall clock of a party was set; it is `ahead_ms` ahead of the run's clock from now on.
     ClockJumped { party: Party, ahead_ms: Ms },
 
-    /// A heartbeat changed the group's subscription table at the broker: topics that came or whose
-    /// tags changed, and topics that went because this member does not have them.
+    /// A heartbeat changed the group's subscription table at the broker. `added` counts new topics
+    /// and changed tags; `removed` counts topics that this member does not subscribe to.
     SubscriptionReplaced { broker: BrokerId, group: GroupId, client: ClientId, added: u8, removed: u8 },
     /// The broker refused a pull.
     PullRefused { client: ClientId, queue: MessageQueue, reason: PullRefusal },
-    /// A read passed over `count` messages from `offset` on that the subscription does not want.
+    /// A read skipped `count` messages from `offset` on that do not match the subscription.
     MessagesFiltered { client: ClientId, queue: MessageQueue, offset: u32, count: u16, by: FilterSide },
 
     /// A reset was set for a consumer group on a queue.
     OffsetReset { group: GroupId, queue: MessageQueue, offset: u32, how: ResetHow },
-    /// A pull or a POP took a pending reset up; from now on offset updates count again.
+    /// A pull or POP applied a pending reset; offset updates are accepted again.
     ResetConsumed { group: GroupId, queue: MessageQueue, offset: u32 },
     /// The broker ignored an offset update because a reset is pending.
     OffsetUpdateIgnored { group: GroupId, queue: MessageQueue, offset: u32 },
     /// A client suspended its pulls and cleared queues of a topic for a legacy reset.
     ResetReceived { client: ClientId, topic: TopicId, until_ms: Ms },
 
-    /// Retention deleted a message for good.
+    /// Retention deleted a message.
     MessageDeleted { msg: MsgId, queue: MessageQueue, offset: u32 },
-    /// A broker's machine died before this message was on disk.
+    /// A broker's host failed before this message was flushed to disk.
     MessageLost { msg: MsgId, queue: MessageQueue, offset: u32 },
     /// Retention deleted the oldest commit-log segment.
     SegmentDeleted { broker: BrokerId, messages: u32, reason: DeleteReason },
-    /// The minimum offset of a queue rose behind deleted messages.
+    /// The minimum offset of a queue advanced past deleted messages.
     MinOffsetRaised { queue: MessageQueue, min: u32 },
 
     /// A half message was stored; its queue is the one it will be visible in after a commit.
     TransactionPrepared { msg: MsgId, queue: MessageQueue },
     /// A transaction was decided.
     TransactionEnded { msg: MsgId, decision: Decision },
-    /// The broker asked the producer about an unanswered transaction for the `count`-th time.
+    /// The broker checked an undecided transaction with the producer for the `count`-th time.
     TransactionChecked { msg: MsgId, count: u8 },
-    /// The broker set an unanswered transaction aside after its last check.
+    /// The broker discarded an undecided transaction after its last check.
     TransactionGivenUp { msg: MsgId },
     /// The timer wheel could not put a due message into its queue and dropped it.
     WheelGaveUp { msg: MsgId, queue: MessageQueue },
-    /// The broker took a failed message of a group without retry queues and stored it nowhere.
+    /// The broker accepted and discarded a failed message of a group without retry queues.
     SentNowhere { group: GroupId, msg: MsgId },
     /// A concurrent listener held a message for longer than the consume time-out.
     ConsumeTimedOut { client: ClientId, queue: MessageQueue, offset: u32, msg: MsgId },
     /// A request failed because the connection that it was sent over closed, or none could be made.
     RequestFailed { party: Party, request: RequestKind },
-    /// A connection to a broker closed. What its process still waited for on it fails at once, and the
-    /// broker forgets the member that came over it.
+    /// A connection to a broker closed. Its pending requests fail immediately, and the broker
+    /// removes the member registered over it.
     ConnectionClosed { party: Party, broker: BrokerId, cause: CloseCause },
 }
 
-/// How a broker goes down.
+/// The way a broker goes down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum BrokerStop {
-    /// `shutdown()`: files are written, the routes lose it at once.
+    /// `shutdown()`: files are flushed, and the broker leaves the routes immediately.
     Clean,
-    /// The process dies; its connections close, what the operating system holds of its files stays.
+    /// The process dies. Its connections close; data in the page cache survives.
     Crash,
-    /// The machine loses power: nobody is told, and what was not flushed to the disk is lost.
+    /// The host loses power. No peer is notified, and unflushed data is lost.
     PowerLoss,
 }
 
-/// Why a connection closed while both of its ends were up.
+/// The reason a connection closed while both ends were up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum CloseCause {
-    /// A request that its thread waits for got no answer in time: the client closes it
+    /// A synchronous request timed out, so the client closed the connection
     /// (`clientCloseSocketIfTimeout`).
     TimedOut(RequestKind),
     /// The broker's scan found no heartbeat for longer than the channel expiry.
     Silent,
 }
 
-/// Why the name server took a broker out of the routes.
+/// The reason the name server removed a broker from the routes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum RouteLoss {
-    /// It said so.
+    /// The broker unregistered.
     Unregistered,
     /// Its connection closed.
     ConnectionClosed,
@@ -215,7 +215,7 @@ pub enum RouteLoss {
     Silent,
 }
 
-/// Why a broker refused a pull.
+/// The reason a broker refused a pull.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum PullRefusal {
     /// The topic is not in the group's subscription table at the moment (code 24).
@@ -226,7 +226,7 @@ pub enum PullRefusal {
     QueueId,
 }
 
-/// Who leaves out what a subscription does not want.
+/// The side that filtered out a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum FilterSide {
     /// The broker, by the hash of the tag.
@@ -235,45 +235,46 @@ pub enum FilterSide {
     Client,
 }
 
-/// How a reset reaches the consumers.
+/// The way an offset reset reaches the consumers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ResetHow {
     /// The broker keeps it until the next pull or POP (5.1.0+).
     Pending,
     /// The broker sends it to every online consumer (legacy).
     Clients,
-    /// The tool writes the offset itself: nobody is online, or one queue was named (legacy).
+    /// The admin tool writes the offset directly: no consumer is online, or one queue was named
+    /// (legacy).
     Direct,
 }
 
-/// Why a segment was deleted.
+/// The reason a segment was deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum DeleteReason {
-    /// It is old enough, and it is the hour for it.
+    /// Expired, and deleted in the `deleteWhen` hour.
     Expired,
-    /// It is old enough, and the disk is filling.
+    /// Expired, and deleted early because disk usage is high.
     DiskFilling,
-    /// The disk is nearly full: its age does not matter.
+    /// Deleted regardless of age, because the disk is nearly full.
     DiskFull,
 }
 
-/// How a transaction ends.
+/// The result of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Decision {
     /// The message becomes visible.
     Commit,
-    /// It never does.
+    /// The message is discarded.
     Rollback,
     /// Not yet known: the broker will ask again.
     Unknown,
 }
 
-/// Why a send failed.
+/// The reason a send failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum SendFailure {
     /// The selector returned an index outside the queue list: "select message queue threw exception."
     SelectorThrew,
-    /// No answer within the time-out.
+    /// No response within the time-out.
     TimedOut,
     /// The broker refused the queue id.
     IllegalQueueId,
@@ -293,9 +294,9 @@ pub enum SendFailure {
     TypeConflict {
         /// The topic's type; None = the proxy does not know the topic (UNSPECIFIED).
         expected: Option<TopicType>,
-        /// The message's.
+        /// The message's type.
         actual: TopicType,
-        /// Who checked.
+        /// The component that checked.
         by: TypeCheck,
     },
     /// The proxy refused with another code.
@@ -303,7 +304,7 @@ pub enum SendFailure {
 }
 
 impl SendFailure {
-    /// Whether a proxy refused the message; else its own client, the broker, or nobody did.
+    /// Whether a proxy, rather than the client or the broker, refused the message.
     pub fn is_by_proxy(self) -> bool {
         match self {
             Self::TypeConflict { by, .. } => by != TypeCheck::Sdk,
@@ -313,7 +314,7 @@ impl SendFailure {
     }
 }
 
-/// Who checks the type of a message.
+/// The component that checks the type of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TypeCheck {
     /// The SDK itself: IllegalArgumentException.
@@ -324,7 +325,7 @@ pub enum TypeCheck {
     RemotingProxy,
 }
 
-/// What kind of copy was stored.
+/// The origin of a stored copy of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum StoredKind {
     /// As sent.
@@ -339,78 +340,80 @@ pub enum StoredKind {
     Committed,
 }
 
-/// How a consumer process ended.
+/// The way a consumer process stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum StopKind {
-    /// `shutdown()`: unlock, offsets, unregister. Of a gRPC consumer `close()`: the proxy is told.
+    /// Graceful `shutdown()`: unlock, persist offsets, unregister. For a gRPC consumer, `close()`,
+    /// which notifies the proxy.
     Clean,
     /// The process died and its connection closed.
     Crash,
-    /// The machine vanished: nobody is told.
+    /// The host failed without closing its connections.
     Silent,
-    /// The process stands still and may go on.
+    /// The process is hung and may resume.
     Hang,
 }
 
-/// Why a member left its group.
+/// The reason a member left its group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LeaveReason {
-    /// It said so.
+    /// The member unregistered.
     Unregistered,
     /// Its connection closed.
     ConnectionClosed,
-    /// It was silent for longer than the channel expiry.
+    /// It sent no heartbeat for longer than the channel expiry.
     Silent,
-    /// The broker lost its memory.
+    /// The broker restarted.
     BrokerRestart,
 }
 
-/// What made a rebalance round run.
+/// The trigger of a rebalance round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum RoundCause {
     /// The client's own start.
     Start,
-    /// The period was over.
+    /// The periodic timer.
     Period,
     /// The broker's notification.
     Notification,
-    /// The round before left the client without all of its queues: a lock was refused, or a dropped queue stands in its table.
+    /// The previous round was incomplete: a lock was refused, or a dropped queue is still in the
+    /// table.
     Unbalanced,
     /// An offset was corrected.
     OffsetCorrected,
     /// A legacy reset was carried out.
     Reset,
-    /// The consumer was paused and goes on.
+    /// The consumer resumed after a pause.
     Resume,
 }
 
-/// How a lock came to be granted.
+/// The state of a lock when it was granted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum GrantKind {
     /// Nobody held it.
     Free,
-    /// The asker held it already; the lease starts anew.
+    /// The requester already held it; the lease restarts.
     Renewed,
-    /// The lease of another client was over.
+    /// Another client's lease had expired.
     Expired {
         /// The former owner.
         from: ClientId,
     },
 }
 
-/// Why a client does not trust its lock.
+/// The reason a client considers its lock invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LockMissing {
     /// The broker refused the last renewal.
     NotLocked,
-    /// The client's own clock ran out.
+    /// The client's local lease expired.
     Expired,
 }
 
-/// Why a client dropped a queue.
+/// The reason a client dropped a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum DropReason {
-    /// The allocation gave it to somebody else.
+    /// The allocation assigned it to another consumer.
     Reallocated,
     /// It was not pulled for longer than the idle limit.
     PullIdle,
@@ -422,11 +425,11 @@ pub enum DropReason {
     Unsubscribed,
     /// The client stopped.
     Shutdown,
-    /// The route has it no more: the topic has fewer read queues, or its broker is gone.
+    /// It is not in the route: the topic has fewer read queues, or its broker is gone.
     Unrouted,
 }
 
-/// Why a client did not pull.
+/// The reason a client postponed a pull.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum PullPause {
     /// Too many messages cached.
@@ -445,7 +448,7 @@ pub enum PullPause {
     Failed,
 }
 
-/// Which request timed out.
+/// The kind of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum RequestKind {
     /// Send.

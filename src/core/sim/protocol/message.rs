@@ -2,12 +2,12 @@
 
 use crate::base::ids::{MessageGroupId, Ms, MsgId, ProducerId, TopicId};
 
-/// A message as the application built it. It never changes; copies of it refer to it.
+/// An immutable message as the application built it. Stored copies refer to it by id.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
-    /// Who sends it.
+    /// The sending producer.
     pub producer: ProducerId,
-    /// Where to.
+    /// Destination topic.
     pub topic: TopicId,
     /// Its series: a message group, or a series without one.
     pub series: MessageGroupId,
@@ -23,11 +23,11 @@ pub struct Message {
     pub timer_delay_ms: Ms,
     /// Sent in a transaction (`TRAN_MSG`).
     pub transaction: bool,
-    /// Extra time on its way to the broker in ms.
+    /// Extra network delay to the broker, in ms.
     pub travel_ms: Ms,
     /// Body size.
     pub body_bytes: u32,
-    /// When the application built it.
+    /// Time at which the application built it.
     pub built_ms: Ms,
 }
 
@@ -42,9 +42,9 @@ pub struct Record {
     pub queue: u16,
     /// Its offset in that queue.
     pub offset: i64,
-    /// Where it begins in the commit log, in bytes from the log's beginning.
+    /// Physical offset in the commit log, in bytes.
     pub position: i64,
-    /// When it was stored, by the broker's wall clock.
+    /// Store time, by the broker's wall clock.
     pub store_ms: Ms,
     /// `reconsumeTimes`.
     pub reconsume_times: u16,
@@ -59,7 +59,7 @@ pub struct Record {
 /// An entry of a consume queue: 20 bytes in the real store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct IndexEntry {
-    /// Place in the commit log.
+    /// The record in the commit log.
     pub record: crate::base::ids::RecordId,
     /// Hash of the tag; for a scheduled message the instant when it is due.
     pub tags_code: i64,

@@ -4,7 +4,7 @@ use crate::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party, ProducerId
 use crate::protocol::fact::Fact;
 use crate::protocol::pop::PopFact;
 
-/// Whom and what a fact names.
+/// The entities that a fact mentions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Participants {
     /// Message.
@@ -19,7 +19,7 @@ pub struct Participants {
     pub group: Option<GroupId>,
 }
 
-/// Whom and what a fact names.
+/// Returns the entities that a fact mentions.
 #[rustfmt::skip]
 pub fn participants(fact: &Fact) -> Participants {
     let none = Participants::default();
@@ -102,7 +102,7 @@ fn of_party(party: Party) -> Participants {
     }
 }
 
-/// Whom and what a fact names.
+/// Returns the entities that a gRPC/POP fact mentions.
 #[rustfmt::skip]
 fn of_pop(fact: &PopFact) -> Participants {
     let none = Participants::default();

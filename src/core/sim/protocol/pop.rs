@@ -1,5 +1,5 @@
-//! What commands, settings and facts of the second consumption stack (proxy, POP, gRPC clients)
-//! say. They stand together here; the shared enums carry each of them in one variant.
+//! Commands, settings and facts of the gRPC/POP stack (proxy, POP, gRPC clients). Each shared enum
+//! wraps its counterpart here in one variant.
 
 use std::rc::Rc;
 
@@ -34,7 +34,7 @@ impl Default for Backoff {
 }
 
 impl Backoff {
-    /// As the retry rules read it.
+    /// Converts to the policy type of the retry rules.
     pub fn policy(&self) -> RetryPolicy {
         match self {
             Self::Customized(waits_ms) => RetryPolicy::Customized(
@@ -51,7 +51,7 @@ impl Backoff {
     }
 }
 
-/// What the second stack reads of a consumer group, and what its gRPC clients are built with.
+/// A consumer group's gRPC/POP attributes, including options of its gRPC clients.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PopAttributes {
     /// `consumeMessageOrderly`.
@@ -75,7 +75,7 @@ impl Default for PopAttributes {
     }
 }
 
-/// A setting of the second stack for a consumer group.
+/// A gRPC/POP setting of a consumer group.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum PopSetting {
     /// `consumeMessageOrderly`.
@@ -88,7 +88,7 @@ pub enum PopSetting {
     Accelerator(bool),
 }
 
-/// What kind of gRPC consumer a process is.
+/// The kind of a gRPC consumer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum GrpcKind {
     /// `PushConsumer`.
@@ -97,14 +97,14 @@ pub enum GrpcKind {
     Simple(SimpleMode),
 }
 
-/// Who calls a `SimpleConsumer`.
+/// The way a `SimpleConsumer` is driven.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum SimpleMode {
     /// Only the commands [`PopCommand::Receive`], [`PopCommand::Ack`] and
     /// [`PopCommand::ChangeInvisible`].
     Scripted,
-    /// The application's own loops: receive, handle one after the other, acknowledge what
-    /// succeeded. A failed message is left alone until it is visible again.
+    /// Application loops that receive, handle messages sequentially and acknowledge successes. A
+    /// failed message is left until it becomes visible again.
     Loops {
         /// Messages of a receive, 1 to 32.
         max: u32,
@@ -112,7 +112,7 @@ pub enum SimpleMode {
         invisible_ms: Ms,
         /// `awaitDuration` in ms.
         await_ms: Ms,
-        /// Loops side by side, at least 1.
+        /// Number of parallel loops, at least 1.
         loops: u16,
     },
 }
@@ -126,7 +126,7 @@ pub enum ProducerSetting {
     ChecksTypes(bool),
 }
 
-/// Commands of the second stack.
+/// gRPC/POP commands.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum PopCommand {
     /// Starts a gRPC consumer.
@@ -164,7 +164,7 @@ pub enum PopCommand {
         consumer: String,
         /// The message it holds.
         message: Label,
-        /// From now on, in ms.
+        /// New invisible time from now, in ms.
         invisible_ms: Ms,
     },
     /// Adds a proxy.
@@ -172,8 +172,8 @@ pub enum PopCommand {
         /// Name.
         name: String,
     },
-    /// Sends a producer or a consumer, running or started later, to another proxy; a classic
-    /// producer then uses the proxy's remoting port.
+    /// Assigns a producer or consumer, running or started later, to a proxy. A classic producer
+    /// then uses the proxy's remoting port.
     UseProxy {
         /// Name of the producer or consumer.
         party: String,
@@ -187,13 +187,13 @@ pub enum PopCommand {
         /// True: it runs.
         up: bool,
     },
-    /// Lets a proxy answer some requests with an error instead of serving them.
+    /// Makes a proxy fail all requests of one kind.
     FailRequests {
         /// Proxy name.
         proxy: String,
-        /// Which.
+        /// The kind of request.
         request: crate::protocol::fact::RequestKind,
-        /// With which code; None = no longer.
+        /// The error code; None = serve them again.
         code: Option<GrpcCode>,
     },
     /// Changes a setting of a producer.
@@ -216,7 +216,7 @@ pub enum PopCommand {
     },
 }
 
-/// Facts of the second stack.
+/// gRPC/POP facts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "each variant's sentence names its fields")]
 #[rustfmt::skip]
@@ -237,9 +237,9 @@ pub enum PopFact {
     Popped { group: GroupId, queue: MessageQueue, offset: u32, msg: MsgId, attempt: u16, until_ms: Ms },
     /// A POP skipped a queue because of an unfinished offset.
     PopBlocked { group: GroupId, queue: MessageQueue, offset: u32, until_ms: Ms },
-    /// A receive found nothing and waits at the broker until `until_ms`.
+    /// A receive found no message and is parked at the broker until `until_ms`.
     PollParked { group: GroupId, from: Party, queue: Option<u16>, until_ms: Ms },
-    /// A waiting receive was woken and runs once more.
+    /// A parked receive was woken and runs again.
     PollWoken { group: GroupId, from: Party, queue: Option<u16>, why: Wake },
     /// The broker answered an acknowledgement.
     Acked { group: GroupId, queue: MessageQueue, offset: u32, msg: MsgId, result: AckResult },
@@ -249,7 +249,7 @@ pub enum PopFact {
     PopOffsetChosen { group: GroupId, queue: MessageQueue, offset: u32 },
     /// An unacknowledged message was copied to the retry topic.
     Revived { group: GroupId, queue: MessageQueue, offset: u32, msg: MsgId },
-    /// The broker wrote its records of ordered POP to disk.
+    /// The broker persisted its order info for ordered POP.
     OrderInfoSaved,
 
     /// A consumer got a message.
@@ -260,25 +260,25 @@ pub enum PopFact {
     Renewed { proxy: ProxyId, client: ClientId, msg: MsgId, times: u16, until_ms: Ms },
     /// A proxy stopped renewing a message.
     RenewalEnded { proxy: ProxyId, client: ClientId, msg: MsgId, why: RenewalEnd, until_ms: Ms },
-    /// A proxy refused a handle that is worth nothing any more.
+    /// A proxy refused an expired receipt handle.
     HandleExpired { client: ClientId, queue: MessageQueue, offset: u32, msg: MsgId },
-    /// A request of a consumer about a message failed; None = it is not repeated.
+    /// A consumer's request about a message failed; `next_ms` is None when it is not retried.
     ActFailed { client: ClientId, msg: MsgId, act: ActKind, code: Option<GrpcCode>, next_ms: Option<Ms> },
     /// A listener failed; the next attempt starts at `next_ms`.
     AttemptFailed { client: ClientId, queue: MessageQueue, msg: MsgId, attempt: u16, next_ms: Ms },
     /// A push consumer asked the proxy to make a message a dead letter.
     ForwardedToDeadLetter { client: ClientId, msg: MsgId, attempt: u16 },
-    /// A proxy made a message a dead letter while it was received: its attempts are used up.
+    /// A proxy dead-lettered a message on receive, because its attempts were exhausted.
     DeadOnReceive { proxy: ProxyId, group: GroupId, msg: MsgId, attempt: u16 },
     /// A proxy acknowledged a message that does not match the filter.
     FilteredOnReceive { proxy: ProxyId, group: GroupId, msg: MsgId },
     /// A proxy has no address for the broker of a handle: it refuses the request about the message.
     BrokerUnknown { proxy: ProxyId, broker: BrokerId, client: ClientId, msg: MsgId },
-    /// A producer ended a transaction of which its proxy does not know where the half message is.
+    /// A producer ended a transaction whose half message its proxy cannot locate.
     TransactionUnknown { proxy: ProxyId, msg: MsgId },
 }
 
-/// What a proxy caches.
+/// The key of a proxy cache entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "they are what their names say")]
 pub enum Cache {
@@ -288,46 +288,46 @@ pub enum Cache {
     Broker(BrokerId),
 }
 
-/// Why a waiting receive runs again.
+/// The reason a parked receive was woken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Wake {
-    /// A message came.
+    /// A message arrived.
     Arrival,
     /// An acknowledgement freed the queue.
     Acked,
-    /// The lock-free timer.
+    /// The timer that fires when an ordered queue's lock expires.
     LockFree,
-    /// Another receive left messages behind.
+    /// Another receive left messages in the queue.
     Chain,
-    /// Its time is nearly over.
+    /// Its poll time is nearly over.
     Expiry,
 }
 
-/// What an acknowledgement did.
+/// The effect of an acknowledgement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum AckResult {
-    /// The consumer offset is this one now.
+    /// The consumer offset advanced to this value.
     Next(u32),
-    /// Nothing (-2): the message was popped again since, or the batch is not complete (5.0.0).
+    /// No effect (-2): the message was popped again since, or the batch is incomplete (5.0.0).
     Nothing,
-    /// Nothing: the consumer offset is behind it already.
+    /// No effect: the consumer offset is already past the message.
     Below,
-    /// A checkpoint noted it (not ordered).
+    /// Recorded against a checkpoint (unordered).
     Noted,
-    /// Nothing, and nobody is told: the disk is too full for the note (not ordered).
+    /// Silently dropped: the disk is too full for the ack record (unordered).
     Unwritten,
     /// Refused (-1): the offset was not popped.
     Illegal,
-    /// Refused: the topic has fewer read queues now, and the queue is none of them.
+    /// Refused: the queue is not among the topic's current read queues.
     Unreadable,
     /// Refused: the offset is outside the queue.
     NoMessage,
 }
 
-/// Why a proxy stopped renewing.
+/// The reason a proxy stopped renewing a handle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum RenewalEnd {
-    /// Three hours are over.
+    /// `renewMaxTimeMillis` (three hours by default) has elapsed.
     TooLong,
     /// The client is gone.
     ClientGone,
@@ -335,7 +335,7 @@ pub enum RenewalEnd {
     Failed,
 }
 
-/// What a consumer asked for.
+/// The kind of request that a consumer made about a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "they are what their names say")]
 pub enum ActKind {
@@ -348,7 +348,7 @@ pub enum ActKind {
 mod tests {
     use crate::protocol::fact::Fact;
 
-    /// Millions of facts are kept; the second stack must not make each of them larger.
+    /// A run keeps millions of facts, so the gRPC/POP variants must not enlarge them.
     #[test]
     fn facts_stay_small() {
         assert!(std::mem::size_of::<Fact>() <= 32, "{}", std::mem::size_of::<Fact>());

@@ -1,4 +1,4 @@
-//! What gRPC clients, proxies and brokers send each other on the second consumption stack.
+//! Packets between gRPC clients, proxies and brokers on the gRPC/POP stack.
 
 use std::rc::Rc;
 
@@ -10,7 +10,7 @@ use crate::rules::message_type::TopicType;
 /// A receipt handle: names one delivery of one message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Handle {
-    /// Where the message is stored; a retry topic's queue for a copy there.
+    /// Queue that stores the message; for a retry copy, a queue of the retry topic.
     pub queue: MessageQueue,
     /// Its offset.
     pub offset: i64,
@@ -24,18 +24,19 @@ pub struct Handle {
     pub msg: MsgId,
     /// Popped in order.
     pub ordered: bool,
-    /// How far the broker's clock was ahead when it gave the handle.
+    /// The broker's clock offset when it issued the handle.
     pub ahead_ms: Ms,
 }
 
 impl Handle {
-    /// When the message is visible again, unless the broker's clock is set meanwhile.
+    /// Returns the time at which the message becomes visible again, unless the broker's clock
+    /// changes.
     pub fn visible_ms(&self) -> Ms {
         self.pop_ms + self.invisible_ms
     }
 
-    /// When it is over for somebody whose clock is ahead by so much (`nextVisibleTime`, which is an
-    /// instant of the broker's clock).
+    /// Returns the time at which the handle expires for a node with the given clock offset.
+    /// `nextVisibleTime` is on the broker's clock.
     pub fn over_ms(&self, clock_ahead_ms: Ms) -> Ms {
         self.visible_ms() + self.ahead_ms - clock_ahead_ms
     }
@@ -48,11 +49,11 @@ pub struct Delivery {
     pub handle: Handle,
     /// Earlier deliveries as the broker counts them for this offset.
     pub reconsume_times: u32,
-    /// The same for the whole queue: what a proxy in local mode hands on.
+    /// The queue-level count, which a proxy in local mode reports instead.
     pub queue_count: u32,
     /// Record size in bytes.
     pub bytes: u32,
-    /// When it was stored.
+    /// Store time.
     pub store_ms: Ms,
 }
 
@@ -63,21 +64,21 @@ impl Delivery {
     }
 }
 
-/// Where the POP of a new group begins (`ConsumeInitMode`).
+/// Start position of a new POP group (`ConsumeInitMode`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum InitMode {
     /// 0: at the minimum.
     Min,
-    /// 1: at the newest message, or at 0 while the queue is young.
+    /// 1: at the newest message, or at 0 while that offset is still in memory.
     Max,
 }
 
-/// A POP.
+/// A POP request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PopRequest {
-    /// Who asks.
+    /// The requester.
     pub from: Party,
-    /// How to answer.
+    /// Request header.
     pub rpc: Rpc,
     /// Consumer group.
     pub group: GroupId,
@@ -85,59 +86,59 @@ pub struct PopRequest {
     pub topic: TopicId,
     /// Queue id; None = -1, the whole broker.
     pub queue: Option<u16>,
-    /// Most messages, at most 32.
+    /// Maximum number of messages, at most 32.
     pub max: u32,
     /// Invisible time.
     pub invisible_ms: Ms,
-    /// When the request was made.
+    /// Creation time of the request.
     pub born_ms: Ms,
-    /// How long it may wait.
+    /// Long-polling time.
     pub poll_ms: Ms,
-    /// In order.
+    /// Whether the POP is ordered.
     pub ordered: bool,
-    /// Attempt.
+    /// Attempt id.
     pub attempt: Option<AttemptId>,
-    /// Where a new group begins.
+    /// Start position of a new group.
     pub init: InitMode,
     /// Tags; empty = all.
     pub tags: Rc<[u16]>,
 }
 
-/// A ReceiveMessage.
+/// A ReceiveMessage request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ReceiveRequest {
-    /// How to answer.
+    /// Request header.
     pub rpc: Rpc,
     /// Consumer group.
     pub group: GroupId,
     /// The queue that was assigned.
     pub from: Assignment,
-    /// Most messages.
+    /// Maximum number of messages.
     pub max: u32,
     /// Invisible time; None = the proxy renews (`autoRenew`).
     pub invisible_ms: Option<Ms>,
-    /// How long it may wait.
+    /// Long-polling time.
     pub poll_ms: Ms,
-    /// Attempt.
+    /// Attempt id.
     pub attempt: Option<AttemptId>,
     /// Tags that it asks for; empty = all.
     pub tags: Rc<[u16]>,
 }
 
-/// How a POP was answered.
+/// Status of a POP response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum PopStatus {
     /// Messages were found.
     Found,
-    /// Nothing came in time (POLLING_TIMEOUT 210).
+    /// No message arrived in time (POLLING_TIMEOUT 210).
     PollingTimeout,
-    /// Too many requests wait (POLLING_FULL 209).
+    /// Too many requests are parked (POLLING_FULL 209).
     PollingFull,
     /// More than 32 messages, or a queue that cannot be read (29, 1 before 5.3.2).
     Illegal,
 }
 
-/// How a broker answered an acknowledgement or a change of the invisible time.
+/// A broker's response code for an ack or a change of the invisible time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum AckCode {
     /// SUCCESS (0), also where nothing changed.
@@ -162,7 +163,7 @@ impl AckCode {
     }
 }
 
-/// Codes of the gRPC protocol that the proxy answers.
+/// gRPC status codes that the proxy returns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum GrpcCode {
     /// OK
@@ -196,7 +197,7 @@ pub enum GrpcCode {
 }
 
 impl GrpcCode {
-    /// All of them.
+    /// All codes.
     pub const ALL: [Self; 14] = [
         Self::Ok,
         Self::IllegalMessageGroup,
@@ -242,7 +243,7 @@ impl GrpcCode {
     }
 }
 
-/// Why a proxy refused a send.
+/// The reason a proxy refused a send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct SendRefusal {
     /// Code on the gRPC port.
@@ -267,13 +268,13 @@ pub struct Assignment {
 pub struct ConsumerSettings {
     /// `fifo`: the group attribute consumeMessageOrderly.
     pub fifo: bool,
-    /// Attempts in all.
+    /// Total number of attempts.
     pub max_attempts: u32,
     /// Back-off.
     pub backoff: crate::protocol::pop::Backoff,
 }
 
-/// What a client does with a delivery.
+/// A client's action on a delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Act {
     /// Acknowledge.
@@ -284,7 +285,7 @@ pub enum Act {
     Dead,
 }
 
-/// A packet of the second stack.
+/// A gRPC/POP packet.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "each variant's sentence names its fields")]
 #[rustfmt::skip]
@@ -295,38 +296,38 @@ pub enum PopPacket {
     SubmitMany { rpc: Rpc, msgs: Rc<[MsgId]>, endpoint: BrokerId, attempt: u8 },
     /// A classic client's send through the proxy's remoting port, to the queue that it chose.
     SubmitTo { rpc: Rpc, msg: MsgId, queue: MessageQueue, attempt: u8 },
-    /// Answer to a SendMessage: for which queue it was stored, and under which offset (of a half message
-    /// the one in the half topic).
+    /// Response to a SendMessage: the queue and the stored offset (for a half message, its offset
+    /// in the half topic).
     Submitted { token: u32, result: Result<(MessageQueue, i64), SendRefusal> },
 
     /// A consumer asks for its settings.
     Settings { rpc: Rpc, group: GroupId },
-    /// Answer.
+    /// Response to a settings request.
     SettingsAre { token: u32, settings: Rc<ConsumerSettings> },
-    /// A consumer says that it is alive (one-way).
+    /// A consumer's heartbeat (one-way).
     Heartbeat { group: GroupId },
     /// NotifyClientTermination (one-way).
     Terminate { group: GroupId },
     /// A push consumer asks for its assignments.
     QueryAssignment { rpc: Rpc, group: GroupId, topic: TopicId },
-    /// Answer.
+    /// Response to an assignment query.
     Assigned { token: u32, topic: TopicId, result: Result<Rc<[Assignment]>, GrpcCode> },
     /// ReceiveMessage.
     Receive(Rc<ReceiveRequest>),
-    /// Answer: messages, or a code.
+    /// Response to a receive: messages, or an error code.
     Received { token: u32, result: Result<Rc<[Delivery]>, GrpcCode> },
     /// A consumer acts on a delivery; None = with an empty handle.
     Act { rpc: Rpc, group: GroupId, handle: Option<Rc<Handle>>, act: Act },
-    /// Answer: the handle from now on, or a code.
+    /// Response to an action: the current handle, or an error code.
     Acted { token: u32, result: Result<Rc<Handle>, GrpcCode> },
 
     /// POP_MESSAGE.
     Pop(Rc<PopRequest>),
-    /// Answer to a POP.
+    /// Response to a POP.
     Popped { token: u32, status: PopStatus, deliveries: Rc<[Delivery]> },
     /// ACK_MESSAGE, or CHANGE_MESSAGE_INVISIBLETIME when a time is given.
     Settle { rpc: Rpc, group: GroupId, handle: Rc<Handle>, change_ms: Option<Ms> },
-    /// Answer: the code, and the handle from now on.
+    /// Response to an ack or change: the code and the current handle.
     Settled { token: u32, code: AckCode, handle: Rc<Handle> },
     /// A batch for one queue.
     SendBatch { rpc: Rpc, msgs: Rc<[MsgId]>, queue: MessageQueue },
@@ -346,7 +347,7 @@ impl PopPacket {
         }
     }
 
-    /// For an answer: the number and the kind of the request.
+    /// For a response, returns the id and kind of its request.
     pub fn answered(&self) -> Option<(u32, RequestKind)> {
         match self {
             Self::Submitted { token, .. } => Some((*token, RequestKind::Send)),
@@ -362,7 +363,7 @@ impl PopPacket {
         }
     }
 
-    /// For a request with an answer: its number, its deadline and its kind.
+    /// For a request that expects a response, returns its header and kind.
     pub fn request(&self) -> Option<(Rpc, RequestKind)> {
         match self {
             Self::Submit { rpc, .. }
@@ -380,7 +381,7 @@ impl PopPacket {
 }
 
 impl PopPacket {
-    /// Kind, for losing packets.
+    /// Returns the kind that drop rules match.
     pub fn kind(&self) -> PacketKind {
         match self {
             Self::Submit { .. } | Self::SubmitMany { .. } | Self::SubmitTo { .. } => {

@@ -1,17 +1,17 @@
-//! Timers of the second stack.
+//! Timers of the gRPC/POP stack.
 
 use crate::base::ids::{GroupId, MessageQueue};
 
 /// Timers of a broker for POP.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum PopTimer {
-    /// The lock-free timer of a queue of a group.
+    /// Fires when a group's lock on an ordered queue expires.
     LockFree(GroupId, MessageQueue),
-    /// The scan of waiting receives.
+    /// The scan of parked receives.
     PollScan,
-    /// The revive service looks at checkpoints.
+    /// The revive service scans checkpoints.
     Revive,
-    /// Records of ordered POP go to disk.
+    /// The order info of ordered POP is persisted.
     Flush,
 }
 
@@ -30,21 +30,21 @@ impl PopTimer {
 /// Timers of a gRPC consumer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum GrpcTimer {
-    /// Assignments are asked for.
+    /// Assignments are queried.
     Assignments,
     /// A heartbeat is sent.
     Heartbeat,
-    /// Settings are asked for.
+    /// Settings are requested.
     Settings,
-    /// The session with a proxy that is back is open again: settings are exchanged.
+    /// The session with a restarted proxy reopens, and settings are exchanged.
     Reconnect,
-    /// Settings are asked for again after a request for the first ones failed.
+    /// The initial settings request is retried after a failure.
     AskAgain,
     /// A receive is sent, by the number of its loop.
     Receive(u32),
-    /// A lane goes on after its wait.
+    /// A lane continues after its back-off.
     Lane(u32),
-    /// A clean stop looks whether it may go on.
+    /// A graceful shutdown checks whether it can proceed.
     Close,
     /// A listener call begins.
     ListenerStart(u32),
@@ -71,6 +71,6 @@ impl GrpcTimer {
 pub enum ProxyTimer {
     /// The scan of tracked handles.
     Renew,
-    /// The scan for silent clients.
+    /// The scan for inactive clients.
     ClientScan,
 }

@@ -1,15 +1,15 @@
-//! How the members of a consumer group share out the queues of a topic (classic client). Every member
-//! computes its own share from the same two sorted lists; nobody hands queues out.
+//! Queue allocation strategies of the classic client. Each member of a consumer group computes its
+//! own share from the same sorted queue and member lists; there is no coordinator.
 
 use std::fmt;
 
 use crate::base::compact_sort::CompactSort as _;
 
-/// Why a strategy refuses to work. The texts are those of RocketMQ's `IllegalArgumentException`s.
+/// Invalid input to a strategy. The texts are those of RocketMQ's `IllegalArgumentException`s.
 /// Source: `AbstractAllocateMessageQueueStrategy.check`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum AllocateError {
-    /// The asking member has no id.
+    /// The current member has no id.
     CurrentCidEmpty,
     /// There are no queues.
     QueuesEmpty,
@@ -29,11 +29,10 @@ impl fmt::Display for AllocateError {
 
 impl std::error::Error for AllocateError {}
 
-/// The place of `me` among the sorted `members`; `None` when it is not there, and then it gets
-/// nothing.
+/// Returns the index of `me` in the sorted `members`; `None` if it is absent and so gets no queues.
 ///
 /// # Errors
-/// An empty id, queue list or member list, in this order.
+/// An empty id, queue list or member list, checked in this order.
 pub fn check<S: AsRef<str>>(
     me: &str,
     queue_count: usize,
@@ -51,9 +50,9 @@ pub fn check<S: AsRef<str>>(
     Ok(members.iter().position(|member| member.as_ref() == me))
 }
 
-/// The share of member `index` of `members` under the default strategy: a run of neighbours, the
-/// first members one longer when the numbers do not divide. Empty for an index outside the list.
-/// Source: `AllocateMessageQueueAveragely`.
+/// Returns the share of member `index` under the default strategy: a contiguous range, with the
+/// remainder spread over the first members. Empty for an index outside the list. Source:
+/// `AllocateMessageQueueAveragely`.
 pub fn averagely<Q>(queues: &[Q], members: usize, index: usize) -> &[Q] {
     if index >= members {
         return &[];
@@ -79,10 +78,9 @@ pub fn by_circle<Q: Clone>(queues: &[Q], members: usize, index: usize) -> Vec<Q>
     queues.iter().skip(index).step_by(members).cloned().collect()
 }
 
-/// The share under the machine-room strategy: the queues of the `rooms` served here are cut into
-/// equal runs, and what is left over goes one by one to the first members. `room_of` reads the room
-/// from a queue (RocketMQ: the part before `@` of the broker name). Source:
-/// `AllocateMessageQueueByMachineRoom`.
+/// Returns the share under the machine-room strategy: the queues of `rooms` are split into equal
+/// ranges, with the remainder spread over the first members. `room_of` gives a queue's machine room
+/// (in RocketMQ, the broker name before `@`). Source: `AllocateMessageQueueByMachineRoom`.
 pub fn by_machine_room<Q: Clone>(
     queues: &[Q],
     members: usize,
@@ -104,10 +102,9 @@ pub fn by_machine_room<Q: Clone>(
     own.chain(extra).map(|queue| (*queue).clone()).collect()
 }
 
-/// The share under the near-by strategy: queues are shared out inside their own room as long as the
-/// room has members; queues of rooms without members are shared out among everybody. `member_rooms`
-/// holds the room of every member in the sorted order. Inside, [`averagely`] is used. Source:
-/// `AllocateMachineRoomNearby`.
+/// Returns the share under the nearby strategy. Queues are allocated with [`averagely`] within
+/// their machine room, or among all members if the room has none. `member_rooms` holds each
+/// member's room, in sorted member order. Source: `AllocateMachineRoomNearby`.
 pub fn machine_room_nearby<Q: Clone>(
     queues: &[Q],
     member_rooms: &[&str],

@@ -1,17 +1,17 @@
-//! The search of a queue by time, in the two forms that RocketMQ had. Pure functions over store
-//! times.
+//! Offset search by timestamp, in RocketMQ's two variants. Pure functions over store times.
 
 use crate::base::ids::Ms;
 
 /// Entries of one consume-queue file (`mappedFileSizeConsumeQueue` / 20).
 pub const ENTRIES_PER_FILE: i64 = 300_000;
 
-/// Which search.
+/// The search variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TimeSearch {
-    /// 5.1.1+: the first message stored at or after the instant; behind the last one the maximum.
+    /// 5.1.1+: the first message stored at or after the time, or the maximum offset if there is
+    /// none.
     LowerBound,
-    /// Up to 5.1.0: the nearest message, the earlier one of two; never behind the last one.
+    /// Up to 5.1.0: the nearest message, the earlier one on a tie; never past the last message.
     Nearest,
 }
 
@@ -39,7 +39,7 @@ fn lower_bound((min, max): (i64, i64), time_ms: Ms, store_ms: impl Fn(i64) -> Ms
         return max;
     }
     if store_ms(min) > time_ms {
-        // The beginning of the index file, even where its first entries are gone.
+        // The start of the consume-queue file, even if its first entries are deleted.
         return min / ENTRIES_PER_FILE * ENTRIES_PER_FILE;
     }
     let (mut low, mut high) = (min, max - 1);
@@ -54,7 +54,7 @@ fn lower_bound((min, max): (i64, i64), time_ms: Ms, store_ms: impl Fn(i64) -> Ms
     low
 }
 
-/// The bisection decides which of several equal times is met, so it is kept step by step.
+/// Mirrors RocketMQ's binary search step by step, because it decides among equal timestamps.
 fn nearest((min, max): (i64, i64), time_ms: Ms, store_ms: impl Fn(i64) -> Ms) -> i64 {
     let (mut low, mut high) = (min, max - 1);
     let (mut before, mut after) = (None, None);

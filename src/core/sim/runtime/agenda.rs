@@ -1,8 +1,8 @@
-//! What will happen, ordered by instant and, within an instant, by the classes of semantics 11.12.
+//! The event queue, ordered by time and then by [`EventPriority`].
 //!
-//! Within one instant all events of class 1 run, then those of class 2, and so on; an event that
-//! is scheduled for the present instant in a class that has passed already runs in the next pass.
-//! Equal places run in the order in which they were scheduled.
+//! Events with the same timestamp run class by class (see [`Event::place`]). An event scheduled for
+//! the current time in a class that has already run waits for the next pass. Events of equal
+//! priority run in scheduling order.
 
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
@@ -10,20 +10,20 @@ use std::collections::BinaryHeap;
 use crate::base::ids::Ms;
 use crate::protocol::event::{Event, EventPriority};
 
-/// An event with its instant.
+/// An event with its time.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// Instant.
+    /// Scheduled time.
     pub at_ms: Ms,
-    /// What will happen.
+    /// The event.
     pub event: Event,
 }
 
-/// What the heap compares and moves: small, with the event in a slot beside it.
+/// Small heap key; the event itself is stored in a separate slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Key {
     at_ms: Ms,
-    /// Pass in the upper half, place in the lower.
+    /// Pass in the upper 32 bits, priority in the lower.
     order: u64,
     seq: u32,
     slot: u32,
@@ -36,13 +36,13 @@ impl PartialOrd for Key {
 }
 
 impl Ord for Key {
-    /// Reversed, because the heap gives the greatest first.
+    /// Reversed, because `BinaryHeap` is a max-heap.
     fn cmp(&self, other: &Self) -> Ordering {
         (other.at_ms, other.order, other.seq).cmp(&(self.at_ms, self.order, self.seq))
     }
 }
 
-/// The agenda.
+/// Priority queue of scheduled events.
 #[derive(Clone, Debug, Default)]
 pub struct Agenda {
     heap: BinaryHeap<Key>,
@@ -55,7 +55,7 @@ pub struct Agenda {
 }
 
 impl Agenda {
-    /// Schedules an event. An instant in the past counts as the present one.
+    /// Schedules an event. A time in the past counts as the current time.
     pub fn schedule(&mut self, at_ms: Ms, event: Event) {
         let place = event.place();
         let at_ms = at_ms.max(self.now_ms);
@@ -79,7 +79,7 @@ impl Agenda {
         self.heap.push(Key { at_ms, order, seq: self.seq, slot });
     }
 
-    /// Takes the next event and moves the present to its instant.
+    /// Removes the next event and advances the current time to it.
     pub fn pop(&mut self) -> Option<Entry> {
         let key = self.heap.pop()?;
         self.now_ms = key.at_ms;
@@ -90,7 +90,7 @@ impl Agenda {
         Some(Entry { at_ms: key.at_ms, event })
     }
 
-    /// Instant of the next event.
+    /// Time of the next event.
     pub fn next_at(&self) -> Option<Ms> {
         self.heap.peek().map(|key| key.at_ms)
     }
@@ -101,17 +101,17 @@ impl Agenda {
         Some((key.at_ms, self.slots[key.slot as usize].as_ref()?))
     }
 
-    /// Number of events that wait.
+    /// Number of scheduled events.
     pub fn len(&self) -> usize {
         self.heap.len()
     }
 
-    /// True when nothing waits.
+    /// Whether no event is scheduled.
     pub fn is_empty(&self) -> bool {
         self.heap.is_empty()
     }
 
-    /// All that waits, in no particular order; sort before use.
+    /// Iterates over all scheduled events in arbitrary order; sort before use.
     pub fn unsorted(&self) -> impl Iterator<Item = (Ms, &Event)> {
         self.heap
             .iter()

@@ -1,6 +1,6 @@
-//! Connections of a classic process to brokers. One is made by the first request that needs it, and
-//! serves whatever its process asks until one side closes it: then everything that waits for an answer
-//! on it fails at once. Source: `NettyRemotingClient`, `NettyRemotingAbstract.failFast`.
+//! Remoting connections from a classic client to brokers. The first request opens a connection, and
+//! later ones share it. When either side closes it, all its pending requests fail immediately.
+//! Source: `NettyRemotingClient`, `NettyRemotingAbstract.failFast`.
 
 use std::collections::BTreeMap;
 
@@ -10,36 +10,36 @@ use crate::runtime::net::{Gone, Net};
 /// A connection to one broker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Connection {
-    /// Its number among those of its process.
+    /// Connection id, unique per process.
     number: u32,
     open: bool,
     peer: Peer,
 }
 
-/// The machine at the other end of a connection.
+/// State of the remote end of a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Peer {
-    /// It knows the connection.
+    /// The connection is established at both ends.
     Knows,
-    /// It died. Nobody here sees that.
+    /// The host died, unnoticed by this end.
     Died,
-    /// It died and is back since an instant, in ms: it knows nothing of this connection, and answers the
-    /// next packet by closing it.
+    /// The host died and restarted at this time, in ms. It resets the connection on the next
+    /// packet.
     Back(Ms),
 }
 
-/// How a request finds its broker.
+/// The result of getting a connection for a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Reached {
-    /// Over the connection of this number.
+    /// An existing connection with this id.
     Over(u32),
-    /// Over one that was made for it (`channelActive`).
+    /// A newly opened connection (`channelActive`).
     Anew(u32),
-    /// Over one whose other end has forgotten it: it closes with this.
+    /// A half-open connection, which the peer resets on this request.
     Reset(u32),
-    /// The machine is up, and nobody listens.
+    /// Connection refused: the host is up, but the broker is not.
     Refused,
-    /// Nobody answers: the attempt ends after `connectTimeoutMillis`.
+    /// No response: the attempt ends after `connectTimeoutMillis`.
     Silence,
 }
 
@@ -93,26 +93,26 @@ impl Connections {
         self.of.iter().find(is_it).map(|(broker, _)| *broker)
     }
 
-    /// The machine of a broker lost its power: an open connection leads to nobody any more.
+    /// Marks the connection as half-open after the broker's host lost power.
     pub(crate) fn strand(&mut self, broker: BrokerId) {
         if let Some(connection) = self.of.get_mut(&broker) {
             connection.peer = Peer::Died;
         }
     }
 
-    /// Whether an open connection leads to nobody.
+    /// Whether the connection to a broker is half-open.
     pub(crate) fn is_stranded(&self, broker: BrokerId) -> bool {
         self.of.get(&broker).is_some_and(|c| c.open && c.peer != Peer::Knows)
     }
 
-    /// The machine of a broker that lost its power is back.
+    /// Records that a broker's host is back after a power loss.
     pub(crate) fn back(&mut self, broker: BrokerId, now_ms: Ms) {
         if let Some(connection) = self.of.get_mut(&broker).filter(|c| c.peer != Peer::Knows) {
             connection.peer = Peer::Back(now_ms);
         }
     }
 
-    /// Since when the machine is back to which an open connection led, in ms.
+    /// For a half-open connection, returns the time at which the host came back, in ms.
     pub(crate) fn back_ms(&self, broker: BrokerId) -> Option<Ms> {
         match self.of.get(&broker).filter(|c| c.open)?.peer {
             Peer::Back(since_ms) => Some(since_ms),
@@ -120,7 +120,7 @@ impl Connections {
         }
     }
 
-    /// Closes the connection to a broker; its number, when one was open.
+    /// Closes the connection to a broker and returns its id, if one was open.
     pub(crate) fn close(&mut self, broker: BrokerId) -> Option<u32> {
         let connection = self.of.get_mut(&broker).filter(|c| c.open)?;
         connection.open = false;

@@ -1,5 +1,5 @@
-//! The name server: which brokers the routes list, since when, and order confs. Clients see it only
-//! at their own polls.
+//! The name server: broker registrations, topic routes and order confs. Clients see changes only
+//! when they poll.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -8,7 +8,7 @@ use crate::base::ids::{BrokerId, MessageQueue, Ms, TopicId};
 use crate::model::Model;
 use crate::runtime::names::Names;
 
-/// What a broker's registration looks like.
+/// Registration state of a broker.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Registration {
     listed: bool,
@@ -25,10 +25,10 @@ pub struct NameServer {
     order_confs: BTreeMap<TopicId, OrderConf>,
 }
 
-/// Write queues of a topic by broker, as a person wrote them down (`ORDER_TOPIC_CONFIG`).
+/// Manually configured write queue counts of a topic, by broker (`ORDER_TOPIC_CONFIG`).
 pub type OrderConf = Rc<[(BrokerId, u16)]>;
 
-/// A route as a client reads it (`TopicRouteData`); two of them differ when anything in them does.
+/// A route as a client reads it (`TopicRouteData`). A difference in any field counts as a change.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Route {
     /// Brokers in it, by name.
@@ -51,8 +51,9 @@ impl Route {
         self.brokers.iter().flat_map(of).collect()
     }
 
-    /// Queues that a producer sends to: the order conf's, whether its brokers live or not, or those
-    /// of the brokers in the route. Source: `MQClientInstance.topicRouteData2TopicPublishInfo`.
+    /// Returns the queues that a producer sends to: those of the order conf, whether or not its
+    /// brokers are up, else those of the brokers in the route. Source:
+    /// `MQClientInstance.topicRouteData2TopicPublishInfo`.
     pub fn write_list(&self, topic: TopicId) -> Vec<MessageQueue> {
         let live = || self.brokers.iter().map(|broker| (*broker, self.write_queues)).collect();
         let counts: Vec<(BrokerId, u16)> =
@@ -65,7 +66,7 @@ impl Route {
 }
 
 impl NameServer {
-    /// A broker registers: it is in the routes from now on. True when it was not before.
+    /// Registers a broker in the routes. Returns true if it was not listed before.
     pub fn register(&mut self, broker: BrokerId, now_ms: Ms) -> bool {
         if self.brokers.len() <= broker.index() {
             self.brokers.resize(broker.index() + 1, Registration::default());
@@ -79,14 +80,14 @@ impl NameServer {
         new
     }
 
-    /// A broker leaves the routes. True when it was in them.
+    /// Removes a broker from the routes. Returns true if it was listed.
     pub fn remove(&mut self, broker: BrokerId) -> bool {
         self.brokers
             .get_mut(broker.index())
             .is_some_and(|known| std::mem::replace(&mut known.listed, false))
     }
 
-    /// Every running broker registers a changed topic at once.
+    /// Records the immediate registration that every running broker makes when a topic changes.
     pub fn topic_changed(&mut self, now_ms: Ms, is_up: impl Fn(usize) -> bool) {
         for (index, known) in self.brokers.iter_mut().enumerate() {
             if known.listed && is_up(index) {
@@ -100,8 +101,9 @@ impl NameServer {
         self.brokers.get(broker.index()).is_some_and(|known| known.listed)
     }
 
-    /// The scan that takes out a broker which falls silent now: the first one more than the expiry
-    /// after its last registration. Source: `RouteInfoManager.scanNotActiveBroker`.
+    /// Returns the time of the scan that removes a broker which stops registering now: the first
+    /// scan more than the expiry time after its last registration. Source:
+    /// `RouteInfoManager.scanNotActiveBroker`.
     pub fn expiry_ms(&self, model: &Model, broker: BrokerId, now_ms: Ms) -> Ms {
         let Some(known) = self.brokers.get(broker.index()) else { return now_ms };
         let first_ms = known.since_ms + model.register_broker_initial_delay_ms;
@@ -128,9 +130,9 @@ impl NameServer {
         };
     }
 
-    /// The route of a topic as it is now; without a broker a client keeps the one it had. An order conf
-    /// alone makes no route: the answer is then TOPIC_NOT_EXIST.
-    /// Source: `RouteInfoManager.pickupTopicRouteData`, `ClientRequestProcessor`.
+    /// Returns the current route of a topic. Without a broker the response is TOPIC_NOT_EXIST, even
+    /// if an order conf exists, and a client keeps its previous route. Source:
+    /// `RouteInfoManager.pickupTopicRouteData`, `ClientRequestProcessor`.
     pub fn route(&self, names: &Names, topic: TopicId) -> Route {
         let mut brokers = names.brokers_by_name();
         brokers.retain(|broker| self.lists(*broker));

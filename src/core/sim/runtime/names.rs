@@ -16,10 +16,10 @@ use crate::protocol::pop::{PopAttributes, PopSetting};
 use crate::rules::message_type::TopicType;
 use crate::rules::routing::java_hash;
 
-/// What a topic is for.
+/// The purpose of a topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TopicUse {
-    /// Created by people.
+    /// Created by the user.
     User,
     /// `%RETRY%group`.
     Retry(GroupId),
@@ -46,14 +46,14 @@ pub struct Topic {
     pub read_queues: u16,
     /// `writeQueueNums`.
     pub write_queues: u16,
-    /// Most queues that it ever had to read or to write: offsets of queues that were cut off can still
-    /// be reset.
+    /// The highest read or write queue count it ever had. Offsets of queues removed by shrinking
+    /// can still be reset.
     pub most_queues: u16,
-    /// What it is for.
+    /// Its purpose.
     pub usage: TopicUse,
 }
 
-/// A consumer group: what its applications are configured with.
+/// A consumer group and its configuration.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Group {
     /// Name.
@@ -82,15 +82,14 @@ pub struct Group {
     pub from_where: FromWhere,
     /// `awaitTerminationMillisWhenShutdown`; -1 = the model's.
     pub await_termination_ms: Ms,
-    /// `retryQueueNums`: a message that is sent back goes to one of so many queues, and nowhere when
-    /// there are none.
+    /// `retryQueueNums`: the number of queues for sent-back messages. With 0 they are discarded.
     pub retry_queue_nums: u16,
-    /// What the second stack reads.
+    /// gRPC/POP attributes.
     pub pop: PopAttributes,
 }
 
 impl Group {
-    /// A group as it is made: with the defaults of every setting.
+    /// Creates a group with default settings.
     pub fn created(
         (name, listener): (String, ListenerKind),
         subscriptions: Vec<Subscribed>,
@@ -116,14 +115,14 @@ impl Group {
         }
     }
 
-    /// The same as it was when it was made.
+    /// Returns a copy with all settings at their defaults.
     #[must_use]
     pub fn as_created(&self) -> Self {
         let named = (self.name.clone(), self.listener);
         Self::created(named, self.subscriptions.clone(), self.retry_topic, self.dead_letter_topic)
     }
 
-    /// Changes what it is configured with. A pause is a switch of its processes.
+    /// Applies a setting. `Paused` is ignored here, because it is per-process state.
     pub fn set(&mut self, setting: &GroupSetting) {
         match setting {
             GroupSetting::MaxReconsumeTimes(n) => self.max_reconsume_times = *n,
@@ -184,10 +183,10 @@ pub struct Names {
     tag_hashes: Vec<i64>,
     /// Subscriptions of consumers that differ from their group's, by consumer name.
     pub own_subscriptions: BTreeMap<String, Rc<[Subscribed]>>,
-    /// The proxies of gRPC consumers that do not speak to the first one, by consumer name.
+    /// The proxies of gRPC consumers that do not use the first one, by consumer name.
     pub own_proxies: BTreeMap<String, ProxyId>,
-    /// Consumers that handle one key only, by name: the key's number, and what they return for
-    /// messages with another one.
+    /// Consumers that handle only one key, by name: the key's number, and the result for other
+    /// keys.
     pub own_keys: BTreeMap<String, (u16, Outcome)>,
     /// Keys; number 0 is "none".
     pub keys: Vec<String>,
@@ -209,9 +208,9 @@ pub const WHEEL_TOPIC: TopicId = TopicId(1);
 pub const HALF_TOPIC: TopicId = TopicId(2);
 /// The topic of transactions that were checked too often.
 pub const TRANSACTION_CHECK_MAX_TOPIC: TopicId = TopicId(3);
-/// Most topics of a run.
+/// Maximum number of topics in a run.
 pub const MAX_TOPICS: usize = 1_000;
-/// Most message groups of a run.
+/// Maximum number of message groups in a run.
 pub const MAX_SERIES: usize = 20_000;
 
 impl Default for Names {
@@ -296,7 +295,7 @@ impl Names {
         }
     }
 
-    /// The topic whose messages a retry topic of POP holds; any other topic is its own.
+    /// Maps a POP retry topic to its original topic, and any other topic to itself.
     pub fn normal_topic(&self, topic: TopicId) -> TopicId {
         match self.topics[topic.index()].usage {
             TopicUse::PopRetry(_, of) => of,
@@ -333,7 +332,7 @@ impl Names {
         self.series.iter().position(|s| s.name == name).map(|i| MessageGroupId(i as u16))
     }
 
-    /// A series by its short name; made when it is new, with its name as the key.
+    /// Returns a series by its short name, creating it with the name as its key if needed.
     pub fn series_or_new(&mut self, name: &str) -> MessageGroupId {
         self.series(name).unwrap_or_else(|| self.add_series(name, Some(name)))
     }
@@ -347,7 +346,7 @@ impl Names {
         };
         let id = match self.series(name) {
             Some(id) => {
-                // It has another key than before: the first series of each key are found anew.
+                // The key may have changed, so rebuild the key index.
                 self.series[id.index()] = group;
                 self.by_key.clear();
                 self.message_groups.clear();
@@ -362,7 +361,7 @@ impl Names {
         id
     }
 
-    /// Finds the message group of each series that has none found yet.
+    /// Resolves the message group of each series not yet indexed.
     fn index_keys(&mut self) {
         for (index, series) in self.series.iter().enumerate().skip(self.message_groups.len()) {
             let key = series.key.as_ref().filter(|key| !key.is_empty());
@@ -378,12 +377,13 @@ impl Names {
         self.message_groups.get(series.index()).copied().flatten()
     }
 
-    /// Whose order a series takes part in: its message group's, or its own when it has none.
+    /// Returns the ordering group of a series: its message group, or the series itself if it has
+    /// none.
     pub fn order_of(&self, series: MessageGroupId) -> MessageGroupId {
         self.message_group(series).unwrap_or(series)
     }
 
-    /// Number of a tag, made when it is new.
+    /// Interns a tag and returns its number.
     pub fn tag(&mut self, name: Option<&str>) -> u16 {
         let number = intern(&mut self.tags, name);
         for tag in &self.tags[self.tag_hashes.len()..] {
@@ -402,7 +402,7 @@ impl Names {
         self.tag_hashes.get(usize::from(tag)).copied().unwrap_or(0)
     }
 
-    /// Number of a key, made when it is new.
+    /// Interns a key and returns its number.
     pub fn key(&mut self, name: Option<&str>) -> u16 {
         intern(&mut self.keys, name)
     }

@@ -1,5 +1,5 @@
-//! The network: latencies, and cuts between two parties. A packet that is lost leaves nothing
-//! behind but the asker's time-out.
+//! The network: latencies, partitions and packet drops. A requester notices a lost packet only
+//! through its time-out.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,37 +19,37 @@ pub struct Net {
     gone: BTreeMap<Party, Gone>,
 }
 
-/// How the machine of a party that is down meets whoever connects to it.
+/// The way a stopped party's host responds to connection attempts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Gone {
-    /// It refuses at once.
+    /// The connection is refused immediately.
     Refusing,
-    /// It does not answer.
+    /// There is no response.
     Silent,
 }
 
-/// The next packets of a kind between two parties are lost.
+/// A rule that drops the next packets of a kind between two parties.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct DropRule {
     /// Sender; None = any.
     pub from: Option<Party>,
     /// Receiver; None = any.
     pub to: Option<Party>,
-    /// Which packets.
+    /// The kind of packet to drop.
     pub kind: PacketKind,
-    /// How many more.
+    /// Remaining number of packets.
     pub left: u32,
-    /// The connection breaks with it, so that the asker notices at once.
+    /// Whether the connection breaks too, so that the requester fails immediately.
     pub noticed: bool,
 }
 
-/// How a packet fares.
+/// The outcome of sending a packet.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Fate {
     Arrives,
-    /// Lost; nobody is told.
+    /// Silently dropped.
     Lost,
-    /// Lost with its connection.
+    /// Dropped, and the connection breaks.
     Broken,
 }
 
@@ -78,7 +78,7 @@ impl Net {
         }
     }
 
-    /// Cuts two parties off from each other, or ends that.
+    /// Creates or ends a network partition between two parties.
     pub fn set_cut(&mut self, a: Party, b: Party, cut: bool) {
         let pair = (a.min(b), a.max(b));
         match cut {
@@ -87,22 +87,22 @@ impl Net {
         };
     }
 
-    /// True when nothing passes between the two.
+    /// Whether the two parties are partitioned.
     pub fn is_cut(&self, a: Party, b: Party) -> bool {
         !self.cuts.is_empty() && self.cuts.contains(&(a.min(b), a.max(b)))
     }
 
-    /// All cuts, in order.
+    /// Returns all partitioned pairs, sorted.
     pub fn cuts(&self) -> impl Iterator<Item = (Party, Party)> + '_ {
         self.cuts.iter().copied()
     }
 
-    /// How a party that is down meets whoever connects to it; None when it is up.
+    /// Returns how a stopped party responds to connection attempts; None when it is up.
     pub fn gone(&self, party: Party) -> Option<Gone> {
         self.gone.get(&party).copied()
     }
 
-    /// A party goes down, or comes up.
+    /// Marks a party as down (Some) or up (None).
     pub fn set_gone(&mut self, party: Party, how: Option<Gone>) {
         match how {
             Some(how) => drop(self.gone.insert(party, how)),
@@ -110,12 +110,12 @@ impl Net {
         }
     }
 
-    /// Loses packets to come.
+    /// Adds a drop rule.
     pub fn drop_next(&mut self, rule: DropRule) {
         self.drops.push(rule);
     }
 
-    /// Rules for packets to be lost that are not used up.
+    /// Returns the drop rules that are still active.
     pub fn drops(&self) -> &[DropRule] {
         &self.drops
     }
@@ -170,7 +170,8 @@ impl Net {
         agenda.schedule(arrival_ms, Event::Arrival { from, to, packet });
     }
 
-    /// Sends the answer to a request; when it cannot be there in time the asker times out.
+    /// Sends a response, and schedules the requester's time-out if it cannot arrive by the
+    /// deadline.
     pub fn answer(
         &mut self,
         agenda: &mut Agenda,
@@ -195,7 +196,7 @@ impl Net {
     }
 }
 
-/// When the asker notices that a packet of its request was lost.
+/// Returns the time at which the requester notices a failed request.
 fn noticed_ms(fate: Fate, now_ms: Ms, rpc: Rpc) -> Ms {
     match fate {
         Fate::Broken => now_ms,

@@ -1,5 +1,5 @@
-//! What all parties stand on: the clock, the agenda, the network, the tables of names and the
-//! script of what applications do. No party reads another party's state through it.
+//! State shared by all nodes: clock, event queue, network, name tables and listener script. No node
+//! reads another node's state through it.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -19,20 +19,20 @@ use crate::runtime::name_server::NameServer;
 use crate::runtime::names::{Group, Names, Topic, TopicUse};
 use crate::runtime::net::Net;
 
-/// What all parties stand on.
+/// State shared by all nodes.
 #[derive(Clone, Debug, Hash)]
 pub struct Shared {
-    /// The present instant.
+    /// The current virtual time.
     pub now_ms: Ms,
     /// The modelled RocketMQ.
     pub model: Rc<Model>,
-    /// What will happen.
+    /// The event queue.
     pub agenda: Agenda,
     /// The network.
     pub net: Net,
     /// The name server.
     pub name_server: NameServer,
-    /// Facts of the present event.
+    /// Facts of the current event.
     pub facts: Vec<Fact>,
     /// Randomness.
     pub streams: Streams,
@@ -47,7 +47,7 @@ pub struct Shared {
 }
 
 impl Shared {
-    /// A new run.
+    /// Creates the state of a new run.
     pub fn new(seed: u64, model: Model) -> Self {
         Self {
             now_ms: 0,
@@ -64,8 +64,8 @@ impl Shared {
         }
     }
 
-    /// The topic for copies of messages of `topic` that `group` did not acknowledge, made when it is
-    /// new. Messages of such a topic go back to the topic itself.
+    /// Returns the POP retry topic of `group` and `topic`, creating it if needed. A retry topic is
+    /// its own retry topic.
     pub fn pop_retry_topic_or_new(&mut self, group: GroupId, topic: TopicId) -> TopicId {
         if matches!(self.names.topics[topic.index()].usage, TopicUse::PopRetry(..)) {
             return topic;
@@ -107,19 +107,19 @@ impl Shared {
         net.send(agenda, facts, *now_ms, (from, to), 0, packet);
     }
 
-    /// Sends a packet that travels longer than others.
+    /// Sends a packet with extra latency.
     pub fn send_slowly(&mut self, from: Party, to: Party, extra_ms: Ms, packet: Packet) {
         let Self { net, agenda, facts, now_ms, .. } = self;
         net.send(agenda, facts, *now_ms, (from, to), extra_ms, packet);
     }
 
-    /// Answers a request.
+    /// Sends the response to a request.
     pub fn answer(&mut self, from: Party, to: Party, rpc: (Rpc, RequestKind), packet: Packet) {
         let Self { net, agenda, facts, now_ms, .. } = self;
         net.answer(agenda, facts, *now_ms, (from, to), rpc, packet);
     }
 
-    /// Whoever asked gives up at its deadline, unless an answer comes first.
+    /// Schedules a request's time-out at its deadline; an earlier response takes precedence.
     pub fn give_up(&mut self, party: Party, rpc: Rpc, request: RequestKind) {
         let at_ms = rpc.deadline_ms.max(self.now_ms);
         self.at(at_ms, Event::TimedOut { party, token: rpc.token, request });
@@ -150,7 +150,7 @@ impl Shared {
         }
     }
 
-    /// What a consumer subscribes to: its own declaration, else its group's. The retry topic last.
+    /// Returns a consumer's own subscriptions, else its group's. The retry topic is last.
     pub fn subscriptions_of(&self, client: ClientId, group: GroupId) -> Rc<[Subscribed]> {
         let own = self.names.own_subscriptions.get(&self.names.clients[client.index()]);
         let of_group = &self.group(group).subscriptions;
@@ -165,7 +165,7 @@ impl Shared {
         &self.names.groups[group.index()]
     }
 
-    /// What the script says of a listener call: outcome and duration in ms, as far as it says anything.
+    /// Returns the scripted outcome and duration in ms of a listener call, each if a rule sets it.
     pub fn scripted(
         &self,
         group: GroupId,
@@ -194,7 +194,7 @@ impl Shared {
         (outcome, handle_ms)
     }
 
-    /// What the listener of a consumer does with a message: outcome and duration in ms.
+    /// Returns the outcome and duration in ms of a consumer's listener call.
     pub fn listener_result(
         &mut self,
         group: GroupId,

@@ -1,4 +1,4 @@
-//! Commands about brokers and their place in the routes.
+//! Execution of broker commands: add, stop, start, disk usage, clocks and route registration.
 
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ use crate::runtime::connection::Connections;
 use crate::runtime::name_server::parse_order_conf;
 use crate::runtime::net::Gone;
 
-/// Most brokers of a run.
+/// Maximum number of brokers in a run.
 pub const MAX_BROKERS: usize = 16;
 
 impl World {
@@ -48,7 +48,7 @@ impl World {
         }
     }
 
-    /// A broker by name; the first one without.
+    /// Looks up a broker by name; None selects the first.
     pub(super) fn broker(&self, name: Option<&str>) -> Result<BrokerId, Refusal> {
         let Some(name) = name else { return Ok(BrokerId(0)) };
         self.shared.names.broker(name).ok_or_else(|| unknown("broker", name))
@@ -122,8 +122,7 @@ impl World {
         Ok(())
     }
 
-    /// Connections to a process that ends close; a dead machine leaves them as they are, and knows
-    /// nothing of them when it is back.
+    /// Closes the connections to a stopped broker. After a power loss they stay half-open instead.
     fn break_connections(&mut self, broker: BrokerId, how: BrokerStop) {
         let gone = match how {
             BrokerStop::PowerLoss => Gone::Silent,
@@ -150,7 +149,7 @@ impl World {
         (self.shared.model.proxy_local == 1 && id.index() < self.proxies.len()).then_some(id)
     }
 
-    /// The name server has not heard from a broker for too long, unless it is back.
+    /// Removes a broker whose registration has expired, unless it has restarted.
     pub(super) fn on_route_expiry(&mut self, id: BrokerId) {
         let now_ms = self.shared.now_ms;
         let expires = |b: &Rc<Broker>| !b.up && b.route_expiry_ms == Some(now_ms);
@@ -180,7 +179,7 @@ impl World {
         self.route_changed();
     }
 
-    /// Something in the routes changed: each producer will see it at its own next poll.
+    /// Schedules each producer's next route poll, at which it will see the change.
     fn route_changed(&mut self) {
         for producer in &mut self.producers {
             if let Some(at_ms) = producer.next_route_poll_ms(&self.shared) {
@@ -191,7 +190,7 @@ impl World {
         }
     }
 
-    /// A constant was set: what the brokers derived from it follows.
+    /// Updates broker state that is derived from the model's constants.
     pub(super) fn constants_changed(&mut self) {
         let bytes = self.shared.model.mapped_file_size_commit_log_bytes.max(1);
         for broker in &mut self.brokers {
@@ -204,7 +203,8 @@ impl World {
         }
     }
 
-    /// True when connections to a broker that is down are refused; a dead machine does not answer.
+    /// Whether a stopped broker refuses connections. After a power loss its host does not respond
+    /// at all.
     pub(super) fn refuses_connections(&self, id: BrokerId) -> bool {
         self.brokers
             .get(id.index())

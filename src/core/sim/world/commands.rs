@@ -1,4 +1,4 @@
-//! What each command does to the world, and when it is refused.
+//! Command validation and execution.
 
 use std::rc::Rc;
 
@@ -21,13 +21,13 @@ use crate::rules::message_type::TopicType;
 use crate::runtime::names::{Group, Topic, TopicUse, MAX_SERIES, MAX_TOPICS};
 use crate::runtime::net::DropRule;
 
-/// Most queues of a topic.
+/// Maximum number of queues in a topic.
 pub const MAX_QUEUES: i64 = 1_024;
-/// Most consumer processes of a run.
+/// Maximum number of consumer processes in a run.
 pub const MAX_CLIENTS: usize = 4_000;
-/// Most producers of a run.
+/// Maximum number of producers in a run.
 pub const MAX_PRODUCERS: usize = 1_000;
-/// Most messages of one load.
+/// Maximum number of messages in one load.
 pub const MAX_LOAD: i64 = 10_000_000;
 
 pub(super) type Applied = Result<(), Refusal>;
@@ -39,7 +39,7 @@ pub(super) fn in_range(what: &'static str, value: i64, min: i64, max: i64) -> Ap
     }
 }
 
-/// Sizes and times of messages.
+/// Validates the sizes and delays of messages.
 pub(super) fn check_messages(messages: &[MessageSpec]) -> Applied {
     messages.iter().try_for_each(|message| {
         in_range("body", i64::from(message.body_bytes), 0, i64::from(MAX_BODY_BYTES))?;
@@ -52,7 +52,7 @@ pub(super) fn unknown(what: &'static str, name: &str) -> Refusal {
     Refusal::Unknown { what, name: name.to_owned() }
 }
 
-/// A release that does not have something yet.
+/// Returns the refusal for a feature that needs a newer release.
 pub(super) fn newer(what: &'static str, since: Version) -> Refusal {
     Refusal::NotInThisVersion { what, since: Some(since) }
 }
@@ -257,7 +257,7 @@ impl World {
         }
     }
 
-    /// A producer may not have the name of another party.
+    /// Checks that no party has this name.
     pub(super) fn free_party_name(&self, name: &str) -> Applied {
         match self.shared.names.party(name) {
             Some(_) => Err(Refusal::Exists { name: name.to_owned() }),
@@ -367,9 +367,9 @@ impl World {
         Ok(())
     }
 
-    /// `suspend()` and `resume()` of every process of a group that has them. The switch is the
-    /// process's own, so one that starts later is not paused; gRPC clients have none.
-    /// Source: `DefaultMQPushConsumerImpl.pause`.
+    /// Calls `suspend()` or `resume()` on every classic consumer of a group; gRPC clients have
+    /// neither. The flag is per process, so one that starts later is not paused. Source:
+    /// `DefaultMQPushConsumerImpl.pause`.
     fn pause_group(&mut self, id: GroupId, paused: bool) -> Applied {
         let mut nobody = true;
         for process in self.clients.iter_mut().filter(|p| p.group() == id) {
@@ -393,8 +393,8 @@ impl World {
         }
     }
 
-    /// `retryQueueNums`. The retry topic is made with it when the group's first consumer registers, and
-    /// keeps its queues. Source: `TopicConfigManager.createTopicInSendMessageBackMethod`.
+    /// Sets `retryQueueNums`. The retry topic's queue count is fixed when the group's first
+    /// consumer registers. Source: `TopicConfigManager.createTopicInSendMessageBackMethod`.
     fn set_retry_queues(&mut self, group: GroupId, queues: u16) -> Applied {
         let exists = self.clients.iter().any(|client| client.group() == group);
         let names = Rc::make_mut(&mut self.shared.names);

@@ -1,11 +1,11 @@
-//! What happens to the consumer processes of a world from outside.
+//! External changes to consumer processes: subscriptions and clocks.
 
 use super::commands::Applied;
 use super::World;
 use crate::base::ids::{ClientId, Ms};
 
 impl World {
-    /// A consumer's own subscription was declared; a running process subscribes anew.
+    /// Makes a running classic consumer resubscribe after its own subscription was declared.
     pub(super) fn tell_subscription_changed(&mut self, consumer: &str) {
         let Some(id) = self.shared.names.client(consumer) else { return };
         let client = &mut self.clients[id.index()];
@@ -15,7 +15,7 @@ impl World {
     }
 
     pub(super) fn set_client_clock(&mut self, id: ClientId, ahead_ms: Ms) -> Applied {
-        // gRPC clients measure spans only.
+        // gRPC clients measure only durations.
         if let Some(client) = self.clients[id.index()].classic_mut() {
             client.set_clock(&mut self.shared, ahead_ms);
         }

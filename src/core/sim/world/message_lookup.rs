@@ -1,10 +1,10 @@
-//! Looking messages up.
+//! Message lookup by key.
 
 use super::World;
 use crate::base::ids::{MessageQueue, TopicId};
 use crate::protocol::message::Record;
 
-/// Most messages that a look-up by key gives (`maxMsgsNumBatch`).
+/// Maximum number of messages returned by a lookup (`maxMsgsNumBatch`).
 pub const MAX_FOUND: usize = 64;
 
 impl World {

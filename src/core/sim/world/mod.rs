@@ -1,4 +1,4 @@
-//! The whole simulated system at one instant, and the step that takes it to the next event.
+//! The state of the whole simulated system, and event dispatch.
 
 mod broker_commands;
 mod commands;
@@ -38,13 +38,13 @@ pub struct World {
     /// Producer processes by id.
     pub producers: Vec<Rc<Producer>>,
     events: u32,
-    /// When the last event was.
+    /// Time of the last event.
     event_ms: Ms,
     chain: u64,
 }
 
 impl World {
-    /// A system with one broker that starts at instant 0 and nothing else.
+    /// Creates a system with one broker and one proxy, both started at time 0.
     pub fn new(seed: u64, model: Model) -> Self {
         let mut shared = Shared::new(seed, model);
         shared.name_server.register(BrokerId(0), 0);
@@ -62,13 +62,14 @@ impl World {
         }
     }
 
-    /// The present instant.
+    /// The current virtual time.
     pub fn now_ms(&self) -> Ms {
         self.shared.now_ms
     }
 
-    /// The instant of a scenario's line that does what a command given now does. A line comes before all
-    /// else at its instant, so where something has happened in the present one it is the next ms.
+    /// Returns the time for a scenario line equivalent to a command issued now. Scenario commands
+    /// run first in their millisecond, so this is the next millisecond if an event has already run
+    /// in the current one.
     pub fn line_ms(&self) -> Ms {
         let now_ms = self.shared.now_ms;
         now_ms.saturating_add(Ms::from(self.events > 0 && self.event_ms == now_ms))
@@ -79,7 +80,7 @@ impl World {
         self.events
     }
 
-    /// Instant of the next event of the agenda.
+    /// Time of the next scheduled event.
     pub fn next_event_at(&self) -> Option<Ms> {
         self.shared.agenda.next_at()
     }
@@ -90,17 +91,17 @@ impl World {
         self.chain
     }
 
-    /// Hash of the complete state, computed from nothing but the state. Costs a walk over it.
+    /// Hash of the complete state, independent of history. Traverses the whole state.
     pub fn digest(&self) -> u64 {
         StableHasher::of(self)
     }
 
-    /// Why a command of the journal was refused.
+    /// Returns the reason a journal command was refused.
     pub fn refusal(&self, index: u32) -> Option<&Refusal> {
         self.shared.refusals.get(&index)
     }
 
-    /// Puts a command of the journal on the agenda.
+    /// Schedules a journal command.
     pub fn schedule_command(&mut self, at_ms: Ms, index: u32) {
         self.shared.agenda.schedule(at_ms, Event::Command(index));
     }
@@ -115,8 +116,8 @@ impl World {
         true
     }
 
-    /// Lets time go on to an instant up to which nothing happens; an instant that is over, or behind
-    /// the next event, changes nothing.
+    /// Advances the clock to `at_ms`. Does nothing if that time is in the past or not before the
+    /// next event.
     pub fn wait_until(&mut self, at_ms: Ms) {
         let is_free = self.next_event_at().is_none_or(|next_ms| at_ms < next_ms);
         if is_free && at_ms > self.shared.now_ms {
@@ -124,21 +125,20 @@ impl World {
         }
     }
 
-    /// Applies a command at the present instant, as an event of its own.
+    /// Applies a command at the current time, as its own event.
     pub fn apply_now(&mut self, index: u32, command: &Command) {
         self.apply_at(self.shared.now_ms, index, command);
     }
 
-    /// Applies a command at an instant, as an event of its own: see [`World::reachable`].
+    /// Applies a command as its own event, at `at_ms` clamped by [`World::reachable`].
     pub fn apply_at(&mut self, at_ms: Ms, index: u32, command: &Command) {
         self.begin_event(self.reachable(at_ms));
         self.apply(index, command);
         self.end_event();
     }
 
-    /// The instant nearest to `at_ms` that has come when nothing but time goes on: from the present to
-    /// the next event or to the latest instant that a command may name, in ms. A command comes before
-    /// all else that happens at its instant.
+    /// Clamps `at_ms` to the times reachable without running an event: from now to the next event,
+    /// and at most `MAX_TIME_MS`. A command runs before all other events with the same timestamp.
     pub fn reachable(&self, at_ms: Ms) -> Ms {
         let next_ms = self.next_event_at().unwrap_or(Ms::MAX);
         at_ms.min(next_ms).min(MAX_TIME_MS).max(self.shared.now_ms)
@@ -238,7 +238,8 @@ impl World {
         }
     }
 
-    /// Keeps an event of a process that stands still for later; false when it runs.
+    /// Defers an event of a hung process until it resumes. Returns false if the process is not
+    /// hung.
     fn freeze(&mut self, id: ClientId, event: &Event) -> bool {
         let Some(process) = self.clients.get_mut(id.index()) else { return true };
         if process.status() != Status::Hanging {
@@ -295,9 +296,9 @@ impl World {
         }
     }
 
-    /// A packet is lost on its way. A request to a broker or proxy whose machine is up fails at once:
-    /// nobody listens there; otherwise the asker notices at its deadline. gRPC stubs fail fast
-    /// (clients java `RpcClientImpl` asks for no `withWaitForReady`).
+    /// Handles a lost packet. A request to a stopped broker or proxy whose host is up fails
+    /// immediately (connection refused); otherwise it times out at its deadline. gRPC stubs fail
+    /// fast (clients java `RpcClientImpl` does not use `withWaitForReady`).
     fn lose(&mut self, from: Party, to: Party, packet: &Packet) {
         self.shared.fact(Fact::PacketLost { from, to });
         if let Some((rpc, request)) = packet.request() {

@@ -11,7 +11,7 @@ use crate::protocol::command::{Command, Refusal, ResetTarget, Unfit};
 use crate::protocol::event::Packet;
 use crate::protocol::fact::{Fact, ResetHow};
 
-/// What is reset.
+/// Parameters of a reset.
 #[derive(Clone, Copy)]
 struct Scope {
     group: GroupId,
@@ -36,9 +36,9 @@ impl World {
             text: format!("Group {group} does not exist"),
         })?;
         let scope = Scope { group, topic, queue: *queue, target: *target, force: *force };
-        // RocketMQ examines no queue id here (`AdminBrokerProcessor.resetOffsetInner`): the reset of a
-        // queue that was cut off waits until the queue can be read again. One that the topic never had
-        // is a slip.
+        // RocketMQ does not validate the queue id (`AdminBrokerProcessor.resetOffsetInner`): a
+        // reset of a queue removed by shrinking stays pending until the queue is readable again. An
+        // id that the topic never had is refused as a user error.
         let (max, what) = (i64::from(names.topics[topic.index()].most_queues) - 1, "queue");
         if matches!(target, ResetTarget::Offset(_)) && queue.is_none() {
             return Err(Refusal::OutOfRange { what, value: -1, min: 0, max });
@@ -106,7 +106,7 @@ impl World {
         Ok(())
     }
 
-    /// The broker tells every online consumer of the group.
+    /// Sends the new offsets from the broker to every online consumer of the group.
     fn send_reset(&mut self, broker: BrokerId, scope: Scope, table: Vec<(MessageQueue, i64)>) {
         for (queue, offset) in &table {
             let (group, how) = (scope.group, ResetHow::Clients);
@@ -122,10 +122,10 @@ impl World {
         }
     }
 
-    /// Nobody is online: the tool writes the offsets of the read queues itself, without force only
-    /// backwards. A queue without offset counts as one at 0, or at its minimum while the group has none
-    /// of the topic. Source: `DefaultMQAdminExtImpl.resetOffsetByTimestampOld`,
-    /// `AdminBrokerProcessor.getConsumeStats`.
+    /// With no consumer online, the admin tool writes the offsets of the read queues directly;
+    /// without force, only backwards. A missing offset counts as 0, or as the queue's minimum if
+    /// the group has no offset in the topic. Source:
+    /// `DefaultMQAdminExtImpl.resetOffsetByTimestampOld`, `AdminBrokerProcessor.getConsumeStats`.
     fn reset_directly(&mut self, broker: BrokerId, scope: Scope) -> Applied {
         let Scope { topic, group, .. } = scope;
         let read_queues = self.shared.names.topics[topic.index()].read_queues;
@@ -144,8 +144,9 @@ impl World {
         Ok(())
     }
 
-    /// One queue by the tool's `-b -q`, which 4.x does not have: it is skipped when the offset comes out
-    /// as 0. An offset of one's own, `-o`, is younger still. Source: `ResetOffsetByTimeCommand`.
+    /// Resets one queue, as with the admin tool's `-b -q` (5.0.0+). The reset is skipped if the
+    /// time resolves to offset 0. An explicit offset (`-o`) needs 5.1.0. Source:
+    /// `ResetOffsetByTimeCommand`.
     fn reset_one_directly(&mut self, queue: MessageQueue, scope: Scope) -> Applied {
         let explicit = matches!(scope.target, ResetTarget::Offset(_));
         let since = if explicit { Version(5, 1, 0) } else { Version(5, 0, 0) };
@@ -154,7 +155,7 @@ impl World {
                 if explicit { "resets of one queue to an offset" } else { "resets of one queue" };
             return Err(newer(what, since));
         }
-        // What the tool writes itself nobody compares with the queue's offsets.
+        // An offset that the tool writes directly is not checked against the queue's range.
         let wanted = match scope.target {
             ResetTarget::Offset(offset) => offset,
             by_time => {
@@ -172,9 +173,9 @@ impl World {
         Ok(())
     }
 
-    /// Since 5.1.0 the tool asks the broker as well, for the queue and the offset; but a broker that
-    /// resets in the legacy way reads neither of them, only the time, which is 0, and "without force":
-    /// every queue of the topic goes back to its beginning, if a consumer is online. Source:
+    /// Since 5.1.0 the admin tool also sends the queue and offset to the broker. A broker in legacy
+    /// mode ignores both and reads only the time (0) and force (false), so every queue of the topic
+    /// is reset to its beginning if a consumer is online. Source:
     /// `DefaultMQAdminExtImpl.resetOffsetByQueueId`, `AdminBrokerProcessor.resetOffset`.
     fn reset_all_by_one(&mut self, broker: BrokerId, scope: Scope) {
         let topic = scope.topic;

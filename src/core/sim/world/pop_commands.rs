@@ -1,4 +1,4 @@
-//! Commands of the second stack.
+//! Execution of gRPC/POP commands.
 
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ use crate::protocol::pop::{
 use crate::protocol::pop_packet::Act;
 use crate::protocol::pop_timer::GrpcTimer;
 
-/// Most proxies of a run.
+/// Maximum number of proxies in a run.
 pub const MAX_PROXIES: usize = 64;
 
 impl World {
@@ -130,7 +130,7 @@ impl World {
         Ok(())
     }
 
-    /// A running simple consumer that only commands call.
+    /// Looks up a running, scripted `SimpleConsumer`.
     fn scripted(&self, name: &str) -> Result<ClientId, Refusal> {
         let id = self.client(name)?;
         let wrong = || Refusal::WrongState { name: name.to_owned(), is: Unfit::NotByHand };
@@ -213,7 +213,7 @@ impl World {
         Ok(())
     }
 
-    /// A proxy dies; see [`Proxy::stop`].
+    /// Stops a proxy; see [`Proxy::stop`].
     pub(super) fn stop_proxy(&mut self, id: ProxyId, noticed: bool) {
         Rc::make_mut(&mut self.proxies[id.index()]).stop(&mut self.shared, noticed);
         for broker in &mut self.brokers {
@@ -221,7 +221,7 @@ impl World {
         }
     }
 
-    /// A proxy starts, and its clients connect again.
+    /// Starts a proxy and reconnects its clients.
     pub(super) fn start_proxy(&mut self, id: ProxyId) {
         let connected_ms = Rc::make_mut(&mut self.proxies[id.index()]).start(&self.shared);
         let of_proxy = self.clients.iter().filter_map(|process| process.grpc());

@@ -25,8 +25,8 @@ pub enum Subject {
 }
 
 impl Subject {
-    /// Whether a world has it. What is chosen at one instant may not be there at an earlier one: a
-    /// message that is not built yet, a consumer that has not joined.
+    /// Whether the entity exists in `world`. A selection may not exist at an earlier time, such as
+    /// a message not yet built or a consumer not yet started.
     pub fn is_in(self, world: &World) -> bool {
         let names = &world.shared.names;
         match self {
@@ -52,7 +52,7 @@ impl Participants {
             Subject::Client(client) => self.client == Some(client),
             Subject::Producer(producer) => self.producer == Some(producer),
             Subject::MessageGroup(group) => self.msg.is_some_and(|msg| {
-                // What is selected may not be there yet.
+                // The selected group may not exist yet.
                 let names = &shared.names;
                 group.index() < names.series.len()
                     && names.order_of(shared.message(msg).series) == names.order_of(group)
@@ -61,7 +61,7 @@ impl Participants {
         }
     }
 
-    /// The most particular thing that the fact is about.
+    /// Returns the most specific entity that the fact mentions.
     pub fn subject(&self) -> Option<Subject> {
         let msg = self.msg.map(Subject::Message);
         let queue = self.queue.map(Subject::Queue);

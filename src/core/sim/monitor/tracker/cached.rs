@@ -1,5 +1,5 @@
-//! What consumers have in hand, by the facts: what is gone from the store while a consumer has it is lost
-//! only when that one drops it.
+//! Tracking of messages cached by consumers. A message removed from the store counts as lost only
+//! when the consumer that caches it drops it.
 
 use super::state::queue_of;
 use super::GuaranteeMonitor;
@@ -7,17 +7,18 @@ use crate::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
 use crate::monitor::guarantee::Guarantee;
 use crate::protocol::fact::{FactRecord, FilterSide};
 
-/// What a classic consumer has read of a queue since it took it: `from..until`.
+/// Offsets `from..until` that a classic consumer has read since it acquired a queue.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Reader {
     client: ClientId,
     from: u32,
     until: u32,
-    /// Records that the broker's filter left out of the answer that begins at this offset.
+    /// Start offset of a pull response, and the number of records that the broker filtered out of
+    /// it.
     skipped: (u32, u32),
 }
 
-/// A message that is gone from the store and that a consumer has in hand.
+/// A message that is gone from the store but still cached by a consumer.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct InHand {
     group: GroupId,
@@ -27,7 +28,7 @@ pub(super) struct InHand {
 }
 
 impl GuaranteeMonitor {
-    /// An answer to a pull came, or the broker's filter left something out of one.
+    /// Records a pull response, or records that were filtered out of one.
     pub(super) fn on_read(
         &mut self,
         (group, client): (GroupId, ClientId),
@@ -44,7 +45,7 @@ impl GuaranteeMonitor {
         });
         let reader = &mut own.readers[place];
         match by {
-            // The client's own filter looks at what it has read.
+            // The client-side filter sees only messages that were already read.
             Some(FilterSide::Client) => {}
             Some(FilterSide::Broker) => reader.skipped = (offset, count),
             None => {
@@ -55,7 +56,7 @@ impl GuaranteeMonitor {
         }
     }
 
-    /// The consumer of a group that has a record in hand.
+    /// Returns the consumer of the group that caches the record.
     pub(super) fn has_in_hand(
         &mut self,
         group: GroupId,
@@ -69,7 +70,7 @@ impl GuaranteeMonitor {
         reader.or(given)
     }
 
-    /// A message that a consumer has in hand is gone from the store.
+    /// Records that a message removed from the store is still cached by a consumer.
     pub(super) fn keep(
         &mut self,
         (group, client): (GroupId, ClientId),
@@ -79,14 +80,14 @@ impl GuaranteeMonitor {
         self.in_hand.push(InHand { group, client, queue, msg });
     }
 
-    /// A consumer has sent a message back: it lies elsewhere now.
+    /// Records a send-back: the broker holds a new copy of the message.
     pub(super) fn on_sent_back(&mut self, group: GroupId, msg: MsgId) {
         self.seen(group, msg).apart = true;
         self.in_hand.retain(|of| (of.group, of.msg) != (group, msg));
     }
 
-    /// A consumer drops a queue (None: it ends): what it had of it, is not done with, and lies nowhere any
-    /// more is lost.
+    /// Records that a consumer dropped a queue (None: the consumer ended). Its unfinished cached
+    /// messages that are gone from the store are lost.
     pub(super) fn on_dropped(
         &mut self,
         record: &FactRecord,

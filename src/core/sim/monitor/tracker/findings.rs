@@ -1,59 +1,59 @@
-//! What a watch finds.
+//! Results of the guarantee monitor: breaches, duplicate deliveries and stalls.
 
 use crate::base::ids::{GroupId, MessageQueue, Ms, MsgId};
 use crate::monitor::guarantee::Guarantee;
 
-/// Most breaches that are kept; more are counted in none of the verdicts.
+/// Maximum number of breaches recorded; verdicts ignore any further ones.
 pub const MAX_BREACHES: usize = 10_000;
 
-/// A broken guarantee.
+/// A breach of a guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Breach {
-    /// Which guarantee.
+    /// The breached guarantee.
     pub guarantee: Guarantee,
-    /// When.
+    /// Time of the breach.
     pub at_ms: Ms,
-    /// In which event.
+    /// Event in which it occurred.
     pub event: u32,
-    /// For which consumer group; None = on the way to the broker.
+    /// The affected consumer group; None = on the send path.
     pub group: Option<GroupId>,
     /// The message that should have come first, where two are involved.
     pub earlier: Option<MsgId>,
-    /// The message that it happened to.
+    /// The affected message.
     pub msg: MsgId,
 }
 
-/// Deliveries that were not the first, by what caused them.
+/// Redelivery counts by cause.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Duplicates {
-    /// After a failure: repeats that are meant.
+    /// Intended retries after a failure.
     pub retries: u32,
-    /// After a hand-over, a crash or a lost result: the offset was not recorded.
+    /// After a handover, a crash or a discarded result, where the offset was not committed.
     pub hand_overs: u32,
-    /// After a reset back.
+    /// After an offset reset to an earlier position.
     pub resets: u32,
-    /// Because the invisible time was over before the acknowledgement.
+    /// After the invisible time expired before the ack.
     pub expiries: u32,
 }
 
 impl Duplicates {
-    /// All deliveries that were not the first.
+    /// Total number of redeliveries.
     pub fn all(&self) -> u32 {
         self.retries + self.hand_overs + self.resets + self.expiries
     }
 }
 
-/// A time in which a queue stood still although something waited in it.
+/// A stall: an interval in which a queue had pending messages but made no progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Block {
     /// Queue.
     pub queue: MessageQueue,
-    /// Since when.
+    /// Start of the stall.
     pub from_ms: Ms,
-    /// Until when; the present while it lasts.
+    /// End of the stall; the current time while it lasts.
     pub until_ms: Ms,
-    /// The message that ended it by being finished, or that stands first while it lasts.
+    /// The message whose completion ended the stall, or the head of the queue while it lasts.
     pub by: Option<MsgId>,
-    /// True while it lasts.
+    /// Whether the stall is ongoing.
     pub lasts: bool,
 }

@@ -1,4 +1,4 @@
-//! What a group begins and finishes.
+//! Tracking of deliveries and completions per consumer group.
 
 use super::listener_results::limit;
 use super::state::{entry, Seen, Standing};
@@ -28,7 +28,7 @@ impl GuaranteeMonitor {
         }
         let lost = self.is_lost(msg, queue);
         let (own, _) = self.of_group(record, group, queue);
-        // What is handled from a cache and lies nowhere any more stands before nothing.
+        // A cached message that is gone from the store is exempt from queue order.
         let first = lost || own.highest.is_none_or(|(highest, _)| offset > highest);
         let ahead = own.highest;
         if first && !lost {
@@ -37,8 +37,8 @@ impl GuaranteeMonitor {
         if let Some((_, later)) = ahead.filter(|_| !first && !before.begun) {
             self.breach(record, Guarantee::QueueOrder, (Some(group), Some(msg), later));
         }
-        // The limit is tested when an attempt fails; of a gRPC consumer that says nothing, by the
-        // proxy with the receipt.
+        // The limit is checked when an attempt fails. If a gRPC consumer reports no result, the
+        // proxy checks it on the next receive.
         let again = before.used_up > 0 && attempt >= before.used_up;
         let unsaid = process.grpc().is_some() && !before.failed;
         if again || unsaid && limit(world, group, true).is_some_and(|limit| attempt > limit) {
@@ -58,7 +58,7 @@ impl GuaranteeMonitor {
         }
     }
 
-    /// A delivery that is not the first.
+    /// Counts a redelivery by its cause.
     fn repeat(
         &mut self,
         world: &World,
@@ -118,7 +118,7 @@ impl GuaranteeMonitor {
         }
     }
 
-    /// Something was finished in a queue.
+    /// Records progress in a queue and updates the longest stall.
     pub(super) fn progress(
         &mut self,
         record: &FactRecord,

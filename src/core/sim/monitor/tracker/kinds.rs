@@ -1,5 +1,5 @@
-//! The first message of each kind. What a run promises depends on who sends which message group where,
-//! and not on how often.
+//! One representative message per kind. The guarantees of a run depend on which producer sends
+//! which message group to which topic, not on the number of messages.
 
 use super::state::entry;
 use crate::base::ids::{MsgId, ProducerId, TopicId};
@@ -8,7 +8,7 @@ use crate::runtime::shared::Shared;
 /// Topic, producer, and whether it is delayed.
 type Kind = (TopicId, ProducerId, bool);
 
-/// The kinds of the messages that were looked at.
+/// The kinds of the messages scanned so far.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Kinds {
     looked_at: u32,
@@ -17,7 +17,7 @@ pub(super) struct Kinds {
 }
 
 impl Kinds {
-    /// The first of each kind among the messages that a world knows, in their order.
+    /// Returns the first message of each kind in `shared`, in creation order.
     pub fn firsts(&mut self, shared: &Shared) -> Vec<MsgId> {
         let count = shared.messages.len() as u32;
         for msg in (self.looked_at..count).map(MsgId) {

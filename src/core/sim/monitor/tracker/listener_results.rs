@@ -1,4 +1,4 @@
-//! What the end of a listener call means for what comes again.
+//! Tracking of listener results, which determine the expected redeliveries.
 
 use super::GuaranteeMonitor;
 use crate::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
@@ -7,7 +7,7 @@ use crate::protocol::fact::FactRecord;
 use crate::world::World;
 
 impl GuaranteeMonitor {
-    /// A listener call ended: whether it failed, and whether it was the last one that the limit allows.
+    /// Records whether a listener call failed, and whether it was the last attempt allowed.
     pub(super) fn on_ended(
         &mut self,
         world: &World,
@@ -43,9 +43,9 @@ impl GuaranteeMonitor {
         }
     }
 
-    /// A client counted a message as consumed. Where its newest call failed and it ended nowhere else, a
-    /// copy of it is in the retry topic and comes again (an ordered message with the limit reached, from
-    /// 5.0.0 to 5.1.0): its queue goes on, but the group is not done with it.
+    /// Records that a client counted a message as consumed. If its latest call failed and it was
+    /// not otherwise finished, a copy is in the retry topic (an ordered message at the retry limit,
+    /// 5.0.0 to 5.1.0): the queue advances, but the group has not finished the message.
     pub(super) fn on_acknowledged(
         &mut self,
         world: &World,
@@ -65,7 +65,7 @@ impl GuaranteeMonitor {
     }
 }
 
-/// Most calls for a message; None = without limit.
+/// Returns the maximum number of attempts for a message; None = unlimited.
 pub(super) fn limit(world: &World, group: GroupId, grpc: bool) -> Option<u32> {
     let of = world.shared.group(group);
     let model = &world.shared.model;

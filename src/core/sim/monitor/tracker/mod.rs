@@ -1,6 +1,6 @@
-//! Watches a run fact by fact. Everything that is looked up with each fact is a place in a vector.
-//! What is asked for afterwards is kept with its events, so that any past of the run is known as well
-//! as its present; see [`MonitorView`].
+//! Incremental guarantee monitor, updated fact by fact. Per-fact lookups are vector indexing.
+//! Results are stored with their event numbers, so they can be queried for any earlier event
+//! through [`MonitorView`].
 
 mod cached;
 mod findings;
@@ -25,40 +25,40 @@ use crate::protocol::fact::{Fact, FactRecord, StopKind};
 use crate::protocol::pop::PopFact;
 use crate::world::World;
 
-/// The watch of a run.
+/// Tracks the guarantees of a run.
 #[derive(Clone, Debug, Default)]
 pub struct GuaranteeMonitor {
     stored: Vec<Option<Stored>>,
-    /// By topic and message group: order is promised within a topic.
+    /// By topic and message group, because order is guaranteed only within a topic.
     series: Vec<Vec<Option<Series>>>,
     /// By consumer group, topic and message group.
     tracks: Vec<Vec<Vec<Track>>>,
-    /// By topic and series the highest number that was stored, with its message.
+    /// By topic and series: the highest stored message number, with its message.
     numbers: Vec<Vec<Option<(u32, MsgId)>>>,
     seen: Vec<Vec<Seen>>,
     /// By topic, broker and id.
     queues: Vec<Vec<Vec<Queue>>>,
     resets: Vec<(GroupId, MessageQueue)>,
-    /// Commands that were refused, each with its event.
+    /// Refused commands, as (event, journal index).
     refused: Vec<(u32, u32)>,
-    /// What was handled without autocommit and waits for a commit.
+    /// Messages handled without autocommit that await a commit.
     uncommitted: Vec<(ClientId, MessageQueue, MsgId)>,
-    /// Of each group the blocks that were longer than all before them, with their events.
+    /// Per group: each stall that set a new maximum, with its event.
     longest: Vec<Vec<(u32, Block)>>,
-    /// Of each group the numbers with the events since which they hold.
+    /// Per group: the duplicate counts, each with the event from which it applies.
     duplicates: Vec<Vec<(u32, Duplicates)>>,
     first_duplicates: Vec<Option<Breach>>,
     breaches: Vec<Breach>,
-    /// What is gone from the store and still in a consumer's hands.
+    /// Messages that are gone from the store but still cached by a consumer.
     in_hand: Vec<InHand>,
     /// Consumers that ended.
     ended: Vec<ClientId>,
-    /// Brought up to date when somebody asks, so that the run itself pays nothing.
+    /// Updated lazily on query, so that it does not slow the run.
     kinds: RefCell<Kinds>,
 }
 
 impl GuaranteeMonitor {
-    /// What was seen up to an event.
+    /// Returns the results up to and including `event`.
     pub fn until(&self, event: u32) -> MonitorView<'_> {
         MonitorView::new(self, event)
     }
@@ -76,7 +76,7 @@ impl GuaranteeMonitor {
         }
     }
 
-    /// Looks at a fact that has just happened.
+    /// Processes a fact that has just been recorded.
     pub fn observe(&mut self, world: &World, record: &FactRecord) {
         match record.fact {
             Fact::MessageStored { msg, queue, offset, kind } => {
@@ -152,7 +152,7 @@ impl GuaranteeMonitor {
             Fact::MessageDeleted { msg, queue, offset } => {
                 self.on_gone(world, record, msg, (queue, offset));
             }
-            // It lies nowhere any more, so that its place does not count.
+            // The message never reached a queue, so its offset is irrelevant.
             Fact::WheelGaveUp { msg, queue } => {
                 self.on_gone(world, record, msg, (queue, 0));
             }
@@ -185,7 +185,7 @@ impl GuaranteeMonitor {
         entry(entry(of_group, topic.index()), series.index())
     }
 
-    /// Whether a message is no more in the queue in which it was stored first.
+    /// Whether a message was lost from the queue in which it was first stored.
     fn is_lost(&self, msg: MsgId, queue: MessageQueue) -> bool {
         let own = self.stored.get(msg.index()).copied().flatten();
         own.is_some_and(|own| own.lost && own.queue == queue)

@@ -1,43 +1,44 @@
-//! What a watch remembers of messages, message groups and queues.
+//! The guarantee monitor's state per message, message group and queue.
 
 use super::cached::Reader;
 use crate::base::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId};
 
-/// Of a message: where it was stored first, and its rank in its message group by storing.
+/// Location where a message was first stored, and its rank by store order in its message group.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Stored {
     pub(super) queue: MessageQueue,
     pub(super) offset: u32,
-    /// The order that it is in.
+    /// Its ordering group.
     pub(super) of: MessageGroupId,
     pub(super) rank: u32,
-    /// It is not on disk any more, though a consumer may have it in its cache.
+    /// Gone from disk, though a consumer may still cache it.
     pub(super) lost: bool,
 }
 
-/// What a group did with a message.
+/// A consumer group's history with one message.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Seen {
     pub(super) begun: bool,
     pub(super) failed: bool,
     pub(super) done: bool,
-    /// What becomes of it no longer hangs on its record: a listener of a gRPC consumer succeeded with it, or
-    /// it was sent back.
+    /// The outcome does not depend on the stored record: a gRPC listener succeeded with the
+    /// message, or it was sent back.
     pub(super) apart: bool,
     /// The gRPC consumer that received it last.
     pub(super) given: Option<ClientId>,
-    /// Its newest listener call failed, or was taken back by a rollback behind it.
+    /// Its latest listener call failed, or was undone by a later rollback.
     pub(super) failed_last: bool,
     pub(super) dead: bool,
-    /// It was sent back to a group without retry queues: it is stored nowhere.
+    /// Sent back in a group without retry queues, and therefore not stored.
     pub(super) nowhere: bool,
-    /// The newest attempt.
+    /// The latest attempt.
     pub(super) attempt: u32,
-    /// The attempt that failed as the last one that the limit allowed; 0 = none.
+    /// The failed attempt that exhausted the retry limit; 0 = none.
     pub(super) used_up: u32,
 }
 
-/// Of a message group: the message that was stored last in its order, its queue, and how many are stored.
+/// State of a message group: its last message stored in order, that message's queue, and the number
+/// stored.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Series {
     pub(super) msg: MsgId,
@@ -52,25 +53,25 @@ pub(super) struct Track {
     pub(super) acknowledged: Option<(u32, MsgId)>,
 }
 
-/// A queue and what groups did in it.
+/// A queue's records and each consumer group's progress in it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Queue {
-    /// The event and the instant of each record.
+    /// Event and time of each record.
     pub(super) stored: Vec<(u32, Ms)>,
     pub(super) groups: Vec<OfGroup>,
-    /// What was stored until an event by which the end of the queue was lost, by these events.
+    /// Copies of `stored` from just before each event that truncated the queue.
     before: Vec<(u32, Vec<(u32, Ms)>)>,
 }
 
 impl Queue {
-    /// The records behind an event of the past.
+    /// Returns the records as they were after `event`.
     pub(super) fn stored_at(&self, event: u32) -> &[(u32, Ms)] {
         let later = self.before.iter().find(|(lost, _)| *lost > event);
         let stored = later.map_or(&self.stored, |(_, stored)| stored);
         &stored[..stored.partition_point(|(of, _)| *of <= event)]
     }
 
-    /// The record at an offset and all behind it are lost: their offsets are given to others.
+    /// Truncates the queue at `offset`; the lost offsets are reused.
     pub(super) fn lose(&mut self, event: u32, offset: u32) {
         if self.before.last().is_none_or(|(lost, _)| *lost != event) {
             self.before.push((event, self.stored.clone()));
@@ -85,18 +86,18 @@ impl Queue {
 #[derive(Clone, Debug)]
 pub(super) struct OfGroup {
     pub(super) group: GroupId,
-    /// How far it was, by events; never empty.
+    /// Progress history by event; never empty.
     pub(super) past: Vec<Standing>,
     pub(super) highest: Option<(u32, MsgId)>,
-    /// The lowest offset at which it ever began to read.
+    /// The lowest offset at which the group ever started reading.
     pub(super) begins: Option<u32>,
-    /// Records that nobody of the group waits for, as ranges of offsets `from..until`.
+    /// Filtered or skipped offsets, as ranges `from..until`.
     passed: Vec<(u32, u32)>,
-    /// Its classic consumers that have the queue.
+    /// The group's classic consumers that own the queue.
     pub(super) readers: Vec<Reader>,
 }
 
-/// How far a group is in a queue since an event.
+/// A group's progress in a queue, valid from `event` on.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Standing {
     pub(super) event: u32,
@@ -110,14 +111,14 @@ impl OfGroup {
         Self { group, past: vec![first], highest: None, begins: None, passed, readers }
     }
 
-    /// These records are filtered, or were passed over: nobody waits for them.
+    /// Marks `from..until` as filtered or skipped.
     pub(super) fn pass(&mut self, from: u32, until: u32) {
         if !self.passed.contains(&(from, until)) {
             self.passed.push((from, until));
         }
     }
 
-    /// The record at an offset and all behind it are lost.
+    /// Discards progress from `offset` on, because those records are lost.
     fn lose(&mut self, event: u32, offset: u32) {
         let now = self.now();
         if now.done > offset {
@@ -129,8 +130,8 @@ impl OfGroup {
         });
     }
 
-    /// Goes over what nobody waits for. The queue has then waited since the next record was stored, at
-    /// the earliest.
+    /// Advances past filtered and skipped records. A stall then starts no earlier than the store
+    /// time of the next record.
     pub(super) fn skip(&mut self, event: u32, stored: &[(u32, Ms)]) {
         let Standing { mut done, mut since_ms, .. } = self.now();
         let here = |done: u32, range: &(u32, u32)| (range.0..range.1).contains(&done);
@@ -157,7 +158,7 @@ impl OfGroup {
     }
 }
 
-/// The entry of a place, made when it is new.
+/// Returns the entry at an index, growing the table if needed.
 pub(super) fn entry<T: Default>(table: &mut Vec<T>, place: usize) -> &mut T {
     if table.len() <= place {
         table.resize_with(place + 1, T::default);
@@ -165,7 +166,7 @@ pub(super) fn entry<T: Default>(table: &mut Vec<T>, place: usize) -> &mut T {
     &mut table[place]
 }
 
-/// The entry of a queue, made when it is new.
+/// Returns the entry of a queue, creating it if needed.
 pub(super) fn queue_of(queues: &mut Vec<Vec<Vec<Queue>>>, queue: MessageQueue) -> &mut Queue {
     let of_broker = entry(entry(queues, queue.topic.index()), queue.broker.index());
     entry(of_broker, usize::from(queue.id))

@@ -1,4 +1,4 @@
-//! What is stored, lost or deleted, and from where on a group reads.
+//! Tracking of stored, lost and deleted messages, and of each group's start offset.
 
 use super::state::{entry, queue_of, Series, Standing, Stored};
 use super::GuaranteeMonitor;
@@ -8,7 +8,7 @@ use crate::protocol::fact::{Fact, FactRecord, StoredKind};
 use crate::world::World;
 
 impl GuaranteeMonitor {
-    /// A group reads a queue from an offset on: what lies before it and was not finished is passed over.
+    /// Records that a group starts reading at `offset`; unfinished earlier records are skipped.
     pub(super) fn on_position(
         &mut self,
         record: &FactRecord,
@@ -21,7 +21,7 @@ impl GuaranteeMonitor {
         self.on_filtered(record, group, queue, (0, offset));
     }
 
-    /// Nobody of a group waits for some records of a queue.
+    /// Marks a range of offsets as not pending for a group.
     pub(super) fn on_filtered(
         &mut self,
         record: &FactRecord,
@@ -31,7 +31,7 @@ impl GuaranteeMonitor {
     ) {
         let of = queue_of(&mut self.queues, queue);
         let Some(own) = of.groups.iter_mut().find(|g| g.group == group) else { return };
-        // What is behind it already needs no memory.
+        // Ranges that the group has already passed need not be kept.
         if own.now().done < until {
             own.pass(from, until);
             own.skip(record.event, &of.stored);
@@ -59,7 +59,7 @@ impl GuaranteeMonitor {
         }
         let keyed = world.shared.names.series[message.series.index()].key.is_some();
         let of = world.shared.names.order_of(message.series);
-        // Numbers count within a series, places within the message group.
+        // Numbers count within a series, ranks within the message group.
         let numbers = entry(entry(&mut self.numbers, queue.topic.index()), message.series.index());
         let own = *numbers;
         let newest = own.is_none_or(|(highest, _)| message.number >= highest);
@@ -78,7 +78,7 @@ impl GuaranteeMonitor {
             return;
         }
         match (own, before) {
-            // It is meant to come before what is stored already.
+            // The message should precede one that is already stored.
             (Some((_, later)), _) if !newest => {
                 self.breach(record, Guarantee::OrderStored, (None, Some(msg), later));
             }
@@ -89,8 +89,8 @@ impl GuaranteeMonitor {
         }
     }
 
-    /// The end of a queue from an offset on is lost with the machine. Its offsets are given to others,
-    /// and what a group began of it comes before nothing any more.
+    /// Records that a host failure truncated the queue at `offset`. The offsets are reused, so
+    /// earlier deliveries of the lost records are excluded from the queue-order check.
     pub(super) fn on_lost(
         &mut self,
         record: &FactRecord,
@@ -114,7 +114,8 @@ impl GuaranteeMonitor {
         }
     }
 
-    /// A stored message is gone; whoever reads its topic and was not done with it has lost it.
+    /// Records that a stored message is gone. It is lost for every subscribing group that had not
+    /// finished it.
     pub(super) fn on_gone(
         &mut self,
         world: &World,
@@ -126,8 +127,8 @@ impl GuaranteeMonitor {
         for index in 0..names.groups.len() {
             let group = GroupId(index as u16);
             let reads = names.groups[index].subscriptions.iter().any(|s| s.topic == queue.topic);
-            // What is removed by age from before the place where a group began to read, or from a queue that
-            // it never read, is no loss to it; what a broker has confirmed and does not have is.
+            // Retention is no loss for a group that started at a later offset or never read the
+            // queue. A message that the broker confirmed and then lost always is.
             let lost = matches!(record.fact, Fact::MessageLost { .. } | Fact::WheelGaveUp { .. });
             let of = queue_of(&mut self.queues, queue);
             let reads_it = |begins: Option<u32>| begins.is_none_or(|begins| begins <= offset);

@@ -1,4 +1,4 @@
-//! What a watch had seen by an event.
+//! Queries of the guarantee monitor as of a given event.
 
 use super::{Block, Breach, Duplicates, GuaranteeMonitor};
 use crate::base::ids::{BrokerId, GroupId, MessageQueue, Ms, MsgId, TopicId};
@@ -6,7 +6,7 @@ use crate::monitor::guarantee::Guarantee;
 use crate::protocol::message::Message;
 use crate::runtime::shared::Shared;
 
-/// What was seen of the guarantees up to an event; nothing that came later.
+/// The monitor's results up to an event, excluding later ones.
 #[derive(Clone, Copy, Debug)]
 pub struct MonitorView<'a> {
     watch: &'a GuaranteeMonitor,
@@ -18,7 +18,7 @@ impl<'a> MonitorView<'a> {
         Self { watch, event }
     }
 
-    /// Breaches of a guarantee, the first one first.
+    /// Returns the breaches of a guarantee, oldest first.
     pub fn breaches(
         self,
         guarantee: Guarantee,
@@ -28,33 +28,33 @@ impl<'a> MonitorView<'a> {
         past.filter(move |b| b.guarantee == guarantee && b.group == group)
     }
 
-    /// Deliveries of a group that were not the first.
+    /// Returns a group's redelivery counts.
     pub fn duplicates(self, group: GroupId) -> Duplicates {
         let past = self.watch.duplicates.get(group.index()).map_or(&[][..], Vec::as_slice);
         let count = past.partition_point(|(event, _)| *event <= self.event);
         past[..count].last().map(|(_, counts)| *counts).unwrap_or_default()
     }
 
-    /// A group's first delivery that was not the first one of its message.
+    /// Returns a group's first redelivery.
     pub fn first_duplicate(self, group: GroupId) -> Option<Breach> {
         let first = self.watch.first_duplicates.get(group.index()).copied().flatten();
         first.filter(|first| first.event <= self.event)
     }
 
-    /// Of the messages that are alike in series, topic, producer and in being delayed, the first.
+    /// Returns the first message of each combination of series, topic, producer and delayed flag.
     pub fn kinds(self, shared: &'a Shared) -> impl Iterator<Item = &'a Message> {
         let firsts = self.watch.kinds.borrow_mut().firsts(shared);
         firsts.into_iter().map(|msg| shared.message(msg))
     }
 
-    /// Whether a command, by its place in the journal, was refused.
+    /// Whether the command at this journal index was refused.
     pub fn is_refused(self, index: u32) -> bool {
         self.watch.refused.iter().any(|(event, of)| *of == index && *event <= self.event)
     }
 
-    /// The longest time that a queue of a group stood still, up to `now_ms`. `first` names the message
-    /// that stands first in a queue, and its offset; where none does, what is left there was passed over
-    /// or put elsewhere, and nothing waits.
+    /// Returns a group's longest stall up to `now_ms`. `first` gives the head message of a queue
+    /// and its offset; a queue without one is not stalled, since its remaining records were skipped
+    /// or moved.
     pub fn longest(
         self,
         group: GroupId,
@@ -74,7 +74,7 @@ impl<'a> MonitorView<'a> {
         over.into_iter().chain(standing).max_by_key(|block| block.until_ms - block.from_ms)
     }
 
-    /// Queues in which something waits for a group, each since when.
+    /// Returns the queues with pending messages for a group, each with its ongoing stall.
     fn running(
         self,
         group: GroupId,

@@ -1,9 +1,8 @@
-//! The delay-level service (`ScheduleMessageService`); the timer wheel of arbitrary-time messages is
-//! beside it, in `wheel.rs`.
+//! The delay-level service (`ScheduleMessageService`). Arbitrary-time messages are in
+//! `timer_wheel.rs`.
 //!
-//! The real service polls each level every 100 ms. A run that finds its head not due changes
-//! nothing, so only those runs are scheduled here that will find a due head; they fall on the same
-//! instants.
+//! The real service polls each level every 100 ms. A poll whose head is not due changes nothing, so
+//! only polls that find a due head are scheduled, at the same times as in RocketMQ.
 
 use std::collections::BTreeMap;
 
@@ -21,17 +20,18 @@ use crate::runtime::shared::Shared;
 pub struct DelayService {
     /// The table that the running broker was started with.
     pub table: DelayTable,
-    /// Next offset to look at, by level.
+    /// Next offset to read, by level.
     pub cursors: BTreeMap<u8, i64>,
     /// Next run that will find a due head, by level.
     pub armed: BTreeMap<u8, Ms>,
     /// Cursors as they are on disk.
     pub persisted: BTreeMap<u8, i64>,
-    /// Arbitrary-time messages by delivery instant.
+    /// Arbitrary-time messages by delivery time.
     pub wheel: BTreeMap<Ms, Vec<RecordId>>,
-    /// What has left the wheel of a broker that is down, and stands on its disk as if it had not.
+    /// Messages that a stopped broker had already delivered from the wheel but will deliver again,
+    /// because its checkpoint predates them.
     pub(super) wheel_again: Vec<(Ms, RecordId)>,
-    /// What the wheel's threads are doing, and where it stands.
+    /// In-memory state of the timer wheel.
     pub(super) turning: super::timer_wheel::Turning,
     /// Origin of the polling grid by level; differs from the others only up to 4.9.2.
     pub phases: BTreeMap<u8, Ms>,
@@ -59,13 +59,13 @@ pub fn level_queue(broker: &Broker, level: u8) -> MessageQueue {
 }
 
 impl Broker {
-    /// Next offset of a level that its task looks at, never below the queue's minimum.
+    /// Next offset that a level's task reads, never below the queue's minimum.
     fn delay_cursor(&self, level: u8) -> i64 {
         let cursor = self.delay.cursors.get(&level).copied().unwrap_or(0);
         cursor.max(self.store.range(level_queue(self, level)).0)
     }
 
-    /// Instant of the broker's wall clock at which the head of a level is due; None when the level holds nothing.
+    /// Due time of a level's head, by the broker's wall clock; None when the level is empty.
     pub fn head_due_ms(&self, level: u8) -> Option<Ms> {
         let queue = level_queue(self, level);
         let cursor = self.delay_cursor(level);
@@ -83,7 +83,7 @@ impl Broker {
         })
     }
 
-    /// Puts a record aside under a delay level; the level may be above the table's maximum.
+    /// Stores a record in the queue of a delay level, clamping the level to the table.
     pub(super) fn schedule_level(&mut self, shared: &mut Shared, record: Record, level: u8) {
         let level = self.delay.table.clamp(i32::from(level)).unwrap_or(1).max(1) as u8;
         let due_ms = self.delay.table.deliver_timestamp(i32::from(level), self.wall_ms(shared));
@@ -126,7 +126,7 @@ impl Broker {
         shared.at(run_ms, Event::Broker(self.id, BrokerTimer::DelayLevel(level)));
     }
 
-    /// A run of a level's task: everything due at the head goes back to its own queue.
+    /// Runs a level's task: moves all due messages at its head to their real queues.
     pub(super) fn on_delay_level(&mut self, shared: &mut Shared, level: u8) {
         if self.delay.armed.get(&level) != Some(&shared.now_ms) {
             return;
@@ -158,8 +158,9 @@ impl Broker {
         self.arm_level(shared, level);
     }
 
-    /// The level's head stays where it is. Up to 4.9.2 its task tries again after 10 s; later ones poll
-    /// on, and find nothing to do before the disk has room ([`Broker::resume_delays`]).
+    /// Handles a failed write of a level's head. Up to 4.9.2 the task retries after 10 s. Later
+    /// releases keep polling, which has no effect until the disk has space
+    /// ([`Broker::resume_delays`]).
     fn put_back_failed(&mut self, shared: &mut Shared, level: u8) {
         if shared.model.delay_countdown == 1 {
             let again_ms = shared.now_ms + failed_put_wait_ms(&shared.model);
@@ -168,9 +169,9 @@ impl Broker {
         }
     }
 
-    /// The broker can write again: what became due meanwhile is put back by the next run of each
-    /// level's task, and by the wheel's next attempt of those that it makes each half of its precision.
-    /// Source: `TimerMessageStore.TimerDequeuePutMessageService`.
+    /// Resumes delayed delivery once the broker can write again. Overdue messages are delivered by
+    /// the next run of each level's task, and by the wheel's next retry, which occurs every half
+    /// precision. Source: `TimerMessageStore.TimerDequeuePutMessageService`.
     pub(crate) fn resume_delays(&mut self, shared: &mut Shared) {
         if !self.up || self.refuses_writes() {
             return;

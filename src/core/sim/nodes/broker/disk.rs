@@ -1,9 +1,9 @@
-//! Whether the broker finds its disk too full for writes (`RunningFlags.DISK_FULL_BIT`). It looks from
-//! time to time only: the cleaner marks it full, and good only when it need not delete by force
-//! (`isSpaceToDelete`). Up to 4.9.8 a task of its own marks it as well, full or good by one mark
-//! (`isSpaceFull`); 5.x has the method still, and nobody calls it.
+//! The broker's disk-full flag (`RunningFlags.DISK_FULL_BIT`), which is updated only periodically.
+//! The cleaner sets it, and clears it only when no forced deletion is needed (`isSpaceToDelete`).
+//! Up to 4.9.8 a separate task also sets and clears it at a single threshold (`isSpaceFull`); 5.x
+//! never calls that method.
 //!
-//! Only the look that will change something is scheduled.
+//! Only the check that will change the flag is scheduled.
 
 use super::Broker;
 use crate::base::ids::Ms;
@@ -13,13 +13,13 @@ use crate::protocol::event::{BrokerTimer, Event};
 use crate::runtime::shared::Shared;
 
 impl Broker {
-    /// True when the broker refuses writes: it has found its disk too full.
+    /// Whether the broker refuses writes because its disk-full flag is set.
     pub fn refuses_writes(&self) -> bool {
         self.disk_full
     }
 
-    /// The first look at or after an instant: of the cleaner if it sees what changed, and of the task
-    /// of releases that have one.
+    /// Returns the first disk check at or after `at_ms`: by the cleaner, if it would change the
+    /// flag, or by the separate task of 4.x.
     fn next_disk_look(&self, model: &Model, at_ms: Ms, cleaner_sees: bool) -> Option<Ms> {
         let tick =
             |first_ms: Ms, period_ms: Ms| next_tick(self.started_ms + first_ms, period_ms, at_ms);
@@ -30,7 +30,7 @@ impl Broker {
         task.into_iter().chain(cleaner).min()
     }
 
-    /// Schedules the look that will change what the broker thinks of its disk.
+    /// Schedules the check that will change the disk-full flag.
     pub(crate) fn schedule_disk_look(&mut self, shared: &mut Shared) {
         self.disk_look_ms = None;
         if !self.up {
@@ -49,7 +49,7 @@ impl Broker {
         }
     }
 
-    /// A look at the disk. When there is room again, what could not be written goes on.
+    /// Toggles the disk-full flag, and resumes blocked writes when it is cleared.
     pub(super) fn on_disk_look(&mut self, shared: &mut Shared) {
         if self.disk_look_ms != Some(shared.now_ms) {
             return;

@@ -9,22 +9,22 @@ use crate::protocol::fact::GrantKind;
 /// A queue lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct QueueLock {
-    /// Who holds it.
+    /// The lock holder.
     pub owner: ClientId,
     /// Last grant or renewal.
     pub last_update_ms: Ms,
 }
 
-/// Answer to a lock request.
+/// Result of a lock request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LockAnswer {
     /// Granted.
     Granted(GrantKind),
-    /// Somebody else holds it.
+    /// Held by another client.
     Refused {
         /// The owner.
         owner: ClientId,
-        /// What is left of the lease; the lock is free when more than this has passed.
+        /// Remaining lease; the lock is free once more than this has passed.
         left_ms: Ms,
     },
 }
@@ -38,7 +38,7 @@ fn is_expired(lock: &QueueLock, now_ms: Ms, max_live_time_ms: Ms) -> bool {
 }
 
 impl LockTable {
-    /// Asks for a lock. Free, own and expired locks are granted.
+    /// Requests a lock. Free, own and expired locks are granted.
     pub fn try_lock(
         &mut self,
         group: GroupId,
@@ -67,7 +67,7 @@ impl LockTable {
         LockAnswer::Granted(how)
     }
 
-    /// Gives a lock back; true when the client held it, expired or not.
+    /// Releases a lock. Returns true if the client held it, expired or not.
     pub fn unlock(&mut self, group: GroupId, queue: MessageQueue, client: ClientId) -> bool {
         let held = self.0.get(&(group, queue)).is_some_and(|lock| lock.owner == client);
         if held {
@@ -91,14 +91,14 @@ impl LockTable {
         self.0.iter().filter(move |((g, _), _)| *g == group).map(|((_, q), lock)| (*q, *lock))
     }
 
-    /// Makes every lock older (negative) or younger: the broker's clock was set.
+    /// Shifts all lock timestamps after a change of the broker's clock.
     pub fn shift(&mut self, by_ms: Ms) {
         for lock in self.0.values_mut() {
             lock.last_update_ms += by_ms;
         }
     }
 
-    /// Forgets everything, as a restart does.
+    /// Removes all locks, as a restart does.
     pub fn clear(&mut self) {
         self.0.clear();
     }

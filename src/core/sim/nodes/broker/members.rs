@@ -48,7 +48,7 @@ impl Broker {
         let members = self.groups.entry(group).or_default();
         if let Some(member) = members.0.iter_mut().find(|m| m.client == client) {
             member.heartbeat_ms = now_ms;
-            // A new connection is a new channel, which the group is told of.
+            // A new connection is a new channel, so the group is notified.
             let anew = std::mem::replace(&mut member.connection, connection) != connection;
             if changed || anew {
                 self.notify(shared, group, None);
@@ -85,8 +85,8 @@ impl Broker {
         }
     }
 
-    /// Pulls that came over a connection that closed stay where they are: nobody looks whether there is
-    /// anybody to read their answers (`PullRequestHoldService.checkHoldRequest`).
+    /// Marks the held pulls of a closed connection. They stay held, because the broker does not
+    /// check whether their channel is active (`PullRequestHoldService.checkHoldRequest`).
     fn leave_holds(&mut self, client: ClientId, connection: u32) {
         let over = |pull: &&mut Pull| (pull.client, pull.rpc.connection) == (client, connection);
         let pulls = self.holds.iter_mut().map(|held| &mut held.pull);
@@ -123,7 +123,7 @@ impl Broker {
         }
     }
 
-    /// Schedules the first scan that could find the longest-silent member over its limit.
+    /// Schedules the first scan that could expire the member with the oldest heartbeat.
     pub(super) fn schedule_scan(&mut self, shared: &mut Shared) {
         let oldest = self.groups.values().flat_map(|m| &m.0).map(|m| m.heartbeat_ms).min();
         let Some(oldest_ms) = oldest else { return };
@@ -137,8 +137,8 @@ impl Broker {
         }
     }
 
-    /// The scan removes members that were silent for too long and closes their connections. It notifies
-    /// nobody. Source: `ConsumerManager.scanNotActiveChannel`.
+    /// Removes members whose heartbeat has expired and closes their connections, without notifying
+    /// the group. Source: `ConsumerManager.scanNotActiveChannel`.
     pub(super) fn on_member_scan(&mut self, shared: &mut Shared) {
         if self.scan_at_ms != Some(shared.now_ms) {
             return;

@@ -1,5 +1,5 @@
-//! One broker: store, consumer offsets, lock table, members, held pulls and the delay service. It
-//! knows what arrives at it and nothing else.
+//! A broker: store, consumer offsets, lock table, members, held pulls and the delay service. It
+//! learns about other nodes only from packets.
 
 mod delay_levels;
 mod disk;
@@ -45,11 +45,11 @@ pub struct Broker {
     pub id: BrokerId,
     /// Whether it runs.
     pub up: bool,
-    /// How it last went down.
+    /// The kind of its last stop.
     pub stopped: Option<BrokerStop>,
-    /// When the name server will notice that its machine is dead.
+    /// Time at which the name server will expire its registration after a power loss.
     pub(crate) route_expiry_ms: Option<Ms>,
-    /// When it last started.
+    /// Time of its last start.
     pub started_ms: Ms,
     /// Commit log and consume queues.
     pub store: Store,
@@ -57,19 +57,19 @@ pub struct Broker {
     pub offsets: BTreeMap<(GroupId, MessageQueue), i64>,
     /// Consumer offsets as they are on disk.
     pub persisted_offsets: Rc<BTreeMap<(GroupId, MessageQueue), i64>>,
-    /// Resets that the next pull or POP of the queue will take up; in memory only.
+    /// Offset resets that the next pull or POP of the queue will apply; in memory only.
     pub pending_resets: BTreeMap<(GroupId, MessageQueue), i64>,
-    /// Subscription tables by consumer group: what the last heartbeats said.
+    /// Subscription tables by consumer group, from the latest heartbeats.
     pub subscriptions: BTreeMap<GroupId, BTreeMap<TopicId, TableEntry>>,
     /// Half messages whose transaction is not decided, by offset in the half topic.
     pub halves: BTreeMap<i64, Half>,
-    /// Who sent each half message; it is stored with it (`PGROUP`).
+    /// Sender of each half message, which is stored with the message (`PGROUP`).
     half_senders: BTreeMap<MsgId, Party>,
-    /// How far its wall clock is ahead of the run's clock.
+    /// Offset of its wall clock from the run's clock.
     pub clock_ahead_ms: Ms,
     /// Disk use in percent.
     pub disk_used_percent: u8,
-    /// It has found its disk too full for writes.
+    /// Whether the disk-full flag is set.
     pub disk_full: bool,
     disk_look_ms: Option<Ms>,
     /// Records that were on the disk when the broker last started.
@@ -78,10 +78,10 @@ pub struct Broker {
     pub locks: LockTable,
     /// Members by consumer group.
     pub groups: BTreeMap<GroupId, Members>,
-    /// Pulls that wait, in order of arrival.
+    /// Held pulls, in order of arrival.
     pub holds: Vec<HeldPull>,
     hold_checks: BTreeSet<Ms>,
-    /// POP.
+    /// POP state.
     pub pop: pop::PopState,
     /// The delay service.
     pub delay: DelayService,
@@ -136,7 +136,7 @@ impl Broker {
         Party::Broker(self.id)
     }
 
-    /// A packet arrives.
+    /// Handles an incoming packet.
     pub(crate) fn on_packet(&mut self, shared: &mut Shared, from: Party, packet: Packet) {
         match (from, packet) {
             (_, Packet::Pop(packet)) => self.on_pop_packet(shared, from, packet),
@@ -266,7 +266,7 @@ impl Broker {
         }
     }
 
-    /// A timer fires.
+    /// Handles a timer.
     pub(crate) fn on_timer(&mut self, shared: &mut Shared, timer: BrokerTimer) {
         if !self.up {
             return;
@@ -294,7 +294,7 @@ impl Broker {
         }
     }
 
-    /// The broker stops; a clean stop writes its files first. Memory is gone either way.
+    /// Stops the broker and discards its in-memory state. A graceful stop persists its files first.
     pub(crate) fn stop(&mut self, shared: &mut Shared, how: BrokerStop) {
         if how == BrokerStop::Clean {
             self.write_offsets();
@@ -304,7 +304,7 @@ impl Broker {
         shared.fact(Fact::BrokerStopped { broker: self.id, how });
         self.stopped = Some(how);
         for HeldPull { pull, .. } in std::mem::take(&mut self.holds) {
-            // The connection breaks and the asker notices; a dead machine lets it wait.
+            // A closed connection fails the pull immediately; after a power loss it times out.
             let at_ms = match how {
                 BrokerStop::PowerLoss => pull.rpc.deadline_ms,
                 BrokerStop::Clean | BrokerStop::Crash => shared.now_ms,
@@ -331,7 +331,7 @@ impl Broker {
         (self.disk_full, self.disk_look_ms) = (false, None);
     }
 
-    /// The broker starts again from its files and its configuration.
+    /// Restarts the broker from its files and configuration.
     pub(crate) fn start(&mut self, shared: &mut Shared) {
         self.up = true;
         self.started_ms = shared.now_ms;
@@ -361,8 +361,8 @@ impl Broker {
         self.start_pop(shared);
     }
 
-    /// Its wall clock is set. What it remembers by that clock, held pulls and receives, locks,
-    /// heartbeats and what is invisible, becomes as much older as the clock jumped ahead.
+    /// Sets the wall clock. Held pulls, parked receives, locks, heartbeats and invisible times age
+    /// by the size of the jump.
     pub(crate) fn set_clock(&mut self, shared: &mut Shared, ahead_ms: Ms) {
         let jump_ms = ahead_ms - self.clock_ahead_ms;
         self.keep_wheel_position(shared);
@@ -393,7 +393,7 @@ impl Broker {
         self.shift_ops(shared, jump_ms);
     }
 
-    /// The broker's own idea of the time.
+    /// Returns the broker's wall-clock time.
     pub fn wall_ms(&self, shared: &Shared) -> Ms {
         shared.now_ms + self.clock_ahead_ms
     }

@@ -1,5 +1,4 @@
-//! Consumer offsets at the broker (`ConsumerOffsetManager`): recorded, asked for, written to disk,
-//! reset.
+//! Consumer offsets at the broker (`ConsumerOffsetManager`): commit, query, persistence and reset.
 
 use super::read::memory_bytes;
 use super::Broker;
@@ -24,7 +23,7 @@ pub mod code {
     pub const CONSUMER_NOT_ONLINE: i32 = 206;
 }
 
-/// What a broker knows about a queue when a group begins.
+/// The queue state that determines a group's start offset.
 #[derive(Clone, Copy, Debug)]
 pub struct Beginning {
     /// Recorded offset (a pending reset counts).
@@ -37,9 +36,9 @@ pub struct Beginning {
     pub hot: bool,
 }
 
-/// What the broker answers to a consumer that asks for its offset; None = QUERY_NOT_FOUND (22).
-/// A young queue answers 0 whatever the consumer's own rule is: before 5.1.0 an empty one as well.
-/// Source: `ConsumerManageProcessor.queryConsumerOffset`.
+/// Returns the response to a consumer offset query; None = QUERY_NOT_FOUND (22). Without a recorded
+/// offset, the response is 0 while offset 0 is still in memory, regardless of `consumeFromWhere`;
+/// before 5.1.0 also for an empty queue. Source: `ConsumerManageProcessor.queryConsumerOffset`.
 pub fn answered_offset(version: Version, queue: Beginning) -> Option<i64> {
     let Beginning { recorded, min, max, hot } = queue;
     if recorded.is_some() {
@@ -49,7 +48,7 @@ pub fn answered_offset(version: Version, queue: Beginning) -> Option<i64> {
     (min <= 0 && young).then_some(0)
 }
 
-/// Whether a reset to an explicit offset is allowed: from the minimum to one behind the maximum.
+/// Checks that a reset target is between the minimum offset and the maximum plus one.
 ///
 /// # Errors
 /// The broker's error otherwise. Source: `AdminBrokerProcessor.resetOffsetInner`.
@@ -61,7 +60,7 @@ pub fn check_reset_target(target: i64, (min, max): (i64, i64)) -> Result<(), Ref
     Ok(())
 }
 
-/// Which time search a model has.
+/// Returns the model's variant of the search by timestamp.
 pub fn time_search(model: &Model) -> TimeSearch {
     match model.time_search_lower_bound {
         0 => TimeSearch::Nearest,
@@ -70,8 +69,8 @@ pub fn time_search(model: &Model) -> TimeSearch {
 }
 
 impl Broker {
-    /// Whether the message at offset 0 of a queue is still in memory: the newest log that fits into
-    /// the memory's share, unless the model's switch decides.
+    /// Whether the message at offset 0 of a queue is still in memory, that is, within the commit
+    /// log's in-memory tail. The model can override the result.
     pub fn is_head_hot(&self, model: &Model, queue: MessageQueue) -> bool {
         match model.offset_zero_in_memory {
             0 => false,
@@ -83,7 +82,7 @@ impl Broker {
         }
     }
 
-    /// The offset that the broker answers to a consumer that begins.
+    /// Returns the response to a consumer's offset query.
     pub fn query_offset(
         &self,
         shared: &Shared,
@@ -99,7 +98,7 @@ impl Broker {
         answered_offset(shared.model.version, Beginning { recorded: None, min, max, hot })
     }
 
-    /// A client updates a consumer offset. While a reset is pending it is ignored.
+    /// Applies a client's offset update, unless a reset is pending.
     pub(super) fn update_offset(
         &mut self,
         shared: &mut Shared,
@@ -141,7 +140,7 @@ impl Broker {
         self.mark_offsets_dirty(shared);
     }
 
-    /// Offsets changed: the next flush writes them.
+    /// Schedules the next flush of the offsets.
     pub(super) fn mark_offsets_dirty(&mut self, shared: &mut Shared) {
         if self.flush_at_ms.is_none() {
             let model = &shared.model;
@@ -162,7 +161,7 @@ impl Broker {
         offset_by_time(time_search(model), (min, max), time_ms, store_ms)
     }
 
-    /// Where a reset of a queue goes.
+    /// Resolves a reset target to an offset.
     ///
     /// # Errors
     /// An explicit offset outside the queue.
@@ -182,8 +181,8 @@ impl Broker {
         }
     }
 
-    /// Sets a pending reset: queries answer it and updates are ignored until the next pull or POP of
-    /// the queue takes it up. Source: `ConsumerOffsetManager.assignResetOffset`.
+    /// Sets a pending reset. Queries return it and updates are ignored until the next pull or POP
+    /// of the queue applies it. Source: `ConsumerOffsetManager.assignResetOffset`.
     pub fn assign_reset(
         &mut self,
         shared: &mut Shared,
@@ -202,7 +201,7 @@ impl Broker {
         !self.pending_resets.is_empty() && self.pending_resets.contains_key(&(group, queue))
     }
 
-    /// Takes a pending reset up (`queryThenEraseResetOffset`); the caller answers with it.
+    /// Removes and returns a pending reset (`queryThenEraseResetOffset`).
     pub fn take_reset(
         &mut self,
         shared: &mut Shared,

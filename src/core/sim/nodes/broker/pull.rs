@@ -1,4 +1,4 @@
-//! Pulls: the answer to a read, and the hold of pulls that find nothing
+//! Pull request processing, and long polling for pulls that find nothing
 //! (`PullRequestHoldService`).
 
 use std::rc::Rc;
@@ -10,8 +10,8 @@ use crate::protocol::event::{BrokerTimer, Event, Packet, PullStatus, Rpc};
 use crate::protocol::fact::{Fact, FilterSide, PullRefusal, RequestKind};
 use crate::runtime::shared::Shared;
 
-/// A pull that waits at the broker, with the filter by which an arriving message wakes it: the tags
-/// of its group's table when it came (empty = all), whatever the table says by then. Source:
+/// A held pull and the filter that an arriving message must match to wake it. The filter is the
+/// group's tags when the pull arrived (empty = all), regardless of later changes. Source:
 /// `DefaultPullMessageResultHandler.handle` (`new PullRequest(…, messageFilter)`),
 /// `PullRequestHoldService.notifyMessageArriving`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -25,30 +25,29 @@ pub struct HeldPull {
 /// A pull of a classic consumer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Pull {
-    /// Who pulls.
+    /// The requesting consumer.
     pub client: ClientId,
-    /// For which consumer group.
+    /// Its consumer group.
     pub group: GroupId,
-    /// From which queue.
+    /// The queue.
     pub queue: MessageQueue,
-    /// From which offset.
+    /// Start offset.
     pub offset: i64,
-    /// When its consumer subscribed to the topic (`subVersion`).
+    /// The consumer's subscription version (`subVersion`).
     pub version_ms: Ms,
-    /// When it came: since then it is held.
+    /// Arrival time, from which the hold is measured.
     pub since_ms: Ms,
-    /// How to answer.
+    /// Request header.
     pub rpc: Rpc,
-    /// Its connection has closed: whatever becomes of it, nobody reads the answer.
+    /// Whether its connection has closed, so that the response is discarded.
     pub gone: bool,
 }
 
 impl Broker {
-    /// A pull arrives. One that is refused neither commits nor takes a reset up; otherwise a pending
-    /// reset comes first: after that the attached offset counts again, and the client's corrected one
-    /// follows.
-    /// Source: `PullMessageProcessor.processRequest`, `queryThenEraseResetOffset` before
-    /// `tryCommitOffset`, both behind everything that refuses.
+    /// Handles a pull. A refused pull neither commits nor applies a reset. Otherwise a pending
+    /// reset is applied first, so the attached offset is committed, and the client's corrected
+    /// offset follows later. Source: `PullMessageProcessor.processRequest`: validation, then
+    /// `queryThenEraseResetOffset`, then `tryCommitOffset`.
     pub(super) fn on_pull(&mut self, shared: &mut Shared, pull: Pull, commit: i64) {
         let Some(tags) = self.examine(shared, &pull) else { return };
         let reset = self.take_reset(shared, pull.group, pull.queue);
@@ -71,9 +70,9 @@ impl Broker {
         }
     }
 
-    /// Evaluates a pull that was held; false when it is to be held further. It is examined like one
-    /// that arrives: its queue may have been cut off in the meantime, its topic may have left the
-    /// group's table. Source: `PullMessageProcessor.executeRequestWhenWakeup`.
+    /// Re-executes a held pull; returns false if it stays held. It is validated again, because its
+    /// queue or subscription may have been removed. Source:
+    /// `PullMessageProcessor.executeRequestWhenWakeup`.
     fn evaluate(&mut self, shared: &mut Shared, pull: &Pull, may_hold: bool) -> bool {
         let Some(tags) = self.examine(shared, pull) else { return true };
         if let Some(target) = self.take_reset(shared, pull.group, pull.queue) {
@@ -83,7 +82,8 @@ impl Broker {
         self.read_for(shared, pull, &tags, may_hold)
     }
 
-    /// The tags that the group's table has for a pull (empty = all); None when the pull is refused.
+    /// Validates a pull and returns the group's tags for it (empty = all); None when the pull is
+    /// refused.
     fn examine(&self, shared: &mut Shared, pull: &Pull) -> Option<Rc<[u16]>> {
         if is_cut_off(shared, pull.queue) {
             self.refuse_pull(shared, pull, PullRefusal::QueueId);
@@ -152,8 +152,8 @@ impl Broker {
         );
     }
 
-    /// A message was dispatched to a queue: held pulls whose own filter it passes, or whose time is
-    /// over, are evaluated again, the others at the next check.
+    /// On a message's arrival, re-executes the queue's held pulls that match it or have expired.
+    /// The others wait for the next check.
     pub(super) fn wake_holds(&mut self, shared: &mut Shared, queue: MessageQueue, tag: u16) {
         if self.holds.is_empty() {
             return;
@@ -196,7 +196,8 @@ impl Broker {
         }
     }
 
-    /// Schedules the checks of all held pulls anew. Whoever would wait too long now gives up first.
+    /// Reschedules the checks for all held pulls, and the time-outs of those that would now miss
+    /// their deadline.
     pub(super) fn rearm_holds(&mut self, shared: &mut Shared) {
         let limit_ms = shared.model.broker_suspend_max_time_ms;
         for HeldPull { pull, .. } in self.holds.clone() {
@@ -228,7 +229,7 @@ impl Broker {
     }
 }
 
-/// Whether the topic has no such queue to read.
+/// Whether the queue id is outside the topic's read queues.
 fn is_cut_off(shared: &Shared, queue: MessageQueue) -> bool {
     queue.id >= shared.names.topics[queue.topic.index()].read_queues
 }

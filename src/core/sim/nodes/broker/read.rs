@@ -1,5 +1,4 @@
-//! One read of a queue (`DefaultMessageStore.getMessage`): the store's status, where to go on, and
-//! how many messages come back.
+//! Reading from a queue (`DefaultMessageStore.getMessage`): status, next offset and batch limits.
 
 use super::Broker;
 use crate::base::ids::MessageQueue;
@@ -11,7 +10,7 @@ const MIB: i64 = 1024 * 1024;
 /// Bytes of an index entry (`CQ_STORE_UNIT_SIZE`).
 const INDEX_ENTRY_BYTES: i64 = 20;
 
-/// The store's own answer (`GetMessageStatus`).
+/// The store's status for a read (`GetMessageStatus`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum GetStatus {
     /// FOUND
@@ -30,7 +29,7 @@ pub enum GetStatus {
     NoMatchedLogicQueue,
     /// NO_MESSAGE_IN_QUEUE: the queue holds nothing.
     NoMessageInQueue,
-    /// OFFSET_RESET: a pending reset was taken up.
+    /// OFFSET_RESET: a pending reset was applied.
     OffsetReset,
 }
 
@@ -50,8 +49,8 @@ impl GetStatus {
         }
     }
 
-    /// What a classic pull that asked for `offset` is answered.
-    /// Source: `PullMessageProcessor.composeResponseHeader`.
+    /// Maps to the response status of a classic pull for `offset`. Source:
+    /// `PullMessageProcessor.composeResponseHeader`.
     pub fn response(self, offset: i64) -> PullStatus {
         match self {
             Self::Found => PullStatus::Found,
@@ -84,10 +83,9 @@ impl PullStatus {
     }
 }
 
-/// The status of a request that the offsets alone decide, with the offset to go on from; None when
-/// the index has entries for it. `range` is minimum and maximum, None for an unknown queue. Up to
-/// 4.9.3 what is beyond the end of a queue that has lost nothing goes on at its beginning.
-/// Source: `DefaultMessageStore.getMessage`.
+/// Returns the status and next offset for an offset without index entries; None otherwise. `range`
+/// is the minimum and maximum, None for an unknown queue. Up to 4.9.3, an offset past the end of a
+/// queue whose minimum is 0 is corrected to 0. Source: `DefaultMessageStore.getMessage`.
 pub fn status_by_range(
     version: Version,
     offset: i64,
@@ -110,12 +108,13 @@ pub fn status_by_range(
     }
 }
 
-/// Bytes of newest log that count as being in memory.
+/// Size of the commit log's tail that counts as in memory, in bytes.
 pub fn memory_bytes(model: &Model) -> i64 {
     model.total_physical_memory_mib * MIB / 100 * model.access_message_in_memory_max_ratio_percent
 }
 
-/// Whether a read is full before a further record. Source: `DefaultMessageStore.isTheBatchFull`.
+/// Size of a read so far, for checking the batch limits. Source:
+/// `DefaultMessageStore.isTheBatchFull`.
 #[derive(Clone, Copy, Debug)]
 pub struct Batch {
     /// Messages asked for.
@@ -147,23 +146,23 @@ impl Batch {
     }
 }
 
-/// Most index entries that one read walks over.
+/// Maximum number of index entries that one read scans.
 pub fn filter_entries(model: &Model, requested: usize) -> i64 {
     model.max_filter_message_size_bytes.max(requested as i64 * INDEX_ENTRY_BYTES)
         / INDEX_ENTRY_BYTES
 }
 
-/// A read of a queue.
+/// Result of reading a queue.
 pub struct Read {
-    /// What the answer to a pull will say; `NotFound` asks for a hold.
+    /// Status for the pull response; `NotFound` makes the pull eligible for holding.
     pub status: PullStatus,
     /// The store's own status.
     pub store: GetStatus,
-    /// Where to go on.
+    /// Offset of the next read.
     pub next_offset: i64,
     /// Messages that the filter left out.
     pub skipped: u16,
-    /// What was found.
+    /// The messages found.
     pub messages: Vec<Cached>,
 }
 

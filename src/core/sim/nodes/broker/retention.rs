@@ -1,5 +1,5 @@
-//! What leaves the store: segments that retention deletes (`CleanCommitLogService`), and the tail
-//! that was not on the disk when the machine died.
+//! Removal of data from the store: segment deletion by retention (`CleanCommitLogService`), and
+//! loss of the unflushed tail on power failure.
 //!
 //! The cleaner runs every 10 s; only a run that will delete something is scheduled.
 
@@ -34,8 +34,8 @@ pub fn next_delete_hour_ms(model: &Model, wall_ms: Ms) -> Ms {
     wall_ms + (begin - of_day).rem_euclid(DAY_MS)
 }
 
-/// Whether and why the oldest of several segments may go.
-/// Source: `DefaultMessageStore.CleanCommitLogService`, `MappedFileQueue.deleteExpiredFileByTime`.
+/// Returns the reason to delete the oldest of several segments, if there is one. Source:
+/// `DefaultMessageStore.CleanCommitLogService`, `MappedFileQueue.deleteExpiredFileByTime`.
 pub fn delete_reason(
     model: &Model,
     modified_ms: Ms,
@@ -74,7 +74,7 @@ impl Broker {
         if used > model.disk_space_clean_forcibly_ratio_percent {
             at_ms = tick(shared.now_ms);
         } else if used <= model.disk_max_used_space_ratio_percent {
-            // The tick behind the beginning of an hour may lie behind its end if ticks are rare.
+            // With a long period, the first tick after the delete hour starts may miss that hour.
             for _ in 0..3 {
                 let wall_ms = at_ms + self.clock_ahead_ms;
                 at_ms = tick(next_delete_hour_ms(model, wall_ms) - self.clock_ahead_ms);
@@ -84,7 +84,7 @@ impl Broker {
         shared.at(at_ms, Event::Broker(self.id, BrokerTimer::Clean));
     }
 
-    /// A run of the cleaner: the oldest segments go, then the minimum offsets rise.
+    /// Runs the cleaner: deletes the oldest segments, then advances the minimum offsets.
     pub(super) fn on_clean(&mut self, shared: &mut Shared) {
         if self.clean_at_ms != Some(shared.now_ms) {
             return;
@@ -122,12 +122,12 @@ impl Broker {
         shared.now_ms = now_ms;
     }
 
-    /// Number of records that a disk holds at this instant: the flush runs every 500 ms, waits for
-    /// four pages, and after 10 s no longer. Source: `CommitLog.FlushRealTimeService`.
+    /// Returns the number of records on disk now. The flush runs every 500 ms and needs four dirty
+    /// pages, except every 10 s. Source: `CommitLog.FlushRealTimeService`.
     pub fn flushed_records(&self, shared: &Shared) -> u32 {
         let model = &shared.model;
         let period = model.flush_interval_commit_log_ms.max(1);
-        // What was deleted had been on the disk.
+        // Deleted records count as flushed.
         let kept = self.store.segments().next().map_or(0, |segment| segment.first.0);
         let durable = self.durable_records.max(kept);
         let (mut written, mut flushed) = (durable, durable);
@@ -157,7 +157,7 @@ impl Broker {
         flushed
     }
 
-    /// The machine dies: what was not flushed is gone.
+    /// Discards the unflushed records after a power loss.
     pub(super) fn lose_unflushed(&mut self, shared: &mut Shared) {
         let keep = RecordId(self.flushed_records(shared));
         for record in self.store.truncate(keep).into_iter().filter(|record| !is_op(record)) {

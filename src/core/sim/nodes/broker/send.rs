@@ -1,5 +1,5 @@
-//! Sends: the check of the queue id, the choice between queue, delay level and timer wheel, and the
-//! ways into retry topics and dead letters.
+//! Send processing: queue id validation, routing to a queue, delay level or timer wheel, and
+//! storing retries and dead letters.
 
 use super::{Broker, RECORD_OVERHEAD_BYTES};
 use crate::base::ids::{GroupId, MessageQueue, MsgId, Party, ProducerId};
@@ -26,8 +26,8 @@ impl Broker {
         shared.answer(self.party(), sender, (rpc, RequestKind::Send), answer);
     }
 
-    /// Stores a message that was sent to a queue. Ok carries its queue offset (of the schedule topic
-    /// when it was put aside).
+    /// Stores a message that was sent to a queue. Returns its queue offset, or 0 for a delayed
+    /// message.
     pub(super) fn accept(
         &mut self,
         shared: &mut Shared,
@@ -107,8 +107,8 @@ impl Broker {
         offset
     }
 
-    /// A normal send to a retry topic by an orderly consumer whose message is exhausted, or by a
-    /// concurrent one whose send-back failed. The retry count of what was stored; None when it is
+    /// Handles a normal send to a retry topic, from an orderly consumer with an exhausted message
+    /// or a concurrent one whose send-back failed. Returns the stored retry count; None when
     /// refused.
     pub(super) fn on_send_retry(
         &mut self,
@@ -133,11 +133,11 @@ impl Broker {
         self.land(shared, group, (msg, queues), landing)
     }
 
-    /// A concurrent consumer sends a failed message back, or a proxy one that becomes a dead letter.
-    /// What counts is the message as it is stored, whatever its sender made of its copy; where
-    /// retention has deleted it, nothing can be stored. The retry count of what was stored; None when
-    /// it is refused. Source: `AbstractSendMessageProcessor.consumerSendMsgBack`
-    /// (`lookMessageByOffset`, "look message by offset failed").
+    /// Handles a send-back from a concurrent consumer, or a proxy's forward to the dead-letter
+    /// queue. It uses the stored message, not the sender's copy, and fails if retention has deleted
+    /// it. Returns the stored retry count; None when refused. Source:
+    /// `AbstractSendMessageProcessor.consumerSendMsgBack` (`lookMessageByOffset`, "look message by
+    /// offset failed").
     pub(super) fn on_send_back(
         &mut self,
         shared: &mut Shared,
@@ -174,8 +174,8 @@ impl Broker {
         shared.fact(Fact::DeadLettered { group, msg, queue, offset });
     }
 
-    /// Stores a message that came back, in one of so many queues when it is to be tried again. The retry
-    /// count of what was stored; None when the broker cannot write.
+    /// Stores a sent-back message at its destination; a retry goes to a random one of `queues`
+    /// queues. Returns the stored retry count; None when the broker cannot write.
     fn land(
         &mut self,
         shared: &mut Shared,

@@ -86,8 +86,8 @@ impl Default for Store {
 }
 
 impl Store {
-    /// Appends a record to its queue, which is created on first use, and returns the record's place
-    /// and queue offset. `tags_code` is the tag hash, or the due time of a scheduled message.
+    /// Appends a record to its queue, which is created on first use, and returns its record id and
+    /// queue offset. `tags_code` is the tag hash, or the due time of a scheduled message.
     pub fn append(&mut self, mut record: Record, tags_code: i64) -> (RecordId, i64) {
         let id = RecordId(self.log.len() as u32);
         let queue = self.queue_mut(record.topic.index(), usize::from(record.queue));
@@ -130,11 +130,12 @@ impl Store {
     /// A queue; None when nothing was ever written to it.
     pub fn queue(&self, queue: MessageQueue) -> Option<&ConsumeQueue> {
         let found = self.queues.get(queue.topic.index())?.get(usize::from(queue.id))?;
-        // A neighbour's first write makes room for this one; it exists once it was written to.
+        // A write to a higher queue id allocates this slot too; the queue exists only once written
+        // to.
         (found.max_offset() > 0).then_some(&**found)
     }
 
-    /// A record by its place; None when retention deleted it.
+    /// Returns a record by id; None when retention deleted it.
     pub fn record(&self, id: RecordId) -> Option<&Record> {
         if id.0 < self.first_record {
             return None;
@@ -157,7 +158,7 @@ impl Store {
         self.log.len()
     }
 
-    /// Where the next record will begin, in bytes from the beginning of the log.
+    /// Physical offset of the next record, in bytes.
     pub fn end_position(&self) -> i64 {
         self.end_position
     }
@@ -213,8 +214,7 @@ impl Store {
         moved
     }
 
-    /// Forgets all records from `first` on, as a machine does that lost power before they were on
-    /// its disk. Returns them.
+    /// Removes and returns all records from `first` on, as a power loss does with unflushed data.
     pub fn truncate(&mut self, first: RecordId) -> Vec<Record> {
         let keep = first.index().min(self.log.len());
         let lost: Vec<Record> =

@@ -14,13 +14,13 @@ use crate::runtime::shared::Shared;
 pub struct TableEntry {
     /// Tags; empty = all.
     pub tags: Rc<[u16]>,
-    /// When the sender subscribed (`subVersion`); a newer one overwrites.
+    /// Subscription version (`subVersion`); a newer one overwrites.
     pub version_ms: Ms,
 }
 
 impl Broker {
-    /// Takes a heartbeat's subscriptions over. True when topics came or went: everybody is told.
-    /// Source: `ConsumerGroupInfo.updateSubscription`.
+    /// Applies a heartbeat's subscriptions. Returns true if topics were added or removed, in which
+    /// case the group is notified. Source: `ConsumerGroupInfo.updateSubscription`.
     pub(super) fn update_subscriptions(
         &mut self,
         shared: &mut Shared,
@@ -58,8 +58,7 @@ impl Broker {
         added + removed > 0
     }
 
-    /// What the group's table has for the topic of a queue; None when the topic is not in it at the
-    /// moment.
+    /// Returns the group's current subscription to a queue's topic, if any.
     pub fn subscribed(&self, group: GroupId, queue: MessageQueue) -> Option<&TableEntry> {
         self.subscriptions.get(&group)?.get(&queue.topic)
     }

@@ -10,15 +10,14 @@ use crate::protocol::message::Record;
 use crate::runtime::names::WHEEL_TOPIC;
 use crate::runtime::shared::Shared;
 
-/// What the wheel's threads are doing, and where it stands; in memory only.
+/// In-memory state of the timer wheel.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Turning {
-    /// Messages that threads keep until they could put them, or have tried often enough: attempts so far,
-    /// and the instant of the next one.
+    /// Messages that put threads are retrying: attempts so far, and the time of the next one.
     keeps: BTreeMap<RecordId, (i64, Ms)>,
-    /// Where it was written up to before the clock was set back.
+    /// The write position reached before the clock was set back.
     written_ms: Ms,
-    /// What has left the wheel since its place was last written: when, from which slot.
+    /// Messages dequeued since the last checkpoint: time, slot and record.
     recent: Vec<(Ms, Ms, RecordId)>,
 }
 
@@ -32,7 +31,7 @@ impl Broker {
             Record { topic: WHEEL_TOPIC, queue: 0, real: (record.topic, record.queue), ..record };
         let (id, _) = self.store.append(waiting, due_ms);
         self.delay.wheel.entry(due_ms).or_default().push(id);
-        // What is due before the place up to which the wheel was written is put at once.
+        // A message due before the wheel's write position is delivered immediately.
         let at_ms = match due_ms <= self.written_ms(shared) {
             true => shared.now_ms,
             false => due_ms - self.clock_ahead_ms,
@@ -46,13 +45,13 @@ impl Broker {
         shared.at(at_ms, Event::Broker(self.id, BrokerTimer::Wheel));
     }
 
-    /// Up to where the wheel is written (`currWriteTimeMs`), by the broker's clock: its present instant,
-    /// or a later one that it has shown before. It never goes back.
+    /// Returns the wheel's write position (`currWriteTimeMs`): the latest time that the broker's
+    /// clock has shown. It never decreases.
     pub(super) fn written_ms(&self, shared: &Shared) -> Ms {
         self.wall_ms(shared).max(self.delay.turning.written_ms)
     }
 
-    /// The clock will be set: the wheel stays where it is.
+    /// Saves the write position before the clock changes.
     pub(super) fn keep_wheel_position(&mut self, shared: &Shared) {
         if self.up {
             let precision_ms = shared.model.timer_precision_ms.max(1);
@@ -61,7 +60,7 @@ impl Broker {
         }
     }
 
-    /// Schedules the looks at the wheel anew, one for each slot: the clock was set, or it stood still.
+    /// Reschedules one timer per slot, after a clock change or a restart.
     pub(super) fn arm_wheel(&self, shared: &mut Shared) {
         let written_ms = self.written_ms(shared);
         for slot_ms in self.delay.wheel.keys() {
@@ -70,12 +69,12 @@ impl Broker {
         }
     }
 
-    /// A slot of the wheel is due, or threads try again. The next slot waits for the last message of the
-    /// one before (`checkDequeueLatch`).
+    /// Processes due slots and retries. A slot waits until the previous one is finished
+    /// (`checkDequeueLatch`).
     ///
-    /// A broker that cannot write tries each half of its precision: up to 5.3.1 until it can, since then
-    /// a few times, and drops the message.
-    /// Source: `TimerMessageStore.dequeue`, `TimerDequeuePutMessageService`.
+    /// A broker that cannot write retries every half precision: without limit up to 5.3.1, and
+    /// later a few times before it drops the message. Source: `TimerMessageStore.dequeue`,
+    /// `TimerDequeuePutMessageService`.
     pub(super) fn on_wheel(&mut self, shared: &mut Shared) {
         let written_ms = self.written_ms(shared);
         if self.refuses_writes() && shared.model.timer_put_attempts == 0 {
@@ -88,7 +87,7 @@ impl Broker {
         }
     }
 
-    /// Puts what it can of a slot; false while threads keep messages of it.
+    /// Delivers as much of a slot as possible. Returns false while some of it remains.
     fn put_slot(&mut self, shared: &mut Shared, slot_ms: Ms) -> bool {
         let now_ms = shared.now_ms;
         let threads = shared.model.timer_put_thread_num.max(1) as usize;
@@ -120,7 +119,7 @@ impl Broker {
         over
     }
 
-    /// Keeps what has left the wheel since its place was last written to the disk.
+    /// Remembers a dequeued message until the next checkpoint.
     fn note_put(&mut self, shared: &Shared, put: (Ms, Ms, RecordId)) {
         let flushed_ms = self.wheel_flushed_ms(shared);
         let recent = &mut self.delay.turning.recent;
@@ -128,15 +127,15 @@ impl Broker {
         recent.push(put);
     }
 
-    /// When the place of the wheel was last written to the disk (`TimerFlushService`).
+    /// Returns the time of the wheel's last checkpoint (`TimerFlushService`).
     fn wheel_flushed_ms(&self, shared: &Shared) -> Ms {
         let period_ms = shared.model.timer_flush_interval_ms.max(1);
         let since_ms = (shared.now_ms - self.started_ms).max(0);
         self.started_ms + since_ms / period_ms * period_ms
     }
 
-    /// The broker stops. Unless it stops cleanly, what has left the wheel since its place was last written
-    /// is found on it by the next start, and put again.
+    /// Stops the wheel. After an unclean stop, messages dequeued since the last checkpoint are
+    /// delivered again on the next start.
     pub(super) fn stop_wheel(&mut self, shared: &Shared, how: BrokerStop) {
         let flushed_ms = self.wheel_flushed_ms(shared);
         let Turning { recent, .. } = std::mem::take(&mut self.delay.turning);
@@ -147,7 +146,7 @@ impl Broker {
         self.delay.wheel_again = again.map(|(_, slot_ms, id)| (slot_ms, id)).collect();
     }
 
-    /// The broker starts: it reads its wheel.
+    /// Restores the wheel on a broker start.
     pub(super) fn start_wheel(&mut self, shared: &mut Shared) {
         for (slot_ms, id) in std::mem::take(&mut self.delay.wheel_again) {
             self.delay.wheel.entry(slot_ms).or_default().push(id);
@@ -155,7 +154,7 @@ impl Broker {
         self.arm_wheel(shared);
     }
 
-    /// A message leaves the wheel: into its queue, or, when it was tried often enough, for good.
+    /// Moves a dequeued message to its real queue, or drops it if its retries are exhausted.
     fn end_of_timer(&mut self, shared: &mut Shared, id: RecordId, gives_up: bool) {
         let Some(record) = self.store.record(id).copied() else { return };
         let msg = record.msg;

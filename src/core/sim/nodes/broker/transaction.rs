@@ -1,5 +1,5 @@
-//! Transactions as far as visibility goes (`TransactionalMessageServiceImpl`): half messages, their
-//! end, and the checks of those that nobody ended.
+//! Transactional messages (`TransactionalMessageServiceImpl`): storing half messages, commit,
+//! rollback and recovery.
 
 use std::collections::BTreeSet;
 
@@ -11,24 +11,24 @@ use crate::protocol::message::Record;
 use crate::runtime::names::HALF_TOPIC;
 use crate::runtime::shared::Shared;
 
-/// Queue of the half topic that stands for `RMQ_SYS_TRANS_OP_HALF_TOPIC`: an entry for each half
-/// message that was decided about, with the half message's offset in place of a tag.
+/// Queue of the half topic that stands in for `RMQ_SYS_TRANS_OP_HALF_TOPIC`. It has one entry per
+/// decided half message, with that message's offset as the tag code.
 const OP_QUEUE: u16 = 1;
 
-/// A half message that waits for its end, found by its offset in the half topic.
+/// An undecided half message, keyed by its offset in the half topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Half {
     /// The message.
     pub msg: MsgId,
     /// Its copy in the half topic.
     pub record: RecordId,
-    /// Where it becomes visible.
+    /// The queue in which a commit stores it.
     pub queue: MessageQueue,
-    /// When its producer sent it, by the producer's clock, which is the run's (`BornTimestamp`).
+    /// Send time by the producer's clock, which is the run's (`BornTimestamp`).
     pub born_ms: Ms,
     /// Checks so far.
     pub checks: u16,
-    /// Who sent it: its producer, or the proxy that the producer speaks to. Checks go there.
+    /// The producer or its proxy; checks are sent there.
     pub sender: Party,
 }
 
@@ -40,7 +40,7 @@ pub(super) fn op_queue(broker: BrokerId) -> MessageQueue {
     MessageQueue { id: OP_QUEUE, ..half_queue(broker) }
 }
 
-/// Whether a record is a note of the broker and no copy of a message.
+/// Whether a record is a transaction op message rather than a copy of a user message.
 pub(super) fn is_op(record: &Record) -> bool {
     record.topic == HALF_TOPIC && record.queue == OP_QUEUE
 }
@@ -51,17 +51,17 @@ impl Broker {
         self.halves.values().rev().find(|half| half.msg == msg)
     }
 
-    /// The half message at a place, when a pass finds nothing written about it.
+    /// Returns the half message at an offset, if no op message has been written for it.
     pub(super) fn open_half(&self, offset: i64) -> Option<Half> {
         self.halves.get(&offset).copied().or_else(|| self.unwritten(offset))
     }
 
-    /// Where the next pass begins.
+    /// Offset at which the next check scan starts.
     pub(super) fn next_check(&self) -> i64 {
         self.passes.offset
     }
 
-    /// Stores a half message: nobody can read it.
+    /// Stores a half message, invisible to consumers.
     pub(super) fn prepare(&mut self, shared: &mut Shared, sender: Party, record: Record) -> i64 {
         let queue = MessageQueue { topic: record.topic, broker: self.id, id: record.queue };
         let hidden =
@@ -73,8 +73,8 @@ impl Broker {
         offset
     }
 
-    /// Appends a copy to the half topic. Its count of checks stands in the place of the retry count,
-    /// and the time when it was born in the place of the tag.
+    /// Appends a copy to the half topic. The retry count field holds its check count, and the tag
+    /// code its born time.
     pub(super) fn append_half(&mut self, hidden: Record, born_ms: Ms) -> i64 {
         let (id, offset) = self.store.append(hidden, born_ms);
         let half = self.half(id, &hidden, born_ms);
@@ -90,10 +90,9 @@ impl Broker {
         Half { msg, record: id, queue, born_ms, checks, sender }
     }
 
-    /// Reads again which half messages are open, as a broker does that has only its files: those from
-    /// the recorded offset on without an op message. A decision that was not on disk is forgotten, and
-    /// so is a check.
-    /// Source: `TransactionalMessageServiceImpl.check`.
+    /// Rebuilds the undecided half messages from the files: those from the persisted offset on
+    /// without an op message. Decisions and checks that were not on disk are lost. Source:
+    /// `TransactionalMessageServiceImpl.check`.
     pub(super) fn recover_halves(&mut self) {
         let (halves, ops) = (half_queue(self.id), op_queue(self.id));
         let store = &self.store;
@@ -113,20 +112,20 @@ impl Broker {
         self.passes = Passes::from(first);
     }
 
-    /// Half messages that retention deleted are not checked any more: a pass begins behind them.
+    /// Drops half messages that retention deleted; scans start after them.
     pub(super) fn forget_deleted_halves(&mut self) {
         let (min, _) = self.store.range(half_queue(self.id));
         self.halves = self.halves.split_off(&min);
     }
 
-    /// The producer ends a transaction. A commit appends to the real queue, so the order in the
-    /// queue is the order of the commits.
+    /// Handles the end of a transaction. A commit appends to the real queue, so queue order is
+    /// commit order.
     ///
-    /// The half message is looked up by its place alone, and nobody asks whether it was decided about
-    /// before: a second commit stores the message again, and one that follows a rollback stores it all
-    /// the same. What is decided about an older copy leaves the newest one to be checked. A broker that
-    /// cannot write keeps the half message; a rollback is only noted in memory (5.1.0+).
-    /// Source: `EndTransactionProcessor`, `TransactionalMessageServiceImpl.getHalfMessageByOffset`.
+    /// The half message is looked up by offset without checking for an earlier decision, so a
+    /// second commit, or a commit after a rollback, stores the message too. A decision about an
+    /// older copy leaves the newest one to be checked. A broker that cannot write keeps the half
+    /// message; a rollback is recorded only in memory (5.1.0+). Source: `EndTransactionProcessor`,
+    /// `TransactionalMessageServiceImpl.getHalfMessageByOffset`.
     pub(super) fn on_end_transaction(
         &mut self,
         shared: &mut Shared,

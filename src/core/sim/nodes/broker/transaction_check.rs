@@ -1,5 +1,5 @@
-//! The passes over half messages that nobody ended (`TransactionalMessageServiceImpl.check`): when there
-//! is one, where it stands, and what it does about each message.
+//! The periodic scan of undecided half messages, which checks them with their producers
+//! (`TransactionalMessageServiceImpl.check`).
 
 use super::transaction::{half_queue, op_queue, Half};
 use super::Broker;
@@ -18,32 +18,32 @@ const MAX_PROCESS_TIME_LIMIT_MS: Ms = 60_000;
 /// Source: `TransactionalMessageServiceImpl.SLEEP_WHILE_NO_OP`.
 const SLEEP_WHILE_NO_OP_MS: Ms = 1_000;
 
-/// Where the passes over half messages are. The offset is written to disk with the consumer offsets.
+/// State of the check scan. Its offset is persisted with the consumer offsets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Passes {
-    /// The next pass begins with this offset of the half topic.
+    /// Offset of the half topic at which the next scan starts.
     pub offset: i64,
     /// That offset as it is on disk.
     pub persisted: i64,
-    /// The next pass that will find something to do.
+    /// Time of the next scan that has work to do.
     pub at_ms: Option<Ms>,
-    /// Passes are a period apart, counted from here.
+    /// Origin of the scan period.
     origin_ms: Ms,
-    /// A pass that cannot put a message back tries the same one again and again since then.
+    /// Start time of a scan that keeps retrying a message that it cannot re-append.
     stuck_since_ms: Option<Ms>,
-    /// Begin of a pass that sleeps before a message, after it has read the last note.
+    /// Start time of a scan that is sleeping after it read the last op message.
     asleep_since_ms: Option<Ms>,
 }
 
 impl Passes {
-    /// The next pass begins with an offset that is on disk.
+    /// Creates the state for a persisted offset.
     pub(super) fn from(offset: i64) -> Self {
         Self { offset, persisted: offset, ..Self::default() }
     }
 }
 
 impl Broker {
-    /// Schedules the first pass that will get past the half message where it begins.
+    /// Schedules the first scan that will advance past the first half message.
     pub(super) fn schedule_transaction_check(&mut self, shared: &mut Shared) {
         if self.passes.stuck_since_ms.is_some() || self.passes.asleep_since_ms.is_some() {
             return;
@@ -58,7 +58,7 @@ impl Broker {
             let copied_ms = self.store.record(half.record).map(|record| record.store_ms);
             let copied_ms = copied_ms.map_or(shared.now_ms, |ms| ms + 1 - self.clock_ahead_ms);
             let age_ms = self.wall_ms(shared) - half.born_ms;
-            // By a clock that is behind the producer's it need not grow old.
+            // If the broker's clock is behind the producer's, the minimum age does not apply.
             let waits_ms = if age_ms < 0 { 0 } else { model.transaction_time_out_ms - age_ms };
             copied_ms.max(shared.now_ms + waits_ms)
         });
@@ -75,7 +75,7 @@ impl Broker {
         }
     }
 
-    /// The broker's wall clock was set: half messages are older, and so is a pass that stands before one.
+    /// Ages the half messages and any blocked scan after a change of the broker's clock.
     pub(super) fn shift_passes(&mut self, shared: &mut Shared, jump_ms: Ms) {
         if let Some(since_ms) = self.passes.asleep_since_ms.as_mut() {
             *since_ms -= jump_ms;
@@ -92,7 +92,7 @@ impl Broker {
         self.resume_transaction_check(shared);
     }
 
-    /// The broker can write again: a pass that stands before a message goes on.
+    /// Resumes a blocked scan once the broker can write again.
     pub(crate) fn resume_transaction_check(&mut self, shared: &mut Shared) {
         let limit_ms = MAX_PROCESS_TIME_LIMIT_MS;
         let stuck = self.passes.stuck_since_ms.is_some_and(|at| shared.now_ms - at <= limit_ms);
@@ -101,8 +101,8 @@ impl Broker {
         }
     }
 
-    /// A pass over unanswered transactions, in the order of the half topic: producers are asked, at
-    /// most 15 times for each. The first message that is too young ends it.
+    /// Scans undecided transactions in half-topic order and checks each with its producer, at most
+    /// 15 times. The scan ends at the first message that is too young.
     pub(super) fn on_transaction_check(&mut self, shared: &mut Shared) {
         if self.passes.at_ms != Some(shared.now_ms) {
             return;
@@ -153,8 +153,8 @@ impl Broker {
         self.schedule_transaction_check(shared);
     }
 
-    /// Whether a pass that begins at a place finds notes to read: about half messages behind the first
-    /// open one, or written since the pass before, which has read and gone past the others.
+    /// Whether a scan that starts at `first` has op messages to read: for half messages after the
+    /// first undecided one, or written since the previous scan, which consumed the others.
     fn finds_notes(&self, shared: &Shared, (first, max): (i64, i64)) -> bool {
         let open = (first..max).find(|at| self.open_half(*at).is_some()).unwrap_or(max);
         if (open..max).any(|at| self.open_half(at).is_none()) {
@@ -171,7 +171,7 @@ impl Broker {
         new.into_iter().any(|entry| (first..open).contains(&entry.tags_code))
     }
 
-    /// One half message of a pass that began at an instant.
+    /// Processes one half message in a scan that started at `begin_ms`.
     fn check_half(
         &mut self,
         shared: &mut Shared,
@@ -196,8 +196,8 @@ impl Broker {
         if fresh || (0..limit_ms).contains(&age_ms) {
             return Checked::Later;
         }
-        // A message that seems to be born later than now is checked at once; another one only when no
-        // note is left to be read (5.1.0+: the thread sleeps when it has read the last one).
+        // A message with a born time in the future is checked immediately; any other only when no
+        // op message is left to read (5.1.0+: the thread sleeps after reading the last one).
         let sleeps = shared.model.version >= Version(5, 1, 0);
         let noted = std::mem::take(notes_ahead) && sleeps;
         if age_ms >= 0 && (noted || age_ms == limit_ms) {
@@ -218,14 +218,14 @@ impl Broker {
     }
 }
 
-/// What a pass does about a half message.
+/// The result of processing one half message.
 enum Checked {
-    /// Its producer was asked, or it was given up.
+    /// Checked with its producer, or discarded.
     Past,
-    /// It is too young.
+    /// Too young to check.
     Later,
-    /// The pass sleeps for so long before it looks at the message again, in ms.
+    /// The scan sleeps this long, in ms, before it retries the message.
     Asleep(Ms),
-    /// It cannot be put back.
+    /// It cannot be re-appended, because the disk is full.
     Stuck,
 }

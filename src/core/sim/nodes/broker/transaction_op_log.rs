@@ -1,7 +1,7 @@
-//! Notes about decided half messages (`RMQ_SYS_TRANS_OP_HALF_TOPIC`). Up to 5.0.0 each is written when
-//! the producer has decided; since then the broker keeps them in memory and writes them in batches
-//! (`TransactionalOpBatchService`). What was not written is lost with the process: then, and for a pass
-//! that comes before the batch, the half message is not decided about.
+//! Op messages, which mark half messages as decided (`RMQ_SYS_TRANS_OP_HALF_TOPIC`). Up to 5.0.0
+//! each is written immediately; later releases buffer them and write batches
+//! (`TransactionalOpBatchService`). A half message counts as undecided until its op message is
+//! written, and buffered ones are lost with the process.
 
 use super::transaction::{half_queue, op_queue, Half};
 use super::{Broker, RECORD_OVERHEAD_BYTES};
@@ -12,43 +12,44 @@ use crate::protocol::event::{BrokerTimer, Event};
 use crate::protocol::message::Record;
 use crate::runtime::shared::Shared;
 
-/// A note that is not written.
+/// A buffered op message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Note {
-    /// Place of the half message.
+    /// Offset of the half message.
     offset: i64,
     record: Record,
-    /// The half message, unless it was decided about before.
+    /// The half message, unless it was already decided.
     half: Option<Half>,
 }
 
-/// Notes that wait for their batch (`MessageQueueOpContext`).
+/// The buffer of op messages (`MessageQueueOpContext`).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Ops {
     waiting: Vec<Note>,
-    /// Length of their offsets in a batch.
+    /// Body size of the batch so far.
     length: i64,
-    /// The batch before, or the first note of this process (`lastWriteTimestamp`).
+    /// Time of the previous batch, or of this process's first op message (`lastWriteTimestamp`).
     last_write_ms: Option<Ms>,
-    /// Looks are a period apart, counted from here.
+    /// Origin of the batch service's period.
     origin_ms: Ms,
-    /// The next look that writes.
+    /// Time of the next write.
     at_ms: Option<Ms>,
 }
 
-/// What a note adds to the body of its batch: the offset and a separator.
+/// Returns the bytes that an op adds to its batch: the decimal offset and a separator.
 fn length(offset: i64) -> i64 {
     i64::from(offset.checked_ilog10().unwrap_or(0)) + 2
 }
 
 impl Broker {
-    /// A half message as a pass finds it, whose note is not written: as if nobody had decided.
+    /// Returns a half message whose op message is still buffered; a scan treats it as undecided.
     pub(super) fn unwritten(&self, offset: i64) -> Option<Half> {
         let note = self.ops.waiting.iter().find(|note| note.offset == offset);
         note.and_then(|note| note.half)
     }
 
-    /// A half message was decided about. Source: `TransactionalMessageServiceImpl.deletePrepareMessage`.
+    /// Records the decision about a half message. Source:
+    /// `TransactionalMessageServiceImpl.deletePrepareMessage`.
     pub(super) fn note_decision(&mut self, shared: &mut Shared, offset: i64, half: &Record) {
         let note = Record {
             queue: op_queue(self.id).id,
@@ -65,7 +66,7 @@ impl Broker {
         self.ops.waiting.push(Note { offset, record: note, half: open });
         self.ops.length += length(offset);
         if self.ops.length > shared.model.transaction_op_msg_max_size {
-            // The service is woken up, and looks again a period later.
+            // The service wakes up, which restarts its period.
             self.ops.origin_ms = shared.now_ms;
             return self.write_ops(shared);
         }
@@ -74,7 +75,7 @@ impl Broker {
         }
     }
 
-    /// Schedules the first look that finds the batch before long enough ago.
+    /// Schedules the first run at which the previous batch is at least one interval old.
     fn schedule_ops(&mut self, shared: &mut Shared) {
         let interval_ms = shared.model.transaction_op_batch_interval_ms;
         let since_ms = *self.ops.last_write_ms.get_or_insert(shared.now_ms);
@@ -85,7 +86,8 @@ impl Broker {
         shared.at(at_ms, Event::Broker(self.id, BrokerTimer::TransactionOps));
     }
 
-    /// The broker's wall clock was set: by it the batch before is longer ago. The looks stay as they are.
+    /// Ages the previous batch after a change of the broker's clock. The service's period is
+    /// unaffected.
     pub(super) fn shift_ops(&mut self, shared: &mut Shared, jump_ms: Ms) {
         self.ops.last_write_ms = self.ops.last_write_ms.map(|at| at - jump_ms);
         if self.ops.at_ms.is_some() {
@@ -93,14 +95,15 @@ impl Broker {
         }
     }
 
-    /// The batch service looks.
+    /// Handles the batch service's timer.
     pub(super) fn on_transaction_ops(&mut self, shared: &mut Shared) {
         if self.ops.at_ms == Some(shared.now_ms) {
             self.write_ops(shared);
         }
     }
 
-    /// Writes all notes; a broker that cannot write drops them, and its half messages are open again.
+    /// Writes all buffered ops. A broker that cannot write drops them, so their half messages are
+    /// undecided again.
     fn write_ops(&mut self, shared: &mut Shared) {
         (self.ops.at_ms, self.ops.length) = (None, 0);
         self.ops.last_write_ms = Some(shared.now_ms);
@@ -113,7 +116,7 @@ impl Broker {
                 open.map(|half| self.halves.insert(note.offset, half));
                 continue;
             }
-            // One message holds the offsets of all.
+            // One message holds all the offsets.
             let overhead = if place == 0 { RECORD_OVERHEAD_BYTES } else { 0 };
             let bytes = overhead + length(note.offset) as u32;
             self.store.append(Record { store_ms: wall_ms, bytes, ..note.record }, note.offset);
@@ -123,8 +126,8 @@ impl Broker {
         }
     }
 
-    /// The broker stops: what waits is lost, except for a batch that is due when a clean stop closes the
-    /// service (5.1.4+).
+    /// Discards the buffer on a broker stop. A graceful stop first writes a batch that is due
+    /// (5.1.4+).
     pub(super) fn stop_ops(&mut self, shared: &mut Shared, clean: bool) {
         let due_ms =
             self.ops.last_write_ms.map(|at| at + shared.model.transaction_op_batch_interval_ms);

@@ -1,4 +1,4 @@
-//! Consumer processes of both stacks share one space of ids.
+//! A consumer process of either kind, classic or gRPC. Both share one id space.
 
 use std::rc::Rc;
 
@@ -49,7 +49,7 @@ impl Process {
         }
     }
 
-    /// The classic consumer, to change it.
+    /// Mutable access to the classic consumer.
     pub fn classic_mut(&mut self) -> Option<&mut Client> {
         match self {
             Self::Classic(client) => Some(Rc::make_mut(client)),
@@ -65,7 +65,7 @@ impl Process {
         }
     }
 
-    /// The gRPC consumer, to change it.
+    /// Mutable access to the gRPC consumer.
     pub fn grpc_mut(&mut self) -> Option<&mut GrpcClient> {
         match self {
             Self::Classic(_) => None,

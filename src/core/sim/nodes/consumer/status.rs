@@ -3,18 +3,18 @@
 use crate::base::ids::Ms;
 use crate::protocol::fact::StopKind;
 
-/// Whether a consumer process runs.
+/// Lifecycle status of a consumer process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Status {
-    /// It runs.
+    /// Running.
     Running,
     /// `shutdown()` waits for listeners until this instant, then for answers.
     Stopping {
-        /// When it stops waiting for listeners.
+        /// Time at which it stops waiting for listeners.
         until_ms: Ms,
     },
-    /// It stands still.
+    /// Hung, as in a long GC pause.
     Hanging,
-    /// It has ended.
+    /// Ended.
     Ended(StopKind),
 }

@@ -1,4 +1,4 @@
-//! The connections of a classic producer: what a send that gets no answer does to the others.
+//! Connections of a classic producer, and the effect of one send's time-out on other pending sends.
 
 use super::{Producer, Sending};
 use crate::base::ids::{BrokerId, Party};
@@ -8,13 +8,13 @@ use crate::protocol::fact::{CloseCause, Fact, RequestKind};
 use crate::runtime::shared::Shared;
 
 impl Producer {
-    /// Nobody answers at the broker's address: the attempt ends with the attempt to connect.
+    /// Fails an attempt on an unreachable broker after the connect time-out.
     pub(super) fn on_silence(&self, shared: &mut Shared, sending: &Sending) {
         let (from, to) = (Party::Producer(self.id), Party::Broker(sending.queue.broker));
         shared.fact(Fact::PacketLost { from, to });
         let (token, request) = (sending.token, RequestKind::Send);
         let connected_ms = shared.now_ms + shared.model.connect_timeout_ms;
-        // A synchronous send comes back only then, an asynchronous one is given up at its own end.
+        // A synchronous send returns only then; an asynchronous one may hit its own deadline first.
         let at_ms = match self.mode {
             SendMode::Sync => connected_ms,
             SendMode::Async => connected_ms.min(sending.deadline_ms),
@@ -29,8 +29,8 @@ impl Producer {
             && shared.now_ms < failed.deadline_ms
     }
 
-    /// A send failed. A synchronous one that got no answer in time closes its connection: whatever else
-    /// waits on it fails now. Source: `NettyRemotingClient.invokeSync`.
+    /// Closes the connection of a synchronous send that timed out, failing its other pending sends.
+    /// Source: `NettyRemotingClient.invokeSync`.
     pub(super) fn close_after(&mut self, shared: &mut Shared, failed: &Sending) {
         let (broker, connection) = (failed.queue.broker, failed.connection);
         if self.connections.open(broker) != Some(connection) {
@@ -46,8 +46,8 @@ impl Producer {
         self.fail_fast(shared, broker, connection);
     }
 
-    /// A heartbeat, each 30 s, finds before a send does that a connection leads to nobody, and what
-    /// comes next makes a new one. Source: `MQClientInstance.startScheduledTask`.
+    /// Closes a half-open connection if a heartbeat (every 30 s) would already have detected it, so
+    /// the next send reconnects. Source: `MQClientInstance.startScheduledTask`.
     pub(super) fn find_dead_connection(&mut self, shared: &Shared, broker: BrokerId) {
         let Some(back_ms) = self.connections.back_ms(broker) else { return };
         let period_ms = shared.model.heartbeat_broker_interval_ms.max(1);
@@ -59,8 +59,8 @@ impl Producer {
         }
     }
 
-    /// Whatever waits for an answer on a connection fails now, and the connection is no more.
-    /// Source: `NettyRemotingAbstract.failFast`.
+    /// Closes a connection and fails its pending sends immediately. Source:
+    /// `NettyRemotingAbstract.failFast`.
     pub(super) fn fail_fast(&mut self, shared: &mut Shared, broker: BrokerId, connection: u32) {
         self.connections.close(broker);
         let (party, request) = (Party::Producer(self.id), RequestKind::Send);

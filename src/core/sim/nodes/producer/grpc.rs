@@ -14,7 +14,7 @@ use crate::protocol::pop_packet::{GrpcCode, PopPacket, SendRefusal};
 use crate::rules::message_type::{accepted_types, TopicType};
 use crate::runtime::shared::{type_of, Shared};
 
-/// What an SDK knows of a topic's type.
+/// An SDK's cached type of a topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct KnownType {
     topic: TopicId,
@@ -30,13 +30,14 @@ pub fn throttled_wait_ms(initial_ms: Ms, max_ms: Ms, attempt: u8) -> Ms {
 }
 
 impl Producer {
-    /// True when its sends take the 5.x path. Before 5.0 there is no proxy: the choice of the message
-    /// group's queue is kept then, so that a run can be compared, and goes straight to the broker.
+    /// Whether its sends use the 5.x gRPC path. Before 5.0 there is no proxy: sends go directly to
+    /// the broker but keep the same queue selection, so that runs are comparable.
     pub fn is_grpc(&self, shared: &Shared) -> bool {
         self.selector == Selector::MessageGroup && shared.model.version.0 >= 5
     }
 
-    /// The proxy that its sends pass; None for a classic client that speaks to the brokers.
+    /// Returns the proxy that its sends go through; None for a classic client connected directly to
+    /// brokers.
     pub fn speaks_to(&self, shared: &Shared) -> Option<ProxyId> {
         self.proxy.or_else(|| self.is_grpc(shared).then_some(ProxyId(0)))
     }
@@ -215,7 +216,7 @@ impl Producer {
         }
     }
 
-    /// A gRPC send got no answer.
+    /// Retries a gRPC send that got no response.
     pub(super) fn on_grpc_timed_out(
         &mut self,
         shared: &mut Shared,
@@ -225,8 +226,7 @@ impl Producer {
         self.retry_grpc(shared, sending, None, reason);
     }
 
-    /// A failed attempt is repeated whatever the failure was: at once, or a little later when the
-    /// proxy throttled it.
+    /// Retries after any failure: immediately, or after a back-off if the proxy throttled it.
     fn retry_grpc(
         &mut self,
         shared: &mut Shared,
@@ -268,9 +268,9 @@ impl Producer {
         shared.at(next_ms, self.timer(ProducerTimer::Again { token: next.token }));
     }
 
-    /// The queue of a further attempt. A message group has one candidate; any other message has one
-    /// queue of each broker, from its first one on, at most as many as it has attempts. Source: clients
-    /// java `PublishingLoadBalancer.takeMessageQueues`.
+    /// Returns the queue for a retry. A message group has one candidate. Any other message has one
+    /// queue per broker, starting from its first choice and limited to the number of attempts.
+    /// Source: clients java `PublishingLoadBalancer.takeMessageQueues`.
     fn candidate(&self, shared: &Shared, sending: &Sending, attempt: u8) -> MessageQueue {
         let first = sending.first;
         let queues = self.publish_info(first.topic).map(|info| &info.queues);
@@ -310,7 +310,7 @@ impl Producer {
         }
     }
 
-    /// A classic producer that uses a proxy's remoting port: the packet for it.
+    /// Returns the destination and packet for a classic producer that uses a proxy's remoting port.
     pub(super) fn through_proxy(&self, sending: &Sending) -> Option<(Party, Packet)> {
         let proxy = self.proxy?;
         let Sending { msg, queue, attempt, token, deadline_ms, .. } = *sending;
@@ -320,7 +320,7 @@ impl Producer {
     }
 }
 
-/// What a broker's refusal means for a send.
+/// Maps a broker's refusal to a send failure.
 pub(super) fn failure_of(refused: Refused) -> SendFailure {
     match refused {
         Refused::QueueId => SendFailure::IllegalQueueId,

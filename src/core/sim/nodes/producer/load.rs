@@ -1,4 +1,4 @@
-//! Which message group a load's next message belongs to.
+//! Random choice of the message group for a load's next message.
 
 use crate::base::rng::Stream;
 use crate::runtime::shared::Shared;

@@ -27,20 +27,20 @@ use crate::rules::routing::Sdk;
 use crate::runtime::connection::{Connections, Reached};
 use crate::runtime::shared::Shared;
 
-/// A send that is on its way.
+/// An in-flight send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Sending {
     /// The message.
     pub msg: MsgId,
-    /// Where it goes.
+    /// Queue of the current attempt.
     pub queue: MessageQueue,
-    /// Where its first attempt went.
+    /// Queue of the first attempt.
     pub first: MessageQueue,
     /// Attempt, from 1.
     pub attempt: u8,
     /// Number of the request.
     pub token: u32,
-    /// All attempts together end here.
+    /// Overall deadline of all attempts.
     pub deadline_ms: Ms,
     /// Thread that sends it.
     pub thread: u8,
@@ -95,13 +95,13 @@ pub struct Producer {
     pub mode: SendMode,
     /// Threads.
     pub threads: Vec<Thread>,
-    /// Sends on their way, in order of sending.
+    /// In-flight sends, in send order.
     pub sending: Vec<Sending>,
     /// Messages stored so far.
     pub sent: u32,
-    /// When the process started.
+    /// Start time of the process.
     pub created_ms: Ms,
-    /// What it knows of the topics it sends to.
+    /// Cached routes of the topics that it sends to.
     pub routes: Vec<PublishInfo>,
     /// Next poll of the name server that will find something changed.
     pub route_poll_ms: Option<Ms>,
@@ -111,7 +111,7 @@ pub struct Producer {
     pub checks_types: bool,
     /// Its connections to brokers.
     pub connections: Connections,
-    /// The proxy that it speaks to; None = the first one on the 5.x path, and none for a classic client.
+    /// The proxy that it uses; None = the first one on the 5.x path, and none for a classic client.
     pub proxy: Option<ProxyId>,
     known_types: Vec<KnownType>,
     together: Vec<Rc<[MsgId]>>,
@@ -157,7 +157,7 @@ impl Producer {
         }
     }
 
-    /// Whether a send on its way carries a message: it may be one of several of a request.
+    /// Whether an in-flight send carries `msg`, alone or in a batch.
     pub fn is_in(&self, sending: &Sending, msg: MsgId) -> bool {
         let together =
             |msgs: &Rc<[MsgId]>| msgs.first() == Some(&sending.msg) && msgs.contains(&msg);
@@ -188,7 +188,7 @@ impl Producer {
         self.plans.iter().filter(|p| p.thread == thread).find_map(|p| p.messages.get(p.next))
     }
 
-    /// Messages that the loads under way still send.
+    /// Number of messages that its running loads have yet to send.
     pub fn to_come(&self) -> u32 {
         self.loads.iter().map(|running| running.load.count.saturating_sub(running.made)).sum()
     }
@@ -208,7 +208,7 @@ impl Producer {
         shared.after(0, self.timer(ProducerTimer::Load { load }));
     }
 
-    /// A timer fires.
+    /// Handles a timer.
     pub(crate) fn on_timer(&mut self, shared: &mut Shared, timer: ProducerTimer) {
         match timer {
             ProducerTimer::Hand { plan } => self.on_hand(shared, plan),
@@ -308,8 +308,8 @@ impl Producer {
         self.on_thread(shared, thread);
     }
 
-    /// Whether a thread waits: for the answer to a synchronous send or the time of its next attempt, or
-    /// for the end of its local transaction. A half message is sent synchronously whatever the mode.
+    /// Whether a thread is blocked on a synchronous send, its retry back-off or a local
+    /// transaction. A half message is sent synchronously in any mode.
     fn is_busy(&self, shared: &Shared, thread: u8) -> bool {
         let waits_for = |s: &Sending| {
             self.mode == SendMode::Sync
@@ -319,8 +319,8 @@ impl Producer {
             || self.local_transaction(shared, thread).is_some()
     }
 
-    /// A thread goes on with what waits for it until it is busy. A message that was handed over in the
-    /// instant of the answer may have made it busy again.
+    /// Sends a thread's waiting messages until it is busy. It may already be busy with a message
+    /// submitted in the same millisecond as the last response.
     fn on_thread(&mut self, shared: &mut Shared, thread: u8) {
         while !self.threads[usize::from(thread)].waiting.is_empty() && !self.is_busy(shared, thread)
         {
@@ -352,8 +352,8 @@ impl Producer {
         }
     }
 
-    /// Sends a request, or goes on to further attempts while the broker's address is unknown. False
-    /// when the send has failed.
+    /// Sends a request, moving on to further attempts while the broker's address is unknown.
+    /// Returns false if the send failed.
     fn attempt(&mut self, shared: &mut Shared, mut sending: Sending) -> bool {
         while !self.knows(sending.queue) {
             // An asynchronous send reports this at once.
@@ -371,7 +371,7 @@ impl Producer {
     fn transmit(&mut self, shared: &mut Shared, mut sending: Sending) {
         self.tokens += 1;
         sending.token = self.tokens;
-        // Through a proxy the request starts for its queue there.
+        // With a proxy, the proxy records `SendStarted`.
         let by_proxy = self.through_proxy(&sending);
         let me = Party::Producer(self.id);
         let mut reached = Reached::Over(0);
@@ -392,7 +392,7 @@ impl Producer {
             }
             Reached::Over(_) | Reached::Anew(_) | Reached::Refused => {}
         }
-        // A repeated attempt takes the usual way: only the first one is slow.
+        // The extra network delay applies only to the first attempt.
         let extra_ms = if attempt == 1 { shared.message(msg).travel_ms } else { 0 };
         let rpc = Rpc { token, deadline_ms, connection };
         let (to, packet) =
@@ -400,7 +400,7 @@ impl Producer {
         shared.send_slowly(me, to, extra_ms, packet);
     }
 
-    /// The broker answered a send.
+    /// Handles a send response or a transaction check.
     pub(crate) fn on_packet(&mut self, shared: &mut Shared, packet: Packet) {
         if let Packet::CheckTransaction { msg, half, count } = packet {
             return self.on_check(shared, (msg, half), count);
@@ -442,7 +442,8 @@ impl Producer {
         }
     }
 
-    /// No answer in time. All attempts share one time-out, so none is left after it.
+    /// Handles a send without a response. All attempts share one time-out, so none follows an
+    /// expired one.
     pub(crate) fn on_timed_out(&mut self, shared: &mut Shared, token: u32) {
         let Some(place) = self.sending.iter().position(|s| s.token == token) else { return };
         let sending = self.sending.remove(place);
@@ -476,9 +477,9 @@ impl Producer {
         }
     }
 
-    /// Where a further attempt goes; false when there is none. With a selector only asynchronous
-    /// sends are repeated, to the same queue. Without one a synchronous send prefers a queue of
-    /// another broker, an asynchronous one takes that broker with the queue id of its first choice.
+    /// Prepares a retry; returns false if there is none. With a selector, only asynchronous sends
+    /// are retried, on the same queue. Without one, a synchronous send prefers a queue of another
+    /// broker, and an asynchronous send uses that broker with its original queue id.
     fn next_attempt(&mut self, shared: &Shared, sending: &mut Sending) -> bool {
         let model = &shared.model;
         let keyed = self.is_keyed(shared, sending.msg);

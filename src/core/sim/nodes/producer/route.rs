@@ -13,7 +13,7 @@ use crate::runtime::name_server::Route;
 use crate::runtime::names::MessageGroup;
 use crate::runtime::shared::Shared;
 
-/// What a producer knows of a topic (`TopicPublishInfo`).
+/// A producer's cached route of a topic (`TopicPublishInfo`).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PublishInfo {
     /// The topic.
@@ -57,12 +57,13 @@ impl PublishInfo {
 }
 
 impl Producer {
-    /// What the producer knows of a topic.
+    /// Returns the cached route of a topic.
     pub fn publish_info(&self, topic: TopicId) -> Option<&PublishInfo> {
         self.routes.iter().find(|info| info.topic == topic)
     }
 
-    /// The route as it is now. A proxy leaves the order conf out of what it tells SDKs.
+    /// Returns the current route. A proxy omits the order conf from the routes that it gives to
+    /// SDKs.
     fn read_route(&self, shared: &Shared, topic: TopicId) -> Route {
         let route = shared.name_server.route(&shared.names, topic);
         match self.is_grpc(shared) {
@@ -97,8 +98,8 @@ impl Producer {
         (self.route_poll_ms != Some(at_ms)).then_some(at_ms)
     }
 
-    /// A poll that finds something changed: a new list of queues begins its turns anew. A topic
-    /// without any broker keeps the list it had.
+    /// Applies changed routes, restarting their round robin. A topic without any broker keeps its
+    /// previous list.
     pub(super) fn on_route_poll(&mut self, shared: &mut Shared) {
         self.route_poll_ms = None;
         let threads = self.threads.len();

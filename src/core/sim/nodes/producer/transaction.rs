@@ -17,11 +17,11 @@ pub struct Transaction {
     pub msg: MsgId,
     /// The thread that sends it and runs the local transaction.
     pub thread: u8,
-    /// What the application will decide.
+    /// The application's scripted decisions.
     pub script: Rc<TransactionScript>,
     /// The broker that has the half message, and its offset in the half topic there.
     pub half: Option<(BrokerId, i64)>,
-    /// When the local transaction ends.
+    /// End time of the local transaction.
     pub ends_ms: Option<Ms>,
 }
 
@@ -59,9 +59,9 @@ impl Producer {
         self.go_on(shared, thread);
     }
 
-    /// The message whose local transaction a thread runs, and when it is over: a classic client runs
-    /// it in the call that sends, so nothing else leaves that thread meanwhile. With the gRPC clients
-    /// the application has the transaction in hand and is free to send.
+    /// Returns the message and end time of a thread's running local transaction. A classic client
+    /// runs it inside the send call, which blocks the thread. With gRPC clients the application
+    /// holds the transaction and can keep sending.
     pub fn local_transaction(&self, shared: &Shared, thread: u8) -> Option<(MsgId, Ms)> {
         if self.is_grpc(shared) {
             return None;
@@ -70,8 +70,8 @@ impl Producer {
         of_thread.find_map(|t| Some((t.msg, t.ends_ms?)))
     }
 
-    /// The broker asks: the application looks its transaction up. The answer is about the copy that the
-    /// broker asks about, not about the first one.
+    /// Responds to the broker's transaction check. The response refers to the checked copy, not the
+    /// original half message.
     pub(super) fn on_check(&mut self, shared: &mut Shared, (msg, half): (MsgId, i64), count: u8) {
         let Some(own) = self.transactions.iter().find(|t| t.msg == msg) else { return };
         let answers = &own.script.checks;
@@ -88,7 +88,7 @@ impl Producer {
         let Some(own) = self.transactions.iter().find(|t| t.msg == msg) else { return };
         let Some((broker, _)) = own.half else { return };
         let packet = Packet::EndTransaction { msg, half, decision };
-        // Behind a proxy the brokers are not reached directly (`EndTransaction`).
+        // With a proxy, `EndTransaction` goes through it.
         let to = self.speaks_to(shared).map_or(Party::Broker(broker), Party::Proxy);
         shared.send(Party::Producer(self.id), to, packet);
     }

@@ -1,4 +1,4 @@
-//! Acts on deliveries: acknowledgements, changes of the invisible time, dead letters.
+//! Consumer actions at the proxy: acks, changes of the invisible time, and dead-letter forwards.
 
 use std::rc::Rc;
 
@@ -11,13 +11,14 @@ use crate::protocol::pop_packet::{AckCode, Act, GrpcCode, Handle, PopPacket};
 use crate::runtime::shared::Shared;
 
 impl Proxy {
-    /// Whether a handle is worth nothing any more by the proxy's clock: INVALID_RECEIPT_HANDLE.
-    /// Source: common `ReceiptHandle.isExpired`.
+    /// Whether a handle has expired by the proxy's clock (INVALID_RECEIPT_HANDLE). Source: common
+    /// `ReceiptHandle.isExpired`.
     pub(super) fn is_expired(&self, shared: &Shared, handle: &Handle) -> bool {
         handle.over_ms(self.clock_ahead_ms) <= shared.now_ms
     }
 
-    /// Sends a request to a broker that nobody waits for, unless the proxy does not find the broker.
+    /// Sends an ack or change to the broker and ignores the response. Does nothing if the broker's
+    /// address is unknown.
     pub(super) fn settle_quietly(
         &mut self,
         shared: &mut Shared,
@@ -99,8 +100,8 @@ impl Proxy {
         self.settle(shared, rpc, group, handle, change_ms);
     }
 
-    /// ConsumerSendMsgBack with level -1 and limit 0, for the message at the handle's place; a broker
-    /// that has it no more refuses. Source: `ProducerProcessor.forwardMessageToDeadLetterQueue`.
+    /// Sends ConsumerSendMsgBack with level -1 and limit 0 for the handle's message. The broker
+    /// refuses if the message is gone. Source: `ProducerProcessor.forwardMessageToDeadLetterQueue`.
     pub(super) fn send_dead(
         &mut self,
         shared: &mut Shared,
@@ -115,7 +116,8 @@ impl Proxy {
         shared.send(self.party(), Party::Broker(handle.queue.broker), packet);
     }
 
-    /// The dead letter is stored (or the group stores none): the original is acknowledged.
+    /// Acknowledges the original once the broker has accepted its dead letter, and responds to the
+    /// client.
     pub(super) fn on_dead_answered(
         &mut self,
         shared: &mut Shared,

@@ -1,7 +1,7 @@
-//! What a proxy remembers of the name server's and the brokers' metadata. In cluster mode an entry
-//! that is older than 20 s is loaded again by the next use, which still sees the old value; since
-//! 5.1.4 one that nobody used for five minutes is forgotten. Source: proxy `TopicRouteService`,
-//! `MessageQueueSelector`, `ClusterMetadataService`.
+//! A proxy's caches of name server and broker metadata. In cluster mode, using an entry older than
+//! 20 s triggers a refresh but still returns the old value. Since 5.1.4 an entry unused for five
+//! minutes is evicted. Source: proxy `TopicRouteService`, `MessageQueueSelector`,
+//! `ClusterMetadataService`.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -22,11 +22,11 @@ use crate::runtime::shared::Shared;
 /// A cached value.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Cached<T> {
-    /// When it was loaded.
+    /// Load time.
     pub loaded_ms: Ms,
-    /// When it was last used.
+    /// Time of last use.
     pub used_ms: Ms,
-    /// What was loaded.
+    /// The value.
     pub value: T,
 }
 
@@ -41,7 +41,7 @@ pub struct Route {
 }
 
 impl Route {
-    /// What a proxy makes of the name server's answer; None when no broker has the topic.
+    /// Converts the name server's route; None when no broker has the topic.
     fn of(route: &name_server::Route, topic: TopicId, names: &Names) -> Option<Self> {
         if route.brokers.is_empty() {
             return None;
@@ -67,7 +67,7 @@ impl Route {
 pub struct GroupConfig {
     /// `consumeMessageOrderly`.
     pub orderly: bool,
-    /// Attempts in all.
+    /// Total number of attempts.
     pub max_attempts: u32,
     /// Back-off.
     pub backoff: Backoff,
@@ -86,19 +86,19 @@ pub struct Caches {
     pub groups: BTreeMap<GroupId, Cached<GroupConfig>>,
 }
 
-/// By which rules a cache is used.
+/// The current time and the refresh policy for a cache access.
 #[derive(Clone, Copy)]
 struct Clock {
     now_ms: Ms,
     refresh_ms: Ms,
     /// None = never.
     expire_ms: Option<Ms>,
-    /// Nothing is kept.
+    /// Whether caching is disabled (local mode).
     local: bool,
 }
 
-/// Uses an entry: loads it when it is missing or was not used for too long (or the proxy is local),
-/// and loads it for the next use when it is too old. True when the value that is used is out of date.
+/// Reads an entry, loading it if it is missing or expired or the proxy is local. An entry due for
+/// refresh is reloaded for the next use. The flag is true when the returned value is stale.
 fn touch<K: Ord, T: Clone + PartialEq>(
     table: &mut BTreeMap<K, Cached<T>>,
     key: K,
@@ -159,8 +159,8 @@ impl Proxy {
         route.ok_or(GrpcCode::TopicNotFound)
     }
 
-    /// The queues that the next send may be stored in, as far as the proxy remembers them: what it would
-    /// load anew is not known. In local mode the endpoint decides, and nothing is remembered.
+    /// Returns the cached write queues that the next send will use. None if they must be loaded
+    /// first, and in local mode, where the endpoint decides.
     pub fn known_write(&self, shared: &Shared, topic: TopicId) -> Option<Rc<[MessageQueue]>> {
         let clock = self.clock(shared, true);
         let fresh = |used_ms| clock.expire_ms.is_none_or(|ms| clock.now_ms - used_ms < ms);
@@ -187,8 +187,8 @@ impl Proxy {
         Ok(ids.map(|id| MessageQueue { topic, broker: endpoint, id }).collect())
     }
 
-    /// The broker that a receive asks: the one that the client named, another one when that is not in
-    /// the route. In local mode a client speaks to the broker that it names.
+    /// Returns the broker for a receive: the requested one, or another if that is not in the route.
+    /// In local mode it is always the requested one.
     ///
     /// # Errors
     /// TOPIC_NOT_FOUND when no broker had the topic, FORBIDDEN when no queue can be read.
@@ -253,7 +253,7 @@ impl Proxy {
     }
 }
 
-/// An index that goes on with each use, from a random start.
+/// Returns the next round-robin index of a topic, from a random start.
 pub(super) fn next_turn(
     shared: &mut Shared,
     turns: &mut BTreeMap<TopicId, u32>,

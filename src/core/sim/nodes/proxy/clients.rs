@@ -1,5 +1,5 @@
-//! The consumers that a proxy knows: they register with their settings and are dropped when they say
-//! so or are silent for too long.
+//! Consumer registration at the proxy. Consumers register with their settings, and are removed on
+//! termination or heartbeat expiry.
 
 use super::Proxy;
 use crate::base::ids::{ClientId, GroupId, Ms};
@@ -9,7 +9,7 @@ use crate::protocol::pop::PopFact;
 use crate::protocol::pop_timer::ProxyTimer;
 use crate::runtime::shared::Shared;
 
-/// A consumer that a proxy knows.
+/// A consumer registered with a proxy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Registered {
     /// The consumer.
@@ -35,7 +35,7 @@ impl Proxy {
         self.schedule_client_scan(shared);
     }
 
-    /// A client is gone: its messages become visible soon.
+    /// Removes a client and makes its messages visible again shortly.
     pub(super) fn drop_client(
         &mut self,
         shared: &mut Shared,
@@ -51,7 +51,7 @@ impl Proxy {
         }
     }
 
-    /// Schedules the first scan that could find the longest-silent client over its limit.
+    /// Schedules the first scan that could expire the client with the oldest heartbeat.
     pub(super) fn schedule_client_scan(&mut self, shared: &mut Shared) {
         let Some(oldest_ms) = self.clients.iter().map(|c| c.heartbeat_ms).min() else { return };
         let model = &shared.model;

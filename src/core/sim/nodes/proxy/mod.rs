@@ -1,6 +1,5 @@
-//! A proxy: the front of the brokers for gRPC clients. It checks, chooses queues, forwards, and
-//! keeps the messages of push consumers invisible while they are handled. It remembers metadata for
-//! a while and knows nothing that did not arrive.
+//! A proxy: the brokers' front end for gRPC clients. It validates and forwards requests, selects
+//! queues, caches metadata, and keeps push consumers' messages invisible while they are handled.
 
 mod ack;
 mod cache;
@@ -36,14 +35,13 @@ pub struct Proxy {
     pub id: ProxyId,
     /// Whether it runs.
     pub up: bool,
-    /// When it last started.
+    /// Time of its last start.
     pub started_ms: Ms,
-    /// When it last stopped.
+    /// Time of its last stop.
     stopped_ms: Ms,
-    /// Its machine died with it: nobody answers, not even that nobody listens.
+    /// Whether its host is down too, so that connections time out instead of being refused.
     silent: bool,
-    /// How far its wall clock is ahead of the run's clock: in local mode that of its broker, else
-    /// always 0.
+    /// Offset of its wall clock from the run's clock: its broker's in local mode, else 0.
     pub clock_ahead_ms: Ms,
     /// Metadata.
     pub caches: Caches,
@@ -55,7 +53,7 @@ pub struct Proxy {
     tokens: u32,
     round_robin: BTreeMap<TopicId, u32>,
     broker_turns: BTreeMap<TopicId, u32>,
-    /// Where the half messages of transactions are, as far as it remembers.
+    /// Cached locations of half messages.
     halves: BTreeMap<MsgId, Vec<HalfPlace>>,
     failing: Vec<(RequestKind, GrpcCode)>,
     renew_at_ms: Option<Ms>,
@@ -90,13 +88,13 @@ impl Proxy {
         Party::Proxy(self.id)
     }
 
-    /// Requests of a kind are answered with a code from now on; None = served again.
+    /// Makes all requests of a kind fail with `code`; None serves them again.
     pub(crate) fn set_failing(&mut self, request: RequestKind, code: Option<GrpcCode>) {
         self.failing.retain(|(kind, _)| *kind != request);
         self.failing.extend(code.map(|code| (request, code)));
     }
 
-    /// Whether it is told to answer a kind of request with an error.
+    /// Whether it is set to fail this kind of request.
     pub fn refuses(&self, request: RequestKind) -> bool {
         self.failing(request).is_some()
     }
@@ -105,7 +103,7 @@ impl Proxy {
         self.failing.iter().find(|(kind, _)| *kind == request).map(|(_, code)| *code)
     }
 
-    /// A packet arrives.
+    /// Handles an incoming packet.
     pub(crate) fn on_packet(&mut self, shared: &mut Shared, from: Party, packet: Packet) {
         match (from, packet) {
             (Party::Broker(broker), Packet::CheckTransaction { msg, half, count }) => {
@@ -181,7 +179,7 @@ impl Proxy {
         Ok(all.into())
     }
 
-    /// A timer fires.
+    /// Handles a timer.
     pub(crate) fn on_timer(&mut self, shared: &mut Shared, timer: ProxyTimer) {
         match timer {
             _ if !self.up => {}
@@ -190,8 +188,8 @@ impl Proxy {
         }
     }
 
-    /// The proxy dies: its memory is gone and whoever waits notices; when its machine died with it,
-    /// nobody does before the time of the request is over.
+    /// Stops the proxy and discards its state. Pending requests fail immediately if `noticed`;
+    /// otherwise (host failure) they time out.
     pub(crate) fn stop(&mut self, shared: &mut Shared, noticed: bool) {
         (self.up, self.silent) = (false, !noticed);
         self.stopped_ms = shared.now_ms;
@@ -217,8 +215,8 @@ impl Proxy {
         !self.up && !self.silent
     }
 
-    /// The proxy starts again. Returns when its clients are connected again: their sessions broke with
-    /// it, and they have tried every second since (clients java `ClientSessionImpl`).
+    /// Restarts the proxy and returns the time at which its clients reconnect. They retry every
+    /// second from the stop (clients java `ClientSessionImpl`).
     pub(crate) fn start(&mut self, shared: &Shared) -> Ms {
         self.up = true;
         self.started_ms = shared.now_ms;
@@ -226,8 +224,8 @@ impl Proxy {
         crate::base::time::next_tick(self.stopped_ms + period_ms, period_ms, shared.now_ms)
     }
 
-    /// Its wall clock is set, with that of the broker that it runs in: what it remembers by that clock
-    /// becomes as much older as the clock jumped ahead.
+    /// Sets the wall clock along with that of its host broker. Recorded timestamps age by the size
+    /// of the jump.
     pub(crate) fn set_clock(&mut self, shared: &mut Shared, ahead_ms: Ms) {
         let jump_ms = ahead_ms - self.clock_ahead_ms;
         self.clock_ahead_ms = ahead_ms;

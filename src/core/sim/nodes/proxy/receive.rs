@@ -1,5 +1,5 @@
-//! ReceiveMessage at the proxy: limits, the POP of the whole broker, what is filtered, made a dead
-//! letter or renewed (`ReceiveMessageActivity`, `ConsumerProcessor.popMessage`).
+//! ReceiveMessage at the proxy: limits, the broker-wide POP, filtering, dead-lettering and tracking
+//! for renewal (`ReceiveMessageActivity`, `ConsumerProcessor.popMessage`).
 
 use std::rc::Rc;
 
@@ -14,18 +14,18 @@ use crate::protocol::pop_packet::{
 };
 use crate::runtime::shared::Shared;
 
-/// What a proxy does with a delivered message (`PopMessageResultFilterImpl`).
+/// A proxy's decision about a popped message (`PopMessageResultFilterImpl`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Filtered {
-    /// It goes to the client.
+    /// Delivered to the client.
     Match,
-    /// It does not match the filter and is acknowledged.
+    /// Acknowledged, because it does not match the filter.
     NoMatch,
-    /// Its attempts are used up.
+    /// Dead-lettered, because its attempts are exhausted.
     ToDeadLetter,
 }
 
-/// What a proxy does with a delivered message: the tag first, then the attempts.
+/// Classifies a popped message, checking the tag before the attempts.
 pub fn filter(matches: bool, reconsume_times: u32, max_attempts: u32) -> Filtered {
     match (matches, reconsume_times >= max_attempts) {
         (false, _) => Filtered::NoMatch,
@@ -100,7 +100,7 @@ impl Proxy {
         let model = &shared.model;
         let left_ms = deadline_ms - shared.now_ms;
         let shortest_ms = model.grpc_min_long_polling_ms;
-        // 5.0.0 takes the time of the whole request instead, without half a request time-out.
+        // 5.0.0 instead uses the request's remaining time minus half a request time-out.
         let poll_ms = match model.version < Version(5, 1, 0) {
             true => (left_ms - model.grpc_request_timeout_ms / 2).max(0),
             false => poll_ms,

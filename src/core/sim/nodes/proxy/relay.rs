@@ -1,4 +1,4 @@
-//! Requests to brokers that have no answer yet, and what becomes of their askers.
+//! A proxy's pending requests to brokers, and the relaying of their results to clients.
 
 use std::rc::Rc;
 
@@ -10,10 +10,10 @@ use crate::protocol::fact::{Fact, RequestKind};
 use crate::protocol::pop_packet::{GrpcCode, Handle, PopPacket};
 use crate::runtime::shared::Shared;
 
-/// What an open request of the proxy to a broker is for.
+/// The purpose of a pending request to a broker.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum RelayKind {
-    /// A send of one message or more, by the first; the asker is told where to.
+    /// A send of one or more messages, identified by the first; the response reports `queue`.
     Send { first: Option<MsgId>, queue: MessageQueue, remoting: bool },
     /// A receive.
     Receive {
@@ -23,13 +23,13 @@ pub(super) enum RelayKind {
         auto_renew: bool,
         max_attempts: u32,
     },
-    /// An act of a consumer on a delivery.
+    /// A consumer's action on a delivery.
     Act { handle: Handle },
-    /// The forward of a dead letter; the acknowledgement follows. No asker when it happens on receive.
+    /// A dead-letter forward, followed by an ack. It has no requester when triggered on receive.
     Dead { group: GroupId, handle: Handle },
     /// A renewal.
     Renew { key: TrackKey },
-    /// Nobody waits for the answer.
+    /// The response is ignored.
     Quiet,
 }
 
@@ -48,12 +48,12 @@ impl Proxy {
         self.relays.iter().find(|r| r.token == token).map(|r| r.deadline_ms)
     }
 
-    /// Who waits for the answer to an open request.
+    /// Returns the party that is waiting for a pending request.
     pub fn asker(&self, token: u32) -> Option<Party> {
         self.relays.iter().find(|r| r.token == token)?.asker.map(|(party, _)| party)
     }
 
-    /// The open request to a broker by which it serves a request of somebody.
+    /// Returns the id of the broker request that serves a party's request.
     pub fn relay_for(&self, asker: Party, token: u32) -> Option<u32> {
         let serves =
             |r: &&Relay| r.asker.is_some_and(|(of, rpc)| (of, rpc.token) == (asker, token));

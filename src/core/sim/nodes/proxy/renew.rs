@@ -1,8 +1,8 @@
-//! Auto-renewal: a proxy keeps the messages of push consumers invisible while they are handled
+//! Auto-renewal: a proxy keeps push consumers' messages invisible while they are handled
 //! (`DefaultReceiptHandleManager`).
 //!
-//! The real scan runs every 5 s. A scan that finds no handle near its end changes nothing, so only
-//! those are scheduled that will find one; they fall on the same instants.
+//! The real scan runs every 5 s. A scan that finds no handle near expiry changes nothing, so only
+//! scans that will find one are scheduled, at the same times as in RocketMQ.
 
 use std::collections::BTreeSet;
 
@@ -17,10 +17,10 @@ use crate::protocol::pop_packet::{AckCode, Delivery, Handle};
 use crate::protocol::pop_timer::ProxyTimer;
 use crate::runtime::shared::Shared;
 
-/// Names what a proxy renews: a message of a client, by its id, and from 5.1.4 on
-/// (`ReceiptHandleGroup.HandleKey`) its place, so that a later delivery takes the place of the one
-/// before, and whoever names the old one is served by the newest; before, it is a delivery. Another
-/// message at the same place, behind a power loss say, is another thing.
+/// Key of a renewed handle. Since 5.1.4 (`ReceiptHandleGroup.HandleKey`) it identifies a client's
+/// message by id and position, so a redelivery replaces the earlier handle, and a request with the
+/// old handle uses the newest. Before, it identifies one delivery. Another message at the same
+/// position, for example after a power loss, has a different key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TrackKey {
     /// The client.
@@ -38,7 +38,7 @@ pub struct TrackKey {
 }
 
 impl TrackKey {
-    /// Under which a delivery is renewed.
+    /// Returns the key of a delivery.
     pub fn of(model: &Model, client: ClientId, group: GroupId, handle: &Handle) -> Self {
         let Handle { queue, offset, msg, .. } = *handle;
         let pop_ms = match model.proxy_handle_by_place {
@@ -52,7 +52,7 @@ impl TrackKey {
 /// A delivery that is renewed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Tracked {
-    /// The handle as it is now.
+    /// The current handle.
     pub handle: Handle,
     /// First receipt.
     pub since_ms: Ms,
@@ -85,12 +85,12 @@ impl Proxy {
         self.tracked.insert(TrackKey::of(&shared.model, client, group, &handle), tracked);
         self.schedule_renew(shared, handle.over_ms(self.clock_ahead_ms));
         if !self.is_registered(client, group) {
-            // Found gone by the next scan (`clientIsOffline`).
+            // The next scan finds the client offline (`clientIsOffline`).
             self.schedule_scan(shared, shared.now_ms + 1);
         }
     }
 
-    /// Forgets a delivery; its handle as it is now.
+    /// Stops tracking a delivery and returns its current handle.
     pub(super) fn untrack(
         &mut self,
         shared: &Shared,
@@ -103,7 +103,7 @@ impl Proxy {
             .map(|tracked| tracked.handle)
     }
 
-    /// Schedules the first scan that finds a handle near its end.
+    /// Schedules the first scan that finds a handle near expiry.
     fn schedule_renew(&mut self, shared: &mut Shared, over_ms: Ms) {
         let due_ms = (over_ms - shared.model.renew_ahead_time_ms).max(shared.now_ms + 1);
         self.schedule_scan(shared, due_ms);
@@ -119,7 +119,7 @@ impl Proxy {
         }
     }
 
-    /// A scan.
+    /// Renews the handles near expiry and clears those of offline clients.
     pub(super) fn on_renew_scan(&mut self, shared: &mut Shared) {
         if self.renew_at_ms != Some(shared.now_ms) {
             return;
@@ -203,7 +203,7 @@ impl Proxy {
         code: AckCode,
         handle: Handle,
     ) {
-        // A later delivery may have taken the place meanwhile.
+        // A redelivery may have replaced the entry in the meantime.
         let Some(tracked) = self.tracked.get_mut(&key).filter(|t| t.renewing) else { return };
         if code != AckCode::Success {
             return self.end_renewal(shared, key, RenewalEnd::Failed, None);
@@ -228,7 +228,7 @@ impl Proxy {
         }
     }
 
-    /// All messages of a client become visible soon.
+    /// Makes all of a client's messages visible again shortly.
     pub(super) fn clear_handles(&mut self, shared: &mut Shared, client: ClientId, group: GroupId) {
         let soon_ms = shared.model.invisible_time_when_clear_ms;
         let own = |key: &&TrackKey| (key.client, key.group) == (client, group);

@@ -1,4 +1,4 @@
-//! SendMessage at the proxy: checks, the choice of the stored queue, the way to the broker
+//! SendMessage at the proxy: validation, queue selection and forwarding to the broker
 //! (`SendMessageActivity`, `ProducerProcessor`).
 
 use super::cache::next_turn;
@@ -121,8 +121,8 @@ impl Proxy {
         validate::check_type(Some(expected), type_of(shared, shared.message(msg)))
     }
 
-    /// The stored queue: one message with a message group goes where the group's hash says, anything
-    /// else round robin. A local proxy makes its list anew for each send, with a new random start.
+    /// Selects the queue: by consistent hash for a single message with a message group, else round
+    /// robin. A local proxy rebuilds its list for each send, with a new random start.
     fn place(
         &mut self,
         shared: &mut Shared,

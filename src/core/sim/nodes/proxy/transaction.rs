@@ -1,5 +1,5 @@
-//! Transactions at the proxy. The producer ends them here, and the broker's checks of them pass here;
-//! a request to end one carries no place of the half message, so the proxy remembers it for a while.
+//! Transactions at the proxy, which relays commits, rollbacks and the broker's checks. An end
+//! request does not carry the half message's location, so the proxy caches it for a limited time.
 //! Source: proxy `TransactionProcessor`, `TransactionDataManager`, `AbstractProxyRelayService`.
 
 use super::Proxy;
@@ -10,13 +10,13 @@ use crate::protocol::fact::{Decision, Fact};
 use crate::protocol::pop::PopFact;
 use crate::runtime::shared::Shared;
 
-/// Most copies of one half message that a proxy remembers (`transactionDataMaxNum`).
+/// Maximum number of cached copies of one half message (`transactionDataMaxNum`).
 const MAX_COPIES: usize = 15;
 
-/// Where a copy of a half message is.
+/// Location of a copy of a half message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct HalfPlace {
-    /// When it was remembered.
+    /// Time at which it was cached.
     since_ms: Ms,
     broker: BrokerId,
     /// Offset in the half topic.
@@ -24,7 +24,7 @@ pub(super) struct HalfPlace {
 }
 
 impl Proxy {
-    /// A half message was stored, or is asked about.
+    /// Caches the location of a half message that was stored or checked.
     pub(super) fn remember_half(
         &mut self,
         shared: &Shared,
@@ -39,7 +39,7 @@ impl Proxy {
         }
     }
 
-    /// A broker asks what became of a transaction: the question goes on to its producer.
+    /// Relays a broker's transaction check to the producer.
     pub(super) fn on_check(
         &mut self,
         shared: &mut Shared,
@@ -52,8 +52,8 @@ impl Proxy {
         shared.send(self.party(), producer, Packet::CheckTransaction { msg, half, count });
     }
 
-    /// A producer ends a transaction: the copy that was remembered last is decided about. Without any
-    /// the request fails, and nobody tries again before the broker asks.
+    /// Relays the end of a transaction for the most recently cached copy. Without one the request
+    /// fails, and is not retried until the broker's next check.
     pub(super) fn on_end_transaction(
         &mut self,
         shared: &mut Shared,

@@ -1,4 +1,4 @@
-//! What a proxy checks before it lets a message through. Pure.
+//! Request validation at the proxy. Pure functions.
 
 use crate::base::ids::Ms;
 use crate::model::Model;
@@ -52,14 +52,14 @@ pub fn check_type(expected: Option<TopicType>, actual: TopicType) -> Result<(), 
     }
 }
 
-/// Whether a message group is legal: shorter than the limit, not blank, without control characters.
+/// Checks that a message group is shorter than the limit, not blank and free of control characters.
 /// An empty one means "none".
 ///
 /// # Errors
-/// ILLEGAL_MESSAGE_GROUP (40006). A limit of 0 switches all but the look for blanks off. Source:
-/// proxy `SendMessageActivity.validateMessageGroup`.
+/// ILLEGAL_MESSAGE_GROUP (40006). A limit of 0 disables all but the blank check. Source: proxy
+/// `SendMessageActivity.validateMessageGroup`.
 pub fn check_message_group(model: &Model, group: &str) -> Result<(), SendRefusal> {
-    // The no-break spaces are none to Java (`Character.isWhitespace`).
+    // Java does not count no-break spaces as whitespace (`Character.isWhitespace`).
     let white = |c: char| c.is_whitespace() && !matches!(c, '\u{a0}' | '\u{2007}' | '\u{202f}');
     let blank = !group.is_empty() && group.chars().all(white);
     let longest = model.max_message_group_size;

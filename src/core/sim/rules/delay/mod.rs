@@ -1,6 +1,5 @@
-//! Delay levels and arbitrary-time messages: the level table, the instants at which a level's task
-//! looks at its head, and what the properties of a message ask for. Pure functions; the broker in
-//! [`crate::nodes::broker`] runs them.
+//! Delay levels and arbitrary-time messages: the level table, the polling schedule of a level's
+//! task, and the timing properties of a message. Pure functions used by [`crate::nodes::broker`].
 
 mod timer;
 
@@ -32,8 +31,7 @@ pub struct DelayTable {
 pub struct DelayTableError {
     /// The token that could not be read; empty for two blanks in a row.
     pub token: String,
-    /// The table as far as it was read. Its highest level already counts the failing token, unless
-    /// that is empty.
+    /// The table parsed so far. Its highest level includes the failing token, unless that is empty.
     pub parsed: DelayTable,
 }
 
@@ -99,15 +97,15 @@ impl DelayTable {
         (level > 0).then(|| level.min(self.max_level))
     }
 
-    /// When a message stored at `store_ms` is due. A level that the table does not have counts 1 s.
+    /// Returns the due time of a message stored at `store_ms`. An unknown level counts as 1 s.
     /// Source: `ScheduleMessageService.computeDeliverTimestamp`.
     pub fn deliver_timestamp(&self, level: i32, store_ms: Ms) -> Ms {
         self.delay_ms(level).unwrap_or(UNKNOWN_LEVEL_DELAY_MS).saturating_add(store_ms)
     }
 
-    /// The due time that counts at `now_ms`: the recorded one, unless it lies further ahead than the
-    /// level's delay (the clock moved back, or the table was shortened): then it is now.
-    /// Source: `ScheduleMessageService.correctDeliverTimestamp`.
+    /// Returns the effective due time: `due_ms`, or `now_ms` if `due_ms` is further ahead than the
+    /// level's delay (the clock moved back, or the table was shortened). Source:
+    /// `ScheduleMessageService.correctDeliverTimestamp`.
     pub fn corrected_due(&self, due_ms: Ms, now_ms: Ms, level: i32) -> Ms {
         if due_ms > self.deliver_timestamp(level, now_ms) {
             now_ms
@@ -116,8 +114,8 @@ impl DelayTable {
         }
     }
 
-    /// What the proxy makes of an interval when it is told to use delay levels: the first level that
-    /// is strictly longer, else the last. Source: proxy `ProxyConfig.computeDelayLevel`.
+    /// Maps an interval to a delay level as the proxy does: the first strictly longer level, else
+    /// the last. Source: proxy `ProxyConfig.computeDelayLevel`.
     pub fn compute_delay_level(&self, interval_ms: Ms) -> i32 {
         (1..)
             .zip(&self.delays_ms)
@@ -126,7 +124,7 @@ impl DelayTable {
     }
 }
 
-/// One token in ms. The product wraps, as Java's does.
+/// Parses one token to ms. The product wraps, as in Java.
 fn delay_of(token: &str) -> Option<Ms> {
     let unit = token.chars().next_back()?;
     let unit_ms: Ms = match unit {
@@ -150,19 +148,19 @@ pub fn queue_to_level(queue_id: i32) -> i32 {
     queue_id + 1
 }
 
-/// A delay cursor, moved into the range of its level queue.
-/// Source: `ScheduleMessageService.correctDelayOffset`.
+/// Clamps a delay cursor to the range of its level queue. Source:
+/// `ScheduleMessageService.correctDelayOffset`.
 pub fn correct_delay_offset(offset: i64, min: i64, max: i64) -> i64 {
     offset.min(max).max(min)
 }
 
-/// The instants at which a level's task looks at its head (4.9.3 and later): the first run, then
-/// one run each period. Source: `ScheduleMessageService.start`.
+/// Polling schedule of a delay level's task (4.9.3 and later): a first run, then one per period.
+/// Source: `ScheduleMessageService.start`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct TaskGrid {
     /// The first run.
     pub first_ms: Ms,
-    /// Distance of two runs, at least 1.
+    /// Interval between runs, at least 1.
     pub period_ms: Ms,
 }
 
@@ -186,8 +184,8 @@ impl TaskGrid {
     }
 }
 
-/// When a level's task runs again after it found its head not due: one period later, or, up to
-/// 4.9.2, exactly when the head is due. Source: `ScheduleMessageService.executeOnTimeup`.
+/// Returns the next run of a level's task whose head is not due: one period later or, up to 4.9.2,
+/// exactly at the due time. Source: `ScheduleMessageService.executeOnTimeup`.
 pub fn recheck_at(model: &Model, now_ms: Ms, due_ms: Ms) -> Ms {
     if model.delay_countdown != 0 {
         due_ms
@@ -196,8 +194,8 @@ pub fn recheck_at(model: &Model, now_ms: Ms, due_ms: Ms) -> Ms {
     }
 }
 
-/// When a level's task tries again after the broker could not put a due message back, in ms: the next
-/// period, or, up to 4.9.2, `DELAY_FOR_A_PERIOD`. Source: `ScheduleMessageService.executeOnTimeup`.
+/// Returns the retry delay in ms after the broker failed to store a due message: one period or, up
+/// to 4.9.2, `DELAY_FOR_A_PERIOD`. Source: `ScheduleMessageService.executeOnTimeup`.
 pub fn failed_put_wait_ms(model: &Model) -> Ms {
     const DELAY_FOR_A_PERIOD_MS: Ms = 10_000;
     if model.delay_countdown != 0 {
@@ -207,15 +205,16 @@ pub fn failed_put_wait_ms(model: &Model) -> Ms {
     }
 }
 
-/// Why the client does not build a batch that contains a message with this delay level; `None` when
-/// it does. Source: `MessageBatch.generateFromList`, which throws `UnsupportedOperationException`.
+/// Returns the client's error for a batch that contains a message with this delay level; `None` if
+/// it is allowed. Source: `MessageBatch.generateFromList`, which throws
+/// `UnsupportedOperationException`.
 pub fn batch_refuses(level: i32) -> Option<&'static str> {
     (level > 0).then_some("TimeDelayLevel is not supported for batching")
 }
 
-/// Walks the head of a level queue at `now_ms`: how many of `dues_ms`, in queue order, are put back
-/// now, and the corrected due time of the head that stops the run (`None` when all are due).
-/// Source: `ScheduleMessageService.executeOnTimeUp`.
+/// Scans a level queue at `now_ms`. Returns the number of leading entries of `dues_ms` that are
+/// due, and the corrected due time of the first that is not (`None` when all are due). Source:
+/// `ScheduleMessageService.executeOnTimeUp`.
 pub fn due_prefix(
     table: &DelayTable,
     level: i32,

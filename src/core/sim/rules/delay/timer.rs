@@ -3,22 +3,22 @@
 use crate::base::ids::Ms;
 use crate::model::{Model, Version};
 
-/// Remoting code of a message that the broker refuses as illegal, too far ahead among them.
+/// Remoting code for an illegal message, including one scheduled too far ahead.
 pub const MESSAGE_ILLEGAL: i32 = 13;
 /// gRPC code of a delivery time that the proxy refuses.
 pub const ILLEGAL_DELIVERY_TIME: i32 = 40012;
 
-/// What the properties of a message say about its time.
+/// The delivery timing that a message's properties request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timing {
     /// Stored in its own queue at once.
     Immediate,
-    /// Stored under a delay level, still as given (see [`super::DelayTable::clamp`]). `TIMER_*`
-    /// properties of the message are dropped.
+    /// Stored at a delay level, not yet clamped (see [`super::DelayTable::clamp`]). The message's
+    /// `TIMER_*` properties are dropped.
     Level(i32),
     /// Stored in the timer wheel.
     Wheel {
-        /// The instant asked for.
+        /// The requested delivery time.
         deliver_ms: Ms,
         /// The wheel's slot.
         slot_ms: Ms,
@@ -84,8 +84,8 @@ pub fn timer_slot_ms(deliver_ms: Ms, precision_ms: Ms) -> Ms {
     }
 }
 
-/// The first instant at which the wheel may hand over a message: the first multiple of the precision
-/// at or after its delivery time. A slot fires when the rounded-down clock is past it.
+/// Returns the earliest time at which the wheel delivers a message: the first multiple of the
+/// precision at or after its delivery time. A slot fires when the rounded-down clock is past it.
 /// Source: `TimerMessageStore.dequeue`.
 pub fn timer_delivery_ms(deliver_ms: Ms, precision_ms: Ms) -> Ms {
     timer_slot_ms(deliver_ms, precision_ms) + precision_ms.max(1)

@@ -1,5 +1,5 @@
-//! What becomes of a message whose handling failed: how long it waits, how often it is tried, and
-//! where a message that goes back to the broker lands. Pure functions.
+//! Retry rules for failed messages: back-off, attempt limits, and the destination of a send-back.
+//! Pure functions.
 
 mod policy;
 mod send_back;
@@ -19,8 +19,8 @@ use crate::model::Model;
 /// `maxReconsumeTimes` that leaves the limit to the listener kind.
 pub const MAX_RECONSUME_TIMES_DEFAULT: i32 = -1;
 
-/// The limit that a classic consumer works with. -1 means "for ever" (2 147 483 647) for an orderly
-/// listener and the group's default for a concurrent one. Source:
+/// Returns a classic consumer's effective retry limit. -1 means unlimited (2 147 483 647) for an
+/// orderly listener and the group's default for a concurrent one. Source:
 /// `ConsumeMessageOrderlyService.getMaxReconsumeTimes`, `DefaultMQPushConsumerImpl`.
 pub fn max_reconsume_times(model: &Model, listener: ListenerKind, setting: i32) -> i32 {
     match (setting, listener) {
@@ -38,16 +38,17 @@ pub fn retryable(reconsume_times: i32, max: i32) -> bool {
     reconsume_times < max
 }
 
-/// How long a queue pauses after a failed ordered message, in ms. `asked_ms` comes from the listener's
-/// context (-1: not set), `default_ms` is the consumer's `suspendCurrentQueueTimeMillis`. Source:
+/// Returns the suspend time in ms after a failed ordered message. `asked_ms` comes from the
+/// listener's context (-1: not set), `default_ms` is the consumer's
+/// `suspendCurrentQueueTimeMillis`. Source:
 /// `ConsumeMessageOrderlyService.submitConsumeRequestLater`.
 pub fn suspend_ms(model: &Model, asked_ms: Ms, default_ms: Ms) -> Ms {
     let wanted = if asked_ms == -1 { default_ms } else { asked_ms };
     wanted.min(model.suspend_max_ms).max(model.suspend_min_ms)
 }
 
-/// How an orderly client reports a message that an administrator made it consume directly. Source:
-/// `ConsumeMessageOrderlyService.consumeMessageDirectly`, `CMResult`.
+/// Returns the result that an orderly client reports for a direct consume request from the admin
+/// tool. Source: `ConsumeMessageOrderlyService.consumeMessageDirectly`, `CMResult`.
 pub fn direct_result(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Success => "CR_SUCCESS",

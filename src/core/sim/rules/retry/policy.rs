@@ -81,7 +81,8 @@ impl ExponentialRetryPolicy {
         self.grown(attempt.saturating_sub(1))
     }
 
-    /// The first wait, multiplied `steps` times. Step by step, so that every platform rounds alike.
+    /// Multiplies the first wait `steps` times. Uses a loop so that every platform rounds
+    /// identically.
     fn grown(&self, steps: u32) -> Ms {
         let max = self.max_ms as f64;
         let mut wait = self.initial_ms as f64;
@@ -121,8 +122,8 @@ impl RetryPolicy {
         }
     }
 
-    /// When each of `max_attempts` attempts of an instantly failing message starts, in ms after the
-    /// first. Source: clients java `ProcessQueueImpl.eraseFifoMessage`.
+    /// Returns the start of each of `max_attempts` attempts of an instantly failing message, in ms
+    /// after the first. Source: clients java `ProcessQueueImpl.eraseFifoMessage`.
     pub fn attempt_times_ms(&self, max_attempts: u32) -> Vec<Ms> {
         let mut at_ms = 0;
         (1..=max_attempts)
@@ -135,7 +136,7 @@ impl RetryPolicy {
     }
 }
 
-/// Which kind of policy a group asks for.
+/// The kind of policy that a group selects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum PolicyKind {
     /// CUSTOMIZED
@@ -147,7 +148,7 @@ pub enum PolicyKind {
 /// The retry settings of a consumer group.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct GroupRetryPolicy {
-    /// The kind asked for.
+    /// The selected kind.
     pub kind: Option<PolicyKind>,
     /// Settings of the customized kind.
     pub customized: Option<CustomizedRetryPolicy>,
@@ -156,8 +157,8 @@ pub struct GroupRetryPolicy {
 }
 
 impl GroupRetryPolicy {
-    /// The policy that applies: the one asked for if it has settings, else the default customized one.
-    /// Source: remoting `GroupRetryPolicy.getRetryPolicy`.
+    /// Returns the selected policy if it has settings, else the default customized one. Source:
+    /// remoting `GroupRetryPolicy.getRetryPolicy`.
     pub fn policy(&self) -> RetryPolicy {
         match (self.kind, &self.customized, self.exponential) {
             (Some(PolicyKind::Exponential), _, Some(policy)) => RetryPolicy::Exponential(policy),

@@ -1,11 +1,12 @@
-//! Where a failed message lands when it goes back to the broker.
+//! Destination of a failed message that is sent back to the broker: retry topic or dead-letter
+//! queue.
 
 use crate::model::Version;
 
 /// Level of the first copy in a retry topic. Source: `AbstractSendMessageProcessor.consumerSendMsgBack`.
 const FIRST_RETRY_LEVEL: i32 = 3;
 
-/// Where a message that came back is stored.
+/// The destination of a message that was sent back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Landing {
     /// A new message in `%RETRY%<group>`, under a delay level.
@@ -22,7 +23,7 @@ pub enum Landing {
         /// The copy's retry count.
         reconsume_times: i32,
     },
-    /// Nowhere: the group has no retry queue, and the broker answers SUCCESS.
+    /// Discarded: the group has no retry queue, and the broker responds with SUCCESS.
     Nowhere,
 }
 
@@ -32,7 +33,7 @@ pub enum Landing {
 pub struct SendBack {
     /// The message's retry count as stored.
     pub reconsume_times: i32,
-    /// Level asked for: 0 leaves it to the broker, below 0 means the dead-letter queue.
+    /// Requested level: 0 lets the broker choose, below 0 means the dead-letter queue.
     pub delay_level: i32,
     /// The limit.
     pub max_reconsume_times: i32,
@@ -40,7 +41,8 @@ pub struct SendBack {
     pub retry_queue_nums: i32,
 }
 
-/// Where a send-back lands. Source: `AbstractSendMessageProcessor.consumerSendMsgBack`.
+/// Returns the destination of a send-back. Source:
+/// `AbstractSendMessageProcessor.consumerSendMsgBack`.
 pub fn send_back(request: SendBack) -> Landing {
     let SendBack { reconsume_times, delay_level, max_reconsume_times, retry_queue_nums } = request;
     if retry_queue_nums <= 0 {
@@ -54,8 +56,8 @@ pub fn send_back(request: SendBack) -> Landing {
     Landing::Retry { level, reconsume_times: next }
 }
 
-/// The retry count that an orderly client writes into the message that it sends to the retry topic
-/// when message number `reconsume_times` is exhausted: one more since 5.1.1. Source:
+/// Returns the retry count that an orderly client writes into an exhausted message that it sends to
+/// the retry topic: `reconsume_times`, plus one since 5.1.1. Source:
 /// `ConsumeMessageOrderlyService.sendMessageBack`.
 pub fn orderly_header(client: Version, reconsume_times: i32) -> i32 {
     if client >= Version(5, 1, 1) {
@@ -65,7 +67,7 @@ pub fn orderly_header(client: Version, reconsume_times: i32) -> i32 {
     }
 }
 
-/// A normal send to `%RETRY%<group>`: what the header says, and what the broker knows.
+/// A normal send to `%RETRY%<group>`: its header fields and the relevant broker state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct RetrySend {
     /// Retry count in the header.
@@ -78,15 +80,15 @@ pub struct RetrySend {
     pub group_has_live_lock: bool,
 }
 
-/// Where a normal send to a retry topic lands.
+/// Returns the destination of a normal send to a retry topic.
 ///
-/// Up to 4.x the limit itself is enough for the dead-letter queue. 5.0.0 to 5.1.0 ask for more than
-/// the limit but their clients do not count one more, so that an exhausted ordered message lands in
-/// the delayed retry topic. From 5.1.1 on the client counts one more, and a live lock in the group
+/// In 4.x, a count equal to the limit goes to the dead-letter queue. 5.0.0 to 5.1.0 require a count
+/// above the limit, but their clients do not increment it, so an exhausted ordered message goes to
+/// the delayed retry topic. Since 5.1.1 the client increments it, and a live lock in the group
 /// sends any such message to the dead-letter queue.
 ///
-/// Up to 4.x the broker takes the delay level away before it reads the properties of the request, which
-/// bring it back: the dead letter waits under it first. Source: `SendMessageProcessor.handleRetryAndDLQ`,
+/// A 4.x broker clears the delay level before it reads the request's properties, which restore it,
+/// so the dead letter is delayed first. Source: `SendMessageProcessor.handleRetryAndDLQ`,
 /// `asyncSendMessage` (4.x), `sendMessage` (5.x, which writes -1 into the properties).
 pub fn retry_topic_landing(broker: Version, send: RetrySend) -> Landing {
     let RetrySend { header_reconsume_times: count, max_reconsume_times: max, .. } = send;

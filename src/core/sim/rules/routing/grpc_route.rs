@@ -1,6 +1,6 @@
 //! The route as a gRPC client sees it.
 
-/// What a queue may be used for.
+/// The permission of a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Permission {
     /// Neither reading nor writing.
@@ -18,7 +18,7 @@ pub enum Permission {
 pub struct RouteEntry {
     /// The id shown to the client; see [`grpc_route`] for why it need not be the stored one.
     pub id: u16,
-    /// What the client may do with it.
+    /// The queue's permission.
     pub permission: Permission,
 }
 

@@ -1,7 +1,7 @@
-//! Which queue a message goes to: the hashes of the clients and of the proxy, the selectors that
-//! applications write, and what a changed queue count does to them. Pure functions.
+//! Queue selection for sends: client and proxy hashes, application selectors, and the effect of
+//! resizing a topic. Pure functions.
 //!
-//! Throughout, `n` counts queues and is at least 1; with 0 the answer is queue 0.
+//! Throughout, `n` is the number of queues and is at least 1; with 0 the result is queue 0.
 
 mod grpc_route;
 mod resize;
@@ -22,8 +22,8 @@ pub const GUAVA_SIP_K0: u64 = 0x0706_0504_0302_0100;
 /// Second half of the key of Guava's parameterless `sipHash24()`.
 pub const GUAVA_SIP_K1: u64 = 0x0f0e_0d0c_0b0a_0908;
 
-/// What the classic client reports when a selector's index lies outside the queue list (as an
-/// `MQClientException`). Source: `DefaultMQProducerImpl.invokeMessageQueueSelector`.
+/// The classic client's `MQClientException` text for a selector index outside the queue list.
+/// Source: `DefaultMQProducerImpl.invokeMessageQueueSelector`.
 pub const SELECTOR_THREW: &str = "select message queue threw exception.";
 
 /// Java's `String.hashCode()`: over UTF-16 units, 32 bits, wrapping.
@@ -103,12 +103,12 @@ pub fn modulo(id: i64, n: u32) -> i64 {
 }
 
 fn abs_remainder(value: i64, n: u32) -> i32 {
-    // Less than n in amount, and no topic has 2^31 queues.
+    // The magnitude is below n, and no topic has 2^31 queues.
     modulo(value, n) as i32
 }
 
-/// What happens when a selector's index is used: `None` when it lies outside the queue list and the
-/// client reports [`SELECTOR_THREW`].
+/// Validates a selector's index. Returns `None` when it is outside the queue list, where the client
+/// reports [`SELECTOR_THREW`].
 pub fn selected(index: i64, n: u32) -> Option<u32> {
     u32::try_from(index).ok().filter(|&index| index < n)
 }

@@ -1,16 +1,16 @@
-//! What a changed queue count does to the groups.
+//! The effect of a changed queue count on the mapping of message groups to queues.
 
-/// How many groups change their queue.
+/// The number of message groups that change queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Moved {
     /// Groups whose queue differs.
     pub moved: u32,
-    /// Groups looked at.
+    /// Total number of groups.
     pub of: u32,
 }
 
 impl Moved {
-    /// The part that moves, in ten-thousandths, rounded to the nearest.
+    /// Returns the fraction that moves, in ten-thousandths, rounded to the nearest.
     pub fn per_ten_thousand(self) -> u32 {
         if self.of == 0 {
             return 0;
@@ -20,8 +20,9 @@ impl Moved {
     }
 }
 
-/// Counts the groups that a change from `from` to `to` queues sends elsewhere. `pick` is the mapping
-/// in question. A moved group can be reordered: its old messages wait where the new ones do not go.
+/// Counts the message groups that `pick` maps to another queue when the count changes from `from`
+/// to `to`. A moved group can be reordered, because its old and new messages are in different
+/// queues.
 pub fn moved<S: AsRef<str>>(
     groups: impl IntoIterator<Item = S>,
     from: u32,

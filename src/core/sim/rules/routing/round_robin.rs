@@ -1,6 +1,6 @@
-//! Taking queues in turn.
+//! Round-robin queue selection.
 
-/// Where the index moves on.
+/// The point at which the index is incremented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Step {
     /// Before it is used; the sign bit is masked away.

@@ -23,12 +23,12 @@ pub enum Sdk {
 }
 
 impl Sdk {
-    /// All of them.
+    /// All SDKs.
     pub const ALL: [Self; 7] =
         [Self::Java, Self::Go, Self::Node, Self::Rust, Self::Python, Self::Cpp, Self::CSharp];
 
-    /// The candidate for a message group among `n` writable queues. `None` when the SDK leaves it to
-    /// its platform (C++, C#): no number would be true.
+    /// Returns the candidate for a message group among `n` writable queues; `None` when the result
+    /// is platform-dependent (C++, C#).
     pub fn candidate(self, group: &str, n: u32) -> Option<u32> {
         match self {
             Self::Java | Self::Go => {

@@ -10,7 +10,7 @@ use crate::protocol::pop_packet::{AckCode, Handle};
 use crate::runtime::shared::Shared;
 
 impl Broker {
-    /// An acknowledgement.
+    /// Handles an acknowledgement.
     pub(super) fn ack(&mut self, shared: &mut Shared, group: GroupId, handle: &Handle) -> AckCode {
         let Handle { queue, offset, .. } = *handle;
         let (min, max) = self.store.range(queue);
@@ -22,7 +22,8 @@ impl Broker {
         } else if handle.ordered {
             self.ack_ordered(shared, group, handle)
         } else if self.refuses_writes() {
-            // The note is a message of the revive topic; that it was not stored is only logged.
+            // The ack record is a message in the revive topic; a failure to store it is only
+            // logged.
             (AckCode::Success, AckResult::Unwritten)
         } else {
             self.pop.checkpoints.ack(group, handle);
@@ -68,9 +69,8 @@ impl Broker {
         }
     }
 
-    /// A queue that is free after an acknowledgement wakes a receive of that very queue. In the
-    /// articles' model a receive of the whole broker is woken as well, since any message group may
-    /// have become free.
+    /// Wakes a receive parked on a queue that an ack has unblocked. The `documents` model also
+    /// wakes a broker-wide receive, since any message group may have been unblocked.
     fn wake_freed(&mut self, shared: &mut Shared, group: GroupId, handle: &Handle) {
         if self.pop.polls.is_empty() {
             return;
@@ -93,8 +93,7 @@ impl Broker {
         }
     }
 
-    /// A change of the invisible time: the message is visible `duration_ms` from now on. Returns the
-    /// handle from now on.
+    /// Makes a message visible `duration_ms` from now and returns its new handle.
     pub(super) fn change_invisible(
         &mut self,
         shared: &mut Shared,

@@ -1,15 +1,16 @@
-//! The articles' model of ordered POP: an unfinished message holds back only its own message group.
-//! No release of the open-source broker works like this; it stands beside [`super::order_info`] so
-//! that both models can be run on the same input.
+//! Ordered POP in the `documents` model: an unfinished message blocks only its own message group.
+//! No open-source broker works like this. It is an alternative to [`super::order_info`], so that
+//! both models can run on the same input.
 //!
-//! The precise rule, for one queue of one consumer group:
-//! - A POP walks the queue upwards from the consumer offset. It skips acknowledged messages. A
-//!   message in flight that is not visible yet closes its message group for the rest of the walk;
-//!   messages of a closed group are skipped. Everything else is delivered, up to the batch size.
-//! - Messages without message group hold nothing back and are held back by nothing.
-//! - A receive that repeats an attempt gets the messages of that attempt again, uncounted.
-//! - An acknowledged message is never delivered again. The consumer offset is the lowest offset
-//!   that is not acknowledged.
+//! Rules for one queue of one consumer group:
+//! - A POP scans upwards from the consumer offset and skips acknowledged messages. An in-flight
+//!   message that is still invisible blocks its message group for the rest of the scan. All other
+//!   messages are delivered, up to the batch size.
+//! - Messages without a message group neither block nor are blocked.
+//! - A receive that repeats an attempt id gets that attempt's messages again, without counting a
+//!   redelivery.
+//! - An acknowledged message is never redelivered. The consumer offset is the lowest unacknowledged
+//!   offset.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -24,7 +25,7 @@ pub struct Flight {
     pub series: Option<MessageGroupId>,
     /// Pop time.
     pub pop_ms: Ms,
-    /// When it is visible again.
+    /// Time at which it becomes visible again.
     pub visible_ms: Ms,
     /// Attempt of the receive.
     pub attempt: Option<AttemptId>,
@@ -34,15 +35,15 @@ pub struct Flight {
     pub acked: bool,
 }
 
-/// What is in flight, by queue and offset.
+/// In-flight messages by queue and offset.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct FlightTable(BTreeMap<RecordKey, Rc<BTreeMap<i64, Flight>>>);
 
-/// A walk over a queue.
+/// State of one scan over a queue.
 #[derive(Clone, Debug, Default)]
 pub struct Walk {
     closed: BTreeSet<MessageGroupId>,
-    /// The first message that was held back: the offset in flight that closed its group.
+    /// The first in-flight message that blocked its group.
     pub held: Option<Block>,
 }
 
@@ -52,7 +53,7 @@ impl FlightTable {
         self.0.get(&key).map(|flights| &**flights)
     }
 
-    /// True when a walk delivers the message at an offset; it must be asked for ascending offsets.
+    /// Whether a scan delivers the message at an offset. Call with ascending offsets.
     pub fn delivers(
         &self,
         walk: &mut Walk,
@@ -86,7 +87,7 @@ impl FlightTable {
         count
     }
 
-    /// An acknowledgement; `committed` is the consumer offset so far.
+    /// Applies an acknowledgement; `committed` is the current consumer offset.
     pub fn ack(&mut self, key: RecordKey, offset: i64, pop_ms: Ms, committed: i64) -> AckNext {
         let Some(flights) = self.0.get_mut(&key) else { return AckNext::Illegal };
         let flights = Rc::make_mut(flights);
@@ -98,7 +99,7 @@ impl FlightTable {
         AckNext::Commit(self.advance(key, committed))
     }
 
-    /// The consumer offset from `committed` on: behind everything that is acknowledged.
+    /// Returns the consumer offset after advancing from `committed` past all acknowledged messages.
     pub fn advance(&mut self, key: RecordKey, committed: i64) -> i64 {
         let mut next = committed;
         let Some(flights) = self.0.get_mut(&key) else { return next };
@@ -109,14 +110,15 @@ impl FlightTable {
         next
     }
 
-    /// Offsets from `committed` on that no walk has to deliver any more (a filter skipped them).
+    /// Marks a filtered message as acknowledged, so that no scan delivers it.
     pub fn skip(&mut self, key: RecordKey, offset: i64, series: Option<MessageGroupId>) {
         let gone =
             Flight { series, pop_ms: 0, visible_ms: 0, attempt: None, count: 0, acked: true };
         Rc::make_mut(self.0.entry(key).or_default()).insert(offset, gone);
     }
 
-    /// Sets when a message is visible again; false when it was popped anew meanwhile.
+    /// Sets the time at which a message becomes visible. Returns false if it was popped again or
+    /// acknowledged since.
     pub fn change(&mut self, key: RecordKey, offset: i64, pop_ms: Ms, visible_ms: Ms) -> bool {
         let Some(flights) = self.0.get_mut(&key) else { return false };
         match Rc::make_mut(flights).get_mut(&offset) {
@@ -134,13 +136,13 @@ impl FlightTable {
         flights.filter(|f| !f.acked && f.visible_ms > now_ms).map(|f| f.visible_ms).min()
     }
 
-    /// Makes what is invisible visible earlier (negative) or later: the broker's clock was set.
+    /// Shifts all visible times after a change of the broker's clock.
     pub fn shift(&mut self, by_ms: Ms) {
         let queues = self.0.values_mut().map(Rc::make_mut);
         queues.flat_map(BTreeMap::values_mut).for_each(|flight| flight.visible_ms += by_ms);
     }
 
-    /// Forgets a queue.
+    /// Removes a queue's entries.
     pub fn clear(&mut self, key: RecordKey) -> bool {
         self.0.remove(&key).is_some()
     }

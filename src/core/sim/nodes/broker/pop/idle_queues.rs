@@ -1,5 +1,5 @@
-//! Queues of which a POP is known to find nothing. A receive of the whole broker goes through all of
-//! them, and a topic may have 1 024: what is known need not be found out again.
+//! Cache of queues that have nothing to POP. It lets a broker-wide receive skip them, since a topic
+//! may have 1 024 queues.
 
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
@@ -13,9 +13,9 @@ use crate::runtime::shared::Shared;
 /// Offset of a queue that is not known to be idle.
 const UNKNOWN: i64 = -1;
 
-/// By consumer group and topic, for each queue the consumer offset at which a POP found nothing and
-/// changed nothing: the queue's end, with no message on its way. It is the same as long as the offset
-/// and the end stay. A memory of what the rest of the broker says anyway, and so no part of its state.
+/// By consumer group, topic and queue: the consumer offset at which a POP reached the end of the
+/// queue with nothing in flight. An entry is valid while that offset and the end are unchanged.
+/// This is derived data, so equality and hashing ignore it.
 #[derive(Clone, Debug, Default)]
 pub struct IdleQueues(BTreeMap<(GroupId, TopicId), Vec<i64>>);
 
@@ -26,7 +26,7 @@ impl IdleQueues {
         of.get(usize::from(queue.id)).copied().filter(|offset| *offset != UNKNOWN)
     }
 
-    /// A POP found nothing at this offset.
+    /// Records that a POP found nothing at this offset.
     pub fn note(&mut self, group: GroupId, queue: MessageQueue, offset: i64) {
         let of = self.0.entry((group, queue.topic)).or_default();
         let place = usize::from(queue.id);
@@ -36,7 +36,7 @@ impl IdleQueues {
         of[place] = offset;
     }
 
-    /// The consumer offset of a queue changes.
+    /// Invalidates a queue's entry, because its consumer offset changed.
     pub fn forget(&mut self, group: GroupId, queue: MessageQueue) {
         let of = self.0.get_mut(&(group, queue.topic));
         if let Some(offset) = of.and_then(|of| of.get_mut(usize::from(queue.id))) {
@@ -44,7 +44,7 @@ impl IdleQueues {
         }
     }
 
-    /// The broker starts from its files.
+    /// Clears the cache on a broker restart.
     pub fn clear(&mut self) {
         self.0.clear();
     }
@@ -63,8 +63,8 @@ impl Hash for IdleQueues {
 }
 
 impl Broker {
-    /// Whether a POP of a queue is known to find nothing and to change nothing. (The articles' model
-    /// arms its timer with every look.)
+    /// Whether a POP of a queue is known to have no effect. Never true in the `documents` model,
+    /// where every POP rearms a timer.
     pub(super) fn is_idle(
         &self,
         shared: &Shared,
@@ -78,7 +78,7 @@ impl Broker {
         self.pop.idle.at(request.group, queue) == Some(end)
     }
 
-    /// Notes a queue that a POP has read at its end, where nothing of it is on its way.
+    /// Marks a queue as idle if the group is at its end with nothing in flight.
     pub(super) fn note_idle(&mut self, key: RecordKey) {
         let end = self.store.range(key.1).1;
         let rests = self.pop.order.get(key).is_none_or(OrderInfo::is_done);

@@ -1,12 +1,13 @@
-//! The lock-free timer (`ConsumerOrderInfoLockManager`): tells waiting receives when a queue may be
-//! free again. One timer for each queue of a group, on a wheel with a tick of 100 ms.
+//! The lock-release timer of ordered POP (`ConsumerOrderInfoLockManager`), which notifies parked
+//! receives when a queue may be unblocked. One timer per group and queue, on a wheel with a 100 ms
+//! tick.
 
 use std::collections::BTreeMap;
 
 use super::order_info::RecordKey;
 use crate::base::ids::Ms;
 
-/// The wheel.
+/// Timer wheel for lock releases.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LockFreeWheel {
     /// Origin of the ticks: the instant of the first timer after the broker's start.
@@ -26,7 +27,7 @@ impl LockFreeWheel {
         fire_ms
     }
 
-    /// True when the timer that fires now is the one that is armed; it is armed no longer then.
+    /// Disarms a queue's timer and returns true if it is due now; false for a superseded timer.
     pub fn fire(&mut self, key: RecordKey, now_ms: Ms) -> bool {
         let fires = self.armed.get(&key) == Some(&now_ms);
         if fires {
@@ -35,12 +36,12 @@ impl LockFreeWheel {
         fires
     }
 
-    /// When the timer of a queue fires.
+    /// Returns the time at which a queue's timer fires.
     pub fn armed_ms(&self, key: RecordKey) -> Option<Ms> {
         self.armed.get(&key).copied()
     }
 
-    /// The broker's memory is gone.
+    /// Drops all timers on a broker stop.
     pub fn clear(&mut self) {
         self.origin_ms = None;
         self.armed.clear();

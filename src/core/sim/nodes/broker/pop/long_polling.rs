@@ -1,5 +1,4 @@
-//! Receives that wait (`PopLongPollingService`): where they are filed, which one is woken by what,
-//! and when their time is over.
+//! POP long polling (`PopLongPollingService`): parking, waking and expiry of receives.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -13,12 +12,11 @@ use crate::protocol::pop_packet::{PopRequest, PopStatus};
 use crate::protocol::pop_timer::PopTimer;
 use crate::runtime::shared::Shared;
 
-/// Longest time by which a receive may be over and still run, in ms; later it is only answered.
-/// Source: `PopMessageRequestHeader.isTimeoutTooMuch`.
+/// A receive that is overdue by more than this, in ms, times out without being run. Source:
+/// `PopMessageRequestHeader.isTimeoutTooMuch`.
 const TIMEOUT_TOO_MUCH_MS: Ms = 500;
 
-/// Where a receive is filed: under its topic, its group and the queue id that it named (-1 = the
-/// whole broker).
+/// Key of a parked receive: topic, group and requested queue id (-1 = the whole broker).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PollKey {
     /// Topic.
@@ -30,14 +28,14 @@ pub struct PollKey {
 }
 
 impl PollKey {
-    /// Where a request is filed.
+    /// Returns the key of a request.
     pub fn of(request: &PopRequest) -> Self {
         let queue = request.queue.map_or(-1, i32::from);
         Self { topic: request.topic, group: request.group, queue }
     }
 }
 
-/// Receives that wait, by key, then by the end of their time, then by arrival.
+/// Parked receives, ordered by key, expiry and arrival.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct PollTable {
     waiting: BTreeMap<(PollKey, Ms, u32), Rc<PopRequest>>,
@@ -46,12 +44,12 @@ pub struct PollTable {
 }
 
 impl PollTable {
-    /// True when nothing waits.
+    /// Whether no receive is parked.
     pub fn is_empty(&self) -> bool {
         self.waiting.is_empty()
     }
 
-    /// All that wait, in order.
+    /// Iterates over all parked receives, in order.
     pub fn iter(&self) -> impl Iterator<Item = &PopRequest> {
         self.waiting.values().map(|request| &**request)
     }
@@ -61,33 +59,34 @@ impl PollTable {
         self.waiting.range((key, Ms::MIN, 0)..=(key, Ms::MAX, u32::MAX)).count()
     }
 
-    /// Files a request.
+    /// Parks a request.
     pub fn add(&mut self, request: Rc<PopRequest>) {
         self.arrivals += 1;
         let expiry_ms = request.born_ms + request.poll_ms;
         self.waiting.insert((PollKey::of(&request), expiry_ms, self.arrivals), request);
     }
 
-    /// The one that is woken next under a key.
+    /// Returns the next request to wake under a key.
     pub fn first(&self, key: PollKey) -> Option<&Rc<PopRequest>> {
         let range = (key, Ms::MIN, 0)..=(key, Ms::MAX, u32::MAX);
         self.waiting.range(range).next().map(|(_, request)| request)
     }
 
-    /// When a waiting request is run a last time: at the first scan to which its time is nearly over, in ms.
+    /// Returns the time of a parked request's last run, in ms: the first scan within `ahead_ms` of
+    /// its expiry.
     pub fn looks_again_ms(&self, request: &PopRequest, ahead_ms: Ms) -> Ms {
         let expiry_ms = request.born_ms + request.poll_ms;
         self.scans.range(expiry_ms - ahead_ms + 1..).next().copied().unwrap_or(expiry_ms)
     }
 
-    /// Takes the one that is woken next under a key.
+    /// Removes and returns the next request to wake under a key.
     pub fn take_first(&mut self, key: PollKey) -> Option<Rc<PopRequest>> {
         let range = (key, Ms::MIN, 0)..=(key, Ms::MAX, u32::MAX);
         let place = self.waiting.range(range).next().map(|(place, _)| *place)?;
         self.waiting.remove(&place)
     }
 
-    /// Makes the time of all that wait end earlier (negative) or later: the broker's clock was set.
+    /// Shifts all expiry times after a change of the broker's clock.
     pub(super) fn shift(&mut self, by_ms: Ms) {
         self.scans.clear();
         for ((key, expiry_ms, arrival), mut request) in std::mem::take(&mut self.waiting) {
@@ -96,13 +95,13 @@ impl PollTable {
         }
     }
 
-    /// Forgets the receives of somebody whose connection is closed: they would run for nobody
-    /// (`PopLongPollingService.pollRemotingCommands` passes over inactive channels).
+    /// Drops the receives of a party whose connection closed
+    /// (`PopLongPollingService.pollRemotingCommands` skips inactive channels).
     pub(crate) fn forget(&mut self, from: Party) {
         self.waiting.retain(|_, request| request.from != from);
     }
 
-    /// Takes all.
+    /// Removes and returns all requests.
     pub fn take_all(&mut self) -> Vec<Rc<PopRequest>> {
         self.scans.clear();
         std::mem::take(&mut self.waiting).into_values().collect()
@@ -119,7 +118,7 @@ impl PollTable {
 }
 
 impl Broker {
-    /// Files a receive that found nothing; the status to answer when it cannot wait.
+    /// Parks a receive that found nothing. Returns the response status if it cannot be parked.
     pub(super) fn park(
         &mut self,
         shared: &mut Shared,
@@ -152,7 +151,8 @@ impl Broker {
         }
     }
 
-    /// Schedules the scans of all that wait anew. Whoever would wait too long now gives up first.
+    /// Reschedules the scans for all parked receives, and the time-outs of those that would now
+    /// miss their deadline.
     pub(super) fn rearm_poll_scans(&mut self, shared: &mut Shared) {
         let ahead_ms = shared.model.pop_polling_ahead_ms;
         let waiting = self.pop.polls.waiting.iter();
@@ -166,8 +166,7 @@ impl Broker {
         }
     }
 
-    /// True when the time of a receive was over long ago by the broker's clock: it is not run any
-    /// more.
+    /// Whether a receive is so overdue by the broker's clock that it is not run.
     pub(super) fn is_long_over(shared: &Shared, request: &PopRequest) -> bool {
         shared.now_ms - request.born_ms - request.poll_ms > TIMEOUT_TOO_MUCH_MS
     }
@@ -185,7 +184,7 @@ impl Broker {
         true
     }
 
-    /// The next receive that runs because this one left messages behind.
+    /// Wakes the next parked receive, because this one left messages in the queue.
     pub(super) fn chain(
         &mut self,
         shared: &mut Shared,
@@ -196,10 +195,10 @@ impl Broker {
         Some(next)
     }
 
-    /// A message came into a queue: for each group one receive of the whole broker and one of the
-    /// queue run, if the hash of its tag passes their filter (5.3.0+), or whatever its tag is. What is
-    /// announced is the place behind the message, so that it is the 800th that wakes whatever its tag
-    /// is, and never the first (5.3.2+). Source: `DefaultMessageStore.notifyMessageArriveIfNecessary`
+    /// On a message's arrival, wakes one broker-wide and one queue-specific receive per group.
+    /// Since 5.3.0 the tag hash must match their filter. Since 5.3.2 every 800th message wakes them
+    /// regardless; the notified offset is the message's plus one, so this is never the first
+    /// message. Source: `DefaultMessageStore.notifyMessageArriveIfNecessary`
     /// (`getConsumeQueueOffset() + 1`), `PopLongPollingService.notifyMessageArriving` (`force`).
     pub(in crate::nodes::broker) fn wake_polls(
         &mut self,
@@ -229,7 +228,7 @@ impl Broker {
         }
     }
 
-    /// The lock-free timer of a queue fires.
+    /// Handles a queue's lock-release timer.
     pub(super) fn on_lock_free(&mut self, shared: &mut Shared, key: RecordKey) {
         if !self.pop.wheel.fire(key, shared.now_ms) {
             return;
@@ -246,7 +245,7 @@ impl Broker {
         }
     }
 
-    /// A scan: receives whose time is nearly over run a last time.
+    /// Runs the receives that are about to expire one last time.
     pub(super) fn on_poll_scan(&mut self, shared: &mut Shared) {
         let now_ms = shared.now_ms;
         if !self.pop.polls.scans.remove(&now_ms) {

@@ -1,5 +1,5 @@
-//! POP: consumption without owners. The broker itself keeps the order of a queue by blocking it
-//! while a batch of it is in flight, and tells waiting receives when it may be free again.
+//! POP consumption, in which queues have no owner. The broker preserves order by blocking a queue
+//! while a batch is in flight, and notifies parked receives when it may be unblocked.
 
 mod ack;
 pub mod group_blocking;
@@ -33,30 +33,30 @@ use crate::protocol::pop_packet::PopPacket;
 use crate::protocol::pop_timer::PopTimer;
 use crate::runtime::shared::Shared;
 
-/// Everything that a broker knows about POP.
+/// A broker's POP state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct PopState {
-    /// Records of ordered POP.
+    /// Order info of ordered POP.
     pub order: OrderInfoTable,
-    /// Records as they are on disk.
+    /// Order info as persisted on disk.
     pub persisted_order: Rc<OrderInfoTable>,
-    /// What is in flight in the articles' model, in place of the records.
+    /// In-flight messages of the `documents` model, used instead of the order info.
     pub flights: FlightTable,
     persisted_flights: Rc<FlightTable>,
-    /// The lock-free timer.
+    /// The lock-release timer.
     pub wheel: LockFreeWheel,
-    /// Receives that wait.
+    /// Parked receives.
     pub polls: PollTable,
-    /// Queues of which a POP is known to find nothing.
+    /// Queues known to have nothing to POP.
     pub idle: IdleQueues,
-    /// Checkpoints of POP without order.
+    /// Checkpoints of unordered POP.
     pub checkpoints: Checkpoints,
     flush_at_ms: Option<Ms>,
 }
 
 impl PopState {
-    /// Makes what is invisible visible, and ends the waits of receives, earlier (negative) or later,
-    /// also on disk: the broker's clock was set. The lock-free timer counts spans and stays.
+    /// Shifts visible times, including persisted ones, and receive expiries after a change of the
+    /// broker's clock. The lock-release timer measures durations and is unaffected.
     pub fn shift(&mut self, by_ms: Ms) {
         self.checkpoints.shift(by_ms);
         self.polls.shift(by_ms);
@@ -68,7 +68,7 @@ impl PopState {
 }
 
 impl Broker {
-    /// A packet of the second stack arrives from a proxy (or a POP client).
+    /// Handles a POP-protocol packet from a proxy (or a POP client).
     pub(super) fn on_pop_packet(&mut self, shared: &mut Shared, from: Party, packet: PopPacket) {
         match packet {
             PopPacket::Pop(request) => self.on_pop(shared, request),
@@ -98,7 +98,7 @@ impl Broker {
         }
     }
 
-    /// A packet of the first stack arrives from a proxy.
+    /// Handles a classic remoting packet from a proxy.
     pub(super) fn on_proxy_packet(&mut self, shared: &mut Shared, from: Party, packet: Packet) {
         match packet {
             Packet::Send { rpc, msg, queue } => {
@@ -118,7 +118,7 @@ impl Broker {
         }
     }
 
-    /// A timer of POP fires.
+    /// Handles a POP timer.
     pub(super) fn on_pop_timer(&mut self, shared: &mut Shared, timer: PopTimer) {
         match timer {
             PopTimer::LockFree(group, queue) => self.on_lock_free(shared, (group, queue)),
@@ -128,7 +128,7 @@ impl Broker {
         }
     }
 
-    /// Arms the lock-free timer of a queue after its record changed.
+    /// Rearms a queue's lock-release timer after its order info changed.
     fn rearm_lock_free(&mut self, shared: &mut Shared, key: RecordKey) {
         self.mark_dirty_order(shared);
         let model = &shared.model;
@@ -180,7 +180,7 @@ impl Broker {
         shared.fact(Fact::Pop(PopFact::OrderInfoSaved));
     }
 
-    /// The broker stops: what waits for it learns that the connection broke.
+    /// Fails the parked receives on a broker stop; a graceful stop also persists the order info.
     pub(super) fn stop_pop(&mut self, shared: &mut Shared, how: BrokerStop) {
         if how == BrokerStop::Clean && !self.pop.order.is_empty() {
             self.save_order(shared);
@@ -199,13 +199,13 @@ impl Broker {
         self.pop.checkpoints.forget_timer();
     }
 
-    /// The broker's clock was set while it runs: its timers of POP find something at other instants.
+    /// Reschedules the POP timers after a change of the broker's clock.
     pub(super) fn rearm_pop(&mut self, shared: &mut Shared) {
         self.arm_revive(shared);
         self.rearm_poll_scans(shared);
     }
 
-    /// The broker starts from its files.
+    /// Restores the POP state from the broker's files.
     pub(super) fn start_pop(&mut self, shared: &mut Shared) {
         self.pop.idle.clear();
         self.pop.order = (*self.pop.persisted_order).clone();

@@ -1,6 +1,6 @@
-//! The record of what is in flight in one queue of one consumer group
-//! (`ConsumerOrderInfoManager`): it blocks the whole queue until its messages are acknowledged or
-//! visible again. Pure; the instants come from outside.
+//! Order info of ordered POP (`ConsumerOrderInfoManager`): one record of the in-flight batch per
+//! consumer group and queue. It blocks the whole queue until its messages are acknowledged or
+//! visible again. Pure; times are passed in.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -8,14 +8,14 @@ use std::rc::Rc;
 use crate::base::ids::{AttemptId, GroupId, MessageQueue, Ms};
 use crate::model::Version;
 
-/// Where a record belongs: a consumer group and a queue.
+/// Key of a record: consumer group and queue.
 pub type RecordKey = (GroupId, MessageQueue);
 
-/// Longest life of a record that nothing is popped under, in ms. Source:
+/// A record without a POP for longer than this, in ms, is removed. Source:
 /// `ConsumerOrderInfoManager.CLEAN_SPAN_FROM_LAST`.
 pub const CLEAN_SPAN_FROM_LAST_MS: Ms = 24 * 3_600_000;
 
-/// How the record works in a release.
+/// Version-dependent behaviour of the order info.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum OrderRules {
     /// 5.0.0: one count for a batch, the requester's invisible time, no pop times.
@@ -37,29 +37,29 @@ impl OrderRules {
     }
 }
 
-/// What a POP took out of one queue.
+/// The batch that a POP took from one queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Taken {
     /// The receive's attempt.
     pub attempt: Option<AttemptId>,
-    /// When.
+    /// Pop time.
     pub pop_ms: Ms,
-    /// For how long it is invisible; None: an old record from a file, which had none.
+    /// Invisible time; None for a record from an old file format, which lacks it.
     pub invisible_ms: Option<Ms>,
     /// Offsets, ascending, at most 64.
     pub offsets: Vec<i64>,
 }
 
-/// Earlier deliveries of what was just taken.
+/// Redelivery counts of a batch.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
     /// By offset; an offset that is new has none.
     pub by_offset: BTreeMap<i64, u32>,
-    /// Of the queue: the least of all, 0 when any offset is new.
+    /// Queue-level count: the minimum over the batch, 0 when any offset is new.
     pub queue: u32,
 }
 
-/// Answer to an acknowledgement (`commitAndNext`).
+/// Result of an acknowledgement (`commitAndNext`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum AckNext {
     /// -1: the offset is not in the record.
@@ -81,16 +81,16 @@ impl AckNext {
     }
 }
 
-/// Why a queue yields nothing.
+/// The in-flight message that blocks a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Block {
     /// The lowest offset that is neither acknowledged nor visible.
     pub offset: i64,
-    /// When it becomes visible.
+    /// Time at which it becomes visible.
     pub until_ms: Ms,
 }
 
-/// A record.
+/// Order info of one consumer group and queue.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct OrderInfo {
     /// Pop time.
@@ -99,7 +99,7 @@ pub struct OrderInfo {
     pub invisible_ms: Option<Ms>,
     /// Attempt.
     pub attempt: Option<AttemptId>,
-    /// When it was last popped under.
+    /// Time of the last POP.
     pub last_consume_ms: Ms,
     offsets: Vec<i64>,
     next_visible_ms: BTreeMap<i64, Ms>,
@@ -128,7 +128,7 @@ impl OrderInfo {
         &self.offsets
     }
 
-    /// True when the message at a place of [`OrderInfo::offsets`] is acknowledged.
+    /// Whether the message at this index of [`OrderInfo::offsets`] is acknowledged.
     pub fn is_acked(&self, place: usize) -> bool {
         self.acked & (1 << (place % 64)) != 0
     }
@@ -138,7 +138,7 @@ impl OrderInfo {
         (0..self.offsets.len()).all(|place| self.is_acked(place))
     }
 
-    /// When the message at an offset is visible again.
+    /// Returns the time at which the message at an offset becomes visible again.
     pub fn visible_ms(&self, offset: i64) -> Ms {
         let usual_ms = self.pop_ms + self.invisible_ms.unwrap_or(0);
         self.next_visible_ms.get(&offset).copied().unwrap_or(usual_ms)
@@ -153,8 +153,8 @@ impl OrderInfo {
         self.offsets.iter().enumerate().filter(|(i, _)| !self.is_acked(*i)).map(|(_, o)| *o)
     }
 
-    /// What holds the queue back now, for somebody who asks with another attempt and, in 5.0.0,
-    /// with the invisible time of the record.
+    /// Returns the current block for a request with another attempt id. For 5.0.0, assumes the
+    /// record's invisible time.
     pub fn block(&self, rules: OrderRules, now_ms: Ms) -> Option<Block> {
         if rules == OrderRules::WholeBatch {
             return self.batch_block(self.invisible_ms.unwrap_or(0), now_ms);
@@ -164,7 +164,7 @@ impl OrderInfo {
         Some(Block { offset, until_ms: self.visible_ms(offset) })
     }
 
-    /// The same for somebody who asks with an invisible time of its own, which 5.0.0 counts with.
+    /// Like [`OrderInfo::block`], with the requester's own invisible time, which 5.0.0 uses.
     pub fn block_for(&self, rules: OrderRules, invisible_ms: Ms, now_ms: Ms) -> Option<Block> {
         match rules {
             OrderRules::WholeBatch => self.batch_block(invisible_ms, now_ms),
@@ -179,7 +179,7 @@ impl OrderInfo {
         (now_ms < until_ms).then_some(Block { offset, until_ms })
     }
 
-    /// First un-acknowledged offset, or the one behind the last.
+    /// First unacknowledged offset, or the last offset plus one.
     fn next(&self) -> i64 {
         let behind = self.offsets.last().map_or(-2, |last| last + 1);
         self.unacked().next().unwrap_or(behind)
@@ -206,8 +206,8 @@ impl OrderInfoTable {
         self.0.is_empty()
     }
 
-    /// Makes all that is invisible visible earlier (negative) or later: the broker's clock was set.
-    /// Pop times stay what they are; handles name them.
+    /// Shifts all visible times after a change of the broker's clock. Pop times are unchanged,
+    /// because handles refer to them.
     pub fn shift(&mut self, by_ms: Ms) {
         for info in self.0.values_mut().map(Rc::make_mut) {
             let visible = |offset: &i64| (*offset, info.visible_ms(*offset) + by_ms);
@@ -216,8 +216,8 @@ impl OrderInfoTable {
         }
     }
 
-    /// What blocks a queue for a requester (`checkBlock`). `invisible_ms` is the requester's: 5.0.0
-    /// counts with it, and a record from an old file takes it over.
+    /// Returns the block on a queue for a requester (`checkBlock`). `invisible_ms` is the
+    /// requester's: 5.0.0 uses it, and a record from an old file adopts it.
     pub fn check_block(
         &mut self,
         rules: OrderRules,
@@ -240,8 +240,7 @@ impl OrderInfoTable {
         info.block(rules, now_ms)
     }
 
-    /// Registers what was taken, in place of the record before, and returns how often each message
-    /// was delivered earlier (`update`).
+    /// Replaces the record with a newly popped batch and returns its redelivery counts (`update`).
     pub fn update(
         &mut self,
         rules: OrderRules,
@@ -282,7 +281,7 @@ impl OrderInfoTable {
         counts
     }
 
-    /// An acknowledgement (`commitAndNext`).
+    /// Applies an acknowledgement (`commitAndNext`).
     pub fn commit_and_next(
         &mut self,
         rules: OrderRules,
@@ -305,8 +304,8 @@ impl OrderInfoTable {
         }
     }
 
-    /// Sets when a message is visible again; false when the record is of another pop
-    /// (`updateNextVisibleTime`).
+    /// Sets the time at which a message becomes visible. Returns false if the record is from
+    /// another POP (`updateNextVisibleTime`).
     pub fn update_next_visible(
         &mut self,
         key: RecordKey,
@@ -323,8 +322,8 @@ impl OrderInfoTable {
         }
     }
 
-    /// When the queue may be free (`getLockFreeTimestamp`): now when nothing un-acknowledged is
-    /// invisible, else the visible time of the first such offset.
+    /// Returns the time at which the queue may be unblocked (`getLockFreeTimestamp`): the visible
+    /// time of the first invisible, unacknowledged offset, or now if there is none.
     pub fn lock_free_ms(&self, key: RecordKey, now_ms: Ms) -> Option<Ms> {
         let info = self.get(key)?;
         if info.unacked().next().is_some() && info.invisible_ms.is_none_or(|ms| ms <= 0) {
@@ -333,13 +332,12 @@ impl OrderInfoTable {
         Some(info.block(OrderRules::Attempts, now_ms).map_or(now_ms, |block| block.until_ms))
     }
 
-    /// Forgets a record (`clearBlock`).
+    /// Removes a record (`clearBlock`).
     pub fn clear(&mut self, key: RecordKey) -> bool {
         self.0.remove(&key).is_some()
     }
 
-    /// Forgets records of queues that `exists` does not know, and of queues that nothing was popped
-    /// from for a day (`autoClean`).
+    /// Removes records of queues that `exists` rejects or that had no POP for a day (`autoClean`).
     pub fn auto_clean(&mut self, now_ms: Ms, exists: impl Fn(RecordKey) -> bool) {
         self.0.retain(|key, info| {
             exists(*key) && now_ms - info.last_consume_ms <= CLEAN_SPAN_FROM_LAST_MS

@@ -1,5 +1,5 @@
-//! The POP itself (`PopMessageProcessor`): which queues in which order, how many messages, where a
-//! new group begins, what is committed.
+//! POP request processing (`PopMessageProcessor`): queue order, batch size, start offsets and
+//! commits.
 
 use std::rc::Rc;
 
@@ -15,9 +15,9 @@ use crate::protocol::pop::PopFact;
 use crate::protocol::pop_packet::{Delivery, Handle, InitMode, PopPacket, PopRequest, PopStatus};
 use crate::runtime::shared::Shared;
 
-/// Where a POP of a group without a recorded offset begins (`getInitOffset`). A retry topic and
-/// [`InitMode::Min`] begin at the minimum; otherwise a young queue (`hot`: its first message is still
-/// in memory) is read from 0 since 5.1.4, and any other from its newest message.
+/// Returns the start offset of a group without a recorded one (`getInitOffset`). A retry topic and
+/// [`InitMode::Min`] start at the minimum. Otherwise, since 5.1.4, a queue whose first message is
+/// still in memory (`hot`) starts at 0, and any other at its newest message.
 pub fn init_offset(
     model: &Model,
     init: InitMode,
@@ -34,11 +34,11 @@ pub fn init_offset(
     (max - 1).max(0)
 }
 
-/// What a POP has collected so far.
+/// The result of a POP so far.
 #[derive(Default)]
 struct Collected {
     deliveries: Vec<Delivery>,
-    /// Messages left behind in the queues that it visited.
+    /// Messages remaining in the visited queues (`restNum`).
     rest: i64,
 }
 
@@ -49,8 +49,8 @@ impl Collected {
 }
 
 impl Broker {
-    /// A POP arrives. The time of what a proxy sends counts from the arrival, by the broker's clock.
-    /// (In 5.2.0 alone it counts by the proxy's clock; that is not modelled.)
+    /// Handles a POP. A proxy's request is timed from its arrival, by the broker's clock. (Only
+    /// 5.2.0 uses the proxy's clock; that is not modelled.)
     pub(super) fn on_pop(&mut self, shared: &mut Shared, mut request: Rc<PopRequest>) {
         if matches!(request.from, Party::Proxy(_)) && request.born_ms != shared.now_ms {
             Rc::make_mut(&mut request).born_ms = shared.now_ms;
@@ -77,7 +77,7 @@ impl Broker {
         shared.answer(self.party(), request.from, rpc, answer);
     }
 
-    /// Runs a POP, and those that it wakes because it left messages behind.
+    /// Runs a POP, and any parked ones that it wakes because messages remain.
     pub(super) fn run_pops(&mut self, shared: &mut Shared, first: Rc<PopRequest>) {
         let mut next = Some(first);
         while let Some(request) = next.take() {
@@ -149,7 +149,8 @@ impl Broker {
         }
     }
 
-    /// Where the POP of a queue starts: a pending reset, the recorded offset, or a first one.
+    /// Returns a queue's start offset: a pending reset, else the recorded offset, else the initial
+    /// one.
     fn pop_offset(
         &mut self,
         shared: &mut Shared,
@@ -287,7 +288,7 @@ impl Broker {
         got.deliveries.push(Delivery { handle, reconsume_times, queue_count, bytes, store_ms });
     }
 
-    /// The articles' model: see [`super::group_blocking`].
+    /// Pops a queue in the `documents` model; see [`super::group_blocking`].
     fn pop_queue_by_group(
         &mut self,
         shared: &mut Shared,

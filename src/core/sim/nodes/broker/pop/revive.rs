@@ -1,4 +1,4 @@
-//! POP without order: checkpoints, and the service that copies what was not acknowledged to the
+//! Unordered POP: checkpoints, and the revive service that copies unacknowledged messages to the
 //! retry topic (`PopReviveService`).
 
 use std::collections::BTreeMap;
@@ -14,12 +14,12 @@ use crate::protocol::pop_packet::{Handle, PopRequest};
 use crate::protocol::pop_timer::PopTimer;
 use crate::runtime::shared::Shared;
 
-/// Waits before a checkpoint whose copy could not be stored is looked at again, in seconds. Source:
+/// Retry intervals, in seconds, for a checkpoint whose copy could not be stored. Source:
 /// `PopReviveService.ckRewriteIntervalsInSeconds`.
 pub const REWRITE_INTERVALS_S: [Ms; 17] =
     [10, 20, 30, 60, 120, 180, 240, 300, 360, 420, 480, 540, 600, 1_200, 1_800, 3_600, 7_200];
 
-/// Names a checkpoint: group, queue, first offset, pop time.
+/// Key of a checkpoint: group, queue, first offset, pop time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CheckpointKey {
     /// Consumer group.
@@ -39,9 +39,9 @@ pub struct Checkpoint {
     pub invisible_ms: Ms,
     /// Offsets that are not acknowledged.
     pub open: Vec<i64>,
-    /// How often a copy could not be stored.
+    /// Number of failed attempts to store a copy.
     pub rewritten: u8,
-    /// How much later than its times say it is due, in ms: the broker's clock was set since.
+    /// Correction of its due time for changes of the broker's clock, in ms.
     pub shifted_ms: Ms,
 }
 
@@ -50,13 +50,14 @@ impl Checkpoint {
         Self { invisible_ms, open, rewritten: 0, shifted_ms: 0 }
     }
 
-    /// When its messages are visible again (`getReviveTime`), by the run's clock.
+    /// Returns the time at which its messages become visible again (`getReviveTime`), by the run's
+    /// clock.
     pub fn revive_ms(&self, key: CheckpointKey) -> Ms {
         key.pop_ms + self.invisible_ms + self.shifted_ms
     }
 
-    /// The checkpoint that follows when the copy of a message could not be stored; None when it was
-    /// tried often enough and the broker is told to give up then (`rePutCK`).
+    /// Returns the follow-up checkpoint after a copy could not be stored; None when the retries are
+    /// exhausted and `give_up` is set (`rePutCK`).
     pub fn rewrite(&self, offset: i64, give_up: bool) -> Option<Self> {
         let times = usize::from(self.rewritten);
         if times >= REWRITE_INTERVALS_S.len() && give_up {
@@ -72,8 +73,9 @@ impl Checkpoint {
     }
 }
 
-/// All checkpoints of a broker. Two of one name, a batch and a message of it whose invisible time was
-/// changed in the instant of the POP, differ in when they are due.
+/// All checkpoints of a broker. The due time is part of the table's key, because a batch and one of
+/// its messages share a [`CheckpointKey`] if the message's invisible time changed in the
+/// millisecond of the POP.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Checkpoints {
     table: BTreeMap<(CheckpointKey, Ms), Rc<Checkpoint>>,
@@ -82,12 +84,12 @@ pub struct Checkpoints {
 }
 
 impl Checkpoints {
-    /// All of them, in order of their keys.
+    /// Iterates over all checkpoints in key order.
     pub fn iter(&self) -> impl Iterator<Item = (&CheckpointKey, &Checkpoint)> {
         self.table.iter().map(|((key, _), point)| (key, &**point))
     }
 
-    /// Notes an acknowledgement; false when no checkpoint knows the delivery.
+    /// Records an acknowledgement. Returns false if no checkpoint covers the delivery.
     pub fn ack(&mut self, group: GroupId, handle: &Handle) -> bool {
         let Handle { queue, start_offset, pop_ms, offset, .. } = *handle;
         let key = CheckpointKey { group, queue, start_offset, pop_ms };
@@ -116,7 +118,7 @@ impl Checkpoints {
         self.table.insert((key, due_ms), Rc::new(point));
     }
 
-    /// Makes all of them due earlier (negative) or later: the broker's clock was set.
+    /// Shifts all due times after a change of the broker's clock.
     pub(super) fn shift(&mut self, by_ms: Ms) {
         let before = std::mem::take(self);
         for ((key, _), mut point) in before.table {
@@ -125,7 +127,7 @@ impl Checkpoints {
         }
     }
 
-    /// The revive timer is gone with the broker's memory.
+    /// Disarms the revive timer on a broker stop.
     pub(super) fn forget_timer(&mut self) {
         self.armed_ms = None;
     }
@@ -158,7 +160,7 @@ impl Broker {
         self.arm_revive(shared);
     }
 
-    /// Schedules the look of the revive service that will find the next checkpoint due.
+    /// Schedules the revive scan that will find the next checkpoint due.
     pub(super) fn arm_revive(&mut self, shared: &mut Shared) {
         let Some(revive_ms) = self.pop.checkpoints.due.keys().next().copied() else { return };
         let model = &shared.model;
@@ -171,7 +173,7 @@ impl Broker {
         }
     }
 
-    /// The revive service looks.
+    /// Revives the messages of all due checkpoints.
     pub(super) fn on_revive(&mut self, shared: &mut Shared) {
         if self.pop.checkpoints.armed_ms != Some(shared.now_ms) {
             return;
@@ -205,7 +207,7 @@ impl Broker {
             }
             let topic = shared.pop_retry_topic_or_new(key.group, key.queue.topic);
             let queue = MessageQueue { topic, broker: self.id, id: 0 };
-            // The copy is read from its beginning (`initPopRetryOffset`).
+            // The retry queue is read from offset 0 (`initPopRetryOffset`).
             if !self.offsets.contains_key(&(key.group, queue)) {
                 self.commit_offset(shared, key.group, queue, 0);
             }

@@ -72,9 +72,9 @@ impl Client {
         }
     }
 
-    /// Sends the next message of a failed batch back, or settles the batch. From 5.1.0 on a message that
-    /// went back meanwhile, because it was handled for too long, does not go back once more.
-    /// Source: `ConsumeMessageConcurrentlyService.processConsumeResult`.
+    /// Sends back the next message of a failed batch, or finishes the batch. Since 5.1.0, a message
+    /// already sent back after a consume time-out is skipped. Source:
+    /// `ConsumeMessageConcurrentlyService.processConsumeResult`.
     fn send_next_back(&mut self, shared: &mut Shared, place: usize) {
         let looks = shared.model.version >= Version(5, 1, 0);
         let (call, at, _) = &mut self.back_calls[place];
@@ -101,8 +101,8 @@ impl Client {
         );
     }
 
-    /// The next attempt of a normal send to the retry topic, when there is one: attempts so far and the
-    /// end of them all. Before the first one nothing was sent.
+    /// Returns the attempts so far and the overall deadline if a normal send to the retry topic may
+    /// be tried. `tried` is None before the first attempt.
     pub(super) fn next_normal_send(
         &self,
         shared: &Shared,
@@ -119,7 +119,8 @@ impl Client {
         more.then_some((attempts, deadline_ms))
     }
 
-    /// The send-back did not work: a normal send to the retry topic instead, to any of its brokers.
+    /// Falls back from a failed send-back to a normal send to the retry topic, on any of its
+    /// brokers.
     pub(super) fn send_normal(
         &mut self,
         shared: &mut Shared,
@@ -144,8 +145,8 @@ impl Client {
         });
     }
 
-    /// A send-back of a failed batch was answered, or a normal send that followed it (`normal`: how
-    /// often it was tried, and until when).
+    /// Handles the result of a failed batch's send-back, or of its fallback send (`normal`:
+    /// attempts so far and deadline).
     pub(super) fn on_concurrent_back(
         &mut self,
         shared: &mut Shared,
@@ -184,7 +185,7 @@ impl Client {
         self.send_next_back(shared, place);
     }
 
-    /// Messages that went back are finished here; the others are tried again locally after 5 s.
+    /// Finishes the messages that were sent back, and retries the others locally after 5 s.
     fn settle_backs(&mut self, shared: &mut Shared, call: &Call, failed: &[Cached]) {
         let (queue, serial) = (call.queue, call.serial);
         let is_failed = |m: &&Cached| failed.iter().any(|f| f.offset == m.offset);

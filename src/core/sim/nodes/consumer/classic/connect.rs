@@ -1,5 +1,4 @@
-//! What the process sends, and over which connection: requests that wait for an answer, what is told
-//! one-way, and what becomes of both when a connection closes.
+//! The consumer's remoting layer: requests, one-way packets, and handling of closed connections.
 
 use std::collections::VecDeque;
 
@@ -13,8 +12,8 @@ use crate::runtime::connection::Reached;
 use crate::runtime::shared::Shared;
 
 impl Client {
-    /// Sends a request and keeps what it is for. Where nobody answers, the attempt to connect ends
-    /// after its own limit, whatever that of the request is (`NettyRemotingClient.createChannel`).
+    /// Sends a request and records its purpose. An unreachable broker fails after the connect
+    /// time-out, regardless of the request's own (`NettyRemotingClient.createChannel`).
     pub(super) fn ask(
         &mut self,
         shared: &mut Shared,
@@ -46,7 +45,7 @@ impl Client {
         self.on_reached(shared, broker, reached);
     }
 
-    /// Sends something that has no answer.
+    /// Sends a one-way packet.
     pub(super) fn tell(&mut self, shared: &mut Shared, broker: BrokerId, packet: Packet) {
         let reached = self.connections.reach(&shared.net, self.party(), broker);
         let (from, to) = (self.party(), Party::Broker(broker));
@@ -61,8 +60,9 @@ impl Client {
         self.on_reached(shared, broker, reached);
     }
 
-    /// On a new connection clients since 5.2.0 send a heartbeat, unless one is being sent: the broker
-    /// knows the member again, and tells the group. Source: `MQClientInstance.onChannelActive`.
+    /// Since 5.2.0, sends a heartbeat on a new connection unless one is in progress. The broker
+    /// then registers the member again and notifies the group. Source:
+    /// `MQClientInstance.onChannelActive`.
     fn on_reached(&mut self, shared: &mut Shared, broker: BrokerId, reached: Reached) {
         let anew = matches!(reached, Reached::Anew(_)) && self.status == Status::Running;
         let busy = || self.open.iter().any(|open| matches!(open.what, Pending::Beat { .. }));
@@ -71,7 +71,7 @@ impl Client {
         }
     }
 
-    /// Why a request failed: no answer came in time, or its connection closed before.
+    /// Records whether a request timed out or failed early because its connection closed.
     pub(super) fn note_failure(
         &self,
         shared: &mut Shared,
@@ -88,10 +88,9 @@ impl Client {
         });
     }
 
-    /// A request failed. One whose thread waited until its time-out closes its connection; pulls are
-    /// asynchronous and leave it as it is.
-    /// Source: `NettyRemotingClient.invokeSync`; the connection itself takes no time here, so that the
-    /// time left for the answer (5.1.4+) always is all of it.
+    /// Closes the connection of a synchronous request that timed out; pulls are asynchronous and
+    /// leave it open. Connecting takes no time here, so the remaining time-out (5.1.4+) is always
+    /// the full one. Source: `NettyRemotingClient.invokeSync`.
     pub(super) fn close_after(&mut self, shared: &mut Shared, failed: &OpenRequest) {
         if self.connections.open(failed.broker) != Some(failed.connection) {
             return;
@@ -113,7 +112,7 @@ impl Client {
         }
     }
 
-    /// A connection is closed; whatever waits for an answer on it fails now.
+    /// Records a closed connection and fails its pending requests.
     fn close_connection(&mut self, shared: &mut Shared, broker: BrokerId, cause: CloseCause) {
         let party = self.party();
         let Some(connection) = self.connections.open(broker) else { return };
@@ -121,8 +120,8 @@ impl Client {
         self.fail_fast(shared, broker, connection);
     }
 
-    /// Whatever waits for an answer on a connection fails now, and the connection is no more.
-    /// Source: `NettyRemotingAbstract.failFast`.
+    /// Closes a connection and fails its pending requests immediately. Source:
+    /// `NettyRemotingAbstract.failFast`.
     fn fail_fast(&mut self, shared: &mut Shared, broker: BrokerId, connection: u32) {
         let party = self.party();
         self.connections.close(broker);
@@ -132,7 +131,7 @@ impl Client {
         }
     }
 
-    /// The process ends: its connections close, and brokers see that.
+    /// Closes all connections as the process ends, which the brokers observe.
     pub(super) fn hang_up(&mut self, shared: &mut Shared) {
         for broker in self.brokers() {
             if let Some(connection) = self.connections.close(broker) {

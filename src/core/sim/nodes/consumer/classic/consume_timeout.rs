@@ -9,13 +9,13 @@ use crate::protocol::event::{Cached, ClientTimer, Packet};
 use crate::protocol::fact::Fact;
 use crate::runtime::shared::Shared;
 
-/// A message that is handled for too long.
+/// A message that exceeded the consume time-out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Expired {
     queue: MessageQueue,
     serial: u32,
     message: Cached,
-    /// Messages of the queue that this look came to before it.
+    /// Number of the queue's messages that this scan processed before it.
     count: u8,
 }
 
@@ -32,14 +32,14 @@ impl Client {
         shared.after(shared.model.consume_timeout_ms, self.timer(ClientTimer::CleanExpired));
     }
 
-    /// When a listener call with this message began; None when none runs.
+    /// Returns the start time of the running listener call for this message, if any.
     fn handled_since(&self, queue: MessageQueue, offset: i64) -> Option<Ms> {
         let holds = |batch: &[Cached]| batch.iter().any(|m| m.offset == offset);
         let call = self.calls.iter().find(|c| c.queue == queue && c.running && holds(&c.batch))?;
         Some(call.seen_ms)
     }
 
-    /// Sends the lowest cached message of a queue back if it is handled for too long.
+    /// Sends back a queue's lowest cached message if it exceeded the consume time-out.
     fn clean_next(&mut self, shared: &mut Shared, queue: MessageQueue, serial: u32, count: u8) {
         if i64::from(count) >= shared.model.clean_expired_batch {
             return;
@@ -70,10 +70,10 @@ impl Client {
         });
     }
 
-    /// The send-back was answered, or a normal send to the retry topic that followed it (`normal`: how
-    /// often it was tried, and until when). Whatever comes of it, the loop goes on with the lowest
-    /// message; the consumer offset stays where it is.
-    /// Source: `ProcessQueue.cleanExpiredMsg`, `DefaultMQPushConsumerImpl.sendMessageBack`.
+    /// Handles the result of the send-back, or of its fallback send (`normal`: attempts so far and
+    /// deadline). Either way the loop continues with the lowest message, and the consumer offset is
+    /// unchanged. Source: `ProcessQueue.cleanExpiredMsg`,
+    /// `DefaultMQPushConsumerImpl.sendMessageBack`.
     pub(super) fn on_expired_back(
         &mut self,
         shared: &mut Shared,

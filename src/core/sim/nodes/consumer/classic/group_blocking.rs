@@ -1,18 +1,17 @@
-//! The articles' model of the orderly consume service: a failed message suspends only its message
-//! group. No release of the classic client works like this; it is here so that both models can be
-//! run on the same input ([`crate::model::Blocking`]).
+//! The orderly consume service in the `documents` model: a failed message suspends only its message
+//! group. No classic client works like this; it exists so that both models can run on the same
+//! input ([`crate::model::Blocking`]).
 //!
-//! The precise rule, for one queue:
-//! - There is still one task, one thread and one listener call at a time for the queue, under the
-//!   same lock.
-//! - Each turn takes the lowest cached messages whose message group is not suspended. A message
-//!   without message group is a group of its own.
-//! - A failed batch is put back and the groups of its messages are suspended for the usual time; the
-//!   task goes on with other groups at once. It pauses when nothing else is cached.
-//! - The consumer offset is the lowest offset that is not finished, as in concurrent mode, so a
-//!   handover repeats what was finished behind a suspended message.
-//! - ROLLBACK without autocommit still suspends the whole queue: what it puts back is not one
-//!   message.
+//! Rules for one queue:
+//! - There is still one task, one thread and one listener call at a time, under the same lock.
+//! - Each iteration takes the lowest cached messages whose message group is not suspended. A
+//!   message without a message group is its own group.
+//! - A failed batch is put back and its groups are suspended for the usual time. The task continues
+//!   with other groups immediately, and pauses when nothing else is cached.
+//! - The consumer offset is the lowest unfinished offset, as in concurrent mode, so a handover
+//!   redelivers messages finished after a suspended one.
+//! - ROLLBACK without autocommit still suspends the whole queue, because it puts back all
+//!   uncommitted messages.
 
 use super::{Call, Client, PoolTask, ProcessQueue, Task};
 use crate::base::ids::{MessageGroupId, MessageQueue, Ms, MsgId};
@@ -22,23 +21,23 @@ use crate::protocol::fact::Fact;
 use crate::rules::retry::suspend_ms;
 use crate::runtime::shared::Shared;
 
-/// What a failed message suspends.
+/// The unit that a failed message suspends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Held {
     /// Its message group.
     Group(MessageGroupId),
-    /// Itself: it has no message group.
+    /// The message alone, if it has no message group.
     Message(MsgId),
 }
 
-/// What a message belongs to.
+/// Returns the unit that a message belongs to.
 fn held_by(shared: &Shared, message: &Cached) -> Held {
     shared.message_group(message.msg).map_or(Held::Message(message.msg), Held::Group)
 }
 
 impl Client {
-    /// Takes messages for the next call, leaving suspended groups alone. Nothing taken ends the task,
-    /// or pauses it until a group is free.
+    /// Takes messages for the next call, skipping suspended groups. An empty result ends the task,
+    /// or pauses it until a group resumes.
     pub(super) fn take_free(
         &mut self,
         shared: &Shared,
@@ -57,12 +56,12 @@ impl Client {
         entry.take_where(max, free)
     }
 
-    /// When the next suspended group of a queue is free.
+    /// Returns the time at which the next suspended group of a queue resumes.
     pub(super) fn next_free_ms(entry: &ProcessQueue) -> Option<Ms> {
         entry.held.iter().map(|(_, until_ms)| *until_ms).min()
     }
 
-    /// Suspends the groups of a failed batch; the task goes on.
+    /// Suspends the groups of a failed batch; the task continues.
     pub(super) fn suspend_groups(&mut self, shared: &mut Shared, call: &Call) {
         let (queue, serial) = (call.queue, call.serial);
         let wanted_ms = match shared.group(self.group).suspend_ms {
@@ -84,7 +83,7 @@ impl Client {
         shared.at(until_ms, self.timer(ClientTimer::GroupFree { queue, serial }));
     }
 
-    /// A suspended group is free: a task that pauses goes on; one that runs finds it by itself.
+    /// Resubmits a paused task when a group resumes. A running task picks the group up by itself.
     pub(super) fn on_group_free(&mut self, shared: &mut Shared, queue: MessageQueue, serial: u32) {
         if self.status != Status::Running {
             return;

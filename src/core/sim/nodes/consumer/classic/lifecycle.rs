@@ -1,4 +1,4 @@
-//! Start, periodic duties, crash and hang of a consumer process.
+//! Start, periodic tasks, crash and hang of a classic consumer.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -38,15 +38,15 @@ impl Client {
         all.into_iter()
     }
 
-    /// A heartbeat to every broker, one after the other, each waited for; then `then` goes on. Whoever
-    /// finds another thread at it does not send any (`sendHeartbeatToAllBrokerWithLock`).
+    /// Sends a synchronous heartbeat to each broker in turn, then continues with `then`. Sends none
+    /// if another thread is already sending (`sendHeartbeatToAllBrokerWithLock`).
     pub(super) fn beat(&mut self, shared: &mut Shared, then: AfterBeat) {
         let busy = self.open.iter().any(|open| matches!(open.what, Pending::Beat { .. }));
         let left = if busy { VecDeque::new() } else { self.brokers().collect() };
         self.beat_next(shared, left, then);
     }
 
-    /// The next broker has its heartbeat, or all had theirs.
+    /// Sends the heartbeat to the next broker, or continues with `then` after the last.
     pub(super) fn beat_next(
         &mut self,
         shared: &mut Shared,
@@ -75,7 +75,7 @@ impl Client {
         });
     }
 
-    /// The periodic tasks have fixed periods, however late one of them is carried out.
+    /// Reschedules a periodic task at a fixed rate, however late it actually runs.
     pub(super) fn schedule_again(&mut self, shared: &mut Shared, timer: ClientTimer) {
         let model = &shared.model;
         let period_ms = match timer {
@@ -111,9 +111,9 @@ impl Client {
         self.routes.retain(|topic, _| wanted.iter().any(|s| s.topic == *topic));
     }
 
-    /// `subscribe()` and `unsubscribe()` while it runs. A new subscription is told to the brokers at
-    /// once; a topic that is given up is not: the next heartbeat leaves it out, and the next
-    /// rebalance round drops its queues. The route of a new topic is read by the next poll. Source:
+    /// Applies `subscribe()` and `unsubscribe()` on a running consumer. A new subscription triggers
+    /// a heartbeat, and the next poll fetches its route. A removed topic is omitted from the next
+    /// heartbeat, and the next rebalance round drops its queues. Source:
     /// `DefaultMQPushConsumerImpl.subscribe`, `unsubscribe`.
     pub(crate) fn subscribe(&mut self, shared: &mut Shared) {
         let before = std::mem::replace(
@@ -137,14 +137,15 @@ impl Client {
         self.subscriptions.iter().any(|s| s.topic == topic)
     }
 
-    /// When it subscribed to a topic, by its clock (`subVersion`); None when it does not.
+    /// Returns its subscription version for a topic, a time on its clock (`subVersion`); None when
+    /// not subscribed.
     pub fn sub_version_ms(&self, topic: TopicId) -> Option<Ms> {
         let place = self.subscriptions.iter().position(|s| s.topic == topic)?;
         self.sub_versions.get(place).copied()
     }
 
-    /// Its share of a topic has changed: the broker is to take its subscription for the latest.
-    /// Source: `RebalancePushImpl.messageQueueChanged`.
+    /// Bumps a topic's subscription version after its allocation changed. Source:
+    /// `RebalancePushImpl.messageQueueChanged`.
     pub(super) fn renew_subscription(&mut self, shared: &Shared, topic: TopicId) {
         let now_ms = shared.now_ms + self.clock_ahead_ms;
         let topics = self.subscriptions.iter().map(|s| s.topic);
@@ -195,13 +196,13 @@ impl Client {
         shared.fact(Fact::ConsumerStopped { client: self.id, how });
     }
 
-    /// The process stands still: its events wait.
+    /// Hangs the process, deferring its events.
     pub(crate) fn hang(&mut self, shared: &mut Shared) {
         self.status = Status::Hanging;
         shared.fact(Fact::ConsumerStopped { client: self.id, how: StopKind::Hang });
     }
 
-    /// The process goes on; what waited happens now, in its order.
+    /// Resumes the process and runs the deferred events in order.
     pub(crate) fn resume(&mut self, shared: &mut Shared) {
         self.status = Status::Running;
         shared.fact(Fact::ConsumerResumed { client: self.id });

@@ -52,7 +52,8 @@ impl Client {
         self.thread_waits(Thread::OrderlyTimers);
     }
 
-    /// The periodic renewal was answered: only it clears the flag of a refused queue.
+    /// Handles the response to a periodic renewal, the only request whose refusal clears the lock
+    /// flag.
     pub(super) fn on_renewed(
         &mut self,
         shared: &mut Shared,
@@ -74,7 +75,8 @@ impl Client {
         }
     }
 
-    /// A consume task found its lock missing: ask again later (`tryLockLaterAndReconsume`).
+    /// Schedules a lock retry for a consume task whose lock is missing
+    /// (`tryLockLaterAndReconsume`).
     pub(super) fn relock_later(
         &mut self,
         shared: &mut Shared,
@@ -86,7 +88,7 @@ impl Client {
         let stops = self.status != Status::Running;
         let Some(entry) = self.entry(queue, serial) else { return };
         if stops {
-            // The thread for it takes nothing any more: the task ends.
+            // The scheduler has shut down, so the task ends.
             entry.task = Task::Idle;
             return;
         }
@@ -97,8 +99,7 @@ impl Client {
         shared.at(at_ms, self.timer(ClientTimer::Relock { queue, serial }));
     }
 
-    /// Asks for the lock, whether the queue is still this process's or was given away meanwhile: then
-    /// its lock is taken all the same (`lockOneMQ`).
+    /// Requests the lock, even if the queue was released in the meantime (`lockOneMQ`).
     pub(super) fn on_relock_timer(
         &mut self,
         shared: &mut Shared,
@@ -118,8 +119,8 @@ impl Client {
         self.thread_waits(Thread::OrderlyTimers);
     }
 
-    /// A refused re-lock leaves the local flag as it was. A granted one is noted at whatever entry the
-    /// queue has now.
+    /// Handles a re-lock result. A refusal leaves the local flag unchanged; a grant is recorded on
+    /// the queue's current entry.
     pub(super) fn on_relocked(
         &mut self,
         shared: &mut Shared,
@@ -144,7 +145,7 @@ impl Client {
         self.after_lock_request(shared);
     }
 
-    /// Gives a lock back, one-way.
+    /// Releases a lock, one-way.
     pub(super) fn send_unlock(&mut self, shared: &mut Shared, queue: MessageQueue) {
         let packet = Packet::Unlock { rpc: None, group: self.group, queues: Rc::new([queue]) };
         self.tell(shared, queue.broker, packet);

@@ -1,5 +1,5 @@
-//! The classic consumer process (`DefaultMQPushConsumer`): rebalance, locks, pull loop, consume
-//! services, offsets. It knows only what brokers told it and what its own clock says.
+//! The classic consumer (`DefaultMQPushConsumer`): rebalance, locks, pull loop, consume services
+//! and offsets. It relies only on packets from brokers and on its own clock.
 
 mod concurrent;
 mod connect;
@@ -34,7 +34,7 @@ use crate::protocol::fact::{Fact, RequestKind};
 use crate::runtime::connection::Connections;
 use crate::runtime::shared::Shared;
 
-/// What an open request is for.
+/// The purpose of a pending request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Pending {
     RoundMembers(TopicId),
@@ -47,7 +47,7 @@ pub(crate) enum Pending {
         queue: MessageQueue,
         serial: Option<u32>,
     },
-    /// The queues of one broker, and those of the brokers that are asked after it.
+    /// A lock renewal: the queues of one broker, and those of the remaining brokers.
     Renew {
         asked: Rc<[MessageQueue]>,
         left: VecDeque<Rc<[MessageQueue]>>,
@@ -60,17 +60,17 @@ pub(crate) enum Pending {
         queue: MessageQueue,
         serial: u32,
     },
-    /// A heartbeat to one broker, and the brokers that come after it.
+    /// A heartbeat to one broker, and the remaining brokers.
     Beat {
         left: VecDeque<BrokerId>,
         then: AfterBeat,
     },
-    /// A clean stop gives the locks at one broker back.
+    /// The unlock request to one broker during a graceful shutdown.
     StopUnlock(BrokerId),
-    /// A clean stop leaves the group at one broker, then at the others.
+    /// The unregister request during a graceful shutdown, with the remaining brokers.
     StopLeave(VecDeque<BrokerId>),
     OrderlyBack,
-    /// `normal`: attempts of a normal send that followed the send-back, and the end of them all.
+    /// `normal`: attempts so far and deadline of the fallback send after a failed send-back.
     ConcurrentBack {
         call: u32,
         normal: Option<(u8, Ms)>,
@@ -81,7 +81,7 @@ pub(crate) enum Pending {
     },
 }
 
-/// What goes on when every broker has had its heartbeat.
+/// The work that continues after a heartbeat to all brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum AfterBeat {
     /// The first rebalance round.
@@ -115,20 +115,21 @@ pub struct Client {
     pub group: GroupId,
     /// Listener kind.
     pub listener: ListenerKind,
-    /// When `start()` created it.
+    /// Time at which `start()` created it.
     pub created_ms: Ms,
     /// Whether it runs.
     pub status: Status,
     /// Consume threads.
     pub threads: u16,
-    /// What it subscribes to, the retry topic last.
+    /// Subscriptions, the retry topic last.
     pub subscriptions: Rc<[Subscribed]>,
-    /// When it subscribed to each of them, or its share of that topic last changed (`subVersion`).
+    /// Version of each subscription: the time it was made or its allocation last changed
+    /// (`subVersion`).
     pub sub_versions: Rc<[Ms]>,
-    /// Whether it is paused: it neither pulls nor rebalances. A process that starts is not. Its application and a legacy reset share
-    /// this one switch (`DefaultMQPushConsumerImpl.pause`), and whoever comes last has set it.
+    /// Whether pulls and rebalancing are paused; initially false. The application and a legacy
+    /// reset share this flag (`DefaultMQPushConsumerImpl.pause`), so the last writer wins.
     pub suspended: bool,
-    /// How far its wall clock is ahead of the run's clock.
+    /// Offset of its wall clock from the run's clock.
     pub clock_ahead_ms: Ms,
     resets: VecDeque<reset::LegacyReset>,
     corrections: Vec<pull::Correction>,
@@ -144,15 +145,16 @@ pub struct Client {
     pub calls: Vec<Call>,
     /// Tasks that wait for a thread.
     pub pool_waiting: VecDeque<PoolTask>,
-    /// Threads that are taken.
+    /// Number of busy threads.
     pub busy: u16,
     mutex_waiting: Vec<(MessageQueue, u32)>,
     backs: Vec<orderly::BackState>,
     back_calls: Vec<(Call, usize, Vec<Cached>)>,
     call_numbers: u32,
-    /// A clean stop is past its waits: it gives locks back and leaves its group.
+    /// Whether a graceful shutdown has finished waiting for listeners and is unlocking and
+    /// unregistering.
     pub leaving: bool,
-    /// Its stop waits for the answer to a lock request.
+    /// Whether the shutdown is waiting for a pending lock request.
     unlock_waits: bool,
     open: Vec<OpenRequest>,
     /// Its connections to brokers.
@@ -221,7 +223,7 @@ impl Client {
         Event::Client(self.id, timer)
     }
 
-    /// The entry of a queue, when it still is the one of this number.
+    /// Returns a queue's entry if it still has this serial number.
     fn entry(&mut self, queue: MessageQueue, serial: u32) -> Option<&mut ProcessQueue> {
         let entry = self.queues.get_mut(&queue)?;
         (entry.serial == serial).then(|| Rc::make_mut(entry))
@@ -253,12 +255,12 @@ impl Client {
         self.open.iter().find(is_it).map(|r| r.token)
     }
 
-    /// Keeps an event for the time when a hanging process goes on.
+    /// Defers an event until the hung process resumes.
     pub(crate) fn freeze(&mut self, event: Event) {
         self.frozen.push(event);
     }
 
-    /// A packet arrives.
+    /// Handles an incoming packet.
     pub(crate) fn on_packet(&mut self, shared: &mut Shared, packet: Packet) {
         if !self.is_running() {
             return;
@@ -323,7 +325,7 @@ impl Client {
         }
     }
 
-    /// A request was not answered in time.
+    /// Handles a request that timed out or failed.
     pub(crate) fn on_timed_out(&mut self, shared: &mut Shared, token: u32, request: RequestKind) {
         let Some(open) = self.take_request(token) else { return };
         self.note_failure(shared, &open, request);
@@ -344,7 +346,7 @@ impl Client {
         }
     }
 
-    /// A message was to go back to a broker, and it was taken or not.
+    /// Dispatches the result of a send-back.
     fn on_back_answered(
         &mut self,
         shared: &mut Shared,
@@ -364,7 +366,7 @@ impl Client {
         }
     }
 
-    /// A timer fires.
+    /// Handles a timer.
     pub(crate) fn on_timer(&mut self, shared: &mut Shared, timer: ClientTimer) {
         match timer {
             ClientTimer::ListenerEnd { call } => return self.on_listener_end(shared, call),
@@ -377,7 +379,7 @@ impl Client {
         }
     }
 
-    /// Does what a timer is for.
+    /// Runs a timer's task.
     fn carry_out(&mut self, shared: &mut Shared, timer: ClientTimer) {
         match timer {
             ClientTimer::Grpc(_) => {}
@@ -415,8 +417,7 @@ impl Client {
         }
     }
 
-    /// Its wall clock is set: what it remembers by that clock becomes as much older as the clock
-    /// jumped ahead.
+    /// Sets the wall clock. Recorded timestamps age by the size of the jump.
     pub(crate) fn set_clock(&mut self, shared: &mut Shared, ahead_ms: Ms) {
         let jump_ms = ahead_ms - self.clock_ahead_ms;
         self.clock_ahead_ms = ahead_ms;

@@ -1,5 +1,5 @@
-//! The orderly consume service (`ConsumeMessageOrderlyService`): one task for each queue, a lock
-//! before every turn, and a failed message stays in front.
+//! The orderly consume service (`ConsumeMessageOrderlyService`): one task per queue, a lock check
+//! before each batch, and a failed message stays at the head.
 
 use super::{Call, Client, Pending, PoolTask, Task};
 use crate::base::ids::{BrokerId, MessageQueue, Ms, MsgId};
@@ -18,11 +18,11 @@ pub(super) struct BackState {
     call: Call,
     at: usize,
     keep: bool,
-    /// When the task's run began.
+    /// Start time of the task's run.
     begin_ms: Ms,
-    /// Attempts of the send that is on its way.
+    /// Attempts of the current send.
     attempts: u8,
-    /// All attempts of it together end here.
+    /// Overall deadline of those attempts.
     deadline_ms: Ms,
 }
 
@@ -50,7 +50,7 @@ impl Client {
         self.execute(shared, PoolTask::Orderly(queue, serial));
     }
 
-    /// The task has a thread: it needs the queue's own mutex, then the lock.
+    /// Runs a task that has a thread. It needs the queue's local mutex, then the broker lock.
     pub(super) fn run_orderly(&mut self, shared: &mut Shared, queue: MessageQueue, serial: u32) {
         if self.is_mutex_held(queue) {
             self.mutex_waiting.push((queue, serial));
@@ -77,8 +77,8 @@ impl Client {
         self.calls.iter().any(|c| c.queue == queue) || self.backs.iter().any(back)
     }
 
-    /// The tasks that waited for an older entry of their queue go on, one after the other: one whose
-    /// own entry was dropped meanwhile ends, and the next one has the mutex.
+    /// Runs the tasks that waited for the queue's mutex, in order. A task whose entry was dropped
+    /// ends and passes the mutex on.
     pub(super) fn wake_mutex(&mut self, shared: &mut Shared, queue: MessageQueue) {
         while !self.is_mutex_held(queue) {
             let next = self.mutex_waiting.iter().position(|(q, _)| *q == queue);
@@ -88,7 +88,7 @@ impl Client {
         }
     }
 
-    /// One turn of the loop: checks, then take and hand over.
+    /// Runs one iteration of the consume loop: checks, then a listener call with the next batch.
     fn turn(&mut self, shared: &mut Shared, queue: MessageQueue, serial: u32) {
         let now_ms = shared.now_ms;
         let model = std::rc::Rc::clone(&shared.model);
@@ -158,7 +158,7 @@ impl Client {
         self.turn(shared, queue, serial);
     }
 
-    /// Counts what is taken as consumed, unless the queue was dropped meanwhile.
+    /// Commits the taken messages, unless the queue was dropped in the meantime.
     fn commit(&mut self, shared: &mut Shared, queue: MessageQueue, serial: u32, call: &Call) {
         let client = self.id;
         let by_group = shared.model.blocking == Blocking::MessageGroup;
@@ -196,7 +196,7 @@ impl Client {
         self.settle_failed(shared, back);
     }
 
-    /// An ordinary synchronous send to the retry topic: while it hangs, the queue hangs.
+    /// Sends to the retry topic synchronously; the queue is blocked until the send finishes.
     fn send_one_back(
         &mut self,
         shared: &mut Shared,
@@ -281,7 +281,8 @@ impl Client {
         self.wake_mutex(shared, queue);
     }
 
-    /// All exhausted messages are away: put the batch back and suspend, or commit it.
+    /// Finishes a failed batch after its exhausted messages were sent: puts it back and suspends,
+    /// or commits it.
     fn settle_failed(&mut self, shared: &mut Shared, back: BackState) {
         let (queue, serial) = (back.call.queue, back.call.serial);
         let auto_commit = shared.group(self.group).auto_commit;
@@ -316,7 +317,7 @@ impl Client {
         self.turn(shared, queue, serial);
     }
 
-    /// The queue pauses; its task gives the thread back and is submitted again later.
+    /// Suspends the queue; its task releases the thread and is resubmitted later.
     fn suspend(
         &mut self,
         shared: &mut Shared,
@@ -331,7 +332,7 @@ impl Client {
         let until_ms = shared.now_ms + suspend_ms(&shared.model, -1, wanted_ms);
         let stops = self.status != Status::Running;
         if let Some(entry) = self.entry(queue, serial).filter(|_| stops) {
-            // The thread of the pauses takes nothing any more: the task ends.
+            // The scheduler has shut down, so the task ends.
             entry.task = Task::Idle;
         } else if let Some(entry) = self.entry(queue, serial).filter(|e| !e.dropped) {
             entry.task = Task::Suspended { until_ms };

@@ -1,5 +1,5 @@
-//! A consumer's cache of one queue (`ProcessQueue`): messages that wait, messages that are taken,
-//! the lock flag and what the consume task is doing.
+//! A consumer's cache of one queue (`ProcessQueue`): waiting and taken messages, the lock flag and
+//! the state of the consume task.
 
 use std::collections::VecDeque;
 
@@ -8,7 +8,7 @@ use crate::base::ids::Ms;
 use crate::protocol::event::Cached;
 use crate::protocol::fact::PullPause;
 
-/// What the orderly consume task of a queue is doing.
+/// State of a queue's orderly consume task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Task {
     /// No task; the next pulled batch starts one.
@@ -17,19 +17,19 @@ pub enum Task {
     Queued,
     /// Has a thread.
     Running {
-        /// When this run began.
+        /// Start time of this run.
         begin_ms: Ms,
     },
     /// The exhausted messages of a failed batch are being sent to the retry topic.
     SendingBack,
     /// Suspended after a failure until this instant.
     Suspended {
-        /// When the task is submitted again.
+        /// Time at which the task is resubmitted.
         until_ms: Ms,
     },
-    /// Waits to ask for the lock again, or to be submitted after that.
+    /// Waiting to retry the lock request, or to be resubmitted after it.
     Relock {
-        /// When it happens.
+        /// Time of the next step.
         at_ms: Ms,
     },
 }
@@ -39,26 +39,26 @@ pub enum Task {
 pub struct ProcessQueue {
     /// Number of this entry at its client; timers of an older entry carry an older number.
     pub serial: u32,
-    /// Dropped: results are no longer recorded.
+    /// Whether the queue was dropped, so that results are discarded.
     pub dropped: bool,
     /// Lock flag.
     pub locked: bool,
     /// Last granted lock or renewal as the client saw it (`lastLockTimestamp`).
     pub last_lock_ms: Ms,
-    /// Last turn of the pull request (`lastPullTimestamp`).
+    /// Last execution of the pull request (`lastPullTimestamp`).
     pub last_pull_ms: Ms,
-    /// Where the next pull begins.
+    /// Offset of the next pull.
     pub next_offset: i64,
     /// The pull request has computed its start offset under the lock (`previouslyLocked`).
     pub offset_confirmed: bool,
-    /// A pull is on its way or held by the broker.
+    /// Whether a pull is in flight or held by the broker.
     pub pulling: bool,
-    /// Why the last turn of the pull request did not pull.
+    /// The reason the last pull was postponed.
     pub pause: Option<PullPause>,
-    /// What the consume task does (orderly).
+    /// State of the consume task (orderly).
     pub task: Task,
     waiting: VecDeque<Cached>,
-    /// Suspended message groups with their ends (articles' model only).
+    /// Suspended message groups and their resume times (`documents` model only).
     pub held: Vec<(Held, Ms)>,
     taken: Vec<Cached>,
     bytes: u64,
@@ -153,8 +153,8 @@ impl ProcessQueue {
         taken
     }
 
-    /// Counts everything taken as consumed; the lowest offset that is not finished, or None when
-    /// nothing was taken (articles' model).
+    /// Commits all taken messages and returns the lowest unfinished offset; None when none was
+    /// taken (`documents` model).
     pub fn commit_lowest(&mut self) -> Option<i64> {
         self.commit()?;
         Some(self.waiting.front().map_or(self.highest + 1, |m| m.offset))
@@ -165,7 +165,7 @@ impl ProcessQueue {
         self.consuming = true;
     }
 
-    /// Counts everything taken as consumed; the offset behind it, or None when nothing was taken.
+    /// Commits all taken messages and returns the offset after them; None when none was taken.
     pub fn commit(&mut self) -> Option<i64> {
         let last = self.taken.last()?.offset;
         for message in self.taken.drain(..) {
@@ -189,8 +189,8 @@ impl ProcessQueue {
         }
     }
 
-    /// Concurrent mode: forgets finished messages and returns the lowest unfinished offset, or the
-    /// one behind the highest seen (`removeMessage`). None when nothing was cached.
+    /// Concurrent mode: removes finished messages and returns the lowest unfinished offset, or the
+    /// highest seen plus one (`removeMessage`). None when nothing was cached.
     pub fn remove(&mut self, messages: &[Cached]) -> Option<i64> {
         if self.waiting.is_empty() {
             return None;
@@ -249,7 +249,7 @@ impl ProcessQueue {
         &self.taken
     }
 
-    /// Makes everything that is remembered by the client's clock older (negative) or younger.
+    /// Shifts all timestamps after a change of the client's clock.
     pub fn shift(&mut self, by_ms: Ms) {
         self.last_lock_ms += by_ms;
         self.last_pull_ms += by_ms;
@@ -258,7 +258,7 @@ impl ProcessQueue {
         }
     }
 
-    /// Forgets all messages (`clear`).
+    /// Removes all messages (`clear`).
     pub fn clear(&mut self) {
         self.waiting.clear();
         self.taken.clear();
@@ -267,7 +267,7 @@ impl ProcessQueue {
         self.consuming = false;
     }
 
-    /// True when the client's own clock of the lock has run out (strictly).
+    /// Whether the lock is strictly older than the client's local lease.
     pub fn is_lock_expired(&self, now_ms: Ms, max_live_time_ms: Ms) -> bool {
         now_ms - self.last_lock_ms > max_live_time_ms
     }

@@ -12,15 +12,15 @@ use crate::protocol::fact::{DropReason, Fact, FilterSide, PullPause, RoundCause}
 use crate::runtime::names::TopicUse;
 use crate::runtime::shared::Shared;
 
-/// A queue that goes on at another offset while its listener runs: the listener is waited for.
+/// An offset correction that is waiting for the queue's running listener.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Correction {
     queue: MessageQueue,
     /// Number of the entry.
     serial: u32,
-    /// Messages of it were cached.
+    /// Whether the queue had cached messages.
     cached: bool,
-    /// A legacy reset goes on when the wait is over.
+    /// Whether a legacy reset continues after the wait.
     of_reset: bool,
 }
 
@@ -99,7 +99,7 @@ impl Client {
         match status {
             PullStatus::Found => {
                 entry.next_offset = next_offset;
-                // Whatever the broker let through by its table is filtered again by the own tags.
+                // The client filters by its own tags after the broker's filter.
                 let own = self.filter_again(shared, queue, messages);
                 let messages = own.as_deref().unwrap_or(messages);
                 let (count, offset) = (messages.len() as u16, asked as u32);
@@ -107,7 +107,7 @@ impl Client {
                 let dispatch = entry.put(messages);
                 shared.fact(Fact::MessagesPulled { client: self.id, queue, offset, count });
                 if stops && (dispatch || !orderly) {
-                    // The consume threads take nothing any more (RejectedExecutionException).
+                    // The consume pool has shut down (RejectedExecutionException).
                     return self.on_pull_failed(shared, queue, serial);
                 }
                 if !orderly {
@@ -188,7 +188,7 @@ impl Client {
         shared.after(delay_ms, self.timer(ClientTimer::PullLater { queue, serial }));
     }
 
-    /// A corrected offset takes effect: push it, part with the queue, rebalance.
+    /// Applies a corrected offset: pushes it, releases the queue and rebalances.
     pub(super) fn on_correct_offset(
         &mut self,
         shared: &mut Shared,
@@ -201,8 +201,8 @@ impl Client {
         }
     }
 
-    /// Parts with a queue that goes on at another offset (`removeUnnecessaryMessageQueue`). True while
-    /// the listener is waited for: the lock is given back when it has returned.
+    /// Releases a queue that will continue at another offset (`removeUnnecessaryMessageQueue`).
+    /// Returns true if it must wait for the listener before unlocking.
     pub(super) fn part_with(
         &mut self,
         shared: &mut Shared,
@@ -231,8 +231,8 @@ impl Client {
         waits
     }
 
-    /// Ends the wait for the listener of a queue: when it has returned, the lock is given back; else it
-    /// is left to run out.
+    /// Ends the wait for a queue's listener. The lock is released if the listener returned;
+    /// otherwise it is left to expire.
     pub(super) fn end_correction(
         &mut self,
         shared: &mut Shared,
@@ -260,8 +260,8 @@ impl Client {
         }
     }
 
-    /// Asks where to begin (`computePullFromWhereWithException`): for a round when `serial` is None,
-    /// else again under the lock before the first pull.
+    /// Queries the start offset (`computePullFromWhereWithException`): for a rebalance round when
+    /// `serial` is None, else again under the lock before the first pull.
     pub(super) fn ask_start_offset(
         &mut self,
         shared: &mut Shared,
@@ -304,7 +304,7 @@ impl Client {
                     time_ms,
                 });
             }
-            // The end of the queue, for a retry topic only by time.
+            // Start at the end of the queue. A retry topic does so only with `Timestamp`.
             FromWhere::Last if !retry => {
                 self.ask(shared, queue.broker, limit_ms, what, |rpc| Packet::QueryMaxOffset {
                     rpc,

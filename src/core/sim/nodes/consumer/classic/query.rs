@@ -1,4 +1,4 @@
-//! What an explanation looks at inside a consumer process.
+//! Read-only queries of a classic consumer's state, used by explanations.
 
 use super::{Client, PoolTask};
 use crate::base::ids::{MessageQueue, Ms, MsgId};
@@ -24,13 +24,13 @@ impl Client {
         self.mutex_waiting.iter().any(|(q, _)| *q == queue)
     }
 
-    /// When the pause of the last legacy reset ends; None when there is none.
+    /// Returns the end of the last legacy reset's pause, if any.
     pub fn reset_end_ms(&self, now_ms: Ms) -> Option<Ms> {
         let pauses = self.resets.iter().filter_map(|reset| reset.until_ms);
         pauses.max().map(|ms| ms.max(now_ms))
     }
 
-    /// The same, when one of the resets is about this queue.
+    /// Like [`Client::reset_end_ms`], but only if a reset covers this queue.
     pub fn reset_until_ms(&self, now_ms: Ms, queue: MessageQueue) -> Option<Ms> {
         let about = self.resets.iter().any(|r| r.offsets.iter().any(|(q, _)| *q == queue));
         about.then(|| self.reset_end_ms(now_ms)).flatten()

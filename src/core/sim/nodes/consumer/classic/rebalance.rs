@@ -1,5 +1,5 @@
-//! The rebalance thread (`RebalanceService`, `RebalanceImpl`): one round handles every topic of the
-//! client in turn, and within a topic first the queues that leave, then the new ones.
+//! The rebalance thread (`RebalanceService`, `RebalanceImpl`). A round handles each topic in turn,
+//! first releasing revoked queues and then acquiring new ones.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -23,7 +23,7 @@ enum Work {
     EndTopic(TopicId),
 }
 
-/// The round waits for a listener to return before it gives its queue away.
+/// A round's wait for a listener to return before it releases the queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Wait {
     number: u32,
@@ -34,13 +34,13 @@ struct Wait {
 /// State of the rebalance thread.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Round {
-    /// A round runs.
+    /// Whether a round is running.
     pub running: bool,
     /// End of the last round, or creation of the client.
     pub last_ms: Ms,
     /// Next round.
     pub due_ms: Option<Ms>,
-    /// What will make, or made, the round run.
+    /// The trigger of the next or current round.
     pub cause: RoundCause,
     notified: Option<RoundCause>,
     work: VecDeque<Work>,
@@ -74,10 +74,10 @@ impl Round {
 }
 
 impl Client {
-    /// Wakes the rebalance thread. A wake-up that comes too early is remembered.
+    /// Wakes the rebalance thread. An early wake-up is deferred.
     ///
-    /// What wakes it while the consumer is paused has no effect: the round that the end of the pause
-    /// brings does it all. Source: `DefaultMQPushConsumerImpl.doRebalance`, `tryRebalance`, `resume`.
+    /// Wake-ups are ignored while the consumer is paused, because resuming runs a round. Source:
+    /// `DefaultMQPushConsumerImpl.doRebalance`, `tryRebalance`, `resume`.
     pub(super) fn wake_rebalance(&mut self, shared: &mut Shared, cause: RoundCause) {
         if self.suspended {
             return;
@@ -110,14 +110,14 @@ impl Client {
         let cause = self.round.cause;
         let least_ms = self.round.last_ms + shared.model.rebalance_min_interval_ms;
         if cause != RoundCause::Resume && shared.now_ms < least_ms {
-            // The clock was set back: the thread waits until the last round is long enough ago by it.
+            // The clock was set back, so the minimum interval has not yet elapsed on it.
             self.round.due_ms = None;
             return self.arm_rebalance(shared, least_ms, cause);
         }
         self.begin_round(shared, cause);
     }
 
-    /// `resume()`: a round at once, however long ago the last one was.
+    /// `resume()`: runs a round immediately, ignoring the minimum interval.
     pub(crate) fn end_pause(&mut self, shared: &mut Shared) {
         self.suspended = false;
         if self.round.running {
@@ -147,7 +147,7 @@ impl Client {
         self.advance_round(shared);
     }
 
-    /// Goes on with the round until it needs an answer, waits for a listener, or ends.
+    /// Continues the round until it waits for a response or a listener, or ends.
     pub(super) fn advance_round(&mut self, shared: &mut Shared) {
         while let Some(work) = self.round.work.pop_front() {
             let goes_on = match work {
@@ -188,8 +188,8 @@ impl Client {
         brokers.get(draw as usize).copied()
     }
 
-    /// The member list arrived (None: no answer): allocate and plan the topic's steps. A broker that
-    /// knows no member answers with an error, and without a list the topic stays as it is.
+    /// Allocates a topic's queues from the member list (None: no response) and plans the steps. A
+    /// broker without members responds with an error; without a list the topic is left unchanged.
     pub(super) fn on_members(
         &mut self,
         shared: &mut Shared,
@@ -215,7 +215,8 @@ impl Client {
             } else {
                 continue;
             };
-            // 4.x drops a queue when it is given away: the ones before it may cost a wait each.
+            // 4.x marks a queue as dropped only when it releases it, possibly after waiting for
+            // each earlier one.
             if !entry.dropped && shared.model.version >= Version(5, 0, 0) {
                 Rc::make_mut(entry).dropped = true;
                 shared.facts.push(Fact::QueueDropped { client: self.id, queue: *queue, reason });
@@ -230,7 +231,7 @@ impl Client {
         self.advance_round(shared);
     }
 
-    /// Gives a queue away; false while the round waits for its listener.
+    /// Releases a queue. Returns false if the round must wait for its listener.
     fn release(&mut self, shared: &mut Shared, queue: MessageQueue, reason: DropReason) -> bool {
         if let Some(entry) = self.queues.get_mut(&queue).filter(|entry| !entry.dropped) {
             Rc::make_mut(entry).dropped = true;
@@ -265,7 +266,7 @@ impl Client {
         self.calls.iter().any(|c| c.queue == queue && c.serial == serial && c.running)
     }
 
-    /// Whether a queue is given away although its listener may run: 20 s after the last renewal.
+    /// Whether a queue is released despite a running listener: 20 s after the last renewal.
     pub(super) fn forces_unlock(&self, shared: &Shared, last_lock_ms: Ms) -> bool {
         let force_after_ms = shared.model.force_unlock_after_ms;
         force_after_ms != NEVER && shared.now_ms > last_lock_ms + force_after_ms
@@ -295,7 +296,7 @@ impl Client {
         self.advance_round(shared);
     }
 
-    /// Offset, unlock, forget: how an orderly client parts with a queue.
+    /// Releases an orderly queue: pushes the offset, unlocks and removes it.
     pub(super) fn give_away(&mut self, shared: &mut Shared, queue: MessageQueue, forced: bool) {
         let cached = self.queues.get(&queue).is_some_and(|entry| entry.has_waiting());
         if shared.model.delayed_unlock_ms == NEVER {
@@ -329,7 +330,7 @@ impl Client {
         }
     }
 
-    /// Takes a queue in: lock first. False while an answer is awaited.
+    /// Acquires a queue, locking it first if orderly. Returns false while a response is pending.
     fn acquire(&mut self, shared: &mut Shared, queue: MessageQueue) -> bool {
         if self.queues.contains_key(&queue) {
             return true;
@@ -374,7 +375,7 @@ impl Client {
         if let (Some(offset), false) = (offset, self.queues.contains_key(&queue)) {
             self.serials += 1;
             let mut entry = ProcessQueue::new(self.serials, offset, shared.now_ms);
-            // Releases before 4.9.5 do not note the lock that the round takes: the next renewal does.
+            // Before 4.9.5 the round does not record the lock that it took; the next renewal does.
             entry.locked = self.orderly() && shared.model.version >= Version(4, 9, 5);
             self.queues.insert(queue, Rc::new(entry));
             self.round.added.push((queue, self.serials));
@@ -384,8 +385,9 @@ impl Client {
         self.advance_round(shared);
     }
 
-    /// First pulls go out together; a refused lock asks for another round soon. A changed allocation is
-    /// told to every broker, and the round waits for them (`messageQueueChanged`): false then.
+    /// Dispatches the first pulls, and schedules an early round if a lock was refused. Returns
+    /// false if the allocation changed, because the round then waits for a heartbeat to every
+    /// broker (`messageQueueChanged`).
     fn end_topic(&mut self, shared: &mut Shared, topic: TopicId) -> bool {
         let working = self.queues.iter().filter(|(q, e)| q.topic == topic && !e.dropped);
         let mut wanted = self.round.allocated.clone();
@@ -414,8 +416,8 @@ impl Client {
         !changed
     }
 
-    /// Queues of topics that it no longer subscribes to leave the table, and that is all: their locks
-    /// are left to run out, and their offsets are not pushed any more (`truncateMessageQueueNotMyTopic`).
+    /// Removes the queues of unsubscribed topics without unlocking them or pushing their offsets
+    /// (`truncateMessageQueueNotMyTopic`).
     fn drop_unsubscribed(&mut self, shared: &mut Shared) {
         let gone = self.queues.keys().filter(|queue| !self.subscribes(queue.topic));
         for queue in gone.copied().collect::<Vec<MessageQueue>>() {
@@ -457,12 +459,12 @@ impl Client {
 }
 
 impl Round {
-    /// Until when the round that runs waits for the listener of a queue, in ms.
+    /// Returns the end of the current round's wait for a queue's listener, in ms.
     pub fn waits_until_ms(&self, queue: MessageQueue) -> Option<Ms> {
         self.wait.filter(|wait| wait.queue == queue).map(|wait| wait.until_ms)
     }
 
-    /// How long after this round the next one comes, unless something happens before, in ms.
+    /// Returns the interval to the next round if nothing triggers one earlier, in ms.
     pub fn pause_ms(&self, model: &Model) -> Ms {
         match !self.balanced && model.rebalance_min_interval_ms > 0 {
             true => model.rebalance_min_interval_ms,

@@ -1,7 +1,7 @@
-//! The legacy reset at the client (`MQClientInstance.resetOffset`): the broker sends it a table of
-//! offsets; it suspends, drops and clears the queues, waits ten seconds, writes the offsets, parts
-//! with the queues one after the other, resumes and rebalances at that moment. One reset is carried
-//! out at a time (the method is `synchronized`).
+//! The legacy offset reset at the client (`MQClientInstance.resetOffset`). On receiving an offset
+//! table from the broker, the client suspends, drops and clears the queues, waits ten seconds,
+//! writes the offsets, releases the queues in turn, resumes and rebalances. Resets run one at a
+//! time (the method is `synchronized`).
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -12,15 +12,15 @@ use crate::protocol::event::ClientTimer;
 use crate::protocol::fact::{DropReason, Fact, RoundCause};
 use crate::runtime::shared::Shared;
 
-/// A reset that is carried out, or that waits for its turn.
+/// A running or queued reset.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct LegacyReset {
     number: u32,
     topic: TopicId,
     pub(super) offsets: Rc<[(MessageQueue, i64)]>,
-    /// When its pause ends; None while an earlier one is carried out.
+    /// End of its pause; None while an earlier reset is running.
     pub(super) until_ms: Option<Ms>,
-    /// What is left to do after the pause.
+    /// Offsets still to apply after the pause.
     left: VecDeque<(MessageQueue, i64)>,
 }
 
@@ -67,7 +67,7 @@ impl Client {
         self.go_on_with_reset(shared);
     }
 
-    /// Writes the offsets and parts with the queues; each running listener is waited for.
+    /// Writes the offsets and releases the queues, waiting for each running listener.
     pub(super) fn go_on_with_reset(&mut self, shared: &mut Shared) {
         while let Some((queue, offset)) = self.resets.front_mut().and_then(|r| r.left.pop_front()) {
             let Some(serial) = self.queues.get(&queue).map(|entry| entry.serial) else { continue };
@@ -76,7 +76,7 @@ impl Client {
             }
         }
         self.resets.pop_front();
-        // `resume()`: a pause that the application has asked for ends as well.
+        // `resume()` also ends a pause that the application requested.
         self.suspended = false;
         self.begin_round(shared, RoundCause::Reset);
     }

@@ -1,5 +1,5 @@
-//! Threads of a consumer process that do one thing after the other. While one of them waits for an
-//! answer, whatever else it is to do waits behind it.
+//! The consumer's single-threaded executors. While one is blocked on a response, its other tasks
+//! queue up.
 
 use std::collections::VecDeque;
 
@@ -8,11 +8,11 @@ use crate::base::ids::{BrokerId, MessageQueue};
 use crate::protocol::event::ClientTimer;
 use crate::runtime::shared::Shared;
 
-/// A thread that waits for what it asked, in the process that has it.
+/// A service thread that blocks on synchronous requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Thread {
-    /// `PullMessageService`: every pull request of the process has its turn here, and the first pull of
-    /// an orderly queue asks for its offset before (`DefaultMQPushConsumerImpl.pullMessage`).
+    /// `PullMessageService`: runs every pull request of the process, and queries the offset before
+    /// an orderly queue's first pull (`DefaultMQPushConsumerImpl.pullMessage`).
     Pull,
     /// `PullMessageServiceScheduledThread`: pauses of pull requests, and corrected offsets.
     PullTimers,
@@ -23,7 +23,7 @@ pub enum Thread {
 }
 
 impl Thread {
-    /// The thread that a timer belongs to; None when it does not wait for another.
+    /// Returns the thread that runs a timer; None if the timer never queues behind another.
     fn of(timer: &ClientTimer) -> Option<Self> {
         Some(match timer {
             ClientTimer::Pull { .. } => Self::Pull,
@@ -40,12 +40,12 @@ impl Thread {
     }
 }
 
-/// What a thread does.
+/// State of a service thread.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Worker {
-    /// It waits for an answer.
+    /// Whether it is blocked on a response.
     waits: bool,
-    /// What it does next.
+    /// Queued tasks.
     next: VecDeque<ClientTimer>,
 }
 
@@ -54,7 +54,7 @@ impl Client {
         &mut self.workers[thread as usize]
     }
 
-    /// Puts a timer behind what its thread waits for; false when the thread is free.
+    /// Queues a timer if its thread is blocked. Returns false when the thread is free.
     pub(super) fn queues_up(&mut self, timer: &ClientTimer) -> bool {
         let Some(thread) = Thread::of(timer) else { return false };
         let worker = self.worker(thread);
@@ -70,12 +70,12 @@ impl Client {
         true
     }
 
-    /// A thread begins to wait for an answer.
+    /// Marks a thread as blocked on a response.
     pub(super) fn thread_waits(&mut self, thread: Thread) {
         self.worker(thread).waits = true;
     }
 
-    /// A thread has its answer: it does what has queued up, until it waits again.
+    /// Unblocks a thread and runs its queued tasks until it blocks again.
     pub(super) fn thread_goes_on(&mut self, shared: &mut Shared, thread: Thread) {
         self.worker(thread).waits = false;
         while !self.worker(thread).waits {
@@ -98,7 +98,7 @@ impl Client {
         self.open.iter().find_map(|open| of(&open.what)).map(|queue| queue.broker)
     }
 
-    /// The thread that a queue's next step waits for, while that thread waits for an answer of a broker.
+    /// Returns the blocked thread on which a queue's next step is queued, if any.
     pub fn waits_for(&self, queue: MessageQueue) -> Option<Thread> {
         let is_its = |timer: &ClientTimer| match timer {
             ClientTimer::Pull { queue: of, .. }

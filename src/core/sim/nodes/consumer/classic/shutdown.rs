@@ -1,6 +1,5 @@
-//! The clean stop of a consumer process (`DefaultMQPushConsumerImpl.shutdown`): its listeners are
-//! waited for, then its locks are given back, its offsets pushed, its membership ended, each request
-//! after the answer to the one before.
+//! Graceful shutdown of a classic consumer (`DefaultMQPushConsumerImpl.shutdown`): wait for
+//! listeners, release locks, push offsets and unregister, one request at a time.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -13,9 +12,9 @@ use crate::protocol::fact::{DropReason, Fact, StopKind};
 use crate::runtime::shared::Shared;
 
 impl Client {
-    /// `shutdown()`. Renewals and new tasks end now. What the consume threads have is waited for as
-    /// long as `awaitTerminationMillisWhenShutdown` says; then tasks without a thread are given up, and
-    /// the others are waited for as long once more (`ThreadUtils.shutdownGracefully`).
+    /// `shutdown()`. Renewals and new tasks stop immediately. It waits
+    /// `awaitTerminationMillisWhenShutdown` for the consume pool, then discards queued tasks and
+    /// waits as long again for running ones (`ThreadUtils.shutdownGracefully`).
     pub(crate) fn shut_down(&mut self, shared: &mut Shared) {
         let wait_ms = self.stop_wait_ms(shared);
         self.status = Status::Stopping { until_ms: shared.now_ms + 2 * wait_ms };
@@ -50,15 +49,15 @@ impl Client {
         }
     }
 
-    /// Goes on with a stop when the last task has ended.
+    /// Continues a shutdown when the last task has ended.
     pub(super) fn after_task(&mut self, shared: &mut Shared) {
         if matches!(self.status, Status::Stopping { .. }) && self.is_pool_empty() {
             self.leave(shared);
         }
     }
 
-    /// The waits are over: locks first (`unlockAll`). Whoever renews locks, or asks for one again, holds
-    /// the monitor that the stop needs (`synchronized` of `ConsumeMessageOrderlyService`).
+    /// Starts unlocking after the waits (`unlockAll`). A pending renewal or re-lock delays this,
+    /// because it holds the same monitor (`synchronized` in `ConsumeMessageOrderlyService`).
     fn leave(&mut self, shared: &mut Shared) {
         if !std::mem::replace(&mut self.leaving, true) {
             self.unlock_waits = true;
@@ -66,7 +65,7 @@ impl Client {
         }
     }
 
-    /// Goes on with a stop when no lock request is under way any more.
+    /// Continues a shutdown once no lock request is pending.
     pub(super) fn after_lock_request(&mut self, shared: &mut Shared) {
         let locks = |open: &OpenRequest| {
             matches!(open.what, Pending::Renew { .. } | Pending::Relock { .. })
@@ -77,8 +76,8 @@ impl Client {
         }
     }
 
-    /// Gives the locks at the next broker back. As in a renewal, 4.x does not leave out what waits to be
-    /// given away (`buildProcessQueueTableByBrokerName`).
+    /// Releases the locks at the next broker. As in a renewal, 4.x includes dropped queues
+    /// (`buildProcessQueueTableByBrokerName`).
     fn unlock_next(&mut self, shared: &mut Shared, after: Option<BrokerId>) {
         let with_dropped = shared.model.renew_dropped == 1;
         let known: Vec<BrokerId> = self.brokers().collect();
@@ -102,7 +101,7 @@ impl Client {
         });
     }
 
-    /// Tells the next broker that the process leaves its group; behind the last one the stop is over.
+    /// Unregisters from the next broker; after the last one the shutdown ends.
     fn unregister_next(&mut self, shared: &mut Shared, mut left: VecDeque<BrokerId>) {
         let Some(broker) = left.pop_front() else { return self.end_stop(shared) };
         let group = self.group;
@@ -113,7 +112,7 @@ impl Client {
         });
     }
 
-    /// A heartbeat or a step of a stop was answered, or not.
+    /// Continues after a heartbeat or shutdown request completed or failed.
     pub(super) fn on_told(&mut self, shared: &mut Shared, what: Pending, answered: bool) {
         match what {
             Pending::Beat { left, then } => self.beat_next(shared, left, then),
@@ -129,7 +128,7 @@ impl Client {
         }
     }
 
-    /// The entries are dropped, and the process is gone.
+    /// Drops all entries and ends the process.
     fn end_stop(&mut self, shared: &mut Shared) {
         self.status = Status::Ended(StopKind::Clean);
         for (queue, entry) in &mut self.queues {

@@ -30,13 +30,13 @@ pub struct Call {
     pub batch: Vec<Cached>,
     /// False until the call has begun.
     pub running: bool,
-    /// When it began.
+    /// Start time.
     pub since_ms: Ms,
-    /// When it began by the client's wall clock, as far as that has not been set since.
+    /// Start time adjusted for later changes of the client's clock; used for the consume time-out.
     pub seen_ms: Ms,
-    /// When it ends.
+    /// End time.
     pub until_ms: Ms,
-    /// What it will return.
+    /// The result that it will return.
     pub outcome: Outcome,
 }
 
@@ -60,7 +60,7 @@ impl Client {
         }
     }
 
-    /// Gives a thread back; the next waiting task gets it.
+    /// Releases a thread to the next waiting task.
     pub(super) fn release_thread(&mut self, shared: &mut Shared) {
         self.busy = self.busy.saturating_sub(1);
         if self.busy < self.threads {
@@ -72,7 +72,7 @@ impl Client {
         self.after_task(shared);
     }
 
-    /// Prepares a listener call; it begins in the instant's own class of listener starts.
+    /// Prepares a listener call, which starts in a separate event with the same timestamp.
     pub(super) fn begin_call(
         &mut self,
         shared: &mut Shared,
@@ -155,7 +155,7 @@ impl Client {
         }
     }
 
-    /// A result that nobody records.
+    /// Records that a call's result was discarded.
     pub(super) fn discard(&mut self, shared: &mut Shared, call: &Call) {
         for message in &call.batch {
             shared.facts.push(Fact::ResultDiscarded {

@@ -1,6 +1,6 @@
-//! Lanes: messages that a gRPC consumer handles one after the other. A push consumer of an ordered
-//! group makes one of each received batch; with the accelerator (and in the articles' model) one of
-//! each message group in the batch. In an unordered group each message is a lane of its own.
+//! Lanes: sequences of messages that a gRPC consumer handles serially. A push consumer of an
+//! ordered group uses one lane per received batch or, with the FIFO accelerator or the `documents`
+//! model, one per message group in the batch. In an unordered group each message is its own lane.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -15,44 +15,44 @@ use crate::protocol::pop_packet::{Act, Delivery, GrpcCode, Handle, PopPacket};
 use crate::protocol::pop_timer::GrpcTimer;
 use crate::runtime::shared::Shared;
 
-/// What the head of a lane is doing.
+/// State of a lane's first message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LaneState {
-    /// It waits for a thread.
+    /// Waiting for a thread.
     Ready,
     /// A listener call runs, or is about to begin.
     Calling,
-    /// It waits for its next attempt.
+    /// Waiting for its next attempt.
     BackOff {
-        /// When that is.
+        /// Time of the next attempt.
         until_ms: Ms,
     },
-    /// The proxy is asked for something.
+    /// A request to the proxy is pending.
     Acting {
-        /// For what.
+        /// The requested action.
         act: Act,
     },
-    /// That failed and is asked for again.
+    /// The request failed and will be retried.
     ActAgain {
-        /// What.
+        /// The requested action.
         act: Act,
-        /// When.
+        /// Time of the retry.
         at_ms: Ms,
     },
 }
 
-/// A lane.
+/// A sequence of messages that are handled serially.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Lane {
     /// Number at its client.
     pub number: u32,
     /// The receive loop that its messages came from.
     pub receive: u32,
-    /// Messages that are not finished, the one that is handled first.
+    /// Unfinished messages, the current one first.
     pub messages: VecDeque<Delivery>,
     /// Attempt of the first one, from 1.
     pub attempt: u32,
-    /// What the first one is doing.
+    /// State of the first one.
     pub state: LaneState,
 }
 
@@ -69,11 +69,11 @@ pub struct GrpcCall {
     pub attempt: u32,
     /// False until the call has begun.
     pub running: bool,
-    /// When it began.
+    /// Start time.
     pub since_ms: Ms,
-    /// When it ends.
+    /// End time.
     pub until_ms: Ms,
-    /// What it will return.
+    /// The result that it will return.
     pub outcome: Outcome,
 }
 
@@ -224,7 +224,7 @@ impl GrpcClient {
         }
     }
 
-    /// Asks the proxy for something about the first message of a lane.
+    /// Sends an action on a lane's first message to the proxy.
     pub(super) fn act(&mut self, shared: &mut Shared, number: u32, act: Act) {
         let Some(lane) = self.lane(number) else { return };
         let Some(delivery) = lane.messages.front().copied() else { return };
@@ -281,7 +281,7 @@ impl GrpcClient {
         self.next_of_lane(shared, number);
     }
 
-    /// The first message of a lane is finished: the next one, or the end of the lane.
+    /// Finishes a lane's first message, then starts the next one or ends the lane.
     pub(super) fn next_of_lane(&mut self, shared: &mut Shared, number: u32) {
         let Some(place) = self.lanes.iter().position(|lane| lane.number == number) else { return };
         let lane = &mut self.lanes[place];
@@ -303,7 +303,7 @@ impl GrpcClient {
         }
     }
 
-    /// Leaves the messages behind the first one of a lane alone, as far as `left` says so.
+    /// Removes the messages after a lane's first that match `left`, without acknowledging them.
     pub(super) fn leave_alone(&mut self, number: u32, left: impl Fn(&Delivery) -> bool) {
         if let Some(lane) = self.lane(number) {
             let first = lane.messages.pop_front();

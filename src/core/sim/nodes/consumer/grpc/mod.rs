@@ -1,6 +1,5 @@
-//! gRPC clients of the second consumption stack: push consumer and simple consumer. They speak only
-//! to a proxy and know nothing else. Source: clients java `PushConsumerImpl`, `ProcessQueueImpl`,
-//! `SimpleConsumerImpl`, `ClientImpl`.
+//! gRPC consumers: `PushConsumer` and `SimpleConsumer`. They communicate only with a proxy. Source:
+//! clients java `PushConsumerImpl`, `ProcessQueueImpl`, `SimpleConsumerImpl`, `ClientImpl`.
 
 mod lane;
 mod push;
@@ -24,7 +23,7 @@ use crate::protocol::pop_timer::GrpcTimer;
 use crate::runtime::names::TopicUse;
 use crate::runtime::shared::Shared;
 
-/// What an open request is for.
+/// The purpose of a pending request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Pending {
     Settings,
@@ -42,15 +41,14 @@ struct OpenRequest {
     what: Pending,
 }
 
-/// How far a clean stop of a push consumer is.
+/// Phase of a push consumer's graceful shutdown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Closing {
-    /// It waits for its receives.
+    /// Waiting for pending receives.
     Receives,
-    /// It waits for listener calls; none begins any more, except those that have a place in the
-    /// thread pool's queue.
+    /// Waiting for listener calls; only those already queued in the thread pool still start.
     Threads,
-    /// It pauses before it tells the proxy.
+    /// Pausing before it notifies the proxy.
     Pause,
 }
 
@@ -63,13 +61,13 @@ pub struct GrpcClient {
     pub group: GroupId,
     /// Kind.
     pub kind: GrpcKind,
-    /// When it was started.
+    /// Start time.
     pub created_ms: Ms,
     /// Whether it runs.
     pub status: Status,
     /// Consumption threads.
     pub threads: u16,
-    /// The proxy that it speaks to.
+    /// The proxy that it uses.
     pub proxy: ProxyId,
     /// Whether it consumes in order; decided once, by the first settings.
     pub fifo: Option<bool>,
@@ -87,20 +85,20 @@ pub struct GrpcClient {
     pub held: Vec<Delivery>,
     /// Those of them whose handle was lost to a refused change of the invisible time.
     pub without_handle: BTreeSet<MsgId>,
-    /// Threads that are taken.
+    /// Number of busy threads.
     pub busy: u16,
     /// Lanes that wait for a thread.
     pub pool_waiting: VecDeque<u32>,
-    /// How far a clean stop is.
+    /// Phase of a graceful shutdown.
     pub closing: Option<Closing>,
     open: Vec<OpenRequest>,
     tokens: u32,
     numbers: u32,
     attempts: u32,
     robin: u32,
-    /// Readable queues of topics, each with the number of the poll that told of them.
+    /// Readable queues by topic, each with the number of the poll that fetched them.
     routes: BTreeMap<TopicId, (Ms, Rc<[MessageQueue]>)>,
-    /// Whether it waits to ask for its settings again: there is one such wait at a time.
+    /// Whether a retry of the settings request is scheduled; at most one is.
     asks_again: bool,
     frozen: Vec<Event>,
 }
@@ -150,7 +148,7 @@ impl GrpcClient {
         matches!(self.status, Status::Running | Status::Stopping { .. })
     }
 
-    /// True until the process has ended; one that stands still will go on.
+    /// Whether the process has not ended; true while it is hung.
     pub fn is_alive(&self) -> bool {
         !matches!(self.status, Status::Ended(_))
     }
@@ -249,8 +247,8 @@ impl GrpcClient {
         self.ask(shared, limit_ms, Pending::Settings, |rpc| PopPacket::Settings { rpc, group });
     }
 
-    /// Without its first settings it asks again after a while. The period of its own goes on beside
-    /// that, so requests of both may fail: the second one adds no wait.
+    /// Schedules a retry if the initial settings are still missing. The periodic request may fail
+    /// too, but adds no second retry.
     fn on_settings_failed(&mut self, shared: &mut Shared) {
         if self.settings.is_none() && !std::mem::replace(&mut self.asks_again, true) {
             let again_ms = shared.model.grpc_receive_backoff_ms;
@@ -258,7 +256,7 @@ impl GrpcClient {
         }
     }
 
-    /// A packet arrives.
+    /// Handles an incoming packet.
     pub(crate) fn on_packet(&mut self, shared: &mut Shared, packet: Packet) {
         let Packet::Pop(packet) = packet else { return };
         if !self.is_running() {
@@ -267,15 +265,15 @@ impl GrpcClient {
         let Some(asked) = packet.answered().and_then(|(token, _)| self.close_request(token)) else {
             return;
         };
-        // A receive that is answered in the instant in which it was sent (a very short long poll, and
-        // no latency) is not repeated within it: time would stand still.
+        // A receive answered in the millisecond it was sent (very short long poll, no latency) is
+        // repeated 1 ms later, or virtual time would never advance.
         let pause_ms = Ms::from(asked.asked_ms == shared.now_ms);
         match (asked.what, packet) {
             (Pending::Settings, PopPacket::SettingsAre { settings, .. }) => {
                 self.fifo.get_or_insert(settings.fifo);
                 self.settings = Some(settings);
             }
-            // Refused, it keeps the assignments that it has.
+            // On a refusal, the current assignments are kept.
             (Pending::Assignment, PopPacket::Assigned { topic, result: Ok(all), .. }) => {
                 self.on_assigned(shared, topic, &all);
             }
@@ -322,11 +320,11 @@ impl GrpcClient {
         }
     }
 
-    /// A timer fires.
+    /// Handles a timer.
     pub(crate) fn on_timer(&mut self, shared: &mut Shared, timer: ClientTimer) {
         let ClientTimer::Grpc(timer) = timer else { return };
         match timer {
-            // A listener call that outlives `close()` returns all the same.
+            // A listener call that outlives `close()` still returns.
             GrpcTimer::ListenerEnd(number) => self.on_listener_end(shared, number),
             _ if !self.is_running() => {}
             GrpcTimer::Assignments => self.on_assignments_timer(shared),
@@ -355,9 +353,9 @@ impl GrpcClient {
         }
     }
 
-    /// `close()`. A push consumer sends no more receives and waits; a simple one leaves at once, and
-    /// what its application is handling goes on. The acknowledgement that follows is refused by the
-    /// closed client itself. Source: clients java `SimpleConsumerImpl.close`, `ack0`.
+    /// `close()`. A push consumer stops receiving and waits. A simple consumer leaves immediately
+    /// while its application keeps handling; the closed client then refuses the ack. Source:
+    /// clients java `SimpleConsumerImpl.close`, `ack0`.
     pub(crate) fn shut_down(&mut self, shared: &mut Shared) {
         self.status = Status::Stopping { until_ms: Ms::MAX };
         match self.kind {
@@ -386,7 +384,7 @@ impl GrpcClient {
         }
     }
 
-    /// Goes on with a clean stop when the last listener call has returned.
+    /// Continues a graceful shutdown when the last listener call has returned.
     fn after_calls(&mut self, shared: &mut Shared) {
         let idle = self.calls.is_empty() && self.pool_waiting.is_empty();
         if self.closing == Some(Closing::Threads) && idle {
@@ -428,18 +426,18 @@ impl GrpcClient {
         shared.fact(Fact::ConsumerStopped { client: self.id, how });
     }
 
-    /// The process stands still: its events wait.
+    /// Hangs the process, deferring its events.
     pub(crate) fn hang(&mut self, shared: &mut Shared) {
         self.status = Status::Hanging;
         shared.fact(Fact::ConsumerStopped { client: self.id, how: StopKind::Hang });
     }
 
-    /// Keeps an event for the time when a hanging process goes on.
+    /// Defers an event until the hung process resumes.
     pub(crate) fn freeze(&mut self, event: Event) {
         self.frozen.push(event);
     }
 
-    /// What was delivered to it while it stands still: it takes it when it goes on.
+    /// Returns the deliveries that arrived while it was hung and that it will process on resuming.
     pub fn received_standing(&self) -> impl Iterator<Item = &Delivery> {
         let answers = self.frozen.iter().filter_map(|event| match event {
             Event::Arrival {
@@ -451,7 +449,7 @@ impl GrpcClient {
         answers.flat_map(|list| list.iter())
     }
 
-    /// The process goes on; what waited happens now, in its order.
+    /// Resumes the process and runs the deferred events in order.
     pub(crate) fn resume(&mut self, shared: &mut Shared) {
         self.status = Status::Running;
         shared.fact(Fact::ConsumerResumed { client: self.id });

@@ -1,5 +1,5 @@
-//! Receive loops of a push consumer: one for each assigned queue object, one request after the
-//! other, whether the messages before are handled or not.
+//! Receive loops of a push consumer, one per assignment. Each sends one request at a time, without
+//! waiting for earlier messages to be handled.
 
 use std::rc::Rc;
 
@@ -13,18 +13,18 @@ use crate::protocol::pop_packet::{Assignment, Delivery, GrpcCode, PopPacket, Rec
 use crate::protocol::pop_timer::GrpcTimer;
 use crate::runtime::shared::Shared;
 
-/// A receive loop. It goes on with the filter that it began with, whatever its consumer subscribes to
-/// since, and also when the consumer has unsubscribed: the scan of assignments looks at subscribed topics
-/// alone. Source: clients java `PushConsumerImpl.scanAssignments`, `syncProcessQueue`.
+/// A receive loop. It keeps its initial filter when the subscription changes, and survives an
+/// unsubscribe, because the assignment scan covers only subscribed topics. Source: clients java
+/// `PushConsumerImpl.scanAssignments`, `syncProcessQueue`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ReceiveLoop {
     /// Number at its client.
     pub number: u32,
-    /// What it was assigned.
+    /// Its assignment.
     pub from: Assignment,
     /// Tags that it asks for; empty = all.
     pub tags: Rc<[u16]>,
-    /// It ends with the request under way.
+    /// Whether it ends after the pending request.
     pub dropped: bool,
     /// Attempt of the next request.
     pub attempt: AttemptId,
@@ -32,9 +32,9 @@ pub struct ReceiveLoop {
     pub cached: u32,
     /// Their bytes.
     pub bytes: u64,
-    /// A request is under way.
+    /// Whether a request is pending.
     pub receiving: bool,
-    /// When the next request is sent, while it pauses.
+    /// Time of the next request, while it is paused.
     pub pause_until_ms: Option<Ms>,
 }
 
@@ -92,8 +92,8 @@ impl GrpcClient {
         }
     }
 
-    /// What it reads as things are: its receive loops with the filters that they began with, and what it
-    /// subscribes to where it has none yet.
+    /// Returns its effective subscriptions: the filters of its receive loops, and the declared ones
+    /// for topics without a loop.
     pub fn reads(&self, shared: &Shared) -> Rc<[Subscribed]> {
         let now = shared.subscriptions_of(self.id, self.group);
         if self.loops.is_empty() || shared.names.own_subscriptions.is_empty() {
@@ -246,7 +246,7 @@ impl GrpcClient {
         self.receive_later(shared, number, pause_ms);
     }
 
-    /// A message is finished: it leaves its loop's cache.
+    /// Removes a finished message from its loop's cache.
     pub(super) fn evict(&mut self, number: u32, delivery: &Delivery) {
         if let Some(own) = self.receive_loop(number) {
             own.cached = own.cached.saturating_sub(1);

@@ -1,5 +1,5 @@
-//! The simple consumer: nothing happens unless its application asks. It has no retry of its own; a
-//! message that is not acknowledged comes again when it is visible again.
+//! The `SimpleConsumer`, driven entirely by its application. It does not retry; an unacknowledged
+//! message is redelivered when its invisible time ends.
 
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ use crate::protocol::pop_packet::{
 use crate::protocol::pop_timer::GrpcTimer;
 use crate::runtime::shared::Shared;
 
-/// Number of the receives that commands ask for.
+/// Loop number used for scripted receives.
 const SCRIPTED: u32 = u32::MAX;
 
 impl GrpcClient {
@@ -63,7 +63,7 @@ impl GrpcClient {
             return self.nothing_to_receive(shared, number);
         };
         let queues = self.readable(shared, topic);
-        // Nothing to read was ever known: the proxy will say so.
+        // With no known readable queue, send anyway and let the proxy report the error.
         let none = MessageQueue { topic, broker: BrokerId(0), id: 0 };
         let queue = queues.get(turn / each % queues.len().max(1)).copied().unwrap_or(none);
         let from = Assignment { topic, broker: queue.broker, queue: None };
@@ -83,8 +83,8 @@ impl GrpcClient {
         });
     }
 
-    /// "There is no topic to receive message": the client says so itself, and its application calls again
-    /// as after any exception. Source: clients java `SimpleConsumerImpl.receive0`.
+    /// Handles the client-side error "There is no topic to receive message". The application
+    /// retries as after any exception. Source: clients java `SimpleConsumerImpl.receive0`.
     fn nothing_to_receive(&mut self, shared: &mut Shared, number: u32) {
         if number != SCRIPTED {
             let pause_ms = shared.model.grpc_receive_backoff_ms;
@@ -92,8 +92,8 @@ impl GrpcClient {
         }
     }
 
-    /// Queues of a topic that it takes in turn, as of its last poll of the route that told of any.
-    /// Source: clients java `SubscriptionLoadBalancer`, `ClientImpl.updateRouteCache`.
+    /// Returns a topic's queues for round robin, from the last non-empty route poll. Source:
+    /// clients java `SubscriptionLoadBalancer`, `ClientImpl.updateRouteCache`.
     fn readable(&mut self, shared: &Shared, topic: TopicId) -> Rc<[MessageQueue]> {
         let model = &shared.model;
         let first_ms = self.created_ms + model.grpc_route_initial_delay_ms;
@@ -146,9 +146,9 @@ impl GrpcClient {
         }
     }
 
-    /// The application handled a message. What failed is left alone, and with it, in an ordered
-    /// group, what came behind it and is held back by it: the rest of its queue, or of its message
-    /// group in the articles' model.
+    /// Acknowledges a handled message. A failed one is left unacknowledged, as are, in an ordered
+    /// group, the later messages that it blocks: the rest of its queue, or of its message group in
+    /// the `documents` model.
     pub(super) fn after_simple_call(&mut self, shared: &mut Shared, call: &GrpcCall) {
         if matches!(call.outcome, Outcome::Success | Outcome::Commit) {
             return self.act(shared, call.lane, Act::Ack);
@@ -225,8 +225,8 @@ impl GrpcClient {
                     Act::Ack => ActKind::Ack,
                     Act::Dead => ActKind::DeadLetter,
                 };
-                // The SDK takes the handle out of the answer before it looks at the code, and an answer
-                // that refuses has none (clients java `changeInvisibleDuration0`).
+                // The SDK copies the handle from the response before it checks the code, and an
+                // error response has none (clients java `changeInvisibleDuration0`).
                 if answered && matches!(act, Act::Change(_)) {
                     self.without_handle.insert(msg);
                 }
@@ -241,7 +241,7 @@ impl GrpcClient {
 }
 
 impl GrpcClient {
-    /// Receives that are under way.
+    /// Number of pending receives.
     pub fn receives(&self) -> usize {
         self.open.iter().filter(|r| matches!(r.what, Pending::Receive { .. })).count()
     }
