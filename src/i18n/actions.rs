@@ -1,9 +1,9 @@
-//! What people can do by hand: the lines of menus, the form for a message, what was done.
+//! Texts of manual actions: menu items, the send form and confirmations.
 
 use lockstep_view::actions::{DraftError, Field, MAX_AT_ONCE};
 
 crate::catalogue! {
-    /// What people can do by hand.
+    /// Texts of manual actions.
     DeedText;
     plain {
         send = "Send a message", "发送消息";
@@ -90,7 +90,7 @@ crate::catalogue! {
 }
 
 impl DeedText {
-    /// What to write into a field that is wrong.
+    /// Returns the validation message for a form error.
     pub fn wrong(self, wrong: DraftError, name: &str) -> String {
         match wrong {
             DraftError::Unknown(_) => self.unknown(name),
@@ -103,7 +103,7 @@ impl DeedText {
         }
     }
 
-    /// The name of a field.
+    /// Returns the label of a form field.
     pub fn field(self, field: Field) -> &'static str {
         match field {
             Field::Producer => self.producer(),

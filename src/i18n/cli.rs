@@ -1,9 +1,9 @@
-//! What the command line says: its help, what is wrong with a call, and the heads of its answers.
+//! Texts of the command line: help, usage errors and result summaries.
 
 use crate::Locale;
 
 crate::catalogue! {
-    /// Sentences of the command line. Pieces between backticks are typed as they stand.
+    /// Messages of the command line. Text between backticks is literal input.
     CliText;
     plain {
         empty = "say what to do", "请写明要做什么";
@@ -48,7 +48,7 @@ crate::catalogue! {
 }
 
 impl CliText {
-    /// So many expectations.
+    /// Formats a number of expectations.
     pub fn expectations(self, count: usize) -> String {
         match (self.0, count) {
             (Locale::En, 1) => "1 expectation".to_owned(),
@@ -57,7 +57,7 @@ impl CliText {
         }
     }
 
-    /// How the command line is used.
+    /// Returns the help text.
     pub fn help(self) -> &'static str {
         self.0.pick(HELP_EN, HELP_ZH)
     }

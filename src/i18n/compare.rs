@@ -1,4 +1,4 @@
-//! What two runs side by side are said to do differently.
+//! Texts of the comparison of two runs.
 
 use lockstep_scenario::Variant;
 use lockstep_sim::protocol::command::Command;
@@ -12,7 +12,7 @@ use crate::sentence::Speaker;
 use crate::{clock, left, Locale};
 
 crate::catalogue! {
-    /// Two runs side by side.
+    /// Texts of the comparison view.
     CompareText;
     plain {
         title = "Two runs on one clock", "同一时钟上的两次运行";
@@ -84,7 +84,7 @@ crate::catalogue! {
 }
 
 impl CompareText {
-    /// The name of a run.
+    /// Returns the display name of a run.
     pub fn name(self, side: Side) -> &'static str {
         match side {
             Side::First => self.first(),
@@ -92,7 +92,7 @@ impl CompareText {
         }
     }
 
-    /// What a variant changes.
+    /// Describes the change that a variant makes.
     pub fn variant(self, variant: Variant) -> String {
         match variant {
             Variant::Concurrent => self.concurrent().to_owned(),
@@ -107,7 +107,7 @@ impl CompareText {
     }
 }
 
-/// Two runs in one language.
+/// Formatter of a comparison in one language.
 #[derive(Clone, Copy)]
 pub struct Contrast<'a> {
     /// The comparison.
@@ -125,7 +125,7 @@ impl Contrast<'_> {
         Speaker { world: self.compared.world(side), locale: self.locale }
     }
 
-    /// What a run does where they part.
+    /// Describes what a run does at the divergence.
     pub fn did(&self, first: &Divergence, side: Side) -> String {
         let Did { how, record, .. } = first.sides[side.index()];
         let (texts, speaker) = (self.texts(), self.speaker(side));
@@ -147,7 +147,7 @@ impl Contrast<'_> {
         }
     }
 
-    /// Which consumer a run does not let start, and why.
+    /// Describes a rejected consumer start and its reason.
     fn not_started(&self, side: Side, fact: &Fact) -> Option<String> {
         let Fact::CommandRefused { index } = fact else { return None };
         let (Command::StartConsumer { name, .. } | Command::Pop(PopCommand::Start { name, .. })) =
@@ -160,13 +160,13 @@ impl Contrast<'_> {
         Some(self.texts().not_started(name, &why))
     }
 
-    /// Why a run does not do then what the other one does.
+    /// Explains why a run does not do what the other does at the divergence.
     pub fn why(&self, first: &Divergence, side: Side) -> Option<String> {
         let why = first.sides[side.index()].why?;
         Some(self.speaker(side).headline(&why, None))
     }
 
-    /// What became of a message.
+    /// Describes the status of a message in one run.
     pub fn standing(&self, side: Side, row: &Difference) -> String {
         let Standing { state, at_ms, queue, attempts, also, .. } = row.sides[side.index()];
         let (texts, at) = (self.texts(), clock(at_ms));
@@ -200,7 +200,7 @@ impl Contrast<'_> {
         }
     }
 
-    /// The consumer group of a row, by the run that has it.
+    /// Returns the name of a row's consumer group, from whichever run has it.
     fn group(&self, row: &Difference) -> Option<String> {
         let in_run = |side: Side| {
             let group = row.group[side.index()]?;
@@ -209,7 +209,7 @@ impl Contrast<'_> {
         Side::BOTH.into_iter().find_map(in_run)
     }
 
-    /// The message of a row, with its consumer group where a run has several.
+    /// Returns the label of a row's message, with its consumer group if a run has several.
     pub fn message(&self, row: &Difference) -> String {
         let in_run = |side: Side| Some(self.speaker(side).msg(row.sides[side.index()].msg?));
         let msg = Side::BOTH.into_iter().find_map(in_run).unwrap_or_default();
@@ -221,7 +221,7 @@ impl Contrast<'_> {
         }
     }
 
-    /// The messages of an order, in a run.
+    /// Lists a row's messages in the order of one run.
     pub fn order(&self, side: Side, row: &OrderRow) -> String {
         let speaker = self.speaker(side);
         let msgs = row.sides[side.index()].iter().map(|msg| speaker.msg(*msg));

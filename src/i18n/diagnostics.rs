@@ -1,15 +1,15 @@
-//! What is wrong with a scenario's text: what stands there, what was expected, what to do. The place is
-//! told by whoever shows it.
+//! Messages of scenario diagnostics: what was found, what was expected and how to fix it. The
+//! caller adds the position.
 
 use lockstep_scenario::{write_time, Diagnostic, DiagnosticKind, Expected, NameKind};
 
 use super::{slots, Locale};
 
-/// Most alternatives that a sentence lists; the editor's completion lists all.
+/// Maximum number of alternatives listed in a message; the editor's completion lists all.
 const LISTED_MAX: usize = 8;
 
 crate::catalogue! {
-    /// Mistakes. Pieces between backticks are text of the file.
+    /// Diagnostic messages. Text between backticks is scenario source.
     ProblemText;
     plain {
         ends_early = "The line ends too early", "这一行没有写完";
@@ -67,7 +67,7 @@ crate::catalogue! {
     }
 }
 
-/// The sentence of a problem, without its place.
+/// Returns the message of a diagnostic, without its position.
 pub fn sentence(locale: Locale, problem: &Diagnostic) -> String {
     let text = ProblemText(locale);
     let fix = problem.fix.as_ref().map(|fix| fix.replacement.as_str());
@@ -79,7 +79,8 @@ pub fn sentence(locale: Locale, problem: &Diagnostic) -> String {
 }
 
 impl ProblemText {
-    /// What is wrong, without full stop. Where a replacement is offered, that is what to do.
+    /// Describes an error, without a full stop. If a replacement is suggested, other advice is
+    /// omitted.
     fn kind(self, kind: &DiagnosticKind, mended: bool) -> String {
         match kind {
             DiagnosticKind::Expected { expected, found, subject } => {
@@ -91,7 +92,7 @@ impl ProblemText {
                     what = self.about(&what, name, self.name(*kind));
                 }
                 let all = self.list(expected, found.as_deref());
-                // Between a Chinese character and a Latin one stands a blank.
+                // Chinese and Latin characters are separated by a space.
                 let gap = if all.starts_with(|c: char| c.is_ascii()) { " " } else { "" };
                 self.expected(&what, &(self.0.pick("", gap).to_owned() + &all))
             }
@@ -128,7 +129,7 @@ impl ProblemText {
         }
     }
 
-    /// Mistakes of place, number and size.
+    /// Describes errors of position, count and size.
     fn bounds(self, kind: &DiagnosticKind) -> String {
         match *kind {
             DiagnosticKind::Twice { word, line } => self.twice(word, line),
@@ -168,8 +169,8 @@ impl ProblemText {
         }
     }
 
-    /// `a`, `b` or `c`; where what stands there has the form of some values, only those: it is a value
-    /// outside its range.
+    /// Formats alternatives as "`a`, `b` or `c`". If the found word has the form of some expected
+    /// values, it is out of range and only those are listed.
     fn list(self, all: &[Expected], found: Option<&str>) -> String {
         let alike = |one: &&Expected| match (one, found) {
             (Expected::Value(row), Some(found)) => {
@@ -204,7 +205,8 @@ impl ProblemText {
     }
 }
 
-/// The form of a number, with its unit: digits are alike. None for everything else.
+/// Returns the form of a number: its unit with a placeholder for the digits. `None` if the word is
+/// not a number.
 fn form(word: &str) -> Option<String> {
     word.starts_with(|c: char| c.is_ascii_digit()).then(|| {
         let unit = word.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
@@ -222,7 +224,8 @@ mod tests {
 
     const GROUND: &str = "topic orders FIFO 2 queues\ngroup billing reads orders orderly\nproducer p1 to orders\nconsumer c1 in billing\nat 1s p1 sends A1 A2\n";
 
-    /// A line with a mistake below [`GROUND`] (or a whole text), its code, and its two sentences.
+    /// Test cases: an invalid line to append to [`GROUND`] (or a whole scenario), its code, and
+    /// its message in both languages.
     const MISTAKES: &[(&str, &str, &str, &str)] = &[
         ("at 3s billing max-reconsume-tries 3", "expected", "`max-reconsume-tries` cannot stand here (`billing` is a consumer group): expected ", "此处不能是 `max-reconsume-tries`（`billing` 是消费组），应为"),
         ("at 5s disk 101% full", "expected", "`101%` cannot stand here: expected a percentage, 0% to 100% (92%).", "此处不能是 `101%`，应为百分比，0% 至 100%（92%）。"),
@@ -290,7 +293,7 @@ mod tests {
         all
     }
 
-    /// Every code; a kind that is new does not compile here.
+    /// Returns all diagnostic codes. The exhaustive match fails to compile when a kind is added.
     fn codes() -> BTreeSet<&'static str> {
         use DiagnosticKind as K;
         let known = |kind: &K| match kind {
@@ -343,7 +346,7 @@ mod tests {
             let said = Locale::ALL.map(|locale| sentence(locale, &problem));
             assert!(said[0].starts_with(en), "{text}: {}", said[0]);
             assert!(said[1].starts_with(zh), "{text}: {}", said[1]);
-            // The pieces of the file are the same, and nothing but they is English in the Chinese.
+            // Both languages quote the same source text, and the Chinese contains no other English.
             let pieces = |said: &str| -> BTreeSet<String> {
                 said.split('`').skip(1).step_by(2).map(str::to_owned).collect()
             };

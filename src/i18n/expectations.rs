@@ -1,4 +1,4 @@
-//! What became of an expectation, in every language of the page.
+//! Texts of expectation results and guarantee violations.
 
 use lockstep_scenario::Instead;
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
@@ -6,11 +6,11 @@ use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use super::sentence::Speaker;
 use super::{clock, number};
 
-/// Most labels of a sequence that are written out.
+/// Maximum number of labels printed for a sequence.
 const SEQUENCE_MAX: usize = 24;
 
 crate::catalogue! {
-    /// Sentences about expectations and broken guarantees.
+    /// Messages about expectations and guarantee violations.
     JudgedText;
     plain {
         did_not = "It did not happen.", "它没有发生。";
@@ -34,7 +34,7 @@ crate::catalogue! {
     }
 }
 
-/// What happened instead; None when the facts speak for themselves.
+/// Describes what happened instead of the expectation; `None` if the listed facts suffice.
 pub fn instead(
     speaker: &Speaker<'_>,
     instead: &Instead,
@@ -75,12 +75,12 @@ pub fn instead(
     })
 }
 
-/// A broken guarantee in a sentence with its instant.
+/// Describes a guarantee violation, prefixed with its time.
 pub fn violation(speaker: &Speaker<'_>, violation: &Violation) -> String {
     format!("{} {}", clock(violation.at_ms), broken(speaker, violation))
 }
 
-/// A broken guarantee in a sentence.
+/// Describes a guarantee violation.
 pub fn broken(speaker: &Speaker<'_>, violation: &Violation) -> String {
     let texts = JudgedText(speaker.locale);
     match violation.broken {

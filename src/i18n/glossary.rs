@@ -1,9 +1,9 @@
-//! The glossary: the field's terms, each in one sentence, and where a text uses them first.
+//! Glossary of one-sentence definitions, and detection of the first use of each term in a text.
 
 use super::Locale;
 
 crate::catalogue! {
-    /// What stands around the terms.
+    /// Labels of the glossary.
     GlossaryText;
     plain {
         all = "Terms", "术语";
@@ -14,53 +14,53 @@ crate::catalogue! {
     }
 }
 
-/// The state of a message that a term is the name of; a token of that shape stands beside it.
+/// The message state that a term names; a token of that shape is drawn beside the term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shape {
     /// Built, not stored.
     Initialised,
     /// Can be delivered.
     Ready,
-    /// With a consumer.
+    /// In flight at a consumer.
     InFlight,
-    /// Delivered by POP, hidden for a while.
+    /// Delivered by POP and temporarily invisible.
     Invisible,
-    /// Failed, to be tried again.
+    /// Failed and waiting for a retry.
     Retry,
-    /// Held back by another message.
+    /// Blocked by another message.
     Blocked,
-    /// Put aside until its time.
+    /// Delayed until its due time.
     Scheduled,
     /// Consumed.
     Acknowledged,
-    /// Given up.
+    /// Dead-lettered.
     Dead,
 }
 
-/// A term.
+/// A glossary term.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Term {
-    /// How texts write it, English and Chinese, its name first. English plurals need no entry.
+    /// English and Chinese spellings, the display name first. English plurals need no entry.
     forms: (&'static [&'static str], &'static [&'static str]),
     told: (&'static str, &'static str),
     /// Chapter and number of the lesson that teaches it.
     pub lesson: (usize, usize),
-    /// The state that it is the name of.
+    /// The message state that it names, if any.
     pub shape: Option<Shape>,
 }
 
 impl Term {
-    /// What tells it from other terms, in any language: its first English form, as one word.
+    /// Returns a language-independent id: the first English spelling, hyphenated.
     pub fn id(&self) -> String {
         self.forms.0[0].replace(' ', "-")
     }
 
-    /// Its name.
+    /// Returns the display name.
     pub fn name(&self, locale: Locale) -> &'static str {
         self.forms(locale)[0]
     }
 
-    /// What it is, in one sentence.
+    /// Returns the one-sentence definition.
     pub fn told(&self, locale: Locale) -> &'static str {
         locale.pick(self.told.0, self.told.1)
     }
@@ -69,13 +69,13 @@ impl Term {
         locale.pick(self.forms.0, self.forms.1)
     }
 
-    /// How many bytes at the beginning of a text are this term.
+    /// Returns the byte length of this term if `text` starts with it.
     fn begins(&self, locale: Locale, text: &str) -> Option<usize> {
         self.forms(locale).iter().filter_map(|form| begins(form, text)).max()
     }
 }
 
-/// How many bytes at the beginning of a text are a form, or its plural.
+/// Returns the byte length of `form` or its plural if `text` starts with it.
 fn begins(form: &str, text: &str) -> Option<usize> {
     let same = text.get(..form.len()).is_some_and(|head| head.eq_ignore_ascii_case(form));
     let ends = |rest: &&str| !(form.ends_with(in_word) && rest.starts_with(in_word));
@@ -85,24 +85,25 @@ fn begins(form: &str, text: &str) -> Option<usize> {
     Some(text.len() - rest.len())
 }
 
-/// What English words, constants and names are made of. Chinese has no gaps between words.
+/// Whether a character can be part of an English word, constant or name. Chinese has no word
+/// boundaries.
 fn in_word(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '%')
 }
 
-/// A piece of a text.
+/// A segment of a text.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Piece<'a> {
-    /// Words.
+    /// Plain text.
     Plain(&'a str),
-    /// What stands between backticks.
+    /// Code between backticks.
     Code(&'a str),
-    /// A term where it appears first, as the text writes it.
+    /// The first use of a term, as spelled in the text.
     Term(&'a str, &'static Term),
 }
 
-/// The pieces of a text: each term is found where it appears first, the longest one at a place, and
-/// none in code.
+/// Splits a text into segments, marking the first use of each term outside code. The longest match
+/// wins.
 pub fn pieces(locale: Locale, text: &str) -> Vec<Piece<'_>> {
     let mut found: Vec<Piece<'_>> = Vec::new();
     for (index, part) in text.split('`').enumerate() {
@@ -118,7 +119,7 @@ pub fn pieces(locale: Locale, text: &str) -> Vec<Piece<'_>> {
                 at += c.len_utf8();
                 continue;
             };
-            // Inside a longer term no shorter one is looked for.
+            // Do not match shorter terms inside a longer one.
             let end = at + length;
             let is_known =
                 |piece: &Piece<'_>| matches!(piece, Piece::Term(_, known) if *known == term);
@@ -134,7 +135,7 @@ pub fn pieces(locale: Locale, text: &str) -> Vec<Piece<'_>> {
     found
 }
 
-/// The longest term that a text begins with, and its length in bytes.
+/// Returns the longest term that a text starts with, and its byte length.
 fn longest(locale: Locale, text: &str) -> Option<(&'static Term, usize)> {
     let found = TERMS.iter().filter_map(|term| Some((term, term.begins(locale, text)?)));
     found.max_by_key(|(_, length)| *length)
@@ -142,7 +143,7 @@ fn longest(locale: Locale, text: &str) -> Option<(&'static Term, usize)> {
 
 macro_rules! terms {
     ($(($chapter:literal . $number:literal $($shape:ident)?) $en:expr, $zh:expr; $told_en:literal, $told_zh:literal;)*) => {
-        /// All terms, in the order in which the lessons need them.
+        /// All terms, in the order in which the lessons introduce them.
         pub static TERMS: &[Term] = &[$(Term {
             forms: (&$en, &$zh),
             told: ($told_en, $told_zh),

@@ -1,7 +1,7 @@
-//! The legend of keys.
+//! Texts of the keyboard shortcut help.
 
 crate::catalogue! {
-    /// The legend of keys.
+    /// Descriptions of the keyboard shortcuts.
     KeysText;
     plain {
         title = "Keys", "按键";

@@ -1,17 +1,14 @@
-//! Every text that people read, in every language of the page. A table row holds all languages,
-//! so a missing translation does not compile; texts with parameters are functions.
+//! All user-facing text, in English and Chinese. Each catalogue entry holds both languages, so a
+//! missing translation does not compile. Texts with parameters are functions.
 
 pub mod actions;
 pub mod cli;
 pub mod compare;
 mod compat;
-pub mod explain;
-pub mod glossary;
-pub mod shell;
-pub mod stage;
-// Texts of the timeline, the transport and the panel.
 pub mod diagnostics;
 pub mod expectations;
+pub mod explain;
+pub mod glossary;
 pub mod keys;
 pub mod log;
 pub mod log_broker;
@@ -20,7 +17,9 @@ pub mod panel;
 pub mod picker;
 mod plural;
 pub mod sentence;
+pub mod shell;
 mod slots;
+pub mod stage;
 pub mod timeline;
 pub mod views;
 
@@ -28,7 +27,7 @@ pub mod views;
 pub use compat::*;
 pub use plural::resolve_plurals;
 
-/// A language of the page.
+/// A user interface language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
 pub enum Locale {
     /// English.
@@ -42,7 +41,7 @@ impl Locale {
     /// All languages, in the order of the menu.
     pub const ALL: [Self; 2] = [Self::En, Self::Zh];
 
-    /// The BCP 47 tag, as in `<html lang>`.
+    /// Returns the BCP 47 tag, as in `<html lang>`.
     pub fn tag(self) -> &'static str {
         match self {
             Self::En => "en",
@@ -50,7 +49,7 @@ impl Locale {
         }
     }
 
-    /// The short name on the button.
+    /// Returns the short label for the language button.
     pub fn short(self) -> &'static str {
         match self {
             Self::En => "EN",
@@ -58,7 +57,7 @@ impl Locale {
         }
     }
 
-    /// The language that a BCP 47 tag asks for; English when it is none of ours.
+    /// Returns the language for a BCP 47 tag, defaulting to English.
     pub fn of_tag(tag: &str) -> Self {
         if tag.get(..2).is_some_and(|start| start.eq_ignore_ascii_case("zh")) {
             Self::Zh
@@ -67,7 +66,7 @@ impl Locale {
         }
     }
 
-    /// Picks one of two values.
+    /// Returns the value for this language.
     pub fn pick<T>(self, en: T, zh: T) -> T {
         match self {
             Self::En => en,
@@ -76,8 +75,8 @@ impl Locale {
     }
 }
 
-/// A catalogue of one area: `name = "English", "中文";` for plain texts and
-/// `name(count: u32) = "{count} sent", "已发 {count}";` for texts with parameters.
+/// Defines a message catalogue: `name = "English", "中文";` for plain texts and `name(count: u32) =
+/// "{count} sent", "已发 {count}";` for texts with parameters.
 #[macro_export]
 macro_rules! catalogue {
     (
@@ -108,7 +107,7 @@ macro_rules! catalogue {
                     }
                 }
             )*
-            /// Each text with parameters, in the language, with 1 for every number.
+            /// Renders every parameterized text with 1 for each number.
             #[cfg(test)]
             pub(crate) fn with_one(self) -> Vec<(&'static str, String)> {
                 vec![$((
@@ -120,7 +119,7 @@ macro_rules! catalogue {
     };
 }
 
-/// A whole number with a thin space between thousands and a real minus sign.
+/// Formats an integer with thin spaces between thousands and a Unicode minus sign.
 pub fn number(value: i64) -> String {
     let digits = value.unsigned_abs().to_string();
     let mut out = String::with_capacity(digits.len() + digits.len() / 3 * 3 + 3);
@@ -136,7 +135,7 @@ pub fn number(value: i64) -> String {
     out
 }
 
-/// An instant as `00:11.900`; from an hour on `1:00:11.900`.
+/// Formats a time as `00:11.900`, or from one hour on as `1:00:11.900`.
 pub fn clock(ms: i64) -> String {
     let ms = ms.max(0);
     let (hours, minutes) = (ms / 3_600_000, ms / 60_000 % 60);
@@ -148,11 +147,11 @@ pub fn clock(ms: i64) -> String {
     }
 }
 
-/// A remaining time: `0.3 s`, from 60 s on `29 m 51 s`, from an hour on `1 h 59 m`.
+/// Formats a remaining time: `0.3 s`, from 60 s on `29 m 51 s`, from one hour on `1 h 59 m`.
 pub fn left(ms: i64) -> String {
     let ms = ms.max(0);
     if ms < 60_000 {
-        // Rounded up to the next tenth, so that 0.0 is shown only when the time is over.
+        // Round up to the next tenth, so that 0.0 appears only once the time has elapsed.
         let tenths = (ms + 99) / 100;
         if tenths < 600 {
             return format!("{}.{} s", tenths / 10, tenths % 10);
@@ -166,7 +165,7 @@ pub fn left(ms: i64) -> String {
     }
 }
 
-/// A span as long as it is: `0 s`, `0.4 s`, `2 s`, `1 m 30 s`, `1 h 5 m`.
+/// Formats a duration: `0 s`, `0.4 s`, `2 s`, `1 m 30 s`, `1 h 5 m`.
 pub fn span(ms: i64) -> String {
     let ms = ms.max(0);
     let (hours, minutes, rest) = (ms / 3_600_000, ms / 60_000 % 60, ms % 60_000);
@@ -186,7 +185,7 @@ pub fn span(ms: i64) -> String {
     parts.join(" ")
 }
 
-/// A remaining time in whole seconds, for leases: `49 s`.
+/// Formats a remaining time in whole seconds, for leases: `49 s`.
 pub fn left_seconds(ms: i64) -> String {
     format!("{} s", (ms.max(0) + 999) / 1_000)
 }

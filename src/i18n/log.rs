@@ -1,4 +1,4 @@
-//! The sentences of the log, one for each kind of fact. The page fills them in.
+//! Catalogues of the event log: one sentence template for each kind of fact.
 
 crate::catalogue! {
     /// Sentences of the log.
@@ -96,7 +96,7 @@ crate::catalogue! {
 }
 
 crate::catalogue! {
-    /// Reasons and short words inside the sentences.
+    /// Reasons and other fragments used inside log sentences.
     Reason;
     plain {
         selector_threw = "the selector returned an index outside the queue list", "选择器返回的下标超出队列列表";
@@ -182,7 +182,7 @@ crate::catalogue! {
 }
 
 crate::catalogue! {
-    /// What commands do, in a few words: marks of the timeline and lines of the log.
+    /// Short descriptions of commands, for timeline marks and log lines.
     Action;
     plain {
         first_broker = "the broker", "Broker";

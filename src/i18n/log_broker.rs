@@ -1,7 +1,7 @@
 //! Sentences of the log about brokers, routes, subscriptions, resets, retention and transactions.
 
 crate::catalogue! {
-    /// Sentences about brokers and what they keep.
+    /// Log sentences about brokers and their storage.
     BrokerLog;
     plain {
         offline = "the broker stopped cleanly", "Broker 正常停止";

@@ -1,7 +1,7 @@
 //! Sentences of the log about proxies, POP and gRPC clients.
 
 crate::catalogue! {
-    /// Sentences about the second consumption stack.
+    /// Log sentences about gRPC/POP.
     PopLog;
     plain {
         no_answer = "no answer", "无应答";

@@ -1,7 +1,7 @@
-//! Texts of the panel: lesson, why, inspect, scenario.
+//! Texts of the side panel: its lesson, explanation, inspector and scenario tabs.
 
 crate::catalogue! {
-    /// The panel.
+    /// Texts of the side panel.
     PanelText;
     plain {
         tabs = "Panel", "面板";
@@ -72,7 +72,7 @@ crate::catalogue! {
 }
 
 crate::catalogue! {
-    /// The editor of the scenario's text.
+    /// Texts of the scenario editor.
     EditorText;
     plain {
         text = "Scenario text", "场景文本";
@@ -117,12 +117,12 @@ crate::catalogue! {
     }
 }
 
-/// A scenario to begin with.
+/// Returns the template for a new scenario.
 pub fn new_scenario(locale: super::Locale) -> &'static str {
     locale.pick(include_str!("new/en.scn"), include_str!("new/zh.scn"))
 }
 
-/// One problem.
+/// Returns the singular text "1 problem".
 pub fn one_problem(locale: super::Locale) -> &'static str {
     locale.pick("1 problem", "1 个问题")
 }

@@ -1,9 +1,9 @@
-//! Texts of the list of scenarios.
+//! Texts of the scenario picker.
 
 use super::Locale;
 
 crate::catalogue! {
-    /// The list of scenarios.
+    /// Texts of the scenario picker.
     PickerText;
     plain {
         title = "Scenarios", "场景";
@@ -34,12 +34,12 @@ macro_rules! chapters {
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
         pub enum Chapter {
             $($(#[$doc])* $chapter,)*
-            /// Everything without a chapter.
+            /// Scenarios that belong to no chapter.
             More,
         }
 
         impl Chapter {
-            /// The chapter of a number.
+            /// Returns the chapter with this number.
             pub fn of(number: usize) -> Self {
                 match number {
                     $($number => Self::$chapter,)*
@@ -47,7 +47,7 @@ macro_rules! chapters {
                 }
             }
 
-            /// Its name.
+            /// Returns the chapter title.
             pub fn name(self, locale: Locale) -> &'static str {
                 match self {
                     $(Self::$chapter => locale.pick($en, $zh),)*
@@ -61,15 +61,15 @@ macro_rules! chapters {
 chapters! {
     /// Groups, queues, states.
     1 Basics = "The basics", "基础";
-    /// How senders keep and break the order.
+    /// Ordering on the producer side.
     2 Producing = "Producing in order", "顺序生产";
-    /// How consumers keep and break it.
+    /// Ordering on the consumer side.
     3 Consuming = "Consuming in order", "顺序消费";
-    /// Owners of queues.
+    /// Queue ownership.
     4 Locks = "Locks and rebalance", "锁与重平衡";
-    /// What a failure blocks.
+    /// Blocking after a failure.
     5 Failure = "Failure and retry", "失败与重试";
-    /// The 5.x path.
+    /// POP consumption in 5.x.
     6 Pop = "POP, SimpleConsumer", "POP 与 SimpleConsumer";
     /// Delayed messages.
     7 Delay = "Delay levels", "延迟级别";
@@ -77,6 +77,6 @@ chapters! {
     8 Offsets = "Offsets and reset", "位点与重置";
     /// Load and queue counts.
     9 Scaling = "Scaling and hot groups", "扩展与热点";
-    /// What other brokers do.
+    /// Behaviour of other message brokers.
     10 Beyond = "Beyond RocketMQ", "RocketMQ 之外";
 }

@@ -1,7 +1,8 @@
-//! Words that depend on the number before them, and the test that none was forgotten.
+//! English plural selection in catalogue texts, and a test that checks every catalogue for missing
+//! singulars.
 
-/// An English text with each `‹one|many›` settled by the number before it: the last word before it that
-/// is a number or the name of a thing. `1 ‹queue|queues›` is `1 queue`.
+/// Resolves each `‹one|many›` in an English text by the last number before it: `1 ‹queue|queues›`
+/// becomes `1 queue`.
 pub fn resolve_plurals(text: String) -> String {
     if !text.contains('‹') {
         return text;
@@ -27,10 +28,10 @@ fn ends_with_one(text: &str) -> bool {
     last == Some("1")
 }
 
-/// What a text with parameters is tried with: the number 1, and a name for everything that is no number.
+/// Test value for a text parameter: 1 for numbers and a placeholder name for anything else.
 #[cfg(test)]
 pub(crate) trait One {
-    /// The value for a parameter of this name.
+    /// Returns the value for the parameter with this name.
     fn one(name: &str) -> Self;
 }
 
@@ -58,7 +59,7 @@ impl One for char {
 #[cfg(test)]
 impl One for &str {
     fn one(name: &str) -> Self {
-        // Numbers with separators come as texts.
+        // Formatted numbers are passed as strings.
         const COUNTS: &[&str] =
             &["count", "events", "waiting", "messages", "others", "more", "expectations"];
         if COUNTS.contains(&name) {
@@ -90,7 +91,7 @@ mod tests {
         };
     }
 
-    /// Every catalogue, each text with 1 for each of its numbers.
+    /// Renders every catalogue with 1 for each number.
     fn all() -> Vec<(&'static str, Vec<(&'static str, String)>)> {
         every![
             crate::cli::CliText,

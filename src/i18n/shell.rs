@@ -1,7 +1,7 @@
-//! Texts of the header and of the page around the regions.
+//! Texts of the page shell: the header and the layout around the regions.
 
 crate::catalogue! {
-    /// Header and page.
+    /// Texts of the page shell.
     Shell;
     plain {
         home = "Lockstep, to the list of lessons", "Lockstep，回到课程列表";

@@ -1,6 +1,7 @@
-//! What the values of the scenario language are, in Chinese. The English is the core's own.
+//! Chinese descriptions of the scenario language's value types. The English ones are in
+//! `lockstep-scenario`.
 
-/// What a value is, by the name that the core's table gives its kind.
+/// Returns the Chinese description of a value type, by its name in the slot table.
 pub(super) fn chinese(kind: &str) -> &'static str {
     match kind {
         "time" => "运行中的时刻，最长 1000 天",
@@ -73,7 +74,7 @@ mod tests {
         }
     }
 
-    /// Bounds are said in both languages alike.
+    /// Both languages state the same bounds.
     #[test]
     fn the_numbers_are_those_of_the_english() {
         let numbers = |text: &str| -> Vec<u64> {

@@ -9,7 +9,7 @@ use lockstep_view::stage::{
 use super::Locale;
 
 crate::catalogue! {
-    /// The stage.
+    /// Texts of the stage.
     StageText;
     plain {
         picture = "The stage: producers, routing, queues, locks and consumers. The same as a list stands behind it.", "舞台：生产者、路由、队列、锁与消费者。其后有同样内容的列表。";
@@ -175,12 +175,12 @@ crate::catalogue! {
 }
 
 impl StageText {
-    /// A consumer group in the heading of the consumers.
+    /// Returns the heading for a consumer group: its name and consumption mode.
     pub fn group(self, group: &GroupView) -> String {
         format!("{}, {}", group.name, self.group_kind(group))
     }
 
-    /// How a consumer group gets its messages.
+    /// Returns the consumption mode of a group.
     pub fn group_kind(self, group: &GroupView) -> &'static str {
         match (group.pop, group.pop_orderly, group.listener) {
             (true, true, _) => self.pop_fifo(),
@@ -190,12 +190,12 @@ impl StageText {
         }
     }
 
-    /// Room for the heading of the consumers, in CSS pixels.
+    /// Returns the width of the consumers' heading, in CSS pixels.
     pub fn consumers_w(self) -> f64 {
         self.0.pick(84.0, 52.0)
     }
 
-    /// Which client a consumer is.
+    /// Returns the label of a client type.
     pub fn kind(self, kind: ConsumerKind) -> &'static str {
         match kind {
             ConsumerKind::Classic => "",
@@ -204,7 +204,7 @@ impl StageText {
         }
     }
 
-    /// What a consumer asks its proxy for.
+    /// Returns the label of a consumer's pending request to its proxy.
     pub fn acting(self, act: ActKind) -> &'static str {
         match act {
             ActKind::Ack => self.acking(),
@@ -213,7 +213,7 @@ impl StageText {
         }
     }
 
-    /// What the first message of a hold is doing.
+    /// Returns the label of a hold's state.
     pub fn doing(self, state: HoldState) -> &'static str {
         match state {
             HoldState::NoThread => self.no_thread(),
@@ -225,7 +225,7 @@ impl StageText {
         }
     }
 
-    /// What cannot be done with a queue.
+    /// Returns the label of a read-only or write-only queue.
     pub fn limits(self, lane: &LaneView) -> Option<&'static str> {
         match (lane.readable, lane.writable) {
             (true, false) => Some(self.read_only()),
@@ -234,7 +234,7 @@ impl StageText {
         }
     }
 
-    /// A lane's name.
+    /// Returns the name of a lane.
     pub fn lane(self, lane: &LaneView) -> &str {
         if lane.retry {
             self.retry_queue()
@@ -243,7 +243,7 @@ impl StageText {
         }
     }
 
-    /// A number of queues.
+    /// Formats a number of queues.
     pub fn queues(self, count: u32) -> String {
         match (self.0, count) {
             (Locale::En, 1) => "1 queue".to_owned(),
@@ -252,7 +252,7 @@ impl StageText {
         }
     }
 
-    /// The rule that most ports follow, in the heading of the routing.
+    /// Returns the routing heading: the queue selection rule of the first port.
     pub fn rule(self, view: &StageView) -> String {
         match view.ports.first().map(|port| port.rule) {
             Some(Rule::Remainder { n, .. }) => self.hash_mod(n),
@@ -262,7 +262,7 @@ impl StageText {
         }
     }
 
-    /// The same without its figures, where there is little room.
+    /// Returns a shorter form of [`Self::rule`] for narrow layouts.
     pub fn short_rule(self, view: &StageView) -> String {
         match view.ports.first().map(|port| port.rule) {
             Some(Rule::Consistent { .. }) => self.hash_ring_short().to_owned(),
@@ -270,7 +270,7 @@ impl StageText {
         }
     }
 
-    /// Why a lane stands still.
+    /// Describes why a queue is stalled.
     pub fn stands(self, stands: &StallCause) -> String {
         match stands {
             StallCause::Suspended { name, .. } => self.suspended_by(&name.label),
@@ -282,7 +282,7 @@ impl StageText {
         }
     }
 
-    /// What the tray of dead letters says while it is empty and nothing is ever given up.
+    /// Returns the lines of the empty dead-letter tray when retries are unlimited.
     pub fn tray_unlimited(self) -> [&'static str; 3] {
         self.0.pick(
             ["Empty: an orderly", "consumer retries", "without limit."],
@@ -290,7 +290,8 @@ impl StageText {
         )
     }
 
-    /// That other groups have dead letters: the first of them, and how many groups more.
+    /// Describes the dead letters of other groups: the first group, and the number of further
+    /// groups.
     pub fn tray_elsewhere(self, group: &str, count: u32, more: usize) -> String {
         let first = self.0.pick(format!("{group} has {count}"), format!("{group} 有 {count} 条"));
         match more {
@@ -299,7 +300,7 @@ impl StageText {
         }
     }
 
-    /// What the tray says while it is empty.
+    /// Returns the lines of the empty dead-letter tray.
     pub fn tray_empty(self) -> [&'static str; 3] {
         self.0.pick(["Empty.", "", ""], ["空。", "", ""])
     }

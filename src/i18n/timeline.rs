@@ -1,7 +1,7 @@
-//! Texts of the transport and the timeline.
+//! Texts of the playback controls and the timeline.
 
 crate::catalogue! {
-    /// The transport.
+    /// Texts of the playback controls.
     TransportText;
     plain {
         label = "Playback", "播放控制";
@@ -35,7 +35,7 @@ crate::catalogue! {
 }
 
 crate::catalogue! {
-    /// The timeline.
+    /// Texts of the timeline.
     TimelineText;
     plain {
         label = "Timeline", "时间线";

@@ -1,7 +1,7 @@
-//! Texts of the charts, the order strips and the routing microscope.
+//! Texts of the charts, the order strips and the routing calculator.
 
 crate::catalogue! {
-    /// What the three views share.
+    /// Texts shared by the three views.
     ViewsText;
     plain {
         views = "Views", "视图";
@@ -23,7 +23,7 @@ crate::catalogue! {
 }
 
 crate::catalogue! {
-    /// The charts.
+    /// Texts of the charts.
     ChartsText;
     plain {
         nothing = "Nothing has happened yet. Play, and the charts fill.", "还没有发生任何事。播放后，图表会逐渐填充。";
@@ -86,7 +86,7 @@ crate::catalogue! {
 }
 
 crate::catalogue! {
-    /// The order strips.
+    /// Texts of the order strips.
     OrderText;
     plain {
         hint = "Each strip shows its messages in the order in which it happened. Parallel lines: order kept. Crossing lines: overtaken.", "每条带按发生的先后显示消息。线平行：顺序保持。线交叉：被超越。";
@@ -129,7 +129,7 @@ crate::catalogue! {
 }
 
 crate::catalogue! {
-    /// The routing microscope.
+    /// Texts of the routing calculator.
     RoutingText;
     plain {
         title = "Where does a message group go?", "消息组会去哪里？";

@@ -1,4 +1,4 @@
-//! What would move a thing: changes, their effects, and what came of trying them.
+//! Texts of counterfactuals: proposed changes, their effects and the results of trying them.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use crate::sentence::Speaker;
 use crate::{clock, span};
 
 crate::catalogue! {
-    /// Changes and effects.
+    /// Texts of changes and their effects.
     ChangeText;
     plain {
         blocking_group = "Block the message group only, as the articles do: `blocking message-group`", "只阻塞消息组（文档中的模型）：`blocking message-group`";
@@ -53,14 +53,14 @@ crate::catalogue! {
 }
 
 impl Speaker<'_> {
-    /// What a change is, with the lines of a scenario that make it between backticks. `journal` are the
-    /// commands of the run; what is given now is given at the world's instant.
+    /// Describes a change, with its scenario lines between backticks. `journal` holds the run's
+    /// commands; immediate commands use the world's current time.
     pub fn change(&self, change: &Change, journal: &[(Ms, Command)]) -> String {
         self.change_of(change, journal, &|_| None)
     }
 
-    /// The same of a run that a text tells: a line of it that the change is about is quoted as it stands there,
-    /// and what comes in its place stands for the whole of it.
+    /// Like [`Self::change`], for a run with scenario source: an affected line is quoted verbatim
+    /// and replaced as a whole.
     pub fn change_of(
         &self,
         change: &Change,
@@ -116,7 +116,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// A command as a condition.
+    /// Phrases a command as a condition.
     fn clause(&self, command: &Command) -> String {
         let text = ChangeText(self.locale);
         match command {
@@ -134,7 +134,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// What came of trying it.
+    /// Describes the result of trying a counterfactual.
     pub fn effect(&self, one: &Counterfactual, attempt: &Attempt) -> String {
         let text = ChangeText(self.locale);
         let at = &attempt.with_ms.map(clock).unwrap_or_default();
@@ -165,7 +165,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// What a change costs those who are not helped by it, where it does.
+    /// Describes the drawback of a change, if it has one.
     fn price(&self, change: &Change) -> Option<String> {
         let text = ChangeText(self.locale);
         let commands: Vec<&Command> = match change {
@@ -193,7 +193,7 @@ impl Speaker<'_> {
 }
 
 impl Speaker<'_> {
-    /// Whether a listener of a group returns ROLLBACK for anything.
+    /// Whether a group's listener returns `ROLLBACK` for any message.
     fn rolls_back(&self, group: &str) -> bool {
         let shared = &self.world.shared;
         shared.rules.iter().any(|rule| {

@@ -1,4 +1,4 @@
-//! Symptoms, problems and repairs.
+//! Texts of diagnoses: symptoms, root causes, problems and fixes.
 
 use lockstep_analysis::diagnose::{Above, Finding, Held, Problem, Symptom};
 use lockstep_analysis::explain::{Reason, Undone};
@@ -36,7 +36,7 @@ crate::catalogue! {
 }
 
 crate::catalogue! {
-    /// What made a broken order possible.
+    /// Root causes of order violations.
     GuiltText;
     plain {
     }
@@ -149,7 +149,7 @@ impl Speaker<'_> {
         series.key.as_deref().unwrap_or(&series.name)
     }
 
-    /// What somebody notices.
+    /// Describes a symptom.
     pub fn symptom(&self, symptom: Symptom) -> &'static str {
         let text = SymptomText(self.locale);
         match symptom {
@@ -168,7 +168,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// What made a violation possible.
+    /// Describes the root cause of a violation.
     pub fn guilt(&self, guilt: &RootCause) -> String {
         let text = GuiltText(self.locale);
         match *guilt {
@@ -197,7 +197,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// What is wrong.
+    /// Describes a problem.
     pub fn problem(&self, problem: &Problem) -> String {
         let text = ProblemText(self.locale);
         let (msg, group) = (|m: MsgId| self.msg(m), |g: GroupId| self.group(g).to_owned());
@@ -381,7 +381,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// Why no decision about a transaction reached the broker.
+    /// Explains why no commit or rollback of a transaction reached the broker.
     fn undecided(&self, msg: MsgId, checks: u8, undone: Option<Undone>) -> String {
         let text = ProblemText(self.locale);
         let (msg, checks) = (&self.msg(msg), u32::from(checks));
@@ -401,7 +401,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// What held a queue.
+    /// Describes what stalled a queue.
     fn held_by(&self, by: Held) -> String {
         let text = ProblemText(self.locale);
         match by {
@@ -429,7 +429,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// A finding in lines.
+    /// Formats a finding as lines.
     pub fn finding(&self, session: &Session, finding: &Finding) -> Vec<String> {
         self.finding_of(session, finding, &|_| None)
     }
@@ -451,8 +451,8 @@ impl Speaker<'_> {
         lines
     }
 
-    /// A whole diagnosis in lines; one line when nothing is wrong. `quoted` gives the
-    /// lines of the text that tells the run.
+    /// Formats a diagnosis as lines, or as a single line if there are no findings. `quoted` looks
+    /// up scenario source lines.
     pub fn diagnosis(
         &self,
         session: &Session,

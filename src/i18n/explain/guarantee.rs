@@ -1,4 +1,4 @@
-//! Guarantees: their names, what became of them, and what would give them.
+//! Texts of guarantees: names, verdicts and preconditions.
 
 use lockstep_analysis::guarantee::{Missing, Promise, Verdict};
 use lockstep_sim::monitor::guarantee::Guarantee;
@@ -7,7 +7,7 @@ use crate::sentence::Speaker;
 use crate::{clock, left};
 
 crate::catalogue! {
-    /// Names of guarantees and what became of them.
+    /// Names and verdicts of guarantees.
     GuaranteeText;
     plain {
         order_stored = "Stored in order", "按序存储";
@@ -65,7 +65,7 @@ crate::catalogue! {
 }
 
 impl Speaker<'_> {
-    /// A guarantee's name.
+    /// Returns the name of a guarantee.
     pub fn guarantee(&self, guarantee: Guarantee) -> &'static str {
         let text = GuaranteeText(self.locale);
         match guarantee {
@@ -82,7 +82,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// What is so when a guarantee does not hold.
+    /// Returns the title for a violation of a guarantee.
     pub fn breach(&self, guarantee: Guarantee) -> &'static str {
         let text = GuaranteeText(self.locale);
         match guarantee {
@@ -99,7 +99,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// The setting or way of working that a guarantee needs.
+    /// Describes a missing precondition of a guarantee.
     pub fn missing(&self, missing: &Missing) -> String {
         let text = GuaranteeText(self.locale);
         let series = |id: lockstep_sim::base::ids::MessageGroupId| {
@@ -133,14 +133,14 @@ impl Speaker<'_> {
         }
     }
 
-    /// Whether the newest consumer of a group speaks gRPC: its attempts are limited by the group's
-    /// `retryMaxTimes` at the broker, those of a classic one by its own `maxReconsumeTimes`.
+    /// Whether a group's newest consumer is a gRPC client. Its attempts are then limited by the
+    /// group's `retryMaxTimes` on the broker, instead of the client's `maxReconsumeTimes`.
     fn has_grpc(&self, group: lockstep_sim::base::ids::GroupId) -> bool {
         let newest = self.world.clients.iter().rfind(|p| p.group() == group);
         newest.is_some_and(|process| process.grpc().is_some())
     }
 
-    /// What became of a guarantee, behind its name.
+    /// Formats the verdict on a guarantee, to follow its name.
     pub fn verdict(&self, verdict: &Verdict) -> String {
         let text = GuaranteeText(self.locale);
         let needs = |missing| self.missing(missing).trim_end_matches(['.', '。']).to_owned();

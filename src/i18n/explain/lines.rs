@@ -1,4 +1,4 @@
-//! The lines that a change of some commands of a run replaces, and those that it puts in their place.
+//! Rendering of a change to a run's commands as replaced, inserted and removed scenario lines.
 
 use std::collections::BTreeMap;
 
@@ -7,25 +7,26 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::pop::{PopCommand, PopSetting};
 
-/// Gives the line of a command in the text that tells the run.
+/// Lookup of a command's scenario source line by journal index.
 pub type Quoted<'a> = &'a dyn Fn(u32) -> Option<Quote>;
 
-/// A command at its instant, with its number in the journal.
+/// A command with its journal index and time.
 type Placed = (u32, Ms, Command);
 
-/// What becomes of lines.
+/// The scenario lines affected by a change.
 #[derive(Default)]
 pub(super) struct Lines {
-    /// Lines that others come in place of.
+    /// Lines that are replaced.
     pub(super) before: Vec<String>,
-    /// Those others.
+    /// Their replacements.
     pub(super) after: Vec<String>,
-    /// Lines that are left out.
+    /// Lines that are removed.
     pub(super) gone: Vec<String>,
 }
 
 impl Lines {
-    /// Lines of a run in which some commands become others; None = they are left out.
+    /// Computes the affected lines. `changed` maps a journal index to its new command, or to `None`
+    /// for a removal.
     pub(super) fn of(
         journal: &[(Ms, Command)],
         changed: &BTreeMap<u32, Option<(Ms, Command)>>,
@@ -58,7 +59,7 @@ impl Lines {
         lines
     }
 
-    /// A line of the text, of which some commands change.
+    /// Records a source line in which some commands change.
     fn line(
         &mut self,
         journal: &[(Ms, Command)],
@@ -76,7 +77,7 @@ impl Lines {
         let is_gone = |index: &u32| matches!(changed.get(index), Some(None));
         let gone = quote.commands.iter().filter(|index| is_gone(index));
         let gone: Vec<&Command> = gone.map(|index| &journal[*index as usize].1).collect();
-        // Nothing stays of what is left out with what it belongs to.
+        // Settings are removed together with the command that they belong to.
         let stays = |(_, _, command): &&Placed| !gone.iter().any(|made| belongs(command, made));
         if !left.iter().any(|one| stays(&one)) {
             self.gone.push(quote.text);
@@ -96,7 +97,7 @@ impl Lines {
     }
 }
 
-/// A command that no text has, as lines; the settings of a group or a producer stand in its line.
+/// Prints a command that has no source line, with its group or producer settings inline.
 fn unquoted(journal: &[(Ms, Command)], index: u32, at_ms: Ms, command: &Command) -> Vec<String> {
     let behind = journal.get(index as usize + 1..).unwrap_or_default();
     let same = behind.iter().take_while(|(ms, _)| *ms == at_ms).map(|(_, c)| c);
@@ -105,8 +106,8 @@ fn unquoted(journal: &[(Ms, Command)], index: u32, at_ms: Ms, command: &Command)
     said(before, &(index, at_ms, command.clone()), own)
 }
 
-/// A command behind a journal as lines of a scenario, with what belongs to it; what stands at the head of one
-/// has no instant there.
+/// Prints a command that follows the journal `before` as scenario lines, with its dependent
+/// commands inline. Declarations have no time prefix.
 fn said<'a>(
     before: &[(Ms, Command)],
     (_, at_ms, command): &Placed,
@@ -123,7 +124,7 @@ fn said<'a>(
         let [line] = said.as_mut_slice() else { return said };
         let ordered = GroupSetting::Pop(PopSetting::Orderly(true));
         let is_ordered = matches!(one, Command::SetGroup { setting, .. } if *setting == ordered);
-        // The word `fifo` is an orderly listener and a setting of the group.
+        // The keyword `fifo` stands for an orderly listener plus a group setting.
         match line.strip_suffix(" orderly").filter(|_| is_ordered) {
             Some(reads) => *line = format!("{reads} fifo"),
             None => line.extend(words_of(one, *at_ms)),
@@ -132,7 +133,7 @@ fn said<'a>(
     said
 }
 
-/// The words of what belongs to a command, behind those of that command.
+/// Returns the suffix that a dependent command adds to its parent's line.
 fn words_of(own: &Command, at_ms: Ms) -> Option<String> {
     if let Command::Subscribe { .. } | Command::OwnKey { .. } = own {
         let said = lockstep_scenario::print_command(at_ms, own);
@@ -142,7 +143,7 @@ fn words_of(own: &Command, at_ms: Ms) -> Option<String> {
     lockstep_scenario::print_setting(own).map(|words| format!(", {words}"))
 }
 
-/// Whether a command may stand in the line of another one that it belongs to.
+/// Whether a command can be written inline in the line of another.
 fn belongs(own: &Command, made: &Command) -> bool {
     let started = match made {
         Command::StartConsumer { name, .. } | Command::Pop(PopCommand::Start { name, .. }) => {
@@ -158,7 +159,7 @@ fn belongs(own: &Command, made: &Command) -> bool {
     }
 }
 
-/// Whether a command sets something of the group or the producer that another one makes.
+/// Whether a command configures the group or producer that another one creates.
 fn is_setting_of(setting: &Command, made: &Command) -> bool {
     match (setting, made) {
         (Command::SetGroup { group, .. }, Command::CreateGroup { name, .. }) => group == name,

@@ -1,4 +1,4 @@
-//! Explanations in words: one catalogue for the page and the command line.
+//! Texts of explanations and diagnoses, shared by the page and the command line.
 
 pub(crate) mod change;
 pub(crate) mod diagnosis;

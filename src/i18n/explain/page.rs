@@ -1,4 +1,4 @@
-//! A whole explanation in lines, as the command line writes it.
+//! Plain-text rendering of a complete explanation, as printed by the command line.
 
 use lockstep_analysis::counterfactual::verified_fixes_at;
 use lockstep_analysis::explain::{Constant, Counted, Explanation, ResolveError, Run};
@@ -12,7 +12,7 @@ use crate::sentence::Speaker;
 use crate::{clock, Locale};
 
 crate::catalogue! {
-    /// What the command line says around explanations and diagnoses.
+    /// Headings and messages around explanations and diagnoses.
     PageText;
     plain {
         healthy = "Nothing is wrong with this run.", "这次运行没有问题。";
@@ -39,7 +39,7 @@ crate::catalogue! {
     }
 }
 
-/// Why words name nothing, and what to do.
+/// Describes why a subject name could not be resolved, and how to fix it.
 pub fn unnamed(locale: Locale, why: &ResolveError) -> String {
     let text = PageText(locale);
     match why {
@@ -64,7 +64,7 @@ pub fn unnamed(locale: Locale, why: &ResolveError) -> String {
 }
 
 impl Speaker<'_> {
-    /// A fact with its instant, commands spelled out.
+    /// Formats a fact with its time, including the details of a command.
     pub fn dated(&self, session: &Session, record: &FactRecord) -> String {
         let command = match record.fact {
             Fact::CommandApplied { index } | Fact::CommandRefused { index } => {
@@ -75,8 +75,8 @@ impl Speaker<'_> {
         format!("{}  {}", clock(record.at_ms), self.fact(&record.fact, command))
     }
 
-    /// A whole explanation at an instant up to which the session was run; `run` is the run at that
-    /// instant. Counterfactuals are tried from there on, and only those that work are told.
+    /// Formats a complete explanation. `session` has been run up to the explained time, and `run`
+    /// is its state then. Counterfactuals are tried from there, and only effective ones are listed.
     pub fn explanation(
         &self,
         session: &Session,
@@ -86,7 +86,7 @@ impl Speaker<'_> {
         self.explanation_of(session, run, explanation, &|_| None)
     }
 
-    /// The same of a run that a text tells: `quoted` gives the lines of the text.
+    /// Like [`Self::explanation`], for a run with scenario source; `quoted` looks up its lines.
     pub fn explanation_of(
         &self,
         session: &Session,
@@ -145,7 +145,7 @@ impl Speaker<'_> {
     }
 }
 
-/// A heading and its lines, if there are any.
+/// Appends a heading and its items, unless there are none.
 pub(super) fn section(
     lines: &mut Vec<String>,
     heading: String,

@@ -1,4 +1,4 @@
-//! Reasons of messages, as a title and a sentence.
+//! Formatting of the reason for a message's state as a title and a sentence.
 
 use lockstep_analysis::explain::{Bound, Doing, Reason, Refusing, SkippedBy, Undone};
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId, Party};
@@ -11,7 +11,7 @@ use crate::sentence::Speaker;
 use crate::{clock, number};
 
 impl Speaker<'_> {
-    /// The title of a message's state.
+    /// Returns the title of a message's state.
     pub fn reason_title(&self, msg: MsgId, reason: &Reason) -> String {
         let text = ReasonText(self.locale);
         let msg = &self.msg(msg);
@@ -57,7 +57,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// One sentence or two that say why.
+    /// Explains a message's state in one or two sentences.
     pub fn reason(&self, msg: Option<MsgId>, reason: &Reason) -> String {
         self.before_broker(reason)
             .or_else(|| self.over(reason))
@@ -128,7 +128,8 @@ impl Speaker<'_> {
         })
     }
 
-    /// What is said of a half message, with what kept a decision about it from counting.
+    /// Extends the description of a half message with the reason why its commit or rollback had no
+    /// effect.
     fn undone(&self, said: String, undone: Option<Undone>) -> String {
         let text = ReasonText(self.locale);
         let why = match undone {
@@ -256,7 +257,7 @@ impl Speaker<'_> {
         })
     }
 
-    /// How a process ended, behind its name.
+    /// Describes how a process stopped, to follow its name.
     fn ended_how(&self, how: StopKind) -> &'static str {
         let text = super::state::StateText(self.locale);
         match how {
@@ -322,7 +323,7 @@ impl Speaker<'_> {
         })
     }
 
-    /// What refuses the requests of a consumer.
+    /// Describes what rejects a consumer's requests.
     fn refused_by(&self, client: ClientId, by: Refusing) -> String {
         let (text, client) = (ReasonText(self.locale), self.client(client));
         match by {
@@ -372,7 +373,7 @@ impl Speaker<'_> {
         process.is_some_and(|client| matches!(client.kind, GrpcKind::Simple(_)))
     }
 
-    /// Two sentences, one behind the other.
+    /// Joins two sentences with the locale's spacing.
     pub(crate) fn two(&self, first: String, second: String) -> String {
         let gap = self.locale.pick(" ", "");
         format!("{first}{gap}{second}")

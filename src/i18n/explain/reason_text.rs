@@ -1,7 +1,7 @@
-//! Titles and sentences of reasons.
+//! Catalogue of the titles and sentences that explain a message's state.
 
 crate::catalogue! {
-    /// Titles and sentences of reasons.
+    /// Titles and sentences that explain a message's state.
     ReasonText;
     plain {
         travels = "It is on its way to the broker. It can be read once the broker has stored it.", "它正在发往 Broker 的途中，存储之后才能被读取。";

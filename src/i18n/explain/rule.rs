@@ -1,4 +1,4 @@
-//! Names of rules, constants and values.
+//! Texts of the rules, constants and values cited in explanations.
 
 use lockstep_analysis::explain::{Amount, Rule, Value, ValueName};
 
@@ -6,7 +6,7 @@ use crate::sentence::Speaker;
 use crate::{clock, left, number};
 
 crate::catalogue! {
-    /// Names of rules, in one short sentence each.
+    /// One-sentence summaries of rules.
     RuleText;
     plain {
         send_in_turn = "A thread sends one message after the other", "一个线程逐条发送";
@@ -126,7 +126,7 @@ crate::catalogue! {
 }
 
 impl Speaker<'_> {
-    /// A rule's name.
+    /// Returns the summary of a rule.
     pub fn rule(&self, rule: Rule) -> &'static str {
         let text = RuleText(self.locale);
         match rule {
@@ -211,7 +211,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// An amount with its unit.
+    /// Formats an amount with its unit.
     pub fn amount(&self, amount: Amount) -> String {
         let text = RuleText(self.locale);
         match amount {
@@ -230,7 +230,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// The name of a value.
+    /// Returns the label of a value.
     pub fn value_name(&self, value: &Value) -> &'static str {
         let text = ValueText(self.locale);
         match value.name {

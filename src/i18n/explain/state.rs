@@ -1,4 +1,4 @@
-//! States of everything that is not a message.
+//! Explanation headlines, and the state texts of entities other than messages.
 
 use lockstep_analysis::explain::{
     Collateral, Explanation, GroupState, Headline, LevelState, LockState, Part, QueueState, Reason,
@@ -85,7 +85,7 @@ crate::catalogue! {
 }
 
 impl Speaker<'_> {
-    /// The title of an explanation.
+    /// Returns the title of an explanation.
     pub fn headline_title(&self, headline: &Headline) -> String {
         let text = StateText(self.locale);
         let titled = |name: &str, moves: Option<bool>| match moves {
@@ -152,7 +152,8 @@ impl Speaker<'_> {
         text.title_timer(what, &of)
     }
 
-    /// The sentence of an explanation. `command` is the command that it is about.
+    /// Returns the main sentence of an explanation. `command` is the command that it concerns, if
+    /// any.
     pub fn headline(
         &self,
         headline: &Headline,
@@ -209,7 +210,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// The sentences of an explanation: its state, and what else decides about it.
+    /// Returns the main sentence of an explanation, followed by its secondary reasons.
     pub fn said(
         &self,
         explanation: &Explanation,
@@ -336,7 +337,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// Who else waits; None when nobody does.
+    /// Describes the other messages that are blocked; `None` if there are none.
     pub fn collateral(&self, with: &Collateral) -> Option<String> {
         let text = StateText(self.locale);
         if (with.same_group, with.others) == (0, 0) {

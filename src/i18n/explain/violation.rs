@@ -1,4 +1,4 @@
-//! A broken guarantee as a story.
+//! Texts of violation reports.
 
 use lockstep_analysis::diagnose::Problem;
 use lockstep_analysis::violation::ViolationReport;
@@ -7,7 +7,7 @@ use lockstep_sim::monitor::guarantee::Guarantee;
 use crate::sentence::Speaker;
 
 crate::catalogue! {
-    /// What the page says around a broken guarantee.
+    /// Texts of a violation report.
     BrokenText;
     plain {
         upwards = "Read upwards: each step led to the one above it.", "从下往上读：每一步引出上面一步。";
@@ -30,12 +30,12 @@ crate::catalogue! {
 }
 
 impl Speaker<'_> {
-    /// What was broken, as a title.
+    /// Returns the title of a violation report.
     pub fn story_title(&self, story: &ViolationReport) -> String {
         self.breach(story.breach.guarantee).to_owned()
     }
 
-    /// What was broken, in one sentence with the messages.
+    /// Summarizes a violation in one sentence that names the messages.
     pub fn story(&self, story: &ViolationReport) -> String {
         let text = BrokenText(self.locale);
         let breach = &story.breach;

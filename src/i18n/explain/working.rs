@@ -1,4 +1,4 @@
-//! Reasons of what is worked on, and of what waits for something in front.
+//! Explanations of messages that are being processed or are waiting for an earlier message.
 
 use lockstep_analysis::explain::{DiscardReason, Doing, Longer, Reason};
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId, Party};
@@ -10,7 +10,7 @@ use crate::clock;
 use crate::sentence::Speaker;
 
 impl Speaker<'_> {
-    /// What is done with it, or stands before it.
+    /// Describes how a message is being processed, or what it is waiting for.
     pub(super) fn working(&self, msg: Option<MsgId>, reason: &Reason) -> String {
         let text = ReasonText(self.locale);
         let at = |ms: Ms| clock(ms);
@@ -87,7 +87,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// Who handles a message again whose call counts for nothing.
+    /// Describes which consumer reprocesses a message whose result will be discarded.
     fn heir(&self, client: ClientId, heir: Option<ClientId>, gives_ms: Option<Ms>) -> String {
         let text = ReasonText(self.locale);
         let of = self.client(client);
@@ -109,7 +109,8 @@ impl Speaker<'_> {
             Reason::Behind { client: id, head, doing, between, same_group } => {
                 let (head, client) = (&self.msg(head), self.client(id));
                 let push = self.world.clients.get(id.index()).and_then(|process| process.grpc());
-                // Where lanes are message groups, nothing else is waited for.
+                // If the client's processing lanes are per message group, a message waits only for
+                // its own group.
                 let by_lane = push.is_some_and(|push| {
                     push.kind == GrpcKind::Push && (by_group || push.accelerator)
                 });
@@ -127,7 +128,8 @@ impl Speaker<'_> {
                     Doing::Suspended { until_ms, .. } if by_group => {
                         text.behind_suspended_group(head, &at(until_ms))
                     }
-                    // It did not fail itself: a batch or a transaction was taken back with it.
+                    // The message did not fail itself; it was rolled back with a batch or a
+                    // transaction.
                     Doing::Suspended { failures: 0, until_ms } => {
                         text.behind_put_back(head, &at(until_ms))
                     }

@@ -1,8 +1,8 @@
-//! What is found of a text, and what the terms have to be.
+//! Tests of term detection and of the glossary's consistency.
 
 use super::*;
 
-/// The terms that a text has, as it writes them.
+/// Returns the terms found in a text, as spelled there.
 fn found(locale: Locale, text: &str) -> Vec<&str> {
     let words = |piece| match piece {
         Piece::Term(word, _) => Some(word),
@@ -26,7 +26,7 @@ fn a_term_is_found_where_it_appears_first_and_in_its_plural() {
     assert_eq!(found(Locale::En, "Queues, a queue, more queues."), ["Queues"]);
     assert_eq!(found(Locale::En, "Dead letters of 4.x clients"), ["Dead letters", "4.x clients"]);
     assert_eq!(found(Locale::Zh, "队列和队列"), ["队列"]);
-    // Where a consumer offset stands first, its offset is none.
+    // "offset" is not matched inside a repeated "consumer offset".
     assert_eq!(found(Locale::En, "consumer offset, consumer offset"), ["consumer offset"]);
 }
 
@@ -78,7 +78,7 @@ fn each_term_has_a_name_of_its_own_and_one_sentence() {
             let told = term.told(locale);
             let end = locale.pick(". ", "。");
             assert_eq!(format!("{told} ").matches(end).count(), 1, "{told}");
-            // Every form is found as its own term, and not as another one.
+            // Every spelling resolves to its own term.
             for form in term.forms(locale) {
                 assert_eq!(pieces(locale, form), [Piece::Term(form, term)], "{form}");
             }

@@ -1,4 +1,4 @@
-//! What can be done by hand, as lines of menus.
+//! Menu labels of manual actions.
 
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Command, GroupSetting, ResetTarget};
@@ -10,7 +10,7 @@ use crate::actions::DeedText;
 use crate::{number, span};
 
 impl Speaker<'_> {
-    /// What can be done, as a line of a menu.
+    /// Returns the menu label of a manual action.
     pub fn deed(&self, command: &Command) -> String {
         let text = DeedText(self.locale);
         match command {
@@ -49,7 +49,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// Brokers, proxies, groups, applications that only commands call.
+    /// Returns the label of an action on a broker, proxy, group or scripted consumer.
     fn deed_of_machines(&self, command: &Command) -> String {
         let text = DeedText(self.locale);
         let names = &self.world.shared.names;

@@ -1,4 +1,4 @@
-//! What each kind of fact about brokers, routes, resets, retention and transactions says.
+//! Sentences for facts about brokers, routes, resets, retention and transactions.
 
 use lockstep_sim::base::ids::{BrokerId, Party, TopicId};
 use lockstep_sim::protocol::fact::{
@@ -10,17 +10,17 @@ use crate::left;
 use crate::log_broker::BrokerLog;
 
 impl Speaker<'_> {
-    /// A broker.
+    /// Returns the name of a broker.
     pub fn broker(&self, broker: BrokerId) -> &str {
         self.party(Party::Broker(broker))
     }
 
-    /// A topic.
+    /// Returns the name of a topic.
     pub fn topic(&self, topic: TopicId) -> &str {
         &self.world.shared.names.topics[topic.index()].name
     }
 
-    /// Brokers, routes and clocks.
+    /// Describes a fact about brokers, routes or clocks.
     pub(super) fn broker_fact(&self, fact: &Fact) -> Option<String> {
         let log = BrokerLog(self.locale);
         Some(match *fact {
@@ -68,7 +68,7 @@ impl Speaker<'_> {
         })
     }
 
-    /// Subscriptions, filters and resets.
+    /// Describes a fact about subscriptions, filters or resets.
     pub(super) fn reading_fact(&self, fact: &Fact) -> Option<String> {
         let log = BrokerLog(self.locale);
         Some(match *fact {
@@ -113,7 +113,7 @@ impl Speaker<'_> {
         })
     }
 
-    /// Transactions, and messages that are lost on the way back.
+    /// Describes a fact about transactions, or about a message lost on send-back.
     pub(super) fn transaction_fact(&self, fact: &Fact) -> Option<String> {
         let log = BrokerLog(self.locale);
         Some(match *fact {

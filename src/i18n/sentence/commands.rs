@@ -1,4 +1,4 @@
-//! What each kind of command does, and why one is refused.
+//! Descriptions of commands and of the reasons for rejecting them.
 
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{
@@ -12,7 +12,7 @@ use crate::log::{Action, Reason};
 use crate::{clock, number, span};
 
 impl Speaker<'_> {
-    /// What a command does, in a few words without a full stop.
+    /// Describes a command in a few words, without a full stop.
     pub fn command(&self, command: &Command) -> String {
         let action = Action(self.locale);
         match command {
@@ -76,7 +76,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// Why a command was refused.
+    /// Describes why a command was rejected.
     pub fn refusal(&self, refusal: &Refusal) -> String {
         let reason = Reason(self.locale);
         match refusal {
@@ -107,7 +107,7 @@ impl Speaker<'_> {
 }
 
 impl Speaker<'_> {
-    /// Why somebody cannot do what was asked for, and what would let it.
+    /// Describes why a node's state does not allow a command, and what would.
     fn unfit(&self, name: &str, is: Unfit) -> String {
         let reason = Reason(self.locale);
         match is {
@@ -122,7 +122,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// What a group's setting does.
+    /// Describes a change of a group setting.
     fn set_group(&self, group: &str, setting: &GroupSetting) -> String {
         let action = Action(self.locale);
         match setting {
@@ -141,7 +141,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// RocketMQ's name of a setting, and its value.
+    /// Returns RocketMQ's name for a setting, and its value.
     fn group_setting(&self, setting: &GroupSetting) -> (&'static str, String) {
         let reason = Reason(self.locale);
         match setting {
@@ -174,7 +174,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// What a refusal is about, by the core's word for it.
+    /// Translates the simulation's English name for the subject of a rejection.
     fn thing(&self, what: &'static str) -> &'static str {
         let chinese = match what {
             "topic" => "主题",

@@ -1,4 +1,4 @@
-//! What commands to brokers, and commands of the second stack, do.
+//! Descriptions of broker commands and gRPC/POP commands.
 
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Command, ResetTarget, Subscription};
@@ -10,7 +10,7 @@ use crate::log::{Action, Reason};
 use crate::{clock, number, span};
 
 impl Speaker<'_> {
-    /// Commands to brokers, about routes, resets and the network.
+    /// Describes a command about brokers, routes, resets or the network.
     pub(super) fn broker_command(&self, command: &Command) -> String {
         let action = Action(self.locale);
         let first = |broker: &Option<String>| {
@@ -72,7 +72,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// Commands of the second stack.
+    /// Describes a gRPC/POP command.
     pub(super) fn pop_command(&self, command: &PopCommand) -> String {
         let action = Action(self.locale);
         match command {
@@ -120,7 +120,7 @@ fn topics(subscriptions: &[Subscription]) -> String {
     subscriptions.iter().map(one).collect::<Vec<_>>().join(", ")
 }
 
-/// RocketMQ's name of a setting of the second stack, and its value.
+/// Returns RocketMQ's name for a POP setting, and its value.
 pub(super) fn pop_setting(setting: &PopSetting) -> (&'static str, String) {
     match setting {
         PopSetting::Orderly(on) => ("consumeMessageOrderly", on.to_string()),

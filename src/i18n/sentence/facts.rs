@@ -1,4 +1,4 @@
-//! What each kind of fact says.
+//! Sentences for facts about sends, consumers, locks and consumption.
 
 use lockstep_sim::base::ids::{ClientId, Party};
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
@@ -14,7 +14,7 @@ use crate::log_broker::BrokerLog;
 use crate::{clock, left_seconds, number};
 
 impl Speaker<'_> {
-    /// Messages on their way into a queue.
+    /// Describes a fact about sending or storing a message.
     pub(super) fn message_fact(&self, fact: &Fact) -> Option<String> {
         let log = Log(self.locale);
         Some(match *fact {
@@ -63,7 +63,7 @@ impl Speaker<'_> {
         })
     }
 
-    /// Consumer processes, their groups and their queues.
+    /// Describes a fact about consumer processes, group membership or queue assignment.
     pub(super) fn client_fact(&self, fact: &Fact) -> Option<String> {
         let log = Log(self.locale);
         Some(match *fact {
@@ -111,7 +111,7 @@ impl Speaker<'_> {
         })
     }
 
-    /// Queue locks.
+    /// Describes a fact about queue locks.
     pub(super) fn lock_fact(&self, fact: &Fact) -> Option<String> {
         let log = Log(self.locale);
         Some(match *fact {
@@ -145,7 +145,7 @@ impl Speaker<'_> {
         })
     }
 
-    /// Pulls, listener calls and what follows from them.
+    /// Describes a fact about pulls, listener calls or their results.
     pub(super) fn work_fact(&self, fact: &Fact) -> Option<String> {
         let log = Log(self.locale);
         Some(match *fact {
@@ -241,7 +241,7 @@ impl Speaker<'_> {
         }
     }
 
-    /// Whether a consumer keeps what failed and handles it again by itself, as ordered push consumers do.
+    /// Whether a consumer retries failed messages locally, as FIFO gRPC push consumers do.
     pub(crate) fn keeps_failed(&self, id: ClientId) -> bool {
         let client = self.world.clients.get(id.index()).and_then(|p| p.grpc());
         client.is_some_and(|c| c.kind == GrpcKind::Push && c.fifo == Some(true))

@@ -1,4 +1,4 @@
-//! Facts and commands as sentences: names are looked up here, words come from the catalogue.
+//! Formatting of facts and commands as sentences, from catalogue templates and the names of a run.
 
 mod actions;
 mod broker;
@@ -20,47 +20,47 @@ use lockstep_sim::world::World;
 
 use super::Locale;
 
-/// Names of a run in one language.
+/// Formatter of a run's names, facts and commands in one language.
 #[derive(Clone, Copy)]
 pub struct Speaker<'a> {
-    /// Where names come from.
+    /// The world in which ids are resolved to names.
     pub world: &'a World,
     /// The language.
     pub locale: Locale,
 }
 
 impl Speaker<'_> {
-    /// A message, such as `A2`.
+    /// Returns the label of a message, such as `A2`.
     pub fn msg(&self, msg: MsgId) -> String {
         self.world.shared.label(msg).to_string()
     }
 
-    /// A queue: `q1`, with its topic and broker where the run has several.
+    /// Returns the name of a queue; see [`queue_name`].
     pub fn queue(&self, queue: MessageQueue) -> String {
         queue_name(&self.world.shared, queue)
     }
 
-    /// A consumer process.
+    /// Returns the name of a consumer.
     pub fn client(&self, client: ClientId) -> &str {
         self.party(Party::Client(client))
     }
 
-    /// A producer.
+    /// Returns the name of a producer.
     pub fn producer(&self, producer: ProducerId) -> &str {
         self.party(Party::Producer(producer))
     }
 
-    /// A consumer group.
+    /// Returns the name of a consumer group.
     pub fn group(&self, group: GroupId) -> &str {
         &self.world.shared.group(group).name
     }
 
-    /// Anybody who takes part.
+    /// Returns the name of any node.
     pub fn party(&self, party: Party) -> &str {
         self.world.shared.names.party_name(party)
     }
 
-    /// What a fact says. `command` is the command that it speaks of, if it speaks of one.
+    /// Describes a fact. `command` is the command that it refers to, if any.
     pub fn fact(&self, fact: &Fact, command: Option<&Command>) -> String {
         if let Fact::Pop(fact) = fact {
             return self.pop_fact(fact);
@@ -76,7 +76,7 @@ impl Speaker<'_> {
     }
 }
 
-/// A queue's name: `q1`, with its topic and broker where the run has several.
+/// Returns the name of a queue: `q1`, with its topic and broker if the run has several.
 pub fn queue_name(shared: &Shared, queue: MessageQueue) -> String {
     let names = &shared.names;
     let topic = &names.topics[queue.topic.index()];

@@ -1,11 +1,11 @@
-//! Kinds of packets.
+//! Names of network packet types.
 
 use lockstep_sim::protocol::event::PacketKind;
 
 use super::Speaker;
 
 crate::catalogue! {
-    /// What can be lost on its way.
+    /// Names of the packet types that can be dropped.
     PacketText;
     plain {
         any = "of any kind", "任意类型";
@@ -39,7 +39,7 @@ crate::catalogue! {
 }
 
 impl Speaker<'_> {
-    /// A kind of packet.
+    /// Returns the name of a packet type.
     pub(super) fn packet(&self, kind: PacketKind) -> &'static str {
         let text = PacketText(self.locale);
         match kind {

@@ -1,4 +1,4 @@
-//! What each kind of fact about proxies, POP and gRPC clients says.
+//! Sentences for facts about proxies, POP and gRPC clients.
 
 use lockstep_sim::base::ids::{Party, ProxyId};
 use lockstep_sim::protocol::pop::{AckResult, ActKind, Cache, PopFact, RenewalEnd, Wake};
@@ -9,12 +9,12 @@ use crate::clock;
 use crate::log_pop::PopLog;
 
 impl Speaker<'_> {
-    /// A proxy.
+    /// Returns the name of a proxy.
     pub fn proxy(&self, proxy: ProxyId) -> &str {
         self.party(Party::Proxy(proxy))
     }
 
-    /// A code of the protocol: number and name.
+    /// Formats a gRPC status code as name and number; `None` means no response.
     pub fn code(&self, code: Option<GrpcCode>) -> String {
         code.map_or_else(
             || PopLog(self.locale).no_answer().to_owned(),
@@ -25,7 +25,7 @@ impl Speaker<'_> {
         )
     }
 
-    /// Facts of the second stack.
+    /// Describes a gRPC/POP fact.
     pub(super) fn pop_fact(&self, fact: &PopFact) -> String {
         self.pop_broker_fact(fact)
             .or_else(|| self.pop_ack_fact(fact))
@@ -33,7 +33,7 @@ impl Speaker<'_> {
             .unwrap_or_else(|| self.pop_proxy_fact(fact))
     }
 
-    /// What the broker does with deliveries.
+    /// Describes a fact about POP deliveries on the broker.
     fn pop_broker_fact(&self, fact: &PopFact) -> Option<String> {
         let log = PopLog(self.locale);
         Some(match *fact {
@@ -80,7 +80,7 @@ impl Speaker<'_> {
         })
     }
 
-    /// Acknowledgements at the broker.
+    /// Describes the result of an acknowledgement on the broker.
     fn pop_ack_fact(&self, fact: &PopFact) -> Option<String> {
         let PopFact::Acked { group, queue, msg, result, .. } = *fact else { return None };
         let log = PopLog(self.locale);
@@ -97,7 +97,7 @@ impl Speaker<'_> {
         })
     }
 
-    /// What gRPC consumers do.
+    /// Describes a fact about gRPC consumers.
     fn pop_client_fact(&self, fact: &PopFact) -> Option<String> {
         let log = PopLog(self.locale);
         Some(match *fact {
@@ -129,7 +129,7 @@ impl Speaker<'_> {
                     Some(ms) => log.act_again(client, &act, &code, &clock(ms)),
                 }
             }
-            // Only what an ordered push consumer keeps is tried again by itself.
+            // Only a FIFO push consumer retries a message locally.
             PopFact::AttemptFailed { client, msg, attempt, next_ms, .. }
                 if !self.keeps_failed(client) =>
             {
@@ -146,7 +146,7 @@ impl Speaker<'_> {
         })
     }
 
-    /// What proxies do, and producers that send through them.
+    /// Describes a fact about proxies or the producers that send through them.
     fn pop_proxy_fact(&self, fact: &PopFact) -> String {
         let log = PopLog(self.locale);
         match *fact {

@@ -1,4 +1,4 @@
-//! Reasons inside the sentences.
+//! Reason fragments used inside log sentences.
 
 use lockstep_sim::protocol::fact::{
     DropReason, LeaveReason, PullPause, RequestKind, RoundCause, SendFailure, TypeCheck,
@@ -104,7 +104,7 @@ impl Speaker<'_> {
     }
 }
 
-/// A topic's type as RocketMQ writes it.
+/// Returns RocketMQ's name for a topic type.
 pub fn type_name(kind: TopicType) -> &'static str {
     match kind {
         TopicType::Normal => "NORMAL",

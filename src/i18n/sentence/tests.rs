@@ -5,7 +5,7 @@ use lockstep_sim::protocol::fact::Fact;
 
 use super::*;
 
-/// Every lesson that can be read, played to its end.
+/// Runs every lesson that loads to its end.
 fn played() -> Vec<(Program, lockstep_sim::session::Session)> {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/lessons");
     let mut played = Vec::new();
@@ -65,7 +65,7 @@ fn a_queue_is_named_as_shortly_as_the_run_allows() {
     }
 }
 
-/// A world and its speaker in a language.
+/// Runs a scenario and returns the sentences for its commands and facts.
 fn said(text: &str, locale: Locale) -> Vec<String> {
     let program = lockstep_scenario::load(text).expect("the scenario can be read");
     let session = lockstep_scenario::play(&program);
@@ -83,7 +83,7 @@ fn said(text: &str, locale: Locale) -> Vec<String> {
     commands.chain(facts).collect()
 }
 
-/// Everything that is named by a word of the program's own in one language or another.
+/// A scenario with the settings whose internal names could leak into sentences.
 const SETTINGS: &str = "\
 topic    orders FIFO 1 queue
 group    billing reads orders orderly, from first, handles in 300ms..500ms
