@@ -41,7 +41,7 @@ impl EditedSource {
 impl Playback {
     /// Injects a command at the current time, or in the next millisecond if events of the current
     /// one have already run. Discards the recorded future.
-    fn by_hand(&mut self, side: Side, command: &Command) -> LastAction {
+    fn inject(&mut self, side: Side, command: &Command) -> LastAction {
         let now_ms = self.now();
         let mut core = self.core_of(side).write();
         let at_ms = core.session.do_at(now_ms, command.clone());
@@ -54,12 +54,12 @@ impl Playback {
             // Bring the other run to the same time.
             self.runs(|runs| runs.seek_time(at_ms));
         }
-        self.write_down(side);
+        self.update_edited_source(side);
         LastAction { side, at_ms, command: Some(command.clone()), refusal }
     }
 
     /// Whether either run contains a manual action.
-    fn has_hands(&self) -> bool {
+    fn has_manual_actions(&self) -> bool {
         let second = self.second.as_ref().and_then(|second| second.written.as_ref());
         self.written.as_ref().or(second).is_some()
     }
@@ -75,79 +75,81 @@ impl Playback {
         core.session.seek_time(now_ms);
         core.generation += 1;
         drop(core);
-        self.write_down(side);
+        self.update_edited_source(side);
         taken
     }
 }
 
 impl App {
     /// Injects commands into a run and updates the URL.
-    pub(super) fn do_by_hand(&mut self, side: Side, commands: &[Command]) {
-        self.forget_told(side);
+    pub(super) fn run_manual_action(&mut self, side: Side, commands: &[Command]) {
+        self.clear_future_violation(side);
         // Only the first action adds a history entry, so Back returns to the unmodified run.
-        let entry = if self.play.has_hands() { Entry::Same } else { Entry::New };
+        let entry = if self.play.has_manual_actions() { Entry::Same } else { Entry::New };
         if entry == Entry::New {
-            self.keep_place();
+            self.save_position();
         }
         for command in commands {
-            self.state.done = Some(Rc::new(self.play.by_hand(side, command)));
+            self.state.done = Some(Rc::new(self.play.inject(side, command)));
         }
-        self.keep_address(entry, Some(self.play.now()));
+        self.update_url(entry, Some(self.play.now()));
     }
 
     /// Undoes the last manual action.
     pub(super) fn undo(&mut self, side: Side) {
         if self.play.undo(side) {
-            self.forget_told(side);
+            self.clear_future_violation(side);
             let at_ms = self.play.now();
             self.state.done =
                 Some(Rc::new(LastAction { side, at_ms, command: None, refusal: None }));
-            self.keep_address(Entry::Same, Some(at_ms));
+            self.update_url(Entry::Same, Some(at_ms));
         }
     }
 
     /// Deselects a violation that lies in the future, because it may not recur in the changed run.
-    fn forget_told(&mut self, side: Side) {
+    fn clear_future_violation(&mut self, side: Side) {
         let event = self.play.core_of(side).read().session.event();
         let stays =
             |told: &Rc<crate::state::selected_violation::SelectedViolation>| told.event() <= event;
-        match (side, &mut self.beside) {
-            (Side::Second, Some(beside)) => beside.told = beside.told.take().filter(stays),
+        match (side, &mut self.comparison) {
+            (Side::Second, Some(comparison)) => {
+                comparison.told = comparison.told.take().filter(stays)
+            }
             _ => self.state.told = self.state.told.take().filter(stays),
         }
     }
 
     /// Opens or closes the action menu. Playback pauses while it is open.
-    pub(super) fn hands(&mut self, hands: Option<ActionMenu>) {
-        let hands = hands.map(|hands| self.about_selected(hands));
+    pub(super) fn set_action_menu(&mut self, menu: Option<ActionMenu>) {
+        let menu = menu.map(|menu| self.target_selection(menu));
         let playing = self.play.clock.playing();
-        if hands.is_some() {
+        if menu.is_some() {
             self.state.goes_on |= playing;
             self.play.clock.set_playing(false);
         } else if std::mem::take(&mut self.state.goes_on) {
             self.play.clock.set_playing(true);
         }
-        self.state.hands = hands;
+        self.state.hands = menu;
     }
 
     /// Points a menu opened by a key or button at the selection of the focused run.
-    fn about_selected(&self, hands: ActionMenu) -> ActionMenu {
-        let beside = self.beside.as_ref();
-        let general = !matches!(hands.what, MenuKind::To(_) | MenuKind::Send(Some(_)));
-        let side = match beside {
-            Some(beside) if general && hands.at.is_none() => beside.focus,
-            _ => hands.side,
+    fn target_selection(&self, menu: ActionMenu) -> ActionMenu {
+        let comparison = self.comparison.as_ref();
+        let general = !matches!(menu.what, MenuKind::To(_) | MenuKind::Send(Some(_)));
+        let side = match comparison {
+            Some(comparison) if general && menu.at.is_none() => comparison.focus,
+            _ => menu.side,
         };
-        let selected = match (side, beside) {
-            (Side::Second, Some(beside)) => beside.selection,
+        let selected = match (side, comparison) {
+            (Side::Second, Some(comparison)) => comparison.selection,
             _ => self.state.selection,
         };
-        let what = match hands.what {
+        let what = match menu.what {
             MenuKind::Send(None) => MenuKind::Send(selected),
             MenuKind::Faults(None) => MenuKind::Faults(selected),
             what => what,
         };
-        ActionMenu { what, side, ..hands }
+        ActionMenu { what, side, ..menu }
     }
 
     /// Zooms the timeline to the time span of the facts that involve `subject`.

@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::Ms;
 use crate::platform::storage::{read, write};
 
 /// Maximum number of bookmarks per run; further ones are ignored.
-const MOST: usize = 200;
+const MAX_BOOKMARKS: usize = 200;
 
 /// Bookmarks of the current run.
 #[derive(Clone, Debug, Default)]
@@ -30,7 +30,7 @@ impl Bookmarks {
 
     /// Adds or removes the bookmark at `at_ms`.
     pub fn toggle(&mut self, at_ms: Ms) {
-        if !self.at_ms.remove(&at_ms) && self.at_ms.len() < MOST {
+        if !self.at_ms.remove(&at_ms) && self.at_ms.len() < MAX_BOOKMARKS {
             self.at_ms.insert(at_ms);
         }
         if !self.lesson.is_empty() {
@@ -61,7 +61,7 @@ impl Bookmarks {
 /// Parses a list such as `5000 12000`, skipping invalid times.
 fn parse(text: &str) -> BTreeSet<Ms> {
     let instants = text.split_whitespace().filter_map(|word| word.parse().ok());
-    instants.filter(|at_ms| *at_ms >= 0).take(MOST).collect()
+    instants.filter(|at_ms| *at_ms >= 0).take(MAX_BOOKMARKS).collect()
 }
 
 fn print(instants: &BTreeSet<Ms>) -> String {

@@ -25,7 +25,7 @@ pub(super) fn frame(
     state: &ViewState,
     settings: Settings,
     revision: u64,
-    beside: Option<&mut ComparisonState>,
+    comparison: Option<&mut ComparisonState>,
 ) -> Rc<Frame> {
     let one = View {
         core: &play.core,
@@ -42,30 +42,30 @@ pub(super) fn frame(
         found: None,
         parting: Rc::default(),
     };
-    let both = beside.zip(play.second.as_ref());
-    let Some((beside, second)) = both else {
+    let both = comparison.zip(play.second.as_ref());
+    let Some((comparison, second)) = both else {
         return Rc::new(one.frame(play, state, settings, revision));
     };
     let event = |core: &RunOwner| core.read().session.event();
-    let found = beside.found([event(&play.core), event(&second.core)]);
-    let [parting, others] = beside.queues();
+    let found = comparison.found([event(&play.core), event(&second.core)]);
+    let [parting, others] = comparison.queues();
     let other = View {
         core: &second.core,
         scenario: &second.scenario,
         written: &second.written,
-        selection: beside.selection,
-        told: beside.told.clone(),
-        hover: beside.hover,
-        lit: Rc::clone(&beside.lit),
-        group: beside.group,
-        topic: beside.topic,
-        size: beside.size,
+        selection: comparison.selection,
+        told: comparison.told.clone(),
+        hover: comparison.hover,
+        lit: Rc::clone(&comparison.lit),
+        group: comparison.group,
+        topic: comparison.topic,
+        size: comparison.size,
         side: Some(Side::Second),
         found: Some(Rc::clone(&found)),
         parting: others,
     };
     let other = Rc::new(other.frame(play, state, settings, revision));
-    let pair = Rc::new(beside.pair(Rc::clone(&found), other));
+    let pair = Rc::new(comparison.pair(Rc::clone(&found), other));
     let one = View { side: Some(Side::First), found: Some(found), parting, ..one };
     Rc::new(Frame { pair: Some(pair), ..one.frame(play, state, settings, revision) })
 }

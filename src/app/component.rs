@@ -8,12 +8,12 @@ use yew::prelude::*;
 
 use super::build_frame::frame;
 use super::comparison::ComparisonState;
-use super::fetch::Wanted;
+use super::fetch::LatestRequest;
 use super::lesson_focus::Follower;
-use super::persistence::Keeps;
+use super::persistence::Persistence;
 use super::playback::Playback;
 use super::render_schedule::{RenderSchedule, RenderScope};
-use super::startup::Opening;
+use super::startup::StartupPhase;
 use super::view_state::ViewState;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
@@ -52,21 +52,21 @@ pub struct App {
     pub(super) frame: Rc<Frame>,
     /// The throttled frame that all other components render; lags behind `frame` during playback.
     calm: Rc<Frame>,
-    pace: RenderSchedule,
+    schedule: RenderSchedule,
     published: Published,
     pub(super) follower: Follower,
-    pub(super) wanted: Wanted,
+    pub(super) request: LatestRequest,
     pub(super) painter: Painter,
     pub(super) frames: Frames,
     pub(super) on: Callback<Msg>,
     /// Like `on`, but addresses the second run.
     pub(super) on_second: Callback<Msg>,
-    pub(super) beside: Option<ComparisonState>,
-    pub(super) keeps: Keeps,
+    pub(super) comparison: Option<ComparisonState>,
+    pub(super) persistence: Persistence,
     _listeners: Vec<EventListener>,
     keeper: FocusKeeper,
     real_ms: f64,
-    pub(super) opening: Opening,
+    pub(super) startup: StartupPhase,
 }
 
 fn window() -> web_sys::Window {
@@ -76,12 +76,12 @@ fn window() -> web_sys::Window {
 /// Registers the window event listeners.
 fn listeners(on: &Callback<Msg>) -> Vec<EventListener> {
     let window = window();
-    let tell = |(name, msg): (&'static str, Msg)| {
+    let listen = |(name, msg): (&'static str, Msg)| {
         let on = on.clone();
         EventListener::new(&window, name, move |_| on.emit(msg.clone()))
     };
-    let told = [("hashchange", Msg::Follow), ("pagehide", Msg::Leave)].map(tell);
-    flush_render::before_acts(&window).chain(told).collect()
+    let events = [("hashchange", Msg::Follow), ("pagehide", Msg::Leave)].map(listen);
+    flush_render::before_acts(&window).chain(events).collect()
 }
 
 /// Returns the CSS classes of the page's root element.
@@ -137,10 +137,10 @@ impl Component for App {
         Self {
             calm: Rc::clone(&frame),
             frame,
-            pace: RenderSchedule::default(),
+            schedule: RenderSchedule::default(),
             published: Published::default(),
             follower: Follower::default(),
-            wanted: Wanted::default(),
+            request: LatestRequest::default(),
             play,
             settings,
             state,
@@ -149,33 +149,33 @@ impl Component for App {
             _listeners: listeners(&on),
             on_second: on.reform(|msg| Msg::InSecond(Box::new(msg))),
             on,
-            beside: None,
-            keeps: Keeps::default(),
+            comparison: None,
+            persistence: Persistence::default(),
             keeper,
             real_ms: 0.0,
-            opening: Opening::default(),
+            startup: StartupPhase::default(),
         }
     }
 
     fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
         if let Msg::Tick(real_ms) = msg {
             let render = self.tick(real_ms);
-            self.keep();
+            self.persist();
             return render;
         }
         self.frames.request();
         self.state.shared = false;
         let (walks, was_open) = (msg.walks(), self.state.panel_open);
         let render = self.act(msg);
-        self.keep();
+        self.persist();
         if render {
-            self.renew();
+            self.rebuild_frame();
             if was_open && !self.state.panel_open {
                 focus::leave_panel();
             }
             match walks && !self.play.clock.playing() && self.calm.is_past_of(&self.frame) {
-                true => self.pace.hurry(),
-                false => self.calm(),
+                true => self.schedule.hurry(),
+                false => self.refresh_throttled(),
             }
             self.keeper.soon();
         }
@@ -184,12 +184,12 @@ impl Component for App {
 
     fn view(&self, _ctx: &Context<Self>) -> Html {
         let (frame, on) = (&self.calm, &self.on);
-        if self.opening != Opening::Over {
+        if self.startup != StartupPhase::Over {
             return self.first_view();
         }
         let text = Shell(frame.locale);
-        let told = frame.focused();
-        let told_on = match told.side {
+        let focused = frame.focused();
+        let on_focused = match focused.side {
             Some(Side::Second) => &self.on_second,
             _ => on,
         };
@@ -215,7 +215,7 @@ impl Component for App {
                     <aside key="panel" class="panel-region" aria-label={text.panel()}>
                         <Splitter line={Line::Panel} label={text.drag_panel()} />
                         <SheetHandle open={frame.panel_open} locale={frame.locale} on={on.clone()} />
-                        <Panel frame={told} on={told_on.clone()} />
+                        <Panel frame={focused} on={on_focused.clone()} />
                     </aside>
                     // Every sibling needs a key. Otherwise Yew matches them by position and
                     // recreates the stage of the first frame.
@@ -245,12 +245,13 @@ impl App {
         let state = &self.state;
         // Questions do not pause a comparison. If another tab is open, the narration announces the
         // pending question.
-        let alone = self.beside.is_none();
+        let alone = self.comparison.is_none();
         let asks = || alone;
-        let second = self.beside.as_ref().and_then(|beside| beside.selection);
+        let second = self.comparison.as_ref().and_then(|comparison| comparison.selection);
         let changed = self.play.tick(real_ms, [state.selection, second], asks);
-        let parted = self.beside.as_mut().is_some_and(|beside| beside.look_ahead(&self.play));
-        if self.beside.as_ref().is_some_and(ComparisonState::looks) {
+        let compared =
+            self.comparison.as_mut().is_some_and(|comparison| comparison.look_ahead(&self.play));
+        if self.comparison.as_ref().is_some_and(ComparisonState::looks) {
             self.frames.request();
         }
         let stops = playing != self.play.clock.playing();
@@ -258,10 +259,10 @@ impl App {
         if stops && self.state.presenting {
             self.show_question();
         }
-        let opens = self.opens();
-        let turn = match stops || parted || opens || self.frame.beat != self.play.beat() {
+        let started = self.advance_startup();
+        let turn = match stops || compared || started || self.frame.beat != self.play.beat() {
             true => RenderScope::All,
-            false => self.pace.turn(real_ms, changed),
+            false => self.schedule.turn(real_ms, changed),
         };
         match turn {
             RenderScope::Paint => {
@@ -269,10 +270,10 @@ impl App {
                 return false;
             }
             RenderScope::Calm => {}
-            RenderScope::Stage | RenderScope::All => self.renew(),
+            RenderScope::Stage | RenderScope::All => self.rebuild_frame(),
         }
         if turn != RenderScope::Stage {
-            self.calm();
+            self.refresh_throttled();
             if !playing {
                 // The step may have removed the focused element.
                 self.keeper.soon();
@@ -282,23 +283,23 @@ impl App {
     }
 
     /// Brings the throttled frame up to date with the stage's frame.
-    fn calm(&mut self) {
-        self.pace.caught_up(self.real_ms);
+    fn refresh_throttled(&mut self) {
+        self.schedule.caught_up(self.real_ms);
         self.calm = Rc::clone(&self.frame);
     }
 
     /// Rebuilds the stage's frame from the current state.
-    fn renew(&mut self) {
-        self.pace.drawn(self.real_ms);
+    fn rebuild_frame(&mut self) {
+        self.schedule.drawn(self.real_ms);
         if let Some((events, at_ms)) = self.play.cut_short() {
             self.play.clock.set_playing(false);
             self.play.clock.set_now(at_ms as f64);
             self.state.notice = Some(Notice::CutShort(events));
         }
         self.follow_lesson();
-        let (revision, beside) = (self.frame.revision + 1, self.beside.as_mut());
-        self.frame = frame(&self.play, &self.state, self.settings, revision, beside);
-        self.pace.keep_steady(self.frame.stage.lanes.len() > MAX_LANES);
+        let (revision, comparison) = (self.frame.revision + 1, self.comparison.as_mut());
+        self.frame = frame(&self.play, &self.state, self.settings, revision, comparison);
+        self.schedule.keep_steady(self.frame.stage.lanes.len() > MAX_LANES);
     }
 
     /// Switches to the consumer group that the lesson discusses when the beat or question changes.
@@ -324,7 +325,7 @@ impl App {
             speed: self.play.clock.speed(),
             revision: self.frame.revision,
         });
-        if again || self.play.clock.playing() || self.pace.is_behind() {
+        if again || self.play.clock.playing() || self.schedule.is_behind() {
             self.frames.request();
         }
     }
@@ -333,7 +334,7 @@ impl App {
     /// The hash is present only while playback is paused and all components show the current frame.
     fn publish(&mut self) {
         let frame = &self.frame;
-        if !frame.playing && (self.calm != self.frame || self.opening != Opening::Over) {
+        if !frame.playing && (self.calm != self.frame || self.startup != StartupPhase::Over) {
             return self.published.withdraw_hash();
         }
         let hash =

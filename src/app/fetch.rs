@@ -13,9 +13,9 @@ use crate::state::msg::{Against, Msg, Notice, Start, With};
 /// Counter that identifies the latest request. Responses arrive in any order; one that arrives
 /// after another scenario was requested or opened is discarded.
 #[derive(Default)]
-pub(super) struct Wanted(Rc<Cell<u32>>);
+pub(super) struct LatestRequest(Rc<Cell<u32>>);
 
-impl Wanted {
+impl LatestRequest {
     /// Invalidates the requests in flight.
     pub fn forget(&self) {
         self.0.set(self.0.get().wrapping_add(1));
@@ -31,35 +31,35 @@ impl Wanted {
 
 /// Fetches a lesson and opens it. On failure the current run stays open.
 pub(super) fn fetch_lesson(
-    wanted: &Wanted,
+    request: &LatestRequest,
     on: &Callback<Msg>,
     id: Rc<str>,
     at: Option<Start>,
     with: Option<With>,
 ) {
-    fetch(wanted, on, id, move |id, text| match text {
+    fetch(request, on, id, move |id, text| match text {
         Some(text) => Msg::Opened { id, text, at, with },
         None => Msg::Notice(Notice::NoLesson(id)),
     });
 }
 
 /// Fetches the lesson that `text` is an edit of, then opens `text`.
-pub(super) fn fetch_changed(
-    wanted: &Wanted,
+pub(super) fn fetch_edited_lesson(
+    request: &LatestRequest,
     on: &Callback<Msg>,
     id: Rc<str>,
     text: Rc<str>,
     (at, with): (Option<Start>, Option<With>),
 ) {
-    fetch(wanted, on, id, move |id, lesson| {
+    fetch(request, on, id, move |id, lesson| {
         let lesson = lesson.map(|lesson| (id, lesson));
         Msg::Changed { lesson, text, at, with }
     });
 }
 
 /// Fetches a lesson and compares the current run with it.
-pub(super) fn fetch_beside(wanted: &Wanted, on: &Callback<Msg>, id: Rc<str>) {
-    fetch(wanted, on, id, |id, text| match text {
+pub(super) fn fetch_comparison(request: &LatestRequest, on: &Callback<Msg>, id: Rc<str>) {
+    fetch(request, on, id, |id, text| match text {
         Some(text) => Msg::Beside(Against::Lesson(id), text),
         None => Msg::Notice(Notice::NoLesson(id)),
     });
@@ -67,12 +67,12 @@ pub(super) fn fetch_beside(wanted: &Wanted, on: &Callback<Msg>, id: Rc<str>) {
 
 /// Fetches a lesson and emits `message`, unless a newer request has superseded this one.
 fn fetch(
-    wanted: &Wanted,
+    request: &LatestRequest,
     on: &Callback<Msg>,
     id: Rc<str>,
     message: impl FnOnce(Rc<str>, Option<Rc<str>>) -> Msg + 'static,
 ) {
-    let (still, on) = (wanted.ask(), on.clone());
+    let (still, on) = (request.ask(), on.clone());
     yew::platform::spawn_local(async move {
         let text = lesson_text(&id).await;
         if still() {

@@ -46,10 +46,10 @@ impl Follower {
         }
         let scene = Scene { session, shown: GroupId(shown as u16) };
         let asked = ask.filter(|_| is_new || last.2 != ask).and_then(|ask| program.asks.get(ask));
-        let told = beat.filter(|_| is_new).and_then(|beat| program.beats.get(beat));
+        let new_beat = beat.filter(|_| is_new).and_then(|beat| program.beats.get(beat));
         let question = asked.and_then(|ask| scene.about(ask.question.get(Lang::En)));
         let beat = || {
-            let beat = told?;
+            let beat = new_beat?;
             let heading = scene.about(beat.heading(Lang::En));
             heading.or_else(|| scene.about(beat.rest(Lang::En)))
         };
@@ -210,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_is_told_of_where_it_is_still_to_do() {
+    fn a_message_selects_the_group_that_has_yet_to_consume_it() {
         let shown = followed("01-2-life-of-a-message");
         // The previous beat was about audit, which consumed A2 long ago.
         assert!(shown.contains(&(4_000, "audit".to_owned())), "{shown:?}");
@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn what_people_choose_stays_until_the_next_beat() {
+    fn the_users_choice_holds_until_the_next_beat() {
         let text = std::fs::read_to_string("www/lessons/05-2-max-reconsume.scn").unwrap();
         let program = lockstep_scenario::load(&text).unwrap();
         let mut session = Session::new(program.seed, program.model.clone(), program.journal());

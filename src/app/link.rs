@@ -53,7 +53,7 @@ pub enum Entry {
 
 /// Maximum length of the URL fragment, in bytes. Browsers accept more, but their limits differ, and
 /// tools that display or store URLs have lower ones.
-const LONGEST: usize = 32 * 1024;
+const MAX_FRAGMENT_LEN: usize = 32 * 1024;
 
 /// History state that marks a URL whose time this page wrote. External links have no state.
 const STOOD: &str = "stood";
@@ -63,13 +63,13 @@ impl Link {
     pub fn of_page() -> Option<Self> {
         let window = web_sys::window()?;
         let hash = window.location().hash().ok()?;
-        let kept = window.history().ok()?.state().ok()?.as_string();
+        let state = window.history().ok()?.state().ok()?.as_string();
         if !hash.starts_with("#k=") {
             let link = Self::parse(&hash)?;
-            return Some(if kept.is_some() { link.stood() } else { link });
+            return Some(if state.is_some() { link.stood() } else { link });
         }
         let elsewhere = Self { what: What::Elsewhere, at: None, with: None };
-        Some(kept.and_then(|kept| Self::parse(&kept)).map_or(elsewhere, Self::stood))
+        Some(state.and_then(|state| Self::parse(&state)).map_or(elsewhere, Self::stood))
     }
 
     /// Marks the start time as one that this page saved, so that the lesson state is restored too.
@@ -111,7 +111,7 @@ impl Link {
                     what = Some(decode(text).map_or(What::Damaged, |text| What::Text(text.into())));
                 }
                 Some(("s" | "x", _)) => what = Some(What::Damaged),
-                Some(("c", name)) => with = Some(beside(name)),
+                Some(("c", name)) => with = Some(parse_comparison(name)),
                 Some(("y", text)) => {
                     let text = decode(text).filter(|text| !text.is_empty());
                     with = Some(
@@ -203,7 +203,7 @@ impl Link {
 /// reload and Back; the fragment then holds its hash, so that different links have different URLs.
 fn write(entry: Entry, link: &str) {
     let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else { return };
-    let (state, address) = match link.len() > LONGEST {
+    let (state, address) = match link.len() > MAX_FRAGMENT_LEN {
         true => (JsValue::from_str(link), format!("#k={:016x}", StableHasher::of(&link))),
         false if link.contains("&t=") => (JsValue::from_str(STOOD), format!("#{link}")),
         false => (JsValue::NULL, format!("#{link}")),
@@ -216,7 +216,7 @@ fn write(entry: Entry, link: &str) {
 }
 
 /// Parses the `c` parameter: a variant name or a lesson id.
-fn beside(name: &str) -> With {
+fn parse_comparison(name: &str) -> With {
     match Variant::of_name(name) {
         Some(variant) => With::Run(Against::Variant(variant)),
         None if name.starts_with(|c: char| c.is_ascii_digit()) && name.bytes().all(is_id) => {

@@ -25,17 +25,17 @@ const LEFT: &str = "lockstep.left";
 
 /// Debounce delay before the URL follows the paused time. Browsers limit history updates to about
 /// three per second.
-const STANDS_MS: u32 = 400;
+const URL_DEBOUNCE_MS: u32 = 400;
 
 /// The persisted state of a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
-struct Kept {
+struct SavedLesson {
     given: Rc<Answers>,
     tab: Tab,
     selection: Option<Subject>,
 }
 
-impl Kept {
+impl SavedLesson {
     fn load(scenario: &Scenario) -> Self {
         let text = storage().and_then(|storage| storage.get_item(&name(scenario)).ok()?);
         let text = text.unwrap_or_default();
@@ -54,30 +54,32 @@ impl Kept {
 
 /// The last saved state and the last playback position, used to detect changes.
 #[derive(Default)]
-pub(super) struct Keeps {
+pub(super) struct Persistence {
     of: usize,
-    kept: Kept,
+    saved: SavedLesson,
     place: Option<(u32, u32, Ms)>,
     follows: Option<Timeout>,
 }
 
 impl App {
     /// Saves changed lesson state and schedules a URL update when the paused position changes.
-    pub(super) fn keep(&mut self) {
+    pub(super) fn persist(&mut self) {
         let (given, scenario) = (Rc::clone(&self.play.given), &self.play.scenario);
-        let kept = Kept { given, tab: self.state.tab, selection: self.state.selection };
+        let saved = SavedLesson { given, tab: self.state.tab, selection: self.state.selection };
         let of = Rc::as_ptr(scenario) as usize;
         // Skip the first call, which precedes restoring the state for the URL. After that, opening
         // a lesson from the start overwrites its saved state.
-        if self.keeps.of != 0 && (self.keeps.of != of || self.keeps.kept != kept) {
-            kept.save(scenario);
+        if self.persistence.of != 0
+            && (self.persistence.of != of || self.persistence.saved != saved)
+        {
+            saved.save(scenario);
         }
-        (self.keeps.of, self.keeps.kept) = (of, kept);
+        (self.persistence.of, self.persistence.saved) = (of, saved);
         let generation = self.play.core.read().generation;
-        let stands = !self.play.clock.playing();
-        let place = stands.then(|| (self.play.run, generation, self.play.now()));
-        if self.keeps.place != place {
-            self.keeps.place = place;
+        let paused = !self.play.clock.playing();
+        let place = paused.then(|| (self.play.run, generation, self.play.now()));
+        if self.persistence.place != place {
+            self.persistence.place = place;
             let (on, address) = (self.on.clone(), Link::written());
             // The URL changes before `hashchange` fires; do not overwrite a link that is about to
             // open.
@@ -86,13 +88,13 @@ impl App {
                     on.emit(Msg::Stood);
                 }
             };
-            self.keeps.follows = place.map(|_| Timeout::new(STANDS_MS, stood));
+            self.persistence.follows = place.map(|_| Timeout::new(URL_DEBOUNCE_MS, stood));
         }
     }
 
     /// Writes the current time to the URL, so that a reload restores it. A URL that names another
     /// scenario is left alone: it is about to open, or failed to open.
-    pub(super) fn keep_place(&self) {
+    pub(super) fn save_position(&self) {
         let link = self.link(Some(self.play.now()));
         let of_page = Link::of_page().filter(|page| page.is_nothing() || page.is_beside(&link));
         if of_page.is_some() && self.state.offered.is_none() {
@@ -109,11 +111,12 @@ impl App {
     }
 
     /// Restores the saved answers, panel tab and selection.
-    pub(super) fn take_up(&mut self) {
-        let kept = Kept::load(&self.play.scenario);
-        self.play.given = Rc::clone(&kept.given);
-        (self.state.tab, self.state.selection) = (kept.tab, kept.selection);
-        (self.keeps.of, self.keeps.kept) = (Rc::as_ptr(&self.play.scenario) as usize, kept);
+    pub(super) fn restore_lesson_state(&mut self) {
+        let saved = SavedLesson::load(&self.play.scenario);
+        self.play.given = Rc::clone(&saved.given);
+        (self.state.tab, self.state.selection) = (saved.tab, saved.selection);
+        (self.persistence.of, self.persistence.saved) =
+            (Rc::as_ptr(&self.play.scenario) as usize, saved);
     }
 }
 

@@ -17,10 +17,10 @@ const STEADY_MS: f64 = 95.0;
 const BETWEEN_STEADY: u8 = 5;
 
 /// Real time after which the stage renders regardless of the frame count.
-const STAGE_LATE_MS: f64 = 150.0;
+const STAGE_DEADLINE_MS: f64 = 150.0;
 
 /// Minimum real time between renders of the rest of the page.
-const CALM_MS: f64 = 150.0;
+const REST_MS: f64 = 150.0;
 
 /// The work done in one animation frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,7 +76,7 @@ impl RenderSchedule {
         if std::mem::take(&mut self.held) {
             // Bound the delay, or continuous scrubbing would starve the rest of the page.
             let since_ms = *self.only_pictures_ms.get_or_insert(real_ms);
-            if real_ms - since_ms < CALM_MS {
+            if real_ms - since_ms < REST_MS {
                 return RenderScope::Paint;
             }
         }
@@ -84,7 +84,7 @@ impl RenderSchedule {
             return RenderScope::Stage;
         }
         self.between = self.between.saturating_add(1);
-        if self.behind && real_ms - self.calm_ms >= CALM_MS {
+        if self.behind && real_ms - self.calm_ms >= REST_MS {
             return RenderScope::Calm;
         }
         RenderScope::Paint
@@ -97,7 +97,7 @@ impl RenderSchedule {
             false => (STAGE_MS, BETWEEN),
         };
         let is_paced = passed_ms >= least_ms && self.between >= between;
-        is_paced || passed_ms >= STAGE_LATE_MS
+        is_paced || passed_ms >= STAGE_DEADLINE_MS
     }
 
     /// Records a stage render.
@@ -142,13 +142,13 @@ mod tests {
         turns_of(RenderSchedule::default(), frames, per_second)
     }
 
-    fn turns_of(mut pace: RenderSchedule, frames: u32, per_second: f64) -> Vec<RenderScope> {
+    fn turns_of(mut schedule: RenderSchedule, frames: u32, per_second: f64) -> Vec<RenderScope> {
         let turn = |frame| {
             let real_ms = f64::from(frame) * 1_000.0 / per_second;
-            let turn = pace.turn(real_ms, true);
+            let turn = schedule.turn(real_ms, true);
             match turn {
-                RenderScope::Stage => pace.drawn(real_ms),
-                RenderScope::Calm => pace.caught_up(real_ms),
+                RenderScope::Stage => schedule.drawn(real_ms),
+                RenderScope::Calm => schedule.caught_up(real_ms),
                 _ => {}
             }
             turn
@@ -166,17 +166,17 @@ mod tests {
     }
 
     #[test]
-    fn a_stage_on_which_nothing_travels_is_rendered_half_as_often() {
-        let mut pace = RenderSchedule::default();
-        pace.keep_steady(true);
-        let turns = turns_of(pace, 600, 60.0);
+    fn a_steady_stage_renders_half_as_often() {
+        let mut schedule = RenderSchedule::default();
+        schedule.keep_steady(true);
+        let turns = turns_of(schedule, 600, 60.0);
         let count = |wanted| turns.iter().filter(|turn| **turn == wanted).count();
         assert_eq!(count(RenderScope::Stage), 100);
         assert!((45..=67).contains(&count(RenderScope::Calm)), "{}", count(RenderScope::Calm));
         // At low frame rates a steady stage has the same deadline as any other.
-        let mut pace = RenderSchedule::default();
-        pace.keep_steady(true);
-        let of_slow = turns_of(pace, 60, 6.0);
+        let mut schedule = RenderSchedule::default();
+        schedule.keep_steady(true);
+        let of_slow = turns_of(schedule, 60, 6.0);
         assert!(of_slow.iter().all(|turn| *turn == RenderScope::Stage));
     }
 
@@ -192,33 +192,33 @@ mod tests {
     }
 
     #[test]
-    fn a_step_has_a_frame_of_its_own_and_the_rest_the_next_one() {
-        let mut pace = RenderSchedule::default();
-        pace.drawn(0.0);
-        pace.caught_up(0.0);
+    fn a_step_renders_the_stage_first_and_the_rest_a_frame_later() {
+        let mut schedule = RenderSchedule::default();
+        schedule.drawn(0.0);
+        schedule.caught_up(0.0);
         // Two steps within one frame share a single render of the rest.
         for _ in 0..2 {
-            pace.drawn(10.0);
-            pace.hurry();
+            schedule.drawn(10.0);
+            schedule.hurry();
         }
-        assert_eq!(pace.turn(16.0, false), RenderScope::Paint);
-        assert!(pace.is_behind());
-        assert_eq!(pace.turn(33.0, false), RenderScope::Calm);
-        pace.caught_up(33.0);
-        assert!(!pace.is_behind());
-        assert_eq!(pace.turn(50.0, false), RenderScope::Paint);
+        assert_eq!(schedule.turn(16.0, false), RenderScope::Paint);
+        assert!(schedule.is_behind());
+        assert_eq!(schedule.turn(33.0, false), RenderScope::Calm);
+        schedule.caught_up(33.0);
+        assert!(!schedule.is_behind());
+        assert_eq!(schedule.turn(50.0, false), RenderScope::Paint);
     }
 
     #[test]
-    fn what_is_read_goes_with_a_pointer_that_drags_on() {
-        let mut pace = RenderSchedule::default();
+    fn continuous_scrubbing_does_not_starve_the_rest_of_the_page() {
+        let mut schedule = RenderSchedule::default();
         let mut drag = |frame: u32| {
             let real_ms = 5_000.0 + f64::from(frame) * 16.0;
-            pace.drawn(real_ms);
-            pace.hurry();
-            let turn = pace.turn(real_ms, false);
+            schedule.drawn(real_ms);
+            schedule.hurry();
+            let turn = schedule.turn(real_ms, false);
             if turn == RenderScope::Calm {
-                pace.caught_up(real_ms);
+                schedule.caught_up(real_ms);
             }
             turn
         };
@@ -227,18 +227,18 @@ mod tests {
     }
 
     #[test]
-    fn the_last_thing_that_happened_is_shown_though_nothing_follows() {
-        let mut pace = RenderSchedule::default();
-        assert_eq!(pace.turn(0.0, true), RenderScope::Stage);
-        pace.drawn(0.0);
-        assert_eq!(pace.turn(16.0, true), RenderScope::Calm);
-        pace.caught_up(16.0);
-        assert_eq!(pace.turn(33.0, false), RenderScope::Paint);
-        assert_eq!(pace.turn(50.0, false), RenderScope::Stage);
-        pace.drawn(50.0);
-        assert_eq!(pace.turn(160.0, false), RenderScope::Paint);
-        assert_eq!(pace.turn(170.0, false), RenderScope::Calm);
-        pace.caught_up(170.0);
-        assert_eq!(pace.turn(900.0, false), RenderScope::Paint);
+    fn the_last_event_is_rendered_without_further_events() {
+        let mut schedule = RenderSchedule::default();
+        assert_eq!(schedule.turn(0.0, true), RenderScope::Stage);
+        schedule.drawn(0.0);
+        assert_eq!(schedule.turn(16.0, true), RenderScope::Calm);
+        schedule.caught_up(16.0);
+        assert_eq!(schedule.turn(33.0, false), RenderScope::Paint);
+        assert_eq!(schedule.turn(50.0, false), RenderScope::Stage);
+        schedule.drawn(50.0);
+        assert_eq!(schedule.turn(160.0, false), RenderScope::Paint);
+        assert_eq!(schedule.turn(170.0, false), RenderScope::Calm);
+        schedule.caught_up(170.0);
+        assert_eq!(schedule.turn(900.0, false), RenderScope::Paint);
     }
 }

@@ -15,7 +15,7 @@ use crate::ui::token::Patterns;
 
 /// Startup phase.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Opening {
+pub(super) enum StartupPhase {
     /// No animation frame has run yet.
     #[default]
     Begun,
@@ -54,15 +54,15 @@ impl App {
     }
 
     /// Advances the startup phase. Returns true when the rest of the page is due.
-    pub(super) fn opens(&mut self) -> bool {
-        let was = self.opening;
-        self.opening = match was {
-            Opening::Begun => Opening::Stage,
-            Opening::Stage | Opening::Over => Opening::Over,
+    pub(super) fn advance_startup(&mut self) -> bool {
+        let was = self.startup;
+        self.startup = match was {
+            StartupPhase::Begun => StartupPhase::Stage,
+            StartupPhase::Stage | StartupPhase::Over => StartupPhase::Over,
         };
-        if was == Opening::Begun {
+        if was == StartupPhase::Begun {
             self.frames.request();
         }
-        was == Opening::Stage
+        was == StartupPhase::Stage
     }
 }

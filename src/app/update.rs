@@ -9,7 +9,7 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::Side;
 
 use super::comparison::ComparisonState;
-use super::fetch::{fetch_changed, fetch_lesson};
+use super::fetch::{fetch_edited_lesson, fetch_lesson};
 use super::link::{Entry, Link, What};
 use super::persistence::left_at;
 use super::App;
@@ -63,17 +63,17 @@ impl App {
             Msg::AskAgain(ask) => play.ask_again(ask),
             Msg::SetSpeed(speed) => play.clock.set_speed(speed),
             Msg::SetStop(stop) => play.stop = stop,
-            Msg::Tell(breach) => return self.tell(Side::First, &breach),
-            Msg::Do(commands) => self.do_by_hand(Side::First, &commands),
+            Msg::Tell(breach) => return self.explain_violation(Side::First, &breach),
+            Msg::Do(commands) => self.run_manual_action(Side::First, &commands),
             Msg::TakeBack => self.undo(Side::First),
-            Msg::Hands(hands) => self.hands(hands),
+            Msg::Hands(hands) => self.set_action_menu(hands),
             Msg::Zoom(subject) => self.zoom(Side::First, subject),
             Msg::OpenScenario(id) => {
                 // Choosing a lesson switches to the lesson tab.
                 (self.state.picker_open, self.state.tab) = (false, Tab::Lesson);
-                self.keep_place();
+                self.save_position();
                 Link::show(&id);
-                fetch_lesson(&self.wanted, &self.on, id, None, None);
+                fetch_lesson(&self.request, &self.on, id, None, None);
             }
             Msg::Opened { id, text, at, with } => {
                 // The server may respond with a fallback page instead of the lesson.
@@ -85,7 +85,7 @@ impl App {
                 if !matches!(at, Some(Start::Instant(_))) {
                     self.play.read_along();
                 }
-                self.with(with);
+                self.compare_from_link(with);
             }
             Msg::Changed { lesson, text, at, with } => {
                 let lesson =
@@ -94,35 +94,35 @@ impl App {
                     Some(scenario) => self.open(scenario, at),
                     None => drop(self.run("", &text, at)),
                 }
-                self.with(with);
+                self.compare_from_link(with);
             }
             Msg::Compare(against) => self.compare(against),
             Msg::Beside(against, text) => {
-                let beside = ComparisonState::open(play, against, &text);
-                self.put(beside);
+                let comparison = ComparisonState::open(play, against, &text);
+                self.set_comparison(comparison);
             }
             Msg::EndCompare => self.end_compare(),
             Msg::ShowRun(side) => {
-                if let Some(beside) = &mut self.beside {
-                    (beside.shown, beside.focus) = (side, side);
+                if let Some(comparison) = &mut self.comparison {
+                    (comparison.shown, comparison.focus) = (side, side);
                 }
             }
             Msg::InSecond(msg) => return self.in_second(*msg),
             Msg::Select(subject) => {
                 // A selection replaces the violation shown in the panel.
                 (self.state.selection, self.state.told) = (subject, None);
-                if let Some(beside) = &mut self.beside {
-                    beside.selection = beside.select(Side::First, subject);
+                if let Some(comparison) = &mut self.comparison {
+                    comparison.selection = comparison.select(Side::First, subject);
                 }
             }
             Msg::RunText(text) => {
-                let newer = self.beside.as_ref().is_some_and(|beside| beside.is_newer);
-                let beside = self.beside.as_ref().and(self.play.second.as_ref());
-                let beside = beside.map(|second| Rc::clone(&second.scenario.text));
-                let runs = self.run_own(&text);
-                if let Some(text) = beside.filter(|_| runs) {
+                let newer = self.comparison.as_ref().is_some_and(|comparison| comparison.is_newer);
+                let comparison = self.comparison.as_ref().and(self.play.second.as_ref());
+                let comparison = comparison.map(|second| Rc::clone(&second.scenario.text));
+                let runs = self.run_custom(&text);
+                if let Some(text) = comparison.filter(|_| runs) {
                     self.compare(Against::Text(text));
-                    self.beside.iter_mut().for_each(|beside| beside.is_newer = newer);
+                    self.comparison.iter_mut().for_each(|comparison| comparison.is_newer = newer);
                 }
                 return runs;
             }
@@ -130,15 +130,15 @@ impl App {
                 (self.state.picker_open, self.state.tab) = (false, Tab::Scenario);
                 self.state.panel_open = true;
                 let text = new_scenario(self.settings.locale);
-                self.run_own(text);
+                self.run_custom(text);
             }
             Msg::RestorePrevious => {
                 let previous = self.state.previous_text.take();
-                return previous.is_some_and(|text| self.run_own(&text));
+                return previous.is_some_and(|text| self.run_custom(&text));
             }
             Msg::Follow => return self.follow(),
             Msg::Stood => {
-                self.keep_place();
+                self.save_position();
                 return false;
             }
             Msg::Leave => {
@@ -180,14 +180,14 @@ impl App {
         else {
             return false;
         };
-        let (mut subject, tells) = self.stand_at(program, ask, decided_ms);
+        let (mut subject, tells) = self.seek_question_subject(program, ask, decided_ms);
         // If the message is already being consumed, the reason it was blocked earlier explains
         // more.
         if tells == Relevance::Little {
-            let (before, tells) = self.stand_at(program, ask, asked.at_ms);
+            let (before, tells) = self.seek_question_subject(program, ask, asked.at_ms);
             subject = match tells {
                 Relevance::Held => before,
-                _ => self.stand_at(program, ask, decided_ms).0,
+                _ => self.seek_question_subject(program, ask, decided_ms).0,
             };
         }
         self.act(Msg::Select(subject));
@@ -195,7 +195,7 @@ impl App {
     }
 
     /// Seeks to `at_ms` and returns the question's subject with the relevance of its explanation.
-    fn stand_at(
+    fn seek_question_subject(
         &mut self,
         program: &Program,
         ask: usize,
@@ -231,18 +231,18 @@ impl App {
     }
 
     /// Runs a custom scenario from the start and adds a history entry.
-    fn run_own(&mut self, text: &str) -> bool {
-        self.keep_place();
+    fn run_custom(&mut self, text: &str) -> bool {
+        self.save_position();
         let runs = self.run("", text, None);
         if runs {
-            self.keep_address(Entry::New, None);
+            self.update_url(Entry::New, None);
         }
         runs
     }
 
     /// Resets the view state and opens a scenario at the given position.
     fn open(&mut self, scenario: Scenario, at: Option<Start>) {
-        self.wanted.forget();
+        self.request.forget();
         self.state.previous_text = Some(self.play.text());
         self.state.selection = None;
         self.state.told = None;
@@ -252,12 +252,12 @@ impl App {
         self.state.offered = None;
         (self.state.done, self.state.zoom, self.state.hands) = (None, None, None);
         self.state.goes_on = false;
-        self.beside = None;
+        self.comparison = None;
         self.play.open(Rc::new(scenario));
         match at {
             Some(Start::Instant(at_ms)) => self.play.seek_time(at_ms),
             Some(Start::Stood(at_ms)) => {
-                self.take_up();
+                self.restore_lesson_state();
                 self.play.seek_time(at_ms);
             }
             Some(Start::Beat(beat)) => self.play.seek_beat(beat),
@@ -272,11 +272,11 @@ impl App {
         match of_page {
             Some(Link { what: What::Text(text), at, with }) => {
                 if let Some(id) = self.play.scenario.lesson_behind(&text) {
-                    fetch_changed(&self.wanted, &self.on, id.into(), text, (at, with));
+                    fetch_edited_lesson(&self.request, &self.on, id.into(), text, (at, with));
                     return false;
                 }
                 if self.run("", &text, at) {
-                    self.with(with);
+                    self.compare_from_link(with);
                 } else {
                     self.state.notice = Some(Notice::LinkWithMistakes);
                     self.state.offered = Some(text);
@@ -285,7 +285,7 @@ impl App {
                 true
             }
             Some(Link { what: What::Lesson(id), at, with }) => {
-                fetch_lesson(&self.wanted, &self.on, id, at, with);
+                fetch_lesson(&self.request, &self.on, id, at, with);
                 false
             }
             Some(Link { what: What::Damaged, .. }) => {
@@ -306,19 +306,19 @@ impl App {
 
     /// Whether the default lesson is open, unmodified and without a comparison.
     fn is_first(&self) -> bool {
-        let is_changed = self.play.written.is_some() || self.beside.is_some();
+        let is_changed = self.play.written.is_some() || self.comparison.is_some();
         *self.play.scenario.id == *FIRST && !is_changed
     }
 
     /// Writes the current link to the URL, so that the run survives a reload.
-    pub(super) fn keep_address(&self, entry: Entry, at: Option<Ms>) {
+    pub(super) fn update_url(&self, entry: Entry, at: Option<Ms>) {
         self.link(at).keep(entry);
     }
 
     /// Returns the link to the current run.
     pub(super) fn link(&self, at: Option<Ms>) -> Link {
         let play = &self.play;
-        let with = self.beside.as_ref().and_then(|beside| beside.linked(play));
+        let with = self.comparison.as_ref().and_then(|comparison| comparison.linked(play));
         let text = play.written.as_ref().map(|written| &*written.text);
         Link::of(&play.scenario, text, at, with)
     }

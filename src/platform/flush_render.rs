@@ -14,7 +14,7 @@ use web_sys::Window;
 
 /// DOM events that start a user interaction. `input` is excluded, because rendering at that point
 /// would reset a field to its previous text.
-const BEGINNINGS: [&str; 4] = ["keydown", "beforeinput", "pointerdown", "click"];
+const INPUT_EVENTS: [&str; 4] = ["keydown", "beforeinput", "pointerdown", "click"];
 
 /// Runs all pending renders.
 fn now() {
@@ -31,5 +31,5 @@ pub fn soon() {
 pub fn before_acts(window: &Window) -> impl Iterator<Item = EventListener> + '_ {
     let options = EventListenerOptions::run_in_capture_phase();
     let listen = move |name| EventListener::new_with_options(window, name, options, |_| now());
-    BEGINNINGS.into_iter().map(listen)
+    INPUT_EVENTS.into_iter().map(listen)
 }

@@ -6,7 +6,7 @@ use lockstep_sim::monitor::tracker::Breach;
 use lockstep_view::compare::Side;
 
 use super::ComparisonState;
-use crate::app::fetch::{fetch_beside, fetch_lesson};
+use crate::app::fetch::{fetch_comparison, fetch_lesson};
 use crate::app::link::{Entry, Link};
 use crate::app::playback::SecondRun;
 use crate::app::App;
@@ -16,7 +16,7 @@ use crate::state::selected_violation::SelectedViolation;
 
 impl App {
     /// Starts the comparison that a link requests.
-    pub(in crate::app) fn with(&mut self, with: Option<With>) {
+    pub(in crate::app) fn compare_from_link(&mut self, with: Option<With>) {
         match with {
             Some(With::Run(against)) => self.compare(against),
             Some(With::Damaged) => self.state.notice = Some(Notice::DamagedComparison),
@@ -27,23 +27,23 @@ impl App {
     /// Starts a comparison of the current run with `against`.
     pub(in crate::app) fn compare(&mut self, against: Against) {
         let play = &mut self.play;
-        let beside = match against {
+        let comparison = match against {
             Against::Lesson(id) => {
                 let own = Rc::clone(&play.scenario.id);
                 if own.strip_suffix("-repaired") != Some(&*id) {
-                    return fetch_beside(&self.wanted, &self.on, id);
+                    return fetch_comparison(&self.request, &self.on, id);
                 }
                 // The failing lesson is always the first run and its repaired version the second.
                 let at = Start::Instant(play.now());
                 let with = With::Run(Against::Lesson(own));
-                return fetch_lesson(&self.wanted, &self.on, id, Some(at), Some(with));
+                return fetch_lesson(&self.request, &self.on, id, Some(at), Some(with));
             }
             Against::Variant(variant) => ComparisonState::vary(play, variant),
             Against::Text(text) => {
                 ComparisonState::open(play, Against::Text(Rc::clone(&text)), &text)
             }
             Against::Tried(_) => match ComparisonState::tried(play, against) {
-                Some(beside) => Ok(beside),
+                Some(comparison) => Ok(comparison),
                 None => return,
             },
             Against::Before => {
@@ -59,27 +59,27 @@ impl App {
                     .map(ComparisonState::newer)
             }
         };
-        self.put(beside);
+        self.set_comparison(comparison);
     }
 
     /// Ends the comparison. If it compared two versions of the source, the newer one stays open.
     pub(in crate::app) fn end_compare(&mut self) {
-        let Some(beside) = self.beside.take() else { return };
-        let newer = self.play.second.as_ref().filter(|_| beside.is_newer).map(SecondRun::text);
+        let Some(comparison) = self.comparison.take() else { return };
+        let newer = self.play.second.as_ref().filter(|_| comparison.is_newer).map(SecondRun::text);
         let at = Start::Instant(self.play.now());
         self.play.take_away();
         if let Some(text) = newer {
             self.run("", &text, Some(at));
         }
-        self.keep_address(Entry::Same, Some(self.play.now()));
+        self.update_url(Entry::Same, Some(self.play.now()));
     }
 
-    pub(in crate::app) fn put(&mut self, beside: Result<ComparisonState, Notice>) {
-        self.wanted.forget();
-        match beside {
-            Ok(mut beside) => {
-                beside.selection = beside.select(Side::First, self.state.selection);
-                self.beside = Some(beside);
+    pub(in crate::app) fn set_comparison(&mut self, comparison: Result<ComparisonState, Notice>) {
+        self.request.forget();
+        match comparison {
+            Ok(mut comparison) => {
+                comparison.selection = comparison.select(Side::First, self.state.selection);
+                self.comparison = Some(comparison);
                 // Close the panel, which would cover the comparison.
                 self.state.act(Msg::SetPanel(false));
                 self.state.notice = None;
@@ -94,7 +94,7 @@ impl App {
     }
 
     /// Seeks to a violation and shows its report in the panel.
-    pub(in crate::app) fn tell(&mut self, side: Side, breach: &Breach) -> bool {
+    pub(in crate::app) fn explain_violation(&mut self, side: Side, breach: &Breach) -> bool {
         self.play.seek_event(side, breach.event);
         let core = match (side, &self.play.second) {
             (Side::Second, Some(second)) => &second.core,
@@ -103,16 +103,16 @@ impl App {
         let told = SelectedViolation::of(&core.read(), breach).map(Rc::new);
         // Switch the stage to the violation's consumer group.
         let group = breach.group.map(|group| group.index());
-        match (side, &mut self.beside) {
-            (Side::Second, Some(beside)) => {
-                (beside.told, beside.focus) = (told, Side::Second);
-                (beside.group, beside.topic) = (group.unwrap_or(beside.group), None);
+        match (side, &mut self.comparison) {
+            (Side::Second, Some(comparison)) => {
+                (comparison.told, comparison.focus) = (told, Side::Second);
+                (comparison.group, comparison.topic) = (group.unwrap_or(comparison.group), None);
             }
-            (_, beside) => {
+            (_, comparison) => {
                 self.state.told = told;
                 (self.state.group, self.state.topic) = (group.unwrap_or(self.state.group), None);
-                if let Some(beside) = beside {
-                    beside.focus = Side::First;
+                if let Some(comparison) = comparison {
+                    comparison.focus = Side::First;
                 }
             }
         }
@@ -121,25 +121,25 @@ impl App {
 
     /// Handles a message addressed to the second run. Returns whether to render.
     pub(in crate::app) fn in_second(&mut self, msg: Msg) -> bool {
-        let Some(beside) = &mut self.beside else { return false };
+        let Some(comparison) = &mut self.comparison else { return false };
         match msg {
             Msg::Select(subject) => {
-                self.state.selection = beside.select(Side::Second, subject);
+                self.state.selection = comparison.select(Side::Second, subject);
                 self.state.told = None;
-                beside.selection = subject;
+                comparison.selection = subject;
             }
-            Msg::Tell(breach) => return self.tell(Side::Second, &breach),
-            Msg::Hover(subject) if beside.hover == subject => return false,
+            Msg::Tell(breach) => return self.explain_violation(Side::Second, &breach),
+            Msg::Hover(subject) if comparison.hover == subject => return false,
             Msg::Hover(subject) => {
-                (beside.hover, beside.lit) = (subject, subject.into_iter().collect());
+                (comparison.hover, comparison.lit) = (subject, subject.into_iter().collect());
             }
             Msg::Light(subjects) => {
-                (beside.hover, beside.lit) = (subjects.first().copied(), subjects);
+                (comparison.hover, comparison.lit) = (subjects.first().copied(), subjects);
             }
-            Msg::Resized(width, height) if beside.size == (width, height) => return false,
-            Msg::Resized(width, height) => beside.size = (width, height),
-            Msg::ChooseGroup(group) => (beside.group, beside.topic) = (group, None),
-            Msg::ChooseTopic(topic) => beside.topic = Some(topic),
+            Msg::Resized(width, height) if comparison.size == (width, height) => return false,
+            Msg::Resized(width, height) => comparison.size = (width, height),
+            Msg::ChooseGroup(group) => (comparison.group, comparison.topic) = (group, None),
+            Msg::ChooseTopic(topic) => comparison.topic = Some(topic),
             // The second run's source was edited.
             Msg::RunText(text) => {
                 // Add a history entry, so that Back returns to the previous source.
@@ -147,11 +147,11 @@ impl App {
                 self.compare(Against::Text(text));
             }
             Msg::SeekEvent(event) => self.play.seek_event(Side::Second, event),
-            Msg::Do(commands) => self.do_by_hand(Side::Second, &commands),
+            Msg::Do(commands) => self.run_manual_action(Side::Second, &commands),
             Msg::TakeBack => self.undo(Side::Second),
             Msg::Zoom(subject) => self.zoom(Side::Second, subject),
             Msg::Hands(hands) => {
-                self.hands(hands.map(|hands| ActionMenu { side: Side::Second, ..hands }))
+                self.set_action_menu(hands.map(|hands| ActionMenu { side: Side::Second, ..hands }))
             }
             msg => return self.act(msg),
         }

@@ -99,7 +99,7 @@ impl Playback {
         self.bookmarks.open(&scenario.id);
         self.clock.set_now(0.0);
         if scenario.changed.is_some() {
-            self.read_no_more();
+            self.leave_reading_mode();
         }
         let mut core = self.core.write();
         core.session = session(&scenario);
@@ -117,7 +117,7 @@ impl Playback {
     }
 
     /// Stops pausing at beats, which is not useful in edited runs and comparisons.
-    fn read_no_more(&mut self) {
+    fn leave_reading_mode(&mut self) {
         if self.stop == StopAt::Beat {
             self.stop = StopAt::default();
         }
@@ -126,14 +126,14 @@ impl Playback {
     /// Adds a second run and seeks it to the current time.
     pub fn put_beside(&mut self, scenario: Rc<Scenario>, mut session: Session) {
         self.run += 1;
-        self.read_no_more();
+        self.leave_reading_mode();
         session.seek_time(self.now());
         let written = EditedSource::of(&scenario.text, &session);
         self.second = Some(SecondRun { core: RunOwner::new(session), scenario, written });
     }
 
     /// Regenerates a run's edited source from its injected commands.
-    pub(super) fn write_down(&mut self, side: Side) {
+    pub(super) fn update_edited_source(&mut self, side: Side) {
         let of = |scenario: &Scenario, core: &RunOwner| {
             EditedSource::of(&scenario.text, &core.read().session)
         };
@@ -142,7 +142,7 @@ impl Playback {
             _ => self.written = of(&self.scenario, &self.core),
         }
         if self.written.is_some() {
-            self.read_no_more();
+            self.leave_reading_mode();
         }
     }
 

@@ -22,7 +22,7 @@ impl Playback {
             StepSize::Beat => {
                 let now = self.now();
                 let next = self.beats().find(|&at| at > now).unwrap_or(self.until_ms());
-                return self.seek_time(self.asked_before(next));
+                return self.seek_time(self.limit_to_next_question(next));
             }
         }
         self.follow();
@@ -79,7 +79,7 @@ impl Playback {
     pub fn walk_to_beat(&mut self, beat: usize) {
         let at_ms = self.beats().nth(beat);
         if let Some(at_ms) = at_ms {
-            self.seek_time(self.asked_before(at_ms));
+            self.seek_time(self.limit_to_next_question(at_ms));
         }
     }
 

@@ -45,7 +45,7 @@ impl Playback {
 
     /// Limits a seek target to the next unanswered question, whenever that question would also
     /// pause playback.
-    pub(super) fn asked_before(&self, at_ms: Ms) -> Ms {
+    pub(super) fn limit_to_next_question(&self, at_ms: Ms) -> Ms {
         let stops = self.second.is_none() && self.stop != StopAt::Never;
         let question_ms = self.next_question().filter(|_| stops).map(|at| at as Ms);
         question_ms.map_or(at_ms, |question_ms| question_ms.min(at_ms))

@@ -81,7 +81,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_written_is_read_again_and_nonsense_is_left_out() {
+    fn answers_round_trip_and_invalid_entries_are_skipped() {
         let mut given = Answers::default();
         assert!(given.is_empty() && Answers::parse("").is_empty());
         given.give(1, 0);

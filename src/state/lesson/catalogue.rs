@@ -75,7 +75,7 @@ impl LessonPosition {
     /// Looks up a lesson by id; `None` for a custom scenario.
     pub fn of(id: &str) -> Option<Self> {
         let at = LESSONS.iter().position(|lesson| lesson.id == id)?;
-        places().get(at).copied()
+        positions().get(at).copied()
     }
 
     /// Looks up the lesson that a scenario is, or is an edit of.
@@ -128,9 +128,9 @@ fn numbers(id: &str) -> (usize, usize) {
 
 /// Returns the positions of all lessons, in the order of [`LESSONS`]. They are cached, because
 /// views read them on every render.
-fn places() -> &'static [LessonPosition] {
-    static PLACES: OnceLock<Vec<LessonPosition>> = OnceLock::new();
-    PLACES.get_or_init(|| {
+fn positions() -> &'static [LessonPosition] {
+    static POSITIONS: OnceLock<Vec<LessonPosition>> = OnceLock::new();
+    POSITIONS.get_or_init(|| {
         let known: Vec<_> = LESSONS.iter().map(|l| (l, numbers(l.id), l.is_repaired())).collect();
         let place = |&(lesson, (chapter_number, number), _): &(&'static Lesson, _, _)| {
             let same =
@@ -146,7 +146,7 @@ fn places() -> &'static [LessonPosition] {
 
 /// Returns all lessons in order, except repaired versions, which their lessons link to.
 pub fn all() -> impl Iterator<Item = LessonPosition> {
-    places().iter().filter(|place| !place.lesson.is_repaired()).copied()
+    positions().iter().filter(|place| !place.lesson.is_repaired()).copied()
 }
 
 /// Returns the id of the lesson with the given English title.
@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn a_repaired_version_stands_where_its_lesson_stands() {
+    fn a_repaired_version_has_a_position_in_its_chapter() {
         for lesson in LESSONS.iter().filter(|lesson| lesson.is_repaired()) {
             let place = LessonPosition::of(lesson.id)
                 .unwrap_or_else(|| panic!("{} has no place", lesson.id));
@@ -210,8 +210,8 @@ mod tests {
     #[test]
     fn a_lesson_is_found_by_its_number() {
         let found = |words: &str| {
-            let places = find(Locale::En, words);
-            places.iter().map(LessonPosition::number_text).collect::<Vec<_>>()
+            let positions = find(Locale::En, words);
+            positions.iter().map(LessonPosition::number_text).collect::<Vec<_>>()
         };
         for place in all() {
             let (chapter, number) = (place.chapter_number, place.number);

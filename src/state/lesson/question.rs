@@ -54,9 +54,9 @@ pub fn about(program: &Program, ask: usize, session: &Session, shown: GroupId) -
     let right = question.choices.iter().find(|choice| choice.right);
     let right = right.map_or("", |choice| choice.text.get(Lang::En));
     let beat = told_by(program, ask).and_then(|beat| program.beats.get(beat));
-    let told = beat.map_or(["", ""], |beat| [beat.heading(Lang::En), beat.rest(Lang::En)]);
-    let texts = [right, told[0], question.question.get(Lang::En), told[1]];
-    let named = texts.into_iter().find_map(|text| thing(text, session.world(), shown));
+    let beat_texts = beat.map_or(["", ""], |beat| [beat.heading(Lang::En), beat.rest(Lang::En)]);
+    let texts = [right, beat_texts[0], question.question.get(Lang::En), beat_texts[1]];
+    let named = texts.into_iter().find_map(|text| first_subject(text, session.world(), shown));
     // Questions about threads or a whole group fall back to the group's first queue.
     named.or_else(|| queue_of(session.world(), shown, 0).map(Subject::Queue))
 }
@@ -70,7 +70,7 @@ fn queue_of(world: &World, group: GroupId, id: u16) -> Option<MessageQueue> {
 }
 
 /// Returns the first explainable entity named in a text: a message, a queue or a consumer.
-fn thing(text: &str, world: &World, shown: GroupId) -> Option<Subject> {
+fn first_subject(text: &str, world: &World, shown: GroupId) -> Option<Subject> {
     let words = || text.split(|c: char| !(c.is_alphanumeric() || c == '-' || c == '_'));
     let names = &world.shared.names;
     let message = |word: &str| {

@@ -28,9 +28,9 @@ pub struct Scenario {
     /// The lesson that this source is an edit of.
     pub changed: Option<Changed>,
     /// Id and source of the last open lesson, used to recognize and restore it.
-    behind: Option<(Rc<str>, Rc<str>)>,
+    previous_lesson: Option<(Rc<str>, Rc<str>)>,
     /// Whether the scenario came from a link rather than from editing the open lesson.
-    came: bool,
+    from_link: bool,
 }
 
 /// The original of an edited lesson.
@@ -70,8 +70,8 @@ impl Scenario {
             text: text.into(),
             program,
             changed: None,
-            behind: None,
-            came: false,
+            previous_lesson: None,
+            from_link: false,
         })
     }
 
@@ -95,14 +95,15 @@ impl Scenario {
     /// # Errors
     /// See [`Self::read`].
     pub fn of_own(text: &str, open: &Self) -> Result<Self, Vec<Diagnostic>> {
-        let own = Self { behind: open.last_lesson(), ..Self::read("", text)? };
+        let own = Self { previous_lesson: open.last_lesson(), ..Self::read("", text)? };
         let Some(id) = titled(own.program.title.get(Lang::En)) else { return Ok(own) };
-        let lesson = own.behind.clone().filter(|(last, _)| **last == *id).map(|(_, text)| text);
+        let lesson =
+            own.previous_lesson.clone().filter(|(last, _)| **last == *id).map(|(_, text)| text);
         if lesson.as_deref() == Some(text) {
             return Ok(Self { id: id.into(), ..own });
         }
         let parts_ms = match &lesson {
-            Some(lesson) => parting(lesson, &own.program),
+            Some(lesson) => divergence_ms(lesson, &own.program),
             None => Some(0),
         };
         Ok(Self { changed: Some(Changed { id: id.into(), text: lesson, parts_ms }), ..own })
@@ -113,7 +114,7 @@ impl Scenario {
     /// # Errors
     /// See [`Self::read`].
     pub fn of_link(text: &str, id: &str, lesson: &str) -> Result<Self, Vec<Diagnostic>> {
-        Ok(Self { came: true, ..Self::of_own(text, &Self::read(id, lesson)?)? })
+        Ok(Self { from_link: true, ..Self::of_own(text, &Self::read(id, lesson)?)? })
     }
 
     /// Returns the id of the lesson that `text` is an edit of, unless that is the last open lesson.
@@ -126,14 +127,14 @@ impl Scenario {
     /// Returns the id and source of the current or last open lesson.
     fn last_lesson(&self) -> Option<(Rc<str>, Rc<str>)> {
         let own = (!self.id.is_empty()).then(|| (Rc::clone(&self.id), Rc::clone(&self.text)));
-        own.or_else(|| self.behind.clone())
+        own.or_else(|| self.previous_lesson.clone())
     }
 
     /// Whether this continues the previously open lesson, rerun from the editor with or without
     /// changes. Answered questions and seen text are then not presented again.
     pub fn goes_on(&self) -> bool {
         let goes_on = |(id, _): &(Rc<str>, Rc<str>)| Some(&**id) == self.lesson_id();
-        !self.came && self.behind.as_ref().is_some_and(goes_on)
+        !self.from_link && self.previous_lesson.as_ref().is_some_and(goes_on)
     }
 
     /// Returns the id of the lesson that this is, or is an edit of.
@@ -170,14 +171,14 @@ impl Scenario {
 }
 
 /// Keywords of narrative lines, which do not affect the run.
-const TOLD: [&str; 14] = [
+const NARRATIVE_KEYWORDS: [&str; 14] = [
     "title", "zh", "about", "question", "source", "watch", "beat", "note", "ask", "goal", "hint",
     "twist", "repaired", "see",
 ];
 
 /// Whether a source line is narrative, as opposed to a command or an expectation.
 pub fn is_told(line: &str) -> bool {
-    line.split_whitespace().next().is_some_and(|word| TOLD.contains(&word))
+    line.split_whitespace().next().is_some_and(|word| NARRATIVE_KEYWORDS.contains(&word))
 }
 
 /// Event limit of the search for a divergence. Every lesson has fewer events.
@@ -185,7 +186,7 @@ const MAX_EVENTS: usize = 120_000;
 
 /// Returns the time at which an edited run diverges from its lesson, in ms, or 0 if the search hits
 /// the event limit.
-fn parting(lesson: &str, changed: &Program) -> Option<Ms> {
+fn divergence_ms(lesson: &str, changed: &Program) -> Option<Ms> {
     let Ok(lesson) = lockstep_scenario::load(lesson) else { return Some(0) };
     let run =
         |program: &Program| Session::new(program.seed, program.model.clone(), program.journal());
@@ -214,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn the_lines_that_are_not_told_make_the_run() {
+    fn narrative_lines_do_not_affect_the_run() {
         for entry in std::fs::read_dir("www/lessons").unwrap() {
             let path = entry.unwrap().path();
             if path.extension().is_none_or(|ending| ending != "scn") {
@@ -250,7 +251,7 @@ mod tests {
     }
 
     #[test]
-    fn a_change_that_changes_nothing_leaves_what_is_told_true() {
+    fn an_edit_without_effect_keeps_the_lesson_text_valid() {
         let text = format!("{FIRST_TEXT}\n# a word\n");
         let changed = Scenario::of_own(&text, &lesson()).unwrap();
         assert_eq!(changed.changed.as_ref().unwrap().parts_ms, None);
@@ -258,7 +259,7 @@ mod tests {
     }
 
     #[test]
-    fn a_change_that_shows_behind_the_lessons_end_is_seen() {
+    fn a_divergence_after_the_lessons_end_is_found() {
         let text = std::fs::read_to_string("www/lessons/01-3-offsets-and-lag.scn").unwrap();
         let open = Scenario::read("01-3-offsets-and-lag", &text).unwrap();
         let reset = "at 18s      r1 joins report\nat 70s reset billing in q0 to offset 0";
@@ -270,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn another_lesson_by_a_link_is_told_of_as_changed_throughout() {
+    fn an_edit_without_its_original_diverges_from_the_start() {
         let other = FIRST_TEXT.replace("series", "series ").replace("  ", " ");
         let open = Scenario::read("01-3-offsets-and-lag", FIRST_TEXT).unwrap();
         let changed = Scenario::of_own(&other, &open).unwrap();
@@ -279,21 +280,21 @@ mod tests {
     }
 
     #[test]
-    fn a_changed_lesson_by_a_link_parts_where_it_does_and_is_read_anew() {
+    fn a_linked_edit_finds_its_divergence_and_restarts_the_lesson() {
         let text = FIRST_TEXT.replace("throws always", "throws once");
         let other = Scenario::read("01-3-offsets-and-lag", FIRST_TEXT).unwrap();
         assert_eq!(other.lesson_behind(&text), Some(FIRST));
         assert_eq!(lesson().lesson_behind(&text), None);
-        let came = Scenario::of_link(&text, FIRST, FIRST_TEXT).unwrap();
-        let parts_ms = came.changed.as_ref().unwrap().parts_ms;
+        let from_link = Scenario::of_link(&text, FIRST, FIRST_TEXT).unwrap();
+        let parts_ms = from_link.changed.as_ref().unwrap().parts_ms;
         assert!(parts_ms.is_some_and(|ms| ms > 0), "{parts_ms:?}");
-        assert!(!came.goes_on());
+        assert!(!from_link.goes_on());
         // Rerunning from the editor then continues the lesson.
-        assert!(Scenario::of_own(FIRST_TEXT, &came).unwrap().goes_on());
+        assert!(Scenario::of_own(FIRST_TEXT, &from_link).unwrap().goes_on());
     }
 
     #[test]
-    fn a_scenario_to_begin_with_runs_and_does_what_it_expects() {
+    fn the_starter_scenario_meets_its_expectations() {
         for locale in [Locale::En, Locale::Zh] {
             let text = crate::i18n::panel::new_scenario(locale);
             assert_eq!(lockstep_scenario::format(text), text);
@@ -311,7 +312,7 @@ mod tests {
     }
 
     #[test]
-    fn a_text_without_a_lessons_title_is_of_ones_own() {
+    fn a_source_without_a_lesson_title_is_a_custom_scenario() {
         let text: String = FIRST_TEXT.lines().skip(2).map(|line| format!("{line}\n")).collect();
         let own = Scenario::of_own(&text, &lesson()).unwrap();
         assert_eq!((own.lesson_id(), &own.changed), (None, &None));

@@ -75,7 +75,7 @@ pub fn Stage(props: &Props) -> Html {
             <Drawing key="drawing" frame={frame.clone()} {layout} on={on.clone()} />
             <AccessibleList key="twin" frame={calm.clone()} on={on.clone()} />
             // On a phone the legend is inside the scrolling area.
-            { (!is_phone).then(|| told_of(frame)) }
+            { (!is_phone).then(|| legend_of(frame)) }
             // A comparison has one narration below both stages.
             { frame.side.is_none().then(|| html! { <Narration key="narration" frame={calm.clone()} on={on.clone()} /> }) }
             <style key="light">{ rules(&frame.lit, frame.side) }</style>
@@ -168,13 +168,13 @@ fn Drawing(props: &DrawingProps) -> Html {
                     <g key="tokens">{ free(frame, &rests) }</g>
                 </svg>
             </div>
-            { (layout.density == Density::Phone).then(|| told_of(frame)) }
+            { (layout.density == Density::Phone).then(|| legend_of(frame)) }
         </div>
     }
 }
 
 /// Renders the legend for a frame.
-fn told_of(frame: &Frame) -> Html {
+fn legend_of(frame: &Frame) -> Html {
     let props = legend::Props::of(&frame.stage, StageText(frame.locale));
     html! { <Legend key="legend" ..props /> }
 }
@@ -277,8 +277,8 @@ fn lanes(draw: &mut Draw, frame: &Rc<Frame>, layout: &Layout, text: StageText) {
         let selected = frame.selection == Some(Subject::Queue(lane.queue));
         if layout.density == Density::Phone {
             let consumers = &frame.stage.consumers;
-            let told = (selected, marked_in(frame, lane), frame.stage.withheld);
-            phone::lane(draw, lane, rect, &layout.style, told, consumers, text);
+            let status = (selected, marked_in(frame, lane), frame.stage.withheld);
+            phone::lane(draw, lane, rect, &layout.style, status, consumers, text);
             continue;
         }
         let key = subject_id(Subject::Queue(lane.queue));

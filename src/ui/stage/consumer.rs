@@ -104,9 +104,9 @@ fn card(
         let Some(rect) = row_rect(layout, view, index, consumer.id) else { continue };
         let first = runs.iter().any(|(first, _)| *first == index);
         let mut inner = Draw::new();
-        let words = Words::of(layout, lane);
+        let words = Detail::of(layout, lane);
         captions(&mut inner, consumer, lane, row, &rect, (words, first), text);
-        let owner = (words == Words::Compact && (first || lane.rows.len() > 1))
+        let owner = (words == Detail::Compact && (first || lane.rows.len() > 1))
             .then(|| text_width::width(&consumer.name) + 8.0);
         let room = rect.w - 21.0 - owner.unwrap_or(0.0);
         row_state(&mut inner, lane, row, &rect, (words, room, view.withheld), text);
@@ -178,7 +178,7 @@ fn waiting_card(draw: &mut Draw, consumer: &ConsumerView, layout: &Layout, text:
 
 /// Level of detail of a row's text.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Words {
+enum Detail {
     /// Two lines.
     Full,
     /// One line, plus the consumer's name in the first row of a card.
@@ -187,7 +187,7 @@ enum Words {
     Narrow,
 }
 
-impl Words {
+impl Detail {
     fn of(layout: &Layout, lane: &LaneView) -> Self {
         match layout.density {
             Density::Full if layout.narrow => Self::Narrow,
@@ -204,11 +204,11 @@ fn captions(
     lane: &LaneView,
     row: &RowView,
     rect: &Rect,
-    (words, first): (Words, bool),
+    (words, first): (Detail, bool),
     text: StageText,
 ) {
     draw.rect("frame", "row-frame", Rect { x: 0.0, y: 0.0, ..*rect }, 8.0);
-    if row.cut && words != Words::Narrow {
+    if row.cut && words != Detail::Narrow {
         // Two slashes across the connecting line.
         let (x, y) = (-24.0, rect.h / 2.0 + 7.0);
         draw.path(
@@ -221,12 +221,12 @@ fn captions(
     }
     let name = || consumer.name.to_string();
     match words {
-        Words::Full if !first => {
+        Detail::Full if !first => {
             let cached = text.cached(text.lane(lane), &crate::i18n::number(i64::from(row.cached)));
             draw.text("cached", "row-caption", (2.0, -10.0), cached);
         }
-        Words::Narrow => draw.text("name", "row-name", (2.0, -10.0), name()),
-        Words::Compact if first || lane.rows.len() > 1 => {
+        Detail::Narrow => draw.text("name", "row-name", (2.0, -10.0), name()),
+        Detail::Compact if first || lane.rows.len() > 1 => {
             draw.text("name", "row-owner", (rect.w - 9.0, rect.h / 2.0 + 4.5), name());
         }
         _ => {}
@@ -244,7 +244,7 @@ fn row_state(
     lane: &LaneView,
     row: &RowView,
     rect: &Rect,
-    (words, room, withheld): (Words, f64, bool),
+    (words, room, withheld): (Detail, f64, bool),
     text: StageText,
 ) {
     let middle = rect.h / 2.0 + 4.0;
@@ -254,13 +254,13 @@ fn row_state(
             let x = 54.0 + 40.0 * (shown as f64 - 1.0);
             let left = match (names.len().saturating_sub(IN_ROW), words) {
                 // Show only the time and the number of further messages.
-                (more @ 1.., Words::Full) => Timed {
+                (more @ 1.., Detail::Full) => Timed {
                     until_ms: *until_ms,
                     after: format!(" · +{more}").into(),
                     ..Timed::default()
                 },
                 _ => {
-                    let alone = shown == 1 && words == Words::Full;
+                    let alone = shown == 1 && words == Detail::Full;
                     let of = alone.then(|| format!(" · {}", text.lane(lane)));
                     let after = text.left_after().to_owned() + &of.unwrap_or_default();
                     Timed {
@@ -272,18 +272,20 @@ fn row_state(
                 }
             };
             match words {
-                Words::Full => {
+                Detail::Full => {
                     draw.text("word", "row-word", (x, 17.0), text.handling());
                     draw.timed("left", "row-note", (x, 32.0), left);
                 }
                 // The consumer's name takes the rest of the row, so show at most the bare time.
-                Words::Compact if rect.w < ROOM_FOR_NAME => {
+                Detail::Compact if rect.w < ROOM_FOR_NAME => {
                     if x + ROOM_FOR_TIME <= rect.w {
                         let bare = Timed { until_ms: *until_ms, ..Timed::default() };
                         draw.timed("left", "row-note", (x, middle), bare);
                     }
                 }
-                Words::Compact | Words::Narrow => draw.timed("left", "row-note", (x, middle), left),
+                Detail::Compact | Detail::Narrow => {
+                    draw.timed("left", "row-note", (x, middle), left)
+                }
             }
         }
         RowState::Suspended { name, from_ms, until_ms } => {
@@ -296,19 +298,19 @@ fn row_state(
             let label = (!withheld).then_some(&*name.label);
             let again = again(label, *until_ms, text);
             match words {
-                Words::Full => {
+                Detail::Full => {
                     draw.text("word", "row-word", (54.0, 17.0), text.suspended());
                     draw.timed("again", "row-note", (54.0, 32.0), again);
                 }
                 // The message label does not fit; it is visible in the lane.
-                Words::Compact if rect.w < ROOM_FOR_NAME => {
-                    draw.timed("again", "row-note", (46.0, middle), in_a_while(again, text));
+                Detail::Compact if rect.w < ROOM_FOR_NAME => {
+                    draw.timed("again", "row-note", (46.0, middle), short_countdown(again, text));
                 }
-                Words::Compact => draw.timed("again", "row-note", (46.0, middle), again),
-                Words::Narrow => {
+                Detail::Compact => draw.timed("again", "row-note", (46.0, middle), again),
+                Detail::Narrow => {
                     let word = label.map_or(text.suspended().to_owned(), |name| text.again(name));
                     draw.text("word", "row-word", (46.0, 17.0), word);
-                    draw.timed("again", "row-note", (46.0, 32.0), in_a_while(again, text));
+                    draw.timed("again", "row-note", (46.0, 32.0), short_countdown(again, text));
                 }
             }
         }
@@ -317,20 +319,20 @@ fn row_state(
             let words = format!("{}00.0 s{}", whole.before, whole.after);
             let timed = match text_width::width(&words) <= room {
                 true => whole,
-                false => in_a_while(whole, text),
+                false => short_countdown(whole, text),
             };
             draw.timed("relock", "row-idle", (12.0, middle), timed);
         }
         RowState::Idle(idle) => {
-            let ways = [idle_text(*idle, words == Words::Full, text), idle_brief(*idle, text)];
-            let said = text_width::fitting(&ways, room).unwrap_or_default();
-            draw.text("idle", "row-idle", (12.0, middle), said);
+            let ways = [idle_text(*idle, words == Detail::Full, text), idle_brief(*idle, text)];
+            let label = text_width::fitting(&ways, room).unwrap_or_default();
+            draw.text("idle", "row-idle", (12.0, middle), label);
         }
     }
 }
 
 /// Shortens a countdown to "in …", without its label.
-fn in_a_while(again: Timed, text: StageText) -> Timed {
+fn short_countdown(again: Timed, text: StageText) -> Timed {
     Timed { before: text.in_before().into(), after: text.in_after().into(), ..again }
 }
 
@@ -345,7 +347,7 @@ pub fn again(label: Option<&str>, until_ms: i64, text: StageText) -> Timed {
     };
     match label {
         Some(_) => whole,
-        None => in_a_while(whole, text),
+        None => short_countdown(whole, text),
     }
 }
 

@@ -69,10 +69,10 @@ pub fn shelf(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText
     next_due(draw, view, (rect.right(), rect.y), text);
     draw.path("axis", "axis", Path::at(rect.x, rect.bottom()).h(rect.right()).done());
     let columns = columns(&view.shelf, &rect);
-    let written = written(&view.shelf, &columns);
-    for ((level, &(x, w)), written) in view.shelf.levels.iter().zip(&columns).zip(written) {
+    let labelled = labelled(&view.shelf, &columns);
+    for ((level, &(x, w)), labelled) in view.shelf.levels.iter().zip(&columns).zip(labelled) {
         let mut inner = Draw::new();
-        level_parts(&mut inner, level, w, written, text);
+        level_parts(&mut inner, level, w, labelled, text);
         let class = if level.count > 0 { "level is-used" } else { "level" };
         draw.thing(
             format!("l{}", level.level),
@@ -86,7 +86,7 @@ pub fn shelf(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText
 
 /// Returns which levels are labelled: all non-empty ones, and as many others as fit without
 /// overlapping.
-fn written(shelf: &ShelfView, columns: &[(f64, f64)]) -> Vec<bool> {
+fn labelled(shelf: &ShelfView, columns: &[(f64, f64)]) -> Vec<bool> {
     let every = if shelf.levels.len() >= MANY_LEVELS { 2 } else { 1 };
     let taken = |level: &LevelView, (x, w): (f64, f64)| {
         let half = text_width::width(&level.text) / 2.0 + 3.0;
@@ -152,11 +152,11 @@ fn line(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
 }
 
 /// Draws a level, relative to the left end of its axis segment.
-fn level_parts(draw: &mut Draw, level: &LevelView, w: f64, written: bool, text: StageText) {
+fn level_parts(draw: &mut Draw, level: &LevelView, w: f64, labelled: bool, text: StageText) {
     let middle = w / 2.0;
     draw.rect("hit", "level-hit", Rect { x: 0.0, y: -4.0, w, h: 36.0 }, 0.0);
     draw.path("tick", "tick-mark", Path::at(middle, 0.0).dv(4.0).done());
-    if written {
+    if labelled {
         // The timer wheel has no level number.
         let wheel = level.level == 0;
         let name = if wheel { text.wheel().to_owned() } else { level.text.to_string() };
@@ -262,15 +262,15 @@ pub fn fold_note(topic: &FoldedView, text: StageText) -> String {
 /// Like [`fold_note`], but shortened to fit `room`. Message counts have priority.
 fn fold_note_in(topic: &FoldedView, room: f64, text: StageText) -> String {
     let mut parts = fold_parts(topic, text);
-    let mut told = parts.join(" · ");
+    let mut note = parts.join(" · ");
     // Drop the queue count first, then the topic type.
     for left_out in [1, 0] {
-        if text_width::width_at(&told, NOTE_W) > room && parts.len() > 1 {
+        if text_width::width_at(&note, NOTE_W) > room && parts.len() > 1 {
             parts.remove(left_out.min(parts.len() - 2));
-            told = parts.join(" · ");
+            note = parts.join(" · ");
         }
     }
-    told
+    note
 }
 
 /// Approximate character width of a note.

@@ -60,11 +60,11 @@ pub fn headings(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageT
 fn topic(view: &StageView, layout: &Layout, lane_x: f64, text: StageText) -> Option<String> {
     let topic = view.topic.as_ref()?;
     let kind = delay_shelf::kind_name(topic.kind);
-    let said = format!("{} · {kind} · {}", topic.name, text.queues(topic.write_queues));
+    let label = format!("{} · {kind} · {}", topic.name, text.queues(topic.write_queues));
     let group = view.group.as_ref().filter(|_| !view.other_groups.is_empty());
-    let with_group = group.map(|group| text.joined(&said, &text.of_group(&group.name)));
+    let with_group = group.map(|group| text.joined(&label, &text.of_group(&group.name)));
     let room = layout.gate_x - 30.0 - lane_x - wide(text.broker());
-    Some(with_group.filter(|said| wide(said) <= room).unwrap_or(said))
+    Some(with_group.filter(|label| wide(label) <= room).unwrap_or(label))
 }
 
 /// Draws each broker's name above its lanes.

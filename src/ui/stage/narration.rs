@@ -60,14 +60,14 @@ pub fn Narration(props: &Props) -> Html {
     let question = frame.asked.filter(|_| closed());
     let waits = question.and_then(|index| frame.scenario.program.asks.get(index));
     let answer = use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::OpenTab(Tab::Lesson)));
-    let words = current.and_then(|beat| beats.get(beat)).map(|beat| said(beat, frame));
+    let words = current.and_then(|beat| beats.get(beat)).map(|beat| beat_text(beat, frame));
     let at_end = current.is_some_and(|beat| beat + 1 >= beats.len()) || beats.is_empty();
     // Make it explicit that continuing skips the open question.
     let onward =
         if frame.asked.is_some() && !at_end { text.skip_question() } else { text.next_beat() };
     // Reserve the width of the "skip" label, so that the button does not resize.
     let asks = !frame.scenario.program.asks.is_empty();
-    let skips = asks.then(|| one_room(0, "", text.skip_question()));
+    let skips = asks.then(|| spacer(0, "", text.skip_question()));
     let (back_button, next_button) = (use_node_ref(), use_node_ref());
     use_focus_at_end(at_end, &back_button, &next_button);
     let broken = frame
@@ -90,11 +90,11 @@ pub fn Narration(props: &Props) -> Html {
     // Steps are announced while paused and beats during playback; the comparison view announces its
     // own steps. A switch of consumer group is announced, so that its numbers are not mistaken for
     // the previous group's.
-    let is_told = broken.is_none() && waits.is_none();
-    let group = frame.stage.group.as_ref().filter(|_| frame.turned && is_told);
+    let shows_beat = broken.is_none() && waits.is_none();
+    let group = frame.stage.group.as_ref().filter(|_| frame.turned && shows_beat);
     let turned = group.map(|group| text.group_turns(&group.name));
     let room = room(frame, waiting_room.as_deref(), text);
-    let told = step.filter(|_| !frame.playing && broken.is_none() && frame.side.is_none());
+    let announcement = step.filter(|_| !frame.playing && broken.is_none() && frame.side.is_none());
     html! {
         <div class={classes!("narration", broken.is_some().then_some("is-broken"), waits.is_some().then_some("is-waiting"))}>
             // A comparison narrates the first run's beats.
@@ -118,7 +118,7 @@ pub fn Narration(props: &Props) -> Html {
                     { prose(&words) }
                 </p>
             </div>
-            <p class="visually-hidden" key="step" role="status">{ told }</p>
+            <p class="visually-hidden" key="step" role="status">{ announcement }</p>
             <button class="button primary" key="answer" onclick={answer} hidden={waits.is_none()} data-testid="to-question">{ text.answer_it() }</button>
             <button class="icon-button" key="back" ref={back_button} onclick={back} aria-label={text.previous_beat()} title={text.previous_beat()}
                 hidden={beats.is_empty()} disabled={current.is_none_or(|beat| beat == 0)}>{ icon(Icon::Left) }</button>
@@ -128,7 +128,7 @@ pub fn Narration(props: &Props) -> Html {
 }
 
 /// Returns a beat's text, marked as outdated if the run has diverged from the lesson.
-fn said(beat: &Beat, frame: &Frame) -> String {
+fn beat_text(beat: &Beat, frame: &Frame) -> String {
     let words = beat.text.get(lang(frame.locale));
     match frame.told_before(beat.at_ms) {
         true => PanelText(frame.locale).was(words),
@@ -146,13 +146,13 @@ fn room(frame: &Frame, waiting: Option<&str>, text: Shell) -> Html {
     let turned = longest.map_or_else(String::new, |name| text.group_turns(name) + " ");
     let turned = turned.as_str();
     let beats = frame.scenario.program.beats.iter().filter(|_| waiting.is_none());
-    let words = beats.map(|beat| (turned, said(beat, frame)));
+    let words = beats.map(|beat| (turned, beat_text(beat, frame)));
     let words = words.chain(waiting.map(|words| ("", words.to_owned())));
-    words.enumerate().map(|(index, (turned, words))| one_room(index, turned, &words)).collect()
+    words.enumerate().map(|(index, (turned, words))| spacer(index, turned, &words)).collect()
 }
 
 /// Renders one invisible spacer. The bold prefix is separate because it is wider.
-fn one_room(index: usize, bold: &str, words: &str) -> Html {
+fn spacer(index: usize, bold: &str, words: &str) -> Html {
     let words = words.replace('`', "");
     html! {
         <i key={index} class="narration-room" aria-hidden="true"><b data-words={bold.to_owned()}></b><span data-words={words}></span></i>

@@ -85,8 +85,8 @@ fn owner(
     };
     let right = rect.w - 14.0;
     let ring = (right - 17.0 - 7.5 * name.chars().count() as f64, -5.0);
-    let told = Told { consumers, reader: &reader, withheld };
-    state(draw, lane, &told, (ring.0 - 18.0, 0.0), text);
+    let status = StatusInput { consumers, reader: &reader, withheld };
+    state(draw, lane, &status, (ring.0 - 18.0, 0.0), text);
     if let LockView::Block { name: label, .. } = &lane.lock {
         draw.label("label", "gate-label", ring, &label.label, None, Some(13.0));
     }
@@ -112,7 +112,7 @@ fn holds_of<'a>(
 }
 
 /// Inputs for the status text in a lane header.
-struct Told<'a> {
+struct StatusInput<'a> {
     consumers: &'a [ConsumerView],
     /// Name of the consumer that reads the queue.
     reader: &'a str,
@@ -120,8 +120,14 @@ struct Told<'a> {
     withheld: bool,
 }
 
-fn state(draw: &mut Draw, lane: &LaneView, told: &Told<'_>, at: (f64, f64), text: StageText) {
-    let Told { consumers, reader, withheld } = *told;
+fn state(
+    draw: &mut Draw,
+    lane: &LaneView,
+    status: &StatusInput<'_>,
+    at: (f64, f64),
+    text: StageText,
+) {
+    let StatusInput { consumers, reader, withheld } = *status;
     match &lane.stands {
         _ if lane.max > lane.min && matches!(&lane.rows[..], [row] if row.cut) => {
             return draw.text("cut", "phone-note", at, text.cut_off())

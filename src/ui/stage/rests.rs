@@ -19,7 +19,7 @@ pub type Key = (MsgId, u32);
 
 /// Distance in records after which a carrier is rebased, because browsers lose coordinate precision
 /// at hundreds of thousands of pixels.
-const FAR: i64 = 1_000;
+const REBASE_DISTANCE: i64 = 1_000;
 
 /// The rest position of a token.
 #[derive(Clone, Debug, PartialEq)]
@@ -101,7 +101,7 @@ impl Nodes {
     fn carrier(&mut self, lane: &LaneView) -> Carrier {
         let (base, node) =
             self.carriers.entry(lane.queue).or_insert_with(|| (lane.first, NodeRef::default()));
-        if (lane.first - *base).abs() > FAR {
+        if (lane.first - *base).abs() > REBASE_DISTANCE {
             *base = lane.first;
         }
         let shift = -SLOT_PITCH * (lane.first - *base) as f64;

@@ -199,7 +199,7 @@ impl Routes<'_> {
                 way
             }
             (TokenLocation::Shelf { .. }, TokenLocation::Slot { lane, .. }) => {
-                let mut way = self.up_the_dashes(from);
+                let mut way = self.way_from_shelf(from);
                 way.extend(self.way_into_slot(*lane, to));
                 way
             }
@@ -261,7 +261,7 @@ impl Routes<'_> {
     }
 
     /// Returns the path from the shelf to the left edge of the lanes.
-    fn up_the_dashes(&self, from: &TokenLocation) -> Vec<Point> {
+    fn way_from_shelf(&self, from: &TokenLocation) -> Vec<Point> {
         let Some(start) = self.rest(from) else { return Vec::new() };
         vec![(self.layout.put_back_x(), start.1)]
     }

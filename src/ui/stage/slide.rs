@@ -72,12 +72,12 @@ impl Slide {
     /// Starts moving to the carrier's new position. Snaps there if `still` is set or the carrier
     /// was rebased.
     pub fn go(&mut self, carrier: &Carrier, still: bool, speed: f64) {
-        let begun_anew = self.base != carrier.base;
-        if !begun_anew && self.to == carrier.shift && !(still && self.is_busy()) {
+        let rebased = self.base != carrier.base;
+        if !rebased && self.to == carrier.shift && !(still && self.is_busy()) {
             return;
         }
         (self.base, self.to) = (carrier.base, carrier.shift);
-        if still || begun_anew {
+        if still || rebased {
             (self.x, self.travel) = (self.to, None);
             self.write();
         } else {

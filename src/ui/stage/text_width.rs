@@ -38,7 +38,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_longest_words_that_fit_are_said() {
+    fn the_first_alternative_that_fits_is_chosen() {
         let ways = ["waits for a thread", "no thread"];
         assert_eq!(fitting(&ways, 140.0), Some(ways[0]));
         assert_eq!(fitting(&ways, 70.0), Some(ways[1]));
@@ -47,7 +47,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_is_cut_to_its_room_and_says_so() {
+    fn a_long_name_is_truncated_with_an_ellipsis() {
         assert_eq!(cut("order-1002", 70.0, 7.0), "order-1002");
         assert_eq!(cut("order-1002", 69.0, 7.0), "order-10…");
         assert_eq!(cut("订单组", 30.0, 7.0), "订…");

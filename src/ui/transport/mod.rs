@@ -120,7 +120,7 @@ fn Controls(props: &ControlProps) -> Html {
     };
     let (play_icon, play_text) =
         if *playing { (Icon::Pause, texts.pause()) } else { (Icon::Play, texts.play()) };
-    let deeds = DeedText(texts.0);
+    let actions = DeedText(texts.0);
     let open = |what: What| Msg::Hands(Some(ActionMenu::of(what)));
     let framed = |class: &'static str, name: &'static str, sign: Icon, msg: Msg| {
         let class = classes!("icon-button", "framed", class);
@@ -142,13 +142,13 @@ fn Controls(props: &ControlProps) -> Html {
             <span class="transport-label" aria-hidden="true">{ texts.stop_at() }</span>
             { choice("stop-select", texts.stop_at(), &stops(*texts), &Msg::SetStop(*stop), on) }
         </div>
-        { hand("hands-send", (deeds.send(), deeds.send_short()), Icon::Send, send(open(What::Send(None)))) }
-        { hand("hands-fault", (deeds.fault(), deeds.fault_short()), Icon::Bolt, send(open(What::Faults(None)))) }
+        { action_button("hands-send", (actions.send(), actions.send_short()), Icon::Send, send(open(What::Send(None)))) }
+        { action_button("hands-fault", (actions.fault(), actions.fault_short()), Icon::Bolt, send(open(What::Faults(None)))) }
     </>}
 }
 
 /// Renders a manual action button, with a label if there is room.
-fn hand(
+fn action_button(
     class: &'static str,
     (name, word): (&'static str, &'static str),
     sign: Icon,

@@ -218,7 +218,7 @@ impl Layout {
         let layout = match density {
             Density::Phone => phone::layout(view, width),
             Density::Strips => strips::layout(view, width, height),
-            _ => desk(view, width, height, density),
+            _ => desktop(view, width, height, density),
         };
         Self { zoom, ..layout }
     }
@@ -314,13 +314,13 @@ fn style_of(density: Density, narrow: bool) -> LaneStyle {
     }
 }
 
-fn desk(view: &StageView, width: f64, height: f64, density: Density) -> Layout {
+fn desktop(view: &StageView, width: f64, height: f64, density: Density) -> Layout {
     let mut plan = Plan::of(width);
     let mut style = style_of(density, plan.narrow);
     if plan.narrow {
         plan.top += choice_h(view);
     }
-    style.pitch -= closer(view, height - plan.top, &style);
+    style.pitch -= pitch_reduction(view, height - plan.top, &style);
     let (lane_x, lane_w) = (plan.lane_x, plan.lane_right - plan.lane_x);
     let (ys, broker_names) = lane_ys(view, (lane_x, plan.top), |_| style.pitch);
     let lane = |y: f64| Rect { x: lane_x, y, w: lane_w, h: style.h };
@@ -372,7 +372,7 @@ fn desk(view: &StageView, width: f64, height: f64, density: Density) -> Layout {
 
 /// Returns the reduction in lane spacing that keeps the collapsed topics and the dead-letter tray
 /// in view.
-fn closer(view: &StageView, height: f64, style: &LaneStyle) -> f64 {
+fn pitch_reduction(view: &StageView, height: f64, style: &LaneStyle) -> f64 {
     let lanes = view.lanes.len().max(1) as f64;
     let bands = view.folded.len() + usize::from(view.halves > 0);
     let below = (8.0 + (FOLD_H + 4.0) * bands as f64).max(lower::TRAY_H + 16.0);

@@ -30,7 +30,7 @@ run until 20s
 }
 
 /// Returns a view with gRPC consumers, two other groups, two brokers and a half message.
-fn second_stack(queues: usize, consumers: usize) -> StageView {
+fn grpc_view(queues: usize, consumers: usize) -> StageView {
     let mut text = format!(
         "\
 topic orders MIXED {queues} queues
@@ -128,7 +128,7 @@ fn lanes_producers_and_ports_never_overlap_and_stay_inside() {
 #[test]
 fn cards_groups_brokers_and_the_tray_never_overlap_and_stay_inside() {
     for (queues, consumers) in [(1, 1), (1, 2), (2, 3), (3, 4), (4, 7), (6, 12)] {
-        let view = second_stack(queues, consumers);
+        let view = grpc_view(queues, consumers);
         assert_eq!((view.lanes.len(), view.consumers.len()), (2 * queues, consumers));
         for (width, height) in SIZES {
             let layout = Layout::new(&view, width, height);
@@ -224,7 +224,7 @@ run until 20s
 }
 
 #[test]
-fn the_reference_is_the_design() {
+fn the_reference_size_matches_the_design() {
     let layout = Layout::new(&view(4), 1_064.0, 528.0);
     assert_eq!(layout.lanes[0], Rect { x: 372.0, y: 42.0, w: 412.0, h: 72.0 });
     assert_eq!(layout.lanes[3].y, 282.0);
@@ -264,8 +264,8 @@ fn many_queues_are_strips_in_columns_and_the_opened_one_has_room() {
 }
 
 #[test]
-fn strips_stand_below_the_names_of_their_brokers() {
-    let view = second_stack(10, 1);
+fn strips_are_below_their_broker_names() {
+    let view = grpc_view(10, 1);
     for (width, height) in [(1_064.0, 528.0), (700.0, 420.0)] {
         let layout = Layout::new(&view, width, height);
         assert_eq!(layout.density, Density::Strips);
@@ -382,7 +382,7 @@ fn few_queues_are_drawn_larger_where_they_would_leave_half_of_the_stage_empty() 
 
 /// Uses five topics and a consumer group with a dead-letter tray.
 #[test]
-fn lanes_stand_closer_before_another_topic_or_the_tray_is_cut_off() {
+fn lane_spacing_shrinks_to_keep_topics_and_the_tray_visible() {
     let mut text = String::from("topic orders FIFO 4 queues\n");
     for name in ["notices", "timeouts", "payments", "everything"] {
         text.push_str(&format!("topic {name} NORMAL 4 queues\n"));
@@ -399,7 +399,7 @@ fn lanes_stand_closer_before_another_topic_or_the_tray_is_cut_off() {
 }
 
 #[test]
-fn from_a_small_laptop_on_a_lane_has_eight_slots() {
+fn lanes_have_eight_slots_on_small_laptops_and_wider() {
     for width in 936..2_400 {
         assert!(Layout::columns(f64::from(width), 528.0, 4) >= 8, "{width}");
     }
