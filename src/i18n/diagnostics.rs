@@ -81,7 +81,7 @@ pub fn sentence(locale: Locale, problem: &Diagnostic) -> String {
 impl ProblemText {
     /// Describes an error, without a full stop. If a replacement is suggested, other advice is
     /// omitted.
-    fn kind(self, kind: &DiagnosticKind, mended: bool) -> String {
+    fn kind(self, kind: &DiagnosticKind, has_fix: bool) -> String {
         match kind {
             DiagnosticKind::Expected { expected, found, subject } => {
                 let mut what = match found {
@@ -101,11 +101,11 @@ impl ProblemText {
                 let kind = self.name(*kind);
                 match instead {
                     Some(other) => self.unknown_name_other(kind, name, self.name(*other)),
-                    None if mended => self.unknown_name(kind, name),
+                    None if has_fix => self.unknown_name(kind, name),
                     None => self.unknown_name_new(kind, name),
                 }
             }
-            DiagnosticKind::VerbFirst { verb } if mended => self.verb_first_mended(verb),
+            DiagnosticKind::VerbFirst { verb } if has_fix => self.verb_first_mended(verb),
             DiagnosticKind::VerbFirst { verb } => self.verb_first(verb),
             DiagnosticKind::NameTaken { name, line: 0 } => self.name_always_there(name),
             DiagnosticKind::NameTaken { name, line } => self.name_taken(name, *line),
@@ -222,11 +222,11 @@ mod tests {
 
     use super::*;
 
-    const GROUND: &str = "topic orders FIFO 2 queues\ngroup billing reads orders orderly\nproducer p1 to orders\nconsumer c1 in billing\nat 1s p1 sends A1 A2\n";
+    const PRELUDE: &str = "topic orders FIFO 2 queues\ngroup billing reads orders orderly\nproducer p1 to orders\nconsumer c1 in billing\nat 1s p1 sends A1 A2\n";
 
-    /// Test cases: an invalid line to append to [`GROUND`] (or a whole scenario), its code, and
+    /// Test cases: an invalid line to append to [`PRELUDE`] (or a whole scenario), its code, and
     /// its message in both languages.
-    const MISTAKES: &[(&str, &str, &str, &str)] = &[
+    const CASES: &[(&str, &str, &str, &str)] = &[
         ("at 3s billing max-reconsume-tries 3", "expected", "`max-reconsume-tries` cannot stand here (`billing` is a consumer group): expected ", "此处不能是 `max-reconsume-tries`（`billing` 是消费组），应为"),
         ("at 5s disk 101% full", "expected", "`101%` cannot stand here: expected a percentage, 0% to 100% (92%).", "此处不能是 `101%`，应为百分比，0% 至 100%（92%）。"),
         ("consumer c2 in billing 2000 threads", "expected", "`2000` cannot stand here: expected a number of threads, 1 to 1000 (20).", "此处不能是 `2000`，应为线程数，1 至 1000（20）。"),
@@ -261,8 +261,8 @@ mod tests {
 
     fn problems() -> Vec<(String, Diagnostic, &'static str, &'static str)> {
         let mut all = Vec::new();
-        for (line, code, en, zh) in MISTAKES {
-            let found = load(&format!("{GROUND}{line}\n")).expect_err(line);
+        for (line, code, en, zh) in CASES {
+            let found = load(&format!("{PRELUDE}{line}\n")).expect_err(line);
             let one = found.into_iter().find(|p| p.code() == *code);
             all.push(((*line).to_owned(), one.unwrap_or_else(|| panic!("{line}")), *en, *zh));
         }
@@ -339,7 +339,7 @@ mod tests {
     }
 
     #[test]
-    fn every_kind_of_mistake_is_said_in_both_languages() {
+    fn every_diagnostic_has_a_message_in_both_languages() {
         let mut seen = BTreeSet::new();
         for (text, problem, en, zh) in problems() {
             seen.insert(problem.code());
@@ -358,7 +358,7 @@ mod tests {
 
     #[test]
     fn many_alternatives_are_listed_up_to_a_bound() {
-        let many = load(&format!("{GROUND}at 3s billing elephants\n")).expect_err("one").remove(0);
+        let many = load(&format!("{PRELUDE}at 3s billing elephants\n")).expect_err("one").remove(0);
         let DiagnosticKind::Expected { expected, .. } = &many.kind else { panic!("{many:?}") };
         let more = expected.len() - LISTED_MAX;
         let said = Locale::ALL.map(|locale| sentence(locale, &many));

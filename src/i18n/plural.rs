@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_said_of_one_thing_as_of_many() {
+    fn count_of_one_never_uses_a_plural() {
         let all = all();
         let mut folders = vec![std::path::PathBuf::from(env!("CARGO_MANIFEST_DIR"))];
         let mut written = 0;

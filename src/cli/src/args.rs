@@ -28,28 +28,28 @@ impl<'a> Args<'a> {
         known: &[&str],
         text: CliText,
     ) -> Result<Self, String> {
-        let mut asked = Self::default();
+        let mut args = Self::default();
         let mut words = words.iter();
         while let Some(word) = words.next() {
             if !word.starts_with("--") {
-                asked.words.push(word);
+                args.words.push(word);
                 continue;
             }
             if !known.contains(word) {
                 return Err(no_option(text, command, word, known));
             }
             if *word == "--guarantees" {
-                asked.guarantees = true;
+                args.guarantees = true;
                 continue;
             }
             let Some(value) = words.next() else { return Err(text.needs_value(word)) };
             match *word {
-                "--at" => asked.at = Some(value),
-                "--in" => asked.group = Some(value),
-                _ => asked.with = Some(value),
+                "--at" => args.at = Some(value),
+                "--in" => args.group = Some(value),
+                _ => args.with = Some(value),
             }
         }
-        Ok(asked)
+        Ok(args)
     }
 }
 

@@ -8,18 +8,18 @@ use lockstep_scenario::{
 };
 
 use crate::console::Console;
-use crate::{Outcome, Written};
+use crate::{Outcome, WriteResult};
 
 /// Runs each file and reports unmet expectations.
-pub(crate) fn check(files: &[&str], console: &mut Console<'_>) -> Written {
+pub(crate) fn check(files: &[&str], console: &mut Console<'_>) -> WriteResult {
     let mut worst = Outcome::Good;
     for file in files {
-        worst = worst.max(one(file, console)?);
+        worst = worst.max(check_file(file, console)?);
     }
     Ok(worst)
 }
 
-fn one(file: &str, console: &mut Console<'_>) -> Written {
+fn check_file(file: &str, console: &mut Console<'_>) -> WriteResult {
     let Some((text, program)) = console.open(file)? else { return Ok(Outcome::Unable) };
     let (texts, locale) = (console.text(), console.locale);
     headings(file, &program, console)?;
@@ -32,8 +32,8 @@ fn one(file: &str, console: &mut Console<'_>) -> Written {
     let failed: Vec<&Verdict> =
         verdicts.iter().filter(|v| v.finding.state != State::Holds).collect();
     for verdict in &failed {
-        let said = said(&text, &program, verdict, texts);
-        writeln!(console.out, "{file}:{}: {said}", verdict.line)?;
+        let message = describe(&text, &program, verdict, texts);
+        writeln!(console.out, "{file}:{}: {message}", verdict.line)?;
         let happened = happened(verdict, &evidence, locale);
         writeln!(console.out, "    {}", texts.happened(&happened))?;
     }
@@ -55,15 +55,15 @@ fn headings(file: &str, program: &Program, console: &mut Console<'_>) -> std::io
             let Some(count) = beat.too_long(lang) else { continue };
             let heading = beat.heading(lang);
             let most = Beat::HEADING_MAX;
-            let said = texts.long_heading(file, beat.line, count, most, heading);
-            writeln!(console.out, "{said}")?;
+            let message = texts.long_heading(file, beat.line, count, most, heading);
+            writeln!(console.out, "{message}")?;
         }
     }
     Ok(())
 }
 
 /// Describes the unmet expectation or rejected command.
-fn said(text: &str, program: &Program, verdict: &Verdict, texts: CliText) -> String {
+fn describe(text: &str, program: &Program, verdict: &Verdict, texts: CliText) -> String {
     match &verdict.judged {
         Judged::Expectation(index) => {
             let expected = program.expectations.get(*index).map(|e| e.text.as_str());

@@ -9,16 +9,16 @@ use lockstep_view::compare::{Comparison, Side};
 
 use crate::args::Args;
 use crate::console::Console;
-use crate::{diagnostics, Outcome, Written};
+use crate::{diagnostics, Outcome, WriteResult};
 
 /// Compares two files, or a file and a variant of it.
-pub(crate) fn compare(words: &[&str], console: &mut Console<'_>) -> Written {
+pub(crate) fn compare(words: &[&str], console: &mut Console<'_>) -> WriteResult {
     let (text, locale) = (console.text(), console.locale);
-    let asked = match Args::read("compare", words, &["--with"], text) {
-        Ok(asked) => asked,
+    let args = match Args::read("compare", words, &["--with"], text) {
+        Ok(args) => args,
         Err(message) => return console.usage(&message),
     };
-    let (first, second) = match (asked.words.as_slice(), asked.with) {
+    let (first, second) = match (args.words.as_slice(), args.with) {
         ([first, second], None) => (first, Ok(*second)),
         ([first], Some(name)) => match Variant::of_name(name) {
             Some(variant) => (first, Err(variant)),
@@ -51,7 +51,7 @@ pub(crate) fn compare(words: &[&str], console: &mut Console<'_>) -> Written {
     writeln!(console.out, "{}", texts.run(1, &self::title(&a, locale)))?;
     writeln!(console.out, "{}\n", texts.run(2, &title))?;
     let names = [*first, second.unwrap_or(first)];
-    tell([&a, &b], names, console)
+    print_report([&a, &b], names, console)
 }
 
 fn title(program: &Program, locale: Locale) -> String {
@@ -61,7 +61,11 @@ fn title(program: &Program, locale: Locale) -> String {
     }
 }
 
-fn tell(programs: [&Program; 2], names: [&str; 2], console: &mut Console<'_>) -> Written {
+fn print_report(
+    programs: [&Program; 2],
+    names: [&str; 2],
+    console: &mut Console<'_>,
+) -> WriteResult {
     let session =
         |program: &Program| Session::new(program.seed, program.model.clone(), program.journal());
     let runs = programs.map(session);

@@ -9,7 +9,7 @@ use lockstep_scenario::{load, Program};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 
-use crate::{diagnostics, Outcome, Written};
+use crate::{diagnostics, Outcome, WriteResult};
 
 /// The output streams and the language of all messages.
 pub(crate) struct Console<'w> {
@@ -28,13 +28,13 @@ impl Console<'_> {
     }
 
     /// Writes an error message.
-    pub(crate) fn error(&mut self, what: &str) -> Written<()> {
+    pub(crate) fn error(&mut self, what: &str) -> WriteResult<()> {
         let line = self.text().error(what);
         writeln!(self.err, "{line}")
     }
 
     /// Writes a usage error followed by the help text.
-    pub(crate) fn usage(&mut self, what: &str) -> Written {
+    pub(crate) fn usage(&mut self, what: &str) -> WriteResult {
         self.error(what)?;
         let help = self.text().help();
         writeln!(self.err, "\n{help}")?;
@@ -42,7 +42,7 @@ impl Console<'_> {
     }
 
     /// Reads a UTF-8 file. On failure, reports the error and returns `None`.
-    pub(crate) fn read(&mut self, file: &str) -> Written<Option<String>> {
+    pub(crate) fn read(&mut self, file: &str) -> WriteResult<Option<String>> {
         let text = self.text();
         let why = match std::fs::read(Path::new(file)) {
             Ok(bytes) => match String::from_utf8(bytes) {
@@ -62,7 +62,7 @@ impl Console<'_> {
         file: &str,
         session: &Session,
         until_ms: Ms,
-    ) -> Written<bool> {
+    ) -> WriteResult<bool> {
         if !session.is_cut_short(until_ms) {
             return Ok(false);
         }
@@ -73,7 +73,7 @@ impl Console<'_> {
     }
 
     /// Loads a scenario file. On failure, reports the errors and returns `None`.
-    pub(crate) fn open(&mut self, file: &str) -> Written<Option<(String, Program)>> {
+    pub(crate) fn open(&mut self, file: &str) -> WriteResult<Option<(String, Program)>> {
         let Some(text) = self.read(file)? else { return Ok(None) };
         match load(&text) {
             Ok(program) => Ok(Some((text, program))),

@@ -4,7 +4,7 @@ use lockstep_i18n::diagnostics;
 use lockstep_scenario::Diagnostic;
 
 use crate::console::Console;
-use crate::Written;
+use crate::WriteResult;
 
 /// Writes all diagnostics of a file.
 pub(crate) fn write(
@@ -12,15 +12,15 @@ pub(crate) fn write(
     text: &str,
     problems: &[Diagnostic],
     console: &mut Console<'_>,
-) -> Written<()> {
-    let said = console.text();
+) -> WriteResult<()> {
+    let texts = console.text();
     let (locale, err) = (console.locale, &mut *console.err);
     let lines: Vec<&str> =
         text.split('\n').map(|line| line.strip_suffix('\r').unwrap_or(line)).collect();
     for problem in problems {
         let span = problem.span;
         let what = diagnostics::sentence(locale, problem);
-        writeln!(err, "{}", said.at_place(file, span.line, span.column, &what))?;
+        writeln!(err, "{}", texts.at_place(file, span.line, span.column, &what))?;
         let Some(line) = (span.line as usize).checked_sub(1).and_then(|index| lines.get(index))
         else {
             continue;
@@ -31,7 +31,7 @@ pub(crate) fn write(
         writeln!(err, " {:width$} | {before}{marked}", "", width = number.len())?;
     }
     let count = problems.len();
-    let count = if count == 1 { said.one_mistake(file) } else { said.mistakes(file, count) };
+    let count = if count == 1 { texts.one_mistake(file) } else { texts.mistakes(file, count) };
     writeln!(err, "{count}")
 }
 

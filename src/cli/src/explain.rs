@@ -11,46 +11,52 @@ use lockstep_sim::session::Session;
 
 use crate::args::Args;
 use crate::console::Console;
-use crate::{Outcome, Written};
+use crate::{Outcome, WriteResult};
 
 /// Runs a file up to a given time and explains an entity.
-pub(crate) fn explain(words: &[&str], console: &mut Console<'_>) -> Written {
+pub(crate) fn explain(words: &[&str], console: &mut Console<'_>) -> WriteResult {
     let text = console.text();
-    let asked = match Args::read("explain", words, &["--at", "--in"], text) {
-        Ok(asked) => asked,
+    let args = match Args::read("explain", words, &["--at", "--in"], text) {
+        Ok(args) => args,
         Err(message) => return console.usage(&message),
     };
-    let Some((file, thing)) = asked.words.split_first() else {
+    let Some((file, subject)) = args.words.split_first() else {
         return console.usage(text.explain_file());
     };
-    if thing.is_empty() {
+    if subject.is_empty() {
         return console.usage(text.explain_thing());
     }
-    let at_ms = match asked.at.map(|word| parse_time(word).ok_or(word)) {
+    let at_ms = match args.at.map(|word| parse_time(word).ok_or(word)) {
         None => None,
         Some(Ok(at_ms)) => Some(at_ms),
         Some(Err(word)) => return console.usage(&text.time(word)),
     };
     let Some((text, program)) = console.open(file)? else { return Ok(Outcome::Unable) };
-    tell((file, &text, &program), at_ms.unwrap_or(program.until_ms), (thing, asked.group), console)
+    print_report(
+        (file, &text, &program),
+        at_ms.unwrap_or(program.until_ms),
+        (subject, args.group),
+        console,
+    )
 }
 
-fn tell(
+fn print_report(
     (file, text, program): (&str, &str, &Program),
     at_ms: Ms,
-    (thing, group): (&[&str], Option<&str>),
+    (subject, group): (&[&str], Option<&str>),
     console: &mut Console<'_>,
-) -> Written {
+) -> WriteResult {
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
     session.run_until(at_ms);
     if console.cut_short(file, &session, at_ms)? {
         return Ok(Outcome::Unable);
     }
-    let ledger = FactIndex::of(session.facts());
-    let things = match resolve_subject(&Run::of(&session, &ledger), thing, group) {
-        Ok(things) => things,
+    let fact_index = FactIndex::of(session.facts());
+    let subjects = match resolve_subject(&Run::of(&session, &fact_index), subject, group) {
+        Ok(subjects) => subjects,
         Err(why) => {
-            let why = comes_later(&mut session, program.until_ms, (thing, group)).unwrap_or(why);
+            let why =
+                resolve_later(&mut session, program.until_ms, (subject, group)).unwrap_or(why);
             console.error(&unnamed(console.locale, &why))?;
             return Ok(Outcome::Unable);
         }
@@ -58,9 +64,9 @@ fn tell(
     // Explain the state at the time of `--at`, not at the last event before it.
     let mut world = session.world().clone();
     world.wait_until(at_ms);
-    let run = Run { world: &world, ..Run::of(&session, &ledger) };
+    let run = Run { world: &world, ..Run::of(&session, &fact_index) };
     let speaker = Speaker { world: &world, locale: console.locale };
-    for (place, explanation) in things.into_iter().filter_map(|t| why(&run, t)).enumerate() {
+    for (place, explanation) in subjects.into_iter().filter_map(|t| why(&run, t)).enumerate() {
         if place > 0 {
             writeln!(console.out)?;
         }
@@ -73,46 +79,46 @@ fn tell(
 }
 
 /// Returns a more specific error if the entity appears only after the session's current time.
-fn comes_later(
+fn resolve_later(
     session: &mut Session,
     until_ms: Ms,
-    (thing, group): (&[&str], Option<&str>),
+    (subject, group): (&[&str], Option<&str>),
 ) -> Option<ResolveError> {
     let present = session.event();
     session.run_until(until_ms);
-    let ledger = FactIndex::of(session.facts());
+    let fact_index = FactIndex::of(session.facts());
     session.seek_event(present);
-    resolve_later_subject(session, &ledger, thing, group)
+    resolve_later_subject(session, &fact_index, subject, group)
 }
 
 /// Runs each file to its end and reports the problems found.
-pub(crate) fn diagnose(words: &[&str], console: &mut Console<'_>) -> Written {
-    let asked = match Args::read("diagnose", words, &["--guarantees"], console.text()) {
-        Ok(asked) => asked,
+pub(crate) fn diagnose(words: &[&str], console: &mut Console<'_>) -> WriteResult {
+    let args = match Args::read("diagnose", words, &["--guarantees"], console.text()) {
+        Ok(args) => args,
         Err(message) => return console.usage(&message),
     };
-    if asked.words.is_empty() {
+    if args.words.is_empty() {
         return console.usage(&console.text().needs_file("diagnose"));
     }
     let mut worst = Outcome::Good;
-    for file in &asked.words {
-        if asked.words.len() > 1 {
+    for file in &args.words {
+        if args.words.len() > 1 {
             writeln!(console.out, "{file}")?;
         }
-        worst = worst.max(one(file, asked.guarantees, console)?);
+        worst = worst.max(diagnose_file(file, args.guarantees, console)?);
     }
     Ok(worst)
 }
 
-fn one(file: &str, guarantees: bool, console: &mut Console<'_>) -> Written {
+fn diagnose_file(file: &str, guarantees: bool, console: &mut Console<'_>) -> WriteResult {
     let Some((text, program)) = console.open(file)? else { return Ok(Outcome::Unable) };
     let (session, locale) = (play(&program), console.locale);
     if console.cut_short(file, &session, program.until_ms)? {
         return Ok(Outcome::Unable);
     }
-    let ledger = FactIndex::of(session.facts());
+    let fact_index = FactIndex::of(session.facts());
     let speaker = Speaker { world: session.world(), locale };
-    let found = lockstep_analysis::diagnose::diagnose(&session, &ledger, program.until_ms);
+    let found = lockstep_analysis::diagnose::diagnose(&session, &fact_index, program.until_ms);
     let quoted = |index| program.quote(&text, index);
     for line in speaker.diagnosis(&session, &found, &quoted) {
         writeln!(console.out, "{line}")?;

@@ -3,12 +3,12 @@
 use lockstep_scenario::{format, parse};
 
 use crate::console::Console;
-use crate::{diagnostics, Outcome, Written};
+use crate::{diagnostics, Outcome, WriteResult};
 
 /// Formats each file in place or, with `only_check`, lists the unformatted ones. Lines that do not
 /// parse are reported and left unchanged.
-pub(crate) fn fmt(files: &[&str], only_check: bool, console: &mut Console<'_>) -> Written {
-    let said = console.text();
+pub(crate) fn fmt(files: &[&str], only_check: bool, console: &mut Console<'_>) -> WriteResult {
+    let texts = console.text();
     let mut worst = Outcome::Good;
     for file in files {
         let Some(text) = console.read(file)? else {
@@ -27,13 +27,13 @@ pub(crate) fn fmt(files: &[&str], only_check: bool, console: &mut Console<'_>) -
         if only_check {
             let differs = text.lines().zip(canonical.lines()).position(|(a, b)| a != b);
             let line = differs.map_or(text.lines().count(), |index| index + 1);
-            writeln!(console.out, "{}", said.not_canonical(file, line))?;
+            writeln!(console.out, "{}", texts.not_canonical(file, line))?;
             worst = worst.max(Outcome::Found);
         } else if let Err(error) = std::fs::write(file, canonical) {
-            console.error(&said.cannot_write(file, &error.to_string()))?;
+            console.error(&texts.cannot_write(file, &error.to_string()))?;
             worst = Outcome::Unable;
         } else {
-            writeln!(console.out, "{}", said.formatted(file))?;
+            writeln!(console.out, "{}", texts.formatted(file))?;
         }
     }
     Ok(worst)

@@ -16,7 +16,7 @@ use std::process::ExitCode;
 use console::Console;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::Locale;
-use trace::Shown;
+use trace::TraceOptions;
 
 /// Command names, for spelling suggestions.
 const COMMANDS: [&str; 7] =
@@ -34,7 +34,7 @@ pub(crate) enum Outcome {
 }
 
 /// Result of a command; `Err` means that writing the output failed.
-pub(crate) type Written<T = Outcome> = io::Result<T>;
+pub(crate) type WriteResult<T = Outcome> = io::Result<T>;
 
 fn main() -> ExitCode {
     let arguments: Vec<String> =
@@ -53,7 +53,7 @@ fn main() -> ExitCode {
     }
 }
 
-fn run(arguments: &[String], out: &mut dyn Write, err: &mut dyn Write) -> Written {
+fn run(arguments: &[String], out: &mut dyn Write, err: &mut dyn Write) -> WriteResult {
     let mut words: Vec<&str> = arguments.iter().map(String::as_str).collect();
     let language = take_language(&mut words);
     let locale = *language.as_ref().unwrap_or(&Locale::En);
@@ -95,7 +95,7 @@ fn take_language(words: &mut Vec<&str>) -> Result<Locale, String> {
 }
 
 /// Dispatches the commands that take only files and flags.
-fn on_files(command: &str, rest: &[&str], console: &mut Console<'_>) -> Written {
+fn on_files(command: &str, rest: &[&str], console: &mut Console<'_>) -> WriteResult {
     let text = console.text();
     let (flags, files): (Vec<&str>, Vec<&str>) = rest.iter().partition(|w| w.starts_with("--"));
     let known: &[&str] = match command {
@@ -110,7 +110,7 @@ fn on_files(command: &str, rest: &[&str], console: &mut Console<'_>) -> Written 
     match (command, files.as_slice()) {
         ("check" | "trace" | "fmt", []) => console.usage(&text.needs_file(command)),
         ("check", files) => check::check(files, console),
-        ("trace", [file]) => trace::trace(file, Shown::of(&flags), console),
+        ("trace", [file]) => trace::trace(file, TraceOptions::of(&flags), console),
         ("trace", _) => console.usage(&text.one_file(command)),
         ("fmt", files) => fmt::fmt(files, flags.contains(&"--check"), console),
         ("reference", []) => {

@@ -13,18 +13,18 @@ use lockstep_view::client_log;
 use lockstep_view::client_log::ClientLine;
 
 use crate::console::Console;
-use crate::{json, Outcome, Written};
+use crate::{json, Outcome, WriteResult};
 
 /// Output options of a trace.
 #[derive(Clone, Copy)]
-pub(crate) struct Shown {
+pub(crate) struct TraceOptions {
     /// One JSON object for each fact.
     json: bool,
     /// Whether to include the simulated client log lines.
     client_log: bool,
 }
 
-impl Shown {
+impl TraceOptions {
     /// Reads the options from command-line flags.
     pub(crate) fn of(flags: &[&str]) -> Self {
         Self { json: flags.contains(&"--json"), client_log: flags.contains(&"--client-log") }
@@ -32,8 +32,8 @@ impl Shown {
 }
 
 /// Runs a file and writes one line for each fact.
-pub(crate) fn trace(file: &str, shown: Shown, console: &mut Console<'_>) -> Written {
-    let Shown { json, client_log } = shown;
+pub(crate) fn trace(file: &str, options: TraceOptions, console: &mut Console<'_>) -> WriteResult {
+    let TraceOptions { json, client_log } = options;
     let Some((text, program)) = console.open(file)? else { return Ok(Outcome::Unable) };
     let (texts, locale) = (console.text(), console.locale);
     let session = play(&program);
@@ -57,7 +57,7 @@ pub(crate) fn trace(file: &str, shown: Shown, console: &mut Console<'_>) -> Writ
         }
         let number = if event == record.event { String::new() } else { record.event.to_string() };
         event = record.event;
-        let told = match record.fact {
+        let description = match record.fact {
             Fact::CommandApplied { index } => {
                 program.line_of(index).map(|line| statement(&text, line, texts))
             }
@@ -70,8 +70,9 @@ pub(crate) fn trace(file: &str, shown: Shown, console: &mut Console<'_>) -> Writ
             }
             _ => None,
         };
-        let told = told.unwrap_or_else(|| Speaker { world, locale }.fact(&record.fact, None));
-        writeln!(out, "{} {number:>7}  {told}", clock(record.at_ms))?;
+        let description =
+            description.unwrap_or_else(|| Speaker { world, locale }.fact(&record.fact, None));
+        writeln!(out, "{} {number:>7}  {description}", clock(record.at_ms))?;
         if let Some(written) = client_log.then(|| client_log::line(world, record)).flatten() {
             writeln!(out, "                   | {}", logged(&written, world))?;
         }
@@ -90,8 +91,8 @@ fn logged(line: &ClientLine, world: &World) -> String {
 
 /// Formats a scenario line with its number.
 fn statement(text: &str, line: u32, texts: CliText) -> String {
-    let said = text.lines().nth(line as usize - 1).unwrap_or_default();
-    texts.line(line, &said.split_whitespace().collect::<Vec<_>>().join(" "))
+    let source = text.lines().nth(line as usize - 1).unwrap_or_default();
+    texts.line(line, &source.split_whitespace().collect::<Vec<_>>().join(" "))
 }
 
 fn violated(
@@ -99,7 +100,7 @@ fn violated(
     world: &World,
     (json, locale): (bool, Locale),
     out: &mut dyn Write,
-) -> Written<()> {
+) -> WriteResult<()> {
     if json {
         return writeln!(out, "{}", json::violation_json(violation, world));
     }

@@ -356,7 +356,7 @@ mod tests {
     }
 
     #[test]
-    fn the_two_key_words_of_the_documents_stand_where_people_look_for_them() {
+    fn grpc_client_logs_the_documented_keywords() {
         let lines = lines(
             "topic orders FIFO 1 queue\n\
              group billing reads orders fifo, retry-max-times 1, retry-policy customized 1s\n\

@@ -55,14 +55,14 @@ struct Queue {
     /// Backlog of a group that has not consumed from the queue yet.
     unread: Track,
     tracks: Table<GroupId, Option<Track>>,
-    delivered: Table<GroupId, Firsts>,
+    delivered: Table<GroupId, FirstDeliveries>,
 }
 
 impl Queue {
     fn stored(&mut self, at_ms: Ms, offset: u32) {
         self.max = i64::from(offset) + 1;
         // Offsets are reused after a broker loses the tail of a queue.
-        for (_, Firsts(firsts)) in &mut self.delivered.0 {
+        for (_, FirstDeliveries(firsts)) in &mut self.delivered.0 {
             if let Some(first) = firsts.get_mut(offset as usize) {
                 *first = Ms::MAX;
             }
@@ -76,7 +76,7 @@ impl Queue {
 
 /// Time of the first delivery, indexed by offset; [`Ms::MAX`] if never delivered.
 #[derive(Clone, Debug, Default)]
-struct Firsts(Vec<Ms>);
+struct FirstDeliveries(Vec<Ms>);
 
 /// A small map stored as a sorted vector; most keys are inserted in order.
 #[derive(Clone, Debug)]
@@ -90,20 +90,20 @@ impl<K, V> Default for Table<K, V> {
 
 impl<K: Ord + Copy, V: Default> Table<K, V> {
     fn get(&self, key: K) -> Option<&V> {
-        let place = self.0.binary_search_by(|(k, _)| k.cmp(&key)).ok()?;
-        self.0.get(place).map(|(_, value)| value)
+        let index = self.0.binary_search_by(|(k, _)| k.cmp(&key)).ok()?;
+        self.0.get(index).map(|(_, value)| value)
     }
 
     /// Returns the value of a key, inserting the default if it is missing.
     fn entry(&mut self, key: K) -> &mut V {
-        let place = match self.0.binary_search_by(|(k, _)| k.cmp(&key)) {
-            Ok(place) => place,
-            Err(place) => {
-                self.0.insert(place, (key, V::default()));
-                place
+        let index = match self.0.binary_search_by(|(k, _)| k.cmp(&key)) {
+            Ok(index) => index,
+            Err(index) => {
+                self.0.insert(index, (key, V::default()));
+                index
             }
         };
-        &mut self.0[place].1
+        &mut self.0[index].1
     }
 }
 
@@ -141,7 +141,7 @@ impl History {
                 self.consumed(record.at_ms, group_of(client), queue, i64::from(offset) + 1, false);
             }
             Fact::HandlingStarted { client, queue, offset, .. } => {
-                self.given(record.at_ms, group_of(client), queue, offset);
+                self.record_delivery(record.at_ms, group_of(client), queue, offset);
             }
             Fact::SendFailed { producer, reason, .. } => {
                 self.failed.entry(producer).push(record.at_ms);
@@ -169,7 +169,7 @@ impl History {
                 self.consumed(at_ms, Some(group), queue, i64::from(offset), true);
             }
             PopFact::Popped { group, queue, offset, .. } => {
-                self.given(at_ms, Some(group), queue, offset);
+                self.record_delivery(at_ms, Some(group), queue, offset);
             }
             PopFact::AttemptFailed { queue, msg, attempt: 0 | 1, .. } => {
                 *self.failing.entry((queue, msg)) = at_ms;
@@ -188,14 +188,20 @@ impl History {
         self.ended.get(client).copied()
     }
 
-    fn given(&mut self, at_ms: Ms, group: Option<GroupId>, queue: MessageQueue, offset: u32) {
+    fn record_delivery(
+        &mut self,
+        at_ms: Ms,
+        group: Option<GroupId>,
+        queue: MessageQueue,
+        offset: u32,
+    ) {
         let Some(group) = group else { return };
-        let Firsts(firsts) = self.queues.entry(queue).delivered.entry(group);
-        let place = offset as usize;
-        if firsts.len() <= place {
-            firsts.resize(place + 1, Ms::MAX);
+        let FirstDeliveries(firsts) = self.queues.entry(queue).delivered.entry(group);
+        let index = offset as usize;
+        if firsts.len() <= index {
+            firsts.resize(index + 1, Ms::MAX);
         }
-        firsts[place] = firsts[place].min(at_ms);
+        firsts[index] = firsts[index].min(at_ms);
     }
 
     /// Whether the record at an offset had been delivered to a group by `now_ms`.
@@ -335,7 +341,7 @@ mod tests {
     }
 
     #[test]
-    fn steps_begin_where_the_design_says() {
+    fn steps_start_at_their_thresholds() {
         assert_eq!(
             [0, 9, 10, 49, 50, 100, 200, 499, 500, 9_999].map(step),
             [0, 0, 1, 1, 2, 3, 4, 4, 5, 5]

@@ -184,12 +184,12 @@ impl Hits {
         &mut self,
         facts: &[FactRecord],
         budget: usize,
-        lets: &dyn Fn(&FactRecord) -> bool,
+        matches: &dyn Fn(&FactRecord) -> bool,
     ) -> bool {
         let end = facts.len().min(self.seen.saturating_add(budget));
         let seen = self.seen.min(end);
         for (index, record) in facts[..end].iter().enumerate().skip(seen) {
-            if lets(record) {
+            if matches(record) {
                 self.indexes.push(index as u32);
             }
         }

@@ -46,9 +46,11 @@ impl Search {
 fn has(line: &str, word: &str) -> bool {
     let is_name =
         word.starts_with(char::is_alphabetic) && word.ends_with(|c: char| c.is_ascii_digit());
-    let goes_on = |c: char| c.is_ascii_alphanumeric();
+    let is_word_char = |c: char| c.is_ascii_alphanumeric();
     line.match_indices(word).any(|(at, _)| {
-        !is_name || !(line[..at].ends_with(goes_on) || line[at + word.len()..].starts_with(goes_on))
+        !is_name
+            || !(line[..at].ends_with(is_word_char)
+                || line[at + word.len()..].starts_with(is_word_char))
     })
 }
 

@@ -159,14 +159,14 @@ impl Speaker<'_> {
             None => text.never().to_owned(),
         };
         let said = self.two(said, otherwise);
-        match self.price(&one.change) {
-            Some(price) => self.two(said, price),
+        match self.drawback(&one.change) {
+            Some(drawback) => self.two(said, drawback),
             None => said,
         }
     }
 
     /// Describes the drawback of a change, if it has one.
-    fn price(&self, change: &Change) -> Option<String> {
+    fn drawback(&self, change: &Change) -> Option<String> {
         let text = ChangeText(self.locale);
         let commands: Vec<&Command> = match change {
             Change::Now(commands) | Change::From { commands, .. } => commands.iter().collect(),

@@ -11,7 +11,7 @@ use lockstep_sim::protocol::pop::{PopCommand, PopSetting};
 pub type Quoted<'a> = &'a dyn Fn(u32) -> Option<Quote>;
 
 /// A command with its journal index and time.
-type Placed = (u32, Ms, Command);
+type JournalEntry = (u32, Ms, Command);
 
 /// The scenario lines affected by a change.
 #[derive(Default)]
@@ -33,15 +33,15 @@ impl Lines {
         quoted: Quoted<'_>,
     ) -> Self {
         let mut lines = Self::default();
-        let mut told: Vec<u32> = Vec::new();
+        let mut seen: Vec<u32> = Vec::new();
         for (index, new) in changed {
-            if told.contains(index) {
+            if seen.contains(index) {
                 continue;
             }
             let Some((at_ms, old)) = journal.get(*index as usize) else { continue };
             match quoted(*index) {
                 Some(quote) => {
-                    told.extend(&quote.commands);
+                    seen.extend(&quote.commands);
                     lines.line(journal, changed, quote);
                 }
                 None => {
@@ -66,62 +66,63 @@ impl Lines {
         changed: &BTreeMap<u32, Option<(Ms, Command)>>,
         quote: Quote,
     ) {
-        let now = |index: &u32| -> Option<Placed> {
+        let now = |index: &u32| -> Option<JournalEntry> {
             let (at_ms, command) = match changed.get(index) {
                 Some(new) => new.clone()?,
                 None => journal.get(*index as usize)?.clone(),
             };
             Some((*index, at_ms, command))
         };
-        let left: Vec<Placed> = quote.commands.iter().filter_map(now).collect();
+        let left: Vec<JournalEntry> = quote.commands.iter().filter_map(now).collect();
         let is_gone = |index: &u32| matches!(changed.get(index), Some(None));
         let gone = quote.commands.iter().filter(|index| is_gone(index));
         let gone: Vec<&Command> = gone.map(|index| &journal[*index as usize].1).collect();
         // Settings are removed together with the command that they belong to.
-        let stays = |(_, _, command): &&Placed| !gone.iter().any(|made| belongs(command, made));
+        let stays =
+            |(_, _, command): &&JournalEntry| !gone.iter().any(|made| belongs(command, made));
         if !left.iter().any(|one| stays(&one)) {
             self.gone.push(quote.text);
             return;
         }
         self.before.push(quote.text);
         for (place, one) in left.iter().enumerate() {
-            let told = left.iter().enumerate();
-            let mut others = told.filter(|(other, _)| *other != place).map(|(_, one)| one);
+            let seen = left.iter().enumerate();
+            let mut others = seen.filter(|(other, _)| *other != place).map(|(_, one)| one);
             if others.any(|(_, at_ms, made)| *at_ms == one.1 && belongs(&one.2, made)) {
                 continue;
             }
             let own = left.iter().filter(|(_, at_ms, c)| *at_ms == one.1 && belongs(c, &one.2));
             let before = &journal[..(one.0 as usize).min(journal.len())];
-            self.after.extend(said(before, one, own.map(|(_, _, command)| command)));
+            self.after.extend(print_lines(before, one, own.map(|(_, _, command)| command)));
         }
     }
 }
 
 /// Prints a command that has no source line, with its group or producer settings inline.
 fn unquoted(journal: &[(Ms, Command)], index: u32, at_ms: Ms, command: &Command) -> Vec<String> {
-    let behind = journal.get(index as usize + 1..).unwrap_or_default();
-    let same = behind.iter().take_while(|(ms, _)| *ms == at_ms).map(|(_, c)| c);
+    let following = journal.get(index as usize + 1..).unwrap_or_default();
+    let same = following.iter().take_while(|(ms, _)| *ms == at_ms).map(|(_, c)| c);
     let before = &journal[..(index as usize).min(journal.len())];
     let own = same.filter(|c| is_setting_of(c, command));
-    said(before, &(index, at_ms, command.clone()), own)
+    print_lines(before, &(index, at_ms, command.clone()), own)
 }
 
 /// Prints a command that follows the journal `before` as scenario lines, with its dependent
 /// commands inline. Declarations have no time prefix.
-fn said<'a>(
+fn print_lines<'a>(
     before: &[(Ms, Command)],
-    (_, at_ms, command): &Placed,
+    (_, at_ms, command): &JournalEntry,
     own: impl Iterator<Item = &'a Command>,
 ) -> Vec<String> {
-    let said = lockstep_scenario::say_behind(before, *at_ms, command);
-    let mut said: Vec<String> = said.lines().map(str::to_owned).collect();
-    for line in &mut said {
+    let printed = lockstep_scenario::say_behind(before, *at_ms, command);
+    let mut printed: Vec<String> = printed.lines().map(str::to_owned).collect();
+    for line in &mut printed {
         if let Some(head) = line.strip_prefix("at 0 ").filter(|_| is_head(command)) {
             *line = head.to_owned();
         }
     }
     for one in own {
-        let [line] = said.as_mut_slice() else { return said };
+        let [line] = printed.as_mut_slice() else { return printed };
         let ordered = GroupSetting::Pop(PopSetting::Orderly(true));
         let is_ordered = matches!(one, Command::SetGroup { setting, .. } if *setting == ordered);
         // The keyword `fifo` stands for an orderly listener plus a group setting.
@@ -130,15 +131,15 @@ fn said<'a>(
             None => line.extend(words_of(one, *at_ms)),
         }
     }
-    said
+    printed
 }
 
 /// Returns the suffix that a dependent command adds to its parent's line.
 fn words_of(own: &Command, at_ms: Ms) -> Option<String> {
     if let Command::Subscribe { .. } | Command::OwnKey { .. } = own {
-        let said = lockstep_scenario::print_command(at_ms, own);
-        let verb = [" reads ", " handles only "].into_iter().find_map(|verb| said.find(verb))?;
-        return Some(said[verb..].to_owned());
+        let printed = lockstep_scenario::print_command(at_ms, own);
+        let verb = [" reads ", " handles only "].into_iter().find_map(|verb| printed.find(verb))?;
+        return Some(printed[verb..].to_owned());
     }
     lockstep_scenario::print_setting(own).map(|words| format!(", {words}"))
 }

@@ -45,12 +45,12 @@ impl Speaker<'_> {
             Command::Cut { a, b } => text.cut(a, b),
             Command::Heal { a, b } => text.heal(a, b),
             Command::UpdateTopic { name, write_queues, .. } => text.queues(name, *write_queues),
-            _ => self.deed_of_machines(command),
+            _ => self.node_action(command),
         }
     }
 
     /// Returns the label of an action on a broker, proxy, group or scripted consumer.
-    fn deed_of_machines(&self, command: &Command) -> String {
+    fn node_action(&self, command: &Command) -> String {
         let text = DeedText(self.locale);
         let names = &self.world.shared.names;
         let broker =
@@ -86,12 +86,12 @@ impl Speaker<'_> {
                     _ => text.latest(group, &place.join(" ")),
                 }
             }
-            Command::Pop(command) => self.deed_of_pop(command),
+            Command::Pop(command) => self.pop_action(command),
             _ => self.command(command),
         }
     }
 
-    fn deed_of_pop(&self, command: &PopCommand) -> String {
+    fn pop_action(&self, command: &PopCommand) -> String {
         let text = DeedText(self.locale);
         match command {
             PopCommand::RunProxy { proxy, up: true } => text.start(proxy),

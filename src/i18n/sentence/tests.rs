@@ -66,7 +66,7 @@ fn a_queue_is_named_as_shortly_as_the_run_allows() {
 }
 
 /// Runs a scenario and returns the sentences for its commands and facts.
-fn said(text: &str, locale: Locale) -> Vec<String> {
+fn sentences(text: &str, locale: Locale) -> Vec<String> {
     let program = lockstep_scenario::load(text).expect("the scenario can be read");
     let session = lockstep_scenario::play(&program);
     let speaker = Speaker { world: session.world(), locale };
@@ -106,7 +106,7 @@ run      until 20s
 ";
 
 #[test]
-fn no_word_of_the_program_stands_in_a_sentence() {
+fn sentences_contain_no_internal_names() {
     let inner = [
         "First",
         "Last",
@@ -124,13 +124,13 @@ fn no_word_of_the_program_stands_in_a_sentence() {
         "级别 0",
     ];
     for locale in Locale::ALL {
-        for line in said(SETTINGS, locale) {
+        for line in sentences(SETTINGS, locale) {
             for word in inner {
                 assert!(!line.contains(word), "{word}: {line}");
             }
         }
     }
-    let chinese = said(SETTINGS, Locale::Zh).join("\n");
+    let chinese = sentences(SETTINGS, Locale::Zh).join("\n");
     for word in [
         "billing 暂停消费",
         "重置到最新消息之后",
@@ -144,8 +144,8 @@ fn no_word_of_the_program_stands_in_a_sentence() {
 }
 
 #[test]
-fn what_cannot_be_done_is_told_with_what_would_let_it() {
-    let english = said(SETTINGS, Locale::En).join("\n");
+fn rejections_include_a_remedy() {
+    let english = sentences(SETTINGS, Locale::En).join("\n");
     for words in [
         "c1 is no running SimpleConsumer that is called by hand",
         "c1 runs already",

@@ -9,14 +9,14 @@ use lockstep_sim::protocol::event::PacketKind;
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
 
-use super::{ActionCategory, Making};
+use super::{ActionCategory, ActionCollector};
 
 /// Listener duration of a slowed consumer.
 const SLOW_MS: Ms = 5_000;
 /// Invisible time that a manual `receive` requests.
 const INVISIBLE_MS: Ms = 30_000;
 
-impl Making<'_, '_> {
+impl ActionCollector<'_, '_> {
     /// Adds the actions on a consumer. It is resolved by name, so an earlier process refers to the
     /// latest one.
     pub(super) fn consumer(&mut self, client: ClientId) {
@@ -25,7 +25,7 @@ impl Making<'_, '_> {
         let latest = world.shared.names.client(&name).unwrap_or(client);
         let Some(process) = world.clients.get(latest.index()) else { return };
         match process.status() {
-            Status::Ended(_) => self.starts_again(&name),
+            Status::Ended(_) => self.restart(&name),
             Status::Hanging => {
                 self.add(ActionCategory::Mend, Command::ResumeConsumer { name: name.clone() });
                 self.stops(&name, &[StopKind::Crash, StopKind::Silent]);
@@ -33,7 +33,7 @@ impl Making<'_, '_> {
             Status::Running | Status::Stopping { .. } => {
                 let all = [StopKind::Crash, StopKind::Silent, StopKind::Hang, StopKind::Clean];
                 self.stops(&name, &all);
-                self.by_hand(process, &name);
+                self.scripted_calls(process, &name);
                 self.network(process);
                 self.slow(process, &name);
                 self.pause(process.group());
@@ -51,7 +51,7 @@ impl Making<'_, '_> {
     }
 
     /// Adds a restart with the consumer's last start command.
-    fn starts_again(&mut self, name: &str) {
+    fn restart(&mut self, name: &str) {
         if let Some(command) = self.last_start(name) {
             self.add(ActionCategory::Mend, command);
         }
@@ -93,7 +93,7 @@ impl Making<'_, '_> {
     }
 
     /// Adds `receive` and `ack` for a scripted `SimpleConsumer`.
-    fn by_hand(&mut self, process: &Process, name: &str) {
+    fn scripted_calls(&mut self, process: &Process, name: &str) {
         let Some(client) = process.grpc() else { return };
         if client.kind != GrpcKind::Simple(SimpleMode::Scripted) {
             return;
@@ -114,8 +114,8 @@ impl Making<'_, '_> {
             Process::Grpc(client) => {
                 let proxy = Party::Proxy(client.proxy);
                 self.cut(own, proxy);
-                self.lose(PacketKind::ReceiveAnswer, proxy, own);
-                self.lose(PacketKind::AckAnswer, proxy, own);
+                self.drop_next(PacketKind::ReceiveAnswer, proxy, own);
+                self.drop_next(PacketKind::AckAnswer, proxy, own);
             }
             Process::Classic(client) => {
                 for broker in &world.brokers {
@@ -123,7 +123,7 @@ impl Making<'_, '_> {
                 }
                 if client.listener == ListenerKind::Orderly {
                     for broker in world.brokers.iter().filter(|broker| broker.up) {
-                        self.lose(PacketKind::LockAnswer, Party::Broker(broker.id), own);
+                        self.drop_next(PacketKind::LockAnswer, Party::Broker(broker.id), own);
                     }
                 }
                 self.clock(self.party_name(own), client.clock_ahead_ms);

@@ -9,14 +9,14 @@ use lockstep_sim::protocol::command::{Attempts, Command, HandlerRule, ResetTarge
 use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::runtime::names::TopicUse;
 
-use super::{send, ActionCategory, Making};
+use super::{send, ActionCategory, ActionCollector};
 
 /// Listener duration of a slowed message.
 const SLOW_MS: Ms = 5_000;
 /// Invisible time that a manual change requests.
 const INVISIBLE_MS: Ms = 60_000;
 
-impl Making<'_, '_> {
+impl ActionCollector<'_, '_> {
     pub(super) fn message(&mut self, msg: MsgId, group: Option<GroupId>) {
         let shared = &self.run.world.shared;
         self.send_next(shared.message(msg).series);

@@ -55,22 +55,22 @@ pub fn available_actions(
     on: ActionTarget,
     group: Option<GroupId>,
 ) -> Vec<AvailableAction> {
-    let mut making = Making { run, found: Vec::new() };
+    let mut collector = ActionCollector { run, found: Vec::new() };
     match on {
-        ActionTarget::Broker(broker) => making.broker(broker),
-        ActionTarget::Proxy(proxy) => making.proxy(proxy),
+        ActionTarget::Broker(broker) => collector.broker(broker),
+        ActionTarget::Proxy(proxy) => collector.proxy(proxy),
         ActionTarget::Subject(subject) if !subject.is_in(run.world) => {}
         ActionTarget::Subject(subject) => match subject {
-            Subject::Message(msg) => making.message(msg, group),
-            Subject::MessageGroup(series) => making.send_next(series),
-            Subject::Queue(queue) | Subject::Lock(queue) => making.queue(queue, group),
-            Subject::Client(client) => making.consumer(client),
-            Subject::Producer(producer) => making.producer(producer),
+            Subject::Message(msg) => collector.message(msg, group),
+            Subject::MessageGroup(series) => collector.send_next(series),
+            Subject::Queue(queue) | Subject::Lock(queue) => collector.queue(queue, group),
+            Subject::Client(client) => collector.consumer(client),
+            Subject::Producer(producer) => collector.producer(producer),
             Subject::Level(_) => {}
         },
     }
-    let mut found = making.found;
-    found.retain(|deed| is_taken(run, &deed.command));
+    let mut found = collector.found;
+    found.retain(|action| is_accepted(run, &action.command));
     found
 }
 
@@ -119,7 +119,7 @@ fn is_used(run: &Run<'_>, proxy: ProxyId) -> bool {
 }
 
 /// Whether the world accepts a command, tested on a copy.
-fn is_taken(run: &Run<'_>, command: &Command) -> bool {
+fn is_accepted(run: &Run<'_>, command: &Command) -> bool {
     let mut world = run.world.clone();
     let index = run.journal.len() as u32;
     world.apply_now(index, command);
@@ -127,12 +127,12 @@ fn is_taken(run: &Run<'_>, command: &Command) -> bool {
 }
 
 /// Collector of available actions.
-struct Making<'r, 'a> {
+struct ActionCollector<'r, 'a> {
     run: &'r Run<'a>,
     found: Vec<AvailableAction>,
 }
 
-impl Making<'_, '_> {
+impl ActionCollector<'_, '_> {
     fn add(&mut self, sort: ActionCategory, command: Command) {
         self.found.push(AvailableAction { sort, command });
     }
@@ -161,7 +161,12 @@ impl Making<'_, '_> {
     }
 
     /// Adds an action that drops the next packet of a kind, unless such a drop is already pending.
-    fn lose(&mut self, kind: lockstep_sim::protocol::event::PacketKind, from: Party, to: Party) {
+    fn drop_next(
+        &mut self,
+        kind: lockstep_sim::protocol::event::PacketKind,
+        from: Party,
+        to: Party,
+    ) {
         let drops = self.run.world.shared.net.drops();
         let waits = |rule: &lockstep_sim::runtime::net::DropRule| {
             rule.kind == kind && rule.left > 0 && (rule.from, rule.to) == (Some(from), Some(to))

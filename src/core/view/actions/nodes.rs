@@ -7,14 +7,14 @@ use lockstep_sim::protocol::fact::{BrokerStop, RequestKind};
 use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
-use super::{ActionCategory, Making};
+use super::{ActionCategory, ActionCollector};
 
 /// Disk usage, in percent, at which the broker rejects writes.
 const FULL_PERCENT: u8 = 92;
 /// Disk usage, in percent, after space is freed.
-const ROOM_PERCENT: u8 = 50;
+const FREED_PERCENT: u8 = 50;
 
-impl Making<'_, '_> {
+impl ActionCollector<'_, '_> {
     pub(super) fn broker(&mut self, id: BrokerId) {
         let world = self.run.world;
         let Some(broker) = world.brokers.get(id.index()) else { return };
@@ -34,7 +34,7 @@ impl Making<'_, '_> {
         }
         let of = Some(name.clone()).filter(|_| world.brokers.len() > 1);
         let (sort, used_percent) = match broker.disk_used_percent >= FULL_PERCENT {
-            true => (ActionCategory::Mend, ROOM_PERCENT),
+            true => (ActionCategory::Mend, FREED_PERCENT),
             false => (ActionCategory::Fault, FULL_PERCENT),
         };
         self.add(sort, Command::SetDisk { broker: of, used_percent });
@@ -83,12 +83,12 @@ impl Making<'_, '_> {
         match producer.speaks_to(&world.shared) {
             Some(proxy) => {
                 self.cut(own, Party::Proxy(proxy));
-                self.lose(PacketKind::SendAnswer, Party::Proxy(proxy), own);
+                self.drop_next(PacketKind::SendAnswer, Party::Proxy(proxy), own);
             }
             None => {
                 for broker in &world.brokers {
                     self.cut(own, Party::Broker(broker.id));
-                    self.lose(PacketKind::SendAnswer, Party::Broker(broker.id), own);
+                    self.drop_next(PacketKind::SendAnswer, Party::Broker(broker.id), own);
                 }
             }
         }

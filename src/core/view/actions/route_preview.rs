@@ -8,21 +8,21 @@ use lockstep_sim::protocol::command::Selector;
 use lockstep_sim::rules::routing::{java_hash, selected};
 use lockstep_sim::runtime::names::MessageGroup;
 
-use super::send::{free_series, is_of_load, is_plain};
+use super::send::{free_series, is_generated_by_load, is_plain};
 use super::{Draft, DraftError};
 use crate::known_queues::known_queues;
 
 /// The message series that the user entered: by series name, by message group name, or as a new
 /// name.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Chosen {
+pub(super) struct SeriesChoice {
     /// The series.
     pub series: String,
     /// The message group to declare for the series before sending, if it is new.
     pub declared: Option<String>,
 }
 
-impl Chosen {
+impl SeriesChoice {
     /// Resolves the entered `text`.
     pub fn of(run: &Run<'_>, text: &str) -> Result<Self, DraftError> {
         let text = text.trim();
@@ -41,7 +41,7 @@ impl Chosen {
             () if is_series(text) => own(text),
             () => Self { series: free_series(run), declared: Some(text.to_owned()) },
         };
-        match is_of_load(run, &chosen.series) {
+        match is_generated_by_load(run, &chosen.series) {
             true => Err(DraftError::OfLoad),
             false => Ok(chosen),
         }
@@ -71,14 +71,14 @@ impl Draft {
         let names = &run.world.shared.names;
         let producer = run.world.producers.get(names.producer(&self.producer)?.index())?;
         let topic = names.topic(&self.topic)?;
-        let group = Chosen::of(run, &self.series).ok()?.group(run);
+        let group = SeriesChoice::of(run, &self.series).ok()?.group(run);
         let queues = known_queues(run.world, producer, topic);
         let n = queues.len() as u32;
         // Transactions are sent without a selector.
         let fixed = matches!(producer.selector, Selector::Queue(_));
-        let in_turn = group.key.is_none() || self.decides(run).is_some();
+        let round_robin = group.key.is_none() || self.transaction_outcome(run).is_some();
         let index = selected_index(producer.selector, &group, n as usize)
-            .filter(|_| fixed || !in_turn)
+            .filter(|_| fixed || !round_robin)
             .and_then(|index| selected(index, n))?;
         match fixed {
             true => queues.first().map(|first| MessageQueue { id: index as u16, ..*first }),

@@ -12,7 +12,7 @@ use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::subject::Subject;
 
-use super::route_preview::Chosen;
+use super::route_preview::SeriesChoice;
 
 /// Number of recent messages searched for the last matching one.
 pub(super) const LOOK_BACK: usize = 10_000;
@@ -103,7 +103,7 @@ pub struct Draft {
 }
 
 /// Producer, topic and series of a previously sent message.
-struct Last {
+struct LastSend {
     producer: ProducerId,
     topic: TopicId,
     series: MessageGroupId,
@@ -129,7 +129,7 @@ impl Draft {
         let first = || names.topics.iter().position(|topic| topic.usage == TopicUse::User);
         let topic = topic.filter(is_user).or_else(|| Some(TopicId(first()? as u16)))?;
         let series = last.map(|last| names.series[last.series.index()].name.clone());
-        let series = series.filter(|name| !is_of_load(run, name));
+        let series = series.filter(|name| !is_generated_by_load(run, name));
         let kind = names.topics[topic.index()].kind;
         Some(Self {
             producer: names.producers[producer.id.index()].clone(),
@@ -165,7 +165,7 @@ impl Draft {
         let producer =
             names.producer(&self.producer).ok_or(DraftError::Unknown(Field::Producer))?;
         let topic = names.topic(&self.topic).ok_or(DraftError::Unknown(Field::Topic))?;
-        let Chosen { series, declared } = Chosen::of(run, &self.series)?;
+        let SeriesChoice { series, declared } = SeriesChoice::of(run, &self.series)?;
         let series = series.as_str();
         let count: u32 = self.count.trim().parse().map_err(|_| DraftError::Count)?;
         if !(1..=MAX_AT_ONCE).contains(&count) {
@@ -188,22 +188,22 @@ impl Draft {
             message
         });
         let own = run.world.producers[producer.index()].topic;
-        let way = (self.producer.clone(), (own != Some(topic)).then(|| self.topic.clone()));
+        let route = (self.producer.clone(), (own != Some(topic)).then(|| self.topic.clone()));
         let declared = declared.map(|key| {
             let series = series.to_owned();
             Command::NameMessageGroup { series, key: Some(key) }
         });
-        let sends: Vec<Command> = match self.decides(run) {
+        let sends: Vec<Command> = match self.transaction_outcome(run) {
             Some(decision) => {
-                messages.map(|message| in_transaction(&way, message, decision)).collect()
+                messages.map(|message| in_transaction(&route, message, decision)).collect()
             }
-            None => vec![send(way, messages.collect())],
+            None => vec![send(route, messages.collect())],
         };
         Ok(declared.into_iter().chain(sends).collect())
     }
 
     /// Returns the transaction outcome, or `None` if the topic is not transactional.
-    pub(super) fn decides(&self, run: &Run<'_>) -> Option<Decision> {
+    pub(super) fn transaction_outcome(&self, run: &Run<'_>) -> Option<Decision> {
         self.decision.filter(|_| self.kind(run) == Some(TopicType::Transaction))
     }
 }
@@ -228,19 +228,19 @@ pub fn next_of(run: &Run<'_>, series: MessageGroupId) -> Option<Command> {
     let names = &run.world.shared.names;
     let name = &names.series.get(series.index())?.name;
     let last = newest(run, |message| message.series == series)?;
-    if is_of_load(run, name) {
+    if is_generated_by_load(run, name) {
         return None;
     }
     let topic = &names.topics[last.topic.index()];
     let own = run.world.producers[last.producer.index()].topic;
-    let way = (
+    let route = (
         names.producers[last.producer.index()].clone(),
         (own != Some(last.topic)).then(|| topic.name.clone()),
     );
     let message = MessageSpec::new(name, next_number(run, name));
     Some(match topic.kind {
-        TopicType::Transaction => in_transaction(&way, message, Decision::Commit),
-        _ => send(way, vec![message]),
+        TopicType::Transaction => in_transaction(&route, message, Decision::Commit),
+        _ => send(route, vec![message]),
     })
 }
 
@@ -253,7 +253,7 @@ pub(super) fn last_in(run: &Run<'_>, queue: MessageQueue) -> Option<MessageGroup
 }
 
 /// Returns the last message related to the selected entity.
-fn chosen(run: &Run<'_>, about: Option<Subject>) -> Option<Last> {
+fn chosen(run: &Run<'_>, about: Option<Subject>) -> Option<LastSend> {
     match about? {
         Subject::Message(msg) => {
             let series = run.world.shared.messages.get(msg.index())?.series;
@@ -270,12 +270,12 @@ fn chosen(run: &Run<'_>, about: Option<Subject>) -> Option<Last> {
 }
 
 /// Returns the newest message that matches a predicate.
-fn newest(run: &Run<'_>, is_it: impl Fn(&Message) -> bool) -> Option<Last> {
+fn newest(run: &Run<'_>, matches: impl Fn(&Message) -> bool) -> Option<LastSend> {
     let messages = &run.world.shared.messages;
     let newest = (0..messages.len()).rev().take(LOOK_BACK).filter_map(|i| messages.get(i));
-    let mut fitting = newest.filter(|message| is_it(message));
+    let mut fitting = newest.filter(|message| matches(message));
     let message = fitting.next()?;
-    Some(Last { producer: message.producer, topic: message.topic, series: message.series })
+    Some(LastSend { producer: message.producer, topic: message.topic, series: message.series })
 }
 
 /// Returns one more than the highest sent or scheduled message number of a series.
@@ -303,7 +303,7 @@ fn sent(command: &Command) -> Vec<&Label> {
 
 /// Whether a load may generate this series at any time. Naming it in the scenario would change that
 /// load.
-pub(super) fn is_of_load(run: &Run<'_>, series: &str) -> bool {
+pub(super) fn is_generated_by_load(run: &Run<'_>, series: &str) -> bool {
     let loads = run.journal.iter().filter_map(|(_, command)| match command {
         Command::SendLoad { load, .. } => Some(load),
         _ => None,
@@ -336,7 +336,7 @@ pub(super) fn free_series(run: &Run<'_>) -> String {
     let is_free = |name: &String| {
         let ahead = run.journal.iter().flat_map(|(_, command)| sent(command));
         names.series(name).is_none()
-            && !is_of_load(run, name)
+            && !is_generated_by_load(run, name)
             && !ahead.into_iter().any(|label| label.series == *name)
     };
     let letters = ('A'..='Z').map(String::from).chain(["new-".to_owned()]);

@@ -112,7 +112,7 @@ impl Buckets {
     }
 
     /// Whether a time is past the end of the open bucket.
-    pub fn is_behind(&self, at_ms: Ms) -> bool {
+    pub fn is_past_open(&self, at_ms: Ms) -> bool {
         at_ms >= self.from_ms + self.list.len() as Ms * self.width_ms
     }
 
@@ -132,9 +132,9 @@ impl Buckets {
             return false;
         }
         let mut merged: Vec<Counts> = Vec::with_capacity(MAX_POINTS);
-        for (place, counts) in std::mem::take(&mut self.list).into_iter().enumerate() {
+        for (index, counts) in std::mem::take(&mut self.list).into_iter().enumerate() {
             match merged.last_mut() {
-                Some(last) if place % 2 == 1 => last.take(counts),
+                Some(last) if index % 2 == 1 => last.take(counts),
                 _ => merged.push(counts),
             }
         }
@@ -207,11 +207,11 @@ mod tests {
     }
 
     #[test]
-    fn each_two_buckets_become_one_and_nothing_is_lost() {
+    fn merging_buckets_preserves_counts() {
         let mut buckets = Buckets::default();
         let mut doubled = 0;
         for at_ms in (0..200_000).step_by(50) {
-            while buckets.is_behind(at_ms) {
+            while buckets.is_past_open(at_ms) {
                 doubled += u32::from(buckets.close());
             }
             buckets.open().stored += 1;

@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::{GroupId, MessageGroupId, MessageQueue, Ms};
 use lockstep_sim::world::World;
 
 use super::ingest::Charts;
-use super::queue_time::{Spent, Watch};
+use super::queue_time::{QueueClock, Spent};
 use super::{Points, Waiting, MAX_WAITING};
 
 impl Charts {
@@ -26,7 +26,7 @@ impl Charts {
             for (sum, sample) in sums.iter_mut().zip(&track.samples) {
                 *sum += sample;
             }
-            let max = self.given.get(queue).map_or(0, |given| given.max);
+            let max = self.stored_counts.get(queue).map_or(0, |stored_counts| stored_counts.max);
             let lag = (max - track.next).max(0);
             before += if self.begun { track.before } else { lag };
             now += lag;
@@ -39,30 +39,30 @@ impl Charts {
     }
 
     pub(super) fn spent(&self, queue: MessageQueue, now_ms: Ms) -> Spent {
-        self.watch_of(queue).until(now_ms, self.by_pop).0
+        self.clock_of(queue).until(now_ms, self.by_pop).0
     }
 
     pub(super) fn stood(&self, queue: MessageQueue, now_ms: Ms) -> Vec<(Ms, Ms)> {
-        self.watch_of(queue).until(now_ms, self.by_pop).1
+        self.clock_of(queue).until(now_ms, self.by_pop).1
     }
 
     /// Returns the time accounting of a queue for the charted range.
-    fn watch_of(&self, queue: MessageQueue) -> Watch {
-        let mut watch = self.watches.get(&queue).cloned().unwrap_or_default();
+    fn clock_of(&self, queue: MessageQueue) -> QueueClock {
+        let mut clock = self.clocks.get(&queue).cloned().unwrap_or_default();
         // No fact has occurred since the range began, or none ever for this queue.
-        if !self.begun || !self.watches.contains_key(&queue) {
-            watch.begin_at(self.begins_ms());
+        if !self.begun || !self.clocks.contains_key(&queue) {
+            clock.begin_at(self.begins_ms());
         }
-        watch
+        clock
     }
 
     pub(super) fn load(&self, queue: MessageQueue) -> (u32, Option<(MessageGroupId, u32)>) {
-        let Some(given) = self.given.get(&queue) else { return (0, None) };
-        let hottest = given
+        let Some(stored_counts) = self.stored_counts.get(&queue) else { return (0, None) };
+        let hottest = stored_counts
             .by_series
             .iter()
             .max_by_key(|(series, count)| (**count, std::cmp::Reverse(**series)));
-        (given.messages, hottest.map(|(series, count)| (*series, *count)))
+        (stored_counts.messages, hottest.map(|(series, count)| (*series, *count)))
     }
 
     pub(super) fn waiting(

@@ -9,7 +9,7 @@ use lockstep_sim::protocol::pop::{AckResult, PopFact};
 use lockstep_sim::world::World;
 
 use super::buckets::{Buckets, MAX_POINTS};
-use super::queue_time::Watch;
+use super::queue_time::QueueClock;
 
 /// Progress of a consumer group in a queue.
 #[derive(Clone, Debug, Default)]
@@ -41,7 +41,7 @@ impl Track {
 
 /// Counts of the messages stored in a queue.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Given {
+pub(super) struct StoredCounts {
     pub(super) max: i64,
     pub(super) messages: u32,
     pub(super) by_series: BTreeMap<MessageGroupId, u32>,
@@ -55,9 +55,9 @@ pub struct Charts {
     /// Whether a fact in the charted range has been read.
     pub(super) begun: bool,
     pub(super) buckets: Buckets,
-    pub(super) given: BTreeMap<MessageQueue, Given>,
+    pub(super) stored_counts: BTreeMap<MessageQueue, StoredCounts>,
     pub(super) tracks: BTreeMap<(GroupId, MessageQueue), Track>,
-    pub(super) watches: BTreeMap<MessageQueue, Watch>,
+    pub(super) clocks: BTreeMap<MessageQueue, QueueClock>,
     /// Storage time of each unconsumed message.
     pub(super) waiting: BTreeMap<MsgId, Ms>,
     /// Storage time of each message without a successful listener call.
@@ -97,10 +97,10 @@ impl Charts {
     fn begin(&mut self, from_ms: Ms) {
         self.begun = true;
         for ((_, queue), track) in &mut self.tracks {
-            let max = self.given.get(queue).map_or(0, |given| given.max);
+            let max = self.stored_counts.get(queue).map_or(0, |stored_counts| stored_counts.max);
             track.before = (max - track.next).max(0);
         }
-        self.watches.values_mut().for_each(|watch| watch.begin_at(from_ms));
+        self.clocks.values_mut().for_each(|clock| clock.begin_at(from_ms));
     }
 
     /// Returns the charted consumer group.
@@ -119,7 +119,7 @@ impl Charts {
 
     pub(super) fn buckets(&self, now_ms: Ms) -> Buckets {
         let mut buckets = self.buckets.clone();
-        while buckets.is_behind(now_ms) {
+        while buckets.is_past_open(now_ms) {
             buckets.close();
         }
         buckets
@@ -127,21 +127,22 @@ impl Charts {
 
     /// Closes the buckets that end at or before `at_ms`.
     fn pass(&mut self, at_ms: Ms) {
-        while self.buckets.is_behind(at_ms) {
-            let place = self.buckets.closed();
+        while self.buckets.is_past_open(at_ms) {
+            let index = self.buckets.closed();
             let doubled = self.buckets.close();
             for ((_, queue), track) in &mut self.tracks {
-                let max = self.given.get(queue).map_or(0, |given| given.max);
-                track.samples.resize(place, 0);
+                let max =
+                    self.stored_counts.get(queue).map_or(0, |stored_counts| stored_counts.max);
+                track.samples.resize(index, 0);
                 track.samples.push((max - track.next).max(0));
                 if doubled {
                     let odd = track.samples.iter().skip(1).step_by(2).copied();
                     track.samples = odd.collect();
                 }
             }
-            for watch in self.watches.values_mut() {
-                if doubled || watch.stretches() > MAX_POINTS {
-                    watch.join(self.buckets.width_ms);
+            for clock in self.clocks.values_mut() {
+                if doubled || clock.stall_count() > MAX_POINTS {
+                    clock.join(self.buckets.width_ms);
                 }
             }
         }
@@ -151,15 +152,15 @@ impl Charts {
         self.tracks.entry((group, queue)).or_default()
     }
 
-    fn watch(&mut self, queue: MessageQueue) -> &mut Watch {
+    fn clock(&mut self, queue: MessageQueue) -> &mut QueueClock {
         let from_ms = self.buckets.from_ms;
         let begun = self.begun;
-        self.watches.entry(queue).or_insert_with(|| {
-            let mut watch = Watch::default();
+        self.clocks.entry(queue).or_insert_with(|| {
+            let mut clock = QueueClock::default();
             if begun {
-                watch.begin_at(from_ms);
+                clock.begin_at(from_ms);
             }
-            watch
+            clock
         })
     }
 
@@ -173,33 +174,35 @@ impl Charts {
             Fact::QueueAdded { client, queue, offset } => {
                 let Some(group) = of(client) else { return };
                 self.track(group, queue).seek(offset.into());
-                self.of_shown(group, |charts| charts.watch(queue).own(at_ms, client, true));
+                self.if_selected(group, |charts| charts.clock(queue).own(at_ms, client, true));
             }
             Fact::QueueDropped { client, queue, .. } | Fact::QueueRemoved { client, queue, .. } => {
                 let Some(group) = of(client) else { return };
-                self.of_shown(group, |charts| charts.watch(queue).own(at_ms, client, false));
+                self.if_selected(group, |charts| charts.clock(queue).own(at_ms, client, false));
             }
             Fact::ConsumerStopped { client, how } if how != StopKind::Hang => {
                 let clean = how == StopKind::Clean;
-                self.watches.values_mut().for_each(|watch| watch.lose(at_ms, client, clean));
+                self.clocks
+                    .values_mut()
+                    .for_each(|clock| clock.remove_consumer(at_ms, client, clean));
                 self.calls.retain(|(c, _), _| clean || *c != client);
             }
             Fact::HandlingStarted { client, queue, offset, msg, .. } => {
                 self.calls.insert((client, msg), (at_ms, queue, offset));
                 let Some(group) = of(client) else { return };
-                self.of_shown(group, |charts| charts.watch(queue).begin(at_ms, client, offset));
+                self.if_selected(group, |charts| charts.clock(queue).begin(at_ms, client, offset));
             }
             Fact::HandlingEnded { client, queue, offset, msg, outcome } => {
                 let Some(group) = of(client) else { return };
                 let good = matches!(outcome, Outcome::Success | Outcome::Commit);
-                self.of_shown(group, |charts| {
-                    charts.watch(queue).end(at_ms, client, offset);
+                self.if_selected(group, |charts| {
+                    charts.clock(queue).end(at_ms, client, offset);
                     charts.handle(at_ms, client, msg, good);
                 });
             }
             Fact::QueueSuspended { client, queue, until_ms, .. } => {
                 let Some(group) = of(client) else { return };
-                self.of_shown(group, |charts| charts.watch(queue).block(at_ms, until_ms));
+                self.if_selected(group, |charts| charts.clock(queue).block(at_ms, until_ms));
             }
             Fact::MessageAcknowledged { client, queue, offset, msg } => {
                 let Some(group) = of(client) else { return };
@@ -213,7 +216,7 @@ impl Charts {
             }
             Fact::DeadLettered { group, msg, .. }
             | Fact::MessageScheduled { msg, dead_for: Some(group), .. } => {
-                self.of_shown(group, |charts| {
+                self.if_selected(group, |charts| {
                     charts.waiting.remove(&msg);
                 });
             }
@@ -252,10 +255,10 @@ impl Charts {
             }
             Fact::Pop(PopFact::AttemptFailed { client, queue, next_ms, .. }) => {
                 let Some(group) = of(client) else { return };
-                self.hold_back(at_ms, world, group, queue, next_ms);
+                self.block_queue(at_ms, world, group, queue, next_ms);
             }
             Fact::Pop(PopFact::PopBlocked { group, queue, until_ms, .. }) => {
-                self.hold_back(at_ms, world, group, queue, until_ms);
+                self.block_queue(at_ms, world, group, queue, until_ms);
             }
             _ => {}
         }
@@ -269,23 +272,23 @@ impl Charts {
             Fact::Pop(
                 PopFact::Popped { group, queue, offset, until_ms, .. }
                 | PopFact::InvisibleChanged { group, queue, offset, until_ms, .. },
-            ) if counts(group) => self.watch(queue).hide(record.at_ms, offset, until_ms),
+            ) if counts(group) => self.clock(queue).hide(record.at_ms, offset, until_ms),
             Fact::Pop(PopFact::Acked { group, queue, offset, result, .. }) if counts(group) => {
-                self.watch(queue).release(record.at_ms, |held| match result {
+                self.clock(queue).release(record.at_ms, |held| match result {
                     AckResult::Next(next) => held == offset || held < next,
                     AckResult::Below | AckResult::Noted => held == offset,
                     _ => false,
                 });
             }
             Fact::ResetConsumed { group, queue, .. } if counts(group) => {
-                self.watch(queue).release(record.at_ms, |_| true)
+                self.clock(queue).release(record.at_ms, |_| true)
             }
             _ => {}
         }
     }
 
     /// Ordered POP: marks the queue as blocked until `until_ms`.
-    fn hold_back(
+    fn block_queue(
         &mut self,
         at_ms: Ms,
         world: &World,
@@ -294,11 +297,11 @@ impl Charts {
         until_ms: Ms,
     ) {
         if world.shared.group(group).pop.orderly {
-            self.of_shown(group, |charts| charts.watch(queue).block(at_ms, until_ms));
+            self.if_selected(group, |charts| charts.clock(queue).block(at_ms, until_ms));
         }
     }
 
-    fn of_shown(&mut self, group: GroupId, f: impl FnOnce(&mut Self)) {
+    fn if_selected(&mut self, group: GroupId, f: impl FnOnce(&mut Self)) {
         if group == self.group() {
             f(self);
         }
@@ -306,20 +309,20 @@ impl Charts {
 
     fn store(&mut self, at_ms: Ms, world: &World, msg: MsgId, queue: MessageQueue, offset: i64) {
         let message = world.shared.message(msg);
-        let given = self.given.entry(queue).or_default();
-        given.max = given.max.max(offset + 1);
-        for (place, group) in world.shared.names.groups.iter().enumerate() {
+        let stored_counts = self.stored_counts.entry(queue).or_default();
+        stored_counts.max = stored_counts.max.max(offset + 1);
+        for (index, group) in world.shared.names.groups.iter().enumerate() {
             if group.subscriptions.iter().any(|s| s.topic == queue.topic) {
-                self.track(GroupId(place as u16), queue);
+                self.track(GroupId(index as u16), queue);
             }
         }
         if message.topic != queue.topic {
             return;
         }
         if self.begun {
-            let given = self.given.entry(queue).or_default();
-            given.messages += 1;
-            *given.by_series.entry(message.series).or_default() += 1;
+            let stored_counts = self.stored_counts.entry(queue).or_default();
+            stored_counts.messages += 1;
+            *stored_counts.by_series.entry(message.series).or_default() += 1;
             self.buckets.open().stored += 1;
         }
         let group = world.shared.names.groups.get(self.group().index());
@@ -354,8 +357,8 @@ impl Charts {
         msg: Option<MsgId>,
     ) {
         self.track(group, queue).finish(offset);
-        self.of_shown(group, |charts| {
-            charts.watch(queue).block(at_ms, 0);
+        self.if_selected(group, |charts| {
+            charts.clock(queue).block(at_ms, 0);
             if let Some(msg) = msg {
                 charts.waiting.remove(&msg);
             }

@@ -121,9 +121,9 @@ impl ChartsView {
     /// Returns indices into `lag` by relevance: the selected queue, then by descending peak lag.
     pub fn ranked(&self, selected: Option<MessageQueue>) -> Vec<usize> {
         let mut ranked: Vec<usize> = (0..self.lag.len()).collect();
-        ranked.order_by_key(|place| {
-            let lag = &self.lag[*place];
-            (Some(lag.queue) != selected, -lag.peak, *place)
+        ranked.order_by_key(|index| {
+            let lag = &self.lag[*index];
+            (Some(lag.queue) != selected, -lag.peak, *index)
         });
         ranked
     }
@@ -157,8 +157,8 @@ impl Charts {
                 stood: self.stood(*queue, now_ms),
             }
         };
-        let group = |(place, group): (usize, &lockstep_sim::runtime::names::Group)| {
-            let points = self.points(|g, _| g == GroupId(place as u16), now_ms);
+        let group = |(index, group): (usize, &lockstep_sim::runtime::names::Group)| {
+            let points = self.points(|g, _| g == GroupId(index as u16), now_ms);
             let now = points.last().map_or(0, |(_, value)| *value);
             GroupLag { name: group.name.as_str().into(), points, now }
         };

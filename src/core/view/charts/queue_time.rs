@@ -19,7 +19,7 @@ pub struct Spent {
 
 /// Tracker of a queue's state and of the time spent in each state.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Watch {
+pub(super) struct QueueClock {
     since_ms: Ms,
     spent: Spent,
     running: BTreeSet<(ClientId, u32)>,
@@ -30,36 +30,36 @@ pub(super) struct Watch {
     stood: Vec<(Ms, Ms)>,
 }
 
-impl Watch {
+impl QueueClock {
     pub fn begin(&mut self, at_ms: Ms, client: ClientId, offset: u32) {
-        self.settle(at_ms);
+        self.advance_to(at_ms);
         self.running.insert((client, offset));
         self.blocked_until_ms = 0;
     }
 
     pub fn end(&mut self, at_ms: Ms, client: ClientId, offset: u32) {
-        self.settle(at_ms);
+        self.advance_to(at_ms);
         self.running.remove(&(client, offset));
     }
 
     pub fn block(&mut self, at_ms: Ms, until_ms: Ms) {
-        self.settle(at_ms);
+        self.advance_to(at_ms);
         self.blocked_until_ms = until_ms;
     }
 
     pub fn hide(&mut self, at_ms: Ms, offset: u32, until_ms: Ms) {
-        self.settle(at_ms);
+        self.advance_to(at_ms);
         self.invisible.insert(offset, until_ms);
     }
 
     /// Stops counting the offsets that match `over` as blocking.
     pub fn release(&mut self, at_ms: Ms, over: impl Fn(u32) -> bool) {
-        self.settle(at_ms);
+        self.advance_to(at_ms);
         self.invisible.retain(|offset, _| !over(*offset));
     }
 
     pub fn own(&mut self, at_ms: Ms, client: ClientId, owns: bool) {
-        self.settle(at_ms);
+        self.advance_to(at_ms);
         if owns {
             self.owners.insert(client);
         } else {
@@ -68,14 +68,14 @@ impl Watch {
     }
 
     /// Removes a terminated consumer. After a clean shutdown its calls continue until they return.
-    pub fn lose(&mut self, at_ms: Ms, client: ClientId, clean: bool) {
+    pub fn remove_consumer(&mut self, at_ms: Ms, client: ClientId, clean: bool) {
         self.own(at_ms, client, false);
         if !clean {
             self.running.retain(|(c, _)| *c != client);
         }
     }
 
-    fn settle(&mut self, at_ms: Ms) {
+    fn advance_to(&mut self, at_ms: Ms) {
         let held_ms = self.invisible.values().copied().fold(self.blocked_until_ms, Ms::max);
         while self.since_ms < at_ms {
             let until_ms = if self.running.is_empty() && held_ms > self.since_ms {
@@ -113,24 +113,24 @@ impl Watch {
 
     /// Restarts the accounting at `from_ms`, keeping the current state.
     pub fn begin_at(&mut self, from_ms: Ms) {
-        self.settle(from_ms);
+        self.advance_to(from_ms);
         self.spent = Spent::default();
         self.stood.clear();
     }
 
-    pub fn stretches(&self) -> usize {
+    pub fn stall_count(&self) -> usize {
         self.stood.len()
     }
 
     /// Returns the time breakdown and the stall intervals up to `now_ms`.
     pub fn until(&self, now_ms: Ms, by_pop: bool) -> (Spent, Vec<(Ms, Ms)>) {
-        let mut watch = self.clone();
-        watch.settle(now_ms);
-        let spent = &mut watch.spent;
+        let mut clock = self.clone();
+        clock.advance_to(now_ms);
+        let spent = &mut clock.spent;
         if by_pop {
             spent.idle_ms += std::mem::take(&mut spent.unowned_ms);
         }
-        (watch.spent, watch.stood)
+        (clock.spent, clock.stood)
     }
 }
 
@@ -140,41 +140,41 @@ mod tests {
 
     #[test]
     fn the_parts_add_up() {
-        let (mut watch, c1) = (Watch::default(), ClientId(1));
-        watch.own(100, c1, true);
-        watch.begin(300, c1, 0);
-        watch.end(600, c1, 0);
-        watch.block(600, 1_600);
+        let (mut clock, c1) = (QueueClock::default(), ClientId(1));
+        clock.own(100, c1, true);
+        clock.begin(300, c1, 0);
+        clock.end(600, c1, 0);
+        clock.block(600, 1_600);
         let expected = Spent { handling_ms: 300, suspended_ms: 400, unowned_ms: 100, idle_ms: 200 };
-        assert_eq!(watch.until(1_000, false), (expected, vec![(600, 1_000)]));
+        assert_eq!(clock.until(1_000, false), (expected, vec![(600, 1_000)]));
         // The suspension expires; after the crash the queue is unowned.
-        watch.lose(2_000, c1, false);
-        let (spent, stood) = watch.until(2_500, false);
+        clock.remove_consumer(2_000, c1, false);
+        let (spent, stood) = clock.until(2_500, false);
         assert_eq!((spent.suspended_ms, spent.idle_ms, spent.unowned_ms), (1_000, 600, 600));
         assert_eq!(stood, [(600, 1_600)]);
-        assert_eq!(watch.until(2_500, true).0.idle_ms, 1_200);
+        assert_eq!(clock.until(2_500, true).0.idle_ms, 1_200);
     }
 
     #[test]
-    fn what_lasts_at_the_beginning_of_a_range_counts_from_there() {
-        let (mut watch, c1) = (Watch::default(), ClientId(1));
-        watch.own(100, c1, true);
-        watch.begin(300, c1, 0);
-        watch.begin_at(500);
-        watch.end(600, c1, 0);
-        watch.block(600, 1_600);
+    fn ongoing_state_counts_from_the_range_start() {
+        let (mut clock, c1) = (QueueClock::default(), ClientId(1));
+        clock.own(100, c1, true);
+        clock.begin(300, c1, 0);
+        clock.begin_at(500);
+        clock.end(600, c1, 0);
+        clock.block(600, 1_600);
         let expected = Spent { handling_ms: 100, suspended_ms: 400, ..Spent::default() };
-        assert_eq!(watch.until(1_000, false), (expected, vec![(600, 1_000)]));
+        assert_eq!(clock.until(1_000, false), (expected, vec![(600, 1_000)]));
     }
 
     #[test]
-    fn near_stretches_are_joined() {
-        let mut watch = Watch::default();
+    fn close_stalls_are_merged() {
+        let mut clock = QueueClock::default();
         for at_ms in [0, 150, 300, 5_000] {
-            watch.block(at_ms, at_ms + 100);
+            clock.block(at_ms, at_ms + 100);
         }
-        watch.settle(9_000);
-        watch.join(100);
-        assert_eq!(watch.until(9_000, false).1, [(0, 400), (5_000, 5_100)]);
+        clock.advance_to(9_000);
+        clock.join(100);
+        assert_eq!(clock.until(9_000, false).1, [(0, 400), (5_000, 5_100)]);
     }
 }

@@ -37,7 +37,7 @@ run until 60s
 ";
 
 #[test]
-fn a_failed_message_raises_the_lag_of_its_queue_and_takes_its_time() {
+fn failed_message_raises_lag_and_suspended_time() {
     let (session, charts) = run(POISON, 5_000);
     let now = view(&session, &charts, 5_000);
     let [b, a] = &now.lag[..] else { panic!("{:?}", now.lag) };
@@ -133,7 +133,7 @@ fn the_lag_is_the_lag_of_the_lane() {
 }
 
 #[test]
-fn a_range_shows_what_happened_in_it_and_how_things_stood_before() {
+fn range_shows_its_events_and_initial_state() {
     let (session, charts) = run(POISON, 9_000);
     let whole = view(&session, &charts, 9_000);
     for from_ms in [1_000, 3_900, 5_050, 7_300, 8_999] {

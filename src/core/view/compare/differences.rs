@@ -6,13 +6,13 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::fact::Fact;
 
-use super::holders::Hands;
-use super::strand::{Item, Key, What};
+use super::holders::Holders;
+use super::strand::{Item, ItemKind, Key};
 use super::{Comparison, Side, TOLERANCE_MS};
 
 /// Maximum number of diverging strands examined, earliest first. Messages of the remaining ones are
 /// counted as different.
-const MAX_LOOKED_AT: usize = 2_000;
+const MAX_EXAMINED: usize = 2_000;
 /// Maximum number of rows listed.
 pub const MAX_ROWS: usize = 12;
 /// Maximum number of messages in an [`OrderRow`].
@@ -124,7 +124,7 @@ impl Comparison {
         let mut found = Differences::default();
         let mut known: BTreeSet<(u32, Option<u32>)> = BTreeSet::new();
         let mut rows: Vec<Difference> = Vec::new();
-        let keys = self.parted.iter().take(MAX_LOOKED_AT);
+        let keys = self.diverged.iter().take(MAX_EXAMINED);
         // A message that a consumer group has started is listed under that group.
         let at_work: BTreeSet<u32> = keys
             .clone()
@@ -162,12 +162,12 @@ impl Comparison {
             found.marked[side.index()] = marked.collect();
         }
         let mut differing: BTreeSet<u32> = rows.iter().map(|row| row.key.0).collect();
-        let rest = self.parted.iter().skip(MAX_LOOKED_AT).filter_map(|(_, key)| match key {
+        let rest = self.diverged.iter().skip(MAX_EXAMINED).filter_map(|(_, key)| match key {
             Key::Work { msg, .. } | Key::Message(msg) => Some(*msg),
             Key::Party(_) | Key::Order { .. } => None,
         });
-        let looked_at: BTreeSet<u32> = known.iter().map(|(msg, _)| *msg).collect();
-        let rest: BTreeSet<u32> = rest.filter(|msg| !looked_at.contains(msg)).collect();
+        let examined: BTreeSet<u32> = known.iter().map(|(msg, _)| *msg).collect();
+        let rest: BTreeSet<u32> = rest.filter(|msg| !examined.contains(msg)).collect();
         found.more = (rows.len() + rest.len()).saturating_sub(MAX_ROWS);
         differing.extend(rest);
         found.same = self.names.messages().saturating_sub(differing.len());
@@ -196,8 +196,8 @@ impl Comparison {
             let event = events[side.index()];
             let mut standing = self.standing(side, key, event);
             if let State::InHand(client) = standing.0.state {
-                let hands = self.hands(side, self.work_of(side, key, event), event);
-                (standing.0.also, names[side.index()]) = (hands.besides(client), hands.names());
+                let holders = self.holders(side, self.work_of(side, key, event), event);
+                (standing.0.also, names[side.index()]) = (holders.besides(client), holders.names());
             }
             let lacks_group = key.1.is_some() && groups[side.index()].is_none();
             if lacks_group && standing.0.state == State::Waiting {
@@ -222,7 +222,7 @@ impl Comparison {
         side: Side,
         (msg, group): (u32, Option<u32>),
         event: u32,
-    ) -> (Standing, Option<What>) {
+    ) -> (Standing, Option<ItemKind>) {
         let mut place = None;
         let mut standing = Standing {
             msg: self.msg_of(side, msg),
@@ -236,31 +236,31 @@ impl Comparison {
         };
         let stored = self.items(side, Key::Message(msg), event);
         for item in stored {
-            if let (What::Stored { queue, kind, .. }, None) = (item.what, standing.queue) {
+            if let (ItemKind::Stored { queue, kind, .. }, None) = (item.what, standing.queue) {
                 // Compare the queue but not the offset.
-                place = Some(What::Stored { queue, kind, offset: 0 });
+                place = Some(ItemKind::Stored { queue, kind, offset: 0 });
                 standing.queue = self.queue_of(side, item);
             }
             standing.store(item);
         }
-        let (mut hands, work) = (Hands::default(), self.work_of(side, (msg, group), event));
+        let (mut holders, work) = (Holders::default(), self.work_of(side, (msg, group), event));
         for item in work {
-            hands.follow(item, self.actor(side, item));
+            holders.follow(item, self.actor(side, item));
             // A 5.0 orderly consumer schedules an exhausted message without a `SentBack` fact.
             standing.sent_back |= standing.failed.is_some_and(|failed| {
                 stored.iter().any(|s| {
-                    matches!(s.what, What::Scheduled { .. })
+                    matches!(s.what, ItemKind::Scheduled { .. })
                         && (failed..=item.event).contains(&s.event)
                 })
             });
-            standing.work(item, &hands);
+            standing.work(item, &holders);
         }
         if let State::InHand(client) = standing.state {
             let name = &self.world(side).shared.names.clients[client.index()];
             let name = self.names.known(name);
             let stopped = name.and_then(|n| self.stopped(side, n, standing.at_ms, event));
             if let Some(at_ms) = stopped {
-                standing.held(&self.hands(side, work, event), State::Waiting, at_ms);
+                standing.held(&self.holders(side, work, event), State::Waiting, at_ms);
             }
         }
         (standing, place)
@@ -298,7 +298,7 @@ impl Comparison {
             let mut seen = BTreeSet::new();
             let items = strand.until(side, events[side.index()]).iter();
             let msgs = items.filter_map(|item| match item.what {
-                What::Next { msg } => Some(msg),
+                ItemKind::Next { msg } => Some(msg),
                 _ => None,
             });
             msgs.filter(|msg| seen.insert(*msg)).collect::<Vec<u32>>()

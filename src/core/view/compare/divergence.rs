@@ -8,7 +8,7 @@ use lockstep_sim::protocol::fact::FactRecord;
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::world::subject::Subject;
 
-use super::strand::{Item, Key, Strand, What};
+use super::strand::{Item, ItemKind, Key, Strand};
 use super::{Comparison, Side, TOLERANCE_MS};
 
 /// The first divergence between two runs.
@@ -52,13 +52,13 @@ impl Divergence {
 }
 
 /// A diverging strand, with the first differing item of each run.
-struct Parting<'a> {
+struct DivergingStrand<'a> {
     key: Key,
     strand: &'a Strand,
     items: [Option<&'a Item>; 2],
 }
 
-impl Parting<'_> {
+impl DivergingStrand<'_> {
     fn at_ms(&self) -> Option<Ms> {
         self.items.iter().flatten().map(|item| item.at_ms).min()
     }
@@ -68,10 +68,12 @@ impl Parting<'_> {
         let now = |item: &&&Item| item.at_ms < until_ms;
         let both = self.items.iter().flatten().filter(now).count() == 2;
         let seen = |item: &&Item| match item.what {
-            What::Started | What::Refused | What::Stopped(_) | What::Down => 0,
-            What::Next { .. } if both => 1,
-            What::Begun { .. } | What::Received { .. } => 2,
-            What::Suspended | What::Dead | What::SentBack | What::Stored { .. } => 3,
+            ItemKind::Started | ItemKind::Refused | ItemKind::Stopped(_) | ItemKind::Down => 0,
+            ItemKind::Next { .. } if both => 1,
+            ItemKind::Begun { .. } | ItemKind::Received { .. } => 2,
+            ItemKind::Suspended | ItemKind::Dead | ItemKind::SentBack | ItemKind::Stored { .. } => {
+                3
+            }
             _ => 4,
         };
         let seen = self.items.iter().flatten().filter(now).map(seen).min().unwrap_or(u8::MAX);
@@ -88,13 +90,13 @@ fn is_done(headline: &Headline) -> bool {
 impl Comparison {
     /// Finds the divergences. Both runs must have ended, because only then is it known whether one
     /// produces the other's fact later.
-    pub(super) fn settle(&mut self) {
+    pub(super) fn finish(&mut self) {
         let parts = |(key, strand): (&Key, &Strand)| {
-            let items = strand.parting(self.until_ms)?;
+            let items = strand.diverging(self.until_ms)?;
             Some((items.iter().flatten().map(|item| item.at_ms).min()?, *key))
         };
-        self.parted = self.strands.iter().filter_map(parts).collect();
-        self.parted.order();
+        self.diverged = self.strands.iter().filter_map(parts).collect();
+        self.diverged.order();
         self.first = self.find();
         self.explain();
     }
@@ -118,11 +120,11 @@ impl Comparison {
                 About::Message { msg, .. } => msg.index() < run.world().shared.messages.len(),
                 _ => true,
             };
-            let ledger = FactIndex::of(run.facts());
+            let index = FactIndex::of(run.facts());
             // Advance the clock: leases and timers have aged since this run's last event.
             let mut world = run.world().clone();
             world.wait_until(first.at_ms);
-            let now = Run { world: &world, ..Run::of(run, &ledger) };
+            let now = Run { world: &world, ..Run::of(run, &index) };
             let asked = |about| why(&now, about).map(|reason| reason.headline);
             let reason = about.filter(known).and_then(asked);
             // "Already consumed" does not explain a later redelivery; use the queue's explanation
@@ -138,10 +140,10 @@ impl Comparison {
 
     /// Whether the divergence is only a configuration difference: a process or consumer group that
     /// the other run lacks.
-    fn is_setting(&self, parting: &Parting<'_>) -> bool {
-        match parting.key {
+    fn is_setting(&self, diverging: &DivergingStrand<'_>) -> bool {
+        match diverging.key {
             Key::Party(_) => {
-                parting.strand.sides.iter().any(Vec::is_empty) && parting.at_ms() == Some(0)
+                diverging.strand.sides.iter().any(Vec::is_empty) && diverging.at_ms() == Some(0)
             }
             Key::Work { group, .. } | Key::Order { group, .. } => !self.names.in_both(group),
             Key::Message(_) => false,
@@ -173,23 +175,26 @@ impl Comparison {
     }
 
     fn find(&self) -> Option<Divergence> {
-        let parting = |(_, key): &(Ms, Key)| {
+        let diverging = |(_, key): &(Ms, Key)| {
             let strand = self.strands.get(key)?;
-            Some(Parting { key: *key, strand, items: strand.parting(self.until_ms)? })
+            Some(DivergingStrand { key: *key, strand, items: strand.diverging(self.until_ms)? })
         };
-        let partings = self.parted.iter().filter_map(parting);
+        let candidates = self.diverged.iter().filter_map(diverging);
         let (settings, events): (Vec<_>, Vec<_>) =
-            partings.partition(|parting| self.is_setting(parting));
+            candidates.partition(|diverging| self.is_setting(diverging));
         // Report a configuration difference only if nothing else differs.
-        let partings = if events.is_empty() { settings } else { events };
-        let at_ms = partings.iter().filter_map(Parting::at_ms).min()?;
+        let candidates = if events.is_empty() { settings } else { events };
+        let at_ms = candidates.iter().filter_map(DivergingStrand::at_ms).min()?;
         let until_ms = at_ms + TOLERANCE_MS;
-        let now = |parting: &&Parting<'_>| parting.at_ms().is_some_and(|ms| ms < until_ms);
-        let telling = partings.iter().filter(now).min_by_key(|parting| parting.rank(until_ms))?;
-        let at_ms = telling.at_ms()?;
+        let now =
+            |diverging: &&DivergingStrand<'_>| diverging.at_ms().is_some_and(|ms| ms < until_ms);
+        let clearest =
+            candidates.iter().filter(now).min_by_key(|diverging| diverging.rank(until_ms))?;
+        let at_ms = clearest.at_ms()?;
         let did = |side: Side| {
-            let (mine, theirs) = (telling.items[side.index()], telling.items[side.other().index()]);
-            let later = theirs.and_then(|item| telling.strand.later(side, item));
+            let (mine, theirs) =
+                (clearest.items[side.index()], clearest.items[side.other().index()]);
+            let later = theirs.and_then(|item| clearest.strand.later(side, item));
             let (how, item) = match (mine, later) {
                 (Some(item), _) if item.at_ms < at_ms + TOLERANCE_MS => (How::Does, Some(item)),
                 (_, Some(item)) => (How::Later, Some(item)),

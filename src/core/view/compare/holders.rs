@@ -6,15 +6,15 @@ use lockstep_sim::base::ids::{ClientId, Ms};
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::participants::participants;
 
-use super::strand::{Item, Key, What};
+use super::strand::{Item, ItemKind, Key};
 use super::{Comparison, Side};
 
 /// The consumers that hold a message, in order of receipt.
 #[derive(Debug, Default)]
-pub(super) struct Hands(Vec<Hand>);
+pub(super) struct Holders(Vec<Holder>);
 
 #[derive(Debug)]
-struct Hand {
+struct Holder {
     client: ClientId,
     /// Shared id of the consumer's name.
     name: u32,
@@ -22,63 +22,65 @@ struct Hand {
     attempt: u32,
 }
 
-impl Hands {
+impl Holders {
     /// Applies an item; `client` is the consumer that it concerns.
     pub fn follow(&mut self, item: &Item, client: Option<ClientId>) {
         let Some(client) = client else { return };
-        let had = self.0.iter().position(|hand| hand.client == client);
+        let had = self.0.iter().position(|holder| holder.client == client);
         let since_ms = item.at_ms;
         let (name, attempt, begun) = match item.what {
-            What::Begun { client: name, attempt } => (name, attempt, true),
-            What::Received { client: name, attempt } => (name, attempt.into(), false),
-            _ => return self.0.retain(|hand| hand.client != client),
+            ItemKind::Begun { client: name, attempt } => (name, attempt, true),
+            ItemKind::Received { client: name, attempt } => (name, attempt.into(), false),
+            _ => return self.0.retain(|holder| holder.client != client),
         };
-        let hand = Hand { client, name, since_ms, attempt };
+        let holder = Holder { client, name, since_ms, attempt };
         match had.and_then(|place| self.0.get_mut(place)).filter(|_| begun) {
             // Starting a call on a held message does not change the order of receipt.
-            Some(old) => *old = hand,
+            Some(old) => *old = holder,
             None => {
-                self.0.retain(|hand| hand.client != client);
-                self.0.push(hand);
+                self.0.retain(|holder| holder.client != client);
+                self.0.push(holder);
             }
         }
     }
 
     /// Returns the shared name ids of the holders, sorted.
     pub fn names(&self) -> Vec<u32> {
-        let mut names: Vec<u32> = self.0.iter().map(|hand| hand.name).collect();
+        let mut names: Vec<u32> = self.0.iter().map(|holder| holder.name).collect();
         names.order();
         names
     }
 
     /// Returns the latest holder and the time it took the message, in ms.
     pub fn last(&self) -> Option<(ClientId, Ms)> {
-        self.0.last().map(|hand| (hand.client, hand.since_ms))
+        self.0.last().map(|holder| (holder.client, holder.since_ms))
     }
 
     /// Returns the attempt number of the latest holder. It need not be the highest, because an
     /// offset reset restarts the count.
     pub fn attempt(&self) -> Option<u32> {
-        self.0.last().map(|hand| hand.attempt)
+        self.0.last().map(|holder| holder.attempt)
     }
 
     /// Returns a holder other than `client`.
     pub fn besides(&self, client: ClientId) -> Option<ClientId> {
-        self.0.iter().map(|hand| hand.client).rfind(|other| *other != client)
+        self.0.iter().map(|holder| holder.client).rfind(|other| *other != client)
     }
 }
 
 impl Comparison {
     /// Returns the holders of a message after an event; `items` are its consumer group's items for
     /// it.
-    pub(super) fn hands(&self, side: Side, items: &[Item], event: u32) -> Hands {
-        let mut hands = Hands::default();
+    pub(super) fn holders(&self, side: Side, items: &[Item], event: u32) -> Holders {
+        let mut holders = Holders::default();
         for item in items {
-            hands.follow(item, self.actor(side, item));
+            holders.follow(item, self.actor(side, item));
         }
         // A terminated consumer holds nothing.
-        hands.0.retain(|hand| self.stopped(side, hand.name, hand.since_ms, event).is_none());
-        hands
+        holders
+            .0
+            .retain(|holder| self.stopped(side, holder.name, holder.since_ms, event).is_none());
+        holders
     }
 
     /// Returns the consumer that an item concerns.
@@ -92,7 +94,7 @@ impl Comparison {
         let strand = self.strands.get(&Key::Party(name));
         let items = strand.map_or(&[][..], |strand| strand.until(side, event));
         let ended = |item: &&Item| match item.what {
-            What::Stopped(how) => how != StopKind::Hang && item.at_ms >= from_ms,
+            ItemKind::Stopped(how) => how != StopKind::Hang && item.at_ms >= from_ms,
             _ => false,
         };
         items.iter().find(ended).map(|item| item.at_ms)

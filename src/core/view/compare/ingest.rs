@@ -5,7 +5,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::pop::{AckResult, PopCommand, PopFact};
 
-use super::strand::{Item, Key, What};
+use super::strand::{Item, ItemKind, Key};
 use super::{Comparison, Side};
 
 impl Comparison {
@@ -30,32 +30,38 @@ impl Comparison {
         match record.fact {
             Fact::MessageStored { msg, queue, offset, kind } => {
                 let queue = self.names.queue(&self.runs[side.index()].world().shared, queue);
-                self.message(at, msg, What::Stored { queue, offset, kind });
+                self.message(at, msg, ItemKind::Stored { queue, offset, kind });
             }
             Fact::MessageScheduled { msg, level, .. } => {
-                self.message(at, msg, What::Scheduled { level });
+                self.message(at, msg, ItemKind::Scheduled { level });
             }
-            Fact::MessagePutBack { msg, .. } => self.message(at, msg, What::PutBack),
-            Fact::SendFailed { msg, .. } => self.message(at, msg, What::SendFailed),
+            Fact::MessagePutBack { msg, .. } => self.message(at, msg, ItemKind::PutBack),
+            Fact::SendFailed { msg, .. } => self.message(at, msg, ItemKind::SendFailed),
             Fact::MessageDeleted { msg, .. }
             | Fact::MessageLost { msg, .. }
             | Fact::WheelGaveUp { msg, .. } => {
-                self.message(at, msg, What::Gone);
+                self.message(at, msg, ItemKind::Gone);
             }
             Fact::TransactionEnded { msg, decision } => {
-                self.message(at, msg, What::Decided(decision));
+                self.message(at, msg, ItemKind::Decided(decision));
             }
-            Fact::DeadLettered { group, msg, .. } => self.work(at, Ok(group), msg, What::Dead),
+            Fact::DeadLettered { group, msg, .. } => self.work(at, Ok(group), msg, ItemKind::Dead),
             Fact::ConsumerStarted { client } | Fact::ConsumerResumed { client } => {
-                self.process(at, client, What::Started);
+                self.process(at, client, ItemKind::Started);
             }
             Fact::CommandRefused { index } => self.refused(at, index),
-            Fact::ConsumerStopped { client, how } => self.process(at, client, What::Stopped(how)),
+            Fact::ConsumerStopped { client, how } => {
+                self.process(at, client, ItemKind::Stopped(how))
+            }
             Fact::BrokerStopped { broker, .. } | Fact::BrokerStarted { broker } => {
                 let world = self.runs[side.index()].world();
                 let name = self.names.name(&world.shared.names.brokers[broker.index()]);
                 let down = matches!(record.fact, Fact::BrokerStopped { .. });
-                self.add(at, Key::Party(name), if down { What::Down } else { What::Started });
+                self.add(
+                    at,
+                    Key::Party(name),
+                    if down { ItemKind::Down } else { ItemKind::Started },
+                );
             }
             _ => self.listener(at),
         }
@@ -67,24 +73,26 @@ impl Comparison {
             Fact::HandlingStarted { client, msg, attempt, .. } => {
                 let world = self.runs[at.0.index()].world();
                 let name = self.names.client(world, client);
-                self.work(at, Err(client), msg, What::Begun { client: name, attempt });
+                self.work(at, Err(client), msg, ItemKind::Begun { client: name, attempt });
                 self.next(at, client, msg);
             }
             Fact::HandlingEnded { client, msg, outcome, .. } => {
-                self.work(at, Err(client), msg, What::Ended(outcome));
+                self.work(at, Err(client), msg, ItemKind::Ended(outcome));
             }
             Fact::MessageAcknowledged { client, msg, .. } => {
-                self.work(at, Err(client), msg, What::Done);
+                self.work(at, Err(client), msg, ItemKind::Done);
             }
             Fact::ResultDiscarded { client, msg, .. } => {
-                self.work(at, Err(client), msg, What::Discarded);
+                self.work(at, Err(client), msg, ItemKind::Discarded);
             }
             Fact::QueueSuspended { client, msg, .. } => {
-                self.work(at, Err(client), msg, What::Suspended);
+                self.work(at, Err(client), msg, ItemKind::Suspended);
             }
-            Fact::SentBack { client, msg, .. } => self.work(at, Err(client), msg, What::SentBack),
+            Fact::SentBack { client, msg, .. } => {
+                self.work(at, Err(client), msg, ItemKind::SentBack)
+            }
             Fact::ConsumeTimedOut { client, msg, .. } => {
-                self.work(at, Err(client), msg, What::Expired);
+                self.work(at, Err(client), msg, ItemKind::Expired);
             }
             _ => {}
         }
@@ -95,14 +103,14 @@ impl Comparison {
             PopFact::Received { client, msg, attempt, .. } => {
                 let world = self.runs[at.0.index()].world();
                 let name = self.names.client(world, client);
-                self.work(at, Err(client), msg, What::Received { client: name, attempt });
+                self.work(at, Err(client), msg, ItemKind::Received { client: name, attempt });
                 self.next(at, client, msg);
             }
             PopFact::AttemptFailed { client, msg, .. } => {
-                self.work(at, Err(client), msg, What::Suspended);
+                self.work(at, Err(client), msg, ItemKind::Suspended);
             }
             PopFact::HandleExpired { client, msg, .. } => {
-                self.work(at, Err(client), msg, What::Expired);
+                self.work(at, Err(client), msg, ItemKind::Expired);
             }
             PopFact::Acked {
                 group,
@@ -114,14 +122,14 @@ impl Comparison {
                     | AckResult::Unreadable,
                 ..
             } => {
-                self.work(at, Ok(group), msg, What::Discarded);
+                self.work(at, Ok(group), msg, ItemKind::Discarded);
             }
-            PopFact::Revived { group, msg, .. } => self.work(at, Ok(group), msg, What::Revived),
+            PopFact::Revived { group, msg, .. } => self.work(at, Ok(group), msg, ItemKind::Revived),
             _ => {}
         }
     }
 
-    fn message(&mut self, at: (Side, u32, &FactRecord), msg: MsgId, what: What) {
+    fn message(&mut self, at: (Side, u32, &FactRecord), msg: MsgId, what: ItemKind) {
         let shared = &self.runs[at.0.index()].world().shared;
         let msg = self.names.message(at.0, shared, msg);
         self.add(at, Key::Message(msg), what);
@@ -133,7 +141,7 @@ impl Comparison {
         at: (Side, u32, &FactRecord),
         whose: Result<GroupId, ClientId>,
         msg: MsgId,
-        what: What,
+        what: ItemKind,
     ) {
         let world = self.runs[at.0.index()].world();
         let group = match whose {
@@ -150,10 +158,10 @@ impl Comparison {
         let Some((topic, series)) = self.names.series(&world.shared, msg) else { return };
         let group = self.names.group_of(at.0, world, client);
         let msg = self.names.message(at.0, &world.shared, msg);
-        self.add(at, Key::Order { topic, series, group }, What::Next { msg });
+        self.add(at, Key::Order { topic, series, group }, ItemKind::Next { msg });
     }
 
-    fn process(&mut self, at: (Side, u32, &FactRecord), client: ClientId, what: What) {
+    fn process(&mut self, at: (Side, u32, &FactRecord), client: ClientId, what: ItemKind) {
         let world = self.runs[at.0.index()].world();
         let name = self.names.client(world, client);
         self.add(at, Key::Party(name), what);
@@ -169,10 +177,10 @@ impl Comparison {
             ) => self.names.name(name),
             _ => return,
         };
-        self.add(at, Key::Party(name), What::Refused);
+        self.add(at, Key::Party(name), ItemKind::Refused);
     }
 
-    fn add(&mut self, (side, fact, record): (Side, u32, &FactRecord), key: Key, what: What) {
+    fn add(&mut self, (side, fact, record): (Side, u32, &FactRecord), key: Key, what: ItemKind) {
         let item = Item { at_ms: record.at_ms, event: record.event, fact, what };
         self.strands.entry(key).or_default().add(key, side, item);
     }

@@ -76,7 +76,7 @@ pub struct Comparison {
     strands: BTreeMap<Key, Strand>,
     first: Option<Divergence>,
     /// Diverging strands sorted by time; filled once both runs have ended.
-    parted: Vec<(Ms, Key)>,
+    diverged: Vec<(Ms, Key)>,
     done: bool,
 }
 
@@ -84,18 +84,18 @@ impl Comparison {
     /// Creates a comparison of two runs up to `until_ms`. Their journals are replayed from the
     /// start, regardless of the sessions' positions.
     pub fn new(runs: [&Session; 2], until_ms: Ms) -> Self {
-        let anew = |run: &Session| {
+        let replay = |run: &Session| {
             let (journal, injected) = (run.journal().to_vec(), run.injected().to_vec());
             Session::replay(run.seed(), run.model().clone(), journal, injected).unwatched()
         };
         Self {
-            runs: runs.map(anew),
+            runs: runs.map(replay),
             until_ms,
             seen: [0, 0],
             names: Names::default(),
             strands: BTreeMap::new(),
             first: None,
-            parted: Vec::new(),
+            diverged: Vec::new(),
             done: false,
         }
     }
@@ -114,7 +114,7 @@ impl Comparison {
         self.done = left > 0;
         self.read();
         if self.done {
-            self.settle();
+            self.finish();
         }
         self.done
     }
@@ -141,11 +141,11 @@ impl Comparison {
 
     /// Returns the queues of a run that store diverging messages, once both runs have been played.
     pub fn queues(&self, side: Side) -> BTreeSet<MessageQueue> {
-        let parted = self.parted.iter().flat_map(|(_, key)| match *key {
+        let diverged = self.diverged.iter().flat_map(|(_, key)| match *key {
             Key::Message(msg) | Key::Work { msg, .. } => self.stored_in(side, msg),
             Key::Party(_) | Key::Order { .. } => Vec::new(),
         });
-        parted.collect()
+        diverged.collect()
     }
 
     /// Returns the command that a fact applied or rejected; `None` for any other fact.

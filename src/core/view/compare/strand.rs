@@ -22,7 +22,7 @@ pub(super) enum Key {
 
 /// Content of a strand item, reduced to the details that are compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum What {
+pub(super) enum ItemKind {
     Stored {
         queue: Queue,
         offset: u32,
@@ -68,7 +68,7 @@ pub(super) struct Item {
     pub event: u32,
     /// Index among the facts of its run.
     pub fact: u32,
-    pub what: What,
+    pub what: ItemKind,
 }
 
 /// The history of one entity in each run.
@@ -77,7 +77,7 @@ pub(super) struct Strand {
     pub sides: [Vec<Item>; 2],
     /// Length of the common prefix.
     agreed: usize,
-    parted: bool,
+    diverged: bool,
 }
 
 impl Strand {
@@ -85,7 +85,7 @@ impl Strand {
     pub fn add(&mut self, key: Key, side: Side, item: Item) {
         self.sides[side.index()].push(item);
         let timeless = matches!(key, Key::Order { .. });
-        while !self.parted {
+        while !self.diverged {
             let (Some(a), Some(b)) =
                 (self.sides[0].get(self.agreed), self.sides[1].get(self.agreed))
             else {
@@ -95,18 +95,18 @@ impl Strand {
             if a.what == b.what && near {
                 self.agreed += 1;
             } else {
-                self.parted = true;
+                self.diverged = true;
             }
         }
     }
 
     /// Returns the first differing item of each run, given that both were played to `horizon_ms`;
     /// `None` if they agree.
-    pub fn parting(&self, horizon_ms: Ms) -> Option<[Option<&Item>; 2]> {
+    pub fn diverging(&self, horizon_ms: Ms) -> Option<[Option<&Item>; 2]> {
         let items = [self.sides[0].get(self.agreed), self.sides[1].get(self.agreed)];
         // Near the horizon, the other run may still produce the same item within the tolerance.
         let judged = |item: &&Item| item.at_ms + TOLERANCE_MS <= horizon_ms;
-        let parts = self.parted || items.iter().flatten().any(judged);
+        let parts = self.diverged || items.iter().flatten().any(judged);
         parts.then_some(items)
     }
 

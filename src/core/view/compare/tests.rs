@@ -51,7 +51,7 @@ run until 8s
 ";
 
 #[test]
-fn the_same_run_does_not_part() {
+fn identical_runs_do_not_diverge() {
     let compared = compared(POISON, POISON);
     assert_eq!(compared.first(), None);
     let found = compared.differences(ends(&compared));
@@ -59,7 +59,7 @@ fn the_same_run_does_not_part() {
 }
 
 #[test]
-fn queue_and_message_group_blocking_part_where_the_first_failure_ends() {
+fn blocking_modes_diverge_after_the_first_failure() {
     let other = varied(POISON, Variant::BlocksMessageGroup);
     let compared = compared(POISON, &other);
     let first = *compared.first().expect("they part");
@@ -182,7 +182,7 @@ run until 3s
 }
 
 #[test]
-fn differences_are_those_of_the_present() {
+fn differences_follow_the_current_position() {
     let other = varied(POISON, Variant::BlocksMessageGroup);
     let compared = compared(POISON, &other);
     let first = *compared.first().expect("they part");
@@ -197,7 +197,7 @@ fn differences_are_those_of_the_present() {
 }
 
 #[test]
-fn one_clock_goes_back_as_it_went_forward() {
+fn stepping_back_reverses_stepping_forward() {
     let other = varied(POISON, Variant::Concurrent);
     let (mut a, end_ms) = session(POISON);
     let (mut b, _) = session(&other);
@@ -227,7 +227,7 @@ fn one_clock_goes_back_as_it_went_forward() {
 }
 
 #[test]
-fn a_thing_has_its_counterpart_by_name() {
+fn counterparts_are_matched_by_name() {
     // The second run starts with an extra consumer and message, so all ids differ.
     let other = POISON
         .replace("consumer c1", "consumer c0 in billing\nconsumer c1")
@@ -280,7 +280,7 @@ run until 16s
 ";
 
 #[test]
-fn a_message_in_two_hands_stands_differently_from_one_in_a_single_hand() {
+fn two_holders_differ_from_one() {
     let other = varied(TWO_READERS, Variant::Orderly);
     let compared = compared(TWO_READERS, &other);
     let at = |at_ms: Ms| {
@@ -295,14 +295,14 @@ fn a_message_in_two_hands_stands_differently_from_one_in_a_single_hand() {
     let found = at(10_800);
     let [row] = found.rows[..] else { panic!("{found:?}") };
     let client = |side: Side, id: ClientId| &compared.world(side).shared.names.clients[id.index()];
-    let told = Side::BOTH.map(|side| {
+    let holder_names = Side::BOTH.map(|side| {
         let Standing { state: State::InHand(last), also, .. } = row.sides[side.index()] else {
             panic!("{row:?}")
         };
         (client(side, last).clone(), also.map(|also| client(side, also).clone()))
     });
     let both = [("c2".to_owned(), Some("c1".to_owned())), ("c1".to_owned(), None)];
-    assert_eq!(told, both);
+    assert_eq!(holder_names, both);
     // c1 finishes at 10.9 s, which leaves a single holder in each run.
     let found = at(10_920);
     assert!(found.rows.iter().all(|row| row.sides[0].also.is_none()), "{found:?}");
@@ -322,7 +322,7 @@ run until 12s
 ";
 
 #[test]
-fn a_consumer_that_one_run_refuses_is_where_they_part() {
+fn rejected_consumer_start_is_a_divergence() {
     let other = varied(SIMPLE, Variant::Model49);
     let compared = compared(SIMPLE, &other);
     let first = compared.first().expect("they part");

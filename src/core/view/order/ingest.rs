@@ -17,7 +17,7 @@ const MAX_TIMES: u32 = 3;
 
 /// Location of a message at a strip entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Where {
+pub(super) enum Location {
     Producer(ProducerId),
     Slot(MessageQueue, u32),
     Client(ClientId),
@@ -26,11 +26,11 @@ pub(super) enum Where {
 
 /// One occurrence of a message in a strip.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Place {
+pub(super) struct StripEntry {
     pub msg: MsgId,
     pub at_ms: Ms,
     pub event: u32,
-    pub at: Where,
+    pub at: Location,
     pub nth: u32,
     pub dead: bool,
     /// Number of failures up to this entry.
@@ -52,7 +52,7 @@ struct Progress {
 /// Accumulated strips of one message group.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Track {
-    pub strips: [Vec<Place>; 5],
+    pub strips: [Vec<StripEntry>; 5],
     /// Messages in order of first appearance.
     pub order: Vec<MsgId>,
     pub twice: u32,
@@ -103,12 +103,12 @@ impl Order {
             | Fact::Pop(PopFact::EndpointChosen { producer, msg, .. })
                 if self.times(world, msg, Strip::Sent) == 0 =>
             {
-                self.put(record, world, (msg, Strip::Sent), Where::Producer(producer));
+                self.put(record, world, (msg, Strip::Sent), Location::Producer(producer));
             }
             Fact::MessageStored { msg, queue, offset, .. }
                 if world.shared.message(msg).topic == queue.topic =>
             {
-                self.put(record, world, (msg, Strip::Stored), Where::Slot(queue, offset));
+                self.put(record, world, (msg, Strip::Stored), Location::Slot(queue, offset));
             }
             Fact::HandlingStarted { client, msg, .. } if of_group(client) => {
                 self.begin(record, world, client, msg, true);
@@ -120,7 +120,7 @@ impl Order {
             }
             Fact::HandlingEnded { client, msg, outcome, .. } if of_group(client) => {
                 if matches!(outcome, Outcome::Success | Outcome::Commit) {
-                    self.put(record, world, (msg, Strip::Handled), Where::Client(client));
+                    self.put(record, world, (msg, Strip::Handled), Location::Client(client));
                 } else {
                     self.fail(world, msg);
                 }
@@ -129,13 +129,13 @@ impl Order {
             Fact::MessageAcknowledged { client, msg, .. }
                 if of_group(client) && !self.is_dead(world, msg) =>
             {
-                self.put(record, world, (msg, Strip::Acknowledged), Where::Client(client));
+                self.put(record, world, (msg, Strip::Acknowledged), Location::Client(client));
             }
             Fact::DeadLettered { group: of, msg, .. }
             | Fact::MessageScheduled { msg, dead_for: Some(of), .. }
                 if of == group =>
             {
-                self.die(record, world, msg)
+                self.dead_letter(record, world, msg)
             }
             _ => {}
         }
@@ -162,7 +162,13 @@ impl Order {
         self.known(world, msg).is_some_and(|progress| progress.dead)
     }
 
-    fn put(&mut self, record: &FactRecord, world: &World, (msg, strip): (MsgId, Strip), at: Where) {
+    fn put(
+        &mut self,
+        record: &FactRecord,
+        world: &World,
+        (msg, strip): (MsgId, Strip),
+        at: Location,
+    ) {
         let track = self.track(world, msg);
         if !track.progress.contains_key(&msg) || track.progress[&msg].times == [0; 5] {
             track.order.push(msg);
@@ -175,7 +181,15 @@ impl Order {
         if nth < MAX_TIMES {
             let (FactRecord { at_ms, event, .. }, dead) = (*record, progress.dead);
             let failures = progress.failures;
-            track.strips[strip as usize].push(Place { msg, at_ms, event, at, nth, dead, failures });
+            track.strips[strip as usize].push(StripEntry {
+                msg,
+                at_ms,
+                event,
+                at,
+                nth,
+                dead,
+                failures,
+            });
         }
     }
 
@@ -194,7 +208,7 @@ impl Order {
         progress.received.retain(|other| *other != client);
         progress.received.extend((!call).then_some(client));
         if !continues && !std::mem::take(&mut progress.retried) {
-            self.put(record, world, (msg, Strip::Delivered), Where::Client(client));
+            self.put(record, world, (msg, Strip::Delivered), Location::Client(client));
         }
     }
 
@@ -208,13 +222,13 @@ impl Order {
         }
     }
 
-    fn die(&mut self, record: &FactRecord, world: &World, msg: MsgId) {
+    fn dead_letter(&mut self, record: &FactRecord, world: &World, msg: MsgId) {
         self.progress(world, msg).dead = true;
         let track = self.track(world, msg);
         let strip = &mut track.strips[Strip::Acknowledged as usize];
         match strip.iter_mut().rev().find(|place| place.msg == msg) {
             Some(place) => place.dead = true,
-            None => self.put(record, world, (msg, Strip::Acknowledged), Where::Nobody),
+            None => self.put(record, world, (msg, Strip::Acknowledged), Location::Nobody),
         }
     }
 }

@@ -59,7 +59,7 @@ pub(super) fn cross(
 
 /// Adds the violations without crossing links, where the later message started before the earlier
 /// one finished.
-pub(super) fn begun_too_early(
+pub(super) fn add_early_starts(
     strips: &[Vec<Cell>; 5],
     pairs: &BTreeSet<(MsgId, MsgId)>,
     overtaken: &mut Vec<Overtaken>,

@@ -9,8 +9,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 pub use ingest::Order;
-use ingest::{place, Place, Track, Where};
-use links::{begun_too_early, cross, linked};
+use ingest::{place, Location, StripEntry, Track};
+use links::{add_early_starts, cross, linked};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MessageGroupId, Ms, MsgId, TopicId};
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
@@ -132,7 +132,7 @@ pub struct GroupStrips {
 pub const MAX_OVERTAKEN: usize = 8;
 
 /// A message group in a topic.
-type Of = (TopicId, MessageGroupId);
+type GroupKey = (TopicId, MessageGroupId);
 
 /// The visible order strips.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -162,7 +162,7 @@ pub struct Options<'a> {
 impl Order {
     /// Builds the strips of one consumer group. See [`Order::update`].
     pub fn view(&self, world: &World, group: GroupId, options: &Options<'_>) -> OrderView {
-        let mut pairs: BTreeMap<Of, BTreeSet<(MsgId, MsgId)>> = BTreeMap::new();
+        let mut pairs: BTreeMap<GroupKey, BTreeSet<(MsgId, MsgId)>> = BTreeMap::new();
         for violation in options.violations.iter().filter(|v| v.group == group) {
             if let ViolationKind::Order { earlier, later, .. } = violation.broken {
                 pairs.entry(place(world, earlier)).or_default().insert((earlier, later));
@@ -173,7 +173,7 @@ impl Order {
         let keyed = |series: MessageGroupId| {
             shared.names.series.get(series.index()).is_some_and(|s| s.key.is_some())
         };
-        let mut all: Vec<(&Of, &Track)> =
+        let mut all: Vec<(&GroupKey, &Track)> =
             self.tracks().filter(|((_, series), _)| keyed(*series)).collect();
         all.order_by_key(|(of, track)| {
             let (topic, series) = **of;
@@ -211,7 +211,7 @@ fn named(shared: &Shared, msg: MsgId) -> Named {
 
 fn strips(
     world: &World,
-    (topic, series): Of,
+    (topic, series): GroupKey,
     track: &Track,
     pairs: &BTreeSet<(MsgId, MsgId)>,
     options: &Options<'_>,
@@ -245,7 +245,7 @@ fn strips(
         }
         cross(&mut strips, &mut links[upper], Strip::ALL[upper + 1], &late, &mut overtaken);
     }
-    begun_too_early(&strips, pairs, &mut overtaken);
+    add_early_starts(&strips, pairs, &mut overtaken);
     overtaken.order_by_key(|row| !row.broken);
     overtaken.truncate(MAX_OVERTAKEN);
     GroupStrips {
@@ -267,16 +267,16 @@ fn strips(
     }
 }
 
-fn cell(shared: &Shared, place: &Place) -> Cell {
+fn cell(shared: &Shared, place: &StripEntry) -> Cell {
     let names = &shared.names;
     let text: Rc<str> = match place.at {
-        Where::Producer(producer) => names.producers[producer.index()].as_str().into(),
-        Where::Slot(queue, offset) => match &names.brokers[..] {
+        Location::Producer(producer) => names.producers[producer.index()].as_str().into(),
+        Location::Slot(queue, offset) => match &names.brokers[..] {
             [_] => format!("q{} · {offset}", queue.id).into(),
             brokers => format!("{} q{} · {offset}", brokers[queue.broker.index()], queue.id).into(),
         },
-        Where::Client(client) => names.clients[client.index()].as_str().into(),
-        Where::Nobody => "".into(),
+        Location::Client(client) => names.clients[client.index()].as_str().into(),
+        Location::Nobody => "".into(),
     };
     Cell {
         name: named(shared, place.msg),

@@ -99,7 +99,7 @@ fn a_group_that_moves_is_overtaken_and_its_links_cross() {
 }
 
 #[test]
-fn what_a_dead_consumer_had_comes_a_second_time() {
+fn messages_of_a_crashed_consumer_are_redelivered() {
     let text = "\
 topic orders FIFO 1 queue
 series A message-group order-1007

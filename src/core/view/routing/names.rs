@@ -49,7 +49,7 @@ pub fn names(text: &str) -> Names {
                         }
                     }
                 }
-                _ => names.wrong(NamesProblem::Range { line, word: word.to_owned() }),
+                _ => names.report(NamesProblem::Range { line, word: word.to_owned() }),
             }
         }
     }
@@ -76,7 +76,7 @@ impl Names {
         line: u32,
     ) -> bool {
         if self.list.len() == MAX_NAMES {
-            self.wrong(NamesProblem::TooMany { line });
+            self.report(NamesProblem::TooMany { line });
             return false;
         }
         if seen.insert(name.clone()) {
@@ -85,7 +85,7 @@ impl Names {
         true
     }
 
-    fn wrong(&mut self, problem: NamesProblem) {
+    fn report(&mut self, problem: NamesProblem) {
         self.problem.get_or_insert(problem);
     }
 }
@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn a_range_that_runs_backwards_is_told_with_its_line() {
+    fn reversed_range_is_reported_with_its_line() {
         let read = names("a\nb9..3\nc..d\nx1..99999999999999999999");
         assert_eq!(read.list, ["a", "c..d"]);
         let word = "b9..3".to_owned();

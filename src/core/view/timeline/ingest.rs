@@ -20,7 +20,7 @@ impl Timeline {
                 self.row(queue);
             }
             Fact::HandlingStarted { client, queue, offset, msg, attempt } => {
-                self.end_again(queue, client, at_ms, index);
+                self.end_retry(queue, client, at_ms, index);
                 self.count_call(at_ms);
                 let bar = Bar { msg, client, offset, attempt, outcome: None, lane: 0 };
                 self.row(queue).begin_bar(at_ms, index, bar);
@@ -36,7 +36,7 @@ impl Timeline {
                 row.open_pauses.push(open);
                 let what = TimerKind::Again { queue, msg, client };
                 let timer = self.timers.open(at_ms, index, Timer { due_ms: until_ms, what });
-                self.open_again.insert((queue, client), timer);
+                self.open_retries.insert((queue, client), timer);
             }
             Fact::LockGranted { client, queue, how, .. } => {
                 self.end_relock(queue, client, at_ms, index);
@@ -60,7 +60,7 @@ impl Timeline {
                 row.open_owners.push(open);
             }
             Fact::QueueDropped { client, queue, .. } | Fact::QueueRemoved { client, queue, .. } => {
-                self.end_again(queue, client, at_ms, index);
+                self.end_retry(queue, client, at_ms, index);
                 self.end_relock(queue, client, at_ms, index);
                 self.row(queue).end_owner(at_ms, index, client);
             }
@@ -124,7 +124,7 @@ impl Timeline {
     fn end_client(&mut self, index: u32, at_ms: Ms, client: ClientId, how: StopKind) {
         let queues: Vec<MessageQueue> = self.rows.keys().copied().collect();
         for queue in queues {
-            self.end_again(queue, client, at_ms, index);
+            self.end_retry(queue, client, at_ms, index);
             self.end_relock(queue, client, at_ms, index);
             let row = self.row(queue);
             row.end_owner(at_ms, index, client);
@@ -134,8 +134,8 @@ impl Timeline {
         }
     }
 
-    fn end_again(&mut self, queue: MessageQueue, client: ClientId, at_ms: Ms, index: u32) {
-        if let Some(timer) = self.open_again.remove(&(queue, client)) {
+    fn end_retry(&mut self, queue: MessageQueue, client: ClientId, at_ms: Ms, index: u32) {
+        if let Some(timer) = self.open_retries.remove(&(queue, client)) {
             self.timers.close(timer, at_ms, index);
             self.row(queue).end_pauses(at_ms, index, client);
         }

@@ -159,7 +159,7 @@ pub struct Timeline {
     /// Number of listener calls started in each `activity::BUCKET_MS`.
     begun: Vec<u32>,
     timers: Spans<Timer>,
-    open_again: BTreeMap<(MessageQueue, ClientId), usize>,
+    open_retries: BTreeMap<(MessageQueue, ClientId), usize>,
     open_relocks: BTreeMap<(MessageQueue, ClientId), usize>,
     open_due: BTreeMap<MsgId, usize>,
     marks: Vec<Mark>,

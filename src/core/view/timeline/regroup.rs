@@ -11,7 +11,7 @@ use super::window::add_pause;
 use super::{BandView, Bar, Pause, PauseView, RowKey, RowView, Timeline, Window, MAX_LANES};
 
 /// A row under construction.
-struct Open<'a> {
+struct RowBuilder<'a> {
     merger: Merger<'a>,
     pauses: Vec<PauseView>,
     /// Time at which each stacking position becomes free.
@@ -24,26 +24,27 @@ impl Timeline {
     ///
     /// Concurrent calls are stacked in start order.
     pub fn rows_by(&self, keys: &[RowKey], window: &Window<'_>) -> Vec<RowView> {
-        let mut rows: Vec<Open<'_>> = keys.iter().map(|_| Open::new(window)).collect();
-        let places: BTreeMap<RowKey, usize> =
-            keys.iter().enumerate().map(|(place, key)| (*key, place)).collect();
-        let place = |msg: MsgId, client: ClientId| {
+        let mut rows: Vec<RowBuilder<'_>> = keys.iter().map(|_| RowBuilder::new(window)).collect();
+        let indices: BTreeMap<RowKey, usize> =
+            keys.iter().enumerate().map(|(index, key)| (*key, index)).collect();
+        let index = |msg: MsgId, client: ClientId| {
             let group = RowKey::MessageGroup(MessageGroupId((window.series)(msg)));
-            places.get(&group).or_else(|| places.get(&RowKey::Consumer(client))).copied()
+            indices.get(&group).or_else(|| indices.get(&RowKey::Consumer(client))).copied()
         };
         for bar in self.bars_in(window) {
-            if let Some(place) = place(bar.what.msg, bar.what.client) {
-                rows[place].add(bar, window.facts);
+            if let Some(index) = index(bar.what.msg, bar.what.client) {
+                rows[index].add(bar, window.facts);
             }
         }
         for pause in self.pauses_in(window) {
-            if let Some(place) = place(pause.what.msg, pause.what.client) {
-                let pauses = &mut rows[place].pauses;
+            if let Some(index) = index(pause.what.msg, pause.what.client) {
+                let pauses = &mut rows[index].pauses;
                 add_pause(pauses, &pause, window.narrow_pause_ms(), window.facts);
             }
         }
-        let finish =
-            |(key, row): (&RowKey, Open<'_>)| row.finish(*key, self.processes_of(*key, window));
+        let finish = |(key, row): (&RowKey, RowBuilder<'_>)| {
+            row.finish(*key, self.processes_of(*key, window))
+        };
         keys.iter().zip(rows).map(finish).collect()
     }
 
@@ -77,7 +78,7 @@ impl Timeline {
     }
 }
 
-impl<'a> Open<'a> {
+impl<'a> RowBuilder<'a> {
     fn new(window: &'a Window<'_>) -> Self {
         Self { merger: window.merger(), pauses: Vec::new(), free_ms: Vec::new() }
     }

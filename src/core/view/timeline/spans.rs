@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn what_ends_later_than_the_present_is_open() {
+    fn span_closed_by_a_later_fact_is_open() {
         let life = Life { from_ms: 1, to_ms: 9, from_fact: 2, to_fact: 7 };
         assert!(!life.begun(2));
         assert!(life.begun(3));

@@ -134,7 +134,7 @@ fn a_crash_cuts_the_call_and_clears_the_timers() {
 }
 
 #[test]
-fn calls_at_the_same_time_stand_one_above_the_other() {
+fn concurrent_calls_are_stacked() {
     let list = facts(&[
         (0, started(1, 0)),
         (0, started(2, 1)),
@@ -239,7 +239,7 @@ fn rows_by_consumer_show_its_process_and_what_it_did_in_all_its_queues() {
 }
 
 #[test]
-fn calls_of_the_same_time_stand_one_above_the_other_and_never_higher_than_the_row() {
+fn stacking_is_limited_to_max_lanes() {
     let call = |at_ms, offset| {
         let queue = MessageQueue { id: offset as u16, ..Q0 };
         (at_ms, Fact::HandlingStarted { client: C1, queue, offset, msg: MsgId(offset), attempt: 1 })

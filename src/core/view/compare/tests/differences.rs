@@ -16,7 +16,7 @@ fn row_at(a: &str, b: &str, name: &str, at_ms: Ms) -> (Comparison, Option<Differ
     (compared, row)
 }
 
-fn hand(compared: &Comparison, side: Side, row: &Difference) -> String {
+fn holder(compared: &Comparison, side: Side, row: &Difference) -> String {
     let State::InHand(client) = row.sides[side.index()].state else { panic!("{row:?}") };
     compared.world(side).shared.names.clients[client.index()].clone()
 }
@@ -77,9 +77,9 @@ fn a_refused_late_acknowledgement_takes_the_message_from_nobody_else() {
     let other = LATE_ACK.replace("at 15s c1 acks A1\n", "");
     let (compared, row) = row_at(LATE_ACK, &other, "A1", 15_900);
     let row = row.expect("c1 has it as well in one of them");
-    assert_eq!(hand(&compared, Side::First, &row), "c2");
+    assert_eq!(holder(&compared, Side::First, &row), "c2");
     assert_eq!((row.sides[0].at_ms, row.sides[0].also), (11_100, None));
-    assert_eq!(hand(&compared, Side::Second, &row), "c2");
+    assert_eq!(holder(&compared, Side::Second, &row), "c2");
     assert!(row.sides[1].also.is_some(), "c1 knows nothing of it: {row:?}");
 }
 
@@ -95,7 +95,7 @@ run until 2m10s
 ";
 
 #[test]
-fn what_waits_under_a_delay_level_is_not_acknowledged() {
+fn message_in_a_delay_level_is_not_acknowledged() {
     let other = varied(EXHAUSTED, Variant::Model53);
     for at_ms in [6_050, 60_000, 126_050] {
         let (_, row) = row_at(EXHAUSTED, &other, "A2", at_ms);
@@ -105,7 +105,7 @@ fn what_waits_under_a_delay_level_is_not_acknowledged() {
 }
 
 #[test]
-fn a_process_that_crashed_has_nothing_in_hand() {
+fn crashed_process_holds_nothing() {
     let text = "\
 topic orders FIFO 1 queue
 group billing reads orders orderly, handles in 2s
@@ -140,7 +140,7 @@ run until 30s
 ";
 
 #[test]
-fn a_reset_begins_to_count_attempts_anew() {
+fn reset_restarts_the_attempt_count() {
     let other = RESET.replace("at 12s reset billing to time 0s\n", "");
     let attempts = |at_ms: Ms| {
         let (_, row) = row_at(RESET, &other, "A2", at_ms);
