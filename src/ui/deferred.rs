@@ -9,10 +9,10 @@ use crate::platform::animation_frame::in_frame;
 use crate::state::frame::Frame;
 
 /// Maximum delay while paused, in wall-clock ms.
-const LATE_MS: u32 = 300;
+const DELAY_MS: u32 = 300;
 
 /// Maximum delay during playback, when more frequent updates would be unreadable.
-const LATE_PLAYING_MS: u32 = 1_000;
+const DELAY_PLAYING_MS: u32 = 1_000;
 
 /// Returns a delayed copy of the latest frame, or `None` until the first delay has elapsed.
 #[hook]
@@ -21,18 +21,18 @@ pub fn use_late(frame: &Rc<Frame>) -> Option<Rc<Frame>> {
     let shown = use_state_eq(|| None::<Rc<Frame>>);
     let pending = use_mut_ref(|| None::<(u32, Timeout)>);
     *newest.borrow_mut() = frame.clone();
-    let late_ms = if frame.playing { LATE_PLAYING_MS } else { LATE_MS };
+    let delay_ms = if frame.playing { DELAY_PLAYING_MS } else { DELAY_MS };
     // If playback has paused since the timer was set, switch to the shorter delay.
-    let waits = pending.borrow().as_ref().is_some_and(|(ms, _)| *ms <= late_ms);
+    let waits = pending.borrow().as_ref().is_some_and(|(ms, _)| *ms <= delay_ms);
     if shown.as_ref() != Some(frame) && !waits {
         let (late, shown, again) = (newest, shown.clone(), pending.clone());
-        let timeout = Timeout::new(late_ms, move || {
+        let timeout = Timeout::new(delay_ms, move || {
             in_frame(move || {
                 *again.borrow_mut() = None;
                 shown.set(Some(late.borrow().clone()));
             });
         });
-        *pending.borrow_mut() = Some((late_ms, timeout));
+        *pending.borrow_mut() = Some((delay_ms, timeout));
     }
     (*shown).clone()
 }

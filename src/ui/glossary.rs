@@ -17,7 +17,7 @@ use crate::state::lesson::catalogue::{all, LessonPosition};
 use crate::state::msg::Msg;
 
 /// Hover delay before the popover opens, and grace period before it closes, in ms.
-const RESTS_MS: u32 = 250;
+const HOVER_DELAY_MS: u32 = 250;
 /// Width of the popover, and its minimum distance from the window's edges.
 const WIDTH_PX: f64 = 300.0;
 const EDGE_PX: f64 = 8.0;
@@ -92,13 +92,13 @@ fn Word(props: &WordProps) -> Html {
         let (stays, asked) = (Rc::clone(&stays), asked.clone());
         Callback::from(move |event: PointerEvent| {
             *timer.borrow_mut() = None;
-            light(Some(term));
+            highlight_term(Some(term));
             if event.pointer_type() != "mouse" || shown(&card) {
                 return;
             }
             stays.set(false);
             let (card, button, asked) = (card.clone(), button.clone(), asked.clone());
-            *timer.borrow_mut() = Some(Timeout::new(RESTS_MS, move || {
+            *timer.borrow_mut() = Some(Timeout::new(HOVER_DELAY_MS, move || {
                 asked.set(true);
                 place(&button, &card);
                 // This fails only if the popover is already open.
@@ -109,11 +109,11 @@ fn Word(props: &WordProps) -> Html {
     let out = {
         let (card, timer, stays) = (card.clone(), timer.clone(), Rc::clone(&stays));
         Callback::from(move |_: PointerEvent| {
-            light(None);
+            highlight_term(None);
             let card = card.clone();
             // Replacing the timer also cancels a pending open.
             *timer.borrow_mut() = (!stays.get()).then(|| {
-                Timeout::new(RESTS_MS, move || {
+                Timeout::new(HOVER_DELAY_MS, move || {
                     // This fails only if the popover is already closed.
                     let _ = card.cast::<HtmlElement>().map(|card| card.hide_popover());
                 })
@@ -133,12 +133,12 @@ fn Word(props: &WordProps) -> Html {
     html! {
         <span class="term-holder" onpointerenter={over} onpointerleave={out}>
             <button ref={button} class="term" popovertarget={id.clone()} popovertargetaction="show" aria-haspopup="dialog" {onclick}
-                onfocus={|_: FocusEvent| light(Some(term))} onblur={|_: FocusEvent| light(None)}>{ word.clone() }</button>
+                onfocus={|_: FocusEvent| highlight_term(Some(term))} onblur={|_: FocusEvent| highlight_term(None)}>{ word.clone() }</button>
             <span ref={card} {id} class="term-card" popover="auto" role="dialog" aria-label={name}>
                 { asked.then(|| html! {<>
                     <b>{ shape(term) }{ name }</b>
                     <span>{ term.told(reader.locale) }</span>
-                    { taught(term, reader, Some(id)) }
+                    { lesson_link(term, reader, Some(id)) }
                 </>}) }
             </span>
         </span>
@@ -146,7 +146,7 @@ fn Word(props: &WordProps) -> Html {
 }
 
 /// Sets `data-term` on the root element, so that CSS highlights the matching stage elements.
-fn light(term: Option<&Term>) {
+fn highlight_term(term: Option<&Term>) {
     let root = web_sys::window().and_then(|window| window.document()?.document_element());
     let Some(root) = root else { return };
     // The attribute name is valid, so this cannot fail.
@@ -198,7 +198,7 @@ fn shape(term: &Term) -> Option<Html> {
 }
 
 /// Renders a link to the lesson that teaches a term. `card` is the ID of the popover to close.
-fn taught(term: &Term, reader: &Reader, card: Option<&AttrValue>) -> Html {
+fn lesson_link(term: &Term, reader: &Reader, card: Option<&AttrValue>) -> Html {
     let Reader { locale, lesson, on } = reader;
     let texts = GlossaryText(*locale);
     let is_place = |place: &LessonPosition| (place.chapter_number, place.number) == term.lesson;
@@ -231,7 +231,7 @@ pub fn list(reader: &Reader) -> Html {
                     <div key={term.name(reader.locale)}>
                         // The name comes first so that it sets the row's baseline.
                         <dt><span>{ term.name(reader.locale) }</span>{ shape(term) }</dt>
-                        <dd>{ term.told(reader.locale) }{ " " }{ taught(term, reader, None) }</dd>
+                        <dd>{ term.told(reader.locale) }{ " " }{ lesson_link(term, reader, None) }</dd>
                     </div>
                 }) }
             </dl>

@@ -48,7 +48,7 @@ pub fn Header(props: &Props) -> Html {
     let shade = use_callback((on.clone(), frame.dark), |_: MouseEvent, (on, dark)| {
         on.emit(Msg::SetTheme(if *dark { Theme::Light } else { Theme::Dark }));
     });
-    let deeds = DeedText(frame.locale);
+    let action_text = DeedText(frame.locale);
     let act = use_callback(on.clone(), |_: MouseEvent, on| {
         on.emit(Msg::Hands(Some(ActionMenu::of(MenuKind::All))));
     });
@@ -89,7 +89,7 @@ pub fn Header(props: &Props) -> Html {
                     { icon(if pair { Icon::Cross } else { Icon::Pair }) }
                     <span class="share-words">{ if pair { compare_text.close() } else { compare_text.open() } }</span>
                 </button>
-                <button class="icon-button act-button" onclick={act} aria-label={deeds.act()} title={deeds.act()} aria-haspopup="dialog">{ icon(Icon::Bolt) }</button>
+                <button class="icon-button act-button" onclick={act} aria-label={action_text.act()} title={action_text.act()} aria-haspopup="dialog">{ icon(Icon::Bolt) }</button>
                 <button class="button quiet share-button" onclick={share} aria-label={text.share()}>
                     { icon(if frame.shared { Icon::Check } else { Icon::Share }) }
                     <span class="share-words" aria-live="polite">{ if frame.shared { text.link_copied() } else { text.share() } }</span>

@@ -68,7 +68,7 @@ mod tests {
     const QUEUE: MessageQueue = MessageQueue { topic: TopicId(4), broker: BrokerId(0), id: 1 };
 
     #[test]
-    fn a_fact_lights_up_everything_that_it_is_about() {
+    fn subjects_lists_every_participant_of_a_fact() {
         let client = ClientId(0);
         let started =
             Fact::HandlingStarted { client, queue: QUEUE, offset: 0, msg: MsgId(2), attempt: 1 };
@@ -84,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn each_run_has_its_own_light() {
+    fn rules_are_scoped_to_one_run() {
         let lit = [Subject::Queue(QUEUE)];
         assert!(rules(&[], None).is_empty());
         let (one, first, second) =

@@ -55,9 +55,9 @@ pub fn Keys(props: &Props) -> Html {
                 let asks_menu =
                     event.key() == "ContextMenu" || (event.key() == "F10" && event.shift_key());
                 if asks_menu && frame.hands.is_none() {
-                    if let Some(hands) = by_key(target.as_ref(), &frame) {
+                    if let Some(action_menu) = by_key(target.as_ref(), &frame) {
                         event.prevent_default();
-                        on.emit(Msg::Hands(Some(hands)));
+                        on.emit(Msg::Hands(Some(action_menu)));
                     }
                     return;
                 }
@@ -128,7 +128,7 @@ fn is_popover_open() -> bool {
 fn message(event: &KeyboardEvent, frame: &Rc<Frame>) -> Option<Msg> {
     if event.ctrl_key() || event.meta_key() {
         let undoes = event.key().eq_ignore_ascii_case("z") && !event.shift_key();
-        return undoes.then(|| in_told(frame, Msg::TakeBack));
+        return undoes.then(|| for_focused_run(frame, Msg::TakeBack));
     }
     let size = match (event.shift_key(), event.alt_key()) {
         (true, _) => StepSize::Decision,
@@ -169,7 +169,7 @@ fn message(event: &KeyboardEvent, frame: &Rc<Frame>) -> Option<Msg> {
             Msg::OpenTab(Tab::Why)
         }
         "l" | "L" => Msg::ToggleLegend,
-        "z" | "Z" => in_told(frame, Msg::Zoom(frame.focused().selection?)),
+        "z" | "Z" => for_focused_run(frame, Msg::Zoom(frame.focused().selection?)),
         "c" | "C" if frame.pair.is_some() => Msg::EndCompare,
         "c" | "C" => Msg::ToggleCompare,
         "p" | "P" => Msg::Present(!frame.presenting),
@@ -196,7 +196,7 @@ fn escape(frame: &Frame) -> Option<Msg> {
 }
 
 /// Addresses a message to the run that the panel shows.
-fn in_told(frame: &Rc<Frame>, msg: Msg) -> Msg {
+fn for_focused_run(frame: &Rc<Frame>, msg: Msg) -> Msg {
     match frame.focused().side {
         Some(Side::Second) => Msg::InSecond(Box::new(msg)),
         _ => msg,

@@ -13,7 +13,7 @@ use crate::ui::icon::{icon, Icon};
 /// changes.
 pub fn notice(frame: &Frame, on: &Callback<Msg>) -> Html {
     let text = Shell(frame.locale);
-    let said = frame.notice.as_ref().map(|notice| match notice {
+    let message = frame.notice.as_ref().map(|notice| match notice {
         Notice::DamagedLink => text.damaged_link().to_owned(),
         Notice::TextElsewhere => text.text_elsewhere().to_owned(),
         Notice::NoLesson(id) => text.no_lesson(id),
@@ -28,9 +28,9 @@ pub fn notice(frame: &Frame, on: &Callback<Msg>) -> Html {
     let close = Callback::from(move |_: MouseEvent| on.emit(Msg::Dismiss));
     html! {
         <div key="notice" class="notice-region" role="status">
-            { for said.map(|said| html! {
+            { for message.map(|message| html! {
                 <div class="notice">
-                    <p>{ said }</p>
+                    <p>{ message }</p>
                     <button class="icon-button" onclick={close} aria-label={text.dismiss()} title={text.dismiss()}>{ icon(Icon::Cross) }</button>
                 </div>
             }) }

@@ -22,7 +22,7 @@ impl Line {
         }
     }
 
-    fn least_px(self) -> f64 {
+    fn min_px(self) -> f64 {
         match self {
             Self::Panel => 320.0,
             Self::Timeline => 96.0,
@@ -35,7 +35,7 @@ impl Line {
             Self::Panel => page.0,
             Self::Timeline => page.1,
         });
-        px.clamp(self.least_px(), (all * 0.6).max(self.least_px())).round() as u32
+        px.clamp(self.min_px(), (all * 0.6).max(self.min_px())).round() as u32
     }
 
     /// Returns the region's size for a pointer position and window size.
@@ -44,7 +44,7 @@ impl Line {
             Self::Panel => (window.0 - at.0, window.0),
             Self::Timeline => (window.1 - at.1, window.1),
         };
-        from_end.clamp(self.least_px(), all * 0.6)
+        from_end.clamp(self.min_px(), all * 0.6)
     }
 }
 
@@ -101,9 +101,9 @@ pub struct Props {
 pub fn Splitter(props: &Props) -> Html {
     let Props { line, label } = *props;
     let node = use_node_ref();
-    let told = node.clone();
+    let effect_node = node.clone();
     // The region's size is known only after layout.
-    use_effect_with((), move |()| tell(line, &told));
+    use_effect_with((), move |()| update_aria_value(line, &effect_node));
     let down = use_callback((), |event: PointerEvent, ()| {
         if let Some(element) = event.target_dyn_into::<HtmlElement>() {
             // Without capture, the drag merely ends when the pointer leaves the splitter.
@@ -121,12 +121,12 @@ pub fn Splitter(props: &Props) -> Html {
     let up = use_callback((line, node.clone()), |event: PointerEvent, (line, node)| {
         if let Some(px) = size_at(*line, &event) {
             crate::platform::storage::write(line.names().1, &px.to_string());
-            tell(*line, node);
+            update_aria_value(*line, node);
         }
     });
     let reset = use_callback((line, node.clone()), |_: MouseEvent, (line, node)| {
         choose(*line, None);
-        tell(*line, node);
+        update_aria_value(*line, node);
     });
     let key = use_callback((line, node.clone()), |event: KeyboardEvent, (line, node)| {
         let by = match (line, event.key().as_str()) {
@@ -139,7 +139,7 @@ pub fn Splitter(props: &Props) -> Html {
         event.stop_propagation();
         let next = region_px(*line, node).filter(|_| by != 0.0).map(|px| line.within(px + by));
         choose(*line, next);
-        tell(*line, node);
+        update_aria_value(*line, node);
     });
     let (class, orientation) = match line {
         Line::Panel => ("splitter is-panel", "vertical"),
@@ -147,7 +147,7 @@ pub fn Splitter(props: &Props) -> Html {
     };
     html! {
         <div ref={node} {class} title={label} role="separator" tabindex="0" aria-label={label} aria-orientation={orientation}
-            aria-valuemin={line.least_px().to_string()} onpointerdown={down} onpointermove={moved} onpointerup={up} ondblclick={reset} onkeydown={key}></div>
+            aria-valuemin={line.min_px().to_string()} onpointerdown={down} onpointermove={moved} onpointerup={up} ondblclick={reset} onkeydown={key}></div>
     }
 }
 
@@ -173,7 +173,7 @@ fn region_px(line: Line, node: &NodeRef) -> Option<f64> {
 }
 
 /// Reports the region's size to screen readers through `aria-valuenow`.
-fn tell(line: Line, node: &NodeRef) {
+fn update_aria_value(line: Line, node: &NodeRef) {
     if let Some((px, element)) = region_px(line, node).zip(node.cast::<HtmlElement>()) {
         // This fails only for an invalid attribute name.
         let _ = element.set_attribute("aria-valuenow", &px.round().to_string());

@@ -110,7 +110,7 @@ fn label_width(label: &str, height: f64) -> f64 {
 }
 
 /// Minimum font size.
-const LEAST_FONT_PX: f64 = 11.0;
+const MIN_FONT_PX: f64 = 11.0;
 
 /// Returns the label's font size: 13 at the standard height, never below 11.
 fn font_px(height: f64) -> f64 {
@@ -174,7 +174,7 @@ fn label(draw: &mut Draw, look: &Look, whole: &Rect) {
     let room = width - 6.0;
     let full = font_px(height);
     let wide = |px: f64| label_width(&look.label, height) * px / full > room;
-    let px = if wide(full) { LEAST_FONT_PX } else { full };
+    let px = if wide(full) { MIN_FONT_PX } else { full };
     let font = (px != 13.0).then_some(px);
     let middle = (whole.x + width / 2.0, whole.middle());
     draw.label("label", "token-label", middle, &look.label, font, wide(px).then_some(room));

@@ -135,14 +135,14 @@ const DECISIONS: [Decision; 3] = [Decision::Commit, Decision::Rollback, Decision
 
 fn offered(run: &Run<'_>) -> Offered {
     let names = &run.world.shared.names;
-    let of_people = names.topics.iter().filter(|topic| topic.usage == TopicUse::User);
+    let user_topics = names.topics.iter().filter(|topic| topic.usage == TopicUse::User);
     let own = names.series.iter().map(|series| series.name.clone());
     let keys = names.series.iter().filter_map(|series| series.key.clone());
     let keys = keys.filter(|key| names.series(key).is_none());
     let series = own.chain(keys);
     Offered {
         producers: names.producers.clone(),
-        topics: of_people.map(|topic| topic.name.clone()).collect(),
+        topics: user_topics.map(|topic| topic.name.clone()).collect(),
         series: series.take(MAX_OFFERED).collect(),
     }
 }
@@ -204,15 +204,15 @@ fn input(
     let oninput = Callback::from(move |event: InputEvent| {
         set.emit((field, event.target_unchecked_into::<HtmlInputElement>().value()));
     });
-    let said = wrong.map(|wrong| text.wrong(wrong, value));
-    let told = said.is_some().then(|| format!("{id}-wrong"));
+    let error_text = wrong.map(|wrong| text.wrong(wrong, value));
+    let error_id = error_text.is_some().then(|| format!("{id}-wrong"));
     html! {
         <div key={label} class="hands-field">
             <label for={id}>{ label }</label>
             <input {id} value={value.to_owned()} {oninput} placeholder={hint} autocomplete="off" spellcheck="false" autocapitalize="off"
                 inputmode={(field == Field::Count).then_some("numeric")} list={(field == Field::Series).then_some("hands-series")}
-                autofocus={field == Field::Series} aria-invalid={said.is_some().to_string()} aria-describedby={told.clone()} />
-            <p class="hands-wrong" id={told} role="status">{ said }</p>
+                autofocus={field == Field::Series} aria-invalid={error_text.is_some().to_string()} aria-describedby={error_id.clone()} />
+            <p class="hands-wrong" id={error_id} role="status">{ error_text }</p>
         </div>
     }
 }

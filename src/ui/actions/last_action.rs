@@ -16,7 +16,7 @@ use crate::state::msg::Msg;
 use crate::ui::icon::{icon, Icon};
 
 /// Display time in wall-clock ms. Undo remains available in the menus afterwards.
-const STAYS_MS: u32 = 8_000;
+const DISPLAY_MS: u32 = 8_000;
 
 /// The last-action notice. Its live region stays mounted so that screen readers announce changes.
 #[component]
@@ -27,7 +27,7 @@ pub fn LastActionNote(props: &Props) -> Html {
         let on = on.clone();
         let done = frame.done.as_ref().map(|done| Rc::as_ptr(done) as usize);
         use_effect_with(done, move |done| {
-            let timeout = done.map(|_| Timeout::new(STAYS_MS, move || on.emit(Msg::Forget)));
+            let timeout = done.map(|_| Timeout::new(DISPLAY_MS, move || on.emit(Msg::Forget)));
             move || drop(timeout)
         });
     }
@@ -37,11 +37,11 @@ pub fn LastActionNote(props: &Props) -> Html {
         let close = on.reform(|_: MouseEvent| Msg::Forget);
         let play = on.reform(|_: MouseEvent| Msg::Play);
         // Offer to resume, since the effect shows only during playback, unless the run has ended.
-        let stands = !frame.playing && frame.now_ms < frame.until_ms;
+        let can_resume = !frame.playing && frame.now_ms < frame.until_ms;
         html! {
             <div class="done-note">
-                <p>{ said(frame, done, text) }</p>
-                { (stands && done.refusal.is_none() && done.command.is_some()).then(|| html! { <button key="play" class="button small primary" onclick={play} data-testid="play-on">{ icon(Icon::Play) }{ text.play_on() }</button> }) }
+                <p>{ describe(frame, done, text) }</p>
+                { (can_resume && done.refusal.is_none() && done.command.is_some()).then(|| html! { <button key="play" class="button small primary" onclick={play} data-testid="play-on">{ icon(Icon::Play) }{ text.play_on() }</button> }) }
                 { done.command.is_some().then(|| html! { <button key="back" class="button small" onclick={back} data-testid="take-back">{ text.take_back() }</button> }) }
                 <button class="icon-button" onclick={close} aria-label={text.dismiss()} title={text.dismiss()}>{ icon(Icon::Cross) }</button>
             </div>
@@ -50,7 +50,7 @@ pub fn LastActionNote(props: &Props) -> Html {
     html! { <div class="done-region" role="status" data-testid="done">{ note }</div> }
 }
 
-fn said(frame: &Frame, done: &LastAction, text: DeedText) -> String {
+fn describe(frame: &Frame, done: &LastAction, text: DeedText) -> String {
     let of = match (done.side, &frame.pair) {
         (Side::Second, Some(pair)) => &pair.second.core,
         _ => &frame.core,

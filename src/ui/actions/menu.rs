@@ -28,7 +28,7 @@ pub struct Props {
     /// Frame of the target run.
     pub frame: Rc<Frame>,
     /// The menu to show.
-    pub hands: ActionMenu,
+    pub action_menu: ActionMenu,
     /// Callback for application messages.
     pub on: Callback<Msg>,
 }
@@ -50,7 +50,7 @@ struct Section {
 }
 
 /// Run context used to build menu items.
-struct Making<'r, 'a> {
+struct MenuBuilder<'r, 'a> {
     run: &'r Run<'a>,
     at_ms: Ms,
     locale: Locale,
@@ -60,22 +60,27 @@ struct Making<'r, 'a> {
 /// An action menu.
 #[component]
 pub fn Menu(props: &Props) -> Html {
-    let Props { frame, hands, on } = props;
+    let Props { frame, action_menu, on } = props;
     let text = DeedText(frame.locale);
-    let general = !matches!(hands.what, MenuKind::To(_));
+    let general = !matches!(action_menu.what, MenuKind::To(_));
     let chosen = use_state(|| None::<usize>);
     let hinted = use_state(|| 0_usize);
-    let things = use_memo((*hands, frame.generation, frame.event), |_| things(frame, hands));
-    let first = things.iter().position(|(on, _)| Some(*on) == wished(frame, hands)).unwrap_or(0);
+    let fault_targets = use_memo((*action_menu, frame.generation, frame.event), |_| {
+        fault_targets(frame, action_menu)
+    });
+    let first = fault_targets
+        .iter()
+        .position(|(on, _)| Some(*on) == default_target(frame, action_menu))
+        .unwrap_or(0);
     let place = chosen.unwrap_or(first);
     let sections = {
-        let on = things.get(place).map(|(on, _)| *on).filter(|_| general);
-        let on = on.or(match hands.what {
+        let on = fault_targets.get(place).map(|(on, _)| *on).filter(|_| general);
+        let on = on.or(match action_menu.what {
             MenuKind::To(on) => Some(on),
             _ => None,
         });
-        let key = (*hands, on, frame.generation, frame.event, frame.locale);
-        use_memo(key, |_| sections(frame, hands, on))
+        let key = (*action_menu, on, frame.generation, frame.event, frame.locale);
+        use_memo(key, |_| sections(frame, action_menu, on))
     };
     let items: Vec<&Item> = sections.iter().flat_map(|section| &section.items).collect();
     let press =
@@ -98,7 +103,7 @@ pub fn Menu(props: &Props) -> Html {
         }
     };
     let (over, focus) = (hint.clone(), hint);
-    let choices: Vec<Option_> = things
+    let choices: Vec<Option_> = fault_targets
         .iter()
         .enumerate()
         .map(|(i, (_, name))| Option_ { text: name.clone().into(), chosen: i == place })
@@ -136,8 +141,8 @@ fn index_at(event: &Event) -> Option<usize> {
 }
 
 /// Returns the possible fault targets with their names.
-fn things(frame: &Frame, hands: &ActionMenu) -> Vec<(ActionTarget, String)> {
-    if let MenuKind::To(_) = hands.what {
+fn fault_targets(frame: &Frame, action_menu: &ActionMenu) -> Vec<(ActionTarget, String)> {
+    if let MenuKind::To(_) = action_menu.what {
         return Vec::new();
     }
     with_run(frame, |run, _, _| {
@@ -148,8 +153,8 @@ fn things(frame: &Frame, hands: &ActionMenu) -> Vec<(ActionTarget, String)> {
 
 /// Returns the default fault target: the selected client or producer, the selected queue's broker,
 /// or else the first consumer on the stage.
-fn wished(frame: &Frame, hands: &ActionMenu) -> Option<ActionTarget> {
-    let selected = match hands.what {
+fn default_target(frame: &Frame, action_menu: &ActionMenu) -> Option<ActionTarget> {
+    let selected = match action_menu.what {
         MenuKind::Faults(selected) => selected,
         _ => frame.selection,
     };
@@ -164,23 +169,25 @@ fn wished(frame: &Frame, hands: &ActionMenu) -> Option<ActionTarget> {
     }
 }
 
-fn sections(frame: &Frame, hands: &ActionMenu, on: Option<ActionTarget>) -> Vec<Section> {
+fn sections(frame: &Frame, action_menu: &ActionMenu, on: Option<ActionTarget>) -> Vec<Section> {
     with_run(frame, |run, core, at_ms| {
-        let making = Making { run, at_ms, locale: frame.locale, frame };
+        let builder = MenuBuilder { run, at_ms, locale: frame.locale, frame };
         let mut sections = Vec::new();
-        let back = (!core.session.injected().is_empty()).then(|| making.back());
-        match (hands.what, on) {
-            (MenuKind::To(on), _) => sections.extend(making.to(on)),
+        let back = (!core.session.injected().is_empty()).then(|| builder.back());
+        match (action_menu.what, on) {
+            (MenuKind::To(on), _) => sections.extend(builder.to(on)),
             (what, on) => {
-                let send = (what == MenuKind::All).then(|| making.send(frame.selection));
+                let send = (what == MenuKind::All).then(|| builder.send(frame.selection));
                 sections
                     .push(Section { name: None, items: send.into_iter().chain(back).collect() });
                 let all = on.map(|on| available_actions(run, on, group(frame))).unwrap_or_default();
                 let faults = |sort: ActionCategory| {
                     matches!(sort, ActionCategory::Fault | ActionCategory::Mend)
                 };
-                let items =
-                    all.iter().filter(|deed| faults(deed.sort)).map(|deed| making.item(deed));
+                let items = all
+                    .iter()
+                    .filter(|action| faults(action.sort))
+                    .map(|action| builder.item(action));
                 sections.push(Section { name: None, items: items.collect() });
             }
         }
@@ -189,16 +196,16 @@ fn sections(frame: &Frame, hands: &ActionMenu, on: Option<ActionTarget>) -> Vec<
     })
 }
 
-impl Making<'_, '_> {
+impl MenuBuilder<'_, '_> {
     fn speaker(&self) -> Speaker<'_> {
         Speaker { world: self.run.world, locale: self.locale }
     }
 
-    fn item(&self, deed: &AvailableAction) -> Item {
+    fn item(&self, action: &AvailableAction) -> Item {
         Item {
-            label: self.speaker().deed(&deed.command),
-            line: line(self.run, self.at_ms, &deed.command),
-            msg: Msg::Do(Rc::new([deed.command.clone()])),
+            label: self.speaker().deed(&action.command),
+            line: line(self.run, self.at_ms, &action.command),
+            msg: Msg::Do(Rc::new([action.command.clone()])),
         }
     }
 
@@ -221,20 +228,24 @@ impl Making<'_, '_> {
     fn to(&self, on: ActionTarget) -> Vec<Section> {
         let group = group(self.frame);
         let own = available_actions(self.run, on, group);
-        let sends = |deed: &&AvailableAction| deed.sort == ActionCategory::Send;
-        let mut first: Vec<Item> = own.iter().filter(sends).map(|deed| self.item(deed)).collect();
+        let sends = |action: &&AvailableAction| action.sort == ActionCategory::Send;
+        let mut first: Vec<Item> =
+            own.iter().filter(sends).map(|action| self.item(action)).collect();
         if let ActionTarget::Subject(subject) = on {
             let to_queue = !matches!(subject, Subject::Client(_) | Subject::Level(_));
             first.extend(to_queue.then(|| self.send(Some(subject))));
         }
         let mut sections = vec![Section { name: None, items: first }];
         for sort in [ActionCategory::Mend, ActionCategory::Fault, ActionCategory::Change] {
-            let items = own.iter().filter(|deed| deed.sort == sort).map(|deed| self.item(deed));
+            let items =
+                own.iter().filter(|action| action.sort == sort).map(|action| self.item(action));
             sections.push(Section { name: None, items: items.collect() });
         }
         for on in behind(self.run, on, group) {
-            let items =
-                available_actions(self.run, on, group).iter().map(|deed| self.item(deed)).collect();
+            let items = available_actions(self.run, on, group)
+                .iter()
+                .map(|action| self.item(action))
+                .collect();
             sections.push(Section { name: Some(name(&self.speaker(), on)), items });
         }
         sections

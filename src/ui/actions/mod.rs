@@ -45,7 +45,7 @@ pub struct Props {
 pub fn ActionsDialog(props: &Props) -> Html {
     let Props { frame, on, on_second } = props;
     let dialog = use_dialog(frame.hands.is_some());
-    use_focus_behind(frame.hands.is_some());
+    use_focus_fallback(frame.hands.is_some());
     let oncancel = use_cancel(on, Msg::Hands(None));
     let close = use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::Hands(None)));
     // A click on the backdrop targets the dialog element itself.
@@ -56,23 +56,23 @@ pub fn ActionsDialog(props: &Props) -> Html {
         }
     });
     let oncontextmenu = use_callback((), |event: MouseEvent, ()| event.prevent_default());
-    let onkeydown = use_callback((), |event: KeyboardEvent, ()| walk(&event));
+    let onkeydown = use_callback((), |event: KeyboardEvent, ()| navigate_menu(&event));
     let text = DeedText(frame.locale);
-    let Some(hands) = frame.hands else {
+    let Some(action_menu) = frame.hands else {
         return html! { <dialog class="hands" ref={dialog} {oncancel} /> };
     };
-    let (of, on) = match (hands.side, &frame.pair) {
+    let (of, on) = match (action_menu.side, &frame.pair) {
         (Side::Second, Some(pair)) => (&pair.second, on_second),
         _ => (frame, on),
     };
-    let title = title(of, &hands, text);
-    let body = match hands.what {
+    let title = title(of, &action_menu, text);
+    let body = match action_menu.what {
         MenuKind::Send(about) => {
             html! { <form::SendForm key="send" frame={of.clone()} {about} on={on.clone()} /> }
         }
-        _ => html! { <menu::Menu key="menu" frame={of.clone()} {hands} on={on.clone()} /> },
+        _ => html! { <menu::Menu key="menu" frame={of.clone()} {action_menu} on={on.clone()} /> },
     };
-    let (class, style) = place(&hands);
+    let (class, style) = place(&action_menu);
     html! {
         <dialog {class} {style} ref={dialog} aria-label={title.clone()} {oncancel} onclick={beside} {oncontextmenu} {onkeydown} data-testid="hands">
             <div class="hands-inner">
@@ -85,7 +85,7 @@ pub fn ActionsDialog(props: &Props) -> Html {
 
 /// Focuses the stage when the dialog closes and the browser has no element to restore focus to.
 #[hook]
-fn use_focus_behind(open: bool) {
+fn use_focus_fallback(open: bool) {
     let was_open = use_mut_ref(|| false);
     use_effect_with(open, move |open| {
         if was_open.replace(*open) && !*open {
@@ -95,17 +95,17 @@ fn use_focus_behind(open: bool) {
 }
 
 /// Returns the classes and style that position the dialog at the pointer, or centre it.
-fn place(hands: &ActionMenu) -> (Classes, Option<String>) {
+fn place(action_menu: &ActionMenu) -> (Classes, Option<String>) {
     let height = web_sys::window().and_then(|window| window.inner_height().ok()?.as_f64());
-    let Some((x, y)) = hands.at else { return (classes!("hands"), None) };
+    let Some((x, y)) = action_menu.at else { return (classes!("hands"), None) };
     // In the lower half of the window, open upwards.
     let above = height.is_some_and(|height| f64::from(y) > height / 2.0);
     let class = classes!("hands", "is-at", above.then_some("is-above"));
     (class, Some(format!("--x:{x}px;--y:{y}px")))
 }
 
-fn title(frame: &Frame, hands: &ActionMenu, text: DeedText) -> String {
-    match hands.what {
+fn title(frame: &Frame, action_menu: &ActionMenu, text: DeedText) -> String {
+    match action_menu.what {
         MenuKind::Send(_) => text.send().to_owned(),
         MenuKind::Faults(_) => text.fault().to_owned(),
         MenuKind::All => text.act().to_owned(),
@@ -151,7 +151,7 @@ fn group(frame: &Frame) -> Option<GroupId> {
 }
 
 /// Handles menu navigation with the arrow, Home and End keys.
-fn walk(event: &KeyboardEvent) {
+fn navigate_menu(event: &KeyboardEvent) {
     let Some(target) = event.target_dyn_into::<Element>() else { return };
     if !matches!(target.get_attribute("role").as_deref(), Some("menuitem")) {
         return;

@@ -72,10 +72,10 @@ pub fn by_key(target: Option<&Element>, frame: &Rc<Frame>) -> Option<ActionMenu>
     let focused =
         target.and_then(|target| Some((on_thing(target)?, run_of(target), Some(target.clone()))));
     let selected = || {
-        let told = frame.focused();
-        let subject = told.selection?;
-        let side = told.side.unwrap_or(Side::First);
-        Some((ActionTarget::Subject(subject), side, drawn(subject, told.side)))
+        let focused_frame = frame.focused();
+        let subject = focused_frame.selection?;
+        let side = focused_frame.side.unwrap_or(Side::First);
+        Some((ActionTarget::Subject(subject), side, drawn(subject, focused_frame.side)))
     };
     let found = focused.or_else(selected);
     let at = found.as_ref().and_then(|(_, _, element)| {

@@ -17,7 +17,7 @@ use crate::ui::icon::{sized, Icon};
 
 /// The comparison summary.
 #[component]
-pub fn Told(props: &Props) -> Html {
+pub fn Summary(props: &Props) -> Html {
     let Props { frame, pair, .. } = props;
     let texts = CompareText(frame.locale);
     let table = use_whole_rows(props);
@@ -26,7 +26,7 @@ pub fn Told(props: &Props) -> Html {
     }
     html! {
         <div class="pair-told">
-            { parting(props, texts) }
+            { divergence(props, texts) }
             { differences(props, texts, &table) }
         </div>
     }
@@ -71,7 +71,7 @@ fn show_whole_rows(list: &Element) -> Result<(), wasm_bindgen::JsValue> {
 }
 
 /// Renders the first divergence.
-fn parting(props: &Props, texts: CompareText) -> Html {
+fn divergence(props: &Props, texts: CompareText) -> Html {
     let Props { frame, pair, on, on_second, .. } = props;
     let Some(first) = pair.first else {
         return html! { <section key="part" class="pair-card"><p class="read">{ texts.never_part() }</p></section> };

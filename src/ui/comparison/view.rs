@@ -5,7 +5,7 @@ use std::rc::Rc;
 use lockstep_view::compare::Side;
 use yew::prelude::*;
 
-use super::summary::Told;
+use super::summary::Summary;
 use super::{sign, titles};
 use crate::i18n::compare::CompareText;
 use crate::state::comparison::ComparisonFrame;
@@ -79,7 +79,7 @@ pub fn ComparisonView(props: &Props) -> Html {
             { for Side::BOTH.into_iter().zip(&titles).map(|(side, title)| run(side, title)) }
             // Lesson narration describes the first run, and Next advances both.
             { has_beats.then(|| html! { <Narration key="narration" frame={calm.clone()} on={on.clone()} /> }) }
-            <Told key="told" frame={calm.clone()} calm={calm.clone()} pair={pair.clone()} on={on.clone()} on_second={on_second.clone()} />
+            <Summary key="told" frame={calm.clone()} calm={calm.clone()} pair={pair.clone()} on={on.clone()} on_second={on_second.clone()} />
             <p key="step" class="visually-hidden" role="status">{ step(calm, pair) }</p>
         </div>
     }

@@ -8,7 +8,7 @@ use crate::i18n::{diagnostics, Locale};
 use crate::ui::icon::{sized, Icon};
 
 /// Callbacks for the card's buttons. The argument is the index of the diagnostic.
-pub struct Deeds {
+pub struct DiagnosticCallbacks {
     /// Moves the caret to the diagnostic's position.
     pub place: Callback<usize>,
     /// Applies the suggested fix.
@@ -23,9 +23,9 @@ pub fn problem_card(
     index: usize,
     line: &str,
     locale: Locale,
-    deeds: &Deeds,
+    callbacks: &DiagnosticCallbacks,
 ) -> Html {
-    let Deeds { place: onplace, fix: onfix, next: onnext } = deeds;
+    let DiagnosticCallbacks { place: onplace, fix: onfix, next: onnext } = callbacks;
     let (onplace, onfix, onnext) = (onplace.clone(), onfix.clone(), onnext.clone());
     let texts = EditorText(locale);
     let Some(problem) = problems.get(index) else { return Html::default() };

@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::Ms;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use super::diagnostics::{problem_card, Deeds};
+use super::diagnostics::{problem_card, DiagnosticCallbacks};
 use super::drafts;
 use super::edited_lesson::reached_card;
 use super::editor_bar::{bar, Edited};
@@ -23,7 +23,7 @@ use crate::state::run::RunHandle;
 use crate::ui::icon::{sized, Icon};
 
 /// Debounce delay before the source is checked, in ms.
-const READ_AFTER_MS: u32 = 150;
+const CHECK_DEBOUNCE_MS: u32 = 150;
 
 /// Edited source that has not been run yet.
 #[derive(Clone, Debug, PartialEq)]
@@ -73,7 +73,7 @@ pub fn Editor(props: &Props) -> Html {
     {
         let (checked, index, timeout) = (checked.clone(), index.clone(), timeout.clone());
         let scenario = Rc::clone(scenario);
-        let wait_ms = if checked.is_none() { 0 } else { READ_AFTER_MS };
+        let wait_ms = if checked.is_none() { 0 } else { CHECK_DEBOUNCE_MS };
         use_effect_with((text.clone(), locale), move |(text, locale)| {
             let (text, locale) = (text.clone(), *locale);
             *timeout.borrow_mut() = Some(Timeout::new(wait_ms, move || {
@@ -116,7 +116,7 @@ pub fn Editor(props: &Props) -> Html {
     let goto = goto(&field, &text);
     {
         let (goto, edit) = (goto.clone(), edit.clone());
-        let named = hint.as_ref().and_then(|hint| named_line(&text, hint));
+        let named = hint.as_ref().and_then(|hint| hinted_line_offset(&text, hint));
         let start = named.or_else(|| first_command(&text)).unwrap_or(0);
         let (field, text) = (field.clone(), text.clone());
         use_effect_with((), move |()| {
@@ -125,7 +125,7 @@ pub fn Editor(props: &Props) -> Html {
                 goto.emit((start, start));
             } else if let Some(field) = field.cast::<HtmlTextAreaElement>() {
                 // Scroll past the lesson's prose to the part worth editing.
-                show_below(&field, &text, start);
+                scroll_line_to_top(&field, &text, start);
             }
         });
     }
@@ -148,10 +148,12 @@ pub fn Editor(props: &Props) -> Html {
     let onfix = {
         let (problems, set, text) = (problems.clone(), set.clone(), text.clone());
         Callback::from(move |index: usize| {
-            if let Some(mended) =
-                problems.get(index).and_then(|p| p.fix.as_ref()).and_then(|fix| mend(&text, fix))
+            if let Some(fixed) = problems
+                .get(index)
+                .and_then(|p| p.fix.as_ref())
+                .and_then(|fix| apply_fix(&text, fix))
             {
-                set.emit(mended);
+                set.emit(fixed);
             }
         })
     };
@@ -168,7 +170,7 @@ pub fn Editor(props: &Props) -> Html {
     });
     let line =
         problems.get(*index).and_then(|p| text.lines().nth(p.span.line.saturating_sub(1) as usize));
-    let deeds = Deeds { place: onplace, fix: onfix, next: onnext.clone() };
+    let callbacks = DiagnosticCallbacks { place: onplace, fix: onfix, next: onnext.clone() };
     let edited = Edited {
         id: scenario.lesson_id().unwrap_or_default(),
         text: &text,
@@ -186,7 +188,7 @@ pub fn Editor(props: &Props) -> Html {
         <div key="bar" class="editor-bar">{ bar(&edited, texts, &picker, &set, &run, on) }</div>
         <div key="hint" class="editor-hint small" hidden={hint.is_none()} data-testid="editor-hint">{ hint.as_ref().map(|hint| prose(hint)) }</div>
         <div key="field" class="editor-scroll">{ field_sheet(core, texts, &text, shown.as_ref(), &field, &set, &run, &onnext) }</div>
-        <div key="problem">{ problem_card(&problems, *index, line.unwrap_or_default(), locale, &deeds) }</div>
+        <div key="problem">{ problem_card(&problems, *index, line.unwrap_or_default(), locale, &callbacks) }</div>
         <div key="verdicts" class="verdict-holder">
             <div role="status">{ reached.then(|| reached_card(scenario, draft.is_none(), locale, on)) }</div>
             { verdict_list(judged, locale, &online, onseek.as_ref()) }
@@ -195,14 +197,14 @@ pub fn Editor(props: &Props) -> Html {
 }
 
 /// Applies a fix to the source. Returns `None` if the fix's span is no longer valid.
-fn mend(text: &str, fix: &lockstep_scenario::Fix) -> Option<String> {
+fn apply_fix(text: &str, fix: &lockstep_scenario::Fix) -> Option<String> {
     let before = text.get(..fix.span.start)?;
     let after = text.get(fix.span.end..)?;
     Some(format!("{before}{}{after}", fix.replacement))
 }
 
 /// Returns the byte offset of the first line that a hint quotes, fully or partly, in backticks.
-fn named_line(text: &str, hint: &str) -> Option<usize> {
+fn hinted_line_offset(text: &str, hint: &str) -> Option<usize> {
     let words = |line: &str| line.split_whitespace().collect::<Vec<_>>().join(" ");
     let codes: Vec<String> = hint.split('`').skip(1).step_by(2).map(words).collect();
     let line_of = |code: &String| {
@@ -235,14 +237,14 @@ fn goto(field: &NodeRef, text: &Rc<str>) -> Callback<(usize, usize)> {
             // These calls fail only if the element has been removed.
             let _ = field.focus();
             let _ = field.set_selection_range(units(start), units(end));
-            show_line(&field, &text, start);
+            scroll_line_to_centre(&field, &text, start);
         }
     })
 }
 
 /// Centres the line containing `byte` and scrolls to its start. Selecting text does not scroll,
 /// because the scroll container is the textarea's ancestor.
-fn show_line(field: &HtmlTextAreaElement, text: &str, byte: usize) {
+fn scroll_line_to_centre(field: &HtmlTextAreaElement, text: &str, byte: usize) {
     let Ok(Some(sheet)) = field.closest(".editor-scroll") else { return };
     let breaks = |t: &str| t.matches('\n').count() as i32;
     let row = field.client_height() / (breaks(text) + 1);
@@ -253,7 +255,7 @@ fn show_line(field: &HtmlTextAreaElement, text: &str, byte: usize) {
 
 /// Scrolls the line containing `byte` near the top edge, where it stays visible when the check
 /// results appear and shrink the editor.
-fn show_below(field: &HtmlTextAreaElement, text: &str, byte: usize) {
+fn scroll_line_to_top(field: &HtmlTextAreaElement, text: &str, byte: usize) {
     let Ok(Some(sheet)) = field.closest(".editor-scroll") else { return };
     let breaks = |t: &str| t.matches('\n').count() as i32;
     let row = field.client_height() / (breaks(text) + 1);
@@ -338,19 +340,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_hint_names_the_first_line_that_it_quotes() {
+    fn hint_resolves_to_first_quoted_line() {
         let text = "topic    orders\nat 2s    A1 fails once\n";
         assert_eq!(
-            named_line(text, "Below `at 2s A1 fails once`, add `at 2s B1 fails`."),
+            hinted_line_offset(text, "Below `at 2s A1 fails once`, add `at 2s B1 fails`."),
             Some(16)
         );
-        assert_eq!(named_line(text, "Add `at 9s p1 sends A9` above `at 2s`."), Some(16));
-        assert_eq!(named_line(text, "There is a status that commits."), None);
-        assert_eq!(named_line(text, "An empty `` piece is no line."), None);
+        assert_eq!(hinted_line_offset(text, "Add `at 9s p1 sends A9` above `at 2s`."), Some(16));
+        assert_eq!(hinted_line_offset(text, "There is a status that commits."), None);
+        assert_eq!(hinted_line_offset(text, "An empty `` piece is no line."), None);
     }
 
     #[test]
-    fn the_first_command_is_the_first_line_that_lets_something_happen() {
+    fn first_command_finds_first_at_statement() {
         assert_eq!(first_command("title   at last\n\ntopic t\nat 3s p1 sends A1\n"), Some(25));
         assert_eq!(first_command("topic t\n"), None);
     }

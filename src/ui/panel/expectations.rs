@@ -170,14 +170,14 @@ pub fn verdict_list(
             </p>
             <ul key="list">
                 { for verdicts.iter().flat_map(|all| all.iter()).enumerate().map(|(index, verdict)| html! {
-                    <li key={index}>{ one(verdict, texts, online, onseek) }</li>
+                    <li key={index}>{ verdict_item(verdict, texts, online, onseek) }</li>
                 }) }
             </ul>
         </section>
     }
 }
 
-fn one(
+fn verdict_item(
     verdict: &VerdictView,
     texts: EditorText,
     online: &Callback<u32>,

@@ -23,14 +23,14 @@ impl Line {
 
 /// Fields of the selected entity before and after the last step, used to mark changed values.
 #[derive(Default)]
-pub struct Seen {
+pub struct FieldHistory {
     of: Option<(Subject, u32)>,
     event: u32,
     now: Vec<Line>,
     before: Vec<Line>,
 }
 
-impl Seen {
+impl FieldHistory {
     /// Records the fields at `event`. `of` is the entity and the run's generation.
     pub fn update(&mut self, of: (Subject, u32), event: u32, lines: &[Line]) {
         if self.of != Some(of) {

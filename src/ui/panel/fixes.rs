@@ -25,14 +25,14 @@ use crate::ui::focus;
 
 /// The target of the suggested fixes.
 #[derive(Clone, Debug)]
-pub enum Of {
+pub enum FixTarget {
     /// An entity at the current time.
     About(About),
     /// A guarantee violation, at the time it occurred.
     Told(Rc<SelectedViolation>),
 }
 
-impl PartialEq for Of {
+impl PartialEq for FixTarget {
     fn eq(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::About(a), Self::About(b)) => a == b,
@@ -42,18 +42,18 @@ impl PartialEq for Of {
     }
 }
 
-impl Of {
+impl FixTarget {
     /// Returns the world at `now_ms`, or at the time of the violation.
     fn world(&self, core: &RunData, now_ms: Ms) -> World {
         match self {
             Self::About(_) => core.world_at(now_ms),
-            Self::Told(told) => told.world.clone(),
+            Self::Told(violation) => violation.world.clone(),
         }
     }
 
     /// Returns the fixes that have their predicted effect. Immediate commands are applied at
     /// `now_ms`.
-    fn offers(&self, core: &RunData, now_ms: Ms) -> Vec<(Counterfactual, Attempt)> {
+    fn fixes(&self, core: &RunData, now_ms: Ms) -> Vec<(Counterfactual, Attempt)> {
         let world = self.world(core, now_ms);
         match self {
             Self::About(about) => {
@@ -62,14 +62,16 @@ impl Of {
                 let changes = why(&run, *about).map(|e| e.counterfactuals).unwrap_or_default();
                 verified_fixes_at(&core.session, &world, &changes)
             }
-            Self::Told(told) => verified_fixes_at(&core.session, &world, &told.story.would_keep),
+            Self::Told(violation) => {
+                verified_fixes_at(&core.session, &world, &violation.story.would_keep)
+            }
         }
     }
 }
 
 /// The point at which trial runs branch off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct At {
+pub struct BranchPoint {
     /// Generation of the run.
     pub generation: u32,
     /// Event index.
@@ -88,9 +90,9 @@ pub struct Props {
     /// Language.
     pub locale: Locale,
     /// Target of the fixes.
-    pub of: Of,
+    pub of: FixTarget,
     /// Branch point. Results are valid only for this point.
-    pub at: At,
+    pub at: BranchPoint,
     /// Side of the comparison, if any. Fixes to the second run cannot be compared with it.
     pub side: Option<Side>,
     /// Callback for application messages.
@@ -98,19 +100,19 @@ pub struct Props {
 }
 
 /// Verified fixes, with the target and branch point they were computed for.
-struct Tried {
-    of: Of,
-    at: At,
-    offers: Vec<(Counterfactual, Attempt)>,
+struct VerifiedFixes {
+    of: FixTarget,
+    at: BranchPoint,
+    fixes: Vec<(Counterfactual, Attempt)>,
 }
 
 /// The suggested fixes section of the Why tab.
 #[function_component]
-pub fn Moves(props: &Props) -> Html {
+pub fn SuggestedFixes(props: &Props) -> Html {
     let Props { core, scenario, locale, of, at, side, on } = props;
     let section = use_node_ref();
     let texts = ChangeText(*locale);
-    let tried = use_state(|| None::<Rc<Tried>>);
+    let tried = use_state(|| None::<Rc<VerifiedFixes>>);
     let onclick = {
         let (core, of, at) = (core.clone(), of.clone(), *at);
         let (on, tried, section) = (on.clone(), tried.clone(), section.clone());
@@ -123,34 +125,36 @@ pub fn Moves(props: &Props) -> Html {
             let core = core.read();
             // The clock may have advanced since the last render.
             let at = match of {
-                Of::About(_) => At {
+                FixTarget::About(_) => BranchPoint {
                     generation: core.generation,
                     event: core.session.event(),
                     now_ms: core.now_ms.get(),
                 },
-                Of::Told(_) => at,
+                FixTarget::Told(_) => at,
             };
-            let offers = of.offers(&core, at.now_ms);
-            tried.set(Some(Rc::new(Tried { of: of.clone(), at, offers })));
+            let fixes = of.fixes(&core, at.now_ms);
+            tried.set(Some(Rc::new(VerifiedFixes { of: of.clone(), at, fixes })));
         })
     };
     let known = tried.as_ref().filter(|t| t.of == *of && t.at == *at);
     let (heading, nothing) = match of {
-        Of::About(_) => (RuleText(*locale).heading_moves(), texts.none()),
-        Of::Told(_) => (BrokenText(*locale).would_keep(), BrokenText(*locale).nothing_keeps()),
+        FixTarget::About(_) => (RuleText(*locale).heading_moves(), texts.none()),
+        FixTarget::Told(_) => {
+            (BrokenText(*locale).would_keep(), BrokenText(*locale).nothing_keeps())
+        }
     };
     let core = core.read();
     let body = match known {
         None => html! {
             <button class="button small" {onclick} data-testid="try">{ texts.attempt() }</button>
         },
-        Some(tried) if tried.offers.is_empty() => html! { <p class="small">{ nothing }</p> },
+        Some(tried) if tried.fixes.is_empty() => html! { <p class="small">{ nothing }</p> },
         Some(tried) => {
             let world = of.world(&core, at.now_ms);
             let speaker = Speaker { world: &world, locale: *locale };
             let journal = core.session.journal();
             let quoted = |index| scenario.quote(journal, index);
-            let items = tried.offers.iter().enumerate().map(|(place, (one, attempt))| {
+            let items = tried.fixes.iter().enumerate().map(|(place, (one, attempt))| {
                 html! {
                     <li key={place}>
                         <p class="move-change">{ prose(&speaker.change_of(&one.change, journal, &quoted)) }</p>

@@ -7,7 +7,7 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::log::is_routine;
 use yew::prelude::*;
 
-use super::fields::{marked, table, Line, Seen};
+use super::fields::{marked, table, FieldHistory, Line};
 use super::inspect_fields::fields_of;
 use crate::i18n::clock;
 use crate::i18n::panel::PanelText;
@@ -17,11 +17,11 @@ use crate::state::msg::Msg;
 use crate::state::run::RunData;
 
 /// Number of recent facts to show, and number of facts to search for them.
-const LATELY: usize = 8;
-const LOOKED_AT: usize = 5_000;
+const MAX_RECENT: usize = 8;
+const MAX_SEARCHED: usize = 5_000;
 
 /// Renders the Inspect tab.
-pub fn inspect(frame: &Frame, on: &Callback<Msg>, seen: &mut Seen) -> Html {
+pub fn inspect(frame: &Frame, on: &Callback<Msg>, seen: &mut FieldHistory) -> Html {
     let texts = PanelText(frame.locale);
     let Some(subject) = frame.selection else {
         return nothing(texts, texts.select_hint());
@@ -60,7 +60,7 @@ pub fn values(
             <header key="head" class="subject"><h2>{ title }</h2><p class="small muted">{ place }</p></header>
             <div key="fields">{ table }</div>
             <div key="groups">{ by_group(frame, core, subject, texts) }</div>
-            <div key="lately">{ lately(frame, core, subject, texts, on) }</div>
+            <div key="lately">{ recent_events(frame, core, subject, texts, on) }</div>
         </div>
     }
 }
@@ -78,8 +78,8 @@ fn by_group(frame: &Frame, core: &RunData, subject: Subject, texts: PanelText) -
     let lines = groups.filter(|(_, g)| g.subscriptions.iter().any(|s| s.topic == topic));
     let lines = lines.map(|(index, group)| {
         let about = About::Message { msg, group: Some(GroupId(index as u16)) };
-        let told = why(&run, about).map(|why| speaker.headline_title(&why.headline));
-        Line { name: group.name.clone().into(), value: told.unwrap_or_default().into() }
+        let state_text = why(&run, about).map(|why| speaker.headline_title(&why.headline));
+        Line { name: group.name.clone().into(), value: state_text.unwrap_or_default().into() }
     });
     let lines: Vec<Line> = lines.collect();
     if lines.is_empty() {
@@ -121,7 +121,7 @@ pub fn title_of(frame: &Frame, core: &RunData, subject: Subject) -> (String, Str
 }
 
 /// Renders the latest facts about an entity, newest first, each with a link to its time.
-pub fn lately(
+pub fn recent_events(
     frame: &Frame,
     core: &RunData,
     subject: Subject,
@@ -130,12 +130,12 @@ pub fn lately(
 ) -> Html {
     let speaker = Speaker { world: core.session.world(), locale: frame.locale };
     let facts = core.session.facts();
-    let about = facts.iter().rev().take(LOOKED_AT).filter(|record| {
+    let about = facts.iter().rev().take(MAX_SEARCHED).filter(|record| {
         participants(&record.fact).holds(subject, &speaker.world.shared)
             && !is_routine(&record.fact)
     });
     let mut list: Vec<Html> = Vec::new();
-    for (index, record) in about.take(LATELY).enumerate() {
+    for (index, record) in about.take(MAX_RECENT).enumerate() {
         let (on, event) = (on.clone(), record.event);
         list.push(html! {
             <li key={index}>

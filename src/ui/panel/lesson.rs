@@ -12,7 +12,7 @@ use super::expectations::{goal_states, GoalState};
 use super::lesson_intro::{closing, opening, prose};
 use super::question::ask_card;
 use super::scroll::{
-    use_goals_in_view, use_question_in_view, use_reason_in_view, use_told_in_view, use_top,
+    use_beat_in_view, use_goals_in_view, use_question_in_view, use_reason_in_view, use_top,
 };
 use crate::i18n::panel::PanelText;
 use crate::i18n::timeline::TransportText;
@@ -63,7 +63,7 @@ pub fn Lesson(props: &Props) -> Html {
     let over = all_answered && frame.beat.is_some_and(|beat| beat + 1 >= program.beats.len());
     let is_new = use_memo((), |()| Progress::load().is_new());
     use_top(frame);
-    use_told_in_view(frame, over);
+    use_beat_in_view(frame, over);
     use_question_in_view(frame, ask);
     use_reason_in_view(ask.and_then(|index| Some((index, given.answer(index)?))));
     use_goals_in_view(changed && states.iter().all(|state| *state == GoalState::Reached));
@@ -84,8 +84,8 @@ pub fn Lesson(props: &Props) -> Html {
                 };
                 // Hide the headings of steps after an unanswered question; they would reveal the
                 // answer.
-                let told = state != BeatState::ToCome || frame.open_ms.is_none_or(|ms| beat.at_ms < ms);
-                if told {
+                let revealed = state != BeatState::ToCome || frame.open_ms.is_none_or(|ms| beat.at_ms < ms);
+                if revealed {
                     let (heading, rest) = (beat.heading(language), beat.rest(language));
                     let about = labels::subject(frame, heading);
                     let before = frame.told_before(beat.at_ms);
@@ -127,7 +127,7 @@ pub fn last_hint(frame: &Frame) -> Option<String> {
 }
 
 /// ID of the introductory lesson.
-const BASICS: &str = "01-1-orders-on-four-queues";
+const INTRO_LESSON: &str = "01-1-orders-on-four-queues";
 
 /// Renders a link to the introductory lesson for first-time users on the default lesson.
 fn begin(frame: &Frame, is_new: bool, texts: PanelText, on: &Callback<Msg>) -> Html {
@@ -135,7 +135,8 @@ fn begin(frame: &Frame, is_new: bool, texts: PanelText, on: &Callback<Msg>) -> H
         return Html::default();
     }
     let on = on.clone();
-    let onclick = Callback::from(move |_: MouseEvent| on.emit(Msg::OpenScenario(BASICS.into())));
+    let onclick =
+        Callback::from(move |_: MouseEvent| on.emit(Msg::OpenScenario(INTRO_LESSON.into())));
     html! {<>{ " · " }<button class="link" {onclick} data-testid="begin">{ texts.begin() }</button></>}
 }
 

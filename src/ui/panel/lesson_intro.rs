@@ -57,10 +57,10 @@ pub fn closing(frame: &Frame, texts: PanelText, on: &Callback<Msg>) -> Html {
             </ul>
         </section>
         <p key="ways" class="lesson-ways">
-            { repaired.map(|id| way(id, texts.repaired(), Icon::Check, on)) }
-            { broken.map(|id| way(id, texts.back_to_broken(), Icon::Left, on)) }
+            { repaired.map(|id| lesson_button(id, texts.repaired(), Icon::Check, on)) }
+            { broken.map(|id| lesson_button(id, texts.back_to_broken(), Icon::Left, on)) }
             { compared(frame, broken.is_some(), on) }
-            { next.map(|(id, title)| way(id, &format!("{}: {title}", texts.next_lesson()), Icon::Right, on)) }
+            { next.map(|(id, title)| lesson_button(id, &format!("{}: {title}", texts.next_lesson()), Icon::Right, on)) }
         </p>
     </>}
 }
@@ -103,7 +103,7 @@ fn compared(frame: &Frame, repaired: bool, on: &Callback<Msg>) -> Html {
 }
 
 /// Renders a button that opens a lesson.
-fn way(id: &str, text: &str, mark: Icon, on: &Callback<Msg>) -> Html {
+fn lesson_button(id: &str, text: &str, mark: Icon, on: &Callback<Msg>) -> Html {
     let (on, to) = (on.clone(), id.to_owned());
     let onclick = Callback::from(move |_: MouseEvent| {
         focus::panel();

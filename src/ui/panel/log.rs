@@ -54,7 +54,7 @@ impl Default for Filter {
 
 /// Cache key of the search results.
 #[derive(Clone, PartialEq)]
-struct Key {
+struct SearchKey {
     filter: Filter,
     search: Search,
     subject: Option<Subject>,
@@ -62,16 +62,21 @@ struct Key {
     locale: Locale,
 }
 
-impl Key {
+impl SearchKey {
     /// Whether a fact passes the filter.
-    fn lets(&self, world: &World, record: &FactRecord, sentence: &dyn Fn() -> String) -> bool {
+    fn matches_fact(
+        &self,
+        world: &World,
+        record: &FactRecord,
+        sentence: &dyn Fn() -> String,
+    ) -> bool {
         self.filter.kinds & LogKind::of(&record.fact).bit() != 0
             && (self.filter.routine || !is_routine(&record.fact))
             && self.finds(world, record, sentence)
     }
 
     /// Whether the client log line for a fact passes the filter.
-    fn lets_client(&self, world: &World, record: &FactRecord) -> bool {
+    fn matches_client_line(&self, world: &World, record: &FactRecord) -> bool {
         self.filter.kinds & LogKind::Client.bit() != 0
             && client_line(world, record)
                 .is_some_and(|line| self.finds(world, record, &|| line.clone()))
@@ -106,7 +111,7 @@ pub struct Props {
 pub fn LogTab(props: &Props) -> Html {
     let Props { frame, on, filter } = props;
     let texts = LogText(frame.locale);
-    let hits = use_mut_ref(|| (None::<Key>, [Hits::default(), Hits::default()]));
+    let hits = use_mut_ref(|| (None::<SearchKey>, [Hits::default(), Hits::default()]));
     let redraw = use_force_update();
     let pending = use_mut_ref(|| None::<Timeout>);
     let scroller = use_node_ref();
@@ -116,7 +121,7 @@ pub fn LogTab(props: &Props) -> Html {
     let facts = core.session.facts();
     let shown: Vec<(u32, bool)> = {
         let subject = frame.selection.filter(|_| filter.selected);
-        let key = Key {
+        let key = SearchKey {
             filter: (**filter).clone(),
             search: Search::new(&filter.words, &core.session.world().shared.names),
             subject,
@@ -203,14 +208,14 @@ fn sentence(core: &RunData, speaker: &Speaker<'_>, record: &FactRecord) -> Strin
     speaker.fact(&record.fact, command)
 }
 
-fn search(core: &RunData, key: &Key, [facts, lines]: &mut [Hits; 2]) -> bool {
+fn search(core: &RunData, key: &SearchKey, [facts, lines]: &mut [Hits; 2]) -> bool {
     let world = core.session.world();
     let speaker = Speaker { world, locale: key.locale };
     let all = core.session.facts();
     let done = facts.update(all, SEARCH_BUDGET, &|record| {
-        key.lets(world, record, &|| sentence(core, &speaker, record))
+        key.matches_fact(world, record, &|| sentence(core, &speaker, record))
     });
-    lines.update(all, SEARCH_BUDGET, &|record| key.lets_client(world, record)) && done
+    lines.update(all, SEARCH_BUDGET, &|record| key.matches_client_line(world, record)) && done
 }
 
 /// Merges facts and client log lines (marked `true`), placing each line after its fact.

@@ -93,7 +93,7 @@ pub fn Panel(props: &Props) -> Html {
     let wide = use_state(|| true);
     let range = use_state(charts::Range::default);
     let (list, body) = (use_node_ref(), use_node_ref());
-    let seen = use_mut_ref(fields::Seen::default);
+    let seen = use_mut_ref(fields::FieldHistory::default);
     {
         // Reset the routing inputs when the scenario changes.
         let bench = bench.clone();
@@ -121,16 +121,16 @@ pub fn Panel(props: &Props) -> Html {
         // Scroll to the top when the content changes. The Lesson tab manages its own scroll
         // position.
         let body = body.clone();
-        let told = frame.selection.filter(|_| matches!(frame.tab, Tab::Why | Tab::Inspect));
-        let broken = frame.told.as_ref().map(|told| Rc::as_ptr(told) as usize);
-        use_effect_with((frame.tab, told, broken), move |(tab, _, _)| {
+        let selected = frame.selection.filter(|_| matches!(frame.tab, Tab::Why | Tab::Inspect));
+        let broken = frame.told.as_ref().map(|violation| Rc::as_ptr(violation) as usize);
+        use_effect_with((frame.tab, selected, broken), move |(tab, _, _)| {
             if let Some(body) = body.cast::<HtmlElement>().filter(|_| *tab != Tab::Lesson) {
                 body.set_scroll_top(0);
             }
         });
     }
     let tab = frame.tab;
-    use_room(tab, *wide && button(tab) == Tab::Charts);
+    use_panel_width(tab, *wide && button(tab) == Tab::Charts);
     html! {
         <div class="panel" data-tab={tab.word()}>
             { tabs(tab, texts, &list, on) }
@@ -190,7 +190,7 @@ fn use_draft(frame: &Rc<Frame>, on: &Callback<Msg>, draft: &UseStateHandle<Optio
 /// Sets `data-panel` on the root element so that CSS can widen the panel for some tabs. A `:has`
 /// rule would be re-evaluated on every DOM change.
 #[hook]
-fn use_room(tab: Tab, wide: bool) {
+fn use_panel_width(tab: Tab, wide: bool) {
     let room = match tab {
         Tab::Scenario => "scenario",
         _ if wide => "wide",

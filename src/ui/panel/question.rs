@@ -27,7 +27,7 @@ enum Kind {
 }
 
 /// Returns the entity named by an answer's first word, unless the answer names another one too.
-fn thing<'a>(names: &Names, answer: &'a str) -> Option<(Kind, &'a str)> {
+fn named_entity<'a>(names: &Names, answer: &'a str) -> Option<(Kind, &'a str)> {
     let kind = |(word, is_label): (&str, bool)| {
         let queue = || word.strip_prefix('q').is_some_and(|id| id.parse::<u16>().is_ok());
         match () {
@@ -48,7 +48,8 @@ fn thing<'a>(names: &Names, answer: &'a str) -> Option<(Kind, &'a str)> {
 fn asked_kind(frame: &Frame, ask: &Ask) -> Option<Kind> {
     let core = frame.core.read();
     let names = &core.session.world().shared.names;
-    let mut kinds = ask.choices.iter().map(|c| thing(names, c.text.get(Lang::En)).map(|t| t.0));
+    let mut kinds =
+        ask.choices.iter().map(|c| named_entity(names, c.text.get(Lang::En)).map(|t| t.0));
     let first = kinds.next()??;
     kinds.all(|kind| kind == Some(first)).then_some(first)
 }
@@ -130,7 +131,7 @@ pub fn ask_card(frame: &Frame, index: usize, on: &Callback<Msg>) -> Html {
             } else {
                 { options(frame, (index, ask), chosen, on) }
                 { foot(frame, (index, ask), chosen, on) }
-                <div key="behind">{ chosen.map(|option| behind(frame, (index, ask), option, on)) }</div>
+                <div key="behind">{ chosen.map(|option| explanation(frame, (index, ask), option, on)) }</div>
             }
         </section>
     }
@@ -207,7 +208,7 @@ fn foot(
     };
     let run = on.reform(move |_: MouseEvent| run_msg.clone());
     let text = |option: usize| ask.choices.get(option).map(|c| c.text.get(lang(frame.locale)));
-    let said = match (chosen, chosen.and_then(text), right(ask).and_then(text)) {
+    let feedback = match (chosen, chosen.and_then(text), right(ask).and_then(text)) {
         (Some(option), _, _) if Some(option) == right(ask) => Some(texts.right().to_owned()),
         (Some(_), Some(given), Some(right)) => Some(texts.wrong(given, right)),
         // A question about an entity can also be answered on the stage.
@@ -219,7 +220,7 @@ fn foot(
     html! {
         <div key="foot" class="question-foot">
             <button class="button primary" onclick={run}>{ icon(run_icon) }{ run_text }</button>
-            <p class="small" role="status">{ said }</p>
+            <p class="small" role="status">{ feedback }</p>
         </div>
     }
 }
@@ -231,7 +232,12 @@ fn right(ask: &Ask) -> Option<usize> {
 
 /// Renders the explanation shown after answering: the text of the relevant lesson step, a link to
 /// the Why tab and, after a wrong answer, a retry button.
-fn behind(frame: &Frame, (index, ask): (usize, &Ask), option: usize, on: &Callback<Msg>) -> Html {
+fn explanation(
+    frame: &Frame,
+    (index, ask): (usize, &Ask),
+    option: usize,
+    on: &Callback<Msg>,
+) -> Html {
     let texts = PanelText(frame.locale);
     // The lesson's explanation does not apply to an edited run.
     if frame.changed().is_some() {
@@ -240,7 +246,7 @@ fn behind(frame: &Frame, (index, ask): (usize, &Ask), option: usize, on: &Callba
     let program = &frame.scenario.program;
     let is_wrong = Some(option) != right(ask);
     let beat = told_by(program, index).and_then(|beat| program.beats.get(beat));
-    let told = beat.map(|beat| {
+    let beat_text = beat.map(|beat| {
         // Glossary terms are marked when the step itself is shown, not here.
         let words = prose(beat.text.get(lang(frame.locale)));
         html! { <p key="why" class="question-why" data-testid="explained">{ words }</p> }
@@ -255,7 +261,7 @@ fn behind(frame: &Frame, (index, ask): (usize, &Ask), option: usize, on: &Callba
         focus::when_drawn(".option");
     });
     html! {<>
-        { told }
+        { beat_text }
         <p key="ways" class="question-ways">
             <button key="why" class="button" onclick={why} data-testid="see-why">{ texts.see_why() }</button>
             if is_wrong {

@@ -25,23 +25,23 @@ pub fn use_top(frame: &Frame) {
 /// Scrolls the current step into view when it changes, and after the last step also the summary and
 /// goals.
 #[hook]
-pub fn use_told_in_view(frame: &Frame, over: bool) {
+pub fn use_beat_in_view(frame: &Frame, over: bool) {
     let of = (Rc::as_ptr(&frame.scenario) as usize, frame.beat, over, frame.panel_open);
     // A pending question takes priority.
     let asked = frame.asked.is_some();
     use_effect_with(of, move |(_, beat, over, _)| {
         let document = beat.filter(|_| !asked).and_then(|_| web_sys::window()?.document());
         let found = |selector| document.as_ref()?.query_selector(selector).ok()?;
-        let Some(told) = found(".beat.is-now") else { return };
-        let Ok(Some(body)) = told.closest(".panel-body") else { return };
-        bring_into(&body, &told);
+        let Some(current_beat) = found(".beat.is-now") else { return };
+        let Ok(Some(body)) = current_beat.closest(".panel-body") else { return };
+        scroll_into_view(&body, &current_beat);
         if *over {
             for part in ["[data-part=short]", "[data-part=goals]"] {
-                found(part).iter().for_each(|part| bring_into(&body, part));
+                found(part).iter().for_each(|part| scroll_into_view(&body, part));
             }
             // On phones the sheet hides the stage's narration, so keep the step itself visible.
             if prefers("(max-width: 599px)") {
-                bring_into(&body, &told);
+                scroll_into_view(&body, &current_beat);
             }
         }
     });
@@ -57,8 +57,8 @@ pub fn use_reason_in_view(answered: Option<(usize, usize)>) {
             return;
         };
         if let Ok(Some(body)) = reason.closest(".panel-body") {
-            bring_into(&body, &ways);
-            bring_into(&body, &reason);
+            scroll_into_view(&body, &ways);
+            scroll_into_view(&body, &reason);
         }
     });
 }
@@ -72,13 +72,13 @@ pub fn use_goals_in_view(reached: bool) {
             document.and_then(|document| document.query_selector("[data-part=goals]").ok()?);
         let Some(goals) = goals else { return };
         if let Ok(Some(body)) = goals.closest(".panel-body") {
-            bring_into(&body, &goals);
+            scroll_into_view(&body, &goals);
         }
     });
 }
 
 /// Scrolls by the minimum needed to show `part`. If it is taller than the panel, shows its top.
-fn bring_into(body: &Element, part: &Element) {
+fn scroll_into_view(body: &Element, part: &Element) {
     let (view, rect) = (body.get_bounding_client_rect(), part.get_bounding_client_rect());
     if rect.height() == 0.0 {
         return;
@@ -96,12 +96,12 @@ const EDGE_PX: f64 = 12.0;
 #[hook]
 pub fn use_question_in_view(frame: &Frame, ask: Option<usize>) {
     let asks = &frame.scenario.program.asks;
-    let stands = ask.filter(|index| {
+    let paused_at = ask.filter(|index| {
         !frame.playing && asks.get(*index).is_some_and(|ask| ask.at_ms == frame.now_ms)
     });
-    let of = (Rc::as_ptr(&frame.scenario) as usize, stands, frame.panel_open);
-    use_effect_with(of, |(_, stands, _)| {
-        let document = stands.and_then(|_| web_sys::window()?.document());
+    let of = (Rc::as_ptr(&frame.scenario) as usize, paused_at, frame.panel_open);
+    use_effect_with(of, |(_, paused_at, _)| {
+        let document = paused_at.and_then(|_| web_sys::window()?.document());
         let card = document.and_then(|document| document.query_selector(".question").ok()?);
         if let Some(card) = card {
             // The bottom sheet is shorter than the card, so align the card's top there.

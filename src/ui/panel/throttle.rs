@@ -12,7 +12,7 @@ use crate::platform::animation_frame::in_frame;
 use crate::state::frame::Frame;
 
 /// Minimum interval between renders during playback, in wall-clock ms.
-const CALM_MS: u32 = 400;
+const THROTTLE_MS: u32 = 400;
 
 /// The last frame rendered, and when.
 struct Last {
@@ -30,7 +30,7 @@ fn group(frame: &Frame) -> Option<usize> {
 
 /// Returns the current frame when paused, and a throttled, slightly older one during playback.
 #[hook]
-pub fn use_calm(frame: &Rc<Frame>) -> Rc<Frame> {
+pub fn use_throttled_frame(frame: &Rc<Frame>) -> Rc<Frame> {
     let last = use_mut_ref(|| None::<Last>);
     let pending = use_mut_ref(|| None::<Timeout>);
     let redraw = use_force_update();
@@ -44,10 +44,10 @@ pub fn use_calm(frame: &Rc<Frame>) -> Rc<Frame> {
             && shown.locale == frame.locale
             && group(shown) == group(frame)
             && shown.now_ms <= frame.now_ms;
-        if frame.playing && same && now_ms - at_ms < f64::from(CALM_MS) {
+        if frame.playing && same && now_ms - at_ms < f64::from(THROTTLE_MS) {
             let mut pending = pending.borrow_mut();
             if pending.is_none() {
-                *pending = Some(Timeout::new(CALM_MS, move || {
+                *pending = Some(Timeout::new(THROTTLE_MS, move || {
                     in_frame(move || redraw.force_update());
                 }));
             }

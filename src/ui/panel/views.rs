@@ -13,7 +13,7 @@ use crate::ui::select::{Choice, Select};
 const TWO_COLUMNS_PX: u32 = 680;
 
 /// Whether two columns of cards fit.
-pub fn is_two(width: u32) -> bool {
+pub fn fits_two_columns(width: u32) -> bool {
     width >= TWO_COLUMNS_PX
 }
 

@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::MsgId;
 use yew::prelude::*;
 
 use super::cause_chain::step;
-use super::fixes::{At, Moves, Of};
+use super::fixes::{BranchPoint, FixTarget, SuggestedFixes};
 use crate::i18n::clock;
 use crate::i18n::explain::{BrokenText, RuleText};
 use crate::i18n::sentence::Speaker;
@@ -19,15 +19,19 @@ use crate::state::selected_violation::SelectedViolation;
 use crate::ui::icon::broken_mark;
 
 /// Renders the report for a guarantee violation.
-pub fn broken(frame: &Frame, told: &Rc<SelectedViolation>, on: &Callback<Msg>) -> Html {
+pub fn broken(frame: &Frame, violation: &Rc<SelectedViolation>, on: &Callback<Msg>) -> Html {
     let text = BrokenText(frame.locale);
     let core = frame.core.read();
-    let speaker = Speaker { world: &told.world, locale: frame.locale };
-    let story = &told.story;
+    let speaker = Speaker { world: &violation.world, locale: frame.locale };
+    let story = &violation.story;
     let two = !story.earlier.is_empty();
-    let at = At { generation: core.generation, event: told.event(), now_ms: told.world.now_ms() };
+    let at = BranchPoint {
+        generation: core.generation,
+        event: violation.event(),
+        now_ms: violation.world.now_ms(),
+    };
     let back = {
-        let (on, event) = (on.clone(), told.event());
+        let (on, event) = (on.clone(), violation.event());
         Callback::from(move |_: MouseEvent| on.emit(Msg::SeekEvent(event)))
     };
     // Show the root cause in only one of the two chains.
@@ -45,7 +49,7 @@ pub fn broken(frame: &Frame, told: &Rc<SelectedViolation>, on: &Callback<Msg>) -
             </div>
             <div key="chains" class="chains">
                 { for chains.into_iter().filter(|(_, facts)| !facts.is_empty()).filter_map(|(msg, facts)| {
-                    Some(chain(&core, &speaker, told, (msg?, facts), on))
+                    Some(chain(&core, &speaker, violation, (msg?, facts), on))
                 }) }
             </div>
             if let Some(problem) = &story.problem {
@@ -56,7 +60,7 @@ pub fn broken(frame: &Frame, told: &Rc<SelectedViolation>, on: &Callback<Msg>) -
                 <p class="rule-name">{ speaker.rule(story.rule) }</p>
             </div>
             if !story.would_keep.is_empty() {
-                <Moves key="moves" core={frame.core.clone()} scenario={Rc::clone(&frame.scenario)} locale={frame.locale} of={Of::Told(told.clone())} {at} side={frame.side} on={on.clone()} />
+                <SuggestedFixes key="moves" core={frame.core.clone()} scenario={Rc::clone(&frame.scenario)} locale={frame.locale} of={FixTarget::Told(violation.clone())} {at} side={frame.side} on={on.clone()} />
             }
         </div>
     }
@@ -66,20 +70,20 @@ pub fn broken(frame: &Frame, told: &Rc<SelectedViolation>, on: &Callback<Msg>) -
 fn chain(
     core: &RunData,
     speaker: &Speaker<'_>,
-    told: &SelectedViolation,
+    violation: &SelectedViolation,
     (msg, facts): (MsgId, &[Cause]),
     on: &Callback<Msg>,
 ) -> Html {
-    let guilty = BrokenText(speaker.locale).guilty();
+    let root_cause_label = BrokenText(speaker.locale).guilty();
     let cards = facts.iter().filter_map(|cause| {
         let step = step(core, speaker, cause.fact, on)?;
-        let is_guilty = cause.fact == told.story.step;
+        let is_root_cause = cause.fact == violation.story.step;
         Some(html! {
-            <li key={cause.fact} class={classes!("step", is_guilty.then_some("is-guilty"))}
+            <li key={cause.fact} class={classes!("step", is_root_cause.then_some("is-guilty"))}
                 onpointerenter={step.enter} onpointerleave={step.leave} onfocusin={step.focus} onfocusout={step.blur}>
                 { step.link }
                 <p>{ step.sentence }</p>
-                if is_guilty { <p class="tick">{ guilty }</p> }
+                if is_root_cause { <p class="tick">{ root_cause_label }</p> }
             </li>
         })
     });

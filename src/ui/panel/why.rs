@@ -12,7 +12,7 @@ use yew::prelude::*;
 use super::breakable;
 use super::cause_chain::step;
 use super::fields::{table, Line};
-use super::fixes::{At, Moves, Of};
+use super::fixes::{BranchPoint, FixTarget, SuggestedFixes};
 use super::inspect::{nothing, values};
 use super::inspect_fields::fields_of;
 use crate::i18n::actions::DeedText;
@@ -30,8 +30,8 @@ use crate::ui::token::{size, Hue, Look, Token, TokenState};
 /// Renders the Why tab.
 pub fn why_tab(frame: &Frame, on: &Callback<Msg>) -> Html {
     let texts = PanelText(frame.locale);
-    if let Some(told) = &frame.told {
-        return super::violation::broken(frame, told, on);
+    if let Some(violation) = &frame.told {
+        return super::violation::broken(frame, violation, on);
     }
     let Some(subject) = frame.selection else {
         return nothing(texts, texts.why_hint());
@@ -66,7 +66,7 @@ pub fn why_tab(frame: &Frame, on: &Callback<Msg>) -> Html {
                 <h3 class="section-label">{ words.heading_collateral() }</h3>
                 <p class="small">{ with }</p>
             </section>
-            <div key="moves">{ moves(frame, &core, &explanation, on) }</div>
+            <div key="moves">{ suggested_fixes(frame, &core, &explanation, on) }</div>
             <p key="act" class="why-act">{ act(frame, subject, on) }</p>
         </div>
     }
@@ -74,20 +74,25 @@ pub fn why_tab(frame: &Frame, on: &Callback<Msg>) -> Html {
 
 /// Renders the button that opens the selected entity's action menu.
 fn act(frame: &Frame, subject: Subject, on: &Callback<Msg>) -> Html {
-    let hands = ActionMenu::of(MenuKind::To(ActionTarget::Subject(subject)));
-    let onclick = on.reform(move |_: MouseEvent| Msg::Hands(Some(hands)));
+    let menu = ActionMenu::of(MenuKind::To(ActionTarget::Subject(subject)));
+    let onclick = on.reform(move |_: MouseEvent| Msg::Hands(Some(menu)));
     html! { <button class="button small" {onclick} aria-haspopup="dialog" data-testid="act">{ DeedText(frame.locale).what_to() }</button> }
 }
 
 /// Renders the suggested fixes section, if there are candidates.
-fn moves(frame: &Frame, core: &RunData, explanation: &Explanation, on: &Callback<Msg>) -> Html {
+fn suggested_fixes(
+    frame: &Frame,
+    core: &RunData,
+    explanation: &Explanation,
+    on: &Callback<Msg>,
+) -> Html {
     if explanation.counterfactuals.is_empty() {
         return Html::default();
     }
     let (generation, event) = (core.generation, core.session.event());
-    let at = At { generation, event, now_ms: frame.now_ms };
+    let at = BranchPoint { generation, event, now_ms: frame.now_ms };
     html! {
-        <Moves core={frame.core.clone()} scenario={Rc::clone(&frame.scenario)} locale={frame.locale} of={Of::About(explanation.about)} {at} side={frame.side} on={on.clone()} />
+        <SuggestedFixes core={frame.core.clone()} scenario={Rc::clone(&frame.scenario)} locale={frame.locale} of={FixTarget::About(explanation.about)} {at} side={frame.side} on={on.clone()} />
     }
 }
 

@@ -229,7 +229,7 @@ fn item(
         focus::panel();
         on.emit(Msg::OpenScenario(lesson.id.into()));
     });
-    let (state, told) = match mark {
+    let (state, status_text) = match mark {
         None => ("", ""),
         Some(Mark::Begun) => ("is-begun", texts.begun()),
         Some(Mark::Done) => ("is-done", texts.done()),
@@ -241,7 +241,7 @@ fn item(
             <span class="picker-text">
                 <b>{ lesson.title(locale) }</b>
                 <span class="small muted">{ lesson.question(locale) }</span>
-                <span class="visually-hidden">{ told }</span>
+                <span class="visually-hidden">{ status_text }</span>
             </span>
             <kbd class="keycap" hidden={!enters} aria-hidden="true">{ "Enter" }</kbd>
             <span class="small muted picker-time">{ if playing { texts.playing().to_owned() } else { texts.minutes(lesson.minutes) } }</span>

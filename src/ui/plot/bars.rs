@@ -12,10 +12,10 @@ use super::{ticks, Margins};
 use crate::i18n::number;
 
 /// Axis units per column or row.
-const PLACE: i64 = 100;
+const SLOT_UNITS: i64 = 100;
 
 /// Minimum number of column slots, so that a single column does not fill the chart.
-const LEAST_PLACES: i64 = 4;
+const MIN_SLOTS: i64 = 4;
 
 /// A column.
 #[derive(Clone, Debug, PartialEq)]
@@ -54,7 +54,7 @@ pub fn columns(chart: &Columns) -> String {
 fn draw_columns(chart: &Columns, out: &mut String) -> Result<(), DrawingAreaErrorKind<Infallible>> {
     let root = Sheet::new(chart.size, out).into_drawing_area();
     let Margins { left, top, right, bottom } = chart.margins;
-    let count = (chart.columns.len() as i64).max(LEAST_PLACES);
+    let count = (chart.columns.len() as i64).max(MIN_SLOTS);
     let high = chart.columns.iter().map(|column| column.value).max().unwrap_or(0).max(1);
     let high = if chart.axis { ticks::end(high, 3) } else { high };
     let mut context = ChartBuilder::on(&root)
@@ -63,7 +63,7 @@ fn draw_columns(chart: &Columns, out: &mut String) -> Result<(), DrawingAreaErro
         .x_label_area_size(bottom * UNITS)
         .y_label_area_size(left * UNITS)
         .build_cartesian_2d(
-            (0..(count * PLACE).max(1)).with_key_points(Vec::new()),
+            (0..(count * SLOT_UNITS).max(1)).with_key_points(Vec::new()),
             (0..high).with_key_points(if chart.axis { ticks::counts(high, 3) } else { Vec::new() }),
         )?;
     context
@@ -76,15 +76,15 @@ fn draw_columns(chart: &Columns, out: &mut String) -> Result<(), DrawingAreaErro
         .y_label_style(text(Role::Tick.color(), HPos::Right, VPos::Center))
         .y_label_formatter(&|value| number(*value))
         .draw()?;
-    let ground = [(0, 0), ((count * PLACE).max(1), 0)];
+    let ground = [(0, 0), ((count * SLOT_UNITS).max(1), 0)];
     context.draw_series(std::iter::once(PathElement::new(ground, Role::Axis.color())))?;
     // Omit value labels that do not fit; the table view has them.
     let room = (chart.size.0.saturating_sub(left + right)) as usize / count as usize;
     for (place, column) in (0..).zip(&chart.columns) {
-        let (from, to) = (place * PLACE + 8, (place + 1) * PLACE - 8);
+        let (from, to) = (place * SLOT_UNITS + 8, (place + 1) * SLOT_UNITS - 8);
         let bar = Rectangle::new([(from, column.value), (to, 0)], Role::Plain.color().filled());
         context.draw_series(std::iter::once(bar))?;
-        let middle = place * PLACE + PLACE / 2;
+        let middle = place * SLOT_UNITS + SLOT_UNITS / 2;
         if let Some((value, hue, name)) = &column.part {
             let style = Role::Hot.of_group(*hue).filled();
             let part = Rectangle::new([(from, *value), (to, 0)], style);
@@ -110,7 +110,7 @@ fn draw_columns(chart: &Columns, out: &mut String) -> Result<(), DrawingAreaErro
         }
     }
     if let Some(mean) = chart.mean {
-        let line = PathElement::new([(0, mean), (count * PLACE, mean)], Role::Mean.color());
+        let line = PathElement::new([(0, mean), (count * SLOT_UNITS, mean)], Role::Mean.color());
         context.draw_series(std::iter::once(line))?;
     }
     Ok(())
@@ -170,7 +170,7 @@ fn draw_shares(chart: &Shares, out: &mut String) -> Result<(), DrawingAreaErrorK
         .y_label_area_size(left * UNITS)
         .build_cartesian_2d(
             (0..chart.end_ms.max(1)).with_key_points(ticks::times(0, chart.end_ms, 4)),
-            (0..(count * PLACE).max(1)).with_key_points(Vec::new()),
+            (0..(count * SLOT_UNITS).max(1)).with_key_points(Vec::new()),
         )?;
     context
         .configure_mesh()
@@ -182,7 +182,8 @@ fn draw_shares(chart: &Shares, out: &mut String) -> Result<(), DrawingAreaErrorK
         .draw()?;
     for (place, row) in (0..).zip(&chart.rows) {
         // The first row is at the top.
-        let (high, low) = ((count - place) * PLACE - 16, (count - place - 1) * PLACE + 16);
+        let (high, low) =
+            ((count - place) * SLOT_UNITS - 16, (count - place - 1) * SLOT_UNITS + 16);
         let whole = Rectangle::new([(0, high), (chart.end_ms, low)], Role::Empty.color().filled());
         context.draw_series(std::iter::once(whole))?;
         let mut from = 0;

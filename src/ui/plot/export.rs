@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn a_csv_file_has_a_line_for_each_bucket_and_as_many_fields() {
+    fn csv_has_one_complete_row_per_bucket() {
         let text = csv(&view());
         let lines: Vec<&str> = text.lines().collect();
         assert!(lines[0].starts_with("at_ms,lag q0,\"lag a,\"\"b\"\"\",stored"), "{text}");
@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn a_drawing_carries_its_colours_with_it() {
+    fn exported_svg_inlines_theme_colours() {
         let drawn = |svg: &str| Drawn {
             title: "Lag <1>".to_owned(),
             size: (300, 200),

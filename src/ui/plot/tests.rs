@@ -50,7 +50,7 @@ fn lines_have_axes_names_and_their_rank() {
 }
 
 #[test]
-fn names_at_the_ends_never_lie_on_each_other() {
+fn end_labels_do_not_overlap() {
     let same = |name| line(&[(0, 0), (8_000, 5)], Rank::Rest, name);
     let svg = lines(&chart(["a", "b", "c", "d"].map(same).to_vec(), false));
     let mut ys: Vec<f64> = svg
@@ -95,7 +95,7 @@ fn columns_show_a_hot_group_in_its_colour_and_nothing_else_does() {
 }
 
 #[test]
-fn shares_end_where_the_time_ends() {
+fn stacked_bars_scale_to_the_time_axis() {
     let row = |name: &str, parts| Share { name: name.to_owned(), parts, note: "1 s".to_owned() };
     let chart = Shares {
         width: 380,
@@ -111,7 +111,7 @@ fn shares_end_where_the_time_ends() {
 }
 
 #[test]
-fn nothing_and_too_little_room_give_no_panic() {
+fn empty_or_tiny_charts_do_not_panic() {
     let empty = Lines { lines: Vec::new(), end_ms: 0, now_ms: 0, ..chart(Vec::new(), false) };
     lines(&empty);
     lines(&Lines { size: (10, 10), ..empty });

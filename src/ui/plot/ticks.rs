@@ -88,7 +88,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn marks_are_few_and_round() {
+    fn ticks_are_round_and_limited_in_number() {
         assert_eq!(times(0, 60_000, 4), [0, 15_000, 30_000, 45_000, 60_000]);
         assert_eq!(times(0, 16_000, 4), [0, 5_000, 10_000, 15_000]);
         assert_eq!(times(1_204_000, 1_214_000, 4), [1_205_000, 1_210_000]);

@@ -128,13 +128,13 @@ pub fn signs(row: &PairRow) -> Html {
 }
 
 /// Returns the x position of the first divergence.
-pub fn parting_x(frame: &Frame, sheet: &Sheet) -> Option<f64> {
+pub fn divergence_x(frame: &Frame, sheet: &Sheet) -> Option<f64> {
     frame.pair.as_ref()?.first.map(|first| sheet.x(first.at_ms))
 }
 
 /// Renders the marker for the first divergence.
-pub fn parting(frame: &Frame, sheet: &Sheet) -> Html {
-    parting_x(frame, sheet).map_or_else(Html::default, |x| {
+pub fn divergence_marker(frame: &Frame, sheet: &Sheet) -> Html {
+    divergence_x(frame, sheet).map_or_else(Html::default, |x| {
         html! {
             <div key="parting" class="tl-parting" style={format!("left:{}px", Px(x))}>{ sized(Icon::Branch, 14) }</div>
         }

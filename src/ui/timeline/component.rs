@@ -79,7 +79,7 @@ pub fn Timeline(props: &Props) -> Html {
     let height = format!("height:{}px", count.max(1) as f64 * PITCH);
     // Reserve space for the unrendered rows above the viewport.
     let top = projection.first as f64 * PITCH;
-    let hands = pointer::use_handlers(&root, &tracks, &view, &again, (on, on_second));
+    let handlers = pointer::use_handlers(&root, &tracks, &view, &again, (on, on_second));
     let end_ms = frame.until_ms;
     {
         // Scroll the most relevant queue's row into view.
@@ -98,11 +98,11 @@ pub fn Timeline(props: &Props) -> Html {
     html! {
         <div class="timeline" ref={root}>
             <div class="tl-area">
-                { zoom(window.span_ms as Ms, texts, &hands.zoom) }
-                <div class="tl-ruler" aria-hidden="true" onpointerdown={hands.down.clone()}>
-                    <Ruler {sheet} parting_x={comparison::parting_x(frame, &sheet)} />
+                { zoom(window.span_ms as Ms, texts, &handlers.zoom) }
+                <div class="tl-ruler" aria-hidden="true" onpointerdown={handlers.down.clone()}>
+                    <Ruler {sheet} divergence_x={comparison::divergence_x(frame, &sheet)} />
                 </div>
-                <div class="tl-body" ref={body} {onscroll} ondblclick={hands.twice.clone()} oncontextmenu={hands.menu.clone()}>
+                <div class="tl-body" ref={body} {onscroll} ondblclick={handlers.twice.clone()} oncontextmenu={handlers.menu.clone()}>
                     <div class="tl-labels" style={format!("{height};padding-top:{top}px")}>
                         { for rows.iter().map(|row| {
                             name(row, if row.side == Some(Side::Second) { on_second } else { on })
@@ -111,9 +111,9 @@ pub fn Timeline(props: &Props) -> Html {
                     <div class="tl-tracks" ref={tracks} style={height} tabindex="0" role="slider" aria-label={texts.label()}
                         aria-valuemin="0" aria-valuemax={end_ms.to_string()} aria-valuenow={steady(frame).to_string()}
                         aria-valuetext={texts.value(&clock(steady(frame)), &number(i64::from(frame.event)))}
-                        onpointerdown={hands.down.clone()} onpointermove={hands.go.clone()} onpointerup={hands.up.clone()} onpointercancel={hands.up.clone()}
-                        onpointerover={hands.over.clone()} onpointerleave={hands.leave.clone()} onkeydown={hands.key.clone()}
-                        onfocus={hands.focus.clone()} onblur={hands.blur.clone()}>
+                        onpointerdown={handlers.down.clone()} onpointermove={handlers.go.clone()} onpointerup={handlers.up.clone()} onpointercancel={handlers.up.clone()}
+                        onpointerover={handlers.over.clone()} onpointerleave={handlers.leave.clone()} onkeydown={handlers.key.clone()}
+                        onfocus={handlers.focus.clone()} onblur={handlers.blur.clone()}>
                         <div key="past" class="tl-sheet">
                             <Lines key="lines" {sheet} />
                             <div key="rows" class="tl-rows" style={format!("top:{top}px")}>
@@ -134,7 +134,7 @@ pub fn Timeline(props: &Props) -> Html {
                 <div class="tl-head" aria-hidden="true"><i></i></div>
                 <div class="tl-broken" aria-hidden="true">
                     <div class="tl-sheet">
-                        { comparison::parting(frame, &sheet) }
+                        { comparison::divergence_marker(frame, &sheet) }
                         { for projection.broken.iter().map(|at_ms| html! {
                             <span key={*at_ms} style={format!("left:{}px", Px(sheet.x(*at_ms)))}>{ broken_mark(18) }</span>
                         }) }
@@ -142,9 +142,9 @@ pub fn Timeline(props: &Props) -> Html {
                 </div>
             </div>
             <div class="tl-foot">
-                { marks(&sheet, &projection.marks, frame.bookmarks.contains(&frame.now_ms), texts, (on, &hands.reveal)) }
+                { marks(&sheet, &projection.marks, frame.bookmarks.contains(&frame.now_ms), texts, (on, &handlers.reveal)) }
                 { arrangements(arrangement, texts, &arrange) }
-                { map(frame, &window, &projection, &hands.map) }
+                { map(frame, &window, &projection, &handlers.map) }
             </div>
         </div>
     }

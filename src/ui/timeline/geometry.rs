@@ -296,7 +296,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_time_of_a_thing_is_shown_whole() {
+    fn show_fits_the_whole_range() {
         let mut view = View::default();
         view.show((4_000, 6_400));
         assert_eq!(view.span_ms, 4_000.0);
@@ -310,7 +310,7 @@ mod tests {
     }
 
     #[test]
-    fn the_window_stands_until_the_playhead_nears_its_end_and_then_goes_with_it() {
+    fn window_follows_playhead_past_the_threshold() {
         let mut view = View::default();
         assert!(!view.follow(12_000.0));
         assert_eq!(view.from_ms, 0.0);
@@ -321,7 +321,7 @@ mod tests {
     }
 
     #[test]
-    fn a_window_that_was_moved_away_stays_until_the_playhead_is_in_it_again() {
+    fn panned_window_stops_following_until_playhead_returns() {
         let mut view = View::default();
         view.follow(60_000.0);
         view.pan(-2.0);
@@ -370,7 +370,7 @@ mod tests {
     }
 
     #[test]
-    fn an_instant_is_shown_in_the_middle_but_never_a_time_before_the_beginning() {
+    fn centre_clamps_to_time_zero() {
         let mut view = View::default();
         view.centre(100_000.0);
         assert_eq!((view.from_ms, view.follows), (92_000.0, false));
@@ -409,14 +409,14 @@ mod tests {
     }
 
     #[test]
-    fn what_lies_close_together_is_one_cluster() {
+    fn nearby_positions_form_one_cluster() {
         assert_eq!(clusters(&[], 19.0), []);
         assert_eq!(clusters(&[0.0, 18.0, 36.0, 55.0, 60.0], 19.0), [0..3, 3..5]);
         assert_eq!(clusters(&[0.0, 19.0], 19.0), [0..1, 1..2]);
     }
 
     #[test]
-    fn an_owners_name_has_the_stretches_where_nothing_stands() {
+    fn free_returns_gaps_wide_enough_for_a_label() {
         let busy = vec![(0.0, 40.0), (60.0, 70.0), (65.0, 66.0), (130.0, 400.0)];
         assert_eq!(free((0.0, 300.0), 30.0, busy.clone()), [(70.0, 130.0)]);
         assert_eq!(free((0.0, 300.0), 20.0, busy), [(40.0, 60.0), (70.0, 130.0)]);

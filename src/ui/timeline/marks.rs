@@ -249,14 +249,14 @@ pub fn marks(
                 aria-pressed={marked.to_string()} onclick={on.reform(|_: MouseEvent| Msg::Bookmark)}>{ icon(Icon::Flag) }</button>
             <div key="window" class="tl-marks-window" onfocusin={onfocusin.clone()}>
                 <div class="tl-sheet">
-                    { for marks.iter().enumerate().map(|(index, mark)| one(view, texts, on, index, mark)) }
+                    { for marks.iter().enumerate().map(|(index, mark)| render_mark(view, texts, on, index, mark)) }
                 </div>
             </div>
         </div>
     }
 }
 
-fn one(
+fn render_mark(
     view: &Sheet,
     texts: TimelineText,
     on: &Callback<Msg>,

@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::Ms;
 use yew::prelude::*;
 
 use super::geometry::{Px, View};
-use super::pointer::MapHands;
+use super::pointer::MinimapHandlers;
 use super::rows::Projection;
 use crate::i18n::timeline::TimelineText;
 use crate::state::frame::Frame;
@@ -20,14 +20,19 @@ const LONGER: f64 = 1.2;
 
 /// Renders the minimap, hidden if the whole run is visible. The paint loop moves its viewport and
 /// playhead.
-pub fn map(frame: &Frame, view: &View, projection: &Projection, hands: &MapHands) -> Html {
+pub fn map(
+    frame: &Frame,
+    view: &View,
+    projection: &Projection,
+    handlers: &MinimapHandlers,
+) -> Html {
     let end_ms = frame.until_ms;
     let texts = TimelineText(frame.locale);
     let hidden = !is_longer(end_ms, view);
     let x = |at_ms: Ms| at_ms as f64 / end_ms.max(1) as f64 * view.width_px;
     html! {
         <div class="tl-map" {hidden} data-end={end_ms.to_string()} title={texts.whole_run()} aria-hidden="true"
-            onpointerdown={hands.down.clone()} onpointermove={hands.go.clone()} onpointerup={hands.up.clone()} onpointercancel={hands.up.clone()}>
+            onpointerdown={handlers.down.clone()} onpointermove={handlers.go.clone()} onpointerup={handlers.up.clone()} onpointercancel={handlers.up.clone()}>
             <svg width={view.width_px.to_string()} height={HEIGHT.to_string()}>
                 <path d={projection.activity.clone()} />
                 <path class="is-broken" d={ticks(frame.violations.iter().map(|violation| x(violation.at_ms)))} />

@@ -32,7 +32,7 @@ struct Drag {
 
 /// State shared by the handlers.
 #[derive(Clone)]
-struct Hands {
+struct HandlerState {
     root: NodeRef,
     tracks: NodeRef,
     view: SharedView,
@@ -75,12 +75,12 @@ pub struct Handlers {
     /// Pans a focused mark into view.
     pub reveal: Callback<FocusEvent>,
     /// Handlers of the minimap.
-    pub map: MapHands,
+    pub map: MinimapHandlers,
 }
 
 /// Event handlers of the minimap, where clicking or dragging moves the window.
 #[derive(Clone)]
-pub struct MapHands {
+pub struct MinimapHandlers {
     /// Begins a drag.
     pub down: Callback<PointerEvent>,
     /// Continues a drag.
@@ -99,7 +99,7 @@ pub fn use_handlers(
     again: &Callback<()>,
     ons: (&Callback<Msg>, &Callback<Msg>),
 ) -> Rc<Handlers> {
-    let hands = Hands {
+    let state = HandlerState {
         root: root.clone(),
         tracks: tracks.clone(),
         view: view.clone(),
@@ -112,45 +112,48 @@ pub fn use_handlers(
         on_map: Rc::default(),
     };
     {
-        let (root, hands) = (root.clone(), hands.clone());
+        let (root, state) = (root.clone(), state.clone());
         use_effect_with((), move |()| {
             let listener = root.cast::<Element>().map(|root| {
                 let options = EventListenerOptions::enable_prevent_default();
                 EventListener::new_with_options(&root, "wheel", options, move |event| {
-                    hands.wheel(event.unchecked_ref());
+                    state.wheel(event.unchecked_ref());
                 })
             });
             move || drop(listener)
         });
     }
-    use_memo((), move |()| Handlers::of(&hands))
+    use_memo((), move |()| Handlers::of(&state))
 }
 
 impl Handlers {
-    fn of(hands: &Hands) -> Self {
+    fn of(state: &HandlerState) -> Self {
         /// Binds a handler to the shared state.
-        fn bound<E: 'static>(hands: &Hands, f: impl Fn(&Hands, E) + 'static) -> Callback<E> {
-            let hands = hands.clone();
-            Callback::from(move |event: E| f(&hands, event))
+        fn bound<E: 'static>(
+            state: &HandlerState,
+            f: impl Fn(&HandlerState, E) + 'static,
+        ) -> Callback<E> {
+            let state = state.clone();
+            Callback::from(move |event: E| f(&state, event))
         }
         Self {
-            down: bound(hands, Hands::down),
-            go: bound(hands, Hands::go),
-            up: bound(hands, Hands::up),
-            over: bound(hands, Hands::over),
-            leave: bound(hands, |hands, _: PointerEvent| hands.hover(None)),
-            twice: bound(hands, Hands::twice),
-            menu: bound(hands, Hands::menu),
-            key: bound(hands, Hands::key),
-            zoom: bound(hands, |hands, closer: bool| hands.zoom(closer, None)),
-            map: MapHands {
-                down: bound(hands, Hands::map_down),
-                go: bound(hands, Hands::map_go),
-                up: bound(hands, |hands, _: PointerEvent| hands.on_map.set(false)),
+            down: bound(state, HandlerState::down),
+            go: bound(state, HandlerState::go),
+            up: bound(state, HandlerState::up),
+            over: bound(state, HandlerState::over),
+            leave: bound(state, |state, _: PointerEvent| state.hover(None)),
+            twice: bound(state, HandlerState::twice),
+            menu: bound(state, HandlerState::menu),
+            key: bound(state, HandlerState::key),
+            zoom: bound(state, |state, closer: bool| state.zoom(closer, None)),
+            map: MinimapHandlers {
+                down: bound(state, HandlerState::map_down),
+                go: bound(state, HandlerState::map_go),
+                up: bound(state, |state, _: PointerEvent| state.on_map.set(false)),
             },
-            reveal: bound(hands, Hands::reveal),
-            focus: bound(hands, |hands, _: FocusEvent| hands.show_focus(true)),
-            blur: bound(hands, |hands, _: FocusEvent| hands.show_focus(false)),
+            reveal: bound(state, HandlerState::reveal),
+            focus: bound(state, |state, _: FocusEvent| state.show_focus(true)),
+            blur: bound(state, |state, _: FocusEvent| state.show_focus(false)),
         }
     }
 }
@@ -175,7 +178,7 @@ fn strip_of(event: &PointerEvent) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(".tl-map").ok()?
 }
 
-impl Hands {
+impl HandlerState {
     /// Converts a client x coordinate to a fraction of the tracks' width.
     fn share(&self, client_x: i32) -> Option<f64> {
         let rect = self.tracks.cast::<HtmlElement>()?.get_bounding_client_rect();

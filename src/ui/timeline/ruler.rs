@@ -9,7 +9,7 @@ use crate::ui::stage::layout::Rect;
 use crate::ui::stage::svg::{num, Path};
 
 /// Half-width of the divergence marker including its padding, in px.
-const PARTING_PX: f64 = 12.0;
+const DIVERGENCE_PX: f64 = 12.0;
 
 /// Properties of [`Ruler`] and [`Lines`].
 #[derive(Clone, PartialEq, Properties)]
@@ -18,7 +18,7 @@ pub struct Props {
     pub sheet: Sheet,
     /// Position of the divergence marker in a comparison.
     #[prop_or_default]
-    pub parting_x: Option<f64>,
+    pub divergence_x: Option<f64>,
 }
 
 fn view_of(Sheet { base_ms, span_ms, width_px }: Sheet) -> View {
@@ -27,12 +27,12 @@ fn view_of(Sheet { base_ms, span_ms, width_px }: Sheet) -> View {
 
 /// Tick labels, except those that the divergence marker would cover.
 #[component]
-pub fn Ruler(Props { sheet, parting_x }: &Props) -> Html {
+pub fn Ruler(Props { sheet, divergence_x }: &Props) -> Html {
     let view = view_of(*sheet);
     let label = |at_ms: Ms| {
         let text = tick_text(at_ms, view.tick_ms());
         let (x, half) = (sheet.x(at_ms), label_px(&text) / 2.0);
-        let is_free = parting_x.is_none_or(|sign| (x - sign).abs() >= PARTING_PX + half);
+        let is_free = divergence_x.is_none_or(|sign| (x - sign).abs() >= DIVERGENCE_PX + half);
         let style = format!("left:{}px;width:{}px", Px(x - half), Px(2.0 * half));
         is_free.then(|| html! {
             <span key={at_ms} class="tl-tick" data-x={format!("{} {}", Px(x), Px(half))} {style}>{ text }</span>

@@ -187,13 +187,13 @@ fn chip<'a>(guarantee: Guarantee, own: impl Iterator<Item = &'a Verdict>, text: 
     };
     let (class, mark) = if promised { ("holds", Icon::Check) } else { ("open", Icon::Minus) };
     // The tooltip defines the guarantee, then explains what "not guaranteed" means.
-    let told = match guarantee {
+    let definition = match guarantee {
         Guarantee::OrderHandled => text.order_told(),
         Guarantee::OneOwner => text.owner_told(),
         Guarantee::NothingLost => text.loss_told(),
         _ => "",
     };
-    let title = (!promised).then(|| format!("{told} {}", text.open_told()));
+    let title = (!promised).then(|| format!("{definition} {}", text.open_told()));
     html! {
         <button class={classes!("chip", class)} key={format!("{guarantee:?}")} popovertarget={LIST} {title}>{ icon(mark) }{ words }</button>
     }
@@ -201,14 +201,14 @@ fn chip<'a>(guarantee: Guarantee, own: impl Iterator<Item = &'a Verdict>, text: 
 
 /// Renders the stalled queue with its stall time, or the number of stalled queues.
 fn waits(frame: &Frame, text: Shell) -> Html {
-    let standing: Vec<(&str, Option<Ms>)> = frame
+    let stalled: Vec<(&str, Option<Ms>)> = frame
         .stage
         .lanes
         .iter()
         .filter(|l| l.stands.is_some())
         .map(|l| (&*l.name, l.since_ms))
         .collect();
-    match standing.as_slice() {
+    match stalled.as_slice() {
         [] => Html::default(),
         [(name, since)] => html! {
             <span class="chip waiting">{ icon(Icon::Hourglass) }

@@ -12,7 +12,7 @@ use crate::platform::animation_frame::in_frame;
 use crate::state::frame::Frame;
 
 /// Minimum interval between evaluations of an advancing run, in wall-clock ms.
-const REST_MS: u32 = 400;
+const THROTTLE_MS: u32 = 400;
 
 /// The last verdicts, the run state they describe and the wall-clock time of their evaluation.
 struct Last {
@@ -39,7 +39,7 @@ pub fn use_verdicts(frame: &Rc<Frame>) -> Rc<Vec<Verdict>> {
     let of = (frame.generation, frame.core.read().session.event(), frame.violations.len());
     let second = frame.now_ms / 1_000;
     if let Some(known) = &*last {
-        let rested_ms = real_ms() - known.at_ms;
+        let elapsed_ms = real_ms() - known.at_ms;
         let at_once = (known.of.0, known.of.2 > 0) != (of.0, of.2 > 0) || of.1 < known.of.1;
         // An ongoing stall grows every second, even without events.
         let lasts = || known.verdicts.iter().any(|v| v.longest.is_some_and(|block| block.lasts));
@@ -47,9 +47,9 @@ pub fn use_verdicts(frame: &Rc<Frame>) -> Rc<Vec<Verdict>> {
             *pending.borrow_mut() = None;
             return known.verdicts.clone();
         }
-        if !at_once && rested_ms < f64::from(REST_MS) {
+        if !at_once && elapsed_ms < f64::from(THROTTLE_MS) {
             pending.borrow_mut().get_or_insert_with(|| {
-                Timeout::new(REST_MS, move || in_frame(move || redraw.force_update()))
+                Timeout::new(THROTTLE_MS, move || in_frame(move || redraw.force_update()))
             });
             return known.verdicts.clone();
         }

@@ -16,7 +16,7 @@ use crate::ui::plot::{
 const HEIGHT_PX: u32 = 236;
 
 /// Minimum share, in percent, at which the hottest message group of the fullest queue is shown.
-const HOT_PER_CENT: u32 = 25;
+const HOT_GROUP_MIN_PERCENT: u32 = 25;
 
 /// A rendered chart.
 #[derive(Clone, Debug, PartialEq)]
@@ -42,16 +42,22 @@ pub fn charts(frame: &Frame, view: &ChartsView, width: u32, end_ms: Ms) -> Vec<C
     if view.lag.is_empty() || view.buckets.is_empty() {
         return Vec::new();
     }
-    let paper = Paper { frame, view, width, end_ms, texts: ChartsText(frame.locale) };
-    let mut charts = vec![paper.lag()];
+    let renderer = ChartRenderer { frame, view, width, end_ms, texts: ChartsText(frame.locale) };
+    let mut charts = vec![renderer.lag()];
     if view.groups.len() > 1 {
-        charts.push(paper.group_lag());
+        charts.push(renderer.group_lag());
     }
-    charts.extend([paper.latency(), paper.time(), paper.load(), paper.rate(), paper.waiting()]);
+    charts.extend([
+        renderer.latency(),
+        renderer.time(),
+        renderer.load(),
+        renderer.rate(),
+        renderer.waiting(),
+    ]);
     charts
 }
 
-struct Paper<'a> {
+struct ChartRenderer<'a> {
     frame: &'a Frame,
     view: &'a ChartsView,
     width: u32,
@@ -67,7 +73,7 @@ fn rank(place: usize) -> Rank {
     }
 }
 
-impl Paper<'_> {
+impl ChartRenderer<'_> {
     fn over_time(&self, lines_: Vec<Line>, log: bool, hatched: (Vec<(Ms, Ms)>, String)) -> String {
         lines(&Lines {
             size: (self.width, HEIGHT_PX),
@@ -216,7 +222,7 @@ impl Paper<'_> {
         let hot = fullest.and_then(|load| {
             let (_, letter, hue, count) = load.hottest.as_ref()?;
             let part = count * 100 / load.messages.max(1);
-            (view.load.len() > 1 && part >= HOT_PER_CENT)
+            (view.load.len() > 1 && part >= HOT_GROUP_MIN_PERCENT)
                 .then(|| (load.queue, (i64::from(*count), *hue, letter.to_string()), part))
         });
         let bars = view.load.iter().map(|load| Column {
@@ -295,18 +301,21 @@ fn pieces(buckets: &[Bucket], pick: &dyn Fn(&Bucket) -> Option<u32>) -> Vec<Vec<
 }
 
 /// Minimum window for a meaningful rate, in ms.
-const RATE_MS: Ms = 1_000;
+const MIN_RATE_WINDOW_MS: Ms = 1_000;
 
-/// Returns the rate per second as a step line, over windows of at least [`RATE_MS`].
+/// Returns the rate per second as a step line, over windows of at least [`MIN_RATE_WINDOW_MS`].
 fn per_second(buckets: &[Bucket], pick: fn(&Bucket) -> u32) -> Vec<(Ms, i64)> {
     let width = buckets.first().map_or(1, |bucket| (bucket.to_ms - bucket.from_ms).max(1));
-    let together = usize::try_from((RATE_MS + width - 1) / width).unwrap_or(1).max(1);
+    let together = usize::try_from((MIN_RATE_WINDOW_MS + width - 1) / width).unwrap_or(1).max(1);
     let mut points = Vec::new();
     for chunk in buckets.chunks(together) {
         let (Some(first), Some(last)) = (chunk.first(), chunk.last()) else { continue };
         let count: i64 = chunk.iter().map(|bucket| i64::from(pick(bucket))).sum();
-        let span_ms =
-            (last.to_ms - first.from_ms).max(if chunk.len() < together { RATE_MS } else { 1 });
+        let span_ms = (last.to_ms - first.from_ms).max(if chunk.len() < together {
+            MIN_RATE_WINDOW_MS
+        } else {
+            1
+        });
         let rate = (count * 1_000 + span_ms / 2) / span_ms;
         points.push((first.from_ms, rate));
         points.push((last.to_ms, rate));

@@ -10,8 +10,8 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::files::save;
-use super::throttle::{use_calm, use_width};
-use super::views::{card, is_two, table, TableCell};
+use super::throttle::{use_throttled_frame, use_width};
+use super::views::{card, fits_two_columns, table, TableCell};
 use crate::i18n::views::{ChartsText, ViewsText};
 use crate::i18n::{clock, number, Locale};
 use crate::state::frame::Frame;
@@ -44,7 +44,7 @@ pub struct Props {
 }
 
 /// Cached charts and the inputs they were drawn for.
-struct Shown {
+struct Cached {
     of: (u64, u32, Locale, Range),
     view: Rc<ChartsView>,
     charts: Rc<Vec<Chart>>,
@@ -53,11 +53,11 @@ struct Shown {
 /// The Charts tab.
 #[component]
 pub fn ChartsTab(props: &Props) -> Html {
-    let frame = use_calm(&props.frame);
+    let frame = use_throttled_frame(&props.frame);
     let node = use_node_ref();
     let width = use_width(&node);
     let data = use_mut_ref(Charts::default);
-    let shown = use_mut_ref(|| None::<Shown>);
+    let shown = use_mut_ref(|| None::<Cached>);
     let tables = use_state(|| 0_u8);
     let cursor = use_state(|| None::<Ms>);
     let texts = ChartsText(frame.locale);
@@ -71,7 +71,7 @@ pub fn ChartsTab(props: &Props) -> Html {
     let empty = charts.is_empty();
     html! {<>
         <p key="nothing" class="muted" hidden={!empty || width == 0}>{ texts.nothing() }</p>
-        <div key="grid" class={classes!("view-grid", is_two(width).then_some("is-two"))} ref={node}>
+        <div key="grid" class={classes!("view-grid", fits_two_columns(width).then_some("is-two"))} ref={node}>
             { for charts.iter().enumerate().map(|(place, chart)| {
                 chart_card(place, chart, &frame, &view, &props.on, &tables, &cursor)
             }) }
@@ -94,10 +94,10 @@ fn save_button(
 }
 
 /// Computes and draws the charts up to the current time.
-fn draw(frame: &Frame, width: u32, range: Range, data: &mut Charts) -> Shown {
+fn draw(frame: &Frame, width: u32, range: Range, data: &mut Charts) -> Cached {
     if width == 0 {
         // The first render only measures the available width.
-        return Shown {
+        return Cached {
             of: (0, 0, frame.locale, range),
             view: Rc::default(),
             charts: Rc::default(),
@@ -110,10 +110,10 @@ fn draw(frame: &Frame, width: u32, range: Range, data: &mut Charts) -> Shown {
     data.update(core.session.facts(), frame.generation, world, group, from_ms);
     let queues: Vec<_> = frame.stage.lanes.iter().map(|lane| lane.queue).collect();
     let view = data.view(world, &queues, frame.now_ms);
-    let columns = if is_two(width) { 2 } else { 1 };
+    let columns = if fits_two_columns(width) { 2 } else { 1 };
     let inner = ((width - GAP_PX * (columns - 1)) / columns).saturating_sub(2 * PADDING_PX + 2);
     let charts = draw::charts(frame, &view, inner, end_ms);
-    Shown {
+    Cached {
         of: (frame.revision, width, frame.locale, range),
         view: Rc::new(view),
         charts: Rc::new(charts),

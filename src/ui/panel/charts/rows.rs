@@ -52,7 +52,7 @@ pub fn rows(key: &str, frame: &Frame, view: &ChartsView, on: &Callback<Msg>) -> 
             let head =
                 owned(&[texts.at(), texts.handled(), "p50", "p95", texts.max(), texts.calls()]);
             let with = view.latencies.iter().filter(|bucket| bucket.latency.is_some());
-            let rows = every(with.collect()).into_iter().map(|bucket| {
+            let rows = downsample(with.collect()).into_iter().map(|bucket| {
                 let ms = |q: Option<Quantiles>, f: fn(Quantiles) -> u32| {
                     q.map_or(String::new(), |q| format!("{} ms", number(f(q).into())))
                 };
@@ -80,7 +80,7 @@ pub fn rows(key: &str, frame: &Frame, view: &ChartsView, on: &Callback<Msg>) -> 
                     (bucket.to_ms, stored, handled)
                 })
                 .collect();
-            let rows = every(sums).into_iter().map(|(at_ms, stored, handled)| {
+            let rows = downsample(sums).into_iter().map(|(at_ms, stored, handled)| {
                 vec![instant(at_ms, on), number(stored).into(), number(handled).into()]
             });
             (head, rows.collect())
@@ -133,7 +133,7 @@ fn over_time(texts: ChartsText, lines: &[Line<'_>], on: &Callback<Msg>) -> Table
     let names = lines.iter().map(|(name, _)| name.to_string());
     let head = std::iter::once(texts.at().to_owned()).chain(names).collect();
     let count = lines.iter().map(|(_, points)| points.len()).max().unwrap_or(0);
-    let rows = every((0..count).collect()).into_iter().map(|place| {
+    let rows = downsample((0..count).collect()).into_iter().map(|place| {
         let at_ms =
             lines.first().and_then(|(_, points)| points.get(place)).map_or(0, |(at, _)| *at);
         let values = lines.iter().map(|(_, points)| {
@@ -145,7 +145,7 @@ fn over_time(texts: ChartsText, lines: &[Line<'_>], on: &Callback<Msg>) -> Table
 }
 
 /// Samples a list evenly down to [`MAX_ROWS`] items, always including the last one.
-fn every<T>(list: Vec<T>) -> Vec<T> {
+fn downsample<T>(list: Vec<T>) -> Vec<T> {
     let step = list.len().div_ceil(MAX_ROWS).max(1);
     let last = list.len().saturating_sub(1);
     list.into_iter()

@@ -131,7 +131,7 @@ pub fn strips(frame: &Frame, group: &GroupStrips, width: u32) -> Drawn {
             let next = group.strips.get(strip as usize + 1);
             let retries = strip == Strip::Delivered
                 && !next.is_some_and(|next| next.iter().any(|c| c.name.msg == cell.name.msg));
-            one(&mut inner, &layout, (strip, place), cell, marked, retries);
+            draw_cell(&mut inner, &layout, (strip, place), cell, marked, retries);
         }
         draw.group(20 + strip as usize, "", (0.0, 0.0), inner);
     }
@@ -146,7 +146,7 @@ pub fn strips(frame: &Frame, group: &GroupStrips, width: u32) -> Drawn {
 }
 
 /// Draws one message in a strip.
-fn one(
+fn draw_cell(
     draw: &mut Draw,
     layout: &Layout,
     (strip, place): (Strip, usize),

@@ -10,8 +10,8 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::throttle::{use_calm, use_width};
-use super::views::{is_two, table, TableCell};
+use super::throttle::{use_throttled_frame, use_width};
+use super::views::{fits_two_columns, table, TableCell};
 use crate::i18n::views::{OrderText, ViewsText};
 use crate::i18n::{clock, number};
 use crate::state::frame::Frame;
@@ -35,13 +35,13 @@ pub struct Props {
 }
 
 /// Cached view and the inputs it was computed for.
-struct Shown {
+struct Cached {
     of: (u64, usize),
     view: Rc<OrderView>,
 }
 
 /// Context shared by the cards.
-struct Desk<'a> {
+struct CardContext<'a> {
     frame: &'a Frame,
     on: &'a Callback<Msg>,
     texts: OrderText,
@@ -52,28 +52,27 @@ struct Desk<'a> {
 /// The order strips view.
 #[component]
 pub fn OrderTab(props: &Props) -> Html {
-    let frame = use_calm(&props.frame);
+    let frame = use_throttled_frame(&props.frame);
     let node = use_node_ref();
     let width = use_width(&node);
     let data = use_mut_ref(Order::default);
-    let shown = use_mut_ref(|| None::<Shown>);
+    let shown = use_mut_ref(|| None::<Cached>);
     let tables = use_state(Vec::new);
     let texts = OrderText(frame.locale);
     let of = (frame.revision, draw::messages(card_width(width, false)));
     let mut shown = shown.borrow_mut();
     let shown = match shown.take() {
         Some(last) if last.of == of => shown.insert(last),
-        _ => {
-            shown.insert(Shown { of, view: Rc::new(project(&frame, of.1, &mut data.borrow_mut())) })
-        }
+        _ => shown
+            .insert(Cached { of, view: Rc::new(project(&frame, of.1, &mut data.borrow_mut())) }),
     };
     let view = shown.view.clone();
-    let desk = Desk { frame: &frame, on: &props.on, texts, width, tables: &tables };
+    let context = CardContext { frame: &frame, on: &props.on, texts, width, tables: &tables };
     html! {<>
         <p key="hint" class="small muted view-hint">{ texts.hint() }</p>
         <p key="nothing" class="muted" hidden={!view.groups.is_empty() || width == 0}>{ texts.nothing() }</p>
-        <div key="grid" class={classes!("view-grid", "is-order", is_two(width).then_some("is-two"))} ref={node}>
-            { for view.groups.iter().map(|group| card(&desk, group)) }
+        <div key="grid" class={classes!("view-grid", "is-order", fits_two_columns(width).then_some("is-two"))} ref={node}>
+            { for view.groups.iter().map(|group| card(&context, group)) }
         </div>
         <p key="hidden" class="small muted" hidden={view.hidden == 0}>{ texts.hidden(&number(view.hidden as i64)) }</p>
     </>}
@@ -86,7 +85,7 @@ fn is_wide(group: &GroupStrips) -> bool {
 
 /// Width of a card, in pixels.
 fn card_width(width: u32, wide: bool) -> u32 {
-    if is_two(width) && !wide {
+    if fits_two_columns(width) && !wide {
         (width - 14) / 2
     } else {
         width
@@ -112,8 +111,8 @@ fn project(frame: &Frame, messages: usize, data: &mut Order) -> OrderView {
     data.view(world, group, &Options { groups: MAX_GROUPS, messages, selected, first, violations })
 }
 
-fn card(desk: &Desk<'_>, group: &GroupStrips) -> Html {
-    let Desk { frame, texts, tables, .. } = desk;
+fn card(context: &CardContext<'_>, group: &GroupStrips) -> Html {
+    let CardContext { frame, texts, tables, .. } = context;
     let words = ViewsText(frame.locale);
     let of = (group.topic, group.series);
     let as_table = tables.contains(&of);
@@ -152,9 +151,9 @@ fn card(desk: &Desk<'_>, group: &GroupStrips) -> Html {
                 </button>
             </header>
             <p class="small muted">{ facts(group, *texts) }</p>
-            { if as_table { as_rows(desk, group) } else { strips(desk, group) } }
+            { if as_table { as_rows(context, group) } else { strips(context, group) } }
             <ul class="order-rows" hidden={group.overtaken.is_empty()}>
-                { for group.overtaken.iter().enumerate().map(|(place, row)| overtaken(desk, place, row)) }
+                { for group.overtaken.iter().enumerate().map(|(place, row)| overtaken(context, place, row)) }
             </ul>
         </section>
     }
@@ -196,14 +195,14 @@ fn facts(group: &GroupStrips, texts: OrderText) -> String {
 }
 
 /// Renders the strips. Clicking a message selects it and seeks to its event.
-fn strips(desk: &Desk<'_>, group: &GroupStrips) -> Html {
-    let drawn = draw::strips(desk.frame, group, card_width(desk.width, is_wide(group)));
+fn strips(context: &CardContext<'_>, group: &GroupStrips) -> Html {
+    let drawn = draw::strips(context.frame, group, card_width(context.width, is_wide(group)));
     let hit = |event: &Event| -> Option<Element> {
         let target = event.target()?.dyn_into::<Element>().ok()?;
         target.closest(".order-cell").ok().flatten()
     };
     let onclick = {
-        let on = desk.on.clone();
+        let on = context.on.clone();
         Callback::from(move |event: MouseEvent| {
             let Some(cell) = hit(&event) else { return };
             let subject = cell.get_attribute("data-subject").and_then(|id| subject_of(&id));
@@ -214,17 +213,17 @@ fn strips(desk: &Desk<'_>, group: &GroupStrips) -> Html {
         })
     };
     let hover = {
-        let on = desk.on.clone();
+        let on = context.on.clone();
         Callback::from(move |event: PointerEvent| {
             let id = hit(&event).and_then(|cell| cell.get_attribute("data-subject"));
             on.emit(Msg::Hover(id.and_then(|id| subject_of(&id))));
         })
     };
     let leave = {
-        let on = desk.on.clone();
+        let on = context.on.clone();
         Callback::from(move |_: PointerEvent| on.emit(Msg::Hover(None)))
     };
-    let alt = desk.texts.alt(&group.letter, &number(group.messages as i64));
+    let alt = context.texts.alt(&group.letter, &number(group.messages as i64));
     let (width, height) = drawn.size;
     html! {
         <div class="order-box" role="group" tabindex="0" aria-label={alt.clone()}>
@@ -237,8 +236,8 @@ fn strips(desk: &Desk<'_>, group: &GroupStrips) -> Html {
 }
 
 /// Renders the table view, with a row per message and a column per strip.
-fn as_rows(desk: &Desk<'_>, group: &GroupStrips) -> Html {
-    let texts = desk.texts;
+fn as_rows(context: &CardContext<'_>, group: &GroupStrips) -> Html {
+    let texts = context.texts;
     let names = Strip::ALL.map(|strip| strip_name(strip, texts).to_owned());
     let head = std::iter::once(texts.message().to_owned()).chain(names).collect();
     let mut messages: Vec<&Cell> = Vec::new();
@@ -253,8 +252,9 @@ fn as_rows(desk: &Desk<'_>, group: &GroupStrips) -> Html {
                 strip.iter().filter(|cell| cell.name.msg == message.name.msg).collect();
             // List every occurrence, but seek to the last one.
             let Some(last) = found.last() else { return texts.not_yet().to_owned().into() };
-            let label = found.iter().map(|cell| said(cell, texts)).collect::<Vec<_>>().join(", ");
-            let (on, event, msg) = (desk.on.clone(), last.event, last.name.msg);
+            let label =
+                found.iter().map(|cell| cell_text(cell, texts)).collect::<Vec<_>>().join(", ");
+            let (on, event, msg) = (context.on.clone(), last.event, last.name.msg);
             let go = Callback::from(move |_| {
                 on.emit(Msg::SeekEvent(event));
                 on.emit(Msg::Select(Some(Subject::Message(msg))));
@@ -263,10 +263,10 @@ fn as_rows(desk: &Desk<'_>, group: &GroupStrips) -> Html {
         });
         std::iter::once(message.name.label.to_string().into()).chain(cells).collect()
     });
-    table(&ViewsText(desk.frame.locale).table_of(&group.key), head, rows.collect())
+    table(&ViewsText(context.frame.locale).table_of(&group.key), head, rows.collect())
 }
 
-fn said(cell: &Cell, texts: OrderText) -> String {
+fn cell_text(cell: &Cell, texts: OrderText) -> String {
     let again = if cell.nth > 0 { format!(" ({})", texts.again()) } else { String::new() };
     let dead = if cell.dead { format!(" ({})", texts.dead()) } else { String::new() };
     format!("{} {}{again}{dead}", cell.place, clock(cell.at_ms))
@@ -293,8 +293,8 @@ fn strip_note(strip: Strip, texts: OrderText) -> &'static str {
 }
 
 /// Renders one reordering: the two messages, their times and a link to the Why tab.
-fn overtaken(desk: &Desk<'_>, place: usize, row: &Overtaken) -> Html {
-    let Desk { texts, on, frame, .. } = desk;
+fn overtaken(context: &CardContext<'_>, place: usize, row: &Overtaken) -> Html {
+    let CardContext { texts, on, frame, .. } = context;
     let (later, earlier) = (&*row.later.name.label, &*row.earlier.name.label);
     let sentence = match (row.broken, row.crosses, row.strip) {
         (true, true, _) => texts.overtook(later, earlier),

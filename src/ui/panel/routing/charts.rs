@@ -21,9 +21,9 @@ const TRAP_QUEUES: u32 = 16;
 
 /// Renders load as a column chart, with the hot group's share in its colour.
 fn plot(view: &View<'_>, load: &Load, alt: String) -> Html {
-    let (looked, width) = (view.looked, view.inner());
+    let (results, width) = (view.results, view.inner());
     let together = load.queues.len().div_ceil(MAX_COLUMNS);
-    let look = looked.looks.get(looked.chosen as usize);
+    let look = results.looks.get(results.chosen as usize);
     let column = |(place, queues): (usize, &[u32])| {
         let first = (place * together) as u32;
         let hot = load.hot.filter(|(queue, _)| (first..first + together as u32).contains(queue));
@@ -55,10 +55,10 @@ fn words(load: &Load) -> String {
 
 /// Renders the load-per-queue card.
 pub fn load_card(view: &View<'_>) -> Html {
-    let (looked, texts) = (view.looked, view.texts);
+    let (results, texts) = (view.results, view.texts);
     let share = view.change(|bench, event: Event| bench.share = value_of(&event).parse().ok());
     let pair = |title: String, loads: &[Option<Load>; 2], key: &'static str| {
-        let drawn = [looked.from, looked.to].into_iter().zip(loads).enumerate();
+        let drawn = [results.from, results.to].into_iter().zip(loads).enumerate();
         html! {
             <div {key}>
                 <h4>{ title }</h4>
@@ -71,11 +71,11 @@ pub fn load_card(view: &View<'_>) -> Html {
             </div>
         }
     };
-    let group = looked.list.get(looked.chosen as usize);
-    let hot = group.filter(|_| looked.hot.iter().all(Option::is_some));
-    let none = looked.loads.iter().all(Option::is_none);
+    let group = results.list.get(results.chosen as usize);
+    let hot = group.filter(|_| results.hot.iter().all(Option::is_some));
+    let none = results.loads.iter().all(Option::is_none);
     let body = html! {<>
-        { pair(texts.even().to_owned(), &looked.loads, "even") }
+        { pair(texts.even().to_owned(), &results.loads, "even") }
         { match hot {
             Some(group) => html! {
                 <div key="hot">
@@ -83,11 +83,11 @@ pub fn load_card(view: &View<'_>) -> Html {
                         <span class="small muted">{ texts.share() }</span>
                         <select class="select" onchange={share}>
                             { for SHARES.into_iter().map(|part| html! {
-                                <option key={part} value={part.to_string()} selected={part == looked.share}>{ texts.per_cent(&part.to_string()) }</option>
+                                <option key={part} value={part.to_string()} selected={part == results.share}>{ texts.per_cent(&part.to_string()) }</option>
                             }) }
                         </select>
                     </label>
-                    { pair(texts.hot_of(group, looked.share), &looked.hot, "pair") }
+                    { pair(texts.hot_of(group, results.share), &results.hot, "pair") }
                 </div>
             },
             None => html! { <span key="hot"></span> },
@@ -106,7 +106,7 @@ fn thrown(view: &View<'_>, load: &Load) -> String {
 
 /// Renders the share of groups that change queue, per routing function and new queue count.
 fn moving(view: &View<'_>) -> Html {
-    let (looked, texts) = (view.looked, view.texts);
+    let (results, texts) = (view.results, view.texts);
     let part = |part: &Option<u32>| match part {
         Some(part) => {
             let tenths = (part + 5) / 10;
@@ -119,11 +119,11 @@ fn moving(view: &View<'_>) -> Html {
             <table class="routing-table">
                 <thead><tr>
                     <th scope="col">{ texts.moving() }</th>
-                    { for looked.changes.iter().map(|to| html! { <th key={*to} scope="col">{ texts.change(looked.from, *to) }</th> }) }
+                    { for results.changes.iter().map(|to| html! { <th key={*to} scope="col">{ texts.change(results.from, *to) }</th> }) }
                 </tr></thead>
                 <tbody>
-                    { for looked.moving.iter().map(|(function, parts)| html! {
-                        <tr key={function_name(*function, texts)} class={classes!((*function == looked.function).then_some("is-chosen"))}>
+                    { for results.moving.iter().map(|(function, parts)| html! {
+                        <tr key={function_name(*function, texts)} class={classes!((*function == results.function).then_some("is-chosen"))}>
                             <th scope="row">{ function_name(*function, texts) }</th>
                             { for parts.iter().enumerate().map(|(place, p)| html! { <td key={place}>{ part(p) }</td> }) }
                         </tr>
@@ -138,7 +138,7 @@ fn moving(view: &View<'_>) -> Html {
 pub fn trap_card(view: &View<'_>) -> Html {
     let texts = view.texts;
     let is_min = |group: &&String| lockstep_sim::rules::routing::java_hash(group) == i32::MIN;
-    let text = view.looked.list.iter().find(is_min).map_or(MIN_VALUE_TEXT, String::as_str);
+    let text = view.results.list.iter().find(is_min).map_or(MIN_VALUE_TEXT, String::as_str);
     let cells = trap(text, TRAP_QUEUES);
     let row = |name: &'static str, pick: fn(&TrapCell) -> i32| {
         html! {

@@ -15,34 +15,34 @@ const MAX_SERIES: usize = 26;
 
 /// Renders the row of controls.
 pub fn head(view: &View<'_>, on: &Callback<Msg>) -> Html {
-    let (looked, texts) = (view.looked, view.texts);
+    let (results, texts) = (view.results, view.texts);
     let choose = view.change(|bench, event: Event| {
         let place: usize = value_of(&event).parse().unwrap_or(0);
         bench.function = Function::ALL.get(place).copied();
     });
     let grow = {
-        let (on, looked) = (on.clone(), looked.clone());
+        let (on, results) = (on.clone(), results.clone());
         Callback::from(move |_: MouseEvent| {
-            let text = grow_scenario(&looked.list, looked.function, looked.from, looked.to);
+            let text = grow_scenario(&results.list, results.function, results.from, results.to);
             on.emit(Msg::RunText(text.into()));
         })
     };
-    let empty = looked.list.is_empty();
+    let empty = results.list.is_empty();
     html! {<>
         <h2 key="title">{ texts.title() }</h2>
         <label key="function" class="routing-field">
             <span class="small muted">{ texts.function() }</span>
             <select class="select" onchange={choose} data-testid="function">
                 { for Function::ALL.into_iter().enumerate().map(|(place, function)| html! {
-                    <option key={place} value={place.to_string()} selected={function == looked.function}>{ function_name(function, texts) }</option>
+                    <option key={place} value={place.to_string()} selected={function == results.function}>{ function_name(function, texts) }</option>
                 }) }
             </select>
         </label>
         <div key="counts" class="routing-counts">
             <span class="small muted">{ texts.queues() }</span>
-            { stepper(view, texts.queues_before(), looked.from, |bench, n| bench.from = Some(n)) }
+            { stepper(view, texts.queues_before(), results.from, |bench, n| bench.from = Some(n)) }
             <span class="small muted">{ texts.then() }</span>
-            { stepper(view, texts.queues_after(), looked.to, |bench, n| bench.to = Some(n)) }
+            { stepper(view, texts.queues_after(), results.to, |bench, n| bench.to = Some(n)) }
         </div>
         <button key="grow" class="button primary" title={texts.grow_hint()} disabled={empty} onclick={grow}>
             { sized(Icon::Play, 14) }{ texts.grow() }
@@ -97,7 +97,7 @@ fn Count(props: &CountProps) -> Html {
 
 /// Renders the editable list of message groups.
 pub fn groups(view: &View<'_>, copied: &UseStateHandle<bool>) -> Html {
-    let (looked, texts) = (view.looked, view.texts);
+    let (results, texts) = (view.results, view.texts);
     let oninput = {
         let copied = copied.clone();
         let change = view.change(|bench, text: String| {
@@ -111,24 +111,24 @@ pub fn groups(view: &View<'_>, copied: &UseStateHandle<bool>) -> Html {
     };
     let of_run = view.change(|bench, _: MouseEvent| (bench.text, bench.chosen) = (None, 0));
     let copy = {
-        let (copied, lines) = (copied.clone(), series_lines(&looked.list));
+        let (copied, lines) = (copied.clone(), series_lines(&results.list));
         Callback::from(move |_: MouseEvent| {
             copied.set(crate::platform::clipboard::copy(&lines));
         })
     };
-    let problem = looked.problem.as_ref().map(|problem| match problem {
+    let problem = results.problem.as_ref().map(|problem| match problem {
         NamesProblem::TooMany { line } => texts.too_many(*line),
         NamesProblem::Range { line, word } => texts.bad_range(*line, word),
     });
-    let side = html! { <span class="small muted">{ texts.count(&number(looked.list.len() as i64)) }</span> };
+    let side = html! { <span class="small muted">{ texts.count(&number(results.list.len() as i64)) }</span> };
     let body = html! {<>
         <textarea key="text" class="routing-list" rows="5" spellcheck="false" autocomplete="off" aria-label={texts.groups()}
-            aria-describedby="routing-hint" data-testid="groups" value={looked.text.clone()} {oninput} />
+            aria-describedby="routing-hint" data-testid="groups" value={results.text.clone()} {oninput} />
         <p key="hint" class="small muted" id="routing-hint">{ texts.groups_hint() }</p>
         <p key="problem" class="small routing-problem" role="status">{ problem.unwrap_or_default() }</p>
         <div key="actions" class="editor-actions">
             <button class="button small" onclick={of_run}>{ texts.of_run() }</button>
-            <button class="button small" title={texts.copy_hint()} disabled={looked.list.is_empty()} onclick={copy}>
+            <button class="button small" title={texts.copy_hint()} disabled={results.list.is_empty()} onclick={copy}>
                 { if **copied { texts.copied() } else { texts.copy() } }
             </button>
         </div>

@@ -66,18 +66,18 @@ fn lanes<'a>(rows: &'a [Row], n: u32, of: fn(&Row) -> Landing) -> Vec<Lane<'a>> 
 
 /// Renders the resize diagram card.
 pub fn card(view: &View<'_>) -> Html {
-    let (looked, texts) = (view.looked, view.texts);
+    let (results, texts) = (view.results, view.texts);
     let width = f64::from(view.inner());
     let sides = [
-        lanes(&looked.rows, looked.from, |row| row.from),
-        lanes(&looked.rows, looked.to, |row| row.to),
+        lanes(&results.rows, results.from, |row| row.from),
+        lanes(&results.rows, results.to, |row| row.to),
     ];
     let end = |lanes: &[Lane<'_>]| lanes.last().map_or(0.0, |lane| lane.y + lane.height());
     let height = sides.iter().map(|lanes| end(lanes)).fold(40.0, f64::max) + 4.0;
     let box_w = (width * 0.34).clamp(84.0, 150.0);
     let mut draw = Draw::new();
-    draw.text("from", "routing-count", (0.0, 13.0), texts.n_only(looked.from));
-    draw.text("to", "routing-count end", (width, 13.0), texts.n_only(looked.to));
+    draw.text("from", "routing-count", (0.0, 13.0), texts.n_only(results.from));
+    draw.text("to", "routing-count end", (width, 13.0), texts.n_only(results.to));
     let ends = [box_w - 10.0, width - box_w + 10.0];
     for (side, lanes) in sides.iter().enumerate() {
         let mut inner = Draw::new();
@@ -96,7 +96,7 @@ pub fn card(view: &View<'_>) -> Html {
     };
     let mut inner = Draw::new();
     // Draw moving groups last, so that they are on top.
-    let mut rows: Vec<&Row> = looked.rows.iter().collect();
+    let mut rows: Vec<&Row> = results.rows.iter().collect();
     rows.order_by_key(|row| row.moves());
     for row in rows {
         if let (Some(from), Some(to)) = (y_of(0, row), y_of(1, row)) {
@@ -107,19 +107,19 @@ pub fn card(view: &View<'_>) -> Html {
         }
     }
     draw.group("links", "", (0.0, 0.0), inner);
-    let moved = looked.rows.iter().filter(|row| row.moves()).count() as u32;
-    let alt = texts.row_alt(moved, looked.rows.len(), looked.from, looked.to);
+    let moved = results.rows.iter().filter(|row| row.moves()).count() as u32;
+    let alt = texts.row_alt(moved, results.rows.len(), results.from, results.to);
     let side = html! { <span class="small muted">{ texts.moves_bold() }</span> };
     let hidden = |lanes: &[Lane<'_>], n: u32| {
         n - lanes.iter().filter(|lane| lane.landing.queue().is_some()).count() as u32
     };
-    let empty = hidden(&sides[0], looked.from).max(hidden(&sides[1], looked.to));
+    let empty = hidden(&sides[0], results.from).max(hidden(&sides[1], results.to));
     let body = html! {<>
         <svg key="drawing" class="routing-svg" role="img" aria-label={alt} width={width.to_string()} height={height.to_string()}
             viewBox={format!("0 0 {width} {height}")}>{ draw.finish() }</svg>
         <p key="empty" class="small muted" hidden={empty == 0}>{ texts.empty(empty) }</p>
     </>};
-    views::card("links", &texts.change_of(looked.from, looked.to), "", side, body)
+    views::card("links", &texts.change_of(results.from, results.to), "", side, body)
 }
 
 fn queue_box(
@@ -144,7 +144,7 @@ fn queue_box(
     };
     draw.text("name", class, at, name);
     for (place, row) in lane.rows.iter().enumerate() {
-        let Some((letter, hue)) = view.looked.looks.get(row.place as usize) else { continue };
+        let Some((letter, hue)) = view.results.looks.get(row.place as usize) else { continue };
         let look = Look {
             label: AttrValue::from(letter.clone()),
             hue: Hue(*hue),

@@ -50,19 +50,19 @@ fn bits(bits: &Bits) -> Html {
 
 /// Renders the table of listed groups.
 pub fn card_body(view: &View<'_>) -> Html {
-    let (looked, texts) = (view.looked, view.texts);
-    let with_bits = looked.rows.iter().any(|row| row.bits.is_some());
+    let (results, texts) = (view.results, view.texts);
+    let with_bits = results.rows.iter().any(|row| row.bits.is_some());
     let row = |(row, look): (&Row, &(String, u8))| {
         let place = row.place;
         let choose = view.change(move |bench, _: MouseEvent| bench.chosen = place);
         let class = classes!(
             row.moves().then_some("moves"),
-            (place == looked.chosen).then_some("is-chosen")
+            (place == results.chosen).then_some("is-chosen")
         );
         html! {
             <tr key={place} {class}>
                 <td class="token-cell">{ token(look) }</td>
-                <th scope="row"><button class="link" aria-pressed={(place == looked.chosen).to_string()} onclick={choose}>{ row.group.clone() }</button></th>
+                <th scope="row"><button class="link" aria-pressed={(place == results.chosen).to_string()} onclick={choose}>{ row.group.clone() }</button></th>
                 <td class="mono">{ value(row.number) }</td>
                 <td hidden={!with_bits}>{ row.bits.as_ref().map(bits).unwrap_or_default() }</td>
                 <td>{ landing(row.from, texts) }</td>
@@ -76,9 +76,9 @@ pub fn card_body(view: &View<'_>) -> Html {
                 <thead><tr>
                     <td></td><th scope="col">{ texts.group() }</th><th scope="col">{ texts.value() }</th>
                     <th scope="col" hidden={!with_bits}>{ texts.bits() }</th>
-                    <th scope="col">{ texts.of(looked.from) }</th><th scope="col">{ texts.of(looked.to) }</th>
+                    <th scope="col">{ texts.of(results.from) }</th><th scope="col">{ texts.of(results.to) }</th>
                 </tr></thead>
-                <tbody>{ for looked.rows.iter().zip(&looked.looks).map(row) }</tbody>
+                <tbody>{ for results.rows.iter().zip(&results.looks).map(row) }</tbody>
             </table>
         </div>
     }
@@ -86,16 +86,16 @@ pub fn card_body(view: &View<'_>) -> Html {
 
 /// Renders the card of listed groups.
 pub fn list_card(view: &View<'_>) -> Html {
-    let (looked, texts) = (view.looked, view.texts);
-    let more = looked.list.len() - looked.rows.len();
-    let note = match looked.rows.first().and_then(|row| row.bits.as_ref()) {
+    let (results, texts) = (view.results, view.texts);
+    let more = results.list.len() - results.rows.len();
+    let note = match results.rows.first().and_then(|row| row.bits.as_ref()) {
         Some(Bits { bits, fresh }) => {
             let (large, small) = (bits.len() as u32, bits.len() as u32 - fresh);
-            let (fewer, many) = (looked.from.min(looked.to), looked.from.max(looked.to));
+            let (fewer, many) = (results.from.min(results.to), results.from.max(results.to));
             texts.who_moves(small, large, fewer, many)
         }
-        None if looked.function == Function::RoundRobin => texts.turn_note().to_owned(),
-        None if matches!(looked.function, Function::Sdk(_)) => texts.endpoint().to_owned(),
+        None if results.function == Function::RoundRobin => texts.turn_note().to_owned(),
+        None if matches!(results.function, Function::Sdk(_)) => texts.endpoint().to_owned(),
         None => String::new(),
     };
     let body = html! {<>
@@ -103,18 +103,18 @@ pub fn list_card(view: &View<'_>) -> Html {
         <p key="more" class="small muted" hidden={more == 0}>{ texts.listed(&number(more as i64)) }</p>
         <p key="note" class="small routing-note">{ note }</p>
     </>};
-    card("list", function_name(looked.function, texts), "", Html::default(), body)
+    card("list", function_name(results.function, texts), "", Html::default(), body)
 }
 
 /// Renders the result of every routing function for the selected group.
 pub fn every(view: &View<'_>) -> Html {
-    let (looked, texts) = (view.looked, view.texts);
-    let Some(group) = looked.list.get(looked.chosen as usize) else {
+    let (results, texts) = (view.results, view.texts);
+    let Some(group) = results.list.get(results.chosen as usize) else {
         return card("every", texts.every(), texts.none(), Html::default(), Html::default());
     };
-    let of = |function: Function, n: u32| function.landing(group, looked.chosen, n);
+    let of = |function: Function, n: u32| function.landing(group, results.chosen, n);
     let row = |function: Function| {
-        let (from, to) = (of(function, looked.from), of(function, looked.to));
+        let (from, to) = (of(function, results.from), of(function, results.to));
         let platform = from == Landing::Platform;
         let shown =
             if platform { texts.platform().to_owned() } else { value(function.number(group)) };
@@ -140,7 +140,7 @@ pub fn every(view: &View<'_>) -> Html {
         let list: Vec<String> = queues.iter().map(|queue| format!("q{queue}")).collect();
         (list.len() > 1).then(|| texts.disagree(count, &list.join(", ")))
     };
-    let note = [looked.from, looked.to]
+    let note = [results.from, results.to]
         .into_iter()
         .find_map(disagreement)
         .unwrap_or_else(|| texts.agree().to_owned());
@@ -149,7 +149,7 @@ pub fn every(view: &View<'_>) -> Html {
             <table class="routing-table">
                 <thead><tr>
                     <th scope="col">{ texts.function() }</th><th scope="col">{ texts.value() }</th>
-                    <th scope="col">{ texts.of(looked.from) }</th><th scope="col">{ texts.of(looked.to) }</th>
+                    <th scope="col">{ texts.of(results.from) }</th><th scope="col">{ texts.of(results.to) }</th>
                 </tr></thead>
                 <tbody>{ for Function::ALL.into_iter().map(row) }</tbody>
             </table>

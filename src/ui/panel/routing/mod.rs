@@ -13,7 +13,7 @@ use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::throttle::use_width;
-use super::views::is_two;
+use super::views::fits_two_columns;
 use crate::i18n::views::RoutingText;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
@@ -52,7 +52,7 @@ pub struct Props {
 
 /// Resolved inputs and the routing results computed from them.
 #[derive(Clone, Debug, PartialEq)]
-struct Looked {
+struct RoutingResults {
     text: String,
     list: Vec<String>,
     problem: Option<NamesProblem>,
@@ -74,13 +74,13 @@ struct Looked {
 
 /// Defaults taken from the run: its message groups, queue count and first producer's selector.
 #[derive(Clone, PartialEq)]
-struct OfRun {
+struct RunDefaults {
     keys: Vec<(String, String, u8)>,
     queues: u32,
     function: Function,
 }
 
-fn of_run(frame: &Frame) -> OfRun {
+fn of_run(frame: &Frame) -> RunDefaults {
     let core = frame.core.read();
     let names = &core.session.world().shared.names;
     let keyed = (0..).zip(&names.series).filter_map(|(id, series)| {
@@ -97,7 +97,7 @@ fn of_run(frame: &Frame) -> OfRun {
     }
     let consistent =
         |port: &lockstep_view::stage::PortView| matches!(port.rule, Rule::Consistent { .. });
-    OfRun {
+    RunDefaults {
         keys,
         queues: frame.stage.topic.as_ref().map_or(4, |topic| topic.write_queues.max(1)),
         function: match frame.stage.ports.first() {
@@ -108,7 +108,7 @@ fn of_run(frame: &Frame) -> OfRun {
 }
 
 /// Resolves the inputs and computes the routing results.
-fn look(bench: &Bench, run: &OfRun) -> Looked {
+fn look(bench: &Bench, run: &RunDefaults) -> RoutingResults {
     let text = bench.text.clone().unwrap_or_else(|| {
         run.keys.iter().map(|(key, ..)| key.as_str()).collect::<Vec<_>>().join("\n")
     });
@@ -132,7 +132,7 @@ fn look(bench: &Bench, run: &OfRun) -> Looked {
         .collect();
     let rows = rows(&list, MAX_LISTED, function, from, to);
     let both = |f: &dyn Fn(u32) -> Option<Load>| [f(from), f(to)];
-    Looked {
+    RoutingResults {
         looks: looks(&rows, run),
         loads: both(&|n| load(&list, function, n)),
         hot: both(&|n| hot_load(&list, function, n, (chosen, share))),
@@ -151,7 +151,7 @@ fn look(bench: &Bench, run: &OfRun) -> Looked {
 }
 
 /// Assigns letters and colours. Groups from the run keep theirs; others get unused letters.
-fn looks(rows: &[Row], run: &OfRun) -> Vec<(String, u8)> {
+fn looks(rows: &[Row], run: &RunDefaults) -> Vec<(String, u8)> {
     let of_run = |group: &str| run.keys.iter().find(|(key, ..)| key == group);
     let taken = |letter: &String| {
         rows.iter().filter_map(|row| of_run(&row.group)).any(|(_, name, _)| name == letter)
@@ -199,13 +199,13 @@ pub fn RoutingTab(props: &Props) -> Html {
     let node = use_node_ref();
     let width = use_width(&node);
     let run = of_run(frame);
-    let looked = use_memo(((**bench).clone(), run), |(bench, run)| look(bench, run));
+    let results = use_memo(((**bench).clone(), run), |(bench, run)| look(bench, run));
     let texts = RoutingText(frame.locale);
     let copied = use_state(|| false);
-    let view = View { looked: &looked, texts, width, bench };
+    let view = View { results: &results, texts, width, bench };
     html! {<>
         <div key="head" class="routing-head">{ controls::head(&view, on) }</div>
-        <div key="grid" class={classes!("view-grid", "is-routing", is_two(width).then_some("is-two"))} ref={node}>
+        <div key="grid" class={classes!("view-grid", "is-routing", fits_two_columns(width).then_some("is-two"))} ref={node}>
             { if width > 0 { cards(&view, &copied) } else { Html::default() } }
         </div>
     </>}
@@ -213,7 +213,7 @@ pub fn RoutingTab(props: &Props) -> Html {
 
 /// Context shared by the cards.
 struct View<'a> {
-    looked: &'a Looked,
+    results: &'a RoutingResults,
     texts: RoutingText,
     width: u32,
     bench: &'a UseStateHandle<Bench>,
@@ -222,7 +222,7 @@ struct View<'a> {
 impl View<'_> {
     /// Width inside a card, in pixels.
     fn inner(&self) -> u32 {
-        let columns = if is_two(self.width) { 2 } else { 1 };
+        let columns = if fits_two_columns(self.width) { 2 } else { 1 };
         ((self.width - 14 * (columns - 1)) / columns).saturating_sub(34)
     }
 
