@@ -1,4 +1,4 @@
-//! The facts of a run by what they are about, read once as they come.
+//! Incremental index from each entity to the facts that mention it.
 
 use std::collections::BTreeMap;
 
@@ -6,23 +6,23 @@ use lockstep_sim::base::ids::{ClientId, MessageQueue, MsgId};
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::participants::participants;
 
-/// No fact.
+/// Sentinel for "no fact".
 const NONE: u32 = u32::MAX;
-/// The chains that a fact is in: of a message, a consumer, a queue, and of the message's places alone.
+/// Slots of a fact's linked lists: by message, by consumer, by queue, and by message location.
 const MESSAGE: usize = 0;
 const CLIENT: usize = 1;
 const QUEUE: usize = 2;
 const PLACE: usize = 3;
 
-/// The facts about each message, queue and consumer, and those of commands. Each fact points to the
-/// one before it about the same thing. Facts that no chain of causes goes over are left out for queues
-/// and consumers. What says where a message lies has a chain of its own: a message that fails for an
-/// hour stays in one place.
+/// An index of facts by message, queue, consumer and command. Each fact links to the previous one
+/// about the same entity. The queue and consumer lists omit routine facts that no causal chain
+/// uses. Location changes have their own list, because a message that fails for an hour produces
+/// many facts without moving.
 #[derive(Clone, Debug, Default)]
 pub struct FactIndex {
     seen: usize,
     generation: u32,
-    /// For each fact the one before it in each chain.
+    /// For each fact, the previous fact in each of the four lists.
     before: Vec<[u32; 4]>,
     messages: Vec<u32>,
     places: Vec<u32>,
@@ -31,7 +31,7 @@ pub struct FactIndex {
     commands: BTreeMap<u32, u32>,
 }
 
-/// Indices of facts about one thing, the newest first.
+/// An iterator over the indices of the facts about one entity, newest first.
 #[derive(Clone, Copy, Debug)]
 pub struct Newest<'a> {
     before: &'a [[u32; 4]],
@@ -55,7 +55,7 @@ impl Iterator for Newest<'_> {
 }
 
 impl Newest<'_> {
-    /// The same, the oldest first.
+    /// Collects the indices, oldest first.
     pub fn oldest_first(self) -> Vec<u32> {
         let mut all: Vec<u32> = self.collect();
         all.reverse();
@@ -64,14 +64,14 @@ impl Newest<'_> {
 }
 
 impl FactIndex {
-    /// A ledger of all these facts.
+    /// Builds an index of these facts.
     pub fn of(facts: &[FactRecord]) -> Self {
         let mut ledger = Self::default();
         ledger.update(facts, 0);
         ledger
     }
 
-    /// Reads the facts that are new. Another generation starts anew.
+    /// Indexes the facts added since the last call. A different `generation` rebuilds the index.
     pub fn update(&mut self, facts: &[FactRecord], generation: u32) {
         if generation != self.generation || facts.len() < self.seen {
             *self = Self { generation, ..Self::default() };
@@ -96,7 +96,7 @@ impl FactIndex {
                 before[PLACE] = std::mem::replace(entry(&mut self.places, msg.index()), index);
             }
         }
-        // What happens to a message is looked up by the message, with few exceptions.
+        // With few exceptions, facts about a message are indexed only under that message.
         if named.msg.is_none() && !is_routine(fact) || is_of_queue(fact) {
             if let Some(client) = named.client {
                 before[CLIENT] = std::mem::replace(entry(&mut self.clients, client.index()), index);
@@ -113,48 +113,49 @@ impl FactIndex {
         Newest { before: &self.before, kind, next, count }
     }
 
-    /// The facts about a message among the first `count` facts, the newest first.
+    /// Returns the facts about a message among the first `count` facts, newest first.
     pub fn newest_of(&self, msg: MsgId, count: usize) -> Newest<'_> {
         self.newest(MESSAGE, self.messages.get(msg.index()), count)
     }
 
-    /// Those of them that say where it lies: stored, put under a delay, made a dead letter.
+    /// Like [`Self::newest_of`], limited to location changes: stored, scheduled or dead-lettered.
     pub fn places_of(&self, msg: MsgId, count: usize) -> Newest<'_> {
         self.newest(PLACE, self.places.get(msg.index()), count)
     }
 
-    /// The facts about a consumer, the newest first.
+    /// Returns the facts about a consumer among the first `count` facts, newest first.
     pub fn newest_of_client(&self, client: ClientId, count: usize) -> Newest<'_> {
         self.newest(CLIENT, self.clients.get(client.index()), count)
     }
 
-    /// The facts about a queue, the newest first.
+    /// Returns the facts about a queue among the first `count` facts, newest first.
     pub fn newest_of_queue(&self, queue: MessageQueue, count: usize) -> Newest<'_> {
         self.newest(QUEUE, self.queues.get(&queue), count)
     }
 
-    /// Indices of the facts about a message among the first `count` facts, oldest first.
+    /// Returns the facts about a message among the first `count` facts, oldest first.
     pub fn message(&self, msg: MsgId, count: usize) -> Vec<u32> {
         self.newest_of(msg, count).oldest_first()
     }
 
-    /// The same for a consumer.
+    /// Returns the facts about a consumer among the first `count` facts, oldest first.
     pub fn client(&self, client: ClientId, count: usize) -> Vec<u32> {
         self.newest_of_client(client, count).oldest_first()
     }
 
-    /// The same for a queue.
+    /// Returns the facts about a queue among the first `count` facts, oldest first.
     pub fn queue(&self, queue: MessageQueue, count: usize) -> Vec<u32> {
         self.newest_of_queue(queue, count).oldest_first()
     }
 
-    /// The fact that says what became of a command of the journal.
+    /// Returns the fact that records a journal command's result, if it is among the first `count`
+    /// facts.
     pub fn command(&self, index: u32, count: usize) -> Option<u32> {
         self.commands.get(&index).copied().filter(|fact| (*fact as usize) < count)
     }
 }
 
-/// Facts that say where a message lies.
+/// Whether a fact changes the location of a message.
 fn is_place(fact: &Fact) -> bool {
     matches!(
         fact,
@@ -162,12 +163,12 @@ fn is_place(fact: &Fact) -> bool {
     )
 }
 
-/// Facts about a message that explain its queue or its consumer as well.
+/// Whether a fact about a message is also indexed under its queue and consumer.
 fn is_of_queue(fact: &Fact) -> bool {
     matches!(fact, Fact::QueueSuspended { .. } | Fact::ConsumeTimedOut { .. })
 }
 
-/// What happens all the time and leads to nothing: no chain of causes goes over it.
+/// Whether a fact is frequent bookkeeping that no causal chain uses.
 fn is_routine(fact: &Fact) -> bool {
     matches!(
         fact,

@@ -1,4 +1,4 @@
-//! Measures the engine natively; `cargo xtask bench` runs it and then the same in Chromium.
+//! Native engine benchmark. `cargo xtask bench` runs it and then the same benchmark in Chromium.
 #![allow(clippy::print_stdout, reason = "a measurement prints")]
 #![allow(clippy::disallowed_types, reason = "the clock is the caller's, not the core's")]
 

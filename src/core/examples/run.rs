@@ -1,4 +1,4 @@
-//! Prints the facts of a scenario file, raw; a scratch pad for people who change the engine.
+//! Prints the raw facts of a scenario file, for debugging changes to the engine.
 #![allow(clippy::print_stdout, reason = "an example prints")]
 #![allow(clippy::disallowed_methods, reason = "an example reads its file")]
 

@@ -1,5 +1,5 @@
-//! Loads for measuring the engine. The caller brings the clock, so the same code measures natively
-//! and in a browser.
+//! Benchmarks of the simulation engine. The caller supplies the clock, so the same code runs
+//! natively and in a browser.
 
 use lockstep_analysis::explain::{reason, waiting, Run};
 use lockstep_analysis::index::FactIndex;
@@ -14,26 +14,26 @@ use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::runtime::agenda::Agenda;
 use lockstep_sim::session::Session;
 
-/// What was measured. Rates are events for each second of the caller's clock.
+/// Benchmark results. Rates are per second of the caller's clock.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Report {
-    /// Events a second of a run with facts recorded and checked.
+    /// Events per second, with facts recorded and guarantees checked.
     pub engine_per_second: f64,
-    /// Events of that run.
+    /// Number of events in that run.
     pub engine_events: u32,
-    /// Facts of that run.
+    /// Number of facts in that run.
     pub engine_facts: usize,
-    /// Hash at its end: equal on every platform.
+    /// Final hash of that run, identical on every platform.
     pub engine_hash: u64,
-    /// Events a second of the same run without checks.
+    /// Events per second of the same run without checks.
     pub unchecked_per_second: f64,
-    /// Events a second with checks and with the ledger that reasons are looked up in, read as it goes.
+    /// Events per second with checks and with an incrementally updated [`FactIndex`].
     pub explained_per_second: f64,
-    /// Reasons a second: why each of the messages that wait is where it is.
+    /// Message status queries ([`reason`]) per second.
     pub reasons_per_second: f64,
-    /// Pops and pushes a second of a bare agenda.
+    /// Pop-and-push pairs per second on the event queue alone.
     pub agenda_per_second: f64,
-    /// Events of the run in which seeks were measured.
+    /// Number of events in the run used for the seek benchmarks.
     pub seek_events: u32,
     /// Median and 95th percentile of a seek to a random event, in ms.
     pub seek_ms: (f64, f64),
@@ -41,8 +41,9 @@ pub struct Report {
     pub back_ms: (f64, f64),
 }
 
-/// A topic with 64 queues, an orderly group of four consumers, `messages` over 500 message groups,
-/// one in 5 000 of which fails once: locks, renewals, suspends, pulls and offsets all take part.
+/// Returns the benchmark session: a topic with 64 queues, an orderly consumer group of four, and
+/// `messages` messages over 500 message groups, of which five fail once. It exercises locks,
+/// renewals, suspensions, pulls and offsets.
 pub fn load(messages: u32) -> Session {
     let own = str::to_owned;
     let mut commands = vec![
@@ -95,7 +96,7 @@ pub fn load(messages: u32) -> Session {
     Session::new(7, Model::named("5.3").unwrap_or_else(|| unreachable!("5.3 is known")), commands)
 }
 
-/// Runs all measurements; `now_ms` is the caller's clock.
+/// Runs all benchmarks; `now_ms` is the caller's clock.
 pub fn run(now_ms: &dyn Fn() -> f64) -> Report {
     let (engine_per_second, session) = best_of(3, now_ms, || {
         let mut session = load(100_000);
@@ -145,7 +146,7 @@ fn best_of<T>(
     best
 }
 
-/// The run with everything that explanations need kept up with it.
+/// Measures events per second while keeping the fact index up to date.
 fn explained(now_ms: &dyn Fn() -> f64) -> f64 {
     const EVERY: u32 = 64;
     let mut session = load(100_000);
@@ -159,7 +160,7 @@ fn explained(now_ms: &dyn Fn() -> f64) -> f64 {
     f64::from(session.event()) / (now_ms() - begin) * 1e3
 }
 
-/// Asks for every message of a run in its midst why it is where it is.
+/// Measures status queries per second over all messages in the middle of a run.
 fn reasons(now_ms: &dyn Fn() -> f64) -> f64 {
     let mut session = load(20_000);
     session.run_until(2_000);
@@ -176,7 +177,7 @@ fn reasons(now_ms: &dyn Fn() -> f64) -> f64 {
     }
 }
 
-/// Pop one, push one, with 128 events waiting: what the agenda alone costs.
+/// Measures the event queue alone: one pop and one push per round, with 128 events pending.
 fn bare_agenda(now_ms: &dyn Fn() -> f64) -> f64 {
     const ROUNDS: u32 = 2_000_000;
     let mut agenda = Agenda::default();
@@ -192,7 +193,7 @@ fn bare_agenda(now_ms: &dyn Fn() -> f64) -> f64 {
     f64::from(ROUNDS) / (now_ms() - begin) * 1e3
 }
 
-/// Seeks to 200 pseudo-random events, and 200 single steps back.
+/// Measures 200 seeks to pseudo-random events and 200 single steps back.
 fn seeks(session: &mut Session, now_ms: &dyn Fn() -> f64) -> ((f64, f64), (f64, f64)) {
     let last = session.recorded_events().max(1);
     let mut state: u32 = 12_345;

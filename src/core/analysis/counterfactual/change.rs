@@ -1,84 +1,84 @@
-//! Changes of a run, and what they do.
+//! Types for counterfactuals: a change to a run and its intended effect.
 
 use lockstep_sim::base::ids::{GroupId, MessageGroupId, Ms, MsgId};
 use lockstep_sim::model::{Blocking, Version};
 use lockstep_sim::protocol::command::Command;
 
-/// A change, and what it does.
+/// A change to a run, with its intended effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counterfactual {
-    /// What is changed.
+    /// The change.
     pub change: Change,
-    /// What that does.
+    /// The intended effect.
     pub effect: Effect,
 }
 
-/// What is changed.
+/// A change to a run. Every variant except `Now` replays the run from the start.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// Commands that are given now.
+    /// Issues commands at the current time.
     Now(Vec<Command>),
-    /// Commands that are given at an instant of the run, which begins anew.
+    /// Adds commands at a given time.
     From {
-        /// When.
+        /// Time of the commands, in ms.
         at_ms: Ms,
-        /// Which.
+        /// Commands to add.
         commands: Vec<Command>,
     },
-    /// Other commands in place of some of the journal, by their numbers; the run begins anew.
+    /// Replaces journal commands, by index.
     Instead(Vec<(u32, Command)>),
-    /// Without some commands of the journal; the run begins anew.
+    /// Removes journal commands, by index.
     Without(Vec<u32>),
-    /// Some commands of the journal at other instants, by their numbers; the run begins anew.
+    /// Moves journal commands to other times, by index.
     Moved(Vec<(u32, Ms)>),
-    /// Another model of blocking; the run begins anew.
+    /// Uses another blocking model.
     Blocking(Blocking),
-    /// Another release of broker and clients; the run begins anew.
+    /// Uses another RocketMQ release for the broker and clients.
     Release(Version),
 }
 
 impl Change {
-    /// True when it is given at the present; otherwise the run begins anew.
+    /// Whether the change applies at the current time, without a replay.
     pub fn is_now(&self) -> bool {
         matches!(self, Self::Now(_))
     }
 }
 
-/// What a change does: something happens that would not happen, or happens earlier.
+/// The intended effect of a change: an event that would otherwise occur later or never.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Effect {
-    /// A group begins to handle a message earlier.
+    /// A consumer group starts processing a message.
     Handled {
         /// Message.
         msg: MsgId,
         /// Consumer group.
         group: GroupId,
     },
-    /// A group is done with a message earlier: acknowledged, or a dead letter.
+    /// A consumer group finishes a message: it is acknowledged or dead-lettered.
     Finished {
         /// Message.
         msg: MsgId,
         /// Consumer group.
         group: GroupId,
     },
-    /// A failed message of a group with a concurrent listener goes back to the broker.
+    /// A message that failed in a concurrent listener is sent back to the broker.
     SentBack {
         /// Message.
         msg: MsgId,
         /// Consumer group.
         group: GroupId,
     },
-    /// A message is stored earlier.
+    /// A message is stored.
     Stored {
         /// Message.
         msg: MsgId,
     },
-    /// A command is carried out.
+    /// A command is accepted.
     Applied {
-        /// Its number.
+        /// Journal index of the command.
         index: u32,
     },
-    /// The order of a message group is not broken.
+    /// The order of a message group is preserved.
     OrderKept {
         /// Message group.
         series: MessageGroupId,

@@ -1,4 +1,4 @@
-//! Changes on the side of the consumers and the broker.
+//! Candidate changes to consumers and the broker.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::nodes::consumer::process::Process;
@@ -12,7 +12,7 @@ use crate::explain::faults::{self, Fault};
 use crate::explain::{causes, grpc, message, Longer, Refusing, SkippedBy};
 
 impl Making<'_, '_> {
-    /// The proxy of a gRPC consumer serves again what it is told to refuse.
+    /// Suggests that a gRPC consumer's proxy stop rejecting this kind of request.
     pub(super) fn serve(&mut self, client: ClientId, request: RequestKind) {
         let world = self.run.world;
         let grpc = world.clients.get(client.index()).and_then(Process::grpc);
@@ -23,7 +23,7 @@ impl Making<'_, '_> {
         }
     }
 
-    /// Requests are served: the proxy does so, or the broker had not gone.
+    /// Suggests fixes for rejected requests: restore the proxy, or remove the broker outage.
     pub(super) fn refused(
         &mut self,
         msg: MsgId,
@@ -50,7 +50,7 @@ impl Making<'_, '_> {
         self.leave_out(faults::faults(run).into_iter().filter(stops).collect());
     }
 
-    /// The member that subscribes to something else leaves.
+    /// Suggests stopping the group member that has a different subscription.
     fn unlike_gone(&mut self, client: ClientId) {
         let of = self.run.world.clients.get(client.index()).map(Process::group);
         let unlike = self.run.facts.iter().rev().find_map(|record| match record.fact {
@@ -65,8 +65,8 @@ impl Making<'_, '_> {
         }
     }
 
-    /// Whoever was delivered a message, or gets it by a repeat of its receive, goes on if it stands still, and
-    /// is reached if it is cut off.
+    /// Suggests resuming or reconnecting the consumer that holds a message, or that will get it by
+    /// repeating its receive.
     pub(super) fn reached_again(
         &mut self,
         msg: MsgId,
@@ -91,7 +91,7 @@ impl Making<'_, '_> {
         }
     }
 
-    /// The application acknowledges what it holds.
+    /// Suggests that the application acknowledge the message it holds.
     pub(super) fn acknowledge(&mut self, msg: MsgId, holder: Option<ClientId>) {
         let Some(client) = holder else { return };
         let process = self.run.world.clients.get(client.index());
@@ -105,7 +105,7 @@ impl Making<'_, '_> {
         self.clean_end(client);
     }
 
-    /// The receive asked for the shortest invisible time.
+    /// Suggests receiving with the minimum invisible duration.
     pub(super) fn less_invisible(&mut self, holder: Option<ClientId>) {
         let Some(client) = holder else { return };
         let name = self.name(client);
@@ -119,7 +119,7 @@ impl Making<'_, '_> {
         self.add(Change::Instead(vec![(index, command)]));
     }
 
-    /// The lock's owner had stopped cleanly, or the lease were shorter.
+    /// Suggests a clean shutdown of the lock owner, or a shorter lock lease.
     pub(super) fn lock_held(&mut self, owner: ClientId, gone: bool) {
         if gone {
             self.clean_end(owner);
@@ -131,7 +131,7 @@ impl Making<'_, '_> {
         self.now(Command::SetConstant { name, value: 1_000 });
     }
 
-    /// The process had stopped cleanly instead of the way it ended.
+    /// Suggests replacing a consumer's crash or hang with a clean shutdown.
     pub(super) fn clean_end(&mut self, client: ClientId) {
         let name = self.name(client);
         let stop = |c: &Command| matches!(c, Command::StopConsumer { name: n, how } if *n == name && *how != StopKind::Clean);
@@ -141,23 +141,23 @@ impl Making<'_, '_> {
         }
     }
 
-    /// A member that is silent comes back, is noticed earlier, or had ended cleanly.
+    /// Suggests that an unresponsive member return, be expired sooner, or shut down cleanly.
     pub(super) fn absent(&mut self, client: ClientId) {
         let name = self.name(client);
         if let Some(index) = causes::last_command(self.run, |c| causes::starts(c, &name)) {
             self.now(self.run.journal[index as usize].1.clone());
         }
         self.now(Command::ResumeConsumer { name });
-        // Whoever lives sends heartbeats, and has to stay a member.
+        // The timeout must exceed the heartbeat interval, or live members would expire too.
         let beat_ms = self.run.world.shared.model.heartbeat_broker_interval_ms;
         let name = "CHANNEL_EXPIRED_TIMEOUT".to_owned();
-        // It is a constant of the broker's code, and looks that are due are not put forward.
+        // Set from the start: the broker hard-codes it, and scheduled scans are not moved forward.
         let earlier = Command::SetConstant { name, value: beat_ms + 5_000 };
         self.add(Change::From { at_ms: 0, commands: vec![earlier] });
         self.clean_end(client);
     }
 
-    /// A consumer starts: the last one again, or one of its kind.
+    /// Suggests restarting the last consumer, or else starting a new one.
     pub(super) fn consumer(&mut self, group: GroupId, last: Option<ClientId>) {
         let name = last.map(|c| self.name(c));
         let again = name.and_then(|name| {
@@ -176,7 +176,7 @@ impl Making<'_, '_> {
         self.now(Command::Heal { a, b: b.to_owned() });
     }
 
-    /// The application asks.
+    /// Suggests that a scripted `SimpleConsumer` call `receive`.
     pub(super) fn receive(&mut self, client: ClientId) {
         let consumer = self.name(client);
         let kind =
@@ -188,7 +188,7 @@ impl Making<'_, '_> {
         }
     }
 
-    /// More threads from the beginning.
+    /// Suggests starting the consumer with more threads.
     pub(super) fn threads(&mut self, client: ClientId, group: GroupId) {
         let name = self.name(client);
         let Some(index) = causes::last_command(self.run, |c| causes::starts(c, &name)) else {
@@ -219,7 +219,7 @@ impl Making<'_, '_> {
         self.add(Change::Instead(vec![(index, command)]));
     }
 
-    /// As many read queues as write queues.
+    /// Suggests raising the read queue count to the write queue count.
     pub(super) fn readable(&mut self, queue: MessageQueue) {
         let topic = &self.run.world.shared.names.topics[queue.topic.index()];
         let queues = topic.write_queues.max(queue.id + 1);
@@ -241,7 +241,7 @@ impl Making<'_, '_> {
         }
     }
 
-    /// Nobody of the group asks for tags of the topic.
+    /// Suggests removing the consumer group's tag filters for the topic.
     fn unfiltered(&mut self, queue: MessageQueue, group: GroupId) {
         let world = self.run.world;
         let names = &world.shared.names;
@@ -275,7 +275,7 @@ impl Making<'_, '_> {
     }
 }
 
-/// Whether a command makes a SimpleConsumer receive.
+/// Whether a command makes this `SimpleConsumer` receive.
 fn is_ask_of(command: &Command, consumer: &str) -> bool {
     match command {
         Command::Pop(PopCommand::Receive { consumer: of, .. }) => of == consumer,
@@ -286,7 +286,7 @@ fn is_ask_of(command: &Command, consumer: &str) -> bool {
     }
 }
 
-/// The invisible time that such a command asks for, in ms.
+/// Returns the invisible duration that such a command requests, in ms.
 fn invisible_of(command: &mut Command) -> Option<&mut Ms> {
     match command {
         Command::Pop(

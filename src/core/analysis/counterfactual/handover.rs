@@ -1,4 +1,4 @@
-//! Changes by which a consumer parts with a queue, or takes it anew.
+//! Candidate changes that make a consumer release or reacquire a queue sooner.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
 use lockstep_sim::nodes::consumer::status::Status;
@@ -8,12 +8,13 @@ use lockstep_sim::protocol::fact::{Fact, StopKind};
 use super::{Change, Making};
 use crate::explain::{causes, handover, message};
 
-/// Longer than a pull is held (`BROKER_SUSPEND_MAX_TIME_MILLIS`) and answered.
+/// A `pullMaxIdleTime` just above the long-polling time (`BROKER_SUSPEND_MAX_TIME_MILLIS`) plus the
+/// response time.
 pub(crate) const SHORT_IDLE_MS: Ms = 30_000;
 
 impl Making<'_, '_> {
-    /// A queue is given away: the call that stood in the way were shorter, the next try came sooner, or its
-    /// consumer stops.
+    /// Suggests fixes for a postponed queue release: a shorter listener call, more frequent
+    /// rebalancing, or stopping the consumer.
     pub(super) fn parting(&mut self, msg: MsgId, group: GroupId, client: ClientId) {
         let run = self.run;
         let queue = message::lies_in(run, msg, group);
@@ -27,8 +28,8 @@ impl Making<'_, '_> {
         self.now(Command::StopConsumer { name, how: StopKind::Clean });
     }
 
-    /// A queue that its consumer dropped and is allocated again: a member that has left comes back and takes it, the
-    /// call had been shorter, or such a queue leaves the table earlier.
+    /// Suggests fixes for a dropped queue that is reassigned to the same consumer: start another
+    /// member, shorten the listener call, or expire the dropped queue sooner.
     pub(super) fn returned(&mut self, msg: MsgId, group: GroupId, client: ClientId) {
         let run = self.run;
         let left = run.world.clients.iter().rev().filter(|process| {
@@ -52,7 +53,7 @@ impl Making<'_, '_> {
         self.add(Change::From { at_ms: 0, commands: vec![idle] });
     }
 
-    /// Rounds come more often, or one begins because somebody joins.
+    /// Suggests rebalancing more often, or triggering a rebalance by adding a consumer.
     pub(super) fn rounds(&mut self, group: GroupId) {
         let rounds = "rocketmq.client.rebalance.waitInterval";
         let name = rounds.to_owned();

@@ -1,4 +1,4 @@
-//! Changes of what listeners do with a message, and of what is skipped for it.
+//! Candidate changes to listener behaviour, and offset resets that skip a message.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
 use lockstep_sim::base::listener::Outcome;
@@ -11,7 +11,7 @@ use super::{Change, Making};
 use crate::explain::{causes, message, ownership, rollback, Doing, Reason, Run};
 
 impl Making<'_, '_> {
-    /// The outcome of a message's next calls.
+    /// Suggests that the next listener calls for a message succeed.
     pub(super) fn succeeds(&mut self, msg: MsgId, group: GroupId) {
         if self.key_rule_gone(msg, group) {
             return;
@@ -20,7 +20,8 @@ impl Making<'_, '_> {
         self.now(Command::Handle(rule));
     }
 
-    /// What the scenario says about a message's calls were not so: it succeeds, it takes no time.
+    /// Suggests overriding a message's listener rules from the start: it succeeds, or takes no
+    /// time.
     pub(super) fn succeeds_from_start(&mut self, msg: MsgId, group: GroupId) {
         let shared = &self.run.world.shared;
         let (at_ms, label) = (shared.message(msg).built_ms, Some(shared.label(msg)));
@@ -41,8 +42,9 @@ impl Making<'_, '_> {
         }
     }
 
-    /// What a consumer fails because it handles another key only: it handled all of them, or lets it
-    /// pass. True when that is why the message fails; no rule about the message changes it.
+    /// If a message fails because its consumer accepts only another key, suggests removing that
+    /// restriction or returning success for other keys. Returns whether that is the cause, in which
+    /// case a per-message rule would have no effect.
     fn key_rule_gone(&mut self, msg: MsgId, group: GroupId) -> bool {
         let run = self.run;
         let Some(change) = other_key(run, msg, group) else { return false };
@@ -74,7 +76,7 @@ impl Making<'_, '_> {
         }
     }
 
-    /// A failed orderly message: it succeeds, it is given up, it is skipped.
+    /// Suggests fixes for a failing orderly message: let it succeed, or lower the retry limit.
     pub(super) fn failing(&mut self, msg: MsgId, group: GroupId) {
         if let Some(by) = rollback::rolled_back_by(self.run, msg, group) {
             let rule = self.rule(by, group, Some(Outcome::Commit), None);
@@ -138,7 +140,7 @@ impl Making<'_, '_> {
         of(a) == of(b)
     }
 
-    /// Commands right after a consumer group was created.
+    /// Suggests running `commands` right after the consumer group is created.
     pub(super) fn at_creation_of(&mut self, group: &str, commands: Vec<Command>) {
         let created = self.run.journal.iter().find_map(|(at_ms, c)| match c {
             Command::CreateGroup { name, .. } if name == group => Some(*at_ms),
@@ -149,14 +151,14 @@ impl Making<'_, '_> {
         }
     }
 
-    /// Only the message group waits, as in the articles.
+    /// Suggests blocking only the message group instead of the whole queue.
     pub(super) fn message_group_only(&mut self, msg: MsgId, head: MsgId) {
         if self.run.world.shared.model.blocking == Blocking::Queue && !self.same_series(msg, head) {
             self.add(Change::Blocking(Blocking::MessageGroup));
         }
     }
 
-    /// The operator skips a message.
+    /// Suggests an offset reset that skips a message.
     pub(super) fn skip(&mut self, head: MsgId, group: GroupId) {
         if let message::Place::Queue(queue, offset) = message::place(self.run, head, Some(group)) {
             let command = self.reset(queue, group, offset + 1);
@@ -176,7 +178,7 @@ impl Making<'_, '_> {
         }
     }
 
-    /// The handler of a message takes no time.
+    /// Suggests that the listener take no time for a message.
     pub(super) fn shorter(&mut self, msg: MsgId, group: GroupId) {
         let built_ms = self.run.world.shared.message(msg).built_ms;
         let rule = self.rule(msg, group, None, Some(0));
@@ -184,8 +186,8 @@ impl Making<'_, '_> {
     }
 }
 
-/// The rule left out by which a consumer handles one key only, where a message of another key failed in its
-/// last call for it.
+/// If a message's last call failed because its consumer accepts only another key, returns the
+/// change that removes this restriction.
 pub(crate) fn other_key(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Change> {
     let newest = run.ledger.newest_of(msg, run.facts.len());
     let mut calls = newest.filter_map(|index| match run.facts.get(index as usize)?.fact {

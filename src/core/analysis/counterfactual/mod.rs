@@ -1,4 +1,5 @@
-//! What would move what does not move: the smallest changes that could, each with what it does.
+//! Counterfactuals: minimal changes that could unblock a waiting message, each with its intended
+//! effect.
 
 pub(crate) mod branch;
 mod change;
@@ -33,7 +34,7 @@ struct Making<'r, 'a> {
     found: Vec<Counterfactual>,
 }
 
-/// What might move a thing.
+/// Returns the candidate changes for an explanation. They are not verified yet.
 pub(crate) fn of(
     run: &Run<'_>,
     headline: &Headline,
@@ -48,7 +49,7 @@ pub(crate) fn of(
         Some(reason) => reason,
         None => message::reason(run, msg, group),
     };
-    // Whoever works on without the lock does not wait for it.
+    // A consumer that keeps processing without the lock is not waiting for it.
     let unlocked =
         matches!(headline, Headline::Lock { state: LockState::Free | LockState::Down { .. }, .. });
     if unlocked && reason.is_working() {
@@ -71,13 +72,13 @@ pub(crate) fn of(
             | Reason::Invisible { .. }
             | Reason::Revives { .. },
         ) => Effect::Finished { msg, group },
-        // What is rolled back again and again is begun anew without help.
+        // A message that is rolled back repeatedly is redelivered anyway, so it must finish.
         (Some(group), Reason::Behind { doing: Doing::Suspended { .. }, .. })
             if rollback::rolled_back_by(run, msg, group) == Some(msg) =>
         {
             Effect::Finished { msg, group }
         }
-        // What waits to become a dead letter is handled by nobody any more.
+        // A message on its way to the dead-letter queue is never processed again.
         (Some(group), Reason::Stranded { bound: Bound::DeadLetters, .. }) => {
             Effect::Finished { msg, group }
         }
@@ -91,11 +92,11 @@ pub(crate) fn of(
         ) => Effect::Stored { msg },
         (Some(group), Reason::Scheduled { .. }) => Effect::Finished { msg, group },
         (Some(group), Reason::Stranded { .. }) => Effect::Handled { msg, group },
-        // What lay in its queue before is under a delay because it failed.
+        // A message that was stored before is delayed because it failed, not because of its send.
         (Some(group), Reason::NoRoom { .. }) if was_stored(run, msg) => {
             Effect::Handled { msg, group }
         }
-        // What it was handling when it came to stand still it does not begin anew.
+        // A call in progress when the consumer hung continues without a new delivery.
         (Some(group), Reason::Hangs { client }) if has_in_hands(run, client, msg) => {
             Effect::Finished { msg, group }
         }
@@ -123,7 +124,7 @@ pub(crate) fn of(
     making.found
 }
 
-/// Whether a message was ever stored in a queue of its topic.
+/// Whether a message was ever stored in a queue of its own topic.
 fn was_stored(run: &Run<'_>, msg: MsgId) -> bool {
     let topic = run.world.shared.message(msg).topic;
     run.ledger.places_of(msg, run.facts.len()).any(|index| {
@@ -133,7 +134,7 @@ fn was_stored(run: &Run<'_>, msg: MsgId) -> bool {
     })
 }
 
-/// Whether a process has a message in a listener call.
+/// Whether a consumer has a listener call in progress for a message.
 fn has_in_hands(run: &Run<'_>, client: ClientId, msg: MsgId) -> bool {
     match run.world.clients.get(client.index()) {
         Some(Process::Classic(client)) => {
@@ -284,7 +285,7 @@ impl Making<'_, '_> {
                 self.serve(client, RequestKind::Ack);
             }
             (Reason::CacheFull { .. }, _) => {
-                // As many as `checkConfig` lets through.
+                // The maximum that `checkConfig` accepts.
                 let name = "pullThresholdForQueue".to_owned();
                 self.now(Command::SetConstant { name, value: 65_535 });
             }

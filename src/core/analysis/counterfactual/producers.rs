@@ -1,4 +1,4 @@
-//! Changes on the side of the producers, and of commands that were refused.
+//! Candidate changes to producers, the send path and rejected commands.
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, Ms, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
@@ -17,7 +17,7 @@ use crate::explain::faults::{self, Fault};
 use crate::explain::{causes, message, ownership, Reason, Run};
 
 impl Making<'_, '_> {
-    /// The send had been legal, or nothing had been in its way.
+    /// Suggests making a failed send valid, or removing the faults that affected it.
     pub(super) fn send_failed(&mut self, msg: MsgId, failure: SendFailure, full: Option<BrokerId>) {
         match failure {
             SendFailure::TypeConflict { .. } => {
@@ -43,7 +43,7 @@ impl Making<'_, '_> {
         }
     }
 
-    /// When the send of a message failed.
+    /// Returns the time at which a message's send failed.
     fn failed_ms(&self, msg: MsgId) -> Ms {
         let failed = self.run.ledger.newest_of(msg, self.run.facts.len()).find_map(|index| {
             let record = self.run.facts.get(index as usize)?;
@@ -52,7 +52,7 @@ impl Making<'_, '_> {
         failed.unwrap_or(self.run.now_ms())
     }
 
-    /// Each of some disturbances had not been, the last one first.
+    /// Suggests removing each fault on its own, most recent first.
     pub(super) fn leave_out(&mut self, faults: Vec<Fault>) {
         for fault in faults.into_iter().rev() {
             self.add(Change::Without(fault.commands));
@@ -64,17 +64,17 @@ impl Making<'_, '_> {
         all.filter(|(_, (_, c))| is_it(c)).map(|(i, _)| i as u32).collect()
     }
 
-    /// The way of a message to the broker were shorter.
+    /// Suggests removing the faults between a message's producer and broker.
     pub(super) fn sender_faster(&mut self, msg: MsgId) {
         let faults = faults::on_the_way(self.run, msg, self.run.now_ms());
         self.leave_out(faults);
     }
 
-    /// Nothing had been in the way of what a consumer asked for.
+    /// Suggests removing the faults that affected a consumer's pending request.
     pub(super) fn reader_faster(&mut self, client: ClientId) {
         let way = faults::way_of_consumer(self.run, client);
         let now_ms = self.run.now_ms();
-        // A request waits for no longer than this, so it was lost since then.
+        // No request waits longer than this, so the loss happened within this window.
         let model = &self.run.world.shared.model;
         let longest_ms = model
             .consumer_timeout_when_suspend_ms
@@ -83,8 +83,8 @@ impl Making<'_, '_> {
         self.leave_out(faults::between(self.run, &way, RequestKind::Receive, time));
     }
 
-    /// A failed message is not taken: there is room, or it succeeds. What a concurrent listener failed is
-    /// out of its hands when it is back at the broker.
+    /// Suggests fixes for a rejected send-back: free disk space, or let the message succeed. For a
+    /// concurrent listener, a successful send-back is already the intended effect.
     pub(super) fn not_taken(&mut self, msg: MsgId, group: GroupId, broker: BrokerId) {
         let usual = self.effect;
         let concurrent = self.run.world.shared.group(group).listener == ListenerKind::Concurrent;
@@ -96,14 +96,14 @@ impl Making<'_, '_> {
         self.succeeds(msg, group);
     }
 
-    /// There is room for a failed message that its broker does not take.
+    /// Suggests freeing disk space if the broker is rejecting this message's send-back.
     pub(super) fn room_for(&mut self, msg: MsgId, group: GroupId) {
         if let Reason::NotTaken { broker, .. } = message::reason(self.run, msg, Some(group)) {
             self.room(broker);
         }
     }
 
-    /// The disk of a broker has room, or had not been filled.
+    /// Suggests freeing a broker's disk space, or removing the command that filled it.
     pub(super) fn room(&mut self, broker: BrokerId) {
         let of = Some(self.run.world.shared.names.brokers[broker.index()].clone());
         self.now(Command::SetDisk { broker: of, used_percent: ROOM_PERCENT });
@@ -113,7 +113,7 @@ impl Making<'_, '_> {
         self.leave_out(full.collect());
     }
 
-    /// The producer did not wait for answers; the order of the queue is then no longer promised.
+    /// Suggests asynchronous sends, which give up the guarantee of storage order.
     pub(super) fn asynchronous(&mut self, msg: MsgId) {
         let shared = &self.run.world.shared;
         let by = &shared.names.producers[shared.message(msg).producer.index()];
@@ -129,14 +129,14 @@ impl Making<'_, '_> {
         }
     }
 
-    /// The message's extra time on its way were gone.
+    /// Suggests removing a message's extra network delay.
     pub(super) fn shorter_way(&mut self, msg: MsgId) {
         if self.run.world.shared.message(msg).travel_ms > 0 {
             self.send_instead(msg, |spec| spec.travel_ms = 0);
         }
     }
 
-    /// A send with another message in place of one.
+    /// Suggests the same send command with one message modified.
     pub(super) fn send_instead(&mut self, msg: MsgId, change: impl Fn(&mut MessageSpec)) {
         let shared = &self.run.world.shared;
         let (label, message) = (shared.label(msg), shared.message(msg));
@@ -150,7 +150,7 @@ impl Making<'_, '_> {
         }
     }
 
-    /// The message were sent without its delay.
+    /// Suggests sending a message without its delay.
     pub(super) fn less_delay(&mut self, msg: MsgId, group: Option<GroupId>) {
         let shared = &self.run.world.shared;
         let message = shared.message(msg);
@@ -168,7 +168,7 @@ impl Making<'_, '_> {
 }
 
 impl Making<'_, '_> {
-    /// The broker were started with a table that has a level again: the last one that did.
+    /// Suggests restarting the broker with the most recent delay table that has this level.
     pub(super) fn level_again(&mut self, broker: BrokerId, level: u8) {
         let has = |table: &str| {
             DelayTable::parse(table).is_ok_and(|t| t.delay_ms(i32::from(level)).is_some())
@@ -196,11 +196,11 @@ impl Making<'_, '_> {
     }
 }
 
-/// A disk that is so full takes everything.
+/// A disk usage, in percent, at which all writes are accepted.
 const ROOM_PERCENT: u8 = 50;
 
-/// The topic were of a type that fits what is sent to it: of the one type of all its messages, or MIXED,
-/// where the release knows it; where it does not, the message went to another topic of its own type.
+/// Returns a change that makes the topic type match its messages: their common type, or MIXED if
+/// the release has it. Otherwise the message is sent to another topic of its own type.
 /// Source: `TopicMessageType`, since 5.1.4 with MIXED.
 pub(crate) fn fitting_type(run: &Run<'_>, msg: MsgId) -> Option<Change> {
     let shared = &run.world.shared;
@@ -229,7 +229,8 @@ pub(crate) fn fitting_type(run: &Run<'_>, msg: MsgId) -> Option<Change> {
     Some(Change::Instead(vec![(index, command)]))
 }
 
-/// A message were sent to a topic of its own type, if there is one and all that is sent with it is of that type.
+/// Returns a change that sends a message to a topic of its own type, if there is one and all
+/// messages of the same command have that type.
 fn to_its_type(run: &Run<'_>, msg: MsgId) -> Option<Change> {
     let shared = &run.world.shared;
     let message = shared.message(msg);
@@ -253,7 +254,7 @@ fn to_its_type(run: &Run<'_>, msg: MsgId) -> Option<Change> {
     topic.is_some().then_some(Change::Instead(vec![(index, command)]))
 }
 
-/// A refused command that would be carried out with a legal number.
+/// Suggests clamping the out-of-range value of a rejected command.
 pub(super) fn refused(run: &Run<'_>, index: u32) -> Vec<Counterfactual> {
     let refusal = run.world.shared.refusals.get(&index);
     let command = run.journal.get(index as usize).map(|(_, c)| c);

@@ -1,4 +1,4 @@
-//! Changes by which a half message is decided about.
+//! Candidate changes that get a half message committed.
 
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::protocol::command::{Command, TransactionScript};
@@ -10,8 +10,8 @@ use crate::explain::faults::{self, Fault};
 use crate::explain::{transactions, Undone};
 
 impl Making<'_, '_> {
-    /// The decision about a half message counts: nothing is in its way, or the application commits, at once
-    /// or when it is asked.
+    /// Suggests removing whatever blocked the transaction's decision, or committing it immediately
+    /// or at the broker's check.
     pub(super) fn undecided(&mut self, msg: MsgId, undone: Option<Undone>) {
         let run = self.run;
         let way = faults::way_of(run, msg);
@@ -44,7 +44,7 @@ impl Making<'_, '_> {
         ways.into_iter().flatten().for_each(|change| self.add(change));
     }
 
-    /// The local transaction that keeps a thread takes no time.
+    /// Suggests that the local transaction occupying a sending thread take no time.
     pub(super) fn shorter_transaction(&mut self, of: MsgId) {
         let at_once = |script: &mut TransactionScript| script.after_ms = 0;
         let change = transactions::scripted(self.run, of, at_once);
@@ -52,7 +52,7 @@ impl Making<'_, '_> {
     }
 }
 
-/// The command that ends what another one began, where there is one.
+/// Returns the command that ends the fault started by `begin`, if there is one.
 fn mended(begin: &Command) -> Option<Command> {
     Some(match begin {
         Command::Cut { a, b } => Command::Heal { a: a.clone(), b: b.clone() },

@@ -1,4 +1,4 @@
-//! What goes wrong where messages are handled.
+//! Diagnoses problems on the consume path: violations, early acknowledgements and redeliveries.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
 use lockstep_sim::base::listener::Outcome;
@@ -29,7 +29,7 @@ impl Diagnoser<'_> {
         self.run.world.clients.get(client.index()).map(Process::group)
     }
 
-    /// What the checks found, each cause once.
+    /// Reports the invariant violations, once per root cause.
     fn violations(&mut self) {
         for violation in self.session.violations() {
             let Some(broke) = violation::explain(&self.run, violation) else { continue };
@@ -82,8 +82,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Calls that end long before the work that the group says it has. Only a consumer that is called
-    /// by hand can do so: it acknowledges when it likes.
+    /// Reports acknowledgements sent before the configured processing time has passed. Only a
+    /// scripted `SimpleConsumer` can do this.
     fn answered_early(&mut self) {
         let facts = self.run.facts;
         for (index, record) in facts.iter().enumerate() {
@@ -106,7 +106,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// How long the work for a message takes, as the scenario says.
+    /// Returns the processing time that the scenario configures for a message.
     fn work_ms(&self, group: GroupId, msg: MsgId) -> Ms {
         let shared = &self.run.world.shared;
         let (label, of) = (shared.label(msg), shared.group(group));
@@ -118,14 +118,14 @@ impl Diagnoser<'_> {
         rule.unwrap_or(of.handle_ms.0)
     }
 
-    /// The acknowledgements of a consumer are left out, and it acknowledges when its work is done.
+    /// Returns a change that removes a consumer's scripted acknowledgements.
     fn later_answers(&self, client: ClientId) -> Vec<Change> {
         let name = &self.run.world.shared.names.clients[client.index()];
         let acks = |c: &Command| matches!(c, Command::Pop(PopCommand::Ack { consumer, .. }) if consumer == name);
         violation::without(&self.run, acks).into_iter().collect()
     }
 
-    /// Deliveries again: batches that fail as a whole, and invisible times that are too short.
+    /// Reports redeliveries caused by a batch failing as a whole or by a short invisible time.
     fn repeated(&mut self) {
         let facts = self.run.facts;
         for (index, record) in facts.iter().enumerate() {
@@ -180,7 +180,7 @@ impl Diagnoser<'_> {
         let popped = list.iter().rev().find(|i| {
             matches!(self.run.facts[**i as usize].fact, Fact::Pop(PopFact::Popped { .. }))
         });
-        // Whoever stood still meanwhile took it up too late, however long it was invisible.
+        // If the consumer hung in between, the hang is the cause and not the invisible time.
         if popped.is_some_and(|popped| self.stood_still(client, (*popped, index as u32))) {
             return;
         }
@@ -193,7 +193,7 @@ impl Diagnoser<'_> {
 }
 
 impl Diagnoser<'_> {
-    /// Whether a consumer stood still for long at any time between two facts.
+    /// Whether a consumer had a long hang that ended between two facts.
     fn stood_still(&self, client: ClientId, (from, until): (u32, u32)) -> bool {
         let at_ms = |fact: u32| self.run.facts[fact as usize].at_ms;
         let mut hung_ms = None;
@@ -212,7 +212,7 @@ impl Diagnoser<'_> {
     }
 }
 
-/// The setting that a guilt is the lack of.
+/// Returns the missing precondition that corresponds to a root cause.
 fn needs(guilt: &RootCause) -> Option<Missing> {
     Some(match *guilt {
         RootCause::RoundRobin { producer } => Missing::KeyedSelector(producer),

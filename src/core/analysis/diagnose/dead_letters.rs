@@ -1,4 +1,4 @@
-//! How messages become dead letters: later than their limit says, or more than once.
+//! Diagnoses messages that are dead-lettered later than the retry limit implies, or more than once.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,12 +9,12 @@ use lockstep_sim::protocol::pop::{ActKind, PopFact};
 use super::retry_limits::Dead;
 use super::{Above, Diagnoser, Problem, Symptom};
 
-/// Failed requests from which on it is no accident.
+/// Number of failed requests that counts as a pattern.
 const AGAIN: u32 = 3;
 
 impl Diagnoser<'_> {
-    /// Why a message was tried more often than the limit of its group says, or waited although it was used up: the
-    /// request that makes it a dead letter failed, or its attempts were counted anew by each owner of its queue.
+    /// Returns why a message exceeded its retry limit or waited after exhausting it: the
+    /// dead-letter request failed, or each new queue owner restarted the attempt count.
     pub(super) fn above_limit(&self, dead: &Dead, attempts: u32) -> Option<Above> {
         let limit = self.limit_of(dead.group, dead.fact)?;
         let list = self.run.ledger.newest_of(dead.msg, dead.fact as usize);
@@ -42,8 +42,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Messages that lie among the dead letters of a group more than once: they were given up, and delivered and given
-    /// up again.
+    /// Reports messages that appear more than once in a consumer group's dead-letter queue.
     pub(super) fn dead_twice(&mut self) {
         let mut dead: BTreeMap<(GroupId, MsgId), u32> = BTreeMap::new();
         let mut twice: BTreeMap<GroupId, (BTreeSet<MsgId>, [u32; 2])> = BTreeMap::new();

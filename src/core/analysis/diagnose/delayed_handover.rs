@@ -1,4 +1,4 @@
-//! A hand-over that did not come about at once: the queue's listener ran.
+//! Diagnoses a queue handover that was postponed because the listener was still running.
 
 use lockstep_sim::base::ids::{ClientId, Ms};
 use lockstep_sim::model::NEVER;
@@ -11,7 +11,7 @@ use super::{Diagnoser, Held};
 use crate::explain::{config_history, ownership};
 
 impl Diagnoser<'_> {
-    /// The owner of the queue could not give it away at once.
+    /// Attributes a stall to an owner that could not release the queue immediately.
     pub(super) fn hand_over(&self, gap: &Gap) -> Option<Cause> {
         let facts = &self.run.facts[..self.before(gap)];
         let postponed = facts.iter().rposition(|r| {
@@ -28,9 +28,9 @@ impl Diagnoser<'_> {
             });
         let taken = taken.next();
         let until_ms = taken.map_or(gap.until_ms, |(_, at_ms, _)| at_ms);
-        // Whoever could have taken it may not read it any more: that has its own finding.
+        // If the queue stopped being readable, the rest of the stall has its own finding.
         let until_ms = until_ms.min(self.unreadable_ms(gap, postponed).unwrap_or(until_ms));
-        // Another fault of its, or of others, has its own finding.
+        // So does any other fault during the handover.
         let ends = facts[postponed..].iter().take(taken.map_or(facts.len(), |(place, ..)| place));
         let broken = ends.filter(|r| match r.fact {
             Fact::ConsumerStopped { how, .. } => how != StopKind::Clean,
@@ -52,8 +52,8 @@ impl Diagnoser<'_> {
         Some(Cause { by: Held::HandOver { client, delayed_ms }, waited_ms, evidence })
     }
 
-    /// How long after a consumer had parted with the queue it gave its lock back, in ms, and the fact by which it
-    /// parted. Source: `RebalancePushImpl.unlockDelay`, up to 5.1.4.
+    /// Returns the delay between a consumer removing the queue and unlocking it, in ms, and the
+    /// index of the removal fact. Source: `RebalancePushImpl.unlockDelay`, up to 5.1.4.
     fn unlocked_later(&self, gap: &Gap, (client, from): (ClientId, usize)) -> (Ms, Option<u32>) {
         let facts = &self.run.facts[..self.before(gap)];
         let removed = facts[from..].iter().position(|r| {
@@ -67,7 +67,7 @@ impl Diagnoser<'_> {
         });
         let until_ms = given.map_or(gap.until_ms, |record| record.at_ms);
         let delayed_ms = config_history::model_at(&self.run, removed).delayed_unlock_ms;
-        // It is posted late or not at all: what is lost on the way is no delay of this kind.
+        // Only the configured delay counts, not an unlock request that is never sent.
         let is_late = delayed_ms != NEVER && until_ms - facts[removed].at_ms >= delayed_ms;
         match is_late && delayed_ms > 0 {
             true => (delayed_ms, Some(removed as u32)),
@@ -75,7 +75,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// When the queue stopped being a read queue of its topic behind a fact, in ms.
+    /// Returns the time, in ms, at which the queue stopped being a read queue after fact `from`.
     fn unreadable_ms(&self, gap: &Gap, from: usize) -> Option<Ms> {
         let topic = &self.run.world.shared.names.topics[gap.queue.topic.index()].name;
         let ended = self.run.facts[from..self.before(gap)].iter().find(|r| match r.fact {

@@ -1,5 +1,5 @@
-//! What a full disk held up: failed messages that were not taken back, and delayed ones that were not put
-//! back.
+//! Diagnoses the effects of a full disk: rejected send-backs, and delayed messages that were not
+//! delivered when due.
 
 use std::collections::BTreeMap;
 
@@ -11,12 +11,12 @@ use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual::Change;
 use crate::explain::{faults, message};
 
-/// From how many refusals on it is no accident.
+/// Number of rejections that counts as a pattern.
 const AGAIN: u32 = 2;
-/// What was due and waited for less is nothing to speak of.
+/// Minimum overdue time worth reporting.
 const WAIT_MS: Ms = 10_000;
 
-/// Refusals of a broker: of which message most, how often, and the first and the last of these facts.
+/// Rejected send-backs of one message: their count, and the first and last fact.
 #[derive(Clone, Copy)]
 struct Refused {
     times: u32,
@@ -39,7 +39,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Failed messages that a broker refused to take in a time.
+    /// Reports failed messages that a broker refused to take back during an interval.
     fn not_taken_back(
         &mut self,
         broker: BrokerId,
@@ -59,7 +59,7 @@ impl Diagnoser<'_> {
                 | Fact::Pop(PopFact::ActFailed { client, msg, act: ActKind::DeadLetter, .. }) => {
                     (self.group_of(client), msg)
                 }
-                // What is taken is made a dead letter once.
+                // This fact repeats only if writing the dead letter failed.
                 Fact::Pop(PopFact::DeadOnReceive { group, msg, .. }) => (Some(group), msg),
                 _ => continue,
             };
@@ -86,13 +86,14 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// The broker of the queue in which a message lies for a group, or where it was stored first.
+    /// Returns the broker that holds a message for a consumer group, or else the one that first
+    /// stored it.
     fn broker_of(&self, msg: MsgId, group: GroupId) -> Option<BrokerId> {
         let lies = message::lies_in(&self.run, msg, group);
         lies.or_else(|| self.first_store(msg).map(|(_, queue)| queue)).map(|queue| queue.broker)
     }
 
-    /// The message that was due in a time and waited longest for being put back.
+    /// Reports the delayed message that was overdue the longest during an interval.
     fn not_put_back(
         &mut self,
         broker: BrokerId,
@@ -108,7 +109,7 @@ impl Diagnoser<'_> {
             }
             let later = self.run.ledger.message(msg, self.run.facts.len());
             let back = later.into_iter().find(|i| {
-                // The wheel keeps nothing that it could not put back.
+                // The timer wheel drops a message that it cannot deliver, which also ends the wait.
                 let ends =
                     |fact| matches!(fact, Fact::MessagePutBack { .. } | Fact::WheelGaveUp { .. });
                 *i > index as u32 && ends(self.run.facts[*i as usize].fact)
@@ -125,7 +126,7 @@ impl Diagnoser<'_> {
         self.find(Symptom::StandsStill, problem, evidence, None, repair.to_vec());
     }
 
-    /// Whether a message was sent to a broker at all.
+    /// Whether a message was ever sent to this broker.
     pub(super) fn was_sent_to(&self, msg: MsgId, broker: BrokerId) -> bool {
         self.run.ledger.newest_of(msg, self.run.facts.len()).any(|i| {
             self.run.facts.get(i as usize).is_some_and(

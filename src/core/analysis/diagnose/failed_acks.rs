@@ -1,4 +1,4 @@
-//! Acknowledgements that fail again and again, and those that never come.
+//! Diagnoses acknowledgements that fail repeatedly or are never sent.
 
 use std::collections::BTreeMap;
 
@@ -15,22 +15,22 @@ use super::{Diagnoser, Held, Problem, Symptom};
 use crate::counterfactual::Change;
 use crate::explain::{config_history, faults};
 
-/// From how many on it is no accident.
+/// Number of occurrences that counts as a pattern.
 const AGAIN: u32 = 3;
 
-/// Acknowledgements of a consumer that failed alike.
+/// A consumer's acknowledgements that failed with the same code.
 struct Failed {
     client: ClientId,
     msg: MsgId,
     first: u32,
     last: u32,
     failures: u32,
-    /// The fact by which a message came again whose acknowledgement had failed.
+    /// The fact that redelivered a message whose acknowledgement had failed.
     again: Option<u32>,
     msgs: Vec<MsgId>,
 }
 
-/// By group, consumer and the number of the code, with the code.
+/// Failures keyed by consumer group, consumer and numeric code; the value includes the code.
 type Kinds = BTreeMap<(GroupId, ClientId, Option<u32>), (Option<GrpcCode>, Failed)>;
 
 impl Diagnoser<'_> {
@@ -39,7 +39,8 @@ impl Diagnoser<'_> {
         self.never_acknowledged();
     }
 
-    /// An expired handle has its own finding, and so has what lay on the way.
+    /// Reports repeated acknowledgement failures. Expired receipt handles and network faults have
+    /// their own findings.
     fn acknowledgements_fail(&mut self) {
         let mut kinds = Kinds::new();
         for (index, record) in self.run.facts.iter().enumerate() {
@@ -99,7 +100,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// The first failed acknowledgement of a message by a consumer.
+    /// Returns a consumer's first failed acknowledgement of a message.
     fn first_failure(&self, by: ClientId, msg: MsgId) -> Option<u32> {
         let list = self.run.ledger.message(msg, self.run.facts.len());
         list.into_iter().find(|i| {
@@ -108,7 +109,7 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// The proxy serves acknowledgements, or nothing lies on their way: what leaves less failures.
+    /// Returns a verified change that removes the proxy or network faults causing the failures.
     fn acknowledged_after_all(
         &self,
         client: ClientId,
@@ -135,7 +136,7 @@ impl Diagnoser<'_> {
         self.left_out(&faults, |after| !fails(after)).into_iter().collect()
     }
 
-    /// Messages that a consumer which is called by hand gets again and again and never acknowledges.
+    /// Reports messages that a scripted `SimpleConsumer` receives and never acknowledges.
     fn never_acknowledged(&mut self) {
         let mut receipts: BTreeMap<(GroupId, MsgId), Vec<(u32, ClientId)>> = BTreeMap::new();
         for (index, record) in self.run.facts.iter().enumerate() {
@@ -144,7 +145,7 @@ impl Diagnoser<'_> {
                     let Some(group) = self.group_of(client) else { continue };
                     receipts.entry((group, msg)).or_default().push((index as u32, client));
                 }
-                // It tried to, or asked for more time.
+                // The consumer tried to acknowledge the message or to extend its invisible time.
                 Fact::MessageAcknowledged { client, msg, .. }
                 | Fact::Pop(
                     PopFact::HandleExpired { client, msg, .. }
@@ -191,7 +192,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Whether a consumer that received a message long ago has acknowledged nothing at all since it runs.
+    /// Whether a running consumer received a message long ago and has never acknowledged anything.
     fn keeps_all(&self, (received, client): (u32, ClientId)) -> bool {
         let long = self.until_ms - self.run.facts[received as usize].at_ms >= HELD_MS;
         let answers = |record: &FactRecord| match record.fact {
@@ -211,12 +212,12 @@ impl Diagnoser<'_> {
         long && runs && !self.run.facts.iter().any(answers)
     }
 
-    /// A consumer acknowledges a message when it has it.
+    /// Returns a change that acknowledges a message right after it is received.
     fn acknowledged(&self, client: ClientId, received: u32, msg: MsgId) -> Change {
         let consumer = self.run.world.shared.names.clients[client.index()].clone();
         let message = Some(self.run.world.shared.label(msg));
         let at_ms = self.run.facts[received as usize].at_ms;
-        // Another event of that instant hands it over.
+        // The message reaches the application in a later event of the same millisecond.
         let at_ms = at_ms + 1;
         Change::From { at_ms, commands: vec![Command::Pop(PopCommand::Ack { consumer, message })] }
     }

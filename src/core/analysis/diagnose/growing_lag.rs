@@ -1,4 +1,4 @@
-//! Consumer groups that do not keep up: more comes than is handled, and the lag grows.
+//! Diagnoses growing consumer lag: messages arrive faster than a consumer group processes them.
 
 use std::collections::BTreeMap;
 
@@ -20,27 +20,27 @@ use crate::counterfactual::Change;
 use crate::explain::{faults, message, ownership, Doing, Reason};
 use crate::violation::{at_creation, instead};
 
-/// Messages have to come for so long, that a rate means something.
+/// Minimum duration of traffic for a rate to be meaningful.
 const LONG_MS: Ms = 60_000;
-/// A shorter wait is a burst that is worked off.
+/// Minimum wait of the oldest message; anything shorter is treated as a burst.
 const WAIT_MS: Ms = 30_000;
-/// A smaller lag is none to speak of.
+/// Minimum lag worth reporting.
 const MANY: u32 = 20;
-/// Parts of that time: at the end of each the lag has to be larger.
+/// Number of equal intervals of the traffic period. The lag must grow in each.
 const PARTS: Ms = 3;
-/// Most queues that a repair gives a topic.
+/// Maximum queue count that a fix suggests.
 const MAX_QUEUES: u16 = 64;
 
-/// What came into a topic, and what a group began of it.
+/// The messages stored in a topic, and those that a consumer group has started to process.
 #[derive(Default)]
 struct Flow {
-    /// When and where each message was stored.
+    /// Storage time, queue and fact index of each message.
     stored: BTreeMap<MsgId, (Ms, MessageQueue, u32)>,
-    /// When the group first began it, with the fact.
+    /// Time and fact index of each message's first delivery to the consumer group.
     begun: BTreeMap<MsgId, (Ms, u32)>,
 }
 
-/// A lag that grows.
+/// A growing lag. `came` and `handled` are messages per minute.
 struct Lag {
     came: u32,
     handled: u32,
@@ -66,8 +66,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Whether a lag is one of something that stood still, which is told as that: where nothing is disturbed the
-    /// group keeps up.
+    /// Whether the lag results from a stall that is already reported: without the faults, the
+    /// consumer group keeps up.
     fn is_of_disturbance(&self, group: GroupId, topic: TopicId) -> bool {
         let stood = |f: &super::Finding| f.symptom == Symptom::StandsStill;
         if !self.findings.iter().any(stood) {
@@ -97,7 +97,7 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// A group and a topic in another run.
+    /// Finds the same consumer group and topic in another run, by name.
     fn same_in(
         &self,
         after: &Session,
@@ -112,7 +112,7 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// Queues that wait for something else than work on what came before: that is told by what they wait for.
+    /// Returns the queues that are stalled rather than busy. Their stall is reported separately.
     fn standing_queues(
         &self,
         group: GroupId,
@@ -132,11 +132,11 @@ impl Diagnoser<'_> {
         idle.filter(|(_, msg)| !works(*msg)).map(|(queue, _)| queue).collect()
     }
 
-    /// What makes a group keep up, tried: more queues, more queues and more consumers, handling that takes less
-    /// time, a message group that is spread over more.
+    /// Returns verified fixes for the lag: more queues, more queues and consumers, faster
+    /// processing, or splitting the largest message group.
     fn keeps_up(&self, group: GroupId, topic: TopicId, lag: &Lag) -> Vec<Change> {
         let times = u16::try_from(lag.came.div_ceil(lag.handled.max(1))).unwrap_or(u16::MAX);
-        // One message group stays in one queue, and one consumer handles that.
+        // More queues or consumers do not help if all messages share one message group.
         let spreads = !self.is_one_group(topic);
         let wider = self.wider(topic, times).filter(|_| spreads);
         let more = self.wider_with_consumers(group, topic, times).filter(|_| spreads);
@@ -148,7 +148,7 @@ impl Diagnoser<'_> {
         alone.into_iter().chain(others).collect()
     }
 
-    /// Whether a change leaves less than a quarter of a lag.
+    /// Whether a change reduces the lag to a quarter or less.
     fn is_better(&self, change: &Change, group: GroupId, topic: TopicId, lag: &Lag) -> bool {
         let after = self.with(change);
         let same = self.same_in(&after, group, topic);
@@ -158,7 +158,7 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// So many times as many queues, and as many again.
+    /// Returns the suggested queue count: `2 * times` the current one, at most [`MAX_QUEUES`].
     fn queues(&self, topic: TopicId, times: u16) -> u16 {
         let of = &self.run.world.shared.names.topics[topic.index()];
         of.write_queues.saturating_mul(times).saturating_mul(2).min(MAX_QUEUES)
@@ -176,7 +176,7 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// More queues, and so many times as many consumers.
+    /// Returns a change that adds queues, and `times` new consumers per existing one.
     fn wider_with_consumers(&self, group: GroupId, topic: TopicId, times: u16) -> Option<Change> {
         let shared = &self.run.world.shared;
         let (name, of) = (&shared.names.topics[topic.index()].name, &shared.group(group).name);
@@ -205,7 +205,7 @@ impl Diagnoser<'_> {
         Some(Change::From { at_ms: *at_ms, commands })
     }
 
-    /// Calls of the group that take so much less time that more is handled than comes.
+    /// Returns a change that shortens listener calls until processing outpaces arrivals.
     fn faster(&self, group: GroupId, lag: &Lag) -> Option<Change> {
         let (low_ms, high_ms) = self.run.world.shared.group(group).handle_ms;
         let shorter = |ms: Ms| ms * Ms::from(lag.handled) * 8 / (Ms::from(lag.came) * 10).max(1);
@@ -213,7 +213,7 @@ impl Diagnoser<'_> {
         (high_ms > 0).then(|| at_creation(&self.run, group, setting)).flatten()
     }
 
-    /// Whether all messages of a topic are of one message group.
+    /// Whether all messages of a topic belong to one message group.
     fn is_one_group(&self, topic: TopicId) -> bool {
         let shared = &self.run.world.shared;
         let mut own = self.messages().map(|msg| shared.message(msg)).filter(|m| m.topic == topic);
@@ -222,7 +222,7 @@ impl Diagnoser<'_> {
         first.is_some_and(|first| own.all(|m| order(m.series) == order(first.series)))
     }
 
-    /// The message group with most of the messages of a topic.
+    /// Returns the message group with the most messages in a topic.
     fn largest_group(&self, topic: TopicId) -> Option<MessageGroupId> {
         let shared = &self.run.world.shared;
         let mut counts: BTreeMap<MessageGroupId, u32> = BTreeMap::new();
@@ -234,7 +234,7 @@ impl Diagnoser<'_> {
     }
 }
 
-/// Consumer groups with the topics that they read.
+/// Returns all pairs of a consumer group and a user topic that it subscribes to.
 fn topics_read(session: &Session) -> Vec<(GroupId, TopicId)> {
     let world = session.world();
     let topics = (0..world.shared.names.topics.len() as u16).map(TopicId);
@@ -259,7 +259,7 @@ impl Flow {
                 Fact::HandlingStarted { client, msg, .. } => {
                     flow.begins(world, (client, group), msg, (record.at_ms, index))
                 }
-                // What an application gets that calls by hand it handles.
+                // For a scripted `SimpleConsumer`, receiving counts as processing.
                 Fact::Pop(PopFact::Received { client, msg, .. }) if is_by_hand(world, client) => {
                     flow.begins(world, (client, group), msg, (record.at_ms, index));
                 }
@@ -282,14 +282,14 @@ impl Flow {
         }
     }
 
-    /// Messages that are stored and not begun at an instant.
+    /// Returns the messages that are stored but not yet delivered at `at_ms`.
     fn waiting(&self, at_ms: Ms) -> impl Iterator<Item = (MsgId, Ms)> + '_ {
         let stored = self.stored.iter().filter(move |(_, (ms, ..))| *ms <= at_ms);
         let begun = move |msg: &MsgId| self.begun.get(msg).is_some_and(|(ms, _)| *ms <= at_ms);
         stored.filter(move |(msg, _)| !begun(msg)).map(|(msg, (ms, ..))| (*msg, *ms))
     }
 
-    /// Leaves out queues.
+    /// Excludes the given queues.
     fn without(mut self, standing: &[MessageQueue]) -> Self {
         self.stored.retain(|_, (_, queue, _)| !standing.contains(queue));
         let stored = &self.stored;
@@ -297,7 +297,7 @@ impl Flow {
         self
     }
 
-    /// Queues in which nothing was begun since an instant, each with its first message that waits.
+    /// Returns the queues with no delivery since `from_ms`, each with its first waiting message.
     fn idle(&self, (from_ms, until_ms): (Ms, Ms)) -> BTreeMap<MessageQueue, MsgId> {
         let mut idle = BTreeMap::new();
         for (msg, _) in self.waiting(until_ms) {
@@ -310,14 +310,14 @@ impl Flow {
         idle
     }
 
-    /// For how long messages came, if it is long enough.
+    /// Returns the period in which messages arrived, if it is at least [`LONG_MS`].
     fn time(&self, until_ms: Ms) -> Option<(Ms, Ms)> {
         let times = self.stored.values().map(|(ms, ..)| *ms);
         let (from_ms, to_ms) = (times.clone().min()?, times.max()?.min(until_ms));
         (to_ms - from_ms >= LONG_MS).then_some((from_ms, to_ms))
     }
 
-    /// The lag, if it grows for as long as messages come and is there at the end.
+    /// Returns the lag if it grows throughout the traffic period and persists at the end.
     fn lag(&self, until_ms: Ms) -> Option<Lag> {
         let (from_ms, to_ms) = self.time(until_ms)?;
         let took_ms = to_ms - from_ms;

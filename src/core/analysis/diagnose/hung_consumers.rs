@@ -1,4 +1,4 @@
-//! Consumers that stand still while messages wait for them.
+//! Diagnoses hung consumers that keep messages waiting.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::fact::{Fact, FactRecord, StopKind};
@@ -9,10 +9,10 @@ use super::{Diagnoser, Problem, Symptom};
 use crate::explain::{config_history, message};
 use crate::violation::without_hangs;
 
-/// Waiting for less is nothing to speak of.
+/// Minimum wait worth reporting.
 pub(super) const WAIT_MS: Ms = 10_000;
 
-/// A message that waited, from which fact on, until which (None: it still does), and how long.
+/// A message, the fact that ended its wait (`None` if it is still waiting), and the wait in ms.
 type Waited = (MsgId, Option<u32>, Ms);
 
 impl Diagnoser<'_> {
@@ -49,8 +49,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Of the time that a message waited what it would not have waited in the run in which the consumer goes
-    /// on: it may have waited for something else as well, or longer than that.
+    /// Reduces a wait to the part caused by the hang, by comparing with the run without the hang
+    /// (`free`). The message may also have been waiting for something else.
     fn delayed(
         &self,
         (msg, ended, waited_ms): Waited,
@@ -61,7 +61,7 @@ impl Diagnoser<'_> {
         let Some(free) = free else { return (msg, ended, waited_ms) };
         let until_ms = ended.map_or(self.until_ms, |i| self.run.facts[i as usize].at_ms);
         let hung_ms = self.run.facts[hung].at_ms;
-        // A call that ran is over when it ends; what was not begun waits for its beginning.
+        // Compare the end of the call if one was running, and otherwise its start.
         let called = self.in_call(msg, group, hung).is_some();
         let names = &self.run.world.shared;
         let (label, of) = (names.label(msg), &names.group(group).name);
@@ -84,7 +84,7 @@ impl Diagnoser<'_> {
         (msg, ended, waited_ms.min((until_ms - free_ms).max(0)))
     }
 
-    /// The queues that a consumer has at a fact: those it took, and those it holds a message of.
+    /// Returns the queues that a consumer owns or holds a message from, as of fact `until`.
     fn held(&self, client: ClientId, until: usize) -> Vec<MessageQueue> {
         let mut held: Vec<MessageQueue> = Vec::new();
         let mut open: Vec<(MessageQueue, MsgId)> = Vec::new();
@@ -111,7 +111,8 @@ impl Diagnoser<'_> {
         held
     }
 
-    /// The queues of what a gRPC consumer was given while it stood still: it takes it when it goes on.
+    /// Returns the queues of the messages sent to a hung gRPC consumer, which it receives on
+    /// resuming.
     fn handed_to(&self, client: ClientId, hung: usize) -> Vec<MessageQueue> {
         let behind = &self.run.facts[hung..];
         let is_it = |r: &&FactRecord| matches!(r.fact, Fact::ConsumerResumed { client: of } if of == client);
@@ -124,8 +125,8 @@ impl Diagnoser<'_> {
         taken.collect()
     }
 
-    /// How long a message waited that was in a call of a consumer when this came to stand still: until the
-    /// call went on, or somebody else began it.
+    /// Returns the wait of a message whose call was running when the consumer hung. The wait ends
+    /// when the call ends or another consumer starts the message.
     fn waited_in_call(&self, msg: MsgId, group: GroupId, hung: usize) -> Option<Waited> {
         let facts = self.run.facts;
         let next = self.in_call(msg, group, hung)?;
@@ -136,8 +137,8 @@ impl Diagnoser<'_> {
         Some((msg, next, until_ms - facts[hung].at_ms))
     }
 
-    /// Of a message that was in a call of a consumer when this came to stand still: the fact by which the
-    /// call went on, or somebody else began it, if there was one.
+    /// If a message's call was running when the consumer hung, returns the next fact, if any, that
+    /// ends the call or starts another.
     fn in_call(&self, msg: MsgId, group: GroupId, hung: usize) -> Option<Option<u32>> {
         let facts = self.run.facts;
         let Fact::ConsumerStopped { client, .. } = facts[hung].fact else { return None };
@@ -153,8 +154,8 @@ impl Diagnoser<'_> {
         in_call.then(|| list.iter().filter(|i| (**i as usize) > hung).find(touch).copied())
     }
 
-    /// How long a message waited for its first handling behind a consumer that stands still from a fact
-    /// on; nothing for messages that were handled before or lie elsewhere.
+    /// Returns how long a message waited for a consumer that hung at fact `hung`. Returns `None`
+    /// for messages that were already finished or are in other queues.
     fn waited(
         &self,
         msg: MsgId,
@@ -163,7 +164,7 @@ impl Diagnoser<'_> {
         hung: usize,
     ) -> Option<Waited> {
         let (stored, queue) = self.first_store(msg)?;
-        // Nobody waits for what the subscription does not want.
+        // A message that the subscription filters out is not waiting.
         let at = (queue, msg);
         if !held.contains(&queue)
             || !config_history::group_wants_at(&self.run, group, at, stored as usize + 1)

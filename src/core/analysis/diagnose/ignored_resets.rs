@@ -1,4 +1,4 @@
-//! Resets that were asked for and that nobody carried out.
+//! Diagnoses offset resets that never took effect.
 
 use lockstep_sim::base::ids::{GroupId, MessageQueue};
 use lockstep_sim::protocol::fact::{Fact, ResetHow};
@@ -9,7 +9,7 @@ use crate::explain::resets;
 use crate::explain::resets::Fate;
 
 impl Diagnoser<'_> {
-    /// Legacy resets that were lost with the consumer that had to write the offset.
+    /// Reports client-side (legacy) resets lost with the consumer that had to commit the offset.
     pub(super) fn resetting(&mut self) {
         for index in 0..self.run.facts.len() as u32 {
             let Fact::OffsetReset { group, queue, how: ResetHow::Clients, .. } =
@@ -33,7 +33,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Whether a later reset of the same queue took effect: then nothing is missing.
+    /// Whether a later reset of the same queue took effect, which makes the loss harmless.
     fn reset_later(&self, index: u32, group: GroupId, queue: MessageQueue) -> bool {
         let later = self.run.ledger.newest_of_queue(queue, self.run.facts.len());
         later.take_while(|i| *i > index).any(|i| {
@@ -42,7 +42,7 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// The same command again, now.
+    /// Returns a change that repeats the reset command at the current time.
     fn once_more(&self, index: u32) -> Option<Change> {
         let event = self.run.facts.get(index as usize)?.event;
         let same = self.run.facts[index as usize..].iter().take_while(|r| r.event == event);

@@ -1,4 +1,4 @@
-//! Consumers of both stacks in one consumer group.
+//! Diagnoses consumer groups that mix classic (remoting) and gRPC consumers.
 
 use std::collections::BTreeMap;
 
@@ -13,10 +13,10 @@ use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual::Change;
 use crate::violation::instead;
 
-/// Who began a message last in each stack, with the facts.
+/// Per message, the last classic and the last gRPC consumer to start it, with the fact indices.
 type Begun = BTreeMap<(GroupId, MsgId), [Option<(ClientId, u32)>; 2]>;
 
-/// The first message of a group that consumers of both stacks were given: each with its fact.
+/// The two deliveries of the first message that both client types in a consumer group processed.
 struct Both {
     group: GroupId,
     classic: (ClientId, u32),
@@ -24,8 +24,8 @@ struct Both {
 }
 
 impl Diagnoser<'_> {
-    /// A queue lock binds classic consumers only, and a POP reads from the same offset: both stacks are
-    /// given the same messages.
+    /// Reports duplicate delivery to both client types. Queue locks bind only classic consumers,
+    /// and POP reads from the same consumer offset.
     pub(super) fn mixing(&mut self) {
         for both in both(self.session) {
             let Both { group, classic, grpc } = both;
@@ -36,7 +36,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Whether two consumers are of different stacks: what is between them is told by that.
+    /// Whether two consumers have different client types, which explains any violation between
+    /// them.
     pub(super) fn are_mixed(&self, a: ClientId, b: ClientId) -> bool {
         let grpc = |c: ClientId| {
             self.run.world.clients.get(c.index()).map(|process| process.grpc().is_some())
@@ -44,7 +45,7 @@ impl Diagnoser<'_> {
         grpc(a) != grpc(b)
     }
 
-    /// All consumers of the group by one stack: those changes after which nobody is given the same.
+    /// Returns the verified changes that switch all consumers of the group to one client type.
     fn one_stack(&self, group: GroupId) -> Vec<Change> {
         let of = &self.run.world.shared.group(group).name;
         let classic = instead(&self.run, |c| match c {
@@ -74,7 +75,7 @@ impl Diagnoser<'_> {
     }
 }
 
-/// For each group in which it happened, the first message that both stacks began.
+/// Returns, per consumer group, the first message that both client types started.
 fn both(session: &Session) -> Vec<Both> {
     let world = session.world();
     let (mut begun, mut found) = (Begun::new(), Vec::<Both>::new());
@@ -82,7 +83,7 @@ fn both(session: &Session) -> Vec<Both> {
         let Fact::HandlingStarted { client, msg, queue, .. } = record.fact else { continue };
         let Some(process) = world.clients.get(client.index()) else { continue };
         let group = process.group();
-        // What one stack sent to its retry topic is the other one's by right.
+        // A retry topic message may legitimately go to the other client type.
         if world.shared.message(msg).topic != queue.topic || found.iter().any(|b| b.group == group)
         {
             continue;
@@ -101,7 +102,7 @@ fn both(session: &Session) -> Vec<Both> {
     found
 }
 
-/// Whether a process had not ended before a fact: it did not merely come before the other one.
+/// Whether a process had not stopped before a fact, so that it overlapped with the other one.
 fn ran_at(session: &Session, process: &Process, fact: usize) -> bool {
     let mut before = session.facts()[..fact].iter();
     !before

@@ -1,5 +1,5 @@
-//! Diagnosis of a run: what is wrong with it, found from the run itself, each with its evidence and
-//! its repair. A run in which nothing went wrong has no findings, whatever its settings are.
+//! Diagnosis of a run: finds its problems, each with evidence and suggested fixes. Findings come
+//! from observed behaviour, so a run in which nothing went wrong has none, whatever its settings.
 
 mod consume_path;
 mod dead_letters;
@@ -46,36 +46,36 @@ use crate::guarantee::Missing;
 use crate::index::FactIndex;
 use crate::violation::RootCause;
 
-/// What somebody notices.
+/// A problem as a user would observe it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Symptom {
-    /// Events of one order come out of order.
+    /// Messages of one message group arrive out of order.
     OutOfOrder,
-    /// The consumer handles them out of order.
+    /// The consumer processes messages out of order.
     HandledOutOfOrder,
-    /// After a failure later messages are handled first.
+    /// After a failure, later messages are processed first.
     PassedAfterFailure,
-    /// Different orders wait for each other.
+    /// Unrelated message groups block each other.
     WaitForEachOther,
-    /// The lag of a group grows.
+    /// The lag of a consumer group grows.
     FallsBehind,
-    /// Two consumers work on one queue.
+    /// Two consumers process one queue at the same time.
     TwoOwners,
-    /// Messages are not delivered to the group.
+    /// Messages are not delivered to the consumer group.
     NotDelivered,
-    /// A reset has no effect.
+    /// An offset reset has no effect.
     ResetLost,
-    /// Messages are delivered again.
+    /// Messages are redelivered.
     DeliveredAgain,
-    /// A send is refused.
+    /// A send is rejected.
     Refused,
-    /// Something stands still.
+    /// Delivery is stalled.
     StandsStill,
-    /// A command is refused.
+    /// A command is rejected.
     CommandRefused,
 }
 
-/// What is wrong.
+/// The cause of a [`Symptom`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "each variant's sentence names its fields")]
 #[rustfmt::skip]
@@ -84,172 +84,182 @@ pub enum Problem {
     SeveralProducers { series: MessageGroupId },
     /// Several threads of a producer send messages of one message group.
     SeveralThreads { series: MessageGroupId, producer: ProducerId },
-    /// A producer does not wait for its answers.
+    /// A producer sends asynchronously.
     AsyncSends { producer: ProducerId },
-    /// A message was sent again behind later ones, or in another order than meant.
+    /// A message was resent after later ones, or sent in the wrong order.
     SentLate { msg: MsgId },
-    /// The transaction of a message was committed behind later ones: it was a half message in time.
+    /// A half message was stored in order, but its transaction was committed after later messages.
     CommittedLate { msg: MsgId },
-    /// Delays decide the order of a message group.
+    /// Delivery delays determine the order of a message group.
     Delays { series: MessageGroupId },
-    /// What broke the order of a message group on its way.
+    /// The order of a message group was violated; `guilt` is the root cause.
     Broken { guilt: RootCause, series: MessageGroupId },
-    /// Two consumers handled one queue at once.
+    /// Two consumers processed one queue at the same time.
     TwoOwners { from: ClientId, by: ClientId },
-    /// A consumer answers before its work is done: it hands the work to other threads.
+    /// A consumer acknowledges before processing is done, as when it passes work to other threads.
     AnswersEarly { client: ClientId, work_ms: Ms },
-    /// A message was given up after so many attempts, with `with` others of its batch, and later ones of its
-    /// message group went on.
+    /// A message was dead-lettered after `attempts` attempts, together with `with` others of its
+    /// batch, and later messages of its message group were processed.
     GivenUp { msg: MsgId, group: GroupId, attempts: u32, with: u32, above: Option<Above> },
-    /// So many messages, `msg` the first of them, lie among the dead letters of a group more than once.
+    /// `messages` messages, starting with `msg`, were dead-lettered more than once in a consumer
+    /// group.
     DeadTwice { group: GroupId, msg: MsgId, messages: u32 },
-    /// All messages of a topic lie in one queue, of `queues`.
+    /// All messages of a topic are in one of its `queues` queues.
     OneQueue { topic: TopicId, queues: u16 },
-    /// The keys use only so many of the queues.
+    /// The message groups map to only `used` of the `queues` queues.
     FewQueues { topic: TopicId, used: u16, queues: u16 },
-    /// One message group has so much of the traffic, in percent.
+    /// One message group accounts for `percent` percent of the traffic.
     HotGroup { series: MessageGroupId, percent: u32 },
-    /// A message fails again and again and holds its queue. `limit`: its attempts; None = without end.
+    /// A poison message fails repeatedly and blocks its queue. `limit` is the maximum number of
+    /// attempts; `None` means unlimited.
     Poison { msg: MsgId, group: GroupId, failures: u32, limit: Option<u32> },
-    /// A message became a dead letter after so many deliveries, of which none arrived.
+    /// A message was dead-lettered after `deliveries` deliveries, none of which reached a consumer.
     DeadUnbegun { msg: MsgId, group: GroupId, deliveries: u32 },
-    /// Members of a group subscribe to different things. By POP each receive carries its own filter.
+    /// Members of a consumer group have inconsistent subscriptions. With `pop`, each receive
+    /// carries its own filter.
     Subscriptions { group: GroupId, pop: bool },
-    /// Messages lie in queues that nobody may read: there are more write queues than read queues, or
-    /// (`removed`) the queues were taken away before they were empty.
+    /// Messages are in unreadable queues: there are more write queues than read queues, or the
+    /// queues were `removed` before they were drained.
     WriteAboveRead { topic: TopicId, messages: u32, removed: bool },
-    /// The type of a message is not its topic's.
+    /// The type of a message does not match the type of its topic.
     TypeMismatch { topic: TopicId, producer: ProducerId },
-    /// A selector gave a queue that does not exist.
+    /// A queue selector returned an index outside the queue list.
     NegativeKey { producer: ProducerId, msg: MsgId },
-    /// Sends of a producer failed, and so many messages are stored nowhere.
-    /// `full`: by the full disk of this broker, which a proxy does not tell of.
+    /// Sends of a producer failed, and `messages` messages were never stored. `full` is the broker
+    /// whose full disk caused it, a cause that a proxy does not report.
     SendsFailed { producer: ProducerId, failure: SendFailure, messages: u32, full: Option<BrokerId> },
-    /// So many commands were refused for what the first, the `index`-th of the journal, was refused for.
+    /// `commands` commands were rejected for the same reason; `index` is the journal index of the
+    /// first.
     CommandsRefused { index: u32, commands: u32 },
-    /// A message is rolled back again and again, which no limit ends.
+    /// A message is rolled back repeatedly, which no retry limit stops.
     RollsBack { msg: MsgId, group: GroupId, times: u32 },
-    /// A consumer stood still, and handled messages that others had finished meanwhile when it was back. `offset`: it
-    /// also wrote its old offset over the newer one.
+    /// A hung consumer resumed and reprocessed messages that others had finished meanwhile. With
+    /// `offset`, it also overwrote the consumer offset with its older one.
     Returned { client: ClientId, group: GroupId, messages: u32, offset: bool },
-    /// A consumer stood still, and a message in a queue of its waited for so long.
+    /// A consumer hung, and a message in one of its queues waited for `waited_ms`.
     Hung { client: ClientId, msg: MsgId, waited_ms: Ms },
-    /// A listener call for `msg` took so long, and `waited` waited for it in an ordered queue.
+    /// A listener call for `msg` took `took_ms`, and message `waited` was blocked by it in an
+    /// ordered queue.
     Slow { client: ClientId, msg: MsgId, took_ms: Ms, runs: bool, waited: MsgId, waited_ms: Ms },
-    /// A queue of a group stood still for so long, then `msg` was begun (or it still waits).
+    /// A queue stalled for `waited_ms` until `msg` was delivered, or is still stalled.
     Held { msg: MsgId, group: GroupId, by: Held, waited_ms: Ms },
-    /// Acknowledgements of a consumer were refused so often; None = they got no answer. `again`: the
-    /// message came again for it.
+    /// Acknowledgements of a consumer failed `failures` times; a `code` of `None` means no
+    /// response. With `again`, the message was redelivered as a result.
     AcksFail { client: ClientId, msg: MsgId, failures: u32, code: Option<GrpcCode>, again: bool },
-    /// A consumer got a message so often and never acknowledged it; `dead`: until its attempts were used up.
+    /// A consumer received a message `times` times and never acknowledged it. With `dead`, the
+    /// message exhausted its attempts.
     NeverAcknowledged { client: ClientId, group: GroupId, msg: MsgId, times: u32, dead: bool },
-    /// An ordered message came back by the retry topic so often, and does without end: the release has no
-    /// dead letters for what reaches the limit.
+    /// An ordered message came back through the retry topic `times` times and will loop forever,
+    /// because this release does not dead-letter it at the limit.
     GoesRound { msg: MsgId, group: GroupId, times: u32 },
-    /// Consumers of both stacks in one group: a queue lock does not bind POP, so both are given the same.
+    /// Classic and gRPC consumers share a consumer group. POP ignores queue locks, so both get the
+    /// same messages.
     MixedStacks { group: GroupId, classic: ClientId, grpc: ClientId },
-    /// No decision about a transaction reached the broker, which asked so often and set it aside. `undone`:
-    /// there was one, and it came to nothing.
+    /// No transaction decision reached the broker, which gave up after `checks` checks. `undone`
+    /// says why a decision that was made had no effect.
     Undecided { msg: MsgId, checks: u8, undone: Option<Undone> },
-    /// A broker whose disk was too full for writes did not take a failed message back, so often.
+    /// A broker with a full disk rejected the send-back of a failed message `times` times.
     NotTakenBack { broker: BrokerId, group: GroupId, msg: MsgId, times: u32 },
-    /// A message was due under a delay, and its broker put nothing back for so long: its disk was too full.
+    /// A delayed message was overdue for `waited_ms` because the broker's disk was full.
     NotPutBack { broker: BrokerId, msg: MsgId, waited_ms: Ms },
-    /// The end of a queue was lost with the machine of a broker, and not the offset of a group behind it: what
-    /// was stored there afterwards is passed over.
+    /// A power loss truncated a queue but not the consumer offset, so messages stored afterwards
+    /// below that offset are skipped.
     PassedAfterLoss { broker: BrokerId, group: GroupId, messages: u32 },
-    /// The owner of a queue ended without giving its lock back; the next one waited.
-    /// `member`: for longer than the lease, until the broker removed the owner from its group.
+    /// A queue's owner died without releasing its lock, and the next owner had to wait. With
+    /// `member`, the wait outlasted the lease, until the broker expired the owner's group
+    /// membership.
     DeadOwner { client: ClientId, waited_ms: Ms, member: bool },
-    /// The invisible time was over before the acknowledgement.
+    /// The invisible time expired before the acknowledgement.
     InvisibleTooShort { group: GroupId, msg: MsgId },
-    /// A batch fails as a whole: what succeeded in it runs again.
+    /// A batch fails as a whole, so its successful messages are processed again.
     BatchFails { group: GroupId, messages: u32 },
-    /// Without autocommit a message was handled with SUCCESS and not committed for so long; then it was delivered
-    /// `again`, or finished because autocommit was turned on.
+    /// With autocommit off, a message returned SUCCESS and stayed uncommitted for `waited_ms`. It
+    /// was then delivered `again`, or finished because autocommit was turned on.
     Uncommitted { client: ClientId, group: GroupId, msg: MsgId, waited_ms: Ms, again: bool },
-    /// A new group began behind messages that were there.
+    /// A new consumer group started at an offset past existing messages.
     BeginsBehind { group: GroupId, messages: u32 },
-    /// A legacy reset was lost with the consumer that had to write the offset: within its pause
-    /// (`in_pause`), or before it heard of it.
+    /// A client-side (legacy) reset was lost with the consumer that had to commit the offset:
+    /// during its reset pause (`in_pause`), or before it was notified.
     ResetLost { group: GroupId, client: ClientId, in_pause: bool },
-    /// Messages were lost or deleted before the group was done with them.
+    /// Messages were lost or deleted before the consumer group finished them.
     Lost { group: GroupId, messages: u32 },
-    /// Half messages, `msg` the first of them, were lost with the power of their broker's machine.
+    /// Half messages, starting with `msg`, were lost when their broker lost power.
     HalfLost { msg: MsgId, messages: u32 },
-    /// A group began fewer messages of a topic than came: so many of each a minute. `waiting` of them lie there,
-    /// the first for so long.
+    /// A consumer group processes fewer messages per minute (`handled`) than arrive (`came`). The
+    /// backlog is `waiting` messages, and the oldest has waited for `waited_ms`.
     FallsBehind { group: GroupId, topic: TopicId, came: u32, handled: u32, waiting: u32, waited_ms: Ms },
-    /// A message has waited for long, and goes on to wait.
+    /// A message has waited for a long time and is still waiting.
     Stands { msg: MsgId, group: GroupId, reason: Reason, waited_ms: Ms },
 }
 
-/// Why a message that was given up was tried more often than the limit says, or waited when its attempts were used up.
+/// The reason why a dead-lettered message exceeded its retry limit, or waited after exhausting it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "the fields are what their names say")]
 pub enum Above {
-    /// The request that makes it a dead letter failed so often.
+    /// The dead-letter request failed `times` times.
     NotTaken { times: u32, limit: u32 },
-    /// The client counts its attempts: so many owners of the queue, one after the other, began with the first.
+    /// Attempts are counted on the client, and `times` successive queue owners each started from 1.
     CountedAnew { times: u32, limit: u32 },
 }
 
-/// What held a queue.
+/// The cause of a stalled queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "the fields are what their names say")]
 pub enum Held {
-    /// A gRPC consumer died with messages in hand; until their invisible time was over nobody got them.
+    /// A gRPC consumer died with messages in flight, which stayed invisible until their time
+    /// expired.
     Dead { client: ClientId },
-    /// Nothing got through between two parties.
+    /// A network partition separated two nodes.
     Cut { a: Party, b: Party },
     /// A broker or a proxy was down.
     Down { party: Party },
-    /// A consumer was to give the queue away while its listener ran, and tried again only in its next round. After that
-    /// it gave the lock back only `delayed_ms` later (0: at once).
+    /// The listener was running when the queue had to be released, so the release waited for the
+    /// next rebalance. The unlock was then delayed by another `delayed_ms` (0 if not at all).
     HandOver { client: ClientId, delayed_ms: Ms },
-    /// A consumer dropped the queue, could not give it away while its listener ran, and was allocated it again: it took
-    /// it anew only when the dropped one had not been pulled for long.
+    /// A consumer dropped the queue, could not release it while its listener ran, and was assigned
+    /// it again. It reacquired the queue only after the dropped one exceeded `pullMaxIdleTime`.
     Returned { client: ClientId },
-    /// All threads of the consumer of the queue worked on other queues.
+    /// All threads of the queue's consumer were busy with other queues.
     Threads { client: ClientId, threads: u16 },
-    /// The proxy refused the receives of the group.
+    /// The proxy rejected the consumer group's receive requests.
     Refused { code: GrpcCode },
-    /// The broker crashed and came back with older records of ordered POP, by which what had been acknowledged was
-    /// still out.
+    /// The broker crashed and reloaded stale ordered-POP state, in which acknowledged messages were
+    /// still in flight.
     Forgotten { broker: BrokerId },
-    /// The answer that handed a message out was lost, and nobody had it until its invisible time was over.
+    /// The response carrying a message was lost, and the message stayed invisible until its time
+    /// expired.
     Lost { from: Party, to: Party },
 }
 
-/// A finding.
+/// A diagnosed problem, with evidence and suggested fixes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// What is noticed.
+    /// The observable symptom.
     pub symptom: Symptom,
-    /// What is wrong.
+    /// The cause.
     pub problem: Problem,
-    /// Facts that show it, oldest first: indices.
+    /// Indices of the supporting facts, oldest first.
     pub evidence: Vec<u32>,
-    /// The setting or way of working that repairs it.
+    /// The missing setting or practice that would prevent the problem.
     pub needs: Option<Missing>,
-    /// Changes that repair it in this run.
+    /// Alternative changes that fix the problem in this run.
     pub repair: Vec<Change>,
-    /// Two messages that the repair leaves out of order, the earlier one first: each alone takes away only a part
-    /// of what broke the order.
+    /// A pair that the fix leaves out of order, the earlier message first. Set when each fix
+    /// removes only part of the cause.
     pub leaves: Option<[MsgId; 2]>,
 }
 
-/// What a diagnosis works with.
+/// State of one diagnosis.
 struct Diagnoser<'a> {
     run: Run<'a>,
     session: &'a Session,
-    /// The present, in ms: a run can stand for long behind its last event.
+    /// Current time, in ms, which may be long after the last event.
     until_ms: Ms,
     findings: Vec<Finding>,
 }
 
-/// What is wrong with a run up to the present of a session, `until_ms` (ms; no earlier than its last
-/// event); the ledger must have read its facts.
+/// Diagnoses a session up to `until_ms` (in ms; at least the time of its last event). `ledger` must
+/// be up to date with the session's facts.
 pub fn diagnose(session: &Session, ledger: &FactIndex, until_ms: Ms) -> Vec<Finding> {
     let run = Run::of(session, ledger);
     let mut patient =
@@ -278,7 +288,7 @@ pub fn diagnose(session: &Session, ledger: &FactIndex, until_ms: Ms) -> Vec<Find
 }
 
 impl Diagnoser<'_> {
-    /// Adds a finding unless the same thing was found already.
+    /// Adds a finding unless the same problem has already been reported.
     fn find(
         &mut self,
         symptom: Symptom,
@@ -291,7 +301,7 @@ impl Diagnoser<'_> {
         evidence.dedup();
         if !self.findings.iter().any(|f| f.problem == problem) {
             let leaves = None;
-            // What takes one thing away and breaks another is no repair.
+            // Discard fixes that introduce a new violation.
             let (session, this) = (self.session, &*self);
             let breaks = |change: &Change| breaks_anew(session, &this.with(change));
             let repair: Vec<Change> = repair.into_iter().filter(|c| !breaks(c)).collect();

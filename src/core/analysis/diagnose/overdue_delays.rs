@@ -1,4 +1,4 @@
-//! Messages under a delay that were due while their broker was down.
+//! Diagnoses delayed messages that became due while their broker was down.
 
 use lockstep_sim::base::ids::{BrokerId, GroupId, Ms, MsgId, Party};
 use lockstep_sim::protocol::fact::Fact;
@@ -7,18 +7,18 @@ use super::stall_causes::HELD_MS;
 use super::{Diagnoser, Held, Problem, Symptom};
 use crate::explain::ownership;
 
-/// A message that was late: for how long, for whom, and the facts that show it.
+/// An overdue message, with its wait, the affected consumer group and the supporting facts.
 struct Late {
     waited_ms: Ms,
     msg: MsgId,
     group: GroupId,
     evidence: Vec<u32>,
-    /// It is not put back yet.
+    /// Whether the message is still waiting.
     lasts: bool,
 }
 
 impl Diagnoser<'_> {
-    /// Each broker that was down, with the message that it made latest.
+    /// Reports the most overdue message of each broker that was down.
     pub(super) fn delayed_by_down(&mut self) {
         for broker in (0..self.run.world.brokers.len() as u8).map(BrokerId) {
             let times = self.down_times(broker);
@@ -36,7 +36,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// When a broker was down, with the facts of its end.
+    /// Returns a broker's outages as (index of the stop fact, start time, end time).
     fn down_times(&self, broker: BrokerId) -> Vec<(u32, Ms, Ms)> {
         let facts = self.run.facts.iter().enumerate();
         let stops = facts.filter(
@@ -51,12 +51,12 @@ impl Diagnoser<'_> {
         stops.map(time).collect()
     }
 
-    /// The message that was put back latest after a time in which its broker was down and it was due.
+    /// Returns the delayed message that was overdue the longest during an outage.
     fn latest(&self, broker: BrokerId, (stop, from_ms, until_ms): (u32, Ms, Ms)) -> Option<Late> {
         let facts = self.run.facts[..stop as usize].iter().enumerate();
         let late = facts.filter_map(|(index, record)| {
             let Fact::MessageScheduled { msg, due_ms, .. } = record.fact else { return None };
-            // By the broker's clock.
+            // Convert from the broker's clock to simulation time.
             let due_ms = due_ms - self.run.world.brokers[broker.index()].clock_ahead_ms;
             if due_ms > until_ms || !self.was_sent_to(msg, broker) {
                 return None;

@@ -1,5 +1,5 @@
-//! Messages that fail again and again and hold up what lies behind them, and those that die although nobody
-//! ever began them.
+//! Diagnoses poison messages that block their queue, and messages that are dead-lettered without
+//! ever being processed.
 
 use std::collections::BTreeMap;
 
@@ -18,8 +18,8 @@ use crate::explain::{config_history, faults, message, ownership};
 use crate::guarantee::Missing;
 
 impl Diagnoser<'_> {
-    /// Messages that fail again and again with others behind them: without limit, or by POP before they reach
-    /// theirs.
+    /// Reports messages that fail repeatedly and block later ones, with no retry limit or before
+    /// reaching it.
     pub(super) fn poison(&mut self) {
         let mut worst: BTreeMap<(GroupId, MsgId), (u32, u32, u32)> = BTreeMap::new();
         for (index, record) in self.run.facts.iter().enumerate() {
@@ -56,7 +56,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// A failure that holds up what lies behind the message: who failed it, and which time it was.
+    /// Returns the consumer, message and failure count if a fact is a failure that blocks the
+    /// queue.
     fn holding_failure(&self, index: usize, fact: &Fact) -> Option<(ClientId, MsgId, u32)> {
         match *fact {
             Fact::QueueSuspended { client, msg, failures, .. } => Some((client, msg, failures)),
@@ -69,7 +70,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// How many attempts a group had for a message at a fact; None = without end.
+    /// Returns a consumer group's maximum number of attempts as of a fact; `None` means unlimited.
     pub(super) fn limit_of(&self, group: GroupId, fact: u32) -> Option<u32> {
         let of = config_history::group_at(&self.run, group, fact as usize);
         let model = config_history::model_at(&self.run, fact as usize);
@@ -86,7 +87,7 @@ impl Diagnoser<'_> {
         u32::try_from(limit).ok()
     }
 
-    /// Whether messages lie behind a message in its queue.
+    /// Whether a message's queue has later messages.
     fn holds_up(&self, group: GroupId, msg: MsgId) -> bool {
         match message::place(&self.run, msg, Some(group)) {
             message::Place::Queue(queue, offset) => {
@@ -97,8 +98,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// A message that became a dead letter by the fact `dead` before anybody began it: each delivery counts, and
-    /// the answers with it were lost.
+    /// Reports a message that was dead-lettered at fact `dead` without being processed: every POP
+    /// counts as an attempt, and the responses were lost.
     pub(super) fn never_begun(&mut self, msg: MsgId, group: GroupId, dead: u32) {
         let list = self.run.ledger.message(msg, dead as usize);
         let popped = list.into_iter().filter(|i| {
@@ -113,14 +114,14 @@ impl Diagnoser<'_> {
         }
         let time = (self.run.facts[*first as usize].at_ms, self.run.facts[*last as usize].at_ms);
         let repair = self.arrives(msg, group, time).into_iter().collect();
-        // By the last one the proxy made it a dead letter.
+        // On the last POP, the proxy dead-lettered the message instead of delivering it.
         let deliveries = popped.len().saturating_sub(1) as u32;
         let problem = Problem::DeadUnbegun { msg, group, deliveries };
         let evidence = vec![*first, *last, dead];
         self.find(Symptom::NotDelivered, problem, evidence, None, repair);
     }
 
-    /// What the answers to a group's receives were lost in, left out: the message is begun then.
+    /// Returns a verified change that removes the faults which lost the receive responses.
     fn arrives(
         &self,
         msg: MsgId,

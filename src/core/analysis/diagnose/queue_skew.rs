@@ -1,4 +1,4 @@
-//! How messages are spread over queues, and what waits for what it has nothing to do with.
+//! Diagnoses uneven distribution over queues, and head-of-line blocking between message groups.
 
 use std::collections::BTreeMap;
 
@@ -16,12 +16,12 @@ use crate::explain::{config_history, ownership};
 use crate::guarantee::Missing;
 use crate::violation::instead;
 
-/// Waiting for less is nothing to speak of.
+/// Minimum wait worth reporting.
 const WAIT_MS: Ms = 2_000;
-/// Messages from which on shares mean something.
+/// Minimum number of messages for traffic shares to be meaningful.
 const MANY: usize = 40;
 
-/// A message has a queue to itself.
+/// An interval in which one message occupies its queue.
 #[derive(Clone, Copy, Debug)]
 struct Span {
     msg: MsgId,
@@ -32,7 +32,7 @@ struct Span {
 }
 
 impl Diagnoser<'_> {
-    /// How messages are spread over the queues of each topic.
+    /// Checks the distribution of messages over the queues of each user topic.
     pub(super) fn spreading(&mut self) {
         let names = &self.run.world.shared.names;
         let topics = (0..names.topics.len() as u16).map(TopicId);
@@ -82,7 +82,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// One message group has most of the traffic, and its queue falls behind.
+    /// Reports a message group that has most of the traffic, if its queue is lagging.
     fn hot(&mut self, topic: TopicId, series: MessageGroupId, percent: u32) {
         let names = &self.run.world.shared.names;
         let mut own = self.messages().filter(|m| {
@@ -103,8 +103,9 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// A message that waited at least [`WAIT_MS`] while its queue was taken by messages of other message
-    /// groups: the fact by which one of those took it, and the one by which it began (or was stored).
+    /// Finds a message blocked for at least [`WAIT_MS`] by other message groups. Returns the fact
+    /// that delivered the worst blocker, and the one that delivered (or else stored) the blocked
+    /// message.
     fn waits_for_others(&self, topic: TopicId) -> Option<Vec<u32>> {
         let shared = &self.run.world.shared;
         if shared.model.blocking == Blocking::MessageGroup {
@@ -140,8 +141,8 @@ impl Diagnoser<'_> {
         None
     }
 
-    /// When which message took a queue of a topic for a group: from its first delivery until it was
-    /// finished.
+    /// Returns, per consumer group and queue, the interval from each message's first delivery until
+    /// it was finished.
     fn taken(&self, topic: TopicId) -> BTreeMap<(GroupId, MessageQueue), Vec<Span>> {
         let shared = &self.run.world.shared;
         let mut spans: BTreeMap<(GroupId, MessageQueue), Vec<Span>> = BTreeMap::new();

@@ -1,4 +1,4 @@
-//! What was refused: sends, and commands that did nothing.
+//! Diagnoses failed sends and rejected commands.
 
 use lockstep_sim::base::ids::{BrokerId, MsgId, ProducerId};
 use lockstep_sim::protocol::command::{Command, Refusal};
@@ -9,10 +9,10 @@ use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual::Change;
 use crate::explain::{faults, sending, Run};
 
-/// Most refusals that are shown of one kind.
+/// Maximum number of facts cited per kind of rejection.
 const SHOWN: usize = 3;
 
-/// Sends of a producer that failed for one reason.
+/// A producer's sends that failed for the same reason.
 struct Failed {
     producer: ProducerId,
     failure: SendFailure,
@@ -27,7 +27,7 @@ impl Diagnoser<'_> {
         self.sends_failed();
     }
 
-    /// Commands that did nothing, each reason once.
+    /// Reports rejected commands, once per reason.
     fn commands_refused(&mut self) {
         let mut kinds: Vec<(&Refusal, u32, Vec<u32>)> = Vec::new();
         let run = self.run;
@@ -46,7 +46,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Messages that are stored nowhere because their sends failed. Two reasons have their own findings.
+    /// Reports messages that were never stored because their sends failed. Type conflicts and
+    /// selector exceptions have their own findings.
     fn sends_failed(&mut self) {
         let mut kinds: Vec<Failed> = Vec::new();
         for (index, record) in self.run.facts.iter().enumerate() {
@@ -81,8 +82,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Whether a message was stored although its sender knows nothing of it, or another of its label
-    /// was: the application sent it again.
+    /// Whether a message was stored despite the failed send, or was resent under the same label.
     fn is_kept(&self, msg: MsgId) -> bool {
         let of = |msg: MsgId| {
             let message = self.run.world.shared.message(msg);
@@ -102,7 +102,8 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// The fact by which the disk of a broker was filled before another fact.
+    /// Returns the fact of the command that had filled a broker's disk at the time of fact
+    /// `before`.
     fn filled(&self, broker: BrokerId, before: Option<u32>) -> Option<u32> {
         let at_ms = self.run.facts.get(before? as usize)?.at_ms;
         let mut all = faults::disks(&self.run, broker).into_iter();
@@ -110,8 +111,8 @@ impl Diagnoser<'_> {
         self.run.ledger.command(*last.commands.first()?, self.run.facts.len())
     }
 
-    /// What was done to the broker, to the way there or asked of the message, left out: the first
-    /// disturbance alone with which it is stored, or all of those that stood in its way.
+    /// Returns a fix for a failed send: removing the message's delay, or the single fault or set of
+    /// faults without which the message is stored.
     fn sendable(
         &self,
         (failure, full): (SendFailure, Option<BrokerId>),
@@ -139,7 +140,7 @@ impl Diagnoser<'_> {
     }
 }
 
-/// Whether a message of the same label as one of this run is stored in another.
+/// Whether the session `after` stores a message with the same label as `msg`.
 pub(super) fn is_stored(after: &Session, run: &Run<'_>, msg: MsgId) -> bool {
     let label = run.world.shared.label(msg);
     let shared = &after.world().shared;

@@ -1,6 +1,6 @@
-//! Consumers that stood still and came back: what they had of a queue they handle once more, and the offset that they
-//! had then they write over the newer one. Source: `RemoteBrokerOffsetStore.persistAll`,
-//! `ConsumerOffsetManager.commitOffset`, which takes a lower offset with a warning only.
+//! Diagnoses consumers that resume after a hang, reprocess their cached messages and overwrite the
+//! consumer offset with an older one. Source: `RemoteBrokerOffsetStore.persistAll`,
+//! `ConsumerOffsetManager.commitOffset`, which accepts a lower offset with only a warning.
 
 use std::collections::BTreeSet;
 
@@ -11,16 +11,17 @@ use lockstep_sim::protocol::fact::{Fact, StopKind};
 use super::{Diagnoser, Problem, Symptom};
 use crate::violation::without_hangs;
 
-/// What a consumer did anew when it was back.
+/// The messages that a consumer reprocessed after resuming.
 #[derive(Default)]
 struct Anew {
     messages: BTreeSet<MsgId>,
-    /// The first call, and the acknowledgement by another one that it comes behind.
+    /// For the first of them: the fact of the other consumer's acknowledgement, and of the repeated
+    /// call.
     first: Option<(u32, u32)>,
 }
 
 impl Diagnoser<'_> {
-    /// Messages that others had finished while a classic consumer stood still, and that it handled when it was back.
+    /// Reports messages that a resumed classic consumer processed after others had finished them.
     pub(super) fn returning(&mut self) {
         for resumed in 0..self.run.facts.len() {
             let Fact::ConsumerResumed { client } = self.run.facts[resumed].fact else { continue };
@@ -43,14 +44,15 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// The fact by which a consumer came to stand still that goes on at another.
+    /// Returns the hang fact that corresponds to a resume fact.
     fn hung_before(&self, client: ClientId, resumed: usize) -> Option<usize> {
         self.run.facts[..resumed].iter().rposition(|r| {
             matches!(r.fact, Fact::ConsumerStopped { client: of, how: StopKind::Hang } if of == client)
         })
     }
 
-    /// What a consumer of a group began after it was back, and another one had finished meanwhile.
+    /// Collects the messages that a consumer started after resuming and another had finished during
+    /// the hang.
     fn anew(&self, (client, group): (ClientId, GroupId), hung: usize, resumed: usize) -> Anew {
         let mut anew = Anew::default();
         let behind = self.run.facts.iter().enumerate().skip(resumed);
@@ -77,8 +79,8 @@ impl Diagnoser<'_> {
         anew
     }
 
-    /// The fact by which a lower offset of a queue of these messages was recorded than stood there when the consumer
-    /// came back, and no reset did it.
+    /// Returns the fact that moved the consumer offset of these messages' queue backwards after the
+    /// resume, unless a reset did so.
     fn lower_offset(&self, group: GroupId, anew: &Anew, resumed: usize) -> Option<u32> {
         let queues: Vec<MessageQueue> =
             anew.messages.iter().filter_map(|msg| Some(self.first_store(*msg)?.1)).collect();

@@ -1,5 +1,6 @@
-//! Messages that fail: given up, or tried for ever. Both are told with the same two ways out: the call
-//! succeeds, or the limit fits. A limit is never advised that would only turn the one into the other.
+//! Diagnoses failing messages that are dead-lettered or retried forever. Both get the same two
+//! fixes: the call succeeds, or the retry limit changes. A limit that only turns one problem into
+//! the other is never suggested.
 
 use std::collections::BTreeMap;
 
@@ -18,16 +19,16 @@ use crate::explain::{causes, config_history, message, ownership, Run};
 use crate::guarantee::Missing;
 use crate::violation::{at_creation, longer_invisible, WITH_DEAD_LETTERS};
 
-/// Failures from which on a message is a poison.
+/// Number of failures that makes a message a poison message.
 pub(super) const POISON: u32 = 5;
-/// Attempts behind the last one within which a success is looked for.
+/// Number of future attempts to search for a success.
 const AHEAD: u32 = 200;
-/// Rounds by the retry topic from which on it is a circle.
+/// Number of passes through the retry topic that counts as a loop.
 const ROUNDS: usize = 2;
-/// A limit for what fails always.
+/// Suggested retry limit for a message that always fails.
 pub(super) const FEW: u32 = 3;
 
-/// Whose message a fact gives up: it is stored as a dead letter, or put aside to become one.
+/// Returns the consumer group and message if a fact dead-letters it, or schedules it for that.
 fn gives_up(fact: &Fact) -> Option<(GroupId, MsgId)> {
     match *fact {
         Fact::DeadLettered { group, msg, .. }
@@ -36,7 +37,7 @@ fn gives_up(fact: &Fact) -> Option<(GroupId, MsgId)> {
     }
 }
 
-/// The attempt behind `attempts` at which the listener says success, as the script has it now.
+/// Returns the first attempt after `attempts` that succeeds under the current listener rules.
 pub(crate) fn succeeds_at(run: &Run<'_>, msg: MsgId, group: GroupId, attempts: u32) -> Option<u32> {
     let of = |client: ClientId| run.world.clients.get(client.index()).map(Process::group);
     let list = run.ledger.newest_of(msg, run.facts.len());
@@ -47,7 +48,7 @@ pub(crate) fn succeeds_at(run: &Run<'_>, msg: MsgId, group: GroupId, attempts: u
         _ => None,
     });
     let client = calls.next()?;
-    // Whoever handles another key only never says success, or always.
+    // A consumer that accepts only another key returns the same result on every attempt.
     if causes::is_foreign(run, client, msg) {
         return None;
     }
@@ -58,14 +59,14 @@ pub(crate) fn succeeds_at(run: &Run<'_>, msg: MsgId, group: GroupId, attempts: u
     (attempts + 1..=attempts + AHEAD).find(good)
 }
 
-/// A dead letter that a later message of its message group passed.
+/// A dead-lettered message that a later message of its message group overtook.
 #[derive(Clone, Copy)]
 pub(super) struct Dead {
     pub(super) group: GroupId,
     pub(super) msg: MsgId,
-    /// The fact by which it became one.
+    /// The fact that dead-lettered the message.
     pub(super) fact: u32,
-    /// The fact by which the later one was begun.
+    /// The fact that started the later message.
     passed: u32,
     at_ms: Ms,
 }
@@ -83,8 +84,8 @@ impl Diagnoser<'_> {
         succeeds_at(&self.run, msg, group, attempts)
     }
 
-    /// The call succeeds, by this outcome: the rule comes behind all that make it fail. What a consumer fails
-    /// because it handles another key only, no rule about the message changes.
+    /// Returns a change that gives the message's calls this outcome, placed after all rules that
+    /// fail it. If the consumer accepts only another key, that restriction is removed instead.
     pub(super) fn mended(&self, msg: MsgId, group: GroupId, outcome: Outcome) -> Change {
         if let Some(change) = counterfactual::other_key(&self.run, msg, group) {
             return change;
@@ -111,7 +112,7 @@ impl Diagnoser<'_> {
         Change::From { at_ms, commands: vec![Command::Handle(rule)] }
     }
 
-    /// The fact by which the consumer that failed a message came to handle another key only.
+    /// Returns the fact that restricted the failing consumer to another key.
     pub(super) fn key_rule(&self, msg: MsgId, group: GroupId) -> Option<u32> {
         let Some(Change::Without(rules)) = counterfactual::other_key(&self.run, msg, group) else {
             return None;
@@ -119,8 +120,8 @@ impl Diagnoser<'_> {
         self.run.ledger.command(*rules.last()?, self.run.facts.len())
     }
 
-    /// Whether the listener was told something else of a message behind an instant, in ms: how its
-    /// next attempt would have ended, the script of the end does not say.
+    /// Whether a listener rule for a message was added after `behind_ms`. If so, the final rules do
+    /// not show how its next attempt would have ended.
     fn scripted_after(&self, msg: MsgId, behind_ms: Ms) -> bool {
         let label = self.run.world.shared.label(msg);
         self.run.journal.iter().any(|(at_ms, command)| match command {
@@ -131,7 +132,8 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// So many repeats from the group's beginning on, by the setting of its stack.
+    /// Returns a change that sets a consumer group's retry limit from the start, using the setting
+    /// for its client type.
     pub(super) fn limit(&self, group: GroupId, repeats: u32) -> Option<Change> {
         let repeats = i32::try_from(repeats).ok()?;
         let setting = match ownership::is_grpc(self.run.world, group) {
@@ -141,14 +143,14 @@ impl Diagnoser<'_> {
         at_creation(&self.run, group, setting)
     }
 
-    /// Dead letters with later messages of their message group behind them; those of one batch are one thing.
+    /// Reports overtaken dead letters, with one finding per batch.
     fn given_up(&mut self) {
         let mut all = self.passed_dead_letters();
         while let Some(first) = all.first().copied() {
             let batch: Vec<Dead> =
                 all.iter().copied().filter(|dead| self.is_of_batch(&first, dead)).collect();
             all.retain(|dead| !batch.iter().any(|of| of.fact == dead.fact));
-            // Who failed itself; the others went with it.
+            // Prefer the message that actually failed; the others only shared its batch.
             let own = |dead: &&Dead| self.succeeds_at(dead.msg, dead.group, 0) != Some(1);
             let dead = batch.iter().find(own).copied().unwrap_or(first);
             let known = self.findings.iter().any(|f| {
@@ -164,12 +166,12 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Dead letters of keyed messages, each with the call by which a later message of its message group passed it.
+    /// Returns the dead letters that a later message of their message group overtook.
     fn passed_dead_letters(&self) -> Vec<Dead> {
         let facts = self.run.facts;
         let dead = facts.iter().enumerate().filter_map(|(index, record)| {
             let (group, msg) = gives_up(&record.fact)?;
-            // Up to 4.9.8 a dead letter is decided before it is stored as one.
+            // Up to 4.9.8, a dead letter is first scheduled and then stored; count it once.
             let mut before = self.run.ledger.newest_of(msg, index);
             if before.any(|i| gives_up(&facts[i as usize].fact) == Some((group, msg))) {
                 return None;
@@ -195,7 +197,8 @@ impl Diagnoser<'_> {
         dead.collect()
     }
 
-    /// Whether a message is handled by a call that begins in an event: what comes in the same call passes nothing.
+    /// Whether a call for a message starts in this event. Messages in one call do not overtake each
+    /// other.
     fn is_called_in(&self, event: u32, msg: MsgId) -> bool {
         let from = self.run.facts.partition_point(|r| r.event < event);
         let own = self.run.facts[from..].iter().take_while(|r| r.event == event);
@@ -203,7 +206,7 @@ impl Diagnoser<'_> {
             .any(|r| matches!(r.fact, Fact::HandlingStarted { msg: of, .. } if of == msg))
     }
 
-    /// Whether two dead letters were given up with one call.
+    /// Whether two dead letters come from the same listener call.
     fn is_of_batch(&self, first: &Dead, other: &Dead) -> bool {
         let of = config_history::group_at(&self.run, first.group, first.fact as usize);
         let batched = of.batch_max > 1;
@@ -211,7 +214,7 @@ impl Diagnoser<'_> {
         first.fact == other.fact || batched && same
     }
 
-    /// How often a group tried a message before it became a dead letter.
+    /// Returns the number of attempts made before a message was dead-lettered.
     fn attempts(&self, dead: &Dead) -> u32 {
         let list = self.run.ledger.message(dead.msg, dead.fact as usize);
         let of = |is_it: &dyn Fn(&Fact) -> Option<ClientId>| {
@@ -222,7 +225,7 @@ impl Diagnoser<'_> {
             Fact::HandlingStarted { client, .. } => Some(client),
             _ => None,
         });
-        // Whoever is called by hand has handled what it received.
+        // For a scripted `SimpleConsumer`, receiving counts as an attempt.
         let received = of(&|fact| match *fact {
             Fact::Pop(PopFact::Received { client, .. }) => Some(client),
             _ => None,
@@ -233,7 +236,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// A message was given up after so many attempts, and `with` more of its batch with it.
+    /// Reports a message that was dead-lettered after `attempts` attempts, with `with` others of
+    /// its batch.
     fn gave_up(&mut self, dead: &Dead, attempts: u32, with: u32) {
         let Dead { group, msg, fact, passed, at_ms } = *dead;
         let above = self.above_limit(dead, attempts);
@@ -242,7 +246,7 @@ impl Diagnoser<'_> {
         let batched = config_history::group_at(&self.run, group, fact as usize).batch_max > 1;
         let good = self.succeeds_at(msg, group, attempts);
         let (needs, repair) = match good.filter(|_| !self.scripted_after(msg, at_ms)) {
-            // It never failed itself: others of its batch did.
+            // The message itself never failed; another one in its batch did.
             _ if batched && self.succeeds_at(msg, group, 0) == Some(1) => {
                 let repair = at_creation(&self.run, group, GroupSetting::BatchMax(1));
                 (None, repair.into_iter().collect())
@@ -251,7 +255,7 @@ impl Diagnoser<'_> {
                 let dies = |change: &Change| self.dies(&self.with(change), msg, group);
                 match self.limit(group, attempt - 1).filter(|change| !dies(change)) {
                     Some(limit) => (Some(Missing::RetryLimit(group)), vec![limit]),
-                    // Its calls end well, and too late: no limit is high enough for that.
+                    // Its calls succeed but outlast the invisible time, so no retry limit helps.
                     None => {
                         let longer = self.last_by(msg, group).and_then(|client| {
                             longer_invisible(&self.run, client).filter(|change| !dies(change))
@@ -260,13 +264,13 @@ impl Diagnoser<'_> {
                     }
                 }
             }
-            // No limit is high enough for what fails always, or until somebody mends it much later.
+            // No limit is high enough if it always fails, or is fixed only much later.
             None => (None, vec![self.mended(msg, group, Outcome::Success)]),
         };
         self.find(Symptom::PassedAfterFailure, problem, evidence, needs, repair);
     }
 
-    /// Whether a message becomes a dead letter of a group in a run.
+    /// Whether a consumer group dead-letters a message in the session `after`.
     fn dies(&self, after: &Session, msg: MsgId, group: GroupId) -> bool {
         let shared = &self.run.world.shared;
         let (label, name) = (shared.label(msg), &shared.group(group).name);
@@ -279,7 +283,7 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// The consumer of a group that was given a message last.
+    /// Returns the group member that most recently received a message.
     fn last_by(&self, msg: MsgId, group: GroupId) -> Option<ClientId> {
         let mut newest = self.run.ledger.newest_of(msg, self.run.facts.len());
         newest.find_map(|index| match self.run.facts.get(index as usize)?.fact {
@@ -290,7 +294,7 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// Messages that are rolled back again and again. A rollback is not counted as a failure.
+    /// Reports messages that are rolled back repeatedly. A rollback does not count as a failure.
     fn rolled_back(&mut self) {
         let mut worst: BTreeMap<(GroupId, MsgId), (u32, u32, u32)> = BTreeMap::new();
         for (index, record) in self.run.facts.iter().enumerate() {
@@ -311,7 +315,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Ordered messages that the limit sends to the retry topic again and again.
+    /// Reports ordered messages that loop through the retry topic on reaching the retry limit.
     fn gone_round(&mut self) {
         for group in (0..self.run.world.shared.names.groups.len() as u16).map(GroupId) {
             if !message::goes_round(self.run.world, group) {

@@ -1,4 +1,4 @@
-//! What goes wrong before and at the broker's door.
+//! Diagnoses problems on the send path.
 
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::monitor::guarantee::Guarantee;
@@ -13,7 +13,7 @@ use crate::explain::{Rule, Run};
 use crate::guarantee::Missing;
 use crate::violation::{instead, scattered};
 
-/// Why `later` was stored before `earlier`, or in another queue, and the rule that was left.
+/// Returns why `later` was stored before `earlier` or in another queue, and the rule involved.
 pub(crate) fn stored(
     session: &Session,
     run: &Run<'_>,
@@ -39,7 +39,7 @@ impl Diagnoser<'_> {
         self.refused();
     }
 
-    /// Messages of a message group that were stored in one queue, but not in the order that is meant.
+    /// Reports messages of one message group that were stored in the wrong order.
     fn stored_out_of_order(&mut self) {
         let breaches = self.session.watch().breaches(Guarantee::OrderStored, None);
         for breach in breaches {
@@ -50,7 +50,7 @@ impl Diagnoser<'_> {
                 continue;
             };
             if first.0 < second.0 {
-                // Two queues: whether that breaks anything is seen at the consumer.
+                // Stored in order but in different queues; any violation shows up at the consumer.
                 continue;
             }
             let evidence = vec![first.0, second.0];
@@ -70,7 +70,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// The first store of a message under its own topic.
+    /// Returns the fact and queue of a message's first store in its own topic.
     pub(super) fn first_store(
         &self,
         msg: MsgId,
@@ -83,7 +83,8 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// Why `earlier` was stored behind `later`, and what might have kept their order.
+    /// Returns why `earlier` was stored after `later`, the missing precondition and candidate
+    /// fixes.
     fn inversion(
         &self,
         earlier: MsgId,
@@ -130,7 +131,7 @@ impl Diagnoser<'_> {
         (Problem::SentLate { msg: earlier }, None, Vec::new())
     }
 
-    /// Whether a message lay at its broker as a half message before another one was sent there.
+    /// Whether `msg` was stored as a half message before `other` reached the broker.
     fn was_prepared_before(&self, msg: MsgId, other: MsgId) -> bool {
         let came = |msg: MsgId, halves_only: bool| {
             let list = self.run.ledger.message(msg, self.run.facts.len());
@@ -144,7 +145,7 @@ impl Diagnoser<'_> {
         half.zip(behind).is_some_and(|(half, behind)| half < behind)
     }
 
-    /// All messages of a message group without their delays.
+    /// Returns a change that removes the delays from all messages of a message group.
     pub(super) fn no_delays(
         &self,
         series: lockstep_sim::base::ids::MessageGroupId,
@@ -163,7 +164,7 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// The thread that a message was handed to.
+    /// Returns the producer thread that sent a message.
     fn thread(&self, msg: MsgId) -> u8 {
         let shared = &self.run.world.shared;
         let label = shared.label(msg);
@@ -177,7 +178,7 @@ impl Diagnoser<'_> {
         sent.unwrap_or(0)
     }
 
-    /// Sends that were refused for what they are.
+    /// Reports sends that failed because of a type conflict or a selector exception.
     fn refused(&mut self) {
         for index in 0..self.run.facts.len() {
             let Fact::SendFailed { producer, msg, reason } = self.run.facts[index].fact else {

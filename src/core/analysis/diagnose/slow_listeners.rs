@@ -1,4 +1,4 @@
-//! Listener calls that take so long that an ordered queue waits for them.
+//! Diagnoses slow listener calls that block an ordered queue.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
@@ -10,10 +10,10 @@ use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual::Change;
 use crate::explain::{config_history, message};
 
-/// What takes less is slow, and no fault of the run.
+/// Minimum call duration worth reporting.
 const LONG_MS: Ms = 60_000;
 
-/// A listener call, from its fact to the fact of its end.
+/// A listener call, with the facts of its start and end.
 #[derive(Clone, Copy)]
 struct Call {
     client: ClientId,
@@ -26,8 +26,8 @@ struct Call {
 }
 
 impl Diagnoser<'_> {
-    /// The longest call of each group that the scenario makes longer than others, and for which a message of
-    /// its queue waited. That all calls of a group are long is its setting.
+    /// Reports each consumer group's longest call that a listener rule made slow and that blocked
+    /// another message. A group whose default processing time is long is not reported.
     pub(super) fn slowing(&mut self) {
         let mut calls = self.long_calls();
         calls.order_by_key(|call| (call.group, call.time.0 - call.time.1));
@@ -48,7 +48,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Long calls of ordered groups in which their process did not stand still.
+    /// Returns the long calls of ordered consumer groups, except those during which the process
+    /// hung.
     fn long_calls(&self) -> Vec<Call> {
         let facts = self.run.facts.iter().enumerate();
         let calls = facts.filter_map(|(index, record)| {
@@ -77,7 +78,7 @@ impl Diagnoser<'_> {
         calls.filter(|call| !self.is_by_hand(call.client)).collect()
     }
 
-    /// The message that waited longest in the queue of a call while it ran, and how long, in ms.
+    /// Returns the message that a call blocked the longest, and its wait in ms.
     fn waited_for(&self, call: &Call) -> Option<(MsgId, Ms)> {
         let shared = &self.run.world.shared;
         let by_group = shared.model.blocking == Blocking::MessageGroup;
@@ -107,7 +108,7 @@ impl Diagnoser<'_> {
             .max_by_key(|(msg, ms)| (*ms, std::cmp::Reverse(*msg)))
     }
 
-    /// What makes the call long, left out.
+    /// Returns a change that removes the listener rule which makes the call slow.
     fn without_length(&self, call: &Call) -> Option<Change> {
         let shared = &self.run.world.shared;
         let (label, name) = (shared.label(call.msg), &shared.group(call.group).name);

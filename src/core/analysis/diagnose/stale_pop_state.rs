@@ -1,5 +1,6 @@
-//! A broker that came back with older records of ordered POP than it had: what had been acknowledged since blocks its
-//! queue again. Source: `ConsumerOrderInfoManager.load`; the records are written every ten seconds.
+//! Diagnoses stale ordered-POP state after a broker crash: messages acknowledged since the last
+//! save block their queue again. Source: `ConsumerOrderInfoManager.load`; the state is saved every
+//! ten seconds.
 
 use std::collections::BTreeMap;
 
@@ -12,8 +13,7 @@ use super::stall_intervals::Gap;
 use super::{Diagnoser, Held};
 
 impl Diagnoser<'_> {
-    /// The broker of the queue crashed and came back, and by what it had written last a message was still out that
-    /// had been acknowledged since.
+    /// Attributes a stall to a broker crash that lost an acknowledgement made after the last save.
     pub(super) fn forgotten(&self, gap: &Gap) -> Option<Cause> {
         let facts = &self.run.facts[..self.before(gap)];
         let broker = gap.queue.broker;

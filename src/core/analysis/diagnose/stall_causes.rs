@@ -1,5 +1,5 @@
-//! What held a queue still for long, and is over or can be: a dead consumer whose messages stay
-//! invisible, a cut, requests that are refused, a broker or a proxy that is down.
+//! Finds the causes of long, recoverable queue stalls, such as a dead consumer's invisible
+//! messages, a network partition, rejected requests, or a broker or proxy outage.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, Ms, MsgId, Party};
@@ -11,12 +11,13 @@ use lockstep_sim::protocol::pop_packet::GrpcCode;
 use super::stall_intervals::Gap;
 use super::{Diagnoser, Held, Problem, Symptom};
 
-/// A queue that stands still for less heals as it is meant to: a hand-over, a short invisible time.
+/// Minimum stall worth reporting. Shorter ones are normal recovery: a handover or a short invisible
+/// time.
 pub(super) const HELD_MS: Ms = 30_000;
-/// A hand-over that makes a queue stand for longer than this has failed at its first try.
+/// A handover that stalls a queue for longer than this has failed on its first attempt.
 pub(super) const HAND_OVER_MS: Ms = 15_000;
 
-/// A queue that was held: when, by what, and the facts that show it.
+/// The cause of a stall, with its duration and the supporting facts.
 pub(super) struct Cause {
     pub(super) by: Held,
     pub(super) waited_ms: Ms,
@@ -24,7 +25,7 @@ pub(super) struct Cause {
 }
 
 impl Cause {
-    /// From when on it is told, in ms.
+    /// Returns the minimum duration at which this cause is reported, in ms.
     fn least_ms(&self) -> Ms {
         match self.by {
             Held::HandOver { .. } | Held::Returned { .. } | Held::Forgotten { .. } => HAND_OVER_MS,
@@ -44,7 +45,7 @@ impl Diagnoser<'_> {
                 continue;
             }
             let Some(Cause { by, waited_ms, mut evidence }) = self.held_by(&gap) else { continue };
-            // A listener that outlasts the hand-over works on, and that is told with the two owners.
+            // A listener that outlasts the handover is already reported as two owners.
             let overlaps = |f: &super::Finding| matches!((f.problem, by), (Problem::TwoOwners { from, .. }, Held::HandOver { client, .. }) if from == client);
             if self.findings.iter().any(overlaps) {
                 continue;
@@ -63,8 +64,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// What did not get through in a time came too late: that an invisible time was over before is no
-    /// finding of its own.
+    /// Removes the expired invisible time findings that are only a consequence of this stall.
     fn no_expiry_of(&mut self, gap: &Gap) {
         let from = self.run.facts.partition_point(|r| r.at_ms < gap.from_ms) as u32;
         self.findings.retain(|finding| {
@@ -73,7 +73,7 @@ impl Diagnoser<'_> {
         });
     }
 
-    /// What a queue stood still for, if it is one of these.
+    /// Returns the first known cause that accounts for a stall.
     pub(super) fn held_by(&self, gap: &Gap) -> Option<Cause> {
         let causes = [
             self.dead_holder(gap),
@@ -88,13 +88,13 @@ impl Diagnoser<'_> {
         causes.into_iter().flatten().find(|cause| cause.waited_ms >= cause.least_ms())
     }
 
-    /// The facts before the end of a gap.
+    /// Returns the number of facts before the end of a stall.
     pub(super) fn before(&self, gap: &Gap) -> usize {
         gap.end.map_or(self.run.facts.len(), |end| end as usize)
     }
 
-    /// The message of a queue that had been handed out and was not acknowledged for the most of a gap, who
-    /// had it, and the fact by which it was handed out.
+    /// Returns the message that was popped and stayed unacknowledged for most of a stall, its
+    /// holder, and the fact of the POP.
     pub(super) fn handed_out(&self, gap: &Gap) -> Option<(MsgId, Option<ClientId>, u32)> {
         let until_ms = gap.until_ms - HELD_MS;
         let count = self.run.facts.partition_point(|r| r.at_ms <= until_ms);
@@ -125,7 +125,8 @@ impl Diagnoser<'_> {
         Some((msg, client, popped as u32))
     }
 
-    /// A gRPC consumer that died with messages in hand, which stayed invisible although others ran.
+    /// Attributes a stall to a dead gRPC consumer whose in-flight messages stayed invisible while
+    /// other consumers were running.
     fn dead_holder(&self, gap: &Gap) -> Option<Cause> {
         let (_, client, popped) = self.handed_out(gap)?;
         let facts = &self.run.facts[..self.before(gap)];
@@ -145,7 +146,7 @@ impl Diagnoser<'_> {
         Some(Cause { by: Held::Dead { client }, waited_ms, evidence })
     }
 
-    /// From when on another consumer of the group ran, from an instant on.
+    /// Returns the first time at or after `from_ms` at which another group member was running.
     fn others_run(&self, gap: &Gap, but: ClientId, from_ms: Ms) -> Option<Ms> {
         let mut alive: Vec<ClientId> = Vec::new();
         for record in &self.run.facts[..self.before(gap)] {
@@ -168,7 +169,7 @@ impl Diagnoser<'_> {
         (!alive.is_empty()).then_some(from_ms)
     }
 
-    /// The answer by which a message was handed out was lost: nobody had it, and it was invisible.
+    /// Attributes a stall to a lost POP response, which left a message invisible with no holder.
     fn lost_answer(&self, gap: &Gap) -> Option<Cause> {
         let (msg, client, popped) = self.handed_out(gap)?;
         if client.is_some() {
@@ -177,7 +178,7 @@ impl Diagnoser<'_> {
         let facts = &self.run.facts[popped as usize..self.before(gap)];
         let of_group = |client: ClientId| self.group_of(client) == Some(gap.group);
         let mut lost = facts.iter().enumerate().map_while(|(place, record)| match record.fact {
-            // It was handed out anew, or somebody got it.
+            // Stop when the message is popped again or received.
             Fact::Pop(PopFact::Popped { group, msg: of, .. }) if place > 0 => {
                 ((group, of) != (gap.group, msg)).then_some(None)
             }
@@ -201,8 +202,8 @@ impl Diagnoser<'_> {
         Some(Cause { by: Held::Lost { from, to }, waited_ms, evidence })
     }
 
-    /// Whether what a fact tells was answered. What nobody answered is no refusal, whatever the client
-    /// makes of it.
+    /// Whether the request behind a fact got a response. A timeout or connection failure is not a
+    /// rejection, whatever code the client reports.
     pub(super) fn is_answered(&self, fact: usize) -> bool {
         let unanswered =
             |f: &Fact| matches!(f, Fact::RequestTimedOut { .. } | Fact::RequestFailed { .. });
@@ -211,7 +212,7 @@ impl Diagnoser<'_> {
         !before.is_some_and(|before| unanswered(&before.fact))
     }
 
-    /// Receives of the group that were refused with one code again and again.
+    /// Attributes a stall to receive requests that were rejected repeatedly.
     fn refused_requests(&self, gap: &Gap) -> Option<Cause> {
         let facts = self.run.facts[..self.before(gap)].iter().enumerate();
         let refused = facts.filter_map(|(fact, record)| match record.fact {

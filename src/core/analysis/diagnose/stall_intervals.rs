@@ -1,4 +1,5 @@
-//! Times in which a queue of a group stood still: something waited in it, and nobody was at work on it.
+//! Finds stalls: intervals in which a queue had waiting messages and its consumer group processed
+//! none.
 
 use std::collections::BTreeMap;
 
@@ -10,34 +11,34 @@ use lockstep_sim::protocol::pop::{GrpcKind, PopFact, SimpleMode};
 use super::Diagnoser;
 use crate::explain::{config_history, message, ownership};
 
-/// A queue that stood still.
+/// A stall of one queue in one consumer group.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Gap {
     pub(super) group: GroupId,
     pub(super) queue: MessageQueue,
-    /// The message that was begun at its end; where it lasts, the one that stands first.
+    /// The message whose delivery ended the stall, or the first waiting message if it is ongoing.
     pub(super) msg: MsgId,
     pub(super) from_ms: Ms,
     pub(super) until_ms: Ms,
-    /// The fact that ended it; None = it lasts.
+    /// The fact that ended the stall; `None` if it is ongoing.
     pub(super) end: Option<u32>,
 }
 
 impl Gap {
-    /// How much of it lies in a time, in ms.
+    /// Returns the overlap with an interval, in ms; negative if there is none.
     pub(super) fn within(&self, (from_ms, until_ms): (Ms, Ms)) -> Ms {
         until_ms.min(self.until_ms) - from_ms.max(self.from_ms)
     }
 }
 
-/// A queue of a group, fact by fact.
+/// Progress of one queue in one consumer group, updated fact by fact.
 #[derive(Default)]
 struct Lane {
-    /// What is not finished, with the instant since which nobody has been at work on it.
+    /// Unfinished messages, each with the time since which it has been waiting.
     open: BTreeMap<MsgId, Ms>,
-    /// Who is at work on what.
+    /// Calls in progress.
     running: Vec<(ClientId, MsgId)>,
-    /// The last sign of life, or the end of a pause that the group asked for.
+    /// Time of the last progress, or the end of a configured retry pause.
     moved_ms: Ms,
 }
 
@@ -48,9 +49,10 @@ impl Lane {
         self.moved_ms = self.moved_ms.max(at_ms);
     }
 
-    /// A message is begun: since when it waited for that with nobody at work on the queue.
+    /// Records the start of a call. If the queue was idle, returns the time since which it was
+    /// stalled.
     fn begin(&mut self, at_ms: Ms, client: ClientId, msg: MsgId) -> Option<Ms> {
-        // What was finished once and comes again ends the standstill of what waits behind it.
+        // Redelivery of a finished message also ends the stall of the messages after it.
         let waits = self.open.values().copied().min();
         let since_ms = self.open.insert(msg, at_ms).or(waits).map(|ms| ms.max(self.moved_ms));
         let idle = self.running.iter().all(|(_, of)| *of == msg);
@@ -66,7 +68,7 @@ impl Lane {
         if finished {
             self.open.remove(&msg);
         }
-        // An acknowledgement that comes later moves nothing: the queue waited for it.
+        // A late acknowledgement is not progress: the queue was stalled waiting for it.
         if self.running.len() < before {
             self.moves(at_ms);
         }
@@ -74,7 +76,7 @@ impl Lane {
 }
 
 impl Diagnoser<'_> {
-    /// The times of at least `least_ms` in which a queue of a topic stood still.
+    /// Returns all stalls of at least `least_ms`.
     pub(super) fn gaps(&self, least_ms: Ms) -> Vec<Gap> {
         let (mut lanes, mut gaps) = (Lanes::new(), Vec::new());
         for (index, record) in self.run.facts.iter().enumerate() {
@@ -93,7 +95,8 @@ impl Diagnoser<'_> {
         gaps
     }
 
-    /// The beginning of work on a message: a call, or that an application got it which is called by hand.
+    /// Matches a fact that starts processing: a listener call, or a receive by a scripted
+    /// `SimpleConsumer`.
     fn begun(&self, fact: &Fact) -> Option<((GroupId, MessageQueue), ClientId, MsgId)> {
         let (client, queue, msg) = match *fact {
             Fact::HandlingStarted { client, queue, msg, .. } => (client, queue, msg),
@@ -119,7 +122,7 @@ impl Diagnoser<'_> {
         lanes.get_mut(&(self.group_of(client)?, queue))
     }
 
-    /// What else a fact means for the queues.
+    /// Updates the queues for any other fact.
     fn follow(&self, lanes: &mut Lanes, index: usize, record: &FactRecord) {
         let at_ms = record.at_ms;
         match record.fact {
@@ -164,7 +167,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// A message that lies in a queue of its own topic waits for every group that wants it.
+    /// Marks a message stored in its own topic as waiting in every consumer group that subscribes
+    /// to it.
     fn stored_for_all(
         &self,
         lanes: &mut Lanes,
@@ -182,7 +186,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// A group is done with a message, wherever its copy lies.
+    /// Marks a message as finished for a consumer group, in every queue that holds a copy.
     fn gone(&self, lanes: &mut Lanes, group: Option<GroupId>, at_ms: Ms, msg: MsgId) {
         let of_group = lanes.iter_mut().filter(|((of, _), _)| Some(*of) == group);
         for (_, lane) in of_group.filter(|(_, lane)| lane.open.contains_key(&msg)) {
@@ -190,7 +194,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// What stands still at the present.
+    /// Returns the ongoing stalls.
     fn lasting<'s>(&'s self, lanes: &'s Lanes) -> impl Iterator<Item = Gap> + 's {
         let until_ms = self.until_ms;
         lanes.iter().filter(|(_, lane)| lane.running.is_empty()).filter_map(move |(key, lane)| {

@@ -1,4 +1,4 @@
-//! What stands, and whose end made others wait.
+//! Diagnoses messages that are still stalled at the end of a run, and locks left by dead owners.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::nodes::consumer::status::Status;
@@ -12,9 +12,9 @@ use crate::counterfactual::{verified_fixes, Change};
 use crate::explain::{config_history, message, why, About, Reason};
 use crate::violation::instead;
 
-/// What has waited for longer at the end of the run stands.
+/// Minimum wait at the end of the run for a message to count as stalled.
 pub(super) const STAND_MS: Ms = 10_000;
-/// Most changes that are told for what stands.
+/// Maximum number of fixes suggested per stall.
 const MOVES: usize = 2;
 
 impl Diagnoser<'_> {
@@ -24,7 +24,7 @@ impl Diagnoser<'_> {
         self.stands();
     }
 
-    /// Locks of owners that were gone, and how long somebody waited for them.
+    /// Reports queue locks that were left by dead owners and kept another consumer waiting.
     fn dead_owners(&mut self) {
         for index in 0..self.run.facts.len() {
             let Fact::LockGranted { group, queue, how: GrantKind::Expired { from }, .. } =
@@ -38,7 +38,7 @@ impl Diagnoser<'_> {
                     if matches!(how, StopKind::Crash | StopKind::Silent))
             });
             let Some(ended) = ended.copied() else { continue };
-            // Nobody waits before another consumer of the group runs.
+            // The wait starts only once another consumer of the group is running.
             let Some(since_ms) = self.others_since(group, from, index) else { continue };
             let ended_ms = self.run.facts[ended as usize].at_ms;
             let waited_ms = self.run.facts[index].at_ms - since_ms.max(ended_ms);
@@ -68,7 +68,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Since when other consumers of a group have run without a break when a fact happens; None = none runs.
+    /// Returns the time since which other group members have run continuously, as of fact `until`;
+    /// `None` if none is running.
     fn others_since(&self, group: GroupId, but: ClientId, until: usize) -> Option<Ms> {
         let (mut alive, mut since_ms): (Vec<ClientId>, Option<Ms>) = (Vec::new(), None);
         for record in &self.run.facts[..until] {
@@ -89,8 +90,8 @@ impl Diagnoser<'_> {
         since_ms
     }
 
-    /// Whether with a change the lock of a queue goes to another consumer than `from` earlier than fact
-    /// `granted` gives it to one.
+    /// Whether a change lets a consumer other than `from` lock the queue earlier than fact
+    /// `granted`.
     fn locks_sooner(
         &self,
         change: &Change,
@@ -128,7 +129,7 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// Messages that wait at the end of the run, each cause once.
+    /// Reports messages that are stalled at the end of the run, once per kind of reason.
     fn stands(&mut self) {
         let now_ms = self.until_ms;
         let mut kinds: Vec<(GroupId, std::mem::Discriminant<Reason>)> = Vec::new();
@@ -152,7 +153,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// The fact by which a message came to the broker that a group wants: stored, put aside, or prepared.
+    /// Returns the fact that stored, scheduled or prepared a message that the consumer group
+    /// subscribes to.
     fn wanted_since(&self, msg: MsgId, group: GroupId) -> Option<u32> {
         if let Some((stored, queue)) = self.first_store(msg) {
             let at = (queue, msg);
@@ -167,7 +169,7 @@ impl Diagnoser<'_> {
         list.into_iter().find(aside)
     }
 
-    /// What made a message stand, and what would move it, tried in branches.
+    /// Returns the facts that caused a message's stall, and verified fixes.
     fn moves(&self, msg: MsgId, group: GroupId) -> (Vec<u32>, Vec<Change>) {
         let about = About::Message { msg, group: Some(group) };
         let Some(explanation) = why(&self.run, about) else { return (Vec::new(), Vec::new()) };
@@ -177,7 +179,8 @@ impl Diagnoser<'_> {
         (causes.filter(|fact| self.stops_something(*fact)).collect(), offers)
     }
 
-    /// Whether a fact says that something ended, stands still or is cut off.
+    /// Whether a fact can cause a stall: a stop, a hang, a partition or a blocking configuration
+    /// change.
     fn stops_something(&self, fact: u32) -> bool {
         match self.run.facts.get(fact as usize).map(|r| r.fact) {
             Some(Fact::ConsumerStopped { .. } | Fact::BrokerStopped { .. }) => true,
@@ -203,15 +206,16 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// A group whose consumers were all told to stop cleanly is over, and does not stand. One that never
-    /// had any has not begun: it stands.
+    /// Whether all consumers of a group were shut down cleanly, which is not a stall. A group that
+    /// never had consumers does count as stalled.
     fn is_over(&self, group: GroupId, reason: &Reason) -> bool {
         let Reason::NoConsumer { .. } = reason else { return false };
         let mut members = self.run.world.clients.iter().filter(|p| p.group() == group).peekable();
         members.peek().is_some() && members.all(|p| p.status() == Status::Ended(StopKind::Clean))
     }
 
-    /// Reasons by which a message can stand for good; others end by themselves or are told elsewhere.
+    /// Whether a reason can stall a message indefinitely. Others resolve themselves or have their
+    /// own findings.
     fn is_standing(&self, reason: &Reason) -> bool {
         let gone = |client: Option<ClientId>| {
             client.is_none_or(|c| {
@@ -229,17 +233,17 @@ impl Diagnoser<'_> {
             | Reason::Paused
             | Reason::Uncommitted { .. }
             | Reason::Stranded { .. }
-            // Its transaction is the application's own affair as long as nothing is in its way.
+            // An open transaction is up to the application, unless its decision was blocked.
             | Reason::HalfOpen { undone: Some(_), .. }
             | Reason::ResetPending { .. } => true,
-            // What is under a delay does not stand before it is due.
+            // A delayed message is not stalled before it is due.
             Reason::BrokerDown { due_ms, .. } => {
                 due_ms.is_none_or(|due_ms| self.until_ms - due_ms >= STAND_MS)
             }
             Reason::OfOtherReader { .. } => {
                 !self.findings.iter().any(|f| matches!(f.problem, Problem::Subscriptions { .. }))
             }
-            // Whoever lives may still acknowledge it.
+            // A live holder may still acknowledge the message.
             Reason::BehindInvisible { holder, .. } | Reason::Invisible { holder, .. } => {
                 gone(holder)
             }

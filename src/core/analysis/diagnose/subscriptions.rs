@@ -1,5 +1,5 @@
-//! What goes wrong between the queues and the group: subscriptions, queues that nobody reads, places
-//! to begin.
+//! Diagnoses stored messages that never reach a consumer group: inconsistent subscriptions,
+//! unreadable queues, starting offsets and data loss.
 
 use std::collections::BTreeMap;
 
@@ -72,7 +72,7 @@ impl Diagnoser<'_> {
         self.lost();
     }
 
-    /// Messages that came to the places of lost ones, before the offset of a group.
+    /// Reports messages that reused the offsets of lost ones, below the consumer offset.
     fn after_loss(&mut self, group: GroupId, broker: BrokerId, (messages, first): (u32, u32)) {
         let cut = self.run.facts[..first as usize].iter().rposition(|r| {
             matches!(r.fact, Fact::BrokerStopped { broker: of, how: BrokerStop::PowerLoss } if of == broker)
@@ -83,7 +83,7 @@ impl Diagnoser<'_> {
         self.find(Symptom::NotDelivered, problem, evidence, Some(Missing::SyncFlush), repair);
     }
 
-    /// The machine of a broker does not lose power, and need not be started again.
+    /// Returns a change that removes a broker's power losses and the matching restarts.
     pub(super) fn with_power(&self, broker: BrokerId) -> Option<Change> {
         let lost = |fault: &Fault| match fault.begin(&self.run) {
             Some(Command::StopBroker { broker: of, how: BrokerStop::PowerLoss }) => {
@@ -96,9 +96,9 @@ impl Diagnoser<'_> {
         (!commands.is_empty()).then_some(Change::Without(commands))
     }
 
-    /// Where a new group begins: at the first message, or what takes it back there, if it does. The
-    /// starting rule is the classic client's; the proxy always asks for the maximum offset, and then
-    /// only a reset leads back.
+    /// Returns a verified change that lets a new consumer group see existing messages.
+    /// `consumeFromWhere` applies only to classic clients; the proxy always starts at the maximum
+    /// offset, so gRPC consumers need an offset reset.
     fn begins_earlier(&self, group: GroupId) -> Option<Change> {
         let change = match ownership::is_grpc(self.run.world, group) {
             true => self.to_the_beginning(group),
@@ -115,7 +115,7 @@ impl Diagnoser<'_> {
         (!still).then_some(change)
     }
 
-    /// The group is reset to the beginning of its topics.
+    /// Returns a change that resets a consumer group to the start of its topics.
     fn to_the_beginning(&self, group: GroupId) -> Change {
         let shared = &self.run.world.shared;
         let of = shared.group(group);
@@ -143,7 +143,7 @@ impl Diagnoser<'_> {
                 *read_queues = *write_queues;
                 true
             }
-            // Both were cut at once: the readers stay until the queues are empty.
+            // Both counts were reduced together: keep the read queues so that they can drain.
             Command::UpdateTopic { name, read_queues, .. } if *name == of => {
                 *read_queues = self.widest(&of);
                 true
@@ -155,7 +155,7 @@ impl Diagnoser<'_> {
         self.find(Symptom::NotDelivered, problem, vec![first], None, repair);
     }
 
-    /// The largest number of write queues that a topic ever had.
+    /// Returns the highest write queue count that a topic ever had.
     fn widest(&self, of: &str) -> u16 {
         let all = self.run.journal.iter().filter_map(|(_, c)| match c {
             Command::UpdateTopic { name, write_queues, .. }
@@ -169,7 +169,7 @@ impl Diagnoser<'_> {
         all.max().unwrap_or(1)
     }
 
-    /// The fact by which a message of a queue was left out for its tag.
+    /// Returns the fact that filtered a message out by its tag.
     fn left_out_by(&self, msg: MsgId, group: GroupId, queue: MessageQueue) -> Option<u32> {
         let message::Place::Queue(_, offset) = message::place(&self.run, msg, Some(group)) else {
             return None;
@@ -178,8 +178,8 @@ impl Diagnoser<'_> {
         pulled.or_else(|| skipped::pop_filtered(&self.run, msg, group))
     }
 
-    /// Members that had different subscriptions when a read, by a fact, left out the message that was stored
-    /// by another.
+    /// Reports inconsistent subscriptions. Fact `first` stored the message that fact `read`
+    /// filtered out.
     fn subscriptions(&mut self, group: GroupId, first: u32, read: u32) {
         let world = self.run.world;
         let facts = self.run.facts[..read as usize].iter().enumerate();
@@ -195,7 +195,7 @@ impl Diagnoser<'_> {
         self.find(Symptom::NotDelivered, problem, evidence, needs, repair);
     }
 
-    /// Every member of a group subscribes to what any of them subscribes to.
+    /// Returns a change that gives every member the union of all members' subscriptions.
     fn one_subscription(&self, group: GroupId) -> Option<Change> {
         let world = self.run.world;
         let (names, name) = (&world.shared.names, &world.shared.group(group).name);
@@ -215,7 +215,7 @@ impl Diagnoser<'_> {
         let mut all: Vec<Subscription> = Vec::new();
         for one in subscribed.flatten() {
             match all.iter_mut().find(|known| known.topic == one.topic) {
-                // No tags at all are all tags.
+                // An empty tag list matches all tags.
                 Some(known) if known.tags.is_empty() || one.tags.is_empty() => known.tags.clear(),
                 Some(known) => {
                     let new = one.tags.iter().filter(|tag| !known.tags.contains(tag));
@@ -276,7 +276,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// The disk of a broker is not too full when the wheel puts back what a group waits for.
+    /// Returns a verified change that leaves disk space for the timer wheel to deliver its
+    /// messages.
     fn room_for_all(&self, group: GroupId, broker: BrokerId) -> Option<Change> {
         let disks = faults::disks(&self.run, broker);
         let lost = |after: &Session| {
@@ -285,7 +286,8 @@ impl Diagnoser<'_> {
         self.left_out(&disks, |after| !lost(after))
     }
 
-    /// Segments stay, and the disk is not said to be full.
+    /// Returns a change that keeps commit log segments: no full disk, or else a longer retention
+    /// time.
     fn longer_retention(&self, broker: BrokerId) -> Change {
         let disks = |c: &Command| matches!(c, Command::SetDisk { broker: of, .. } if of.is_none() || faults::is_of_broker(&self.run, of, broker));
         without(&self.run, disks).unwrap_or_else(|| {
@@ -294,7 +296,7 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// Messages of the run.
+    /// Iterates over all messages of the run.
     pub(super) fn messages(&self) -> impl Iterator<Item = MsgId> {
         (0..self.run.world.shared.messages.len() as u32).map(MsgId)
     }

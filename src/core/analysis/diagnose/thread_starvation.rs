@@ -1,5 +1,5 @@
-//! A queue whose turn did not come: the threads of its consumer went on with other queues.
-//! Source: `ConsumeMessageOrderlyService.ConsumeRequest.run`, which gives a thread back after
+//! Diagnoses a queue that starved because its consumer's threads kept processing other queues.
+//! Source: `ConsumeMessageOrderlyService.ConsumeRequest.run`, which yields its thread after
 //! `MAX_TIME_CONSUME_CONTINUOUSLY`.
 
 use lockstep_sim::base::ids::{ClientId, Ms};
@@ -11,7 +11,7 @@ use super::stall_intervals::Gap;
 use super::{Diagnoser, Held};
 
 impl Diagnoser<'_> {
-    /// All threads of the classic consumer that had the queue worked on others.
+    /// Attributes a stall to a classic consumer whose threads were all busy with other queues.
     pub(super) fn threads_taken(&self, gap: &Gap) -> Option<Cause> {
         let facts = &self.run.facts[..self.before(gap)];
         let owner = facts.iter().rev().find_map(|r| match r.fact {
@@ -26,7 +26,8 @@ impl Diagnoser<'_> {
         Some(Cause { by, waited_ms, evidence: evidence.into_iter().collect() })
     }
 
-    /// How long of a gap so many calls of a consumer ran, in ms, and the call that began first in it or ran then.
+    /// Returns the time during a stall for which all `threads` were busy, in ms, and the first call
+    /// that overlapped it.
     fn busy(&self, gap: &Gap, client: ClientId, threads: usize) -> (Ms, Option<u32>) {
         let (mut running, mut since_ms, mut busy_ms) = (Vec::new(), 0, 0);
         let mut first = None;

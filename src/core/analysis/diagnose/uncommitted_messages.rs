@@ -1,4 +1,5 @@
-//! Messages that were handled and not committed: without autocommit SUCCESS alone finishes nothing.
+//! Diagnoses messages that were processed but not committed: with autocommit off, SUCCESS alone
+//! does not finish a message.
 //! Source: `ConsumeMessageOrderlyService.processConsumeResult`.
 
 use std::collections::BTreeMap;
@@ -14,12 +15,12 @@ use super::{Diagnoser, Problem, Reason, Symptom};
 use crate::explain::config_history;
 use crate::violation::at_creation;
 
-/// What a listener handled with SUCCESS and nobody has committed, with the fact of that.
+/// Messages that returned SUCCESS and are not committed yet, with their consumer and fact index.
 type Open = BTreeMap<(GroupId, MsgId), (ClientId, u32)>;
 
 impl Diagnoser<'_> {
-    /// What was handled, waited long for a commit, and was then delivered again, or finished only because somebody
-    /// turned autocommit on. What waits still is told with what stands.
+    /// Reports messages that waited long for a commit and were then redelivered, or finished only
+    /// because autocommit was turned on. Those still waiting are reported as stalled.
     pub(super) fn uncommitted(&mut self) {
         let off = |c: &Command| {
             matches!(c, Command::SetGroup { setting: GroupSetting::AutoCommit(false), .. })
@@ -63,7 +64,7 @@ impl Diagnoser<'_> {
         Some(process.group)
     }
 
-    /// A message that waited for a commit until a fact.
+    /// Reports a message that waited for a commit until fact `end`.
     fn not_committed(
         &mut self,
         (group, msg): (GroupId, MsgId),

@@ -1,4 +1,4 @@
-//! Transactions about which no decision reached the broker.
+//! Diagnoses transactions whose decision never reached the broker.
 
 use lockstep_sim::base::ids::{BrokerId, MsgId};
 use lockstep_sim::protocol::fact::{Decision, Fact, RequestKind};
@@ -13,7 +13,8 @@ use crate::explain::{faults, message, transactions, Reason};
 use crate::guarantee::Missing;
 
 impl Diagnoser<'_> {
-    /// Half messages that the broker set aside after its last check: no consumer ever sees them.
+    /// Reports half messages that the broker discarded after its last check, so no consumer sees
+    /// them.
     pub(super) fn deciding(&mut self) {
         for index in 0..self.run.facts.len() {
             let Fact::TransactionGivenUp { msg } = self.run.facts[index].fact else { continue };
@@ -41,8 +42,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Half messages that were lost with their broker's machine before a decision counted: the application was told
-    /// that they were stored, and no decision brings them back.
+    /// Reports undecided half messages lost in a broker power loss. The application saw a
+    /// successful send, and no later decision restores them.
     pub(super) fn halves_lost(&mut self) {
         let mut lost: Vec<(MsgId, BrokerId, u32)> = Vec::new();
         for (index, record) in self.run.facts.iter().enumerate() {
@@ -65,15 +66,15 @@ impl Diagnoser<'_> {
         self.find(Symptom::NotDelivered, problem, vec![fact], needs, repair);
     }
 
-    /// The local transaction commits.
+    /// Returns a change that makes the local transaction commit.
     fn committed(&self, msg: MsgId) -> Option<Change> {
         transactions::scripted(&self.run, msg, |script| {
             script.decision = Decision::Commit;
         })
     }
 
-    /// The decision counts: nothing is in its way, the application answers the broker's questions, or it
-    /// decides while the proxy remembers the half message. The first that is enough.
+    /// Returns the first verified change that gets the decision through: removing faults, deciding
+    /// while the proxy still knows the half message, or answering the broker's check.
     fn heard(&self, msg: MsgId, fruitless: &Fruitless) -> Option<Change> {
         let at_ms = self.run.facts.get(fruitless.fact as usize)?.at_ms;
         let way = faults::way_of(&self.run, msg);

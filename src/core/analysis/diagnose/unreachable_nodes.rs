@@ -1,4 +1,4 @@
-//! What a consumer group could not reach while its queue stood still: across a cut, or because it was down.
+//! Attributes queue stalls to network partitions and to broker or proxy outages.
 
 use lockstep_sim::base::ids::{ClientId, Ms, Party};
 use lockstep_sim::nodes::consumer::process::Process;
@@ -11,7 +11,7 @@ use super::stall_intervals::Gap;
 use super::{Diagnoser, Held};
 
 impl Diagnoser<'_> {
-    /// A cut between parties that the group needs for the queue.
+    /// Attributes a stall to a network partition on the queue's delivery path.
     pub(super) fn cut(&self, gap: &Gap) -> Option<Cause> {
         let facts = self.run.facts[..self.before(gap)].iter().enumerate();
         let cuts = facts.filter_map(|(fact, record)| {
@@ -32,7 +32,8 @@ impl Diagnoser<'_> {
         cuts.max_by_key(|cause| cause.waited_ms)
     }
 
-    /// When a command behind a fact takes back what began with it; the present if none does.
+    /// Returns the time of the first command after `fact` that matches `is_end`, or else the
+    /// current time.
     fn ends(&self, fact: usize, is_end: impl Fn(&Command) -> bool) -> Ms {
         let ends = self.run.facts[fact..].iter().find(|r| match r.fact {
             Fact::CommandApplied { index } => {
@@ -43,7 +44,7 @@ impl Diagnoser<'_> {
         ends.map_or(self.until_ms, |r| r.at_ms)
     }
 
-    /// Whether a queue's messages or their acknowledgements have to pass between two parties.
+    /// Whether a queue's messages or acknowledgements travel between two nodes.
     fn is_between(&self, gap: &Gap, (a, b): (Party, Party)) -> bool {
         let broker = Party::Broker(gap.queue.broker);
         match (a, b) {
@@ -59,8 +60,9 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Whether a consumer reads a queue through a party: a classic one that has the queue, from its
-    /// broker; a gRPC one that has what was handed out of it, or is alone, from its proxy.
+    /// Whether a consumer reads the queue through `other`: its broker for a classic consumer that
+    /// owns the queue, or its proxy for a gRPC consumer that holds the popped message or is the
+    /// only member.
     fn reads_through(&self, gap: &Gap, name: &str, other: Party, broker: Party) -> bool {
         let names = &self.run.world.shared.names;
         let is_it = |client: ClientId| names.clients[client.index()] == name;
@@ -88,7 +90,7 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// A broker or a proxy that was down.
+    /// Attributes a stall to a broker or proxy outage.
     pub(super) fn down(&self, gap: &Gap) -> Option<Cause> {
         let names = &self.run.world.shared.names;
         let facts = self.run.facts[..self.before(gap)].iter().enumerate();

@@ -1,4 +1,4 @@
-//! Who else waits because of the same thing.
+//! Counts the other messages that are blocked by the same cause.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,25 +9,25 @@ use lockstep_sim::nodes::consumer::process::Process;
 
 use super::{message, ownership, About, Core, Reason, Run};
 
-/// Most records behind the cause that are looked at.
+/// Maximum number of queue entries scanned after the blocking message.
 pub const MAX_BEHIND: i64 = 2_000;
 
-/// Messages that wait because of the same thing, the explained one not counted.
+/// The messages blocked by the same cause, excluding the one being explained.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Collateral {
-    /// The message behind which they wait: the cause, which may be another than the explained one.
+    /// The blocking message, which may differ from the one being explained.
     pub behind: Option<MsgId>,
-    /// Of the message group that holds them up.
+    /// Blocked messages in the blocking message's own message group.
     pub same_group: u32,
-    /// Of other message groups, or of none.
+    /// Blocked messages in other message groups or in none.
     pub others: u32,
-    /// How many other message groups.
+    /// Number of distinct other message groups.
     pub other_groups: u32,
-    /// There are more than `MAX_BEHIND` records behind the cause; only those were counted.
+    /// Whether the count stopped at [`MAX_BEHIND`] entries.
     pub more: bool,
 }
 
-/// Who waits with what is explained.
+/// Counts the messages that are blocked along with the explained subject.
 pub(crate) fn of(run: &Run<'_>, about: About, core: Core) -> Collateral {
     let Some((msg, Some(group))) = core else { return Collateral::default() };
     if matches!(about, About::Level(_) | About::Command(_)) {
@@ -49,7 +49,7 @@ pub(crate) fn of(run: &Run<'_>, about: About, core: Core) -> Collateral {
     }
 }
 
-/// Counts what waits behind the message that holds others up.
+/// Counts the messages waiting after the blocking one.
 fn behind(
     run: &Run<'_>,
     group: GroupId,
@@ -100,8 +100,9 @@ fn behind(
     found
 }
 
-/// Where what waits begins: the cause's own place, and the places of what a push consumer received with
-/// it and handles after it. A batch may come from several queues, and blocks them all (the reference, 11.6).
+/// Returns the first blocked offset per queue: that of the cause, and those of the messages a push
+/// consumer received with it and processes after it. A batch may span several queues and blocks
+/// them all.
 fn queues_behind(
     run: &Run<'_>,
     group: GroupId,
@@ -119,7 +120,7 @@ fn queues_behind(
     begins
 }
 
-/// True when one message holds others up; otherwise the whole queue stands.
+/// Whether the blocker is a single message, as opposed to a stall of the whole queue.
 fn is_of_message(reason: &Reason) -> bool {
     matches!(
         reason,

@@ -1,8 +1,9 @@
-//! Listener calls that run for one message at once: of which the result will count.
+//! Determines which of several concurrent listener calls for one message will have its result used.
 //!
-//! A classic consumer looks at its queue when a call returns, and forgets the result when it has dropped the queue
-//! meanwhile (`ConsumeMessageOrderlyService.processConsumeResult`, `ConsumeMessageConcurrentlyService.ConsumeRequest`).
-//! A gRPC consumer acknowledges with the receipt handle of the delivery that began the call.
+//! A classic consumer checks its queue when a call returns, and discards the result if it has
+//! dropped the queue meanwhile (`ConsumeMessageOrderlyService.processConsumeResult`,
+//! `ConsumeMessageConcurrentlyService.ConsumeRequest`). A gRPC consumer acknowledges with the
+//! receipt handle of the delivery that started the call.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
@@ -14,12 +15,13 @@ use lockstep_sim::world::World;
 
 use super::{ownership, DiscardReason, Reason, Run};
 
-/// A running call for a message. Of several, the highest is the one whose result counts.
+/// A running call for a message. Among several, the greatest is the one whose result is used.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Running {
-    /// Its consumer has the queue as it had it when the call began; the receipt handle is alive.
+    /// Whether the consumer has kept the queue since the call started, or the receipt handle is
+    /// valid.
     counts: bool,
-    /// The queue is its consumer's for the broker too.
+    /// Whether the broker also regards this consumer as the queue's owner.
     owned: bool,
     since_ms: Ms,
     until_ms: Ms,
@@ -27,7 +29,7 @@ struct Running {
     classic: bool,
 }
 
-/// Whether the result of a call will count for a message, and since when it runs.
+/// Returns whether a call's result will be used for a message, and the call's start time.
 pub(crate) fn counts(client: &Client, call: &Call, msg: MsgId) -> (bool, Ms) {
     let entry = client.queues.get(&call.queue);
     let entry = entry.filter(|entry| entry.serial == call.serial && !entry.dropped);
@@ -61,7 +63,8 @@ fn of_grpc(world: &World, client: ClientId, call: &GrpcCall) -> Running {
     Running { counts, owned: true, since_ms, until_ms, client, classic: false }
 }
 
-/// When the receipt handle of a call is over, where that is before the call ends and nobody renews it.
+/// Returns the expiry time of a call's receipt handle, if it is not renewed and expires before the
+/// call ends.
 /// Source: common `ReceiptHandle.isExpired`, proxy `DefaultReceiptHandleManager`.
 pub(crate) fn over_before_end(world: &World, client: &GrpcClient, call: &GrpcCall) -> Option<Ms> {
     let (handle, proxy) = (&call.delivery.handle, world.proxies.get(client.proxy.index())?);
@@ -72,7 +75,7 @@ pub(crate) fn over_before_end(world: &World, client: &GrpcClient, call: &GrpcCal
     (over_ms <= call.until_ms && !renewed).then_some(over_ms)
 }
 
-/// Calls for a message that run in the processes of a group which do not stand still.
+/// Returns the running calls for a message in a consumer group, excluding hung processes.
 fn running(run: &Run<'_>, group: GroupId, msg: MsgId) -> Vec<Running> {
     let mut found = Vec::new();
     for process in ownership::processes(run.world, group) {
@@ -89,12 +92,12 @@ fn running(run: &Run<'_>, group: GroupId, msg: MsgId) -> Vec<Running> {
     found
 }
 
-/// The consumer with the call for a message whose result counts.
+/// Returns the consumer whose call result will be used for a message.
 pub(crate) fn counting(run: &Run<'_>, group: GroupId, msg: MsgId) -> Option<ClientId> {
     running(run, group, msg).into_iter().max().map(|best| best.client)
 }
 
-/// Calls for a message whose results count for nothing.
+/// Returns a reason for each running call whose result will be discarded.
 pub(crate) fn void(run: &Run<'_>, group: GroupId, msg: MsgId) -> Vec<Reason> {
     let all = running(run, group, msg);
     let Some(best) = all.iter().max().copied() else { return Vec::new() };

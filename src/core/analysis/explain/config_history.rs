@@ -1,5 +1,5 @@
-//! Settings as they were at a fact. Who looks back at a run judges what happened by what was set then: what
-//! somebody set right later decided nothing before.
+//! Configuration as of an earlier fact. Past events must be interpreted with the settings in force
+//! at the time, not with later corrections.
 
 use std::borrow::Cow;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ use lockstep_sim::runtime::names::{Group, TopicUse};
 
 use super::{ownership, Run};
 
-/// The commands of a kind that were carried out, in that order, each with the fact that says so.
+/// Returns the applied commands selected by `is_it`, in execution order, with their fact indices.
 fn applied<'a, T>(run: &Run<'a>, is_it: impl Fn(&'a Command) -> Option<T> + 'a) -> Vec<(usize, T)> {
     let ones = (0..).zip(run.journal).filter_map(|(index, (_, command))| {
         let one = is_it(command)?;
@@ -27,7 +27,7 @@ fn applied<'a, T>(run: &Run<'a>, is_it: impl Fn(&'a Command) -> Option<T> + 'a) 
     ones
 }
 
-/// A consumer group as it was configured when `count` facts had happened.
+/// Returns a consumer group's configuration after the first `count` facts.
 pub(crate) fn group_at<'a>(run: &Run<'a>, group: GroupId, count: usize) -> Cow<'a, Group> {
     let now = run.world.shared.group(group);
     let all = applied(run, |command| match command {
@@ -43,7 +43,7 @@ pub(crate) fn group_at<'a>(run: &Run<'a>, group: GroupId, count: usize) -> Cow<'
     Cow::Owned(then)
 }
 
-/// RocketMQ's constants when `count` facts had happened.
+/// Returns the model constants after the first `count` facts.
 pub(crate) fn model_at<'a>(run: &Run<'a>, count: usize) -> Cow<'a, Model> {
     let all = applied(run, |command| match command {
         Command::SetConstant { name, value } => Some((name, *value)),
@@ -54,13 +54,13 @@ pub(crate) fn model_at<'a>(run: &Run<'a>, count: usize) -> Cow<'a, Model> {
     }
     let mut then = run.model.clone();
     for (_, (name, value)) in all.iter().filter(|(fact, _)| *fact < count) {
-        // What was carried out once is a constant within its bounds.
+        // The command was accepted, so the constant exists and the value is in range.
         let _ = then.set_constant(name, *value);
     }
     Cow::Owned(then)
 }
 
-/// Whether a group hands out in order: when `count` facts had happened.
+/// Whether a consumer group was configured for ordered delivery after the first `count` facts.
 pub(crate) fn is_ordered_at(run: &Run<'_>, group: GroupId, count: usize) -> bool {
     let of = group_at(run, group, count);
     match ownership::is_grpc(run.world, group) {
@@ -69,7 +69,7 @@ pub(crate) fn is_ordered_at(run: &Run<'_>, group: GroupId, count: usize) -> bool
     }
 }
 
-/// What a consumer subscribed to when `count` facts had happened, the retry topic last.
+/// Returns a consumer's subscriptions after the first `count` facts, with the retry topic last.
 pub(crate) fn subscriptions_at(run: &Run<'_>, client: ClientId, count: usize) -> Rc<[Subscribed]> {
     let shared = &run.world.shared;
     let Some(group) = run.world.clients.get(client.index()).map(Process::group) else {
@@ -95,7 +95,7 @@ pub(crate) fn subscriptions_at(run: &Run<'_>, client: ClientId, count: usize) ->
     own.chain(of_group.last().cloned()).collect()
 }
 
-/// Whether a consumer wanted a message when `count` facts had happened.
+/// Whether a consumer's tag filter matched a message after the first `count` facts.
 pub(crate) fn wants_at(run: &Run<'_>, client: ClientId, msg: MsgId, count: usize) -> bool {
     let message = run.world.shared.message(msg);
     let all = subscriptions_at(run, client, count);
@@ -103,8 +103,8 @@ pub(crate) fn wants_at(run: &Run<'_>, client: ClientId, msg: MsgId, count: usize
     own.is_none_or(|s| s.tags.is_empty() || s.tags.contains(&message.tag))
 }
 
-/// Whether all members of a group wanted a message of a queue when `count` facts had happened; see
-/// [`ownership::wants`].
+/// Whether the tag filters of all group members matched a message after the first `count` facts;
+/// see [`ownership::wants`].
 pub(crate) fn group_wants_at(
     run: &Run<'_>,
     group: GroupId,
@@ -129,8 +129,8 @@ pub(crate) fn group_wants_at(
         && members().all(|p| wants_at(run, p.id(), msg, count))
 }
 
-/// Whether the members of a group that had been started subscribed to different things when `count` facts had
-/// happened.
+/// Whether the started members of a consumer group had inconsistent subscriptions after the first
+/// `count` facts.
 pub(crate) fn differ_at(run: &Run<'_>, group: GroupId, count: usize) -> bool {
     let members = run.world.clients.iter().filter(|p| p.group() == group);
     let started = |client: ClientId| {

@@ -1,79 +1,82 @@
-//! What a reason is told with: what refuses, what the message in front does, what may come before an end.
+//! Detail types of a [`Reason`](super::Reason): the source of rejections, the blocking message's
+//! activity, invisible time changes, discarded results and skipped messages.
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, Ms, Party, ProxyId};
 use lockstep_sim::nodes::consumer::classic::Thread;
 
-/// What refuses the requests of a consumer again and again.
+/// The cause of a consumer's repeatedly rejected requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Refusing {
-    /// A proxy that answers receives with an error.
+    /// A proxy answers receives with an error.
     Proxy(ProxyId),
-    /// What a proxy remembers of the topic's route.
+    /// A proxy has a stale route for the topic in its cache.
     OldRoute {
-        /// Which proxy.
+        /// The proxy.
         proxy: ProxyId,
-        /// Until when that is not old enough to be asked for anew, in ms; None = the next request does.
+        /// Time until which the cached route is not refreshed, in ms; `None` if the next request
+        /// refreshes it.
         until_ms: Option<Ms>,
     },
-    /// A broker that does not know what the consumer subscribes to (SUBSCRIPTION_NOT_EXIST).
+    /// A broker does not know the consumer's subscription (SUBSCRIPTION_NOT_EXIST).
     Unregistered {
-        /// Which broker.
+        /// The broker.
         broker: BrokerId,
-        /// It knows the consumer, and the heartbeat of another member has taken the topic out of the
-        /// group's table; otherwise it has started, or given the consumer up, since the last heartbeat.
+        /// Whether the consumer is a member, but another member's heartbeat removed the topic from
+        /// the subscription table. Otherwise the broker has restarted or expired the consumer since
+        /// its last heartbeat.
         replaced: bool,
-        /// The member whose heartbeat takes the topic out again, and when it does next behind that of the
-        /// consumer, in ms.
+        /// The member whose heartbeat will remove the topic again after this consumer's next
+        /// heartbeat, and the time, in ms.
         again: Option<(ClientId, Ms)>,
-        /// The consumer's next heartbeat, in ms, where it is due.
+        /// Time of the consumer's next heartbeat, in ms, if one is scheduled.
         at_ms: Option<Ms>,
     },
-    /// A broker whose table has an older subscription of the topic than the consumer's
+    /// A broker has an older version of the subscription than the consumer
     /// (SUBSCRIPTION_NOT_LATEST).
     Outdated {
-        /// Which broker.
+        /// The broker.
         broker: BrokerId,
-        /// The consumer's next heartbeat, in ms, where it is due.
+        /// Time of the consumer's next heartbeat, in ms, if one is scheduled.
         at_ms: Option<Ms>,
     },
 }
 
-/// What the message in front does.
+/// The activity of the blocking message at the head of a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "each variant's sentence names its fields")]
 #[rustfmt::skip]
 pub enum Doing {
-    /// A listener call runs.
+    /// A listener call is running.
     Handled { until_ms: Ms },
-    /// It failed and pauses.
+    /// The message failed and is suspended.
     Suspended { failures: u32, until_ms: Ms },
-    /// It is being sent back or made a dead letter.
+    /// The message is being sent back or dead-lettered.
     SendingBack,
-    /// Its consumer lost the lock of the queue, or (`expired`) no longer trusts it.
+    /// Its consumer lost the queue lock, or its local copy of the lock has `expired`.
     LockMissing { expired: bool },
-    /// The broker's lock of the queue is another's until `until_ms`.
+    /// Another consumer holds the broker lock on the queue until `until_ms`.
     LockHeld { owner: ClientId, gone: bool, until_ms: Ms },
-    /// Its consumer needs a lock that it trusts, and is cut off from the broker that gives it.
+    /// Its consumer needs a valid lock and is partitioned from the broker.
     CutOff { from: Party },
-    /// Its consumer needs a lock that it trusts, and the broker that gives it is down.
+    /// Its consumer needs a valid lock and the broker is down.
     BrokerDown { broker: BrokerId },
-    /// All threads of its consumer are taken.
+    /// All threads of its consumer are busy.
     NoThread { threads: u16 },
-    /// A listener of an earlier hold of the same queue is still running.
+    /// A listener call from an earlier assignment of the same queue is still running.
     OldListener,
-    /// A thread of its consumer waits for an answer of a broker, and the next step of its queue comes after it.
+    /// A client thread that the queue depends on is blocked on a broker request.
     ThreadWaits { thread: Thread },
-    /// It failed; a push consumer waits before it handles it again.
+    /// The message failed, and a gRPC push consumer is backing off before the retry.
     BackOff { until_ms: Ms },
-    /// It is being acknowledged.
+    /// The message is being acknowledged.
     Acting,
-    /// It is about to be handled.
+    /// The message is about to be processed.
     Waits,
 }
 
 impl Doing {
-    /// True when the message in front stands still itself: what keeps it, and what moves it, holds for all that
-    /// waits behind it.
+    /// Whether the blocking message is itself stalled, so that its causes and fixes apply to all
+    /// messages waiting for it.
     pub(crate) fn stands_still(self) -> bool {
         match self {
             Self::LockMissing { .. }
@@ -93,59 +96,58 @@ impl Doing {
     }
 }
 
-/// What may change the end of an invisible time before it comes.
+/// A condition that affects when an invisible message is delivered again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Longer {
-    /// Nothing but the consumer's own request.
+    /// Only the consumer's own request can change the invisible time.
     No,
-    /// A proxy renews it as long as it counts the consumer as its client.
+    /// A proxy renews the invisible time while it regards the consumer as online.
     Renewed,
-    /// Nobody got the answer that delivered it, and no repeat of that receive gets it earlier.
+    /// The response with the message reached no consumer, and no repeated receive gets it earlier.
     Unheard,
-    /// Nobody got the answer that delivered it: a repeat of that receive by this consumer, with the same
-    /// attempt id, gets it before (`ConsumerOrderInfoManager.checkBlock`).
+    /// The response with the message reached no consumer, but this consumer gets it early by
+    /// repeating the receive with the same attempt id (`ConsumerOrderInfoManager.checkBlock`).
     Repeatable {
-        /// Whose receive it was.
+        /// The consumer that sent the receive.
         client: ClientId,
     },
-    /// It was acknowledged, and the broker came back with its records of ordered POP as it had written them before
-    /// that (`ConsumerOrderInfoManager.load`): by these it is still out.
+    /// The message was acknowledged, but the broker restarted with older ordered-POP state
+    /// (`ConsumerOrderInfoManager.load`) in which it is still in flight.
     Forgotten {
-        /// Who.
+        /// The broker.
         broker: BrokerId,
     },
-    /// The answer that delivered it has come to a consumer that stands still, which takes it when it goes on.
+    /// The response with the message reached a hung consumer, which processes it on resuming.
     Standing {
-        /// Who.
+        /// The hung consumer.
         client: ClientId,
     },
 }
 
-/// Why the result of a listener call counts for nothing.
+/// The reason why the result of a listener call is discarded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum DiscardReason {
-    /// Its consumer has parted with the queue since the call began.
+    /// The consumer has dropped the queue since the call started.
     Parted,
-    /// The queue is another's, and its consumer does not know it yet.
+    /// Another consumer owns the queue, and this one has not noticed yet.
     Unaware,
-    /// The message was delivered anew since.
+    /// The message has been redelivered since, so the receipt handle is stale.
     OldHandle,
 }
 
-/// How the group's offset went past a message that it never delivered.
+/// The cause of a consumer offset moving past a message that was never delivered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum SkippedBy {
-    /// The subscription does not want its tag.
+    /// The subscription's tag filter does not match.
     Filter,
-    /// A reset.
+    /// An offset reset.
     Reset,
-    /// The group began to read behind it.
+    /// The consumer group started at a later offset.
     Start,
-    /// The offset was corrected.
+    /// The broker corrected an illegal offset.
     Correction,
-    /// The machine of the broker lost power and with it the end of the queue: what was stored there
-    /// afterwards lies before the group's offset.
+    /// A power loss truncated the queue, and the message was then stored below the consumer offset.
     PowerLoss,
-    /// Another consumer of the group read past it (or delivered it and lost the result).
+    /// Another member read past the message, or processed it and lost the result.
     Other,
 }

@@ -1,5 +1,5 @@
-//! What a full disk keeps where it is: a broker that may not write takes no message back and puts none
-//! back from its delay.
+//! Reasons caused by a full disk: a broker that cannot write accepts no send-backs and delivers no
+//! delayed messages.
 //! Source: `DefaultMessageStore.CleanCommitLogService.isSpaceFull`, `RunningFlags.isWriteable`.
 
 use lockstep_sim::base::ids::{BrokerId, GroupId, Ms, MsgId, Party};
@@ -10,13 +10,13 @@ use lockstep_sim::world::World;
 
 use super::{clocks, message, Reason, Run};
 
-/// Whether a broker runs and has found its disk too full for writes.
+/// Whether a broker is up and rejects writes because its disk is full.
 pub(crate) fn is_full(world: &World, broker: BrokerId) -> bool {
     let broker = world.brokers.get(broker.index());
     broker.is_some_and(|broker| broker.up && broker.refuses_writes())
 }
 
-/// Why something under a delay is still there, or would be, if its broker is what keeps it.
+/// Returns the reason if a broker's outage or full disk is holding back a delayed message.
 pub(crate) fn keeps(run: &Run<'_>, broker: BrokerId, due_ms: Ms) -> Option<Reason> {
     let is_due = due_ms <= run.now_ms();
     let since_ms = clocks::over_since(run, Party::Broker(broker), due_ms).filter(|_| is_due);
@@ -29,7 +29,8 @@ pub(crate) fn keeps(run: &Run<'_>, broker: BrokerId, due_ms: Ms) -> Option<Reaso
     }
 }
 
-/// A failed message that its consumer could not send away, because the broker does not take it.
+/// Replaces `reason` with [`Reason::NotTaken`] if a full disk prevents the broker from taking back
+/// a failed message.
 pub(crate) fn not_taken(run: &Run<'_>, msg: MsgId, group: GroupId, reason: Reason) -> Reason {
     let (client, until_ms) = match reason {
         Reason::Suspended { client, until_ms, .. } if came_back(run, msg, group) => {
@@ -53,7 +54,7 @@ pub(crate) fn not_taken(run: &Run<'_>, msg: MsgId, group: GroupId, reason: Reaso
     }
 }
 
-/// Whether the last receive of a message was to make it a dead letter.
+/// Whether the proxy tried to dead-letter a message on its last receive.
 fn dies(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
     let mut newest = run.ledger.newest_of(msg, run.facts.len());
     let last = newest.find_map(|index| match run.facts.get(index as usize)?.fact {
@@ -64,7 +65,7 @@ fn dies(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
     last.unwrap_or_default()
 }
 
-/// Whether the revive service could not copy a message and looks at it again later (`rePutCK`).
+/// Whether the revive service failed to copy a message and rescheduled it (`rePutCK`).
 fn was_put_off(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
     let message::Place::Queue(queue, offset) = message::place(run, msg, Some(group)) else {
         return false;
@@ -77,7 +78,7 @@ fn was_put_off(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
     })
 }
 
-/// Whether the newest call of a message failed, and sending it away failed after that.
+/// Whether a message's latest call failed and its send-back failed too.
 fn came_back(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
     let mut newest = run.ledger.newest_of(msg, run.facts.len());
     let last = newest.find_map(|index| match run.facts.get(index as usize)?.fact {

@@ -1,4 +1,4 @@
-//! In which state everything is that is not a message.
+//! Computes the state of queues, locks, consumers, threads and groups.
 
 use lockstep_sim::base::ids::{
     ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, Party, TopicId,
@@ -14,12 +14,12 @@ use super::{
     Reason, Run, WorkState,
 };
 
-/// The first unfinished record of a queue for a group, with its reason.
+/// Returns a consumer group's first unfinished message in a queue, with its reason.
 pub(crate) fn head(run: &Run<'_>, queue: MessageQueue, group: GroupId) -> Option<(MsgId, Reason)> {
     unfinished(run, queue, group, |_| true).map(|(msg, _, reason)| (msg, reason))
 }
 
-/// The first unfinished record of a queue for a group whose reason is of a kind, with its offset.
+/// Returns the first unfinished message whose reason matches `is_wanted`, with its offset.
 fn unfinished(
     run: &Run<'_>,
     queue: MessageQueue,
@@ -30,16 +30,16 @@ fn unfinished(
     let (min, max) = broker.store.range(queue);
     let recorded = broker.offsets.get(&(group, queue)).copied();
     let next = ownership::next_offset(run.world, group, queue).or(recorded).unwrap_or(min);
-    // Without order the offset is already past what is in flight, and a reset past what is in hand.
+    // Unordered POP and resets can move the consumer offset past messages still in flight.
     let open = grpc::lowest_open(run.world, group, queue).into_iter();
-    // What a reset that is under way goes back to waits again.
+    // A pending reset to an earlier offset makes those messages unfinished again.
     let back = resets::awaited(run, group, queue).map(|awaited| awaited.offset);
     let before = open.chain(ownership::lowest_in_hands(run.world, group, queue)).chain(back);
     let next = before.fold(next, i64::min);
     (next.max(min)..max).find_map(|offset| {
         let msg = broker.store.at(queue, offset)?.msg;
         let place = message::place(run, msg, Some(group));
-        // Another copy of it counts: this one is finished.
+        // A newer copy of the message exists, so this one is finished.
         if place != message::Place::Queue(queue, offset) {
             return None;
         }
@@ -48,8 +48,8 @@ fn unfinished(
     })
 }
 
-/// The first record of a queue that is not finished and that a gRPC consumer has, or that it waits for: not
-/// what another one has in its hands. Its reason is this consumer's.
+/// Returns the first unfinished message of a queue that is not held by another gRPC consumer, with
+/// the reason from this consumer's point of view.
 fn head_for(run: &Run<'_>, client: &GrpcClient, queue: MessageQueue) -> Option<(MsgId, Reason)> {
     let not_of_another = |reason: &Reason| reason.in_hands_of().is_none_or(|of| of == client.id);
     let (msg, offset, reason) = unfinished(run, queue, client.group, not_of_another)?;
@@ -114,7 +114,7 @@ pub(crate) fn lock(run: &Run<'_>, queue: MessageQueue, group: GroupId) -> Option
     })
 }
 
-/// Calls that run in a process: message and end, in the order in which they began.
+/// Returns the message and end time of each running call of a process, in start order.
 fn calls(process: &Process) -> Vec<(MsgId, Ms)> {
     match process {
         Process::Classic(client) => {
@@ -128,7 +128,7 @@ fn calls(process: &Process) -> Vec<(MsgId, Ms)> {
     }
 }
 
-/// Queues that a process works on.
+/// Returns the queues that a process reads.
 pub(crate) fn queues_of(run: &Run<'_>, process: &Process) -> Vec<MessageQueue> {
     match process {
         Process::Classic(client) => client.queues.keys().copied().collect(),
@@ -145,7 +145,7 @@ pub(crate) fn queues_of(run: &Run<'_>, process: &Process) -> Vec<MessageQueue> {
     }
 }
 
-/// Queues that the allocation gives to a classic consumer, whether it has them or not.
+/// Returns the queues allocated to a classic consumer, whether or not it has taken them.
 fn allocated_to(run: &Run<'_>, process: &Process) -> Vec<MessageQueue> {
     if process.classic().is_none() {
         return Vec::new();
@@ -171,7 +171,7 @@ pub(crate) fn consumer(run: &Run<'_>, client: ClientId) -> Option<WorkState> {
     })
 }
 
-/// A call of a process, and whether its result will count.
+/// Returns the state for a running call, depending on whether its result will be used.
 fn handles(run: &Run<'_>, process: &Process, (msg, until_ms): (MsgId, Ms)) -> WorkState {
     let own = match process {
         Process::Classic(client) => classic::in_hands(run, client, msg),
@@ -186,7 +186,7 @@ fn handles(run: &Run<'_>, process: &Process, (msg, until_ms): (MsgId, Ms)) -> Wo
 fn not_handling(run: &Run<'_>, process: &Process) -> WorkState {
     let group = process.group();
     let queues = queues_of(run, process);
-    // An orderly consumer has no queue whose lock it was refused, but it is to have it.
+    // Include queues allocated to an orderly consumer whose lock request was rejected.
     let missing = allocated_to(run, process).into_iter().filter(|q| !queues.contains(q));
     let head = |queue: MessageQueue| {
         match process {
@@ -207,7 +207,7 @@ fn not_handling(run: &Run<'_>, process: &Process) -> WorkState {
     without_queues(run, process)
 }
 
-/// Why a process has no queue at all.
+/// Returns why a process has no queues.
 fn without_queues(run: &Run<'_>, process: &Process) -> WorkState {
     let names = &run.world.shared.names;
     let topics = ownership::subscriptions(run.world, process);
@@ -229,7 +229,7 @@ fn without_queues(run: &Run<'_>, process: &Process) -> WorkState {
     WorkState::NoQueue { others: queues.len().min(usize::from(u16::MAX)) as u16 }
 }
 
-/// The `number`-th thread of a consumer, from 0: busy threads come first.
+/// Returns the state of a consumer's thread. `number` counts from 0, busy threads first.
 pub(crate) fn thread(run: &Run<'_>, client: ClientId, number: u16) -> Option<WorkState> {
     let process = run.world.clients.get(client.index())?;
     let threads = match process {
@@ -248,7 +248,7 @@ pub(crate) fn thread(run: &Run<'_>, client: ClientId, number: u16) -> Option<Wor
     }
 }
 
-/// The state of messages that were built, of one message group or of all.
+/// Returns a consumer group's progress on one message group, or on all messages.
 pub(crate) fn group(run: &Run<'_>, series: Option<MessageGroupId>, group: GroupId) -> GroupState {
     let shared = &run.world.shared;
     let mut first = None;

@@ -1,6 +1,6 @@
-//! Disturbances of a run: cuts, stops, standstills, refusals and full disks, each with the commands that begin and end
-//! it. Whoever leaves one out has to leave out all of its commands: a broker that was not stopped cannot
-//! be started.
+//! Injected faults of a run: partitions, outages, hangs, rejected requests and full disks, each
+//! with its start and end command. A fault must be removed as a whole, since a broker that was
+//! never stopped cannot be started.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{BrokerId, Ms, MsgId, Party};
@@ -10,31 +10,31 @@ use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 
 use super::Run;
 
-/// A disturbance.
+/// An injected fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Fault {
-    /// Numbers of its commands in the journal: the one that begins it, then the one that ends it.
+    /// Journal indices of its start command and, if there is one, its end command.
     pub(crate) commands: Vec<u32>,
-    /// When it begins.
+    /// Start time.
     pub(crate) from_ms: Ms,
-    /// When it is over; None = it lasts.
+    /// End time; `None` if the fault is ongoing.
     pub(crate) until_ms: Option<Ms>,
 }
 
 impl Fault {
-    /// The command that begins it.
+    /// Returns the command that starts the fault.
     pub(crate) fn begin<'a>(&self, run: &Run<'a>) -> Option<&'a Command> {
         let index = *self.commands.first()?;
         run.journal.get(index as usize).map(|(_, command)| command)
     }
 
-    /// Whether it was there at any instant of a time.
+    /// Whether the fault was active at any time in an interval.
     pub(crate) fn overlaps(&self, (from_ms, until_ms): (Ms, Ms)) -> bool {
         self.from_ms <= until_ms && self.until_ms.is_none_or(|end_ms| end_ms >= from_ms)
     }
 }
 
-/// All disturbances that were carried out so far, in the order of their beginnings.
+/// Returns all faults injected so far, in start order.
 pub(crate) fn faults(run: &Run<'_>) -> Vec<Fault> {
     let done = |index: u32| {
         let fact = run.ledger.command(index, run.facts.len())?;
@@ -54,7 +54,7 @@ pub(crate) fn faults(run: &Run<'_>) -> Vec<Fault> {
         .collect()
 }
 
-/// Whether a broker with so much of its disk in use refuses writes.
+/// Whether a broker rejects writes at this disk usage.
 pub(crate) fn is_too_full(run: &Run<'_>, used_percent: u8) -> bool {
     i64::from(used_percent) > run.world.shared.model.disk_space_warning_level_ratio_percent
 }
@@ -74,7 +74,7 @@ fn begins(run: &Run<'_>, command: &Command) -> bool {
     }
 }
 
-/// Whether a command ends what another one began.
+/// Whether `end` ends the fault started by `begin`.
 fn ends(run: &Run<'_>, begin: &Command, end: &Command) -> bool {
     match (begin, end) {
         (Command::Cut { a, b }, Command::Heal { a: x, b: y }) => {
@@ -99,19 +99,18 @@ fn ends(run: &Run<'_>, begin: &Command, end: &Command) -> bool {
     }
 }
 
-/// The broker of a command about brokers; None is the first.
+/// Resolves a command's broker name, where `None` means the first broker.
 fn named<'a>(run: &Run<'a>, broker: &'a Option<String>) -> Option<&'a str> {
     let first = run.world.shared.names.brokers.first().map(String::as_str);
     broker.as_deref().or(first)
 }
 
-/// Whether a command about a broker, or about all of them, is about this one.
+/// Whether a command's broker name refers to this broker.
 pub(crate) fn is_of_broker(run: &Run<'_>, of: &Option<String>, broker: BrokerId) -> bool {
     named(run, of) == run.world.shared.names.brokers.get(broker.index()).map(String::as_str)
 }
 
-/// Whether a command, which begins a disturbance, stands in the way of requests of a kind between some
-/// parties.
+/// Whether the fault started by a command affects this kind of request on a network path.
 pub(crate) fn disturbs(
     run: &Run<'_>,
     command: &Command,
@@ -136,7 +135,7 @@ pub(crate) fn disturbs(
     }
 }
 
-/// What stood in the way of requests of a kind between some parties at any instant of a time.
+/// Returns the faults that affected this kind of request on a network path during an interval.
 pub(crate) fn between(
     run: &Run<'_>,
     path: &[Party],
@@ -148,8 +147,8 @@ pub(crate) fn between(
     all.filter(concerns).collect()
 }
 
-/// Parties that a message passes on its way to be stored: its producer, the proxy that this one speaks
-/// to, and the brokers that it was sent to; all brokers while that is not known.
+/// Returns a message's send path: its producer, the producer's proxy, and the brokers that it was
+/// sent to (all brokers if none has been chosen yet).
 pub(crate) fn way_of(run: &Run<'_>, msg: MsgId) -> Vec<Party> {
     let shared = &run.world.shared;
     let producer = shared.message(msg).producer;
@@ -174,15 +173,15 @@ pub(crate) fn way_of(run: &Run<'_>, msg: MsgId) -> Vec<Party> {
     way
 }
 
-/// What stood in the way of a message from when it was built until an instant.
+/// Returns the faults on a message's send path between its creation and `until_ms`.
 pub(crate) fn on_the_way(run: &Run<'_>, msg: MsgId, until_ms: Ms) -> Vec<Fault> {
     let built_ms = run.world.shared.message(msg).built_ms;
-    // What was lost before may be on its way again; a rule for packets to come lasts until it is used.
+    // Lost requests may be retried, and a packet loss rule stays active until it is used.
     between(run, &way_of(run, msg), RequestKind::Send, (built_ms, until_ms))
 }
 
-/// The broker with a disk that was too full for writes when a fact happened, among those that a message
-/// was sent to before it.
+/// Returns the broker that a message was last sent to before a fact, if its disk was full at that
+/// time.
 pub(crate) fn full_for(run: &Run<'_>, msg: MsgId, fact: u32) -> Option<BrokerId> {
     let at_ms = run.facts.get(fact as usize)?.at_ms;
     let before = run.ledger.newest_of(msg, fact as usize);
@@ -194,7 +193,7 @@ pub(crate) fn full_for(run: &Run<'_>, msg: MsgId, fact: u32) -> Option<BrokerId>
     disks(run, last).iter().any(|fault| fault.overlaps((at_ms, at_ms))).then_some(last)
 }
 
-/// Parties that what a consumer reads passes: the consumer, its proxy, the brokers.
+/// Returns a consumer's network path: the consumer, its proxy and all brokers.
 pub(crate) fn way_of_consumer(
     run: &Run<'_>,
     client: lockstep_sim::base::ids::ClientId,
@@ -207,7 +206,7 @@ pub(crate) fn way_of_consumer(
     [Party::Client(client)].into_iter().chain(proxy).chain(brokers).collect()
 }
 
-/// The times in which the disk of a broker was too full for writes.
+/// Returns the faults that filled a broker's disk.
 pub(crate) fn disks(run: &Run<'_>, broker: BrokerId) -> Vec<Fault> {
     let is_it = |fault: &Fault| match fault.begin(run) {
         Some(Command::SetDisk { broker: of, .. }) => of.is_none() || is_of_broker(run, of, broker),

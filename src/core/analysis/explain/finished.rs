@@ -1,4 +1,4 @@
-//! What says that a consumer group is done with a message, or never will be.
+//! Determines whether a consumer group has finished a message or will never receive it.
 
 use lockstep_sim::base::ids::{BrokerId, GroupId, MessageQueue, MsgId};
 use lockstep_sim::base::listener::Outcome;
@@ -8,7 +8,7 @@ use lockstep_sim::protocol::fact::{BrokerStop, Fact, FactRecord};
 use super::skipped::{began_behind, passed_by};
 use super::{grpc, ownership, resets, Reason, Run, SkippedBy};
 
-/// What says that the group is done with it, or never will be.
+/// Returns the reason if a consumer group has finished a message or will never receive it.
 pub(crate) fn reason(
     run: &Run<'_>,
     msg: MsgId,
@@ -17,7 +17,7 @@ pub(crate) fn reason(
 ) -> Option<Reason> {
     let broker = run.world.brokers.get(queue.broker.index())?;
     if is_lost(run, msg, (queue, offset)) {
-        // What a gRPC consumer has in hand was told already.
+        // The caller has already handled messages in flight at a gRPC consumer.
         let holder = ownership::holding(run.world, group, (msg, queue, offset));
         return match holder.and_then(Process::classic) {
             Some(_) => None,
@@ -28,7 +28,7 @@ pub(crate) fn reason(
     let grpc = ownership::is_grpc(run.world, group);
     let next = ownership::next_offset(run.world, group, queue);
     let cached = cached(run, group, (msg, queue, offset));
-    // A reset or a hand-over may have put the offset back before what was done.
+    // A reset or a handover may have moved the offset back before finished messages.
     if cached && next.is_some_and(|next| offset >= next) {
         return None;
     }
@@ -40,7 +40,7 @@ pub(crate) fn reason(
                 .is_some_and(|(index, _)| went_back(run, group, queue, offset, index))
                 || grpc && grpc::comes_again(run.world, group, (queue, offset))
                 || last.is_some_and(|(index, _)| forgotten(run, group, (queue, offset), index))
-                // It was finished after the reset, which nobody has taken up.
+                // The message was finished after a reset that is still pending.
                 || resets::awaited(run, group, queue).is_some_and(|reset| reset.offset <= offset);
             if !moved_back && nowhere {
                 return Some(Reason::SentNowhere);
@@ -62,19 +62,19 @@ pub(crate) fn reason(
             false => Reason::Deleted,
         });
     }
-    // Nobody reads what lies before the place to which a reset takes the group.
+    // A pending reset skips everything below its target.
     let awaited = resets::awaited(run, group, queue).filter(|_| !grpc && !cached);
     if awaited.is_some_and(|awaited| offset < awaited.offset) {
         return Some(Reason::Passed { by: SkippedBy::Reset });
     }
-    // What its owner pulls behind does not come any more, even while no offset says so.
+    // A message below the owner's pull offset is skipped even before an offset is committed.
     let read = ownership::holder(run.world, group, queue);
     let read = read.filter(|(_, entry)| !entry.dropped && !cached).map(|(_, e)| e.next_offset);
     next.max(read).filter(|next| offset < *next)?;
     if grpc && grpc::is_open(run, group, queue, offset) {
         return None;
     }
-    // What was put back and then went on again behind it is done: nobody is given it any more.
+    // Still finished: the offset moved back but has passed the message again.
     let done = matches!(last.map(|(_, r)| r.fact), Some(Fact::MessageAcknowledged { .. }));
     let again = grpc && grpc::comes_again(run.world, group, (queue, offset));
     if done && !again && !nowhere && resets::awaited(run, group, queue).is_none() {
@@ -83,7 +83,7 @@ pub(crate) fn reason(
     if stored_nowhere(run, msg, group, u32::MAX) {
         return Some(Reason::SentNowhere);
     }
-    // A reset that has yet to take effect has it read again.
+    // A pending reset will cause it to be read again.
     if let Some(awaited) = resets::awaited(run, group, queue) {
         if awaited.offset <= offset && ownership::wants(run.world, group, queue, msg) {
             return awaited.pause();
@@ -92,7 +92,7 @@ pub(crate) fn reason(
     Some(Reason::Passed { by: passed_by(run, msg, group, queue, offset) })
 }
 
-/// Whether the last that a consumer of the group did with the copy at an offset was to finish it.
+/// Whether a consumer group's last action on the copy at an offset was to acknowledge it.
 pub(crate) fn is_acknowledged(
     run: &Run<'_>,
     msg: MsgId,
@@ -103,7 +103,7 @@ pub(crate) fn is_acknowledged(
     matches!(last, Some(Fact::MessageAcknowledged { .. }))
 }
 
-/// True when the copy at an offset is not on disk any more, whatever was stored there later.
+/// Whether the copy at an offset was lost from disk, even if the offset has been reused.
 fn is_lost(run: &Run<'_>, msg: MsgId, (queue, offset): (MessageQueue, i64)) -> bool {
     let broker = &run.world.brokers[queue.broker.index()];
     if broker.store.range(queue).1 <= offset {
@@ -125,8 +125,8 @@ fn is_lost(run: &Run<'_>, msg: MsgId, (queue, offset): (MessageQueue, i64)) -> b
     of_copy.unwrap_or_default()
 }
 
-/// Whether a consumer of the group acknowledged a copy, or its listener succeeded with it: where the record
-/// is gone, no acknowledgement is taken any more.
+/// Whether a group member acknowledged a copy or processed it successfully. Success is enough
+/// because the broker rejects acknowledgements of a lost record.
 fn was_handled(run: &Run<'_>, msg: MsgId, group: GroupId, copy: (MessageQueue, i64)) -> bool {
     let of_group = |client: lockstep_sim::base::ids::ClientId| {
         run.world.clients.get(client.index()).is_some_and(|c| c.group() == group)
@@ -145,7 +145,7 @@ fn was_handled(run: &Run<'_>, msg: MsgId, group: GroupId, copy: (MessageQueue, i
     last == Some(true) || is_acknowledged(run, msg, group, copy)
 }
 
-/// True when a live consumer of the group has a copy in its cache.
+/// Whether a live group member has the copy in its cache.
 fn cached(run: &Run<'_>, group: GroupId, (msg, queue, offset): (MsgId, MessageQueue, i64)) -> bool {
     let holder = ownership::holding(run.world, group, (msg, queue, offset));
     holder.and_then(Process::classic).is_some_and(|client| {
@@ -154,7 +154,7 @@ fn cached(run: &Run<'_>, group: GroupId, (msg, queue, offset): (MsgId, MessageQu
     })
 }
 
-/// The last fact that says what a consumer of the group did with the copy at an offset.
+/// Returns the last fact that records a group member's action on the copy at an offset.
 pub(crate) fn last_touch<'a>(
     run: &Run<'a>,
     msg: MsgId,
@@ -165,7 +165,7 @@ pub(crate) fn last_touch<'a>(
     let mine = |client: lockstep_sim::base::ids::ClientId| {
         run.world.clients.get(client.index()).is_some_and(|c| c.group() == group)
     };
-    // What was done before the copy was stored was done to an earlier copy.
+    // Facts before this copy was stored concern an earlier copy.
     let is_birth = |record: &FactRecord| matches!(record.fact, Fact::MessageStored { queue: q, offset: o, .. } if q == queue && o == at);
     let history = run.ledger.newest_of(msg, run.facts.len());
     let mut since = history.map_while(|index| {
@@ -178,7 +178,7 @@ pub(crate) fn last_touch<'a>(
                 mine(client) && q == queue && o == at
             }
             Fact::SentBack { client, .. } => mine(client),
-            // What is delivered again is not done any more.
+            // A redelivery makes the message unfinished again.
             Fact::HandlingStarted { client, queue: q, offset: o, .. } => {
                 mine(client) && q == queue && o == at
             }
@@ -194,7 +194,7 @@ pub(crate) fn last_touch<'a>(
     })
 }
 
-/// True when, after a fact, the group's reading of the queue began anew at or before an offset.
+/// Whether a consumer group restarted reading a queue at or below `offset` after fact `since`.
 fn went_back(run: &Run<'_>, group: GroupId, queue: MessageQueue, offset: i64, since: u32) -> bool {
     let history = run.ledger.newest_of_queue(queue, run.facts.len());
     let mut after = history.take_while(|index| *index > since);
@@ -211,8 +211,9 @@ fn went_back(run: &Run<'_>, group: GroupId, queue: MessageQueue, offset: i64, si
     })
 }
 
-/// Whether a broker that crashed has forgotten that a record was finished, by a fact: the offset that it came back with
-/// lies before it, no record of its says so, and nobody has gone on reading behind it.
+/// Whether a broker crash lost the acknowledgement at fact `acknowledged`: the reloaded consumer
+/// offset has not passed the message, no POP state marks it as acknowledged, and no consumer has
+/// continued past it.
 /// Source: `ConsumerOffsetManager.load`, `ConsumerOrderInfoManager.load`.
 fn forgotten(
     run: &Run<'_>,
@@ -233,15 +234,15 @@ fn forgotten(
     }
 }
 
-/// Whether a broker crashed, or its machine lost power, after a fact.
+/// Whether a broker crashed or lost power after a fact.
 fn crashed_since(run: &Run<'_>, broker: BrokerId, fact: u32) -> bool {
     run.facts[fact as usize..].iter().any(|record| {
         matches!(record.fact, Fact::BrokerStopped { broker: of, how } if of == broker && how != BrokerStop::Clean)
     })
 }
 
-/// Whether the last that a consumer of the group did with the copy at an offset was to finish it, and the broker crashed
-/// since.
+/// Whether a consumer group's last action on a copy was to acknowledge it, and the broker has
+/// crashed since.
 pub(crate) fn is_acknowledged_before_crash(
     run: &Run<'_>,
     msg: MsgId,
@@ -255,8 +256,7 @@ pub(crate) fn is_acknowledged_before_crash(
     })
 }
 
-/// Whether what ended the handling of a message, the fact `end`, came of a broker that took it back and
-/// stored it nowhere.
+/// Whether the attempt that ended at fact `end` was sent back to a broker that did not store it.
 fn stored_nowhere(run: &Run<'_>, msg: MsgId, group: GroupId, end: u32) -> bool {
     let before = run.ledger.newest_of(msg, run.facts.len()).filter(|index| *index < end);
     let mut facts = before.filter_map(|index| run.facts.get(index as usize)).map(|r| r.fact);

@@ -1,4 +1,5 @@
-//! How a classic consumer parts with a queue: when its listener has returned, or in its next round.
+//! Queue handover of classic consumers: a queue is released when its listener returns, or in a
+//! later rebalance.
 //! Source: `RebalancePushImpl.tryRemoveOrderMessageQueue`, `RebalanceService.run`.
 
 use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms};
@@ -9,18 +10,18 @@ use lockstep_sim::protocol::fact::{DropReason, Fact};
 
 use super::{ownership, Reason, Run};
 
-/// Rounds that are looked ahead.
+/// Maximum number of future rebalances to predict.
 const MAX_ROUNDS: u32 = 100;
 
-/// A queue that a consumer is to give away.
+/// The facts behind a pending queue release.
 pub(crate) struct Parting {
-    /// The fact by which the listener call began that runs, or ran, when it tried.
+    /// The start of the listener call that was running when the release was attempted.
     pub(crate) call: Option<u32>,
-    /// The fact of the last try that failed.
+    /// The last failed release attempt.
     pub(crate) postponed: Option<u32>,
 }
 
-/// Why something waits in a queue that its consumer is leaving.
+/// Returns the reason for a message in a queue that its consumer is releasing.
 pub(crate) fn leaving(
     run: &Run<'_>,
     client: &Client,
@@ -36,15 +37,15 @@ pub(crate) fn leaving(
     Reason::Leaving { client: client.id, call_ms, round_ms }
 }
 
-/// The end of the listener call of a queue that a consumer has had since it took it last.
+/// Returns the end time of the running listener call for the current assignment of a queue.
 fn call_ms(client: &Client, (queue, entry): (MessageQueue, &ProcessQueue)) -> Option<Ms> {
     let calls = client.calls.iter().filter(|c| c.queue == queue && c.serial == entry.serial);
     calls.filter(|c| c.running).map(|c| c.until_ms).max()
 }
 
-/// When a consumer parts with a queue that a round has dropped, if nothing happens meanwhile: in its first round in
-/// which the listener has returned or is waited for no longer. A queue that it is allocated again is looked at only
-/// when it was not pulled for too long.
+/// Predicts when a consumer releases a dropped queue if nothing else changes: in the first
+/// rebalance in which the listener has returned or the release is forced. A queue reassigned to the
+/// same consumer is reconsidered only after `pullMaxIdleTime`.
 /// Source: `RebalanceImpl.updateProcessQueueTableInRebalance`.
 pub(crate) fn gives_ms(
     run: &Run<'_>,
@@ -84,7 +85,7 @@ pub(crate) fn gives_ms(
     None
 }
 
-/// Why something waits in a queue that its consumer dropped and is allocated again.
+/// Returns the reason if a queue was dropped by its consumer and then reassigned to it.
 pub(crate) fn returned(
     run: &Run<'_>,
     client: &Client,
@@ -98,7 +99,7 @@ pub(crate) fn returned(
     Some(Reason::Returned { client: client.id, call_ms, at_ms })
 }
 
-/// A listener call whose consumer has dropped the queue since: what becomes of the message.
+/// Returns the reason for a listener call whose queue has been dropped since it started.
 pub(crate) fn in_vain(run: &Run<'_>, client: &Client, call: &Call) -> Reason {
     let entry = client.queues.get(&call.queue).filter(|entry| entry.serial == call.serial);
     Reason::InVain {
@@ -110,7 +111,8 @@ pub(crate) fn in_vain(run: &Run<'_>, client: &Client, call: &Call) -> Reason {
     }
 }
 
-/// What stands in the way of giving a queue away that a rebalance round has dropped; None = no round has.
+/// Returns the facts behind the release of a queue dropped by a rebalance; `None` if no rebalance
+/// dropped it.
 pub(crate) fn last(run: &Run<'_>, client: ClientId, queue: MessageQueue) -> Option<Parting> {
     let mut postponed = None;
     let mut newest = run.ledger.newest_of_client(client, run.facts.len());

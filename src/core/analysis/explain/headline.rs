@@ -1,4 +1,4 @@
-//! What a state comes down to: its reason, the rule that decides it, whom it is about.
+//! Accessors of a [`Headline`]: its reason, its deciding rule, and its consumer and consumer group.
 
 use lockstep_sim::base::ids::{ClientId, GroupId};
 use lockstep_sim::nodes::consumer::process::Process;
@@ -10,7 +10,7 @@ use super::{
 };
 
 impl Headline {
-    /// The reason that the state comes down to, if it comes down to a message's.
+    /// Returns the reason of the message that determines this state, if there is one.
     pub fn reason(&self) -> Option<Reason> {
         match *self {
             Self::Message { reason, .. } | Self::NotOwner { reason, .. } => Some(reason),
@@ -30,7 +30,7 @@ impl Headline {
         }
     }
 
-    /// The rule that decides the state.
+    /// Returns the rule that determines this state.
     pub(crate) fn rule(&self, run: &Run<'_>) -> Rule {
         if let Some(reason) = self.reason() {
             if let (Self::Message { msg, group: Some(group), .. }, Reason::Dead) = (self, reason) {
@@ -90,12 +90,12 @@ impl Headline {
         }
     }
 
-    /// What a listener call needs, in the client that makes it.
+    /// Returns the thread pool rule for the client type concerned.
     fn threads(&self, run: &Run<'_>) -> Rule {
         self.group(run).map_or(Rule::Threads, |group| threads_of(run, group, self.client()))
     }
 
-    /// Whether it is about a gRPC consumer, or a group that consumes by POP.
+    /// Whether the subject is a gRPC consumer or a consumer group that uses POP.
     fn is_grpc(&self, run: &Run<'_>) -> bool {
         let process = self.client().and_then(|client| run.world.clients.get(client.index()));
         match process {
@@ -104,7 +104,8 @@ impl Headline {
         }
     }
 
-    /// The consumer that it is about: whose state it is, or who works on what waits.
+    /// Returns the consumer concerned: the subject itself, or the one processing the relevant
+    /// message.
     pub(crate) fn client(&self) -> Option<ClientId> {
         match (*self, self.reason()) {
             (Self::Consumer { client, .. } | Self::Thread { client, .. }, _) => Some(client),
@@ -126,7 +127,7 @@ impl Headline {
         }
     }
 
-    /// The consumer group that the state is about.
+    /// Returns the consumer group concerned.
     pub fn group(&self, run: &Run<'_>) -> Option<GroupId> {
         let of_client =
             |client: ClientId| run.world.clients.get(client.index()).map(Process::group);

@@ -1,4 +1,4 @@
-//! Requests of consumers whose answers will not come: they, or the answers, were lost on their way.
+//! Detects consumer requests that will time out because the request or its response was lost.
 
 use lockstep_sim::base::ids::{MessageQueue, Ms, Party};
 use lockstep_sim::nodes::consumer::classic::Client;
@@ -9,7 +9,7 @@ use lockstep_sim::world::World;
 
 use super::sending::times_out;
 
-/// Until when a classic consumer waits for the answer to its pull of a queue in vain.
+/// Returns the timeout of a classic consumer's pull that will get no response.
 pub(crate) fn pull(world: &World, client: &Client, queue: MessageQueue) -> Option<Ms> {
     let token = client.open_pull(queue)?;
     let held = |b: &std::rc::Rc<lockstep_sim::nodes::broker::Broker>| {
@@ -21,8 +21,8 @@ pub(crate) fn pull(world: &World, client: &Client, queue: MessageQueue) -> Optio
     times_out(world, Party::Client(client.id), token, RequestKind::Pull)
 }
 
-/// Until when a gRPC consumer waits for the answers to its open receives in vain, by one of its loops or
-/// by all of them; None while any of them may be answered.
+/// Returns the last timeout of a gRPC consumer's open receives, in loop `number` or in all loops.
+/// Returns `None` while any of them may still get a response.
 pub(crate) fn receive(world: &World, client: &GrpcClient, number: Option<u32>) -> Option<Ms> {
     let mut until_ms = None;
     for token in client.open_receives(number) {
@@ -31,7 +31,7 @@ pub(crate) fn receive(world: &World, client: &GrpcClient, number: Option<u32>) -
     until_ms
 }
 
-/// When an open receive is given up, by its client, or by the proxy that waits for a broker.
+/// Returns the time at which an open receive times out, in the client or in the proxy.
 fn unanswered(world: &World, client: &GrpcClient, token: u32) -> Option<Ms> {
     let asker = Party::Client(client.id);
     let by_proxy = |proxy: &std::rc::Rc<Proxy>| {

@@ -1,4 +1,4 @@
-//! Where a message is for a consumer group, and why it is there.
+//! Determines where a message is for a consumer group, and the [`Reason`] why it is there.
 
 use std::rc::Rc;
 
@@ -13,25 +13,25 @@ use lockstep_sim::world::World;
 
 use super::{calls, classic, disk, finished, grpc, ownership, sending, timers, Bound, Reason, Run};
 
-/// Where the copy of a message lies that counts for a group.
+/// The location of the copy of a message that is relevant to a consumer group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Place {
-    /// In no store.
+    /// Not stored anywhere.
     Nowhere,
-    /// In a queue that the group can read.
+    /// In a queue of the consumer group, at this offset.
     Queue(MessageQueue, i64),
-    /// Under a delay level; `before` messages stand before it.
+    /// In a delay level's queue, with `before` messages ahead of it.
     Level { broker: BrokerId, level: u8, due_ms: Ms, before: u32, head_due_ms: Ms, bound: Bound },
-    /// Under a delay level that its broker's table of `levels` levels does not have.
+    /// In a delay level beyond the broker's current table of `levels` levels.
     Stranded { broker: BrokerId, level: u8, levels: u8, bound: Bound },
     /// In the timer wheel.
     Wheel { broker: BrokerId, due_ms: Ms },
-    /// In the group's dead-letter queue.
+    /// In the consumer group's dead-letter queue.
     Dead,
 }
 
-/// Messages that were built, each with every consumer group that reads its topic; a message that
-/// nobody reads has None.
+/// Iterates over all messages, each paired with every consumer group that subscribes to its topic,
+/// or with `None` if there is no such group.
 pub fn waiting<'a>(run: &Run<'a>) -> impl Iterator<Item = (MsgId, Option<GroupId>)> + use<'a> {
     let world = run.world;
     let count = world.shared.messages.len() as u32;
@@ -44,7 +44,8 @@ pub fn waiting<'a>(run: &Run<'a>) -> impl Iterator<Item = (MsgId, Option<GroupId
     })
 }
 
-/// Why a message is where it is, for a consumer group; without a group, as far as the broker.
+/// Returns the current status of a message for a consumer group. Without a group, the message is
+/// followed only as far as the broker.
 pub fn reason(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Reason {
     let reason = where_it_is(run, msg, group);
     group.map_or(reason, |group| disk::not_taken(run, msg, group, reason))
@@ -76,15 +77,15 @@ fn where_it_is(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Reason {
     }
 }
 
-/// Whether a failed message of a group comes to its retry topic only because the limit takes it there,
-/// and again each time that it fails (an orderly listener, 5.0.0 to 5.1.0).
+/// Whether a consumer group's failed messages loop through the retry topic each time they reach the
+/// retry limit (orderly listeners, 5.0.0 to 5.1.0).
 pub(crate) fn goes_round(world: &World, group: GroupId) -> bool {
     !ownership::is_grpc(world, group)
         && world.shared.group(group).listener == ListenerKind::Orderly
         && !limit_makes_dead_letters(world.shared.model.version)
 }
 
-/// Whether a message waits under a delay level to become a dead letter of a group.
+/// Whether a message is waiting in a delay level to be dead-lettered for a consumer group.
 pub(crate) fn dies(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
     let place = place(run, msg, Some(group));
     matches!(
@@ -94,12 +95,12 @@ pub(crate) fn dies(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
     )
 }
 
-/// The queue in which the copy of a message lies that counts for a consumer group.
+/// Returns the queue that holds the copy of a message relevant to a consumer group.
 pub fn lies_in(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<MessageQueue> {
     lies_at(run, msg, group).map(|(queue, _)| queue)
 }
 
-/// The same, with the offset of that copy.
+/// Like [`lies_in`], with the offset of that copy.
 pub fn lies_at(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<(MessageQueue, i64)> {
     match place(run, msg, Some(group)) {
         Place::Queue(queue, offset) => Some((queue, offset)),
@@ -107,7 +108,7 @@ pub fn lies_at(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<(MessageQueu
     }
 }
 
-/// A consumer has it: it is handled, held, or somewhere in a client's cache.
+/// Returns the reason if a group member is processing or holding the message.
 fn in_hands(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Reason> {
     let own = |process: &Process| {
         let reason = match process {
@@ -125,14 +126,14 @@ fn in_hands(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Reason> {
     if others.is_empty() {
         return Some(first.1);
     }
-    // Of several calls the one counts whose result will.
+    // With several calls running, report the one whose result will be used.
     let counts = calls::counting(run, group, msg);
     let counting = others.into_iter().find(|(client, _)| Some(*client) == counts);
     Some(counting.map_or(first.1, |(_, reason)| reason))
 }
 
-/// Whether what a standing process has in hand still waits for it: nobody has taken the queue over,
-/// was given the message, or finished it.
+/// Whether a message still depends on the hung process that holds it: no other consumer has taken
+/// over its queue, received it or finished it.
 fn still_holds(run: &Run<'_>, process: &Process, msg: MsgId, group: GroupId) -> bool {
     let at = match process {
         Process::Classic(client) => {
@@ -148,7 +149,7 @@ fn still_holds(run: &Run<'_>, process: &Process, msg: MsgId, group: GroupId) -> 
     at.is_some_and(|copy| !finished::is_acknowledged(run, msg, group, copy))
 }
 
-/// Topics that hold copies of a message for a group.
+/// Whether a topic can hold copies of a message for a consumer group.
 fn belongs(run: &Run<'_>, msg: MsgId, group: Option<GroupId>, topic: TopicId) -> bool {
     let own = run.world.shared.message(msg).topic;
     match run.world.shared.names.topics[topic.index()].usage {
@@ -159,8 +160,8 @@ fn belongs(run: &Run<'_>, msg: MsgId, group: Option<GroupId>, topic: TopicId) ->
     }
 }
 
-/// Where the copy lies that counts for the group: the newest one, or after a reset an older one that
-/// a consumer has in hand.
+/// Locates the copy relevant to a consumer group: the newest one or, after a reset, an older one
+/// that a consumer holds.
 pub(crate) fn place(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Place {
     let mut put_aside = false;
     let mut newest = None;
@@ -190,7 +191,8 @@ pub(crate) fn place(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Place 
     newest.map_or(Place::Nowhere, |(queue, offset)| Place::Queue(queue, offset))
 }
 
-/// Whether it waits under a delay level or in the wheel, to come back to a topic of the group.
+/// Locates a copy in a delay level or the timer wheel that is bound for one of the consumer group's
+/// topics.
 fn aside(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Option<Place> {
     let is_it = |r: &Record| r.msg == msg && belongs(run, msg, group, r.real.0);
     for broker in &run.world.brokers {
@@ -240,7 +242,7 @@ fn in_queue(
     if let Some(reason) = finished::reason(run, msg, group, (queue, offset)) {
         return reason;
     }
-    // A consumer that has the queue handles what it has of it; nothing more is read, and it gives it away.
+    // The owner still processes its cached messages, but pulls no more and releases the queue.
     let in_hand = ownership::holding(run.world, group, (msg, queue, offset));
     let is_read = queue.id < topic.read_queues || queue.topic == SCHEDULE_TOPIC;
     if !is_read && in_hand.is_none() {
@@ -249,7 +251,7 @@ fn in_queue(
     let Some(broker) = run.world.brokers.get(queue.broker.index()) else {
         return Reason::Lost;
     };
-    // What a classic consumer has in its cache it goes on with, whatever became of the broker.
+    // A classic consumer keeps processing its cache while the broker is down.
     if !broker.up && in_hand.and_then(Process::classic).is_none() {
         return Reason::BrokerDown { broker: queue.broker, due_ms: None };
     }

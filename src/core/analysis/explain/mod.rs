@@ -1,13 +1,14 @@
-//! Why anything is as it is, and what would move what does not move.
+//! Explanations of the current state of messages, queues, locks, consumers and timers.
 //!
-//! An explanation is typed data: the interface puts it into words and composes nothing. It is made
-//! from the world at one instant and from the facts up to that instant; it changes neither, so the
-//! same run gives the same explanations everywhere.
+//! An explanation is structured data, which the user interface only has to translate into text. It
+//! is a pure function of the world and the facts up to one point in time, so a run yields the same
+//! explanations on every platform.
 //!
-//! - [`why`] explains a thing: its state as a [`Headline`], the [`Rule`] behind it, the values now,
-//!   the facts that led there (a chain back to a command), who else waits, and what would move it.
-//! - [`why_not`] explains why something wanted has not happened.
-//! - [`attempt`] tries a [`Counterfactual`] in a branch; [`offers`] keeps those that do what they say.
+//! - [`why`] explains a subject: its state as a [`Headline`], the deciding [`Rule`], the current
+//!   values, the causal chain back to a command, the other blocked messages, and candidate fixes.
+//! - [`why_not`] explains why an expected outcome has not happened.
+//! - [`attempt`](crate::counterfactual::attempt) simulates a [`Counterfactual`] in a branch, and
+//!   [`verified_fixes`](crate::counterfactual::verified_fixes) keeps those that work.
 
 pub(crate) mod blocked_messages;
 pub(crate) mod calls;
@@ -64,23 +65,24 @@ pub use values::{Amount, Value, ValueName};
 use crate::counterfactual::Counterfactual;
 use crate::index::FactIndex;
 
-/// What explanations are made from: a run up to its present.
+/// A read-only view of a run up to its current event, the input of all explanations.
 #[derive(Clone, Copy)]
 pub struct Run<'a> {
-    /// The system now.
+    /// Current simulation state.
     pub world: &'a World,
-    /// What happened so far.
+    /// All facts so far.
     pub facts: &'a [FactRecord],
-    /// The commands.
+    /// The command journal.
     pub journal: &'a [(Ms, Command)],
-    /// RocketMQ's constants as they were when it began.
+    /// The model constants at the start of the run.
     pub model: &'a Model,
-    /// The facts by what they are about. It may know more facts than have happened by now.
+    /// Index of the facts by entity. It may also cover facts after the current event.
     pub ledger: &'a FactIndex,
 }
 
 impl<'a> Run<'a> {
-    /// A session up to its present. The ledger must have read the session's facts.
+    /// Creates a view of a session at its current event. `ledger` must be up to date with the
+    /// session's facts.
     pub fn of(session: &'a Session, ledger: &'a FactIndex) -> Self {
         Self {
             world: session.world(),
@@ -96,31 +98,31 @@ impl<'a> Run<'a> {
     }
 }
 
-/// An explanation.
+/// The explanation of one subject's current state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Explanation {
-    /// What is explained.
+    /// The subject.
     pub about: About,
-    /// Its state, one sentence.
+    /// Its state, summarized for one sentence.
     pub headline: Headline,
-    /// The rule that decides it.
+    /// The rule that determines the state.
     pub rule: Rule,
     /// The constants of that rule with their values in this run.
     pub constants: Vec<Constant>,
-    /// What else decides about it, beside that state.
+    /// Additional reasons that also apply.
     pub also: Vec<SecondaryReason>,
-    /// What the rule looks at, now.
+    /// Current values relevant to the rule.
     pub values: Vec<Value>,
-    /// What led here, the newest first; the last one is a command where one stands behind it.
+    /// The causal chain, newest first. It ends in a command if one is responsible.
     pub causes: Vec<Cause>,
-    /// Who else waits because of it.
+    /// Other messages blocked by the same cause.
     pub collateral: Collateral,
-    /// What might move it, not yet tried; see [`offers`].
+    /// Unverified candidate fixes; see [`verified_fixes`](crate::counterfactual::verified_fixes).
     pub counterfactuals: Vec<Counterfactual>,
 }
 
 impl Explanation {
-    /// What else decides about it, by rules of its own, each rule once.
+    /// Returns the secondary reasons that introduce another rule, one per rule.
     pub fn other_rules(&self) -> impl Iterator<Item = &SecondaryReason> {
         let known = |place: usize, rule: Rule| {
             self.rule == rule || self.also[..place].iter().any(|other| other.rule == rule)
@@ -130,7 +132,7 @@ impl Explanation {
     }
 }
 
-/// Explains a thing. None when the run has no such thing.
+/// Explains a subject. Returns `None` if it does not exist in the run.
 pub fn why(run: &Run<'_>, about: About) -> Option<Explanation> {
     let (headline, core) = subject::state(run, about)?;
     let rule = headline.rule(run);
@@ -148,10 +150,10 @@ pub fn why(run: &Run<'_>, about: About) -> Option<Explanation> {
     })
 }
 
-/// Explains why something wanted is not so. The explanation is that of what stands in its way.
+/// Explains why an expected outcome has not happened, by explaining the obstacle.
 pub fn why_not(run: &Run<'_>, about: About, wanted: Wanted) -> Option<WhyNot> {
     subject::why_not(run, about, wanted)
 }
 
-/// The message that an explanation comes down to, and its consumer group.
+/// The message that determines an explanation, with its consumer group.
 pub(crate) type Core = Option<(MsgId, Option<GroupId>)>;

@@ -1,5 +1,5 @@
-//! Who reads what: groups of a topic, processes of a group, the consumer that has a queue, the one
-//! that it is allocated to.
+//! Queries on subscriptions and queue ownership: a topic's consumer groups, a group's processes,
+//! and the consumer that holds or is allocated a queue.
 
 use std::rc::Rc;
 
@@ -17,13 +17,13 @@ use lockstep_sim::world::World;
 
 use super::Run;
 
-/// Consumer groups that subscribe to a topic, or of which a member does.
+/// Returns the consumer groups that subscribe to a topic, directly or through a member.
 pub(crate) fn readers(world: &World, topic: TopicId) -> Vec<GroupId> {
     let groups = (0..world.shared.names.groups.len() as u16).map(GroupId);
     groups.filter(|group| reads(world, *group, topic)).collect()
 }
 
-/// Whether a consumer group subscribes to a topic, or a member of it does.
+/// Whether a consumer group or one of its members subscribes to a topic.
 pub(crate) fn reads(world: &World, group: GroupId, topic: TopicId) -> bool {
     let names = &world.shared.names;
     let has = |list: &[Subscribed]| list.iter().any(|s| s.topic == topic);
@@ -32,7 +32,7 @@ pub(crate) fn reads(world: &World, group: GroupId, topic: TopicId) -> bool {
             && processes(world, group).any(|p| has(&subscriptions(world, p)))
 }
 
-/// What a process subscribes to now.
+/// Returns a process's current subscriptions.
 pub(crate) fn subscriptions(world: &World, process: &Process) -> Rc<[Subscribed]> {
     match process {
         Process::Classic(client) => Rc::clone(&client.subscriptions),
@@ -40,13 +40,13 @@ pub(crate) fn subscriptions(world: &World, process: &Process) -> Rc<[Subscribed]
     }
 }
 
-/// Processes of a group that have not ended, standing ones included, in order of their start.
+/// Returns a consumer group's live processes, including hung ones, in start order.
 pub(crate) fn processes(world: &World, group: GroupId) -> impl Iterator<Item = &Process> {
     let alive = |p: &&Process| !matches!(p.status(), Status::Ended(_));
     world.clients.iter().filter(move |p| p.group() == group).filter(alive)
 }
 
-/// The process of a group that went last, of those that have ended, and how it ended.
+/// Returns the group member that ended most recently, and how it ended.
 pub(crate) fn last_gone(run: &Run<'_>, group: GroupId) -> Option<(ClientId, StopKind)> {
     let ended = run.world.clients.iter().filter_map(|process| match process.status() {
         Status::Ended(how) if process.group() == group => Some((process.id(), how)),
@@ -62,15 +62,17 @@ pub(crate) fn last_gone(run: &Run<'_>, group: GroupId) -> Option<(ClientId, Stop
     ended.max_by_key(|(client, _)| (went(*client), *client))
 }
 
-/// Whether a group consumes by POP: as its newest process does, a live one first.
+/// Whether a consumer group uses POP, judging by its newest live process or else its newest ended
+/// one.
 pub(crate) fn is_grpc(world: &World, group: GroupId) -> bool {
     let newest = processes(world, group).last();
     let ended = || world.clients.iter().rfind(|p| p.group() == group);
     newest.or_else(ended).is_some_and(|p| p.grpc().is_some())
 }
 
-/// The classic consumer that has a queue in its table, one that still counts first. Of two that think
-/// so the one that stands still, or to which the broker's lock does not belong, was overtaken.
+/// Returns the classic consumer that has a queue in its process queue table. Among several, it
+/// prefers one that has not dropped the queue, is not hung, and holds the broker lock, in that
+/// order.
 pub(crate) fn holder(
     world: &World,
     group: GroupId,
@@ -87,7 +89,8 @@ pub(crate) fn holder(
         })
 }
 
-/// The next offset of a group on a queue: as its owner knows it, else as the broker does.
+/// Returns a consumer group's next offset in a queue: the owner's local offset, or else the
+/// broker's.
 pub(crate) fn next_offset(world: &World, group: GroupId, queue: MessageQueue) -> Option<i64> {
     let recorded =
         || world.brokers.get(queue.broker.index())?.offsets.get(&(group, queue)).copied();
@@ -99,7 +102,7 @@ pub(crate) fn next_offset(world: &World, group: GroupId, queue: MessageQueue) ->
                 entry.offset_confirmed
                     || client.listener != lockstep_sim::base::listener::ListenerKind::Orderly
             });
-            // Others may have gone on while it stands still.
+            // Other consumers may have advanced the offset during the hang.
             match client.status {
                 Status::Hanging => own.max(recorded()),
                 _ => own,
@@ -108,8 +111,8 @@ pub(crate) fn next_offset(world: &World, group: GroupId, queue: MessageQueue) ->
         .or_else(recorded)
 }
 
-/// The message that stands first for a group in a queue, and its offset: of all that it wants and has
-/// not finished the lowest.
+/// Returns a consumer group's lowest unfinished message in a queue that matches its tag filter,
+/// with the offset.
 pub(crate) fn first_unfinished(
     world: &World,
     group: GroupId,
@@ -125,7 +128,7 @@ pub(crate) fn first_unfinished(
     ahead.find(|(msg, _)| wants(world, group, queue, *msg))
 }
 
-/// Whether a consumer of the group has the record at an offset: in its cache, or at work on it.
+/// Whether a group member has the record at an offset in its cache or in a call.
 pub(crate) fn has_in_hand(
     world: &World,
     group: GroupId,
@@ -138,7 +141,7 @@ pub(crate) fn has_in_hand(
             entry.is_some_and(|entry| entry.contains(offset))
                 || calls.any(|c| c.batch.iter().any(|m| m.offset == offset))
         }
-        // What it had in hand when it came to stand still is given to others when it is visible again.
+        // A hung consumer's messages go to other consumers once they are visible again.
         Process::Grpc(client) => {
             let awake = client.status != Status::Hanging;
             let mut calls = client.calls.iter().map(|c| c.delivery.handle);
@@ -148,8 +151,8 @@ pub(crate) fn has_in_hand(
     processes(world, group).any(has)
 }
 
-/// A process of the group, which has not ended, that has a message as the copy at an offset: in a call, in
-/// its cache, or in the hands of its application. What stands in its queue's store has no part in it.
+/// Returns a live group member that holds this copy of a message: in a call, in its cache, or in
+/// the application. The broker's store is not consulted.
 pub(crate) fn holding(
     world: &World,
     group: GroupId,
@@ -173,7 +176,7 @@ pub(crate) fn holding(
     })
 }
 
-/// The lowest record of a queue that a consumer of the group handles or holds.
+/// Returns the lowest offset of a queue that a group member is processing or holding.
 pub(crate) fn lowest_in_hands(world: &World, group: GroupId, queue: MessageQueue) -> Option<i64> {
     let of = |process: &Process| match process {
         Process::Classic(client) => {
@@ -191,7 +194,7 @@ pub(crate) fn lowest_in_hands(world: &World, group: GroupId, queue: MessageQueue
     processes(world, group).filter_map(of).min()
 }
 
-/// The member that the allocation of a queue falls to, by the broker's member list.
+/// Returns the member that a queue is allocated to, based on the broker's member list.
 pub(crate) fn allocated(world: &World, group: GroupId, queue: MessageQueue) -> Option<ClientId> {
     let broker = world.brokers.get(queue.broker.index())?;
     let names = &world.shared.names;
@@ -203,8 +206,8 @@ pub(crate) fn allocated(world: &World, group: GroupId, queue: MessageQueue) -> O
     (0..count).find(|i| averagely(&queues, count, *i).contains(&queue)).map(|i| members[i])
 }
 
-/// Whether a group wants a message by its tag, as the broker's table has it now, or else as the
-/// group is configured.
+/// Whether a message's tag passes all of a consumer group's filters: the broker's subscription
+/// table, each member's subscription and the group's configuration.
 pub(crate) fn wants(world: &World, group: GroupId, queue: MessageQueue, msg: MsgId) -> bool {
     let usage = world.shared.names.topics[queue.topic.index()].usage;
     if usage != TopicUse::User {
@@ -224,8 +227,8 @@ pub(crate) fn wants(world: &World, group: GroupId, queue: MessageQueue, msg: Msg
         && of_group.is_none_or(|s| lets(&s.tags))
 }
 
-/// Whether the next read of a queue passes over a message for its tag: the broker filters by the group's
-/// table and the classic consumer that has the queue by its own subscription; by POP whoever reads.
+/// Whether the next read of a queue skips a message because of its tag. A classic pull is filtered
+/// by the broker's subscription table and by the owner's subscription; a POP by the receiver's.
 pub(crate) fn passes_over(world: &World, group: GroupId, queue: MessageQueue, msg: MsgId) -> bool {
     if world.shared.names.topics[queue.topic.index()].usage != TopicUse::User {
         return false;
@@ -243,7 +246,7 @@ pub(crate) fn passes_over(world: &World, group: GroupId, queue: MessageQueue, ms
     let broker = world.brokers.get(queue.broker.index());
     let holder = holder(world, group, queue).map(|(client, _)| client);
     let version_ms = holder.and_then(|client| client.sub_version_ms(queue.topic));
-    // By a table that is older than the subscription nothing is read.
+    // The broker rejects pulls while its table is older than the subscription.
     let by_table = broker.and_then(|b| b.subscribed(group, queue));
     let by_table = by_table.filter(|known| Some(known.version_ms) >= version_ms);
     let own = holder.and_then(|client| world.clients.get(client.id.index()));

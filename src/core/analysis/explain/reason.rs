@@ -1,4 +1,4 @@
-//! Why a message is where it is, for one consumer group.
+//! The [`Reason`] type: the status of a message for one consumer group.
 
 use lockstep_sim::base::ids::{
     BrokerId, ClientId, MessageQueue, Ms, MsgId, Party, ProducerId, ProxyId,
@@ -9,193 +9,201 @@ use lockstep_sim::protocol::pop_packet::Act;
 
 use super::{DiscardReason, Doing, Longer, Refusing, SkippedBy, Undone};
 
-/// Where a message that waits under a delay level comes to.
+/// The destination of a message waiting in a delay level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bound {
     /// The queue that it was sent to.
     Queue,
-    /// The retry topic, to be handled again.
+    /// The retry topic, for redelivery.
     Retry,
-    /// The same, with an ordered message that reached its limit in a release that knows no better place
-    /// for it (5.0.0 to 5.1.0): it fails there and comes back without end.
+    /// The retry topic, for an ordered message that reached its retry limit in a release that does
+    /// not dead-letter it (5.0.0 to 5.1.0). It loops for as long as it fails.
     Round,
-    /// The dead letters of its group: it used up its attempts (up to 4.9.8).
+    /// The dead-letter queue, after its attempts were exhausted (up to 4.9.8).
     DeadLetters,
 }
 
-/// The reason, with what its sentence needs. There is none that says "unknown".
+/// The status of a message for a consumer group, with the data needed to describe it. The variants
+/// are exhaustive: there is no "unknown".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "each variant's sentence names its fields")]
 #[rustfmt::skip]
 pub enum Reason {
-    /// The producer's thread waits for the answer to the send of another message before it.
+    /// Queued in the producer, whose thread is waiting for the response to an earlier send.
     AtProducer { producer: ProducerId, before: Option<MsgId> },
-    /// The producer's thread runs the local transaction of another message, until `until_ms`.
+    /// The producer's thread is running another message's local transaction until `until_ms`.
     InTransaction { producer: ProducerId, of: MsgId, until_ms: Ms },
-    /// It is on its way to the broker, or an attempt is about to be repeated.
+    /// In transit to the broker, or about to be resent.
     Travels { producer: ProducerId, attempt: u8 },
-    /// The send ended without success; nothing was stored.
-    /// `full`: the broker that refused it, whose disk was too full for writes.
+    /// The send failed and nothing was stored. `full` is the broker that rejected it because of a
+    /// full disk.
     SendFailed { producer: ProducerId, failure: SendFailure, full: Option<BrokerId> },
-    /// The packet with it was lost, and its producer waits for an answer until `until_ms`.
+    /// The send request was lost, and the producer is waiting for a response until `until_ms`.
     SendLost { producer: ProducerId, attempt: u8, until_ms: Ms },
-    /// The application was told that the send failed, but its packet reaches the broker at `at_ms`.
+    /// The application saw the send fail, but the request will reach the broker at `at_ms`.
     Late { producer: ProducerId, failure: SendFailure, at_ms: Ms },
-    /// The timer wheel found no room on the disk when it was due, and dropped it.
+    /// The timer wheel dropped the message because the disk was full when it was due.
     WheelGaveUp,
-    /// A half message: its transaction is open after so many checks. `undone`: what was decided, and came to
-    /// nothing, or what keeps a decision from counting now.
+    /// A half message whose transaction is still open after `checks` checks. `undone` says why a
+    /// decision had, or would have, no effect.
     HalfOpen { checks: u8, undone: Option<Undone> },
-    /// Its transaction was rolled back, or given up after the last check.
+    /// The transaction was rolled back, or abandoned after the last check.
     NeverVisible { given_up: bool, undone: Option<Undone> },
-    /// It waits under a delay level with `before` messages before it; the head is due at `head_due_ms`.
+    /// Waiting in a delay level with `before` messages ahead of it; the first is due at
+    /// `head_due_ms`.
     Scheduled { level: u8, due_ms: Ms, before: u32, head_due_ms: Ms, bound: Bound },
-    /// It waits under a delay level that the running table of its broker, of `levels` levels, does not have:
-    /// no task looks at it.
+    /// Waiting in a delay level beyond the broker's current table of `levels` levels, so no task
+    /// delivers it.
     Stranded { broker: BrokerId, level: u8, levels: u8, bound: Bound },
-    /// It waits in the timer wheel.
+    /// Waiting in the timer wheel.
     Wheel { due_ms: Ms },
-    /// It was due, and its broker puts nothing back: its disk is too full for writes.
+    /// Due, but not delivered from its delay because the broker's disk is full.
     NoRoom { broker: BrokerId, due_ms: Ms },
-    /// The broker's machine died before it was on disk.
+    /// Lost: the broker's host failed before the message was flushed.
     Lost,
-    /// Retention deleted it before the group had consumed it.
+    /// Deleted by retention before the consumer group consumed it.
     Deleted,
-    /// It lies in a queue that nobody may read: the topic has only `read_queues` read queues.
+    /// In an unreadable queue: the topic has only `read_queues` read queues.
     NotReadable { queue: MessageQueue, read_queues: u16 },
-    /// The group does not subscribe to its topic.
+    /// The consumer group does not subscribe to the topic.
     NotSubscribed,
-    /// The group's offset went past it without delivering it.
+    /// Skipped: the consumer offset moved past the message without delivering it.
     Passed { by: SkippedBy },
-    /// The group has consumed it.
+    /// Consumed.
     Done,
-    /// Acknowledged, but the consumer offset stays before an earlier open message: after a hand-over or
-    /// an expiry it comes again.
-    /// `batch`: `head` was delivered with it, and the release (5.0.0) counts a receive as a whole.
+    /// Acknowledged, but the unacknowledged message `head` holds back the consumer offset, so a
+    /// handover or an expiry redelivers it. With `batch`, `head` came in the same receive, which
+    /// this release (5.0.0) commits only as a whole.
     DoneBehind { head: MsgId, batch: bool },
-    /// The group has consumed it, and its record is gone: the machine of its broker lost power.
+    /// Consumed, but the record was then lost in a broker power loss.
     DoneLost,
-    /// It is a dead letter of the group.
+    /// In the consumer group's dead-letter queue.
     Dead,
-    /// Its broker took it as failed and stored it nowhere: the group has no retry queues.
+    /// Sent back to the broker, which did not store it because the consumer group has no retry
+    /// queues.
     SentNowhere,
 
-    /// No consumer of the group runs; the last one ended like this.
+    /// No consumer of the group is running; `last` is the last one and how it ended.
     NoConsumer { last: Option<(ClientId, StopKind)> },
-    /// The consumer has just started; it begins to ask for queues at `at_ms`.
+    /// The consumer has just started; its first rebalance is at `at_ms`.
     Starting { client: ClientId, at_ms: Ms },
-    /// Nobody owns the queue until a rebalance round of `client` at `at_ms` (None: one runs).
+    /// The queue has no owner until `client` rebalances at `at_ms` (`None`: a rebalance is
+    /// running).
     Rebalancing { client: ClientId, at_ms: Option<Ms> },
-    /// The broker lock of the queue is another's until `until_ms`. `gives_ms`: it has parted with the queue
-    /// and gives the lock back then.
+    /// Another consumer holds the broker lock until `until_ms`. `gives_ms` is the time of its
+    /// delayed unlock, if it has already removed the queue.
     LockHeld { owner: ClientId, gone: bool, until_ms: Ms, gives_ms: Option<Ms> },
-    /// The queue is allocated to a member that is gone or cannot be reached; the broker removes it from
-    /// the group at `until_ms` at the earliest.
+    /// The queue is allocated to a dead or unreachable member, which the broker expires at
+    /// `until_ms` at the earliest.
     OfAbsentMember { client: ClientId, until_ms: Ms },
-    /// The queue is allocated to a member that does not subscribe to the topic; or a SimpleConsumer does not
-    /// ask for what it does not subscribe to.
+    /// The queue is allocated to a member that does not subscribe to the topic, or a
+    /// `SimpleConsumer` does not subscribe to it.
     OfOtherReader { client: ClientId },
-    /// The allocation gives the queue to another consumer, which has it or will take it.
+    /// The queue is allocated to another consumer, which has taken it or will take it.
     AllocatedTo { client: ClientId },
-    /// Its consumer stands still.
+    /// The consumer is hung.
     Hangs { client: ClientId },
-    /// Its consumer and a party that it needs are cut off from each other.
+    /// A network partition separates the consumer from a node that it needs.
     CutOff { client: ClientId, from: Party },
-    /// Its broker is down. `due_ms`: it waits there under a delay, until then.
+    /// The broker is down. `due_ms` is the due time if the message is delayed there.
     BrokerDown { broker: BrokerId, due_ms: Option<Ms> },
-    /// The proxy of its consumer is down.
+    /// The consumer's proxy is down.
     ProxyDown { client: ClientId, proxy: ProxyId },
-    /// Its consumer gives the queue away or clears it. `call_ms`: the end of its listener call for the queue, before
-    /// which it cannot part with it; `round_ms`: the rebalance round in which it tries again.
+    /// The consumer is releasing or clearing the queue. `call_ms` is the end of the listener call
+    /// that it must wait for; `round_ms` is the rebalance in which it tries again.
     Leaving { client: ClientId, call_ms: Option<Ms>, round_ms: Option<Ms> },
-    /// Its consumer dropped the queue, could not give it away, and has been allocated it again. A queue that stands in
-    /// its table, dropped or not, is not taken anew; it goes at `at_ms`, when it was not pulled for too long.
-    /// `call_ms`: the end of the listener call that still runs for the queue.
+    /// The consumer dropped the queue, could not release it, and was assigned it again. A queue
+    /// still in its table, even a dropped one, is not reacquired; it is removed at `at_ms`, after
+    /// `pullMaxIdleTime`. `call_ms` is the end of the listener call still running for the queue.
     Returned { client: ClientId, call_ms: Option<Ms>, at_ms: Ms },
-    /// Its consumer lost the lock of the queue, or no longer trusts it, and asks again at `at_ms`.
+    /// The consumer lost the queue lock, or its local copy has `expired`; it locks again at
+    /// `at_ms`.
     LockMissing { client: ClientId, expired: bool, at_ms: Option<Ms> },
-    /// Consumption of the group is paused.
+    /// Consumption is paused for the consumer group.
     Paused,
-    /// A legacy reset holds its consumer still until `until_ms`.
+    /// A client-side (legacy) offset reset pauses the consumer until `until_ms`.
     ResetPause { client: ClientId, until_ms: Ms },
-    /// A reset waits at the broker for the next pull or POP of the queue. `drops`: the consumer that then drops
-    /// what it has of the queue.
+    /// An offset reset is pending on the broker until the next pull or POP. `drops` is the consumer
+    /// that will then discard its cached messages.
     ResetPending { offset: i64, drops: Option<ClientId> },
-    /// The consumer does not pull because of its own limits.
+    /// The consumer is not pulling because of flow control.
     CacheFull { client: ClientId, pause: PullPause, cached: u32 },
-    /// The last request of its consumer failed; the next one follows.
+    /// The consumer's last request failed and will be retried.
     PullFailed { client: ClientId },
-    /// Each request of its consumer is refused, or does not come to its broker, for what does not pass with
-    /// the next request.
+    /// Every request of the consumer is rejected or misrouted, for a reason that a retry does not
+    /// fix.
     Refused { client: ClientId, by: Refusing },
-    /// Nobody wants its tag: the next read passes over it.
+    /// No subscription matches the tag, so the next read skips the message.
     Unwanted { client: ClientId },
-    /// The last request of its consumer, or the answer to it, was lost. The consumer waits for it until
-    /// `until_ms` and then asks again.
+    /// The consumer's last request or its response was lost. It times out at `until_ms` and is then
+    /// retried.
     AnswerLost { client: ClientId, until_ms: Ms },
-    /// The next pull or receive has not brought it yet.
+    /// Not yet fetched by a pull or receive.
     NotFetchedYet { client: ClientId, offset: i64 },
-    /// The receive of its consumer waits at the broker, and nothing but a new message wakes it before its
-    /// time is over at `until_ms` (the reference, 11.5).
+    /// The consumer's receive is parked on the broker, and only a new message wakes it before it
+    /// expires at `until_ms`.
     PollSleeps { client: ClientId, until_ms: Ms },
-    /// All threads of its consumer are taken.
+    /// All threads of the consumer are busy.
     NoThread { client: ClientId, threads: u16 },
-    /// A thread of its consumer waits for an answer of a broker, and the next step of its queue comes
-    /// after it.
+    /// A client thread that the queue depends on is blocked on a broker request.
     ThreadWaits { client: ClientId, thread: Thread },
-    /// A listener of an earlier hold of the same queue is still running.
+    /// A listener call from an earlier assignment of the same queue is still running.
     OldListener { client: ClientId },
-    /// It is next: its listener call is about to begin.
+    /// Next in line: its listener call is about to start.
     Next { client: ClientId },
 
-    /// A listener call runs.
+    /// A listener call is running.
     Handled { client: ClientId, from_ms: Ms, until_ms: Ms, attempt: u32 },
-    /// A listener call runs whose result will count for nothing: its consumer has dropped the queue since it began.
-    /// `gives_ms`: when it gives the queue away; `heir`: whoever the queue is allocated to, who handles it again.
+    /// A listener call is running, but its result will be discarded because the consumer has
+    /// dropped the queue. `gives_ms` is the predicted release of the queue; `heir` is the consumer
+    /// that is allocated the queue and will process the message again.
     InVain { client: ClientId, from_ms: Ms, until_ms: Ms, heir: Option<ClientId>, gives_ms: Option<Ms> },
-    /// A call runs for which its receipt handle does not last: it is over at `over_ms`, before the call is, and its
-    /// acknowledgement will be refused.
+    /// A listener call is running, but its receipt handle expires at `over_ms`, before the call
+    /// ends, so the acknowledgement will be rejected.
     TooLong { client: ClientId, from_ms: Ms, until_ms: Ms, over_ms: Ms },
-    /// Another listener call runs for it, whose result counts for nothing.
+    /// Another listener call is running for the message, and its result will be discarded.
     VoidCall { client: ClientId, until_ms: Ms, why: DiscardReason },
-    /// It failed and its queue (or message group) pauses before it is handled again.
+    /// The message failed, and its queue (or message group) is suspended until the retry.
     Suspended { client: ClientId, failures: u32, until_ms: Ms },
-    /// It failed in a batch and is being sent back to the broker.
+    /// The message failed and is being sent back to the broker.
     SendingBack { client: ClientId },
-    /// Sending it back failed; the client handles it again by itself.
+    /// The send-back failed, so the client retries the message locally.
     LocalRetry { client: ClientId },
-    /// It failed and was to go back to its broker, which does not take it: its disk is too full for writes.
-    /// The consumer keeps it and tries again (at `until_ms`, where that is known). Without one it is the proxy
-    /// that was to make it a dead letter on receipt (`until_ms`: it is visible again), or the revive service.
+    /// The message failed, and the broker cannot take it back because its disk is full. The
+    /// consumer keeps it and retries (at `until_ms`, if known). Without a `client`, the failed
+    /// write is either the proxy's dead-lettering on receive (`until_ms` is when it becomes visible
+    /// again) or the revive service's copy.
     NotTaken { client: Option<ClientId>, broker: BrokerId, until_ms: Option<Ms> },
-    /// The listener said SUCCESS with autoCommit off: it is finished only by a COMMIT.
+    /// The listener returned SUCCESS with autoCommit off, so only a COMMIT finishes the message.
     Uncommitted { client: ClientId },
-    /// Something before it in its queue or message group has to end first.
+    /// Blocked by the earlier message `head` in its queue or message group.
     Behind { client: ClientId, head: MsgId, doing: Doing, between: u32, same_group: bool },
 
-    /// Delivered, not acknowledged, and its invisible time is not over. Nobody works on it.
+    /// Popped, unacknowledged and still invisible, with no consumer processing it.
     Invisible { holder: Option<ClientId>, until_ms: Ms, longer: Longer },
-    /// A message before it was delivered and not acknowledged: its queue is blocked until `until_ms`.
+    /// An earlier message is popped and unacknowledged, which blocks the queue until `until_ms`.
     BehindInvisible { head: MsgId, holder: Option<ClientId>, until_ms: Ms, same_group: bool, longer: Longer },
-    /// The broker of this release (5.0.0) counts with the invisible time of whoever asks: for this consumer
-    /// what was delivered last blocks the queue until `until_ms`.
+    /// This release (5.0.0) uses the invisible time of the new request, so for this consumer the
+    /// last delivery blocks the queue until `until_ms`.
     OwnTime { client: ClientId, until_ms: Ms },
-    /// A consumer that is called by hand holds it.
+    /// Held by the application of a scripted `SimpleConsumer`.
     Held { client: ClientId, until_ms: Ms },
-    /// Attempt `attempt` failed; the push consumer handles it again at `until_ms`.
+    /// Attempt `attempt` failed; the gRPC push consumer retries at `until_ms`.
     BackOff { client: ClientId, attempt: u32, until_ms: Ms },
-    /// Its consumer asks the proxy to acknowledge it, to make it visible later, or to make it a dead letter.
+    /// The consumer is asking the proxy to acknowledge the message, change its invisible time or
+    /// dead-letter it.
     Acting { client: ClientId, act: Act, again_ms: Option<Ms> },
-    /// Not acknowledged in time: it is copied to the retry topic after `at_ms`.
+    /// Not acknowledged in time; it is copied to the retry topic after `at_ms`.
     Revives { at_ms: Ms },
-    /// No consumer of the group asks for messages: a SimpleConsumer is called by its application.
+    /// No receive is pending: a `SimpleConsumer` gets messages only when its application asks.
     NotAsked { client: ClientId },
-    /// A push consumer has no receive loop for its queue yet; it looks for assignments.
+    /// A gRPC push consumer has no receive loop for the queue yet and is waiting for its
+    /// assignment.
     Unassigned { client: ClientId },
 }
 
 impl Reason {
-    /// True when nothing more happens to the message in this group.
+    /// Whether the status is final for this consumer group.
     pub fn is_over(&self) -> bool {
         matches!(
             self,
@@ -213,7 +221,8 @@ impl Reason {
         )
     }
 
-    /// The gRPC consumer that has it in its hands, or that its delivery was meant for: nobody else is given it.
+    /// Returns the gRPC consumer that holds the message or that its delivery was meant for. No
+    /// other consumer can get it.
     pub(crate) fn in_hands_of(&self) -> Option<ClientId> {
         match *self {
             Self::Handled { client, .. }
@@ -235,13 +244,13 @@ impl Reason {
         }
     }
 
-    /// True while a consumer works on it, and what it does will count for nothing; or when it has returned to one that
-    /// does not take it.
+    /// Whether the running call's result will be discarded, or the queue was reassigned to a
+    /// consumer that cannot reacquire it yet.
     pub(crate) fn is_in_vain(&self) -> bool {
         matches!(self, Self::InVain { .. } | Self::TooLong { .. } | Self::Returned { .. })
     }
 
-    /// The consumer of a call.
+    /// Returns the consumer of a call whose result will be discarded.
     pub(crate) fn client(&self) -> Option<ClientId> {
         match *self {
             Self::InVain { client, .. }
@@ -251,7 +260,7 @@ impl Reason {
         }
     }
 
-    /// True while a consumer works on it.
+    /// Whether a consumer is actively working on the message.
     pub fn is_working(&self) -> bool {
         matches!(self, Self::Handled { .. } | Self::Acting { .. } | Self::SendingBack { .. })
     }

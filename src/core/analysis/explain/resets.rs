@@ -1,5 +1,6 @@
-//! What became of a legacy reset: the broker only sends it to the consumers, and whoever has the
-//! queue writes the offset after its pause of ten seconds. When that consumer ends before, nobody does.
+//! Outcome of a client-side (legacy) offset reset. The broker only notifies the consumers, and the
+//! queue's owner commits the offset after a ten-second pause. If it ends before that, the reset is
+//! lost.
 //! Source: `Broker2Client.resetOffset`, `MQClientInstance.resetOffset`.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, Party};
@@ -7,39 +8,39 @@ use lockstep_sim::protocol::fact::{Fact, ResetHow, StopKind};
 
 use super::{ownership, Reason, Run};
 
-/// What became of a reset.
+/// The outcome of an offset reset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Fate {
-    /// The offset is set, or will be.
+    /// The reset has taken effect or will.
     Counts,
-    /// Nobody carries it out any more: `client`, who had the queue, ended or never heard of it.
+    /// The reset is lost: the queue's owner ended or was never notified.
     Lost {
-        /// Who had the queue.
+        /// The queue's owner.
         client: ClientId,
-        /// The fact by which it was lost.
+        /// The fact that caused the loss.
         by: u32,
     },
 }
 
-/// A reset that was set and has not taken effect yet.
+/// An offset reset that has not taken effect yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Awaited {
-    /// Where the group goes on.
+    /// Target offset.
     pub(crate) offset: i64,
-    /// The consumer that holds still for a legacy reset, and until when in ms; None = the broker keeps it
-    /// for the next read.
+    /// The consumer paused for a client-side reset, and the end of the pause in ms. `None` means
+    /// that the broker applies the reset on the next read.
     by: Option<(ClientId, Ms)>,
 }
 
 impl Awaited {
-    /// Why a message that is to be read again waits, where that is known; None = what stands in the
-    /// way of the next read says it.
+    /// Returns the reason for a message waiting out a client-side reset. `None` means that the
+    /// reason is whatever delays the next read.
     pub(crate) fn pause(self) -> Option<Reason> {
         self.by.map(|(client, until_ms)| Reason::ResetPause { client, until_ms })
     }
 }
 
-/// The reset of a queue that a group has yet to take up.
+/// Returns a consumer group's pending reset of a queue.
 pub(crate) fn awaited(run: &Run<'_>, group: GroupId, queue: MessageQueue) -> Option<Awaited> {
     let broker = run.world.brokers.get(queue.broker.index())?;
     if let Some(offset) = broker.pending_resets.get(&(group, queue)) {
@@ -58,7 +59,7 @@ pub(crate) fn awaited(run: &Run<'_>, group: GroupId, queue: MessageQueue) -> Opt
     Some(Awaited { offset, by: Some((client.id, until_ms)) })
 }
 
-/// What became of the reset that fact `index` tells of. Other facts count.
+/// Returns the outcome of the reset at fact `index`. Any other kind of fact yields `Counts`.
 pub(crate) fn fate(run: &Run<'_>, index: u32) -> Fate {
     let Some(record) = run.facts.get(index as usize) else { return Fate::Counts };
     let Fact::OffsetReset { group, queue, how: ResetHow::Clients, .. } = record.fact else {
@@ -72,12 +73,12 @@ pub(crate) fn fate(run: &Run<'_>, index: u32) -> Fate {
     by.map_or(Fate::Counts, |by| Fate::Lost { client, by })
 }
 
-/// True when a reset has no effect and will have none.
+/// Whether a reset has had no effect and never will.
 pub(crate) fn is_lost(run: &Run<'_>, index: u32) -> bool {
     fate(run, index) != Fate::Counts
 }
 
-/// The first fact behind `index`, of the first `count`, by which a process ended.
+/// Returns the first fact in `index + 1..count` that ended a process.
 fn ended(run: &Run<'_>, client: ClientId, index: u32, count: usize) -> Option<u32> {
     let after = run.ledger.newest_of_client(client, count).take_while(|i| *i > index);
     let ends =
@@ -85,8 +86,7 @@ fn ended(run: &Run<'_>, client: ClientId, index: u32, count: usize) -> Option<u3
     after.filter(|i| run.facts.get(*i as usize).is_some_and(|r| ends(&r.fact))).last()
 }
 
-/// Whether a consumer that heard of the reset has parted with the queue after its pause: it wrote the
-/// offset with that.
+/// Whether a notified consumer removed the queue after its pause, which commits the offset.
 fn is_written(run: &Run<'_>, index: u32, group: GroupId, queue: MessageQueue) -> bool {
     let after = run.ledger.newest_of_queue(queue, run.facts.len()).take_while(|i| *i > index);
     let mut removed = after.filter_map(|i| match run.facts.get(i as usize)?.fact {
@@ -103,7 +103,7 @@ fn is_written(run: &Run<'_>, index: u32, group: GroupId, queue: MessageQueue) ->
     })
 }
 
-/// Who had the queue when the reset was sent.
+/// Returns the queue's owner at the time of the reset.
 fn owner(run: &Run<'_>, index: u32, group: GroupId, queue: MessageQueue) -> Option<ClientId> {
     let before = run.ledger.newest_of_queue(queue, index as usize);
     for i in before {
@@ -118,7 +118,7 @@ fn owner(run: &Run<'_>, index: u32, group: GroupId, queue: MessageQueue) -> Opti
     None
 }
 
-/// The loss of the packet that should have told a consumer.
+/// Returns the fact in which the reset notification to a consumer was lost.
 fn packet_lost(run: &Run<'_>, index: u32, client: ClientId) -> Option<u32> {
     let event = run.facts.get(index as usize)?.event;
     let after = run.facts.iter().enumerate().skip(index as usize);

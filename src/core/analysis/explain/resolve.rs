@@ -1,4 +1,4 @@
-//! Things by the names that people use: what a command line or a search box was given.
+//! Resolves names typed on the command line or in a search box to subjects that can be explained.
 
 use lockstep_scenario::{nearest, parse_label, NameKind};
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, TopicId};
@@ -9,58 +9,58 @@ use lockstep_sim::session::Session;
 use super::{ownership, timers, About, Run};
 use crate::index::FactIndex;
 
-/// Why words name nothing.
+/// The reason why a query matches no subject.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ResolveError {
-    /// Nothing has this name now.
+    /// No subject currently has this name.
     Nothing {
-        /// The word.
+        /// The name.
         word: String,
-        /// The nearest name that something has.
+        /// The most similar existing name.
         nearest: Option<String>,
     },
-    /// The group of this name does not exist.
+    /// No consumer group has this name.
     NoGroup {
-        /// The word.
+        /// The name.
         word: String,
     },
-    /// There are fewer of them.
+    /// A number is out of range.
     Beyond {
-        /// What is counted.
+        /// The kind of item.
         counted: Counted,
-        /// The number that was asked for.
+        /// The requested number.
         number: u32,
-        /// How many there are; they are counted from 1.
+        /// The number of items; numbering starts at 1.
         most: u32,
     },
-    /// Nothing has this name yet.
+    /// The subject does not exist yet.
     Later {
-        /// The words.
+        /// The query.
         word: String,
-        /// When something has it first.
+        /// Time at which it first exists, in ms.
         at_ms: Ms,
     },
-    /// A message that nobody has been given to send yet.
+    /// The message has not been passed to its producer yet.
     Unsent {
         /// Its label.
         word: String,
         /// The producer that will send it.
         producer: String,
-        /// When the application hands it over.
+        /// Time at which the application passes it to the producer, in ms.
         at_ms: Ms,
     },
-    /// Something that waits for nothing itself.
+    /// The name refers to a producer, broker or proxy, which has no explanation of its own.
     Unasked {
         /// Its name.
         word: String,
-        /// What it is.
+        /// Its kind.
         kind: NameKind,
     },
-    /// The words make no sense together.
+    /// The query is malformed.
     Words,
 }
 
-/// What is named by a number.
+/// A kind of subject that is identified by a number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Counted {
     /// A thread of a consumer.
@@ -74,12 +74,13 @@ pub enum Counted {
     Command,
 }
 
-/// What words name: a message `A2`, a queue `q1`, `orders q1` or `q1 on b2`, all queues of a topic `orders`,
-/// `lock q1`, a consumer `c1`, `thread 2 of c1`, a message group `message-group A`, a consumer group `billing`
-/// or `group billing`, `level 3`, `command 4`. `group` is the consumer group that it is about; None = all that it may be about.
+/// Resolves a query to subjects: a message `A2`, a queue `q1`, `orders q1` or `q1 on b2`, all
+/// queues of a topic `orders`, `lock q1`, a consumer `c1`, `thread 2 of c1`, `message-group A`, a
+/// consumer group `billing` or `group billing`, `level 3`, or `command 4`. `group` selects one
+/// consumer group; `None` selects all relevant ones.
 ///
 /// # Errors
-/// Why they name nothing.
+/// Returns a [`ResolveError`] if the query matches no subject.
 pub fn resolve_subject(
     run: &Run<'_>,
     words: &[&str],
@@ -94,7 +95,7 @@ pub fn resolve_subject(
         },
     };
     let number = |word: &str| word.parse::<u32>().map_err(|_| ResolveError::Words);
-    // Quoted at a command line several words come as one.
+    // A quoted command line argument can contain several words.
     let words: Vec<&str> = words.iter().flat_map(|word| word.split_whitespace()).collect();
     let words = words.as_slice();
     let found = match words {
@@ -157,7 +158,7 @@ pub fn resolve_subject(
     }
 }
 
-/// A number from 1 to `most`.
+/// Checks that a number is in `1..=most`.
 fn within(counted: Counted, number: u32, most: u32) -> Result<u32, ResolveError> {
     match (1..=most).contains(&number) {
         true => Ok(number),
@@ -165,7 +166,7 @@ fn within(counted: Counted, number: u32, most: u32) -> Result<u32, ResolveError>
     }
 }
 
-/// A delay level that a broker knows, or under which something waits although none does.
+/// Checks that a delay level is in a broker's table or still holds messages.
 fn level(run: &Run<'_>, number: u32) -> Result<u8, ResolveError> {
     let wanted = u8::try_from(number).unwrap_or(0);
     if wanted > 0 && timers::level(run, wanted).is_some() {
@@ -183,7 +184,7 @@ fn client(run: &Run<'_>, name: &str) -> Result<ClientId, ResolveError> {
     run.world.shared.names.client(name).ok_or_else(|| nothing(run, name))
 }
 
-/// The newest message of a label.
+/// Returns the newest message with a label.
 fn message(run: &Run<'_>, word: &str) -> Option<MsgId> {
     let wanted = parse_label(word)?;
     let shared = &run.world.shared;
@@ -191,7 +192,7 @@ fn message(run: &Run<'_>, word: &str) -> Option<MsgId> {
     (0..count).rev().map(MsgId).find(|msg| shared.label(*msg) == wanted)
 }
 
-/// Queues by `q1` or `orders q1`, with the groups that read them.
+/// Resolves `q1` or `orders q1` to queues, paired with the consumer groups that read them.
 fn queue(
     run: &Run<'_>,
     words: &[&str],
@@ -232,7 +233,7 @@ fn queue(
         };
         for place in 0..names.brokers.len() {
             let queue = MessageQueue { topic, broker: BrokerId(place as u8), id };
-            // A topic that was made smaller leaves queues behind that hold messages.
+            // A topic that was shrunk can have removed queues that still hold messages.
             let exists = is_of_topic || run.world.brokers[place].store.range(queue).1 > 0;
             if !exists || broker.is_some_and(|wanted| wanted != place) {
                 continue;
@@ -248,7 +249,7 @@ fn about_queue((queue, group): (MessageQueue, GroupId)) -> About {
     About::Queue { queue, group }
 }
 
-/// All queues of a topic, in the order of their ids.
+/// Returns all queues of a topic, in id order.
 fn queues_of(
     run: &Run<'_>,
     topic: &str,
@@ -278,12 +279,12 @@ fn nothing(run: &Run<'_>, word: &str) -> ResolveError {
     let known = names.clients.iter().chain(&names.brokers).map(String::as_str);
     let known = known.chain(names.series.iter().map(|s| s.name.as_str()));
     let known = known.chain(labels.iter().map(String::as_str));
-    // What has this very name is there at another instant, or is not explained: it is no hint.
+    // An exact match is no suggestion: it exists at another time or cannot be explained.
     let near = nearest(word, known).filter(|near| *near != word).map(str::to_owned);
     ResolveError::Nothing { word: word.to_owned(), nearest: near }
 }
 
-/// Labels of the first messages, for a hint.
+/// Returns the labels of the first messages, as candidates for suggestions.
 fn message_labels(run: &Run<'_>) -> Vec<String> {
     const MOST: u32 = 500;
     let shared = &run.world.shared;
@@ -291,9 +292,9 @@ fn message_labels(run: &Run<'_>) -> Vec<String> {
     (0..count).map(|m| shared.label(MsgId(m)).to_string()).collect()
 }
 
-/// What words name only later in the recorded run, where they name nothing at the present of the session:
-/// when something has the name first, and who will send a message. None = never in it. The session stands
-/// at the present again.
+/// For a query that matches nothing at the current event, searches the rest of the recorded run.
+/// Returns when the subject first exists and, for a message, its producer; `None` if it never does.
+/// The session's position is restored.
 pub fn resolve_later_subject(
     session: &mut Session,
     ledger: &FactIndex,
@@ -308,7 +309,7 @@ pub fn resolve_later_subject(
         (found, session.world().now_ms())
     };
     let (found, mut at_ms) = is_named(with);
-    // What has a name keeps it.
+    // Binary search: once a name resolves, it keeps resolving.
     while found && without + 1 < with {
         let middle = without + (with - without) / 2;
         match is_named(middle) {
@@ -325,7 +326,7 @@ pub fn resolve_later_subject(
     })
 }
 
-/// The producer of the message that a word is the label of, at an event.
+/// Returns the producer of the message labelled `word`, as of an event.
 fn sender(session: &mut Session, event: u32, word: &str) -> Option<String> {
     let wanted = parse_label(word)?;
     session.seek_event(event);

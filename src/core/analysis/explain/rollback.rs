@@ -1,5 +1,5 @@
-//! Rollbacks: with autocommit off a message that is rolled back takes back all that was taken since the last
-//! commit, and no count says that any of it failed.
+//! Finds the rollback behind a suspended queue. With autocommit off, a rollback returns all
+//! messages taken since the last commit without raising their reconsume counts.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
 use lockstep_sim::base::listener::Outcome;
@@ -7,8 +7,8 @@ use lockstep_sim::protocol::fact::Fact;
 
 use super::{message, Run};
 
-/// The message that suspended the queue of another one last, or that one itself, and the fact by which it
-/// did.
+/// Returns the message that last suspended the queue of `msg` (possibly `msg` itself), and the fact
+/// index.
 pub(crate) fn suspended_by(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<(MsgId, u32)> {
     let of = |client: ClientId| run.world.clients.get(client.index()).map(|p| p.group());
     let suspends = |index: u32| match run.facts.get(index as usize)?.fact {
@@ -23,7 +23,7 @@ pub(crate) fn suspended_by(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<
     }
 }
 
-/// The message whose rollback suspended the queue of a message.
+/// Returns the message whose rollback suspended the queue of `msg`.
 pub(crate) fn rolled_back_by(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<MsgId> {
     let (by, suspended) = suspended_by(run, msg, group)?;
     let ended = run.ledger.newest_of(by, suspended as usize).find_map(|index| {

@@ -1,4 +1,4 @@
-//! The rules behind reasons: their names, their constants, their place in RocketMQ's source.
+//! The RocketMQ rules behind each reason, with their constants and source locations.
 
 use lockstep_sim::base::ids::{ClientId, GroupId};
 use lockstep_sim::model::NEVER;
@@ -9,7 +9,7 @@ use super::{Amount, Run};
 
 macro_rules! rules {
     ($($(#[doc = $doc:literal])* $name:ident: $source:literal [$($constant:literal $unit:ident),*];)*) => {
-        /// A rule of RocketMQ's.
+        /// A rule of RocketMQ's behaviour.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Rule {
             $($(#[doc = $doc])* $name,)*
@@ -19,7 +19,7 @@ macro_rules! rules {
             /// All rules.
             pub const ALL: &'static [Self] = &[$(Self::$name,)*];
 
-            /// Class and method in RocketMQ's source.
+            /// Returns the class and method in RocketMQ's source.
             pub fn source(self) -> &'static str {
                 match self {
                     $(Self::$name => $source,)*
@@ -46,175 +46,179 @@ enum Unit {
 }
 
 rules! {
-    /// A synchronous producer's thread sends its next message when the answer to the last one is there.
+    /// A synchronous producer thread sends its next message only after the previous response.
     SendInTurn: "DefaultMQProducerImpl.sendDefaultImpl" ["sendMsgTimeout" Ms];
-    /// A classic producer's thread that sends a transaction runs the local transaction before it sends on.
+    /// A classic producer thread runs a message's local transaction before its next send.
     LocalTransaction: "DefaultMQProducerImpl.sendMessageInTransaction" [];
-    /// A message is readable when the broker has stored it.
+    /// A message is readable once the broker has stored it.
     StoreFirst: "SendMessageProcessor.sendMessage" [];
-    /// A send is tried a few times, then the application is told.
+    /// A send is attempted a few times before the failure is reported to the application.
     SendAttempts: "DefaultMQProducerImpl.sendDefaultImpl" ["sendMsgTimeout" Ms, "retryTimesWhenSendFailed" Count];
-    /// A synchronous send with a selector is tried once: another queue would be another order.
+    /// A synchronous send with a selector is attempted once, since another queue would break the
+    /// order.
     SelectorSends: "DefaultMQProducerImpl.sendSelectImpl" ["sendMsgTimeout" Ms];
-    /// An asynchronous send is tried a few times within one time-out.
+    /// An asynchronous send is attempted a few times within one timeout.
     AsyncSends: "MQClientAPIImpl.onExceptionImpl" ["sendMsgTimeout" Ms, "retryTimesWhenSendAsyncFailed" Count];
-    /// A send by gRPC is tried a few times, each attempt with a time-out of its own.
+    /// A gRPC send is attempted a few times, each with its own timeout.
     GrpcSends: "clients ProducerImpl.send0" ["requestTimeout" Ms, "grpcClientProducerMaxAttempts" Count];
-    /// The type of a message has to be the topic's.
+    /// The message type must match the topic type.
     MessageType: "proxy DefaultTopicMessageTypeValidator" ["enableTopicMessageTypeCheck" Switch];
-    /// A message has a message group, a delivery time or a transaction, and never two of them.
+    /// A message group, a delivery time and a transaction are mutually exclusive.
     OneKind: "clients MessageBuilderImpl, PublishingMessageImpl" [];
     /// A half message is invisible until its transaction is committed.
     HalfMessage: "TransactionalMessageServiceImpl" ["transactionCheckInterval" Ms, "transactionTimeOut" Ms, "transactionCheckMax" Count];
-    /// A delay level looks only at its head.
+    /// A delay level checks only its first message.
     DelayLevel: "ScheduleMessageService.executeOnTimeup" ["DELAY_FOR_A_WHILE" Ms];
-    /// Only the levels of the table that the broker was started with have a task.
+    /// Only the delay levels configured at broker start have a delivery task.
     LevelTable: "ScheduleMessageService.start" [];
     /// An arbitrary delay ends on a tick of the timer wheel.
     TimerWheel: "TimerMessageStore" ["timerPrecisionMs" Ms];
-    /// What was not flushed when the machine died is lost.
+    /// Unflushed data is lost when the host fails.
     Flush: "CommitLog.FlushRealTimeService" ["flushIntervalCommitLog" Ms, "flushCommitLogThoroughInterval" Ms];
-    /// A broker with a disk that is too full refuses every write: sends, what comes back, what is due.
+    /// A broker with a full disk rejects all writes: sends, send-backs and due delayed messages.
     DiskFull: "DefaultMessageStore.CleanCommitLogService, RunningFlags.isWriteable" ["diskSpaceWarningLevelRatio" Percent];
     /// Old segments are deleted, whether consumed or not.
     Retention: "DefaultMessageStore.CleanCommitLogService" ["fileReservedTime" Hours, "deleteWhen" Hours, "diskMaxUsedSpaceRatio" Percent];
     /// Only read queues are allocated and pulled.
     ReadQueues: "PullMessageProcessor.processRequest" [];
-    /// A group gets only topics that it subscribes to.
+    /// A consumer group receives only the topics that it subscribes to.
     Subscription: "ConsumerGroupInfo.updateSubscription" [];
-    /// A group has one subscription; what its tags do not want is passed over for all members.
+    /// A consumer group has one subscription, and its tag filter applies to all members.
     TagFilter: "DefaultMessageFilter.isMatchedByConsumeQueue" [];
-    /// By POP each receive carries its own filter; the offset that it moves is the group's.
+    /// With POP, each receive has its own filter but advances the consumer group's shared offset.
     ReceiveFilter: "PopMessageProcessor.processRequest" [];
-    /// Where a group begins that has no recorded offset.
+    /// A consumer group without a committed offset starts according to `consumeFromWhere`.
     StartOffset: "RebalancePushImpl.computePullFromWhereWithException" [];
-    /// By POP a group without a recorded offset begins at the end: the proxy asks for the maximum offset.
+    /// With POP, a consumer group without a committed offset starts at the maximum offset.
     PopStartOffset: "PopMessageProcessor.getInitOffset" ["initPopOffsetByCheckMsgInMem" Switch];
     /// An offset outside the queue is corrected.
     OffsetCorrection: "DefaultMQPushConsumerImpl.pullMessage" ["offsetIllegalDelay" Ms];
-    /// A reset moves the consumer offset past or before messages.
+    /// A reset moves the consumer offset forwards or backwards.
     Reset: "AdminBrokerProcessor.resetOffsetInner" ["useServerSideResetOffset" Switch];
-    /// A pending reset is taken up by the next pull or POP of the queue.
+    /// A pending reset is applied by the next pull or POP of the queue.
     PendingReset: "ConsumerOffsetManager.queryThenEraseResetOffset" ["useServerSideResetOffset" Switch, "BROKER_SUSPEND_MAX_TIME_MILLIS" Ms];
-    /// A legacy reset holds every consumer still.
+    /// A client-side (legacy) reset pauses every consumer.
     LegacyReset: "MQClientInstance.resetOffset" ["resetOffsetPause" Ms];
-    /// What is consumed stays in the queue until retention deletes it.
+    /// Consumed messages stay in the queue until retention deletes them.
     Consumed: "ProcessQueue.commit" ["persistConsumerOffsetInterval" Ms];
-    /// A message whose attempts are used up becomes a dead letter.
+    /// An orderly consumer dead-letters a message whose attempts are exhausted.
     Attempts: "ConsumeMessageOrderlyService.checkReconsumeTimes" ["maxReconsumeTimes" Count];
-    /// The same for a concurrent listener, which sends back what failed.
+    /// For a concurrent listener, the broker dead-letters a sent-back message whose attempts are
+    /// exhausted.
     SendBackAttempts: "AbstractSendMessageProcessor.consumerSendMsgBack" ["maxReconsumeTimes" Count];
-    /// The same on receipt: a proxy hands out nothing whose attempts are used up.
+    /// On receive, a proxy dead-letters a message whose attempts are exhausted.
     ReceiveAttempts: "proxy PopMessageResultFilterImpl.filterMessage" ["retryMaxTimes" Count];
-    /// The same for POP.
+    /// A gRPC push consumer dead-letters a message whose attempts are exhausted.
     PopAttempts: "clients ProcessQueueImpl.eraseFifoMessage" ["retryMaxTimes" Count];
-    /// From 5.0.0 to 5.1.0 an ordered message whose attempts are used up goes to the retry topic.
+    /// From 5.0.0 to 5.1.0, an ordered message whose attempts are exhausted goes to the retry
+    /// topic.
     LimitGoesRound: "SendMessageProcessor.handleRetryAndDLQ" ["maxReconsumeTimes" Count];
-    /// A group needs a retry queue for what failed.
+    /// A consumer group needs a retry queue for its failed messages.
     RetryQueues: "SendMessageProcessor.consumerSendMsgBack" [];
-    /// Somebody of the group has to run.
+    /// At least one consumer of the group must be running.
     Members: "ConsumerManager" ["CHANNEL_EXPIRED_TIMEOUT" Ms];
-    /// A broker counts as members whose heartbeat it has got since it started.
+    /// A broker knows only the members whose heartbeat it has received since it started.
     Registration: "ConsumerManager.registerConsumer" ["heartbeatBrokerInterval" Ms];
-    /// A proxy remembers where a topic's queues are, and asks again when that is old.
+    /// A proxy caches topic routes and refreshes them when they are old.
     ProxyRoute: "proxy TopicRouteService" ["topicRouteServiceCacheRefreshSeconds" Ms, "topicRouteServiceCacheExpiredSeconds" Ms];
-    /// A client's first round is a little after its start.
+    /// A client's first rebalance comes shortly after its start.
     FirstRound: "RebalanceService.run" ["rocketmq.client.rebalance.minInterval" Ms, "dispatchPullRequest" Ms];
-    /// Queues are divided among the members in rounds.
+    /// Queues are allocated to members by periodic rebalancing.
     Allocation: "AllocateMessageQueueAveragely" ["rocketmq.client.rebalance.waitInterval" Ms, "rocketmq.client.rebalance.minInterval" Ms];
-    /// A lock outlives its owner until its lease is over.
+    /// A lock outlives its owner until its lease expires.
     Lease: "RebalanceLockManager.tryLockBatch" ["rocketmq.broker.rebalance.lockMaxLiveTime" Ms];
-    /// A member that says nothing stays a member for a while, and keeps its queues.
+    /// A member that sends no heartbeats keeps its membership and queues until it expires.
     SilentMember: "ClientHousekeepingService.scanExceptionChannel" ["CHANNEL_EXPIRED_TIMEOUT" Ms, "scanExceptionChannel" Ms];
-    /// The owner of a lock trusts it only for a time, and renews it.
+    /// A client treats its lock as valid for a limited time, and renews it.
     ClientLock: "ProcessQueue.isLockExpired" ["rocketmq.client.rebalance.lockMaxLiveTime" Ms, "rocketmq.client.rebalance.lockInterval" Ms, "submitConsumeRequestLaterRefused" Ms];
-    /// A process that stands still does nothing, and its lock is not renewed.
+    /// A hung process makes no progress and does not renew its locks.
     StandingProcess: "RebalanceLockManager" ["rocketmq.broker.rebalance.lockMaxLiveTime" Ms, "CHANNEL_EXPIRED_TIMEOUT" Ms];
-    /// A gRPC consumer that stands still: its proxy renews what a push consumer has while it counts it as its
-    /// client; what a SimpleConsumer has is visible again after its invisible time.
+    /// For a hung gRPC push consumer, the proxy renews messages while it regards the client as
+    /// online. A hung `SimpleConsumer`'s messages reappear after their invisible time.
     GrpcStandingProcess: "proxy DefaultReceiptHandleManager.scheduleRenewTask" ["renewAheadTimeMillis" Ms, "CHANNEL_EXPIRED_TIMEOUT" Ms];
-    /// Nothing gets through a cut; each side finds out by its own time-outs.
+    /// A network partition drops all traffic, and each side detects it by its own timeouts.
     Network: "MQClientInstance.sendHeartbeatToAllBroker" ["heartbeatBrokerInterval" Ms, "CHANNEL_EXPIRED_TIMEOUT" Ms];
-    /// The same for a gRPC consumer, which speaks to a proxy.
+    /// A network partition between a gRPC consumer, its proxy or a broker is detected by timeouts.
     GrpcNetwork: "clients ClientManagerImpl, proxy GrpcClientChannel" ["HEART_BEAT_PERIOD" Ms, "CHANNEL_EXPIRED_TIMEOUT" Ms];
-    /// A broker that is down serves nothing.
+    /// A broker that is down serves no requests.
     BrokerRuns: "RouteInfoManager" ["registerNameServerPeriod" Ms, "DEFAULT_BROKER_CHANNEL_EXPIRED_TIME" Ms];
     /// A gRPC consumer reaches brokers only through its proxy.
     ProxyRuns: "proxy GrpcMessagingApplication" [];
-    /// A queue is given away when its listener has returned, or by force.
+    /// A queue is released once its listener has returned, or by force.
     HandOver: "RebalancePushImpl.tryRemoveOrderMessageQueue" ["tryLockTimeout" Ms, "rocketmq.client.unlockDelayTimeMills" Ms, "UNLOCK_DELAY_TIME_MILLS" Ms];
-    /// A queue in a client's table is not taken anew, dropped or not; one that is allocated to the client leaves the table
-    /// only when it was not pulled for too long.
+    /// A queue still in a client's table, even a dropped one, is not reacquired. If it is allocated
+    /// to that client, it is removed only after `pullMaxIdleTime`.
     PullIdle: "RebalanceImpl.updateProcessQueueTableInRebalance, ProcessQueue.isPullExpired" ["rocketmq.client.pull.pullMaxIdleTime" Ms];
-    /// A gRPC push consumer that stops waits for its receives, then for its threads, then it takes leave.
+    /// A gRPC push consumer that shuts down waits for its receives, then for its threads, and then
+    /// unregisters.
     GrpcStop: "clients PushConsumerImpl.shutDown" ["grpcClientConsumerMaxLongPollingTimeoutMillis" Ms, "requestTimeout" Ms];
     /// A paused consumer does not pull.
     Pause: "DefaultMQPushConsumerImpl.pullMessage" ["pullTimeDelayMillsWhenException" Ms];
     /// A client with a full cache does not pull.
     FlowControl: "DefaultMQPushConsumerImpl.pullMessage" ["pullThresholdForQueue" Count, "pullThresholdSizeForQueue" Count, "consumeConcurrentlyMaxSpan" Count];
-    /// The same for a gRPC push consumer.
+    /// A gRPC push consumer with a full cache does not receive.
     GrpcFlowControl: "clients ProcessQueueImpl.isCacheFull" ["maxCacheMessageCount" Count, "RECEIVING_FAILURE_BACKOFF_DELAY" Ms];
     /// After a failed request a client waits before the next one.
     RequestAgain: "DefaultMQPushConsumerImpl.executePullRequestLater" ["pullTimeDelayMillsWhenException" Ms];
-    /// The same for a gRPC push consumer; when it was throttled it waits for less.
+    /// After a failed receive a gRPC push consumer backs off, more briefly if it was throttled.
     GrpcRequestAgain: "clients ProcessQueueImpl.onReceiveMessageException" ["RECEIVING_FAILURE_BACKOFF_DELAY" Ms, "RECEIVING_FLOW_CONTROL_BACKOFF_DELAY" Ms];
-    /// An answer that does not come is waited for until the request's time is over.
+    /// A client waits for a missing response until the request times out.
     AnswerAwaited: "NettyRemotingAbstract.scanResponseTable" ["CONSUMER_TIMEOUT_MILLIS_WHEN_SUSPEND" Ms];
-    /// The same for a gRPC consumer.
+    /// A gRPC consumer waits for a missing response until the request times out.
     GrpcAnswerAwaited: "clients ClientManager.receiveMessage" ["grpcClientConsumerMaxLongPollingTimeoutMillis" Ms, "requestTimeout" Ms];
-    /// Messages come by pulls, one request for each queue.
+    /// Messages are fetched by pull requests, one per queue.
     Pull: "PullMessageService.run" ["pullBatchSize" Count, "dispatchPullRequest" Ms, "BROKER_SUSPEND_MAX_TIME_MILLIS" Ms];
-    /// Messages come by receives.
+    /// Messages are fetched by receive requests.
     Receive: "PopMessageProcessor.processRequest" ["receiveBatchSize" Count, "grpcClientConsumerMaxLongPollingTimeoutMillis" Ms];
-    /// A receive that found nothing waits at the broker until it is woken or its time is over.
+    /// A receive that finds nothing is parked on the broker until it is woken or expires.
     Poll: "PopLongPollingService.notifyMessageArriving" ["grpcClientConsumerMaxLongPollingTimeoutMillis" Ms, "enableNotifyAfterPopOrderLockRelease" Switch];
-    /// A listener call needs a thread.
+    /// An orderly listener call needs a free thread.
     Threads: "ConsumeMessageOrderlyService" ["consumeThreadMax" Count, "rocketmq.client.maxTimeConsumeContinuously" Ms];
-    /// The same for a concurrent listener.
+    /// A concurrent listener call needs a free thread.
     ConcurrentThreads: "ConsumeMessageConcurrentlyService" ["consumeThreadMax" Count];
-    /// The same for a gRPC push consumer.
+    /// A gRPC push consumer's listener call needs a free thread.
     GrpcThreads: "clients ConsumeService" ["consumptionThreadCount" Count];
-    /// One listener at a time for a queue, in one process.
+    /// Within one process, only one listener call runs per queue.
     QueueMutex: "MessageQueueLock.fetchLockObject" [];
-    /// A thread of the client waits for each answer, and what comes after it waits as well.
+    /// A client thread blocks on each response, which delays its other work.
     OneThread: "PullMessageService, ConsumeMessageOrderlyService" [];
-    /// An orderly consumer handles a queue one batch at a time.
+    /// An orderly consumer processes a queue one batch at a time.
     OneAtATime: "ConsumeMessageOrderlyService.ConsumeRequest" ["consumeMessageBatchMaxSize" Count, "rocketmq.client.maxTimeConsumeContinuously" Ms];
-    /// Without autoCommit a listener says COMMIT to finish what it has taken.
+    /// With autoCommit off, the listener must return COMMIT to finish the messages it has taken.
     AutoCommit: "ConsumeOrderlyContext.isAutoCommit" [];
-    /// A failed orderly message suspends its queue and stays in front.
+    /// A failed orderly message suspends its queue and stays at the head.
     Suspend: "ConsumeMessageOrderlyService.processConsumeResult" ["suspendCurrentQueueTimeMillis" Ms, "maxReconsumeTimes" Count];
-    /// The articles' model: it suspends only its message group.
+    /// In the `documents` model, a failed message suspends only its message group.
     GroupSuspend: "Lockstep, model documents" ["suspendCurrentQueueTimeMillis" Ms, "maxReconsumeTimes" Count];
-    /// A failed concurrent message goes back to the broker and comes again later.
+    /// A failed concurrent message is sent back to the broker and redelivered later.
     SendBack: "ConsumeMessageConcurrentlyService.sendMessageBack" ["maxReconsumeTimes" Count, "submitConsumeRequestLater" Ms];
-    /// A concurrent listener takes messages in any order.
+    /// A concurrent listener processes messages in any order.
     AnyOrder: "ConsumeMessageConcurrentlyService.submitConsumeRequest" ["consumeThreadMax" Count];
-    /// What was delivered and not acknowledged is invisible for a time.
+    /// A popped, unacknowledged message is invisible for a limited time.
     Invisible: "PopMessageProcessor" ["renewAheadTimeMillis" Ms];
-    /// An unfinished message blocks its whole queue for an ordered group.
+    /// An unfinished message blocks its whole queue for an ordered consumer group.
     OrderedPop: "ConsumerOrderInfoManager.needBlock" ["TIMER_TICK_MS" Ms, "enableNotifyAfterPopOrderLockRelease" Switch];
-    /// The articles' model: it blocks only its message group.
+    /// In the `documents` model, an unfinished message blocks only its message group.
     GroupPop: "Lockstep, model documents" ["TIMER_TICK_MS" Ms];
-    /// A push consumer of an ordered group handles a received batch one by one.
+    /// A push consumer of an ordered consumer group processes a received batch serially.
     FifoLane: "clients FifoConsumeService" ["consumptionThreadCount" Count];
-    /// A failed message of a push consumer waits by its group's retry policy.
+    /// A push consumer retries a failed message according to its group's retry policy.
     RetryPolicy: "clients ProcessQueueImpl.eraseFifoMessage" ["retryMaxTimes" Count];
     /// A message is finished when its acknowledgement has arrived.
     Acknowledge: "clients ProcessQueueImpl.ackMessage" ["ACK_MESSAGE_FAILURE_BACKOFF_DELAY" Ms];
-    /// Without order, what is not acknowledged in time is copied to the retry topic.
+    /// With unordered POP, a message not acknowledged in time is copied to the retry topic.
     Revive: "PopReviveService.mergeAndRevive" ["ackTimeInterval + SECOND" Ms];
-    /// A SimpleConsumer gets messages when its application asks.
+    /// A `SimpleConsumer` gets messages only when its application calls `receive`.
     SimpleAsks: "clients SimpleConsumerImpl.receive" [];
-    /// A loop of a SimpleConsumer's application handles what a receive brought, one by one, and then asks again.
+    /// A `SimpleConsumer` loop processes the received messages serially and then receives again.
     SimpleLoop: "clients SimpleConsumerImpl.receive" [];
-    /// A push consumer reads what it was assigned.
+    /// A push consumer reads the queues assigned to it.
     Assignment: "clients PushConsumerImpl.scanAssignments" ["scanAssignmentsInitialDelay" Ms, "scanAssignmentsPeriod" Ms];
-    /// One key, one queue: the hash of the message group chooses it among the write queues.
+    /// The hash of the message group selects one of the write queues.
     Routing: "SelectMessageQueueByHash, proxy SendMessageQueueSelector" [];
-    /// Order is only promised for one producer that sends one after the other.
+    /// Order is guaranteed only for a single producer that sends serially.
     SerialSends: "DefaultMQProducerImpl.send" ["retryTimesWhenSendAsyncFailed" Count];
-    /// A command is refused when the system cannot do it.
+    /// A command that cannot be executed is rejected.
     Refusal: "Lockstep, command.rs" [];
 }
 
@@ -228,7 +232,7 @@ pub struct Constant {
 }
 
 impl Rule {
-    /// The constants of the rule, as they are for a consumer group and a consumer of it.
+    /// Returns the rule's constants with the values in effect for a consumer group and consumer.
     pub(crate) fn constants(
         self,
         run: &Run<'_>,
@@ -242,18 +246,18 @@ impl Rule {
             Some(Constant { name, amount })
         };
         let applies = |(name, _): &&(&'static str, Unit)| {
-            // A release either postpones its unlocks or forces them; the other one it does not have.
+            // A release either delays its unlocks or forces them; omit the constant that it lacks.
             if matches!(*name, "UNLOCK_DELAY_TIME_MILLS" | "rocketmq.client.unlockDelayTimeMills") {
                 return run.world.shared.model.constant(name) != Some(NEVER);
             }
-            // The proxy renews for push consumers; a SimpleConsumer renews by itself or not at all.
+            // The proxy renews only for push consumers, not for a `SimpleConsumer`.
             *name != "renewAheadTimeMillis" || group.is_none_or(|group| has_push(run, group))
         };
         self.names().iter().filter(applies).filter_map(constant).collect()
     }
 }
 
-/// Whether a consumer of a group is a push consumer by gRPC.
+/// Whether a consumer group has a gRPC push consumer.
 fn has_push(run: &Run<'_>, group: GroupId) -> bool {
     let mut members = run.world.clients.iter().filter(|p| p.group() == group);
     members.any(|p| p.grpc().is_some_and(|client| client.kind == GrpcKind::Push))
@@ -271,7 +275,7 @@ impl Unit {
     }
 }
 
-/// What a consumer was started with, which stands in for its group's setting.
+/// Returns a consumer's own setting, which overrides that of its consumer group.
 fn of_client(run: &Run<'_>, client: Option<ClientId>, name: &str) -> Option<Amount> {
     let threads = match (run.world.clients.get(client?.index())?, name) {
         (Process::Classic(classic), "consumeThreadMax") => classic.threads,
@@ -281,7 +285,7 @@ fn of_client(run: &Run<'_>, client: Option<ClientId>, name: &str) -> Option<Amou
     Some(Amount::Count(i64::from(threads)))
 }
 
-/// Settings of a consumer group that stand in for constants.
+/// Returns a consumer group's setting, which overrides the model constant.
 fn of_group(run: &Run<'_>, group: Option<GroupId>, name: &str) -> Option<Amount> {
     let of = run.world.shared.group(group?);
     let model = &run.world.shared.model;

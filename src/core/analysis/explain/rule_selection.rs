@@ -1,4 +1,4 @@
-//! Which rule decides: what stands behind each reason, in the release and the stack of the run.
+//! Selects the [`Rule`] behind a reason, depending on the RocketMQ release and client type.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, ProducerId};
 use lockstep_sim::base::listener::ListenerKind;
@@ -10,8 +10,7 @@ use lockstep_sim::protocol::pop::GrpcKind;
 
 use super::{ownership, Bound, Doing, Reason, Refusing, Rule, Run, SkippedBy};
 
-/// What decides about what a gRPC consumer has in its hands: a rule of the push consumer's, or the loop of
-/// an application.
+/// Returns `pushed` for a gRPC push consumer, or the loop rule for a `SimpleConsumer`.
 fn in_hands_of(run: &Run<'_>, client: ClientId, pushed: Rule) -> Rule {
     let process = run.world.clients.get(client.index()).and_then(Process::grpc);
     match process.map(|client| client.kind) {
@@ -20,7 +19,7 @@ fn in_hands_of(run: &Run<'_>, client: ClientId, pushed: Rule) -> Rule {
     }
 }
 
-/// What a listener call of a consumer of a group needs.
+/// Returns the thread pool rule for a consumer group's client type.
 pub(crate) fn threads_of(run: &Run<'_>, group: GroupId, client: Option<ClientId>) -> Rule {
     match ownership::is_grpc(run.world, group) {
         true => client.map_or(Rule::GrpcThreads, |of| in_hands_of(run, of, Rule::GrpcThreads)),
@@ -29,12 +28,12 @@ pub(crate) fn threads_of(run: &Run<'_>, group: GroupId, client: Option<ClientId>
     }
 }
 
-/// Whether the classic consumers of a group have a concurrent listener.
+/// Whether a consumer group's classic consumers use a concurrent listener.
 fn is_concurrent(run: &Run<'_>, group: GroupId) -> bool {
     run.world.shared.group(group).listener == ListenerKind::Concurrent
 }
 
-/// How often a group tries a message before it becomes a dead letter.
+/// Returns the rule that limits a consumer group's attempts before dead-lettering.
 fn attempts_of_group(run: &Run<'_>, group: Option<GroupId>) -> Rule {
     match group {
         Some(group) if ownership::is_grpc(run.world, group) => Rule::PopAttempts,
@@ -43,7 +42,7 @@ fn attempts_of_group(run: &Run<'_>, group: Option<GroupId>) -> Rule {
     }
 }
 
-/// What lets a failed message wait before it is handled again.
+/// Returns the rule that suspends after a failure, for the run's blocking model.
 pub(crate) fn suspend_rule(run: &Run<'_>) -> Rule {
     match run.world.shared.model.blocking {
         Blocking::Queue => Rule::Suspend,
@@ -51,7 +50,7 @@ pub(crate) fn suspend_rule(run: &Run<'_>) -> Rule {
     }
 }
 
-/// What an unfinished message of an ordered group holds back by POP.
+/// Returns the ordered-POP blocking rule for the run's blocking model.
 pub(crate) fn pop_rule(run: &Run<'_>) -> Rule {
     match run.world.shared.model.blocking {
         Blocking::Queue => Rule::OrderedPop,
@@ -59,7 +58,7 @@ pub(crate) fn pop_rule(run: &Run<'_>) -> Rule {
     }
 }
 
-/// How often a producer tries a send: by its SDK, its mode and its selector (the reference, 2.4 and 11.8).
+/// Returns the retry rule for a producer's sends, based on its SDK, send mode and selector.
 fn attempts_of(run: &Run<'_>, producer: ProducerId) -> Rule {
     let Some(of) = run.world.producers.get(producer.index()) else { return Rule::SendAttempts };
     match (&of.selector, of.mode) {
@@ -70,7 +69,7 @@ fn attempts_of(run: &Run<'_>, producer: ProducerId) -> Rule {
     }
 }
 
-/// The rule behind a reason.
+/// Returns the rule behind a reason.
 pub(crate) fn rule_of(run: &Run<'_>, reason: &Reason, group: Option<GroupId>) -> Rule {
     let pop = group.is_some_and(|g| ownership::is_grpc(run.world, g));
     let by = |classic: Rule, grpc: Rule| if pop { grpc } else { classic };

@@ -1,4 +1,4 @@
-//! What else decides about a thing, beside the reason that its state comes down to.
+//! Secondary reasons: conditions that affect a subject in addition to its main reason.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
 use lockstep_sim::nodes::consumer::process::Process;
@@ -9,10 +9,10 @@ use super::{
     Rule, Run,
 };
 
-/// A second reason, with its rule.
+/// An additional reason, with its rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SecondaryReason {
-    /// The message that it is about: the one that waits, or the one that it waits for.
+    /// The message concerned: the waiting message or the one blocking it.
     pub msg: MsgId,
     /// The reason.
     pub reason: Reason,
@@ -22,7 +22,7 @@ pub struct SecondaryReason {
     pub constants: Vec<Constant>,
 }
 
-/// What else decides about what is explained.
+/// Returns the secondary reasons for a subject.
 pub(crate) fn of(run: &Run<'_>, headline: &Headline, core: Core) -> Vec<SecondaryReason> {
     let Some((msg, Some(group))) = core else { return Vec::new() };
     let reason = headline.reason().unwrap_or_else(|| message::reason(run, msg, Some(group)));
@@ -47,7 +47,7 @@ pub(crate) fn of(run: &Run<'_>, headline: &Headline, core: Core) -> Vec<Secondar
         let unanswered = client.and_then(|c| classic::unanswered(run.world, c, thread));
         found.extend(unanswered.map(|reason| (head, reason)));
     }
-    // What a lock or a thread comes down to has a reason of its own.
+    // A lock or thread state has no reason of its own, so add that of its message.
     if headline.reason().is_none() && reason.is_in_vain() {
         found.push((msg, reason));
     }
@@ -62,7 +62,7 @@ pub(crate) fn of(run: &Run<'_>, headline: &Headline, core: Core) -> Vec<Secondar
     told.collect()
 }
 
-/// A reset that waits for the next read of the queue of what a consumer has in hand.
+/// Returns the reason if an offset reset is pending on the queue of a message.
 fn reset_over(run: &Run<'_>, group: GroupId, (msg, reason): (MsgId, &Reason)) -> Option<Reason> {
     if let Reason::ResetPending { .. } = reason {
         return None;
@@ -75,7 +75,7 @@ fn reset_over(run: &Run<'_>, group: GroupId, (msg, reason): (MsgId, &Reason)) ->
     Some(Reason::ResetPending { offset, drops })
 }
 
-/// What keeps a request about a message that is repeated from being served.
+/// Returns why a consumer's repeated request about a message cannot be served.
 fn in_the_way(
     run: &Run<'_>,
     group: GroupId,
@@ -90,7 +90,7 @@ fn in_the_way(
     if !broker.up {
         return Some(Reason::BrokerDown { broker: queue.broker, due_ms: None });
     }
-    // The broker looks for what is to be a dead letter at its place.
+    // To dead-letter a message, the broker must still find it at its offset.
     let gone = offset < broker.store.range(queue).0;
     (act == Act::Dead && gone).then_some(Reason::Deleted)
 }

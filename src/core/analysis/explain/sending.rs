@@ -1,4 +1,5 @@
-//! Why a message is in no store: it is not sent, on its way, lost on its way, refused, or not decided.
+//! Reasons why a message is not stored: unsent, in transit, lost, rejected or in an open
+//! transaction.
 
 use lockstep_sim::base::ids::{GroupId, Ms, MsgId, Party};
 use lockstep_sim::nodes::producer::{Producer, Sending};
@@ -9,7 +10,7 @@ use lockstep_sim::world::World;
 
 use super::{faults, transactions, Reason, Run};
 
-/// It is in no store.
+/// Returns the reason for a message that is not stored in any queue.
 pub(crate) fn nowhere(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Reason {
     let producer = run.world.shared.message(msg).producer;
     let halves = run.world.brokers.iter().find_map(|b| Some((b, b.half_of(msg)?)));
@@ -49,7 +50,8 @@ pub(crate) fn nowhere(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Reas
     not_stored(run.world, msg)
 }
 
-/// The broker whose full disk a refused send failed by: a proxy tells nothing but INTERNAL_SERVER_ERROR.
+/// Returns the broker whose full disk caused a failed send. A proxy reports only
+/// INTERNAL_SERVER_ERROR.
 pub(crate) fn refused_by(
     run: &Run<'_>,
     msg: MsgId,
@@ -60,7 +62,7 @@ pub(crate) fn refused_by(
     refused.then(|| faults::full_for(run, msg, fact)).flatten()
 }
 
-/// Nobody was told anything about it yet.
+/// Returns the reason for a message whose send has no result yet.
 fn not_stored(world: &World, msg: MsgId) -> Reason {
     let producer = world.shared.message(msg).producer;
     let Some(sender) = world.producers.get(producer.index()) else {
@@ -84,8 +86,8 @@ fn not_stored(world: &World, msg: MsgId) -> Reason {
     Reason::AtProducer { producer, before: ahead.or(front) }
 }
 
-/// Until when a producer waits for the answer to a send whose packet was lost; None while the packet, or
-/// an answer, is under way.
+/// Returns the timeout of a send whose packet was lost; `None` while the request or a response is
+/// in transit.
 fn lost_until(world: &World, sender: &Producer, sending: &Sending, msg: MsgId) -> Option<Ms> {
     if under_way(world, msg).is_some() {
         return None;
@@ -100,7 +102,7 @@ fn lost_until(world: &World, sender: &Producer, sending: &Sending, msg: MsgId) -
     })
 }
 
-/// When somebody gives up an open request because no answer will come; None while one may.
+/// Returns the timeout of an open request that will get no response; `None` while it still may.
 pub(crate) fn times_out(world: &World, asker: Party, number: u32, kind: RequestKind) -> Option<Ms> {
     let ends = world.shared.agenda.unsorted().filter_map(|(at_ms, event)| match event {
         Event::TimedOut { party, token, request } => {
@@ -111,7 +113,7 @@ pub(crate) fn times_out(world: &World, asker: Party, number: u32, kind: RequestK
     ends.min()
 }
 
-/// When a packet that carries a message on its way to be stored arrives, the first of them.
+/// Returns the earliest arrival time of a send request that carries a message.
 fn under_way(world: &World, msg: MsgId) -> Option<Ms> {
     let carries = |packet: &Packet| match packet {
         Packet::Send { msg: of, .. }

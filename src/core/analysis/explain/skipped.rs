@@ -1,4 +1,5 @@
-//! What went past a record that a group never finished: a reset, a start, a filter, a loss.
+//! Determines why a consumer group skipped a message: a reset, its starting offset, a tag filter or
+//! data loss.
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, MsgId};
 use lockstep_sim::protocol::command::Command;
@@ -8,7 +9,7 @@ use lockstep_sim::protocol::pop::PopFact;
 use super::finished::last_touch;
 use super::{config_history, ownership, resets, Run, SkippedBy};
 
-/// How the offset of a group went past a record.
+/// Returns the cause of a consumer offset moving past a record.
 pub(crate) fn passed_by(
     run: &Run<'_>,
     msg: MsgId,
@@ -18,7 +19,7 @@ pub(crate) fn passed_by(
 ) -> SkippedBy {
     let mut by = SkippedBy::Other;
     let stored = stored_by(run, msg, (queue, offset));
-    // What was decided before it came is told of what lay there before.
+    // Facts from before this record was stored concern an earlier record at the same offset.
     let since = |index: u32| stored.is_none_or(|stored| index > stored);
     let filtered = filtered_by(run, msg, group, (queue, offset));
     for index in run.ledger.newest_of_queue(queue, run.facts.len()) {
@@ -72,8 +73,8 @@ pub(crate) fn passed_by(
     }
 }
 
-/// The read that left a record out for its tag, by the subscriptions as they were then: a broker's answer to a pull,
-/// filtered by its table of the group, or a consumer that looked at what it had pulled.
+/// Returns the fact that filtered out a record by tag, using the subscriptions at that time: on the
+/// broker by its subscription table, or on the consumer after the pull.
 pub(crate) fn filtered_by(
     run: &Run<'_>,
     msg: MsgId,
@@ -102,8 +103,8 @@ pub(crate) fn filtered_by(
     reads.next()
 }
 
-/// The consumer whose heartbeat wrote the table of a group that a broker filtered by at a fact, and that
-/// heartbeat's fact.
+/// Returns the consumer whose heartbeat last wrote a broker's subscription table before a fact, and
+/// the index of that heartbeat's fact.
 pub(crate) fn wrote_table(
     run: &Run<'_>,
     group: GroupId,
@@ -121,7 +122,8 @@ pub(crate) fn wrote_table(
     })
 }
 
-/// The fact by which a proxy finished a message for a group because the receiver does not want its tag.
+/// Returns the fact in which a proxy acknowledged a message that did not match the receiver's
+/// filter.
 pub(crate) fn pop_filtered(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<u32> {
     run.ledger.newest_of(msg, run.facts.len()).find(|index| {
         matches!(run.facts[*index as usize].fact,
@@ -129,9 +131,10 @@ pub(crate) fn pop_filtered(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<
     })
 }
 
-/// Whether a correction is a reset's: the broker answers the first pull behind a reset with the offset that it was
-/// made to (PULL_OFFSET_MOVED), and the client corrects its own to that.
-/// Source: `PullMessageProcessor.processRequest`, `ConsumerOffsetManager.queryThenEraseResetOffset`.
+/// Whether an offset correction was caused by a reset. The broker answers the first pull after a
+/// reset with PULL_OFFSET_MOVED and the new offset, which the client adopts.
+/// Source: `PullMessageProcessor.processRequest`,
+/// `ConsumerOffsetManager.queryThenEraseResetOffset`.
 fn moved_by_reset(
     run: &Run<'_>,
     group: GroupId,
@@ -154,7 +157,7 @@ fn moved_by_reset(
     last == Some(true)
 }
 
-/// The fact by which a copy was stored.
+/// Returns the fact that stored a copy.
 fn stored_by(run: &Run<'_>, msg: MsgId, (queue, offset): (MessageQueue, i64)) -> Option<u32> {
     run.ledger.places_of(msg, run.facts.len()).find(|index| {
         run.facts.get(*index as usize).is_some_and(|r| match r.fact {
@@ -164,8 +167,8 @@ fn stored_by(run: &Run<'_>, msg: MsgId, (queue, offset): (MessageQueue, i64)) ->
     })
 }
 
-/// Whether a place in a queue lay before the offset of a group when a record came there, as fact `stored`
-/// says: the end of the queue had been lost with the machine, and the offset had not.
+/// Whether a record was stored (at fact `stored`) below the consumer offset, because a power loss
+/// had truncated the queue but not the offset.
 fn lay_before(
     run: &Run<'_>,
     group: GroupId,
@@ -203,8 +206,8 @@ fn lay_before(
     })
 }
 
-/// Whether a group began to read a queue behind a record before retention deleted it: it never waited for
-/// that.
+/// Whether a consumer group started past a record before retention deleted it, and so never needed
+/// it.
 pub(crate) fn began_behind(
     run: &Run<'_>,
     msg: MsgId,
@@ -243,10 +246,10 @@ pub(crate) fn began_behind(
     behind == Some(true) && last_touch(run, msg, group, (queue, offset)).is_none()
 }
 
-/// Where a consumer that took a queue, as fact `added` says, began to read: by the first answer to it, or
-/// as long as there is none where it took the queue. An orderly client asks for its start once more when
-/// it pulls for the first time, and by then the end of the queue may have moved. The fact, and the
-/// offset. Source: `DefaultMQPushConsumerImpl.pullMessage`.
+/// Returns the fact and offset at which a consumer started reading the queue it took at fact
+/// `added`: those of the first pull response, or of `added` until there is one. An orderly client
+/// recomputes its start on the first pull, by when the maximum offset may have moved. Source:
+/// `DefaultMQPushConsumerImpl.pullMessage`.
 pub(crate) fn first_read(run: &Run<'_>, added: u32) -> Option<(u32, i64)> {
     let Fact::QueueAdded { client, queue, offset, .. } = run.facts.get(added as usize)?.fact else {
         return None;

@@ -1,11 +1,11 @@
-//! The states that things can be in which are not messages.
+//! State types for timers, queues, locks, consumers, groups and delay levels.
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::fact::StopKind;
 
 use super::Reason;
 
-/// A thing with a state of its own that something waits for.
+/// A timer whose state can be explained.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Part {
     /// The lease of a queue lock at the broker.
@@ -15,14 +15,14 @@ pub enum Part {
         /// Consumer group.
         group: GroupId,
     },
-    /// The time for which the owner trusts its lock.
+    /// The validity period of the owner's local copy of a lock.
     ClientLock {
         /// Queue.
         queue: MessageQueue,
         /// Consumer group.
         group: GroupId,
     },
-    /// The pause of a queue after a failure.
+    /// The suspension of a queue after a failure.
     Suspend {
         /// Queue.
         queue: MessageQueue,
@@ -45,212 +45,212 @@ pub enum Part {
         /// Consumer group.
         group: GroupId,
     },
-    /// The next rebalance round of a consumer.
+    /// The next rebalance of a consumer.
     Round(ClientId),
 }
 
-/// A timer.
+/// The state of a timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TimerState {
-    /// It runs until an instant.
+    /// Running.
     Runs {
-        /// When it is over.
+        /// Expiry time, in ms.
         until_ms: Ms,
     },
-    /// It was over at an instant, and nothing has come of that yet.
+    /// Expired, but the expiry has not been acted on yet.
     Over {
-        /// When.
+        /// Expiry time, in ms.
         at_ms: Ms,
     },
-    /// It does not run.
+    /// Not running.
     Off,
 }
 
-/// A queue, for a consumer group.
+/// The state of a queue for one consumer group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum QueueState {
-    /// Nothing in it waits for the group.
+    /// The queue has no unfinished messages.
     Empty,
-    /// Its first unfinished message is worked on.
+    /// The first unfinished message is being processed.
     Moves {
         /// The message.
         msg: MsgId,
-        /// What is done.
+        /// Its status.
         reason: Reason,
     },
-    /// Its first unfinished message waits.
+    /// The first unfinished message is waiting.
     Waits {
         /// The message.
         msg: MsgId,
-        /// Why.
+        /// The reason for the wait.
         reason: Reason,
     },
 }
 
-/// The lock of a queue.
+/// The state of a queue lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LockState {
-    /// The group does not lock queues: its listener is concurrent, or it consumes by POP.
+    /// The consumer group does not lock queues: its listener is concurrent, or it uses POP.
     Unused {
-        /// By POP.
+        /// Whether the consumer group uses POP.
         pop: bool,
     },
-    /// Nobody holds it.
+    /// No consumer holds the lock.
     Free,
-    /// Its broker is down. Locks lie in its memory: there are none, and nobody is given one.
+    /// The broker is down. Locks are kept in its memory, so none exists and none is granted.
     Down {
-        /// Which.
+        /// The broker.
         broker: BrokerId,
     },
-    /// Somebody holds it.
+    /// A consumer holds the lock.
     Held {
-        /// Who.
+        /// The owner.
         owner: ClientId,
-        /// The process has ended.
+        /// Whether the owner's process has ended.
         gone: bool,
         /// End of the lease unless it is renewed.
         until_ms: Ms,
-        /// It has parted with the queue and gives the lock back then.
+        /// Predicted time of the unlock, in ms, if the owner has dropped the queue.
         gives_ms: Option<Ms>,
     },
-    /// Its lease is over; the next who asks gets it.
+    /// The lease has expired, so the next request gets the lock.
     Expired {
-        /// Who held it.
+        /// The last owner.
         owner: ClientId,
-        /// Since when.
+        /// Expiry time, in ms.
         since_ms: Ms,
     },
-    /// Ordered POP: something in flight blocks the queue.
+    /// Ordered POP: an in-flight message blocks the queue.
     Blocked {
-        /// What.
+        /// The blocking message.
         head: MsgId,
-        /// Until when, unless it is acknowledged.
+        /// End of the block, in ms, unless the message is acknowledged earlier.
         until_ms: Ms,
     },
 }
 
-/// A consumer or one of its threads.
+/// The state of a consumer or one of its threads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum WorkState {
-    /// It handles a message, and what it does will count for nothing.
+    /// Processing a message whose result will be discarded.
     InVain {
-        /// Which.
+        /// The message.
         msg: MsgId,
-        /// Why.
+        /// The reason for discarding the result.
         reason: Reason,
     },
-    /// It handles a message.
+    /// Processing a message.
     Handles {
-        /// Which.
+        /// The message.
         msg: MsgId,
-        /// Until when.
+        /// End of the call, in ms.
         until_ms: Ms,
     },
-    /// It has something to do and does not do it.
+    /// Not processing, although messages are waiting.
     Waits {
-        /// The first message that waits.
+        /// The first waiting message.
         msg: MsgId,
-        /// Why.
+        /// The reason for the wait.
         reason: Reason,
     },
-    /// It has queues, and nothing waits in them.
+    /// Has queues, but no waiting messages.
     Idle,
-    /// It has no queue: the allocation gives it none of its topics' queues.
+    /// Has no queue, because the allocation assigns it none.
     NoQueue {
-        /// Queues of its topics.
+        /// Number of queues in its topics.
         others: u16,
     },
-    /// It has no queue yet: its next rebalance round takes those that the allocation gives it.
+    /// Has no queue yet; it takes its allocated queues in the next rebalance.
     TakesQueues,
-    /// It has no queue: a broker of its topics does not count it as a member of its group.
+    /// Has no queue, because a broker of its topics does not list it as a group member.
     NotMember {
-        /// Which.
+        /// The broker.
         broker: BrokerId,
-        /// It is down.
+        /// Whether the broker is down.
         down: bool,
     },
-    /// It stands still.
+    /// Hung.
     Hangs,
-    /// It is stopping. `call`: what it still handles, and until when.
+    /// Shutting down.
     Stopping {
-        /// The first of its calls.
+        /// The message and end time of its first running call.
         call: Option<(MsgId, Ms)>,
     },
-    /// It has ended.
+    /// Ended.
     Ended {
-        /// How.
+        /// The way it ended.
         how: StopKind,
     },
 }
 
-/// A message group or a consumer group.
+/// The state of a message group or a consumer group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum GroupState {
-    /// Nothing waits.
+    /// No unfinished messages.
     Quiet,
-    /// The first unfinished message is worked on.
+    /// The first unfinished message is being processed.
     Moves {
         /// The message.
         msg: MsgId,
-        /// What is done.
+        /// Its status.
         reason: Reason,
-        /// Messages that are not finished.
+        /// Number of unfinished messages.
         waiting: u32,
     },
-    /// The first unfinished message waits.
+    /// The first unfinished message is waiting.
     Waits {
         /// The message.
         msg: MsgId,
-        /// Why.
+        /// The reason for the wait.
         reason: Reason,
-        /// Messages that are not finished.
+        /// Number of unfinished messages.
         waiting: u32,
     },
 }
 
-/// A delay level.
+/// The state of a delay level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LevelState {
-    /// Nothing waits under it.
+    /// No waiting messages.
     Empty,
-    /// Its head is not due.
+    /// The first message is not due yet.
     NotDue {
-        /// The head.
+        /// The first message.
         head: MsgId,
-        /// When it is due.
+        /// Its due time, in ms.
         due_ms: Ms,
-        /// Messages under the level.
+        /// Number of messages in the level.
         waiting: u32,
     },
-    /// Its head is due, and its broker puts nothing back: its disk is too full for writes.
+    /// The first message is due, but the broker's disk is full.
     Full {
-        /// The head.
+        /// The first message.
         head: MsgId,
-        /// When it was due.
+        /// Its due time, in ms.
         due_ms: Ms,
-        /// Messages under the level.
+        /// Number of messages in the level.
         waiting: u32,
         /// The broker.
         broker: BrokerId,
     },
-    /// Its broker is down and puts nothing back.
+    /// The broker is down.
     Down {
-        /// The head.
+        /// The first message.
         head: MsgId,
-        /// When it is or was due.
+        /// Its due time, in ms.
         due_ms: Ms,
-        /// Messages under the level.
+        /// Number of messages in the level.
         waiting: u32,
         /// The broker.
         broker: BrokerId,
     },
-    /// The running table does not have it any more, and messages wait under it for good.
+    /// The level is not in the broker's current table, so its messages wait indefinitely.
     Gone {
-        /// The first of them.
+        /// The first message.
         head: MsgId,
-        /// Messages under the level.
+        /// Number of messages in the level.
         waiting: u32,
-        /// Levels of the table.
+        /// Number of levels in the table.
         levels: u8,
     },
 }

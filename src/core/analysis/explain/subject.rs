@@ -1,4 +1,4 @@
-//! What can be explained, and in which state it is.
+//! The subjects that can be explained, and the computation of their state.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, MsgId};
 use lockstep_sim::nodes::consumer::process::Process;
@@ -9,16 +9,16 @@ use super::{
     GroupState, LevelState, LockState, Part, QueueState, Reason, Run, TimerState, WorkState,
 };
 
-/// What is explained.
+/// The subject of an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[allow(missing_docs, reason = "the fields are what their names say")]
 #[rustfmt::skip]
 pub enum About {
-    /// A message, for a consumer group; None: as far as the broker.
+    /// A message, for a consumer group; with `None`, only as far as the broker.
     Message { msg: MsgId, group: Option<GroupId> },
     /// A queue, for a consumer group.
     Queue { queue: MessageQueue, group: GroupId },
-    /// The lock of a queue; for ordered POP what blocks it.
+    /// The lock of a queue or, for ordered POP, the message that blocks it.
     Lock { queue: MessageQueue, group: GroupId },
     /// A consumer process.
     Consumer(ClientId),
@@ -32,11 +32,11 @@ pub enum About {
     Level(u8),
     /// A timer.
     Timer(Part),
-    /// A command, by its number in the journal.
+    /// A command, by journal index.
     Command(u32),
 }
 
-/// The state of what is explained: the sentence.
+/// The state of a subject, shown as the first sentence of its explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "the fields are what their names say")]
 #[rustfmt::skip]
@@ -50,39 +50,41 @@ pub enum Headline {
     ConsumerGroup { group: GroupId, state: GroupState },
     Level { level: u8, state: LevelState },
     Timer { part: Part, state: TimerState },
-    /// A command was carried out.
+    /// A command was applied.
     Applied { index: u32 },
-    /// A command was refused; the refusal is in [`lockstep_sim::runtime::shared::Shared::refusals`].
+    /// A command was rejected; the reason is in
+    /// [`lockstep_sim::runtime::shared::Shared::refusals`].
     Refused { index: u32 },
-    /// A command whose instant has not come.
+    /// A command is scheduled for a later time.
     Ahead { index: u32 },
     /// A consumer does not own a queue.
     NotOwner { queue: MessageQueue, group: GroupId, client: ClientId, reason: Reason },
 }
 
-/// What somebody wants to be so.
+/// An expected outcome, as asked about with [`why_not`](super::why_not).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Wanted {
-    /// The message is being handled, or was.
+    /// The message is being processed or has been.
     Handled,
-    /// The group is done with it.
+    /// The consumer group has finished the message.
     Finished,
-    /// It is stored where the group can read it.
+    /// The message is stored where the consumer group can read it.
     Stored,
     /// This consumer owns the queue.
     Owner(ClientId),
 }
 
-/// Why something wanted is not so.
+/// The answer to [`why_not`](super::why_not).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WhyNot {
-    /// It is so.
+    /// The expected outcome already holds.
     ItIs,
-    /// This stands in its way.
+    /// The explanation of the obstacle.
     Because(Box<Explanation>),
 }
 
-/// The state of a thing and the message that it comes down to. None when there is no such thing.
+/// Returns a subject's state and the message that determines it; `None` if the subject does not
+/// exist.
 pub(crate) fn state(run: &Run<'_>, about: About) -> Option<(Headline, Core)> {
     let shared = &run.world.shared;
     Some(match about {
@@ -104,7 +106,7 @@ pub(crate) fn state(run: &Run<'_>, about: About) -> Option<(Headline, Core)> {
         About::Lock { queue, group } => {
             shared.names.groups.get(group.index())?;
             let state = entity_states::lock(run, queue, group)?;
-            // A lock that nobody uses keeps nothing.
+            // An unused lock blocks no message.
             let head = match state {
                 LockState::Unused { .. } => None,
                 _ => entity_states::head(run, queue, group).map(|(msg, _)| (msg, Some(group))),

@@ -1,4 +1,4 @@
-//! In which state delay levels and timers are.
+//! Computes the state of delay levels and timers.
 
 use std::rc::Rc;
 
@@ -9,7 +9,7 @@ use lockstep_sim::nodes::consumer::process::Process;
 
 use super::{clocks, disk, message, ownership, LevelState, Part, Reason, Run, TimerState};
 
-/// Levels of the table that a broker runs with: only they have a task.
+/// Returns the number of levels in a broker's running delay table. Only these have a delivery task.
 pub(crate) fn levels(broker: &Broker) -> u8 {
     broker.delay.table.delays_ms().len().min(usize::from(u8::MAX)) as u8
 }
@@ -39,7 +39,7 @@ pub(crate) fn level(run: &Run<'_>, level: u8) -> Option<LevelState> {
     gone.or_else(|| known().next().map(|_| LevelState::Empty))
 }
 
-/// A timer.
+/// Returns the state of a timer.
 pub(crate) fn timer(run: &Run<'_>, part: Part) -> TimerState {
     let world = run.world;
     let model = &world.shared.model;
@@ -90,7 +90,7 @@ pub(crate) fn timer(run: &Run<'_>, part: Part) -> TimerState {
     over.map_or(TimerState::Runs { until_ms }, |at_ms| TimerState::Over { at_ms })
 }
 
-/// Whose clock decides when a timer is over, where one is looked at.
+/// Returns the node whose wall clock decides a timer's expiry, if it depends on one.
 fn clock_of(run: &Run<'_>, part: Part) -> Option<Party> {
     match part {
         Part::Lease { queue, .. } => Some(Party::Broker(queue.broker)),

@@ -1,4 +1,4 @@
-//! What became of the decision about a transaction on its way to the broker.
+//! Traces a transaction's commit or rollback decision on its way to the broker.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{Ms, MsgId, Party};
@@ -11,43 +11,43 @@ use super::{faults, Run};
 use crate::counterfactual::Change;
 use crate::violation::instead;
 
-/// Why a decision that was taken does not count.
+/// The reason why a transaction decision had no effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Undone {
     /// Its packet was lost.
     Lost {
-        /// From whom.
+        /// Sender of the packet.
         from: Party,
-        /// To whom.
+        /// Recipient of the packet.
         to: Party,
     },
-    /// It came when the producer's proxy no longer knew where the half message is.
+    /// It arrived after the producer's proxy had forgotten the location of the half message.
     Forgotten {
-        /// Which.
+        /// The proxy.
         proxy: lockstep_sim::base::ids::ProxyId,
     },
-    /// The broker could not write it down: its disk was too full.
+    /// The broker could not write it because its disk was full.
     NotWritten {
-        /// Which.
+        /// The broker.
         broker: lockstep_sim::base::ids::BrokerId,
     },
-    /// Nothing counts now: the disk of the broker is too full for commits, and for checks.
+    /// The broker's disk is currently full, so neither commits nor checks can succeed.
     Full {
-        /// Which.
+        /// The broker.
         broker: lockstep_sim::base::ids::BrokerId,
     },
 }
 
-/// A decision that does not count, with the fact that says so.
+/// A transaction decision that had no effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Fruitless {
-    /// Why.
+    /// The reason.
     pub(crate) why: Undone,
-    /// The fact.
+    /// Index of the fact that shows it.
     pub(crate) fact: u32,
 }
 
-/// The last decision about a half message that was taken and came to nothing.
+/// Returns the last decision on a half message that had no effect.
 pub(crate) fn fruitless(run: &Run<'_>, msg: MsgId) -> Option<Fruitless> {
     let of_message = run.ledger.newest_of(msg, run.facts.len()).find_map(|fact| {
         let why = match run.facts.get(fact as usize)?.fact {
@@ -62,8 +62,8 @@ pub(crate) fn fruitless(run: &Run<'_>, msg: MsgId) -> Option<Fruitless> {
     of_message.into_iter().chain(lost_decision(run, msg)).max_by_key(|one| one.fact)
 }
 
-/// Why the decision about an open half message does not count: its broker can keep none now, or one was
-/// taken and came to nothing.
+/// Returns the obstacle to deciding an open half message: a full disk, or a decision that had no
+/// effect.
 pub(crate) fn in_the_way(run: &Run<'_>, msg: MsgId, broker: &Broker) -> Option<Undone> {
     match broker.refuses_writes() {
         true => Some(Undone::Full { broker: broker.id }),
@@ -71,7 +71,7 @@ pub(crate) fn in_the_way(run: &Run<'_>, msg: MsgId, broker: &Broker) -> Option<U
     }
 }
 
-/// The transaction of a message with another script.
+/// Returns a change that modifies the transaction script of a message.
 pub(crate) fn scripted(
     run: &Run<'_>,
     msg: MsgId,
@@ -92,7 +92,7 @@ pub(crate) fn scripted(
     })
 }
 
-/// The broker that has a half message.
+/// Returns the broker that stores a half message.
 fn half_at(run: &Run<'_>, msg: MsgId) -> Option<lockstep_sim::base::ids::BrokerId> {
     run.ledger.newest_of(msg, run.facts.len()).find_map(|fact| {
         match run.facts.get(fact as usize)?.fact {
@@ -102,15 +102,15 @@ fn half_at(run: &Run<'_>, msg: MsgId) -> Option<lockstep_sim::base::ids::BrokerI
     })
 }
 
-/// The loss of a packet by which a producer decided, or would have: at the end of its local transaction, or
-/// when it was asked. The newest of them.
+/// Returns the latest packet loss that prevented a decision from reaching the broker, at the end of
+/// the local transaction or during a check.
 pub(crate) fn lost_decision(run: &Run<'_>, msg: MsgId) -> Option<Fruitless> {
     let way = faults::way_of(run, msg);
     let latency_ms = run.world.shared.net.latency_ms;
     let lost = decided(run, msg).into_iter().rev().find_map(|(at_ms, hops)| {
         let from = run.facts.partition_point(|r| r.at_ms < at_ms);
         let mut later = (from..run.facts.len()).take_while(|i| {
-            // The packet may have travelled for a while before it was lost.
+            // The packet may have travelled some hops before it was lost.
             run.facts[*i].at_ms <= at_ms + hops * latency_ms
         });
         later.find_map(|index| match run.facts[index].fact {
@@ -120,7 +120,7 @@ pub(crate) fn lost_decision(run: &Run<'_>, msg: MsgId) -> Option<Fruitless> {
             _ => None,
         })
     })?;
-    // What reached the broker all the same was another one.
+    // If a decision reached the broker afterwards, the loss is irrelevant.
     let reached = run.ledger.newest_of(msg, run.facts.len()).any(|fact| {
         fact > lost.fact
             && run.facts.get(fact as usize).is_some_and(|r| {
@@ -130,8 +130,8 @@ pub(crate) fn lost_decision(run: &Run<'_>, msg: MsgId) -> Option<Fruitless> {
     (!reached).then_some(lost)
 }
 
-/// When packets began their way that decide about a transaction, and over how many hops they go: the end of
-/// the local transaction, and the checks that its application answers with a decision. Oldest first.
+/// Returns the start time and hop count of each exchange that carries a decision, oldest first: the
+/// end of the local transaction, and each check that is answered with commit or rollback.
 fn decided(run: &Run<'_>, msg: MsgId) -> Vec<(Ms, Ms)> {
     let producer = run.world.producers.get(run.world.shared.message(msg).producer.index());
     let own = producer.and_then(|p| p.transactions.iter().find(|own| own.msg == msg));
@@ -145,7 +145,7 @@ fn decided(run: &Run<'_>, msg: MsgId) -> Vec<(Ms, Ms)> {
     let records = list.iter().filter_map(|index| run.facts.get(*index as usize));
     let all = records.filter_map(|record| match record.fact {
         Fact::SendCompleted { .. } => Some((script.decision, record.at_ms + script.after_ms, 1)),
-        // The question goes there before the answer comes back.
+        // The check has to reach the producer before its answer travels back.
         Fact::TransactionChecked { count, .. } => Some((answer(count), record.at_ms, 4)),
         _ => None,
     });

@@ -1,4 +1,4 @@
-//! The values that a rule looks at, now, under RocketMQ's names.
+//! Current values shown with an explanation, under their RocketMQ names.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::nodes::consumer::process::Process;
@@ -11,15 +11,15 @@ use crate::counterfactual::branch::is_by_hand;
 /// An amount with its unit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Amount {
-    /// A span in ms.
+    /// A duration in ms.
     Ms(Ms),
-    /// An instant.
+    /// A simulation time in ms.
     Instant(Ms),
-    /// What is left of a time, in ms.
+    /// A remaining time in ms.
     Left(Ms),
-    /// A number of things.
+    /// A count.
     Count(i64),
-    /// A place in a queue.
+    /// A queue offset.
     Offset(i64),
     /// Hours.
     Hours(i64),
@@ -29,7 +29,7 @@ pub enum Amount {
     Switch(bool),
     /// No limit.
     Unlimited,
-    /// None.
+    /// No value.
     Nothing,
     /// A consumer.
     Client(ClientId),
@@ -60,7 +60,7 @@ pub enum ValueName {
     Queues,
 }
 
-/// A value.
+/// A named value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Value {
     /// Name.
@@ -73,26 +73,26 @@ fn value(name: ValueName, amount: Amount) -> Value {
     Value { name, amount }
 }
 
-/// The values of what is explained.
+/// Returns the current values relevant to a subject.
 pub(crate) fn of(run: &Run<'_>, about: About, core: Core) -> Vec<Value> {
     match about {
         About::Message { msg, group } => {
             let mut values = Vec::new();
             if let message::Place::Queue(queue, offset) = message::place(run, msg, group) {
                 let store = &run.world.brokers[queue.broker.index()].store;
-                // What was lost is not there any more, though its offset may be another's.
+                // A lost message is gone even if another one has reused its offset.
                 let is_there = store.at(queue, offset).is_some_and(|record| record.msg == msg);
-                // By the run's clock: the broker's may be another.
+                // Use simulation time, since the broker's clock may be skewed.
                 let stored_ms = stored_ms(run, msg, (queue, offset)).filter(|_| is_there);
                 values.extend(stored_ms.map(|ms| value(ValueName::Stored, Amount::Instant(ms))));
                 values.push(value(ValueName::QueueOffset, Amount::Offset(offset)));
                 values.extend(of_queue(run, group, queue));
             }
             let own = |client: ClientId| Some(run.world.clients[client.index()].group()) == group;
-            // What an application gets that calls by hand it has in its hands.
+            // For a scripted `SimpleConsumer`, each receive counts as an attempt.
             let attempts = run.ledger.newest_of(msg, run.facts.len()).filter(|i| {
                 match run.facts[*i as usize].fact {
-                    // Their calls are told when they acknowledge it.
+                    // A scripted consumer's calls are recorded only when it acknowledges.
                     Fact::HandlingStarted { client, .. } => {
                         own(client) && !is_by_hand(run.world, client)
                     }
@@ -130,7 +130,7 @@ pub(crate) fn of(run: &Run<'_>, about: About, core: Core) -> Vec<Value> {
     }
 }
 
-/// When a record was stored.
+/// Returns the time at which a record was stored.
 fn stored_ms(run: &Run<'_>, msg: MsgId, (queue, offset): (MessageQueue, i64)) -> Option<Ms> {
     let mut places = run.ledger.places_of(msg, run.facts.len());
     let is_it = |fact: Fact| match fact {
@@ -163,7 +163,7 @@ fn of_queue(run: &Run<'_>, group: Option<GroupId>, queue: MessageQueue) -> Vec<V
     if let Some(lock) = broker.locks.get(group, queue) {
         let live_ms = world.shared.model.rebalance_lock_max_live_time_ms;
         let left_ms = lock.last_update_ms + live_ms - world.now_ms();
-        // When it is over, nobody has it.
+        // An expired lock has no owner.
         if left_ms >= 0 {
             values.push(value(ValueName::LockOwner, Amount::Client(lock.owner)));
             values.push(value(ValueName::LockLeft, Amount::Left(left_ms)));

@@ -1,4 +1,4 @@
-//! How a group was configured while it worked, by the commands of a run.
+//! Queries on a consumer group's past configuration, replayed from the commands of a run.
 
 use lockstep_sim::base::ids::{ClientId, GroupId};
 use lockstep_sim::nodes::consumer::process::Process;
@@ -10,8 +10,8 @@ use lockstep_sim::session::Session;
 
 use super::preconditions::past;
 
-/// Whether a group is configured in a way, or was when it handled a message: what was set otherwise later gave
-/// nothing before.
+/// Whether a consumer group's configuration satisfies `is_so` currently, or did when the group
+/// processed a message. A later correction does not apply retroactively.
 pub(super) fn worked_with(
     session: &Session,
     group: GroupId,
@@ -44,14 +44,14 @@ pub(super) fn worked_with(
     false
 }
 
-/// Whether the members of a group ever subscribed to different things.
+/// Whether the members of a consumer group ever had inconsistent subscriptions.
 pub(super) fn ever_differed(session: &Session, group: GroupId) -> bool {
     let world = session.world();
     let (names, of) = (&world.shared.names, world.shared.group(group));
     let members: Vec<ClientId> =
         world.clients.iter().filter(|p| p.group() == group).map(Process::id).collect();
     let differ = |own: &[Option<&[Subscription]>]| own.windows(2).any(|pair| pair[0] != pair[1]);
-    // None = as the group is created.
+    // Each member starts with the subscriptions that the group was created with.
     let created = session.journal().iter().find_map(|(_, command)| match command {
         Command::CreateGroup { name, subscriptions, .. } if *name == of.name => {
             Some(subscriptions.as_slice())

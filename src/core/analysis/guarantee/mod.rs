@@ -1,10 +1,10 @@
-//! Named guarantees and what became of them: watched with every fact, judged at any instant.
+//! Status of the named guarantees, monitored fact by fact and available at any time.
 //!
-//! [`lockstep_sim::monitor::invariants`] stops a run at the first message that is handled out of its stored order and at
-//! the second owner of a queue. This module watches the rest: where order was lost on the way
-//! (stored, delivered, acknowledged), what was lost, what was handled twice and why, what stood
-//! longest. A guarantee that the configuration does not give is told as such, with the setting that
-//! would give it.
+//! [`lockstep_sim::monitor::invariants`] stops a run at the first message processed out of storage
+//! order and at the second owner of a queue. This module also reports the stage at which order was
+//! lost (storage, delivery, acknowledgement), lost messages, duplicates with their causes, and the
+//! longest stall. A guarantee that the configuration does not provide is reported as such, with the
+//! setting that would provide it.
 
 mod config_history;
 mod preconditions;
@@ -17,42 +17,42 @@ use lockstep_sim::session::Session;
 use preconditions::Promises;
 pub use preconditions::{Missing, Promise};
 
-/// What became of a guarantee.
+/// The status of one guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Verdict {
     /// The guarantee.
     pub guarantee: Guarantee,
-    /// For which consumer group; None = the way to the broker.
+    /// Consumer group; `None` for the send path.
     pub group: Option<GroupId>,
-    /// Whether the configuration gives it.
+    /// Whether the configuration provides the guarantee.
     pub promise: Promise,
-    /// How often it was broken.
+    /// Number of violations.
     pub breaches: u32,
-    /// The first breach.
+    /// The first violation.
     pub first: Option<Breach>,
-    /// Deliveries that were not the first (at least once).
+    /// Redeliveries, for the at-least-once guarantee.
     pub duplicates: Duplicates,
-    /// The first of them.
+    /// The first redelivery.
     pub first_again: Option<Breach>,
-    /// The longest time that a queue stood still (progress).
+    /// The longest stall of a queue, for the progress guarantee.
     pub longest: Option<Block>,
 }
 
 impl Verdict {
-    /// True when it was promised and broken: this is red.
+    /// Whether the configuration provides the guarantee and it was violated anyway.
     pub fn is_violated(&self) -> bool {
         self.promise == Promise::Given && self.breaches > 0
     }
 }
 
-/// What became of all guarantees up to the present of a session, which is its last event. It looks at
-/// every command and queue: not for each frame of a picture.
+/// Returns the status of all guarantees at a session's current event. This scans every command and
+/// queue, so do not call it on every frame.
 pub fn verdicts(session: &Session) -> Vec<Verdict> {
     verdicts_at(session, session.world().now_ms())
 }
 
-/// The same for somebody who stands at `now_ms`, in ms, behind the last event: what stands still stands
-/// until then.
+/// Like [`verdicts`], at a time `now_ms` (in ms) after the last event. Ongoing stalls are measured
+/// up to that time.
 pub fn verdicts_at(session: &Session, now_ms: Ms) -> Vec<Verdict> {
     let now_ms = now_ms.max(session.world().now_ms());
     let promises = Promises::of(session);
@@ -65,7 +65,7 @@ pub fn verdicts_at(session: &Session, now_ms: Ms) -> Vec<Verdict> {
     verdicts
 }
 
-/// What became of one guarantee.
+/// Returns the status of one guarantee.
 fn verdict(
     (session, now_ms): (&Session, Ms),
     promises: &Promises<'_>,
@@ -102,13 +102,13 @@ fn verdict(
     }
 }
 
-/// Breaches that the checks found.
+/// Returns the violations of a guarantee that the invariant checks found.
 fn of_checks(session: &Session, guarantee: Guarantee, group: Option<GroupId>) -> Vec<Breach> {
     let found = session.violations().iter().filter_map(|v| of_check(session, v));
     found.filter(|b| b.guarantee == guarantee && (group.is_none() || b.group == group)).collect()
 }
 
-/// A violation that the checks found, as a breach of its guarantee.
+/// Converts an invariant violation into a [`Breach`] of the corresponding guarantee.
 pub fn of_check(session: &Session, violation: &Violation) -> Option<Breach> {
     let (guarantee, earlier, msg) = match violation.broken {
         ViolationKind::Order { earlier, later, .. } => {

@@ -1,4 +1,5 @@
-//! Whether the configuration of a run gives a guarantee, and which setting would.
+//! Preconditions of the guarantees: whether a run's configuration provides each one, and which
+//! setting is missing if not.
 
 use std::collections::BTreeMap;
 
@@ -14,16 +15,16 @@ use lockstep_sim::world::World;
 
 use super::config_history::{ever_differed, worked_with};
 
-/// Whether a guarantee is given.
+/// Whether the configuration provides a guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Promise {
-    /// It is.
+    /// The guarantee is provided.
     Given,
-    /// It is not, and this would give it.
+    /// The guarantee is not provided, because of this missing precondition.
     NotGiven(Missing),
 }
 
-/// The setting, or the way of working, that a guarantee needs.
+/// A setting or practice that a guarantee requires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Missing {
     /// `MessageListenerOrderly` for the group's classic consumers.
@@ -32,60 +33,60 @@ pub enum Missing {
     OrderlyGroup(GroupId),
     /// A producer that chooses the queue by the message group.
     KeyedSelector(ProducerId),
-    /// A producer that waits for each answer.
+    /// Synchronous sends.
     SyncSends(ProducerId),
-    /// One producer for a message group.
+    /// A single producer per message group.
     OneProducer(MessageGroupId),
-    /// One thread for a message group.
+    /// A single sending thread per message group.
     OneThread(MessageGroupId),
-    /// One message in a request.
+    /// One message per request.
     OneMessageRequests(ProducerId),
-    /// The same number of queues throughout.
+    /// A constant number of queues.
     FixedQueues(TopicId),
-    /// Finer message groups: an order only for what needs one.
+    /// Smaller message groups, so that only related messages are ordered.
     FinerGroup(MessageGroupId),
-    /// No delays inside a message group.
+    /// No delayed messages within a message group.
     NoDelay(MessageGroupId),
-    /// No reset of the group's offsets.
+    /// No reset of the consumer group's offsets.
     NoReset(GroupId),
-    /// A limit of retries: `maxReconsumeTimes`.
+    /// A retry limit: `maxReconsumeTimes`.
     RetryLimit(GroupId),
-    /// A clean stop that waits for its listeners: `awaitTerminationMillisWhenShutdown`.
+    /// A shutdown that waits for running listeners: `awaitTerminationMillisWhenShutdown`.
     AwaitTermination(GroupId),
-    /// A flush before the answer: `flushDiskType=SYNC_FLUSH`.
+    /// A flush before the response: `flushDiskType=SYNC_FLUSH`.
     SyncFlush,
-    /// Retention that waits long enough: `fileReservedTime`.
+    /// A sufficient retention time: `fileReservedTime`.
     Retention,
-    /// A disk that is not too full for writes: `diskSpaceWarningLevelRatio`.
+    /// Enough free disk space for writes: `diskSpaceWarningLevelRatio`.
     Room,
     /// The same subscription for all members.
     SameSubscriptions(GroupId),
     /// At least one retry queue: `retryQueueNums`.
     RetryQueues(GroupId),
-    /// A block of the whole queue, not of a message group.
+    /// Blocking of the whole queue instead of one message group.
     QueueBlock,
     /// Push consumers without the FIFO accelerator.
     NoAccelerator(GroupId),
 }
 
-/// What a run promises by its settings and its commands so far.
+/// The guarantees that a run's settings and commands so far provide.
 pub(super) struct Promises<'a> {
     session: &'a Session,
-    /// What is missing for messages to be stored as they are meant.
+    /// The missing precondition for storing messages in their intended order.
     storing: Option<Missing>,
-    /// What is missing for the messages of a message group to stay in one queue.
+    /// The missing precondition for keeping each message group in one queue.
     routing: Option<Missing>,
 }
 
 impl<'a> Promises<'a> {
-    /// Looks at the messages and the commands.
+    /// Inspects a session's messages and commands.
     pub(super) fn of(session: &'a Session) -> Self {
         let routing = routing(session);
         let storing = senders(session).or_else(|| threads(session)).or(routing);
         Self { session, storing, routing }
     }
 
-    /// Whether it gives a guarantee to a consumer group.
+    /// Returns whether a guarantee is provided for a consumer group.
     pub(super) fn promise(&self, guarantee: Guarantee, group: Option<GroupId>) -> Promise {
         let world = self.session.world();
         let Some(group) = group else { return of_missing(self.storing) };
@@ -112,12 +113,12 @@ fn of_missing(missing: Option<Missing>) -> Promise {
     missing.map_or(Promise::Given, Promise::NotGiven)
 }
 
-/// Commands that were given by now and not refused.
+/// Returns the commands issued so far that were not rejected.
 pub(super) fn past(session: &Session) -> impl Iterator<Item = &Command> {
     timed(session).map(|(_, command)| command)
 }
 
-/// The same with their instants, in ms.
+/// Like [`past`], with each command's time in ms.
 fn timed(session: &Session) -> impl Iterator<Item = (Ms, &Command)> {
     let now_ms = session.world().now_ms();
     let watched = session.watch();
@@ -128,12 +129,13 @@ fn timed(session: &Session) -> impl Iterator<Item = (Ms, &Command)> {
     given.map(|(_, (at_ms, command))| (*at_ms, command))
 }
 
-/// Whether a message had been handed to its producer before an instant, in ms.
+/// Whether any message was passed to its producer before `at_ms`.
 fn sent_before(world: &World, at_ms: Ms) -> bool {
     world.shared.messages.iter().any(|message| message.built_ms < at_ms)
 }
 
-/// Whether a group consumes in order, and did when it handled anything.
+/// Returns the missing precondition if a consumer group is unordered, or was while it processed
+/// messages.
 fn reading(session: &Session, group: GroupId) -> Option<Missing> {
     let world = session.world();
     let of = world.shared.group(group);
@@ -148,7 +150,7 @@ fn reading(session: &Session, group: GroupId) -> Option<Missing> {
     }
 }
 
-/// Whether message groups of one queue may overtake one another.
+/// Returns the missing precondition if message groups in one queue may overtake each other.
 fn side_by_side(world: &World, group: GroupId) -> Option<Missing> {
     if world.shared.model.blocking == Blocking::MessageGroup {
         return Some(Missing::QueueBlock);
@@ -159,7 +161,7 @@ fn side_by_side(world: &World, group: GroupId) -> Option<Missing> {
     fast.then_some(Missing::NoAccelerator(group))
 }
 
-/// Whether messages of one message group stay in one queue.
+/// Returns the missing precondition if a message group may be spread over several queues.
 fn routing(session: &Session) -> Option<Missing> {
     let world = session.world();
     for (at_ms, command) in timed(session) {
@@ -177,7 +179,7 @@ fn routing(session: &Session) -> Option<Missing> {
                     }
                 }
             }
-            // A broker that is there before the first message changes nothing for any.
+            // A broker added before the first message does not change any routing.
             Command::AddBroker { .. } if !sent_before(world, at_ms) => {}
             Command::AddBroker { .. } | Command::StopBroker { .. } => {
                 let keyed = world.shared.messages.iter().next().map(|m| m.topic);
@@ -197,10 +199,10 @@ fn routing(session: &Session) -> Option<Missing> {
     found.map(|m| Missing::KeyedSelector(m.producer))
 }
 
-/// A way of sending that leaves the order in which messages are stored to chance.
+/// Returns the missing precondition if the way of sending leaves storage order undefined.
 fn senders(session: &Session) -> Option<Missing> {
     let world = session.world();
-    // By topic and message group.
+    // Indexed by topic and message group.
     let series = world.shared.names.series.len();
     let mut senders: Vec<Option<ProducerId>> = vec![None; series * world.shared.names.topics.len()];
     for message in session.watch().kinds(&world.shared) {
@@ -223,7 +225,8 @@ fn senders(session: &Session) -> Option<Missing> {
     None
 }
 
-/// A message group that several threads of a producer send to one topic.
+/// Returns the missing precondition if several threads of a producer send one message group to a
+/// topic.
 fn threads(session: &Session) -> Option<Missing> {
     let names = &session.world().shared.names;
     let sends = || {
@@ -234,7 +237,7 @@ fn threads(session: &Session) -> Option<Missing> {
             _ => None,
         })
     };
-    // Hardly anybody uses a second thread.
+    // Fast path: most scenarios use a single thread.
     if sends().all(|(_, thread, _)| thread == 0) {
         return None;
     }
@@ -265,12 +268,12 @@ fn stops(session: &Session, group: GroupId) -> Option<Missing> {
     let world = session.world();
     let name = &world.shared.group(group).name;
     let mut await_ms = -1;
-    // A gRPC consumer that closes lets its listeners end; it does not know this setting.
+    // A gRPC consumer ignores this setting and always waits for its listeners on close.
     let mine = |name: &str| {
         let client = world.shared.names.client(name).map(|c| &world.clients[c.index()]);
         client.is_some_and(|process| process.group() == group && process.grpc().is_none())
     };
-    // A stop waits as long as was set by then.
+    // Each shutdown uses the value that was set at that time.
     let cuts_short = past(session).any(|command| match command {
         Command::SetGroup { group, setting: GroupSetting::AwaitTerminationMs(ms) }
             if group == name =>

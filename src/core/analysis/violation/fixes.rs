@@ -1,4 +1,4 @@
-//! What would have kept an order that was broken.
+//! Candidate fixes for order violations, and helpers that build changes to the journal.
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageGroupId, Ms, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
@@ -14,10 +14,11 @@ use crate::counterfactual::{Change, Counterfactual, Effect};
 use crate::diagnose::succeeds_at;
 use crate::explain::{faults, Run};
 
-/// The release of `model 5.1`: since 5.1.1 an ordered message that reaches the limit is a dead letter.
+/// The release used by `model 5.1`. Since 5.1.1, an ordered message that reaches the retry limit is
+/// dead-lettered.
 pub(crate) const WITH_DEAD_LETTERS: Version = Version(5, 1, 4);
 
-/// What might have kept the order.
+/// Returns unverified counterfactuals that might have preserved the order.
 pub(super) fn keeps(
     run: &Run<'_>,
     violation: &Violation,
@@ -31,7 +32,7 @@ pub(super) fn keeps(
         .collect()
 }
 
-/// Changes that take the cause away.
+/// Returns the changes that remove a root cause.
 pub(crate) fn repairs(run: &Run<'_>, guilt: &RootCause, series: MessageGroupId) -> Vec<Change> {
     let names = &run.world.shared.names;
     let group_name = |group: GroupId| run.world.shared.group(group).name.clone();
@@ -91,11 +92,12 @@ pub(crate) fn repairs(run: &Run<'_>, guilt: &RootCause, series: MessageGroupId) 
     .collect()
 }
 
-/// As many repeats as a message needs that reached the limit; without limit where its script changed
-/// later. None when it never succeeds: no limit would be high enough, and without one it blocks.
+/// Returns a change that raises the retry limit enough for a message to succeed, or removes the
+/// limit if its listener rules changed later. Returns `None` if it never succeeds: no limit is high
+/// enough, and without one it blocks the queue.
 fn enough_repeats(run: &Run<'_>, group: GroupId, msg: MsgId) -> Option<Change> {
     let of = run.world.shared.group(group);
-    // Others of its batch may be what fails.
+    // The failure may come from another message in its batch.
     if of.batch_max > 1 {
         return None;
     }
@@ -110,7 +112,7 @@ fn enough_repeats(run: &Run<'_>, group: GroupId, msg: MsgId) -> Option<Change> {
     at_creation(run, group, GroupSetting::MaxReconsumeTimes(repeats))
 }
 
-/// The receives of a SimpleConsumer with ten times their invisible duration, at most 12 hours.
+/// Returns a change that multiplies a `SimpleConsumer`'s invisible duration by ten, up to 12 hours.
 pub(crate) fn longer_invisible(run: &Run<'_>, client: ClientId) -> Option<Change> {
     let name = &run.world.shared.names.clients[client.index()];
     instead(run, |command| match command {
@@ -129,7 +131,7 @@ pub(crate) fn longer_invisible(run: &Run<'_>, client: ClientId) -> Option<Change
     })
 }
 
-/// Other commands in place of those that `change` changes.
+/// Returns a change that replaces every command which `change` modifies (by returning `true`).
 pub(crate) fn instead(run: &Run<'_>, change: impl Fn(&mut Command) -> bool) -> Option<Change> {
     let all = run.journal.iter().enumerate();
     let changed = all.filter_map(|(index, (_, command))| {
@@ -140,7 +142,7 @@ pub(crate) fn instead(run: &Run<'_>, change: impl Fn(&mut Command) -> bool) -> O
     (!changed.is_empty()).then_some(Change::Instead(changed))
 }
 
-/// A group whose classic consumers use `MessageListenerOrderly`.
+/// Returns a change that makes a consumer group use `MessageListenerOrderly`.
 pub(super) fn orderly_listener(run: &Run<'_>, group: GroupId) -> Option<Change> {
     let of = &run.world.shared.group(group).name;
     instead(run, |c| match c {
@@ -152,7 +154,7 @@ pub(super) fn orderly_listener(run: &Run<'_>, group: GroupId) -> Option<Change> 
     })
 }
 
-/// Names of the producers that sent messages of a message group.
+/// Returns the names of the producers that sent messages of a message group.
 fn senders<'a>(run: &Run<'a>, series: MessageGroupId) -> Vec<&'a str> {
     let shared = &run.world.shared;
     let mut found: Vec<&str> = Vec::new();
@@ -166,7 +168,7 @@ fn senders<'a>(run: &Run<'a>, series: MessageGroupId) -> Vec<&'a str> {
     found
 }
 
-/// A broker that neither stops nor starts in a run, or does not come into it.
+/// Returns a change that removes a broker's stops and starts, or else its addition.
 fn always_there(run: &Run<'_>, broker: BrokerId) -> Option<Change> {
     let stops = without(run, |c| match c {
         Command::StopBroker { broker: of, .. } | Command::StartBroker { broker: of } => {
@@ -178,7 +180,7 @@ fn always_there(run: &Run<'_>, broker: BrokerId) -> Option<Change> {
     stops.or_else(|| without(run, |c| matches!(c, Command::AddBroker { name } if name == of)))
 }
 
-/// A consumer that never stands still; so it does not go on either.
+/// Returns a change that removes a consumer's hangs and resumes.
 pub(crate) fn without_hangs(run: &Run<'_>, name: &str) -> Option<Change> {
     without(run, |c| match c {
         Command::StopConsumer { name: of, how: StopKind::Hang }
@@ -187,14 +189,14 @@ pub(crate) fn without_hangs(run: &Run<'_>, name: &str) -> Option<Change> {
     })
 }
 
-/// The run without some commands.
+/// Returns a change that removes the commands matching `gone`.
 pub(crate) fn without(run: &Run<'_>, gone: impl Fn(&Command) -> bool) -> Option<Change> {
     let all = run.journal.iter().enumerate();
     let gone: Vec<u32> = all.filter(|(_, (_, c))| gone(c)).map(|(i, _)| i as u32).collect();
     (!gone.is_empty()).then_some(Change::Without(gone))
 }
 
-/// A setting that a group has from its creation on.
+/// Returns a change that applies a setting from a consumer group's creation.
 pub(crate) fn at_creation(run: &Run<'_>, group: GroupId, setting: GroupSetting) -> Option<Change> {
     let of = run.world.shared.group(group).name.clone();
     let at_ms = run.journal.iter().find_map(|(at_ms, c)| match c {

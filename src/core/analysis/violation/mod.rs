@@ -1,4 +1,5 @@
-//! Why an order was broken: the pair, the first guilty step, the two chains that met.
+//! Explains invariant violations: the messages involved, the root cause, and the causal chain of
+//! each message.
 
 mod fixes;
 mod report;
@@ -24,58 +25,58 @@ use crate::counterfactual::Counterfactual;
 use crate::explain::causes::Chain;
 use crate::explain::{Cause, Rule, Run};
 
-/// An explained violation of the order of a message group, or of the one owner of a queue.
+/// An explained violation of message group order or of single queue ownership.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ViolationExplanation {
     /// The violation.
     pub violation: Violation,
-    /// The message that should have been finished first; None for two owners.
+    /// The message that should have finished first; `None` for two owners.
     pub earlier: Option<MsgId>,
-    /// The message that was begun too early.
+    /// The message that was started too early.
     pub later: MsgId,
-    /// What made it possible.
+    /// The root cause.
     pub guilt: RootCause,
-    /// The first guilty step: index of a fact.
+    /// Index of the fact at which the root cause took effect.
     pub step: u32,
-    /// The rule that says what would have kept it.
+    /// The rule involved.
     pub rule: Rule,
-    /// What led to the earlier message being unfinished, the newest first.
+    /// Causal chain of the earlier message being unfinished, newest first.
     pub earlier_causes: Vec<Cause>,
-    /// What led to the later one being begun, the newest first.
+    /// Causal chain of the later message being started, newest first.
     pub later_causes: Vec<Cause>,
-    /// What might have kept it, not yet tried.
+    /// Unverified candidate fixes.
     pub would_keep: Vec<Counterfactual>,
 }
 
-/// What made a violation possible.
+/// The root cause of a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[allow(missing_docs, reason = "the fields are what their names say")]
 pub enum RootCause {
-    /// The pair lies in two queues: the producer goes round robin.
+    /// The messages are in different queues because the producer uses round-robin.
     RoundRobin { producer: ProducerId },
-    /// The pair lies in two queues: several messages were sent in one request.
+    /// The messages are in different queues because several were sent in one request.
     ManyInRequest { producer: ProducerId },
-    /// The pair lies in two queues: the number of queues changed between the sends.
+    /// The messages are in different queues because the queue count changed between the sends.
     QueuesChanged { topic: TopicId },
-    /// The pair lies in two queues: a broker came or went between the sends.
+    /// The messages are in different queues because a broker joined or left between the sends.
     BrokersChanged { broker: BrokerId },
-    /// The pair lies in two queues: two producers choose differently.
+    /// The messages are in different queues because two producers select queues differently.
     DifferentChoice { first: ProducerId, second: ProducerId },
-    /// A concurrent listener takes what it gets.
+    /// A concurrent listener processes messages in any order.
     ConcurrentListener { group: GroupId },
-    /// A concurrent listener sent the failed message back, and it comes again later.
+    /// A concurrent listener sent the failed message back for later redelivery.
     SentBack { group: GroupId },
-    /// An ordered message reached the limit, and the broker of this release put it into the retry topic.
+    /// An ordered message reached the retry limit, and this release moved it to the retry topic.
     ToRetryTopic { group: GroupId, msg: MsgId },
     /// The consumer group is not ordered (`consumeMessageOrderly`).
     UnorderedGroup { group: GroupId },
-    /// The same, and the message came back by the retry topic.
+    /// The consumer group is not ordered, and the message was redelivered through the retry topic.
     CameBack { group: GroupId },
-    /// A reset of the offset skipped the unfinished message.
+    /// An offset reset skipped the unfinished message.
     Reset { group: GroupId },
     /// Another consumer took the queue over while a listener was running.
     TakenOver { from: ClientId, by: ClientId },
-    /// The application held several messages and did not handle them one by one.
+    /// The application held several messages and did not process them serially.
     Application { client: ClientId },
 }
 
@@ -112,11 +113,11 @@ fn broke(
     let group = violation.group;
     let end = until(run, violation);
     let before = Run { facts: &run.facts[..end], ..*run };
-    // What a group did with it after it was begun too early is another story.
+    // Ignore what happened to the message after its premature start.
     let too_early = started(run, violation).map_or(end, |begun| begun as usize + 1);
     let begun = Run { facts: &run.facts[..too_early], ..*run };
     let mut later_chain = chain(&begun, later, group, step);
-    // Who goes on with what it had begun long ago does it now.
+    // For a call started before a hang, the overlap begins when the consumer resumes.
     let joins = started(run, violation).filter(|fact| later_chain.iter().all(|c| c.fact != *fact));
     later_chain.extend(joins.map(|fact| Cause { fact, command: None }));
     ViolationExplanation {
@@ -132,12 +133,12 @@ fn broke(
     }
 }
 
-/// Number of facts up to the end of the violation's event.
+/// Returns the number of facts up to the end of the violation's event.
 fn until(run: &Run<'_>, violation: &Violation) -> usize {
     run.facts.partition_point(|r| r.event <= violation.event)
 }
 
-/// The fact by which a group first began a message.
+/// Returns the fact in which a consumer group first started a message.
 fn first_begun(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<u32> {
     let mine = |c: ClientId| run.world.clients.get(c.index()).is_some_and(|p| p.group() == group);
     let list = run.ledger.message(msg, run.facts.len());
@@ -148,9 +149,9 @@ fn first_begun(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<u32> {
     })
 }
 
-/// The fact by which the later message was begun too early: that of the violation, or an earlier one
-/// where the violation is the late beginning of the message that should have come first; of two owners also that by
-/// which the second one goes on with what it had begun before it stood still.
+/// Returns the fact that started the later message too early. It precedes the violation if that was
+/// detected only when the earlier message started. For two owners it may instead be the second
+/// owner's resume from a hang.
 fn started(run: &Run<'_>, violation: &Violation) -> Option<u32> {
     let from = run.facts.partition_point(|r| r.event < violation.event);
     let in_event = |of: Option<MsgId>| {
@@ -173,9 +174,9 @@ fn started(run: &Run<'_>, violation: &Violation) -> Option<u32> {
     }
 }
 
-/// The facts that show a violation: where the two messages were stored, when they lie in two queues, how
-/// the later one was begun too early, and what the earlier one was at then: its last call before it, or
-/// its first one where that came afterwards. For two owners the two calls that overlap.
+/// Returns the facts that demonstrate a violation: the stores of both messages if their queues
+/// differ, the premature start of the later one, and the earlier one's last call before that (or
+/// else its first call after). For two owners, it returns the two overlapping calls.
 pub(crate) fn evidence(run: &Run<'_>, broke: &ViolationExplanation) -> Vec<u32> {
     let violation = &broke.violation;
     let Some(begun) = started(run, violation) else { return vec![broke.step] };
@@ -208,7 +209,7 @@ fn last(run: &Run<'_>, list: &[u32], is_it: impl Fn(&Fact) -> bool) -> Option<u3
     list.iter().rev().copied().find(|i| run.facts.get(*i as usize).is_some_and(|r| is_it(&r.fact)))
 }
 
-/// Where a message was first stored under its own topic, and by which fact.
+/// Returns the fact and queue of a message's first store in its own topic.
 fn stored(run: &Run<'_>, msg: MsgId, count: usize) -> Option<(u32, MessageQueue)> {
     let topic = run.world.shared.message(msg).topic;
     run.ledger.message(msg, count).iter().find_map(|i| match run.facts.get(*i as usize)?.fact {
@@ -217,7 +218,7 @@ fn stored(run: &Run<'_>, msg: MsgId, count: usize) -> Option<(u32, MessageQueue)
     })
 }
 
-/// The offset of a stored message.
+/// Returns the offset recorded in a `MessageStored` fact.
 fn place_in_queue(run: &Run<'_>, stored: u32) -> u32 {
     match run.facts.get(stored as usize).map(|r| r.fact) {
         Some(Fact::MessageStored { offset, .. }) => offset,
@@ -225,7 +226,7 @@ fn place_in_queue(run: &Run<'_>, stored: u32) -> u32 {
     }
 }
 
-/// What led to a message's place in a violation.
+/// Returns the causal chain of one message in a violation.
 fn chain(run: &Run<'_>, msg: MsgId, group: GroupId, step: u32) -> Vec<Cause> {
     let mut chain = Chain { run, facts: Vec::new() };
     let mine = |c: ClientId| run.world.clients.get(c.index()).is_some_and(|p| p.group() == group);
@@ -247,7 +248,7 @@ fn chain(run: &Run<'_>, msg: MsgId, group: GroupId, step: u32) -> Vec<Cause> {
             |f| matches!(f, Fact::QueueAdded { client, .. } if mine(*client)),
         );
     }
-    // What the producer learned before it sent the message.
+    // Include the producer's last route change before the message was stored.
     let producer = Party::Producer(run.world.shared.message(msg).producer);
     let sent = stored(run, msg, run.facts.len()).map_or(0, |(fact, _)| fact as usize);
     let route = run.facts[..sent]
@@ -259,7 +260,7 @@ fn chain(run: &Run<'_>, msg: MsgId, group: GroupId, step: u32) -> Vec<Cause> {
     chain.finish()
 }
 
-/// A chain with the command behind what made the violation possible, where there is one.
+/// Extends a chain with the command behind the root cause, if there is one.
 fn with_root(run: &Run<'_>, causes: Vec<Cause>, guilt: &RootCause) -> Vec<Cause> {
     let mut chain = Chain { run, facts: causes.iter().map(|cause| cause.fact).collect() };
     let names = &run.world.shared.names;
@@ -295,7 +296,7 @@ fn with_root(run: &Run<'_>, causes: Vec<Cause>, guilt: &RootCause) -> Vec<Cause>
 }
 
 impl RootCause {
-    /// The rule that was left.
+    /// Returns the rule involved in this root cause.
     pub fn rule(&self) -> Rule {
         match self {
             Self::RoundRobin { .. }

@@ -1,4 +1,4 @@
-//! Any broken guarantee as a story: the messages, the instant, the steps that led there.
+//! Reports on a violation of any guarantee: the messages, the time, and the steps that led to it.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{GroupId, MsgId};
@@ -16,28 +16,28 @@ use crate::diagnose::Problem;
 use crate::explain::{Cause, Rule, Run};
 use crate::index::FactIndex;
 
-/// A broken guarantee with what led to it.
+/// A guarantee violation with its causes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ViolationReport {
-    /// What was broken, when and by which messages.
+    /// The violated guarantee, the time and the messages.
     pub breach: Breach,
-    /// The first guilty step: index of a fact.
+    /// Index of the fact at which the root cause took effect.
     pub step: u32,
-    /// What made it possible, where that is known.
+    /// The underlying problem, if known.
     pub problem: Option<Problem>,
-    /// The rule that says what would have kept it.
+    /// The rule involved.
     pub rule: Rule,
-    /// What led to the message that it happened to, the newest first.
+    /// Causal chain of the affected message, newest first.
     pub later: Vec<Cause>,
-    /// What led to the message that should have come first, the newest first; empty where one message
-    /// is the whole story.
+    /// Causal chain of the message that should have come first, newest first. Empty if only one
+    /// message is involved.
     pub earlier: Vec<Cause>,
-    /// What might have kept it, not yet tried.
+    /// Unverified candidate fixes.
     pub would_keep: Vec<Counterfactual>,
 }
 
-/// The story of a breach. The present of the session must not be before it, and the ledger must have
-/// read its facts.
+/// Builds the report for a breach. The session must be at or after the breach, and `ledger` must be
+/// up to date with its facts.
 pub fn violation_report(
     session: &Session,
     ledger: &FactIndex,
@@ -68,7 +68,7 @@ pub fn violation_report(
     let (problem, rule, step) = blame(session, &before, breach, moment);
     let step = step.unwrap_or(moment);
     let told = |msg: MsgId| {
-        // On the way to the broker no consumer has a part in it.
+        // A breach on the send path involves no consumer.
         let mut facts = match breach.group {
             Some(group) => chain(&before, msg, group, step),
             None => sent(&before, msg),
@@ -90,7 +90,7 @@ pub fn violation_report(
     })
 }
 
-/// Whether a violation that the checks found is this breach.
+/// Whether an invariant violation corresponds to this breach.
 fn is_of(violation: &Violation, breach: &Breach) -> bool {
     let same = match violation.broken {
         ViolationKind::Order { earlier, later, .. } => {
@@ -102,7 +102,8 @@ fn is_of(violation: &Violation, breach: &Breach) -> bool {
     same && violation.event == breach.event && Some(violation.group) == breach.group
 }
 
-/// The fact of the breach: of its event the last one about one of its messages that is of its kind.
+/// Returns the fact of a breach: the last one in its event that has the right kind and concerns one
+/// of its messages.
 fn moment(run: &Run<'_>, breach: &Breach) -> Option<u32> {
     let from = run.facts.partition_point(|r| r.event < breach.event);
     let about = |record: &FactRecord| {
@@ -127,7 +128,7 @@ fn moment(run: &Run<'_>, breach: &Breach) -> Option<u32> {
     Some((from + own) as u32)
 }
 
-/// What made a breach possible, the rule that was left, and the first guilty step.
+/// Returns the underlying problem of a breach, the rule involved, and the root cause's fact index.
 fn blame(
     session: &Session,
     run: &Run<'_>,
@@ -161,7 +162,8 @@ fn blame(
     }
 }
 
-/// What let the later message come before the earlier one: looked for where the later one was begun.
+/// Returns the root cause of the later message overtaking the earlier one, as of the later one's
+/// first call.
 fn overtaken(
     run: &Run<'_>,
     breach: &Breach,
@@ -175,7 +177,7 @@ fn overtaken(
     guilt(run, &violation, group, earlier, breach.msg)
 }
 
-/// How a message came into its queue.
+/// Returns the causal chain of a message's send path.
 fn sent(run: &Run<'_>, msg: MsgId) -> Vec<Cause> {
     let mut chain = super::Chain { run, facts: Vec::new() };
     chain.last_of_message(msg, |f| matches!(f, Fact::SendStarted { .. }));

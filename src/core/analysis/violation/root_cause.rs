@@ -1,4 +1,4 @@
-//! What made it possible that a message came before one that was stored earlier, and which step did.
+//! Root cause analysis for a message that was processed before one stored earlier.
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MsgId, Party};
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
@@ -11,7 +11,8 @@ use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, PopFact, SimpleMode};
 use super::{last, place_in_queue, started, stored, until, RootCause};
 use crate::explain::{config_history, resets, Run};
 
-/// What made it possible that `later` began before `earlier` was finished, and the guilty step.
+/// Returns why `later` started before `earlier` was finished, and the index of the fact
+/// responsible.
 pub(super) fn guilt(
     run: &Run<'_>,
     violation: &Violation,
@@ -86,8 +87,8 @@ pub(super) fn guilt(
     Some((RootCause::Application { client }, started))
 }
 
-/// Whether an ordered group hands a message out, by the fact `popped`, and its consumer, which keeps the setting
-/// that it read when it started, calls the listener for one after the other.
+/// Whether the consumer group was ordered both at fact `popped` and when the consumer read that
+/// setting. A push consumer reads it once, at startup.
 /// Source: `PushConsumerImpl.createConsumeService`.
 fn hands_out_in_order(run: &Run<'_>, (group, client): (GroupId, ClientId), popped: u32) -> bool {
     let push = run.world.clients.get(client.index()).and_then(Process::grpc);
@@ -101,8 +102,8 @@ fn hands_out_in_order(run: &Run<'_>, (group, client): (GroupId, ClientId), poppe
         .all(|fact| config_history::is_ordered_at(run, group, fact as usize + 1))
 }
 
-/// How a group that is not ordered began a message too early: the other one had failed and was left to the
-/// retry topic, or it was handed out beside it.
+/// Returns the root cause in an unordered consumer group: the earlier message failed and went to
+/// the retry topic, or both messages were in flight at once.
 fn unordered(
     run: &Run<'_>,
     (group, of_earlier): (GroupId, &[u32]),
@@ -115,7 +116,7 @@ fn unordered(
         of_earlier,
         |f| matches!(f, Fact::Pop(PopFact::Revived { group: of, .. }) if *of == group),
     );
-    // It failed before the other one was begun, and was left to the retry topic.
+    // The earlier message failed before the later one started, and went to the retry topic.
     let failed = last(run, of_earlier, |f| {
         matches!(f, Fact::HandlingStarted { .. } | Fact::Pop(PopFact::AttemptFailed { .. }))
     });
@@ -126,15 +127,15 @@ fn unordered(
         return (RootCause::CameBack { group }, failed);
     }
     let step = popped.unwrap_or(started);
-    // It came back before the other one was even handed out: the retry topic lost the order.
+    // If it was revived before the later one was popped, the retry topic broke the order.
     match back.filter(|back| *back < step) {
         Some(back) => (RootCause::CameBack { group }, back),
         None => (RootCause::UnorderedGroup { group }, step),
     }
 }
 
-/// The fact by which a message came into the retry topic after its last call by a classic consumer of
-/// the group had failed, and which its queue then went on without; `before`: a fact before which it was.
+/// Returns the fact, before `before`, that moved a message to the retry topic after it failed in a
+/// classic consumer, letting its queue continue without it.
 fn to_retry_topic(run: &Run<'_>, group: GroupId, msg: MsgId, before: u32) -> Option<u32> {
     let mine = |c: ClientId| run.world.clients.get(c.index()).is_some_and(|p| p.group() == group);
     let retry = run.world.shared.group(group).retry_topic;
@@ -142,7 +143,7 @@ fn to_retry_topic(run: &Run<'_>, group: GroupId, msg: MsgId, before: u32) -> Opt
     list.reverse();
     let fact = |i: &u32| run.facts.get(*i as usize).map(|r| r.fact);
     let mut back = None;
-    // Without autocommit what is taken waits for a COMMIT, and the next one follows all the same.
+    // With autocommit off, the queue moves on without an acknowledgement.
     let mut counted = !config_history::group_at(run, group, before as usize).auto_commit;
     for index in list {
         match fact(&index)? {
@@ -167,11 +168,11 @@ fn to_retry_topic(run: &Run<'_>, group: GroupId, msg: MsgId, before: u32) -> Opt
     None
 }
 
-/// True when a SimpleConsumer got both messages by one receive: what comes first is then its
-/// application's business.
+/// Whether a scripted `SimpleConsumer` got both messages in one receive, which leaves their order
+/// to the application.
 fn in_one_receive(run: &Run<'_>, client: ClientId, pair: (MsgId, MsgId), count: usize) -> bool {
     let process = run.world.clients.get(client.index()).and_then(|p| p.grpc());
-    // A loop handles what it has one by one.
+    // A receive loop processes its messages serially, so only scripted consumers qualify.
     let by_hand = process.is_some_and(|c| matches!(c.kind, GrpcKind::Simple(SimpleMode::Scripted)));
     let event = |msg: MsgId| {
         let list = run.ledger.message(msg, count);
@@ -182,7 +183,7 @@ fn in_one_receive(run: &Run<'_>, client: ClientId, pair: (MsgId, MsgId), count: 
     by_hand && event(pair.0).is_some() && event(pair.0) == event(pair.1)
 }
 
-/// Why two messages lie in two queues; `stores` are the facts by which they came there.
+/// Returns why two messages are in different queues. `stores` are the facts that stored them.
 pub(crate) fn scattered(run: &Run<'_>, pair: (MsgId, MsgId), stores: (u32, u32)) -> RootCause {
     let shared = &run.world.shared;
     let by = |msg: MsgId| shared.message(msg).producer;
@@ -219,7 +220,7 @@ pub(crate) fn scattered(run: &Run<'_>, pair: (MsgId, MsgId), stores: (u32, u32))
             Command::UpdateTopic { name: of, .. } if of == name => {
                 return RootCause::QueuesChanged { topic };
             }
-            // The queues that a configuration names stay the same, whatever brokers there are.
+            // An order conf fixes the queue list, whichever brokers are up.
             Command::StopBroker { .. }
             | Command::StartBroker { .. }
             | Command::AddBroker { .. }
@@ -238,8 +239,8 @@ pub(crate) fn scattered(run: &Run<'_>, pair: (MsgId, MsgId), stores: (u32, u32))
     RootCause::DifferentChoice { first: by(first), second: by(second) }
 }
 
-/// Whether the queues changed for somebody between two sends by a command, which is done at a fact: after the first
-/// of them, or before it while one of the senders went on by what it had known.
+/// Whether the command at fact `command` changed the queue list between two sends: it came after
+/// the first, or before it while a producer still used the old route.
 fn changes_choice(
     run: &Run<'_>,
     command: u32,
@@ -268,8 +269,8 @@ fn changes_choice(
     })
 }
 
-/// Whether an order configuration named the queues of a topic before a fact, for its producers of the classic stack:
-/// a proxy does not look at it.
+/// Whether a topic had an order conf before a fact. It applies only to classic producers; a proxy
+/// ignores it.
 fn has_order_conf(run: &Run<'_>, topic: &str, before: u32) -> bool {
     let all = (0..).zip(run.journal).filter_map(|(index, (_, command))| match command {
         Command::SetOrderConf { topic: of, conf } if of == topic => {

@@ -1,4 +1,4 @@
-//! What would have kept two consumers of a group from working on one queue at once.
+//! Candidate fixes for two consumers of one group processing a queue at the same time.
 
 use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, MsgId, Party};
 use lockstep_sim::base::listener::ListenerKind;
@@ -12,11 +12,11 @@ use crate::explain::faults::{self, Fault};
 use crate::explain::{config_history, Run};
 use crate::guarantee::Missing;
 
-/// A stop is told to wait for its listeners in steps of so many ms.
+/// Granularity of the suggested `awaitTerminationMillisWhenShutdown`, in ms.
 const AWAIT_STEP_MS: Ms = 60_000;
 
-/// What keeps `by` from a queue while `from` is still at work on it: the setting, and the change of this
-/// run. It depends on how the queue came from the one to the other.
+/// Returns the missing setting and the change that keep `by` off a queue while `from` is still
+/// processing it. Both depend on how the queue changed owners.
 pub(crate) fn apart(
     run: &Run<'_>,
     from: ClientId,
@@ -24,7 +24,7 @@ pub(crate) fn apart(
 ) -> (Option<Missing>, Option<Change>) {
     let Some(process) = run.world.clients.get(from.index()) else { return (None, None) };
     let group = process.group();
-    // Of different stacks nothing keeps the one from what the other has: the lock binds one of them only.
+    // Nothing separates a classic and a gRPC consumer, since the lock binds only the former.
     let other = run.world.clients.get(by.index());
     if other.is_some_and(|other| other.grpc().is_some() != process.grpc().is_some()) {
         return (None, None);
@@ -43,18 +43,19 @@ pub(crate) fn apart(
         let waits = at_creation(run, group, GroupSetting::AwaitTerminationMs(await_ms));
         return (Some(Missing::AwaitTermination(group)), waits);
     }
-    // Nobody stopped: the queue moved by a rebalance. A concurrent listener is not waited for, and there
-    // is no lock that the other one would have to get.
+    // No consumer stopped, so a rebalance moved the queue. With a concurrent listener, the old
+    // owner does not wait for its calls and the new one needs no lock.
     let concurrent = run.world.shared.group(group).listener == ListenerKind::Concurrent;
     if concurrent && !overlap.is_long(run, from) {
         return (Some(Missing::OrderlyListener(group)), orderly_listener(run, group));
     }
-    // An orderly one is waited for in one round, then its lock is given back by force, or runs out
-    // unrenewed.
+    // An orderly listener is awaited for one rebalance; then its lock is released by force or
+    // expires.
     (None, connected(run, [from, by], overlap.begun).or_else(|| Some(shorter(run, overlap.msg))))
 }
 
-/// What kept two consumers from their brokers before a fact, for as long as a lock lives, left out.
+/// Returns a change that removes the partitions and broker outages affecting either consumer within
+/// one lock lease before a fact.
 fn connected(run: &Run<'_>, both: [ClientId; 2], begun: u32) -> Option<Change> {
     let at_ms = run.facts.get(begun as usize)?.at_ms;
     let live_ms = config_history::model_at(run, begun as usize).rebalance_lock_max_live_time_ms;
@@ -67,17 +68,17 @@ fn connected(run: &Run<'_>, both: [ClientId; 2], begun: u32) -> Option<Change> {
     (!commands.is_empty()).then_some(Change::Without(commands))
 }
 
-/// Two calls at once.
+/// Two overlapping listener calls.
 struct Overlap {
-    /// The message that the first consumer was still handling.
+    /// The message that the first consumer was still processing.
     msg: MsgId,
-    /// The fact by which the second one began.
+    /// The fact that started the second call.
     begun: u32,
 }
 
 impl Overlap {
-    /// How long a stop of the first consumer has to wait, in ms, so that its call is over: it waits twice, see
-    /// `ThreadUtils.shutdownGracefully`.
+    /// Returns the shutdown wait, in ms, that lets the first consumer's call finish. Shutdown waits
+    /// twice; see `ThreadUtils.shutdownGracefully`.
     fn await_ms(&self, run: &Run<'_>, from: ClientId) -> Ms {
         let at_ms = |fact: u32| run.facts[fact as usize].at_ms;
         let name = &run.world.shared.names.clients[from.index()];
@@ -92,7 +93,7 @@ impl Overlap {
         let ended = list.into_iter().find(|fact| {
             *fact > self.begun && matches!(run.facts[*fact as usize].fact, Fact::HandlingEnded { client, .. } if client == from)
         });
-        // A call that still runs says when it will be over.
+        // A call that is still running has a scheduled end time.
         let calls = run.world.clients.get(from.index()).and_then(Process::classic);
         let calls = calls.map_or(&[][..], |client| &client.calls);
         let runs = calls.iter().find(|call| call.batch.iter().any(|m| m.msg == self.msg));
@@ -101,7 +102,8 @@ impl Overlap {
         (left_ms / 2 / AWAIT_STEP_MS + 1) * AWAIT_STEP_MS
     }
 
-    /// Whether the call of the first consumer outlasts a round, for which an orderly listener waits.
+    /// Whether the first consumer's call outlasts the rebalance interval for which an orderly
+    /// listener is awaited.
     fn is_long(&self, run: &Run<'_>, from: ClientId) -> bool {
         let of = |i: u32| run.facts.get(i as usize);
         let ends = |f: &Fact| matches!(f, Fact::HandlingEnded { client, .. } if *client == from);
@@ -119,7 +121,7 @@ impl Overlap {
     }
 }
 
-/// The first time that `by` began a message of a queue while `from` was at work on it.
+/// Returns the first time that `by` started a message of a queue that `from` was processing.
 fn overlap(run: &Run<'_>, from: ClientId, by: ClientId) -> Option<Overlap> {
     let mut open: Vec<(MessageQueue, MsgId)> = Vec::new();
     for (index, record) in run.facts.iter().enumerate() {
@@ -135,7 +137,7 @@ fn overlap(run: &Run<'_>, from: ClientId, by: ClientId) -> Option<Overlap> {
                     return Some(Overlap { msg: *msg, begun: index as u32 });
                 }
             }
-            // Who goes on after a standstill is at work again, on what it had.
+            // A consumer that resumes from a hang continues its interrupted calls.
             Fact::ConsumerResumed { client } if client == by => {
                 if let Some((_, msg)) = open.first() {
                     return Some(Overlap { msg: *msg, begun: index as u32 });
@@ -147,7 +149,7 @@ fn overlap(run: &Run<'_>, from: ClientId, by: ClientId) -> Option<Overlap> {
     None
 }
 
-/// The fact by which a consumer began the message of a queue that it was handling at a fact.
+/// Returns the start fact of a consumer's call on a queue that was running at fact `before`.
 pub(super) fn open_call(
     run: &Run<'_>,
     (client, queue): (ClientId, MessageQueue),
@@ -170,7 +172,7 @@ pub(super) fn open_call(
     open.first().map(|(index, _)| *index)
 }
 
-/// Whether a process ended, or came to stand still, in a way before a fact.
+/// Whether a process stopped or hung in the given way before a fact.
 fn stopped(run: &Run<'_>, client: ClientId, wanted: StopKind, before: u32) -> bool {
     let mut facts = run.ledger.newest_of_client(client, before as usize);
     facts.any(|i| {
@@ -179,7 +181,7 @@ fn stopped(run: &Run<'_>, client: ClientId, wanted: StopKind, before: u32) -> bo
     })
 }
 
-/// The work for a message takes no time.
+/// Returns a change that makes the listener take no time for a message.
 fn shorter(run: &Run<'_>, msg: MsgId) -> Change {
     let shared = &run.world.shared;
     let rule = HandlerRule {

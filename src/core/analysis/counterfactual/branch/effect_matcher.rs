@@ -1,4 +1,4 @@
-//! What the effect of a change looks like among the facts of a run.
+//! Recognizes the intended effect of a change among the facts of a run.
 
 use lockstep_sim::base::ids::{GroupId, MsgId};
 use lockstep_sim::monitor::invariants::ViolationKind;
@@ -11,7 +11,7 @@ use lockstep_sim::world::World;
 
 use crate::counterfactual::Effect;
 
-/// What an effect looks like in any run of the same names.
+/// An [`Effect`] expressed in names instead of ids, so that it also matches in a replayed run.
 pub(super) enum Sign {
     Handled(Label, String),
     Finished(Label, String),
@@ -21,22 +21,22 @@ pub(super) enum Sign {
     Broken(String, String),
 }
 
-/// Whether the applications of a group get messages by hand, every one of them that runs: what they are
-/// given counts as begun, and what they do with it then is theirs.
+/// Whether a consumer group has running consumers and all of them are scripted `SimpleConsumer`s.
+/// For these, receiving a message counts as starting to process it.
 pub fn gets_by_hand(world: &World, group: GroupId) -> bool {
     let is_of = |c: &&Process| c.group() == group && !matches!(c.status(), Status::Ended(_));
     let mut running = world.clients.iter().filter(is_of).peekable();
     running.peek().is_some() && running.all(|c| is_by_hand(world, c.id()))
 }
 
-/// Whether an application gets messages by hand: what it is given it handles.
+/// Whether a consumer is a scripted `SimpleConsumer`, for which receiving counts as processing.
 pub(crate) fn is_by_hand(world: &World, client: lockstep_sim::base::ids::ClientId) -> bool {
     let client = world.clients.get(client.index()).and_then(Process::grpc);
     client.is_some_and(|c| matches!(c.kind, GrpcKind::Simple(SimpleMode::Scripted)))
 }
 
-/// Whether a message waits under a delay level: a client that counts it as consumed has only parted with
-/// it, as orderly ones do from 5.0.0 to 5.1.0 when the attempts are used up.
+/// Whether a message is waiting under a delay level, so that an acknowledgement has not finished
+/// it. Orderly consumers from 5.0.0 to 5.1.0 send a message there when its attempts are exhausted.
 fn comes_back(world: &World, msg: MsgId) -> bool {
     world.brokers.iter().any(|broker| {
         let levels = 1..=broker.delay.table.max_level().clamp(0, 255) as u8;

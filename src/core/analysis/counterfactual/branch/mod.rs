@@ -1,4 +1,4 @@
-//! Trying a change: the same run once as it is and once with the change, compared.
+//! Verifies a change by simulating the run with and without it and comparing the results.
 
 mod effect_matcher;
 
@@ -19,35 +19,36 @@ use lockstep_sim::world::World;
 use super::{Change, Counterfactual, Effect};
 use crate::explain::Explanation;
 
-/// How far behind the present a branch is followed, in ms of virtual time.
+/// Virtual time for which a branch is simulated beyond the current time, in ms.
 pub const HORIZON_MS: Ms = 600_000;
-/// Most events that a branch takes; what has not happened by then is not claimed.
+/// Maximum number of events simulated in a branch. A later effect counts as not occurring.
 pub const MAX_BRANCH_EVENTS: u32 = 60_000;
 
-/// How long behind the present a change is looked at for what it breaks, in ms.
+/// Time beyond the current time in which a change is checked for new violations, in ms.
 const AFTER_MS: Ms = 120_000;
 
-/// A change that takes away less than one part in so many of what is left to wait is no help.
+/// A change must save more than `1 / LEAST_HELP` of the remaining wait to count as a fix.
 const LEAST_HELP: Ms = 20;
 
-/// What came of trying a change.
+/// The result of simulating a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Attempt {
-    /// It does what it says, and that is worth it.
+    /// Whether the change has its intended effect, significantly earlier and without new
+    /// violations.
     pub works: bool,
-    /// When the effect comes with the change; None = not within the horizon.
+    /// Time of the effect with the change; `None` if it does not occur within [`HORIZON_MS`].
     pub with_ms: Option<Ms>,
-    /// When it comes without.
+    /// Time of the effect without the change.
     pub without_ms: Option<Ms>,
 }
 
-/// Tries a change in a branch. The session itself stays as it is.
+/// Simulates a change in a branch, leaving the session unmodified.
 pub fn attempt(session: &Session, one: &Counterfactual) -> Attempt {
     Branch { session, world: session.world() }.attempt(one, &mut Vec::new())
 }
 
-/// The counterfactuals of an explanation that do what they say, with what came of trying them, at the
-/// present event. For a clock that stands behind it there is [`verified_fixes_at`].
+/// Returns the counterfactuals of an explanation that work at the current event, with their
+/// results. Use [`verified_fixes_at`] if the clock has advanced past that event.
 pub fn verified_fixes(
     session: &Session,
     explanation: &Explanation,
@@ -55,9 +56,9 @@ pub fn verified_fixes(
     verified_fixes_at(session, session.world(), &explanation.counterfactuals)
 }
 
-/// The same for any counterfactuals of an instant of the session, of which this is the world, waited to
-/// that instant ([`World::wait_until`]). What is given now is given as the line of a text gives it that is
-/// written for it ([`World::line_ms`]): behind all that happens at an instant which has begun.
+/// Like [`verified_fixes`], for any counterfactuals and for the session's world advanced with
+/// [`World::wait_until`]. An immediate change is scheduled like the equivalent scenario line
+/// ([`World::line_ms`]): after all events of a millisecond that has already begun.
 pub fn verified_fixes_at(
     session: &Session,
     world: &World,
@@ -69,10 +70,11 @@ pub fn verified_fixes_at(
     tried.filter(|(_, attempt)| attempt.works).collect()
 }
 
-/// When effects come in the run as it is, for changes at the present and for those of a run anew.
+/// Cached effect times in the unchanged run, keyed by effect and by whether the change is
+/// immediate.
 type Known = Vec<((Effect, bool), Option<Ms>)>;
 
-/// Where branches leave the run.
+/// The point in a run from which branches start.
 struct Branch<'a> {
     session: &'a Session,
     world: &'a World,
@@ -91,7 +93,7 @@ impl Branch<'_> {
         let past = self.past(one);
         let with_ms = self.changed(one, until_ms, past);
         let works = match (one.effect, with_ms, without_ms) {
-            // Kept: the instant is that of the first break.
+            // For `OrderKept`, the times are those of the first order violation.
             (Effect::OrderKept { .. }, with_ms, without_ms) => {
                 with_ms.is_none() && without_ms.is_some()
             }
@@ -106,8 +108,8 @@ impl Branch<'_> {
         Attempt { works, with_ms, without_ms }
     }
 
-    /// Whether a run that begins anew with a change breaks what it kept without it, up to some time behind the
-    /// present: speed is not bought with two owners.
+    /// Whether replaying with the change introduces a new kind of violation, up to [`AFTER_MS`]
+    /// after the current time. A speed-up must not cause two queue owners, for example.
     fn breaks_anew(&self, one: &Counterfactual) -> bool {
         if one.change.is_now() || matches!(one.effect, Effect::OrderKept { .. }) {
             return false;
@@ -130,8 +132,9 @@ impl Branch<'_> {
         breaks_anew(&play(before), &after)
     }
 
-    /// How often what the effect looks like was there up to the present, where the run begins anew: it
-    /// was not the last word, since it is still wanted now (a reset, an attempt that failed).
+    /// Counts the occurrences of the effect up to the current event, which a replay must skip. They
+    /// did not finish the message (a reset or a failed attempt followed), since the effect is still
+    /// wanted.
     fn past(&self, one: &Counterfactual) -> usize {
         if one.change.is_now() || matches!(one.effect, Effect::OrderKept { .. }) {
             return 0;
@@ -141,7 +144,7 @@ impl Branch<'_> {
         past.filter(|r| sign.shows(self.world, &r.fact)).count()
     }
 
-    /// When the effect comes in the run as it is, from the present on.
+    /// Returns the next time of the effect in the unchanged run.
     fn unchanged(&self, one: &Counterfactual, until_ms: Ms) -> Option<Ms> {
         let (session, world) = (self.session, self.world);
         let (sign, event) = (Sign::of(world, one.effect), world.event());
@@ -153,7 +156,7 @@ impl Branch<'_> {
         follow(world.clone(), (session.journal(), 0), &sign, until_ms)
     }
 
-    /// When the effect comes with the change; in a run that begins anew after `past` times.
+    /// Returns the time of the effect with the change. A replay skips the first `past` occurrences.
     fn changed(&self, one: &Counterfactual, until_ms: Ms, past: usize) -> Option<Ms> {
         let session = self.session;
         let sign = Sign::of(self.world, one.effect);
@@ -176,15 +179,15 @@ impl Branch<'_> {
     }
 }
 
-/// The run with a change, from its beginning: the whole run as it would have been, to be looked at
-/// beside the run as it is. A change that is given now, at the instant `now_ms` of the session's clock
-/// in ms, is given as the line gives it that is written for it: see [`verified_fixes_at`].
+/// Returns a new session that replays the run from the start with a change, for side-by-side
+/// comparison. An immediate change at `now_ms` is scheduled like the equivalent scenario line; see
+/// [`verified_fixes_at`].
 pub fn with(session: &Session, change: &Change, now_ms: Ms) -> Session {
     let mut journal = session.journal().to_vec();
     let mut injected = session.injected().to_vec();
     let mut model = session.model().clone();
     if let Change::Now(commands) = change {
-        // What was injected behind the present belongs to another future.
+        // Drop commands injected after the current event: they belong to an abandoned future.
         let scheduled = journal.len() - injected.len();
         let (after_event, line_ms) = before_line(session, now_ms);
         injected.retain(|i| i.after_event < session.event());
@@ -200,8 +203,8 @@ pub fn with(session: &Session, change: &Change, now_ms: Ms) -> Session {
     Session::replay(session.seed(), model, journal, injected)
 }
 
-/// The last event before a line that is written for the instant `now_ms` of a session's clock, and the
-/// instant of that line. The text's own commands of that instant come before it.
+/// Returns the last event before a scenario line added at `now_ms`, and the time of that line. The
+/// scenario's own commands at that time come first.
 fn before_line(session: &Session, now_ms: Ms) -> (u32, Ms) {
     let mut world = session.world().clone();
     world.wait_until(world.reachable(now_ms));
@@ -215,7 +218,8 @@ fn before_line(session: &Session, now_ms: Ms) -> (u32, Ms) {
     (world.event(), line_ms)
 }
 
-/// Whether a run breaks what another one keeps: an order, or the one owner of a queue, of a consumer group.
+/// Whether `after` has a kind of violation (order, or two owners) in a consumer group where
+/// `before` has none.
 pub(crate) fn breaks_anew(before: &Session, after: &Session) -> bool {
     let kinds = |session: &Session| -> BTreeSet<(bool, String)> {
         let names = &session.world().shared;
@@ -228,7 +232,7 @@ pub(crate) fn breaks_anew(before: &Session, after: &Session) -> bool {
     !kinds(after).is_subset(&kinds(before))
 }
 
-/// Makes a change that begins a run anew.
+/// Applies a change that requires a replay from the start.
 fn apply(
     change: &Change,
     journal: &mut Vec<(Ms, Command)>,
@@ -273,8 +277,8 @@ fn without(journal: &mut Vec<(Ms, Command)>, injected: &mut Vec<Injected>, gone:
     });
 }
 
-/// Follows a world until the sign shows. The last `given` commands of the journal are those of a change,
-/// which comes to nothing when one of them is refused.
+/// Steps a world until the effect occurs. The last `given` commands of the journal belong to the
+/// change; if one of them is rejected, the result is `None`.
 fn follow(
     mut world: World,
     (journal, given): (&[(Ms, Command)], usize),
@@ -296,7 +300,7 @@ fn follow(
     None
 }
 
-/// Plays a changed run from its beginning until the sign shows once more than `past` times.
+/// Replays a changed run from the start until the effect occurs for the `past + 1`-th time.
 fn anew(mut session: Session, sign: &Sign, until_ms: Ms, mut past: usize) -> Option<Ms> {
     while session.event() < MAX_BRANCH_EVENTS {
         session.next_event_at().filter(|at_ms| *at_ms <= until_ms)?;

@@ -1,5 +1,5 @@
-//! Repairs of an order, judged by the order that they leave: a change that takes one cause away and leaves the
-//! messages out of order is no help, or is told with what it leaves.
+//! Fixes for order violations, verified by the resulting order. A change that removes one cause but
+//! leaves messages out of order is discarded, or reported with the remaining inversion.
 
 use std::collections::BTreeSet;
 
@@ -18,22 +18,22 @@ use crate::index::FactIndex;
 use crate::violation;
 use crate::violation::RootCause;
 
-/// Two messages of one order, the earlier one first.
+/// Two messages of one message group, the earlier one first.
 pub(crate) type Pair = [Label; 2];
 
-/// An order that was broken: of a message group as it was stored, or as a consumer group handled it.
+/// An order violation within a message group, in storage or in a consumer group.
 #[derive(Clone, Copy)]
 pub(crate) struct Order {
     pub(crate) series: MessageGroupId,
-    /// None = as stored.
+    /// Consumer group; `None` means storage order.
     pub(crate) group: Option<GroupId>,
     /// The pair that the finding is about.
     pub(crate) pair: [MsgId; 2],
 }
 
 impl Diagnoser<'_> {
-    /// Adds a finding about an order, with those of its repairs that keep it; where none does, with those that
-    /// leave less out of order, and what they leave.
+    /// Adds an order finding with the fixes that fully restore the order. If there are none, it
+    /// gets the partial fixes and the inversion that remains.
     pub(crate) fn find_order(
         &mut self,
         symptom: Symptom,
@@ -52,8 +52,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Those of some changes after which an order is kept; else those that help, and what the first of them
-    /// leaves out of order.
+    /// Returns the changes that restore the order. If there are none, returns those that improve
+    /// it, with the pair that the first of them leaves inverted.
     fn judged(
         &self,
         order: Order,
@@ -80,7 +80,7 @@ impl Diagnoser<'_> {
             }
         }
         if !keeps.is_empty() {
-            // What a producer is to do instead, the first way says.
+            // For storage order, one suggestion for the producer is enough.
             keeps.truncate(if order.group.is_none() { 1 } else { keeps.len() });
             return (keeps, None);
         }
@@ -88,12 +88,12 @@ impl Diagnoser<'_> {
         (helps.into_iter().map(|(change, _)| change).collect(), leaves)
     }
 
-    /// The message of this run that has a label.
+    /// Returns the message of this run with the given label.
     fn named(&self, label: &Label) -> Option<MsgId> {
         self.messages().find(|msg| self.run.world.shared.label(*msg) == *label)
     }
 
-    /// Pairs of an order that are out of order in a run.
+    /// Returns the inverted pairs of this message group in a run.
     pub(crate) fn out_of_order(&self, session: &Session, order: Order) -> Vec<Pair> {
         let names = &self.run.world.shared.names;
         let of = names.order_of(order.series);
@@ -118,8 +118,8 @@ impl Diagnoser<'_> {
         pairs.filter(is_own).collect()
     }
 
-    /// All sends of a message group by one producer and one thread: by who sent the first of a pair, as they are,
-    /// or with the messages in their order.
+    /// Returns changes that send a whole message group from one thread of the producer of `by`: one
+    /// keeps the current send order, the other also sorts the messages.
     pub(crate) fn by_one_sender(&self, by: Option<MsgId>, series: MessageGroupId) -> Vec<Change> {
         let names = &self.run.world.shared.names;
         let of = names.series[series.index()].name.as_str();
@@ -144,7 +144,7 @@ impl Diagnoser<'_> {
     }
 }
 
-/// Whether something still breaks an order in a run.
+/// Whether a run still has a violation with this root cause.
 fn breaks_by(session: &Session, guilt: &RootCause) -> bool {
     let ledger = FactIndex::of(session.facts());
     let run = Run::of(session, &ledger);
@@ -152,7 +152,7 @@ fn breaks_by(session: &Session, guilt: &RootCause) -> bool {
     all.filter_map(|violation| violation::explain(&run, violation)).any(|b| b.guilt == *guilt)
 }
 
-/// A send by the first thread of a producer; None = of its own.
+/// Moves a send to the first thread of producer `by`; `None` keeps its producer.
 fn one_sender(command: &Command, by: Option<&str>) -> Command {
     let mut command = command.clone();
     if let Command::Send { producer, thread, .. } = &mut command {
@@ -164,8 +164,7 @@ fn one_sender(command: &Command, by: Option<&str>) -> Command {
     command
 }
 
-/// The same sends, with the messages of a series in their order: at each instant at which one of them is sent,
-/// it is the next one.
+/// Reorders the messages of a series by number, keeping the times of the sends.
 fn in_their_order(sends: &[(u32, Ms, Command)], series: &str) -> Vec<(u32, Ms, Command)> {
     let mut sends = sends.to_vec();
     let mut slots: Vec<(Ms, usize, usize)> = Vec::new();

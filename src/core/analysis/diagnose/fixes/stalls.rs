@@ -1,4 +1,4 @@
-//! What would have let go of a queue that was held, tried on the run anew.
+//! Fixes for stalled queues, verified by replaying the run.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, Party};
 use lockstep_sim::protocol::command::Command;
@@ -13,11 +13,11 @@ use crate::explain::{faults, Run};
 use crate::index::FactIndex;
 use crate::violation::{instead, without};
 
-/// The shortest invisible duration.
+/// Minimum invisible duration.
 const SHORTEST_MS: Ms = 10_000;
 
 impl Diagnoser<'_> {
-    /// What takes it away, tried: those changes after which nothing of the kind holds the group.
+    /// Returns the changes after which the consumer group no longer stalls for this kind of cause.
     pub(crate) fn released(&self, group: GroupId, by: Held, waited_ms: Ms) -> Vec<Change> {
         let names = &self.run.world.shared.names;
         let changes = match by {
@@ -67,20 +67,20 @@ impl Diagnoser<'_> {
         let kind = std::mem::discriminant(&by);
         let changes = changes.into_iter().flatten();
         let least_ms = match by {
-            // What remains of it is a matter of the release.
+            // Some handover delay is inherent in the RocketMQ release, so halving it is enough.
             Held::HandOver { .. } | Held::Returned { .. } => waited_ms / 2,
             _ => 0,
         };
         let holds = |after: &Session| is_held(after, (self.until_ms, least_ms), group, kind);
         let mut released = changes.filter(|change| !holds(&self.with(change)));
-        // Two settings at once are for where neither of them is enough.
+        // Combine two settings only if neither is enough alone.
         match by {
             Held::HandOver { .. } => released.next().into_iter().collect(),
             _ => released.collect(),
         }
     }
 
-    /// What answers between two parties were lost in, left out.
+    /// Returns a change that removes the faults which lost responses between two nodes.
     fn lost_answers(&self, group: GroupId, (from, to): (Party, Party)) -> Option<Change> {
         let lost = self.run.facts.iter().find(
             |r| matches!(r.fact, Fact::PacketLost { from: x, to: y } if (x, y) == (from, to)),
@@ -91,7 +91,8 @@ impl Diagnoser<'_> {
         self.left_out(&faults, |after| !is_held(after, (self.until_ms, 0), group, kind))
     }
 
-    /// A consumer with the threads that RocketMQ gives it, or twice as many.
+    /// Returns a change that raises a consumer's threads to RocketMQ's default or twice their
+    /// number, whichever is higher.
     fn more_threads(&self, client: ClientId) -> Option<Change> {
         let of = &self.run.world.shared.names.clients[client.index()];
         let most = u16::try_from(self.run.world.shared.model.consume_threads).unwrap_or(20);
@@ -104,7 +105,7 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// Requests of a kind are never refused by a proxy.
+    /// Returns a change that stops proxies from rejecting this kind of request.
     pub(crate) fn served(&self, kind: RequestKind) -> Option<Change> {
         without(
             &self.run,
@@ -112,7 +113,7 @@ impl Diagnoser<'_> {
         )
     }
 
-    /// The receives of a SimpleConsumer with the shortest invisible duration.
+    /// Returns a change that makes a `SimpleConsumer` use the minimum invisible duration.
     fn shorter_invisible(&self, client: ClientId) -> Option<Change> {
         let name = &self.run.world.shared.names.clients[client.index()];
         instead(&self.run, |command| match command {
@@ -132,25 +133,25 @@ impl Diagnoser<'_> {
     }
 }
 
-/// Rebalance rounds as often as they can be.
+/// Returns a change that rebalances every second.
 fn rounds_each_second() -> Change {
     let name = "rocketmq.client.rebalance.waitInterval".to_owned();
     Change::From { at_ms: 0, commands: vec![Command::SetConstant { name, value: 1_000 }] }
 }
 
-/// Locks are given back as soon as a queue was parted with.
+/// Returns a change that unlocks a queue as soon as it is removed.
 fn unlocks_at_once() -> Change {
     let name = "rocketmq.client.unlockDelayTimeMills".to_owned();
     Change::From { at_ms: 0, commands: vec![Command::SetConstant { name, value: 0 }] }
 }
 
-/// A queue that is not pulled leaves a client's table earlier, and is taken anew.
+/// Returns a change that lowers `pullMaxIdleTime`, so that a dropped queue is reacquired sooner.
 fn lets_go_earlier() -> Change {
     let name = "rocketmq.client.pull.pullMaxIdleTime".to_owned();
     Change::From { at_ms: 0, commands: vec![Command::SetConstant { name, value: SHORT_IDLE_MS }] }
 }
 
-/// Settings from the beginning on, all of them.
+/// Combines several settings into one change that applies from the start.
 fn together(changes: &[Change]) -> Change {
     let commands = changes.iter().flat_map(|change| match change {
         Change::From { commands, .. } => commands.clone(),
@@ -159,7 +160,7 @@ fn together(changes: &[Change]) -> Change {
     Change::From { at_ms: 0, commands: commands.collect() }
 }
 
-/// Whether a queue of a group stood still for a cause of a kind, for at least `least_ms`.
+/// Whether a queue of a consumer group stalled for at least `least_ms` from this kind of cause.
 fn is_held(
     session: &Session,
     (until_ms, least_ms): (Ms, Ms),

@@ -1,4 +1,4 @@
-//! Repairs that have to be tried: the same run with a change, looked at again.
+//! Candidate fixes that are verified by replaying the run with the change.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{MessageGroupId, Ms, MsgId, TopicId};
@@ -13,22 +13,22 @@ use crate::explain::faults::Fault;
 use crate::explain::{faults, transactions};
 use crate::violation::{instead, without};
 
-/// Most disturbances that are left out one by one.
+/// Maximum number of faults to try removing individually.
 const MAX_TRIED: usize = 8;
-/// Messages that stay in one message group when a hot one is split.
+/// Messages per message group when a hot group is split.
 const A_GROUP: u32 = 5;
 
 impl Diagnoser<'_> {
-    /// The run with a change, as far as this one.
+    /// Replays the run with a change, up to the current time.
     pub(crate) fn with(&self, change: &Change) -> Session {
         let mut session = with_change(self.session, change, self.until_ms);
-        // What is given now stands in a line behind this instant.
+        // An immediate change may be scheduled for the next millisecond.
         session.run_until(self.until_ms + Ms::from(change.is_now()));
         session
     }
 
-    /// Disturbances left out, each with all of its commands: the last of them that is enough alone, else all
-    /// of them, if that is enough.
+    /// Returns a change that removes the most recent fault whose removal satisfies `is_well`, or
+    /// else all faults if that does.
     pub(crate) fn left_out(
         &self,
         faults: &[Fault],
@@ -42,8 +42,8 @@ impl Diagnoser<'_> {
         ways.map(Change::Without).find(|change| is_well(&self.with(change)))
     }
 
-    /// No order configuration that leaves queues out, more queues in a run that begins anew, or another
-    /// choice of the queue: the first that uses more than half of the queues.
+    /// Returns the first change that uses more than half of the queues: removing the order conf,
+    /// adding queues, or using another queue selector.
     pub(crate) fn spread_better(&self, topic: TopicId, count: u16) -> Option<Change> {
         let of = &self.run.world.shared.names.topics[topic.index()].name;
         let queues = |wanted: u16| {
@@ -84,7 +84,7 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// What one message group sends as a load over many finer ones.
+    /// Returns a change that replaces a message group's sends with a load over many smaller groups.
     pub(crate) fn finer_groups(&self, series: MessageGroupId) -> Option<Change> {
         let of = &self.run.world.shared.names.series[series.index()].name;
         instead(&self.run, |c| {
@@ -95,7 +95,7 @@ impl Diagnoser<'_> {
                 return false;
             }
             let per_second = u32::try_from(1_000 / *every_ms).unwrap_or(1).max(1);
-            // As a text has it: the load leaves the series of the run alone.
+            // As in a compiled scenario, the load must not reuse existing series names.
             let series = self.run.world.shared.names.series.iter();
             let mut beside: Vec<String> = series.map(|s| s.name.clone()).collect();
             beside.order();
@@ -106,7 +106,8 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// A message that was sent behind those that it comes before: in its place, or before them.
+    /// Returns a verified change that sends `earlier` before `later`, by sorting one command's
+    /// messages or moving its command forward.
     pub(crate) fn sent_in_time(&self, earlier: MsgId, later: MsgId) -> Option<Change> {
         let (first, second) = (self.sending_of(earlier)?, self.sending_of(later)?);
         let change = match first.0 == second.0 {
@@ -116,8 +117,9 @@ impl Diagnoser<'_> {
         self.in_order(&self.with(&change), [earlier, later]).then_some(change)
     }
 
-    /// A message whose transaction was committed behind those that it comes before: it is committed at once,
-    /// nothing keeps the commit, or those are sent when it is committed.
+    /// Returns a verified fix for a transaction that committed after a later message: commit
+    /// immediately, remove the faults that delayed the commit, or send the later message
+    /// afterwards.
     pub(crate) fn committed_in_time(&self, earlier: MsgId, later: MsgId) -> Option<Change> {
         let at_once = transactions::scripted(&self.run, earlier, |script| {
             (script.decision, script.after_ms) = (Decision::Commit, 0);
@@ -135,7 +137,7 @@ impl Diagnoser<'_> {
             })
     }
 
-    /// Whether a run stores two messages in their order.
+    /// Whether a run stores two messages in order.
     fn in_order(&self, after: &Session, pair: [MsgId; 2]) -> bool {
         let labels = pair.map(|msg| self.run.world.shared.label(msg));
         let world = after.world();
@@ -144,7 +146,7 @@ impl Diagnoser<'_> {
         !breaches.any(|b| same(b.msg) || b.earlier.is_some_and(same))
     }
 
-    /// The number and the instant of the last command that sends a message.
+    /// Returns the journal index and time of the last command that sends a message.
     fn sending_of(&self, msg: MsgId) -> Option<(u32, Ms)> {
         let shared = &self.run.world.shared;
         let label = shared.label(msg);
@@ -162,7 +164,7 @@ impl Diagnoser<'_> {
         })
     }
 
-    /// The messages of one command by their numbers.
+    /// Returns a change that sorts the messages of one send command by label.
     fn in_turn(&self, index: u32) -> Option<Change> {
         let (_, command) = self.run.journal.get(index as usize)?;
         let mut command = command.clone();

@@ -1,4 +1,4 @@
-//! Why a message failed, and what its group makes of that.
+//! Causal chain steps for failed messages: listener rules, retries and dead-lettering.
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MsgId};
 use lockstep_sim::base::listener::Outcome;
@@ -9,14 +9,14 @@ use lockstep_sim::protocol::pop::PopFact;
 use super::Chain;
 use crate::explain::{faults, message, rollback, Doing, Reason, Run};
 
-/// Whether the listener of a consumer handles one key only, and a message has another.
+/// Whether a consumer's listener accepts only one key and the message has another.
 pub(crate) fn is_foreign(run: &Run<'_>, client: ClientId, msg: MsgId) -> bool {
     let names = &run.world.shared.names;
     let own = names.clients.get(client.index()).and_then(|name| names.own_keys.get(name));
     own.is_some_and(|(key, _)| *key != run.world.shared.message(msg).key)
 }
 
-/// Whether a proxy made a message a dead letter of a group while it was received.
+/// Whether a proxy dead-lettered a message during a receive.
 pub(crate) fn died_on_receive(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
     let mut newest = run.ledger.newest_of(msg, run.facts.len());
     let last = newest.find_map(|index| match run.facts.get(index as usize)?.fact {
@@ -31,7 +31,7 @@ pub(crate) fn died_on_receive(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool
 }
 
 impl Chain<'_, '_> {
-    /// Why a message failed: its last failed call, and the script that says so.
+    /// Adds a message's last failed call and the listener rule that caused it.
     pub(super) fn failure(&mut self, msg: MsgId, group: Option<GroupId>) {
         let run = self.run;
         let failed = |f: &Fact| match f {
@@ -64,7 +64,7 @@ impl Chain<'_, '_> {
         });
     }
 
-    /// What became of the try to send a failed message away, or when it is tried again.
+    /// Adds the latest retry, send-back or dead-letter attempt of a failed message.
     pub(super) fn sent_away(&mut self, msg: MsgId, group: Option<GroupId>) {
         let run = self.run;
         self.last_of_message(msg, |f| match f {
@@ -79,7 +79,7 @@ impl Chain<'_, '_> {
         });
     }
 
-    /// The command that filled the disk of a broker.
+    /// Adds the command that filled a broker's disk.
     pub(super) fn full_disk(&mut self, broker: BrokerId) {
         let run = self.run;
         self.last_command(|c| match c {
@@ -91,7 +91,7 @@ impl Chain<'_, '_> {
         });
     }
 
-    /// The command that had filled the disk of a broker when a fact happened.
+    /// Adds the command that had filled a broker's disk before a fact.
     pub(super) fn full_disk_at(&mut self, broker: BrokerId, fact: u32) {
         let run = self.run;
         self.last_command_before(fact, |c| match c {
@@ -125,7 +125,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// The script that makes a call long.
+    /// Adds the listener rule that makes a call slow.
     pub(super) fn slowness(&mut self, msg: MsgId, group: Option<GroupId>) {
         let label = self.run.world.shared.label(msg);
         let name = group.map(|g| self.run.world.shared.group(g).name.clone());
@@ -139,8 +139,8 @@ impl Chain<'_, '_> {
         });
     }
 
-    /// Why a queue pauses before a message: what suspended it last, which may be a later message that was
-    /// rolled back, and with it all that was taken and not committed.
+    /// Adds the cause of a queue's latest suspension. This may be the rollback of a later message,
+    /// which also returns all earlier uncommitted messages.
     pub(super) fn suspended(&mut self, msg: MsgId, group: Option<GroupId>) {
         let run = self.run;
         let by = group.and_then(|group| rollback::suspended_by(run, msg, group));
@@ -156,7 +156,7 @@ impl Chain<'_, '_> {
         self.limit(group);
     }
 
-    /// Why a failed message is not taken back, if it is not.
+    /// Adds the cause of a rejected send-back, if there is one.
     pub(super) fn not_taken(&mut self, msg: MsgId, group: Option<GroupId>) {
         if let Reason::NotTaken { broker, .. } = message::reason(self.run, msg, group) {
             self.sent_away(msg, group);
@@ -164,7 +164,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// Where a group's autocommit was switched off.
+    /// Adds the command that turned a consumer group's autocommit off.
     fn autocommit_off(&mut self, group: Option<GroupId>) {
         if let Some(name) = group.map(|g| self.run.world.shared.group(g).name.clone()) {
             self.last_command(|c| {
@@ -174,7 +174,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// The limit of a group's attempts, where it was set.
+    /// Adds the command that set a consumer group's retry limit.
     pub(super) fn limit(&mut self, group: Option<GroupId>) {
         if let Some(name) = group.map(|g| self.run.world.shared.group(g).name.clone()) {
             self.last_command(|c| {

@@ -1,4 +1,4 @@
-//! What passed over a message whose tag somebody does not want.
+//! Causal chain steps for a message skipped by a tag filter.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
 use lockstep_sim::protocol::command::Command;
@@ -9,9 +9,9 @@ use super::Chain;
 use crate::explain::{ownership, skipped};
 
 impl Chain<'_, '_> {
-    /// The read that went past a place of a queue, and the subscription that it read by. By POP it is
-    /// the receiver's own; a classic pull is filtered by the broker's table of the group, which a
-    /// member's heartbeat wrote (the reference, 11.10).
+    /// Adds the read that skipped an offset and the subscription that it used. A POP uses the
+    /// receiver's own filter; a classic pull uses the broker's subscription table for the consumer
+    /// group, which a member's heartbeat wrote.
     pub(super) fn filtered(
         &mut self,
         msg: MsgId,
@@ -36,7 +36,8 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// The first POP of a later place: what it delivered, to whom, and the call that asked for it.
+    /// Adds the first POP of a later offset and the receive call behind it. Returns the receiver
+    /// and the POP's fact index.
     fn received_past(
         &mut self,
         group: GroupId,
@@ -67,8 +68,9 @@ impl Chain<'_, '_> {
         receiver.map(|client| (client, popped as u32))
     }
 
-    /// The member whose subscription the pull was filtered by that passed the place over, and when that was
-    /// decided: with the pull, or by the heartbeat that wrote the table.
+    /// Adds the pull that skipped an offset. Returns the member whose subscription filtered it, and
+    /// the fact that fixed that subscription: the pull itself, or the heartbeat that wrote the
+    /// broker's table.
     fn pulled_past(
         &mut self,
         msg: MsgId,

@@ -1,4 +1,4 @@
-//! Why locks and consumers are as they are.
+//! Causal chain steps for the state of locks and consumers.
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, Party};
 use lockstep_sim::protocol::command::Command;
@@ -30,7 +30,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// That the clock of a party was set at an instant.
+    /// Adds the jump of a node's clock at `at_ms`, if there was one.
     fn clock_set(&mut self, of: Party, at_ms: Ms) {
         let set = self.run.facts.iter().rposition(|record| {
             record.at_ms == at_ms
@@ -39,7 +39,7 @@ impl Chain<'_, '_> {
         self.facts.extend(set.map(|fact| fact as u32));
     }
 
-    /// That a broker stopped or started after a fact: what it had in memory is gone.
+    /// Adds a broker's stop and restart after a fact, which cleared its in-memory state.
     pub(super) fn broker_gone(&mut self, broker: BrokerId, after: Option<u32>) {
         let facts = self.run.facts;
         let since = after.map_or(0, |fact| fact as usize);
@@ -79,8 +79,8 @@ impl Chain<'_, '_> {
         self.last_command(|c| starts(c, &name));
     }
 
-    /// How the connection of a consumer closed, at one instant or last: the request that got no answer,
-    /// and what was lost.
+    /// Adds the latest closing of a consumer's connection (only if at time `at`, when given), with
+    /// the request that timed out and the lost packet.
     pub(super) fn disconnected(&mut self, client: ClientId, at: Option<Ms>) -> Option<u32> {
         let is_it = |f: &Fact| matches!(f, Fact::ConnectionClosed { .. });
         let newest = self.run.ledger.newest_of_client(client, self.run.facts.len());
@@ -102,7 +102,7 @@ impl Chain<'_, '_> {
         Some(closed)
     }
 
-    /// How a process ended or came to stand still, and by which command.
+    /// Adds the stop or hang of a process, and the command that caused it.
     pub(super) fn end_of(&mut self, client: ClientId) {
         if self.last_of_client(client, |f| matches!(f, Fact::ConsumerStopped { .. })).is_some() {
             let name = self.name(client).to_owned();

@@ -1,4 +1,4 @@
-//! The chain of facts that led to a state, back to a command.
+//! Causal chains: the facts that led to a state, traced back to a command.
 
 mod failures;
 mod filtered;
@@ -19,16 +19,16 @@ use super::faults::Fault;
 use super::{message, About, Bound, Core, Headline, Reason, Run, SecondaryReason};
 use crate::index::Newest;
 
-/// A link to an earlier fact.
+/// One step of a causal chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Cause {
-    /// Its index among the facts of the run.
+    /// Index into the facts of the run.
     pub fact: u32,
-    /// The command of the journal that it is about, if it is a command's.
+    /// Journal index of the command, if the fact is a command result.
     pub command: Option<u32>,
 }
 
-/// What led to the state of a thing, the newest first.
+/// Returns the facts that led to a subject's state, newest first.
 pub(crate) fn of(
     run: &Run<'_>,
     about: About,
@@ -60,7 +60,7 @@ pub(crate) fn of(
     chain.finish()
 }
 
-/// A chain in the making.
+/// Builder of a causal chain.
 pub(crate) struct Chain<'r, 'a> {
     pub(crate) run: &'r Run<'a>,
     pub(crate) facts: Vec<u32>,
@@ -77,7 +77,7 @@ impl Chain<'_, '_> {
         self.facts.iter().map(|fact| Cause { fact: *fact, command: command(*fact) }).collect()
     }
 
-    /// The last of some facts that is of a kind.
+    /// Adds the newest fact in `list` that matches `is_it`.
     fn last(&mut self, mut list: Newest<'_>, is_it: impl Fn(&Fact) -> bool) -> Option<u32> {
         let facts = self.run.facts;
         let found = list.find(|i| facts.get(*i as usize).is_some_and(|r| is_it(&r.fact)));
@@ -109,15 +109,15 @@ impl Chain<'_, '_> {
         self.last(self.run.ledger.newest_of_queue(queue, self.run.facts.len()), is_it)
     }
 
-    /// The last carried-out command of a kind.
+    /// Adds the last executed command that matches `is_it`.
     pub(crate) fn last_command(&mut self, is_it: impl Fn(&Command) -> bool) -> Option<u32> {
         let found = last_command(self.run, is_it)?;
         self.facts.extend(self.run.ledger.command(found, self.run.facts.len()));
         Some(found)
     }
 
-    /// The last command of a kind that was carried out before a fact, or in its event: a command is told behind
-    /// what it does.
+    /// Adds the last matching command executed before a fact or in the same event, since a
+    /// command's own fact is recorded after its effects.
     pub(crate) fn last_command_before(
         &mut self,
         before: u32,
@@ -136,7 +136,7 @@ impl Chain<'_, '_> {
         Some(done as u32)
     }
 
-    /// The command that begins a disturbance, the last of some.
+    /// Adds the command that started the most recent of these faults.
     pub(crate) fn fault(&mut self, faults: &[Fault]) {
         let last = faults.iter().filter_map(|fault| fault.commands.first());
         let facts = last.filter_map(|index| self.run.ledger.command(*index, self.run.facts.len()));
@@ -236,7 +236,7 @@ impl Chain<'_, '_> {
     }
 }
 
-/// The number of the last carried-out command of a kind.
+/// Returns the journal index of the last executed command that matches `is_it`.
 pub(crate) fn last_command(run: &Run<'_>, is_it: impl Fn(&Command) -> bool) -> Option<u32> {
     let mut found = None;
     for (index, (_, command)) in run.journal.iter().enumerate() {
@@ -249,7 +249,7 @@ pub(crate) fn last_command(run: &Run<'_>, is_it: impl Fn(&Command) -> bool) -> O
     found.map(|(_, index)| index)
 }
 
-/// Whether a command starts the consumer of a name.
+/// Whether a command starts the consumer with this name.
 pub(crate) fn starts(command: &Command, wanted: &str) -> bool {
     match command {
         Command::StartConsumer { name, .. } | Command::Pop(PopCommand::Start { name, .. }) => {
@@ -259,7 +259,7 @@ pub(crate) fn starts(command: &Command, wanted: &str) -> bool {
     }
 }
 
-/// Whether a command sends a message of this label by this producer.
+/// Whether a command sends the message with this label from this producer.
 pub(crate) fn sends(command: &Command, by: &str, label: &Label) -> bool {
     match command {
         Command::Send { producer, messages, .. }

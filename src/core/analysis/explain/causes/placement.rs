@@ -1,4 +1,4 @@
-//! How a message came to where it is.
+//! Causal chain steps for how a message was stored, delivered or skipped.
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MsgId, TopicId};
 use lockstep_sim::nodes::consumer::process::Process;
@@ -11,8 +11,8 @@ use super::{sends, Chain};
 use crate::explain::{grpc, message, skipped, Longer, Reason, SkippedBy};
 
 impl Chain<'_, '_> {
-    /// Where a message was stored as far as a consumer group sees it, and the command that sent it.
-    /// What another group's failures stored is no part of the story.
+    /// Adds the latest store of a message that is visible to a consumer group, and the command that
+    /// sent it. Retry copies of other consumer groups are ignored.
     pub(crate) fn origin(&mut self, msg: MsgId, group: Option<GroupId>) {
         let topics = &self.run.world.shared.names.topics;
         let seen = |topic: TopicId| match topics[topic.index()].usage {
@@ -38,7 +38,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// What was delivered last to a consumer group from the queue of a message.
+    /// Adds the consumer group's last POP from a message's queue.
     pub(super) fn last_delivery(
         &mut self,
         client: ClientId,
@@ -54,7 +54,8 @@ impl Chain<'_, '_> {
         self.asked_for(client);
     }
 
-    /// The command by which an application asks for messages: a receive, or the start of its loop.
+    /// Adds the command that makes a consumer receive: an explicit receive, or the start of its
+    /// loop.
     pub(super) fn asked_for(&mut self, client: ClientId) {
         let name = self.name(client).to_owned();
         let asked = |c: &Command| matches!(c, Command::Pop(PopCommand::Receive { consumer, .. }) if *consumer == name);
@@ -63,7 +64,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// How a group was given a message by POP, and what it asked for since.
+    /// Adds the POP of a message and the consumer's later requests for it.
     pub(super) fn delivered(
         &mut self,
         msg: MsgId,
@@ -109,8 +110,8 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// The acknowledgement of a delivered message that changed nothing at the broker, and the full disk where it was
-    /// that: nobody is told.
+    /// Adds an acknowledgement that had no effect on the broker, and the full disk if that was the
+    /// cause. The consumer sees no error in that case.
     fn acknowledged_in_vain(&mut self, msg: MsgId, group: Option<GroupId>, popped: Option<u32>) {
         let run = self.run;
         let newest = run.ledger.newest_of(msg, run.facts.len());
@@ -131,8 +132,8 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// How a message was delivered that is invisible now: to whom, why that one does nothing with it, or what
-    /// the answer was lost in.
+    /// Adds the delivery of an invisible message, and why its holder is inactive or how the
+    /// response was lost.
     pub(super) fn invisible(
         &mut self,
         msg: MsgId,
@@ -164,7 +165,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// An acknowledgement, and how its broker lost it: what it had written before, and its crash.
+    /// Adds an acknowledgement that the broker lost, the last save before it, and the crash.
     fn forgotten_by(&mut self, msg: MsgId, broker: BrokerId) {
         let acknowledged =
             self.last_of_message(msg, |f| matches!(f, Fact::MessageAcknowledged { .. }));
@@ -203,7 +204,7 @@ impl Chain<'_, '_> {
                     Fact::Pop(PopFact::PopOffsetChosen { group: of, .. }) => Some(*of) == group,
                     _ => false,
                 });
-                // The start may have been worked out once more by the first read.
+                // The first pull may have recomputed the starting offset.
                 let read = begun.and_then(|added| skipped::first_read(self.run, added));
                 self.facts.extend(read.map(|(fact, _)| fact).filter(|_| by == SkippedBy::Start));
             }

@@ -1,4 +1,4 @@
-//! What keeps a whole queue or a consumer still.
+//! Causal chain steps for stalls of a whole queue or consumer.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party};
@@ -11,7 +11,7 @@ use super::{starts, Chain};
 use crate::explain::{faults, handover, message, Reason, Run};
 
 impl Chain<'_, '_> {
-    /// What keeps a whole queue or consumer still.
+    /// Adds the causes of a stalled queue or consumer.
     #[rustfmt::skip]
     pub(super) fn standstill(&mut self, msg: Option<MsgId>, group: Option<GroupId>, reason: &Reason) {
         let queue = msg.and_then(|msg| match message::place(self.run, msg, group) {
@@ -19,7 +19,7 @@ impl Chain<'_, '_> {
             _ => None,
         });
         let run = self.run;
-        // Another group's calls, locks and resets are no part of it.
+        // Ignore the calls, locks and resets of other consumer groups.
         let of_group = |client: ClientId| run.world.clients.get(client.index()).map(|p| p.group()) == group;
         let group_name = group.map(|g| self.run.world.shared.group(g).name.clone());
         match *reason {
@@ -128,7 +128,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// The last time that a consumer of the group took a message.
+    /// Adds the last delivery of a message to any member of the consumer group.
     pub(super) fn taken(&mut self, msg: MsgId, group: Option<GroupId>) {
         let run = self.run;
         self.last_of_message(msg, |f| match f {
@@ -139,7 +139,7 @@ impl Chain<'_, '_> {
         });
     }
 
-    /// The same for one consumer.
+    /// Adds the last delivery of a message to one consumer.
     pub(super) fn taken_by(&mut self, by: ClientId, msg: MsgId) {
         self.last_of_message(msg, |f| match f {
             Fact::HandlingStarted { client, .. } | Fact::Pop(PopFact::Received { client, .. }) => {
@@ -149,8 +149,8 @@ impl Chain<'_, '_> {
         });
     }
 
-    /// A call whose result counts for nothing: when it began, and when its consumer parted with the queue or the
-    /// message was delivered to another.
+    /// Adds the start of a call whose result is discarded, and the queue drop or redelivery that
+    /// invalidated it.
     pub(super) fn void_call(&mut self, by: ClientId, msg: MsgId, group: Option<GroupId>) {
         self.taken_by(by, msg);
         self.taken(msg, group);
@@ -164,7 +164,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// What the threads of a consumer are at work on: the call of each, the oldest ones where there are many.
+    /// Adds the oldest calls that occupy a consumer's threads.
     fn busy_threads(&mut self, client: ClientId) {
         const MOST: usize = 3;
         let process = self.run.world.clients.get(client.index());
@@ -185,8 +185,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// A call whose result will count for nothing: when it began, when its consumer dropped the queue, and the command
-    /// that made it.
+    /// Adds the start of a call on a dropped queue, the drop, and the command that caused the drop.
     pub(super) fn dropped_call(&mut self, by: ClientId, msg: MsgId, group: Option<GroupId>) {
         self.void_call(by, msg, group);
         self.slowness(msg, group);
@@ -196,7 +195,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// When a consumer dropped a queue, and the command before that changed how queues are divided.
+    /// Adds a consumer's drop of a queue, and the preceding command that changed the allocation.
     fn taken_away(&mut self, by: ClientId, group: Option<GroupId>, queue: MessageQueue) {
         let run = self.run;
         let dropped = self.last_of_queue(
@@ -208,8 +207,9 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// The command that cut a consumer off from a party, and the packet that was lost in the cut: behind a
-    /// proxy it is this that does not reach a broker.
+    /// Adds the command that partitioned a consumer from a node, and the last packet lost to it.
+    /// For a gRPC consumer cut off from a broker, the partition is between its proxy and that
+    /// broker.
     fn cut(&mut self, client: ClientId, from: Party) {
         let run = self.run;
         let names = &run.world.shared.names;
@@ -229,7 +229,7 @@ impl Chain<'_, '_> {
         self.facts.extend(lost.map(|fact| fact as u32));
     }
 
-    /// The last packet that was lost between a consumer and what it speaks to, and what it was lost in.
+    /// Adds the last packet lost on a consumer's network path, and the fault responsible.
     fn lost_on_the_way(&mut self, client: ClientId) {
         let run = self.run;
         let way = faults::way_of_consumer(run, client);
@@ -278,7 +278,7 @@ impl Chain<'_, '_> {
     }
 }
 
-/// Whether a command changes how the queues of a consumer group are divided.
+/// Whether a command changes a consumer group's queue allocation.
 fn is_membership(run: &Run<'_>, command: &Command, group: Option<GroupId>) -> bool {
     let of_group = |name: &str| {
         let client = run.world.shared.names.client(name);

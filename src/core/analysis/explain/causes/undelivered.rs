@@ -1,4 +1,4 @@
-//! Answers that came to nobody, and requests that a proxy answered with an error.
+//! Causal chain steps for lost responses and rejected requests.
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, MsgId, Party};
 use lockstep_sim::protocol::command::Command;
@@ -9,8 +9,7 @@ use super::Chain;
 use crate::explain::Refusing;
 
 impl Chain<'_, '_> {
-    /// The packet in which a delivered message was lost on its way to a consumer of the group, and the
-    /// cut that it was lost in.
+    /// Adds the lost packet that carried a popped message, and the network partition responsible.
     pub(super) fn lost_answer(&mut self, msg: MsgId, group: Option<GroupId>) {
         let facts = self.run.facts;
         let popped = self.run.ledger.newest_of(msg, facts.len()).find(|index| {
@@ -45,7 +44,7 @@ impl Chain<'_, '_> {
         self.facts.extend(cuts.map(|index| index as u32));
     }
 
-    /// The receive of a group that found nothing and went to sleep last.
+    /// Adds the consumer group's most recent receive that was parked for long polling.
     pub(super) fn last_poll(&mut self, group: Option<GroupId>) {
         let slept = self.run.facts.iter().rposition(|record| {
             matches!(record.fact, Fact::Pop(PopFact::PollParked { group: of, .. }) if Some(of) == group)
@@ -53,15 +52,15 @@ impl Chain<'_, '_> {
         self.facts.extend(slept.map(|index| index as u32));
     }
 
-    /// The command by which a proxy answers a kind of request with an error.
+    /// Adds the command that made a proxy reject this kind of request.
     pub(super) fn refused_by_proxy(&mut self, kind: RequestKind) {
         self.last_command(|c| {
             matches!(c, Command::Pop(PopCommand::FailRequests { request, code: Some(_), .. }) if *request == kind)
         });
     }
 
-    /// What refuses the requests of a consumer: the proxy's order, or the broker that went and came, and
-    /// with it what others knew of it.
+    /// Adds the reason why a consumer's requests are rejected: an injected proxy error, or a
+    /// broker's missing or stale subscription, or a stale route.
     pub(super) fn refusing(&mut self, client: ClientId, by: Refusing, queue: Option<MessageQueue>) {
         let nothing = |f: &Fact| matches!(f, Fact::Pop(PopFact::ReceivedNothing { .. }));
         let pull = |f: &Fact| matches!(f, Fact::PullRefused { client: of, .. } if *of == client);
@@ -79,7 +78,8 @@ impl Chain<'_, '_> {
             Refusing::Unregistered { replaced: true, .. } => self.replaced_by(client),
             Refusing::Unregistered { broker, .. } => self.forgotten(broker, client),
             Refusing::Outdated { broker, .. } if self.is_member(broker, client) => {
-                // Its subscription is younger, and the heartbeat that was to tell of it did not come.
+                // The consumer's subscription is newer, and the heartbeat announcing it did not
+                // arrive.
                 let fails = |f: &Fact| {
                     matches!(
                         f,
@@ -100,7 +100,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// Whether a broker counts a consumer among its group.
+    /// Whether a broker lists a consumer as a member of its group.
     fn is_member(&self, broker: BrokerId, client: ClientId) -> bool {
         let world = self.run.world;
         let group = world.clients.get(client.index()).map(|p| p.group());
@@ -109,7 +109,7 @@ impl Chain<'_, '_> {
         members.is_some_and(|members| members.0.iter().any(|m| m.client == client))
     }
 
-    /// The last heartbeat by which another member replaced what a consumer subscribes to.
+    /// Adds the last heartbeat of another member that overwrote a consumer's subscription.
     fn replaced_by(&mut self, client: ClientId) {
         let of = self.run.world.clients.get(client.index()).map(|p| p.group());
         let other = |f: &Fact| {
@@ -123,7 +123,8 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// Why a broker does not know a consumer: it gave it up, or it went and came.
+    /// Adds the reason why a broker does not know a consumer: it removed the member, or it
+    /// restarted.
     fn forgotten(&mut self, broker: BrokerId, client: ClientId) {
         let facts = self.run.facts;
         let left = facts
@@ -138,7 +139,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// The subscription that a consumer reads by.
+    /// Adds the command that set a consumer's subscription.
     pub(super) fn subscribed(&mut self, client: ClientId, group: Option<GroupId>) {
         let name = self.name(client).to_owned();
         let own = self.last_command(
@@ -152,7 +153,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// The same for a send that failed by such an answer.
+    /// Adds the command that made a proxy reject sends, if the message failed with a gRPC status.
     pub(super) fn refused_send(&mut self, msg: MsgId) {
         let facts = self.run.facts;
         let failed = self.run.ledger.newest_of(msg, facts.len()).any(|index| {

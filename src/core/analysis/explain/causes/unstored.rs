@@ -1,4 +1,4 @@
-//! Why a message is in no store.
+//! Causal chain steps for a message that is not stored anywhere.
 
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, MsgId, Party};
 use lockstep_sim::protocol::command::Command;
@@ -49,7 +49,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// A send failed: what it was refused for, or what stood in its way.
+    /// Adds the cause of a failed send: the reason for its rejection, or a fault on the send path.
     fn failed(&mut self, msg: MsgId, failure: SendFailure, full: Option<BrokerId>, newest: u32) {
         let topic = self.run.world.shared.message(msg).topic;
         let topic = self.run.world.shared.names.topics[topic.index()].name.clone();
@@ -78,7 +78,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// What is in the way of a message that is not there yet, and the packet that was lost.
+    /// Adds the last lost packet on a message's send path, and the fault responsible.
     fn way(&mut self, msg: MsgId) {
         let run = self.run;
         let way = faults::way_of(run, msg);
@@ -96,8 +96,8 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// What became of the decision about a transaction: it was taken, and lost on its way, came to a proxy
-    /// that no longer knew the half message, or to a broker that could not write it down.
+    /// Adds the fate of a transaction's decision: it was lost in transit, reached a proxy that had
+    /// forgotten the half message, or reached a broker that could not write it.
     fn undecided(&mut self, msg: MsgId) {
         let unknown = |f: &Fact| matches!(f, Fact::Pop(PopFact::TransactionUnknown { .. }));
         self.last_of_message(msg, unknown);
@@ -115,7 +115,7 @@ impl Chain<'_, '_> {
         self.fault(&faults);
     }
 
-    /// The loss of power by which a record was lost.
+    /// Adds the power loss that destroyed a record.
     fn power(&mut self, broker: BrokerId, lost: u32) {
         let facts = &self.run.facts[..=lost as usize];
         let stopped = facts.iter().rposition(|r| {
@@ -131,7 +131,8 @@ impl Chain<'_, '_> {
         });
     }
 
-    /// The end of a queue from a place on was lost with the machine, before something else came there.
+    /// Adds the power loss that truncated a queue at or below `offset` before the offset was
+    /// reused.
     pub(super) fn end_was_lost(&mut self, queue: MessageQueue, offset: i64) {
         let lost = self.run.facts.iter().rposition(|r| {
             matches!(r.fact, Fact::MessageLost { queue: q, offset: o, .. } if q == queue && i64::from(o) <= offset)
@@ -142,7 +143,7 @@ impl Chain<'_, '_> {
         }
     }
 
-    /// What retention deleted a record for.
+    /// Adds the segment deletion that removed a record, and the disk usage that triggered it.
     fn deleted(&mut self, queue: MessageQueue, newest: u32) {
         let run = self.run;
         let event = run.facts[newest as usize].event;

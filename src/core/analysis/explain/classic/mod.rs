@@ -1,4 +1,5 @@
-//! Reasons of the classic consumer: orderly and concurrent, with both models of blocking.
+//! Determines the [`Reason`] for classic (remoting) consumers, orderly and concurrent, under both
+//! blocking models.
 
 mod owners;
 
@@ -15,8 +16,8 @@ pub(crate) use owners::{gives_back_ms, without_owner};
 
 use super::{calls, handover, lost_requests, ownership, Doing, Reason, Run};
 
-/// A listener call runs for it, or a failed call sends it back. A call whose end fell into a time in
-/// which its process stood still ends when that goes on.
+/// Returns the reason if a message is in a listener call or being sent back. A call that was due to
+/// end during a hang ends when the process resumes.
 pub(crate) fn in_hands(run: &Run<'_>, client: &Client, msg: MsgId) -> Option<Reason> {
     let (id, now_ms) = (client.id, run.now_ms());
     let own = client.calls.iter().filter(|c| c.batch.iter().any(|m| m.msg == msg));
@@ -40,7 +41,7 @@ pub(crate) fn in_hands(run: &Run<'_>, client: &Client, msg: MsgId) -> Option<Rea
     client.sends_back(msg).then_some(Reason::SendingBack { client: id })
 }
 
-/// Why a record of a queue is not finished.
+/// Returns why the message at a queue offset is not finished.
 pub(crate) fn in_queue(
     run: &Run<'_>,
     group: GroupId,
@@ -73,7 +74,7 @@ pub(crate) fn in_queue(
     }
 }
 
-/// It is in the cache of an orderly consumer.
+/// Returns the reason for a message in the cache of an orderly consumer.
 fn orderly(
     world: &World,
     client: &Client,
@@ -84,9 +85,9 @@ fn orderly(
     let in_calls = client.calls.iter().filter(|c| c.queue == queue && c.serial == entry.serial);
     let called = || in_calls.clone().flat_map(|c| &c.batch);
     let is_called = |m: &&Cached| called().any(|c| c.offset == m.offset);
-    // Nobody waits for what was handled and is not committed.
+    // A message that is processed but uncommitted blocks nothing.
     let is_at_work = |m: &&Cached| is_called(m) || entry.task == Task::SendingBack;
-    // What waits is sorted: only its first can be the first of all.
+    // Waiting messages are sorted, so only the first can be the head.
     let ahead = entry.waiting().take(1).chain(entry.taken().iter().filter(is_at_work));
     let ahead = ahead.chain(called());
     let ahead = ahead.filter(|m| m.offset < offset).min_by_key(|m| m.offset).copied();
@@ -104,7 +105,7 @@ fn orderly(
         }
     }
     let head = match by_group {
-        // The running call has to end first, then the lowest message whose group is free is taken.
+        // The running call must end first; then the lowest offset of an unblocked group is taken.
         true => called().min_by_key(|m| m.offset).copied().or(ahead),
         false => ahead,
     };
@@ -117,7 +118,7 @@ fn orderly(
     at_head(world, client, (queue, entry), &own)
 }
 
-/// The articles' model: its message group pauses.
+/// Returns the reason if a message's group is suspended under `Blocking::MessageGroup`.
 fn held_by_group(
     world: &World,
     client: &Client,
@@ -149,7 +150,7 @@ fn same_group(world: &World, a: MsgId, b: MsgId) -> bool {
     world.shared.same_message_group(a, b)
 }
 
-/// What the first message of a queue does.
+/// Returns the activity of the message at the head of a queue.
 fn doing(
     world: &World,
     client: &Client,
@@ -177,7 +178,7 @@ fn doing(
     }
 }
 
-/// It is the first of its queue, and no call runs for it.
+/// Returns the reason for a message at the head of its queue with no running call.
 fn at_head(
     world: &World,
     client: &Client,
@@ -209,15 +210,16 @@ fn at_head(
     Reason::Next { client: id }
 }
 
-/// A thread waits for an answer before it comes to the queue. No answer of the queue's own broker comes through
-/// a cut; what else is in the way is told beside it.
+/// Returns the reason when a client thread is blocked on a broker request before it can serve the
+/// queue. A partition from the queue's own broker takes precedence; other obstacles become
+/// secondary reasons.
 fn thread_waits(world: &World, client: &Client, queue: MessageQueue, thread: Thread) -> Reason {
     let is_own = client.asked_by(thread) == Some(queue.broker);
     let cut = cut_off(world, client, queue).filter(|_| is_own);
     cut.unwrap_or(Reason::ThreadWaits { client: client.id, thread })
 }
 
-/// What keeps the answer from coming that a thread of a consumer waits for: a cut, or a broker that is down.
+/// Returns why a blocked client thread gets no response: a network partition or a broker outage.
 pub(crate) fn unanswered(world: &World, client: &Client, thread: Thread) -> Option<Reason> {
     let broker = client.asked_by(thread)?;
     let (me, asked) = (Party::Client(client.id), Party::Broker(broker));
@@ -228,7 +230,7 @@ pub(crate) fn unanswered(world: &World, client: &Client, thread: Thread) -> Opti
     down.then_some(Reason::BrokerDown { broker, due_ms: None })
 }
 
-/// It is in the cache of a concurrent consumer.
+/// Returns the reason for a message in the cache of a concurrent consumer.
 fn waits_for_thread(client: &Client, queue: MessageQueue, offset: i64) -> Reason {
     let is_mine = |t: &PoolTask| match t {
         PoolTask::Concurrent(q, _, batch) => {
@@ -238,12 +240,12 @@ fn waits_for_thread(client: &Client, queue: MessageQueue, offset: i64) -> Reason
     };
     match client.pool_waiting.iter().any(is_mine) {
         true => Reason::NoThread { client: client.id, threads: client.threads },
-        // Only a failed send-back leaves a message in the cache that no task holds.
+        // Only a failed send-back leaves a cached message without a task.
         false => Reason::LocalRetry { client: client.id },
     }
 }
 
-/// Its owner has not pulled it.
+/// Returns why a queue's owner has not pulled a message.
 fn not_cached(
     world: &World,
     client: &Client,

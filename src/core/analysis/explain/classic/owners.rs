@@ -1,4 +1,4 @@
-//! Queues that no consumer has, or whose lock it lacks.
+//! Reasons for queues that have no classic owner, or whose owner lacks the lock.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, Party};
 use lockstep_sim::base::listener::ListenerKind;
@@ -31,7 +31,7 @@ pub(super) fn lock_missing(
     Reason::LockMissing { client: client.id, expired, at_ms }
 }
 
-/// The broker's lock belongs to somebody else and is alive.
+/// Returns the reason if another consumer holds an unexpired broker lock on the queue.
 pub(super) fn lock_of_another(
     world: &World,
     group: GroupId,
@@ -48,8 +48,8 @@ pub(super) fn lock_of_another(
     Some(Reason::LockHeld { owner, gone, until_ms, gives_ms })
 }
 
-/// When a consumer that has parted with a queue gives its lock back: up to 5.1.4 it waits for a while where
-/// messages were cached. Source: `RebalancePushImpl.unlockDelay`.
+/// Returns the time of a consumer's delayed unlock of a removed queue. Up to 5.1.4, the unlock is
+/// delayed if messages were cached. Source: `RebalancePushImpl.unlockDelay`.
 pub(crate) fn gives_back_ms(world: &World, owner: ClientId, queue: MessageQueue) -> Option<Ms> {
     let process = world.clients.get(owner.index()).filter(|p| p.status() == Status::Running)?;
     let client = process.classic().filter(|client| !client.queues.contains_key(&queue))?;
@@ -72,7 +72,7 @@ pub(super) fn cut_off(world: &World, client: &Client, queue: MessageQueue) -> Op
     cut.then_some(Reason::CutOff { client: client.id, from: broker })
 }
 
-/// A broker that does not know what a consumer subscribes to refuses its pulls.
+/// Returns the rejection that a consumer's pulls get if the broker lacks its current subscription.
 pub(super) fn unregistered(
     world: &World,
     client: &Client,
@@ -94,7 +94,7 @@ pub(super) fn unregistered(
     Some(Refusing::Unregistered { broker: broker.id, replaced, again, at_ms })
 }
 
-/// When a consumer sends its next heartbeat, where it is due.
+/// Returns the time of a consumer's next heartbeat, if one is scheduled.
 fn next_beat_ms(world: &World, client: ClientId) -> Option<Ms> {
     let beats = world.shared.agenda.unsorted().filter_map(|(at_ms, event)| match event {
         Event::Client(of, ClientTimer::Heartbeat) => (*of == client).then_some(at_ms),
@@ -103,8 +103,8 @@ fn next_beat_ms(world: &World, client: ClientId) -> Option<Ms> {
     beats.min()
 }
 
-/// The first member that takes a queue's topic out of the group's table after a consumer's heartbeat at an
-/// instant: one that does not subscribe to it, with its own heartbeat.
+/// Returns the first member, with the time, whose heartbeat removes the queue's topic from the
+/// broker's subscription table again after this consumer's heartbeat at `beat_ms`.
 fn taken_again(
     world: &World,
     client: &Client,
@@ -119,7 +119,7 @@ fn taken_again(
     let others = ownership::processes(world, client.group).filter_map(|p| p.classic());
     let again = others.filter(unlike).filter_map(|other| {
         let mut at_ms = next_beat_ms(world, other.id)?;
-        // At one instant the older process comes first.
+        // At equal times, the older process goes first.
         while (at_ms, other.id) < (beat_ms, client.id) {
             at_ms += period_ms;
         }
@@ -128,7 +128,7 @@ fn taken_again(
     again.min().map(|(at_ms, other)| (other, at_ms))
 }
 
-/// No process of the group has the queue.
+/// Returns the reason when no member of the consumer group has the queue.
 pub(crate) fn without_owner(run: &Run<'_>, group: GroupId, queue: MessageQueue) -> Reason {
     let world = run.world;
     let orderly = world.shared.group(group).listener == ListenerKind::Orderly;
@@ -141,7 +141,7 @@ pub(crate) fn without_owner(run: &Run<'_>, group: GroupId, queue: MessageQueue) 
     let Some(first) = alive.first() else {
         return Reason::NoConsumer { last: ownership::last_gone(run, group) };
     };
-    // A standing process keeps what it had; the queue was never its own, so others count first.
+    // Prefer running consumers: a hung one keeps its queues but never had this one.
     let awake: Vec<&&Client> = alive.iter().filter(|c| c.status == Status::Running).collect();
     let Some(candidate) = awake.first() else {
         return Reason::Hangs { client: first.id };
@@ -153,7 +153,7 @@ pub(crate) fn without_owner(run: &Run<'_>, group: GroupId, queue: MessageQueue) 
         (Some(absent), None) => {
             let until_ms = absent_until(world, group, queue, absent);
             let absent = Reason::OfAbsentMember { client: absent, until_ms };
-            // What lasts longer is what holds the queue.
+            // Report whichever lasts longer, the lock or the absent member.
             let outlasts = |lock: &Reason| match *lock {
                 Reason::LockHeld { until_ms: lease_ms, gives_ms, .. } => {
                     gives_ms.unwrap_or(lease_ms) >= until_ms
@@ -166,7 +166,7 @@ pub(crate) fn without_owner(run: &Run<'_>, group: GroupId, queue: MessageQueue) 
     }
 }
 
-/// The queue falls to a live consumer that has not taken it yet.
+/// Returns the reason when a queue is allocated to a live consumer that has not taken it yet.
 pub(super) fn allocated_to(
     world: &World,
     client: &Client,
@@ -203,7 +203,7 @@ pub(super) fn allocated_to(
     }
 }
 
-/// When the broker removes a member that is silent, at the earliest.
+/// Returns the earliest time at which the broker expires a member that sends no heartbeats.
 pub(super) fn absent_until(
     world: &World,
     group: GroupId,

@@ -1,4 +1,4 @@
-//! What gRPC consumers ask for: who will be given a message next, and why nobody is.
+//! Reasons why gRPC consumers have not yet received an available message.
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party};
 use lockstep_sim::model::{Blocking, NEVER};
@@ -15,7 +15,7 @@ use lockstep_sim::world::World;
 
 use crate::explain::{lost_requests, ownership, Reason, Refusing, Run};
 
-/// Who got the record last.
+/// Returns the consumer that received the latest POP of a record.
 pub(super) fn receiver(
     run: &Run<'_>,
     group: GroupId,
@@ -31,7 +31,7 @@ pub(super) fn receiver(
                     run.world.clients.get(client.index()).is_some_and(|c| c.group() == group);
                 (mine && q == queue && i64::from(o) == offset).then_some(Some(client))
             }
-            // It was delivered anew, and that answer is lost or under way.
+            // The record was popped again, and that response is lost or in transit.
             Fact::Pop(PopFact::Popped { group: of, queue: q, offset: o, .. }) => {
                 (of == group && q == queue && i64::from(o) == offset).then_some(None)
             }
@@ -40,7 +40,7 @@ pub(super) fn receiver(
     touched.next().flatten()
 }
 
-/// Nothing is in its way: why no consumer has fetched it yet.
+/// Returns why no consumer has fetched a message that nothing blocks.
 pub(super) fn fetching(run: &Run<'_>, group: GroupId, queue: MessageQueue, offset: i64) -> Reason {
     let world = run.world;
     let all: Vec<&GrpcClient> =
@@ -55,7 +55,7 @@ pub(super) fn fetching(run: &Run<'_>, group: GroupId, queue: MessageQueue, offse
             _ => Reason::Leaving { client: first.id, call_ms: None, round_ms: None },
         };
     }
-    // The best placed consumer says why: one that fetches, else one that would.
+    // Report the consumer that is closest to fetching the message.
     let reasons = awake.iter().map(|client| fetches(run, client, queue, offset));
     let rank = |reason: &Reason| match reason {
         Reason::NotFetchedYet { .. } | Reason::PollSleeps { .. } => 0,
@@ -68,7 +68,7 @@ pub(super) fn fetching(run: &Run<'_>, group: GroupId, queue: MessageQueue, offse
     reasons.min_by_key(rank).unwrap_or(Reason::NotAsked { client: first.id })
 }
 
-/// What keeps a consumer from its proxy, or that from a broker.
+/// Returns the outage or partition between a consumer and its proxy, or the proxy and a broker.
 pub(crate) fn unreachable(world: &World, client: &GrpcClient, broker: BrokerId) -> Option<Reason> {
     let id = client.id;
     let (me, proxy) = (Party::Client(id), Party::Proxy(client.proxy));
@@ -83,7 +83,7 @@ pub(crate) fn unreachable(world: &World, client: &GrpcClient, broker: BrokerId) 
     cut.then_some(Reason::CutOff { client: id, from: broker })
 }
 
-/// Why a consumer that runs has not fetched a record in whose way nothing is.
+/// Returns why a running consumer has not fetched a message that nothing blocks.
 pub(crate) fn fetches(
     run: &Run<'_>,
     client: &GrpcClient,
@@ -128,8 +128,8 @@ pub(crate) fn fetches(
     }
 }
 
-/// Until when what was delivered last blocks a queue for a consumer, by the invisible time that this one
-/// asks with: 5.0.0 counts with that, not with the time of the delivery.
+/// Returns the time until which the last delivery blocks a queue for this consumer. Release 5.0.0
+/// uses the invisible time of the new request, not that of the delivery.
 /// Source: `ConsumerOrderInfoManager.checkBlock` of 5.0.0.
 fn own_block(world: &World, client: &GrpcClient, queue: MessageQueue) -> Option<Ms> {
     let model = &world.shared.model;
@@ -150,10 +150,11 @@ fn own_block(world: &World, client: &GrpcClient, queue: MessageQueue) -> Option<
     info.block_for(rules, invisible_ms, world.now_ms()).map(|block| block.until_ms)
 }
 
-/// When a waiting receive looks again because its time is nearly over, the first of them, if nothing wakes it before: neither a timer
-/// of the broker in an ordered group, nor that a copy came into the group's retry topic.
-/// Source: `PopLongPollingService.notifyMessageArrivingWithRetryTopic`, which knows only `%RETRY%…` topics of
-/// the second version.
+/// Returns the earliest time at which a parked receive polls again shortly before its timeout, if
+/// nothing wakes it sooner. That happens in an ordered group with no broker timer armed, and for
+/// copies in the POP retry topic, whose arrival wakes no request.
+/// Source: `PopLongPollingService.notifyMessageArrivingWithRetryTopic`, which recognizes only
+/// `%RETRY%…` topics of the second version.
 fn sleeps_until(world: &World, group: GroupId, queue: MessageQueue) -> Option<Ms> {
     let pop = &world.brokers.get(queue.broker.index())?.pop;
     let ahead_ms = world.shared.model.pop_polling_ahead_ms;
@@ -172,7 +173,7 @@ fn sleeps_until(world: &World, group: GroupId, queue: MessageQueue) -> Option<Ms
     ends.min().filter(|end_ms| *end_ms > world.now_ms())
 }
 
-/// What refuses each receive of a consumer that should bring a message of a queue, or leads it elsewhere.
+/// Returns the reason why every receive for this queue is rejected or routed elsewhere.
 fn refusing(world: &World, client: &GrpcClient, queue: MessageQueue) -> Option<Refusing> {
     let proxy = world.proxies.get(client.proxy.index())?;
     if proxy.refuses(RequestKind::Receive) {
@@ -181,7 +182,7 @@ fn refusing(world: &World, client: &GrpcClient, queue: MessageQueue) -> Option<R
     old_route(world, client, queue)
 }
 
-/// What a proxy in cluster mode remembers of a topic's route, where the queue's broker is not in it.
+/// Returns the reason if a cluster-mode proxy has a cached route that lacks the queue's broker.
 fn old_route(world: &World, client: &GrpcClient, queue: MessageQueue) -> Option<Refusing> {
     let proxy = world.proxies.get(client.proxy.index())?;
     let model = &world.shared.model;
@@ -201,8 +202,8 @@ fn old_route(world: &World, client: &GrpcClient, queue: MessageQueue) -> Option<
     (!lists && !expired).then_some(Refusing::OldRoute { proxy: proxy.id, until_ms })
 }
 
-/// What keeps a push consumer from receiving; None when a request is under way. `refused`: what refuses
-/// that.
+/// Returns why a push consumer is not receiving; `None` if a request is in progress. `refused` is
+/// the reason to report if its requests are being rejected.
 fn push(
     world: &World,
     client: &GrpcClient,
@@ -220,7 +221,7 @@ fn push(
         same_topic && l.from.broker == queue.broker && same_queue && !l.dropped
     };
     let Some(own) = client.loops.iter().find(is_for) else {
-        // An assignment is asked for by the same route.
+        // Assignment queries use the same cached route.
         let old = old_route(world, client, queue);
         let old = old.map(|by| Reason::Refused { client: id, by });
         return Some(old.unwrap_or(Reason::Unassigned { client: id }));

@@ -1,4 +1,4 @@
-//! What POP has in flight, as the broker's records have it.
+//! Queries on the broker's POP state: in-flight messages and the queues that they block.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::model::Blocking;
@@ -14,7 +14,7 @@ use lockstep_sim::world::World;
 use super::awaits_reset;
 use crate::explain::{finished, ownership, Longer, Run};
 
-/// What may happen to an invisible time before it is over.
+/// Returns the condition that affects when an invisible message is delivered again.
 pub(super) fn longer(
     run: &Run<'_>,
     (group, queue): (GroupId, MessageQueue),
@@ -47,8 +47,8 @@ pub(super) fn longer(
     }
 }
 
-/// The message that was delivered to a group from a place of a queue. Retention may have deleted it since: what
-/// is in flight blocks the queue all the same.
+/// Returns the message popped from a queue offset. It blocks the queue even if retention has
+/// deleted it since.
 pub(super) fn delivered(
     run: &Run<'_>,
     (group, queue): (GroupId, MessageQueue),
@@ -68,7 +68,7 @@ pub(super) fn delivered(
     })
 }
 
-/// The consumer that stands still and has got the last delivery of a record meanwhile.
+/// Returns the hung consumer that the latest POP of a record was delivered to.
 fn stands_with(run: &Run<'_>, key: (GroupId, MessageQueue), offset: i64) -> Option<ClientId> {
     let msg = delivered(run, key, offset)?;
     let is_it = |fact: &Fact| matches!(*fact, Fact::Pop(PopFact::Popped { group, queue, offset: of, .. }) if (group, queue) == key && i64::from(of) == offset);
@@ -86,7 +86,8 @@ fn stands_with(run: &Run<'_>, key: (GroupId, MessageQueue), offset: i64) -> Opti
     hanging.find(has).map(|client| client.id)
 }
 
-/// The consumer that may repeat the receive which delivered a record with its attempt id, and gets it again.
+/// Returns the consumer that can get a record again by repeating its receive with the same attempt
+/// id.
 fn asker(world: &World, key: (GroupId, MessageQueue), offset: i64) -> Option<ClientId> {
     let model = &world.shared.model;
     let orderly = world.shared.group(key.0).pop.orderly;
@@ -99,7 +100,7 @@ fn asker(world: &World, key: (GroupId, MessageQueue), offset: i64) -> Option<Cli
         }
         Blocking::MessageGroup => broker.pop.flights.get(key)?.get(&offset)?.attempt,
     }?;
-    // Whoever has ended, or asks with a new id, does not repeat it.
+    // A consumer that has stopped or uses a new attempt id will not repeat it.
     let repeats = |client: &&GrpcClient| {
         client.loops.iter().any(|one| !one.dropped && one.attempt == attempt)
     };
@@ -107,8 +108,8 @@ fn asker(world: &World, key: (GroupId, MessageQueue), offset: i64) -> Option<Cli
     members.find(repeats).map(|client| client.id)
 }
 
-/// Until when a delivered record is invisible, if it was delivered and not acknowledged. Without
-/// order an instant that is over means that the revive service has not copied it yet.
+/// Returns the end of the invisible time of a popped, unacknowledged record. For unordered POP, a
+/// past time means that the revive service has not copied it yet.
 pub(super) fn in_flight(
     broker: &Broker,
     world: &World,
@@ -134,7 +135,7 @@ pub(super) fn in_flight(
     point.map(|(key, point)| point.revive_ms(*key))
 }
 
-/// The offset in flight that holds a record back, and until when.
+/// Returns the in-flight offset that blocks a record, and the end of its invisible time.
 pub(super) fn block(
     broker: &Broker,
     world: &World,
@@ -160,9 +161,9 @@ pub(super) fn block(
     hidden.filter(|o| *o != offset).map(|o| (o, info.visible_ms(o)))
 }
 
-/// What a queue of an ordered group is blocked by, as the broker's records say, whatever its consumer does
-/// with it: the message, and until when it is invisible. In the articles' model it holds back its own
-/// message group only.
+/// Returns the message that blocks an ordered queue according to the broker, regardless of what its
+/// consumer is doing, and the end of its invisible time. Under `Blocking::MessageGroup` it blocks
+/// only its own message group.
 pub(crate) fn blocked(run: &Run<'_>, group: GroupId, queue: MessageQueue) -> Option<(MsgId, Ms)> {
     let world = run.world;
     let broker = world.brokers.get(queue.broker.index())?;
@@ -187,8 +188,8 @@ pub(crate) fn blocked(run: &Run<'_>, group: GroupId, queue: MessageQueue) -> Opt
     Some((delivered(run, key, offset)?, until_ms))
 }
 
-/// The message of the lowest open record that keeps the consumer offset before an acknowledged one, and
-/// whether it does because a receive counts as a whole.
+/// Returns the lowest unacknowledged message that keeps the consumer offset below an acknowledged
+/// one, and whether the release commits a receive only as a whole.
 pub(crate) fn open_before(
     run: &Run<'_>,
     group: GroupId,
@@ -201,16 +202,16 @@ pub(crate) fn open_before(
     }
     let info = broker.pop.order.get((group, queue))?;
     let place = info.offsets().iter().position(|o| *o == offset)?;
-    // 5.0.0 moves the consumer offset only when all of a receive is acknowledged.
+    // 5.0.0 advances the consumer offset only when a whole receive is acknowledged.
     let whole = OrderRules::of(run.world.shared.model.version) == OrderRules::WholeBatch;
     let many = if whole { info.offsets().len() } else { place };
     let open = (0..many).find(|p| !info.is_acked(*p)).filter(|_| info.is_acked(place))?;
     delivered(run, (group, queue), info.offsets()[open]).map(|msg| (msg, whole))
 }
 
-/// Whether the broker gives out a record again although a consumer acknowledged it: the acknowledgement was
-/// about an earlier delivery, which a reset and another POP had replaced, or a reset waits that goes back
-/// before it. Source: `ConsumerOrderInfoManager.commitAndNext`, `PopMessageProcessor.getPopOffset`.
+/// Whether the broker will redeliver an acknowledged record: the acknowledgement was for a delivery
+/// superseded by a reset and another POP, or a pending reset rewinds past it. Source:
+/// `ConsumerOrderInfoManager.commitAndNext`, `PopMessageProcessor.getPopOffset`.
 pub(crate) fn comes_again(
     world: &World,
     group: GroupId,
@@ -227,7 +228,7 @@ pub(crate) fn comes_again(
     let info = broker.pop.order.get(key);
     let place = info.and_then(|info| info.offsets().iter().position(|o| *o == offset));
     if let Some((info, place)) = info.zip(place) {
-        // What the consumer offset has passed is not read again, whatever its record says.
+        // A record below the consumer offset is not read again, whatever the order info says.
         let passed = broker.offsets.get(&key).is_some_and(|recorded| *recorded > offset);
         return !info.is_acked(place) && !passed;
     }
@@ -235,7 +236,7 @@ pub(crate) fn comes_again(
     points.any(|(k, p)| k.group == group && k.queue == queue && p.open.contains(&offset))
 }
 
-/// Whether a broker's records of ordered POP have a record as acknowledged.
+/// Whether the broker's ordered-POP state marks a record as acknowledged.
 pub(crate) fn is_acked(
     world: &World,
     group: GroupId,
@@ -251,14 +252,14 @@ pub(crate) fn is_acked(
     info.zip(place).is_some_and(|(info, place)| info.is_acked(place))
 }
 
-/// Whether a record that the consumer offset has passed was delivered and is still open.
+/// Whether a record below the consumer offset is still unacknowledged in a POP checkpoint.
 pub(crate) fn is_open(run: &Run<'_>, group: GroupId, queue: MessageQueue, offset: i64) -> bool {
     let broker = &run.world.brokers[queue.broker.index()];
     let mut points = broker.pop.checkpoints.iter();
     points.any(|(k, p)| k.group == group && k.queue == queue && p.open.contains(&offset))
 }
 
-/// The lowest record that POP without order has delivered and that is still open.
+/// Returns the lowest unacknowledged offset delivered by unordered POP.
 pub(crate) fn lowest_open(world: &World, group: GroupId, queue: MessageQueue) -> Option<i64> {
     let points = world.brokers.get(queue.broker.index())?.pop.checkpoints.iter();
     let own = points.filter(|(k, _)| k.group == group && k.queue == queue);

@@ -1,4 +1,4 @@
-//! Reasons of the second stack: what is in a consumer's hands, and what holds a queue.
+//! Determines the [`Reason`] for gRPC/POP consumers: messages in flight and blocked queues.
 
 mod fetching;
 mod in_flight;
@@ -16,7 +16,8 @@ use lockstep_sim::world::World;
 
 use super::{calls, Doing, Reason, Run};
 
-/// A consumer has it: in a call, in a lane, or in the hands of its application.
+/// Returns the reason if a consumer has a message: in a call, in a lane, or held by the
+/// application.
 pub(crate) fn in_hands(run: &Run<'_>, client: &GrpcClient, msg: MsgId) -> Option<Reason> {
     let id = client.id;
     let call = client.calls.iter().find(|c| c.delivery.handle.msg == msg);
@@ -54,8 +55,8 @@ pub(crate) fn in_hands(run: &Run<'_>, client: &GrpcClient, msg: MsgId) -> Option
     held.map(|d| Reason::Held { client: id, until_ms: d.handle.visible_ms() })
 }
 
-/// Queue and offset of a message that a consumer has in a call or a lane, while the broker holds it
-/// back for that consumer.
+/// Returns the queue and offset of a message in a consumer's call or lane, while the broker keeps
+/// it invisible for that consumer.
 pub(crate) fn holds(run: &Run<'_>, client: &GrpcClient, msg: MsgId) -> Option<(MessageQueue, i64)> {
     let calls = client.calls.iter().map(|c| &c.delivery);
     let lanes = client.lanes.iter().flat_map(|l| &l.messages);
@@ -84,7 +85,7 @@ fn in_lane(run: &Run<'_>, client: &GrpcClient, lane: &Lane, msg: MsgId) -> Optio
         }
         LaneState::Ready | LaneState::Calling => Reason::Next { client: id },
         LaneState::BackOff { until_ms } => {
-            // A lane in its back-off already counts the attempt that it waits for.
+            // During back-off, the lane's counter already refers to the next attempt.
             let attempt = lane.attempt.saturating_sub(1);
             Reason::BackOff { client: id, attempt, until_ms }
         }
@@ -93,8 +94,8 @@ fn in_lane(run: &Run<'_>, client: &GrpcClient, lane: &Lane, msg: MsgId) -> Optio
     })
 }
 
-/// A request about a message that was handled. No acknowledgement in a queue that is not read any more is
-/// taken, however often it is asked for.
+/// Returns the reason for a pending request about a processed message. An acknowledgement for a
+/// queue that is no longer readable is rejected on every retry.
 fn acting(
     world: &World,
     client: ClientId,
@@ -131,7 +132,7 @@ fn same_group(world: &World, a: MsgId, b: MsgId) -> bool {
     world.shared.same_message_group(a, b)
 }
 
-/// Why a record of a queue is not finished.
+/// Returns why the message at a queue offset is not finished.
 pub(crate) fn in_queue(
     run: &Run<'_>,
     msg: MsgId,
@@ -169,8 +170,8 @@ pub(crate) fn in_queue(
     fetching(run, group, queue, offset)
 }
 
-/// Where the next receive of an ordered group begins by a pending reset. It forgets what is in flight:
-/// nothing blocks the queue any more.
+/// Returns the target of an ordered consumer group's pending reset. The reset clears the in-flight
+/// state, so nothing blocks the queue.
 fn awaits_reset(
     broker: &Broker,
     world: &World,
