@@ -282,7 +282,7 @@ pub(crate) mod scenario {
     pub use lockstep_scenario::{
         describe_fact as tell, print_command as say, print_commands as say_all,
         print_setting as say_setting, with_injected_commands as written, Diagnostic as Problem,
-        DiagnosticKind as ProblemKind, Evaluation as Finding, *,
+        DiagnosticKind as ProblemKind, Evaluation as Finding,
     };
 }
 
@@ -307,7 +307,6 @@ pub mod shared {
 
 pub(crate) mod view {
     pub use lockstep_sim::world::subject::Subject;
-    pub use lockstep_view::*;
 
     pub mod known {
         pub use lockstep_view::known_queues::known_queues;

@@ -209,7 +209,7 @@ pub struct Verdict {
     /// Line, from 1.
     pub line: u32,
     /// The expectation or rejected command that was checked.
-    pub evaluate_occurrences: Judged,
+    pub judged: Judged,
     /// The result. An unexpected rejection always fails.
     pub finding: Evaluation,
 }
@@ -217,7 +217,7 @@ pub struct Verdict {
 impl Verdict {
     /// Describes the observed outcome as an English sentence without a full stop.
     pub fn describe(&self, program: &Program, evidence: &Evidence<'_>) -> String {
-        match &self.evaluate_occurrences {
+        match &self.judged {
             Judged::Refusal(_, refusal) => describe::refusal(refusal),
             Judged::Expectation(index) => match program.expectations.get(*index) {
                 Some(expectation) => {
@@ -244,7 +244,7 @@ pub fn check(program: &Program, evidence: &Evidence<'_>) -> Vec<Verdict> {
         .enumerate()
         .map(|(index, expectation)| Verdict {
             line: expectation.line,
-            evaluate_occurrences: Judged::Expectation(index),
+            judged: Judged::Expectation(index),
             finding: evaluate(&expectation.condition, evidence),
         })
         .collect();
@@ -264,9 +264,9 @@ pub fn check(program: &Program, evidence: &Evidence<'_>) -> Vec<Verdict> {
             continue;
         };
         if !expected.contains(&record.at_ms) {
-            let evaluate_occurrences = Judged::Refusal(index, refusal.clone());
+            let judged = Judged::Refusal(index, refusal.clone());
             let finding = Evaluation::new(State::Fails, Instead::Facts, vec![place]);
-            verdicts.push(Verdict { line, evaluate_occurrences, finding });
+            verdicts.push(Verdict { line, judged, finding });
         }
     }
     verdicts.order_by_key(|verdict| verdict.line);
