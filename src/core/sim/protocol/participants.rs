@@ -118,7 +118,7 @@ fn of_pop(fact: &PopFact) -> Participants {
         PopFact::PopBlocked { group, queue, .. } | PopFact::PopOffsetChosen { group, queue, .. } =>
             Participants { group: Some(group), queue: Some(queue), ..none },
         PopFact::PollParked { group, from, .. } | PopFact::PollWoken { group, from, .. } =>
-            Participants { group: Some(group), ..client_of(from) },
+            Participants { group: Some(group), ..of_party(from) },
         PopFact::Received { client, queue, msg, .. } | PopFact::HandleExpired { client, queue, msg, .. }
         | PopFact::AttemptFailed { client, queue, msg, .. } =>
             Participants { client: Some(client), queue: Some(queue), msg: Some(msg), ..none },
@@ -129,12 +129,5 @@ fn of_pop(fact: &PopFact) -> Participants {
         PopFact::DeadOnReceive { group, msg, .. } | PopFact::FilteredOnReceive { group, msg, .. } =>
             Participants { group: Some(group), msg: Some(msg), ..none },
         PopFact::TransactionUnknown { msg, .. } => Participants { msg: Some(msg), ..none },
-    }
-}
-
-fn client_of(party: Party) -> Participants {
-    match party {
-        Party::Client(client) => Participants { client: Some(client), ..Participants::default() },
-        _ => Participants::default(),
     }
 }
