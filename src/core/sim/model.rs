@@ -647,7 +647,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_set_stays_in_another_release() {
+    fn overrides_survive_a_change_of_release() {
         let mut model = Model { blocking: Blocking::MessageGroup, ..Model::of(Version(5, 0, 0)) };
         model.pull_batch_size = 7;
         let expected = Model {

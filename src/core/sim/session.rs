@@ -16,7 +16,7 @@ pub const SNAPSHOT_INTERVAL: u32 = 512;
 /// Maximum number of snapshots. When exceeded, every other one is dropped and the interval doubles.
 pub const MAX_SNAPSHOTS: usize = 256;
 /// Distance, in events, between a backward step and the extra snapshot taken for further steps.
-const FOOTHOLD_EVENTS: u32 = 64;
+const REWIND_MARGIN_EVENTS: u32 = 64;
 /// Default limit on the number of events in a run.
 pub const MAX_EVENTS: u32 = 4_000_000;
 
@@ -45,7 +45,7 @@ pub struct Session {
     snapshots: Vec<Rc<World>>,
     /// Extra snapshot shortly before the current event, so repeated backward steps replay few
     /// events. In a long run, regular snapshots are thousands of events apart.
-    foothold: Option<Rc<World>>,
+    rewind_snapshot: Option<Rc<World>>,
     interval: u32,
     generation: u32,
     event_limit: u32,
@@ -83,7 +83,7 @@ impl Session {
             checks: Checks::default(),
             watch: GuaranteeMonitor::default(),
             watched: true,
-            foothold: None,
+            rewind_snapshot: None,
             interval: SNAPSHOT_INTERVAL,
             generation: 0,
             event_limit: MAX_EVENTS,
@@ -168,8 +168,8 @@ impl Session {
     /// Violations up to the current event.
     pub fn violations(&self) -> &[Violation] {
         let all = self.checks.violations();
-        let present = self.world.event();
-        &all[..all.partition_point(|v| v.event <= present)]
+        let current = self.world.event();
+        &all[..all.partition_point(|v| v.event <= current)]
     }
 
     /// Violations of the whole recorded run.
@@ -201,8 +201,8 @@ impl Session {
             return None;
         }
         let event = self.world.event();
-        let place = self.injected.partition_point(|i| i.after_event < event);
-        self.injected.get(place).filter(|i| i.after_event == event).map(|i| i.index)
+        let index = self.injected.partition_point(|i| i.after_event < event);
+        self.injected.get(index).filter(|i| i.after_event == event).map(|i| i.index)
     }
 
     /// Sets the event limit. Defaults to [`MAX_EVENTS`].
@@ -271,19 +271,19 @@ impl Session {
 
     /// Seeks to the state after event `target`, or to the end of the run if that is earlier.
     pub fn seek_event(&mut self, target: u32) {
-        let place = self.snapshots.partition_point(|world| world.event() <= target);
-        let present = self.world.event();
-        let foothold = self.foothold.iter().filter(|world| world.event() <= target);
-        let known = foothold.chain(self.snapshots[..place].last());
+        let index = self.snapshots.partition_point(|world| world.event() <= target);
+        let current = self.world.event();
+        let rewind_snapshot = self.rewind_snapshot.iter().filter(|world| world.event() <= target);
+        let known = rewind_snapshot.chain(self.snapshots[..index].last());
         if let Some(snapshot) = known.max_by_key(|world| world.event()) {
-            if present > target || snapshot.event() > present {
+            if current > target || snapshot.event() > current {
                 self.world = World::clone(snapshot);
             }
         }
-        let steps_back = target < present && present - target <= FOOTHOLD_EVENTS;
-        if steps_back && target - self.world.event() > 2 * FOOTHOLD_EVENTS {
-            self.run_to(target - FOOTHOLD_EVENTS);
-            self.foothold = Some(Rc::new(self.world.clone()));
+        let steps_back = target < current && current - target <= REWIND_MARGIN_EVENTS;
+        if steps_back && target - self.world.event() > 2 * REWIND_MARGIN_EVENTS {
+            self.run_to(target - REWIND_MARGIN_EVENTS);
+            self.rewind_snapshot = Some(Rc::new(self.world.clone()));
         }
         self.run_to(target);
     }
@@ -316,13 +316,13 @@ impl Session {
     /// Injects a command after the current event and discards the later history. `at_ms` is clamped
     /// between the current time and the time of the next event.
     pub fn inject_at(&mut self, at_ms: Ms, command: Command) {
-        let present = self.world.event();
-        if (present as usize) < self.events.len() {
-            self.forget_future(present);
+        let current = self.world.event();
+        if (current as usize) < self.events.len() {
+            self.truncate_history(current);
         }
         let index = self.journal.len() as u32;
         self.journal.push((self.world.reachable(at_ms), command));
-        self.injected.push(Injected { after_event: present, index });
+        self.injected.push(Injected { after_event: current, index });
         self.step();
     }
 
@@ -353,19 +353,19 @@ impl Session {
     pub fn undo(&mut self) -> bool {
         let Some(last) = self.injected.last().copied() else { return false };
         self.seek_event(last.after_event);
-        self.forget_future(last.after_event);
+        self.truncate_history(last.after_event);
         true
     }
 
-    fn forget_future(&mut self, present: u32) {
-        self.facts.truncate(self.facts_until(present));
-        self.events.truncate(present as usize);
-        self.snapshots.retain(|world| world.event() <= present);
-        self.foothold = None;
+    fn truncate_history(&mut self, current: u32) {
+        self.facts.truncate(self.facts_until(current));
+        self.events.truncate(current as usize);
+        self.snapshots.retain(|world| world.event() <= current);
+        self.rewind_snapshot = None;
         // Injected commands follow the scenario's in the journal, in the order in which they took
         // effect.
         let scheduled = self.journal.len() - self.injected.len();
-        self.injected.retain(|i| i.after_event < present);
+        self.injected.retain(|i| i.after_event < current);
         self.journal.truncate(scheduled + self.injected.len());
         self.generation += 1;
         // Rebuild the checks from the remaining facts.

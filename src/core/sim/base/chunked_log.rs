@@ -68,7 +68,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn items_keep_their_places_over_chunks_and_clones() {
+    fn indices_are_stable_across_chunks_and_clones() {
         let mut log = ChunkedLog::default();
         for i in 0..600 {
             log.push(i);

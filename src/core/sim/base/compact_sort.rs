@@ -28,22 +28,22 @@ impl<T> CompactSort<T> for [T] {
         if self.len() < 2 {
             return;
         }
-        let mut places = sorted(self.len(), &mut |a, b| {
+        let mut indices = sorted(self.len(), &mut |a, b| {
             // Both indices are always in range.
             match (self.get(a), self.get(b)) {
                 (Some(a), Some(b)) => compare(a, b),
                 _ => Ordering::Equal,
             }
         });
-        for first in 0..places.len() {
-            let mut place = first;
+        for first in 0..indices.len() {
+            let mut index = first;
             loop {
-                let from = std::mem::replace(&mut places[place], place);
-                if from == first || from == place {
+                let from = std::mem::replace(&mut indices[index], index);
+                if from == first || from == index {
                     break;
                 }
-                self.swap(place, from);
-                place = from;
+                self.swap(index, from);
+                index = from;
             }
         }
     }
@@ -51,9 +51,9 @@ impl<T> CompactSort<T> for [T] {
 
 /// Returns the indices `0..len` in sorted order.
 fn sorted(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
-    let mut places: Vec<usize> = (0..len).collect();
-    places.sort_by(|a, b| compare(*a, *b));
-    places
+    let mut indices: Vec<usize> = (0..len).collect();
+    indices.sort_by(|a, b| compare(*a, *b));
+    indices
 }
 
 #[cfg(test)]
@@ -61,11 +61,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lists_of_any_length_come_into_the_order_of_a_stable_sort() {
+    fn matches_the_standard_stable_sort() {
         let mut random = fastrand::Rng::with_seed(7);
         for len in 0..200 {
             // Few distinct values force ties; the index distinguishes tied elements.
-            let list: Vec<(u8, usize)> = (0..len).map(|place| (random.u8(0..9), place)).collect();
+            let list: Vec<(u8, usize)> = (0..len).map(|index| (random.u8(0..9), index)).collect();
             let (mut ours, mut theirs) = (list.clone(), list);
             ours.order_by_key(|(value, _)| *value);
             theirs.sort_by_key(|(value, _)| *value);

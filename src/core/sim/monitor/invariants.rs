@@ -118,7 +118,7 @@ impl Track {
 
     /// Applies an offset reset, which replays or skips the matching ranks on request. A skipped
     /// message may start later without a violation; a started one must still finish.
-    fn begin_anew(&mut self, is_reset: impl Fn(u32) -> bool) {
+    fn apply_reset(&mut self, is_reset: impl Fn(u32) -> bool) {
         let begun = |rank: &u32| self.seen[*rank as usize] != Seen::Never && !is_reset(*rank);
         self.highest = (0..self.seen.len() as u32).filter(begun).max();
     }
@@ -225,7 +225,7 @@ impl Checks {
     }
 
     /// Reports a two-owner violation if another consumer is handling the queue.
-    fn on_joined(
+    fn check_single_owner(
         &mut self,
         world: &World,
         record: &FactRecord,
@@ -246,7 +246,7 @@ impl Checks {
         let own = self.handling.iter().filter(|(_, list)| list.iter().any(|(c, _)| *c == client));
         let places: Vec<(GroupId, MessageQueue)> = own.map(|(place, _)| *place).collect();
         for (group, queue) in places {
-            self.on_joined(world, record, (group, client), queue);
+            self.check_single_owner(world, record, (group, client), queue);
         }
     }
 
@@ -254,8 +254,9 @@ impl Checks {
         for ((topic, series), order) in &self.stored {
             let Some(track) = self.tracks.get_mut(&(group, *topic, *series)) else { continue };
             if order.iter().any(|(_, queue)| queue.topic == *topic && is_reset(*queue)) {
-                track
-                    .begin_anew(|rank| order.get(rank as usize).is_some_and(|(_, q)| is_reset(*q)));
+                track.apply_reset(|rank| {
+                    order.get(rank as usize).is_some_and(|(_, q)| is_reset(*q))
+                });
             }
         }
     }
@@ -268,7 +269,7 @@ impl Checks {
         queue: MessageQueue,
         msg: MsgId,
     ) {
-        self.on_joined(world, record, (group, client), queue);
+        self.check_single_owner(world, record, (group, client), queue);
         self.handling.entry((group, queue)).or_default().push((client, msg));
         let message = world.shared.message(msg);
         let series = message.series;

@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn averagely_gives_runs() {
+    fn averagely_gives_contiguous_ranges() {
         assert_eq!(shares(10, 4), [vec![0, 1, 2], vec![3, 4, 5], vec![6, 7], vec![8, 9]]);
         assert_eq!(shares(8, 3), [vec![0, 1, 2], vec![3, 4, 5], vec![6, 7]]);
         assert_eq!(shares(3, 5), [vec![0], vec![1], vec![2], vec![], vec![]]);

@@ -104,12 +104,12 @@ mod tests {
     }
 
     #[test]
-    fn before_the_nearest() {
+    fn before_5_1_1_the_nearest_message() {
         assert_eq!(all(TimeSearch::Nearest), [0, 2, 2, 2, 3, 4, 4, 4, 5, 5, 5]);
     }
 
     #[test]
-    fn a_skewed_time_finds_the_message_behind_it() {
+    fn a_skewed_time_finds_the_next_message() {
         let at = |offset: i64| 1_000 + offset * 10;
         for i in 0..10 {
             for skew in [0, 2] {

@@ -94,14 +94,14 @@ impl Connections {
     }
 
     /// Marks the connection as half-open after the broker's host lost power.
-    pub(crate) fn strand(&mut self, broker: BrokerId) {
+    pub(crate) fn mark_half_open(&mut self, broker: BrokerId) {
         if let Some(connection) = self.of.get_mut(&broker) {
             connection.peer = Peer::Died;
         }
     }
 
     /// Whether the connection to a broker is half-open.
-    pub(crate) fn is_stranded(&self, broker: BrokerId) -> bool {
+    pub(crate) fn is_half_open(&self, broker: BrokerId) -> bool {
         self.of.get(&broker).is_some_and(|c| c.open && c.peer != Peer::Knows)
     }
 

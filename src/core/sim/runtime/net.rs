@@ -134,12 +134,12 @@ impl Net {
                 && rule.to.is_none_or(|party| party == to)
                 && (rule.kind == PacketKind::Any || rule.kind == kind)
         };
-        let Some(place) = self.drops.iter().position(fits) else { return Fate::Arrives };
-        let rule = &mut self.drops[place];
+        let Some(index) = self.drops.iter().position(fits) else { return Fate::Arrives };
+        let rule = &mut self.drops[index];
         rule.left = rule.left.saturating_sub(1);
         let fate = if rule.noticed { Fate::Broken } else { Fate::Lost };
         if rule.left == 0 {
-            self.drops.remove(place);
+            self.drops.remove(index);
         }
         fate
     }

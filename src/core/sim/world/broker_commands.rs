@@ -39,7 +39,7 @@ impl World {
                         let broker = Rc::make_mut(broker);
                         broker.disk_used_percent = *used_percent;
                         broker.schedule_clean(&mut self.shared);
-                        broker.schedule_disk_look(&mut self.shared);
+                        broker.schedule_disk_check(&mut self.shared);
                     }
                 }
                 Ok(())
@@ -55,7 +55,7 @@ impl World {
     }
 
     fn add_broker(&mut self, name: &str) -> Applied {
-        self.free_party_name(name)?;
+        self.check_party_name_free(name)?;
         if self.brokers.len() >= MAX_BROKERS {
             return Err(Refusal::LimitReached { limit: "MAX_BROKERS" });
         }
@@ -84,7 +84,7 @@ impl World {
         }
         Rc::make_mut(broker).stop(&mut self.shared, how);
         self.break_connections(id, how);
-        if let Some(proxy) = self.proxy_inside(id).filter(|proxy| self.proxies[proxy.index()].up) {
+        if let Some(proxy) = self.local_proxy(id).filter(|proxy| self.proxies[proxy.index()].up) {
             self.stop_proxy(proxy, how != BrokerStop::PowerLoss);
         }
         match how {
@@ -111,12 +111,12 @@ impl World {
         }
         Rc::make_mut(broker).start(&mut self.shared);
         self.shared.net.set_gone(Party::Broker(id), None);
-        if let Some(proxy) = self.proxy_inside(id).filter(|proxy| !self.proxies[proxy.index()].up) {
+        if let Some(proxy) = self.local_proxy(id).filter(|proxy| !self.proxies[proxy.index()].up) {
             self.start_proxy(proxy);
         }
         self.list(id);
         let now_ms = self.shared.now_ms;
-        for producer in self.producers.iter_mut().filter(|p| p.connections.is_stranded(id)) {
+        for producer in self.producers.iter_mut().filter(|p| p.connections.is_half_open(id)) {
             Rc::make_mut(producer).connections.back(id, now_ms);
         }
         Ok(())
@@ -130,7 +130,7 @@ impl World {
         };
         self.shared.net.set_gone(Party::Broker(broker), Some(gone));
         let end = |connections: &mut Connections| match gone {
-            Gone::Silent => connections.strand(broker),
+            Gone::Silent => connections.mark_half_open(broker),
             Gone::Refusing => drop(connections.close(broker)),
         };
         for client in self.clients.iter_mut().filter_map(Process::classic_mut) {
@@ -144,7 +144,7 @@ impl World {
     }
 
     /// In local mode the n-th proxy runs inside the n-th broker, and dies and starts with it.
-    fn proxy_inside(&self, broker: BrokerId) -> Option<ProxyId> {
+    fn local_proxy(&self, broker: BrokerId) -> Option<ProxyId> {
         let id = ProxyId(broker.0);
         (self.shared.model.proxy_local == 1 && id.index() < self.proxies.len()).then_some(id)
     }
@@ -194,7 +194,7 @@ impl World {
     pub(super) fn constants_changed(&mut self) {
         let bytes = self.shared.model.mapped_file_size_commit_log_bytes.max(1);
         for broker in &mut self.brokers {
-            Rc::make_mut(broker).schedule_disk_look(&mut self.shared);
+            Rc::make_mut(broker).schedule_disk_check(&mut self.shared);
             if broker.store.segment_bytes != bytes || broker.store.segments().len() > 1 {
                 let broker = Rc::make_mut(broker);
                 broker.store.segment_bytes = bytes;
@@ -218,7 +218,7 @@ impl World {
         match self.party(name)? {
             Party::Broker(id) => {
                 Rc::make_mut(&mut self.brokers[id.index()]).set_clock(&mut self.shared, ahead_ms);
-                if let Some(proxy) = self.proxy_inside(id) {
+                if let Some(proxy) = self.local_proxy(id) {
                     let proxy = Rc::make_mut(&mut self.proxies[proxy.index()]);
                     proxy.set_clock(&mut self.shared, ahead_ms);
                 }

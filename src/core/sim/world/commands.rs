@@ -78,7 +78,7 @@ impl World {
                 self.update_topic(name, *read_queues, *write_queues)
             }
             Command::NameMessageGroup { series, key } => {
-                self.room_for_series(1)?;
+                self.check_series_capacity(1)?;
                 Rc::make_mut(&mut self.shared.names).add_series(series, key.as_deref());
                 Ok(())
             }
@@ -144,7 +144,7 @@ impl World {
     fn apply_producer(&mut self, command: &Command) -> Applied {
         match command {
             Command::CreateProducer { name, topic, selector, mode, threads } => {
-                self.free_party_name(name)?;
+                self.check_party_name_free(name)?;
                 if self.producers.len() >= MAX_PRODUCERS {
                     return Err(Refusal::LimitReached { limit: "MAX_PRODUCERS" });
                 }
@@ -160,7 +160,7 @@ impl World {
                 let (id, topic) = self.producer_and_topic(producer, topic.as_deref())?;
                 in_range("every", *every_ms, 0, MAX_TIME_MS)?;
                 check_messages(messages)?;
-                self.room_for_series(messages.len())?;
+                self.check_series_capacity(messages.len())?;
                 let threads = self.producers[id.index()].threads.len() as i64;
                 in_range("thread", i64::from(*thread), 0, threads - 1)?;
                 let sender = Rc::make_mut(&mut self.producers[id.index()]);
@@ -171,7 +171,7 @@ impl World {
                 let (id, topic) = self.producer_and_topic(producer, topic.as_deref())?;
                 in_range("transaction time", script.after_ms, 0, MAX_TIME_MS)?;
                 check_messages(std::slice::from_ref(message))?;
-                self.room_for_series(1)?;
+                self.check_series_capacity(1)?;
                 let threads = self.producers[id.index()].threads.len() as i64;
                 in_range("thread", i64::from(*thread), 0, threads - 1)?;
                 let sender = Rc::make_mut(&mut self.producers[id.index()]);
@@ -196,7 +196,7 @@ impl World {
         in_range("count", i64::from(load.count), 1, MAX_LOAD)?;
         in_range("groups", i64::from(load.groups), 0, 10_000)?;
         in_range("per second", i64::from(load.per_second), 1, 1_000_000)?;
-        self.room_for_series(load.groups.max(1) as usize)?;
+        self.check_series_capacity(load.groups.max(1) as usize)?;
         let names = Rc::make_mut(&mut self.shared.names);
         let first = names.series.len() as u16;
         if load.groups == 0 {
@@ -250,7 +250,7 @@ impl World {
         Ok((id, topic))
     }
 
-    pub(super) fn room_for_series(&self, more: usize) -> Applied {
+    pub(super) fn check_series_capacity(&self, more: usize) -> Applied {
         match self.shared.names.series.len() + more > MAX_SERIES {
             true => Err(Refusal::LimitReached { limit: "MAX_SERIES" }),
             false => Ok(()),
@@ -258,7 +258,7 @@ impl World {
     }
 
     /// Checks that no party has this name.
-    pub(super) fn free_party_name(&self, name: &str) -> Applied {
+    pub(super) fn check_party_name_free(&self, name: &str) -> Applied {
         match self.shared.names.party(name) {
             Some(_) => Err(Refusal::Exists { name: name.to_owned() }),
             None => Ok(()),
@@ -422,7 +422,7 @@ impl World {
                 return Err(Refusal::WrongState { name: name.to_owned(), is: Unfit::Running });
             }
         } else {
-            self.free_party_name(name)?;
+            self.check_party_name_free(name)?;
         }
         if self.clients.len() >= MAX_CLIENTS {
             return Err(Refusal::LimitReached { limit: "MAX_CLIENTS" });

@@ -6,7 +6,7 @@ use crate::base::ids::{ClientId, Ms};
 
 impl World {
     /// Makes a running classic consumer resubscribe after its own subscription was declared.
-    pub(super) fn tell_subscription_changed(&mut self, consumer: &str) {
+    pub(super) fn resubscribe(&mut self, consumer: &str) {
         let Some(id) = self.shared.names.client(consumer) else { return };
         let client = &mut self.clients[id.index()];
         if let Some(client) = client.classic_mut().filter(|client| client.is_running()) {

@@ -201,7 +201,7 @@ impl World {
                 let own = self.resolve_subscriptions(subscriptions)?;
                 let names = Rc::make_mut(&mut self.shared.names);
                 names.own_subscriptions.insert(consumer.clone(), own.into());
-                self.tell_subscription_changed(consumer);
+                self.resubscribe(consumer);
                 Ok(())
             }
             Command::OwnKey { consumer, key, foreign } => {

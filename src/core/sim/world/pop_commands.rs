@@ -62,7 +62,7 @@ impl World {
             PopCommand::SetProducer { producer, setting } => self.set_producer(producer, *setting),
             PopCommand::SendTogether { producer, topic, thread, messages } => {
                 let (id, topic) = self.producer_and_topic(producer, topic.as_deref())?;
-                self.room_for_series(messages.len())?;
+                self.check_series_capacity(messages.len())?;
                 if self.shared.model.version.0 < 5 {
                     return Err(newer("requests of several messages", Version(5, 0, 0)));
                 }
@@ -100,7 +100,7 @@ impl World {
                 return Err(Refusal::WrongState { name: name.to_owned(), is: Unfit::Running });
             }
             Some(_) => {}
-            None => self.free_party_name(name)?,
+            None => self.check_party_name_free(name)?,
         }
         if self.clients.len() >= MAX_CLIENTS {
             return Err(Refusal::LimitReached { limit: "MAX_CLIENTS" });
@@ -169,7 +169,7 @@ impl World {
     }
 
     fn add_proxy(&mut self, name: &str) -> Applied {
-        self.free_party_name(name)?;
+        self.check_party_name_free(name)?;
         if self.proxies.len() >= MAX_PROXIES {
             return Err(Refusal::LimitReached { limit: "MAX_PROXIES" });
         }

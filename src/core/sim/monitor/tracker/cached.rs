@@ -20,7 +20,7 @@ pub(super) struct Reader {
 
 /// A message that is gone from the store but still cached by a consumer.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct InHand {
+pub(super) struct CacheOnly {
     group: GroupId,
     client: ClientId,
     queue: MessageQueue,
@@ -38,12 +38,12 @@ impl GuaranteeMonitor {
     ) {
         let groups = &mut queue_of(&mut self.queues, queue).groups;
         let Some(own) = groups.iter_mut().find(|g| g.group == group) else { return };
-        let place = own.readers.iter().position(|r| r.client == client).unwrap_or_else(|| {
+        let index = own.readers.iter().position(|r| r.client == client).unwrap_or_else(|| {
             let (until, skipped) = (offset, (offset, 0));
             own.readers.push(Reader { client, from: offset, until, skipped });
             own.readers.len() - 1
         });
-        let reader = &mut own.readers[place];
+        let reader = &mut own.readers[index];
         match by {
             // The client-side filter sees only messages that were already read.
             Some(FilterSide::Client) => {}
@@ -57,33 +57,34 @@ impl GuaranteeMonitor {
     }
 
     /// Returns the consumer of the group that caches the record.
-    pub(super) fn has_in_hand(
+    pub(super) fn cached_by(
         &mut self,
         group: GroupId,
         msg: MsgId,
         (queue, offset): (MessageQueue, u32),
     ) -> Option<ClientId> {
-        let given = self.seen(group, msg).given.filter(|client| !self.ended.contains(client));
+        let received_by =
+            self.seen(group, msg).received_by.filter(|client| !self.ended.contains(client));
         let of = queue_of(&mut self.queues, queue).groups.iter().find(|g| g.group == group);
         let mut readers = of.map_or(&[][..], |own| &own.readers).iter();
         let reader = readers.find(|r| (r.from..r.until).contains(&offset)).map(|r| r.client);
-        reader.or(given)
+        reader.or(received_by)
     }
 
     /// Records that a message removed from the store is still cached by a consumer.
-    pub(super) fn keep(
+    pub(super) fn mark_cache_only(
         &mut self,
         (group, client): (GroupId, ClientId),
         queue: MessageQueue,
         msg: MsgId,
     ) {
-        self.in_hand.push(InHand { group, client, queue, msg });
+        self.cache_only.push(CacheOnly { group, client, queue, msg });
     }
 
     /// Records a send-back: the broker holds a new copy of the message.
     pub(super) fn on_sent_back(&mut self, group: GroupId, msg: MsgId) {
-        self.seen(group, msg).apart = true;
-        self.in_hand.retain(|of| (of.group, of.msg) != (group, msg));
+        self.seen(group, msg).detached = true;
+        self.cache_only.retain(|of| (of.group, of.msg) != (group, msg));
     }
 
     /// Records that a consumer dropped a queue (None: the consumer ended). Its unfinished cached
@@ -109,11 +110,11 @@ impl GuaranteeMonitor {
                 }
             }
         }
-        let is_its = |of: &InHand| of.client == client && queue.is_none_or(|q| q == of.queue);
-        let dropped: Vec<InHand> = self.in_hand.extract_if(.., |of| is_its(of)).collect();
-        for InHand { group, msg, .. } in dropped {
+        let is_its = |of: &CacheOnly| of.client == client && queue.is_none_or(|q| q == of.queue);
+        let dropped: Vec<CacheOnly> = self.cache_only.extract_if(.., |of| is_its(of)).collect();
+        for CacheOnly { group, msg, .. } in dropped {
             let seen = *self.seen(group, msg);
-            if !(seen.done || seen.dead || seen.nowhere || seen.apart) {
+            if !(seen.done || seen.dead || seen.nowhere || seen.detached) {
                 self.breach(record, Guarantee::NothingLost, (Some(group), None, msg));
             }
         }

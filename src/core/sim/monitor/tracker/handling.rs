@@ -1,7 +1,7 @@
 //! Tracking of deliveries and completions per consumer group.
 
 use super::listener_results::limit;
-use super::state::{entry, Seen, Standing};
+use super::state::{entry, Progress, Seen};
 use super::{Block, Breach, GuaranteeMonitor};
 use crate::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
 use crate::monitor::guarantee::Guarantee;
@@ -20,14 +20,14 @@ impl GuaranteeMonitor {
         let process = &world.clients[client.index()];
         let group = process.group();
         let before = *self.seen(group, msg);
-        let apart = before.apart && world.shared.message(msg).topic != queue.topic;
-        let new = Seen { begun: true, failed_last: false, apart, attempt, ..before };
+        let detached = before.detached && world.shared.message(msg).topic != queue.topic;
+        let new = Seen { begun: true, failed_last: false, detached, attempt, ..before };
         *self.seen(group, msg) = new;
         if before.begun {
             self.repeat(world, record, (group, queue, msg), before);
         }
         let lost = self.is_lost(msg, queue);
-        let (own, _) = self.of_group(record, group, queue);
+        let (own, _) = self.group_progress(record, group, queue);
         // A cached message that is gone from the store is exempt from queue order.
         let first = lost || own.highest.is_none_or(|(highest, _)| offset > highest);
         let ahead = own.highest;
@@ -39,9 +39,9 @@ impl GuaranteeMonitor {
         }
         // The limit is checked when an attempt fails. If a gRPC consumer reports no result, the
         // proxy checks it on the next receive.
-        let again = before.used_up > 0 && attempt >= before.used_up;
-        let unsaid = process.grpc().is_some() && !before.failed;
-        if again || unsaid && limit(world, group, true).is_some_and(|limit| attempt > limit) {
+        let again = before.exhausted_at > 0 && attempt >= before.exhausted_at;
+        let unreported = process.grpc().is_some() && !before.failed;
+        if again || unreported && limit(world, group, true).is_some_and(|limit| attempt > limit) {
             self.breach(record, Guarantee::Attempts, (Some(group), None, msg));
         }
         let message = world.shared.message(msg);
@@ -130,10 +130,10 @@ impl GuaranteeMonitor {
             return;
         }
         let (event, until_ms) = (record.event, record.at_ms);
-        let (own, stored) = self.of_group(record, group, queue);
-        let Standing { done, since_ms: from_ms, .. } = own.now();
+        let (own, stored) = self.group_progress(record, group, queue);
+        let Progress { done, since_ms: from_ms, .. } = own.now();
         let all = stored.len() as u32;
-        own.set(Standing { event, done: (done + 1).min(all), since_ms: until_ms });
+        own.set(Progress { event, done: (done + 1).min(all), since_ms: until_ms });
         own.skip(event, stored);
         let block = Block { queue, from_ms, until_ms, by: Some(msg), lasts: false };
         let longest = entry(&mut self.longest, group.index());

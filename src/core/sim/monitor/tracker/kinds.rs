@@ -11,7 +11,7 @@ type Kind = (TopicId, ProducerId, bool);
 /// The kinds of the messages scanned so far.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Kinds {
-    looked_at: u32,
+    scanned: u32,
     by_series: Vec<Vec<Kind>>,
     firsts: Vec<MsgId>,
 }
@@ -20,7 +20,7 @@ impl Kinds {
     /// Returns the first message of each kind in `shared`, in creation order.
     pub fn firsts(&mut self, shared: &Shared) -> Vec<MsgId> {
         let count = shared.messages.len() as u32;
-        for msg in (self.looked_at..count).map(MsgId) {
+        for msg in (self.scanned..count).map(MsgId) {
             let message = shared.message(msg);
             let is_delayed = message.delay_level > 0 || message.timer_delay_ms > 0;
             let kind = (message.topic, message.producer, is_delayed);
@@ -30,7 +30,7 @@ impl Kinds {
                 self.firsts.push(msg);
             }
         }
-        self.looked_at = self.looked_at.max(count);
+        self.scanned = self.scanned.max(count);
         self.firsts[..self.firsts.partition_point(|msg| msg.0 < count)].to_vec()
     }
 }

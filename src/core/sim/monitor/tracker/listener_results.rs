@@ -20,7 +20,7 @@ impl GuaranteeMonitor {
         let autocommit = process.grpc().is_some() || world.shared.group(group).auto_commit;
         match outcome {
             Outcome::Success if !autocommit => self.uncommitted.push((client, queue, msg)),
-            Outcome::Success => self.seen(group, msg).apart = process.grpc().is_some(),
+            Outcome::Success => self.seen(group, msg).detached = process.grpc().is_some(),
             Outcome::Commit | Outcome::Rollback => {
                 let back = outcome == Outcome::Rollback && !autocommit;
                 let place = (client, queue);
@@ -37,7 +37,7 @@ impl GuaranteeMonitor {
                 let seen = self.seen(group, msg);
                 (seen.failed, seen.failed_last) = (true, true);
                 if limit.is_some_and(|limit| seen.attempt >= limit) {
-                    seen.used_up = seen.attempt;
+                    seen.exhausted_at = seen.attempt;
                 }
             }
         }

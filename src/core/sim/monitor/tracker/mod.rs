@@ -13,10 +13,10 @@ mod view;
 
 use std::cell::RefCell;
 
-use cached::InHand;
+use cached::CacheOnly;
 pub use findings::{Block, Breach, Duplicates, MAX_BREACHES};
 use kinds::Kinds;
-use state::{entry, queue_of, OfGroup, Queue, Seen, Series, Standing, Stored, Track};
+use state::{entry, queue_of, GroupProgress, Progress, Queue, Seen, Series, Stored, Track};
 pub use view::MonitorView;
 
 use super::guarantee::Guarantee;
@@ -50,7 +50,7 @@ pub struct GuaranteeMonitor {
     first_duplicates: Vec<Option<Breach>>,
     breaches: Vec<Breach>,
     /// Messages that are gone from the store but still cached by a consumer.
-    in_hand: Vec<InHand>,
+    cache_only: Vec<CacheOnly>,
     /// Consumers that ended.
     ended: Vec<ClientId>,
     /// Updated lazily on query, so that it does not slow the run.
@@ -123,7 +123,7 @@ impl GuaranteeMonitor {
             }
             Fact::Pop(PopFact::Received { client, msg, .. }) => {
                 let group = world.clients[client.index()].group();
-                self.seen(group, msg).given = Some(client);
+                self.seen(group, msg).received_by = Some(client);
             }
             Fact::QueueDropped { client, queue, .. } | Fact::QueueRemoved { client, queue, .. } => {
                 let group = world.clients[client.index()].group();
@@ -164,25 +164,25 @@ impl GuaranteeMonitor {
         entry(entry(&mut self.seen, group.index()), msg.index())
     }
 
-    fn of_group(
+    fn group_progress(
         &mut self,
         record: &FactRecord,
         group: GroupId,
         queue: MessageQueue,
-    ) -> (&mut OfGroup, &[(u32, Ms)]) {
+    ) -> (&mut GroupProgress, &[(u32, Ms)]) {
         let of = queue_of(&mut self.queues, queue);
         let place = of.groups.iter().position(|g| g.group == group).unwrap_or_else(|| {
             let since_ms = of.stored.first().map_or(record.at_ms, |(_, at_ms)| (*at_ms).max(0));
-            let standing = Standing { event: record.event, done: 0, since_ms };
-            of.groups.push(OfGroup::new(group, standing));
+            let progress = Progress { event: record.event, done: 0, since_ms };
+            of.groups.push(GroupProgress::new(group, progress));
             of.groups.len() - 1
         });
         (&mut of.groups[place], &of.stored)
     }
 
     fn track(&mut self, group: GroupId, topic: TopicId, series: MessageGroupId) -> &mut Track {
-        let of_group = entry(&mut self.tracks, group.index());
-        entry(entry(of_group, topic.index()), series.index())
+        let group_progress = entry(&mut self.tracks, group.index());
+        entry(entry(group_progress, topic.index()), series.index())
     }
 
     /// Whether a message was lost from the queue in which it was first stored.

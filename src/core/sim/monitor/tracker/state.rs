@@ -23,9 +23,9 @@ pub(super) struct Seen {
     pub(super) done: bool,
     /// The outcome does not depend on the stored record: a gRPC listener succeeded with the
     /// message, or it was sent back.
-    pub(super) apart: bool,
+    pub(super) detached: bool,
     /// The gRPC consumer that received it last.
-    pub(super) given: Option<ClientId>,
+    pub(super) received_by: Option<ClientId>,
     /// Its latest listener call failed, or was undone by a later rollback.
     pub(super) failed_last: bool,
     pub(super) dead: bool,
@@ -34,7 +34,7 @@ pub(super) struct Seen {
     /// The latest attempt.
     pub(super) attempt: u32,
     /// The failed attempt that exhausted the retry limit; 0 = none.
-    pub(super) used_up: u32,
+    pub(super) exhausted_at: u32,
 }
 
 /// State of a message group: its last message stored in order, that message's queue, and the number
@@ -58,7 +58,7 @@ pub(super) struct Track {
 pub(super) struct Queue {
     /// Event and time of each record.
     pub(super) stored: Vec<(u32, Ms)>,
-    pub(super) groups: Vec<OfGroup>,
+    pub(super) groups: Vec<GroupProgress>,
     /// Copies of `stored` from just before each event that truncated the queue.
     before: Vec<(u32, Vec<(u32, Ms)>)>,
 }
@@ -84,10 +84,10 @@ impl Queue {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct OfGroup {
+pub(super) struct GroupProgress {
     pub(super) group: GroupId,
     /// Progress history by event; never empty.
-    pub(super) past: Vec<Standing>,
+    pub(super) past: Vec<Progress>,
     pub(super) highest: Option<(u32, MsgId)>,
     /// The lowest offset at which the group ever started reading.
     pub(super) begins: Option<u32>,
@@ -99,20 +99,20 @@ pub(super) struct OfGroup {
 
 /// A group's progress in a queue, valid from `event` on.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Standing {
+pub(super) struct Progress {
     pub(super) event: u32,
     pub(super) done: u32,
     pub(super) since_ms: Ms,
 }
 
-impl OfGroup {
-    pub(super) fn new(group: GroupId, first: Standing) -> Self {
+impl GroupProgress {
+    pub(super) fn new(group: GroupId, first: Progress) -> Self {
         let (passed, readers) = (Vec::new(), Vec::new());
         Self { group, past: vec![first], highest: None, begins: None, passed, readers }
     }
 
     /// Marks `from..until` as filtered or skipped.
-    pub(super) fn pass(&mut self, from: u32, until: u32) {
+    pub(super) fn mark_skipped(&mut self, from: u32, until: u32) {
         if !self.passed.contains(&(from, until)) {
             self.passed.push((from, until));
         }
@@ -122,7 +122,7 @@ impl OfGroup {
     fn lose(&mut self, event: u32, offset: u32) {
         let now = self.now();
         if now.done > offset {
-            self.set(Standing { event, done: offset, ..now });
+            self.set(Progress { event, done: offset, ..now });
         }
         self.passed.retain_mut(|(from, until)| {
             *until = (*until).min(offset);
@@ -133,37 +133,37 @@ impl OfGroup {
     /// Advances past filtered and skipped records. A stall then starts no earlier than the store
     /// time of the next record.
     pub(super) fn skip(&mut self, event: u32, stored: &[(u32, Ms)]) {
-        let Standing { mut done, mut since_ms, .. } = self.now();
+        let Progress { mut done, mut since_ms, .. } = self.now();
         let here = |done: u32, range: &(u32, u32)| (range.0..range.1).contains(&done);
         let before = done;
-        while let Some(place) = self.passed.iter().position(|range| here(done, range)) {
-            done = self.passed.swap_remove(place).1;
+        while let Some(index) = self.passed.iter().position(|range| here(done, range)) {
+            done = self.passed.swap_remove(index).1;
         }
         if done > before {
             let next = stored.get(done as usize);
             since_ms = next.map_or(since_ms, |(_, at_ms)| since_ms.max(*at_ms));
-            self.set(Standing { event, done, since_ms });
+            self.set(Progress { event, done, since_ms });
         }
     }
 
-    pub(super) fn now(&self) -> Standing {
-        self.past.last().copied().unwrap_or(Standing { event: 0, done: 0, since_ms: 0 })
+    pub(super) fn now(&self) -> Progress {
+        self.past.last().copied().unwrap_or(Progress { event: 0, done: 0, since_ms: 0 })
     }
 
-    pub(super) fn set(&mut self, standing: Standing) {
-        match self.past.last_mut().filter(|last| last.event == standing.event) {
-            Some(last) => *last = standing,
-            None => self.past.push(standing),
+    pub(super) fn set(&mut self, progress: Progress) {
+        match self.past.last_mut().filter(|last| last.event == progress.event) {
+            Some(last) => *last = progress,
+            None => self.past.push(progress),
         }
     }
 }
 
 /// Returns the entry at an index, growing the table if needed.
-pub(super) fn entry<T: Default>(table: &mut Vec<T>, place: usize) -> &mut T {
-    if table.len() <= place {
-        table.resize_with(place + 1, T::default);
+pub(super) fn entry<T: Default>(table: &mut Vec<T>, index: usize) -> &mut T {
+    if table.len() <= index {
+        table.resize_with(index + 1, T::default);
     }
-    &mut table[place]
+    &mut table[index]
 }
 
 /// Returns the entry of a queue, creating it if needed.

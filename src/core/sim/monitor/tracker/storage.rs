@@ -1,6 +1,6 @@
 //! Tracking of stored, lost and deleted messages, and of each group's start offset.
 
-use super::state::{entry, queue_of, Series, Standing, Stored};
+use super::state::{entry, queue_of, Progress, Series, Stored};
 use super::GuaranteeMonitor;
 use crate::base::ids::{GroupId, MessageQueue, MsgId};
 use crate::monitor::guarantee::Guarantee;
@@ -16,7 +16,7 @@ impl GuaranteeMonitor {
         queue: MessageQueue,
         offset: u32,
     ) {
-        let (own, _) = self.of_group(record, group, queue);
+        let (own, _) = self.group_progress(record, group, queue);
         own.begins = Some(own.begins.map_or(offset, |begins| begins.min(offset)));
         self.on_filtered(record, group, queue, (0, offset));
     }
@@ -33,7 +33,7 @@ impl GuaranteeMonitor {
         let Some(own) = of.groups.iter_mut().find(|g| g.group == group) else { return };
         // Ranges that the group has already passed need not be kept.
         if own.now().done < until {
-            own.pass(from, until);
+            own.mark_skipped(from, until);
             own.skip(record.event, &of.stored);
         }
     }
@@ -49,7 +49,7 @@ impl GuaranteeMonitor {
         let of = queue_of(&mut self.queues, queue);
         let done = of.stored.len() as u32;
         for group in of.groups.iter_mut().filter(|group| group.now().done >= done) {
-            group.set(Standing { event: record.event, done, since_ms: record.at_ms });
+            group.set(Progress { event: record.event, done, since_ms: record.at_ms });
         }
         of.stored.push((record.event, record.at_ms));
         let message = world.shared.message(msg);
@@ -135,11 +135,11 @@ impl GuaranteeMonitor {
             let own = of.groups.iter().find(|g| g.group == group);
             let began = lost || own.is_some_and(|own| reads_it(own.begins));
             let seen = *self.seen(group, msg);
-            if !reads || !began || seen.done || seen.apart {
+            if !reads || !began || seen.done || seen.detached {
                 continue;
             }
-            match self.has_in_hand(group, msg, (queue, offset)) {
-                Some(client) => self.keep((group, client), queue, msg),
+            match self.cached_by(group, msg, (queue, offset)) {
+                Some(client) => self.mark_cache_only((group, client), queue, msg),
                 None => self.breach(record, Guarantee::NothingLost, (Some(group), None, msg)),
             }
         }

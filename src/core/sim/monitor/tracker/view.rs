@@ -64,14 +64,14 @@ impl<'a> MonitorView<'a> {
         let past = self.watch.longest.get(group.index()).map_or(&[][..], Vec::as_slice);
         let count = past.partition_point(|(event, _)| *event <= self.event);
         let over = past[..count].last().map(|(_, block)| *block);
-        let standing = self.running(group, now_ms).filter_map(|(block, of)| {
+        let ongoing = self.running(group, now_ms).filter_map(|(block, of)| {
             let (msg, offset) = first(block.queue)?;
             let stored = of.stored_at(self.event);
             let stored = usize::try_from(offset).ok().and_then(|place| stored.get(place));
             let from_ms = stored.map_or(block.from_ms, |(_, at_ms)| block.from_ms.max(*at_ms));
             Some(Block { by: Some(msg), from_ms, ..block })
         });
-        over.into_iter().chain(standing).max_by_key(|block| block.until_ms - block.from_ms)
+        over.into_iter().chain(ongoing).max_by_key(|block| block.until_ms - block.from_ms)
     }
 
     /// Returns the queues with pending messages for a group, each with its ongoing stall.
@@ -83,17 +83,17 @@ impl<'a> MonitorView<'a> {
         let event = self.event;
         self.queues().filter_map(move |(queue, of)| {
             let own = of.groups.iter().find(|g| g.group == group)?;
-            let count = own.past.partition_point(|standing| standing.event <= event);
-            let standing = own.past[..count].last()?;
+            let count = own.past.partition_point(|progress| progress.event <= event);
+            let progress = own.past[..count].last()?;
             let stored = of.stored_at(event).len() as u32;
             let block = Block {
                 queue,
-                from_ms: standing.since_ms,
+                from_ms: progress.since_ms,
                 until_ms: now_ms,
                 by: None,
                 lasts: true,
             };
-            (standing.done < stored).then_some((block, of))
+            (progress.done < stored).then_some((block, of))
         })
     }
 

@@ -30,9 +30,9 @@ pub struct DelayService {
     pub wheel: BTreeMap<Ms, Vec<RecordId>>,
     /// Messages that a stopped broker had already delivered from the wheel but will deliver again,
     /// because its checkpoint predates them.
-    pub(super) wheel_again: Vec<(Ms, RecordId)>,
+    pub(super) wheel_redeliveries: Vec<(Ms, RecordId)>,
     /// In-memory state of the timer wheel.
-    pub(super) turning: super::timer_wheel::Turning,
+    pub(super) wheel_state: super::timer_wheel::WheelState,
     /// Origin of the polling grid by level; differs from the others only up to 4.9.2.
     pub phases: BTreeMap<u8, Ms>,
 }
@@ -46,8 +46,8 @@ impl DelayService {
             armed: BTreeMap::new(),
             persisted: BTreeMap::new(),
             wheel: BTreeMap::new(),
-            wheel_again: Vec::new(),
-            turning: super::timer_wheel::Turning::default(),
+            wheel_redeliveries: Vec::new(),
+            wheel_state: super::timer_wheel::WheelState::default(),
             phases: BTreeMap::new(),
         }
     }

@@ -20,7 +20,7 @@ impl Broker {
 
     /// Returns the first disk check at or after `at_ms`: by the cleaner, if it would change the
     /// flag, or by the separate task of 4.x.
-    fn next_disk_look(&self, model: &Model, at_ms: Ms, cleaner_sees: bool) -> Option<Ms> {
+    fn next_disk_check(&self, model: &Model, at_ms: Ms, cleaner_sees: bool) -> Option<Ms> {
         let tick =
             |first_ms: Ms, period_ms: Ms| next_tick(self.started_ms + first_ms, period_ms, at_ms);
         let task = (model.version < Version(5, 0, 0))
@@ -31,8 +31,8 @@ impl Broker {
     }
 
     /// Schedules the check that will change the disk-full flag.
-    pub(crate) fn schedule_disk_look(&mut self, shared: &mut Shared) {
-        self.disk_look_ms = None;
+    pub(crate) fn schedule_disk_check(&mut self, shared: &mut Shared) {
+        self.disk_check_ms = None;
         if !self.up {
             return;
         }
@@ -43,18 +43,18 @@ impl Broker {
             return;
         }
         let cleaner_sees = too_full || used <= model.disk_space_clean_forcibly_ratio_percent;
-        self.disk_look_ms = self.next_disk_look(model, shared.now_ms, cleaner_sees);
-        if let Some(at_ms) = self.disk_look_ms {
+        self.disk_check_ms = self.next_disk_check(model, shared.now_ms, cleaner_sees);
+        if let Some(at_ms) = self.disk_check_ms {
             shared.at(at_ms, Event::Broker(self.id, BrokerTimer::DiskLook));
         }
     }
 
     /// Toggles the disk-full flag, and resumes blocked writes when it is cleared.
-    pub(super) fn on_disk_look(&mut self, shared: &mut Shared) {
-        if self.disk_look_ms != Some(shared.now_ms) {
+    pub(super) fn on_disk_check(&mut self, shared: &mut Shared) {
+        if self.disk_check_ms != Some(shared.now_ms) {
             return;
         }
-        self.disk_look_ms = None;
+        self.disk_check_ms = None;
         self.disk_full = !self.disk_full;
         if !self.disk_full {
             self.resume_delays(shared);

@@ -49,8 +49,8 @@ impl Broker {
         if let Some(member) = members.0.iter_mut().find(|m| m.client == client) {
             member.heartbeat_ms = now_ms;
             // A new connection is a new channel, so the group is notified.
-            let anew = std::mem::replace(&mut member.connection, connection) != connection;
-            if changed || anew {
+            let reconnected = std::mem::replace(&mut member.connection, connection) != connection;
+            if changed || reconnected {
                 self.notify(shared, group, None);
             }
             return;
@@ -75,7 +75,7 @@ impl Broker {
 
     /// A connection was closed by the other side (`doChannelCloseEvent`).
     pub(super) fn on_closed(&mut self, shared: &mut Shared, client: ClientId, connection: u32) {
-        self.leave_holds(client, connection);
+        self.mark_holds_closed(client, connection);
         let groups: Vec<GroupId> = self.groups.keys().copied().collect();
         for group in groups {
             let reason = LeaveReason::ConnectionClosed;
@@ -87,7 +87,7 @@ impl Broker {
 
     /// Marks the held pulls of a closed connection. They stay held, because the broker does not
     /// check whether their channel is active (`PullRequestHoldService.checkHoldRequest`).
-    fn leave_holds(&mut self, client: ClientId, connection: u32) {
+    fn mark_holds_closed(&mut self, client: ClientId, connection: u32) {
         let over = |pull: &&mut Pull| (pull.client, pull.rpc.connection) == (client, connection);
         let pulls = self.holds.iter_mut().map(|held| &mut held.pull);
         pulls.filter(over).for_each(|pull| pull.gone = true);
@@ -153,7 +153,7 @@ impl Broker {
             .collect();
         for (group, Member { client, connection, .. }) in silent {
             self.remove_member(shared, group, (client, connection), LeaveReason::Silent);
-            self.leave_holds(client, connection);
+            self.mark_holds_closed(client, connection);
             shared.send(self.party(), Party::Client(client), Packet::Hung { connection });
         }
         self.schedule_scan(shared);

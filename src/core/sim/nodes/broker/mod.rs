@@ -71,7 +71,7 @@ pub struct Broker {
     pub disk_used_percent: u8,
     /// Whether the disk-full flag is set.
     pub disk_full: bool,
-    disk_look_ms: Option<Ms>,
+    disk_check_ms: Option<Ms>,
     /// Records that were on the disk when the broker last started.
     durable_records: u32,
     /// Queue locks.
@@ -91,8 +91,8 @@ pub struct Broker {
     flush_delay_at_ms: Option<Ms>,
     scan_at_ms: Option<Ms>,
     clean_at_ms: Option<Ms>,
-    passes: transaction_check::Passes,
-    ops: transaction_op_log::Ops,
+    check_scan: transaction_check::CheckScan,
+    ops: transaction_op_log::OpBuffer,
 }
 
 impl Broker {
@@ -114,7 +114,7 @@ impl Broker {
             clock_ahead_ms: 0,
             disk_used_percent: 0,
             disk_full: false,
-            disk_look_ms: None,
+            disk_check_ms: None,
             durable_records: 0,
             locks: LockTable::default(),
             groups: BTreeMap::new(),
@@ -127,8 +127,8 @@ impl Broker {
             flush_delay_at_ms: None,
             scan_at_ms: None,
             clean_at_ms: None,
-            passes: transaction_check::Passes::default(),
-            ops: transaction_op_log::Ops::default(),
+            check_scan: transaction_check::CheckScan::default(),
+            ops: transaction_op_log::OpBuffer::default(),
         }
     }
 
@@ -254,7 +254,7 @@ impl Broker {
 
     fn write_offsets(&mut self) {
         self.persisted_offsets = Rc::new(self.offsets.clone());
-        self.passes.persisted = self.passes.offset;
+        self.check_scan.persisted = self.check_scan.offset;
     }
 
     fn mark_dirty_cursors(&mut self, shared: &mut Shared) {
@@ -286,7 +286,7 @@ impl Broker {
                 self.delay.persisted = self.delay.cursors.clone();
             }
             BrokerTimer::FlushOffsets | BrokerTimer::FlushDelayOffsets => {}
-            BrokerTimer::DiskLook => self.on_disk_look(shared),
+            BrokerTimer::DiskLook => self.on_disk_check(shared),
             BrokerTimer::Clean => self.on_clean(shared),
             BrokerTimer::TransactionOps => self.on_transaction_ops(shared),
             BrokerTimer::TransactionCheck => self.on_transaction_check(shared),
@@ -328,7 +328,7 @@ impl Broker {
         self.delay.phases.clear();
         (self.flush_at_ms, self.flush_delay_at_ms, self.scan_at_ms) = (None, None, None);
         self.clean_at_ms = None;
-        (self.disk_full, self.disk_look_ms) = (false, None);
+        (self.disk_full, self.disk_check_ms) = (false, None);
     }
 
     /// Restarts the broker from its files and configuration.
@@ -356,7 +356,7 @@ impl Broker {
         }
         self.start_wheel(shared);
         self.schedule_clean(shared);
-        self.schedule_disk_look(shared);
+        self.schedule_disk_check(shared);
         self.schedule_transaction_check(shared);
         self.start_pop(shared);
     }
@@ -389,7 +389,7 @@ impl Broker {
         }
         self.arm_wheel(shared);
         self.schedule_clean(shared);
-        self.shift_passes(shared, jump_ms);
+        self.shift_check_scan(shared, jump_ms);
         self.shift_ops(shared, jump_ms);
     }
 

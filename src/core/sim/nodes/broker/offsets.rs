@@ -256,7 +256,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_young_queue_answers_zero_whatever_the_consumer_wants() {
+    fn a_new_group_starts_at_zero_while_it_is_in_memory() {
         let new = Version(5, 3, 3);
         let old = Version(4, 9, 8);
         let fresh = Beginning { recorded: None, min: 0, max: 500, hot: true };
@@ -270,7 +270,7 @@ mod tests {
     }
 
     #[test]
-    fn a_reset_goes_from_the_minimum_to_one_behind_the_maximum() {
+    fn reset_targets_range_from_min_to_max_plus_one() {
         let ok = [9, 10, 20, 21, 22].map(|o| check_reset_target(o, (10, 20)).is_ok());
         assert_eq!(ok, [false, true, true, true, false]);
         let text = "Target offset 2 not in consume queue range [0-0]".to_owned();

@@ -49,7 +49,7 @@ impl Broker {
     /// offset follows later. Source: `PullMessageProcessor.processRequest`: validation, then
     /// `queryThenEraseResetOffset`, then `tryCommitOffset`.
     pub(super) fn on_pull(&mut self, shared: &mut Shared, pull: Pull, commit: i64) {
-        let Some(tags) = self.examine(shared, &pull) else { return };
+        let Some(tags) = self.validate_pull(shared, &pull) else { return };
         let reset = self.take_reset(shared, pull.group, pull.queue);
         if commit > 0 {
             self.commit_offset(shared, pull.group, pull.queue, commit);
@@ -74,7 +74,7 @@ impl Broker {
     /// queue or subscription may have been removed. Source:
     /// `PullMessageProcessor.executeRequestWhenWakeup`.
     fn evaluate(&mut self, shared: &mut Shared, pull: &Pull, may_hold: bool) -> bool {
-        let Some(tags) = self.examine(shared, pull) else { return true };
+        let Some(tags) = self.validate_pull(shared, pull) else { return true };
         if let Some(target) = self.take_reset(shared, pull.group, pull.queue) {
             self.answer_pull(shared, pull, reset_read(target));
             return true;
@@ -84,8 +84,8 @@ impl Broker {
 
     /// Validates a pull and returns the group's tags for it (empty = all); None when the pull is
     /// refused.
-    fn examine(&self, shared: &mut Shared, pull: &Pull) -> Option<Rc<[u16]>> {
-        if is_cut_off(shared, pull.queue) {
+    fn validate_pull(&self, shared: &mut Shared, pull: &Pull) -> Option<Rc<[u16]>> {
+        if is_unreadable(shared, pull.queue) {
             self.refuse_pull(shared, pull, PullRefusal::QueueId);
             return None;
         }
@@ -230,7 +230,7 @@ impl Broker {
 }
 
 /// Whether the queue id is outside the topic's read queues.
-fn is_cut_off(shared: &Shared, queue: MessageQueue) -> bool {
+fn is_unreadable(shared: &Shared, queue: MessageQueue) -> bool {
     queue.id >= shared.names.topics[queue.topic.index()].read_queues
 }
 

@@ -102,8 +102,8 @@ pub fn status_by_range(
         std::cmp::Ordering::Less => None,
         std::cmp::Ordering::Equal => Some((GetStatus::OffsetOverflowOne, max)),
         std::cmp::Ordering::Greater => {
-            let begins_anew = min == 0 && version < Version(4, 9, 4);
-            Some((GetStatus::OffsetOverflowBadly, if begins_anew { 0 } else { max }))
+            let restarts_at_zero = min == 0 && version < Version(4, 9, 4);
+            Some((GetStatus::OffsetOverflowBadly, if restarts_at_zero { 0 } else { max }))
         }
     }
 }
@@ -126,7 +126,7 @@ pub struct Batch {
 }
 
 impl Batch {
-    /// True when a record of `size` bytes does not fit any more; the first one always does.
+    /// Whether a record of `size` bytes would exceed a limit. The first record always fits.
     pub fn is_full(&self, model: &Model, size: i64, in_memory: bool) -> bool {
         if self.count == 0 {
             return false;

@@ -165,7 +165,7 @@ impl Broker {
             let offset = record.offset as u32;
             shared.fact(Fact::MessageLost { msg: record.msg, queue, offset });
         }
-        self.delay.wheel_again.retain(|(_, id)| *id < keep);
+        self.delay.wheel_redeliveries.retain(|(_, id)| *id < keep);
         self.delay.wheel.retain(|_, ids| {
             ids.retain(|id| *id < keep);
             !ids.is_empty()
@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn the_hour_comes_once_a_day() {
+    fn the_delete_hour_recurs_daily() {
         let model = Model::of(Version(5, 3, 3));
         assert_eq!(next_delete_hour_ms(&model, 0), 4 * HOUR_MS);
         assert_eq!(next_delete_hour_ms(&model, 4 * HOUR_MS + 5), 4 * HOUR_MS + 5);

@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn the_rule_in_numbers() {
+    fn the_corrected_minimum_skips_deleted_records() {
         assert_eq!(corrected_min_offset(10_000, 100, 2_000), 20);
         assert_eq!(corrected_min_offset(10_000, 100, 1_000_000), 10_000);
     }

@@ -12,9 +12,9 @@ use crate::runtime::shared::Shared;
 
 /// In-memory state of the timer wheel.
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Turning {
+pub(super) struct WheelState {
     /// Messages that put threads are retrying: attempts so far, and the time of the next one.
-    keeps: BTreeMap<RecordId, (i64, Ms)>,
+    retrying: BTreeMap<RecordId, (i64, Ms)>,
     /// The write position reached before the clock was set back.
     written_ms: Ms,
     /// Messages dequeued since the last checkpoint: time, slot and record.
@@ -48,7 +48,7 @@ impl Broker {
     /// Returns the wheel's write position (`currWriteTimeMs`): the latest time that the broker's
     /// clock has shown. It never decreases.
     pub(super) fn written_ms(&self, shared: &Shared) -> Ms {
-        self.wall_ms(shared).max(self.delay.turning.written_ms)
+        self.wall_ms(shared).max(self.delay.wheel_state.written_ms)
     }
 
     /// Saves the write position before the clock changes.
@@ -56,7 +56,7 @@ impl Broker {
         if self.up {
             let precision_ms = shared.model.timer_precision_ms.max(1);
             let shown_ms = self.wall_ms(shared).div_euclid(precision_ms) * precision_ms;
-            self.delay.turning.written_ms = self.delay.turning.written_ms.max(shown_ms);
+            self.delay.wheel_state.written_ms = self.delay.wheel_state.written_ms.max(shown_ms);
         }
     }
 
@@ -92,25 +92,25 @@ impl Broker {
         let now_ms = shared.now_ms;
         let threads = shared.model.timer_put_thread_num.max(1) as usize;
         for id in self.delay.wheel.get(&slot_ms).cloned().unwrap_or_default() {
-            let keeps = self.delay.turning.keeps.get(&id).copied();
-            let busy = self.delay.turning.keeps.len() >= threads;
-            if keeps.map_or(busy, |(_, again_ms)| again_ms > now_ms) {
+            let retrying = self.delay.wheel_state.retrying.get(&id).copied();
+            let busy = self.delay.wheel_state.retrying.len() >= threads;
+            if retrying.map_or(busy, |(_, again_ms)| again_ms > now_ms) {
                 continue;
             }
-            let tries = keeps.map_or(0, |(tries, _)| tries) + 1;
+            let tries = retrying.map_or(0, |(tries, _)| tries) + 1;
             let full = self.refuses_writes();
             if full && tries < shared.model.timer_put_attempts {
                 let again_ms = now_ms + wheel_pause_ms(shared);
-                self.delay.turning.keeps.insert(id, (tries, again_ms));
+                self.delay.wheel_state.retrying.insert(id, (tries, again_ms));
                 shared.at(again_ms, Event::Broker(self.id, BrokerTimer::Wheel));
                 continue;
             }
-            self.delay.turning.keeps.remove(&id);
+            self.delay.wheel_state.retrying.remove(&id);
             if let Some(ids) = self.delay.wheel.get_mut(&slot_ms) {
                 ids.retain(|other| *other != id);
             }
             self.note_put(shared, (now_ms, slot_ms, id));
-            self.end_of_timer(shared, id, full);
+            self.finish_timer(shared, id, full);
         }
         let over = self.delay.wheel.get(&slot_ms).is_none_or(Vec::is_empty);
         if over {
@@ -122,7 +122,7 @@ impl Broker {
     /// Remembers a dequeued message until the next checkpoint.
     fn note_put(&mut self, shared: &Shared, put: (Ms, Ms, RecordId)) {
         let flushed_ms = self.wheel_flushed_ms(shared);
-        let recent = &mut self.delay.turning.recent;
+        let recent = &mut self.delay.wheel_state.recent;
         recent.retain(|(at_ms, ..)| *at_ms >= flushed_ms);
         recent.push(put);
     }
@@ -138,24 +138,24 @@ impl Broker {
     /// delivered again on the next start.
     pub(super) fn stop_wheel(&mut self, shared: &Shared, how: BrokerStop) {
         let flushed_ms = self.wheel_flushed_ms(shared);
-        let Turning { recent, .. } = std::mem::take(&mut self.delay.turning);
+        let WheelState { recent, .. } = std::mem::take(&mut self.delay.wheel_state);
         if how == BrokerStop::Clean {
             return;
         }
         let again = recent.into_iter().filter(|(at_ms, ..)| *at_ms >= flushed_ms);
-        self.delay.wheel_again = again.map(|(_, slot_ms, id)| (slot_ms, id)).collect();
+        self.delay.wheel_redeliveries = again.map(|(_, slot_ms, id)| (slot_ms, id)).collect();
     }
 
     /// Restores the wheel on a broker start.
     pub(super) fn start_wheel(&mut self, shared: &mut Shared) {
-        for (slot_ms, id) in std::mem::take(&mut self.delay.wheel_again) {
+        for (slot_ms, id) in std::mem::take(&mut self.delay.wheel_redeliveries) {
             self.delay.wheel.entry(slot_ms).or_default().push(id);
         }
         self.arm_wheel(shared);
     }
 
     /// Moves a dequeued message to its real queue, or drops it if its retries are exhausted.
-    fn end_of_timer(&mut self, shared: &mut Shared, id: RecordId, gives_up: bool) {
+    fn finish_timer(&mut self, shared: &mut Shared, id: RecordId, gives_up: bool) {
         let Some(record) = self.store.record(id).copied() else { return };
         let msg = record.msg;
         if gives_up {

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::transaction_check::Passes;
+use super::transaction_check::CheckScan;
 use super::Broker;
 use crate::base::ids::{BrokerId, MessageQueue, Ms, MsgId, Party, RecordId};
 use crate::protocol::fact::{Decision, Fact, StoredKind};
@@ -58,7 +58,7 @@ impl Broker {
 
     /// Offset at which the next check scan starts.
     pub(super) fn next_check(&self) -> i64 {
-        self.passes.offset
+        self.check_scan.offset
     }
 
     /// Stores a half message, invisible to consumers.
@@ -102,14 +102,14 @@ impl Broker {
         };
         let decided: BTreeSet<i64> = entries(ops).map(|(_, entry)| entry.tags_code).collect();
         let (min, max) = self.store.range(halves);
-        let first = self.passes.persisted.clamp(min, max);
+        let first = self.check_scan.persisted.clamp(min, max);
         let open = entries(halves).filter(|(at, _)| *at >= first && !decided.contains(at));
         let found = open.filter_map(|(at, entry)| {
             let record = self.store.record(entry.record)?;
             Some((at, self.half(entry.record, record, entry.tags_code)))
         });
         self.halves = found.collect();
-        self.passes = Passes::from(first);
+        self.check_scan = CheckScan::from(first);
     }
 
     /// Drops half messages that retention deleted; scans start after them.
@@ -145,7 +145,7 @@ impl Broker {
             let record = Record { topic, queue, reconsume_times: 0, ..half };
             self.store_record(shared, record, StoredKind::Committed);
         }
-        self.note_decision(shared, offset, &half);
+        self.record_decision(shared, offset, &half);
         self.schedule_transaction_check(shared);
     }
 }

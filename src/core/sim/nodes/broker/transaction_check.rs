@@ -20,7 +20,7 @@ const SLEEP_WHILE_NO_OP_MS: Ms = 1_000;
 
 /// State of the check scan. Its offset is persisted with the consumer offsets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Passes {
+pub(super) struct CheckScan {
     /// Offset of the half topic at which the next scan starts.
     pub offset: i64,
     /// That offset as it is on disk.
@@ -35,7 +35,7 @@ pub(super) struct Passes {
     asleep_since_ms: Option<Ms>,
 }
 
-impl Passes {
+impl CheckScan {
     /// Creates the state for a persisted offset.
     pub(super) fn from(offset: i64) -> Self {
         Self { offset, persisted: offset, ..Self::default() }
@@ -45,11 +45,11 @@ impl Passes {
 impl Broker {
     /// Schedules the first scan that will advance past the first half message.
     pub(super) fn schedule_transaction_check(&mut self, shared: &mut Shared) {
-        if self.passes.stuck_since_ms.is_some() || self.passes.asleep_since_ms.is_some() {
+        if self.check_scan.stuck_since_ms.is_some() || self.check_scan.asleep_since_ms.is_some() {
             return;
         }
         let (min, max) = self.store.range(half_queue(self.id));
-        let first = self.passes.offset.max(min);
+        let first = self.check_scan.offset.max(min);
         if first >= max {
             return;
         }
@@ -63,26 +63,26 @@ impl Broker {
             copied_ms.max(shared.now_ms + waits_ms)
         });
         let period = model.transaction_check_interval_ms;
-        let origin_ms = self.started_ms.max(self.passes.origin_ms);
+        let origin_ms = self.started_ms.max(self.check_scan.origin_ms);
         let at_ms = next_tick(origin_ms + period, period, ready_ms.max(shared.now_ms + 1));
         self.arm_transaction_check(shared, at_ms);
     }
 
     fn arm_transaction_check(&mut self, shared: &mut Shared, at_ms: Ms) {
-        if self.passes.at_ms.is_none_or(|armed| armed > at_ms) {
-            self.passes.at_ms = Some(at_ms);
+        if self.check_scan.at_ms.is_none_or(|armed| armed > at_ms) {
+            self.check_scan.at_ms = Some(at_ms);
             shared.at(at_ms, Event::Broker(self.id, BrokerTimer::TransactionCheck));
         }
     }
 
     /// Ages the half messages and any blocked scan after a change of the broker's clock.
-    pub(super) fn shift_passes(&mut self, shared: &mut Shared, jump_ms: Ms) {
-        if let Some(since_ms) = self.passes.asleep_since_ms.as_mut() {
+    pub(super) fn shift_check_scan(&mut self, shared: &mut Shared, jump_ms: Ms) {
+        if let Some(since_ms) = self.check_scan.asleep_since_ms.as_mut() {
             *since_ms -= jump_ms;
             return;
         }
-        self.passes.at_ms = None;
-        let Some(since_ms) = self.passes.stuck_since_ms.as_mut() else {
+        self.check_scan.at_ms = None;
+        let Some(since_ms) = self.check_scan.stuck_since_ms.as_mut() else {
             return self.schedule_transaction_check(shared);
         };
         *since_ms -= jump_ms;
@@ -95,7 +95,7 @@ impl Broker {
     /// Resumes a blocked scan once the broker can write again.
     pub(crate) fn resume_transaction_check(&mut self, shared: &mut Shared) {
         let limit_ms = MAX_PROCESS_TIME_LIMIT_MS;
-        let stuck = self.passes.stuck_since_ms.is_some_and(|at| shared.now_ms - at <= limit_ms);
+        let stuck = self.check_scan.stuck_since_ms.is_some_and(|at| shared.now_ms - at <= limit_ms);
         if self.up && stuck && !self.refuses_writes() {
             self.arm_transaction_check(shared, shared.now_ms);
         }
@@ -104,68 +104,68 @@ impl Broker {
     /// Scans undecided transactions in half-topic order and checks each with its producer, at most
     /// 15 times. The scan ends at the first message that is too young.
     pub(super) fn on_transaction_check(&mut self, shared: &mut Shared) {
-        if self.passes.at_ms != Some(shared.now_ms) {
+        if self.check_scan.at_ms != Some(shared.now_ms) {
             return;
         }
-        self.passes.at_ms = None;
+        self.check_scan.at_ms = None;
         let limit_ms = MAX_PROCESS_TIME_LIMIT_MS;
-        let slept = self.passes.asleep_since_ms.take();
-        let goes_on = self.passes.stuck_since_ms.take().or(slept);
+        let slept = self.check_scan.asleep_since_ms.take();
+        let goes_on = self.check_scan.stuck_since_ms.take().or(slept);
         let begin_ms = goes_on.filter(|at| slept.is_some() || shared.now_ms - at <= limit_ms);
         let begin_ms = begin_ms.unwrap_or(shared.now_ms);
         let (min, max) = self.store.range(half_queue(self.id));
-        let before = self.passes.offset;
-        self.passes.offset = before.max(min);
-        let mut notes_ahead =
-            slept.is_none() && self.finds_notes(shared, (self.passes.offset, max));
-        while self.passes.offset < max {
-            let offset = self.passes.offset;
+        let before = self.check_scan.offset;
+        self.check_scan.offset = before.max(min);
+        let mut unread_ops =
+            slept.is_none() && self.has_unread_ops(shared, (self.check_scan.offset, max));
+        while self.check_scan.offset < max {
+            let offset = self.check_scan.offset;
             if let Some(half) = self.open_half(offset) {
-                match self.check_half(shared, half, begin_ms, &mut notes_ahead) {
+                match self.check_half(shared, half, begin_ms, &mut unread_ops) {
                     Checked::Past => self.halves.remove(&offset),
                     Checked::Later => break,
                     Checked::Asleep(ms) => {
-                        self.passes.asleep_since_ms = Some(begin_ms);
+                        self.check_scan.asleep_since_ms = Some(begin_ms);
                         self.arm_transaction_check(shared, shared.now_ms + ms);
                         break;
                     }
                     Checked::Stuck => {
-                        self.passes.stuck_since_ms = Some(begin_ms);
+                        self.check_scan.stuck_since_ms = Some(begin_ms);
                         break;
                     }
                 };
             }
-            self.passes.offset += 1;
+            self.check_scan.offset += 1;
         }
-        if self.passes.offset != before {
+        if self.check_scan.offset != before {
             self.mark_offsets_dirty(shared);
         }
-        if self.passes.stuck_since_ms.is_some() {
+        if self.check_scan.stuck_since_ms.is_some() {
             let next_ms = begin_ms + limit_ms + shared.model.transaction_check_interval_ms;
             return self.arm_transaction_check(shared, next_ms);
         }
-        if self.passes.asleep_since_ms.is_some() {
+        if self.check_scan.asleep_since_ms.is_some() {
             return;
         }
         if goes_on.is_some() {
-            self.passes.origin_ms = shared.now_ms;
+            self.check_scan.origin_ms = shared.now_ms;
         }
         self.schedule_transaction_check(shared);
     }
 
     /// Whether a scan that starts at `first` has op messages to read: for half messages after the
     /// first undecided one, or written since the previous scan, which consumed the others.
-    fn finds_notes(&self, shared: &Shared, (first, max): (i64, i64)) -> bool {
+    fn has_unread_ops(&self, shared: &Shared, (first, max): (i64, i64)) -> bool {
         let open = (first..max).find(|at| self.open_half(*at).is_some()).unwrap_or(max);
         if (open..max).any(|at| self.open_half(at).is_none()) {
             return true;
         }
-        let origin_ms = self.started_ms.max(self.passes.origin_ms);
+        let origin_ms = self.started_ms.max(self.check_scan.origin_ms);
         let before_ms = (shared.now_ms - shared.model.transaction_check_interval_ms).max(origin_ms);
         let began = before_ms > self.started_ms;
-        let notes = op_queue(self.id);
-        let (least, end) = self.store.range(notes);
-        let entries = (least..end).rev().filter_map(|at| self.store.queue(notes)?.get(at).copied());
+        let ops = op_queue(self.id);
+        let (least, end) = self.store.range(ops);
+        let entries = (least..end).rev().filter_map(|at| self.store.queue(ops)?.get(at).copied());
         let is_new = |record: &Record| !began || record.store_ms - self.clock_ahead_ms > before_ms;
         let new = entries.take_while(|entry| self.store.record(entry.record).is_some_and(is_new));
         new.into_iter().any(|entry| (first..open).contains(&entry.tags_code))
@@ -177,7 +177,7 @@ impl Broker {
         shared: &mut Shared,
         half: Half,
         begin_ms: Ms,
-        notes_ahead: &mut bool,
+        unread_ops: &mut bool,
     ) -> Checked {
         let wall_ms = self.wall_ms(shared);
         let Some(record) = self.store.record(half.record).copied() else { return Checked::Past };
@@ -199,7 +199,7 @@ impl Broker {
         // A message with a born time in the future is checked immediately; any other only when no
         // op message is left to read (5.1.0+: the thread sleeps after reading the last one).
         let sleeps = shared.model.version >= Version(5, 1, 0);
-        let noted = std::mem::take(notes_ahead) && sleeps;
+        let noted = std::mem::take(unread_ops) && sleeps;
         if age_ms >= 0 && (noted || age_ms == limit_ms) {
             return Checked::Asleep(if sleeps { SLEEP_WHILE_NO_OP_MS } else { 1 });
         }

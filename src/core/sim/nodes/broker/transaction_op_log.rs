@@ -14,7 +14,7 @@ use crate::runtime::shared::Shared;
 
 /// A buffered op message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Note {
+struct PendingOp {
     /// Offset of the half message.
     offset: i64,
     record: Record,
@@ -24,8 +24,8 @@ struct Note {
 
 /// The buffer of op messages (`MessageQueueOpContext`).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Ops {
-    waiting: Vec<Note>,
+pub(super) struct OpBuffer {
+    waiting: Vec<PendingOp>,
     /// Body size of the batch so far.
     length: i64,
     /// Time of the previous batch, or of this process's first op message (`lastWriteTimestamp`).
@@ -44,14 +44,14 @@ fn length(offset: i64) -> i64 {
 impl Broker {
     /// Returns a half message whose op message is still buffered; a scan treats it as undecided.
     pub(super) fn unwritten(&self, offset: i64) -> Option<Half> {
-        let note = self.ops.waiting.iter().find(|note| note.offset == offset);
-        note.and_then(|note| note.half)
+        let op = self.ops.waiting.iter().find(|op| op.offset == offset);
+        op.and_then(|op| op.half)
     }
 
     /// Records the decision about a half message. Source:
     /// `TransactionalMessageServiceImpl.deletePrepareMessage`.
-    pub(super) fn note_decision(&mut self, shared: &mut Shared, offset: i64, half: &Record) {
-        let note = Record {
+    pub(super) fn record_decision(&mut self, shared: &mut Shared, offset: i64, half: &Record) {
+        let op = Record {
             queue: op_queue(self.id).id,
             store_ms: self.wall_ms(shared),
             bytes: RECORD_OVERHEAD_BYTES,
@@ -60,10 +60,10 @@ impl Broker {
         let open = self.halves.remove(&offset);
         let interval_ms = shared.model.transaction_op_batch_interval_ms;
         if interval_ms == 0 {
-            self.store.append(note, offset);
+            self.store.append(op, offset);
             return;
         }
-        self.ops.waiting.push(Note { offset, record: note, half: open });
+        self.ops.waiting.push(PendingOp { offset, record: op, half: open });
         self.ops.length += length(offset);
         if self.ops.length > shared.model.transaction_op_msg_max_size {
             // The service wakes up, which restarts its period.
@@ -110,16 +110,16 @@ impl Broker {
         let full = self.refuses_writes();
         let wall_ms = self.wall_ms(shared);
         let (min, _) = self.store.range(half_queue(self.id));
-        for (place, note) in std::mem::take(&mut self.ops.waiting).into_iter().enumerate() {
+        for (index, op) in std::mem::take(&mut self.ops.waiting).into_iter().enumerate() {
             if full {
-                let open = note.half.filter(|_| note.offset >= self.next_check().max(min));
-                open.map(|half| self.halves.insert(note.offset, half));
+                let open = op.half.filter(|_| op.offset >= self.next_check().max(min));
+                open.map(|half| self.halves.insert(op.offset, half));
                 continue;
             }
             // One message holds all the offsets.
-            let overhead = if place == 0 { RECORD_OVERHEAD_BYTES } else { 0 };
-            let bytes = overhead + length(note.offset) as u32;
-            self.store.append(Record { store_ms: wall_ms, bytes, ..note.record }, note.offset);
+            let overhead = if index == 0 { RECORD_OVERHEAD_BYTES } else { 0 };
+            let bytes = overhead + length(op.offset) as u32;
+            self.store.append(Record { store_ms: wall_ms, bytes, ..op.record }, op.offset);
         }
         if full {
             self.schedule_transaction_check(shared);
@@ -135,6 +135,6 @@ impl Broker {
         if closes && due_ms.is_some_and(|due_ms| due_ms <= shared.now_ms) {
             self.write_ops(shared);
         }
-        self.ops = Ops::default();
+        self.ops = OpBuffer::default();
     }
 }

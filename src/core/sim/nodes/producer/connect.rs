@@ -9,7 +9,7 @@ use crate::runtime::shared::Shared;
 
 impl Producer {
     /// Fails an attempt on an unreachable broker after the connect time-out.
-    pub(super) fn on_silence(&self, shared: &mut Shared, sending: &Sending) {
+    pub(super) fn on_unreachable(&self, shared: &mut Shared, sending: &Sending) {
         let (from, to) = (Party::Producer(self.id), Party::Broker(sending.queue.broker));
         shared.fact(Fact::PacketLost { from, to });
         let (token, request) = (sending.token, RequestKind::Send);

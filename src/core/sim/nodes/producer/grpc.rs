@@ -195,7 +195,7 @@ impl Producer {
                     }
                 }
                 self.on_prepared(shared, msg, (queue.broker, offset));
-                self.go_on(shared, sending.thread);
+                self.wake_thread(shared, sending.thread);
             }
             Err(refusal) => {
                 let by = match self.is_grpc(shared) {
@@ -211,7 +211,7 @@ impl Producer {
                 }
                 // MESSAGE_ILLEGAL is not worth another attempt for a classic client.
                 shared.fact(Fact::SendFailed { producer, msg, reason });
-                self.go_on(shared, sending.thread);
+                self.wake_thread(shared, sending.thread);
             }
         }
     }
@@ -237,7 +237,7 @@ impl Producer {
         let model = Rc::clone(&shared.model);
         if i64::from(sending.attempt) >= model.grpc_producer_max_attempts {
             self.fail_grpc(shared, sending.msg, reason);
-            return self.go_on(shared, sending.thread);
+            return self.wake_thread(shared, sending.thread);
         }
         let attempt = sending.attempt + 1;
         let queue = self.candidate(shared, &sending, attempt);

@@ -386,7 +386,7 @@ impl Producer {
             shared.fact(Fact::SendStarted { producer: self.id, msg, queue, attempt });
         }
         match reached {
-            Reached::Silence => return self.on_silence(shared, &sending),
+            Reached::Silence => return self.on_unreachable(shared, &sending),
             Reached::Reset(connection) => {
                 return self.fail_fast(shared, queue.broker, connection);
             }
@@ -409,8 +409,8 @@ impl Producer {
             return self.on_submitted(shared, token, result);
         }
         let Packet::Sent { token, result } = packet else { return };
-        let Some(place) = self.sending.iter().position(|s| s.token == token) else { return };
-        let sending = self.sending.remove(place);
+        let Some(index) = self.sending.iter().position(|s| s.token == token) else { return };
+        let sending = self.sending.remove(index);
         match result {
             Ok(offset) => {
                 self.sent += 1;
@@ -432,10 +432,10 @@ impl Producer {
                 shared.fact(Fact::SendFailed { producer: self.id, msg: sending.msg, reason });
             }
         }
-        self.go_on(shared, sending.thread);
+        self.wake_thread(shared, sending.thread);
     }
 
-    fn go_on(&mut self, shared: &mut Shared, thread: u8) {
+    fn wake_thread(&mut self, shared: &mut Shared, thread: u8) {
         let waits = !self.threads[usize::from(thread)].waiting.is_empty();
         if waits && !self.is_busy(shared, thread) {
             shared.after(0, self.timer(ProducerTimer::Thread(thread)));
@@ -445,8 +445,8 @@ impl Producer {
     /// Handles a send without a response. All attempts share one time-out, so none follows an
     /// expired one.
     pub(crate) fn on_timed_out(&mut self, shared: &mut Shared, token: u32) {
-        let Some(place) = self.sending.iter().position(|s| s.token == token) else { return };
-        let sending = self.sending.remove(place);
+        let Some(index) = self.sending.iter().position(|s| s.token == token) else { return };
+        let sending = self.sending.remove(index);
         let request = RequestKind::Send;
         let party = Party::Producer(self.id);
         let (grpc, in_time) = (self.is_grpc(shared), shared.now_ms < sending.deadline_ms);
@@ -471,9 +471,9 @@ impl Producer {
         let mut next = sending;
         if !self.next_attempt(shared, &mut next) {
             shared.fact(Fact::SendFailed { producer: self.id, msg, reason });
-            self.go_on(shared, thread);
+            self.wake_thread(shared, thread);
         } else if !self.attempt(shared, next) {
-            self.go_on(shared, thread);
+            self.wake_thread(shared, thread);
         }
     }
 

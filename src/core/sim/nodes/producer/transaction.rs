@@ -56,7 +56,7 @@ impl Producer {
         if let Some((_, offset)) = half {
             self.end_transaction(shared, (msg, offset), decision);
         }
-        self.go_on(shared, thread);
+        self.wake_thread(shared, thread);
     }
 
     /// Returns the message and end time of a thread's running local transaction. A classic client

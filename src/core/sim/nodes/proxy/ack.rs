@@ -26,7 +26,7 @@ impl Proxy {
         handle: Handle,
         change_ms: Option<Ms>,
     ) {
-        if !self.finds(shared, handle.queue.broker) {
+        if !self.resolves_broker(shared, handle.queue.broker) {
             return;
         }
         let deadline_ms = shared.now_ms + shared.model.grpc_request_timeout_ms;
@@ -78,7 +78,7 @@ impl Proxy {
             return refuse(self, shared, GrpcCode::InternalServerError);
         };
         let handle = self.untrack(shared, client, group, handle).unwrap_or(*handle);
-        if act == Act::Dead && self.finds(shared, handle.queue.broker) {
+        if act == Act::Dead && self.resolves_broker(shared, handle.queue.broker) {
             return self.send_dead(shared, Some(asker), rpc.deadline_ms, group, handle);
         }
         if act != Act::Dead && self.is_expired(shared, &handle) {
@@ -87,7 +87,7 @@ impl Proxy {
             return refuse(self, shared, GrpcCode::InvalidReceiptHandle);
         }
         let broker = handle.queue.broker;
-        if act == Act::Dead || !self.finds(shared, broker) {
+        if act == Act::Dead || !self.resolves_broker(shared, broker) {
             let (proxy, msg) = (self.id, handle.msg);
             shared.fact(Fact::Pop(PopFact::BrokerUnknown { proxy, broker, client, msg }));
             return refuse(self, shared, GrpcCode::InvalidReceiptHandle);

@@ -214,7 +214,7 @@ impl Proxy {
 
     /// Whether it has the address of the broker that a handle names. Source: proxy
     /// `ClusterMessageService.resolveBrokerAddrInReceiptHandle`.
-    pub(super) fn finds(&mut self, shared: &mut Shared, broker: BrokerId) -> bool {
+    pub(super) fn resolves_broker(&mut self, shared: &mut Shared, broker: BrokerId) -> bool {
         if shared.model.proxy_local == 1 {
             return true;
         }
@@ -285,7 +285,7 @@ mod tests {
     }
 
     #[test]
-    fn an_entry_that_nobody_used_is_forgotten() {
+    fn an_unused_entry_is_evicted() {
         let mut table = BTreeMap::new();
         let mut at = |now_ms, value| touch(&mut table, 0, Clock { now_ms, ..CLOCK }, || value);
         assert_eq!(at(0, 4), (4, false));

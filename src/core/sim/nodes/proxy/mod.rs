@@ -19,7 +19,7 @@ pub use clients::Registered;
 pub use receive::{filter, Filtered};
 use relay::{Relay, RelayKind};
 pub use renew::{TrackKey, Tracked};
-use transaction::HalfPlace;
+use transaction::HalfLocation;
 
 use crate::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, Party, ProxyId, TopicId};
 use crate::protocol::event::{Event, Packet};
@@ -54,7 +54,7 @@ pub struct Proxy {
     round_robin: BTreeMap<TopicId, u32>,
     broker_turns: BTreeMap<TopicId, u32>,
     /// Cached locations of half messages.
-    halves: BTreeMap<MsgId, Vec<HalfPlace>>,
+    halves: BTreeMap<MsgId, Vec<HalfLocation>>,
     failing: Vec<(RequestKind, GrpcCode)>,
     renew_at_ms: Option<Ms>,
     scan_at_ms: Option<Ms>,

@@ -74,8 +74,8 @@ impl Proxy {
     }
 
     pub(super) fn close(&mut self, token: u32) -> Option<Relay> {
-        let place = self.relays.iter().position(|r| r.token == token)?;
-        Some(self.relays.swap_remove(place))
+        let index = self.relays.iter().position(|r| r.token == token)?;
+        Some(self.relays.swap_remove(index))
     }
 
     pub(super) fn reply(

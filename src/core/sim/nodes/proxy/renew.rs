@@ -168,7 +168,7 @@ impl Proxy {
         let handle = tracked.handle;
         let extension_ms = renew_extension_ms(&model, tracked.renewals);
         // Refused by the proxy itself (INVALID_RECEIPT_HANDLE), and not tried again.
-        if self.is_expired(shared, &handle) || !self.finds(shared, handle.queue.broker) {
+        if self.is_expired(shared, &handle) || !self.resolves_broker(shared, handle.queue.broker) {
             return self.end_renewal(shared, key, RenewalEnd::Failed, None);
         }
         if let Some(tracked) = self.tracked.get_mut(&key) {

@@ -57,7 +57,7 @@ impl Proxy {
         endpoint: BrokerId,
     ) -> Result<MessageQueue, SendRefusal> {
         self.admit(shared, msgs)?;
-        self.place(shared, msgs, endpoint)
+        self.select_queue(shared, msgs, endpoint)
     }
 
     fn started(&self, shared: &mut Shared, msgs: &[MsgId], queue: MessageQueue, attempt: u8) {
@@ -123,7 +123,7 @@ impl Proxy {
 
     /// Selects the queue: by consistent hash for a single message with a message group, else round
     /// robin. A local proxy rebuilds its list for each send, with a new random start.
-    fn place(
+    fn select_queue(
         &mut self,
         shared: &mut Shared,
         msgs: &[MsgId],

@@ -15,7 +15,7 @@ const MAX_COPIES: usize = 15;
 
 /// Location of a copy of a half message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct HalfPlace {
+pub(super) struct HalfLocation {
     /// Time at which it was cached.
     since_ms: Ms,
     broker: BrokerId,
@@ -32,7 +32,7 @@ impl Proxy {
         (broker, offset): (BrokerId, i64),
     ) {
         let copies = self.halves.entry(msg).or_default();
-        copies.push(HalfPlace { offset, broker, since_ms: shared.now_ms });
+        copies.push(HalfLocation { offset, broker, since_ms: shared.now_ms });
         copies.order();
         if copies.len() > MAX_COPIES {
             copies.remove(0);
@@ -63,7 +63,7 @@ impl Proxy {
         let limit_ms = shared.model.proxy_transaction_data_expire_ms;
         let mut copies = self.halves.remove(&msg).unwrap_or_default();
         copies.retain(|copy| shared.now_ms - copy.since_ms <= limit_ms);
-        let Some(HalfPlace { offset, broker, .. }) = copies.pop() else {
+        let Some(HalfLocation { offset, broker, .. }) = copies.pop() else {
             let proxy = self.id;
             return shared.fact(Fact::Pop(PopFact::TransactionUnknown { proxy, msg }));
         };

@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn a_conflict_says_both_types() {
+    fn a_conflict_reports_both_types() {
         let refused = check_type(Some(TopicType::Fifo), TopicType::Normal).unwrap_err();
         assert_eq!(refused.code.number(), 40_014);
         assert_eq!(

@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn the_proxy_looks_one_day_ahead() {
+    fn the_proxy_accepts_delays_up_to_one_day() {
         assert!(proxy_accepts_delivery_time(0, 86_400_000, 86_400_000));
         assert!(!proxy_accepts_delivery_time(0, 86_400_001, 86_400_000));
     }

@@ -142,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn the_level_may_be_asked_for() {
+    fn a_send_back_may_request_a_level() {
         let ask = |delay_level| {
             send_back(SendBack {
                 reconsume_times: 2,

@@ -62,7 +62,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_moves_when_nothing_changes() {
+    fn no_group_moves_without_a_resize() {
         assert_eq!(
             moved(["a", "b"], 4, 4, |g, n| i64::from(proxy_queue(g, n))),
             Moved { moved: 0, of: 2 }

@@ -67,7 +67,7 @@ mod tests {
     }
 
     #[test]
-    fn each_client_starts_where_it_does() {
+    fn clients_differ_in_pre_or_post_increment() {
         assert_eq!(draw(RoundRobin::classic(7), 4), [0, 1, 2, 3, 0]);
         assert_eq!(draw(RoundRobin::grpc_client(7), 4), [3, 0, 1, 2, 3]);
         assert_eq!(draw(RoundRobin::proxy(7, true), 4), [0, 1, 2, 3, 0]);

@@ -1,4 +1,4 @@
-//! Which of the writable queues each gRPC SDK picks as its candidate. In the open-source stack the
+//! The candidate queue that each gRPC SDK picks for a message group. In the open-source stack the
 //! choice only decides which endpoint receives the call; the proxy maps the group again.
 
 use super::{sip_hash24, GUAVA_SIP_K0, GUAVA_SIP_K1};
@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn rust_places_with_the_zero_key() {
+    fn rust_hashes_with_the_zero_key() {
         assert_eq!(["group1", "another_group"].map(|group| rust_queue(group, 2)), [0, 1]);
     }
 

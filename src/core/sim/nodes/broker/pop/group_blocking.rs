@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_own_group_is_held_back() {
+    fn only_the_same_message_group_is_blocked() {
         let mut table = FlightTable::default();
         table.take(key(), 0, flight(1, 10_000));
         let mut walk = Walk::default();

@@ -29,11 +29,11 @@ impl IdleQueues {
     /// Records that a POP found nothing at this offset.
     pub fn note(&mut self, group: GroupId, queue: MessageQueue, offset: i64) {
         let of = self.0.entry((group, queue.topic)).or_default();
-        let place = usize::from(queue.id);
-        if of.len() <= place {
-            of.resize(place + 1, UNKNOWN);
+        let index = usize::from(queue.id);
+        if of.len() <= index {
+            of.resize(index + 1, UNKNOWN);
         }
-        of[place] = offset;
+        of[index] = offset;
     }
 
     /// Invalidates a queue's entry, because its consumer offset changed.
@@ -94,7 +94,7 @@ mod tests {
     use crate::base::ids::BrokerId;
 
     #[test]
-    fn what_is_noted_is_known_until_it_is_forgotten() {
+    fn an_idle_mark_lasts_until_invalidated() {
         let queue = |id| MessageQueue { topic: TopicId(2), broker: BrokerId(0), id };
         let (group, other) = (GroupId(0), GroupId(1));
         let mut idle = IdleQueues::default();

@@ -167,7 +167,7 @@ impl Broker {
     }
 
     /// Whether a receive is so overdue by the broker's clock that it is not run.
-    pub(super) fn is_long_over(shared: &Shared, request: &PopRequest) -> bool {
+    pub(super) fn is_overdue(shared: &Shared, request: &PopRequest) -> bool {
         shared.now_ms - request.born_ms - request.poll_ms > TIMEOUT_TOO_MUCH_MS
     }
 

@@ -129,13 +129,13 @@ impl OrderInfo {
     }
 
     /// Whether the message at this index of [`OrderInfo::offsets`] is acknowledged.
-    pub fn is_acked(&self, place: usize) -> bool {
-        self.acked & (1 << (place % 64)) != 0
+    pub fn is_acked(&self, index: usize) -> bool {
+        self.acked & (1 << (index % 64)) != 0
     }
 
     /// True when all are acknowledged.
     pub fn is_done(&self) -> bool {
-        (0..self.offsets.len()).all(|place| self.is_acked(place))
+        (0..self.offsets.len()).all(|index| self.is_acked(index))
     }
 
     /// Returns the time at which the message at an offset becomes visible again.
@@ -293,11 +293,11 @@ impl OrderInfoTable {
         if rules != OrderRules::WholeBatch && pop_ms != info.pop_ms {
             return AckNext::Nothing;
         }
-        let Some(place) = info.offsets.iter().position(|o| *o == offset) else {
+        let Some(index) = info.offsets.iter().position(|o| *o == offset) else {
             return AckNext::Illegal;
         };
         let info = Rc::make_mut(info);
-        info.acked |= 1 << (place % 64);
+        info.acked |= 1 << (index % 64);
         match rules {
             OrderRules::WholeBatch if !info.is_done() => AckNext::Nothing,
             _ => AckNext::Commit(info.next()),
@@ -374,7 +374,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_table_of_the_reference() {
+    fn a_batch_blocks_until_acknowledged_or_visible() {
         let mut table = OrderInfoTable::default();
         assert_eq!(pop(&mut table, 1_000, 30_000, &[100, 101, 102]), Counts::default());
         assert!(blocked(&mut table, 1_000));
@@ -389,7 +389,7 @@ mod tests {
     }
 
     #[test]
-    fn an_acknowledged_message_behind_an_open_one_counts_as_delivered_again() {
+    fn an_acked_message_after_an_unacked_one_counts_as_redelivered() {
         let mut table = OrderInfoTable::default();
         pop(&mut table, 0, 10_000, &[0, 1, 2]);
         assert_eq!((ack(&mut table, 0, 0), ack(&mut table, 0, 2)), (1, 1));
@@ -435,14 +435,14 @@ mod tests {
     }
 
     #[test]
-    fn gaps_of_a_filter_are_no_offsets() {
+    fn acks_skip_filtered_offsets() {
         let mut table = OrderInfoTable::default();
         pop(&mut table, 0, 1, &[3, 7, 9]);
         assert_eq!([3, 4, 7, 9].map(|offset| ack(&mut table, 0, offset)), [7, -1, 9, 10]);
     }
 
     #[test]
-    fn the_first_release_wants_whole_batches() {
+    fn release_5_0_0_commits_only_whole_batches() {
         let rules = OrderRules::WholeBatch;
         let mut table = OrderInfoTable::default();
         let pop = |table: &mut OrderInfoTable, now_ms, offsets: &[i64]| {

@@ -81,7 +81,7 @@ impl Broker {
     pub(super) fn run_pops(&mut self, shared: &mut Shared, first: Rc<PopRequest>) {
         let mut next = Some(first);
         while let Some(request) = next.take() {
-            if Self::is_long_over(shared, &request) {
+            if Self::is_overdue(shared, &request) {
                 self.answer_pop(shared, &request, PopStatus::PollingTimeout, Vec::new());
                 continue;
             }

@@ -235,7 +235,7 @@ mod tests {
     use crate::base::ids::{BrokerId, TopicId};
 
     #[test]
-    fn a_copy_that_cannot_be_stored_is_tried_again_later_and_later() {
+    fn a_failed_revive_is_retried_with_back_off() {
         let queue = MessageQueue { topic: TopicId(2), broker: BrokerId(0), id: 0 };
         let key = CheckpointKey { group: GroupId(0), queue, start_offset: 0, pop_ms: 0 };
         let point = Checkpoint::new(1_000, vec![0]);

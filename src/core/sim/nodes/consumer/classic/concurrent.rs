@@ -75,16 +75,17 @@ impl Client {
     /// Sends back the next message of a failed batch, or finishes the batch. Since 5.1.0, a message
     /// already sent back after a consume time-out is skipped. Source:
     /// `ConsumeMessageConcurrentlyService.processConsumeResult`.
-    fn send_next_back(&mut self, shared: &mut Shared, place: usize) {
-        let looks = shared.model.version >= Version(5, 1, 0);
-        let (call, at, _) = &mut self.back_calls[place];
+    fn send_next_back(&mut self, shared: &mut Shared, index: usize) {
+        let skips_sent_back = shared.model.version >= Version(5, 1, 0);
+        let (call, at, _) = &mut self.back_calls[index];
         let entry = self.queues.get(&call.queue).filter(|entry| entry.serial == call.serial);
-        let gone = |m: &Cached| looks && entry.is_some_and(|entry| !entry.contains(m.offset));
+        let gone =
+            |m: &Cached| skips_sent_back && entry.is_some_and(|entry| !entry.contains(m.offset));
         *at += call.batch[*at..].iter().take_while(|message| gone(message)).count();
-        let (call, at, failed) = &self.back_calls[place];
+        let (call, at, failed) = &self.back_calls[index];
         let Some(message) = call.batch.get(*at).copied() else {
             let (call, _, failed) = (call.clone(), at, failed.clone());
-            self.back_calls.remove(place);
+            self.back_calls.remove(index);
             return self.settle_backs(shared, &call, &failed);
         };
         let (queue, number) = (call.queue, call.number);
@@ -92,7 +93,7 @@ impl Client {
         let group = self.group;
         let max = shared.group(group).effective_max_reconsume_times(&shared.model);
         let limit_ms = shared.model.consumer_send_message_back_timeout_ms;
-        self.ask(
+        self.send_request(
             shared,
             queue.broker,
             limit_ms,
@@ -133,7 +134,7 @@ impl Client {
         let group = self.group;
         let max = shared.group(group).effective_max_reconsume_times(&shared.model);
         let times = message.reconsume_times;
-        self.ask(shared, queue.broker, deadline_ms - shared.now_ms, what, |rpc| {
+        self.send_request(shared, queue.broker, deadline_ms - shared.now_ms, what, |rpc| {
             Packet::SendRetry {
                 rpc,
                 group,
@@ -166,11 +167,11 @@ impl Client {
     }
 
     fn on_back_settled(&mut self, shared: &mut Shared, number: u32, taken: Option<u16>) {
-        let Some(place) = self.back_calls.iter().position(|(c, ..)| c.number == number) else {
+        let Some(index) = self.back_calls.iter().position(|(c, ..)| c.number == number) else {
             return;
         };
         let client = self.id;
-        let (call, at, failed) = &mut self.back_calls[place];
+        let (call, at, failed) = &mut self.back_calls[index];
         if let Some(message) = call.batch.get(*at).copied() {
             let (msg, times) = (message.msg, message.reconsume_times);
             if let Some(reconsume_times) = taken {
@@ -182,7 +183,7 @@ impl Client {
             }
         }
         *at += 1;
-        self.send_next_back(shared, place);
+        self.send_next_back(shared, index);
     }
 
     /// Finishes the messages that were sent back, and retries the others locally after 5 s.

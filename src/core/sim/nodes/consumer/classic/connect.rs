@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use super::{AfterBeat, Client, OpenRequest, Pending};
+use super::{AfterHeartbeat, Client, OpenRequest, Pending};
 use crate::base::ids::{BrokerId, Ms, Party};
 use crate::model::Version;
 use crate::nodes::consumer::status::Status;
@@ -14,7 +14,7 @@ use crate::runtime::shared::Shared;
 impl Client {
     /// Sends a request and records its purpose. An unreachable broker fails after the connect
     /// time-out, regardless of the request's own (`NettyRemotingClient.createChannel`).
-    pub(super) fn ask(
+    pub(super) fn send_request(
         &mut self,
         shared: &mut Shared,
         broker: BrokerId,
@@ -46,7 +46,7 @@ impl Client {
     }
 
     /// Sends a one-way packet.
-    pub(super) fn tell(&mut self, shared: &mut Shared, broker: BrokerId, packet: Packet) {
+    pub(super) fn send_one_way(&mut self, shared: &mut Shared, broker: BrokerId, packet: Packet) {
         let reached = self.connections.reach(&shared.net, self.party(), broker);
         let (from, to) = (self.party(), Party::Broker(broker));
         if reached == Reached::Silence {
@@ -64,10 +64,10 @@ impl Client {
     /// then registers the member again and notifies the group. Source:
     /// `MQClientInstance.onChannelActive`.
     fn on_reached(&mut self, shared: &mut Shared, broker: BrokerId, reached: Reached) {
-        let anew = matches!(reached, Reached::Anew(_)) && self.status == Status::Running;
+        let is_new = matches!(reached, Reached::Anew(_)) && self.status == Status::Running;
         let busy = || self.open.iter().any(|open| matches!(open.what, Pending::Beat { .. }));
-        if anew && shared.model.version >= Version(5, 2, 0) && !busy() {
-            self.beat_next(shared, VecDeque::from([broker]), AfterBeat::Nothing);
+        if is_new && shared.model.version >= Version(5, 2, 0) && !busy() {
+            self.send_next_heartbeat(shared, VecDeque::from([broker]), AfterHeartbeat::Nothing);
         }
     }
 

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use super::{AfterBeat, Client, Pending, Thread};
+use super::{AfterHeartbeat, Client, Pending, Thread};
 use crate::base::compact_sort::CompactSort as _;
 use crate::base::ids::{BrokerId, MessageQueue, Ms, TopicId};
 use crate::nodes::consumer::status::Status;
@@ -16,7 +16,7 @@ impl Client {
     pub(crate) fn start(&mut self, shared: &mut Shared) {
         shared.fact(Fact::ConsumerStarted { client: self.id });
         self.read_routes(shared);
-        self.beat(shared, AfterBeat::Start);
+        self.send_heartbeats(shared, AfterHeartbeat::Start);
         let model = Rc::clone(&shared.model);
         if self.orderly() {
             self.renew_at_ms = shared.now_ms + model.lock_renewal_initial_delay_ms;
@@ -40,38 +40,35 @@ impl Client {
 
     /// Sends a synchronous heartbeat to each broker in turn, then continues with `then`. Sends none
     /// if another thread is already sending (`sendHeartbeatToAllBrokerWithLock`).
-    pub(super) fn beat(&mut self, shared: &mut Shared, then: AfterBeat) {
+    pub(super) fn send_heartbeats(&mut self, shared: &mut Shared, then: AfterHeartbeat) {
         let busy = self.open.iter().any(|open| matches!(open.what, Pending::Beat { .. }));
         let left = if busy { VecDeque::new() } else { self.brokers().collect() };
-        self.beat_next(shared, left, then);
+        self.send_next_heartbeat(shared, left, then);
     }
 
     /// Sends the heartbeat to the next broker, or continues with `then` after the last.
-    pub(super) fn beat_next(
+    pub(super) fn send_next_heartbeat(
         &mut self,
         shared: &mut Shared,
         mut left: VecDeque<BrokerId>,
-        then: AfterBeat,
+        then: AfterHeartbeat,
     ) {
         let Some(broker) = left.pop_front().filter(|_| !self.leaving) else {
             return match then {
-                AfterBeat::Start => self.wake_rebalance(shared, RoundCause::Start),
-                AfterBeat::Round => self.advance_round(shared),
-                AfterBeat::Period => self.thread_goes_on(shared, Thread::Instance),
-                AfterBeat::Nothing => {}
+                AfterHeartbeat::Start => self.wake_rebalance(shared, RoundCause::Start),
+                AfterHeartbeat::Round => self.advance_round(shared),
+                AfterHeartbeat::Period => self.unblock_thread(shared, Thread::Instance),
+                AfterHeartbeat::Nothing => {}
             };
         };
-        if then == AfterBeat::Period {
-            self.thread_waits(Thread::Instance);
+        if then == AfterHeartbeat::Period {
+            self.block_thread(Thread::Instance);
         }
         let (group, versions) = (self.group, Rc::clone(&self.sub_versions));
         let subscriptions = Rc::clone(&self.subscriptions);
         let limit_ms = shared.model.mq_client_api_timeout_ms;
-        self.ask(shared, broker, limit_ms, Pending::Beat { left, then }, |rpc| Packet::Heartbeat {
-            rpc,
-            group,
-            versions,
-            subscriptions,
+        self.send_request(shared, broker, limit_ms, Pending::Beat { left, then }, |rpc| {
+            Packet::Heartbeat { rpc, group, versions, subscriptions }
         });
     }
 
@@ -124,11 +121,11 @@ impl Client {
             (Rc::clone(&self.sub_versions), shared.now_ms + self.clock_ahead_ms);
         let version = |wanted| {
             let known = before.iter().position(|known| known == wanted);
-            known.and_then(|place| versions.get(place)).copied().unwrap_or(now_ms)
+            known.and_then(|index| versions.get(index)).copied().unwrap_or(now_ms)
         };
         self.sub_versions = self.subscriptions.iter().map(version).collect();
         if self.subscriptions.iter().any(|wanted| !before.contains(wanted)) {
-            self.beat(shared, AfterBeat::Nothing);
+            self.send_heartbeats(shared, AfterHeartbeat::Nothing);
         }
     }
 
@@ -140,8 +137,8 @@ impl Client {
     /// Returns its subscription version for a topic, a time on its clock (`subVersion`); None when
     /// not subscribed.
     pub fn sub_version_ms(&self, topic: TopicId) -> Option<Ms> {
-        let place = self.subscriptions.iter().position(|s| s.topic == topic)?;
-        self.sub_versions.get(place).copied()
+        let index = self.subscriptions.iter().position(|s| s.topic == topic)?;
+        self.sub_versions.get(index).copied()
     }
 
     /// Bumps a topic's subscription version after its allocation changed. Source:
@@ -168,7 +165,7 @@ impl Client {
             let offsets: Rc<[(MessageQueue, i64)]> = owned.map(|(q, o)| (*q, *o)).collect();
             if !offsets.is_empty() {
                 let packet = Packet::PushOffsets { group: self.group, offsets };
-                self.tell(shared, broker, packet);
+                self.send_one_way(shared, broker, packet);
             }
         }
     }
@@ -178,7 +175,7 @@ impl Client {
         if let Some(offset) = self.offsets.get(&queue) {
             let packet =
                 Packet::PushOffsets { group: self.group, offsets: Rc::new([(queue, *offset)]) };
-            self.tell(shared, queue.broker, packet);
+            self.send_one_way(shared, queue.broker, packet);
         }
     }
 

@@ -39,17 +39,17 @@ impl Client {
     ) {
         let next = left.pop_front().and_then(|queues| Some((queues.first()?.broker, queues)));
         let Some((broker, queues)) = next else {
-            self.thread_goes_on(shared, Thread::OrderlyTimers);
+            self.unblock_thread(shared, Thread::OrderlyTimers);
             return self.after_lock_request(shared);
         };
         let group = self.group;
         let what = Pending::Renew { asked: Rc::clone(&queues), left };
-        self.ask(shared, broker, shared.model.lock_timeout_ms, what, |rpc| Packet::Lock {
+        self.send_request(shared, broker, shared.model.lock_timeout_ms, what, |rpc| Packet::Lock {
             rpc,
             group,
             queues,
         });
-        self.thread_waits(Thread::OrderlyTimers);
+        self.block_thread(Thread::OrderlyTimers);
     }
 
     /// Handles the response to a periodic renewal, the only request whose refusal clears the lock
@@ -111,12 +111,10 @@ impl Client {
         }
         let group = self.group;
         let what = Pending::Relock { queue, serial };
-        self.ask(shared, queue.broker, shared.model.lock_timeout_ms, what, |rpc| Packet::Lock {
-            rpc,
-            group,
-            queues: Rc::new([queue]),
+        self.send_request(shared, queue.broker, shared.model.lock_timeout_ms, what, |rpc| {
+            Packet::Lock { rpc, group, queues: Rc::new([queue]) }
         });
-        self.thread_waits(Thread::OrderlyTimers);
+        self.block_thread(Thread::OrderlyTimers);
     }
 
     /// Handles a re-lock result. A refusal leaves the local flag unchanged; a grant is recorded on
@@ -141,13 +139,13 @@ impl Client {
             entry.task = Task::Relock { at_ms: now_ms + delay_ms };
             shared.after(delay_ms, self.timer(ClientTimer::ConsumeLater { queue, serial }));
         }
-        self.thread_goes_on(shared, Thread::OrderlyTimers);
+        self.unblock_thread(shared, Thread::OrderlyTimers);
         self.after_lock_request(shared);
     }
 
     /// Releases a lock, one-way.
     pub(super) fn send_unlock(&mut self, shared: &mut Shared, queue: MessageQueue) {
         let packet = Packet::Unlock { rpc: None, group: self.group, queues: Rc::new([queue]) };
-        self.tell(shared, queue.broker, packet);
+        self.send_one_way(shared, queue.broker, packet);
     }
 }

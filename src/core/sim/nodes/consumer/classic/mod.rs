@@ -63,7 +63,7 @@ pub(crate) enum Pending {
     /// A heartbeat to one broker, and the remaining brokers.
     Beat {
         left: VecDeque<BrokerId>,
-        then: AfterBeat,
+        then: AfterHeartbeat,
     },
     /// The unlock request to one broker during a graceful shutdown.
     StopUnlock(BrokerId),
@@ -83,7 +83,7 @@ pub(crate) enum Pending {
 
 /// The work that continues after a heartbeat to all brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum AfterBeat {
+pub(crate) enum AfterHeartbeat {
     /// The first rebalance round.
     Start,
     /// The round that has changed the allocation.
@@ -239,8 +239,8 @@ impl Client {
     }
 
     fn take_request(&mut self, token: u32) -> Option<OpenRequest> {
-        let place = self.open.iter().position(|r| r.token == token)?;
-        Some(self.open.swap_remove(place))
+        let index = self.open.iter().position(|r| r.token == token)?;
+        Some(self.open.swap_remove(index))
     }
 
     /// Deadline of an open request, for the network when it loses the answer.
@@ -294,7 +294,7 @@ impl Client {
             | Packet::Unlocked { token }
             | Packet::Unregistered { token } => {
                 if let Some(what) = self.close_request(token) {
-                    self.on_told(shared, what, true);
+                    self.on_control_result(shared, what, true);
                 }
             }
             Packet::Offset { token, offset } => {
@@ -338,7 +338,7 @@ impl Client {
             }
             Pending::Renew { left, .. } => self.renew_next(shared, left),
             what @ (Pending::Beat { .. } | Pending::StopUnlock(_) | Pending::StopLeave(_)) => {
-                self.on_told(shared, what, false);
+                self.on_control_result(shared, what, false);
             }
             Pending::Relock { queue, serial } => self.on_relocked(shared, queue, serial, false),
             Pending::Pull { queue, serial } => self.on_pull_failed(shared, queue, serial),
@@ -374,13 +374,13 @@ impl Client {
             _ => {}
         }
         self.schedule_again(shared, timer);
-        if !self.queues_up(&timer) {
-            self.carry_out(shared, timer);
+        if !self.queue_if_blocked(&timer) {
+            self.run_timer(shared, timer);
         }
     }
 
     /// Runs a timer's task.
-    fn carry_out(&mut self, shared: &mut Shared, timer: ClientTimer) {
+    fn run_timer(&mut self, shared: &mut Shared, timer: ClientTimer) {
         match timer {
             ClientTimer::Grpc(_) => {}
             ClientTimer::GroupFree { queue, serial } => self.on_group_free(shared, queue, serial),
@@ -407,7 +407,7 @@ impl Client {
                 self.on_correct_offset(shared, queue, serial);
             }
             ClientTimer::PushOffsets => self.push_all_offsets(shared),
-            ClientTimer::Heartbeat => self.beat(shared, AfterBeat::Period),
+            ClientTimer::Heartbeat => self.send_heartbeats(shared, AfterHeartbeat::Period),
             ClientTimer::RoutePoll => self.on_route_poll(shared),
             ClientTimer::ShutdownWait => self.on_shutdown_wait(shared),
             ClientTimer::CleanExpired => self.on_clean_expired(shared),

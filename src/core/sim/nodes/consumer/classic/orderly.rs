@@ -82,8 +82,8 @@ impl Client {
     pub(super) fn wake_mutex(&mut self, shared: &mut Shared, queue: MessageQueue) {
         while !self.is_mutex_held(queue) {
             let next = self.mutex_waiting.iter().position(|(q, _)| *q == queue);
-            let Some(place) = next else { return };
-            let (queue, serial) = self.mutex_waiting.remove(place);
+            let Some(index) = next else { return };
+            let (queue, serial) = self.mutex_waiting.remove(index);
             self.run_orderly(shared, queue, serial);
         }
     }
@@ -226,13 +226,15 @@ impl Client {
         self.backs.push(back);
         let group = self.group;
         let reconsume_times = orderly_header(shared.model.version, times as i32) as u32;
-        self.ask(shared, broker, limit_ms, Pending::OrderlyBack, |rpc| Packet::SendRetry {
-            rpc,
-            group,
-            msg: message.msg,
-            reconsume_times,
-            max,
-            delay_level: (3 + times).min(255) as u8,
+        self.send_request(shared, broker, limit_ms, Pending::OrderlyBack, |rpc| {
+            Packet::SendRetry {
+                rpc,
+                group,
+                msg: message.msg,
+                reconsume_times,
+                max,
+                delay_level: (3 + times).min(255) as u8,
+            }
         });
     }
 
@@ -252,14 +254,14 @@ impl Client {
             .get(&topic)
             .map_or_else(Vec::new, |qs| qs.iter().map(|q| q.broker).collect());
         brokers.dedup();
-        let place = brokers.iter().position(|broker| *broker == first).unwrap_or(0);
-        let at = (place + usize::from(attempts)).checked_rem(brokers.len());
+        let index = brokers.iter().position(|broker| *broker == first).unwrap_or(0);
+        let at = (index + usize::from(attempts)).checked_rem(brokers.len());
         at.and_then(|at| brokers.get(at)).copied().unwrap_or(first)
     }
 
     pub(super) fn on_orderly_back(&mut self, shared: &mut Shared, token: u32, taken: bool) {
-        let Some(place) = self.backs.iter().position(|b| b.token == token) else { return };
-        let mut back = self.backs.remove(place);
+        let Some(index) = self.backs.iter().position(|b| b.token == token) else { return };
+        let mut back = self.backs.remove(index);
         let more = 1 + shared.model.retry_times_when_send_failed;
         if !taken && i64::from(back.attempts) < more && shared.now_ms < back.deadline_ms {
             if let Some(message) = back.call.batch.get(back.at).copied() {

@@ -110,12 +110,12 @@ impl ProcessQueue {
             return true;
         }
         match self.waiting.binary_search_by_key(&message.offset, |m| m.offset) {
-            Ok(place) => {
-                self.waiting[place] = message;
+            Ok(index) => {
+                self.waiting[index] = message;
                 false
             }
-            Err(place) => {
-                self.waiting.insert(place, message);
+            Err(index) => {
+                self.waiting.insert(index, message);
                 true
             }
         }
@@ -127,8 +127,8 @@ impl ProcessQueue {
         let count = max.min(self.waiting.len());
         let taken: Vec<Cached> = self.waiting.drain(..count).collect();
         for message in &taken {
-            let place = self.taken.partition_point(|m| m.offset < message.offset);
-            self.taken.insert(place, *message);
+            let index = self.taken.partition_point(|m| m.offset < message.offset);
+            self.taken.insert(index, *message);
         }
         if taken.is_empty() {
             self.consuming = false;
@@ -141,11 +141,11 @@ impl ProcessQueue {
         let taken: Vec<Cached> =
             self.waiting.iter().filter(|m| free(m)).take(max).copied().collect();
         for message in &taken {
-            if let Ok(place) = self.waiting.binary_search_by_key(&message.offset, |m| m.offset) {
-                self.waiting.remove(place);
+            if let Ok(index) = self.waiting.binary_search_by_key(&message.offset, |m| m.offset) {
+                self.waiting.remove(index);
             }
-            let place = self.taken.partition_point(|m| m.offset < message.offset);
-            self.taken.insert(place, *message);
+            let index = self.taken.partition_point(|m| m.offset < message.offset);
+            self.taken.insert(index, *message);
         }
         if taken.is_empty() {
             self.consuming = false;
@@ -196,8 +196,8 @@ impl ProcessQueue {
             return None;
         }
         for message in messages {
-            if let Ok(place) = self.waiting.binary_search_by_key(&message.offset, |m| m.offset) {
-                if let Some(gone) = self.waiting.remove(place) {
+            if let Ok(index) = self.waiting.binary_search_by_key(&message.offset, |m| m.offset) {
+                if let Some(gone) = self.waiting.remove(index) {
                     self.bytes -= u64::from(gone.bytes);
                 }
             }
@@ -240,8 +240,8 @@ impl ProcessQueue {
 
     /// The message that waits at an offset.
     pub fn at(&self, offset: i64) -> Option<&Cached> {
-        let place = self.waiting.binary_search_by_key(&offset, |m| m.offset).ok()?;
-        self.waiting.get(place)
+        let index = self.waiting.binary_search_by_key(&offset, |m| m.offset).ok()?;
+        self.waiting.get(index)
     }
 
     /// Messages that are taken, lowest offset first.

@@ -76,7 +76,7 @@ impl Client {
         let offset = entry.next_offset;
         let group = self.group;
         let limit_ms = shared.model.consumer_timeout_when_suspend_ms;
-        self.ask(shared, queue.broker, limit_ms, Pending::Pull { queue, serial }, |rpc| {
+        self.send_request(shared, queue.broker, limit_ms, Pending::Pull { queue, serial }, |rpc| {
             Packet::Pull { rpc, group, queue, offset, commit, version_ms }
         });
     }
@@ -196,14 +196,14 @@ impl Client {
         serial: u32,
     ) {
         let Some(offset) = self.entry(queue, serial).map(|entry| entry.next_offset) else { return };
-        if !self.part_with(shared, (queue, serial), offset, false) {
+        if !self.release_for_correction(shared, (queue, serial), offset, false) {
             self.after_correction(shared);
         }
     }
 
     /// Releases a queue that will continue at another offset (`removeUnnecessaryMessageQueue`).
     /// Returns true if it must wait for the listener before unlocking.
-    pub(super) fn part_with(
+    pub(super) fn release_for_correction(
         &mut self,
         shared: &mut Shared,
         (queue, serial): (MessageQueue, u32),
@@ -222,7 +222,7 @@ impl Client {
             let timer = self.timer(ClientTimer::CorrectionWait { queue, serial });
             shared.after(shared.model.release_wait_ms, timer);
             if !of_reset {
-                self.thread_waits(Thread::PullTimers);
+                self.block_thread(Thread::PullTimers);
             }
         } else if self.orderly() {
             self.unlock_or_later(shared, queue, cached);
@@ -240,16 +240,16 @@ impl Client {
         returned: bool,
     ) {
         let same = |c: &Correction| (c.queue, c.serial) == (queue, serial);
-        let Some(place) = self.corrections.iter().position(same) else { return };
-        let Correction { cached, of_reset, .. } = self.corrections.remove(place);
+        let Some(index) = self.corrections.iter().position(same) else { return };
+        let Correction { cached, of_reset, .. } = self.corrections.remove(index);
         if returned {
             self.unlock_or_later(shared, queue, cached);
         }
         match of_reset {
-            true => self.go_on_with_reset(shared),
+            true => self.continue_reset(shared),
             false => {
                 self.after_correction(shared);
-                self.thread_goes_on(shared, Thread::PullTimers);
+                self.unblock_thread(shared, Thread::PullTimers);
             }
         }
     }
@@ -270,11 +270,15 @@ impl Client {
     ) {
         let group = self.group;
         let limit_ms = shared.model.query_offset_timeout_ms;
-        self.ask(shared, queue.broker, limit_ms, Pending::Offset { queue, serial }, |rpc| {
-            Packet::QueryOffset { rpc, group, queue }
-        });
+        self.send_request(
+            shared,
+            queue.broker,
+            limit_ms,
+            Pending::Offset { queue, serial },
+            |rpc| Packet::QueryOffset { rpc, group, queue },
+        );
         if serial.is_some() {
-            self.thread_waits(Thread::Pull);
+            self.block_thread(Thread::Pull);
         }
     }
 
@@ -298,23 +302,19 @@ impl Client {
                     let before_ms = shared.model.consume_timestamp_before_start_ms;
                     (self.created_ms + self.clock_ahead_ms - before_ms).div_euclid(1_000) * 1_000
                 });
-                self.ask(shared, queue.broker, limit_ms, what, |rpc| Packet::SearchOffset {
-                    rpc,
-                    queue,
-                    time_ms,
+                self.send_request(shared, queue.broker, limit_ms, what, |rpc| {
+                    Packet::SearchOffset { rpc, queue, time_ms }
                 });
             }
             // Start at the end of the queue. A retry topic does so only with `Timestamp`.
             FromWhere::Last if !retry => {
-                self.ask(shared, queue.broker, limit_ms, what, |rpc| Packet::QueryMaxOffset {
-                    rpc,
-                    queue,
+                self.send_request(shared, queue.broker, limit_ms, what, |rpc| {
+                    Packet::QueryMaxOffset { rpc, queue }
                 });
             }
             FromWhere::Timestamp(_) => {
-                self.ask(shared, queue.broker, limit_ms, what, |rpc| Packet::QueryMaxOffset {
-                    rpc,
-                    queue,
+                self.send_request(shared, queue.broker, limit_ms, what, |rpc| {
+                    Packet::QueryMaxOffset { rpc, queue }
                 });
             }
             FromWhere::First | FromWhere::Last => {
@@ -341,6 +341,6 @@ impl Client {
                 None => self.on_pull_failed(shared, queue, serial),
             }
         }
-        self.thread_goes_on(shared, Thread::Pull);
+        self.unblock_thread(shared, Thread::Pull);
     }
 }

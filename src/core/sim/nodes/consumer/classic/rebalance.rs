@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use super::{AfterBeat, Client, Pending, ProcessQueue};
+use super::{AfterHeartbeat, Client, Pending, ProcessQueue};
 use crate::base::compact_sort::CompactSort as _;
 use crate::base::ids::{BrokerId, ClientId, MessageQueue, Ms, TopicId};
 use crate::base::rng::Stream;
@@ -150,7 +150,7 @@ impl Client {
     /// Continues the round until it waits for a response or a listener, or ends.
     pub(super) fn advance_round(&mut self, shared: &mut Shared) {
         while let Some(work) = self.round.work.pop_front() {
-            let goes_on = match work {
+            let continues = match work {
                 Work::Topic(topic) => {
                     let Some(broker) = self.member_broker(shared, topic) else {
                         self.on_members(shared, topic, None);
@@ -159,16 +159,20 @@ impl Client {
                     let queue = MessageQueue { topic, broker, id: 0 };
                     let group = self.group;
                     let limit_ms = shared.model.mq_client_api_timeout_ms;
-                    self.ask(shared, queue.broker, limit_ms, Pending::RoundMembers(topic), |rpc| {
-                        Packet::QueryMembers { rpc, group }
-                    });
+                    self.send_request(
+                        shared,
+                        queue.broker,
+                        limit_ms,
+                        Pending::RoundMembers(topic),
+                        |rpc| Packet::QueryMembers { rpc, group },
+                    );
                     false
                 }
                 Work::Release(queue, reason) => self.release(shared, queue, reason),
                 Work::Acquire(queue) => self.acquire(shared, queue),
                 Work::EndTopic(topic) => self.end_topic(shared, topic),
             };
-            if !goes_on {
+            if !continues {
                 return;
             }
         }
@@ -251,7 +255,7 @@ impl Client {
         let serial = entry.serial;
         let listening = self.is_listening(queue, serial);
         if forced || !listening {
-            self.give_away(shared, queue, forced && listening);
+            self.release_orderly(shared, queue, forced && listening);
             return true;
         }
         self.round.waits += 1;
@@ -290,14 +294,19 @@ impl Client {
             }
             shared.fact(Fact::ReleasePostponed { client: self.id, queue: wait.queue });
         } else if serial.is_some() {
-            self.give_away(shared, wait.queue, false);
+            self.release_orderly(shared, wait.queue, false);
         }
         self.round.wait = None;
         self.advance_round(shared);
     }
 
     /// Releases an orderly queue: pushes the offset, unlocks and removes it.
-    pub(super) fn give_away(&mut self, shared: &mut Shared, queue: MessageQueue, forced: bool) {
+    pub(super) fn release_orderly(
+        &mut self,
+        shared: &mut Shared,
+        queue: MessageQueue,
+        forced: bool,
+    ) {
         let cached = self.queues.get(&queue).is_some_and(|entry| entry.has_waiting());
         if shared.model.delayed_unlock_ms == NEVER {
             self.push_offset(shared, queue);
@@ -342,10 +351,8 @@ impl Client {
         }
         let group = self.group;
         let limit_ms = shared.model.lock_timeout_ms;
-        self.ask(shared, queue.broker, limit_ms, Pending::RoundLock(queue), |rpc| Packet::Lock {
-            rpc,
-            group,
-            queues: Rc::new([queue]),
+        self.send_request(shared, queue.broker, limit_ms, Pending::RoundLock(queue), |rpc| {
+            Packet::Lock { rpc, group, queues: Rc::new([queue]) }
         });
         false
     }
@@ -411,7 +418,7 @@ impl Client {
         let changed = std::mem::take(&mut self.round.changed);
         if changed {
             self.renew_subscription(shared, topic);
-            self.beat(shared, AfterBeat::Round);
+            self.send_heartbeats(shared, AfterHeartbeat::Round);
         }
         !changed
     }

@@ -64,14 +64,14 @@ impl Client {
         let Some(reset) = self.resets.front_mut().filter(|r| r.number == number) else { return };
         let of_topic = reset.offsets.iter().filter(|(queue, _)| queue.topic == reset.topic);
         reset.left = of_topic.copied().collect();
-        self.go_on_with_reset(shared);
+        self.continue_reset(shared);
     }
 
     /// Writes the offsets and releases the queues, waiting for each running listener.
-    pub(super) fn go_on_with_reset(&mut self, shared: &mut Shared) {
+    pub(super) fn continue_reset(&mut self, shared: &mut Shared) {
         while let Some((queue, offset)) = self.resets.front_mut().and_then(|r| r.left.pop_front()) {
             let Some(serial) = self.queues.get(&queue).map(|entry| entry.serial) else { continue };
-            if self.part_with(shared, (queue, serial), offset, true) {
+            if self.release_for_correction(shared, (queue, serial), offset, true) {
                 return;
             }
         }

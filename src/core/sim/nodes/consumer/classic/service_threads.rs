@@ -55,7 +55,7 @@ impl Client {
     }
 
     /// Queues a timer if its thread is blocked. Returns false when the thread is free.
-    pub(super) fn queues_up(&mut self, timer: &ClientTimer) -> bool {
+    pub(super) fn queue_if_blocked(&mut self, timer: &ClientTimer) -> bool {
         let Some(thread) = Thread::of(timer) else { return false };
         let worker = self.worker(thread);
         if !worker.waits {
@@ -71,16 +71,16 @@ impl Client {
     }
 
     /// Marks a thread as blocked on a response.
-    pub(super) fn thread_waits(&mut self, thread: Thread) {
+    pub(super) fn block_thread(&mut self, thread: Thread) {
         self.worker(thread).waits = true;
     }
 
     /// Unblocks a thread and runs its queued tasks until it blocks again.
-    pub(super) fn thread_goes_on(&mut self, shared: &mut Shared, thread: Thread) {
+    pub(super) fn unblock_thread(&mut self, shared: &mut Shared, thread: Thread) {
         self.worker(thread).waits = false;
         while !self.worker(thread).waits {
             let Some(timer) = self.worker(thread).next.pop_front() else { return };
-            self.carry_out(shared, timer);
+            self.run_timer(shared, timer);
         }
     }
 

@@ -94,10 +94,8 @@ impl Client {
             held.by_ref().map(|(queue, _)| *queue).filter(|q| q.broker == broker).collect();
         let group = self.group;
         let limit_ms = shared.model.lock_timeout_ms;
-        self.ask(shared, broker, limit_ms, Pending::StopUnlock(broker), |rpc| Packet::Unlock {
-            rpc: Some(rpc),
-            group,
-            queues,
+        self.send_request(shared, broker, limit_ms, Pending::StopUnlock(broker), |rpc| {
+            Packet::Unlock { rpc: Some(rpc), group, queues }
         });
     }
 
@@ -106,16 +104,15 @@ impl Client {
         let Some(broker) = left.pop_front() else { return self.end_stop(shared) };
         let group = self.group;
         let limit_ms = shared.model.mq_client_api_timeout_ms;
-        self.ask(shared, broker, limit_ms, Pending::StopLeave(left), |rpc| Packet::Unregister {
-            rpc,
-            group,
+        self.send_request(shared, broker, limit_ms, Pending::StopLeave(left), |rpc| {
+            Packet::Unregister { rpc, group }
         });
     }
 
     /// Continues after a heartbeat or shutdown request completed or failed.
-    pub(super) fn on_told(&mut self, shared: &mut Shared, what: Pending, answered: bool) {
+    pub(super) fn on_control_result(&mut self, shared: &mut Shared, what: Pending, answered: bool) {
         match what {
-            Pending::Beat { left, then } => self.beat_next(shared, left, then),
+            Pending::Beat { left, then } => self.send_next_heartbeat(shared, left, then),
             Pending::StopUnlock(broker) => {
                 if answered {
                     let of_broker = self.queues.iter_mut().filter(|(q, _)| q.broker == broker);

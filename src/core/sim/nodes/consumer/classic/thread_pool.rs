@@ -98,15 +98,15 @@ impl Client {
     }
 
     pub(super) fn on_listener_start(&mut self, shared: &mut Shared, number: u32) {
-        let Some(place) = self.calls.iter().position(|c| c.number == number) else { return };
-        let (queue, serial) = (self.calls[place].queue, self.calls[place].serial);
+        let Some(index) = self.calls.iter().position(|c| c.number == number) else { return };
+        let (queue, serial) = (self.calls[index].queue, self.calls[index].serial);
         let alive = self.entry(queue, serial).is_some_and(|e| !e.dropped);
         if !alive || self.status == Status::Hanging {
-            self.calls.remove(place);
+            self.calls.remove(index);
             self.release_thread(shared);
             return self.wake_mutex(shared, queue);
         }
-        let call = &mut self.calls[place];
+        let call = &mut self.calls[index];
         let mut handle_ms = 0;
         let mut outcome = Outcome::Success;
         for message in &call.batch {
@@ -132,8 +132,8 @@ impl Client {
     }
 
     pub(super) fn on_listener_end(&mut self, shared: &mut Shared, number: u32) {
-        let Some(place) = self.calls.iter().position(|c| c.number == number) else { return };
-        let call = self.calls.remove(place);
+        let Some(index) = self.calls.iter().position(|c| c.number == number) else { return };
+        let call = self.calls.remove(index);
         for message in &call.batch {
             shared.facts.push(Fact::HandlingEnded {
                 client: self.id,

@@ -91,10 +91,10 @@ impl GrpcClient {
         let fifo = self.fifo == Some(true);
         let by_group = self.accelerator || shared.model.blocking == Blocking::MessageGroup;
         let mut split: Vec<(Option<MessageGroupId>, VecDeque<Delivery>)> = Vec::new();
-        for (place, delivery) in batch.iter().enumerate() {
+        for (index, delivery) in batch.iter().enumerate() {
             let group = shared.message_group(delivery.handle.msg);
             let found = match (self.is_push(), fifo, by_group) {
-                (true, false, _) => place,
+                (true, false, _) => index,
                 (true, true, true) => {
                     split.iter().position(|(g, _)| *g == group).unwrap_or(split.len())
                 }
@@ -182,8 +182,8 @@ impl GrpcClient {
     }
 
     pub(super) fn on_listener_end(&mut self, shared: &mut Shared, number: u32) {
-        let Some(place) = self.calls.iter().position(|c| c.number == number) else { return };
-        let call = self.calls.remove(place);
+        let Some(index) = self.calls.iter().position(|c| c.number == number) else { return };
+        let call = self.calls.remove(index);
         let Handle { queue, offset, msg, .. } = call.delivery.handle;
         let (client, offset, outcome) = (self.id, offset as u32, call.outcome);
         shared.fact(Fact::HandlingEnded { client, queue, offset, msg, outcome });
@@ -231,7 +231,7 @@ impl GrpcClient {
         lane.state = LaneState::Acting { act };
         let (group, handle) = (self.group, delivery.handle);
         let limit_ms = shared.model.grpc_request_timeout_ms;
-        self.ask(shared, limit_ms, Pending::Lane { number }, |rpc| PopPacket::Act {
+        self.send_request(shared, limit_ms, Pending::Lane { number }, |rpc| PopPacket::Act {
             rpc,
             group,
             handle: Some(Rc::new(handle)),
@@ -283,15 +283,15 @@ impl GrpcClient {
 
     /// Finishes a lane's first message, then starts the next one or ends the lane.
     pub(super) fn next_of_lane(&mut self, shared: &mut Shared, number: u32) {
-        let Some(place) = self.lanes.iter().position(|lane| lane.number == number) else { return };
-        let lane = &mut self.lanes[place];
+        let Some(index) = self.lanes.iter().position(|lane| lane.number == number) else { return };
+        let lane = &mut self.lanes[index];
         let done = lane.messages.pop_front();
         let receive = lane.receive;
         let next = lane.messages.front().copied();
         if let Some(next) = next {
             lane.attempt = next.attempt();
         } else {
-            self.lanes.remove(place);
+            self.lanes.remove(index);
         }
         if let Some(done) = done {
             self.evict(receive, &done);
@@ -304,7 +304,7 @@ impl GrpcClient {
     }
 
     /// Removes the messages after a lane's first that match `left`, without acknowledging them.
-    pub(super) fn leave_alone(&mut self, number: u32, left: impl Fn(&Delivery) -> bool) {
+    pub(super) fn drop_following(&mut self, number: u32, left: impl Fn(&Delivery) -> bool) {
         if let Some(lane) = self.lane(number) {
             let first = lane.messages.pop_front();
             lane.messages.retain(|d| !left(d));

@@ -95,11 +95,11 @@ pub struct GrpcClient {
     tokens: u32,
     numbers: u32,
     attempts: u32,
-    robin: u32,
+    round_robin: u32,
     /// Readable queues by topic, each with the number of the poll that fetched them.
     routes: BTreeMap<TopicId, (Ms, Rc<[MessageQueue]>)>,
     /// Whether a retry of the settings request is scheduled; at most one is.
-    asks_again: bool,
+    settings_retry_pending: bool,
     frozen: Vec<Event>,
 }
 
@@ -137,8 +137,8 @@ impl GrpcClient {
             tokens: 0,
             numbers: 0,
             attempts: 0,
-            robin: 0,
-            asks_again: false,
+            round_robin: 0,
+            settings_retry_pending: false,
             frozen: Vec::new(),
         }
     }
@@ -175,11 +175,11 @@ impl GrpcClient {
         AttemptId(u64::from(self.id.0) << 32 | u64::from(self.attempts))
     }
 
-    fn tell(&self, shared: &mut Shared, packet: PopPacket) {
+    fn send_one_way(&self, shared: &mut Shared, packet: PopPacket) {
         shared.send(self.party(), Party::Proxy(self.proxy), Packet::Pop(packet));
     }
 
-    fn ask(
+    fn send_request(
         &mut self,
         shared: &mut Shared,
         limit_ms: Ms,
@@ -190,12 +190,12 @@ impl GrpcClient {
         let (token, deadline_ms) = (self.tokens, shared.now_ms + limit_ms);
         let rpc = Rpc { token, deadline_ms, connection: 0 };
         self.open.push(OpenRequest { token, asked_ms: shared.now_ms, deadline_ms, what });
-        self.tell(shared, packet(rpc));
+        self.send_one_way(shared, packet(rpc));
     }
 
     fn close_request(&mut self, token: u32) -> Option<OpenRequest> {
-        let place = self.open.iter().position(|r| r.token == token)?;
-        Some(self.open.swap_remove(place))
+        let index = self.open.iter().position(|r| r.token == token)?;
+        Some(self.open.swap_remove(index))
     }
 
     /// Deadline of an open request, for the network when it loses the answer.
@@ -244,13 +244,16 @@ impl GrpcClient {
 
     fn ask_settings(&mut self, shared: &mut Shared) {
         let (group, limit_ms) = (self.group, shared.model.grpc_request_timeout_ms);
-        self.ask(shared, limit_ms, Pending::Settings, |rpc| PopPacket::Settings { rpc, group });
+        self.send_request(shared, limit_ms, Pending::Settings, |rpc| PopPacket::Settings {
+            rpc,
+            group,
+        });
     }
 
     /// Schedules a retry if the initial settings are still missing. The periodic request may fail
     /// too, but adds no second retry.
     fn on_settings_failed(&mut self, shared: &mut Shared) {
-        if self.settings.is_none() && !std::mem::replace(&mut self.asks_again, true) {
+        if self.settings.is_none() && !std::mem::replace(&mut self.settings_retry_pending, true) {
             let again_ms = shared.model.grpc_receive_backoff_ms;
             shared.after(again_ms, self.timer(GrpcTimer::AskAgain));
         }
@@ -329,13 +332,13 @@ impl GrpcClient {
             _ if !self.is_running() => {}
             GrpcTimer::Assignments => self.on_assignments_timer(shared),
             GrpcTimer::Heartbeat => {
-                self.tell(shared, PopPacket::Heartbeat { group: self.group });
+                self.send_one_way(shared, PopPacket::Heartbeat { group: self.group });
                 let period_ms = shared.model.grpc_heartbeat_period_ms;
                 shared.after(period_ms, self.timer(GrpcTimer::Heartbeat));
             }
             GrpcTimer::Reconnect => self.ask_settings(shared),
             GrpcTimer::AskAgain => {
-                self.asks_again = false;
+                self.settings_retry_pending = false;
                 self.ask_settings(shared);
             }
             GrpcTimer::Settings => {
@@ -394,7 +397,7 @@ impl GrpcClient {
     }
 
     fn leave(&mut self, shared: &mut Shared) {
-        self.tell(shared, PopPacket::Terminate { group: self.group });
+        self.send_one_way(shared, PopPacket::Terminate { group: self.group });
         self.status = Status::Ended(StopKind::Clean);
         let mut running = std::mem::take(&mut self.calls);
         running.retain(|call| call.running);

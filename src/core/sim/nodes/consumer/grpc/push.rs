@@ -45,10 +45,8 @@ impl GrpcClient {
         }
         let (group, limit_ms) = (self.group, shared.model.grpc_request_timeout_ms);
         for topic in self.topics(shared) {
-            self.ask(shared, limit_ms, Pending::Assignment, |rpc| PopPacket::QueryAssignment {
-                rpc,
-                group,
-                topic,
+            self.send_request(shared, limit_ms, Pending::Assignment, |rpc| {
+                PopPacket::QueryAssignment { rpc, group, topic }
             });
         }
         shared.after(shared.model.assignment_period_ms, self.timer(GrpcTimer::Assignments));
@@ -149,7 +147,7 @@ impl GrpcClient {
         let group = self.group;
         let poll_ms = model.grpc_max_long_polling_ms;
         let limit_ms = poll_ms + model.grpc_request_timeout_ms;
-        self.ask(shared, limit_ms, Pending::Receive { number }, |rpc| {
+        self.send_request(shared, limit_ms, Pending::Receive { number }, |rpc| {
             PopPacket::Receive(Rc::new(ReceiveRequest {
                 rpc,
                 group,

@@ -57,8 +57,8 @@ impl GrpcClient {
         (max, invisible_ms, poll_ms): (u32, Ms, Ms),
     ) {
         let topics = self.topics(shared);
-        let (turn, each) = (self.robin as usize, topics.len().max(1));
-        self.robin = self.robin.wrapping_add(1);
+        let (turn, each) = (self.round_robin as usize, topics.len().max(1));
+        self.round_robin = self.round_robin.wrapping_add(1);
         let Some(topic) = topics.get(turn % each).copied() else {
             return self.nothing_to_receive(shared, number);
         };
@@ -69,7 +69,7 @@ impl GrpcClient {
         let from = Assignment { topic, broker: queue.broker, queue: None };
         let (group, tags) = (self.group, self.tags(shared, topic));
         let limit_ms = poll_ms + shared.model.grpc_request_timeout_ms;
-        self.ask(shared, limit_ms, Pending::Receive { number }, |rpc| {
+        self.send_request(shared, limit_ms, Pending::Receive { number }, |rpc| {
             PopPacket::Receive(Rc::new(ReceiveRequest {
                 rpc,
                 group,
@@ -160,7 +160,7 @@ impl GrpcClient {
         if ordered {
             let group = shared.message_group(msg);
             let by_group = shared.model.blocking == Blocking::MessageGroup;
-            self.leave_alone(call.lane, |d| match by_group {
+            self.drop_following(call.lane, |d| match by_group {
                 false => d.handle.queue == queue,
                 true => group.is_some() && shared.message_group(d.handle.msg) == group,
             });
@@ -187,7 +187,7 @@ impl GrpcClient {
         }
         let (group, limit_ms) = (self.group, shared.model.grpc_request_timeout_ms);
         let sent = (!self.without_handle.contains(&msg)).then(|| Rc::new(handle));
-        self.ask(shared, limit_ms, Pending::Held { handle, act }, |rpc| PopPacket::Act {
+        self.send_request(shared, limit_ms, Pending::Held { handle, act }, |rpc| PopPacket::Act {
             rpc,
             group,
             handle: sent,
