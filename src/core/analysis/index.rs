@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn facts_are_found_by_what_they_are_about_and_by_when() {
+    fn facts_are_looked_up_by_entity_and_prefix_length() {
         let facts = [stored(0, 0), stored(1, 0), stored(0, 1), stored(0, 0)];
         let mut ledger = FactIndex::of(&facts[..2]);
         ledger.update(&facts, 0);

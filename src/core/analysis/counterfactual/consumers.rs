@@ -7,11 +7,11 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, RequestKind, StopKind};
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
 
-use super::{Change, Making};
+use super::{CandidateBuilder, Change};
 use crate::explain::faults::{self, Fault};
 use crate::explain::{causes, grpc, message, Longer, Refusing, SkippedBy};
 
-impl Making<'_, '_> {
+impl CandidateBuilder<'_, '_> {
     /// Suggests that a gRPC consumer's proxy stop rejecting this kind of request.
     pub(super) fn serve(&mut self, client: ClientId, request: RequestKind) {
         let world = self.run.world;
@@ -33,7 +33,9 @@ impl Making<'_, '_> {
     ) {
         let broker = match by {
             Refusing::Proxy(_) => return self.serve(client, RequestKind::Receive),
-            Refusing::Unregistered { replaced: true, .. } => return self.unlike_gone(client),
+            Refusing::Unregistered { replaced: true, .. } => {
+                return self.stop_inconsistent_member(client)
+            }
             Refusing::Unregistered { broker, .. } | Refusing::Outdated { broker, .. } => {
                 Some(broker)
             }
@@ -51,7 +53,7 @@ impl Making<'_, '_> {
     }
 
     /// Suggests stopping the group member that has a different subscription.
-    fn unlike_gone(&mut self, client: ClientId) {
+    fn stop_inconsistent_member(&mut self, client: ClientId) {
         let of = self.run.world.clients.get(client.index()).map(Process::group);
         let unlike = self.run.facts.iter().rev().find_map(|record| match record.fact {
             Fact::SubscriptionReplaced { group, client: by, .. } => {
@@ -228,7 +230,8 @@ impl Making<'_, '_> {
     }
 
     pub(super) fn passed(&mut self, msg: MsgId, group: GroupId, by: SkippedBy) {
-        let message::Place::Queue(queue, offset) = message::place(self.run, msg, Some(group))
+        let message::CopyLocation::Queue(queue, offset) =
+            message::place(self.run, msg, Some(group))
         else {
             return;
         };

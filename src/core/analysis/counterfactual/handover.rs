@@ -5,17 +5,17 @@ use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 
-use super::{Change, Making};
+use super::{CandidateBuilder, Change};
 use crate::explain::{causes, handover, message};
 
 /// A `pullMaxIdleTime` just above the long-polling time (`BROKER_SUSPEND_MAX_TIME_MILLIS`) plus the
 /// response time.
 pub(crate) const SHORT_IDLE_MS: Ms = 30_000;
 
-impl Making<'_, '_> {
+impl CandidateBuilder<'_, '_> {
     /// Suggests fixes for a postponed queue release: a shorter listener call, more frequent
     /// rebalancing, or stopping the consumer.
-    pub(super) fn parting(&mut self, msg: MsgId, group: GroupId, client: ClientId) {
+    pub(super) fn postponed_release(&mut self, msg: MsgId, group: GroupId, client: ClientId) {
         let run = self.run;
         let queue = message::lies_in(run, msg, group);
         let Some(part) = queue.and_then(|queue| handover::last(run, client, queue)) else { return };

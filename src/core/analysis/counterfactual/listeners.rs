@@ -7,10 +7,10 @@ use lockstep_sim::protocol::command::{Attempts, Command, GroupSetting, HandlerRu
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopSetting;
 
-use super::{Change, Making};
+use super::{CandidateBuilder, Change};
 use crate::explain::{causes, message, ownership, rollback, Doing, Reason, Run};
 
-impl Making<'_, '_> {
+impl CandidateBuilder<'_, '_> {
     /// Suggests that the next listener calls for a message succeed.
     pub(super) fn succeeds(&mut self, msg: MsgId, group: GroupId) {
         if self.key_rule_gone(msg, group) {
@@ -114,7 +114,7 @@ impl Making<'_, '_> {
                 }
                 self.shorter(head, group);
             }
-            _ if doing.stands_still() || doing == Doing::Acting => {
+            _ if doing.is_stalled() || doing == Doing::Acting => {
                 let own = message::reason(self.run, head, Some(group));
                 if !matches!(own, Reason::Behind { .. }) {
                     self.reason(head, Some(group), &own);
@@ -160,7 +160,9 @@ impl Making<'_, '_> {
 
     /// Suggests an offset reset that skips a message.
     pub(super) fn skip(&mut self, head: MsgId, group: GroupId) {
-        if let message::Place::Queue(queue, offset) = message::place(self.run, head, Some(group)) {
+        if let message::CopyLocation::Queue(queue, offset) =
+            message::place(self.run, head, Some(group))
+        {
             let command = self.reset(queue, group, offset + 1);
             self.now(command);
         }

@@ -28,7 +28,7 @@ use crate::explain::{
     SecondaryReason, SkippedBy,
 };
 
-struct Making<'r, 'a> {
+struct CandidateBuilder<'r, 'a> {
     run: &'r Run<'a>,
     effect: Effect,
     found: Vec<Counterfactual>,
@@ -97,7 +97,7 @@ pub(crate) fn of(
             Effect::Handled { msg, group }
         }
         // A call in progress when the consumer hung continues without a new delivery.
-        (Some(group), Reason::Hangs { client }) if has_in_hands(run, client, msg) => {
+        (Some(group), Reason::Hangs { client }) if has_running_call(run, client, msg) => {
             Effect::Finished { msg, group }
         }
         (None, _)
@@ -116,12 +116,12 @@ pub(crate) fn of(
         ) => Effect::Stored { msg },
         (Some(group), _) => Effect::Handled { msg, group },
     };
-    let mut making = Making { run, effect, found: Vec::new() };
-    making.reason(msg, group, &reason);
+    let mut builder = CandidateBuilder { run, effect, found: Vec::new() };
+    builder.reason(msg, group, &reason);
     for one in also {
-        making.reason(one.msg, group, &one.reason);
+        builder.reason(one.msg, group, &one.reason);
     }
-    making.found
+    builder.found
 }
 
 /// Whether a message was ever stored in a queue of its own topic.
@@ -135,7 +135,7 @@ fn was_stored(run: &Run<'_>, msg: MsgId) -> bool {
 }
 
 /// Whether a consumer has a listener call in progress for a message.
-fn has_in_hands(run: &Run<'_>, client: ClientId, msg: MsgId) -> bool {
+fn has_running_call(run: &Run<'_>, client: ClientId, msg: MsgId) -> bool {
     match run.world.clients.get(client.index()) {
         Some(Process::Classic(client)) => {
             client.calls.iter().any(|call| call.batch.iter().any(|m| m.msg == msg))
@@ -149,7 +149,7 @@ fn has_in_hands(run: &Run<'_>, client: ClientId, msg: MsgId) -> bool {
 
 use crate::violation::{longer_invisible, WITH_DEAD_LETTERS};
 
-impl Making<'_, '_> {
+impl CandidateBuilder<'_, '_> {
     fn add(&mut self, change: Change) {
         let one = Counterfactual { change, effect: self.effect };
         if !self.found.contains(&one) {
@@ -237,7 +237,7 @@ impl Making<'_, '_> {
                 self.returned(msg, group, client);
             }
             (Reason::InVain { client, .. }, Some(group)) => {
-                self.parting(msg, group, client);
+                self.postponed_release(msg, group, client);
                 self.shorter(msg, group);
             }
             (Reason::TooLong { client, .. }, Some(group)) => {
@@ -246,7 +246,7 @@ impl Making<'_, '_> {
                 self.shorter(msg, group);
             }
             (Reason::Returned { client, .. }, Some(group)) => self.returned(msg, group, client),
-            (Reason::Leaving { client, .. }, Some(group)) => self.parting(msg, group, client),
+            (Reason::Leaving { client, .. }, Some(group)) => self.postponed_release(msg, group, client),
             (Reason::NoConsumer { last }, Some(group)) => self.consumer(group, last.map(|(c, _)| c)),
             (Reason::Hangs { client }, _) => {
                 let name = self.name(client);

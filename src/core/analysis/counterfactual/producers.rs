@@ -12,11 +12,11 @@ use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::runtime::names::{Topic, TopicUse};
 use lockstep_sim::runtime::shared::type_of;
 
-use super::{Change, Counterfactual, Effect, Making};
+use super::{CandidateBuilder, Change, Counterfactual, Effect};
 use crate::explain::faults::{self, Fault};
 use crate::explain::{causes, message, ownership, Reason, Run};
 
-impl Making<'_, '_> {
+impl CandidateBuilder<'_, '_> {
     /// Suggests making a failed send valid, or removing the faults that affected it.
     pub(super) fn send_failed(&mut self, msg: MsgId, failure: SendFailure, full: Option<BrokerId>) {
         match failure {
@@ -33,7 +33,7 @@ impl Making<'_, '_> {
             | SendFailure::Grpc(_) => {
                 let until_ms = self.failed_ms(msg);
                 let disk = |c: &Command| matches!(c, Command::SetDisk { .. });
-                let mut faults = faults::on_the_way(self.run, msg, until_ms);
+                let mut faults = faults::on_send_path(self.run, msg, until_ms);
                 faults.retain(|f| f.begin(self.run).is_some_and(disk) == full.is_some());
                 self.leave_out(faults);
             }
@@ -66,13 +66,13 @@ impl Making<'_, '_> {
 
     /// Suggests removing the faults between a message's producer and broker.
     pub(super) fn sender_faster(&mut self, msg: MsgId) {
-        let faults = faults::on_the_way(self.run, msg, self.run.now_ms());
+        let faults = faults::on_send_path(self.run, msg, self.run.now_ms());
         self.leave_out(faults);
     }
 
     /// Suggests removing the faults that affected a consumer's pending request.
     pub(super) fn reader_faster(&mut self, client: ClientId) {
-        let way = faults::way_of_consumer(self.run, client);
+        let way = faults::consumer_path(self.run, client);
         let now_ms = self.run.now_ms();
         // No request waits longer than this, so the loss happened within this window.
         let model = &self.run.world.shared.model;
@@ -167,7 +167,7 @@ impl Making<'_, '_> {
     }
 }
 
-impl Making<'_, '_> {
+impl CandidateBuilder<'_, '_> {
     /// Suggests restarting the broker with the most recent delay table that has this level.
     pub(super) fn level_again(&mut self, broker: BrokerId, level: u8) {
         let has = |table: &str| {

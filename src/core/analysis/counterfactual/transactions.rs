@@ -5,27 +5,27 @@ use lockstep_sim::protocol::command::{Command, TransactionScript};
 use lockstep_sim::protocol::fact::{Decision, RequestKind};
 use lockstep_sim::protocol::pop::PopCommand;
 
-use super::Making;
+use super::CandidateBuilder;
 use crate::explain::faults::{self, Fault};
 use crate::explain::{transactions, Undone};
 
-impl Making<'_, '_> {
+impl CandidateBuilder<'_, '_> {
     /// Suggests removing whatever blocked the transaction's decision, or committing it immediately
     /// or at the broker's check.
     pub(super) fn undecided(&mut self, msg: MsgId, undone: Option<Undone>) {
         let run = self.run;
-        let way = faults::way_of(run, msg);
+        let way = faults::send_path_of(run, msg);
         match undone {
             Some(Undone::Full { broker }) => self.room(broker),
             Some(_) => {
-                let fruitless = transactions::fruitless(run, msg);
-                let at_ms = fruitless.and_then(|f| run.facts.get(f.fact as usize));
+                let ineffective_decision = transactions::ineffective_decision(run, msg);
+                let at_ms = ineffective_decision.and_then(|f| run.facts.get(f.fact as usize));
                 let at_ms = at_ms.map_or(run.now_ms(), |record| record.at_ms);
                 let lasts = |fault: &Fault| fault.until_ms.is_none_or(|ms| ms > run.now_ms());
                 let all = faults::between(run, &way, RequestKind::Send, (at_ms, at_ms));
                 for fault in all.iter().filter(|fault| lasts(fault)) {
-                    let mends = fault.begin(run).and_then(mended);
-                    mends.into_iter().for_each(|command| self.now(command));
+                    let recovery = fault.begin(run).and_then(recovery_command);
+                    recovery.into_iter().for_each(|command| self.now(command));
                 }
                 self.leave_out(all);
             }
@@ -53,7 +53,7 @@ impl Making<'_, '_> {
 }
 
 /// Returns the command that ends the fault started by `begin`, if there is one.
-fn mended(begin: &Command) -> Option<Command> {
+fn recovery_command(begin: &Command) -> Option<Command> {
     Some(match begin {
         Command::Cut { a, b } => Command::Heal { a: a.clone(), b: b.clone() },
         Command::StopBroker { broker, .. } => Command::StartBroker { broker: broker.clone() },

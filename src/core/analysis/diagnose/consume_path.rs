@@ -19,7 +19,7 @@ use crate::violation;
 use crate::violation::{at_creation, RootCause};
 
 impl Diagnoser<'_> {
-    pub(super) fn consuming(&mut self) {
+    pub(super) fn diagnose_consumption(&mut self) {
         self.violations();
         self.answered_early();
         self.repeated();
@@ -89,8 +89,9 @@ impl Diagnoser<'_> {
         for (index, record) in facts.iter().enumerate() {
             let Fact::MessageAcknowledged { client, msg, .. } = record.fact else { continue };
             let process = self.run.world.clients.get(client.index()).and_then(Process::grpc);
-            let by_hand = process.is_some_and(|c| c.kind == GrpcKind::Simple(SimpleMode::Scripted));
-            let Some(group) = self.group_of(client).filter(|_| by_hand) else { continue };
+            let scripted_consumer =
+                process.is_some_and(|c| c.kind == GrpcKind::Simple(SimpleMode::Scripted));
+            let Some(group) = self.group_of(client).filter(|_| scripted_consumer) else { continue };
             let work_ms = self.work_ms(group, msg);
             let list = self.run.ledger.message(msg, index);
             let received = list.iter().rev().find(|i| {
@@ -181,7 +182,7 @@ impl Diagnoser<'_> {
             matches!(self.run.facts[**i as usize].fact, Fact::Pop(PopFact::Popped { .. }))
         });
         // If the consumer hung in between, the hang is the cause and not the invisible time.
-        if popped.is_some_and(|popped| self.stood_still(client, (*popped, index as u32))) {
+        if popped.is_some_and(|popped| self.hung_between(client, (*popped, index as u32))) {
             return;
         }
         let mut evidence = vec![index as u32];
@@ -194,7 +195,7 @@ impl Diagnoser<'_> {
 
 impl Diagnoser<'_> {
     /// Whether a consumer had a long hang that ended between two facts.
-    fn stood_still(&self, client: ClientId, (from, until): (u32, u32)) -> bool {
+    fn hung_between(&self, client: ClientId, (from, until): (u32, u32)) -> bool {
         let at_ms = |fact: u32| self.run.facts[fact as usize].at_ms;
         let mut hung_ms = None;
         let list = self.run.ledger.client(client, until as usize);

@@ -10,7 +10,7 @@ use super::retry_limits::Dead;
 use super::{Above, Diagnoser, Problem, Symptom};
 
 /// Number of failed requests that counts as a pattern.
-const AGAIN: u32 = 3;
+const MIN_REPEATS: u32 = 3;
 
 impl Diagnoser<'_> {
     /// Returns why a message exceeded its retry limit or waited after exhausting it: the
@@ -36,7 +36,7 @@ impl Diagnoser<'_> {
             }
         }
         match (failed, counts) {
-            (AGAIN.., _) => Some(Above::NotTaken { times: failed, limit }),
+            (MIN_REPEATS.., _) => Some(Above::NotTaken { times: failed, limit }),
             (_, 2..) if attempts > limit => Some(Above::CountedAnew { times: counts, limit }),
             _ => None,
         }

@@ -6,30 +6,30 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 
 use super::stall_causes::Cause;
-use super::stall_intervals::Gap;
+use super::stall_intervals::Stall;
 use super::{Diagnoser, Held};
 use crate::explain::{config_history, ownership};
 
 impl Diagnoser<'_> {
     /// Attributes a stall to an owner that could not release the queue immediately.
-    pub(super) fn hand_over(&self, gap: &Gap) -> Option<Cause> {
-        let facts = &self.run.facts[..self.before(gap)];
+    pub(super) fn hand_over(&self, stall: &Stall) -> Option<Cause> {
+        let facts = &self.run.facts[..self.before(stall)];
         let postponed = facts.iter().rposition(|r| {
             matches!(r.fact, Fact::ReleasePostponed { client, queue }
-                if queue == gap.queue && self.group_of(client) == Some(gap.group))
+                if queue == stall.queue && self.group_of(client) == Some(stall.group))
         })?;
         let Fact::ReleasePostponed { client, .. } = facts[postponed].fact else { return None };
         let mut taken =
             facts[postponed..].iter().enumerate().filter_map(|(place, r)| match r.fact {
-                Fact::QueueAdded { client: by, queue, .. } if queue == gap.queue => {
-                    (self.group_of(by) == Some(gap.group)).then_some((place, r.at_ms, by))
+                Fact::QueueAdded { client: by, queue, .. } if queue == stall.queue => {
+                    (self.group_of(by) == Some(stall.group)).then_some((place, r.at_ms, by))
                 }
                 _ => None,
             });
         let taken = taken.next();
-        let until_ms = taken.map_or(gap.until_ms, |(_, at_ms, _)| at_ms);
+        let until_ms = taken.map_or(stall.until_ms, |(_, at_ms, _)| at_ms);
         // If the queue stopped being readable, the rest of the stall has its own finding.
-        let until_ms = until_ms.min(self.unreadable_ms(gap, postponed).unwrap_or(until_ms));
+        let until_ms = until_ms.min(self.unreadable_ms(stall, postponed).unwrap_or(until_ms));
         // So does any other fault during the handover.
         let ends = facts[postponed..].iter().take(taken.map_or(facts.len(), |(place, ..)| place));
         let broken = ends.filter(|r| match r.fact {
@@ -40,32 +40,37 @@ impl Diagnoser<'_> {
         if broken.count() > 0 {
             return None;
         }
-        let waited_ms = gap.within((facts[postponed].at_ms, until_ms));
+        let waited_ms = stall.within((facts[postponed].at_ms, until_ms));
         let owner = taken.map(|(_, _, by)| by);
-        let owner = owner.or_else(|| ownership::allocated(self.run.world, gap.group, gap.queue));
+        let owner =
+            owner.or_else(|| ownership::allocated(self.run.world, stall.group, stall.queue));
         if owner == Some(client) {
             let evidence = vec![postponed as u32];
             return Some(Cause { by: Held::Returned { client }, waited_ms, evidence });
         }
-        let (delayed_ms, removed) = self.unlocked_later(gap, (client, postponed));
+        let (delayed_ms, removed) = self.unlocked_later(stall, (client, postponed));
         let evidence = [postponed as u32].into_iter().chain(removed).collect();
         Some(Cause { by: Held::HandOver { client, delayed_ms }, waited_ms, evidence })
     }
 
     /// Returns the delay between a consumer removing the queue and unlocking it, in ms, and the
     /// index of the removal fact. Source: `RebalancePushImpl.unlockDelay`, up to 5.1.4.
-    fn unlocked_later(&self, gap: &Gap, (client, from): (ClientId, usize)) -> (Ms, Option<u32>) {
-        let facts = &self.run.facts[..self.before(gap)];
+    fn unlocked_later(
+        &self,
+        stall: &Stall,
+        (client, from): (ClientId, usize),
+    ) -> (Ms, Option<u32>) {
+        let facts = &self.run.facts[..self.before(stall)];
         let removed = facts[from..].iter().position(|r| {
             matches!(r.fact, Fact::QueueRemoved { client: of, queue, .. }
-                if (of, queue) == (client, gap.queue))
+                if (of, queue) == (client, stall.queue))
         });
         let Some(removed) = removed.map(|place| from + place) else { return (0, None) };
         let given = facts[removed..].iter().find(|r| {
             matches!(r.fact, Fact::LockReleased { group, queue, .. }
-                if (group, queue) == (gap.group, gap.queue))
+                if (group, queue) == (stall.group, stall.queue))
         });
-        let until_ms = given.map_or(gap.until_ms, |record| record.at_ms);
+        let until_ms = given.map_or(stall.until_ms, |record| record.at_ms);
         let delayed_ms = config_history::model_at(&self.run, removed).delayed_unlock_ms;
         // Only the configured delay counts, not an unlock request that is never sent.
         let is_late = delayed_ms != NEVER && until_ms - facts[removed].at_ms >= delayed_ms;
@@ -76,13 +81,13 @@ impl Diagnoser<'_> {
     }
 
     /// Returns the time, in ms, at which the queue stopped being a read queue after fact `from`.
-    fn unreadable_ms(&self, gap: &Gap, from: usize) -> Option<Ms> {
-        let topic = &self.run.world.shared.names.topics[gap.queue.topic.index()].name;
-        let ended = self.run.facts[from..self.before(gap)].iter().find(|r| match r.fact {
+    fn unreadable_ms(&self, stall: &Stall, from: usize) -> Option<Ms> {
+        let topic = &self.run.world.shared.names.topics[stall.queue.topic.index()].name;
+        let ended = self.run.facts[from..self.before(stall)].iter().find(|r| match r.fact {
             Fact::CommandApplied { index } => {
                 matches!(self.run.journal.get(index as usize),
                     Some((_, Command::UpdateTopic { name, read_queues, .. }))
-                        if name == topic && *read_queues <= gap.queue.id)
+                        if name == topic && *read_queues <= stall.queue.id)
             }
             _ => false,
         });

@@ -12,7 +12,7 @@ use crate::counterfactual::Change;
 use crate::explain::{faults, message};
 
 /// Number of rejections that counts as a pattern.
-const AGAIN: u32 = 2;
+const MIN_REPEATS: u32 = 2;
 /// Minimum overdue time worth reporting.
 const WAIT_MS: Ms = 10_000;
 
@@ -25,7 +25,7 @@ struct Refused {
 }
 
 impl Diagnoser<'_> {
-    pub(super) fn filling(&mut self) {
+    pub(super) fn diagnose_full_disks(&mut self) {
         for broker in (0..self.run.world.brokers.len() as u8).map(BrokerId) {
             let disks = faults::disks(&self.run, broker);
             for disk in &disks {
@@ -77,7 +77,7 @@ impl Diagnoser<'_> {
         for group in groups {
             let own = refused.iter().filter(|((of, _), _)| *of == group);
             let Some(((_, msg), worst)) = own.max_by_key(|(_, of)| of.times) else { continue };
-            if worst.times >= AGAIN {
+            if worst.times >= MIN_REPEATS {
                 let problem =
                     Problem::NotTakenBack { broker, group, msg: *msg, times: worst.times };
                 let evidence = filled.into_iter().chain([worst.first, worst.last]).collect();

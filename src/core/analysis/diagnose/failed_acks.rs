@@ -16,7 +16,7 @@ use crate::counterfactual::Change;
 use crate::explain::{config_history, faults};
 
 /// Number of occurrences that counts as a pattern.
-const AGAIN: u32 = 3;
+const MIN_REPEATS: u32 = 3;
 
 /// A consumer's acknowledgements that failed with the same code.
 struct Failed {
@@ -34,7 +34,7 @@ struct Failed {
 type Kinds = BTreeMap<(GroupId, ClientId, Option<u32>), (Option<GrpcCode>, Failed)>;
 
 impl Diagnoser<'_> {
-    pub(super) fn acknowledging(&mut self) {
+    pub(super) fn diagnose_acks(&mut self) {
         self.acknowledgements_fail();
         self.never_acknowledged();
     }
@@ -82,10 +82,10 @@ impl Diagnoser<'_> {
             }
         }
         for ((group, ..), (code, failed)) in kinds {
-            let told = |f: &super::Finding| matches!(f.problem, Problem::Held { group: of, by: Held::Cut { .. } | Held::Down { .. }, .. } if of == group);
-            let told = matches!(code, None | Some(GrpcCode::ProxyTimeout))
-                && self.findings.iter().any(told);
-            if failed.failures < AGAIN || told {
+            let reported = |f: &super::Finding| matches!(f.problem, Problem::Held { group: of, by: Held::Cut { .. } | Held::Down { .. }, .. } if of == group);
+            let reported = matches!(code, None | Some(GrpcCode::ProxyTimeout))
+                && self.findings.iter().any(reported);
+            if failed.failures < MIN_REPEATS || reported {
                 continue;
             }
             let Failed { client, msg, first, last, failures, again, .. } = failed;
@@ -117,7 +117,7 @@ impl Diagnoser<'_> {
         code: Option<GrpcCode>,
         first: u32,
     ) -> Vec<Change> {
-        let way = faults::way_of_consumer(&self.run, client);
+        let way = faults::consumer_path(&self.run, client);
         let model = config_history::model_at(&self.run, first as usize);
         let at_ms = self.run.facts.get(first as usize).map_or(0, |r| r.at_ms);
         let asked_ms = at_ms - model.grpc_request_timeout_ms;
@@ -131,9 +131,9 @@ impl Diagnoser<'_> {
                 }
                 _ => false,
             });
-            failures.count() >= AGAIN as usize
+            failures.count() >= MIN_REPEATS as usize
         };
-        self.left_out(&faults, |after| !fails(after)).into_iter().collect()
+        self.remove_faults(&faults, |after| !fails(after)).into_iter().collect()
     }
 
     /// Reports messages that a scripted `SimpleConsumer` receives and never acknowledges.
@@ -141,7 +141,7 @@ impl Diagnoser<'_> {
         let mut receipts: BTreeMap<(GroupId, MsgId), Vec<(u32, ClientId)>> = BTreeMap::new();
         for (index, record) in self.run.facts.iter().enumerate() {
             match record.fact {
-                Fact::Pop(PopFact::Received { client, msg, .. }) if self.is_by_hand(client) => {
+                Fact::Pop(PopFact::Received { client, msg, .. }) if self.is_scripted(client) => {
                     let Some(group) = self.group_of(client) else { continue };
                     receipts.entry((group, msg)).or_default().push((index as u32, client));
                 }
@@ -169,7 +169,7 @@ impl Diagnoser<'_> {
             let (Some((first, client)), Some((last, _))) = (list.first(), list.last()) else {
                 continue;
             };
-            if times < AGAIN && !kept || self.findings.iter().any(known) {
+            if times < MIN_REPEATS && !kept || self.findings.iter().any(known) {
                 continue;
             }
             let dead = self.run.ledger.newest_of(msg, self.run.facts.len()).find(|i| {

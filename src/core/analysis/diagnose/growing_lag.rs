@@ -15,7 +15,7 @@ use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
 use super::{Diagnoser, Problem, Symptom};
-use crate::counterfactual::branch::is_by_hand;
+use crate::counterfactual::branch::is_scripted;
 use crate::counterfactual::Change;
 use crate::explain::{faults, message, ownership, Doing, Reason};
 use crate::violation::{at_creation, instead};
@@ -50,7 +50,7 @@ struct Lag {
 }
 
 impl Diagnoser<'_> {
-    pub(super) fn lagging(&mut self) {
+    pub(super) fn diagnose_lag(&mut self) {
         for (group, topic) in topics_read(self.session) {
             let flow = Flow::of(self.session, group, topic);
             let Some(time) = flow.time(self.until_ms) else { continue };
@@ -260,7 +260,7 @@ impl Flow {
                     flow.begins(world, (client, group), msg, (record.at_ms, index))
                 }
                 // For a scripted `SimpleConsumer`, receiving counts as processing.
-                Fact::Pop(PopFact::Received { client, msg, .. }) if is_by_hand(world, client) => {
+                Fact::Pop(PopFact::Received { client, msg, .. }) if is_scripted(world, client) => {
                     flow.begins(world, (client, group), msg, (record.at_ms, index));
                 }
                 _ => {}

@@ -16,7 +16,7 @@ pub(super) const WAIT_MS: Ms = 10_000;
 type Waited = (MsgId, Option<u32>, Ms);
 
 impl Diagnoser<'_> {
-    pub(super) fn hanging(&mut self) {
+    pub(super) fn diagnose_hangs(&mut self) {
         for index in 0..self.run.facts.len() {
             let Fact::ConsumerStopped { client, how: StopKind::Hang } = self.run.facts[index].fact
             else {
@@ -38,8 +38,8 @@ impl Diagnoser<'_> {
             let free = repair.as_ref().map(|change| self.with(change));
             let delays = waits.into_iter().map(|waited| self.delayed(waited, group, index, &free));
             let Some((msg, ended, waited_ms)) = delays.max_by_key(|w| w.2) else { continue };
-            let told = |f: &super::Finding| matches!(f.problem, Problem::Stands { group: of, .. } if of == group);
-            if waited_ms < WAIT_MS || ended.is_none() && self.findings.iter().any(told) {
+            let reported = |f: &super::Finding| matches!(f.problem, Problem::Stands { group: of, .. } if of == group);
+            if waited_ms < WAIT_MS || ended.is_none() && self.findings.iter().any(reported) {
                 continue;
             }
             let repair = repair.into_iter().collect();

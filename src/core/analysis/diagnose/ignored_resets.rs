@@ -6,18 +6,20 @@ use lockstep_sim::protocol::fact::{Fact, ResetHow};
 use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual::Change;
 use crate::explain::resets;
-use crate::explain::resets::Fate;
+use crate::explain::resets::ResetOutcome;
 
 impl Diagnoser<'_> {
     /// Reports client-side (legacy) resets lost with the consumer that had to commit the offset.
-    pub(super) fn resetting(&mut self) {
+    pub(super) fn diagnose_resets(&mut self) {
         for index in 0..self.run.facts.len() as u32 {
             let Fact::OffsetReset { group, queue, how: ResetHow::Clients, .. } =
                 self.run.facts[index as usize].fact
             else {
                 continue;
             };
-            let Fate::Lost { client, by } = resets::fate(&self.run, index) else { continue };
+            let ResetOutcome::Lost { client, by } = resets::reset_outcome(&self.run, index) else {
+                continue;
+            };
             if self.reset_later(index, group, queue) {
                 continue;
             }

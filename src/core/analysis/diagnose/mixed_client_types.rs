@@ -26,7 +26,7 @@ struct Both {
 impl Diagnoser<'_> {
     /// Reports duplicate delivery to both client types. Queue locks bind only classic consumers,
     /// and POP reads from the same consumer offset.
-    pub(super) fn mixing(&mut self) {
+    pub(super) fn diagnose_mixed_clients(&mut self) {
         for both in both(self.session) {
             let Both { group, classic, grpc } = both;
             let problem = Problem::MixedStacks { group, classic: classic.0, grpc: grpc.0 };

@@ -39,7 +39,7 @@ use lockstep_sim::session::Session;
 pub(crate) use retry_limits::succeeds_at;
 pub(crate) use send_path::stored;
 
-use crate::counterfactual::branch::breaks_anew;
+use crate::counterfactual::branch::introduces_violation;
 use crate::counterfactual::Change;
 use crate::explain::{Reason, Run, Undone};
 use crate::guarantee::Missing;
@@ -262,27 +262,27 @@ struct Diagnoser<'a> {
 /// be up to date with the session's facts.
 pub fn diagnose(session: &Session, ledger: &FactIndex, until_ms: Ms) -> Vec<Finding> {
     let run = Run::of(session, ledger);
-    let mut patient =
+    let mut diagnoser =
         Diagnoser { run, session, until_ms: until_ms.max(run.now_ms()), findings: Vec::new() };
-    patient.sending();
-    patient.refusing();
-    patient.mixing();
-    patient.consuming();
-    patient.failing();
-    patient.filling();
-    patient.reading();
-    patient.resetting();
-    patient.standing();
-    patient.uncommitted();
-    patient.hanging();
-    patient.returning();
-    patient.slowing();
-    patient.holding();
-    patient.acknowledging();
-    patient.deciding();
-    patient.halves_lost();
-    patient.lagging();
-    let mut findings = patient.findings;
+    diagnoser.diagnose_sends();
+    diagnoser.diagnose_rejections();
+    diagnoser.diagnose_mixed_clients();
+    diagnoser.diagnose_consumption();
+    diagnoser.diagnose_failures();
+    diagnoser.diagnose_full_disks();
+    diagnoser.diagnose_undelivered();
+    diagnoser.diagnose_resets();
+    diagnoser.diagnose_ongoing_stalls();
+    diagnoser.diagnose_uncommitted();
+    diagnoser.diagnose_hangs();
+    diagnoser.diagnose_resumed_consumers();
+    diagnoser.diagnose_slow_listeners();
+    diagnoser.diagnose_stall_causes();
+    diagnoser.diagnose_acks();
+    diagnoser.diagnose_transactions();
+    diagnoser.diagnose_lost_half_messages();
+    diagnoser.diagnose_lag();
+    let mut findings = diagnoser.findings;
     findings.order_by_key(|f| f.symptom);
     findings
 }
@@ -303,7 +303,7 @@ impl Diagnoser<'_> {
             let leaves = None;
             // Discard fixes that introduce a new violation.
             let (session, this) = (self.session, &*self);
-            let breaks = |change: &Change| breaks_anew(session, &this.with(change));
+            let breaks = |change: &Change| introduces_violation(session, &this.with(change));
             let repair: Vec<Change> = repair.into_iter().filter(|c| !breaks(c)).collect();
             self.findings.push(Finding { symptom, problem, evidence, needs, repair, leaves });
         }

@@ -24,13 +24,13 @@ impl Diagnoser<'_> {
             let times = self.down_times(broker);
             let late = times.iter().filter_map(|time| self.latest(broker, *time));
             let Some(worst) = late.max_by_key(|late| late.waited_ms) else { continue };
-            let told = |f: &super::Finding| matches!(f.problem, Problem::Stands { group, .. } if group == worst.group);
-            if worst.lasts && self.findings.iter().any(told) {
+            let reported = |f: &super::Finding| matches!(f.problem, Problem::Stands { group, .. } if group == worst.group);
+            if worst.lasts && self.findings.iter().any(reported) {
                 continue;
             }
             let by = Held::Down { party: Party::Broker(broker) };
             let Late { waited_ms, msg, group, evidence, .. } = worst;
-            let repair = self.released(group, by, waited_ms);
+            let repair = self.stall_fixes(group, by, waited_ms);
             let problem = Problem::Held { msg, group, by, waited_ms };
             self.find(Symptom::StandsStill, problem, evidence, None, repair);
         }

@@ -12,7 +12,7 @@ use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::rules::retry::{limit_makes_dead_letters, max_attempts};
 use lockstep_sim::session::Session;
 
-use super::retry_limits::{FEW, POISON};
+use super::retry_limits::{POISON, SUGGESTED_RETRY_LIMIT};
 use super::{Diagnoser, Problem, Symptom};
 use crate::explain::{config_history, faults, message, ownership};
 use crate::guarantee::Missing;
@@ -44,12 +44,12 @@ impl Diagnoser<'_> {
                 continue;
             }
             let problem = Problem::Poison { msg, group, failures, limit };
-            let mut repair = vec![self.mended(msg, group, Outcome::Success)];
+            let mut repair = vec![self.override_outcome(msg, group, Outcome::Success)];
             let mut needs = None;
             let ends = limit_makes_dead_letters(self.run.world.shared.model.version);
             if (ends || pop) && self.succeeds_at(msg, group, failures).is_none() {
                 needs = endless.then_some(Missing::RetryLimit(group));
-                repair.extend(self.limit(group, FEW));
+                repair.extend(self.limit(group, SUGGESTED_RETRY_LIMIT));
             }
             let evidence = vec![first, last].into_iter().chain(self.key_rule(msg, group)).collect();
             self.find(Symptom::StandsStill, problem, evidence, needs, repair);
@@ -90,7 +90,7 @@ impl Diagnoser<'_> {
     /// Whether a message's queue has later messages.
     fn holds_up(&self, group: GroupId, msg: MsgId) -> bool {
         match message::place(&self.run, msg, Some(group)) {
-            message::Place::Queue(queue, offset) => {
+            message::CopyLocation::Queue(queue, offset) => {
                 let broker = self.run.world.brokers.get(queue.broker.index());
                 broker.is_some_and(|b| b.store.range(queue).1 > offset + 1)
             }
@@ -132,11 +132,11 @@ impl Diagnoser<'_> {
         let name = &self.run.world.shared.group(group).name;
         let members = self.run.world.clients.iter().filter(|p| p.group() == group);
         let mut ways: Vec<_> =
-            members.flat_map(|p| faults::way_of_consumer(&self.run, p.id())).collect();
+            members.flat_map(|p| faults::consumer_path(&self.run, p.id())).collect();
         ways.order();
         ways.dedup();
         let faults = faults::between(&self.run, &ways, RequestKind::Receive, time);
-        self.left_out(&faults, |after: &Session| {
+        self.remove_faults(&faults, |after: &Session| {
             let world = after.world();
             let of_group = |client: ClientId| {
                 let process = world.clients.get(client.index());

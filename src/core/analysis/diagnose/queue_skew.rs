@@ -33,7 +33,7 @@ struct Span {
 
 impl Diagnoser<'_> {
     /// Checks the distribution of messages over the queues of each user topic.
-    pub(super) fn spreading(&mut self) {
+    pub(super) fn diagnose_skew(&mut self) {
         let names = &self.run.world.shared.names;
         let topics = (0..names.topics.len() as u16).map(TopicId);
         let user: Vec<TopicId> =

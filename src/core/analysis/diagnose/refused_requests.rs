@@ -22,7 +22,7 @@ struct Failed {
 }
 
 impl Diagnoser<'_> {
-    pub(super) fn refusing(&mut self) {
+    pub(super) fn diagnose_rejections(&mut self) {
         self.commands_refused();
         self.sends_failed();
     }
@@ -52,9 +52,9 @@ impl Diagnoser<'_> {
         let mut kinds: Vec<Failed> = Vec::new();
         for (index, record) in self.run.facts.iter().enumerate() {
             let Fact::SendFailed { producer, msg, reason } = record.fact else { continue };
-            let told =
+            let reported =
                 matches!(reason, SendFailure::TypeConflict { .. } | SendFailure::SelectorThrew);
-            if told || self.is_kept(msg) {
+            if reported || self.is_kept(msg) {
                 continue;
             }
             let full = sending::refused_by(&self.run, msg, reason, index as u32);
@@ -131,9 +131,9 @@ impl Diagnoser<'_> {
             | SendFailure::Grpc(_)
             | SendFailure::TimedOut => {
                 let disk = |c: &Command| matches!(c, Command::SetDisk { .. });
-                let mut all = faults::on_the_way(run, msg, failed_ms);
+                let mut all = faults::on_send_path(run, msg, failed_ms);
                 all.retain(|f| f.begin(run).is_some_and(disk) == full.is_some());
-                self.left_out(&all, |after| is_stored(after, run, msg)).into_iter().collect()
+                self.remove_faults(&all, |after| is_stored(after, run, msg)).into_iter().collect()
             }
             _ => Vec::new(),
         }

@@ -13,7 +13,7 @@ use crate::violation::without_hangs;
 
 /// The messages that a consumer reprocessed after resuming.
 #[derive(Default)]
-struct Anew {
+struct Reprocessed {
     messages: BTreeSet<MsgId>,
     /// For the first of them: the fact of the other consumer's acknowledgement, and of the repeated
     /// call.
@@ -22,7 +22,7 @@ struct Anew {
 
 impl Diagnoser<'_> {
     /// Reports messages that a resumed classic consumer processed after others had finished them.
-    pub(super) fn returning(&mut self) {
+    pub(super) fn diagnose_resumed_consumers(&mut self) {
         for resumed in 0..self.run.facts.len() {
             let Fact::ConsumerResumed { client } = self.run.facts[resumed].fact else { continue };
             let classic = self.run.world.clients.get(client.index()).and_then(Process::classic);
@@ -32,10 +32,10 @@ impl Diagnoser<'_> {
             if self.findings.iter().any(known) {
                 continue;
             }
-            let anew = self.anew((client, group), hung, resumed);
-            let Some((finished, first)) = anew.first else { continue };
-            let lower = self.lower_offset(group, &anew, resumed);
-            let messages = anew.messages.len() as u32;
+            let reprocessed = self.reprocessed((client, group), hung, resumed);
+            let Some((finished, first)) = reprocessed.first else { continue };
+            let lower = self.lower_offset(group, &reprocessed, resumed);
+            let messages = reprocessed.messages.len() as u32;
             let problem = Problem::Returned { client, group, messages, offset: lower.is_some() };
             let evidence = [finished, resumed as u32, first].into_iter().chain(lower).collect();
             let name = &self.run.world.shared.names.clients[client.index()];
@@ -53,8 +53,13 @@ impl Diagnoser<'_> {
 
     /// Collects the messages that a consumer started after resuming and another had finished during
     /// the hang.
-    fn anew(&self, (client, group): (ClientId, GroupId), hung: usize, resumed: usize) -> Anew {
-        let mut anew = Anew::default();
+    fn reprocessed(
+        &self,
+        (client, group): (ClientId, GroupId),
+        hung: usize,
+        resumed: usize,
+    ) -> Reprocessed {
+        let mut reprocessed = Reprocessed::default();
         let behind = self.run.facts.iter().enumerate().skip(resumed);
         for (index, record) in behind {
             match record.fact {
@@ -69,21 +74,26 @@ impl Diagnoser<'_> {
                         _ => false,
                     });
                     if let Some(finished) = others {
-                        anew.messages.insert(msg);
-                        anew.first = anew.first.or(Some((finished, index as u32)));
+                        reprocessed.messages.insert(msg);
+                        reprocessed.first = reprocessed.first.or(Some((finished, index as u32)));
                     }
                 }
                 _ => {}
             }
         }
-        anew
+        reprocessed
     }
 
     /// Returns the fact that moved the consumer offset of these messages' queue backwards after the
     /// resume, unless a reset did so.
-    fn lower_offset(&self, group: GroupId, anew: &Anew, resumed: usize) -> Option<u32> {
+    fn lower_offset(
+        &self,
+        group: GroupId,
+        reprocessed: &Reprocessed,
+        resumed: usize,
+    ) -> Option<u32> {
         let queues: Vec<MessageQueue> =
-            anew.messages.iter().filter_map(|msg| Some(self.first_store(*msg)?.1)).collect();
+            reprocessed.messages.iter().filter_map(|msg| Some(self.first_store(*msg)?.1)).collect();
         let own = |queue: &MessageQueue| queues.contains(queue);
         let before = self.run.facts[..resumed].iter().rev().find_map(|r| match r.fact {
             Fact::OffsetCommitted { group: of, queue, offset } if of == group && own(&queue) => {

@@ -22,11 +22,11 @@ use crate::violation::{at_creation, longer_invisible, WITH_DEAD_LETTERS};
 /// Number of failures that makes a message a poison message.
 pub(super) const POISON: u32 = 5;
 /// Number of future attempts to search for a success.
-const AHEAD: u32 = 200;
+const MAX_LOOKAHEAD: u32 = 200;
 /// Number of passes through the retry topic that counts as a loop.
 const ROUNDS: usize = 2;
 /// Suggested retry limit for a message that always fails.
-pub(super) const FEW: u32 = 3;
+pub(super) const SUGGESTED_RETRY_LIMIT: u32 = 3;
 
 /// Returns the consumer group and message if a fact dead-letters it, or schedules it for that.
 fn gives_up(fact: &Fact) -> Option<(GroupId, MsgId)> {
@@ -56,7 +56,7 @@ pub(crate) fn succeeds_at(run: &Run<'_>, msg: MsgId, group: GroupId, attempts: u
         let scripted = run.world.shared.scripted(group, client, msg, *attempt).0;
         matches!(scripted, None | Some(Outcome::Success | Outcome::Commit))
     };
-    (attempts + 1..=attempts + AHEAD).find(good)
+    (attempts + 1..=attempts + MAX_LOOKAHEAD).find(good)
 }
 
 /// A dead-lettered message that a later message of its message group overtook.
@@ -72,12 +72,12 @@ pub(super) struct Dead {
 }
 
 impl Diagnoser<'_> {
-    pub(super) fn failing(&mut self) {
+    pub(super) fn diagnose_failures(&mut self) {
         self.given_up();
         self.dead_twice();
         self.poison();
         self.rolled_back();
-        self.gone_round();
+        self.retry_loops();
     }
 
     pub(super) fn succeeds_at(&self, msg: MsgId, group: GroupId, attempts: u32) -> Option<u32> {
@@ -86,7 +86,7 @@ impl Diagnoser<'_> {
 
     /// Returns a change that gives the message's calls this outcome, placed after all rules that
     /// fail it. If the consumer accepts only another key, that restriction is removed instead.
-    pub(super) fn mended(&self, msg: MsgId, group: GroupId, outcome: Outcome) -> Change {
+    pub(super) fn override_outcome(&self, msg: MsgId, group: GroupId, outcome: Outcome) -> Change {
         if let Some(change) = counterfactual::other_key(&self.run, msg, group) {
             return change;
         }
@@ -265,7 +265,7 @@ impl Diagnoser<'_> {
                 }
             }
             // No limit is high enough if it always fails, or is fixed only much later.
-            None => (None, vec![self.mended(msg, group, Outcome::Success)]),
+            None => (None, vec![self.override_outcome(msg, group, Outcome::Success)]),
         };
         self.find(Symptom::PassedAfterFailure, problem, evidence, needs, repair);
     }
@@ -309,16 +309,16 @@ impl Diagnoser<'_> {
         for ((group, msg), (times, first, last)) in worst {
             if times >= POISON {
                 let problem = Problem::RollsBack { msg, group, times };
-                let repair = vec![self.mended(msg, group, Outcome::Commit)];
+                let repair = vec![self.override_outcome(msg, group, Outcome::Commit)];
                 self.find(Symptom::DeliveredAgain, problem, vec![first, last], None, repair);
             }
         }
     }
 
     /// Reports ordered messages that loop through the retry topic on reaching the retry limit.
-    fn gone_round(&mut self) {
+    fn retry_loops(&mut self) {
         for group in (0..self.run.world.shared.names.groups.len() as u16).map(GroupId) {
-            if !message::goes_round(self.run.world, group) {
+            if !message::loops_through_retry_topic(self.run.world, group) {
                 continue;
             }
             let retry = self.run.world.shared.group(group).retry_topic;
@@ -335,8 +335,8 @@ impl Diagnoser<'_> {
             let Some((msg, list)) = worst.max_by_key(|(_, list)| list.len()) else { continue };
             let times = list.len() as u32;
             let problem = Problem::GoesRound { msg, group, times };
-            let released = Change::Release(WITH_DEAD_LETTERS);
-            let repair = vec![self.mended(msg, group, Outcome::Success), released];
+            let newer_release = Change::Release(WITH_DEAD_LETTERS);
+            let repair = vec![self.override_outcome(msg, group, Outcome::Success), newer_release];
             let evidence = vec![list[0], list[list.len() - 1]];
             self.find(Symptom::DeliveredAgain, problem, evidence, None, repair);
         }

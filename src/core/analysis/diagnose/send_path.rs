@@ -20,8 +20,9 @@ pub(crate) fn stored(
     earlier: MsgId,
     later: MsgId,
 ) -> (Option<Problem>, Rule) {
-    let patient = Diagnoser { run: *run, session, until_ms: run.now_ms(), findings: Vec::new() };
-    let (Some(first), Some(second)) = (patient.first_store(earlier), patient.first_store(later))
+    let diagnoser = Diagnoser { run: *run, session, until_ms: run.now_ms(), findings: Vec::new() };
+    let (Some(first), Some(second)) =
+        (diagnoser.first_store(earlier), diagnoser.first_store(later))
     else {
         return (None, Rule::SendInTurn);
     };
@@ -30,11 +31,11 @@ pub(crate) fn stored(
         let series = run.world.shared.message(earlier).series;
         return (Some(Problem::Broken { guilt, series }), Rule::Routing);
     }
-    (Some(patient.inversion(earlier, later).0), Rule::SendInTurn)
+    (Some(diagnoser.inversion(earlier, later).0), Rule::SendInTurn)
 }
 
 impl Diagnoser<'_> {
-    pub(super) fn sending(&mut self) {
+    pub(super) fn diagnose_sends(&mut self) {
         self.stored_out_of_order();
         self.refused();
     }

@@ -28,17 +28,17 @@ struct Call {
 impl Diagnoser<'_> {
     /// Reports each consumer group's longest call that a listener rule made slow and that blocked
     /// another message. A group whose default processing time is long is not reported.
-    pub(super) fn slowing(&mut self) {
+    pub(super) fn diagnose_slow_listeners(&mut self) {
         let mut calls = self.long_calls();
         calls.order_by_key(|call| (call.group, call.time.0 - call.time.1));
-        let mut told: Vec<GroupId> = Vec::new();
+        let mut reported: Vec<GroupId> = Vec::new();
         for call in calls {
-            if told.contains(&call.group) {
+            if reported.contains(&call.group) {
                 continue;
             }
             let Some(shorter) = self.without_length(&call) else { continue };
             let Some((waited, waited_ms)) = self.waited_for(&call) else { continue };
-            told.push(call.group);
+            reported.push(call.group);
             let took_ms = call.time.1 - call.time.0;
             let Call { client, msg, .. } = call;
             let runs = call.ended.is_none();
@@ -75,7 +75,7 @@ impl Diagnoser<'_> {
             let (started, is_long) = (index as u32, until_ms - record.at_ms >= LONG_MS);
             is_long.then_some(Call { client, group, queue, msg, started, ended, time })
         });
-        calls.filter(|call| !self.is_by_hand(call.client)).collect()
+        calls.filter(|call| !self.is_scripted(call.client)).collect()
     }
 
     /// Returns the message that a call blocked the longest, and its wait in ms.

@@ -9,14 +9,14 @@ use lockstep_sim::protocol::fact::{BrokerStop, Fact};
 use lockstep_sim::protocol::pop::PopFact;
 
 use super::stall_causes::Cause;
-use super::stall_intervals::Gap;
+use super::stall_intervals::Stall;
 use super::{Diagnoser, Held};
 
 impl Diagnoser<'_> {
     /// Attributes a stall to a broker crash that lost an acknowledgement made after the last save.
-    pub(super) fn forgotten(&self, gap: &Gap) -> Option<Cause> {
-        let facts = &self.run.facts[..self.before(gap)];
-        let broker = gap.queue.broker;
+    pub(super) fn forgotten(&self, stall: &Stall) -> Option<Cause> {
+        let facts = &self.run.facts[..self.before(stall)];
+        let broker = stall.queue.broker;
         let up = facts
             .iter()
             .rposition(|r| matches!(r.fact, Fact::BrokerStarted { broker: of } if of == broker))?;
@@ -31,12 +31,12 @@ impl Diagnoser<'_> {
         for (index, record) in facts[..crashed].iter().enumerate() {
             match record.fact {
                 Fact::Pop(PopFact::Popped { group, queue, msg, until_ms, .. })
-                    if (group, queue) == (gap.group, gap.queue) && index < saved =>
+                    if (group, queue) == (stall.group, stall.queue) && index < saved =>
                 {
                     out.insert(msg, until_ms);
                 }
                 Fact::Pop(PopFact::Acked { group, queue, msg, .. })
-                    if (group, queue) == (gap.group, gap.queue) =>
+                    if (group, queue) == (stall.group, stall.queue) =>
                 {
                     let until_ms = out.remove(&msg).filter(|_| index > saved);
                     lost = lost.max(until_ms.map(|until_ms| (until_ms, index as u32)));
@@ -45,7 +45,7 @@ impl Diagnoser<'_> {
             }
         }
         let (until_ms, acknowledged) = lost?;
-        let waited_ms = gap.within((facts[up].at_ms, until_ms));
+        let waited_ms = stall.within((facts[up].at_ms, until_ms));
         let evidence = vec![acknowledged, crashed as u32];
         Some(Cause { by: Held::Forgotten { broker }, waited_ms, evidence })
     }

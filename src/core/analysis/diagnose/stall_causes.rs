@@ -8,7 +8,7 @@ use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
-use super::stall_intervals::Gap;
+use super::stall_intervals::Stall;
 use super::{Diagnoser, Held, Problem, Symptom};
 
 /// Minimum stall worth reporting. Shorter ones are normal recovery: a handover or a short invisible
@@ -35,80 +35,82 @@ impl Cause {
 }
 
 impl Diagnoser<'_> {
-    pub(super) fn holding(&mut self) {
+    pub(super) fn diagnose_stall_causes(&mut self) {
         self.delayed_by_down();
-        let mut gaps = self.gaps(HAND_OVER_MS);
-        gaps.order_by_key(|gap| (gap.end.is_none(), gap.from_ms - gap.until_ms));
-        for gap in gaps {
-            let told = |f: &super::Finding| matches!(f.problem, Problem::Stands { group, .. } if group == gap.group);
-            if gap.end.is_none() && self.findings.iter().any(told) {
+        let mut stalls = self.stalls(HAND_OVER_MS);
+        stalls.order_by_key(|stall| (stall.end.is_none(), stall.from_ms - stall.until_ms));
+        for stall in stalls {
+            let reported = |f: &super::Finding| matches!(f.problem, Problem::Stands { group, .. } if group == stall.group);
+            if stall.end.is_none() && self.findings.iter().any(reported) {
                 continue;
             }
-            let Some(Cause { by, waited_ms, mut evidence }) = self.held_by(&gap) else { continue };
+            let Some(Cause { by, waited_ms, mut evidence }) = self.held_by(&stall) else {
+                continue;
+            };
             // A listener that outlasts the handover is already reported as two owners.
             let overlaps = |f: &super::Finding| matches!((f.problem, by), (Problem::TwoOwners { from, .. }, Held::HandOver { client, .. }) if from == client);
             if self.findings.iter().any(overlaps) {
                 continue;
             }
-            let known = |f: &super::Finding| matches!(f.problem, Problem::Held { group, by: of, .. } if (group, of) == (gap.group, by));
+            let known = |f: &super::Finding| matches!(f.problem, Problem::Held { group, by: of, .. } if (group, of) == (stall.group, by));
             if self.findings.iter().any(known) {
                 continue;
             }
-            evidence.extend(gap.end);
-            let repair = self.released(gap.group, by, waited_ms);
-            let problem = Problem::Held { msg: gap.msg, group: gap.group, by, waited_ms };
+            evidence.extend(stall.end);
+            let repair = self.stall_fixes(stall.group, by, waited_ms);
+            let problem = Problem::Held { msg: stall.msg, group: stall.group, by, waited_ms };
             if matches!(by, Held::Cut { .. } | Held::Down { .. } | Held::Lost { .. }) {
-                self.no_expiry_of(&gap);
+                self.no_expiry_of(&stall);
             }
             self.find(Symptom::StandsStill, problem, evidence, None, repair);
         }
     }
 
     /// Removes the expired invisible time findings that are only a consequence of this stall.
-    fn no_expiry_of(&mut self, gap: &Gap) {
-        let from = self.run.facts.partition_point(|r| r.at_ms < gap.from_ms) as u32;
+    fn no_expiry_of(&mut self, stall: &Stall) {
+        let from = self.run.facts.partition_point(|r| r.at_ms < stall.from_ms) as u32;
         self.findings.retain(|finding| {
-            let expired = matches!(finding.problem, Problem::InvisibleTooShort { group, .. } if group == gap.group);
+            let expired = matches!(finding.problem, Problem::InvisibleTooShort { group, .. } if group == stall.group);
             !expired || finding.evidence.iter().all(|fact| *fact < from)
         });
     }
 
     /// Returns the first known cause that accounts for a stall.
-    pub(super) fn held_by(&self, gap: &Gap) -> Option<Cause> {
+    pub(super) fn held_by(&self, stall: &Stall) -> Option<Cause> {
         let causes = [
-            self.dead_holder(gap),
-            self.cut(gap),
-            self.down(gap),
-            self.forgotten(gap),
-            self.refused_requests(gap),
-            self.lost_answer(gap),
-            self.hand_over(gap),
-            self.threads_taken(gap),
+            self.dead_holder(stall),
+            self.cut(stall),
+            self.down(stall),
+            self.forgotten(stall),
+            self.refused_requests(stall),
+            self.lost_answer(stall),
+            self.hand_over(stall),
+            self.threads_taken(stall),
         ];
         causes.into_iter().flatten().find(|cause| cause.waited_ms >= cause.least_ms())
     }
 
     /// Returns the number of facts before the end of a stall.
-    pub(super) fn before(&self, gap: &Gap) -> usize {
-        gap.end.map_or(self.run.facts.len(), |end| end as usize)
+    pub(super) fn before(&self, stall: &Stall) -> usize {
+        stall.end.map_or(self.run.facts.len(), |end| end as usize)
     }
 
     /// Returns the message that was popped and stayed unacknowledged for most of a stall, its
     /// holder, and the fact of the POP.
-    pub(super) fn handed_out(&self, gap: &Gap) -> Option<(MsgId, Option<ClientId>, u32)> {
-        let until_ms = gap.until_ms - HELD_MS;
+    pub(super) fn handed_out(&self, stall: &Stall) -> Option<(MsgId, Option<ClientId>, u32)> {
+        let until_ms = stall.until_ms - HELD_MS;
         let count = self.run.facts.partition_point(|r| r.at_ms <= until_ms);
         let facts = &self.run.facts[..count];
         let popped = facts.iter().rposition(|r| {
             matches!(r.fact, Fact::Pop(PopFact::Popped { group, queue, .. })
-                if (group, queue) == (gap.group, gap.queue))
+                if (group, queue) == (stall.group, stall.queue))
         })?;
         let Fact::Pop(PopFact::Popped { msg, .. }) = facts[popped].fact else { return None };
         let mut client = None;
         for record in &facts[popped..] {
             match record.fact {
                 Fact::Pop(PopFact::Acked { group, msg: of, .. })
-                    if (group, of) == (gap.group, msg) =>
+                    if (group, of) == (stall.group, msg) =>
                 {
                     return None;
                 }
@@ -116,7 +118,7 @@ impl Diagnoser<'_> {
                     PopFact::Received { client: by, msg: of, .. }
                     | PopFact::Renewed { client: by, msg: of, .. }
                     | PopFact::RenewalEnded { client: by, msg: of, .. },
-                ) if of == msg && self.group_of(by) == Some(gap.group) => {
+                ) if of == msg && self.group_of(by) == Some(stall.group) => {
                     client = client.or(Some(by));
                 }
                 _ => {}
@@ -127,35 +129,35 @@ impl Diagnoser<'_> {
 
     /// Attributes a stall to a dead gRPC consumer whose in-flight messages stayed invisible while
     /// other consumers were running.
-    fn dead_holder(&self, gap: &Gap) -> Option<Cause> {
-        let (_, client, popped) = self.handed_out(gap)?;
-        let facts = &self.run.facts[..self.before(gap)];
+    fn dead_holder(&self, stall: &Stall) -> Option<Cause> {
+        let (_, client, popped) = self.handed_out(stall)?;
+        let facts = &self.run.facts[..self.before(stall)];
         let died = facts.iter().rposition(|r| match r.fact {
             Fact::ConsumerStopped { client: of, how: StopKind::Crash | StopKind::Silent } => {
                 let process = self.run.world.clients.get(of.index()).and_then(Process::grpc);
-                let own = process.is_some_and(|p| p.group == gap.group);
+                let own = process.is_some_and(|p| p.group == stall.group);
                 own && client.is_none_or(|client| client == of)
             }
             _ => false,
         })?;
         let Fact::ConsumerStopped { client, .. } = facts[died].fact else { return None };
         let from_ms = facts[died].at_ms.max(facts[popped as usize].at_ms);
-        let from_ms = from_ms.max(self.others_run(gap, client, from_ms)?);
-        let waited_ms = gap.within((from_ms, gap.until_ms));
+        let from_ms = from_ms.max(self.others_run(stall, client, from_ms)?);
+        let waited_ms = stall.within((from_ms, stall.until_ms));
         let evidence = vec![popped, died as u32];
         Some(Cause { by: Held::Dead { client }, waited_ms, evidence })
     }
 
     /// Returns the first time at or after `from_ms` at which another group member was running.
-    fn others_run(&self, gap: &Gap, but: ClientId, from_ms: Ms) -> Option<Ms> {
+    fn others_run(&self, stall: &Stall, but: ClientId, from_ms: Ms) -> Option<Ms> {
         let mut alive: Vec<ClientId> = Vec::new();
-        for record in &self.run.facts[..self.before(gap)] {
+        for record in &self.run.facts[..self.before(stall)] {
             if record.at_ms > from_ms && !alive.is_empty() {
                 return Some(from_ms);
             }
             match record.fact {
                 Fact::ConsumerStarted { client } | Fact::ConsumerResumed { client }
-                    if client != but && self.group_of(client) == Some(gap.group) =>
+                    if client != but && self.group_of(client) == Some(stall.group) =>
                 {
                     alive.push(client);
                     if record.at_ms >= from_ms {
@@ -170,17 +172,17 @@ impl Diagnoser<'_> {
     }
 
     /// Attributes a stall to a lost POP response, which left a message invisible with no holder.
-    fn lost_answer(&self, gap: &Gap) -> Option<Cause> {
-        let (msg, client, popped) = self.handed_out(gap)?;
+    fn lost_answer(&self, stall: &Stall) -> Option<Cause> {
+        let (msg, client, popped) = self.handed_out(stall)?;
         if client.is_some() {
             return None;
         }
-        let facts = &self.run.facts[popped as usize..self.before(gap)];
-        let of_group = |client: ClientId| self.group_of(client) == Some(gap.group);
+        let facts = &self.run.facts[popped as usize..self.before(stall)];
+        let of_group = |client: ClientId| self.group_of(client) == Some(stall.group);
         let mut lost = facts.iter().enumerate().map_while(|(place, record)| match record.fact {
             // Stop when the message is popped again or received.
             Fact::Pop(PopFact::Popped { group, msg: of, .. }) if place > 0 => {
-                ((group, of) != (gap.group, msg)).then_some(None)
+                ((group, of) != (stall.group, msg)).then_some(None)
             }
             Fact::Pop(PopFact::Received { client, msg: of, .. }) if of == msg => {
                 (!of_group(client)).then_some(None)
@@ -197,7 +199,7 @@ impl Diagnoser<'_> {
         });
         let (place, from, to) = lost.find_map(|lost| lost)?;
         let from_ms = self.run.facts[popped as usize].at_ms;
-        let waited_ms = gap.within((from_ms, gap.until_ms));
+        let waited_ms = stall.within((from_ms, stall.until_ms));
         let evidence = vec![popped, popped + place as u32];
         Some(Cause { by: Held::Lost { from, to }, waited_ms, evidence })
     }
@@ -213,11 +215,11 @@ impl Diagnoser<'_> {
     }
 
     /// Attributes a stall to receive requests that were rejected repeatedly.
-    fn refused_requests(&self, gap: &Gap) -> Option<Cause> {
-        let facts = self.run.facts[..self.before(gap)].iter().enumerate();
+    fn refused_requests(&self, stall: &Stall) -> Option<Cause> {
+        let facts = self.run.facts[..self.before(stall)].iter().enumerate();
         let refused = facts.filter_map(|(fact, record)| match record.fact {
             Fact::Pop(PopFact::ReceivedNothing { client, code })
-                if self.group_of(client) == Some(gap.group) && record.at_ms >= gap.from_ms =>
+                if self.group_of(client) == Some(stall.group) && record.at_ms >= stall.from_ms =>
             {
                 let fine = matches!(code, GrpcCode::Ok | GrpcCode::MessageNotFound);
                 (!fine && self.is_answered(fact)).then_some((fact as u32, record.at_ms, code))

@@ -13,7 +13,7 @@ use crate::explain::{config_history, message, ownership};
 
 /// A stall of one queue in one consumer group.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Gap {
+pub(super) struct Stall {
     pub(super) group: GroupId,
     pub(super) queue: MessageQueue,
     /// The message whose delivery ended the stall, or the first waiting message if it is ongoing.
@@ -24,7 +24,7 @@ pub(super) struct Gap {
     pub(super) end: Option<u32>,
 }
 
-impl Gap {
+impl Stall {
     /// Returns the overlap with an interval, in ms; negative if there is none.
     pub(super) fn within(&self, (from_ms, until_ms): (Ms, Ms)) -> Ms {
         until_ms.min(self.until_ms) - from_ms.max(self.from_ms)
@@ -77,8 +77,8 @@ impl Lane {
 
 impl Diagnoser<'_> {
     /// Returns all stalls of at least `least_ms`.
-    pub(super) fn gaps(&self, least_ms: Ms) -> Vec<Gap> {
-        let (mut lanes, mut gaps) = (Lanes::new(), Vec::new());
+    pub(super) fn stalls(&self, least_ms: Ms) -> Vec<Stall> {
+        let (mut lanes, mut stalls) = (Lanes::new(), Vec::new());
         for (index, record) in self.run.facts.iter().enumerate() {
             let Some((key, client, msg)) = self.begun(&record.fact) else {
                 self.follow(&mut lanes, index, record);
@@ -88,11 +88,13 @@ impl Diagnoser<'_> {
             let since = lane.begin(record.at_ms, client, msg);
             if let Some(from_ms) = since.filter(|ms| record.at_ms - ms >= least_ms) {
                 let (until_ms, end) = (record.at_ms, Some(index as u32));
-                gaps.push(Gap { group: key.0, queue: key.1, msg, from_ms, until_ms, end });
+                stalls.push(Stall { group: key.0, queue: key.1, msg, from_ms, until_ms, end });
             }
         }
-        gaps.extend(self.lasting(&lanes).filter(|gap| gap.until_ms - gap.from_ms >= least_ms));
-        gaps
+        stalls.extend(
+            self.lasting(&lanes).filter(|stall| stall.until_ms - stall.from_ms >= least_ms),
+        );
+        stalls
     }
 
     /// Matches a fact that starts processing: a listener call, or a receive by a scripted
@@ -100,7 +102,7 @@ impl Diagnoser<'_> {
     fn begun(&self, fact: &Fact) -> Option<((GroupId, MessageQueue), ClientId, MsgId)> {
         let (client, queue, msg) = match *fact {
             Fact::HandlingStarted { client, queue, msg, .. } => (client, queue, msg),
-            Fact::Pop(PopFact::Received { client, queue, msg, .. }) if self.is_by_hand(client) => {
+            Fact::Pop(PopFact::Received { client, queue, msg, .. }) if self.is_scripted(client) => {
                 (client, queue, msg)
             }
             _ => return None,
@@ -108,7 +110,7 @@ impl Diagnoser<'_> {
         Some(((self.group_of(client)?, queue), client, msg))
     }
 
-    pub(super) fn is_by_hand(&self, client: ClientId) -> bool {
+    pub(super) fn is_scripted(&self, client: ClientId) -> bool {
         let process = self.run.world.clients.get(client.index()).and_then(Process::grpc);
         process.is_some_and(|c| c.kind == GrpcKind::Simple(SimpleMode::Scripted))
     }
@@ -195,14 +197,14 @@ impl Diagnoser<'_> {
     }
 
     /// Returns the ongoing stalls.
-    fn lasting<'s>(&'s self, lanes: &'s Lanes) -> impl Iterator<Item = Gap> + 's {
+    fn lasting<'s>(&'s self, lanes: &'s Lanes) -> impl Iterator<Item = Stall> + 's {
         let until_ms = self.until_ms;
         lanes.iter().filter(|(_, lane)| lane.running.is_empty()).filter_map(move |(key, lane)| {
             let (group, queue) = *key;
             let waits = |msg: &MsgId| !message::reason(&self.run, *msg, Some(group)).is_over();
             let (msg, since_ms) = lane.open.iter().find(|(msg, _)| waits(msg))?;
             let from_ms = lane.moved_ms.max(*since_ms);
-            Some(Gap { group, queue, msg: *msg, from_ms, until_ms, end: None })
+            Some(Stall { group, queue, msg: *msg, from_ms, until_ms, end: None })
         })
     }
 }

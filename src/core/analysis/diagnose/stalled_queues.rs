@@ -13,14 +13,14 @@ use crate::explain::{config_history, message, why, About, Reason};
 use crate::violation::instead;
 
 /// Minimum wait at the end of the run for a message to count as stalled.
-pub(super) const STAND_MS: Ms = 10_000;
+pub(super) const MIN_STALL_MS: Ms = 10_000;
 /// Maximum number of fixes suggested per stall.
-const MOVES: usize = 2;
+const MAX_FIXES: usize = 2;
 
 impl Diagnoser<'_> {
-    pub(super) fn standing(&mut self) {
+    pub(super) fn diagnose_ongoing_stalls(&mut self) {
         self.dead_owners();
-        self.spreading();
+        self.diagnose_skew();
         self.stands();
     }
 
@@ -48,7 +48,7 @@ impl Diagnoser<'_> {
                 .any(|f| matches!(f.problem, Problem::DeadOwner { client, .. } if client == from));
             let user =
                 self.run.world.shared.names.topics[queue.topic.index()].usage == TopicUse::User;
-            if known || !user || waited_ms < STAND_MS {
+            if known || !user || waited_ms < MIN_STALL_MS {
                 continue;
             }
             let model = config_history::model_at(&self.run, index);
@@ -137,7 +137,7 @@ impl Diagnoser<'_> {
             let Some(group) = group else { continue };
             let Some(stored) = self.wanted_since(msg, group) else { continue };
             let waited_ms = now_ms - self.run.facts[stored as usize].at_ms;
-            if waited_ms < STAND_MS {
+            if waited_ms < MIN_STALL_MS {
                 continue;
             }
             let reason = message::reason(&self.run, msg, Some(group));
@@ -173,10 +173,10 @@ impl Diagnoser<'_> {
     fn moves(&self, msg: MsgId, group: GroupId) -> (Vec<u32>, Vec<Change>) {
         let about = About::Message { msg, group: Some(group) };
         let Some(explanation) = why(&self.run, about) else { return (Vec::new(), Vec::new()) };
-        let offers = verified_fixes(self.session, &explanation).into_iter();
-        let offers = offers.map(|(one, _)| one.change).take(MOVES).collect();
+        let fixes = verified_fixes(self.session, &explanation).into_iter();
+        let fixes = fixes.map(|(one, _)| one.change).take(MAX_FIXES).collect();
         let causes = explanation.causes.iter().map(|cause| cause.fact);
-        (causes.filter(|fact| self.stops_something(*fact)).collect(), offers)
+        (causes.filter(|fact| self.stops_something(*fact)).collect(), fixes)
     }
 
     /// Whether a fact can cause a stall: a stop, a hang, a partition or a blocking configuration
@@ -238,7 +238,7 @@ impl Diagnoser<'_> {
             | Reason::ResetPending { .. } => true,
             // A delayed message is not stalled before it is due.
             Reason::BrokerDown { due_ms, .. } => {
-                due_ms.is_none_or(|due_ms| self.until_ms - due_ms >= STAND_MS)
+                due_ms.is_none_or(|due_ms| self.until_ms - due_ms >= MIN_STALL_MS)
             }
             Reason::OfOtherReader { .. } => {
                 !self.findings.iter().any(|f| matches!(f.problem, Problem::Subscriptions { .. }))

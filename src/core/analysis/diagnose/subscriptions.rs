@@ -22,7 +22,7 @@ use crate::index::FactIndex;
 use crate::violation::{at_creation, instead, without};
 
 impl Diagnoser<'_> {
-    pub(super) fn reading(&mut self) {
+    pub(super) fn diagnose_undelivered(&mut self) {
         let mut unread: BTreeMap<TopicId, (u32, u32)> = BTreeMap::new();
         let mut behind: BTreeMap<GroupId, (u32, u32)> = BTreeMap::new();
         let mut filtered: BTreeMap<GroupId, (u32, u32)> = BTreeMap::new();
@@ -171,7 +171,8 @@ impl Diagnoser<'_> {
 
     /// Returns the fact that filtered a message out by its tag.
     fn left_out_by(&self, msg: MsgId, group: GroupId, queue: MessageQueue) -> Option<u32> {
-        let message::Place::Queue(_, offset) = message::place(&self.run, msg, Some(group)) else {
+        let message::CopyLocation::Queue(_, offset) = message::place(&self.run, msg, Some(group))
+        else {
             return None;
         };
         let pulled = skipped::filtered_by(&self.run, msg, group, (queue, offset));
@@ -283,7 +284,7 @@ impl Diagnoser<'_> {
         let lost = |after: &Session| {
             after.watch().breaches(Guarantee::NothingLost, Some(group)).next().is_some()
         };
-        self.left_out(&disks, |after| !lost(after))
+        self.remove_faults(&disks, |after| !lost(after))
     }
 
     /// Returns a change that keeps commit log segments: no full disk, or else a longer retention

@@ -7,36 +7,36 @@ use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::fact::Fact;
 
 use super::stall_causes::Cause;
-use super::stall_intervals::Gap;
+use super::stall_intervals::Stall;
 use super::{Diagnoser, Held};
 
 impl Diagnoser<'_> {
     /// Attributes a stall to a classic consumer whose threads were all busy with other queues.
-    pub(super) fn threads_taken(&self, gap: &Gap) -> Option<Cause> {
-        let facts = &self.run.facts[..self.before(gap)];
+    pub(super) fn threads_taken(&self, stall: &Stall) -> Option<Cause> {
+        let facts = &self.run.facts[..self.before(stall)];
         let owner = facts.iter().rev().find_map(|r| match r.fact {
-            Fact::QueueAdded { client, queue, .. } if queue == gap.queue => {
-                (self.group_of(client) == Some(gap.group)).then_some(client)
+            Fact::QueueAdded { client, queue, .. } if queue == stall.queue => {
+                (self.group_of(client) == Some(stall.group)).then_some(client)
             }
             _ => None,
         })?;
         let client = self.run.world.clients.get(owner.index()).and_then(Process::classic)?;
-        let (waited_ms, evidence) = self.busy(gap, owner, usize::from(client.threads));
+        let (waited_ms, evidence) = self.busy(stall, owner, usize::from(client.threads));
         let by = Held::Threads { client: owner, threads: client.threads };
         Some(Cause { by, waited_ms, evidence: evidence.into_iter().collect() })
     }
 
     /// Returns the time during a stall for which all `threads` were busy, in ms, and the first call
     /// that overlapped it.
-    fn busy(&self, gap: &Gap, client: ClientId, threads: usize) -> (Ms, Option<u32>) {
+    fn busy(&self, stall: &Stall, client: ClientId, threads: usize) -> (Ms, Option<u32>) {
         let (mut running, mut since_ms, mut busy_ms) = (Vec::new(), 0, 0);
         let mut first = None;
-        for (index, record) in self.run.facts[..self.before(gap)].iter().enumerate() {
+        for (index, record) in self.run.facts[..self.before(stall)].iter().enumerate() {
             let full = running.len() >= threads;
             match record.fact {
                 Fact::HandlingStarted { client: of, msg, .. } if of == client => {
                     running.push(msg);
-                    first = first.filter(|_| record.at_ms > gap.from_ms).or(Some(index as u32));
+                    first = first.filter(|_| record.at_ms > stall.from_ms).or(Some(index as u32));
                 }
                 Fact::HandlingEnded { client: of, msg, .. } if of == client => {
                     running.retain(|other| *other != msg);
@@ -45,12 +45,12 @@ impl Diagnoser<'_> {
             }
             match (full, running.len() >= threads) {
                 (false, true) => since_ms = record.at_ms,
-                (true, false) => busy_ms += gap.within((since_ms, record.at_ms)).max(0),
+                (true, false) => busy_ms += stall.within((since_ms, record.at_ms)).max(0),
                 _ => {}
             }
         }
         if running.len() >= threads {
-            busy_ms += gap.within((since_ms, gap.until_ms)).max(0);
+            busy_ms += stall.within((since_ms, stall.until_ms)).max(0);
         }
         (busy_ms, first)
     }

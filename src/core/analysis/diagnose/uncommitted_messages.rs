@@ -10,7 +10,7 @@ use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::Fact;
 
-use super::stalled_queues::STAND_MS;
+use super::stalled_queues::MIN_STALL_MS;
 use super::{Diagnoser, Problem, Reason, Symptom};
 use crate::explain::config_history;
 use crate::violation::at_creation;
@@ -21,7 +21,7 @@ type Open = BTreeMap<(GroupId, MsgId), (ClientId, u32)>;
 impl Diagnoser<'_> {
     /// Reports messages that waited long for a commit and were then redelivered, or finished only
     /// because autocommit was turned on. Those still waiting are reported as stalled.
-    pub(super) fn uncommitted(&mut self) {
+    pub(super) fn diagnose_uncommitted(&mut self) {
         let off = |c: &Command| {
             matches!(c, Command::SetGroup { setting: GroupSetting::AutoCommit(false), .. })
         };
@@ -72,14 +72,14 @@ impl Diagnoser<'_> {
         end: usize,
     ) {
         let waited_ms = self.run.facts[end].at_ms - self.run.facts[handled as usize].at_ms;
-        let told = self.findings.iter().any(|f| match f.problem {
+        let reported = self.findings.iter().any(|f| match f.problem {
             Problem::Uncommitted { group: of, .. } => of == group,
             Problem::Stands { group: of, reason, .. } => {
                 of == group && matches!(reason, Reason::Uncommitted { .. })
             }
             _ => false,
         });
-        if told || waited_ms < STAND_MS {
+        if reported || waited_ms < MIN_STALL_MS {
             return;
         }
         let again = matches!(self.run.facts[end].fact, Fact::HandlingStarted { .. });

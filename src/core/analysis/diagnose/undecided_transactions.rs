@@ -7,15 +7,15 @@ use lockstep_sim::session::Session;
 use super::refused_requests::is_stored;
 use super::{Diagnoser, Problem, Symptom};
 use crate::counterfactual::Change;
-use crate::explain::message::Place;
-use crate::explain::transactions::Fruitless;
+use crate::explain::message::CopyLocation;
+use crate::explain::transactions::IneffectiveDecision;
 use crate::explain::{faults, message, transactions, Reason};
 use crate::guarantee::Missing;
 
 impl Diagnoser<'_> {
     /// Reports half messages that the broker discarded after its last check, so no consumer sees
     /// them.
-    pub(super) fn deciding(&mut self) {
+    pub(super) fn diagnose_transactions(&mut self) {
         for index in 0..self.run.facts.len() {
             let Fact::TransactionGivenUp { msg } = self.run.facts[index].fact else { continue };
             let list = self.run.ledger.message(msg, index);
@@ -27,13 +27,13 @@ impl Diagnoser<'_> {
                 _ => None,
             });
             let checks = checked.map_or(0, |(_, count)| count);
-            let fruitless = transactions::fruitless(&self.run, msg);
+            let ineffective_decision = transactions::ineffective_decision(&self.run, msg);
             let evidence =
                 prepared.into_iter().chain(checked.map(|(i, _)| i)).chain([index as u32]);
-            let evidence = evidence.chain(fruitless.map(|f| f.fact));
-            let undone = fruitless.map(|f| f.why);
-            let repair = match fruitless {
-                Some(fruitless) => self.heard(msg, &fruitless),
+            let evidence = evidence.chain(ineffective_decision.map(|f| f.fact));
+            let undone = ineffective_decision.map(|f| f.why);
+            let repair = match ineffective_decision {
+                Some(ineffective_decision) => self.heard(msg, &ineffective_decision),
                 None => self.committed(msg),
             };
             let repair = repair.into_iter().collect();
@@ -44,7 +44,7 @@ impl Diagnoser<'_> {
 
     /// Reports undecided half messages lost in a broker power loss. The application saw a
     /// successful send, and no later decision restores them.
-    pub(super) fn halves_lost(&mut self) {
+    pub(super) fn diagnose_lost_half_messages(&mut self) {
         let mut lost: Vec<(MsgId, BrokerId, u32)> = Vec::new();
         for (index, record) in self.run.facts.iter().enumerate() {
             let Fact::MessageLost { msg, queue, .. } = record.fact else { continue };
@@ -52,8 +52,8 @@ impl Diagnoser<'_> {
             let is_half = |i: &u32| {
                 matches!(self.run.facts[*i as usize].fact, Fact::TransactionPrepared { .. })
             };
-            let half =
-                list.iter().any(is_half) && message::place(&self.run, msg, None) == Place::Nowhere;
+            let half = list.iter().any(is_half)
+                && message::place(&self.run, msg, None) == CopyLocation::Nowhere;
             if half && message::reason(&self.run, msg, None) == Reason::Lost {
                 lost.push((msg, queue.broker, index as u32));
             }
@@ -75,18 +75,18 @@ impl Diagnoser<'_> {
 
     /// Returns the first verified change that gets the decision through: removing faults, deciding
     /// while the proxy still knows the half message, or answering the broker's check.
-    fn heard(&self, msg: MsgId, fruitless: &Fruitless) -> Option<Change> {
-        let at_ms = self.run.facts.get(fruitless.fact as usize)?.at_ms;
-        let way = faults::way_of(&self.run, msg);
+    fn heard(&self, msg: MsgId, ineffective_decision: &IneffectiveDecision) -> Option<Change> {
+        let at_ms = self.run.facts.get(ineffective_decision.fact as usize)?.at_ms;
+        let way = faults::send_path_of(&self.run, msg);
         let faults = faults::between(&self.run, &way, RequestKind::Send, (at_ms, at_ms));
-        let is_well = |after: &Session| is_stored(after, &self.run, msg);
+        let is_fixed = |after: &Session| is_stored(after, &self.run, msg);
         let run = &self.run;
         let decided = transactions::scripted(run, msg, |script| script.after_ms = 0);
         let asked =
             transactions::scripted(run, msg, |script| script.checks = vec![script.decision]);
-        self.left_out(&faults, is_well).or_else(|| {
+        self.remove_faults(&faults, is_fixed).or_else(|| {
             let mut ways = [decided, asked].into_iter().flatten();
-            ways.find(|change| is_well(&self.with(change)))
+            ways.find(|change| is_fixed(&self.with(change)))
         })
     }
 }

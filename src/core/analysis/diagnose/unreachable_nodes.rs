@@ -7,13 +7,13 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopCommand;
 
 use super::stall_causes::Cause;
-use super::stall_intervals::Gap;
+use super::stall_intervals::Stall;
 use super::{Diagnoser, Held};
 
 impl Diagnoser<'_> {
     /// Attributes a stall to a network partition on the queue's delivery path.
-    pub(super) fn cut(&self, gap: &Gap) -> Option<Cause> {
-        let facts = self.run.facts[..self.before(gap)].iter().enumerate();
+    pub(super) fn cut(&self, stall: &Stall) -> Option<Cause> {
+        let facts = self.run.facts[..self.before(stall)].iter().enumerate();
         let cuts = facts.filter_map(|(fact, record)| {
             let Fact::CommandApplied { index } = record.fact else { return None };
             let (_, Command::Cut { a, b }) = self.run.journal.get(index as usize)? else {
@@ -22,8 +22,8 @@ impl Diagnoser<'_> {
             let names = &self.run.world.shared.names;
             let pair = (names.party(a)?, names.party(b)?);
             let healed = self.ends(fact, |c| matches!(c, Command::Heal { a: x, b: y } if (x, y) == (a, b) || (y, x) == (a, b)));
-            let waited_ms = gap.within((record.at_ms, healed));
-            self.is_between(gap, pair).then_some(Cause {
+            let waited_ms = stall.within((record.at_ms, healed));
+            self.is_between(stall, pair).then_some(Cause {
                 by: Held::Cut { a: pair.0, b: pair.1 },
                 waited_ms,
                 evidence: vec![fact as u32],
@@ -45,16 +45,16 @@ impl Diagnoser<'_> {
     }
 
     /// Whether a queue's messages or acknowledgements travel between two nodes.
-    fn is_between(&self, gap: &Gap, (a, b): (Party, Party)) -> bool {
-        let broker = Party::Broker(gap.queue.broker);
+    fn is_between(&self, stall: &Stall, (a, b): (Party, Party)) -> bool {
+        let broker = Party::Broker(stall.queue.broker);
         match (a, b) {
             (Party::Client(client), other) | (other, Party::Client(client)) => {
                 let name = &self.run.world.shared.names.clients[client.index()];
-                self.reads_through(gap, name, other, broker)
+                self.reads_through(stall, name, other, broker)
             }
             (Party::Proxy(proxy), other) | (other, Party::Proxy(proxy)) => {
                 let mut clients = self.run.world.clients.iter().filter_map(Process::grpc);
-                other == broker && clients.any(|c| c.group == gap.group && c.proxy == proxy)
+                other == broker && clients.any(|c| c.group == stall.group && c.proxy == proxy)
             }
             _ => false,
         }
@@ -63,18 +63,18 @@ impl Diagnoser<'_> {
     /// Whether a consumer reads the queue through `other`: its broker for a classic consumer that
     /// owns the queue, or its proxy for a gRPC consumer that holds the popped message or is the
     /// only member.
-    fn reads_through(&self, gap: &Gap, name: &str, other: Party, broker: Party) -> bool {
+    fn reads_through(&self, stall: &Stall, name: &str, other: Party, broker: Party) -> bool {
         let names = &self.run.world.shared.names;
         let is_it = |client: ClientId| names.clients[client.index()] == name;
-        let mut members = self.run.world.clients.iter().filter(|p| p.group() == gap.group);
+        let mut members = self.run.world.clients.iter().filter(|p| p.group() == stall.group);
         let Some(process) = members.clone().find(|p| is_it(p.id())) else { return false };
         match process {
             Process::Classic(_) => {
-                let list = self.run.ledger.queue(gap.queue, self.before(gap));
+                let list = self.run.ledger.queue(stall.queue, self.before(stall));
                 let owner =
                     list.iter().rev().find_map(|i| match self.run.facts[*i as usize].fact {
                         Fact::QueueAdded { client, .. }
-                            if self.group_of(client) == Some(gap.group) =>
+                            if self.group_of(client) == Some(stall.group) =>
                         {
                             Some(client)
                         }
@@ -83,7 +83,7 @@ impl Diagnoser<'_> {
                 other == broker && owner.is_none_or(is_it)
             }
             Process::Grpc(grpc) => {
-                let holds = self.handed_out(gap).and_then(|(_, client, _)| client);
+                let holds = self.handed_out(stall).and_then(|(_, client, _)| client);
                 let holds = holds.map_or_else(|| members.all(|p| is_it(p.id())), is_it);
                 other == Party::Proxy(grpc.proxy) && holds
             }
@@ -91,12 +91,12 @@ impl Diagnoser<'_> {
     }
 
     /// Attributes a stall to a broker or proxy outage.
-    pub(super) fn down(&self, gap: &Gap) -> Option<Cause> {
+    pub(super) fn down(&self, stall: &Stall) -> Option<Cause> {
         let names = &self.run.world.shared.names;
-        let facts = self.run.facts[..self.before(gap)].iter().enumerate();
+        let facts = self.run.facts[..self.before(stall)].iter().enumerate();
         let downs = facts.filter_map(|(fact, record)| {
             let (party, until_ms) = match record.fact {
-                Fact::BrokerStopped { broker, .. } if broker == gap.queue.broker => {
+                Fact::BrokerStopped { broker, .. } if broker == stall.queue.broker => {
                     let up = |r: &&lockstep_sim::protocol::fact::FactRecord| matches!(r.fact, Fact::BrokerStarted { broker: of } if of == broker);
                     let up = self.run.facts[fact..].iter().find(up);
                     (Party::Broker(broker), up.map_or(self.until_ms, |r| r.at_ms))
@@ -114,10 +114,10 @@ impl Diagnoser<'_> {
             };
             let mut clients = self.run.world.clients.iter().filter_map(Process::grpc);
             let needed = match party {
-                Party::Proxy(proxy) => clients.any(|c| c.group == gap.group && c.proxy == proxy),
+                Party::Proxy(proxy) => clients.any(|c| c.group == stall.group && c.proxy == proxy),
                 _ => true,
             };
-            let waited_ms = gap.within((record.at_ms, until_ms));
+            let waited_ms = stall.within((record.at_ms, until_ms));
             let by = Held::Down { party };
             needed.then_some(Cause { by, waited_ms, evidence: vec![fact as u32] })
         });

@@ -42,7 +42,7 @@ pub(crate) fn of(run: &Run<'_>, about: About, core: Core) -> Collateral {
         _ => msg,
     };
     match message::place(run, cause, Some(group)) {
-        message::Place::Queue(queue, offset) => {
+        message::CopyLocation::Queue(queue, offset) => {
             behind(run, group, (queue, offset), cause, msg, &reason)
         }
         _ => Collateral::default(),
@@ -81,7 +81,7 @@ fn behind(
             if msg == explained || msg == cause {
                 continue;
             }
-            if message::place(run, msg, Some(group)) != message::Place::Queue(queue, at) {
+            if message::place(run, msg, Some(group)) != message::CopyLocation::Queue(queue, at) {
                 continue;
             }
             if message::reason(run, msg, Some(group)).is_over() {

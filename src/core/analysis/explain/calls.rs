@@ -107,9 +107,9 @@ pub(crate) fn void(run: &Run<'_>, group: GroupId, msg: MsgId) -> Vec<Reason> {
         false => DiscardReason::OldHandle,
     };
     let void = all.iter().filter(|call| **call != best || call.classic && !call.counts);
-    let told = void.map(|call| {
+    let reasons = void.map(|call| {
         let until_ms = call.until_ms.max(run.now_ms());
         Reason::VoidCall { client: call.client, until_ms, why: why(call) }
     });
-    told.collect()
+    reasons.collect()
 }

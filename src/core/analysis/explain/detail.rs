@@ -77,7 +77,7 @@ pub enum Doing {
 impl Doing {
     /// Whether the blocking message is itself stalled, so that its causes and fixes apply to all
     /// messages waiting for it.
-    pub(crate) fn stands_still(self) -> bool {
+    pub(crate) fn is_stalled(self) -> bool {
         match self {
             Self::LockMissing { .. }
             | Self::LockHeld { .. }

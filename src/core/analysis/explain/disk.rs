@@ -44,7 +44,7 @@ pub(crate) fn not_taken(run: &Run<'_>, msg: MsgId, group: GroupId, reason: Reaso
             (None, Some(until_ms))
         }
         Reason::Revives { at_ms } if at_ms <= run.now_ms() => (None, None),
-        Reason::Invisible { .. } if was_put_off(run, msg, group) => (None, None),
+        Reason::Invisible { .. } if was_rescheduled(run, msg, group) => (None, None),
         _ => return reason,
     };
     let broker = message::lies_in(run, msg, group).map(|queue| queue.broker);
@@ -66,8 +66,8 @@ fn dies(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
 }
 
 /// Whether the revive service failed to copy a message and rescheduled it (`rePutCK`).
-fn was_put_off(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
-    let message::Place::Queue(queue, offset) = message::place(run, msg, Some(group)) else {
+fn was_rescheduled(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
+    let message::CopyLocation::Queue(queue, offset) = message::place(run, msg, Some(group)) else {
         return false;
     };
     let Some(broker) = run.world.brokers.get(queue.broker.index()) else { return false };

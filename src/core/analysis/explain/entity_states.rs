@@ -34,13 +34,13 @@ fn unfinished(
     let open = grpc::lowest_open(run.world, group, queue).into_iter();
     // A pending reset to an earlier offset makes those messages unfinished again.
     let back = resets::awaited(run, group, queue).map(|awaited| awaited.offset);
-    let before = open.chain(ownership::lowest_in_hands(run.world, group, queue)).chain(back);
+    let before = open.chain(ownership::lowest_held_offset(run.world, group, queue)).chain(back);
     let next = before.fold(next, i64::min);
     (next.max(min)..max).find_map(|offset| {
         let msg = broker.store.at(queue, offset)?.msg;
         let place = message::place(run, msg, Some(group));
         // A newer copy of the message exists, so this one is finished.
-        if place != message::Place::Queue(queue, offset) {
+        if place != message::CopyLocation::Queue(queue, offset) {
             return None;
         }
         let reason = message::reason(run, msg, Some(group));
@@ -106,9 +106,11 @@ pub(crate) fn lock(run: &Run<'_>, queue: MessageQueue, group: GroupId) -> Option
         None => {
             let holder = ownership::holder(world, group, queue);
             let dropped = holder.filter(|(client, _)| client.id == owner);
-            let gives =
-                || dropped.and_then(|(c, entry)| handover::gives_ms(run, c, (queue, entry)));
-            let gives_ms = classic::gives_back_ms(world, owner, queue).or_else(gives);
+            let gives = || {
+                dropped
+                    .and_then(|(c, entry)| handover::predicted_release_ms(run, c, (queue, entry)))
+            };
+            let gives_ms = classic::delayed_unlock_at_ms(world, owner, queue).or_else(gives);
             LockState::Held { owner, gone, until_ms, gives_ms }
         }
     })
@@ -174,10 +176,10 @@ pub(crate) fn consumer(run: &Run<'_>, client: ClientId) -> Option<WorkState> {
 /// Returns the state for a running call, depending on whether its result will be used.
 fn handles(run: &Run<'_>, process: &Process, (msg, until_ms): (MsgId, Ms)) -> WorkState {
     let own = match process {
-        Process::Classic(client) => classic::in_hands(run, client, msg),
-        Process::Grpc(client) => grpc::in_hands(run, client, msg),
+        Process::Classic(client) => classic::in_flight_reason(run, client, msg),
+        Process::Grpc(client) => grpc::in_flight_reason(run, client, msg),
     };
-    match own.filter(Reason::is_in_vain) {
+    match own.filter(Reason::is_result_discarded) {
         Some(reason) => WorkState::InVain { msg, reason },
         None => WorkState::Handles { msg, until_ms },
     }

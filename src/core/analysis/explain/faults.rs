@@ -149,7 +149,7 @@ pub(crate) fn between(
 
 /// Returns a message's send path: its producer, the producer's proxy, and the brokers that it was
 /// sent to (all brokers if none has been chosen yet).
-pub(crate) fn way_of(run: &Run<'_>, msg: MsgId) -> Vec<Party> {
+pub(crate) fn send_path_of(run: &Run<'_>, msg: MsgId) -> Vec<Party> {
     let shared = &run.world.shared;
     let producer = shared.message(msg).producer;
     let mut way = vec![Party::Producer(producer)];
@@ -174,10 +174,10 @@ pub(crate) fn way_of(run: &Run<'_>, msg: MsgId) -> Vec<Party> {
 }
 
 /// Returns the faults on a message's send path between its creation and `until_ms`.
-pub(crate) fn on_the_way(run: &Run<'_>, msg: MsgId, until_ms: Ms) -> Vec<Fault> {
+pub(crate) fn on_send_path(run: &Run<'_>, msg: MsgId, until_ms: Ms) -> Vec<Fault> {
     let built_ms = run.world.shared.message(msg).built_ms;
     // Lost requests may be retried, and a packet loss rule stays active until it is used.
-    between(run, &way_of(run, msg), RequestKind::Send, (built_ms, until_ms))
+    between(run, &send_path_of(run, msg), RequestKind::Send, (built_ms, until_ms))
 }
 
 /// Returns the broker that a message was last sent to before a fact, if its disk was full at that
@@ -194,7 +194,7 @@ pub(crate) fn full_for(run: &Run<'_>, msg: MsgId, fact: u32) -> Option<BrokerId>
 }
 
 /// Returns a consumer's network path: the consumer, its proxy and all brokers.
-pub(crate) fn way_of_consumer(
+pub(crate) fn consumer_path(
     run: &Run<'_>,
     client: lockstep_sim::base::ids::ClientId,
 ) -> Vec<Party> {

@@ -5,7 +5,7 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::fact::{BrokerStop, Fact, FactRecord};
 
-use super::skipped::{began_behind, passed_by};
+use super::skipped::{passed_by, started_past};
 use super::{grpc, ownership, resets, Reason, Run, SkippedBy};
 
 /// Returns the reason if a consumer group has finished a message or will never receive it.
@@ -57,7 +57,7 @@ pub(crate) fn reason(
         _ => {}
     }
     if offset < broker.store.range(queue).0 || broker.store.at(queue, offset).is_none() {
-        return Some(match began_behind(run, msg, group, (queue, offset)) {
+        return Some(match started_past(run, msg, group, (queue, offset)) {
             true => Reason::Passed { by: SkippedBy::Start },
             false => Reason::Deleted,
         });

@@ -14,7 +14,7 @@ use super::{ownership, Reason, Run};
 const MAX_ROUNDS: u32 = 100;
 
 /// The facts behind a pending queue release.
-pub(crate) struct Parting {
+pub(crate) struct PendingRelease {
     /// The start of the listener call that was running when the release was attempted.
     pub(crate) call: Option<u32>,
     /// The last failed release attempt.
@@ -47,7 +47,7 @@ fn call_ms(client: &Client, (queue, entry): (MessageQueue, &ProcessQueue)) -> Op
 /// rebalance in which the listener has returned or the release is forced. A queue reassigned to the
 /// same consumer is reconsidered only after `pullMaxIdleTime`.
 /// Source: `RebalanceImpl.updateProcessQueueTableInRebalance`.
-pub(crate) fn gives_ms(
+pub(crate) fn predicted_release_ms(
     run: &Run<'_>,
     client: &Client,
     (queue, entry): (MessageQueue, &ProcessQueue),
@@ -94,26 +94,26 @@ pub(crate) fn returned(
     if ownership::allocated(run.world, client.group, queue) != Some(client.id) {
         return None;
     }
-    let at_ms = gives_ms(run, client, (queue, entry))?;
+    let at_ms = predicted_release_ms(run, client, (queue, entry))?;
     let call_ms = call_ms(client, (queue, entry)).map(|end_ms| end_ms.max(run.now_ms()));
     Some(Reason::Returned { client: client.id, call_ms, at_ms })
 }
 
 /// Returns the reason for a listener call whose queue has been dropped since it started.
-pub(crate) fn in_vain(run: &Run<'_>, client: &Client, call: &Call) -> Reason {
+pub(crate) fn discarded_call(run: &Run<'_>, client: &Client, call: &Call) -> Reason {
     let entry = client.queues.get(&call.queue).filter(|entry| entry.serial == call.serial);
     Reason::InVain {
         client: client.id,
         from_ms: call.since_ms,
         until_ms: call.until_ms.max(run.now_ms()),
         heir: ownership::allocated(run.world, client.group, call.queue),
-        gives_ms: entry.and_then(|entry| gives_ms(run, client, (call.queue, entry))),
+        gives_ms: entry.and_then(|entry| predicted_release_ms(run, client, (call.queue, entry))),
     }
 }
 
 /// Returns the facts behind the release of a queue dropped by a rebalance; `None` if no rebalance
 /// dropped it.
-pub(crate) fn last(run: &Run<'_>, client: ClientId, queue: MessageQueue) -> Option<Parting> {
+pub(crate) fn last(run: &Run<'_>, client: ClientId, queue: MessageQueue) -> Option<PendingRelease> {
     let mut postponed = None;
     let mut newest = run.ledger.newest_of_client(client, run.facts.len());
     let dropped = newest.find_map(|index| match run.facts.get(index as usize)?.fact {
@@ -132,5 +132,5 @@ pub(crate) fn last(run: &Run<'_>, client: ClientId, queue: MessageQueue) -> Opti
         matches!(r.fact, Fact::HandlingStarted { client: by, queue: of, .. }
             if (by, of) == (client, queue))
     });
-    by_round.then_some(Parting { call: call.map(|fact| fact as u32), postponed })
+    by_round.then_some(PendingRelease { call: call.map(|fact| fact as u32), postponed })
 }

@@ -15,7 +15,7 @@ use super::{calls, classic, disk, finished, grpc, ownership, sending, timers, Bo
 
 /// The location of the copy of a message that is relevant to a consumer group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Place {
+pub(crate) enum CopyLocation {
     /// Not stored anywhere.
     Nowhere,
     /// In a queue of the consumer group, at this offset.
@@ -47,30 +47,30 @@ pub fn waiting<'a>(run: &Run<'a>) -> impl Iterator<Item = (MsgId, Option<GroupId
 /// Returns the current status of a message for a consumer group. Without a group, the message is
 /// followed only as far as the broker.
 pub fn reason(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Reason {
-    let reason = where_it_is(run, msg, group);
+    let reason = reason_at_location(run, msg, group);
     group.map_or(reason, |group| disk::not_taken(run, msg, group, reason))
 }
 
-fn where_it_is(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Reason {
-    if let Some(reason) = group.and_then(|group| in_hands(run, msg, group)) {
+fn reason_at_location(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Reason {
+    if let Some(reason) = group.and_then(|group| in_flight_reason(run, msg, group)) {
         return reason;
     }
     match place(run, msg, group) {
-        Place::Nowhere => sending::nowhere(run, msg, group),
-        Place::Level { broker, level, due_ms, before, head_due_ms, bound } => {
-            let round = group.is_some_and(|group| goes_round(run.world, group));
+        CopyLocation::Nowhere => sending::nowhere(run, msg, group),
+        CopyLocation::Level { broker, level, due_ms, before, head_due_ms, bound } => {
+            let round = group.is_some_and(|group| loops_through_retry_topic(run.world, group));
             let bound = if bound == Bound::Retry && round { Bound::Round } else { bound };
             let waits = Reason::Scheduled { level, due_ms, before, head_due_ms, bound };
             disk::keeps(run, broker, due_ms).unwrap_or(waits)
         }
-        Place::Stranded { broker, level, levels, bound } => {
+        CopyLocation::Stranded { broker, level, levels, bound } => {
             Reason::Stranded { broker, level, levels, bound }
         }
-        Place::Wheel { broker, due_ms } => {
+        CopyLocation::Wheel { broker, due_ms } => {
             disk::keeps(run, broker, due_ms).unwrap_or(Reason::Wheel { due_ms })
         }
-        Place::Dead => Reason::Dead,
-        Place::Queue(queue, offset) => match group {
+        CopyLocation::Dead => Reason::Dead,
+        CopyLocation::Queue(queue, offset) => match group {
             Some(group) => in_queue(run, msg, group, (queue, offset)),
             None => Reason::NotSubscribed,
         },
@@ -79,7 +79,7 @@ fn where_it_is(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Reason {
 
 /// Whether a consumer group's failed messages loop through the retry topic each time they reach the
 /// retry limit (orderly listeners, 5.0.0 to 5.1.0).
-pub(crate) fn goes_round(world: &World, group: GroupId) -> bool {
+pub(crate) fn loops_through_retry_topic(world: &World, group: GroupId) -> bool {
     !ownership::is_grpc(world, group)
         && world.shared.group(group).listener == ListenerKind::Orderly
         && !limit_makes_dead_letters(world.shared.model.version)
@@ -90,8 +90,8 @@ pub(crate) fn dies(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
     let place = place(run, msg, Some(group));
     matches!(
         place,
-        Place::Level { bound: Bound::DeadLetters, .. }
-            | Place::Stranded { bound: Bound::DeadLetters, .. }
+        CopyLocation::Level { bound: Bound::DeadLetters, .. }
+            | CopyLocation::Stranded { bound: Bound::DeadLetters, .. }
     )
 }
 
@@ -103,17 +103,17 @@ pub fn lies_in(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<MessageQueue
 /// Like [`lies_in`], with the offset of that copy.
 pub fn lies_at(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<(MessageQueue, i64)> {
     match place(run, msg, Some(group)) {
-        Place::Queue(queue, offset) => Some((queue, offset)),
+        CopyLocation::Queue(queue, offset) => Some((queue, offset)),
         _ => None,
     }
 }
 
 /// Returns the reason if a group member is processing or holding the message.
-fn in_hands(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Reason> {
+fn in_flight_reason(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Reason> {
     let own = |process: &Process| {
         let reason = match process {
-            Process::Classic(client) => classic::in_hands(run, client, msg),
-            Process::Grpc(client) => grpc::in_hands(run, client, msg),
+            Process::Classic(client) => classic::in_flight_reason(run, client, msg),
+            Process::Grpc(client) => grpc::in_flight_reason(run, client, msg),
         };
         reason.filter(|reason| match reason {
             Reason::Hangs { .. } => still_holds(run, process, msg, group),
@@ -162,13 +162,13 @@ fn belongs(run: &Run<'_>, msg: MsgId, group: Option<GroupId>, topic: TopicId) ->
 
 /// Locates the copy relevant to a consumer group: the newest one or, after a reset, an older one
 /// that a consumer holds.
-pub(crate) fn place(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Place {
+pub(crate) fn place(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> CopyLocation {
     let mut put_aside = false;
     let mut newest = None;
     for index in run.ledger.places_of(msg, run.facts.len()) {
         match run.facts[index as usize].fact {
             Fact::DeadLettered { group: of, .. } if newest.is_none() && Some(of) == group => {
-                return Place::Dead;
+                return CopyLocation::Dead;
             }
             Fact::MessageScheduled { .. } if newest.is_none() && !put_aside => {
                 put_aside = true;
@@ -179,21 +179,21 @@ pub(crate) fn place(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Place 
             Fact::MessageStored { queue, offset, .. } if belongs(run, msg, group, queue.topic) => {
                 let copy = (queue, i64::from(offset));
                 if newest.is_some()
-                    && group.is_some_and(|g| ownership::has_in_hand(run.world, g, copy))
+                    && group.is_some_and(|g| ownership::holds_offset(run.world, g, copy))
                 {
-                    return Place::Queue(copy.0, copy.1);
+                    return CopyLocation::Queue(copy.0, copy.1);
                 }
                 newest = newest.or(Some(copy));
             }
             _ => {}
         }
     }
-    newest.map_or(Place::Nowhere, |(queue, offset)| Place::Queue(queue, offset))
+    newest.map_or(CopyLocation::Nowhere, |(queue, offset)| CopyLocation::Queue(queue, offset))
 }
 
 /// Locates a copy in a delay level or the timer wheel that is bound for one of the consumer group's
 /// topics.
-fn aside(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Option<Place> {
+fn aside(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Option<CopyLocation> {
     let is_it = |r: &Record| r.msg == msg && belongs(run, msg, group, r.real.0);
     for broker in &run.world.brokers {
         let levels = timers::levels(broker);
@@ -208,21 +208,21 @@ fn aside(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Option<Place> {
                 _ => Bound::Retry,
             };
             if level > levels {
-                return Some(Place::Stranded { broker: broker.id, level, levels, bound });
+                return Some(CopyLocation::Stranded { broker: broker.id, level, levels, bound });
             }
             let head_due_ms = broker.head_due_ms(level).unwrap_or(due_ms);
             let (due_ms, head_due_ms) =
                 (due_ms - broker.clock_ahead_ms, head_due_ms - broker.clock_ahead_ms);
             let before = before as u32;
             let broker = broker.id;
-            return Some(Place::Level { broker, level, due_ms, before, head_due_ms, bound });
+            return Some(CopyLocation::Level { broker, level, due_ms, before, head_due_ms, bound });
         }
         let in_wheel = broker.delay.wheel.iter().find(|(_, records)| {
             records.iter().any(|id| broker.store.record(*id).is_some_and(is_it))
         });
         if let Some((slot_ms, _)) = in_wheel {
             let due_ms = *slot_ms - broker.clock_ahead_ms;
-            return Some(Place::Wheel { broker: broker.id, due_ms });
+            return Some(CopyLocation::Wheel { broker: broker.id, due_ms });
         }
     }
     None
@@ -243,16 +243,16 @@ fn in_queue(
         return reason;
     }
     // The owner still processes its cached messages, but pulls no more and releases the queue.
-    let in_hand = ownership::holding(run.world, group, (msg, queue, offset));
+    let held_by = ownership::holding(run.world, group, (msg, queue, offset));
     let is_read = queue.id < topic.read_queues || queue.topic == SCHEDULE_TOPIC;
-    if !is_read && in_hand.is_none() {
+    if !is_read && held_by.is_none() {
         return Reason::NotReadable { queue, read_queues: topic.read_queues };
     }
     let Some(broker) = run.world.brokers.get(queue.broker.index()) else {
         return Reason::Lost;
     };
     // A classic consumer keeps processing its cache while the broker is down.
-    if !broker.up && in_hand.and_then(Process::classic).is_none() {
+    if !broker.up && held_by.and_then(Process::classic).is_none() {
         return Reason::BrokerDown { broker: queue.broker, due_ms: None };
     }
     let reason = match ownership::is_grpc(run.world, group) {
@@ -263,7 +263,7 @@ fn in_queue(
         Reason::NotFetchedYet { client, .. }
         | Reason::PullFailed { client }
         | Reason::PollSleeps { client, .. }
-            if ownership::passes_over(run.world, group, queue, msg) =>
+            if ownership::filters_out(run.world, group, queue, msg) =>
         {
             Reason::Unwanted { client }
         }

@@ -129,7 +129,7 @@ pub(crate) fn first_unfinished(
 }
 
 /// Whether a group member has the record at an offset in its cache or in a call.
-pub(crate) fn has_in_hand(
+pub(crate) fn holds_offset(
     world: &World,
     group: GroupId,
     (queue, offset): (MessageQueue, i64),
@@ -177,7 +177,11 @@ pub(crate) fn holding(
 }
 
 /// Returns the lowest offset of a queue that a group member is processing or holding.
-pub(crate) fn lowest_in_hands(world: &World, group: GroupId, queue: MessageQueue) -> Option<i64> {
+pub(crate) fn lowest_held_offset(
+    world: &World,
+    group: GroupId,
+    queue: MessageQueue,
+) -> Option<i64> {
     let of = |process: &Process| match process {
         Process::Classic(client) => {
             let calls = client.calls.iter().filter(|c| c.queue == queue);
@@ -229,7 +233,7 @@ pub(crate) fn wants(world: &World, group: GroupId, queue: MessageQueue, msg: Msg
 
 /// Whether the next read of a queue skips a message because of its tag. A classic pull is filtered
 /// by the broker's subscription table and by the owner's subscription; a POP by the receiver's.
-pub(crate) fn passes_over(world: &World, group: GroupId, queue: MessageQueue, msg: MsgId) -> bool {
+pub(crate) fn filters_out(world: &World, group: GroupId, queue: MessageQueue, msg: MsgId) -> bool {
     if world.shared.names.topics[queue.topic.index()].usage != TopicUse::User {
         return false;
     }

@@ -246,7 +246,7 @@ impl Reason {
 
     /// Whether the running call's result will be discarded, or the queue was reassigned to a
     /// consumer that cannot reacquire it yet.
-    pub(crate) fn is_in_vain(&self) -> bool {
+    pub(crate) fn is_result_discarded(&self) -> bool {
         matches!(self, Self::InVain { .. } | Self::TooLong { .. } | Self::Returned { .. })
     }
 

@@ -10,7 +10,7 @@ use super::{ownership, Reason, Run};
 
 /// The outcome of an offset reset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Fate {
+pub(crate) enum ResetOutcome {
     /// The reset has taken effect or will.
     Counts,
     /// The reset is lost: the queue's owner ended or was never notified.
@@ -24,7 +24,7 @@ pub(crate) enum Fate {
 
 /// An offset reset that has not taken effect yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Awaited {
+pub(crate) struct PendingReset {
     /// Target offset.
     pub(crate) offset: i64,
     /// The consumer paused for a client-side reset, and the end of the pause in ms. `None` means
@@ -32,7 +32,7 @@ pub(crate) struct Awaited {
     by: Option<(ClientId, Ms)>,
 }
 
-impl Awaited {
+impl PendingReset {
     /// Returns the reason for a message waiting out a client-side reset. `None` means that the
     /// reason is whatever delays the next read.
     pub(crate) fn pause(self) -> Option<Reason> {
@@ -41,10 +41,10 @@ impl Awaited {
 }
 
 /// Returns a consumer group's pending reset of a queue.
-pub(crate) fn awaited(run: &Run<'_>, group: GroupId, queue: MessageQueue) -> Option<Awaited> {
+pub(crate) fn awaited(run: &Run<'_>, group: GroupId, queue: MessageQueue) -> Option<PendingReset> {
     let broker = run.world.brokers.get(queue.broker.index())?;
     if let Some(offset) = broker.pending_resets.get(&(group, queue)) {
-        return Some(Awaited { offset: *offset, by: None });
+        return Some(PendingReset { offset: *offset, by: None });
     }
     let (client, entry) = ownership::holder(run.world, group, queue)?;
     let until_ms = client.reset_until_ms(run.world.now_ms(), queue).filter(|_| entry.dropped)?;
@@ -56,26 +56,26 @@ pub(crate) fn awaited(run: &Run<'_>, group: GroupId, queue: MessageQueue) -> Opt
         }
         _ => None,
     })?;
-    Some(Awaited { offset, by: Some((client.id, until_ms)) })
+    Some(PendingReset { offset, by: Some((client.id, until_ms)) })
 }
 
 /// Returns the outcome of the reset at fact `index`. Any other kind of fact yields `Counts`.
-pub(crate) fn fate(run: &Run<'_>, index: u32) -> Fate {
-    let Some(record) = run.facts.get(index as usize) else { return Fate::Counts };
+pub(crate) fn reset_outcome(run: &Run<'_>, index: u32) -> ResetOutcome {
+    let Some(record) = run.facts.get(index as usize) else { return ResetOutcome::Counts };
     let Fact::OffsetReset { group, queue, how: ResetHow::Clients, .. } = record.fact else {
-        return Fate::Counts;
+        return ResetOutcome::Counts;
     };
     if is_written(run, index, group, queue) {
-        return Fate::Counts;
+        return ResetOutcome::Counts;
     }
-    let Some(client) = owner(run, index, group, queue) else { return Fate::Counts };
+    let Some(client) = owner(run, index, group, queue) else { return ResetOutcome::Counts };
     let by = ended(run, client, index, run.facts.len()).or_else(|| packet_lost(run, index, client));
-    by.map_or(Fate::Counts, |by| Fate::Lost { client, by })
+    by.map_or(ResetOutcome::Counts, |by| ResetOutcome::Lost { client, by })
 }
 
 /// Whether a reset has had no effect and never will.
 pub(crate) fn is_lost(run: &Run<'_>, index: u32) -> bool {
-    fate(run, index) != Fate::Counts
+    reset_outcome(run, index) != ResetOutcome::Counts
 }
 
 /// Returns the first fact in `index + 1..count` that ended a process.

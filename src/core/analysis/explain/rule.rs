@@ -312,7 +312,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_constant_of_a_rule_is_known() {
+    fn every_rule_constant_exists() {
         let settings = ["maxReconsumeTimes", "consumeMessageBatchMaxSize"];
         for rule in Rule::ALL {
             for (name, _) in rule.names() {

@@ -48,18 +48,19 @@ pub(crate) fn of(run: &Run<'_>, headline: &Headline, core: Core) -> Vec<Secondar
         found.extend(unanswered.map(|reason| (head, reason)));
     }
     // A lock or thread state has no reason of its own, so add that of its message.
-    if headline.reason().is_none() && reason.is_in_vain() {
+    if headline.reason().is_none() && reason.is_result_discarded() {
         found.push((msg, reason));
     }
     let void = calls::void(run, group, head).into_iter();
-    let told = |void: &Reason| of_head.is_in_vain() && void.client() == of_head.client();
-    found.extend(void.filter(|void| !told(void)).map(|reason| (head, reason)));
-    let told = found.into_iter().map(|(msg, reason)| {
+    let reported =
+        |void: &Reason| of_head.is_result_discarded() && void.client() == of_head.client();
+    found.extend(void.filter(|void| !reported(void)).map(|reason| (head, reason)));
+    let reported = found.into_iter().map(|(msg, reason)| {
         let rule = rule_selection::rule_of(run, &reason, Some(group));
         let constants = rule.constants(run, Some(group), None);
         SecondaryReason { msg, reason, rule, constants }
     });
-    told.collect()
+    reported.collect()
 }
 
 /// Returns the reason if an offset reset is pending on the queue of a message.

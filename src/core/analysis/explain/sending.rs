@@ -26,7 +26,8 @@ pub(crate) fn nowhere(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Reas
     for index in run.ledger.newest_of(msg, run.facts.len()) {
         match run.facts[index as usize].fact {
             Fact::TransactionGivenUp { .. } => {
-                let undone = transactions::fruitless(run, msg).map(|fruitless| fruitless.why);
+                let undone = transactions::ineffective_decision(run, msg)
+                    .map(|ineffective_decision| ineffective_decision.why);
                 return Reason::NeverVisible { given_up: true, undone };
             }
             Fact::TransactionEnded { decision: Decision::Rollback, .. } => {

@@ -208,7 +208,7 @@ fn lay_before(
 
 /// Whether a consumer group started past a record before retention deleted it, and so never needed
 /// it.
-pub(crate) fn began_behind(
+pub(crate) fn started_past(
     run: &Run<'_>,
     msg: MsgId,
     group: GroupId,

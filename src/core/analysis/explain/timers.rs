@@ -66,9 +66,8 @@ pub(crate) fn timer(run: &Run<'_>, part: Part) -> TimerState {
             _ => None,
         },
         Part::Due(msg) => match message::place(run, msg, None) {
-            message::Place::Level { due_ms, .. } | message::Place::Wheel { due_ms, .. } => {
-                Some(due_ms)
-            }
+            message::CopyLocation::Level { due_ms, .. }
+            | message::CopyLocation::Wheel { due_ms, .. } => Some(due_ms),
             _ => None,
         },
         Part::Handler { msg, group } => match message::reason(run, msg, Some(group)) {
@@ -101,9 +100,8 @@ fn clock_of(run: &Run<'_>, part: Part) -> Option<Party> {
             message::lies_in(run, msg, group).map(|queue| Party::Broker(queue.broker))
         }
         Part::Due(msg) => match message::place(run, msg, None) {
-            message::Place::Level { broker, .. } | message::Place::Wheel { broker, .. } => {
-                Some(Party::Broker(broker))
-            }
+            message::CopyLocation::Level { broker, .. }
+            | message::CopyLocation::Wheel { broker, .. } => Some(Party::Broker(broker)),
             _ => None,
         },
         Part::Suspend { .. } | Part::Handler { .. } | Part::Round(_) => None,

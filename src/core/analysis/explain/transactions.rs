@@ -40,7 +40,7 @@ pub enum Undone {
 
 /// A transaction decision that had no effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Fruitless {
+pub(crate) struct IneffectiveDecision {
     /// The reason.
     pub(crate) why: Undone,
     /// Index of the fact that shows it.
@@ -48,7 +48,7 @@ pub(crate) struct Fruitless {
 }
 
 /// Returns the last decision on a half message that had no effect.
-pub(crate) fn fruitless(run: &Run<'_>, msg: MsgId) -> Option<Fruitless> {
+pub(crate) fn ineffective_decision(run: &Run<'_>, msg: MsgId) -> Option<IneffectiveDecision> {
     let of_message = run.ledger.newest_of(msg, run.facts.len()).find_map(|fact| {
         let why = match run.facts.get(fact as usize)?.fact {
             Fact::Pop(PopFact::TransactionUnknown { proxy, .. }) => Undone::Forgotten { proxy },
@@ -57,7 +57,7 @@ pub(crate) fn fruitless(run: &Run<'_>, msg: MsgId) -> Option<Fruitless> {
             }
             _ => return None,
         };
-        Some(Fruitless { why, fact })
+        Some(IneffectiveDecision { why, fact })
     });
     of_message.into_iter().chain(lost_decision(run, msg)).max_by_key(|one| one.fact)
 }
@@ -67,7 +67,9 @@ pub(crate) fn fruitless(run: &Run<'_>, msg: MsgId) -> Option<Fruitless> {
 pub(crate) fn in_the_way(run: &Run<'_>, msg: MsgId, broker: &Broker) -> Option<Undone> {
     match broker.refuses_writes() {
         true => Some(Undone::Full { broker: broker.id }),
-        false => fruitless(run, msg).map(|fruitless| fruitless.why),
+        false => {
+            ineffective_decision(run, msg).map(|ineffective_decision| ineffective_decision.why)
+        }
     }
 }
 
@@ -104,8 +106,8 @@ fn half_at(run: &Run<'_>, msg: MsgId) -> Option<lockstep_sim::base::ids::BrokerI
 
 /// Returns the latest packet loss that prevented a decision from reaching the broker, at the end of
 /// the local transaction or during a check.
-pub(crate) fn lost_decision(run: &Run<'_>, msg: MsgId) -> Option<Fruitless> {
-    let way = faults::way_of(run, msg);
+pub(crate) fn lost_decision(run: &Run<'_>, msg: MsgId) -> Option<IneffectiveDecision> {
+    let way = faults::send_path_of(run, msg);
     let latency_ms = run.world.shared.net.latency_ms;
     let lost = decided(run, msg).into_iter().rev().find_map(|(at_ms, hops)| {
         let from = run.facts.partition_point(|r| r.at_ms < at_ms);
@@ -115,7 +117,7 @@ pub(crate) fn lost_decision(run: &Run<'_>, msg: MsgId) -> Option<Fruitless> {
         });
         later.find_map(|index| match run.facts[index].fact {
             Fact::PacketLost { from, to } if way.contains(&from) && way.contains(&to) => {
-                Some(Fruitless { why: Undone::Lost { from, to }, fact: index as u32 })
+                Some(IneffectiveDecision { why: Undone::Lost { from, to }, fact: index as u32 })
             }
             _ => None,
         })

@@ -6,7 +6,7 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
 use super::{message, ownership, About, Core, Run};
-use crate::counterfactual::branch::is_by_hand;
+use crate::counterfactual::branch::is_scripted;
 
 /// An amount with its unit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -78,7 +78,7 @@ pub(crate) fn of(run: &Run<'_>, about: About, core: Core) -> Vec<Value> {
     match about {
         About::Message { msg, group } => {
             let mut values = Vec::new();
-            if let message::Place::Queue(queue, offset) = message::place(run, msg, group) {
+            if let message::CopyLocation::Queue(queue, offset) = message::place(run, msg, group) {
                 let store = &run.world.brokers[queue.broker.index()].store;
                 // A lost message is gone even if another one has reused its offset.
                 let is_there = store.at(queue, offset).is_some_and(|record| record.msg == msg);
@@ -94,10 +94,10 @@ pub(crate) fn of(run: &Run<'_>, about: About, core: Core) -> Vec<Value> {
                 match run.facts[*i as usize].fact {
                     // A scripted consumer's calls are recorded only when it acknowledges.
                     Fact::HandlingStarted { client, .. } => {
-                        own(client) && !is_by_hand(run.world, client)
+                        own(client) && !is_scripted(run.world, client)
                     }
                     Fact::Pop(PopFact::Received { client, .. }) => {
-                        own(client) && is_by_hand(run.world, client)
+                        own(client) && is_scripted(run.world, client)
                     }
                     _ => false,
                 }

@@ -17,7 +17,7 @@ use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 pub use report::{violation_report, ViolationReport};
-use root_cause::guilt;
+use root_cause::find_root_cause;
 pub(crate) use root_cause::scattered;
 pub(crate) use two_owners::apart;
 
@@ -85,8 +85,8 @@ pub fn explain(run: &Run<'_>, violation: &Violation) -> Option<ViolationExplanat
     let group = violation.group;
     match violation.broken {
         ViolationKind::Order { earlier, later, .. } => {
-            let (guilt, step) = guilt(run, violation, group, earlier, later)?;
-            Some(broke(run, violation, Some(earlier), later, guilt, step))
+            let (guilt, step) = find_root_cause(run, violation, group, earlier, later)?;
+            Some(explanation(run, violation, Some(earlier), later, guilt, step))
         }
         ViolationKind::TwoOwners { queue, first, second } => {
             let (call, msg) = second_call(run.facts, violation)?;
@@ -97,12 +97,12 @@ pub fn explain(run: &Run<'_>, violation: &Violation) -> Option<ViolationExplanat
                 |f| matches!(f, Fact::QueueAdded { client, .. } if *client == second),
             );
             let guilt = RootCause::TakenOver { from: first, by: second };
-            Some(broke(run, violation, None, msg, guilt, added.unwrap_or(started)))
+            Some(explanation(run, violation, None, msg, guilt, added.unwrap_or(started)))
         }
     }
 }
 
-fn broke(
+fn explanation(
     run: &Run<'_>,
     violation: &Violation,
     earlier: Option<MsgId>,
@@ -177,16 +177,16 @@ fn started(run: &Run<'_>, violation: &Violation) -> Option<u32> {
 /// Returns the facts that demonstrate a violation: the stores of both messages if their queues
 /// differ, the premature start of the later one, and the earlier one's last call before that (or
 /// else its first call after). For two owners, it returns the two overlapping calls.
-pub(crate) fn evidence(run: &Run<'_>, broke: &ViolationExplanation) -> Vec<u32> {
-    let violation = &broke.violation;
-    let Some(begun) = started(run, violation) else { return vec![broke.step] };
-    let mut evidence = vec![broke.step, begun];
+pub(crate) fn evidence(run: &Run<'_>, explanation: &ViolationExplanation) -> Vec<u32> {
+    let violation = &explanation.violation;
+    let Some(begun) = started(run, violation) else { return vec![explanation.step] };
+    let mut evidence = vec![explanation.step, begun];
     if let ViolationKind::TwoOwners { queue, first, .. } = violation.broken {
         evidence.extend(second_call(run.facts, violation).map(|(call, _)| call));
         evidence.extend(two_owners::open_call(run, (first, queue), begun));
         return evidence;
     }
-    let Some(earlier) = broke.earlier else { return evidence };
+    let Some(earlier) = explanation.earlier else { return evidence };
     let end = until(run, violation);
     let mine = |c: ClientId| {
         run.world.clients.get(c.index()).is_some_and(|p| p.group() == violation.group)
@@ -196,7 +196,7 @@ pub(crate) fn evidence(run: &Run<'_>, broke: &ViolationExplanation) -> Vec<u32> 
     let before = calls.iter().rev().find(|i| **i < begun && is_call(&run.facts[**i as usize].fact));
     let after = || calls.iter().find(|i| **i > begun && is_call(&run.facts[**i as usize].fact));
     evidence.extend(before.or_else(after));
-    let (first, second) = (stored(run, earlier, end), stored(run, broke.later, end));
+    let (first, second) = (stored(run, earlier, end), stored(run, explanation.later, end));
     if let (Some((first, of_first)), Some((second, of_second))) = (first, second) {
         if of_first != of_second || before.or_else(after).is_none() {
             evidence.extend([first, second]);

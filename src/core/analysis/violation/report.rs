@@ -9,7 +9,7 @@ use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::session::Session;
 
-use super::{chain, explain, first_begun, guilt, RootCause};
+use super::{chain, explain, find_root_cause, first_begun, RootCause};
 use crate::counterfactual::Counterfactual;
 use crate::diagnose;
 use crate::diagnose::Problem;
@@ -45,21 +45,23 @@ pub fn violation_report(
 ) -> Option<ViolationReport> {
     let run = Run::of(session, ledger);
     let checked = session.violations().iter().find(|violation| is_of(violation, breach));
-    if let Some(broke) = checked.and_then(|violation| explain(&run, violation)) {
-        let problem = match broke.violation.broken {
-            ViolationKind::Order { series, .. } => Problem::Broken { guilt: broke.guilt, series },
+    if let Some(explanation) = checked.and_then(|violation| explain(&run, violation)) {
+        let problem = match explanation.violation.broken {
+            ViolationKind::Order { series, .. } => {
+                Problem::Broken { guilt: explanation.guilt, series }
+            }
             ViolationKind::TwoOwners { first, second, .. } => {
                 Problem::TwoOwners { from: first, by: second }
             }
         };
         return Some(ViolationReport {
             breach: *breach,
-            step: broke.step,
+            step: explanation.step,
             problem: Some(problem),
-            rule: broke.rule,
-            later: broke.later_causes,
-            earlier: broke.earlier_causes,
-            would_keep: broke.would_keep,
+            rule: explanation.rule,
+            later: explanation.later_causes,
+            earlier: explanation.earlier_causes,
+            would_keep: explanation.would_keep,
         });
     }
     let until = run.facts.partition_point(|r| r.event <= breach.event);
@@ -67,7 +69,7 @@ pub fn violation_report(
     let moment = moment(&before, breach)?;
     let (problem, rule, step) = blame(session, &before, breach, moment);
     let step = step.unwrap_or(moment);
-    let told = |msg: MsgId| {
+    let chain_of = |msg: MsgId| {
         // A breach on the send path involves no consumer.
         let mut facts = match breach.group {
             Some(group) => chain(&before, msg, group, step),
@@ -84,8 +86,8 @@ pub fn violation_report(
         step,
         problem,
         rule,
-        later: told(breach.msg),
-        earlier: breach.earlier.map(told).unwrap_or_default(),
+        later: chain_of(breach.msg),
+        earlier: breach.earlier.map(chain_of).unwrap_or_default(),
         would_keep: Vec::new(),
     })
 }
@@ -174,7 +176,7 @@ fn overtaken(
     let series = run.world.shared.message(earlier).series;
     let broken = ViolationKind::Order { series, earlier, later: breach.msg };
     let violation = Violation { at_ms: begun.at_ms, event: begun.event, group, broken };
-    guilt(run, &violation, group, earlier, breach.msg)
+    find_root_cause(run, &violation, group, earlier, breach.msg)
 }
 
 /// Returns the causal chain of a message's send path.

@@ -13,7 +13,7 @@ use crate::explain::{config_history, resets, Run};
 
 /// Returns why `later` started before `earlier` was finished, and the index of the fact
 /// responsible.
-pub(super) fn guilt(
+pub(super) fn find_root_cause(
     run: &Run<'_>,
     violation: &Violation,
     group: GroupId,
@@ -173,14 +173,15 @@ fn to_retry_topic(run: &Run<'_>, group: GroupId, msg: MsgId, before: u32) -> Opt
 fn in_one_receive(run: &Run<'_>, client: ClientId, pair: (MsgId, MsgId), count: usize) -> bool {
     let process = run.world.clients.get(client.index()).and_then(|p| p.grpc());
     // A receive loop processes its messages serially, so only scripted consumers qualify.
-    let by_hand = process.is_some_and(|c| matches!(c.kind, GrpcKind::Simple(SimpleMode::Scripted)));
+    let scripted_consumer =
+        process.is_some_and(|c| matches!(c.kind, GrpcKind::Simple(SimpleMode::Scripted)));
     let event = |msg: MsgId| {
         let list = run.ledger.message(msg, count);
         let received =
             |f: &Fact| matches!(f, Fact::Pop(PopFact::Received { client: c, .. }) if *c == client);
         last(run, &list, received).and_then(|i| run.facts.get(i as usize)).map(|r| r.event)
     };
-    by_hand && event(pair.0).is_some() && event(pair.0) == event(pair.1)
+    scripted_consumer && event(pair.0).is_some() && event(pair.0) == event(pair.1)
 }
 
 /// Returns why two messages are in different queues. `stores` are the facts that stored them.

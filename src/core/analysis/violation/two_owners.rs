@@ -59,7 +59,7 @@ pub(crate) fn apart(
 fn connected(run: &Run<'_>, both: [ClientId; 2], begun: u32) -> Option<Change> {
     let at_ms = run.facts.get(begun as usize)?.at_ms;
     let live_ms = config_history::model_at(run, begun as usize).rebalance_lock_max_live_time_ms;
-    let way: Vec<Party> = both.iter().flat_map(|c| faults::way_of_consumer(run, *c)).collect();
+    let way: Vec<Party> = both.iter().flat_map(|c| faults::consumer_path(run, *c)).collect();
     let all = faults::between(run, &way, RequestKind::Lock, (at_ms - live_ms, at_ms));
     let stops = |fault: &Fault| {
         matches!(fault.begin(run), Some(Command::Cut { .. } | Command::StopBroker { .. }))

@@ -12,7 +12,7 @@ use lockstep_sim::world::World;
 use crate::counterfactual::Effect;
 
 /// An [`Effect`] expressed in names instead of ids, so that it also matches in a replayed run.
-pub(super) enum Sign {
+pub(super) enum EffectMatcher {
     Handled(Label, String),
     Finished(Label, String),
     SentBack(Label, String),
@@ -26,11 +26,11 @@ pub(super) enum Sign {
 pub fn gets_by_hand(world: &World, group: GroupId) -> bool {
     let is_of = |c: &&Process| c.group() == group && !matches!(c.status(), Status::Ended(_));
     let mut running = world.clients.iter().filter(is_of).peekable();
-    running.peek().is_some() && running.all(|c| is_by_hand(world, c.id()))
+    running.peek().is_some() && running.all(|c| is_scripted(world, c.id()))
 }
 
 /// Whether a consumer is a scripted `SimpleConsumer`, for which receiving counts as processing.
-pub(crate) fn is_by_hand(world: &World, client: lockstep_sim::base::ids::ClientId) -> bool {
+pub(crate) fn is_scripted(world: &World, client: lockstep_sim::base::ids::ClientId) -> bool {
     let client = world.clients.get(client.index()).and_then(Process::grpc);
     client.is_some_and(|c| matches!(c.kind, GrpcKind::Simple(SimpleMode::Scripted)))
 }
@@ -44,7 +44,7 @@ fn comes_back(world: &World, msg: MsgId) -> bool {
     })
 }
 
-impl Sign {
+impl EffectMatcher {
     pub(super) fn of(world: &World, effect: Effect) -> Self {
         let shared = &world.shared;
         let group = |group: GroupId| shared.group(group).name.clone();
@@ -60,7 +60,7 @@ impl Sign {
         }
     }
 
-    pub(super) fn shows(&self, world: &World, fact: &Fact) -> bool {
+    pub(super) fn matches_fact(&self, world: &World, fact: &Fact) -> bool {
         let shared = &world.shared;
         let is = |label: &Label, msg| shared.label(msg) == *label;
         let of = |name: &String, client: lockstep_sim::base::ids::ClientId| {
@@ -72,7 +72,7 @@ impl Sign {
                 is(label, msg) && of(group, client)
             }
             (Self::Handled(label, group), Fact::Pop(PopFact::Received { client, msg, .. })) => {
-                is(label, msg) && of(group, client) && is_by_hand(world, client)
+                is(label, msg) && of(group, client) && is_scripted(world, client)
             }
             (Self::Finished(label, group), Fact::MessageAcknowledged { client, msg, .. }) => {
                 is(label, msg) && of(group, client) && !comes_back(world, msg)
@@ -91,7 +91,12 @@ impl Sign {
         }
     }
 
-    pub(super) fn is_break(&self, world: &World, broken: &ViolationKind, group: GroupId) -> bool {
+    pub(super) fn matches_violation(
+        &self,
+        world: &World,
+        broken: &ViolationKind,
+        group: GroupId,
+    ) -> bool {
         match (self, broken) {
             (Self::Broken(series, of), ViolationKind::Order { series: id, .. }) => {
                 world.shared.names.series[id.index()].name == *series

@@ -5,8 +5,8 @@ mod effect_matcher;
 use std::collections::BTreeSet;
 
 pub use effect_matcher::gets_by_hand;
-pub(crate) use effect_matcher::is_by_hand;
-use effect_matcher::Sign;
+pub(crate) use effect_matcher::is_scripted;
+use effect_matcher::EffectMatcher;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::Model;
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
@@ -28,7 +28,7 @@ pub const MAX_BRANCH_EVENTS: u32 = 60_000;
 const AFTER_MS: Ms = 120_000;
 
 /// A change must save more than `1 / LEAST_HELP` of the remaining wait to count as a fix.
-const LEAST_HELP: Ms = 20;
+const MIN_GAIN_DIVISOR: Ms = 20;
 
 /// The result of simulating a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,17 +62,17 @@ pub fn verified_fixes(
 pub fn verified_fixes_at(
     session: &Session,
     world: &World,
-    ones: &[Counterfactual],
+    candidates: &[Counterfactual],
 ) -> Vec<(Counterfactual, Attempt)> {
     let branch = Branch { session, world };
     let mut known = Vec::new();
-    let tried = ones.iter().map(|one| (one.clone(), branch.attempt(one, &mut known)));
+    let tried = candidates.iter().map(|one| (one.clone(), branch.attempt(one, &mut known)));
     tried.filter(|(_, attempt)| attempt.works).collect()
 }
 
 /// Cached effect times in the unchanged run, keyed by effect and by whether the change is
 /// immediate.
-type Known = Vec<((Effect, bool), Option<Ms>)>;
+type BaselineCache = Vec<((Effect, bool), Option<Ms>)>;
 
 /// The point in a run from which branches start.
 struct Branch<'a> {
@@ -81,7 +81,7 @@ struct Branch<'a> {
 }
 
 impl Branch<'_> {
-    fn attempt(&self, one: &Counterfactual, known: &mut Known) -> Attempt {
+    fn attempt(&self, one: &Counterfactual, known: &mut BaselineCache) -> Attempt {
         let until_ms = self.world.now_ms() + HORIZON_MS;
         let key = (one.effect, one.change.is_now());
         let cached = known.iter().find(|(k, _)| *k == key).map(|(_, ms)| *ms);
@@ -99,18 +99,18 @@ impl Branch<'_> {
             }
             (_, Some(with_ms), Some(without_ms)) => {
                 let left_ms = without_ms - self.world.now_ms();
-                (without_ms - with_ms) * LEAST_HELP > left_ms
+                (without_ms - with_ms) * MIN_GAIN_DIVISOR > left_ms
             }
             (_, with_ms, None) => with_ms.is_some(),
             (_, None, Some(_)) => false,
         };
-        let works = works && !self.breaks_anew(one);
+        let works = works && !self.introduces_violation(one);
         Attempt { works, with_ms, without_ms }
     }
 
     /// Whether replaying with the change introduces a new kind of violation, up to [`AFTER_MS`]
     /// after the current time. A speed-up must not cause two queue owners, for example.
-    fn breaks_anew(&self, one: &Counterfactual) -> bool {
+    fn introduces_violation(&self, one: &Counterfactual) -> bool {
         if one.change.is_now() || matches!(one.effect, Effect::OrderKept { .. }) {
             return false;
         }
@@ -129,7 +129,7 @@ impl Branch<'_> {
         }
         let (journal, injected) = (session.journal().to_vec(), session.injected().to_vec());
         let before = Session::replay(session.seed(), session.model().clone(), journal, injected);
-        breaks_anew(&play(before), &after)
+        introduces_violation(&play(before), &after)
     }
 
     /// Counts the occurrences of the effect up to the current event, which a replay must skip. They
@@ -139,27 +139,27 @@ impl Branch<'_> {
         if one.change.is_now() || matches!(one.effect, Effect::OrderKept { .. }) {
             return 0;
         }
-        let (sign, event) = (Sign::of(self.world, one.effect), self.world.event());
+        let (matcher, event) = (EffectMatcher::of(self.world, one.effect), self.world.event());
         let past = self.session.recorded_facts().iter().take_while(|r| r.event <= event);
-        past.filter(|r| sign.shows(self.world, &r.fact)).count()
+        past.filter(|r| matcher.matches_fact(self.world, &r.fact)).count()
     }
 
     /// Returns the next time of the effect in the unchanged run.
     fn unchanged(&self, one: &Counterfactual, until_ms: Ms) -> Option<Ms> {
         let (session, world) = (self.session, self.world);
-        let (sign, event) = (Sign::of(world, one.effect), world.event());
+        let (matcher, event) = (EffectMatcher::of(world, one.effect), world.event());
         if let Effect::OrderKept { .. } = one.effect {
             let past = session.recorded_violations().iter().take_while(|v| v.event <= event);
-            let mut broken = past.filter(|v| sign.is_break(world, &v.broken, v.group));
+            let mut broken = past.filter(|v| matcher.matches_violation(world, &v.broken, v.group));
             return broken.next().map(|v| v.at_ms);
         }
-        follow(world.clone(), (session.journal(), 0), &sign, until_ms)
+        follow(world.clone(), (session.journal(), 0), &matcher, until_ms)
     }
 
     /// Returns the time of the effect with the change. A replay skips the first `past` occurrences.
     fn changed(&self, one: &Counterfactual, until_ms: Ms, past: usize) -> Option<Ms> {
         let session = self.session;
-        let sign = Sign::of(self.world, one.effect);
+        let matcher = EffectMatcher::of(self.world, one.effect);
         let mut journal = session.journal().to_vec();
         let mut injected = session.injected().to_vec();
         let mut model = session.model().clone();
@@ -171,11 +171,16 @@ impl Branch<'_> {
                     world.schedule_command(line_ms, journal.len() as u32);
                     journal.push((line_ms, command.clone()));
                 }
-                return follow(world, (&journal, commands.len()), &sign, until_ms);
+                return follow(world, (&journal, commands.len()), &matcher, until_ms);
             }
             other => apply(other, &mut journal, &mut injected, &mut model),
         }
-        anew(Session::replay(session.seed(), model, journal, injected), &sign, until_ms, past)
+        replay_until_effect(
+            Session::replay(session.seed(), model, journal, injected),
+            &matcher,
+            until_ms,
+            past,
+        )
     }
 }
 
@@ -220,7 +225,7 @@ fn before_line(session: &Session, now_ms: Ms) -> (u32, Ms) {
 
 /// Whether `after` has a kind of violation (order, or two owners) in a consumer group where
 /// `before` has none.
-pub(crate) fn breaks_anew(before: &Session, after: &Session) -> bool {
+pub(crate) fn introduces_violation(before: &Session, after: &Session) -> bool {
     let kinds = |session: &Session| -> BTreeSet<(bool, String)> {
         let names = &session.world().shared;
         let of = |v: &Violation| {
@@ -282,7 +287,7 @@ fn without(journal: &mut Vec<(Ms, Command)>, injected: &mut Vec<Injected>, gone:
 fn follow(
     mut world: World,
     (journal, given): (&[(Ms, Command)], usize),
-    sign: &Sign,
+    matcher: &EffectMatcher,
     until_ms: Ms,
 ) -> Option<Ms> {
     let first = (journal.len() - given) as u32;
@@ -293,7 +298,7 @@ fn follow(
         if !world.step(journal) || world.facts().iter().any(refused) {
             return None;
         }
-        if world.facts().iter().any(|f| sign.shows(&world, f)) {
+        if world.facts().iter().any(|f| matcher.matches_fact(&world, f)) {
             return Some(world.now_ms());
         }
     }
@@ -301,7 +306,12 @@ fn follow(
 }
 
 /// Replays a changed run from the start until the effect occurs for the `past + 1`-th time.
-fn anew(mut session: Session, sign: &Sign, until_ms: Ms, mut past: usize) -> Option<Ms> {
+fn replay_until_effect(
+    mut session: Session,
+    matcher: &EffectMatcher,
+    until_ms: Ms,
+    mut past: usize,
+) -> Option<Ms> {
     while session.event() < MAX_BRANCH_EVENTS {
         session.next_event_at().filter(|at_ms| *at_ms <= until_ms)?;
         if !session.step() {
@@ -309,15 +319,15 @@ fn anew(mut session: Session, sign: &Sign, until_ms: Ms, mut past: usize) -> Opt
         }
         let world = session.world();
         let shown = session.facts_of(session.event()).iter();
-        let shown = shown.filter(|r| sign.shows(world, &r.fact)).count();
+        let shown = shown.filter(|r| matcher.matches_fact(world, &r.fact)).count();
         if shown > past {
             return Some(world.now_ms());
         }
         past -= shown;
         let last = session.recorded_violations().last();
-        if last
-            .is_some_and(|v| v.event == session.event() && sign.is_break(world, &v.broken, v.group))
-        {
+        if last.is_some_and(|v| {
+            v.event == session.event() && matcher.matches_violation(world, &v.broken, v.group)
+        }) {
             return Some(world.now_ms());
         }
     }

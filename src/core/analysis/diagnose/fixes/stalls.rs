@@ -18,7 +18,7 @@ const SHORTEST_MS: Ms = 10_000;
 
 impl Diagnoser<'_> {
     /// Returns the changes after which the consumer group no longer stalls for this kind of cause.
-    pub(crate) fn released(&self, group: GroupId, by: Held, waited_ms: Ms) -> Vec<Change> {
+    pub(crate) fn stall_fixes(&self, group: GroupId, by: Held, waited_ms: Ms) -> Vec<Change> {
         let names = &self.run.world.shared.names;
         let changes = match by {
             Held::Dead { client } => vec![self.clean_end(client), self.shorter_invisible(client)],
@@ -72,11 +72,11 @@ impl Diagnoser<'_> {
             _ => 0,
         };
         let holds = |after: &Session| is_held(after, (self.until_ms, least_ms), group, kind);
-        let mut released = changes.filter(|change| !holds(&self.with(change)));
+        let mut verified = changes.filter(|change| !holds(&self.with(change)));
         // Combine two settings only if neither is enough alone.
         match by {
-            Held::HandOver { .. } => released.next().into_iter().collect(),
-            _ => released.collect(),
+            Held::HandOver { .. } => verified.next().into_iter().collect(),
+            _ => verified.collect(),
         }
     }
 
@@ -88,7 +88,7 @@ impl Diagnoser<'_> {
         let at_ms = lost?.at_ms;
         let faults = faults::between(&self.run, &[from, to], RequestKind::Receive, (at_ms, at_ms));
         let kind = std::mem::discriminant(&Held::Lost { from, to });
-        self.left_out(&faults, |after| !is_held(after, (self.until_ms, 0), group, kind))
+        self.remove_faults(&faults, |after| !is_held(after, (self.until_ms, 0), group, kind))
     }
 
     /// Returns a change that raises a consumer's threads to RocketMQ's default or twice their
@@ -169,8 +169,9 @@ fn is_held(
 ) -> bool {
     let ledger = FactIndex::of(session.facts());
     let run = Run::of(session, &ledger);
-    let patient = Diagnoser { run, session, until_ms, findings: Vec::new() };
-    let gaps = patient.gaps(HAND_OVER_MS);
-    let mut causes = gaps.iter().filter(|g| g.group == group).filter_map(|g| patient.held_by(g));
+    let diagnoser = Diagnoser { run, session, until_ms, findings: Vec::new() };
+    let stalls = diagnoser.stalls(HAND_OVER_MS);
+    let mut causes =
+        stalls.iter().filter(|g| g.group == group).filter_map(|g| diagnoser.held_by(g));
     causes.any(|cause| cause.waited_ms >= least_ms && std::mem::discriminant(&cause.by) == kind)
 }

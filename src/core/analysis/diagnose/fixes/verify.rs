@@ -16,7 +16,7 @@ use crate::violation::{instead, without};
 /// Maximum number of faults to try removing individually.
 const MAX_TRIED: usize = 8;
 /// Messages per message group when a hot group is split.
-const A_GROUP: u32 = 5;
+const MESSAGES_PER_GROUP: u32 = 5;
 
 impl Diagnoser<'_> {
     /// Replays the run with a change, up to the current time.
@@ -27,19 +27,19 @@ impl Diagnoser<'_> {
         session
     }
 
-    /// Returns a change that removes the most recent fault whose removal satisfies `is_well`, or
+    /// Returns a change that removes the most recent fault whose removal satisfies `is_fixed`, or
     /// else all faults if that does.
-    pub(crate) fn left_out(
+    pub(crate) fn remove_faults(
         &self,
         faults: &[Fault],
-        is_well: impl Fn(&Session) -> bool,
+        is_fixed: impl Fn(&Session) -> bool,
     ) -> Option<Change> {
         let alone = faults.iter().rev().map(|fault| fault.commands.clone());
         let mut all: Vec<u32> = faults.iter().flat_map(|fault| fault.commands.clone()).collect();
         all.order();
         all.dedup();
         let ways = alone.take(MAX_TRIED).chain((faults.len() > 1).then_some(all));
-        ways.map(Change::Without).find(|change| is_well(&self.with(change)))
+        ways.map(Change::Without).find(|change| is_fixed(&self.with(change)))
     }
 
     /// Returns the first change that uses more than half of the queues: removing the order conf,
@@ -91,7 +91,7 @@ impl Diagnoser<'_> {
             let Command::Send { producer, topic, messages, every_ms, .. } = c else { return false };
             let count = messages.len() as u32;
             let own = messages.iter().all(|m| m.label.series == *of);
-            if !own || *every_ms <= 0 || count < 2 * A_GROUP {
+            if !own || *every_ms <= 0 || count < 2 * MESSAGES_PER_GROUP {
                 return false;
             }
             let per_second = u32::try_from(1_000 / *every_ms).unwrap_or(1).max(1);
@@ -99,7 +99,7 @@ impl Diagnoser<'_> {
             let series = self.run.world.shared.names.series.iter();
             let mut beside: Vec<String> = series.map(|s| s.name.clone()).collect();
             beside.order();
-            let groups = count / A_GROUP;
+            let groups = count / MESSAGES_PER_GROUP;
             let load = Load { count, groups, per_second, skew_percent: 0, beside };
             *c = Command::SendLoad { producer: producer.clone(), topic: topic.clone(), load };
             true
@@ -129,7 +129,9 @@ impl Diagnoser<'_> {
         let (committed, _) = self.first_store(earlier)?;
         let at_ms = self.run.facts.get(committed as usize)?.at_ms;
         at_once
-            .or_else(|| self.left_out(&faults::on_the_way(&self.run, earlier, at_ms), in_order))
+            .or_else(|| {
+                self.remove_faults(&faults::on_send_path(&self.run, earlier, at_ms), in_order)
+            })
             .or_else(|| {
                 let (index, _) = self.sending_of(later)?;
                 let behind = Change::Moved(vec![(index, at_ms + 1)]);

@@ -104,7 +104,7 @@ impl Chain<'_, '_> {
     }
 
     pub(super) fn head(&mut self, head: MsgId, group: Option<GroupId>, doing: Doing) {
-        if doing.stands_still() {
+        if doing.is_stalled() {
             let own = message::reason(self.run, head, group);
             return self.reason(Some(head), group, &own);
         }

@@ -231,7 +231,7 @@ impl Chain<'_, '_> {
             (Reason::SendFailed { .. } | Reason::Late { .. } | Reason::HalfOpen { .. } | Reason::NeverVisible { .. } | Reason::Lost | Reason::WheelGaveUp
                 | Reason::Deleted | Reason::Travels { .. } | Reason::SendLost { .. }, Some(msg)) => self.unstored(msg, reason),
             (Reason::Passed { by }, Some(msg)) => self.passed(msg, group, by),
-            _ => self.standstill(msg, group, reason),
+            _ => self.stall(msg, group, reason),
         }
     }
 }

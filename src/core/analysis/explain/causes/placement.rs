@@ -96,7 +96,7 @@ impl Chain<'_, '_> {
             msg,
             |f| matches!(f, Fact::Pop(PopFact::Popped { group: of, .. }) if Some(*of) == group),
         );
-        self.acknowledged_in_vain(msg, group, popped);
+        self.ineffective_ack(msg, group, popped);
         self.last_of_message(
             msg,
             |f| matches!(f, Fact::Pop(PopFact::Received { client, .. }) if of_group(client)),
@@ -112,7 +112,7 @@ impl Chain<'_, '_> {
 
     /// Adds an acknowledgement that had no effect on the broker, and the full disk if that was the
     /// cause. The consumer sees no error in that case.
-    fn acknowledged_in_vain(&mut self, msg: MsgId, group: Option<GroupId>, popped: Option<u32>) {
+    fn ineffective_ack(&mut self, msg: MsgId, group: Option<GroupId>, popped: Option<u32>) {
         let run = self.run;
         let newest = run.ledger.newest_of(msg, run.facts.len());
         let mut since = newest.take_while(|index| popped.is_none_or(|popped| *index > popped));
@@ -177,7 +177,8 @@ impl Chain<'_, '_> {
     }
 
     pub(super) fn passed(&mut self, msg: MsgId, group: Option<GroupId>, by: SkippedBy) {
-        let message::Place::Queue(queue, offset) = message::place(self.run, msg, group) else {
+        let message::CopyLocation::Queue(queue, offset) = message::place(self.run, msg, group)
+        else {
             return;
         };
         let run = self.run;

@@ -13,9 +13,9 @@ use crate::explain::{faults, handover, message, Reason, Run};
 impl Chain<'_, '_> {
     /// Adds the causes of a stalled queue or consumer.
     #[rustfmt::skip]
-    pub(super) fn standstill(&mut self, msg: Option<MsgId>, group: Option<GroupId>, reason: &Reason) {
+    pub(super) fn stall(&mut self, msg: Option<MsgId>, group: Option<GroupId>, reason: &Reason) {
         let queue = msg.and_then(|msg| match message::place(self.run, msg, group) {
-            message::Place::Queue(queue, _) => Some(queue),
+            message::CopyLocation::Queue(queue, _) => Some(queue),
             _ => None,
         });
         let run = self.run;
@@ -232,7 +232,7 @@ impl Chain<'_, '_> {
     /// Adds the last packet lost on a consumer's network path, and the fault responsible.
     fn lost_on_the_way(&mut self, client: ClientId) {
         let run = self.run;
-        let way = faults::way_of_consumer(run, client);
+        let way = faults::consumer_path(run, client);
         let between = |from: Party, to: Party| way.contains(&from) && way.contains(&to);
         let lost = run
             .facts

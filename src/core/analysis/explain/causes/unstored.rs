@@ -68,7 +68,7 @@ impl Chain<'_, '_> {
                 Some(broker) => self.full_disk_at(broker, newest),
                 None => {
                     let at_ms = self.run.facts[newest as usize].at_ms;
-                    let mut faults = faults::on_the_way(self.run, msg, at_ms);
+                    let mut faults = faults::on_send_path(self.run, msg, at_ms);
                     let disk = |c: &Command| matches!(c, Command::SetDisk { .. });
                     faults.retain(|fault| !fault.begin(self.run).is_some_and(disk));
                     self.fault(&faults);
@@ -81,7 +81,7 @@ impl Chain<'_, '_> {
     /// Adds the last lost packet on a message's send path, and the fault responsible.
     fn way(&mut self, msg: MsgId) {
         let run = self.run;
-        let way = faults::way_of(run, msg);
+        let way = faults::send_path_of(run, msg);
         let built_ms = run.world.shared.message(msg).built_ms;
         let from = run.facts.partition_point(|r| r.at_ms < built_ms);
         let between = |from: Party, to: Party| way.contains(&from) && way.contains(&to);
@@ -91,7 +91,7 @@ impl Chain<'_, '_> {
         if let Some(place) = lost {
             self.facts.push((from + place) as u32);
             let now_ms = run.now_ms();
-            let faults = faults::on_the_way(run, msg, now_ms);
+            let faults = faults::on_send_path(run, msg, now_ms);
             self.fault(&faults);
         }
     }
@@ -110,7 +110,7 @@ impl Chain<'_, '_> {
         self.facts.extend(lost.map(|lost| lost.fact));
         let at_ms = refused.or(lost.map(|lost| lost.fact));
         let Some(at_ms) = at_ms.map(|fact| self.run.facts[fact as usize].at_ms) else { return };
-        let way = faults::way_of(self.run, msg);
+        let way = faults::send_path_of(self.run, msg);
         let faults = faults::between(self.run, &way, RequestKind::Send, (at_ms, at_ms));
         self.fault(&faults);
     }

@@ -12,13 +12,13 @@ use lockstep_sim::protocol::event::Cached;
 use lockstep_sim::protocol::fact::PullPause;
 use lockstep_sim::world::World;
 use owners::{cut_off, lock_missing, unregistered};
-pub(crate) use owners::{gives_back_ms, without_owner};
+pub(crate) use owners::{delayed_unlock_at_ms, without_owner};
 
 use super::{calls, handover, lost_requests, ownership, Doing, Reason, Run};
 
 /// Returns the reason if a message is in a listener call or being sent back. A call that was due to
 /// end during a hang ends when the process resumes.
-pub(crate) fn in_hands(run: &Run<'_>, client: &Client, msg: MsgId) -> Option<Reason> {
+pub(crate) fn in_flight_reason(run: &Run<'_>, client: &Client, msg: MsgId) -> Option<Reason> {
     let (id, now_ms) = (client.id, run.now_ms());
     let own = client.calls.iter().filter(|c| c.batch.iter().any(|m| m.msg == msg));
     if let Some(call) = own.max_by_key(|c| calls::counts(client, c, msg)) {
@@ -28,7 +28,9 @@ pub(crate) fn in_hands(run: &Run<'_>, client: &Client, msg: MsgId) -> Option<Rea
         let message = call.batch.iter().find(|m| m.msg == msg);
         let attempt = message.map_or(0, |m| m.reconsume_times) + 1;
         return Some(match call.running {
-            true if !calls::counts(client, call, msg).0 => handover::in_vain(run, client, call),
+            true if !calls::counts(client, call, msg).0 => {
+                handover::discarded_call(run, client, call)
+            }
             true => Reason::Handled {
                 client: id,
                 from_ms: call.since_ms,

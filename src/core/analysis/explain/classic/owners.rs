@@ -44,13 +44,17 @@ pub(super) fn lock_of_another(
         return None;
     }
     let owner = lock.owner;
-    let (gone, gives_ms) = (is_gone(world, owner), gives_back_ms(world, owner, queue));
+    let (gone, gives_ms) = (is_gone(world, owner), delayed_unlock_at_ms(world, owner, queue));
     Some(Reason::LockHeld { owner, gone, until_ms, gives_ms })
 }
 
 /// Returns the time of a consumer's delayed unlock of a removed queue. Up to 5.1.4, the unlock is
 /// delayed if messages were cached. Source: `RebalancePushImpl.unlockDelay`.
-pub(crate) fn gives_back_ms(world: &World, owner: ClientId, queue: MessageQueue) -> Option<Ms> {
+pub(crate) fn delayed_unlock_at_ms(
+    world: &World,
+    owner: ClientId,
+    queue: MessageQueue,
+) -> Option<Ms> {
     let process = world.clients.get(owner.index()).filter(|p| p.status() == Status::Running)?;
     let client = process.classic().filter(|client| !client.queues.contains_key(&queue))?;
     let unlocks = world.shared.agenda.unsorted().filter_map(|(at_ms, event)| match event {

@@ -28,7 +28,7 @@ pub(super) fn longer(
         return Longer::Forgotten { broker: queue.broker };
     }
     if holder.is_none() {
-        let standing = stands_with(run, (group, queue), offset);
+        let standing = hung_receiver(run, (group, queue), offset);
         let repeats = || asker(world, (group, queue), offset);
         return match standing {
             Some(client) => Longer::Standing { client },
@@ -69,7 +69,7 @@ pub(super) fn delivered(
 }
 
 /// Returns the hung consumer that the latest POP of a record was delivered to.
-fn stands_with(run: &Run<'_>, key: (GroupId, MessageQueue), offset: i64) -> Option<ClientId> {
+fn hung_receiver(run: &Run<'_>, key: (GroupId, MessageQueue), offset: i64) -> Option<ClientId> {
     let msg = delivered(run, key, offset)?;
     let is_it = |fact: &Fact| matches!(*fact, Fact::Pop(PopFact::Popped { group, queue, offset: of, .. }) if (group, queue) == key && i64::from(of) == offset);
     let mut newest = run.ledger.newest_of(msg, run.facts.len());

@@ -18,7 +18,7 @@ use super::{calls, Doing, Reason, Run};
 
 /// Returns the reason if a consumer has a message: in a call, in a lane, or held by the
 /// application.
-pub(crate) fn in_hands(run: &Run<'_>, client: &GrpcClient, msg: MsgId) -> Option<Reason> {
+pub(crate) fn in_flight_reason(run: &Run<'_>, client: &GrpcClient, msg: MsgId) -> Option<Reason> {
     let id = client.id;
     let call = client.calls.iter().find(|c| c.delivery.handle.msg == msg);
     let lane = client.lanes.iter().find(|l| l.messages.iter().any(|d| d.handle.msg == msg));
