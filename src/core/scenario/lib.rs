@@ -1,7 +1,7 @@
 //! The scenario language: the text format shared by the web page, share links, the command line,
 //! lessons and tests.
 //!
-//! [`parse`] builds a lossless syntax tree, [`compile`] turns it into a [`Program`] (seed, model,
+//! [`parse`] builds a lossless syntax tree, [`compile()`] turns it into a [`Program`] (seed, model,
 //! and commands with their source lines), and [`check`] evaluates its expectations against a run.
 
 mod compile;

@@ -15,7 +15,7 @@ use crate::diagnostic::Expected;
 /// The remaining tokens of a line.
 pub(crate) type Tokens<'t> = TokenSlice<'t, Token<'t>>;
 
-/// Result of a matching step. Failure details are in [`Reading::misses`].
+/// Result of a matching step. Failure details are in [`Matcher::misses`].
 pub(crate) type Step<T = ()> = Result<T, EmptyError>;
 
 /// The furthest position at which any form failed, and the tokens expected there.
