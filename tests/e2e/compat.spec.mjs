@@ -1,0 +1,116 @@
+// Links and browser storage of release 0.1.0 open whole. The files under compat/ were recorded from
+// that release's page and are frozen: when a test here fails, change the page, not the recording.
+import { readFileSync } from 'node:fs';
+import { expect, openLesson, state, test } from './page.mjs';
+
+const recorded = (name) => JSON.parse(readFileSync(new URL(`compat/${name}.json`, import.meta.url), 'utf8'));
+const links = recorded('links');
+const { local, tabs } = recorded('storage');
+
+const POISON = '05-1-poison-message';
+// The recording abbreviates the comments that make a text too long for the address.
+const PADDING = `# ${'-'.repeat(200)}\n`.repeat(170);
+
+test.use({ viewport: { width: 1440, height: 900 } });
+
+const expectRun = (page, run) => expect.poll(() => state(page)).toMatchObject({ ...run, playing: false });
+const chosenOption = (page) => page.locator('.option[aria-pressed=true]');
+
+/** Reloads a recorded browser tab: its address, history state, and local and session storage. */
+async function restore(page, tab) {
+  const blank = { contentType: 'text/html', body: '<link rel="icon" href="data:,">' };
+  await page.route('**/blank', (route) => route.fulfill(blank));
+  await page.goto('./blank');
+  await page.evaluate(
+    ({ local, session, historyState, fragment }) => {
+      Object.assign(window.localStorage, local);
+      Object.assign(window.sessionStorage, session);
+      window.history.replaceState(historyState, '', `./${fragment}`);
+    },
+    { ...tab, local, historyState: tab.historyState?.replace('{padding}', encodeURIComponent(PADDING)) ?? null },
+  );
+  await page.reload();
+  await expectRun(page, tab.run);
+}
+
+test('links open the same run at the same time, with the same comparison', async ({ page }) => {
+  for (const { fragment, run, divergesAt } of links) {
+    await test.step(fragment.slice(0, 80), async () => {
+      await page.goto(`./${fragment}`);
+      await expectRun(page, run);
+      await expect(page.locator('.pair-run')).toHaveCount(divergesAt ? 2 : 0);
+      if (!divergesAt) return;
+      await page.getByTestId('to-divergence').click();
+      await expectRun(page, { time: divergesAt });
+    });
+  }
+});
+
+test('settings, layout, bookmarks and progress are restored', async ({ page }) => {
+  await restore(page, tabs.lesson);
+  const root = page.locator('html');
+  await expect(root).toHaveAttribute('data-theme', 'dark');
+  await expect(root).toHaveAttribute('lang', 'zh-CN');
+  await expect(root).toHaveAttribute('data-no-legend');
+  await expect(root).toHaveCSS('--panel-chosen', `${local['lockstep.panel']}px`);
+  await expect(root).toHaveCSS('--timeline-chosen', `${local['lockstep.timeline']}px`);
+  await expect(page.locator('.tl-rows-select select')).toHaveJSProperty('selectedIndex', 2);
+  const bookmarks = () => page.locator('.tl-bookmark').evaluateAll((marks) => marks.map((mark) => mark.dataset.at));
+  await expect.poll(bookmarks).toEqual(['3000', '5800']);
+  await page.locator('.scenario-button').click();
+  await expect(page.locator('[data-lesson="05-2-max-reconsume"] .picker-mark')).toHaveClass(/is-done/);
+  await expect(page.locator('[data-lesson="04-2-clean-stop"] .picker-mark')).toHaveClass(/is-begun/);
+});
+
+test('a lesson keeps its answer, hints, selection and panel tab', async ({ page }) => {
+  await restore(page, tabs.lesson);
+  await expect(page.locator('.panel')).toHaveAttribute('data-tab', 'inspect');
+  await expect(page.locator('#panel-body h2').first()).toContainText('B2');
+  await page.locator('#tab-lesson').click();
+  await expect(chosenOption(page)).toHaveAttribute('data-option', '2');
+  await expect(page.locator('.hints li')).toHaveCount(2);
+});
+
+test('an edited lesson stays tied to the lesson and its answer', async ({ page }) => {
+  await restore(page, tabs.editedLesson);
+  await page.locator('#tab-lesson').click();
+  await expect(chosenOption(page)).toHaveAttribute('data-option', '2');
+  await page.getByTestId('back-to-lesson').click();
+  await expect(page.locator('body')).toHaveAttribute('data-scenario', POISON);
+});
+
+test("a user's own text keeps its answer and its draft", async ({ page }) => {
+  await restore(page, tabs.ownText);
+  await expect(page.getByTestId('editor')).toHaveValue('# Draft of my own text\n');
+  await page.locator('#tab-lesson').click();
+  await expect(chosenOption(page)).toHaveAttribute('data-option', '2');
+});
+
+test('a text too long for the address is read from the history entry', async ({ page }) => {
+  await restore(page, tabs.longText);
+  await page.locator('#tab-scenario').click();
+  expect(await page.getByTestId('editor').inputValue()).toContain(PADDING);
+});
+
+test('a run that was playing resumes at the time when the page was left', async ({ page }) => {
+  const time = Number.parseInt(tabs.playing.session['lockstep.left'], 10);
+  await restore(page, tabs.playing);
+  await expectRun(page, { time });
+});
+
+test('the draft that was being edited reopens in the editor', async ({ page }) => {
+  await restore(page, tabs.openDraft);
+  await expect(page.getByTestId('editor')).toHaveValue(`# Draft of ${POISON}\n`);
+});
+
+// A draft's key is the hash of the lesson's released text, so every lesson has to be checked.
+test('every released lesson finds its draft', async ({ page }) => {
+  test.slow();
+  await restore(page, tabs.drafts);
+  for (const draft of Object.values(tabs.drafts.session)) {
+    const id = draft.replace('# Draft of ', '').trim();
+    await openLesson(page, id, 0);
+    await page.locator('#tab-scenario').dispatchEvent('click');
+    await expect(page.getByTestId('editor'), `the draft of ${id}`).toHaveValue(draft);
+  }
+});
