@@ -1,4 +1,4 @@
-//! The fuzzer's way into `tests/fuzz/targets.rs`.
+//! libFuzzer entry point for the session target in `tests/fuzz/targets.rs`.
 #![no_main]
 
 #[allow(dead_code, reason = "each target uses a part")]

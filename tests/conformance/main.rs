@@ -1,17 +1,17 @@
-//! The collection of cases that pins what Lockstep's core has to do, run against the core.
+//! Conformance suite: cases derived from RocketMQ's classes and tests, run against the simulation.
 //!
-//! A case says what is given, when, and what is expected. It is understood by its form, never by its
-//! name: by the keys of `given` and `expect` and by the words of `when`. Every expected key is
-//! compared with a value that the core computed, every given key has to be used. What nobody
-//! understands fails as unsupported; what belongs to a later part of the product is counted as
-//! pending, with its area.
+//! A case has `given`, `when` and `expect`. A driver is selected by the case's form (its keys and
+//! the words of `when`), never by its id. Every expected key is compared with a computed value and
+//! every given key has to be used. A case that no driver supports fails; one for a feature that is
+//! not simulated counts as pending.
 //!
-//! `conformance.json` is the collection as it came; the `conformance-more` files add cases that
-//! follow from the same rules. `LOCKSTEP_CASES` names further files of the same form, separated by
-//! `:` or `,`. Arguments that do not begin with `-` keep only the cases whose id contains one of
-//! them. The whole collection has to pass with the counts of `golden/conformance.txt`, here and in
-//! wasm (`wasm_conformance.rs`); `LOCKSTEP_BLESS=1` writes them anew.
+//! `conformance.json` is the base collection and the `conformance-more` files add cases that follow
+//! from the same rules. `LOCKSTEP_CASES` names further files, separated by `:` or `,`. Arguments
+//! that do not start with `-` filter by case id. The whole collection has to pass with the counts
+//! in `golden/conformance.txt`, natively and in wasm (`tests/wasm_suite`); `LOCKSTEP_BLESS=1`
+//! regenerates the counts.
 
+// With `path`, submodules resolve beside `suite.rs`, as they do in `tests/wasm_suite`.
 #[path = "suite.rs"]
 mod suite;
 
@@ -20,7 +20,7 @@ use std::process::ExitCode;
 
 use suite::{Case, Report};
 
-/// The cases of the files that the environment names.
+/// Adds the cases of the files in `LOCKSTEP_CASES`.
 fn add_further_files(report: &mut Report, wanted: &impl Fn(&Case) -> bool) {
     let further = std::env::var("LOCKSTEP_CASES").unwrap_or_default();
     for path in further.split([':', ',']).filter(|path| !path.is_empty()) {
@@ -43,7 +43,7 @@ fn main() -> ExitCode {
         report.broken(format!("golden/conformance.txt says otherwise:\n{}", suite::PASSED));
     }
     add_further_files(&mut report, &wanted);
-    // An output that is closed is nobody's loss.
+    // A closed stdout is not an error.
     let _ = std::io::stdout().lock().write_all(report.text().as_bytes());
     match report.is_good() {
         true => ExitCode::SUCCESS,

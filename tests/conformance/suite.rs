@@ -1,60 +1,28 @@
-//! The cases, how they are understood, and what the core makes of them: the same natively and in
-//! wasm.
+//! Loads the cases and dispatches each to its driver. Shared by the native and wasm runners.
 
-mod answer;
-mod cache;
-mod case;
-mod commits;
-mod delay;
-mod delay_run;
-mod handover;
-mod lifecycle;
-mod lock;
-mod message_type;
-mod offset;
-mod offset_reset;
-mod offset_search;
-mod offset_store;
-mod order_info;
-mod ordered_pop;
-mod orderly;
-mod policy;
-mod pop_retry;
-mod pop_stage;
-mod pop_wake;
-mod popper;
-mod pull;
-mod rebalance;
-mod relock;
-mod report;
-mod retry;
-mod retry_grpc;
-mod route_run;
-mod routing;
-mod run;
-mod stage;
-mod start;
-mod stop;
-mod takeover;
-mod version;
+mod drivers;
+mod support;
 
-use answer::Outcome;
-pub use case::Case;
-use case::Trouble;
-pub use report::Report;
-use report::Verdict;
+use drivers::{
+    delay, lifecycle, lock, message_type, offset, orderly, pop, rebalance, retry, routing,
+};
+use support::answer::Outcome;
+pub use support::case::Case;
+use support::case::Trouble;
+pub use support::report::Report;
+use support::report::Verdict;
 
-/// The collection as it came, and what was added to it here: name and text of each file.
+/// Name and contents of each case file.
 pub const FILES: [(&str, &str); 3] = [
     ("conformance.json", include_str!("../conformance.json")),
     ("conformance-more.json", include_str!("../conformance-more.json")),
     ("conformance-more-pop.json", include_str!("../conformance-more-pop.json")),
 ];
 
-/// How many cases of each area pass, everywhere.
+/// Expected number of passing cases per area.
 pub const PASSED: &str = include_str!("../golden/conformance.txt");
 
-/// The cases of a file.
+/// Parses a case file.
 pub fn parse(name: &str, text: &str) -> Result<Vec<Case>, String> {
     let value: serde_json::Value =
         serde_json::from_str(text).map_err(|error| format!("{name}: {error}"))?;
@@ -62,7 +30,7 @@ pub fn parse(name: &str, text: &str) -> Result<Vec<Case>, String> {
     list.iter().map(|case| Case::parse(case).map_err(|error| format!("{name}: {error}"))).collect()
 }
 
-/// Judges the cases of the collection that are wanted.
+/// Runs the cases that match the filter.
 pub fn run(wanted: impl Fn(&Case) -> bool) -> Report {
     let mut report = Report::default();
     for (name, text) in FILES {
@@ -71,7 +39,7 @@ pub fn run(wanted: impl Fn(&Case) -> bool) -> Report {
     report
 }
 
-/// A form of case: which cases have it, and how the core answers them.
+/// A form of case: a predicate that recognises it and the driver that answers it.
 pub struct Form {
     /// Whether a case has this form.
     pub fits: fn(&Case) -> bool,
@@ -79,27 +47,27 @@ pub struct Form {
     pub run: fn(&Case) -> Outcome,
 }
 
-/// The forms of an area, those that are tried first in front.
+/// The forms of an area, in the order in which they are tried.
 fn forms_of(area: &str) -> Vec<&'static [Form]> {
     match area {
         "routing" => vec![routing::FORMS],
         "rebalance" => vec![rebalance::FORMS],
         "delay" => vec![delay::FORMS],
-        "retry" => vec![retry_grpc::FORMS, retry::FORMS],
+        "retry" => vec![retry::grpc::FORMS, retry::FORMS],
         "lock" => vec![lock::FORMS],
         "orderly-client" => vec![orderly::FORMS],
-        "offset" => vec![offset_store::FORMS, offset::FORMS],
-        "offset-reset" => vec![offset_reset::FORMS],
-        "offset-search" => vec![offset_search::FORMS],
+        "offset" => vec![offset::store::FORMS, offset::FORMS],
+        "offset-reset" => vec![offset::reset::FORMS],
+        "offset-search" => vec![offset::search::FORMS],
         "lifecycle" => vec![lifecycle::FORMS, offset::LIFE_FORMS],
-        "ordered-pop" => vec![ordered_pop::FORMS],
-        "pop-retry" => vec![pop_retry::FORMS],
+        "ordered-pop" => vec![pop::ordered::FORMS],
+        "pop-retry" => vec![pop::retry::FORMS],
         "message-type" => vec![message_type::FORMS],
         _ => Vec::new(),
     }
 }
 
-/// What the core makes of a case.
+/// Runs one case.
 pub fn judge(case: &Case) -> Verdict {
     let forms = forms_of(&case.area);
     let Some(form) = forms.into_iter().flatten().find(|form| (form.fits)(case)) else {

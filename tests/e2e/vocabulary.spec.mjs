@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, openLesson, openText, test, until } from './page.mjs';
 
 /** Topics of every type, and a sender of every kind. */
-const FIVE_TOPICS = readFileSync(new URL('../found/five-types-of-topics.scn', import.meta.url), 'utf8');
+const FIVE_TOPICS = readFileSync(new URL('../scenarios/regressions/producers/five-types-of-topics.scn', import.meta.url), 'utf8');
 
 const LIFE = '01-2-life-of-a-message';
 const legend = (page) => page.locator('.legend');

@@ -1,4 +1,4 @@
-//! Bytes as what people do with a session: commands with legal and senseless values, steps, seeks.
+//! Decodes bytes into session operations: valid and invalid commands, steps and seeks.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
@@ -13,16 +13,16 @@ use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, PopSetting, SimpleMode};
 use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::session::Session;
 
-/// Most things that are done to one session.
+/// Maximum number of operations on one session.
 const MAX_ACTS: usize = 60;
-/// Most events of one session.
+/// Maximum number of events in one session.
 const MAX_EVENTS: u32 = 3_000;
 
-/// Bytes to be read; zeros behind their end.
+/// A byte reader that returns zeros after the end.
 pub struct Bytes<'a>(&'a [u8]);
 
 impl<'a> Bytes<'a> {
-    /// These bytes.
+    /// Creates a reader.
     pub fn of(data: &'a [u8]) -> Self {
         Self(data)
     }
@@ -49,7 +49,7 @@ impl<'a> Bytes<'a> {
         self.byte() & 1 == 1
     }
 
-    /// A time, mostly sensible.
+    /// A time, usually in a realistic range.
     fn ms(&mut self) -> Ms {
         match self.byte() {
             0 => 0,
@@ -299,7 +299,7 @@ fn command(bytes: &mut Bytes<'_>) -> Command {
     }
 }
 
-/// A small system that runs already.
+/// The commands that set up a small running system.
 fn beginning(model: Model) -> Session {
     let own = str::to_owned;
     let subscriptions = vec![Subscription { topic: own("orders"), tags: Vec::new() }];
@@ -319,10 +319,10 @@ fn beginning(model: Model) -> Session {
     Session::new(7, model, list.into_iter().map(|command| (0, command)).collect())
 }
 
-/// Event number, with the hash and the state behind it.
+/// An event number with the hash and state digest after it.
 type Mark = (u32, (u64, u64));
 
-/// Does to a session what the bytes say; also an event on the way, with its hash and state.
+/// Applies the encoded operations to a session. Also returns a mark from the middle of the run.
 pub fn drive(bytes: &mut Bytes<'_>) -> (Session, Mark) {
     let model = bytes.pick(&["5.3", "4.9", "5.1.4", "5.0.0", "documents"]);
     let mut session = beginning(Model::named(model).unwrap_or(Model::of(Version(5, 3, 3))));
@@ -333,12 +333,12 @@ pub fn drive(bytes: &mut Bytes<'_>) -> (Session, Mark) {
         }
         match bytes.byte() {
             0..=111 => session.inject(command(bytes)),
-            // Between two events, or where there is no such place: over, or behind the next event.
+            // A time between two events, or an invalid one: in the past or after the next event.
             112..=115 => {
                 let at_ms = session.world().now_ms().saturating_add(bytes.ms());
                 session.inject_at(at_ms, command(bytes));
             }
-            // By hand, and taken back.
+            // A manual action that is then undone.
             116..=117 => {
                 let at_ms = session.world().now_ms() + i64::from(bytes.byte()) * 7;
                 session.do_at(at_ms, command(bytes));

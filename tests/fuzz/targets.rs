@@ -1,5 +1,5 @@
-//! What is fuzzed. The same functions are called by the fuzzer (`fuzz/`) and, over the corpus and
-//! mutations of it, by an ordinary test (`main.rs`). They panic when something is wrong.
+//! Fuzz targets, called by the fuzzer (`fuzz/`) and by `tests/scenarios/fuzz.rs`. They panic on
+//! failure.
 
 use lockstep_scenario::{compile, completions, format, load, marks, parse};
 
@@ -8,8 +8,8 @@ use super::commands::{drive, Bytes};
 /// Longest scenario text, in bytes.
 const LONGEST_TEXT: usize = 4_096;
 
-/// A scenario text: nothing panics, printing what was parsed gives the text back, every problem has
-/// a place in it, the canonical form is stable, and what it says can be said again.
+/// Checks a scenario text: nothing panics, printing the parsed text returns it unchanged, every
+/// diagnostic has a valid span, and formatting is idempotent.
 pub fn scenario(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(&data[..data.len().min(LONGEST_TEXT)]) else { return };
     let parsed = parse(text);
@@ -24,8 +24,8 @@ pub fn scenario(data: &[u8]) {
     let _ = (marks(text), completions(text, 1, 1));
 }
 
-/// Commands, seeks and steps back on a session: nothing panics, and a replay of what the session
-/// kept has the same hash and the same state, at the end and on the way.
+/// Checks a session under commands (also between two events), seeks and steps back: nothing panics,
+/// and a replay of its journal has the same hash and state, midway and at the end.
 pub fn session(data: &[u8]) {
     let mut bytes = Bytes::of(data);
     let (live, middle) = drive(&mut bytes);

@@ -1,5 +1,11 @@
-//! Where every stored message is, counted from the world: the offsets that brokers have recorded,
-//! what consumers hold, copies on their way. What is finished comes from the shadow model.
+//! Locates every stored message from the world's state: consumer offsets, consumer caches and
+//! pending retry copies. The shadow model says which messages are finished.
+//!
+//! Invariants, for every consumer group and across crashes, restarts and resets:
+//! - stored = acknowledged + dead-lettered + skipped + in flight + waiting ([`count`]);
+//! - a consumer offset never passes a message that is neither finished nor due for redelivery
+//!   ([`Offsets`]);
+//! - a POP skips only queues that have nothing for it ([`passes_over`]).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,13 +17,13 @@ use lockstep_sim::world::World;
 
 use super::shadow::Shadow;
 
-/// How many messages of a consumer group are where.
+/// Message counts of a consumer group by state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Count {
     pub stored: usize,
     pub acknowledged: usize,
     pub dead: usize,
-    /// Never to be seen: deleted, reset over, before the group's beginning.
+    /// Skipped: deleted, passed by a reset, or before the group's start offset.
     pub passed: usize,
     pub in_flight: usize,
     pub waiting: usize,
@@ -32,7 +38,7 @@ fn committed(world: &World, group: GroupId, queue: MessageQueue) -> i64 {
     broker.offsets.get(&(group, queue)).copied().unwrap_or(0)
 }
 
-/// Whether a topic brings messages back to a group.
+/// Whether the topic redelivers messages to the group.
 fn returns(world: &World, group: GroupId, topic: TopicId) -> bool {
     match world.shared.names.topics[topic.index()].usage {
         TopicUse::Retry(of) | TopicUse::PopRetry(of, _) => of == group,
@@ -54,7 +60,7 @@ pub fn scheduled(broker: &Broker) -> usize {
     under_levels + broker.delay.wheel.values().map(Vec::len).sum::<usize>()
 }
 
-/// Whether a copy of a message is on its way back to a group, or an open checkpoint will make one.
+/// Whether a retry copy of the message is pending, or an open checkpoint will create one.
 fn comes_back(world: &World, group: GroupId, msg: MsgId) -> bool {
     world.brokers.iter().any(|broker| {
         let here = |topic, id| MessageQueue { topic, broker: broker.id, id };
@@ -73,9 +79,8 @@ fn comes_back(world: &World, group: GroupId, msg: MsgId) -> bool {
     })
 }
 
-/// Whether a copy that was to come back to a group is gone without a trace in its offsets: it was lost
-/// with the power or with its segment, or it stands in a queue of the retry topic whose tail was lost,
-/// where consumers that stay up go on behind it (§11.4, §3.2).
+/// Whether a retry copy was lost without affecting the group's offsets: in a power loss, with its
+/// deleted segment, or in a retry queue that lost its tail while its consumers kept their offsets.
 fn copy_is_lost(world: &World, shadow: &Shadow, group: GroupId, msg: MsgId) -> bool {
     let stands = |queue: &MessageQueue| {
         let list = shadow.queues.get(queue);
@@ -109,7 +114,7 @@ fn held(world: &World, group: GroupId, queue: MessageQueue) -> BTreeSet<i64> {
 /// Counts the messages of a group, queue by queue.
 ///
 /// # Errors
-/// A message that is nowhere.
+/// A message cannot be located.
 pub fn count(world: &World, shadow: &Shadow, group: GroupId) -> Result<Count, String> {
     let mut count = Count::default();
     for (queue, list) in shadow.queues.iter().filter(|(queue, _)| user(world, **queue)) {
@@ -139,8 +144,8 @@ pub fn count(world: &World, shadow: &Shadow, group: GroupId) -> Result<Count, St
     }
 }
 
-/// What a POP passes over has nothing for it: it would begin at the queue's end, and no message of the
-/// queue is on its way.
+/// Checks that a queue skipped by POP is empty for it: the POP would start at the end, and no
+/// message of the queue is pending.
 fn passes_over(
     broker: &Broker,
     group: GroupId,
@@ -156,15 +161,14 @@ fn passes_over(
     }
 }
 
-/// Recorded offsets as they were after the last event.
+/// Consumer offsets after the previous event.
 #[derive(Default)]
 pub struct Offsets(BTreeMap<(BrokerId, GroupId, MessageQueue), i64>);
 
 impl Offsets {
-    /// Offsets that were recorded since never pass a message that is neither finished nor on its way
-    /// back. Two exceptions have names: the copy that was to bring it back is lost, and the consumer
-    /// goes on as if it were there (`copy_is_lost`); an acknowledgement that finds no record of its
-    /// delivery commits the offset behind its own (§6.4), which `unrecorded` counts.
+    /// Checks that no new offset passes a message that is neither finished nor due for redelivery.
+    /// There are two exceptions: the retry copy was lost (`copy_is_lost`), or an acknowledgement
+    /// found no delivery record and committed the next offset (counted in `unrecorded`).
     pub fn check(
         &mut self,
         world: &World,

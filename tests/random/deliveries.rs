@@ -1,5 +1,4 @@
-//! Who holds which delivery by POP (§6.4): what is delivered again overtakes what was delivered
-//! before.
+//! Tracks which consumer holds which POP delivery. A redelivery supersedes earlier deliveries.
 
 use std::collections::BTreeMap;
 
@@ -14,13 +13,13 @@ struct Pop {
     event: u32,
 }
 
-/// Of one queue in one consumer group.
+/// Deliveries of one queue to one consumer group.
 #[derive(Default)]
 struct Queue {
     pops: Vec<Pop>,
-    /// The event of the POP that a consumer has an offset from.
+    /// Event number of the POP that gave a consumer an offset.
     held: BTreeMap<(ClientId, u32), u32>,
-    /// A reset was taken up: whatever was delivered before does not count.
+    /// Event at which a reset took effect; earlier deliveries do not count.
     reset_event: u32,
 }
 
@@ -28,8 +27,8 @@ struct Queue {
 pub struct Deliveries(BTreeMap<(GroupId, MessageQueue), Queue>);
 
 impl Deliveries {
-    /// A fact of an event at an instant. `popped_ms` tells when a consumer's newest delivery of an
-    /// offset was popped.
+    /// Records a fact. `popped_ms` returns the POP time of a consumer's latest delivery of an
+    /// offset.
     pub fn observe(
         &mut self,
         (event, at_ms): (u32, Ms),
@@ -56,7 +55,8 @@ impl Deliveries {
         }
     }
 
-    /// Whether what a consumer has was overtaken by a later delivery of an offset that it blocks.
+    /// Whether the consumer's delivery was superseded by a later delivery of an offset that it
+    /// blocks.
     pub fn is_overtaken(
         &self,
         place: (GroupId, MessageQueue),

@@ -1,30 +1,30 @@
-//! How consumer groups read, and how their messages end.
+//! Consumption semantics of a consumer group and the expected outcome of its messages.
 
-/// How a consumer group reads (§0, §6.5, §6.10).
+/// Consumption semantics of a consumer group.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Habits {
     /// Its application gets messages in stored order.
     pub in_order: bool,
-    /// By POP: nobody owns a queue.
+    /// Consumes by POP, so no consumer owns a queue.
     pub by_pop: bool,
-    /// Message groups of one queue run side by side.
+    /// Message groups of one queue are handled in parallel.
     pub groups_apart: bool,
-    /// What is in flight blocks only its message group (the articles' model).
+    /// A message in flight blocks only its message group (the articles' model).
     pub blocks_groups: bool,
-    /// A failed message comes back as a copy elsewhere.
+    /// A failed message is redelivered as a copy in another topic.
     pub copies: bool,
-    /// 5.0.0: nothing is committed before the whole batch is acknowledged (§6.4).
+    /// 5.0.0: nothing is committed until the whole batch is acknowledged.
     pub whole_batch: bool,
 }
 
-/// How a message ends.
+/// Final outcome of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
     Acknowledged,
     Dead,
 }
 
-/// The first `failing` attempts at a message fail, and `limit` repeats are allowed (§5.4, §5.6, §6.5).
+/// Outcome when the first `failing` attempts fail and `limit` retries are allowed.
 pub fn fate(failing: u32, limit: u32) -> Fate {
     match failing > limit {
         true => Fate::Dead,

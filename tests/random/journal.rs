@@ -1,4 +1,4 @@
-//! A plan as commands.
+//! Converts a plan to commands.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
@@ -12,7 +12,7 @@ use lockstep_sim::rules::message_type::TopicType;
 
 use super::plan::{counts_batches, Fault, Hand, Kind, Plan, Stack, Team, FAULTS_END_MS, SERIES};
 
-/// Everything is whole again.
+/// Time by which all faults are healed.
 pub const HEALED_MS: Ms = FAULTS_END_MS + 100_000;
 /// The consumer groups.
 pub const TEAMS: [&str; 2] = ["g", "h"];
@@ -24,7 +24,7 @@ fn own(text: &str) -> String {
     text.to_owned()
 }
 
-/// Name of a team's consumer.
+/// Name of a consumer of a group.
 fn consumer(team: usize, number: usize) -> String {
     format!("{}{number}", TEAMS[team])
 }
@@ -124,7 +124,7 @@ fn declare(plan: &Plan) -> Vec<Command> {
 }
 
 fn send(plan: &Plan, send: &super::plan::Send, numbers: &mut [u32]) -> Vec<Command> {
-    // What the 5.x path refuses for a FIFO topic goes through a classic producer.
+    // Messages that the 5.x path refuses for a FIFO topic go through a classic producer.
     let producer = || own(if matches!(send.kind, Kind::Plain) { "p1" } else { "p2" });
     let mut specs = Vec::new();
     for _ in 0..send.count {
@@ -133,7 +133,7 @@ fn send(plan: &Plan, send: &super::plan::Send, numbers: &mut [u32]) -> Vec<Comma
         spec.body_bytes = 100 + (plan.seed % 7) as u32 * 50;
         match send.kind {
             Kind::Level(level) => spec.delay_level = level,
-            // Arbitrary times are 5.x's; before that such a message would wait for ever.
+            // Timer messages need 5.x; before that they would wait forever.
             Kind::Timer(ms) if plan.model != "4.9" => spec.timer_delay_ms = ms,
             Kind::Plain | Kind::Timer(_) | Kind::Transaction { .. } => {}
         }
@@ -149,7 +149,7 @@ fn send(plan: &Plan, send: &super::plan::Send, numbers: &mut [u32]) -> Vec<Comma
             every_ms,
         }];
     };
-    // A check may come before the local transaction has decided; it answers the same.
+    // A check may arrive before the local transaction has decided; it gives the same answer.
     let check = if decision == Decision::Unknown { check } else { decision };
     let script = TransactionScript { after_ms, decision, checks: vec![check] };
     let half = |message| {
@@ -165,7 +165,7 @@ fn sent(plan: &Plan, series: usize) -> u32 {
     of_series.map(|send| u32::from(send.count)).sum()
 }
 
-/// Commands of a fault, with their instants.
+/// The timed commands of a fault.
 fn happen(plan: &Plan, at_ms: Ms, fault: &Fault) -> Vec<(Ms, Command)> {
     let team = |t: &usize| *t % plan.teams.len();
     let name = |t: &usize, c: &usize| consumer(team(t), *c % plan.teams[team(t)].consumers);
@@ -190,7 +190,7 @@ fn happen(plan: &Plan, at_ms: Ms, fault: &Fault) -> Vec<(Ms, Command)> {
             (at_ms + ms, Command::ResumeConsumer { name: name(t, c) }),
         ],
         Fault::Start(t, c) => {
-            // One more than there are from the beginning.
+            // One more than exist at the start.
             let t = team(t);
             let number = *c % (plan.teams[t].consumers + 1);
             once(start(consumer(t, number), plan, &plan.teams[t], TEAMS[t], false))
@@ -268,7 +268,7 @@ fn starts(command: &Command, who: &str) -> bool {
     }
 }
 
-/// The run's commands by instant.
+/// The run's commands in time order.
 pub fn journal(plan: &Plan) -> Vec<(Ms, Command)> {
     let mut list: Vec<(Ms, Command)> = declare(plan).into_iter().map(|c| (0, c)).collect();
     let mut numbers = [0; SERIES.len()];
@@ -278,15 +278,15 @@ pub fn journal(plan: &Plan) -> Vec<(Ms, Command)> {
     for (at_ms, fault) in &plan.faults {
         list.extend(happen(plan, *at_ms, fault));
     }
-    // Every queue can be read again, and somebody is there to the end.
+    // Make every queue readable again and keep one consumer running to the end.
     let most = 5.max(plan.queues);
     list.push((
         HEALED_MS,
         Command::UpdateTopic { name: own(TOPIC), read_queues: most, write_queues: most },
     ));
     for (number, (team, group)) in plan.teams.iter().zip(TEAMS).enumerate() {
-        // What a gRPC client never got because the answer was lost is renewed for it for three hours
-        // (§11.7): its end gives it back.
+        // A delivery whose response was lost is renewed for three hours; ending the client releases
+        // it.
         if team.stack.is_grpc() {
             let names = (0..=team.consumers).map(|i| consumer(number, i));
             let known = names.filter(|name| list.iter().any(|(_, c)| starts(c, name)));
@@ -301,8 +301,8 @@ pub fn journal(plan: &Plan) -> Vec<(Ms, Command)> {
     list
 }
 
-/// A text cannot ask for the reset of a queue that there is not at that instant, and a run that fails
-/// is written as a text.
+/// Drops resets of queues that do not exist at that time. The scenario language cannot express
+/// them, and a failing run is printed as a scenario.
 fn drop_resets_of_nothing(list: &mut Vec<(Ms, Command)>) {
     let mut queues = 0;
     list.retain(|(_, command)| match command {

@@ -1,4 +1,5 @@
-//! One run, and what is expected of it.
+//! Plays one plan and checks it. Every message ends as the listener script predicts, and a healed
+//! run comes to rest with every consumer offset at the end of its queue.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,13 +22,13 @@ use super::owners::{Client, Owners, Window};
 use super::plan::{Fault, Kind, Plan, Stack, Team, SERIES};
 use super::shadow::Shadow;
 
-/// A run is at rest long before this instant, and then it ends: the last SimpleConsumer alone may
-/// block a queue for ten minutes with each failure of each message.
+/// Time limit, long after a run normally comes to rest. The last `SimpleConsumer` alone can block a
+/// queue for ten minutes for each failure of each message.
 pub const END_MS: Ms = 12 * 3_600_000;
-/// Events between two counts of where everything is.
+/// Number of events between two message counts.
 const COUNT_EVERY: u32 = 256;
 
-/// How often the exceptions that the reference names were needed.
+/// How often each documented exception applied.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Story {
     pub windows: BTreeMap<Window, u32>,
@@ -67,7 +68,7 @@ struct Run<'a> {
 /// Plays a plan.
 ///
 /// # Errors
-/// What is not as promised, with the instant.
+/// The violated property and its time.
 pub fn judge(plan: &Plan) -> Result<Story, String> {
     let model = Model::named(plan.model).ok_or("no such model")?;
     let mut world = World::new(plan.seed, model.clone());
@@ -182,7 +183,8 @@ impl Run<'_> {
         }
     }
 
-    /// The core's own checks see the same overlaps, and no broken order where none can be.
+    /// Checks that the simulation's monitor sees the same overlaps and no impossible order
+    /// violation.
     fn compare_checks(&mut self) -> Result<(), String> {
         let violations = self.checks.violations();
         if violations.len() == self.judged {
@@ -198,7 +200,7 @@ impl Run<'_> {
             let promised = self.shadow.habits[violation.group.index()].in_order;
             let stale =
                 overlap(&violation.broken) || stack.is_grpc() && self.shadow.stale_starts > 0;
-            // Handled, but the acknowledgement failed: the check waits for the latter.
+            // Handled, but the acknowledgement failed; the monitor waits for the acknowledgement.
             let handled = match violation.broken {
                 ViolationKind::Order { earlier, .. } => {
                     self.handled.contains(&(violation.group, earlier))
@@ -213,7 +215,7 @@ impl Run<'_> {
         Ok(())
     }
 
-    /// Message groups stay in their queues, and nothing is passed over.
+    /// Whether message groups stay in their queues and nothing is skipped.
     fn is_steady(&self) -> bool {
         !self.plan.faults.iter().any(|(_, fault)| {
             use Fault::{Broker, Disk, Queues, ResetLatest, ResetQueue, ResetTo};
@@ -224,8 +226,8 @@ impl Run<'_> {
         }) && self.plan.sends.iter().all(|send| matches!(send.kind, Kind::Plain))
     }
 
-    /// Counts every group's messages. What is left to do: messages in flight or waiting, here or under
-    /// delay levels, undecided transactions, offsets that are not recorded yet.
+    /// Counts every group's messages and returns the outstanding work: messages in flight, waiting
+    /// or delayed, undecided transactions, and uncommitted offsets.
     fn count_all(&self) -> Result<Option<String>, String> {
         let mut left = None;
         for group in 0..self.plan.teams.len() as u16 {
@@ -256,7 +258,7 @@ impl Run<'_> {
         Ok(left)
     }
 
-    /// What holds when nothing is left to do.
+    /// Checks the final state.
     fn at_rest(&self) -> Result<(), String> {
         for (queue, list) in &self.shadow.queues {
             let user = self.world.shared.names.topics[queue.topic.index()].usage == TopicUse::User;
@@ -264,11 +266,11 @@ impl Run<'_> {
                 (0..self.plan.teams.len()).try_for_each(|team| self.fate(team, *msg))?;
             }
         }
-        // A producer that was not told that its half message is stored decides nothing.
+        // A producer that got no confirmation of its half message makes no decision.
         self.sent.iter().try_for_each(|msg| self.stored(*msg))
     }
 
-    /// How a message ended: as the shadow model foretells by the listener's script alone.
+    /// Checks a message's outcome against the one predicted from the listener script.
     fn fate(&self, number: usize, msg: MsgId) -> Result<(), String> {
         let (group, team) = (GroupId(number as u16), &self.plan.teams[number]);
         let message = self.world.shared.message(msg);
@@ -287,7 +289,7 @@ impl Run<'_> {
         let told = fate(failing, limit);
         let dead = self.shadow.dead.contains(&(group, msg));
         let done = self.shadow.finished.contains(&(group, msg));
-        // Up to 5.1.0 an exhausted ordered message goes to the retry topic (§5.4).
+        // Up to 5.1.0 an exhausted ordered message goes to the retry topic.
         let old = team.stack == Stack::Orderly && Version(5, 0, 0) <= model.version;
         let old = old && model.version < Version(5, 1, 1);
         let by_hand = matches!(team.stack, Stack::SimpleByHand | Stack::SimpleLoop);
@@ -296,7 +298,7 @@ impl Run<'_> {
         if by_hand || old || batches || team.stack == Stack::FreePush {
             return Ok(());
         }
-        // §5.4: in 4.x a send-back that ends as a normal send (§11.8) is given up one attempt early.
+        // In 4.x a send-back that falls back to a normal send is dead-lettered one attempt early.
         let early = team.stack == Stack::Concurrent && model.version < Version(5, 0, 0);
         let early = early && failing == limit && self.is_lossy();
         let wrong = match told {
@@ -309,7 +311,7 @@ impl Run<'_> {
         }
     }
 
-    /// Requests or answers may have been lost.
+    /// Whether requests or responses may have been lost.
     fn is_lossy(&self) -> bool {
         let mild = |fault: &Fault| {
             use Fault::{Hand, Pause, Queues, ResetLatest, ResetQueue, ResetTo, Start};
@@ -327,7 +329,7 @@ impl Run<'_> {
         !self.plan.faults.iter().all(|(_, fault)| mild(fault))
     }
 
-    /// What was sent is stored, unless its transaction was rolled back: then it never is (§11.11).
+    /// Checks that every sent message is stored, except that a rolled-back one never is.
     fn stored(&self, msg: MsgId) -> Result<(), String> {
         let message = self.world.shared.message(msg);
         let series = &self.world.shared.names.series[message.series.index()].name;

@@ -1,10 +1,12 @@
-//! Random topologies, loads and faults on both stacks: whatever happens, what the setting promises
-//! is kept. After every event the shadow model (`shadow.rs`), the owners of queues (`owners.rs`) and
-//! the recorded offsets are checked, and now and then where every message is (`census.rs`). A failure
-//! shrinks and is printed, and written, as a scenario.
+//! Property tests with random topologies, loads and faults, for classic and gRPC consumers: every
+//! guarantee that the configuration provides holds.
 //!
-//! `LOCKSTEP_RANDOM_RUNS` sets the number of runs, `LOCKSTEP_RANDOM_SEED` draws others, and with
-//! `LOCKSTEP_SOAK_MINUTES` fresh ones follow each other for so long (`cargo xtask soak`).
+//! After every event the shadow model (`shadow.rs`), queue ownership (`owners.rs`) and consumer
+//! offsets are checked, and periodically the location of every message (`census.rs`). A failing run
+//! is shrunk, printed and saved as a scenario.
+//!
+//! `LOCKSTEP_RANDOM_RUNS` sets the number of runs and `LOCKSTEP_RANDOM_SEED` the seed.
+//! `LOCKSTEP_SOAK_MINUTES` keeps drawing new runs for that long (`cargo xtask soak`).
 #![cfg(not(target_arch = "wasm32"))]
 #![allow(clippy::unwrap_used, clippy::print_stderr, reason = "a test may fail, and tell")]
 
@@ -26,9 +28,9 @@ use plan::{plan, Plan, Stack};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestError, TestRng, TestRunner};
 
-/// Runs of `cargo test`, all tests together.
+/// Default number of runs, over all tests.
 const RUNS: u32 = 1_000;
-/// Runs of a soak between two looks at the clock.
+/// Number of runs between two clock checks in a soak.
 const ROUND: u32 = 50;
 
 /// The run as a scenario.
@@ -46,7 +48,7 @@ fn variable(name: &str) -> Option<u64> {
     std::env::var(name).ok()?.parse().ok()
 }
 
-/// Runs plans that are drawn from a seed; the failure is the shrunken plan with what is wrong.
+/// Runs plans drawn from a seed. A failure carries the shrunk plan and the error.
 fn round(stacks: &'static [Stack], runs: u32, seed: u64) {
     let config = Config { cases: runs, failure_persistence: None, ..Config::default() };
     let mut bytes = [0; 32];
@@ -69,7 +71,7 @@ fn round(stacks: &'static [Stack], runs: u32, seed: u64) {
     panic!("LOCKSTEP_RANDOM_SEED={seed}: {reason}\n{plan:#?}\n--- {place} ---\n{text}");
 }
 
-/// Tells how often the reference's exceptions were needed.
+/// Prints how often each documented exception applied.
 fn tell(stories: &[judge::Story]) {
     let mut windows = BTreeMap::new();
     for (window, count) in stories.iter().flat_map(|story| &story.windows) {
@@ -85,7 +87,7 @@ fn tell(stories: &[judge::Story]) {
     );
 }
 
-/// A quarter of the runs, or rounds until a soak is over.
+/// Plays a quarter of the runs, or repeats rounds until the soak ends.
 fn explore(stacks: &'static [Stack]) {
     let runs = variable("LOCKSTEP_RANDOM_RUNS").map_or(RUNS, |n| n.min(1 << 30) as u32);
     let Some(minutes) = variable("LOCKSTEP_SOAK_MINUTES") else {
@@ -107,22 +109,22 @@ fn explore(stacks: &'static [Stack]) {
 }
 
 #[test]
-fn classic_ordered_consumers_keep_their_promises() {
+fn classic_orderly_consumers_keep_their_guarantees() {
     explore(&[Stack::Orderly]);
 }
 
 #[test]
-fn ordered_grpc_consumers_keep_their_promises() {
+fn ordered_grpc_consumers_keep_their_guarantees() {
     explore(&[Stack::FifoPush, Stack::Accelerated, Stack::SimpleLoop, Stack::SimpleByHand]);
 }
 
 #[test]
-fn consumers_without_order_lose_nothing() {
+fn unordered_consumers_lose_nothing() {
     explore(&[Stack::Concurrent, Stack::FreePush]);
 }
 
 #[test]
-fn all_kinds_of_consumers_live_together() {
+fn mixed_consumer_groups_keep_their_guarantees() {
     explore(&[
         Stack::Orderly,
         Stack::Concurrent,
@@ -137,9 +139,9 @@ fn all_kinds_of_consumers_live_together() {
 proptest! {
     #![proptest_config(Config { cases: 200, failure_persistence: None, ..Config::default() })]
 
-    /// What a failure prints plays the very run that failed.
+    /// The scenario printed for a failure reproduces the failing run.
     #[test]
-    fn a_printed_run_is_the_run(plan in plan(&[Stack::Orderly, Stack::FreePush, Stack::SimpleByHand])) {
+    fn printed_scenario_reproduces_the_run(plan in plan(&[Stack::Orderly, Stack::FreePush, Stack::SimpleByHand])) {
         let text = scenario(&plan);
         let program = load(&text).map_err(|e| TestCaseError::fail(format!("{e:?}\n{text}")))?;
         prop_assert_eq!(program.seed, plan.seed);

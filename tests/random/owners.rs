@@ -1,6 +1,8 @@
-//! At most one consumer of an ordered group handles messages of a queue, except in the windows that
-//! the reference names. An overlap is excused only when the right of one of the two had ended in one
-//! of these ways during its call, or was no longer known to have ended when the call began.
+//! At most one consumer of an ordered group handles a queue at a time, except in the named windows
+//! below. The simulation's own monitor has to see the same overlaps.
+//!
+//! An overlap is excused only if one consumer's ownership ended in one of these ways during its
+//! call, or had ended without its knowledge when the call began.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,35 +10,35 @@ use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, Msg
 use lockstep_sim::protocol::fact::{DropReason, Fact, GrantKind, StopKind};
 use lockstep_sim::protocol::pop::PopFact;
 
-/// A named window.
+/// A situation in which RocketMQ allows two owners.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Window {
-    /// §5.5, 5.2.0+: the old owner unlocks although its listener runs.
+    /// 5.2.0+: the old owner unlocks although its listener is running.
     ForcedUnlock,
-    /// §5.2, §5.5: the lease ran out, more than 60 s after the last renewal, while the listener ran.
+    /// The lease expired, more than 60 s after the last renewal, while the listener was running.
     LeaseOver,
-    /// §11.4: a clean stop does not wait for the listener.
+    /// A clean stop does not wait for the listener.
     CleanStop,
-    /// §11.4: a restarted broker has no locks; the old owner trusts its own flag for 30 s.
+    /// A restarted broker has no locks; the old owner trusts its own flag for 30 s.
     BrokerRestart,
-    /// §5.5 step 4, 4.x to 5.1.4: a delayed unlock removes a lock that is in use again.
+    /// 4.x to 5.1.4: a delayed unlock removes a lock that is in use again.
     DelayedUnlock,
-    /// §3.5, §3.7: a queue whose offset was corrected or reset is forgotten although its listener runs;
-    /// once it is taken in again, its hand-over waits for the listener of the new entry only (§5.5).
+    /// A queue whose offset was corrected or reset is dropped while its listener is running. After
+    /// it is added again, a handover waits only for the new entry's listener.
     Corrected,
-    /// §5.2: a client dates its lock from when it reads the answer (`RebalanceImpl.lockAll` sets
-    /// `lastLockTimestamp` behind the call), the broker from when it grants it. An answer that comes while
-    /// the process stands still is read when it goes on, and trusted for 30 s from then.
+    /// The client dates its lock from reading the response (`RebalanceImpl.lockAll` sets
+    /// `lastLockTimestamp` after the call), the broker from granting it. A response that arrives
+    /// during a hang is read on resuming and trusted for 30 s from then.
     LateAnswer,
-    /// A wall clock was set: the 30 s of the client and the 60 s of the broker do not fit together.
+    /// A wall clock was changed, so the client's 30 s and the broker's 60 s no longer line up.
     Clock,
-    /// §6.4, §11.7: a POP consumer goes on with what was delivered again meanwhile.
+    /// A POP consumer keeps handling a message that has been redelivered.
     Overtaken,
 }
 
 /// How long a client trusts its lock (`rocketmq.client.rebalance.lockMaxLiveTime`).
 const TRUST_MS: Ms = 30_000;
-/// How often it renews it.
+/// Interval between lock renewals.
 const RENEWAL_MS: Ms = 20_000;
 
 #[derive(Clone, Copy, Debug)]
@@ -54,28 +56,28 @@ pub struct Owners {
     restarts: BTreeMap<BrokerId, Ms>,
     /// When the broker last gave or renewed a lock.
     granted: BTreeMap<(ClientId, MessageQueue), Ms>,
-    /// Locks whose answer comes while the client stands still, and when it reads it.
+    /// Locks whose response arrives while the client hangs, and the time it reads them.
     late: BTreeMap<(ClientId, MessageQueue), Option<Ms>>,
-    /// How long a packet is under way.
+    /// Network latency.
     latency_ms: Ms,
     /// Process-queue tables.
     held: BTreeSet<(ClientId, MessageQueue)>,
     released: BTreeMap<(ClientId, MessageQueue), Ms>,
-    /// Dropped for another offset, and not taken in again yet.
+    /// Dropped after an offset change and not yet added again.
     corrected: BTreeSet<(ClientId, MessageQueue)>,
     clocks: Vec<Party>,
-    /// Overlaps, as the core's check counts them.
+    /// Overlaps as the simulation's monitor counts them.
     pub overlaps: usize,
     pub excused: BTreeMap<Window, u32>,
 }
 
-/// What is asked about a client.
+/// Properties of a client.
 pub struct Client {
     pub group: GroupId,
     pub grpc: bool,
-    /// The core's check looks at it.
+    /// The simulation's monitor checks it.
     pub checked: bool,
-    /// Only one of its group may work on a queue.
+    /// Only one member of its group may handle a queue.
     pub alone: bool,
 }
 
@@ -125,7 +127,7 @@ impl Owners {
             Fact::QueueDropped { client, queue, reason: DropReason::OffsetIllegal } => {
                 self.corrected.insert((client, queue));
             }
-            // Also what was dropped before and waits for its listener.
+            // Includes queues that were dropped earlier and wait for their listener.
             Fact::ResetReceived { client, topic, .. } => {
                 let of_topic =
                     |(c, queue): &&(ClientId, MessageQueue)| *c == client && queue.topic == topic;
@@ -140,7 +142,7 @@ impl Owners {
             Fact::QueueRemoved { client, queue, forced: false } => {
                 self.held.remove(&(client, queue));
             }
-            // Whoever gives a queue away forgets it first: this one has taken it back meanwhile.
+            // A consumer drops a queue before unlocking it, so this one has added it again.
             Fact::LockReleased { client, queue, .. } if self.held.contains(&(client, queue)) => {
                 self.released.insert((client, queue), now_ms);
             }
@@ -178,7 +180,7 @@ impl Owners {
         Ok(())
     }
 
-    /// The right of a client to its calls ends in a named way.
+    /// Marks the client's running calls as being in a window.
     fn end(&mut self, client: ClientId, queue: impl Fn(MessageQueue) -> bool, how: Window) {
         for ((_, of), calls) in &mut self.calls {
             let mine = calls.iter_mut().filter(|call| call.client == client && queue(*of));
@@ -186,7 +188,7 @@ impl Owners {
         }
     }
 
-    /// In which window a call runs.
+    /// The window that a call runs in.
     fn window(&self, queue: MessageQueue, call: &Call) -> Option<Window> {
         let soon = |at: Option<&Ms>, ms: Ms| at.is_some_and(|at| call.since_ms <= at + ms);
         let jumped = |party| self.clocks.contains(&party);
@@ -205,7 +207,7 @@ impl Owners {
         }
     }
 
-    /// A call runs from now on: who else is at work?
+    /// Checks a starting call against the other running calls.
     fn meet(&mut self, of: &Client, queue: MessageQueue, call: &Call) -> Result<(), String> {
         let others = self.calls.get(&(of.group, queue)).map_or(&[][..], Vec::as_slice);
         let at_work = |c: &&Call| c.client != call.client && !self.hanging.contains(&c.client);

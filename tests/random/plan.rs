@@ -1,11 +1,11 @@
-//! What a random run is made of, and how it is drawn.
+//! The contents of a random run and the strategies that generate it.
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::event::PacketKind;
 use lockstep_sim::protocol::fact::{BrokerStop, Decision, StopKind};
 use proptest::prelude::*;
 
-/// How a consumer group consumes.
+/// Client type and listener of a consumer group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stack {
     /// Classic, `MessageListenerOrderly`.
@@ -16,7 +16,7 @@ pub enum Stack {
     FifoPush,
     /// The same with the FIFO accelerator.
     Accelerated,
-    /// gRPC push consumers of a group without order.
+    /// gRPC push consumers of an unordered group.
     FreePush,
     /// Simple consumers of an ordered group, in a loop.
     SimpleLoop,
@@ -25,7 +25,7 @@ pub enum Stack {
 }
 
 impl Stack {
-    /// Whether its consumers speak gRPC.
+    /// Whether its consumers use gRPC.
     pub fn is_grpc(self) -> bool {
         !matches!(self, Self::Orderly | Self::Concurrent)
     }
@@ -50,7 +50,7 @@ pub struct Team {
     pub invisible_ms: Ms,
 }
 
-/// What kind of messages a send has.
+/// The message type of a send.
 #[derive(Clone, Copy, Debug)]
 pub enum Kind {
     Plain,
@@ -59,7 +59,7 @@ pub enum Kind {
     Transaction { decision: Decision, check: Decision, after_ms: Ms },
 }
 
-/// A send: so many messages of a series.
+/// A send of several messages of one series.
 #[derive(Clone, Debug)]
 pub struct Send {
     pub at_ms: Ms,
@@ -68,7 +68,7 @@ pub struct Send {
     pub kind: Kind,
 }
 
-/// What a consumer that is called by hand does.
+/// An action of a manually driven consumer.
 #[derive(Clone, Debug)]
 pub enum Hand {
     Receive(u32, Ms),
@@ -77,7 +77,7 @@ pub enum Hand {
     Change(usize, u32, Ms),
 }
 
-/// Something that goes wrong, or that somebody does. Consumers are chosen by team and number.
+/// A fault or an operator action. Consumers are identified by group and number.
 #[derive(Clone, Debug)]
 pub enum Fault {
     Stop(usize, usize, StopKind),
@@ -106,7 +106,7 @@ pub struct Plan {
     pub model: &'static str,
     pub queues: u16,
     pub two_brokers: bool,
-    /// Producers choose as the 5.x path does, else by `SelectMessageQueueByHash`.
+    /// Producers select queues as the 5.x path does; otherwise by `SelectMessageQueueByHash`.
     pub by_proxy: bool,
     pub latency_ms: Ms,
     pub small_segments: bool,
@@ -121,7 +121,7 @@ pub struct Plan {
 pub const SERIES: [&str; 5] = ["A", "B", "C", "D", "E"];
 /// Faults begin before this instant.
 pub const FAULTS_END_MS: Ms = 120_000;
-/// Longest span of a fault.
+/// Maximum duration of a fault.
 const LONGEST_MS: Ms = 90_000;
 
 /// 4.9 has classic consumers only.
@@ -137,16 +137,15 @@ fn goes_round(model: &str) -> bool {
     matches!(model, "5.0.0" | "5.1.0")
 }
 
-/// 5.0.0 counts deliveries of a batch, and from the beginning when another is taken (§6.4). What a
-/// batch holds depends on the queues that are free, so a message in batches that differ may fail its
-/// first attempts for ever.
+/// 5.0.0 counts deliveries per batch and restarts the count for a different batch. A batch depends
+/// on which queues are free, so a message may repeat its first attempts forever.
 pub fn counts_batches(model: &str) -> bool {
     model == "5.0.0"
 }
 
-/// Longest times to handle a message, the certain part and the rest. In 5.0.0 a renewal does not
-/// lengthen the block: a batch of a push consumer that is not through in a minute begins anew for ever
-/// (§6.4, §6.5), so 32 messages have to be.
+/// Maximum handling times: the fixed part and the rest. In 5.0.0 a renewal does not extend the
+/// block, so a push consumer's batch that takes over a minute restarts forever. 32 messages have to
+/// fit in that time.
 fn longest_handling_ms(model: &str, stack: Stack) -> (Ms, Ms) {
     match (model, stack) {
         ("5.0.0", Stack::FifoPush | Stack::Accelerated) => (600, 900),
@@ -171,8 +170,7 @@ fn team(model: &'static str, stacks: &'static [Stack]) -> impl Strategy<Value = 
                 consumers,
                 handle_ms: (least_ms, least_ms + more_ms),
                 batch,
-                // Up to 5.1.0 an exhausted ordered message goes round in the retry topic for ever
-                // (§5.4).
+                // Up to 5.1.0 an exhausted ordered message loops through the retry topic forever.
                 limit: if stack == Stack::Orderly && goes_round(model) { -1 } else { limit },
                 await_ms,
                 invisible_ms,
@@ -278,7 +276,7 @@ fn hands() -> impl Strategy<Value = Vec<(Ms, Fault)>> {
     prop::collection::vec(one.prop_map(|(at, t, c, hand)| (at, Fault::Hand(t, c, hand))), 10..60)
 }
 
-/// Any run with consumer groups of these stacks.
+/// Generates a run with consumer groups of these types.
 pub fn plan(stacks: &'static [Stack]) -> impl Strategy<Value = Plan> {
     let model = prop::sample::select(vec![
         "5.3",

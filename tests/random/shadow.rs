@@ -1,6 +1,8 @@
-//! The shadow model: what becomes of the messages of a queue in a consumer group. It is written from
-//! the reference (its sections stand beside the rules) and knows nothing of brokers and clients; it
-//! is told what is said to have happened, and answers what may not have.
+//! The shadow model: an independent account of each queue's messages in each consumer group. It
+//! sees only facts and rejects those that RocketMQ's rules forbid.
+//!
+//! Invariant: an ordered consumer starts a message only when all earlier ones in its queue are
+//! finished, unless its POP delivery was superseded by a later one.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +18,7 @@ use super::habits::Habits;
 #[derive(Clone, Copy, Default)]
 struct Place {
     begun_event: Option<u32>,
-    /// A listener succeeded, whether the broker knows or not.
+    /// A listener succeeded, whether or not the broker knows.
     handled: bool,
     done: bool,
 }
@@ -25,9 +27,9 @@ struct Place {
 #[derive(Default)]
 struct Reading {
     places: Vec<Place>,
-    /// Everything before is finished or passed over.
+    /// All earlier offsets are finished or skipped.
     front: usize,
-    /// Everything before is passed over.
+    /// All earlier offsets are skipped.
     passed: u32,
 }
 
@@ -37,12 +39,12 @@ pub struct Shadow {
     pub queues: BTreeMap<MessageQueue, Vec<MsgId>>,
     pub dead: BTreeSet<(GroupId, MsgId)>,
     pub stored: BTreeSet<MsgId>,
-    /// Queues whose tail a machine lost with its power (§11.4): offsets are assigned twice there, and
-    /// consumers that stay up know better than the broker. Nothing is promised for them.
+    /// Queues that lost their tail in a power failure. Offsets are reused there and running
+    /// consumers are ahead of the broker, so nothing is guaranteed.
     pub shaken: BTreeSet<MessageQueue>,
-    /// Messages that lost a copy that way, or by retention.
+    /// Messages that lost a copy in a power failure or to retention.
     pub lost: BTreeSet<MsgId>,
-    /// Starts out of order by a consumer whose delivery was overtaken (§6.4).
+    /// Out-of-order starts by a consumer whose delivery was superseded.
     pub stale_starts: u32,
     /// Acknowledged, wherever they were stored.
     pub finished: BTreeSet<(GroupId, MsgId)>,
@@ -52,7 +54,7 @@ pub struct Shadow {
 }
 
 impl Shadow {
-    /// Nothing has happened; consumer groups by their ids.
+    /// Creates an empty model; consumer groups are indexed by id.
     pub fn new(habits: Vec<Habits>) -> Self {
         Self { habits, ..Self::default() }
     }
@@ -64,7 +66,7 @@ impl Shadow {
         reading
     }
 
-    /// Whether nothing is left to do about an offset.
+    /// Whether the offset is finished or skipped.
     pub fn is_done(&self, group: GroupId, queue: MessageQueue, offset: u32) -> bool {
         let reading = self.readings.get(&(group, queue));
         let passed = reading.is_some_and(|r| offset < r.passed);
@@ -77,7 +79,7 @@ impl Shadow {
         passed || place.is_some_and(|place| place.done) || msg.is_some_and(elsewhere)
     }
 
-    /// The group will rightly never see what is, or will be, before an offset (§3.2, §3.4, §3.7).
+    /// Marks everything before an offset as legitimately skipped, including future messages.
     pub fn pass(&mut self, group: GroupId, queue: MessageQueue, before: u32) {
         let reading = self.reading(group, queue);
         reading.passed = reading.passed.max(before);
@@ -89,7 +91,7 @@ impl Shadow {
         places.get_mut(offset as usize).into_iter().for_each(|place| place.done = true);
     }
 
-    /// A fact of an event. `group` is the group of the client in it; `series` gives message groups.
+    /// Records a fact. `group` is the group of the fact's client; `series` returns message groups.
     pub fn observe(
         &mut self,
         event: u32,
@@ -102,7 +104,7 @@ impl Shadow {
                 self.stored.insert(msg);
                 let list = self.queues.entry(queue).or_default();
                 list.push(msg);
-                // §3.1: offsets are given one after the other.
+                // Offsets are assigned consecutively.
                 if offset as usize != list.len() - 1 {
                     return Err(format!("offset {offset} does not follow the one before"));
                 }
@@ -116,7 +118,8 @@ impl Shadow {
                     reading.front = reading.front.min(offset as usize);
                 }
             }
-            // §3.2: in a deleted segment, under a delay level say. §4.4: not put back in three tries.
+            // In a deleted segment, for example of a delay level, or not redelivered after three
+            // attempts.
             Fact::MessageDeleted { msg, .. } | Fact::WheelGaveUp { msg, .. } => {
                 self.lost.insert(msg);
             }
@@ -145,7 +148,7 @@ impl Shadow {
                     self.finish(group, queue, offset, msg);
                 }
             }
-            // §6.6: not handed on, whether it reaches the dead letters or not.
+            // Not passed to the consumer, whether or not it reaches the dead-letter queue.
             Fact::Pop(PopFact::DeadOnReceive { group, msg, .. }) => {
                 self.withheld.insert((group, msg));
             }
@@ -158,8 +161,8 @@ impl Shadow {
         Ok(())
     }
 
-    /// §5.3, §5.5 (c), §6.4: a message is begun for the first time only when all before it are
-    /// finished. A POP consumer whose delivery was overtaken by a later one may not know.
+    /// Checks that a message first starts only when all earlier ones are finished. A POP consumer
+    /// whose delivery was superseded is exempt.
     fn on_started(
         &mut self,
         event: u32,
@@ -182,7 +185,8 @@ impl Shadow {
         }
         self.reading(group, queue).front = front;
         let reading = &self.readings[&(group, queue)];
-        // Begun in one listener call; or, by POP, handled while the acknowledgement is on its way.
+        // Started in the same listener call or, with POP, handled while the acknowledgement is in
+        // transit.
         let fine = |at: u32| {
             let (place, key) = (reading.places[at as usize], (group, list[at as usize]));
             place.begun_event == Some(event)

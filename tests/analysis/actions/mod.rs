@@ -1,0 +1,5 @@
+//! Manual actions offered in the menus of the page.
+
+mod fixture;
+mod menus;
+mod recording;

@@ -1,0 +1,18 @@
+//! Diagnosis: the problems found in a whole run, with their evidence and fixes.
+
+mod completeness;
+mod config_history;
+mod dead_letters;
+mod evidence;
+mod handover;
+mod healthy_runs;
+mod lag;
+mod pop_consumers;
+mod queue_counts;
+mod queue_selection;
+mod resets;
+mod resumed_consumers;
+mod sends;
+mod stall_causes;
+mod stall_duration;
+mod symptoms;

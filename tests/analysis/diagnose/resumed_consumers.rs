@@ -1,0 +1,63 @@
+//! A consumer that resumes after a hang and works on another's queue or repeats finished messages.
+//! The invariant checks, guarantees and diagnosis all report it.
+
+use lockstep_analysis::diagnose::Problem;
+use lockstep_analysis::guarantee::verdicts;
+use lockstep_analysis::index::FactIndex;
+use lockstep_analysis::violation::violation_report;
+use lockstep_sim::monitor::guarantee::Guarantee;
+
+use crate::helpers::{find, findings, played, with};
+
+const BACK: &str = "\
+group billing reads orders orderly, handles in 1s
+consumer c1 in billing
+at 3s p1 sends A1..A60
+at 4500ms c1 hangs
+at 5s c2 joins billing
+at 150s c1 resumes
+run until 300s
+";
+
+#[test]
+fn resumed_call_on_a_reallocated_queue_is_a_second_owner_everywhere() {
+    let session = played(BACK);
+    let found = session.violations().len() as u32;
+    assert!(found > 0);
+    let all = verdicts(&session);
+    let owner = all.iter().find(|v| v.guarantee == Guarantee::OneOwner).unwrap();
+    assert_eq!(owner.breaches, found);
+    let first = owner.first.unwrap();
+    assert_eq!(session.world().shared.label(first.msg).to_string(), "A2");
+    let fact_index = FactIndex::of(session.facts());
+    let reported = violation_report(&session, &fact_index, &first).unwrap();
+    assert!(matches!(reported.problem, Some(Problem::TwoOwners { .. })), "{reported:?}");
+    let two = find(BACK, |f| matches!(f.problem, Problem::TwoOwners { .. }));
+    let [repair] = &two.repair[..] else { panic!("{two:?}") };
+    assert!(with(BACK, repair).violations().is_empty());
+}
+
+const TWICE: &str = "\
+topic orders FIFO 2 queues
+producer p1 to orders selects queue 1
+group billing reads orders orderly, handles in 1s
+consumer c1 in billing
+consumer c2 in billing
+at 3s p1 sends A1..A40
+at 10s c2 hangs
+at 190s c2 resumes
+run until 300s
+";
+
+#[test]
+fn duplicates_after_a_hang_are_diagnosed_with_the_offset_rollback() {
+    let again = |p: &Problem| matches!(p, Problem::Returned { messages: 30.., offset: true, .. });
+    let found = find(TWICE, |f| again(&f.problem));
+    let [repair] = &found.repair[..] else { panic!("{found:?}") };
+    let after = with(TWICE, repair);
+    let fact_index = FactIndex::of(after.facts());
+    assert_eq!(lockstep_analysis::diagnose::diagnose(&after, &fact_index, 300_000), []);
+    // A consumer that resumes before its queue is taken repeats nothing.
+    let short = TWICE.replace("at 190s", "at 15s");
+    assert!(!findings(&short).iter().any(|f| matches!(f.problem, Problem::Returned { .. })));
+}

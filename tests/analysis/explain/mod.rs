@@ -1,0 +1,32 @@
+//! Explanations: the reason, rule and causes reported for a message, queue or consumer.
+
+mod blocking;
+mod cached_messages;
+mod causes;
+mod clocks;
+mod consumer_groups;
+mod consumer_state;
+mod data_loss;
+mod deadlines;
+mod delay;
+mod discarded_results;
+mod disk_full;
+mod every_event;
+mod hung_consumers;
+mod lesson_questions;
+mod localization;
+mod locks;
+mod lost_packets;
+mod mixed_clients;
+mod pop_receives;
+mod refused_requests;
+mod retries;
+mod rules;
+mod secondary_reasons;
+mod simple_consumer;
+mod skipped_messages;
+mod stale_pop_state;
+mod subjects;
+mod threads;
+mod transactions;
+mod violations;

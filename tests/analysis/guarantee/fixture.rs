@@ -1,0 +1,20 @@
+//! Scenarios and helpers used by several test files in this folder.
+
+use lockstep_analysis::guarantee::{verdicts, Verdict};
+use lockstep_scenario::{load, play};
+use lockstep_sim::monitor::guarantee::Guarantee;
+use lockstep_sim::session::Session;
+
+use crate::helpers::{load_scenario, REPORTS};
+
+pub fn played(name: &str) -> Session {
+    play(&load_scenario(REPORTS, name).program)
+}
+
+pub fn written(text: &str) -> Session {
+    play(&load(text).unwrap())
+}
+
+pub fn of(session: &Session, guarantee: Guarantee) -> Verdict {
+    verdicts(session).into_iter().find(|v| v.guarantee == guarantee).unwrap()
+}

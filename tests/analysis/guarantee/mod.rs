@@ -1,0 +1,5 @@
+//! Guarantees: their verdicts and the configuration that they require.
+
+mod fixture;
+mod preconditions;
+mod verdicts;

@@ -1,0 +1,148 @@
+//! The scenario corpus. Tests share one played run and one diagnosis of each scenario.
+//!
+//! Programs, sessions and findings contain `Rc`s and cannot leave their thread. Each scenario
+//! therefore belongs to one worker thread, and [`map_scenarios`] sends the checks to the workers.
+
+use std::cell::OnceCell;
+use std::collections::HashMap;
+use std::panic::{catch_unwind, AssertUnwindSafe};
+use std::path::{Path, PathBuf};
+use std::sync::mpsc::{channel, Sender};
+use std::sync::{Arc, LazyLock};
+
+use lockstep_analysis::diagnose::Finding;
+use lockstep_scenario::{play, Program};
+use lockstep_sim::session::Session;
+
+use super::found;
+use crate::support;
+
+/// Folder of the public reports.
+pub const REPORTS: &str = "tests/reports";
+/// Folder of the lessons.
+pub const LESSONS: &str = "www/lessons";
+/// Folder with one scenario for each symptom of the troubleshooting checklist.
+pub const SYMPTOMS: &str = "tests/symptoms";
+/// Folder of the regression scenarios.
+pub const REGRESSIONS: &str = "tests/scenarios/regressions";
+
+/// A scenario file of the corpus.
+pub struct Scenario {
+    /// File name without its extension.
+    pub name: String,
+    pub program: Program,
+    session: OnceCell<Session>,
+    findings: OnceCell<Vec<Finding>>,
+}
+
+impl Scenario {
+    fn read(path: &Path) -> Self {
+        let name = path.file_stem().unwrap().to_string_lossy().into_owned();
+        let program = support::program(&name, &std::fs::read_to_string(path).unwrap())
+            .unwrap_or_else(|errors| panic!("{}", errors.join("\n")));
+        Self { name, program, session: OnceCell::new(), findings: OnceCell::new() }
+    }
+
+    /// The run, played to its end.
+    pub fn session(&self) -> &Session {
+        self.session.get_or_init(|| play(&self.program))
+    }
+
+    /// The diagnosis of the whole run.
+    pub fn findings(&self) -> &[Finding] {
+        self.findings.get_or_init(|| found(self.session(), self.program.until_ms))
+    }
+}
+
+/// Loads a private copy of the scenario called `name`.
+pub fn load_scenario(folder: &str, name: &str) -> Scenario {
+    Scenario::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder).join(format!("{name}.scn")))
+}
+
+/// Loads private copies of the scenarios of a folder, sorted by name.
+pub fn load_scenarios(folder: &str) -> Vec<Scenario> {
+    support::files(folder).iter().map(|path| Scenario::read(path)).collect()
+}
+
+type Job = Box<dyn FnOnce(&mut HashMap<PathBuf, Scenario>) + Send>;
+
+/// One worker for each processor. A worker keeps the scenarios that it has loaded.
+static WORKERS: LazyLock<Vec<Sender<Job>>> = LazyLock::new(|| {
+    let spawn = |_| {
+        let (sender, jobs) = channel::<Job>();
+        std::thread::spawn(move || {
+            let mut loaded = HashMap::new();
+            jobs.into_iter().for_each(|job| job(&mut loaded));
+        });
+        sender
+    };
+    (0..std::thread::available_parallelism().map_or(1, usize::from)).map(spawn).collect()
+});
+
+/// Applies `check` to every scenario of `folders` in parallel and returns the results in file order.
+///
+/// # Panics
+/// If `check` panics. The message names every scenario that failed.
+pub fn map_scenarios<T: Send + 'static>(
+    folders: &[&str],
+    check: impl Fn(&Scenario) -> T + Send + Sync + 'static,
+) -> Vec<T> {
+    let check = Arc::new(check);
+    let mut pending = Vec::new();
+    for folder in folders {
+        let files = support::files(folder);
+        assert!(!files.is_empty(), "{folder} has no scenarios");
+        // The index within its folder assigns a scenario to the same worker in every call.
+        for (path, worker) in files.into_iter().zip(WORKERS.iter().cycle()) {
+            let (check, (sender, result)) = (Arc::clone(&check), channel());
+            pending.push((path.clone(), result));
+            let job: Job = Box::new(move |loaded| {
+                let run = || check(loaded.entry(path).or_insert_with_key(|p| Scenario::read(p)));
+                sender.send(catch_unwind(AssertUnwindSafe(run))).unwrap();
+            });
+            worker.send(job).unwrap();
+        }
+    }
+    let (mut results, mut failures) = (Vec::new(), Vec::new());
+    for (path, result) in pending {
+        match result.recv().unwrap() {
+            Ok(value) => results.push(value),
+            Err(panic) => {
+                let message = panic.downcast_ref::<String>().map(String::as_str);
+                let message = message.or(panic.downcast_ref::<&str>().copied());
+                failures.push(format!("{}: {}", path.display(), message.unwrap_or("panicked")));
+            }
+        }
+    }
+    assert!(failures.is_empty(), "\n{}", failures.join("\n"));
+    results
+}
+
+/// [`map_scenarios`] over the lessons and reports.
+pub fn map_lessons_and_reports<T: Send + 'static>(
+    check: impl Fn(&Scenario) -> T + Send + Sync + 'static,
+) -> Vec<T> {
+    let results = map_scenarios(&[LESSONS, REPORTS], check);
+    assert!(results.len() > 100, "the scenarios are missing");
+    results
+}
+
+/// [`map_scenarios`] over the whole corpus.
+pub fn map_corpus<T: Send + 'static>(
+    check: impl Fn(&Scenario) -> T + Send + Sync + 'static,
+) -> Vec<T> {
+    let results = map_scenarios(&[REPORTS, LESSONS, REGRESSIONS, SYMPTOMS], check);
+    assert!(results.len() > 200, "the scenarios are missing");
+    results
+}
+
+/// Whether `LOCKSTEP_WHOLE` is set. Without it the two slowest tests check a fixed sample.
+pub fn exhaustive() -> bool {
+    std::env::var_os("LOCKSTEP_WHOLE").is_some()
+}
+
+#[test]
+#[should_panic(expected = "2-hand-off.scn: deliberate failure")]
+fn failed_check_names_its_scenario() {
+    map_scenarios(&[SYMPTOMS], |s| assert!(s.name != "2-hand-off", "deliberate failure"));
+}

@@ -1,0 +1,70 @@
+//! Scenarios and helpers used by several test files.
+
+use lockstep_analysis::diagnose::{diagnose, Finding, Problem};
+use lockstep_analysis::index::FactIndex;
+use lockstep_scenario::{play, Program};
+use lockstep_sim::session::Session;
+
+use crate::helpers::findings;
+
+/// c1 hangs permanently while handling A5; c2 takes the queue when the lease expires.
+pub const HANGS: &str = "\
+series A message-group order-1
+group billing reads orders orderly, handles in 1s
+consumer c1 in billing
+consumer c2 in billing
+at 3s p1 sends A1..A20
+at 8s c1 hangs
+run until 200s
+";
+
+/// One thread, which A occupies for a minute at a time.
+pub const STARVED: &str = "\
+topic orders FIFO 4 queues
+series A message-group order-1001
+series B message-group order-1003
+producer p1 selects by hash
+group billing reads orders orderly, threads 1, handles in 1s
+consumer c1 in billing
+at 3s p1 sends A1..A100
+at 4s p1 sends B1
+run until 200s
+";
+
+/// c2 stops, then c1 crashes, which leaves the group without members.
+pub const ALL_LEAVE: &str = "\
+topic orders FIFO 2 queues
+series A message-group order-1001
+producer p1 selects by hash
+group billing reads orders orderly, suspend 30s
+consumer c1 in billing
+consumer c2 in billing
+at 3s p1 sends A1
+at 5s c2 stops
+at 6s c1 crashes
+at 7s p1 sends A2
+run until 30s
+";
+
+/// Whether the diagnosis of `text` contains a matching problem.
+pub fn has(text: &str, predicate: impl Fn(&Problem) -> bool) -> bool {
+    findings(text).iter().any(|f| predicate(&f.problem))
+}
+
+/// Plays and diagnoses a program.
+pub fn diagnosed(program: &Program) -> (Session, Vec<Finding>) {
+    let session = play(program);
+    let fact_index = FactIndex::of(session.facts());
+    let findings = diagnose(&session, &fact_index, program.until_ms);
+    (session, findings)
+}
+
+/// Two responses that carry A1 are lost, which exhausts its attempts.
+pub const LOST: &str = "\
+series A message-group order-1
+group billing reads orders fifo, handles in 1s, retry-max-times 1
+consumer c1 in billing simple in a loop
+at 2900ms lose next 2 receive-answer from proxy to c1
+at 3s p1 sends A1 A2
+run until 150s
+";

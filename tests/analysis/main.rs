@@ -1,0 +1,16 @@
+//! Tests of `lockstep-analysis` and of the manual actions, on small scenarios and on the corpus
+//! (lessons, reports, regressions and symptoms).
+//!
+//! By default `actions::recording` and `explain::localization` check a fixed sample of scenarios
+//! and instants. `LOCKSTEP_WHOLE=1`, which `cargo xtask soak` sets, turns the sampling off.
+#![cfg(not(target_arch = "wasm32"))]
+#![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
+
+mod actions;
+mod counterfactual;
+mod diagnose;
+mod explain;
+mod guarantee;
+mod helpers;
+#[path = "../support/mod.rs"]
+mod support;

@@ -1,0 +1,11 @@
+//! The lessons in `www/lessons`: structure, texts, hints, variations and golden traces.
+#![cfg(not(target_arch = "wasm32"))]
+#![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
+
+mod hints;
+mod structure;
+#[path = "../support/mod.rs"]
+mod support;
+mod texts;
+mod traces;
+mod variations;

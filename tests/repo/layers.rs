@@ -1,0 +1,131 @@
+//! Import rules that Cargo cannot enforce: the order of modules within a crate, and no use of the
+//! compatibility paths by workspace code.
+
+use std::path::Path;
+
+use crate::source::paths;
+use crate::support::files_below;
+
+/// Modules of `lockstep-sim`. Each may import only those before it.
+const SIM_LAYERS: [&str; 9] =
+    ["base", "model", "rules", "protocol", "runtime", "nodes", "world", "monitor", "session"];
+const NODE_KINDS: [&str; 4] = ["broker", "proxy", "producer", "consumer"];
+/// Modules of the page. Each may import only those before it.
+const PAGE_LAYERS: [&str; 4] = ["platform", "state", "ui", "app"];
+
+/// A path used by a source file.
+struct Import {
+    /// The file, relative to the repository, with `/` as separator.
+    file: String,
+    line: usize,
+    segments: Vec<String>,
+    /// Whether this is a `#[doc(hidden)] pub use` that publishes a compatibility module.
+    is_compat_export: bool,
+}
+
+impl Import {
+    fn segment(&self, index: usize) -> &str {
+        self.segments.get(index).map_or("", String::as_str)
+    }
+
+    fn describe(&self, rule: &str) -> String {
+        format!("{}:{}: `{}`: {rule}", self.file, self.line, self.segments.join("::"))
+    }
+}
+
+fn relative(path: &Path, base: &Path) -> Vec<String> {
+    path.strip_prefix(base)
+        .unwrap()
+        .iter()
+        .map(|part| part.to_string_lossy().into_owned())
+        .collect()
+}
+
+/// The imports of `module` (a folder or a file without `.rs`) in the crate rooted at `crate_dir`.
+fn imports(crate_dir: &str, module: &str) -> Vec<Import> {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let crate_dir = root.join(crate_dir);
+    let folder = crate_dir.join(module);
+    let path = if folder.is_dir() { folder } else { folder.with_extension("rs") };
+    let mut imports = Vec::new();
+    for file in files_below(&path, "rs") {
+        let source = std::fs::read_to_string(&file).unwrap();
+        let lines: Vec<&str> = source.lines().map(str::trim).collect();
+        let mut module = vec!["crate".to_owned()];
+        module.extend(relative(&file.with_extension(""), &crate_dir));
+        module.pop_if(|name| name == "mod");
+        let file = relative(&file, root).join("/");
+        imports.extend(paths(&source, &module).into_iter().map(|path| Import {
+            file: file.clone(),
+            line: path.line,
+            segments: path.segments,
+            is_compat_export: matches!(
+                lines[..path.line],
+                [.., "#[doc(hidden)]", line]
+                    if line.starts_with("pub use crate::compat::") || line == "pub use compat::*;"
+            ),
+        }));
+    }
+    assert!(!imports.is_empty(), "no paths found in {}", path.display());
+    imports
+}
+
+/// Imports of anything in the crate other than the layer itself and those before it.
+fn layer_violations(crate_dir: &str, layers: &[&str], always_allowed: &[&str]) -> Vec<String> {
+    let mut violations = Vec::new();
+    for (index, layer) in layers.iter().enumerate() {
+        let allowed = [always_allowed, &layers[..=index]].concat();
+        let rule = format!("`{layer}` may import only {}", allowed.join(", "));
+        let all = imports(crate_dir, layer);
+        let internal = all.iter().filter(|i| i.segment(0) == "crate" && !i.is_compat_export);
+        let forbidden = internal.filter(|i| !allowed.contains(&i.segment(1)));
+        violations.extend(forbidden.map(|i| i.describe(&rule)));
+    }
+    violations
+}
+
+#[test]
+fn simulation_modules_import_only_lower_layers() {
+    let violations = layer_violations("src/core/sim", &SIM_LAYERS, &[]);
+    assert!(violations.is_empty(), "\n{}", violations.join("\n"));
+}
+
+#[test]
+fn node_kinds_do_not_import_each_other() {
+    let mut violations = Vec::new();
+    for kind in NODE_KINDS {
+        let all = imports("src/core/sim", &format!("nodes/{kind}"));
+        let nodes = all.iter().filter(|i| i.segment(0) == "crate" && i.segment(1) == "nodes");
+        let others = nodes.filter(|i| i.segment(2) != kind);
+        violations.extend(others.map(|i| i.describe("nodes communicate only through `protocol`")));
+    }
+    assert!(violations.is_empty(), "\n{}", violations.join("\n"));
+}
+
+#[test]
+fn page_modules_import_only_lower_layers() {
+    // `crate::i18n` is a re-export of `lockstep-i18n`.
+    let violations = layer_violations("src", &PAGE_LAYERS, &["i18n"]);
+    assert!(violations.is_empty(), "\n{}", violations.join("\n"));
+}
+
+#[test]
+fn workspace_code_uses_no_compatibility_path() {
+    let mut violations = Vec::new();
+    for module in ["src", "tests", "xtask", "fuzz", "build"] {
+        for import in imports("", module) {
+            let is_exempt = import.is_compat_export
+                || import.file == "src/core/src/lib.rs"
+                || import.file.starts_with("tests/compat/");
+            let uses_facade = import.segment(0) == "lockstep_core" && import.segment(1) != "bench";
+            let uses_compat = import
+                .segments
+                .windows(2)
+                .any(|pair| pair[0] == "compat" || pair == ["crate", "compat"]);
+            if !is_exempt && (uses_facade || uses_compat) {
+                violations.push(import.describe("import the item from where it is defined"));
+            }
+        }
+    }
+    assert!(violations.is_empty(), "\n{}", violations.join("\n"));
+}

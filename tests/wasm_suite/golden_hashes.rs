@@ -1,0 +1,46 @@
+//! Every lesson has the same run hash natively and in wasm: both are compared with
+//! `tests/golden/hashes.txt`. The hash covers every event and fact.
+//!
+//! `LOCKSTEP_BLESS=1 cargo test --test wasm_suite` regenerates the list.
+
+use lockstep_core::bench;
+use lockstep_sim::session::Session;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
+const GOLDEN: &str = include_str!("../golden/hashes.txt");
+
+/// One line for each lesson and for the benchmark load: name, event count, hash.
+fn hashes() -> String {
+    let mut lines = String::new();
+    let mut line = |name: &str, session: &Session| {
+        lines += &format!("{name} {} {:016x}\n", session.event(), session.hash());
+    };
+    for (name, text) in LESSONS {
+        let program = lockstep_scenario::load(text).unwrap();
+        let mut session = Session::new(program.seed, program.model.clone(), program.journal());
+        session.run_until(program.until_ms);
+        line(name, &session);
+        // Seeking back and forward restores the same state.
+        let (last, hash, digest) = (session.event(), session.hash(), session.world().digest());
+        session.seek_event(last / 2);
+        session.seek_event(last);
+        assert_eq!((session.hash(), session.world().digest()), (hash, digest), "{name}");
+    }
+    let mut session = bench::load(2_000);
+    session.run_until(5_000);
+    line("load of 2000 messages", &session);
+    lines
+}
+
+#[test]
+fn lesson_hashes_match_the_golden_list() {
+    let found = hashes();
+    #[cfg(not(target_arch = "wasm32"))]
+    if std::env::var_os("LOCKSTEP_BLESS").is_some() {
+        std::fs::write("tests/golden/hashes.txt", &found).unwrap();
+        return;
+    }
+    assert_eq!(found, GOLDEN);
+}
