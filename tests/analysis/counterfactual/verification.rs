@@ -1,7 +1,7 @@
 //! Every fix that an explanation suggests has its claimed effect, to the millisecond. For each kind
 //! of reason in every scenario, the fix is replayed independently of the analysis code.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, HashSet};
 
 use lockstep_analysis::counterfactual::{verified_fixes, Attempt, Change, Counterfactual, Effect};
 use lockstep_analysis::explain::{reason, waiting, why, About, Run};
@@ -162,7 +162,7 @@ fn all_of(Scenario { name, program, .. }: &Scenario) -> (Offered, Vec<String>) {
     let (mut offered, mut faults) = (Offered::new(), Vec::new());
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
     let mut fact_index = FactIndex::default();
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::new();
     while session.next_event_at().is_some_and(|at| at <= program.until_ms) && session.step() {
         let facts = session.facts_of(session.event());
         if !facts.iter().any(|r| is_decision(&r.fact)) {
@@ -172,11 +172,11 @@ fn all_of(Scenario { name, program, .. }: &Scenario) -> (Offered, Vec<String>) {
         let run = Run::of(&session, &fact_index);
         for (msg, group) in waiting(&run) {
             let reason = reason(&run, msg, group);
-            let word = format!("{reason:?}");
-            let word = word.split([' ', '{', '(']).next().unwrap().to_owned();
-            if !seen.insert(word.clone()) {
+            if !seen.insert(std::mem::discriminant(&reason)) {
                 continue;
             }
+            let word = format!("{reason:?}");
+            let word = word.split([' ', '{', '(']).next().unwrap().to_owned();
             let explanation = why(&run, About::Message { msg, group }).unwrap();
             let entry = offered.entry(word).or_default();
             entry.0 += explanation.counterfactuals.len() as u32;

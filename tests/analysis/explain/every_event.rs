@@ -20,7 +20,7 @@ use crate::helpers::{map_corpus, Scenario, Touched, Watcher};
 /// Maximum duration of a transient reason; `None` if it may last indefinitely.
 fn longest_ms(reason: &Reason) -> Option<Ms> {
     Some(match reason {
-        // A long poll, and the check of held pulls behind it.
+        // A long poll plus the broker's next check of suspended pulls.
         Reason::NotFetchedYet { .. } => 46_000,
         Reason::Next { .. } => 1_000,
         Reason::Starting { .. } => 2_000,
@@ -53,7 +53,7 @@ fn instant_ms(reason: &Reason) -> Option<Ms> {
 }
 
 /// Whether the passage of time alone can change the reason.
-fn may_turn(reason: &Reason, now_ms: Ms) -> bool {
+fn may_change(reason: &Reason, now_ms: Ms) -> bool {
     matches!(reason, Reason::LockMissing { .. })
         || instant_ms(reason).is_some_and(|at_ms| at_ms <= now_ms)
 }
@@ -77,7 +77,7 @@ fn is_behind_the_group(run: &Run<'_>, msg: MsgId, group: GroupId) -> bool {
 }
 
 /// State of the check of one run.
-struct Look<'a> {
+struct Checker<'a> {
     name: &'a str,
     known: Vec<Vec<Option<Known>>>,
     /// The first waiting message of each queue and its reason, as of the last explanation.
@@ -87,7 +87,7 @@ struct Look<'a> {
     faults: Vec<String>,
 }
 
-impl Look<'_> {
+impl Checker<'_> {
     /// The entry of a message for a group.
     fn known(&mut self, msg: MsgId, group: Option<GroupId>) -> &mut Option<Known> {
         let place = group.map_or(0, |group| group.index() + 1);
@@ -105,26 +105,33 @@ impl Look<'_> {
     fn ask(&mut self, session: &Session, run: &Run<'_>, touched: &Touched) {
         let now_ms = session.world().now_ms();
         let facts = session.facts_of(session.event());
+        let mentioned: Vec<MsgId> =
+            facts.iter().filter_map(|r| participants(&r.fact).msg).collect();
         let mut waits = BTreeMap::new();
+        let mut last_key = None;
         for (msg, group) in waiting(run) {
             let before = *self.known(msg, group);
             let same = before.filter(|known| {
                 let is_of = known.queue.is_some_and(|queue| touched.holds(queue));
-                !touched.is_all() && !is_of && !may_turn(&known.reason, now_ms)
+                !touched.is_all() && !is_of && !may_change(&known.reason, now_ms)
             });
             let known = same.unwrap_or_else(|| {
                 let reason = reason(run, msg, group);
                 // A message's location changes with a fact about it, or with a response that hands
                 // an older copy to a consumer again. Either changes its reason.
-                let moved = facts.iter().any(|r| participants(&r.fact).msg == Some(msg));
+                let moved = mentioned.contains(&msg);
                 let queue = match before.filter(|known| !moved && known.reason == reason) {
                     Some(known) => known.queue,
                     None => group.and_then(|group| lies_in(run, msg, group)),
                 };
                 let kind = std::mem::discriminant(&reason);
-                let lasts = before.filter(|b| {
-                    std::mem::discriminant(&b.reason) == kind && !asks_again(&b.reason, &reason)
-                });
+                let same_kind = before.filter(|b| std::mem::discriminant(&b.reason) == kind);
+                if same_kind.is_none() && !self.kinds.contains(&kind) {
+                    self.kinds.push(kind);
+                    let debug = format!("{reason:?}");
+                    self.words.push(debug.split([' ', '{', '(']).next().unwrap().to_owned());
+                }
+                let lasts = same_kind.filter(|b| !is_retried(&b.reason, &reason));
                 let since_ms = lasts.map_or(now_ms, |before| before.since_ms);
                 Known { reason, since_ms, queue }
             });
@@ -132,7 +139,10 @@ impl Look<'_> {
             self.judge(session, msg, &known);
             if let (false, Some(group), Some(queue)) = (known.reason.is_over(), group, known.queue)
             {
-                waits.entry((queue, group)).or_insert((msg, known.reason));
+                // Consecutive messages often share a queue, and only the first one counts.
+                if last_key.replace((queue, group)) != Some((queue, group)) {
+                    waits.entry((queue, group)).or_insert((msg, known.reason));
+                }
             }
         }
         self.held_queues(run, waits);
@@ -142,12 +152,6 @@ impl Look<'_> {
     fn judge(&mut self, session: &Session, msg: MsgId, known: &Known) {
         let Known { reason, since_ms, .. } = known;
         let now_ms = session.world().now_ms();
-        let kind = std::mem::discriminant(reason);
-        if !self.kinds.contains(&kind) {
-            self.kinds.push(kind);
-            self.words
-                .push(format!("{reason:?}").split([' ', '{', '(']).next().unwrap().to_owned());
-        }
         let label = || session.world().shared.label(msg);
         let lasts_ms = now_ms - since_ms;
         if longest_ms(reason).is_some_and(|most| lasts_ms > most) {
@@ -207,7 +211,7 @@ impl Look<'_> {
 }
 
 /// Whether a pending retry has started. It is a new request with its own deadline.
-fn asks_again(before: &Reason, now: &Reason) -> bool {
+fn is_retried(before: &Reason, now: &Reason) -> bool {
     let waited = matches!(before, Reason::Acting { again_ms: Some(_), .. });
     waited && matches!(now, Reason::Acting { again_ms: None, .. })
 }
@@ -217,7 +221,7 @@ fn check(Scenario { name, program, .. }: &Scenario) -> (Vec<String>, Vec<String>
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
     let mut fact_index = FactIndex::default();
     let mut watcher = Watcher::default();
-    let mut look = Look {
+    let mut checker = Checker {
         name,
         known: Vec::new(),
         explained: BTreeMap::new(),
@@ -228,14 +232,14 @@ fn check(Scenario { name, program, .. }: &Scenario) -> (Vec<String>, Vec<String>
     while session.next_event_at().is_some_and(|at_ms| at_ms <= program.until_ms) && session.step() {
         fact_index.update(session.facts(), session.generation());
         let touched = watcher.look(session.world(), session.facts_of(session.event()));
-        look.ask(&session, &Run::of(&session, &fact_index), &touched);
-        if look.faults.len() > 3 {
+        checker.ask(&session, &Run::of(&session, &fact_index), &touched);
+        if checker.faults.len() > 3 {
             break;
         }
     }
-    look.refused(&session, &fact_index);
-    look.faults.truncate(3);
-    (look.words, look.faults)
+    checker.refused(&session, &fact_index);
+    checker.faults.truncate(3);
+    (checker.words, checker.faults)
 }
 
 #[test]

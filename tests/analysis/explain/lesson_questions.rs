@@ -48,7 +48,7 @@ fn every_question_leads_to_a_reason() {
                 session.seek_time(at_ms);
                 let beat = program.beats.iter().take_while(|beat| beat.at_ms <= at_ms).count();
                 let place = (1, beat.checked_sub(1), None);
-                let group = Follower::default().group(place, &program, &session, shown);
+                let group = Follower::default().group(place, program, &session, shown);
                 shown = group.unwrap_or(shown);
                 let shown = GroupId(shown as u16);
                 let subject = about(program, ask, &session, shown);
