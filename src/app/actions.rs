@@ -73,6 +73,7 @@ impl Playback {
             return false;
         }
         core.session.seek_time(now_ms);
+        core.end_animation();
         core.generation += 1;
         drop(core);
         self.update_edited_source(side);

@@ -1,5 +1,6 @@
 //! Construction of the immutable [`Frame`] from playback and view state.
 
+use lockstep_sim::world::World;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -96,8 +97,9 @@ impl View<'_> {
         revision: u64,
     ) -> Frame {
         self.core.write().renew();
-        let core = self.core.read();
         let now_ms = play.clock.now_ms() as Ms;
+        let stage = self.shown_stage(now_ms);
+        let core = self.core.read();
         Frame {
             revision,
             now_ms,
@@ -125,10 +127,7 @@ impl View<'_> {
             given: Rc::clone(&play.given),
             asked: play.asked(),
             open_ms: play.open_ms(),
-            stage: Rc::new(StageView {
-                withheld: play.asked().is_some(),
-                ..self.stage(&core, now_ms)
-            }),
+            stage: Rc::new(StageView { withheld: play.asked().is_some(), ..stage }),
             size: self.size,
             bookmarks: play.bookmarks.all(),
             violations: core.session.violations().into(),
@@ -153,10 +152,30 @@ impl View<'_> {
         }
     }
 
-    /// Projects the stage view for the current stage size.
-    fn stage(&self, core: &RunData, now_ms: Ms) -> StageView {
+    /// Projects what the stage shows: the present, or the state that travelling tokens have left.
+    fn shown_stage(&self, now_ms: Ms) -> StageView {
+        let mut core = self.core.write();
+        let shown = self.stage(&core, core.shown_world(), now_ms);
+        let (stage, views) = match core.trail().travel() {
+            Some(travel) if shown.lanes.len() <= MAX_LANES => {
+                let after = self.stage(&core, &travel.after, now_ms);
+                (shown.clone().without_departures(&travel.wave.legs), Some((shown, after)))
+            }
+            // Strips have no tokens that could travel.
+            Some(_) => {
+                core.end_animation();
+                (self.stage(&core, core.session.world(), now_ms), None)
+            }
+            None => (shown, None),
+        };
+        core.set_wave_views(views);
+        stage
+    }
+
+    /// Projects a state of the run for the current stage size.
+    fn stage(&self, core: &RunData, world: &World, now_ms: Ms) -> StageView {
         let session = &core.session;
-        let brokers = session.world().brokers.len();
+        let brokers = world.brokers.len();
         let height = f64::from(self.size.1) - Layout::broker_names_h(brokers);
         let width = f64::from(self.size.0);
         let columns = move |lanes| Layout::columns(width, height, lanes);
@@ -167,12 +186,12 @@ impl View<'_> {
             columns: &columns,
             clock_ms: now_ms,
             most_lanes: MAX_LANES,
-            opened: match self.selection.filter(|subject| subject.is_in(session.world())) {
+            opened: match self.selection.filter(|subject| subject.is_in(world)) {
                 Some(Subject::Queue(queue)) => Some(queue),
                 _ => None,
             },
             history: &core.history,
         };
-        project(session.world(), &options)
+        project(world, &options)
     }
 }

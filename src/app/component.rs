@@ -1,5 +1,7 @@
 //! The root Yew component, [`App`].
 
+use crate::platform::media::prefers_reduced_motion;
+use crate::state::lesson::scenario::lang;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
@@ -52,6 +54,8 @@ pub struct App {
     pub(super) frame: Rc<Frame>,
     /// The throttled frame that all other components render; lags behind `frame` during playback.
     calm: Rc<Frame>,
+    /// Whether `calm` describes the session's current position.
+    panels_current: bool,
     schedule: RenderSchedule,
     published: Published,
     pub(super) follower: Follower,
@@ -117,7 +121,7 @@ impl Component for App {
         splitter::restore();
         let scenario = Scenario::read(FIRST, FIRST_TEXT).expect("a test reads every lesson");
         let mut play = Playback::new(Rc::new(scenario));
-        if !crate::platform::media::prefers("(prefers-reduced-motion: reduce)") {
+        if !prefers_reduced_motion() {
             play.begin();
         }
         let link = ctx.link().clone();
@@ -136,6 +140,7 @@ impl Component for App {
         let frame = frame(&play, &state, settings, 1, None);
         Self {
             calm: Rc::clone(&frame),
+            panels_current: true,
             frame,
             schedule: RenderSchedule::default(),
             published: Published::default(),
@@ -166,7 +171,12 @@ impl Component for App {
         self.frames.request();
         self.state.shared = false;
         let (walks, was_open) = (msg.walks(), self.state.panel_open);
+        let is_animated = matches!(msg.inner(), Msg::StepForward(_) | Msg::NextDue | Msg::Do(_))
+            || matches!(msg, Msg::SeekBeat(beat) if self.play.is_next_beat(beat));
         let render = self.act(msg);
+        if is_animated {
+            self.play.animate_step();
+        }
         self.persist();
         if render {
             self.rebuild_frame();
@@ -248,7 +258,9 @@ impl App {
         let alone = self.comparison.is_none();
         let asks = || alone;
         let second = self.comparison.as_ref().and_then(|comparison| comparison.selection);
-        let changed = self.play.tick(real_ms, [state.selection, second], asks);
+        let changed =
+            self.play.tick(real_ms, lang(self.settings.locale), [state.selection, second], asks);
+        let moved = self.play.animate_frame(real_ms);
         let compared =
             self.comparison.as_mut().is_some_and(|comparison| comparison.look_ahead(&self.play));
         if self.comparison.as_ref().is_some_and(ComparisonState::looks) {
@@ -262,6 +274,7 @@ impl App {
         let started = self.advance_startup();
         let turn = match stops || compared || started || self.frame.beat != self.play.beat() {
             true => RenderScope::All,
+            false if moved => RenderScope::Stage,
             false => self.schedule.turn(real_ms, changed),
         };
         match turn {
@@ -270,7 +283,12 @@ impl App {
                 return false;
             }
             RenderScope::Calm => {}
-            RenderScope::Stage | RenderScope::All => self.rebuild_frame(),
+            RenderScope::Stage | RenderScope::All => {
+                // A wave changes the picture, but not the position that the panels describe.
+                let was_current = self.panels_current && !playing;
+                self.rebuild_frame();
+                self.panels_current = was_current;
+            }
         }
         if turn != RenderScope::Stage {
             self.refresh_throttled();
@@ -286,11 +304,14 @@ impl App {
     fn refresh_throttled(&mut self) {
         self.schedule.caught_up(self.real_ms);
         self.calm = Rc::clone(&self.frame);
+        self.panels_current = true;
     }
 
     /// Rebuilds the stage's frame from the current state.
     fn rebuild_frame(&mut self) {
         self.schedule.drawn(self.real_ms);
+        self.panels_current = false;
+        self.play.publish_pacing();
         if let Some((events, at_ms)) = self.play.cut_short() {
             self.play.clock.set_playing(false);
             self.play.clock.set_now(at_ms as f64);
@@ -318,6 +339,7 @@ impl App {
 
     fn paint(&self) {
         self.play.tell_now();
+        self.painter.set_stage_ms(self.play.stage_ms());
         let again = self.painter.paint(&Instant {
             now_ms: self.play.clock.now_ms(),
             real_ms: self.real_ms,
@@ -325,7 +347,11 @@ impl App {
             speed: self.play.clock.speed(),
             revision: self.frame.revision,
         });
-        if again || self.play.clock.playing() || self.schedule.is_behind() {
+        if again
+            || self.play.clock.playing()
+            || self.play.is_animating()
+            || self.schedule.is_behind()
+        {
             self.frames.request();
         }
     }
@@ -334,7 +360,7 @@ impl App {
     /// The hash is present only while playback is paused and all components show the current frame.
     fn publish(&mut self) {
         let frame = &self.frame;
-        if !frame.playing && (self.calm != self.frame || self.startup != StartupPhase::Over) {
+        if !frame.playing && (!self.panels_current || self.startup != StartupPhase::Over) {
             return self.published.withdraw_hash();
         }
         let hash =

@@ -61,7 +61,7 @@ impl App {
             Msg::SeeWhy(ask) => return self.see_why(ask),
             Msg::MoreHints(goal) => Rc::make_mut(&mut play.given).open_hint(goal),
             Msg::AskAgain(ask) => play.ask_again(ask),
-            Msg::SetSpeed(speed) => play.clock.set_speed(speed),
+            Msg::SetSpeed(speed) => play.set_speed(speed),
             Msg::SetStop(stop) => play.stop = stop,
             Msg::Tell(breach) => return self.explain_violation(Side::First, &breach),
             Msg::Do(commands) => self.run_manual_action(Side::First, &commands),

@@ -14,6 +14,7 @@ crate::catalogue! {
         by_decision = "Decision", "决策";
         by_beat = "Beat", "节拍";
         speed = "Speed", "速度";
+        guided = "Guided", "导览";
         stop_at = "Stop at", "停止于";
         stop_violation = "first violation", "首次违例";
         stop_beat = "next beat", "下一拍";
@@ -30,6 +31,7 @@ crate::catalogue! {
     }
     with {
         event(number: &str) = "event {number}", "事件 {number}";
+        skipping(time: &str) = "skipping {time}", "跳过 {time}";
         times(factor: &str) = "{factor}×", "{factor}×";
     }
 }

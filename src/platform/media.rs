@@ -11,3 +11,8 @@ pub fn is_narrow() -> bool {
 pub fn prefers(query: &str) -> bool {
     window().and_then(|window| window.match_media(query).ok()?).is_some_and(|list| list.matches())
 }
+
+/// Whether the user has asked the system for less motion.
+pub fn prefers_reduced_motion() -> bool {
+    prefers("(prefers-reduced-motion: reduce)")
+}

@@ -51,6 +51,8 @@ struct Shared {
     stale: Cell<bool>,
     waker: RefCell<Option<Box<dyn Fn()>>>,
     rings_ms: Cell<f64>,
+    /// Virtual time of the stage while it is behind the clock.
+    stage_ms: Cell<Option<Ms>>,
     /// The virtual time that countdowns show, in tenths of a second.
     tenth: Cell<Ms>,
 }
@@ -77,6 +79,11 @@ impl Drop for Handle {
 }
 
 impl Painter {
+    /// Sets the virtual time that countdowns on the stage show; None follows the clock.
+    pub(crate) fn set_stage_ms(&self, stage_ms: Option<Ms>) {
+        self.shared.stage_ms.set(stage_ms);
+    }
+
     /// Registers a callback that runs once per animation frame and after each page render.
     pub fn add(&self, paint: impl FnMut(&Instant) -> bool + 'static) -> Handle {
         let id = self.shared.next_id.get();
@@ -124,7 +131,8 @@ impl Painter {
                 Cadence::Tenth => figures,
             };
             if is_due {
-                timer.paint(at.now_ms);
+                let stage_ms = self.shared.stage_ms.get().filter(|_| timer.is_on_stage);
+                timer.paint(stage_ms.map_or(at.now_ms, |ms| ms as f64));
             }
         }
         let mut again = false;
@@ -260,6 +268,7 @@ enum Cadence {
 struct Timer {
     cadence: Cadence,
     element: Element,
+    is_on_stage: bool,
     /// The element's text node. It is reused, because a new node would need a full layout.
     text: Option<Node>,
     value: String,
@@ -317,8 +326,12 @@ fn collect(before: Vec<Timer>) -> Vec<Timer> {
             // Setting a property on an element cannot fail.
             let _ = js_sys::Reflect::set(&element, &name, &place.into());
         }
+        let is_on_stage = match &known {
+            Some(timer) => timer.is_on_stage,
+            None => matches!(element.closest(".stage-canvas"), Ok(Some(_))),
+        };
         let (text, last) = known.map(|timer| (timer.text, timer.last)).unwrap_or_default();
-        list.push(Timer { cadence, element, text, value, last });
+        list.push(Timer { cadence, element, is_on_stage, text, value, last });
     }
     list
 }

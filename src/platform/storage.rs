@@ -18,3 +18,19 @@ pub fn write(key: &str, value: &str) {
         let _ = storage.set_item(key, value);
     }
 }
+
+fn tab_storage() -> Option<Storage> {
+    window()?.session_storage().ok()?
+}
+
+/// Returns a value stored for this browser tab.
+pub fn read_for_tab(key: &str) -> Option<String> {
+    tab_storage()?.get_item(key).ok()?
+}
+
+/// Stores a value for this browser tab. A full or blocked storage only loses the value.
+pub fn write_for_tab(key: &str, value: &str) {
+    if let Some(storage) = tab_storage() {
+        let _ = storage.set_item(key, value);
+    }
+}

@@ -200,8 +200,10 @@ impl Frame {
     /// recent.
     pub fn broken_pair(&self) -> [Option<MsgId>; 2] {
         let shown = self.stage.group.as_ref().map(|group| group.index);
-        let mut recent =
-            self.violations.iter().rev().take_while(|v| self.now_ms - v.at_ms < MARKED_MS);
+        // The stage may still be on its way to a violation.
+        let shown_event = self.core.read().shown_world().event();
+        let reached = self.violations.iter().rev().skip_while(|v| v.event > shown_event);
+        let mut recent = reached.take_while(|v| self.now_ms - v.at_ms < MARKED_MS);
         match recent.find(|violation| Some(violation.group.index()) == shown) {
             Some(Violation { broken: ViolationKind::Order { earlier, later, .. }, .. }) => {
                 [Some(*earlier), Some(*later)]

@@ -5,8 +5,10 @@ pub mod actions;
 pub mod clock;
 #[cfg(target_arch = "wasm32")]
 pub mod comparison;
+pub mod flow;
 #[cfg(target_arch = "wasm32")]
 pub mod frame;
+pub mod guide;
 pub mod lesson;
 #[cfg(target_arch = "wasm32")]
 pub mod msg;
@@ -16,3 +18,4 @@ pub mod run;
 pub mod selected_violation;
 #[cfg(target_arch = "wasm32")]
 pub mod settings;
+pub mod trail;

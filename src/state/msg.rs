@@ -157,6 +157,14 @@ pub enum Msg {
 }
 
 impl Msg {
+    /// Returns the message itself, whichever run it is addressed to.
+    pub(crate) fn inner(&self) -> &Self {
+        match self {
+            Self::InSecond(msg) => msg,
+            msg => msg,
+        }
+    }
+
     /// Whether this only steps or seeks, so that the rest of the page may render after the stage.
     pub(crate) fn walks(&self) -> bool {
         matches!(

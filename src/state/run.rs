@@ -1,5 +1,7 @@
 //! The session and its derived data, shared read-only with components.
 
+use super::trail::{Pace, Trail};
+use lockstep_view::stage::StageView;
 use std::cell::{Cell, Ref, RefCell, RefMut};
 use std::ops::Deref;
 use std::rc::Rc;
@@ -25,6 +27,11 @@ pub struct RunData {
     /// older.
     pub now_ms: Cell<Ms>,
     ledger: RefCell<FactIndex>,
+    trail: Trail,
+    /// The stage before and after the wave in progress, with all resting tokens.
+    wave_views: Option<(StageView, StageView)>,
+    /// None at a fixed speed; otherwise the idle time that guided pacing is skipping, if any.
+    guidance: Option<Option<Ms>>,
 }
 
 impl RunData {
@@ -50,6 +57,63 @@ impl RunData {
         let clients = &self.session.world().clients;
         let group_of = |client: ClientId| clients.get(client.index()).map(|c| c.group());
         self.history.update(facts, self.generation, &group_of);
+        self.trail.sync(&self.session);
+    }
+
+    /// Returns the stage's position in the run.
+    pub(crate) fn trail(&self) -> &Trail {
+        &self.trail
+    }
+
+    /// Returns the state that the stage shows. It is behind the session while tokens travel.
+    pub(crate) fn shown_world(&self) -> &World {
+        self.trail.travel().map_or(self.session.world(), |travel| &travel.before)
+    }
+
+    /// Lets the trail follow the session. Returns true if a wave has started or was abandoned.
+    pub(crate) fn follow(&mut self, pace: Pace) -> bool {
+        let Self { session, ledger, generation, trail, .. } = self;
+        let was_travelling = trail.travel().is_some();
+        let index = || {
+            ledger.borrow_mut().update(session.recorded_facts(), *generation);
+            ledger.borrow()
+        };
+        trail.follow(session, index, pace);
+        was_travelling != trail.travel().is_some()
+    }
+
+    /// Advances the trail by real time. Returns true if the stage has to be rendered.
+    pub(crate) fn advance_trail(&mut self, passed_ms: f64) -> bool {
+        self.trail.advance(&self.session, passed_ms)
+    }
+
+    /// Ends any animation, so that the stage shows the session's present.
+    pub(crate) fn end_animation(&mut self) {
+        self.trail.jump(&self.session);
+    }
+
+    /// Returns the stage before and after the wave in progress.
+    pub(crate) fn wave_views(&self) -> Option<&(StageView, StageView)> {
+        self.wave_views.as_ref()
+    }
+
+    pub(crate) fn set_wave_views(&mut self, views: Option<(StageView, StageView)>) {
+        self.wave_views = views;
+    }
+
+    /// Whether pacing is guided.
+    pub(crate) fn is_guided(&self) -> bool {
+        self.guidance.is_some()
+    }
+
+    /// Returns the idle time that guided pacing is skipping, in virtual ms.
+    pub(crate) fn skipping_ms(&self) -> Option<Ms> {
+        self.guidance.flatten()
+    }
+
+    /// Stores the status of guided pacing. Returns true if it has changed.
+    pub(crate) fn set_guidance(&mut self, guidance: Option<Option<Ms>>) -> bool {
+        std::mem::replace(&mut self.guidance, guidance) != guidance
     }
 }
 
@@ -89,6 +153,9 @@ impl RunOwner {
             generation: 0,
             now_ms: Cell::default(),
             ledger: RefCell::default(),
+            trail: Trail::default(),
+            wave_views: None,
+            guidance: None,
         }))))
     }
 

@@ -83,11 +83,22 @@ const withoutOwnType = () => {
   document.adoptedStyleSheets = [sheet];
 };
 
+const choosePacing = (pacing) => {
+  // A blank page has no storage.
+  if (location.protocol.startsWith('http')) sessionStorage.setItem('lockstep.pacing', pacing);
+};
+
+/** Waits until every travelling token has arrived. */
+export const arrived = (page) => expect(page.locator('.stage.is-travelling')).toHaveCount(0, { timeout: 40_000 });
+
 // Every test fails when the page complains on the console, throws, or misses a file.
 export const test = base.extend({
   /** Without the page's own type: layout has to hold in the system's, which is wider. */
   systemType: [false, { option: true }],
-  page: async ({ page, systemType }, use) => {
+  /** The pacing that the tab has chosen; `null` is the default, guided in lessons. */
+  pacing: ['fixed', { option: true }],
+  page: async ({ page, systemType, pacing }, use) => {
+    if (pacing) await page.context().addInitScript(choosePacing, pacing);
     if (systemType) await page.addInitScript(withoutOwnType);
     const complaints = [];
     page.on('pageerror', (error) => complaints.push(`error: ${error.message}`));

@@ -1,8 +1,11 @@
 //! Playback: the session, its clock and the conditions that pause it automatically.
 
 mod navigation;
+mod pacing;
 mod questions;
 
+use lockstep_scenario::Lang;
+use pacing::Pacing;
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
@@ -46,6 +49,7 @@ pub struct Playback {
     pub second: Option<SecondRun>,
     /// The source including manual actions, if there are any.
     pub written: Option<EditedSource>,
+    pacing: Pacing,
 }
 
 /// The second run of a comparison.
@@ -79,7 +83,11 @@ impl Playback {
         bookmarks.open(&scenario.id);
         let given = Rc::default();
         let (second, written) = (None, None);
-        Self { core, clock, scenario, stop, given, bookmarks, run: 1, second, written }
+        let pacing = Pacing::default();
+        let mut play =
+            Self { core, clock, scenario, stop, given, bookmarks, run: 1, second, written, pacing };
+        play.reset_pacing();
+        play
     }
 
     /// Starts playing and runs the events at time 0 at once, instead of in the first animation
@@ -104,10 +112,13 @@ impl Playback {
         let mut core = self.core.write();
         core.session = session(&scenario);
         core.generation += 1;
+        core.end_animation();
+        drop(core);
         self.scenario = scenario;
+        self.reset_pacing();
     }
 
-    /// Enters reading mode: real-time speed, with a pause at each beat unless the user chose
+    /// Enters reading mode: no fast-forward, with a pause at each beat unless the user chose
     /// another auto-pause condition.
     pub fn read_along(&mut self) {
         self.clock.set_speed(1.0);
@@ -207,12 +218,13 @@ impl Playback {
     pub fn tick(
         &mut self,
         real_ms: f64,
+        lang: Lang,
         selection: [Option<Subject>; 2],
         asks: impl Fn() -> bool,
     ) -> bool {
         let next_beat = self.beat().map_or(0, |beat| beat + 1);
         let (question_ms, before_ms) = (self.next_question(), self.now());
-        let mut target = self.clock.advance(real_ms);
+        let mut target = self.advance_clock(real_ms, lang);
         if !self.clock.playing() {
             return false;
         }

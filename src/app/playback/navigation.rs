@@ -10,6 +10,11 @@ use super::{Playback, EVENTS_PER_JUMP};
 use crate::state::msg::StepSize;
 
 impl Playback {
+    /// Whether `beat` follows the current one, so that going there is a step and not a seek.
+    pub fn is_next_beat(&self, beat: usize) -> bool {
+        beat == self.beat().map_or(0, |current| current + 1)
+    }
+
     /// Pauses and steps forward.
     pub fn forward(&mut self, size: StepSize) {
         self.clock.set_playing(false);

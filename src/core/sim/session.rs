@@ -190,19 +190,10 @@ impl Session {
 
     /// Time of the next event; None when no event remains.
     pub fn next_event_at(&self) -> Option<Ms> {
-        match self.injection_due() {
+        match injection_due(&self.injected, self.world.event()) {
             Some(index) => Some(self.world.reachable(self.journal[index as usize].0)),
             None => self.world.next_event_at(),
         }
-    }
-
-    fn injection_due(&self) -> Option<u32> {
-        if self.injected.is_empty() {
-            return None;
-        }
-        let event = self.world.event();
-        let index = self.injected.partition_point(|i| i.after_event < event);
-        self.injected.get(index).filter(|i| i.after_event == event).map(|i| i.index)
     }
 
     /// Sets the event limit. Defaults to [`MAX_EVENTS`].
@@ -223,13 +214,8 @@ impl Session {
         if self.world.event() >= self.event_limit {
             return false;
         }
-        match self.injection_due() {
-            Some(index) => {
-                let (at_ms, command) = &self.journal[index as usize];
-                self.world.apply_at(*at_ms, index, command);
-            }
-            None if !self.world.step(&self.journal) => return false,
-            None => {}
+        if !step(&mut self.world, &self.journal, &self.injected) {
+            return false;
         }
         if self.world.event() as usize > self.events.len() {
             self.record();
@@ -286,6 +272,21 @@ impl Session {
             self.rewind_snapshot = Some(Rc::new(self.world.clone()));
         }
         self.run_to(target);
+    }
+
+    /// Returns the state after a recorded event, without moving the present. `start` is an earlier
+    /// state of this run to replay from; otherwise the nearest snapshot is used.
+    pub fn world_at(&self, event: u32, start: Option<World>) -> World {
+        if event == self.event() {
+            return self.world.clone();
+        }
+        let mut world = start.filter(|world| world.event() <= event).unwrap_or_else(|| {
+            // The first snapshot is the state before any event.
+            let later = self.snapshots.partition_point(|world| world.event() <= event);
+            World::clone(&self.snapshots[later - 1])
+        });
+        while world.event() < event && step(&mut world, &self.journal, &self.injected) {}
+        world
     }
 
     fn run_to(&mut self, event: u32) {
@@ -376,4 +377,20 @@ impl Session {
             self.watch.observe(&self.world, record);
         }
     }
+}
+
+/// Runs the next event of `world`: an injected command if one is due, otherwise the agenda's next.
+#[inline]
+fn step(world: &mut World, journal: &[(Ms, Command)], injected: &[Injected]) -> bool {
+    let Some(index) = injection_due(injected, world.event()) else { return world.step(journal) };
+    let (at_ms, command) = &journal[index as usize];
+    world.apply_at(*at_ms, index, command);
+    true
+}
+
+/// Returns the journal index of the command that was injected after `event`, if any.
+#[inline]
+fn injection_due(injected: &[Injected], event: u32) -> Option<u32> {
+    let position = injected.partition_point(|i| i.after_event < event);
+    injected.get(position).filter(|i| i.after_event == event).map(|i| i.index)
 }

@@ -6,6 +6,7 @@ pub mod charts;
 pub mod client_log;
 pub mod compare;
 pub mod history;
+pub mod itinerary;
 pub mod known_queues;
 pub mod log;
 mod log_pop;

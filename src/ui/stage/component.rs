@@ -11,9 +11,10 @@ use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
 use super::accessible_list::AccessibleList;
-use super::aim::{levels, use_motion};
 use super::alternatives::Alternatives;
-use super::consumer::{cards, row_rect};
+use super::carriers::use_carriers;
+use super::consumer::cards;
+use super::flow_wires::flow_wires;
 use super::groups::{choice, others};
 use super::headings::{brokers, headings};
 use super::keyboard::{moved, Arrow};
@@ -23,10 +24,11 @@ use super::legend::{self, Legend};
 use super::lock_gate::gate;
 use super::narration::Narration;
 use super::rests::{Carrier, Nodes, Rest, Rests};
-use super::route::Routes;
 use super::scroll::{use_concern_in_view, use_parting_in_view, use_topic_in_view};
 use super::svg::{num, subject_id, subject_of};
 use super::tokens::{Carried, Marks};
+use super::travellers::Travellers;
+use super::with_routes;
 use super::{delay_shelf, grpc, phone, producer, strips, tokens};
 use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
@@ -34,6 +36,7 @@ use crate::state::msg::{Msg, Tab};
 use crate::ui::actions;
 use crate::ui::draw::{classes, Draw};
 use crate::ui::highlight::rules;
+use crate::ui::transport::skipping;
 
 /// Properties of [`Stage`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -69,10 +72,12 @@ pub fn Stage(props: &Props) -> Html {
         (layout.density == Density::Strips).then_some("is-strips"),
         (!frame.playing).then_some("is-paused"),
         pop.then_some("is-pop"),
+        frame.core.read().trail().travel().is_some().then_some("is-travelling"),
     );
     html! {
         <div {class}>
             <Drawing key="drawing" frame={frame.clone()} {layout} on={on.clone()} />
+            <div key="end" class="stage-viewport-end">{ skipping(frame) }</div>
             <AccessibleList key="twin" frame={calm.clone()} on={on.clone()} />
             // On a phone the legend is inside the scrolling area.
             { (!is_phone).then(|| legend_of(frame)) }
@@ -90,14 +95,9 @@ fn Drawing(props: &DrawingProps) -> Html {
     let host = use_node_ref();
     use_size(&host, on);
     let nodes = use_mut_ref(Nodes::default);
-    let rests = {
-        let row = |lane, client| row_rect(layout, &frame.stage, lane, client);
-        let levels = levels(frame, layout);
-        let routes = Routes { view: &frame.stage, layout, row: &row, levels: &levels };
-        Rc::new(nodes.borrow_mut().rests(&routes))
-    };
-    let ghosts = use_node_ref();
-    use_motion(frame, layout, &rests, &ghosts);
+    let rests =
+        Rc::new(with_routes(&frame.stage, layout, |routes| nodes.borrow_mut().rests(routes)));
+    use_carriers(frame, &rests);
     use_parting_in_view(frame, layout, &host);
     use_concern_in_view(frame, layout, &host);
     use_topic_in_view(frame, layout, &host);
@@ -164,8 +164,9 @@ fn Drawing(props: &DrawingProps) -> Html {
                 // tokens that move or show progress.
                 <div key="carried">{ carried(frame, &rests, &view_box) }</div>
                 <svg class="stage-svg is-moving" key="free" viewBox={view_box} aria-hidden="true">
-                    <g key="ghosts" ref={ghosts}></g>
+                    { flow_wires(frame.core.read().trail().flow(), &frame.stage, layout) }
                     <g key="tokens">{ free(frame, &rests) }</g>
+                    <Travellers key="travellers" frame={frame.clone()} layout={layout.clone()} />
                 </svg>
             </div>
             { (layout.density == Density::Phone).then(|| legend_of(frame)) }

@@ -4,6 +4,7 @@
 //! Terms used in this module:
 //! - lane: one queue; slot: one record in it; strip: a queue drawn as a heat map
 //! - token: one copy of a message; carrier: the SVG group that scrolls a lane's tokens
+//! - traveller: a token between two stations of its itinerary
 //! - port: the routing of one message group to its queue
 //! - gate: a queue's lock, or its POP ordering block
 //! - shelf: the delay levels; tray: the dead-letter queue
@@ -17,15 +18,17 @@ pub mod svg;
 #[cfg(target_arch = "wasm32")]
 mod accessible_list;
 #[cfg(target_arch = "wasm32")]
-mod aim;
-#[cfg(target_arch = "wasm32")]
 mod bus;
+#[cfg(target_arch = "wasm32")]
+mod carriers;
 #[cfg(target_arch = "wasm32")]
 mod component;
 #[cfg(target_arch = "wasm32")]
 mod consumer;
 #[cfg(target_arch = "wasm32")]
 mod delay_shelf;
+#[cfg(target_arch = "wasm32")]
+mod flow_wires;
 #[cfg(target_arch = "wasm32")]
 mod groups;
 #[cfg(target_arch = "wasm32")]
@@ -35,11 +38,11 @@ mod headings;
 #[cfg(target_arch = "wasm32")]
 mod lane;
 #[cfg(target_arch = "wasm32")]
+mod leg_path;
+#[cfg(target_arch = "wasm32")]
 mod legend;
 #[cfg(target_arch = "wasm32")]
 mod lock_gate;
-#[cfg(target_arch = "wasm32")]
-mod motion;
 #[cfg(target_arch = "wasm32")]
 mod narration;
 #[cfg(target_arch = "wasm32")]
@@ -61,6 +64,8 @@ mod strips;
 mod text_width;
 #[cfg(target_arch = "wasm32")]
 mod tokens;
+#[cfg(target_arch = "wasm32")]
+mod travellers;
 
 #[cfg(target_arch = "wasm32")]
 pub use component::Stage;
@@ -78,4 +83,16 @@ pub use crate::compat::ui::stage::*;
 pub fn tray_place(nth: u32) -> (f64, f64) {
     let (column, row) = (f64::from(nth % 4), f64::from(nth / 4));
     (12.0 + 40.0 * column, 52.0 + 26.0 * row)
+}
+
+/// Calls `work` with the token positions of a view.
+#[cfg(target_arch = "wasm32")]
+fn with_routes<T>(
+    view: &lockstep_view::stage::StageView,
+    layout: &layout::Layout,
+    work: impl FnOnce(&route::Routes<'_>) -> T,
+) -> T {
+    let row = |lane, client| consumer::row_rect(layout, view, lane, client);
+    let levels = layout.shelf.map(|rect| delay_shelf::columns(&view.shelf, &rect));
+    work(&route::Routes { view, layout, row: &row, levels: &levels.unwrap_or_default() })
 }

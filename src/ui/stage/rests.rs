@@ -26,18 +26,12 @@ const REBASE_DISTANCE: i64 = 1_000;
 pub struct Rest {
     /// The token's key.
     pub key: Key,
-    /// Logical location.
-    pub place: TokenLocation,
     /// The queue whose carrier contains the token, if any.
     pub carrier: Option<MessageQueue>,
-    /// Centre in stage coordinates.
-    pub at: Point,
     /// Centre in the parent's coordinates: the carrier's or the stage's.
     pub own: Point,
     /// Width and height.
     pub size: (f64, f64),
-    /// The token's element.
-    pub node: NodeRef,
 }
 
 impl Rest {
@@ -72,7 +66,6 @@ pub struct Rests {
 /// Node references of tokens and carriers, preserved across renders.
 #[derive(Default)]
 pub struct Nodes {
-    tokens: HashMap<Key, NodeRef>,
     carriers: HashMap<MessageQueue, (i64, NodeRef)>,
 }
 
@@ -81,19 +74,16 @@ impl Nodes {
     pub fn rests(&mut self, routes: &Routes<'_>) -> Rests {
         let lanes = routes.view.lanes.iter().filter(|lane| !lane.slots.is_empty());
         let carriers: Vec<Carrier> = lanes.map(|lane| self.carrier(lane)).collect();
-        let mut known = std::mem::take(&mut self.tokens);
         let mut tokens = Vec::with_capacity(routes.view.tokens.len());
         for (index, token) in routes.view.tokens.iter().enumerate() {
             let Some(at) = routes.rest(&token.place) else { continue };
             let key = (token.name.msg, token.copy);
-            let node = known.remove(&key).unwrap_or_default();
-            self.tokens.insert(key, node.clone());
             let carrier = carried(token, routes)
                 .and_then(|queue| carriers.iter().find(|carrier| carrier.queue == queue));
             let own = (at.0 - carrier.map_or(0.0, |carrier| carrier.shift), at.1);
-            let (place, size) = (token.place, routes.size(&token.place));
+            let size = routes.size(&token.place);
             let carrier = carrier.map(|carrier| carrier.queue);
-            tokens.push((index, Rest { key, place, carrier, at, own, size, node }));
+            tokens.push((index, Rest { key, carrier, own, size }));
         }
         Rests { carriers, tokens }
     }

@@ -54,11 +54,6 @@ impl Slide {
         Some(slide)
     }
 
-    /// Returns the current horizontal offset.
-    pub fn x(&self) -> f64 {
-        self.x
-    }
-
     /// Whether the animation is running.
     pub fn is_busy(&self) -> bool {
         self.travel.is_some()

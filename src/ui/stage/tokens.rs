@@ -40,14 +40,12 @@ pub struct Props {
     pub at: Point,
     /// Highlights.
     pub marks: Marks,
-    /// The element, which the animation moves.
-    pub node: NodeRef,
 }
 
 /// One token. It renders only when its appearance or rest position changes; movement is painted.
 #[component]
 pub fn Node(props: &Props) -> Html {
-    let Props { msg, look, at, marks, node, .. } = props;
+    let Props { msg, look, at, marks, .. } = props;
     let (x, y) = *at;
     let (w, h) = look.size;
     let class = classes(
@@ -77,7 +75,7 @@ pub fn Node(props: &Props) -> Html {
         draw.path("differs", "differs", Path::at(x + 2.0, y + h + 3.5).l(w - 4.0, 0.0).done());
     }
     html! {
-        <g ref={node} {class} data-subject={subject_id(Subject::Message(*msg))}>{ draw.finish() }</g>
+        <g {class} data-subject={subject_id(Subject::Message(*msg))}>{ draw.finish() }</g>
     }
 }
 
@@ -122,7 +120,7 @@ pub fn props(token: &TokenView, rest: &Rest, marks: Marks) -> Props {
         again: matches!(token.state, State::InFlight { again: true, .. }),
     };
     let (msg, copy) = rest.key;
-    Props { msg, copy, look, at: rest.corner(), marks, node: rest.node.clone() }
+    Props { msg, copy, look, at: rest.corner(), marks }
 }
 
 /// Maps a message state to its token appearance.

@@ -1,6 +1,11 @@
 //! Playback controls: play, step, speed, auto-pause, the clock and the manual action buttons.
 
+mod skipping;
+
+use crate::state::guide::GUIDED;
 use std::rc::Rc;
+
+pub(crate) use skipping::skipping;
 
 use lockstep_sim::base::ids::Ms;
 use web_sys::HtmlInputElement;
@@ -33,6 +38,7 @@ pub fn Transport(props: &Props) -> Html {
     let Props { frame, on } = props;
     let texts = TransportText(frame.locale);
     let until_ms = frame.until_ms;
+    let speed = if frame.core.read().is_guided() { GUIDED } else { frame.speed };
     let slider =
         use_slider(until_ms, f64::from(frame.size.0) < PHONE_WIDTH || frame.pair.is_some());
     let oninput = use_callback(on.clone(), |event: InputEvent, on| {
@@ -44,7 +50,7 @@ pub fn Transport(props: &Props) -> Html {
         <div class="transport" role="group" aria-label={texts.label()}>
             <input key="slider" ref={slider} class="transport-slider" type="range" min="0" max={until_ms.to_string()} step="1"
                 aria-label={texts.clock()} {oninput} />
-            <Controls key="controls" playing={frame.playing} step={frame.step} speed={frame.speed} stop={frame.stop} {texts} on={on.clone()} />
+            <Controls key="controls" playing={frame.playing} step={frame.step} {speed} stop={frame.stop} {texts} on={on.clone()} />
             <div key="clock" class="transport-clock">
                 <span class="visually-hidden">{ texts.clock() }</span>
                 // A spacer reserves the clock's width, so that its text is laid out independently
@@ -137,7 +143,7 @@ fn Controls(props: &ControlProps) -> Html {
             { icon(Icon::NextDue) }<span>{ texts.next_due() }</span>
         </button>
         { steps(step, *texts, on) }
-        { choice("speed-select", texts.speed(), &SPEEDS.map(|s| (Msg::SetSpeed(s), texts.times(&factor_text(s)))), &Msg::SetSpeed(*speed), on) }
+        { choice("speed-select", texts.speed(), &speeds(*texts), &Msg::SetSpeed(*speed), on) }
         <div key="stop" class="transport-stop">
             <span class="transport-label" aria-hidden="true">{ texts.stop_at() }</span>
             { choice("stop-select", texts.stop_at(), &stops(*texts), &Msg::SetStop(*stop), on) }
@@ -224,4 +230,10 @@ fn factor_text(factor: f64) -> String {
     } else {
         number(factor.round() as i64)
     }
+}
+
+/// Returns the choices of pacing: guided, then the fixed speeds.
+fn speeds(texts: TransportText) -> Vec<(Msg, String)> {
+    let fixed = SPEEDS.map(|speed| (Msg::SetSpeed(speed), texts.times(&factor_text(speed))));
+    std::iter::once((Msg::SetSpeed(GUIDED), texts.guided().to_owned())).chain(fixed).collect()
 }

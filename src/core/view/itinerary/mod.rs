@@ -1,0 +1,213 @@
+//! Itineraries: the stations that a message passes, derived from the recorded facts.
+//!
+//! An itinerary does not depend on virtual time, so a message that is sent, stored and delivered
+//! within one millisecond still has three legs. [`waves`] groups the legs of all messages into
+//! animation steps.
+
+mod waves;
+
+use lockstep_analysis::explain::Run;
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId};
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::protocol::fact::{Fact, StoredKind};
+use lockstep_sim::protocol::pop::PopFact;
+use lockstep_sim::runtime::names::TopicUse;
+pub use waves::{is_movement, waves, Wave};
+
+/// A stop on a message's path.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the fields are named by their types")]
+#[non_exhaustive]
+pub enum Station {
+    /// In the producer: built, or returned by a failed send.
+    Producer(ProducerId),
+    /// Routed by its producer and on its way to a broker.
+    Routing(ProducerId),
+    /// Stored as the half message of an undecided transaction.
+    Half(MessageQueue),
+    /// Waiting under a delay level (from 1), or on the timer wheel (0).
+    Delay(u8),
+    /// Stored in a queue of its topic or of a retry topic.
+    Queue { queue: MessageQueue, offset: i64 },
+    /// Delivered to a consumer, from this queue and offset.
+    Consumer { client: ClientId, queue: MessageQueue, offset: i64 },
+    /// Acknowledged; the record stays at this queue and offset.
+    Acked { queue: MessageQueue, offset: i64 },
+    /// In the dead-letter queue of the consumer group.
+    DeadLetter,
+}
+
+/// The move of a message from one station to the next.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Leg {
+    /// The message.
+    pub msg: MsgId,
+    /// The consumer group whose delivery moves; None on the send path, which all groups share.
+    pub group: Option<GroupId>,
+    /// The station that it leaves.
+    pub from: Station,
+    /// The station that it reaches.
+    pub to: Station,
+    /// Index of the fact that records the arrival.
+    pub fact: u32,
+    /// Number of that fact's event.
+    pub event: u32,
+    /// Virtual time of the arrival.
+    pub at_ms: Ms,
+}
+
+/// Returns the legs of a message up to the present of a run, for all consumer groups, in order.
+pub fn itinerary(run: &Run<'_>, msg: MsgId) -> Vec<Leg> {
+    let producer = run.world.shared.message(msg).producer;
+    let mut builder =
+        Builder { run, producer, legs: Vec::new(), failed: Vec::new(), has_endpoint: false };
+    for fact in run.ledger.message(msg, run.facts.len()) {
+        let record = run.facts[fact as usize];
+        if let Some((group, from, to)) = builder.read(fact as usize) {
+            let (event, at_ms) = (record.event, record.at_ms);
+            builder.legs.push(Leg { msg, group, from, to, fact, event, at_ms });
+        }
+    }
+    builder.legs
+}
+
+/// Consumer group, origin and destination of a leg.
+type Move = (Option<GroupId>, Station, Station);
+
+/// Reads the facts of one message in order.
+struct Builder<'a> {
+    run: &'a Run<'a>,
+    producer: ProducerId,
+    legs: Vec<Leg>,
+    /// Groups whose concurrent listener failed the message and whose retry is not scheduled yet.
+    /// The broker's fact does not name the group.
+    failed: Vec<GroupId>,
+    /// Whether a gRPC producer has routed the current attempt; the proxy's send is the same leg.
+    has_endpoint: bool,
+}
+
+impl Builder<'_> {
+    fn read(&mut self, index: usize) -> Option<Move> {
+        let (producer, routing) =
+            (Station::Producer(self.producer), Station::Routing(self.producer));
+        match self.run.facts[index].fact {
+            Fact::Pop(PopFact::EndpointChosen { .. }) => {
+                self.has_endpoint = true;
+                Some((None, producer, routing))
+            }
+            Fact::SendStarted { .. } if !self.has_endpoint => Some((None, producer, routing)),
+            Fact::SendFailed { .. } if self.last(None) == routing => {
+                Some((None, routing, producer))
+            }
+            Fact::TransactionPrepared { queue, .. } => Some((None, routing, Station::Half(queue))),
+            Fact::MessageScheduled { level, dead_for, .. } => {
+                let group = dead_for.or_else(|| self.failed.first().copied());
+                self.failed.retain(|failed| Some(*failed) != group);
+                Some(self.onward(group, Station::Delay(level)))
+            }
+            Fact::MessageStored { queue, offset, kind, .. } => self.stored(queue, offset, kind),
+            Fact::DeadLettered { group, .. } => {
+                self.failed.retain(|failed| *failed != group);
+                Some(self.onward(Some(group), Station::DeadLetter))
+            }
+            Fact::HandlingStarted { client, queue, offset, .. } if !self.is_grpc(client) => {
+                Some(self.delivered(client, queue, offset))
+            }
+            Fact::Pop(PopFact::Received { client, queue, offset, .. }) => {
+                Some(self.delivered(client, queue, offset))
+            }
+            Fact::MessageAcknowledged { client, queue, offset, .. } => {
+                let (group, offset) = (Some(self.group_of(client)), i64::from(offset));
+                // A SimpleConsumer also acknowledges a message that it has dead-lettered.
+                let from = Station::Consumer { client, queue, offset };
+                let to = Station::Acked { queue, offset };
+                (self.last(group) != Station::DeadLetter).then_some((group, from, to))
+            }
+            Fact::HandlingEnded { client, queue, outcome, .. } if outcome != Outcome::Success => {
+                self.note_failure(client);
+                // Only the first message of a failed batch is named in the suspension.
+                self.returned(client).filter(|_| self.suspends(index, queue))
+            }
+            Fact::ConsumeTimedOut { client, .. } => {
+                self.note_failure(client);
+                None
+            }
+            Fact::QueueSuspended { client, .. } | Fact::ResultDiscarded { client, .. } => {
+                self.returned(client)
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns the last station reached on a group's path, which starts with the send path.
+    fn last(&self, group: Option<GroupId>) -> Station {
+        let own = self.legs.iter().rfind(|leg| leg.group.is_none() || leg.group == group);
+        own.map_or(Station::Producer(self.producer), |leg| leg.to)
+    }
+
+    fn onward(&self, group: Option<GroupId>, to: Station) -> Move {
+        (group, self.last(group), to)
+    }
+
+    fn stored(&self, queue: MessageQueue, offset: u32, kind: StoredKind) -> Option<Move> {
+        let to = Station::Queue { queue, offset: offset.into() };
+        match self.run.world.shared.names.topics[queue.topic.index()].usage {
+            TopicUse::User if kind == StoredKind::Sent => {
+                Some((None, Station::Routing(self.producer), to))
+            }
+            TopicUse::User => Some(self.onward(None, to)),
+            TopicUse::Retry(group) | TopicUse::PopRetry(group, _) => {
+                Some(self.onward(Some(group), to))
+            }
+            // Dead letters, delayed messages and half messages have facts of their own.
+            TopicUse::DeadLetter(_)
+            | TopicUse::Schedule
+            | TopicUse::Wheel
+            | TopicUse::Transaction => None,
+        }
+    }
+
+    /// A delivery always starts in the queue, even when another consumer still has the message.
+    fn delivered(&self, client: ClientId, queue: MessageQueue, offset: u32) -> Move {
+        let offset = i64::from(offset);
+        let to = Station::Consumer { client, queue, offset };
+        (Some(self.group_of(client)), Station::Queue { queue, offset }, to)
+    }
+
+    /// Returns the move from a consumer back to the queue, if that consumer has the message.
+    fn returned(&self, client: ClientId) -> Option<Move> {
+        let group = Some(self.group_of(client));
+        match self.last(group) {
+            from @ Station::Consumer { client: holder, queue, offset } if holder == client => {
+                Some((group, from, Station::Queue { queue, offset }))
+            }
+            _ => None,
+        }
+    }
+
+    /// Whether the event of the fact at `index` goes on to suspend a queue.
+    fn suspends(&self, index: usize, queue: MessageQueue) -> bool {
+        let event = self.run.facts[index].event;
+        let mut rest = self.run.facts[index..].iter().take_while(|record| record.event == event);
+        rest.any(
+            |record| matches!(record.fact, Fact::QueueSuspended { queue: q, .. } if q == queue),
+        )
+    }
+
+    fn note_failure(&mut self, client: ClientId) {
+        let group = self.group_of(client);
+        let is_concurrent = self.run.world.shared.group(group).listener == ListenerKind::Concurrent;
+        if is_concurrent && !self.is_grpc(client) && !self.failed.contains(&group) {
+            self.failed.push(group);
+        }
+    }
+
+    fn group_of(&self, client: ClientId) -> GroupId {
+        self.run.world.clients[client.index()].group()
+    }
+
+    fn is_grpc(&self, client: ClientId) -> bool {
+        self.run.world.clients[client.index()].grpc().is_some()
+    }
+}

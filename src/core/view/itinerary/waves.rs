@@ -1,0 +1,100 @@
+//! Waves: legs that can be animated at the same time without hiding their order.
+
+use std::collections::BTreeSet;
+
+use lockstep_analysis::explain::Run;
+use lockstep_sim::base::compact_sort::CompactSort as _;
+use lockstep_sim::base::ids::{MessageQueue, Ms};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::participants::participants;
+use lockstep_sim::protocol::pop::PopFact;
+
+use super::{itinerary, Leg, Station};
+
+/// One animation step.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Wave {
+    /// Legs that travel together. They share one virtual millisecond.
+    pub legs: Vec<Leg>,
+    /// That millisecond.
+    pub at_ms: Ms,
+    /// The event whose state is shown while they travel. None of them has arrived in it.
+    pub before_event: u32,
+    /// The event in which the last of them arrives.
+    pub after_event: u32,
+}
+
+/// Whether a fact can end a leg. This is a cheap upper bound; [`itinerary`] decides.
+pub fn is_movement(fact: &Fact) -> bool {
+    matches!(
+        fact,
+        Fact::SendStarted { .. }
+            | Fact::SendFailed { .. }
+            | Fact::TransactionPrepared { .. }
+            | Fact::MessageScheduled { .. }
+            | Fact::MessageStored { .. }
+            | Fact::DeadLettered { .. }
+            | Fact::HandlingStarted { .. }
+            | Fact::MessageAcknowledged { .. }
+            | Fact::QueueSuspended { .. }
+            | Fact::ResultDiscarded { .. }
+            | Fact::Pop(PopFact::EndpointChosen { .. } | PopFact::Received { .. })
+    )
+}
+
+/// Returns the waves of everything that moved after `shown_event`, up to the present of a run.
+pub fn waves(run: &Run<'_>, shown_event: u32) -> Vec<Wave> {
+    let new = &run.facts[run.facts.partition_point(|record| record.event <= shown_event)..];
+    let messages: BTreeSet<_> = new.iter().filter_map(|r| participants(&r.fact).msg).collect();
+    let legs = messages.into_iter().flat_map(|msg| itinerary(run, msg));
+    let mut legs: Vec<Leg> = legs.filter(|leg| leg.event > shown_event).collect();
+    legs.order_by_key(|leg| leg.fact);
+
+    let mut waves: Vec<Wave> = Vec::new();
+    // The legs of one event are never separated: no state exists between them.
+    for of_event in legs.chunk_by(|a, b| a.event == b.event) {
+        let Leg { at_ms, event, .. } = of_event[0];
+        let last = waves.last_mut();
+        let shown = last.as_ref().map_or(shown_event, |wave| wave.after_event);
+        let joins = |wave: &&mut Wave| {
+            let is_free = |leg| !wave.legs.iter().any(|other| must_follow(other, leg));
+            wave.at_ms == at_ms && of_event.iter().all(is_free)
+        };
+        if let Some(wave) = last.filter(joins) {
+            wave.legs.extend(of_event);
+            wave.after_event = event;
+            continue;
+        }
+        // Other events of the same millisecond prepare the arrival (a listener returns, the broker
+        // records a POP), so they are shown together with it.
+        let earlier = &run.facts[..run.facts.partition_point(|record| record.at_ms < at_ms)];
+        let before_event = earlier.last().map_or(0, |record| record.event).max(shown);
+        waves.push(Wave { legs: of_event.to_vec(), at_ms, before_event, after_event: event });
+    }
+    waves
+}
+
+/// Whether a viewer has to see `earlier` end before `later` starts: both move the same message, or
+/// use the same queue, producer or delay level. Consumer groups are independent of each other.
+fn must_follow(earlier: &Leg, later: &Leg) -> bool {
+    if earlier.group.zip(later.group).is_some_and(|(a, b)| a != b) {
+        return false;
+    }
+    let is_shared = |a: Station, b: Station| match (queue_of(a), queue_of(b)) {
+        (Some(a), Some(b)) => a == b,
+        _ => a == b,
+    };
+    earlier.msg == later.msg
+        || is_shared(earlier.to, later.to)
+        || is_shared(earlier.from, later.from)
+}
+
+fn queue_of(station: Station) -> Option<MessageQueue> {
+    match station {
+        Station::Queue { queue, .. }
+        | Station::Consumer { queue, .. }
+        | Station::Acked { queue, .. } => Some(queue),
+        _ => None,
+    }
+}

@@ -1,0 +1,184 @@
+//! The trail: the stage's own position in the run, which follows the session wave by wave.
+//!
+//! The session moves at once. The stage keeps showing the state before a [`Wave`] while its tokens
+//! travel, and moves on when they have arrived, so it never shows a state too early. When there are
+//! too many legs to show one by one, the stage keeps up with the session and shows [`Flow`].
+
+use std::collections::VecDeque;
+
+use lockstep_analysis::explain::Run;
+use lockstep_analysis::index::FactIndex;
+use lockstep_sim::session::Session;
+use lockstep_sim::world::World;
+use lockstep_view::itinerary::{is_movement, waves, Wave};
+
+use super::flow::Flow;
+
+/// Real time of a wave that is not hurried, in ms.
+pub const WAVE_MS: f64 = 440.0;
+/// Shortest wave: five frames at 60 Hz.
+pub const MIN_WAVE_MS: f64 = 80.0;
+/// Speed from which tokens no longer travel one by one.
+const FLOW_SPEED: f64 = 20.0;
+/// Longest real time that one frame advances a wave. On a slow machine a wave takes longer, so
+/// that its tokens are still drawn along their path.
+const MAX_FRAME_MS: f64 = 40.0;
+/// Target real time for all waves of one step.
+const STEP_MS: f64 = 7_000.0;
+/// Most movements of one step that are shown one by one.
+const MAX_STEP_MOVEMENTS: usize = 260;
+/// Target for the lag of the stage behind a clock that runs at a fixed speed.
+const LAG_MS: f64 = 1_500.0;
+/// Most waves that may wait at a fixed speed.
+const MAX_BACKLOG: usize = 40;
+/// Each hurried wave takes this share of the one before, until the target is reached. The first
+/// repetitions of a pattern stay slow enough to follow.
+const RAMP: f64 = 0.85;
+
+/// How fast the trail follows the session.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Pace {
+    /// The user stepped forward; the clock is stopped.
+    Step,
+    /// The clock waits for the trail. The value is the target real time of a wave.
+    Guided(f64),
+    /// The clock runs at this speed and never waits.
+    Fixed(f64),
+    /// The load is too heavy for single tokens.
+    Flow,
+}
+
+/// The wave in progress.
+pub struct Travel {
+    /// Its legs.
+    pub wave: Wave,
+    /// The state that the stage shows meanwhile.
+    pub before: World,
+    /// The state on arrival.
+    pub after: World,
+    /// Progress from 0 to 1.
+    pub progress: f64,
+    duration_ms: f64,
+}
+
+/// The stage's position in one run.
+#[derive(Default)]
+pub struct Trail {
+    /// The last event whose waves are queued.
+    event: u32,
+    queue: VecDeque<Wave>,
+    travel: Option<Travel>,
+    /// Target real time of a wave; None while the backlog decides.
+    target_ms: Option<f64>,
+    speed: f64,
+    /// Waves started since the target was set.
+    started: i32,
+    flow: Flow,
+}
+
+impl Trail {
+    /// Jumps to the session's present without animation.
+    pub fn jump(&mut self, session: &Session) {
+        *self = Self { event: session.event(), ..Self::default() };
+    }
+
+    /// Jumps if the session has moved without [`Self::follow`], as in a seek or a step back.
+    pub fn sync(&mut self, session: &Session) {
+        if self.event != session.event() {
+            self.jump(session);
+        }
+    }
+
+    /// Queues everything that moved since the last call. `index` is only called when single tokens
+    /// travel, so a heavy run does not pay for indexing its facts.
+    pub fn follow<I: std::ops::Deref<Target = FactIndex>>(
+        &mut self,
+        session: &Session,
+        index: impl FnOnce() -> I,
+        pace: Pace,
+    ) {
+        if session.event() <= self.event {
+            return self.sync(session);
+        }
+        let shown = std::mem::replace(&mut self.event, session.event());
+        let facts = session.facts();
+        let new = &facts[facts.partition_point(|record| record.event <= shown)..];
+        let movements = new.iter().filter(|record| is_movement(&record.fact)).count();
+        if movements == 0 {
+            return;
+        }
+        let is_heavy = match pace {
+            Pace::Step | Pace::Guided(_) => self.queue.len() + movements > MAX_STEP_MOVEMENTS,
+            Pace::Fixed(speed) => {
+                let waiting = self.queue.len() + movements;
+                speed >= FLOW_SPEED || waiting > MAX_BACKLOG || self.flow.is_dense()
+            }
+            Pace::Flow => true,
+        };
+        if is_heavy {
+            self.queue.clear();
+            self.travel = None;
+            return self.flow.record(new);
+        }
+        self.queue.extend(waves(&Run::of(session, &index()), shown));
+        let target_ms = match pace {
+            Pace::Step => Some(STEP_MS / self.queue.len().max(1) as f64),
+            Pace::Guided(wave_ms) => Some(wave_ms),
+            Pace::Fixed(_) | Pace::Flow => None,
+        };
+        if target_ms != self.target_ms && (self.travel.is_none() || pace != Pace::Step) {
+            self.started = 0;
+        }
+        self.target_ms = target_ms;
+        self.speed = if let Pace::Fixed(speed) = pace { speed } else { 1.0 };
+        if self.travel.is_none() {
+            self.start(session, None);
+        }
+    }
+
+    /// Advances by `passed_ms` of real time. Returns true if the stage has to be rendered.
+    pub fn advance(&mut self, session: &Session, passed_ms: f64) -> bool {
+        let flow_ended = self.flow.decay(passed_ms);
+        // Tokens are painted at their destination for one frame before the state changes.
+        if let Some(arrived) = self.travel.take_if(|travel| travel.progress >= 1.0) {
+            self.start(session, Some(arrived.after));
+            return true;
+        }
+        if let Some(travel) = &mut self.travel {
+            let step = passed_ms.min(MAX_FRAME_MS) / travel.duration_ms;
+            travel.progress = (travel.progress + step).min(1.0);
+        }
+        flow_ended
+    }
+
+    /// Starts the next wave, if any. `shown` is the state on which the previous one ended.
+    fn start(&mut self, session: &Session, shown: Option<World>) {
+        let Some(wave) = self.queue.pop_front() else { return };
+        let before = session.world_at(wave.before_event, shown);
+        let after = session.world_at(wave.after_event, Some(before.clone()));
+        let wanted_ms = match self.target_ms {
+            Some(target_ms) => target_ms.max(WAVE_MS * RAMP.powi(self.started)),
+            None => {
+                (LAG_MS / (self.queue.len() + 1) as f64).min(WAVE_MS) / self.speed.max(1.0).sqrt()
+            }
+        };
+        self.started += 1;
+        let duration_ms = wanted_ms.clamp(MIN_WAVE_MS, WAVE_MS);
+        self.travel = Some(Travel { wave, before, after, progress: 0.0, duration_ms });
+    }
+
+    /// Returns the wave in progress; None when the stage shows the session's present.
+    pub fn travel(&self) -> Option<&Travel> {
+        self.travel.as_ref()
+    }
+
+    /// Returns the recent traffic that was not shown token by token.
+    pub fn flow(&self) -> &Flow {
+        &self.flow
+    }
+
+    /// Whether animation frames are needed even though the clock may be stopped.
+    pub fn is_active(&self) -> bool {
+        self.travel.is_some() || !self.flow.is_empty()
+    }
+}

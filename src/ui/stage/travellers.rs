@@ -1,0 +1,123 @@
+//! Travelling tokens: one for each leg of the wave in progress.
+//!
+//! Yew creates them when a wave starts. Their positions are written in each animation frame.
+
+use std::rc::Rc;
+
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::itinerary::{Leg, Station};
+use lockstep_view::stage::{hue, StageView};
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::lane::ring;
+use super::layout::{Layout, TOKEN_W};
+use super::leg_path::leg_path;
+use super::route::{along, Point};
+use super::slide::Written;
+use super::svg::{subject_id, translate};
+use super::with_routes;
+use crate::platform::media::prefers_reduced_motion;
+use crate::platform::paint::use_painter;
+use crate::state::frame::Frame;
+use crate::state::run::RunData;
+use crate::ui::draw::Draw;
+use crate::ui::token::{shape_at, Hue, Look, TokenState};
+
+/// Properties of [`Travellers`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct Props {
+    /// The frame on the stage.
+    pub frame: Rc<Frame>,
+    /// Its layout.
+    pub layout: Rc<Layout>,
+}
+
+/// The tokens that are between two stations.
+#[component]
+pub fn Travellers(Props { frame, layout }: &Props) -> Html {
+    let run = frame.core.read();
+    let is_reduced = run.trail().travel().is_some() && prefers_reduced_motion();
+    let mut moving = Vec::new();
+    let tokens: Vec<Html> = paths(&run, frame, layout)
+        .into_iter()
+        .map(|(leg, path)| {
+            let node = NodeRef::default();
+            let (x, y) = path[0];
+            let look = look(&run, &leg, layout);
+            let corner = (-look.size.0 / 2.0, -look.size.1 / 2.0);
+            let mut draw = Draw::new();
+            if is_reduced {
+                ring(&mut draw, corner, look.size, 4.0);
+            }
+            shape_at(&mut draw, &look, corner);
+            moving.push((node.clone(), path, Written::default()));
+            html! {
+                <g key={leg.fact} ref={node} class="traveller" transform={translate(x, y)}
+                    data-subject={subject_id(Subject::Message(leg.msg))}>{ draw.finish() }</g>
+            }
+        })
+        .collect();
+    let (painter, handle) = (use_painter(), frame.core.clone());
+    use_effect(move || {
+        let painting = (!moving.is_empty()).then(|| {
+            painter.add(move |_| {
+                let Some(progress) = handle.read().trail().travel().map(|t| t.progress) else {
+                    return false;
+                };
+                // With reduced motion a token is highlighted at one station, then at the next.
+                let share = if is_reduced { (progress + 0.2).round() } else { ease(progress) };
+                for (node, path, written) in &mut moving {
+                    if let Some(element) = node.cast::<Element>() {
+                        written.renew(&element, Some(along(path, share).0));
+                    }
+                }
+                false
+            })
+        });
+        move || drop(painting)
+    });
+    html! { <g class="travellers">{ for tokens }</g> }
+}
+
+/// Returns the legs in progress whose stations are both drawn, each with its path.
+fn paths(run: &RunData, frame: &Frame, layout: &Layout) -> Vec<(Leg, Vec<Point>)> {
+    let (Some(travel), Some((before, after))) = (run.trail().travel(), run.wave_views()) else {
+        return Vec::new();
+    };
+    let after_layout = layout_of(after, frame);
+    with_routes(before, layout, |before| {
+        with_routes(after, &after_layout, |after| {
+            let paths = travel.wave.legs.iter().map(|leg| (*leg, leg_path(leg, before, after)));
+            paths.filter(|(_, path)| !path.is_empty()).collect()
+        })
+    })
+}
+
+fn layout_of(view: &StageView, frame: &Frame) -> Layout {
+    Layout::new(view, f64::from(frame.size.0), f64::from(frame.size.1))
+}
+
+/// A token keeps the look of the state that it leaves, unless it carries a result back.
+fn look(run: &RunData, leg: &Leg, layout: &Layout) -> Look {
+    let shared = &run.session.world().shared;
+    let state = match (leg.from, leg.to) {
+        (_, Station::Acked { .. }) => TokenState::Acknowledged,
+        (Station::Producer(_) | Station::Routing(_), _) => TokenState::Initialised,
+        (Station::Delay(_) | Station::Half(_), _) => TokenState::Scheduled,
+        (Station::Consumer { .. }, _) => TokenState::InFlight(None),
+        _ => TokenState::Ready,
+    };
+    Look {
+        label: shared.label(leg.msg).to_string().into(),
+        hue: Hue(hue(&shared.names, shared.message(leg.msg).series)),
+        state,
+        size: (TOKEN_W, layout.style.token_h),
+        again: false,
+    }
+}
+
+/// Starts and ends slowly, so that the eye sees both stations.
+fn ease(t: f64) -> f64 {
+    t * t * (3.0 - 2.0 * t)
+}
