@@ -341,5 +341,5 @@ pub fn tray(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText)
     } else if tray.count > 8 {
         inner.text("more", "tick-left", (12.0, rect.h - 10.0), format!("+{}", tray.count - 8));
     }
-    draw.group("tray", "", (rect.x, rect.y), inner);
+    draw.group("tray", "tray", (rect.x, rect.y), inner);
 }

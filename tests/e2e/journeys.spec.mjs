@@ -1,0 +1,168 @@
+// Every message is drawn at every station of its path, in order. The test looks only at where tokens
+// are on the screen in each animation frame, not at what the page says about them.
+import { arrived, expect, state, test, until } from './page.mjs';
+
+test.use({ pacing: null, viewport: { width: 1440, height: 900 } });
+
+// Each frame counts as 40 ms, so the page animates as it does at 25 frames a second whatever this
+// machine's speed, and long lessons end sooner.
+test.beforeEach(({ page }) =>
+  page.addInitScript(() => {
+    const request = window.requestAnimationFrame.bind(window);
+    let [frames, last] = [0, -1];
+    window.requestAnimationFrame = (callback) =>
+      request((now) => {
+        if (now !== last) [frames, last] = [frames + 1, now];
+        callback(frames * 40);
+      });
+  }),
+);
+
+const SENT = ['producer', 'routing'];
+const DELIVERED = ['queue', 'consumer'];
+/** The acknowledgement travels back to the queue. */
+const CONSUMED = [...SENT, ...DELIVERED, 'queue'];
+const DELAYED = [...SENT, 'delay', ...DELIVERED, 'queue'];
+const all = (labels, stations) => Object.fromEntries(labels.split(' ').map((label) => [label, stations]));
+
+/** The stations of each message, and the time at which the last of them has been reached. */
+const LESSONS = {
+  '01-1-orders-on-four-queues': [5600, all('A1 B1 C1 D1 A2 B2 C2 D2 A3 B3 C3 D3', CONSUMED)],
+  '05-2-max-reconsume': [6000, { ...all('A1 A3 A4 X1 X2 X3 X4', CONSUMED), A2: [...SENT, ...DELIVERED, ...DELIVERED, ...DELIVERED, ...DELIVERED, 'dead'] }],
+  '06-1-receive-handle-answer': [24_000, { ...all('A1 A2 A3 A4 A5', CONSUMED), A6: [...SENT, ...DELIVERED] }],
+  '07-1-unpaid-order-30m': [1_860_100, { ...all('A1 A2 B1', CONSUMED), ...all('T1 T2', [...SENT, 'delay', ...DELIVERED]) }],
+  '07-3-what-level-3-means': [13_000, { A1: CONSUMED, ...all('A2 A4 A5', DELAYED), A3: DELAYED.slice(0, -1), A6: [...SENT, 'delay'] }],
+};
+
+/** Records in `window.visits` the regions of the stage in which each message's tokens are drawn. */
+function watchTokens() {
+  const REGIONS = {
+    dead: '.tray',
+    consumer: '.stage-canvas [data-subject^="c"]',
+    queue: '.stage-canvas .lane, .stage-canvas .folded',
+    delay: '.stage-canvas [data-subject^="l"]',
+    producer: '.stage-canvas [data-subject^="p"]',
+  };
+  const boxes = (selector) => [...document.querySelectorAll(selector)].map((element) => element.getBoundingClientRect());
+  const visits = (window.visits = {});
+  const sample = () => {
+    const tokens = [...document.querySelectorAll('.stage-canvas .traveller, .stage-canvas .tok')];
+    const regions = Object.entries(REGIONS).map(([name, selector]) => [name, boxes(selector)]);
+    const right = Math.max(...boxes(REGIONS.producer).map((box) => box.right));
+    const lanes = boxes(REGIONS.queue);
+    for (const token of tokens) {
+      const box = token.querySelector('text').getBoundingClientRect();
+      const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+      const inside = (area) => x >= area.left && x <= area.right && y >= area.top && y <= area.bottom;
+      const isRouting = x > right && x < lanes[0].left && y < Math.max(...lanes.map((lane) => lane.bottom)) + 80;
+      const region = regions.find(([, areas]) => areas.some(inside))?.[0] ?? (isRouting ? 'routing' : null);
+      const seen = (visits[token.querySelector('text').textContent] ??= []);
+      if (region && seen.at(-1) !== region) seen.push(region);
+    }
+    requestAnimationFrame(sample);
+  };
+  sample();
+}
+
+/** Returns the longest prefix of `stations` that occurs in `seen` in order. */
+function passed(seen, stations) {
+  let count = 0;
+  for (const region of seen ?? []) if (region === stations[count]) count += 1;
+  return stations.slice(0, count);
+}
+
+const CONTROLS = {
+  Play: (page) => page.getByTestId('play').click(),
+  Next: (page) => page.locator('.narration > .button:last-child').click(),
+};
+
+async function openAtStart(page, id) {
+  await page.goto(`./#s=${id}&t=0`);
+  await until(page, (now) => now.scenario === id && !now.playing && Boolean(now.hash));
+}
+
+for (const [control, press] of Object.entries(CONTROLS)) {
+  for (const [id, [endMs, expected]] of Object.entries(LESSONS)) {
+    test(`${control} takes every message of ${id} through its stations`, async ({ page }) => {
+      test.setTimeout(240_000);
+      await openAtStart(page, id);
+      // The first events of a run are at time 0, which a link to that time has already passed.
+      await page.getByRole('button', { name: 'To the beginning' }).click();
+      await page.getByLabel('Stop at').selectOption({ label: control === 'Play' ? 'next beat' : 'nothing' });
+      await page.evaluate(watchTokens);
+      for (let now = await state(page); now.time < endMs; now = await state(page)) {
+        const before = now.time;
+        await press(page);
+        await page.waitForFunction((at) => document.body.dataset.playing === 'false' && Number(document.body.dataset.time) > at, before, { timeout: 120_000 });
+        await arrived(page);
+      }
+      const visits = await page.evaluate(() => window.visits);
+      const found = Object.entries(expected).map(([label, stations]) => [label, passed(visits[label], stations)]);
+      expect(Object.fromEntries(found)).toEqual(expected);
+    });
+  }
+}
+
+test('the stage shows a state only when its token has arrived', async ({ page }) => {
+  await page.goto('./#s=01-1-orders-on-four-queues&b=1');
+  await until(page, (now) => now.time === 1000 && Boolean(now.hash));
+  await page.evaluate(() => {
+    window.early = [];
+    window.frames_seen = 0;
+    const sample = () => {
+      const token = document.querySelector('.traveller')?.getBoundingClientRect();
+      const lane = document.querySelector('.stage-canvas .lane');
+      const consumer = document.querySelector('.stage-canvas [data-subject^="c"]');
+      if (token) window.frames_seen += 1;
+      if (token && token.right < lane.getBoundingClientRect().left && lane.textContent.includes('lag 1')) window.early.push('stored');
+      if (token && document.querySelector('.is-timed').textContent.includes('handling')) window.early.push(`handled by ${consumer.dataset.subject}`);
+      requestAnimationFrame(sample);
+    };
+    sample();
+  });
+  await CONTROLS.Next(page);
+  await expect(page.locator('.is-timed').first()).toContainText('handling');
+  expect(await page.evaluate(() => window.frames_seen)).toBeGreaterThan(20);
+  expect(await page.evaluate(() => window.early)).toEqual([]);
+});
+
+test('guided pacing is the default in a lesson and marks skipped idle time', async ({ page }) => {
+  await page.goto('./#s=07-1-unpaid-order-30m&b=2');
+  await until(page, (now) => now.time === 300_000 && Boolean(now.hash));
+  await expect(page.getByLabel('Speed').locator('option:checked')).toHaveText('Guided');
+  const marker = page.waitForFunction(() => document.querySelector('.skipping:not([hidden])')?.textContent);
+  await CONTROLS.Play(page);
+  expect(await (await marker).jsonValue()).toMatch(/^skipping 2\d/);
+  await until(page, (now) => now.time === 1_790_000 && !now.playing);
+});
+
+test('a high speed shows flow on the wires instead of single tokens', async ({ page }) => {
+  await openAtStart(page, '03-2-demo-orderly');
+  await page.getByLabel('Speed').selectOption({ label: '20×' });
+  const flow = page.waitForFunction(() => document.querySelector('.flow path') && { travellers: document.querySelectorAll('.traveller').length });
+  await CONTROLS.Play(page);
+  expect(await (await flow).jsonValue()).toEqual({ travellers: 0 });
+});
+
+test.describe('with reduced motion', () => {
+  test.use({ reducedMotion: 'reduce' });
+
+  test('a token is highlighted at the same stations in turn and never between them', async ({ page }) => {
+    await page.goto('./#s=01-1-orders-on-four-queues&b=1');
+    await until(page, (now) => now.time === 1000 && Boolean(now.hash));
+    await page.evaluate(watchTokens);
+    await page.evaluate(() => {
+      window.positions = new Set();
+      const sample = () => {
+        const ring = document.querySelector('.traveller > .ring');
+        if (ring) window.positions.add(ring.parentElement.getAttribute('transform'));
+        requestAnimationFrame(sample);
+      };
+      sample();
+    });
+    await CONTROLS.Next(page);
+    await expect(page.locator('.is-timed').first()).toContainText('handling');
+    expect(await page.evaluate(() => window.visits.A1)).toEqual([...SENT, ...DELIVERED]);
+    expect(await page.evaluate(() => window.positions.size)).toBe(4);
+  });
+});

@@ -1,0 +1,191 @@
+//! Itineraries and waves, checked against the facts of every lesson and regression scenario.
+
+use std::collections::BTreeMap;
+
+use lockstep_analysis::explain::Run;
+use lockstep_analysis::index::FactIndex;
+use lockstep_scenario::play;
+use lockstep_sim::base::ids::MsgId;
+use lockstep_sim::protocol::fact::{Fact, StoredKind};
+use lockstep_sim::protocol::pop::PopFact;
+use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::session::Session;
+use lockstep_view::itinerary::{is_movement, itinerary, waves, Leg, Station};
+
+use crate::support::{program, texts};
+
+fn lessons() -> impl Iterator<Item = (String, Session)> {
+    let all = texts("www/lessons");
+    assert!(all.len() > 100);
+    all.into_iter().map(|(name, text)| {
+        let session = play(&program(&name, &text).unwrap());
+        (name, session)
+    })
+}
+
+fn name_of(station: Station) -> &'static str {
+    match station {
+        Station::Producer(_) => "producer",
+        Station::Routing(_) => "routing",
+        Station::Half(_) => "half",
+        Station::Delay(_) => "delay",
+        Station::Queue { .. } => "queue",
+        Station::Consumer { .. } => "consumer",
+        Station::Acked { .. } => "ack",
+        Station::DeadLetter => "dead letter",
+        other => panic!("unknown station {other:?}"),
+    }
+}
+
+/// Whether a leg takes a message back to where it came from, after a failure.
+fn is_return(leg: &Leg) -> bool {
+    match (leg.from, leg.to) {
+        (Station::Routing(_), Station::Producer(_)) => true,
+        (Station::Consumer { queue, offset, .. }, Station::Queue { queue: q, offset: o }) => {
+            (queue, offset) == (q, o)
+        }
+        _ => false,
+    }
+}
+
+/// Reads the stations of each message straight from the facts, one pass over the whole run.
+fn stations_by_facts(session: &Session) -> BTreeMap<MsgId, Vec<(u32, Station)>> {
+    let world = session.world();
+    let mut stations: BTreeMap<MsgId, Vec<(u32, Station)>> = BTreeMap::new();
+    for (index, record) in (0..).zip(session.facts()) {
+        let (msg, station) = match record.fact {
+            Fact::Pop(PopFact::EndpointChosen { msg, producer, .. }) => {
+                (msg, Station::Routing(producer))
+            }
+            Fact::SendStarted { msg, producer, .. }
+                if !world.producers[producer.index()].is_grpc(&world.shared) =>
+            {
+                (msg, Station::Routing(producer))
+            }
+            Fact::TransactionPrepared { msg, queue } => (msg, Station::Half(queue)),
+            Fact::MessageScheduled { msg, level, .. } => (msg, Station::Delay(level)),
+            Fact::MessageStored { msg, queue, offset, kind } => {
+                match (kind, world.shared.names.topics[queue.topic.index()].usage) {
+                    (StoredKind::DeadLetter, _) | (_, TopicUse::DeadLetter(_)) => continue,
+                    _ => (msg, Station::Queue { queue, offset: offset.into() }),
+                }
+            }
+            Fact::HandlingStarted { msg, client, queue, offset, .. }
+                if world.clients[client.index()].classic().is_some() =>
+            {
+                (msg, Station::Consumer { client, queue, offset: offset.into() })
+            }
+            Fact::Pop(PopFact::Received { msg, client, queue, offset, .. }) => {
+                (msg, Station::Consumer { client, queue, offset: offset.into() })
+            }
+            Fact::MessageAcknowledged { msg, queue, offset, .. } => {
+                (msg, Station::Acked { queue, offset: offset.into() })
+            }
+            Fact::DeadLettered { msg, .. } => (msg, Station::DeadLetter),
+            _ => continue,
+        };
+        stations.entry(msg).or_default().push((index, station));
+    }
+    stations
+}
+
+#[test]
+fn each_itinerary_has_exactly_the_stations_of_its_facts_in_order() {
+    for (name, session) in lessons() {
+        let index = FactIndex::of(session.facts());
+        let run = Run::of(&session, &index);
+        let mut expected = stations_by_facts(&session);
+        for msg in (0..session.world().shared.messages.len() as u32).map(MsgId) {
+            let (returns, onward): (Vec<Leg>, Vec<Leg>) =
+                itinerary(&run, msg).into_iter().partition(is_return);
+            let found: Vec<_> = onward.iter().map(|leg| (leg.fact, leg.to)).collect();
+            assert_eq!(found, expected.remove(&msg).unwrap_or_default(), "{name}: {msg:?}");
+            for leg in returns {
+                let fact = session.facts()[leg.fact as usize].fact;
+                let is_failure = matches!(
+                    fact,
+                    Fact::SendFailed { .. }
+                        | Fact::HandlingEnded { .. }
+                        | Fact::QueueSuspended { .. }
+                        | Fact::ResultDiscarded { .. }
+                );
+                assert!(is_failure, "{name}: {leg:?} for {fact:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn every_leg_starts_at_a_station_that_the_message_has_reached() {
+    for (name, session) in lessons() {
+        let index = FactIndex::of(session.facts());
+        let run = Run::of(&session, &index);
+        for msg in (0..session.world().shared.messages.len() as u32).map(MsgId) {
+            let legs = itinerary(&run, msg);
+            for (position, leg) in legs.iter().enumerate() {
+                let was_reached = legs[..position].iter().any(|earlier| earlier.to == leg.from);
+                let is_origin = matches!(leg.from, Station::Producer(_));
+                assert!(was_reached || is_origin, "{name}: {leg:?}");
+                assert_ne!(leg.from, leg.to, "{name}");
+            }
+        }
+    }
+}
+
+#[test]
+fn waves_hold_every_leg_once_and_show_no_arrival_early() {
+    for (name, session) in lessons() {
+        let index = FactIndex::of(session.facts());
+        let run = Run::of(&session, &index);
+        let waves = waves(&run, 0);
+        let messages = (0..session.world().shared.messages.len() as u32).map(MsgId);
+        let mut legs: Vec<Leg> = messages.flat_map(|msg| itinerary(&run, msg)).collect();
+        legs.sort_by_key(|leg| leg.fact);
+        assert_eq!(waves.iter().flat_map(|w| w.legs.clone()).collect::<Vec<_>>(), legs, "{name}");
+        let mut shown = 0;
+        for wave in &waves {
+            assert!(wave.before_event >= shown, "{name}: the stage would go back");
+            shown = wave.after_event;
+            for leg in &wave.legs {
+                assert!(wave.before_event < leg.event && leg.event <= shown, "{name}: {leg:?}");
+                assert_eq!(leg.at_ms, wave.at_ms, "{name}");
+                let moves = session.facts_of(leg.event).iter().any(|r| is_movement(&r.fact));
+                assert!(moves, "{name}: {leg:?}");
+                let twice = |other: &&Leg| (other.msg, other.group) == (leg.msg, leg.group);
+                assert_eq!(wave.legs.iter().filter(twice).count(), 1, "{name}: {leg:?}");
+            }
+        }
+    }
+}
+
+/// Returns the path of A1 in a scenario with one queue and these further lines.
+fn path_of_a1(kind: &str, lines: &str) -> String {
+    let text = format!("topic orders {kind} 1 queue\nproducer p1\n{lines}\nrun until 60s");
+    let session = play(&program("test", &text).unwrap());
+    let index = FactIndex::of(session.facts());
+    let legs = itinerary(&Run::of(&session, &index), MsgId(0));
+    let stations = std::iter::once(legs[0].from).chain(legs.iter().map(|leg| leg.to));
+    stations.map(name_of).collect::<Vec<_>>().join(" > ")
+}
+
+#[test]
+fn a_failed_message_takes_the_path_of_its_listener() {
+    let fails = "consumer c1 in g\nat 3s A1 fails always\nat 3s p1 sends A1";
+    assert_eq!(
+        path_of_a1("FIFO", &format!("group g reads orders orderly, max-reconsume-times 1\n{fails}")),
+        "producer > routing > queue > consumer > queue > consumer > dead letter"
+    );
+    assert_eq!(
+        path_of_a1(
+            "NORMAL",
+            &format!("group g reads orders concurrent, max-reconsume-times 1\n{fails}")
+        ),
+        "producer > routing > queue > consumer > delay > queue > consumer > dead letter"
+    );
+}
+
+#[test]
+fn a_delayed_message_passes_its_queue_before_its_consumer() {
+    let lines = "group g reads orders concurrent\nconsumer c1 in g\nat 3s p1 sends A1, delay level 1";
+    assert_eq!(path_of_a1("DELAY", lines), "producer > routing > delay > queue > consumer > ack");
+}
