@@ -171,14 +171,16 @@ fn use_zoom(frame: &Frame, view: &SharedView, again: &Callback<()>) {
     });
 }
 
-/// Resets the window to follow the playhead when the scenario changes.
+/// Zooms the window to the steps of a new scenario and lets it follow the playhead.
 #[hook]
 fn use_rewind(frame: &Frame, view: &SharedView, again: &Callback<()>) {
     let (view, again) = (view.clone(), again.clone());
+    let scenario = Rc::clone(&frame.scenario);
     use_effect_with(Rc::as_ptr(&frame.scenario), move |_| {
-        let left =
-            view.replace_with(|view| View { from_ms: 0.0, base_ms: 0.0, follows: true, ..*view });
-        if left.from_ms > 0.0 {
+        let beats = &scenario.program.beats;
+        let steps = beats.first().zip(beats.last()).map(|(first, last)| (first.at_ms, last.at_ms));
+        let left = view.replace_with(|view| view.opened(steps));
+        if left != *view.borrow() {
             again.emit(());
         }
     });

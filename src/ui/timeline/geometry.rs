@@ -19,6 +19,12 @@ pub const PITCH: f64 = 32.0;
 /// Fraction of the width at which the window starts to follow the playhead.
 const FOLLOW_AT: f64 = 0.8;
 
+/// Fraction of the width before the first step of a lesson.
+const LEAD: f64 = 0.1;
+
+/// Shortest span that a lesson opens with.
+const MIN_OPENING_SPAN_MS: Ms = 1_000;
+
 /// Minimum distance between tick labels.
 const TICK_PX: f64 = 72.0;
 
@@ -63,6 +69,22 @@ impl Default for View {
 }
 
 impl View {
+    /// Returns the window for a scenario that has just opened. `steps` are the times of its first
+    /// and last lesson step; the window zooms in until they fill it. Without steps the zoom stays.
+    pub fn opened(self, steps: Option<(Ms, Ms)>) -> Self {
+        let rewound = Self { from_ms: 0.0, base_ms: 0.0, follows: true, ..self };
+        let Some((first_ms, last_ms)) = steps else { return rewound };
+        let fits =
+            |span_ms: &Ms| *span_ms as f64 * (FOLLOW_AT - LEAD) >= (last_ms - first_ms) as f64;
+        let mut spans =
+            SPANS_MS.into_iter().filter(|ms| (MIN_OPENING_SPAN_MS..FIRST_SPAN_MS).contains(ms));
+        let Some(span_ms) = spans.find(fits).map(|ms| ms as f64) else {
+            return Self { span_ms: FIRST_SPAN_MS as f64, ..rewound };
+        };
+        let from_ms = (first_ms as f64 - LEAD * span_ms).max(0.0).floor();
+        Self { from_ms, base_ms: from_ms, span_ms, ..rewound }
+    }
+
     /// Returns the scale in pixels per millisecond.
     pub fn px_per_ms(&self) -> f64 {
         self.width_px / self.span_ms
@@ -294,6 +316,18 @@ pub fn free((from, to): (f64, f64), need: f64, busy: Vec<(f64, f64)>) -> Vec<(f6
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_lesson_opens_zoomed_to_its_steps() {
+        let window = |steps| {
+            let view = View { span_ms: 200.0, from_ms: 9_000.0, ..View::default() }.opened(steps);
+            (view.from_ms, view.span_ms)
+        };
+        assert_eq!(window(Some((3_000, 3_700))), (2_900.0, 1_000.0));
+        assert_eq!(window(Some((1_000, 5_600))), (200.0, 8_000.0));
+        assert_eq!(window(Some((3_000, 1_800_000))), (0.0, 16_000.0));
+        assert_eq!(window(None), (0.0, 200.0));
+    }
 
     #[test]
     fn show_fits_the_whole_range() {
