@@ -1,7 +1,10 @@
 //! The root Yew component, [`App`].
 
+use super::welcome::is_first_visit;
 use crate::platform::media::prefers_reduced_motion;
 use crate::state::lesson::scenario::lang;
+use crate::state::lesson::welcome::WELCOME_TEXT;
+use crate::ui::welcome::welcome;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
@@ -56,6 +59,7 @@ pub struct App {
     calm: Rc<Frame>,
     /// Whether `calm` describes the session's current position.
     panels_current: bool,
+    pub(super) began_with_welcome: bool,
     schedule: RenderSchedule,
     published: Published,
     pub(super) follower: Follower,
@@ -98,6 +102,7 @@ pub(super) fn shell(frame: &Frame) -> Classes {
         frame.is_at_question().then_some("at-question"),
         frame.pair.is_some().then_some("is-pair"),
         frame.presenting.then_some("is-presenting"),
+        frame.is_welcome().then_some("is-welcome"),
     )
 }
 
@@ -119,9 +124,13 @@ impl Component for App {
         let state =
             ViewState { dark: settings.apply(false), size: DEFAULT_SIZE, ..ViewState::default() };
         splitter::restore();
-        let scenario = Scenario::read(FIRST, FIRST_TEXT).expect("a test reads every lesson");
+        let began_with_welcome = is_first_visit();
+        let (id, text) = if began_with_welcome { ("", WELCOME_TEXT) } else { (FIRST, FIRST_TEXT) };
+        let scenario = Scenario::read(id, text).expect("tests read both scenarios");
         let mut play = Playback::new(Rc::new(scenario));
-        if !prefers_reduced_motion() {
+        if began_with_welcome {
+            play.start_welcome();
+        } else if !prefers_reduced_motion() {
             play.begin();
         }
         let link = ctx.link().clone();
@@ -141,6 +150,7 @@ impl Component for App {
         Self {
             calm: Rc::clone(&frame),
             panels_current: true,
+            began_with_welcome,
             frame,
             schedule: RenderSchedule::default(),
             published: Published::default(),
@@ -209,6 +219,7 @@ impl Component for App {
                 <Patterns />
                 <div class={shell(frame)}>
                     <Header key="header" frame={frame.clone()} on={on.clone()} />
+                    { welcome(frame, on) }
                     <main key="stage" class="stage-region" id="stage" tabindex="-1">
                         { match &frame.pair {
                             None => html! { <Stage key="one" frame={self.frame.clone()} calm={frame.clone()} on={on.clone()} /> },
@@ -267,6 +278,9 @@ impl App {
             self.frames.request();
         }
         let stops = playing != self.play.clock.playing();
+        if stops {
+            self.repeat_welcome();
+        }
         // Presentation mode keeps the panel closed, so open it to show the choices.
         if stops && self.state.presenting {
             self.show_question();
@@ -317,6 +331,7 @@ impl App {
             self.play.clock.set_now(at_ms as f64);
             self.state.notice = Some(Notice::CutShort(events));
         }
+        self.note_welcomed();
         self.follow_lesson();
         let (revision, comparison) = (self.frame.revision + 1, self.comparison.as_mut());
         self.frame = frame(&self.play, &self.state, self.settings, revision, comparison);

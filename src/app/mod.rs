@@ -28,6 +28,8 @@ mod startup;
 mod update;
 #[cfg(target_arch = "wasm32")]
 mod view_state;
+#[cfg(target_arch = "wasm32")]
+mod welcome;
 
 #[cfg(target_arch = "wasm32")]
 pub use component::{mount, App};

@@ -97,7 +97,7 @@ impl App {
     pub(super) fn save_position(&self) {
         let link = self.link(Some(self.play.now()));
         let of_page = Link::of_page().filter(|page| page.is_nothing() || page.is_beside(&link));
-        if of_page.is_some() && self.state.offered.is_none() {
+        if of_page.is_some() && !self.is_welcoming() && self.state.offered.is_none() {
             link.keep(Entry::Same);
         }
     }
@@ -105,7 +105,7 @@ impl App {
     /// Saves the current time when the page is left during playback, since the URL does not have
     /// it.
     pub(super) fn leave(&self) {
-        if self.play.clock.playing() {
+        if self.play.clock.playing() && !self.is_welcoming() {
             keep(LEFT, &format!("{}\n{}", self.play.now(), Link::written()));
         }
     }

@@ -1,5 +1,6 @@
 //! Two-phase first render: the stage first, and the rest of the page one frame later.
 
+use crate::ui::welcome::welcome;
 use yew::prelude::*;
 
 use super::component::shell;
@@ -36,6 +37,7 @@ impl App {
                 <Patterns />
                 <div class={shell(frame)}>
                     <header key="header-first" class="header"><span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span></header>
+                    { welcome(frame, on) }
                     <main key="stage" class="stage-region" id="stage" tabindex="-1">
                         <Stage key="one" frame={frame.clone()} calm={frame.clone()} on={on.clone()} />
                         // Same siblings as in the full view, so that Yew reuses the stage

@@ -267,6 +267,9 @@ impl App {
 
     /// Opens the scenario named in the URL. Returns true if the page changed without a fetch.
     fn follow(&mut self) -> bool {
+        if self.return_to_welcome() {
+            return true;
+        }
         let left = left_at().map(Start::Stood);
         let of_page = Link::of_page().map(|page| Link { at: left.or(page.at), ..page });
         match of_page {

@@ -22,6 +22,7 @@ mod slots;
 pub mod stage;
 pub mod timeline;
 pub mod views;
+pub mod welcome;
 
 #[doc(hidden)]
 pub use compat::*;

@@ -95,6 +95,7 @@ mod tests {
     fn all() -> Vec<(&'static str, Vec<(&'static str, String)>)> {
         every![
             crate::cli::CliText,
+            crate::welcome::WelcomeText,
             crate::compare::CompareText,
             crate::actions::DeedText,
             crate::explain::violation::BrokenText,

@@ -46,6 +46,8 @@ pub mod token;
 pub mod transport;
 #[cfg(target_arch = "wasm32")]
 pub mod verdicts;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod welcome;
 
 #[doc(hidden)]
 pub use crate::compat::ui::*;

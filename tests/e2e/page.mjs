@@ -88,6 +88,10 @@ const choosePacing = (pacing) => {
   if (location.protocol.startsWith('http')) sessionStorage.setItem('lockstep.pacing', pacing);
 };
 
+const skipWelcome = () => {
+  if (location.protocol.startsWith('http')) localStorage.setItem('lockstep.welcomed', 'yes');
+};
+
 /** Waits until every travelling token has arrived. */
 export const arrived = (page) => expect(page.locator('.stage.is-travelling')).toHaveCount(0, { timeout: 40_000 });
 
@@ -97,7 +101,10 @@ export const test = base.extend({
   systemType: [false, { option: true }],
   /** The pacing that the tab has chosen; `null` is the default, guided in lessons. */
   pacing: ['fixed', { option: true }],
-  page: async ({ page, systemType, pacing }, use) => {
+  /** Whether this browser has been past the welcome scene, so that a bare address opens a lesson. */
+  welcomed: [true, { option: true }],
+  page: async ({ page, systemType, pacing, welcomed }, use) => {
+    if (welcomed) await page.context().addInitScript(skipWelcome);
     if (pacing) await page.context().addInitScript(choosePacing, pacing);
     if (systemType) await page.addInitScript(withoutOwnType);
     const complaints = [];

@@ -6,3 +6,4 @@ pub mod catalogue;
 pub mod progress;
 pub mod question;
 pub mod scenario;
+pub mod welcome;

@@ -1,0 +1,18 @@
+//! Texts of the first visit.
+
+crate::catalogue! {
+    /// Texts of the welcome banner.
+    WelcomeText;
+    plain {
+        label = "Welcome", "欢迎";
+        what = "Lockstep simulates Apache RocketMQ in your browser, so you can see how ordered messages work and why they break.",
+            "Lockstep 在浏览器里模拟 Apache RocketMQ，让你看清顺序消息如何工作、为何乱序。";
+        learn = "Learn", "学习";
+        learn_note = "Start the first lesson", "从第一课开始";
+        playground = "Playground", "实验";
+        playground_note = "Run your own scenario", "运行自己的场景";
+        teach = "Teach", "授课";
+        teach_note = "Present the first lesson", "用演示模式讲第一课";
+    }
+    with {}
+}
