@@ -132,7 +132,7 @@ test('guided pacing is the default in a lesson and marks skipped idle time', asy
   await expect(page.getByLabel('Speed').locator('option:checked')).toHaveText('Guided');
   const marker = page.waitForFunction(() => document.querySelector('.skipping:not([hidden])')?.textContent);
   await CONTROLS.Play(page);
-  expect(await (await marker).jsonValue()).toMatch(/^skipping 2\d/);
+  expect(await (await marker).jsonValue()).toMatch(/^skipping 24\s?m/);
   await until(page, (now) => now.time === 1_790_000 && !now.playing);
 });
 

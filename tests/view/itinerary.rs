@@ -172,7 +172,10 @@ fn path_of_a1(kind: &str, lines: &str) -> String {
 fn a_failed_message_takes_the_path_of_its_listener() {
     let fails = "consumer c1 in g\nat 3s A1 fails always\nat 3s p1 sends A1";
     assert_eq!(
-        path_of_a1("FIFO", &format!("group g reads orders orderly, max-reconsume-times 1\n{fails}")),
+        path_of_a1(
+            "FIFO",
+            &format!("group g reads orders orderly, max-reconsume-times 1\n{fails}")
+        ),
         "producer > routing > queue > consumer > queue > consumer > dead letter"
     );
     assert_eq!(
@@ -186,6 +189,16 @@ fn a_failed_message_takes_the_path_of_its_listener() {
 
 #[test]
 fn a_delayed_message_passes_its_queue_before_its_consumer() {
-    let lines = "group g reads orders concurrent\nconsumer c1 in g\nat 3s p1 sends A1, delay level 1";
+    let lines =
+        "group g reads orders concurrent\nconsumer c1 in g\nat 3s p1 sends A1, delay level 1";
     assert_eq!(path_of_a1("DELAY", lines), "producer > routing > delay > queue > consumer > ack");
+}
+
+#[test]
+fn a_message_sent_at_time_zero_travels_on_a_stage_that_has_its_topic() {
+    let text = "topic orders FIFO 1 queue\nproducer p1\nat 0s p1 sends A1";
+    let session = play(&program("test", text).unwrap());
+    let index = FactIndex::of(session.facts());
+    let first = waves(&Run::of(&session, &index), 0).remove(0);
+    assert!(session.world_at(first.before_event, None).shared.names.topic("orders").is_some());
 }

@@ -74,10 +74,10 @@ impl Playback {
         self.clock.now_ms()
     }
 
-    /// Returns the time of the next beat, or the end of the run.
+    /// Returns the time of the next beat or open question, or the end of the run.
     fn stretch_end_ms(&self) -> Ms {
         let next = self.beats().find(|at_ms| *at_ms > self.now());
-        next.unwrap_or(Ms::MAX).min(self.until_ms())
+        self.asked_before(next.unwrap_or(Ms::MAX).min(self.until_ms()))
     }
 
     /// Animates what a step forward or a manual action has just moved.

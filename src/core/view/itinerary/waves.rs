@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lockstep_analysis::explain::Run;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{MessageQueue, Ms};
-use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::protocol::participants::participants;
 use lockstep_sim::protocol::pop::PopFact;
 
@@ -67,9 +67,11 @@ pub fn waves(run: &Run<'_>, shown_event: u32) -> Vec<Wave> {
             continue;
         }
         // Other events of the same millisecond prepare the arrival (a listener returns, the broker
-        // records a POP), so they are shown together with it.
-        let earlier = &run.facts[..run.facts.partition_point(|record| record.at_ms < at_ms)];
-        let before_event = earlier.last().map_or(0, |record| record.event).max(shown);
+        // records a POP), so they are shown together with it. Commands set the scene and come first.
+        let earlier = &run.facts[..run.facts.partition_point(|record| record.event < event)];
+        let is_shown =
+            |r: &&FactRecord| r.at_ms < at_ms || matches!(r.fact, Fact::CommandApplied { .. });
+        let before_event = earlier.iter().rfind(is_shown).map_or(0, |r| r.event).max(shown);
         waves.push(Wave { legs: of_event.to_vec(), at_ms, before_event, after_event: event });
     }
     waves
