@@ -9,6 +9,8 @@ export const launchOptions = {
   chromiumSandbox: process.getuid?.() !== 0,
   args: [
     '--disable-gpu',
+    // The headless shell defaults to full hinting, which changes text widths.
+    '--font-render-hinting=slight',
     '--disable-quic',
     '--no-first-run',
     '--disable-background-networking',
@@ -36,6 +38,6 @@ export function screenshotSkipReason() {
     if (status.stdout !== 'installed') return reason(`${name} is not installed`);
   }
   const browser = launchOptions.executablePath;
-  const isDebians = existsSync(browser) && realpathSync(browser) === '/usr/bin/chromium';
+  const isDebians = existsSync(browser) && /^\/usr\/bin\/chromium(-headless-shell)?$/.test(realpathSync(browser));
   return isDebians ? null : reason(`the browser is ${browser}`);
 }

@@ -19,6 +19,9 @@ const ARGS: [&str; 7] = [
     "--disable-sync",
 ];
 
+/// Name of Debian's package and program for Chromium without a user interface.
+pub const HEADLESS_SHELL: &str = "chromium-headless-shell";
+
 /// The browser named by `CHROMIUM`, or an installed Chromium or Chrome.
 pub fn chromium() -> Result<Option<PathBuf>> {
     if let Some(path) = program_from_env("CHROMIUM")? {
@@ -36,6 +39,16 @@ pub fn chromium() -> Result<Option<PathBuf>> {
         .filter_map(env::var_os)
         .map(|dir| Path::new(&dir).join(r"Google\Chrome\Application\chrome.exe"));
     Ok(windows.chain([macos]).find(|path| path.is_file()))
+}
+
+/// The browser for the Playwright specs. Chromium's headless shell renders the same pixels and starts
+/// and resizes faster, so it is preferred unless `CHROMIUM` is set or `args` ask for a window.
+pub fn for_specs(args: &[&str]) -> Result<Option<PathBuf>> {
+    let needs_window = args.iter().any(|arg| matches!(*arg, "--headed" | "--debug" | "--ui"));
+    match paths::which(HEADLESS_SHELL)? {
+        Some(shell) if !needs_window && env::var_os("CHROMIUM").is_none() => Ok(Some(shell)),
+        _ => chromium(),
+    }
 }
 
 /// The driver named by `CHROMEDRIVER`, or the one on `PATH`.

@@ -34,7 +34,7 @@ Installs whatever is missing:
 The tools are installed per user and shared by all clones.
 
 These change the system and need confirmation:
-  - Chromium, ChromeDriver and the Noto CJK fonts, with apt
+  - Chromium, its headless shell, ChromeDriver and the Noto CJK fonts, with apt
   - Debian's Rust compiler, only if rustup cannot add the wasm32 target
 
   --install-system-packages  do not ask; implied for root and when CI=true";

@@ -42,10 +42,7 @@ pub fn node() -> Result {
 pub fn browser(permission: Permission) -> Result {
     if let (Some(chromium), Some(driver)) = (browser::chromium()?, browser::chromedriver()?) {
         report_ready(&format!("{} and {}", chromium.display(), driver.display()));
-        // The fonts are optional: without them the screenshot tests report a skip.
-        if let Err(error) = screenshot_fonts(permission) {
-            println!("     {FONT_PACKAGE} was not installed: {error}");
-        }
+        optional_packages(permission);
         return Ok(());
     }
     let failure = |detail: &str| {
@@ -66,18 +63,30 @@ pub fn browser(permission: Permission) -> Result {
     }
     install_step("Chromium and ChromeDriver with apt", "about a minute", || {
         install("chromium", &BROWSER_PACKAGES)
-    })
+    })?;
+    optional_packages(permission);
+    Ok(())
 }
 
-/// Adds the screenshot fonts to a packaged Chromium, if that needs no confirmation.
-fn screenshot_fonts(permission: Permission) -> Result {
-    if !is_installed("chromium")? || is_installed(FONT_PACKAGE)? {
+/// Installs what the tests can do without: screenshot tests are skipped without the fonts, and
+/// browser tests are slower without the headless shell.
+fn optional_packages(permission: Permission) {
+    for package in [FONT_PACKAGE, browser::HEADLESS_SHELL] {
+        if let Err(error) = add_to_chromium(package, permission) {
+            println!("     {package} was not installed: {error}");
+        }
+    }
+}
+
+/// Adds a package to a packaged Chromium, if that needs no confirmation.
+fn add_to_chromium(package: &str, permission: Permission) -> Result {
+    if !is_installed("chromium")? || is_installed(package)? {
         return Ok(());
     }
     if permission != Permission::Granted {
         return Err(Error(format!("`cargo xtask setup {}` installs it", permission::FLAG)));
     }
-    install_step("Noto CJK fonts with apt", "under a minute", || install("fonts", &[FONT_PACKAGE]))
+    install_step(&format!("{package} with apt"), "under a minute", || install(package, &[package]))
 }
 
 fn is_installed(package: &str) -> Result<bool> {
