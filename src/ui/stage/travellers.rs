@@ -51,9 +51,12 @@ pub fn Travellers(Props { frame, layout }: &Props) -> Html {
                 ring(&mut draw, corner, look.size, 4.0);
             }
             shape_at(&mut draw, &look, corner);
+            let shown = frame.stage.group.as_ref().map(|group| group.index);
+            let is_other = leg.group.is_some_and(|group| Some(group.index()) != shown);
+            let class = classes!("traveller", is_other.then_some("is-other-group"));
             moving.push((node.clone(), path, Written::default()));
             html! {
-                <g key={leg.fact} ref={node} class="traveller" transform={translate(x, y)}
+                <g key={leg.fact} ref={node} {class} transform={translate(x, y)}
                     data-subject={subject_id(Subject::Message(leg.msg))}>{ draw.finish() }</g>
             }
         })
