@@ -1,5 +1,5 @@
 // Makes the short animation of the README anew: docs/pictures/playing.gif. The page plays the
-// canonical lesson while the browser hands out its frames; those are thinned to a steady rate and
+// first lesson while the browser hands out its frames; those are thinned to a steady rate and
 // packed, each as what differs from the one before.
 import { writeFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
@@ -10,17 +10,17 @@ import { baseURL, launchOptions } from './browser.mjs';
 const { GIFEncoder, quantize, applyPalette } = gifenc;
 
 /** Virtual time at which it begins, and real time that it lasts, in ms. */
-const from = 2600;
-const lasts = 8500;
+const from = 2900;
+const lasts = 9000;
 /** Frames a second, and the size in CSS pixels. */
-const rate = 12;
+const rate = 20;
 const size = { width: 1280, height: 820 };
 const file = new URL('../../docs/pictures/playing.gif', import.meta.url);
 
 async function record() {
   const browser = await chromium.launch(launchOptions);
   const page = await browser.newPage({ viewport: size, locale: 'en-US', colorScheme: 'light' });
-  await page.goto(`${baseURL}#s=05-1-poison-message&t=${from}`);
+  await page.goto(`${baseURL}#s=01-1-orders-on-four-queues&t=${from}`);
   await page.waitForFunction((at) => document.body.dataset.time === String(at) && document.body.dataset.hash, from);
   // The first picture is the one that stands in a README before it plays: it has to be on the screen.
   await page.screenshot();
@@ -32,11 +32,12 @@ async function record() {
   });
   await devtools.send('Page.startScreencast', { format: 'png', everyNthFrame: 1 });
   const begun = Date.now();
-  await page.keyboard.press('Space');
-  // The lesson's question stops the run; people have a moment to read it.
-  await page.waitForFunction(() => document.body.dataset.time === '5000' && document.body.dataset.playing === 'false');
-  await page.waitForTimeout(1200);
-  await page.keyboard.press('Space');
+  // Two steps take A1 from its producer to its acknowledgement.
+  for (const pause of [500, 900]) {
+    await page.waitForTimeout(pause);
+    await page.locator('.narration > .button:last-child').click();
+    await page.waitForFunction(() => !document.querySelector('.stage.is-travelling'));
+  }
   await page.waitForTimeout(Math.max(0, begun + lasts - Date.now()));
   await devtools.send('Page.stopScreencast');
   await browser.close();
