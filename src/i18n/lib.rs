@@ -3,6 +3,7 @@
 
 pub mod actions;
 pub mod cli;
+pub mod commit_log;
 pub mod compare;
 mod compat;
 pub mod diagnostics;

@@ -96,6 +96,7 @@ mod tests {
         every![
             crate::cli::CliText,
             crate::welcome::WelcomeText,
+            crate::commit_log::CommitLogText,
             crate::compare::CompareText,
             crate::actions::DeedText,
             crate::explain::violation::BrokenText,

@@ -4,6 +4,7 @@
 pub mod actions;
 pub mod charts;
 pub mod client_log;
+pub mod commit_log;
 pub mod compare;
 pub mod history;
 pub mod itinerary;
@@ -14,4 +15,6 @@ pub mod log_search;
 pub mod order;
 pub mod routing;
 pub mod stage;
+#[cfg(test)]
+mod test_run;
 pub mod timeline;

@@ -7,7 +7,10 @@ use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::classic::Task;
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::message::Record;
+use lockstep_sim::runtime::names::Names;
 use lockstep_sim::world::subject::Subject;
+use lockstep_view::commit_log::scheduled_record;
 use lockstep_view::stage::TokenState;
 
 use super::fields::Line;
@@ -42,7 +45,9 @@ fn message(frame: &Frame, core: &RunData, id: MsgId) -> Vec<Line> {
     let shared = &core.session.world().shared;
     let names = &shared.names;
     let message = shared.message(id);
-    let mut lines = vec![Line::new("topic", names.topics[message.topic.index()].name.clone())];
+    let waiting = scheduled_record(core.session.world(), id, group_shown(frame));
+    let topic = waiting.map_or(message.topic, |(record, _)| record.topic);
+    let mut lines = vec![Line::new("topic", names.topics[topic.index()].name.clone())];
     if let Some(key) = &names.series[message.series.index()].key {
         lines.push(Line::new("messageGroup", key.clone()));
     }
@@ -53,8 +58,14 @@ fn message(frame: &Frame, core: &RunData, id: MsgId) -> Vec<Line> {
         lines.push(Line::new("keys", names.keys[usize::from(message.key)].clone()));
     }
     lines.push(Line::new("bornTimestamp", clock(message.built_ms)));
-    lines.extend(stored(frame, core, id));
-    if message.delay_level > 0 {
+    let stored = match waiting {
+        Some((record, due_ms)) => scheduled(names, record, due_ms),
+        None => stored(frame, core, id),
+    };
+    // Once stored, only a scheduled record has a level.
+    let is_unstored = stored.is_empty();
+    lines.extend(stored);
+    if message.delay_level > 0 && is_unstored {
         lines.push(Line::new("DELAY", message.delay_level.to_string()));
     }
     if message.timer_delay_ms > 0 {
@@ -66,6 +77,26 @@ fn message(frame: &Frame, core: &RunData, id: MsgId) -> Vec<Line> {
     }
     lines.extend(inspect_pop::message(core.session.world(), id));
     lines.push(Line::new("bodySize", format!("{} B", number(i64::from(message.body_bytes)))));
+    lines
+}
+
+/// Returns the fields of the record that waits under a delay level or on the timer wheel.
+fn scheduled(names: &Names, record: &Record, due_ms: Ms) -> Vec<Line> {
+    let (real_topic, real_queue) = record.real;
+    let mut lines = vec![
+        Line::new("queueId", record.queue.to_string()),
+        Line::new("queueOffset", number(record.offset)),
+        Line::new("storeTimestamp", clock(record.store_ms)),
+        Line::new("REAL_TOPIC", names.topics[real_topic.index()].name.clone()),
+        Line::new("REAL_QID", real_queue.to_string()),
+    ];
+    if record.delay_level > 0 {
+        lines.push(Line::new("DELAY", record.delay_level.to_string()));
+        lines.push(Line::new("tagsCode", clock(due_ms)));
+    }
+    if record.reconsume_times > 0 {
+        lines.push(Line::new("reconsumeTimes", record.reconsume_times.to_string()));
+    }
     lines
 }
 

@@ -13,6 +13,7 @@ use yew::prelude::*;
 use super::accessible_list::AccessibleList;
 use super::alternatives::Alternatives;
 use super::carriers::use_carriers;
+use super::commit_log::use_commit_log;
 use super::consumer::cards;
 use super::flow_wires::flow_wires;
 use super::groups::{choice, others};
@@ -94,6 +95,8 @@ fn Drawing(props: &DrawingProps) -> Html {
     let DrawingProps { frame, layout, on } = props;
     let host = use_node_ref();
     use_size(&host, on);
+    let commit_log = use_commit_log(frame, layout, &host);
+    let layout = &commit_log.layout;
     let nodes = use_mut_ref(Nodes::default);
     let rests =
         Rc::new(with_routes(&frame.stage, layout, |routes| nodes.borrow_mut().rests(routes)));
@@ -163,10 +166,11 @@ fn Drawing(props: &DrawingProps) -> Html {
                 // Separate SVG elements limit repaints: one for each lane's tokens, and one for the
                 // tokens that move or show progress.
                 <div key="carried">{ carried(frame, &rests, &view_box) }</div>
+                { commit_log.html.clone() }
                 <svg class="stage-svg is-moving" key="free" viewBox={view_box} aria-hidden="true">
                     { flow_wires(frame.core.read().trail().flow(), &frame.stage, layout) }
                     <g key="tokens">{ free(frame, &rests) }</g>
-                    <Travellers key="travellers" frame={frame.clone()} layout={layout.clone()} />
+                    <Travellers key="travellers" frame={frame.clone()} layout={layout.clone()} commit_log={commit_log.append_point} />
                 </svg>
             </div>
             { (layout.density == Density::Phone).then(|| legend_of(frame)) }

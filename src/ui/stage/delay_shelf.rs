@@ -11,6 +11,8 @@ use super::text_width;
 use crate::i18n::stage::StageText;
 use crate::ui::draw::{Draw, Timed};
 
+/// The topic that holds delayed messages.
+const SCHEDULE_TOPIC_NAME: &str = "SCHEDULE_TOPIC_XXXX";
 /// Width of a non-empty level.
 const USED_W: f64 = 104.0;
 /// Minimum width of an empty level.
@@ -57,14 +59,7 @@ pub fn shelf(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText
         // Omit the topic name, which would overlap the "next due" text.
         draw.text("heading", "heading on-wires", (rect.x, rect.y), text.delay_levels());
     } else {
-        let note = ("mono heading-note", "SCHEDULE_TOPIC_XXXX".to_owned());
-        draw.text_with_note(
-            "heading",
-            "heading on-wires",
-            (rect.x, rect.y),
-            text.delay_levels(),
-            note,
-        );
+        heading(draw, &rect, layout.put_back_x(), text);
     }
     next_due(draw, view, (rect.right(), rect.y), text);
     draw.path("axis", "axis", Path::at(rect.x, rect.bottom()).h(rect.right()).done());
@@ -81,6 +76,21 @@ pub fn shelf(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText
             Some(Subject::Level(level.level)),
             inner,
         );
+    }
+}
+
+/// Draws the heading and the topic name. A text that the dashed path at `path_x` would cross starts
+/// to the right of it.
+fn heading(draw: &mut Draw, rect: &Rect, path_x: f64, text: StageText) {
+    let clear =
+        |x: f64, w: f64| if (x - 4.0..x + w + 4.0).contains(&path_x) { path_x + 8.0 } else { x };
+    let title_w = text_width::width(text.delay_levels());
+    let title_x = clear(rect.x, title_w);
+    draw.text("heading", "heading on-wires", (title_x, rect.y), text.delay_levels());
+    let topic_w = text_width::width(SCHEDULE_TOPIC_NAME);
+    let topic_x = clear(title_x + title_w + 6.0, topic_w);
+    if topic_x + topic_w <= rect.right() - DUE_W {
+        draw.text("topic", "mono", (topic_x, rect.y), SCHEDULE_TOPIC_NAME);
     }
 }
 

@@ -11,8 +11,14 @@ use super::route::{Point, Routes};
 const CURVE_SEGMENTS: u32 = 12;
 
 /// Returns the points of a leg, from the stage `before` it to the stage `after` it. The path is
-/// empty if one of its stations is not drawn.
-pub fn leg_path(leg: &Leg, before: &Routes<'_>, after: &Routes<'_>) -> Vec<Point> {
+/// empty if one of its stations is not drawn. `commit_log` is the point at which the open commit
+/// log appends; a message passes it on its way into and out of a delay level.
+pub fn leg_path(
+    leg: &Leg,
+    before: &Routes<'_>,
+    after: &Routes<'_>,
+    commit_log: Option<Point>,
+) -> Vec<Point> {
     // A record arrives at the write position as it is drawn now; the lane slides afterwards.
     let has_slot = queue_of(leg.to).is_some_and(|queue| lane_of(before, queue).is_some());
     let arrival = if has_slot { before } else { after };
@@ -24,8 +30,12 @@ pub fn leg_path(leg: &Leg, before: &Routes<'_>, after: &Routes<'_>) -> Vec<Point
         (None, _) => return Vec::new(),
     };
     let mut path = vec![start];
-    if before.layout.density != Density::Phone {
-        path.extend(corners(leg, (before, start), (arrival, end)));
+    let is_delay = |station| matches!(station, Station::Delay(_));
+    let commit_log = commit_log.filter(|_| is_delay(leg.from) || is_delay(leg.to));
+    match (before.layout.density, commit_log) {
+        (Density::Phone, _) => path.extend(commit_log),
+        (_, Some(log)) => path.extend(through_log(leg, arrival, [start, log, end])),
+        (_, None) => path.extend(corners(leg, (before, start), (arrival, end))),
     }
     path.push(end);
     path.dedup();
@@ -67,6 +77,21 @@ fn corners(
         (Station::Consumer { .. }, _) => [vertical(layout.gate_x, entry.1), into_slot].concat(),
         _ => into_slot,
     }
+}
+
+/// Down to the commit log, along it to the next record's position, and up to the destination.
+fn through_log(leg: &Leg, routes: &Routes<'_>, [start, log, end]: [Point; 3]) -> Vec<Point> {
+    let layout = routes.layout;
+    let down_x = match leg.from {
+        Station::Delay(_) => start.0,
+        Station::Consumer { .. } => layout.gate_x,
+        _ => layout.put_back_x(),
+    };
+    let into_slot = write_rail(routes, leg.to, end);
+    let up_x = if queue_of(leg.to).is_some() { layout.put_back_x() } else { end.0 };
+    let entry_y = into_slot.first().map_or(end.1, |entry| entry.1);
+    let to_entry = vec![(down_x, start.1), (down_x, log.1), log, (up_x, log.1), (up_x, entry_y)];
+    [to_entry, into_slot].concat()
 }
 
 /// From a producer along its wire, through the routing port, and half-way to the lane.

@@ -22,6 +22,8 @@ mod bus;
 #[cfg(target_arch = "wasm32")]
 mod carriers;
 #[cfg(target_arch = "wasm32")]
+mod commit_log;
+#[cfg(target_arch = "wasm32")]
 mod component;
 #[cfg(target_arch = "wasm32")]
 mod consumer;

@@ -31,15 +31,17 @@ pub struct Props {
     pub frame: Rc<Frame>,
     /// Its layout.
     pub layout: Rc<Layout>,
+    /// The point at which the commit log appends, if it is open.
+    pub commit_log: Option<Point>,
 }
 
 /// The tokens that are between two stations.
 #[component]
-pub fn Travellers(Props { frame, layout }: &Props) -> Html {
+pub fn Travellers(Props { frame, layout, commit_log }: &Props) -> Html {
     let run = frame.core.read();
     let is_reduced = run.trail().travel().is_some() && prefers_reduced_motion();
     let mut moving = Vec::new();
-    let tokens: Vec<Html> = paths(&run, frame, layout)
+    let tokens: Vec<Html> = paths(&run, frame, layout, *commit_log)
         .into_iter()
         .map(|(leg, path)| {
             let node = NodeRef::default();
@@ -84,14 +86,20 @@ pub fn Travellers(Props { frame, layout }: &Props) -> Html {
 }
 
 /// Returns the legs in progress whose stations are both drawn, each with its path.
-fn paths(run: &RunData, frame: &Frame, layout: &Layout) -> Vec<(Leg, Vec<Point>)> {
+fn paths(
+    run: &RunData,
+    frame: &Frame,
+    layout: &Layout,
+    log: Option<Point>,
+) -> Vec<(Leg, Vec<Point>)> {
     let (Some(travel), Some((before, after))) = (run.trail().travel(), run.wave_views()) else {
         return Vec::new();
     };
     let after_layout = layout_of(after, frame);
     with_routes(before, layout, |before| {
         with_routes(after, &after_layout, |after| {
-            let paths = travel.wave.legs.iter().map(|leg| (*leg, leg_path(leg, before, after)));
+            let paths =
+                travel.wave.legs.iter().map(|leg| (*leg, leg_path(leg, before, after, log)));
             paths.filter(|(_, path)| !path.is_empty()).collect()
         })
     })
