@@ -11,6 +11,7 @@ pub mod expectations;
 pub mod explain;
 pub mod glossary;
 pub mod keys;
+pub mod lifecycle;
 pub mod log;
 pub mod log_broker;
 pub mod log_pop;

@@ -113,6 +113,7 @@ mod tests {
             crate::expectations::JudgedText,
             crate::glossary::GlossaryText,
             crate::keys::KeysText,
+            crate::lifecycle::LifecycleText,
             crate::log::Log,
             crate::log::Reason,
             crate::log::Action,

@@ -9,6 +9,7 @@ pub mod compare;
 pub mod history;
 pub mod itinerary;
 pub mod known_queues;
+pub mod lifecycle;
 pub mod log;
 mod log_pop;
 pub mod log_search;

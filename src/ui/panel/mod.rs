@@ -31,6 +31,7 @@ mod inspect_fields;
 mod inspect_pop;
 mod lesson;
 mod lesson_intro;
+mod lifecycle;
 mod log;
 mod order;
 pub mod question;

@@ -7,6 +7,7 @@ use lockstep_analysis::explain::{why, About, Amount, Explanation, Headline, Run,
 use lockstep_sim::base::ids::{GroupId, MsgId};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
+use lockstep_view::lifecycle::Lifecycle;
 use yew::prelude::*;
 
 use super::breakable;
@@ -15,6 +16,7 @@ use super::fields::{table, Line};
 use super::fixes::{BranchPoint, FixTarget, SuggestedFixes};
 use super::inspect::{nothing, values};
 use super::inspect_fields::fields_of;
+use super::lifecycle::diagram;
 use crate::i18n::actions::DeedText;
 use crate::i18n::clock;
 use crate::i18n::explain::RuleText;
@@ -58,6 +60,7 @@ pub fn why_tab(frame: &Frame, on: &Callback<Msg>) -> Html {
         <div key="why">
             { head(frame, &speaker, &explanation) }
             <p key="sentence" class="read" data-testid="why">{ speaker.said(&explanation, None) }</p>
+            <div key="lifecycle">{ lifecycle(&core, &speaker, explanation.about, on) }</div>
             <div key="because">{ because(&core, &speaker, &explanation, words, on) }</div>
             <div key="rule">{ rule_card(&speaker, &explanation, words) }</div>
             <h3 key="values" class="section-label">{ words.heading_values() }</h3>
@@ -70,6 +73,14 @@ pub fn why_tab(frame: &Frame, on: &Callback<Msg>) -> Html {
             <p key="act" class="why-act">{ act(frame, subject, on) }</p>
         </div>
     }
+}
+
+/// Renders the lifecycle diagram, if the subject is a message.
+fn lifecycle(core: &RunData, speaker: &Speaker<'_>, about: About, on: &Callback<Msg>) -> Html {
+    let About::Message { msg, group } = about else { return Html::default() };
+    let ledger = core.ledger();
+    let run = Run { world: speaker.world, ..Run::of(&core.session, &ledger) };
+    diagram(&Lifecycle::of(&run, msg, group), core.session.event(), speaker, on)
 }
 
 /// Renders the button that opens the selected entity's action menu.
