@@ -15,6 +15,7 @@ pub mod lifecycle;
 pub mod log;
 pub mod log_broker;
 pub mod log_pop;
+pub mod lookup;
 pub mod panel;
 pub mod picker;
 mod plural;

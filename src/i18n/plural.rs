@@ -119,6 +119,7 @@ mod tests {
             crate::log::Action,
             crate::log_broker::BrokerLog,
             crate::log_pop::PopLog,
+            crate::lookup::LookupText,
             crate::panel::PanelText,
             crate::panel::EditorText,
             crate::picker::PickerText,

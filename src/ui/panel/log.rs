@@ -14,7 +14,9 @@ use lockstep_view::log_search::Search;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
+use super::lookup;
 use crate::i18n::log::Log as LogText;
+use crate::i18n::lookup::LookupText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::{clock, number, Locale};
 use crate::state::frame::Frame;
@@ -119,11 +121,12 @@ pub fn LogTab(props: &Props) -> Html {
     let follows = use_mut_ref(|| true);
     let core = frame.core.read();
     let facts = core.session.facts();
+    let query = Search::new(&filter.words, &core.session.world().shared.names);
     let shown: Vec<(u32, bool)> = {
         let subject = frame.selection.filter(|_| filter.selected);
         let key = SearchKey {
             filter: (**filter).clone(),
-            search: Search::new(&filter.words, &core.session.world().shared.names),
+            search: query.clone(),
             subject,
             generation: frame.generation,
             locale: frame.locale,
@@ -175,6 +178,7 @@ pub fn LogTab(props: &Props) -> Html {
     let empty = if facts.is_empty() { texts.nothing_yet() } else { texts.nothing() };
     html! {<>
         { filter_bar(filter, texts, (rows, facts.len()), frame.selection.is_some()) }
+        { lookup::results(frame, &core, &query, on) }
         <div key="list" class="log-list" ref={scroller} {onscroll} tabindex="0" role="log" aria-live="off" aria-label={texts.title()}>
             <p key="empty" class="muted log-empty" hidden={rows > 0}>{ empty }</p>
             <ol key="rows" style={format!("height:{}px", rows as f64 * ROW_PX)}>
@@ -322,7 +326,7 @@ fn filter_bar(
             <label key="words" class="search-field">
                 { sized(Icon::Search, 14) }
                 <span class="visually-hidden">{ texts.filter() }</span>
-                <input type="search" value={filter.words.clone()} placeholder={texts.filter_hint()} {oninput} />
+                <input type="search" value={filter.words.clone()} placeholder={LookupText(texts.0).placeholder()} {oninput} />
             </label>
             <div key="kinds" class="toggles" role="group" aria-label={texts.kinds()}>
                 { for LogKind::ALL.into_iter().map(|kind| {

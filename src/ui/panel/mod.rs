@@ -33,6 +33,7 @@ mod lesson;
 mod lesson_intro;
 mod lifecycle;
 mod log;
+mod lookup;
 mod order;
 pub mod question;
 mod routing;
