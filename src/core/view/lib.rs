@@ -13,9 +13,13 @@ pub mod lifecycle;
 pub mod log;
 mod log_pop;
 pub mod log_search;
+pub mod occurring;
 pub mod order;
+pub mod overview;
+pub mod pool;
 pub mod routing;
 pub mod stage;
 #[cfg(test)]
 mod test_run;
+mod test_runs;
 pub mod timeline;

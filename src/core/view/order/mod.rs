@@ -204,7 +204,7 @@ impl Order {
     }
 }
 
-fn named(shared: &Shared, msg: MsgId) -> Named {
+pub(crate) fn named(shared: &Shared, msg: MsgId) -> Named {
     let series = shared.message(msg).series;
     Named { msg, label: shared.label(msg).to_string().into(), hue: hue(&shared.names, series) }
 }

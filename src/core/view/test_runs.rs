@@ -1,0 +1,33 @@
+//! Runs and stages for unit tests.
+
+use lockstep_sim::base::ids::{ClientId, Ms};
+use lockstep_sim::session::Session;
+
+use crate::history::History;
+use crate::stage::{project, Options, StageView};
+
+/// Runs a scenario up to `at_ms`.
+pub fn session(text: &str, at_ms: Ms) -> Session {
+    let program = lockstep_scenario::load(text).unwrap_or_else(|p| panic!("{text}\n{p:?}"));
+    let mut session = Session::new(program.seed, program.model.clone(), program.journal());
+    session.run_until(at_ms);
+    session
+}
+
+/// Projects the session's present for a consumer group.
+pub fn stage(session: &Session, group: usize) -> StageView {
+    let (world, mut history) = (session.world(), History::default());
+    let group_of = |client: ClientId| world.clients.get(client.index()).map(|c| c.group());
+    history.update(session.facts(), 1, &group_of);
+    let options = Options {
+        group,
+        topic: None,
+        journal: session.journal(),
+        columns: &|_| 12,
+        most_lanes: 12,
+        clock_ms: world.now_ms(),
+        opened: None,
+        history: &history,
+    };
+    project(world, &options)
+}
