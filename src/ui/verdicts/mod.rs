@@ -93,7 +93,7 @@ fn line(locale: Locale, broken: &[(String, Breach)], verdicts: &[Verdict]) -> St
     }
     for verdict in verdicts {
         let promised = verdict.promise == Promise::Given;
-        line.push_str(&format!(" {promised}{}", verdict.breaches > 0));
+        line.push_str(&format!(" {promised}{:?}", verdict.breaches.checked_ilog10()));
         line.push_str(&verdict.duplicates.all().to_string());
     }
     line
@@ -170,10 +170,12 @@ fn broken(frame: &Frame, verdicts: &[Verdict]) -> Vec<(String, Breach)> {
 
 /// Renders the chip of a guarantee that is not violated, aggregated over all consumer groups.
 fn chip<'a>(guarantee: Guarantee, own: impl Iterator<Item = &'a Verdict>, text: Shell) -> Html {
-    let (mut promised, mut again) = (true, 0);
+    let (mut promised, mut again, mut breaches) = (true, 0, 0);
     for verdict in own {
         promised &= verdict.promise == Promise::Given;
         again += verdict.duplicates.all();
+        // Groups lose the same messages, so their counts are not added up.
+        breaches = breaches.max(verdict.breaches);
     }
     let words = match (guarantee, promised) {
         (Guarantee::OrderHandled, true) => text.order_kept().to_owned(),
@@ -181,11 +183,16 @@ fn chip<'a>(guarantee: Guarantee, own: impl Iterator<Item = &'a Verdict>, text: 
         (Guarantee::OneOwner, true) => text.one_owner().to_owned(),
         (Guarantee::OneOwner, false) => text.owner_open().to_owned(),
         (Guarantee::NothingLost, true) => text.nothing_lost().to_owned(),
+        (Guarantee::NothingLost, false) if breaches > 0 => text.lost(breaches),
         (Guarantee::NothingLost, false) => text.loss_open().to_owned(),
         _ if again > 0 => text.once_again(again),
         _ => text.at_least_once().to_owned(),
     };
-    let (class, mark) = if promised { ("holds", Icon::Check) } else { ("open", Icon::Minus) };
+    let (class, mark) = match guarantee {
+        _ if promised => ("holds", Icon::Check),
+        Guarantee::NothingLost if breaches > 0 => ("open", Icon::Broken),
+        _ => ("open", Icon::Minus),
+    };
     // The tooltip defines the guarantee, then explains what "not guaranteed" means.
     let definition = match guarantee {
         Guarantee::OrderHandled => text.order_told(),
