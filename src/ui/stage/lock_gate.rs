@@ -5,6 +5,7 @@ use lockstep_view::stage::{LaneView, LockView, StallCause};
 
 use super::layout::{Density, Layout, Rect};
 use super::svg::Path;
+use super::text_width;
 use crate::i18n::stage::StageText;
 use crate::ui::draw::{classes, lock, Draw, Timed};
 
@@ -69,12 +70,23 @@ pub fn gate(
     match &lane.lock {
         LockView::Held { name, .. } => {
             lock(draw, (x, y), false, "lock");
-            if named || !compact {
+            let lease = Timed { seconds: true, ..left };
+            if gone && compact && named {
+                // The line below the ring belongs to the next lane's lease.
+                let name = text_width::cut(name, if layout.narrow { 24.0 } else { 35.0 }, 7.0);
+                let half = text_width::width(&name) / 2.0;
+                draw.text("gone", "gone", (x - 4.0 - half, y - 22.0), name);
+                draw.timed("lease", "lease", (x + 13.0, y - 22.0), lease);
+            } else if named || !compact {
                 let before = if layout.narrow { "" } else { text.lease_before() };
-                let lease = Timed { before: before.into(), seconds: true, ..left };
-                draw.timed("lease", "lease", (x, y - 22.0), lease);
+                draw.timed(
+                    "lease",
+                    "lease",
+                    (x, y - 22.0),
+                    Timed { before: before.into(), ..lease },
+                );
             }
-            if gone && lane.reset.is_none() {
+            if gone && !compact && lane.reset.is_none() {
                 draw.text("gone", "gone", (x, y + 27.0), name.to_string());
             }
         }
