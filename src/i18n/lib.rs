@@ -16,6 +16,7 @@ pub mod log;
 pub mod log_broker;
 pub mod log_pop;
 pub mod lookup;
+pub mod overview;
 pub mod panel;
 pub mod picker;
 mod plural;

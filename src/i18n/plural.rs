@@ -120,6 +120,7 @@ mod tests {
             crate::log_broker::BrokerLog,
             crate::log_pop::PopLog,
             crate::lookup::LookupText,
+            crate::overview::OverviewText,
             crate::panel::PanelText,
             crate::panel::EditorText,
             crate::picker::PickerText,

@@ -63,6 +63,13 @@ crate::catalogue! {
         in_after = "", " 后";
         suspended = "suspended", "已挂起";
         again_after = "", " 后重试";
+        resumes = "resumes", "即将恢复";
+        resumes_before = "resumes in ", "";
+        resumes_after = "", " 后恢复";
+        thread_pool = "Thread pool", "线程池";
+        already_acked = "already acked", "消息已确认";
+        running_before = "running, ", "运行中，剩 ";
+        stopped = "stopped", "已中断";
         relock_before = "asks again, ", "";
         relock_after = "", " 后再次请求锁";
         renews = "renews in ", "续约 ";
@@ -146,6 +153,8 @@ crate::catalogue! {
         reset(offset: &str) = "reset {offset}", "重置 {offset}";
         again_before(label: &str) = "{label} again in ", "{label} ";
         again(label: &str) = "{label} again", "重试 {label}";
+        stopped_at(percent: u32) = "stopped at {percent}%", "中断于 {percent}%";
+        lock_refused(client: &str) = "{client} refused", "{client} 被拒";
         to_come(count: &str) = "{count} to come", "还有 {count} 条";
         load_before(count: &str) = "{count} ‹message|messages› in ", "{count} 条消息 ";
         handled_by(label: &str, client: &str) = "{label} in {client}, ", "{label} 在 {client}，";

@@ -56,7 +56,8 @@ for (const [width, height] of [[1440, 900], [1000, 800], [700, 800], [390, 844]]
     await openLesson(page, '05-1-poison-message', 4_900);
     const shown = page.locator('.stage-svg, .tl-timers, .tl-marks');
     const told = async () => (await shown.allTextContents()).join(' ');
-    expect(await told()).toContain('A2 again');
+    expect(await told()).toContain('resumes');
+    expect(await told()).not.toContain('again');
     await openLesson(page, '05-1-poison-message', 5_000);
     await expect.poll(told).not.toContain('again');
     // That something comes, and when, is on the stage all the same.
@@ -71,7 +72,7 @@ for (const [width, height] of [[1440, 900], [1000, 800], [700, 800], [390, 844]]
     }
     if (width < 1200) await page.getByTestId('to-question').click();
     await options(page).first().click();
-    await expect.poll(told).toContain('A2 again');
+    await expect.poll(told).toContain('resumes');
     await expect(page.locator('.tl-beat:not(.is-seen)[title*="After the question"]')).toHaveCount(0);
   });
 }

@@ -24,13 +24,14 @@ use super::layout::{Density, Layout};
 use super::legend::{self, Legend};
 use super::lock_gate::gate;
 use super::narration::Narration;
+use super::overview::use_overview;
 use super::rests::{Carrier, Nodes, Rest, Rests};
 use super::scroll::{use_concern_in_view, use_parting_in_view, use_topic_in_view};
 use super::svg::{num, subject_id, subject_of};
 use super::tokens::{Carried, Marks};
 use super::travellers::Travellers;
 use super::with_routes;
-use super::{delay_shelf, grpc, phone, producer, strips, tokens};
+use super::{delay_shelf, grpc, phone, pool, producer, strips, tokens};
 use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, Tab};
@@ -63,8 +64,10 @@ struct DrawingProps {
 pub fn Stage(props: &Props) -> Html {
     let Props { frame, calm, on } = props;
     let layout = use_memo(frame.clone(), |frame| {
-        Layout::new(&frame.stage, f64::from(frame.size.0), f64::from(frame.size.1))
+        let layout = Layout::new(&frame.stage, f64::from(frame.size.0), f64::from(frame.size.1));
+        pool::with_room(layout, frame)
     });
+    let overview = use_overview(frame, on);
     let pop = frame.stage.group.as_ref().is_some_and(|group| group.pop);
     let is_phone = layout.density == Density::Phone;
     let class = classes!(
@@ -77,6 +80,7 @@ pub fn Stage(props: &Props) -> Html {
     );
     html! {
         <div {class}>
+            { overview.unwrap_or_else(|| html! { <div key="no-overview" hidden=true /> }) }
             <Drawing key="drawing" frame={frame.clone()} {layout} on={on.clone()} />
             <div key="end" class="stage-viewport-end">{ skipping(frame) }</div>
             <AccessibleList key="twin" frame={calm.clone()} on={on.clone()} />
@@ -180,7 +184,7 @@ fn Drawing(props: &DrawingProps) -> Html {
 
 /// Renders the legend for a frame.
 fn legend_of(frame: &Frame) -> Html {
-    let props = legend::Props::of(&frame.stage, StageText(frame.locale));
+    let props = legend::Props::of(frame);
     html! { <Legend key="legend" ..props /> }
 }
 
@@ -234,6 +238,7 @@ fn timed(frame: &Frame, layout: &Layout, text: StageText) -> Html {
     layers.add("consumers", shown, |draw| cards(draw, view, layout, text));
     layers.add("proxies", shown, |draw| grpc::proxies(draw, view, layout, text));
     layers.add("grpc", shown, |draw| grpc::cards(draw, view, layout, text));
+    layers.add("pools", true, |draw| pool::draw(draw, frame, layout, text));
     layers.add("others", shown, |draw| others(draw, view, layout, text));
     layers.0.finish()
 }
@@ -281,9 +286,8 @@ fn lanes(draw: &mut Draw, frame: &Rc<Frame>, layout: &Layout, text: StageText) {
     for (lane, rect) in frame.stage.lanes.iter().zip(&layout.lanes) {
         let selected = frame.selection == Some(Subject::Queue(lane.queue));
         if layout.density == Density::Phone {
-            let consumers = &frame.stage.consumers;
-            let status = (selected, marked_in(frame, lane), frame.stage.withheld);
-            phone::lane(draw, lane, rect, &layout.style, status, consumers, text);
+            let status = (selected, marked_in(frame, lane));
+            phone::lane(draw, lane, rect, &layout.style, status, frame, text);
             continue;
         }
         let key = subject_id(Subject::Queue(lane.queue));

@@ -109,7 +109,7 @@ fn card(
         let owner = (words == Detail::Compact && (first || lane.rows.len() > 1))
             .then(|| text_width::width(&consumer.name) + 8.0);
         let room = rect.w - 21.0 - owner.unwrap_or(0.0);
-        row_state(&mut inner, lane, row, &rect, (words, room, view.withheld), text);
+        row_state(&mut inner, lane, row, &rect, (words, room), text);
         let of = Subject::Queue(lane.queue);
         draw.part(format!("row{index}"), row_class(row), (rect.x, rect.y), of, inner);
     }
@@ -236,7 +236,7 @@ fn captions(
 /// Width of a bare countdown plus the consumer's name, in px.
 const ROOM_FOR_TIME: f64 = 56.0;
 
-/// Minimum width of a compact row that fits a message label beside its countdown, in px.
+/// Minimum width of a compact row that fits a label beside its countdown, in px.
 const ROOM_FOR_NAME: f64 = 150.0;
 
 fn row_state(
@@ -244,7 +244,7 @@ fn row_state(
     lane: &LaneView,
     row: &RowView,
     rect: &Rect,
-    (words, room, withheld): (Detail, f64, bool),
+    (words, room): (Detail, f64),
     text: StageText,
 ) {
     let middle = rect.h / 2.0 + 4.0;
@@ -288,28 +288,25 @@ fn row_state(
                 }
             }
         }
-        RowState::Suspended { name, from_ms, until_ms } => {
+        RowState::Suspended { from_ms, until_ms, .. } => {
             let ring = (26.0, rect.h / 2.0);
             draw.circle("track", "ring-track", ring, 11.0);
             draw.ring("ring", "ring-left", ring, 11.0, (*from_ms, *until_ms));
             let mut bars = Draw::new();
             bars.path("bars", "ring-bars", "M-2.5 -4v8M2.5 -4v8");
             draw.group("bars", "", ring, bars);
-            let label = (!withheld).then_some(&*name.label);
-            let again = again(label, *until_ms, text);
+            let again = resumes(*until_ms, text);
             match words {
                 Detail::Full => {
                     draw.text("word", "row-word", (54.0, 17.0), text.suspended());
                     draw.timed("again", "row-note", (54.0, 32.0), again);
                 }
-                // The message label does not fit; it is visible in the lane.
                 Detail::Compact if rect.w < ROOM_FOR_NAME => {
                     draw.timed("again", "row-note", (46.0, middle), short_countdown(again, text));
                 }
                 Detail::Compact => draw.timed("again", "row-note", (46.0, middle), again),
                 Detail::Narrow => {
-                    let word = label.map_or(text.suspended().to_owned(), |name| text.again(name));
-                    draw.text("word", "row-word", (46.0, 17.0), word);
+                    draw.text("word", "row-word", (46.0, 17.0), text.resumes());
                     draw.timed("again", "row-note", (46.0, 32.0), short_countdown(again, text));
                 }
             }
@@ -336,18 +333,14 @@ fn short_countdown(again: Timed, text: StageText) -> Timed {
     Timed { before: text.in_before().into(), after: text.in_after().into(), ..again }
 }
 
-/// Returns the countdown to a retry. `label` is `None` while it could reveal the answer to a
-/// question.
-pub fn again(label: Option<&str>, until_ms: i64, text: StageText) -> Timed {
-    let whole = Timed {
-        before: label.map(|label| text.again_before(label)).unwrap_or_default().into(),
+/// Returns the countdown to the end of a suspension. It does not name the next message, which
+/// could reveal the answer to a question.
+pub fn resumes(until_ms: i64, text: StageText) -> Timed {
+    Timed {
+        before: text.resumes_before().into(),
         until_ms,
-        after: text.again_after().into(),
+        after: text.resumes_after().into(),
         ..Timed::default()
-    };
-    match label {
-        Some(_) => whole,
-        None => short_countdown(whole, text),
     }
 }
 

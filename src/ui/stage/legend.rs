@@ -1,11 +1,15 @@
-//! The stage legend: message states and lane markers.
+//! The stage legend: the message states that occur in the run, and the lane markers.
 
 use std::rc::Rc;
 
-use lockstep_view::stage::{SlotState, StageView};
+use lockstep_sim::base::ids::Ms;
+use lockstep_view::occurring::States;
+use lockstep_view::stage::SlotState;
 use yew::prelude::*;
 
 use crate::i18n::stage::StageText;
+use crate::state::frame::Frame;
+use crate::state::run::RunHandle;
 use crate::ui::token::{size, Hue, Look, Token, TokenState};
 
 /// Properties of [`Legend`].
@@ -13,8 +17,10 @@ use crate::ui::token::{size, Hue, Look, Token, TokenState};
 pub struct Props {
     /// Localized texts.
     pub text: StageText,
-    /// Whether to include POP-only states.
-    pub pop: bool,
+    /// The run, its generation and its end time, which determine the listed states.
+    pub run: (RunHandle, u32, Ms),
+    /// The states on the stage, which are listed even if the look-ahead did not predict them.
+    pub shown: States,
     /// Whether to include skipped records.
     pub passed: bool,
     /// Whether to include rejected sends.
@@ -24,8 +30,9 @@ pub struct Props {
 }
 
 impl Props {
-    /// Determines the legend entries that a view needs.
-    pub fn of(view: &StageView, text: StageText) -> Self {
+    /// Determines the legend entries that a frame needs.
+    pub fn of(frame: &Frame) -> Self {
+        let view = &*frame.stage;
         let mut slots = view.lanes.iter().flat_map(|lane| &lane.slots);
         let marked = |mark: char| {
             let mut others = view.lanes.iter().flat_map(|lane| &lane.others);
@@ -34,8 +41,9 @@ impl Props {
         let groups = view.other_groups.iter().map(|other| &other.group);
         let others = groups.filter(|group| marked(group.mark));
         Self {
-            text,
-            pop: view.group.as_ref().is_some_and(|group| group.pop),
+            text: StageText(frame.locale),
+            run: (frame.core.clone(), frame.generation, frame.until_ms),
+            shown: States::of_stage(view),
             passed: slots.any(|slot| slot.state == SlotState::Passed),
             refused: view.proxies.iter().any(|proxy| proxy.refused > 0),
             others: others.map(|group| (group.mark, group.name.clone())).collect(),
@@ -49,18 +57,21 @@ const MAX_GROUPS: usize = 4;
 /// The legend below the stage's drawing.
 #[component]
 pub fn Legend(props: &Props) -> Html {
-    let Props { text, pop, passed, refused, others } = props;
+    let Props { text, run, shown, passed, refused, others } = props;
+    let of_run =
+        use_memo(run.clone(), |(run, _, until_ms)| States::of_run(&run.read().session, *until_ms));
+    let states = of_run.with(*shown);
     let items = [
-        (TokenState::Initialised, text.initialised(), true),
-        (TokenState::Ready, text.ready(), true),
-        (TokenState::InFlight(None), text.in_flight(), true),
-        (TokenState::Away, text.its_slot(), true),
-        (TokenState::Invisible(None), text.invisible(), *pop),
-        (TokenState::Retry(0), text.waiting_for_retry(), true),
-        (TokenState::Blocked, text.blocked(), true),
-        (TokenState::Scheduled, text.scheduled(), true),
-        (TokenState::Acknowledged, text.acknowledged(), true),
-        (TokenState::Dead, text.dead_letter(), true),
+        (TokenState::Initialised, text.initialised(), States::INITIALIZED),
+        (TokenState::Ready, text.ready(), States::READY),
+        (TokenState::InFlight(None), text.in_flight(), States::IN_FLIGHT),
+        (TokenState::Away, text.its_slot(), States::IN_FLIGHT),
+        (TokenState::Invisible(None), text.invisible(), States::INVISIBLE),
+        (TokenState::Retry(0), text.waiting_for_retry(), States::RETRY),
+        (TokenState::Blocked, text.blocked(), States::BLOCKED),
+        (TokenState::Scheduled, text.scheduled(), States::SCHEDULED),
+        (TokenState::Acknowledged, text.acknowledged(), States::ACKNOWLEDGED),
+        (TokenState::Dead, text.dead_letter(), States::DEAD),
     ];
     let sign = |state: TokenState, name: &'static str| {
         let look = Look { label: "A".into(), hue: Hue(0), state, size: size::LEGEND, again: false };
@@ -68,7 +79,7 @@ pub fn Legend(props: &Props) -> Html {
     };
     html! {
         <ul class="legend" key="legend" aria-label={text.legend()}>
-            { for items.into_iter().filter(|(_, _, shown)| *shown).map(|(state, name, _)| sign(state, name)) }
+            { for items.into_iter().filter(|(_, _, of)| states.contains(*of)).map(|(state, name, _)| sign(state, name)) }
             // Line break between the states and the markers.
             <li key="marks" class="legend-break" aria-hidden="true"></li>
             <li key="read">

@@ -48,7 +48,11 @@ mod lock_gate;
 #[cfg(target_arch = "wasm32")]
 mod narration;
 #[cfg(target_arch = "wasm32")]
+mod overview;
+#[cfg(target_arch = "wasm32")]
 mod phone;
+#[cfg(target_arch = "wasm32")]
+mod pool;
 #[cfg(target_arch = "wasm32")]
 mod producer;
 #[cfg(target_arch = "wasm32")]

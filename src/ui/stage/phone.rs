@@ -2,19 +2,21 @@
 //! below them.
 
 use lockstep_sim::base::ids::MsgId;
+use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{
     ConsumerView, HoldState, HoldView, LaneView, LockView, PortView, RowState, StageView,
     StallCause,
 };
 
-use super::consumer::{again, idle_text, relock};
+use super::consumer::{idle_text, relock, resumes};
 use super::lane::{class, hatch, marker, others, rails, reset, slots, Columns};
 use super::layout::{LaneStyle, Layout, Rect, ROUTING_HEAD_H, ROUTING_PITCH};
 use super::producer::{self, rule_text, PORT};
 use super::svg::subject_id;
 use super::text_width;
 use crate::i18n::stage::StageText;
+use crate::state::frame::Frame;
 use crate::ui::draw::{classes, lock, Draw, Timed};
 use crate::ui::token::{shape, Hue, Look, TokenState};
 
@@ -24,8 +26,8 @@ pub fn lane(
     lane: &LaneView,
     rect: &Rect,
     style: &LaneStyle,
-    (selected, marked, withheld): (bool, Option<MsgId>, bool),
-    consumers: &[ConsumerView],
+    (selected, marked): (bool, Option<MsgId>),
+    frame: &Frame,
     text: StageText,
 ) {
     let columns = Columns::of(lane, style);
@@ -34,16 +36,16 @@ pub fn lane(
     let head = if empty { 25.0 } else { 22.0 };
     let name = text.lane(lane);
     let lag_x = 26.0 + text_width::width_at(name, 9.0);
-    let frame = Rect { x: 0.0, y: 0.0, ..*rect };
+    let outline = Rect { x: 0.0, y: 0.0, ..*rect };
     let mut inner = Draw::new();
-    inner.rect("frame", "lane-frame", frame, style.radius);
+    inner.rect("frame", "lane-frame", outline, style.radius);
     inner.text("name", "lane-name", (12.0, head), name.to_owned());
     inner.text("lag", "small", (lag_x, head), text.lag(&crate::i18n::number(lane.lag())));
     if empty {
         inner.text("empty", "small", (lag_x + 58.0, head), text.nothing_stored());
     }
     let mut owned = Draw::new();
-    owner(&mut owned, lane, rect, (consumers, withheld), text);
+    owner(&mut owned, lane, rect, frame, text);
     inner.group("owner", "", (0.0, head), owned);
     if !empty {
         hatch(&mut inner, lane, style, &columns);
@@ -53,20 +55,15 @@ pub fn lane(
         reset(&mut inner, lane, style, &columns);
         others(&mut inner, lane, style, &columns);
     }
-    inner.rect("ring", "ring", frame.grown(3.0), style.radius + 3.0);
+    inner.rect("ring", "ring", outline.grown(3.0), style.radius + 3.0);
     let subject = Subject::Queue(lane.queue);
     draw.thing(subject_id(subject), class(lane, selected), (rect.x, rect.y), Some(subject), inner);
 }
 
 /// Draws the lock and its owner at the right end of the header, with the owner's status to the
 /// left.
-fn owner(
-    draw: &mut Draw,
-    lane: &LaneView,
-    rect: &Rect,
-    (consumers, withheld): (&[ConsumerView], bool),
-    text: StageText,
-) {
+fn owner(draw: &mut Draw, lane: &LaneView, rect: &Rect, frame: &Frame, text: StageText) {
+    let consumers = &frame.stage.consumers;
     let holder = lane.rows.first().map(|row| row.client).or_else(|| {
         let holds = |c: &&ConsumerView| holds_of(c, lane).next().is_some();
         consumers.iter().find(holds).map(|c| c.id)
@@ -85,7 +82,7 @@ fn owner(
     };
     let right = rect.w - 14.0;
     let ring = (right - 17.0 - 7.5 * name.chars().count() as f64, -5.0);
-    let status = StatusInput { consumers, reader: &reader, withheld };
+    let status = StatusInput { consumers, reader: &reader, refused: refused(frame, lane) };
     state(draw, lane, &status, (ring.0 - 18.0, 0.0), text);
     if let LockView::Block { name: label, .. } = &lane.lock {
         draw.label("label", "gate-label", ring, &label.label, None, Some(13.0));
@@ -116,8 +113,8 @@ struct StatusInput<'a> {
     consumers: &'a [ConsumerView],
     /// Name of the consumer that reads the queue.
     reader: &'a str,
-    /// Whether to hide the label of the next message, which could reveal an answer.
-    withheld: bool,
+    /// Name of the consumer that was refused the queue's lock.
+    refused: Option<&'a str>,
 }
 
 fn state(
@@ -127,17 +124,13 @@ fn state(
     at: (f64, f64),
     text: StageText,
 ) {
-    let StatusInput { consumers, reader, withheld } = *status;
+    let StatusInput { consumers, reader, refused } = *status;
     match &lane.stands {
         _ if lane.max > lane.min && matches!(&lane.rows[..], [row] if row.cut) => {
             return draw.text("cut", "phone-note", at, text.cut_off())
         }
-        Some(
-            StallCause::Suspended { name, until_ms, .. }
-            | StallCause::BackOff { name, until_ms, .. },
-        ) => {
-            let label = (!withheld).then_some(&*name.label);
-            return draw.timed("again", "phone-note", at, again(label, *until_ms, text));
+        Some(StallCause::Suspended { until_ms, .. } | StallCause::BackOff { until_ms, .. }) => {
+            return draw.timed("again", "phone-note", at, resumes(*until_ms, text));
         }
         Some(StallCause::Unacknowledged { until_ms, .. }) => {
             let before = text.invisible_before().into();
@@ -173,8 +166,40 @@ fn state(
         Some(RowState::Idle(idle)) if lane.lag() > 0 => {
             draw.text("idle", "phone-note", at, idle_text(*idle, false, text));
         }
-        _ => {}
+        _ => lease(draw, lane, refused, at, text),
     }
+}
+
+/// Draws the remaining lease, after the name of the consumer that was refused the lock.
+fn lease(draw: &mut Draw, lane: &LaneView, refused: Option<&str>, at: (f64, f64), text: StageText) {
+    // The header of an empty lane has no room.
+    let (LockView::Held { until_ms, .. }, true) = (&lane.lock, lane.max > lane.min) else { return };
+    let before = match refused.map(|name| text_width::cut(name, 42.0, 7.0)) {
+        Some(name) => text.joined(&text.lock_refused(&name), text.lease_before()).into(),
+        None => text.lease_before().into(),
+    };
+    let left = Timed { before, until_ms: *until_ms, seconds: true, ..Timed::default() };
+    draw.timed("lease", "phone-note", at, left);
+}
+
+/// Number of recent facts that are searched for a refused lock request.
+const REFUSAL_SEARCH_LIMIT: usize = 4_096;
+
+/// Returns the name of the live consumer that was last refused the lock of a terminated owner.
+fn refused<'a>(frame: &'a Frame, lane: &LaneView) -> Option<&'a str> {
+    let LockView::Held { owner: holder, gone: true, from_ms, .. } = lane.lock else { return None };
+    let run = frame.core.read();
+    let (facts, event) = (run.session.facts(), run.shown_world().event());
+    let shown = &facts[..facts.partition_point(|record| record.event <= event)];
+    let recent = shown.iter().rev().take(REFUSAL_SEARCH_LIMIT);
+    recent.take_while(|record| record.at_ms >= from_ms).find_map(|record| match record.fact {
+        Fact::LockRefused { client, queue, owner, .. }
+            if (queue, owner) == (lane.queue, holder) =>
+        {
+            frame.stage.consumers.iter().find(|c| c.id == client).map(|c| &*c.name)
+        }
+        _ => None,
+    })
 }
 
 /// Draws each message group's queue and selection rule, in two columns.

@@ -169,9 +169,12 @@ impl Projection {
     ) -> Option<TimerView> {
         let texts = TimelineText(speaker.locale);
         let (queue, client, msg, text) = match timer.what {
-            TimerKind::Again { queue, msg, client } if shows(client) => {
-                (queue, client, Some(msg), texts.again(&speaker.msg(msg)))
-            }
+            TimerKind::Again { queue, msg, client } if shows(client) => (
+                queue,
+                client,
+                Some(msg),
+                crate::i18n::stage::StageText(speaker.locale).resumes().to_owned(),
+            ),
             TimerKind::Relock { queue, client } if shows(client) => {
                 (queue, client, None, texts.relock(speaker.client(client)))
             }

@@ -1,6 +1,8 @@
 //! Stage layout in CSS pixels, computed from the stage size and the number of elements, so that a
 //! view can be drawn at any width.
 
+#[cfg(target_arch = "wasm32")]
+mod inset;
 mod lower;
 mod phone;
 mod plan;
@@ -173,9 +175,9 @@ pub struct Layout {
     pub broker_names: Vec<(f64, f64)>,
     /// The proxy bars on the producer side and on the consumer side.
     pub proxies: [Option<Rect>; 2],
-    /// The message group routing list below the lanes (phone layout).
+    /// The message group routing list below the lanes (phone and narrow layouts).
     pub routing: Option<Rect>,
-    /// The producer list below the lanes (phone layout).
+    /// The producer list below the lanes (phone and narrow layouts).
     pub senders: Option<Rect>,
     /// Collapsed topics.
     pub folded: Vec<Rect>,
@@ -326,13 +328,15 @@ fn desktop(view: &StageView, width: f64, height: f64, density: Density) -> Layou
     let lane = |y: f64| Rect { x: lane_x, y, w: lane_w, h: style.h };
     let lanes: Vec<Rect> = ys.into_iter().map(lane).collect();
     let lanes_end = lanes.last().map_or(plan.top + 72.0, Rect::bottom);
+    let (routing, senders) = lists(view, &plan, lanes_end, height);
+    let lists_end = senders.or(routing).map_or(lanes_end, |list| list.bottom());
     let fold = |i: usize| {
-        let y = lanes_end + 8.0 + (FOLD_H + 4.0) * i as f64;
+        let y = lists_end + 8.0 + (FOLD_H + 4.0) * i as f64;
         Rect { x: lane_x, y, w: lane_w, h: FOLD_H }
     };
     let folded: Vec<Rect> = (0..view.folded.len()).map(fold).collect();
     let halves = (view.halves > 0).then(|| fold(folded.len()));
-    let below = halves.or(folded.last().copied()).map_or(lanes_end + 8.0, |r| r.bottom());
+    let below = halves.or(folded.last().copied()).map_or(lists_end + 8.0, |r| r.bottom());
     let side = Side::of(view, &plan, height, lanes_end);
     let proxies = proxies(view, &plan, lanes_end, side.cards_end);
     let ports = ports(view, &lanes, &plan);
@@ -358,8 +362,8 @@ fn desktop(view: &StageView, width: f64, height: f64, density: Density) -> Layou
         broker_names,
         proxies,
         lanes,
-        routing: None,
-        senders: None,
+        routing,
+        senders,
         folded,
         halves,
         shelf: lower.shelf,
@@ -368,6 +372,37 @@ fn desktop(view: &StageView, width: f64, height: f64, density: Density) -> Layou
         tray: lower.tray,
         strips: Vec::new(),
     }
+}
+
+/// Positions the routing and producer lists below the lanes of a narrow stage, which has no columns
+/// for them. They are left out if they would make the stage scroll or displace the delay levels.
+fn lists(
+    view: &StageView,
+    plan: &Plan,
+    lanes_end: f64,
+    height: f64,
+) -> (Option<Rect>, Option<Rect>) {
+    if !plan.narrow || !view.shelf.levels.is_empty() {
+        return (None, None);
+    }
+    let mut end = lanes_end + 8.0;
+    let mut list = |entries: usize| {
+        let (x, y, h) = (plan.port_x, end + 4.0, list_h(entries)?);
+        end = y + h;
+        Some(Rect { x, y, w: plan.lane_right - x, h })
+    };
+    let lists = (list(view.ports.len()), list(view.producers.len()));
+    let bands = view.folded.len() + usize::from(view.halves > 0);
+    if end + 8.0 + (FOLD_H + 4.0) * bands as f64 <= height {
+        lists
+    } else {
+        (None, None)
+    }
+}
+
+/// Returns the height of a two-column list with a heading; `None` if it is empty.
+fn list_h(entries: usize) -> Option<f64> {
+    (entries > 0).then(|| ROUTING_HEAD_H + ROUTING_PITCH * entries.div_ceil(2) as f64)
 }
 
 /// Returns the reduction in lane spacing that keeps the collapsed topics and the dead-letter tray

@@ -2,9 +2,7 @@
 
 use lockstep_view::stage::StageView;
 
-use super::{
-    choice_h, lane_ys, Density, Layout, Rect, Side, FOLD_H, PHONE, ROUTING_HEAD_H, ROUTING_PITCH,
-};
+use super::{choice_h, lane_ys, list_h, Density, Layout, Rect, Side, FOLD_H, PHONE};
 
 /// Computes the phone layout.
 pub(super) fn layout(view: &StageView, width: f64) -> Layout {
@@ -72,10 +70,8 @@ impl Below {
             end = rect.bottom();
             rect
         };
-        let rows = view.ports.len().div_ceil(2) as f64;
-        let routing = (rows > 0.0).then(|| next(12.0, ROUTING_HEAD_H + ROUTING_PITCH * rows));
-        let rows = view.producers.len().div_ceil(2) as f64;
-        let senders = (rows > 0.0).then(|| next(4.0, ROUTING_HEAD_H + ROUTING_PITCH * rows));
+        let routing = list_h(view.ports.len()).map(|h| next(12.0, h));
+        let senders = list_h(view.producers.len()).map(|h| next(4.0, h));
         let folded: Vec<Rect> = view.folded.iter().map(|_| next(8.0, FOLD_H)).collect();
         let halves = (view.halves > 0).then(|| next(8.0, FOLD_H));
         let held = view.shelf.levels.iter().any(|level| level.count > 0);

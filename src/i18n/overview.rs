@@ -1,0 +1,44 @@
+//! Texts of the stage's overview of topics and consumer groups.
+
+use lockstep_view::overview::{Routing, Verdict};
+
+crate::catalogue! {
+    /// Texts of the overview.
+    OverviewText;
+    plain {
+        title = "Handling order by topic and consumer group", "各主题与消费组的处理顺序";
+        by_key = "by key", "按键路由";
+        round_robin = "round robin", "轮询";
+        fixed = "fixed queue", "固定队列";
+        mixed = "mixed routing", "混合路由";
+        nothing_handled = "nothing handled yet", "尚未处理消息";
+        violated = "order broken", "顺序被打破";
+        reordered = "reordered", "乱序";
+        violated_hint = "Overtaken by a later message of its message group", "被同一消息组中靠后的消息超越";
+        reordered_hint = "Handled after a later message; no ordering guarantee applies", "晚于靠后的消息处理；此处不保证顺序";
+    }
+    with {
+        counts(count: &str, lag: &str) = "{count} handled · lag {lag}", "已处理 {count} · 堆积 {lag}";
+    }
+}
+
+impl OverviewText {
+    /// Describes how producers select a queue.
+    pub fn routing(self, routing: Routing) -> &'static str {
+        match routing {
+            Routing::ByKey => self.by_key(),
+            Routing::RoundRobin => self.round_robin(),
+            Routing::Fixed => self.fixed(),
+            _ => self.mixed(),
+        }
+    }
+
+    /// Returns the label and the explanation of a verdict; `None` if it is in order.
+    pub fn verdict(self, verdict: Verdict) -> Option<(&'static str, &'static str)> {
+        match verdict {
+            Verdict::Violated => Some((self.violated(), self.violated_hint())),
+            Verdict::Reordered => Some((self.reordered(), self.reordered_hint())),
+            _ => None,
+        }
+    }
+}
