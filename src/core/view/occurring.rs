@@ -91,10 +91,13 @@ impl States {
                 Self::RETRY.with(Self::BLOCKED)
             }
             Fact::SentBack { .. } | Fact::SendBackFailed { .. } => Self::RETRY,
-            Fact::Pop(PopFact::Popped { group, .. }) if world.shared.group(group).pop.orderly => {
-                Self::INVISIBLE.with(Self::BLOCKED)
+            Fact::Pop(PopFact::Popped { group, attempt, .. }) => {
+                let orderly = world.shared.group(group).pop.orderly;
+                let blocked = if orderly { Self::BLOCKED } else { Self::NONE };
+                // A message waits for its redelivery once its invisible time has ended.
+                let retry = if attempt > 1 { Self::RETRY } else { Self::NONE };
+                Self::INVISIBLE.with(blocked).with(retry)
             }
-            Fact::Pop(PopFact::Popped { .. }) => Self::INVISIBLE,
             Fact::MessageScheduled { dead_for: Some(_), .. } => Self::SCHEDULED.with(Self::DEAD),
             Fact::MessageScheduled { .. } | Fact::TransactionPrepared { .. } => Self::SCHEDULED,
             Fact::DeadLettered { .. } => Self::DEAD,
