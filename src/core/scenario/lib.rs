@@ -9,11 +9,12 @@ mod diagnostic;
 mod edit;
 mod expect;
 mod fact_text;
+mod focus;
 mod print;
 mod program;
 mod syntax;
 
-pub use compile::{compile, load, missing_translations, DEFAULT_SEED, MARGIN_MS};
+pub use compile::{compile, focuses, load, missing_translations, DEFAULT_SEED, MARGIN_MS};
 pub use diagnostic::{Diagnostic, DiagnosticKind, Expected, Fix};
 pub use edit::completion::{completions, marks, Completion, Mark, MarkKind};
 pub use edit::format::format;
@@ -24,6 +25,7 @@ pub use expect::{
     achieved, check, evaluate, play, Evaluation, Evidence, Instead, Judged, State, Verdict,
 };
 pub use fact_text::describe_fact;
+pub use focus::{Focus, StepView};
 pub use print::{print_command, print_commands, print_setting, say_behind};
 pub use program::{Ask, Beat, Choice, Expectation, Framing, Goal, Lang, Planned, Program, Text};
 pub use syntax::action::{

@@ -5,12 +5,14 @@ mod commands;
 mod conditions;
 mod consumers;
 mod faults;
+mod focus;
 mod lesson;
 mod queues;
 mod scope;
 mod sends;
 
 use commands::Commands;
+pub use focus::focuses;
 pub use lesson::missing_translations;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
@@ -83,6 +85,7 @@ pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Diagnostic>> {
         }
     }
     let mut lesson = lesson::collect(scenario, &scope, &mut problems);
+    focus::validate(scenario, &scope, &mut problems);
     lesson.beats.order_by_key(|beat| beat.at_ms);
     lesson.asks.order_by_key(|ask| ask.at_ms);
     let (commands, last_ms) = commands.finish(&mut problems);

@@ -9,6 +9,7 @@ use crate::syntax::lex::{is_blank, lex};
 use crate::syntax::names::Declared;
 use crate::syntax::parse::parse;
 use crate::syntax::prose::{first_word, lex_statement, PROSE};
+use crate::syntax::show::SHOW;
 use crate::syntax::span::{split, SourceLine, Span};
 use crate::syntax::statement::expected_at;
 use crate::syntax::value::label_range;
@@ -110,7 +111,7 @@ pub fn marks(text: &str) -> Vec<Mark> {
     let scenario = parse(text).scenario;
     let known = series(&scenario);
     let keywords: BTreeSet<&str> =
-        Grammar::get().heads.iter().filter_map(|f| f.first_word()).collect();
+        Grammar::get().heads.iter().filter_map(|f| f.first_word()).chain([SHOW]).collect();
     let mut marks = Vec::new();
     let mut in_prose = false;
     for ((place, _), line) in split(text).into_iter().zip(&scenario.lines) {

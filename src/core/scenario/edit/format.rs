@@ -4,6 +4,7 @@ use crate::syntax::ast::{Line, LineKind, Scenario, Statement};
 use crate::syntax::lex::{is_blank, lex, Lexed, TokenKind};
 use crate::syntax::parse::parse;
 use crate::syntax::prose::{first_word, lex_statement, question, when_start, PROSE};
+use crate::syntax::show::{is_show, SHOW};
 
 /// Minimum width of the first column: the length of the longest keywords.
 const HEAD_MIN: usize = 8;
@@ -96,6 +97,11 @@ fn format_line(line: &Line, above: Option<&Statement>) -> FormattedLine {
     let text = line.text.trim_matches(is_blank);
     match &line.kind {
         LineKind::Blank => FormattedLine::default(),
+        LineKind::Comment if is_show(text) => {
+            let lexed = lex(&line.text, false);
+            let (content, comment) = (sentence(&lexed, 1), comment(line, &lexed));
+            FormattedLine { head: Some(SHOW.to_owned()), gap: 1, content, comment }
+        }
         LineKind::Comment => FormattedLine { comment: text.to_owned(), ..FormattedLine::default() },
         LineKind::Unreadable => {
             FormattedLine { content: text.to_owned(), ..FormattedLine::default() }

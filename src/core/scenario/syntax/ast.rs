@@ -32,7 +32,7 @@ pub struct Line {
 pub enum LineKind {
     /// Whitespace only.
     Blank,
-    /// A comment only.
+    /// A comment only, or a `show` line; see [`focuses`](crate::focuses).
     Comment,
     /// Continuation of a prose statement that starts on an earlier line.
     Continuation,

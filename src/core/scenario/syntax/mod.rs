@@ -16,6 +16,7 @@ pub(crate) mod parse;
 pub(crate) mod parse_values;
 pub(crate) mod prose;
 pub(crate) mod reference;
+pub(crate) mod show;
 pub(crate) mod slot;
 pub(crate) mod span;
 pub(crate) mod statement;

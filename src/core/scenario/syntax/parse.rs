@@ -4,6 +4,7 @@ use super::ast::{Line, LineKind, Scenario, Statement};
 use super::lex::is_blank;
 use super::names::Declared;
 use super::prose::{first_word, lex_statement, question, PROSE};
+use super::show::{is_show, show};
 use super::span::{split, Eol, SourceLine, Span, Spanned};
 use super::statement::statement;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
@@ -129,6 +130,13 @@ impl Reader {
             Some(problem) => Err(problem),
             None => statement(place, &rest, &self.declared),
         };
+        // A valid statement takes precedence, because `show` is not reserved as a name.
+        if read.is_err() && is_show(place.text) {
+            let problem = control_character(place).or_else(|| show(place).err());
+            let kind = if problem.is_some() { LineKind::Unreadable } else { LineKind::Comment };
+            self.problems.extend(problem.map(|problem| *problem));
+            return kind;
+        }
         match read.and_then(|s| self.complete(s, place)) {
             Ok(statement) => {
                 self.text_above = match &*statement {

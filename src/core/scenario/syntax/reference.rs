@@ -32,6 +32,9 @@ pub fn reference() -> String {
             ];
             text += &format!("| {} |\n", row.join(" | "));
         }
+        if section.name == "lesson" {
+            text += SHOW;
+        }
     }
     text += "\n## Values\n\n| value | meaning | example |\n|---|---|---|\n";
     for row in
@@ -60,6 +63,25 @@ A scenario is a text file (`*.scn`): what the page plays, what a link carries, w
 
 How to read a form: words stand for themselves, `<...>` is a value, `[...]` may be left out, `[...]*` may be repeated, `(a | b)` is a choice, `{...}` is any selection of the options listed under that name, in any order, with or without commas, `{...}+` at least one of them. Names of options are those of RocketMQ; every default is RocketMQ's.
 ";
+
+/// Reference of the `show` line, which has its own parser.
+const SHOW: &str = r#"
+### The focus of a step
+
+A `show` line below a `beat` or an `ask` declares what it is about and which view it opens, as in `show group billing, message A2, why`. The parts may come in any order, each at most once. Without a declared subject, the page infers one from the English text. A step opens at most one view; a question opens none, because its options are in the Lesson tab.
+
+| part | effect |
+|---|---|
+| `group <group>` | The diagram shows this consumer group. |
+| `topic <topic>` | The diagram shows this topic. |
+| `queue q0` | Scrolls to this queue of the first broker. Needs `topic` if the scenario has several. |
+| `consumer <consumer>` | Shows the group of this consumer and scrolls to its queue. |
+| `message <label>` | Shows a group that consumes this message and scrolls to it. |
+| `why`, `inspect` | Selects the message, or else the queue, or else the consumer, and opens the Why or Inspect tab. |
+| `log ["<text>"]` | Opens the Log tab, filtered by the text. Names work in both languages. |
+| `client-log ["<text>"]` | The same with only the lines that the clients log. |
+| `charts`, `order-strips`, `routing` | Opens that view of the Charts tab. |
+"#;
 
 /// Escapes `|` for use in a Markdown table cell.
 fn cell(text: &str) -> String {

@@ -9,6 +9,7 @@ mod fuzz;
 mod pop_and_faults;
 mod print;
 mod print_pop;
+mod show;
 mod subjects;
 
 use super::*;

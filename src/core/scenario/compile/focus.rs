@@ -1,0 +1,108 @@
+//! Attaches each `show` line to its step or question, and validates the names in it.
+
+use super::head_span;
+use super::scope::Scope;
+use crate::diagnostic::{Diagnostic, DiagnosticKind};
+use crate::focus::Focus;
+use crate::syntax::ast::{LineKind, Scenario, Statement};
+use crate::syntax::show::{is_show, show, SHOW};
+use crate::syntax::slot::NameKind;
+use crate::syntax::span::SourceLine;
+
+/// Returns the focus that steps and questions declare with `show` lines, in source order.
+/// [`compile`](super::compile) reports the errors in these lines.
+pub fn focuses(scenario: &Scenario) -> Vec<Focus> {
+    collect(scenario, &mut Vec::new())
+}
+
+/// Reports misplaced `show` lines and unknown names in them.
+pub(super) fn validate(scenario: &Scenario, scope: &Scope, problems: &mut Vec<Diagnostic>) {
+    for focus in collect(scenario, problems) {
+        let names = [
+            (NameKind::Group, &focus.group),
+            (NameKind::Topic, &focus.topic),
+            (NameKind::Consumer, &focus.consumer),
+        ];
+        for (kind, name) in names {
+            if let Some(name) = name {
+                scope.needs(kind, name, None, problems);
+            }
+        }
+        if let Some(message) = &focus.message {
+            scope.sent(message, problems);
+        }
+        problems.extend(unknown_queue(&focus, scope));
+    }
+}
+
+fn unknown_queue(focus: &Focus, scope: &Scope) -> Option<Diagnostic> {
+    let queue = focus.queue.as_ref()?;
+    let declared = focus.topic.as_ref().map(|topic| topic.value.as_str());
+    let kind = match declared.map_or_else(|| scope.only(NameKind::Topic), Ok) {
+        Ok(topic) => {
+            let queues = scope.queues_of(topic).filter(|queues| queue.value >= *queues)?;
+            DiagnosticKind::NoSuchQueue { topic: topic.to_owned(), id: queue.value, queues }
+        }
+        Err(count) => {
+            DiagnosticKind::WhichOne { kind: NameKind::Topic, count, form: "topic TOPIC" }
+        }
+    };
+    Some(Diagnostic::new(queue.span, kind))
+}
+
+/// The statement that a `show` line would attach to.
+#[derive(Clone, Copy)]
+enum Above {
+    Nothing,
+    /// A line with a syntax error, which already has a diagnostic.
+    Unreadable,
+    /// A step or a question, and its line.
+    Step {
+        line: u32,
+        is_question: bool,
+    },
+    /// A step that already has a `show` line, and that line.
+    Show(u32),
+}
+
+fn collect(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> Vec<Focus> {
+    let mut found = Vec::new();
+    let (mut above, mut base) = (Above::Nothing, 0);
+    for line in &scenario.lines {
+        let place = SourceLine { text: &line.text, line: line.number, base };
+        base += line.text.len() + line.eol.text().len();
+        let misplaced = |kind| Diagnostic::new(head_span(scenario, line.number, SHOW), kind);
+        match &line.kind {
+            LineKind::Statement(statement) => match **statement {
+                Statement::Beat(..) => {
+                    above = Above::Step { line: line.number, is_question: false }
+                }
+                Statement::Ask(..) => above = Above::Step { line: line.number, is_question: true },
+                Statement::Chinese(_) | Statement::Note(_) => {}
+                _ => above = Above::Nothing,
+            },
+            LineKind::Unreadable => above = Above::Unreadable,
+            LineKind::Comment if is_show(&line.text) => match (above, show(place)) {
+                (Above::Step { line: step_line, is_question }, Ok(focus)) => {
+                    // A question needs the Lesson tab for its options.
+                    if let Some(view) = focus.view.as_ref().filter(|_| is_question) {
+                        let word = view.value.word();
+                        let kind = DiagnosticKind::DoesNotApply { word, event: "ask" };
+                        problems.push(Diagnostic::new(view.span, kind));
+                    }
+                    found.push(Focus { step_line, ..focus });
+                    above = Above::Show(line.number);
+                }
+                (Above::Show(line), _) => {
+                    problems.push(misplaced(DiagnosticKind::Twice { word: SHOW, line }));
+                }
+                (Above::Nothing, _) => {
+                    problems.push(misplaced(DiagnosticKind::NothingAbove { word: SHOW }));
+                }
+                (Above::Unreadable, _) | (_, Err(_)) => {}
+            },
+            LineKind::Blank | LineKind::Comment | LineKind::Continuation => {}
+        }
+    }
+    found
+}
