@@ -63,6 +63,7 @@ pub struct App {
     schedule: RenderSchedule,
     published: Published,
     pub(super) follower: Follower,
+    pub(super) step_views: super::step_view::StepViews,
     pub(super) request: LatestRequest,
     pub(super) painter: Painter,
     pub(super) frames: Frames,
@@ -155,6 +156,7 @@ impl Component for App {
             schedule: RenderSchedule::default(),
             published: Published::default(),
             follower: Follower::default(),
+            step_views: Default::default(),
             request: LatestRequest::default(),
             play,
             settings,
@@ -346,10 +348,11 @@ impl App {
         let moves = self.follower.moves(place);
         self.state.topic = self.state.topic.filter(|_| !moves);
         let core = play.core.read();
-        let followed = self.follower.group(place, &play.scenario.program, &core.session, shown);
+        let followed = self.follower.follow(place, &play.scenario, &core.session, shown);
         drop(core);
         self.state.turned = followed.is_some() || (self.state.turned && !moves);
         self.state.group = followed.unwrap_or(shown);
+        self.follow_declaration(moves);
     }
 
     fn paint(&self) {

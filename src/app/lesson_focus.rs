@@ -1,11 +1,14 @@
 //! Automatic choice of the consumer group on the stage: the one that the lesson's current beat or
-//! open question mentions. The user's own choice holds until the next beat.
+//! open question declares or, without a declaration, mentions. The user's own choice holds until
+//! the next beat.
 
-use lockstep_scenario::{Lang, Program};
+use lockstep_scenario::{Focus, Lang, Program};
 use lockstep_sim::base::ids::{ClientId, GroupId, TopicId};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
+
+use crate::state::lesson::scenario::Scenario;
 
 /// Position in a lesson: run number, beat index and index of the open question.
 pub type Place = (u32, Option<usize>, Option<usize>);
@@ -30,10 +33,33 @@ impl Follower {
     }
 
     /// Updates the position and returns the group to switch to, or `None` to keep `shown`.
+    pub fn follow(
+        &mut self,
+        place: Place,
+        scenario: &Scenario,
+        session: &Session,
+        shown: usize,
+    ) -> Option<usize> {
+        let declared = [scenario.focus(None, place.2), scenario.focus(place.1, None)];
+        self.choose(place, &scenario.program, declared, session, shown)
+    }
+
+    /// Like [`Self::follow`], but uses only the English texts.
     pub fn group(
         &mut self,
         place: Place,
         program: &Program,
+        session: &Session,
+        shown: usize,
+    ) -> Option<usize> {
+        self.choose(place, program, [None, None], session, shown)
+    }
+
+    fn choose(
+        &mut self,
+        place: Place,
+        program: &Program,
+        [ask_focus, beat_focus]: [Option<&Focus>; 2],
         session: &Session,
         shown: usize,
     ) -> Option<usize> {
@@ -47,10 +73,13 @@ impl Follower {
         let scene = Scene { session, shown: GroupId(shown as u16) };
         let asked = ask.filter(|_| is_new || last.2 != ask).and_then(|ask| program.asks.get(ask));
         let new_beat = beat.filter(|_| is_new).and_then(|beat| program.beats.get(beat));
-        let question = asked.and_then(|ask| scene.about(ask.question.get(Lang::En)));
+        let question = asked.and_then(|ask| {
+            scene.declared(ask_focus).or_else(|| scene.about(ask.question.get(Lang::En)))
+        });
         let beat = || {
             let beat = new_beat?;
-            let heading = scene.about(beat.heading(Lang::En));
+            let heading =
+                scene.declared(beat_focus).or_else(|| scene.about(beat.heading(Lang::En)));
             heading.or_else(|| scene.about(beat.rest(Lang::En)))
         };
         question.or_else(beat).map(GroupId::index).filter(|group| *group != shown)
@@ -64,6 +93,16 @@ struct Scene<'a> {
 }
 
 impl Scene<'_> {
+    /// Returns the consumer group that a declaration refers to. Names rank as in [`Self::about`].
+    fn declared(&self, focus: Option<&Focus>) -> Option<GroupId> {
+        let (focus, names) = (focus?, &self.session.world().shared.names);
+        let group = || names.group(&focus.group.as_ref()?.value);
+        let member = || self.group_of(&focus.consumer.as_ref()?.value);
+        let topic = || self.reader(names.topic(&focus.topic.as_ref()?.value)?);
+        let message = || self.handles(&focus.message.as_ref()?.value.to_string());
+        group().or_else(member).or_else(topic).or_else(message)
+    }
+
     /// Returns the consumer group that a text refers to. Names rank in this order: group, consumer,
     /// topic, message. The first mention of a kind wins.
     fn about(&self, text: &str) -> Option<GroupId> {
@@ -220,6 +259,23 @@ mod tests {
             names("07-1-unpaid-order-30m"),
             ["cancel", "shop", "cancel", "cancel", "cancel"]
         );
+    }
+
+    #[test]
+    fn a_declaration_overrides_the_text() {
+        let run = "topic orders\ngroup billing reads orders orderly\n\
+            group audit reads orders orderly\nconsumer u1 in audit\n";
+        for (lines, expected) in [
+            ("beat 1s Unlike billing.\nshow group audit", Some(1)),
+            ("beat 1s Unlike billing.\nshow consumer u1", Some(1)),
+            ("beat 1s Unlike audit.\nshow group billing", None),
+            ("beat 1s This is audit.\nshow charts", Some(1)),
+        ] {
+            let scenario = Scenario::read("", &format!("{run}{lines}\n")).unwrap();
+            let session = lockstep_scenario::play(&scenario.program);
+            let group = Follower::default().follow((1, Some(0), None), &scenario, &session, 0);
+            assert_eq!(group, expected, "{lines}");
+        }
     }
 
     #[test]

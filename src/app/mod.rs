@@ -25,6 +25,8 @@ mod playback;
 #[cfg(target_arch = "wasm32")]
 mod startup;
 #[cfg(target_arch = "wasm32")]
+mod step_view;
+#[cfg(target_arch = "wasm32")]
 mod update;
 #[cfg(target_arch = "wasm32")]
 mod view_state;

@@ -41,7 +41,11 @@ impl App {
             }
             Msg::StepBack(size) => play.back(size),
             Msg::NextDue => play.next_due(),
-            Msg::SeekTime(at_ms) | Msg::Scrub(at_ms) => play.seek_time(at_ms),
+            Msg::SeekTime(at_ms) => play.seek_time(at_ms),
+            Msg::Scrub(at_ms) => {
+                play.seek_time(at_ms);
+                self.keep_panel();
+            }
             Msg::SeekEvent(event) => play.seek_event(Side::First, event),
             Msg::SeekBeat(beat) => {
                 play.walk_to_beat(beat);
@@ -243,6 +247,7 @@ impl App {
     /// Resets the view state and opens a scenario at the given position.
     fn open(&mut self, scenario: Scenario, at: Option<Start>) {
         self.request.forget();
+        self.close_step_view();
         self.state.previous_text = Some(self.play.text());
         self.state.selection = None;
         self.state.told = None;
@@ -255,10 +260,14 @@ impl App {
         self.comparison = None;
         self.play.open(Rc::new(scenario));
         match at {
-            Some(Start::Instant(at_ms)) => self.play.seek_time(at_ms),
+            Some(Start::Instant(at_ms)) => {
+                self.play.seek_time(at_ms);
+                self.keep_panel();
+            }
             Some(Start::Stood(at_ms)) => {
                 self.restore_lesson_state();
                 self.play.seek_time(at_ms);
+                self.adopt_step_view();
             }
             Some(Start::Beat(beat)) => self.play.seek_beat(beat),
             None => self.play.clock.set_playing(true),

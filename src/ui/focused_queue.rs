@@ -13,12 +13,13 @@ use yew::prelude::*;
 
 use super::labels;
 use crate::state::frame::Frame;
+use crate::state::lesson::focus::subjects;
 
 /// Inputs that determine the relevant queue: the run, lesson step, open question, violations,
 /// selection and stage size.
 type Cause = (
     (usize, u32, Option<usize>, Option<usize>, usize),
-    (Option<Subject>, (u32, u32), Option<usize>, Option<MessageQueue>),
+    (Option<Subject>, (u32, u32), Option<usize>, Option<MessageQueue>, bool),
 );
 
 /// Calls `show` with the most relevant queue whenever its inputs change.
@@ -33,7 +34,7 @@ pub fn use_concern(frame: &Rc<Frame>, show: impl FnOnce(MessageQueue) + 'static)
             frame.asked,
             frame.violations.len(),
         ),
-        (frame.selection, frame.size, group, filled(frame)),
+        (frame.selection, frame.size, group, filled(frame), is_awaited(frame)),
     );
     let frame = Rc::clone(frame);
     use_effect_with(cause, move |_| {
@@ -41,6 +42,16 @@ pub fn use_concern(frame: &Rc<Frame>, show: impl FnOnce(MessageQueue) + 'static)
             show(queue);
         }
     });
+}
+
+/// Whether the step declares a message that is in no lane yet, for example while it travels.
+fn is_awaited(frame: &Frame) -> bool {
+    let focus = frame.scenario.focus(frame.beat, frame.asked);
+    focus.and_then(|focus| focus.message.as_ref()).is_some_and(|label| {
+        let label = label.value.to_string();
+        let mut slots = frame.stage.lanes.iter().flat_map(|lane| &lane.slots);
+        !slots.any(|slot| *slot.name.label == *label)
+    })
 }
 
 /// Scrolls `host` so that the range from `top` to `bottom`, in px, is visible with a margin `above`
@@ -53,9 +64,14 @@ pub fn bring(host: &Element, (top, bottom): (f64, f64), above: f64) {
 }
 
 /// Returns the queue of the selection, or else of the current violation, the open question or the
-/// lesson step, in that order.
+/// lesson step, in that order. A declared subject takes precedence over the English text.
 fn queue(frame: &Frame) -> Option<MessageQueue> {
     let of_text = |text: &str| of_subject(frame, labels::subject(frame, text)?);
+    let declared = |beat, ask| {
+        let (focus, core) = (frame.scenario.focus(beat, ask)?, frame.core.read());
+        let mut subjects = subjects(focus, core.session.world());
+        subjects.find_map(|subject| of_subject(frame, subject))
+    };
     let program = &frame.scenario.program;
     let ask = || program.asks.get(frame.asked?);
     let beat = || program.beats.get(frame.beat?);
@@ -66,7 +82,9 @@ fn queue(frame: &Frame) -> Option<MessageQueue> {
             ViolationKind::Order { later, .. } => of_message(frame, later),
             ViolationKind::TwoOwners { queue, .. } => Some(queue),
         })
+        .or_else(|| declared(None, frame.asked))
         .or_else(|| of_text(ask()?.question.get(Lang::En)))
+        .or_else(|| declared(frame.beat, None))
         .or_else(|| of_text(beat()?.heading(Lang::En)))
         .or_else(|| of_text(beat()?.rest(Lang::En)))
         .or_else(|| filled(frame))

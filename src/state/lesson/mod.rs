@@ -2,8 +2,13 @@
 
 pub mod answers;
 pub mod catalogue;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod draft_keys;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod focus;
 #[cfg(target_arch = "wasm32")]
 pub mod progress;
 pub mod question;
+mod released;
 pub mod scenario;
 pub mod welcome;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{Diagnostic, Lang, Program, Quote};
+use lockstep_scenario::{Diagnostic, Focus, Lang, Program, Quote};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
@@ -10,6 +10,7 @@ use lockstep_view::compare::Comparison;
 
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::titled;
+use crate::state::lesson::released::is_released;
 
 /// Id of the default lesson. Its source is embedded, so startup needs no fetch.
 pub const FIRST: &str = "05-1-poison-message";
@@ -31,6 +32,8 @@ pub struct Scenario {
     previous_lesson: Option<(Rc<str>, Rc<str>)>,
     /// Whether the scenario came from a link rather than from editing the open lesson.
     from_link: bool,
+    /// The `show` declarations of its steps and questions.
+    focuses: Vec<Focus>,
 }
 
 /// The original of an edited lesson.
@@ -72,7 +75,18 @@ impl Scenario {
             changed: None,
             previous_lesson: None,
             from_link: false,
+            focuses: lockstep_scenario::focuses(&lockstep_scenario::parse(text).scenario),
         })
+    }
+
+    /// Returns the declared focus of the question `ask` or, if there is no question, of the step
+    /// `beat`. Both are indices.
+    pub fn focus(&self, beat: Option<usize>, ask: Option<usize>) -> Option<&Focus> {
+        let line = match ask {
+            Some(ask) => self.program.asks.get(ask)?.line,
+            None => self.program.beats.get(beat?)?.line,
+        };
+        self.focuses.iter().find(|focus| focus.step_line == line)
     }
 
     /// Returns the source line of a journal command, or `None` if the command is not from this
@@ -90,7 +104,8 @@ impl Scenario {
     }
 
     /// Parses a user's source, where `open` is the previously open scenario. A source with a
-    /// lesson's title is an edit of that lesson; one identical to the lesson is the lesson itself.
+    /// lesson's title is an edit of that lesson; one identical to the lesson, or to a released
+    /// version of it, is the lesson itself.
     ///
     /// # Errors
     /// See [`Self::read`].
@@ -99,7 +114,7 @@ impl Scenario {
         let Some(id) = titled(own.program.title.get(Lang::En)) else { return Ok(own) };
         let lesson =
             own.previous_lesson.clone().filter(|(last, _)| **last == *id).map(|(_, text)| text);
-        if lesson.as_deref() == Some(text) {
+        if lesson.as_deref() == Some(text) || is_released(id, text) {
             return Ok(Self { id: id.into(), ..own });
         }
         let parts_ms = match &lesson {
@@ -171,9 +186,9 @@ impl Scenario {
 }
 
 /// Keywords of narrative lines, which do not affect the run.
-const NARRATIVE_KEYWORDS: [&str; 14] = [
+const NARRATIVE_KEYWORDS: [&str; 15] = [
     "title", "zh", "about", "question", "source", "watch", "beat", "note", "ask", "goal", "hint",
-    "twist", "repaired", "see",
+    "twist", "repaired", "see", "show",
 ];
 
 /// Whether a source line is narrative, as opposed to a command or an expectation.
@@ -248,6 +263,16 @@ mod tests {
         assert_eq!(again.lesson_id(), Some(FIRST));
         let back = Scenario::of_own(FIRST_TEXT, &again).unwrap();
         assert_eq!((&*back.id, back.changed), (FIRST, None));
+    }
+
+    #[test]
+    fn a_released_source_is_still_the_lesson() {
+        let id = "09-1-hot-group";
+        let current = std::fs::read_to_string(format!("www/lessons/{id}.scn")).unwrap();
+        let released = include_str!("../../../tests/released/09-1-hot-group.scn");
+        assert_ne!(released, current);
+        let opened = Scenario::of_link(released, id, &current).unwrap();
+        assert_eq!((&*opened.id, opened.changed), (id, None));
     }
 
     #[test]

@@ -1,19 +1,36 @@
 //! Editor drafts: edits that have not been run yet. They are kept in `sessionStorage`, so they
 //! survive reloading the page and switching scenarios.
 
-use lockstep_sim::base::hash::StableHasher;
 use web_sys::Storage;
 
-/// Prefix of the storage keys of drafts.
-const DRAFT: &str = "lockstep.draft.";
+use crate::state::lesson::draft_keys::{self, key, Store, OPEN};
 
-/// Storage key that holds the key of the most recently edited draft.
-const OPEN: &str = "lockstep.draft";
+impl Store for Storage {
+    fn read(&self, key: &str) -> Option<String> {
+        self.get_item(key).ok()?
+    }
+
+    fn write(&mut self, key: &str, value: &str) -> bool {
+        self.set_item(key, value).is_ok()
+    }
+
+    fn remove(&mut self, key: &str) {
+        // This fails only if storage is disabled.
+        let _ = self.remove_item(key);
+    }
+}
+
+/// Moves the draft of a released version of lesson `id` to its current source.
+pub fn migrate(id: &str, source: &str) {
+    if let Some(mut storage) = storage() {
+        draft_keys::migrate(&mut storage, id, source);
+    }
+}
 
 /// Saves the draft of the source `of`, or removes it if `draft` is `None`.
 pub fn keep(of: &str, draft: Option<&str>) {
     let Some(storage) = storage() else { return };
-    let name = name(of);
+    let name = key(of);
     // If storage is full or disabled, the draft is only lost on reload.
     let _ = match draft {
         Some(draft) => storage.set_item(&name, draft).and_then(|()| storage.set_item(OPEN, &name)),
@@ -23,13 +40,13 @@ pub fn keep(of: &str, draft: Option<&str>) {
 
 /// Returns the saved draft of the source `of`, if it differs from that source.
 pub fn kept(of: &str) -> Option<String> {
-    storage()?.get_item(&name(of)).ok()?.filter(|draft| draft != of)
+    storage()?.get_item(&key(of)).ok()?.filter(|draft| draft != of)
 }
 
 /// Whether this source was being edited before the page was reloaded. Clears the marker.
 pub fn was_open(of: &str) -> bool {
     let Some(storage) = storage() else { return false };
-    let is_open = storage.get_item(OPEN).ok().flatten() == Some(name(of));
+    let is_open = storage.get_item(OPEN).ok().flatten() == Some(key(of));
     if is_open {
         let _ = storage.remove_item(OPEN);
     }
@@ -41,10 +58,6 @@ pub fn close() {
     if let Some(storage) = storage() {
         let _ = storage.remove_item(OPEN);
     }
-}
-
-fn name(of: &str) -> String {
-    format!("{DRAFT}{:016x}", StableHasher::of(&of))
 }
 
 fn storage() -> Option<Storage> {

@@ -18,6 +18,7 @@ use crate::i18n::panel::PanelText;
 use crate::i18n::timeline::TransportText;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
+use crate::state::lesson::focus::subjects;
 use crate::state::lesson::progress::Progress;
 use crate::state::lesson::scenario::{lang, FIRST};
 use crate::state::msg::{Msg, Tab};
@@ -87,7 +88,9 @@ pub fn Lesson(props: &Props) -> Html {
                 let revealed = state != BeatState::ToCome || frame.open_ms.is_none_or(|ms| beat.at_ms < ms);
                 if revealed {
                     let (heading, rest) = (beat.heading(language), beat.rest(language));
-                    let about = labels::subject(frame, heading);
+                    let declared = frame.scenario.focus(Some(index), None);
+                    let about = declared.and_then(|declared| subjects(declared, frame.core.read().session.world()).next());
+                    let about = about.or_else(|| labels::subject(frame, heading));
                     let before = frame.told_before(beat.at_ms);
                     let before = before.then(|| texts.before_change());
                     beat_item(index, state, (heading.to_owned(), rest, before), about, &reader)

@@ -38,6 +38,7 @@ mod order;
 pub mod question;
 mod routing;
 mod scroll;
+mod step_view;
 mod syntax_highlight;
 mod throttle;
 mod views;
@@ -90,9 +91,12 @@ pub fn Panel(props: &Props) -> Html {
     let texts = PanelText(frame.locale);
     let draft = use_state(|| None::<Draft>);
     let edit = use_state(|| false);
-    let filter = use_state(Filter::default);
+    let view = step_view::use_step_view(frame);
     let bench = use_state(Bench::default);
-    let wide = use_state(|| true);
+    // A view that a step opens starts narrow, so that the stage keeps its size.
+    let (own_wide, step_wide) = (use_state(|| true), use_state(|| false));
+    let wide = if view.is_some() { step_wide } else { own_wide };
+    let filter = step_view::use_log_filter(view);
     let range = use_state(charts::Range::default);
     let (list, body) = (use_node_ref(), use_node_ref());
     let seen = use_mut_ref(fields::FieldHistory::default);
@@ -161,6 +165,7 @@ fn use_draft(frame: &Rc<Frame>, on: &Callback<Msg>, draft: &UseStateHandle<Optio
     let opened = use_mut_ref(|| None::<usize>);
     {
         let (draft, on) = (draft.clone(), on.clone());
+        let lesson = Rc::clone(&frame.scenario);
         let run = (Rc::as_ptr(&frame.scenario) as usize, frame.text().clone());
         use_effect_with(run, move |(scenario, running)| {
             let last = opened.borrow_mut().replace(*scenario);
@@ -171,6 +176,7 @@ fn use_draft(frame: &Rc<Frame>, on: &Callback<Msg>, draft: &UseStateHandle<Optio
                 }
                 return;
             }
+            drafts::migrate(&lesson.id, &lesson.text);
             draft.set(drafts::kept(running).map(|text| Draft { text: text.into() }));
             if drafts::was_open(running) {
                 on.emit(Msg::OpenTab(Tab::Scenario));

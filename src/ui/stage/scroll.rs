@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lockstep_scenario::Lang;
 use lockstep_sim::base::ids::MessageQueue;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::stage::LaneView;
+use lockstep_view::stage::{LaneView, TokenLocation};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -66,21 +66,40 @@ pub fn use_concern_in_view(frame: &Rc<Frame>, layout: &Rc<Layout>, host: &NodeRe
     });
 }
 
-/// Scrolls a collapsed topic into view if the beat names it and nothing in the lanes.
+/// Scrolls to what the step is about outside the lanes: the delay levels or dead letters that hold
+/// its declared message or, without a declaration, a collapsed topic that its text names.
 #[hook]
 pub fn use_topic_in_view(frame: &Rc<Frame>, layout: &Rc<Layout>, host: &NodeRef) {
     let (frame, layout, host) = (Rc::clone(frame), Rc::clone(layout), host.clone());
-    use_effect_with((Rc::as_ptr(&frame.scenario), frame.beat, frame.size), move |_| {
-        if let Some((span, host)) = named_topic(&frame, &layout).zip(host.cast::<Element>()) {
+    let held = declared_message(&frame, &layout);
+    let cause = (Rc::as_ptr(&frame.scenario), frame.beat, frame.size, held.is_some());
+    use_effect_with(cause, move |_| {
+        let span = held.or_else(|| named_topic(&frame, &layout));
+        if let Some((span, host)) = span.zip(host.cast::<Element>()) {
             bring(&host, span, f64::from(host.client_height()) / 2.0);
         }
     });
+}
+
+/// Returns the zoomed top and bottom edges of the area outside the lanes that holds the step's
+/// declared message.
+fn declared_message(frame: &Frame, layout: &Layout) -> Option<(f64, f64)> {
+    let label = frame.scenario.focus(frame.beat, frame.asked)?.message.as_ref()?.value.to_string();
+    let mut tokens = frame.stage.tokens.iter().filter(|token| *token.name.label == *label);
+    let rect = tokens.find_map(|token| match token.place {
+        TokenLocation::Shelf { .. } => layout.shelf,
+        TokenLocation::Tray { .. } => layout.tray,
+        TokenLocation::Half { .. } => layout.halves,
+        _ => None,
+    })?;
+    Some((rect.y * layout.zoom, rect.bottom() * layout.zoom))
 }
 
 /// Returns the zoomed top and bottom edges of the collapsed topic that the beat names.
 fn named_topic(frame: &Frame, layout: &Layout) -> Option<(f64, f64)> {
     let beat = frame.beat.and_then(|beat| frame.scenario.program.beats.get(beat));
     let beat = beat.filter(|_| frame.asked.is_none() && frame.selection.is_none());
+    let beat = beat.filter(|_| frame.scenario.focus(frame.beat, None).is_none());
     let text = beat.map_or("", |beat| beat.text.get(Lang::En));
     let names = |name: &str| pieces(text).any(|(word, _)| word == name);
     let of_lanes = || {
