@@ -374,8 +374,9 @@ for (const part of [0, 1, 2, 3]) {
           await page.keyboard.press(']');
           await until(page, (now) => now.time > before.time);
         }
-        await expect(page.locator('.beat.is-now'), id).toHaveCount(1);
         await page.keyboard.press('End');
+        // An earlier step may have opened another tab; the last one returns to the lesson.
+        await expect(page.locator('.beat.is-now'), id).toHaveCount(1);
         // The card of the last question takes the place of an earlier one's.
         await frames(page, 4);
         const { count, right } = asks.at(-1);

@@ -37,6 +37,8 @@ for (const locale of ['en-US', 'zh-CN']) {
         for (const { id, beats } of lessons.filter((lesson) => lesson.id.startsWith(chapter))) {
           const heights = {};
           for (let beat = 1; beat <= beats; beat += 1) {
+            // On a tablet a step may open the drawer, which would stay open at the other sizes.
+            await page.setViewportSize({ width: 1440, height: 900 });
             await at(page, id, beat);
             const some = beat === beats || beat === Math.ceil(beats / 2);
             for (const [width, height] of some ? [...ALWAYS, ...SOMETIMES] : ALWAYS) {

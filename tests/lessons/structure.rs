@@ -230,11 +230,30 @@ fn half_played_lesson_has_no_false_verdicts() {
     });
 }
 
+/// The start of a link to a lesson step, up to the lesson id.
+const STEP_LINK: &str = "](http://127.0.0.1:8080/#s=";
+
+#[test]
+fn every_step_that_the_readme_links_exists() {
+    let lessons = folder::texts(LESSONS);
+    let links: Vec<&str> =
+        include_str!("../www/lessons/README.md").split(STEP_LINK).skip(1).collect();
+    assert!(links.len() >= 30);
+    for link in links {
+        let (id, step) = link.split_once(')').unwrap().0.split_once("&b=").unwrap();
+        let file = format!("{id}.scn");
+        let lesson = lessons.iter().find(|(name, _)| *name == file);
+        let (name, text) = lesson.unwrap_or_else(|| panic!("no lesson {id}"));
+        let steps = 1..=program(name, text).beats.len();
+        assert!(steps.contains(&step.parse().unwrap()), "{id} has no step {step}");
+    }
+}
+
 /// The numbers of a table's rows that name a lesson, `1` of `| 1 | ... | [1.1](01-1-....scn) |`.
 fn covered(table: &str) -> BTreeSet<u32> {
     let row = |line: &str| {
         let number = line.strip_prefix("| ")?.split(' ').next()?.parse().ok()?;
-        line.contains(".scn)").then_some(number)
+        (line.contains(".scn)") || line.contains(STEP_LINK)).then_some(number)
     };
     table.lines().filter_map(row).collect()
 }
