@@ -196,7 +196,7 @@ fn named(world: &World, msg: MsgId) -> Named {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_run::{message, session_at};
+    use crate::test_runs::{message, session};
 
     const TOPIC: &str = "\
 topic orders NORMAL 1 queue
@@ -207,7 +207,7 @@ consumer c1 in billing
 ";
 
     fn log_at(commands: &str, at_ms: Ms, count: usize) -> CommitLogView {
-        let session = session_at(&format!("{TOPIC}{commands}"), at_ms);
+        let session = session(&format!("{TOPIC}{commands}"), at_ms);
         project(session.world(), BrokerId(0), count).unwrap()
     }
 
@@ -241,7 +241,7 @@ consumer c1 in billing
     fn a_concurrent_retry_passes_a_delay_level_of_its_own_group() {
         let commands = "at 1s A1 fails always\nat 3s p1 sends A1\n";
         let text = format!("{TOPIC}{commands}");
-        let (before, after) = (session_at(&text, 2_000), session_at(&text, 4_000));
+        let (before, after) = (session(&text, 2_000), session(&text, 4_000));
         assert!(!sends_delayed(after.journal()) && !has_scheduled(before.world()));
         assert!(has_scheduled(after.world()));
         let of = |group| scheduled_record(after.world(), message(&after, "A1"), group);

@@ -20,6 +20,5 @@ pub mod pool;
 pub mod routing;
 pub mod stage;
 #[cfg(test)]
-mod test_run;
 mod test_runs;
 pub mod timeline;

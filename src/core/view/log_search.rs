@@ -94,7 +94,7 @@ fn has(line: &str, word: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::test_run::{message, session_at};
+    use crate::test_runs::{message, session};
 
     const RUN: &str = "\
 topic orders FIFO 2 queues
@@ -109,7 +109,7 @@ at 1s p1 sends A2, tag order-2
 
     #[test]
     fn messages_are_found_by_key_tag_and_message_group_key() {
-        let session = session_at(RUN, 2_000);
+        let session = session(RUN, 2_000);
         let shared = &session.world().shared;
         let found = |typed| {
             let found = Search::new(typed, &shared.names).messages(shared)?;
@@ -125,7 +125,7 @@ at 1s p1 sends A2, tag order-2
 
     #[test]
     fn a_key_matches_the_facts_of_its_messages_and_lines_that_contain_it() {
-        let session = session_at(RUN, 2_000);
+        let session = session(RUN, 2_000);
         let shared = &session.world().shared;
         let finds = |label, line: &str| {
             let fact = Fact::TransactionGivenUp { msg: message(&session, label) };

@@ -1,6 +1,6 @@
 //! Runs and stages for unit tests.
 
-use lockstep_sim::base::ids::{ClientId, Ms};
+use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
 use lockstep_sim::session::Session;
 
 use crate::history::History;
@@ -30,4 +30,11 @@ pub fn stage(session: &Session, group: usize) -> StageView {
         history: &history,
     };
     project(world, &options)
+}
+
+/// Returns the message with a label.
+pub fn message(session: &Session, label: &str) -> MsgId {
+    let shared = &session.world().shared;
+    let mut all = (0..shared.messages.len() as u32).map(MsgId);
+    all.find(|msg| shared.label(*msg).to_string() == label).unwrap_or_else(|| panic!("no {label}"))
 }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::itinerary::{Leg, Station};
-use lockstep_view::stage::{hue, StageView};
+use lockstep_view::stage::hue;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -95,7 +95,8 @@ fn paths(
     let (Some(travel), Some((before, after))) = (run.trail().travel(), run.wave_views()) else {
         return Vec::new();
     };
-    let after_layout = layout_of(after, frame);
+    let after_layout = Layout::new(after, f64::from(frame.size.0), f64::from(frame.size.1));
+    let after_layout = super::pool::with_room(after_layout, frame);
     with_routes(before, layout, |before| {
         with_routes(after, &after_layout, |after| {
             let paths =
@@ -103,10 +104,6 @@ fn paths(
             paths.filter(|(_, path)| !path.is_empty()).collect()
         })
     })
-}
-
-fn layout_of(view: &StageView, frame: &Frame) -> Layout {
-    Layout::new(view, f64::from(frame.size.0), f64::from(frame.size.1))
 }
 
 /// A token keeps the look of the state that it leaves, unless it carries a result back.

@@ -5,7 +5,7 @@ use lockstep_sim::session::Session;
 
 use super::State::*;
 use super::*;
-use crate::test_run::{message, session_at};
+use crate::test_runs::{message, session};
 
 fn lesson(id: &str) -> String {
     let path = format!("{}/../../../www/lessons/{id}.scn", env!("CARGO_MANIFEST_DIR"));
@@ -32,12 +32,12 @@ at 1s A1 fails always
 at 3s p1 sends A1 A2
 "
     );
-    session_at(&text, 20_000)
+    session(&text, 20_000)
 }
 
 #[test]
 fn a_delayed_message_is_followed_in_the_group_that_reads_its_topic() {
-    let life = lifecycle(&session_at(&lesson("07-1-unpaid-order-30m"), 1_900_000), "T1");
+    let life = lifecycle(&session(&lesson("07-1-unpaid-order-30m"), 1_900_000), "T1");
     assert_eq!(life.group, Some(GroupId(1)));
     assert_eq!(states(&life), [Initialized, Scheduled, Ready, InFlight, Acknowledged]);
     assert_eq!(life.time_in(Scheduled), 1_800_000);
@@ -45,7 +45,7 @@ fn a_delayed_message_is_followed_in_the_group_that_reads_its_topic() {
 
 #[test]
 fn a_rewound_run_shows_nothing_of_its_future() {
-    let mut session = session_at(&lesson("07-1-unpaid-order-30m"), 1_900_000);
+    let mut session = session(&lesson("07-1-unpaid-order-30m"), 1_900_000);
     session.seek_time(1_790_000);
     assert_eq!(states(&lifecycle(&session, "T1")), [Initialized, Scheduled]);
 }
@@ -74,7 +74,7 @@ fn a_concurrent_failure_returns_through_the_retry_topic_and_blocks_nothing() {
 
 #[test]
 fn a_pop_delivery_ends_with_its_invisible_time() {
-    let life = lifecycle(&session_at(&lesson("06-2-invisible-time"), 26_000), "A1");
+    let life = lifecycle(&session(&lesson("06-2-invisible-time"), 26_000), "A1");
     let expected = [Initialized, Ready, InFlight, WaitingForRetry, InFlight, Acknowledged];
     assert_eq!(states(&life), expected);
     assert_eq!(life.visits[3], Visit { state: WaitingForRetry, from_ms: 11_000, event: None });
@@ -83,7 +83,7 @@ fn a_pop_delivery_ends_with_its_invisible_time() {
 
 #[test]
 fn a_fifo_push_consumer_retries_locally() {
-    let life = lifecycle(&session_at(&lesson("06-4-push-runs-out"), 30_000), "A2");
+    let life = lifecycle(&session(&lesson("06-4-push-runs-out"), 30_000), "A2");
     assert_eq!(life.visits_to(InFlight).count(), 4);
     assert_eq!(life.time_in(WaitingForRetry), 1_000 + 5_000 + 10_000);
     assert_eq!(life.transitions().last(), Some(&(InFlight, DeadLetter)));
@@ -91,7 +91,7 @@ fn a_fifo_push_consumer_retries_locally() {
 
 #[test]
 fn a_filtered_message_is_skipped() {
-    let session = session_at(&lesson("03-7-two-tag-filters"), 30_000);
+    let session = session(&lesson("03-7-two-tag-filters"), 30_000);
     assert_eq!(states(&lifecycle(&session, "A3")), [Initialized, Ready, Skipped]);
     assert_eq!(states(&lifecycle(&session, "B3")), [Initialized, Ready, InFlight, Acknowledged]);
 }
