@@ -77,7 +77,7 @@ impl Playback {
     /// Returns the time of the next beat or open question, or the end of the run.
     fn stretch_end_ms(&self) -> Ms {
         let next = self.beats().find(|at_ms| *at_ms > self.now());
-        self.asked_before(next.unwrap_or(Ms::MAX).min(self.until_ms()))
+        self.limit_to_next_question(next.unwrap_or(Ms::MAX).min(self.until_ms()))
     }
 
     /// Animates what a step forward or a manual action has just moved.

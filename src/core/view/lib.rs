@@ -13,7 +13,7 @@ pub mod lifecycle;
 pub mod log;
 mod log_pop;
 pub mod log_search;
-pub mod occurring;
+pub mod legend_states;
 pub mod order;
 pub mod overview;
 pub mod pool;

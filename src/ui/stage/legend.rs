@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
-use lockstep_view::occurring::States;
+use lockstep_view::legend_states::States;
 use lockstep_view::stage::SlotState;
 use yew::prelude::*;
 
