@@ -1,5 +1,6 @@
 // A lesson step opens the view that its `show` line declares.
-import { expect, openLesson, test, until } from './page.mjs';
+import { readFileSync } from 'node:fs';
+import { expect, openLesson, openText, test, until } from './page.mjs';
 
 test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
@@ -53,6 +54,14 @@ test('a tab that the user chose stays open', async ({ page }) => {
 test('a link to a time opens the Lesson tab', async ({ page }) => {
   await openLesson(page, '03-1-demo-concurrent', 33_000);
   await expectTab(page, 'lesson');
+});
+
+test('without a declaration, the topic that the caption names is scrolled into view', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const lesson = readFileSync(new URL('../../www/lessons/01-4-topic-types.scn', import.meta.url), 'utf8');
+  await openText(page, lesson.replace(/^show /gm, '# show '), 7_000);
+  await page.getByRole('tab', { name: 'Lesson' }).click();
+  await expect(page.locator('.folded', { hasText: 'everything' })).toBeInViewport();
 });
 
 test('a tablet opens the drawer for the view and closes it again', async ({ page }) => {

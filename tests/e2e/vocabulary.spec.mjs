@@ -142,7 +142,9 @@ test.describe('on a telephone', () => {
     await page.goto('./#s=01-4-topic-types&b=5');
     await until(page, (now) => now.scenario === '01-4-topic-types' && !now.playing);
     await page.getByRole('tab', { name: 'Lesson' }).click();
-    await expect(page.locator('.folded', { hasText: 'everything' })).toBeInViewport();
+    // The step declares the topic and A3, which is stored in its q3.
+    await expect(page.locator('.folded', { hasText: 'orders' })).toBeAttached();
+    await expect(page.locator('.lane').filter({ hasText: /^q3/ }).first()).toBeInViewport();
   });
 
   test('the sheet covers neither the caption nor the way on, and shows the beat', async ({ page }) => {

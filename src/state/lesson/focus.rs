@@ -1,11 +1,14 @@
 //! Resolution of a step's declared focus to the entities of a run and the tabs of the panel.
 
-use lockstep_scenario::{Focus, StepView};
+use lockstep_scenario::Focus;
+#[cfg(target_arch = "wasm32")]
+use lockstep_scenario::StepView;
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, MsgId, TopicId};
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::subject::Subject;
 use lockstep_sim::world::World;
 
+#[cfg(target_arch = "wasm32")]
 use crate::state::msg::Tab;
 
 /// Returns the declared message, queue and consumer that exist in `world`, most specific first.
@@ -33,6 +36,7 @@ pub(crate) fn topic(focus: &Focus, world: &World) -> Option<TopicId> {
 }
 
 /// Returns the tab that shows a view.
+#[cfg(target_arch = "wasm32")]
 pub(crate) fn tab(view: &StepView) -> Tab {
     match view {
         StepView::Why => Tab::Why,
@@ -71,9 +75,8 @@ mod tests {
                 assert_eq!(subjects(focus, world).count(), declared, "{place}");
                 assert_eq!(topic(focus, world).is_some(), focus.topic.is_some(), "{place}");
                 // The Lesson tab has the introduction at the first step and the goal at the last.
-                let tab = focus.view.as_ref().map_or(Tab::Lesson, |view| tab(&view.value));
                 let is_inner = index > 0 && index + 1 < program.beats.len();
-                assert!(is_inner || tab == Tab::Lesson, "{place}");
+                assert!(is_inner || focus.view.is_none(), "{place}");
                 checked += 1;
             }
         }
