@@ -1,5 +1,7 @@
-//! Itineraries and waves, checked against the facts of every lesson and regression scenario.
+//! Itineraries and waves, checked against the facts of every lesson.
 
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::world::World;
 use std::collections::BTreeMap;
 
 use lockstep_analysis::explain::Run;
@@ -48,12 +50,39 @@ fn is_return(leg: &Leg) -> bool {
     }
 }
 
+/// Whether a station is one to which a consumer sends a failed message.
+fn is_hand_back(station: Station, world: &World) -> bool {
+    match station {
+        Station::Delay(_) | Station::DeadLetter => true,
+        Station::Queue { queue, .. } => {
+            world.shared.names.topics[queue.topic.index()].usage != TopicUse::User
+        }
+        _ => false,
+    }
+}
+
 /// Reads the stations of each message straight from the facts, one pass over the whole run.
 fn stations_by_facts(session: &Session) -> BTreeMap<MsgId, Vec<(u32, Station)>> {
     let world = session.world();
     let mut stations: BTreeMap<MsgId, Vec<(u32, Station)>> = BTreeMap::new();
+    // The last result of each consumer for each message. A classic consumer counts a failed message
+    // as consumed after sending it back, which is not an acknowledgement on its path.
+    let mut results = BTreeMap::new();
     for (index, record) in (0..).zip(session.facts()) {
         let (msg, station) = match record.fact {
+            Fact::HandlingEnded { client, msg, outcome, .. } => {
+                results.insert((client, msg), outcome);
+                continue;
+            }
+            Fact::MessageAcknowledged { client, msg, .. }
+                if results.get(&(client, msg)).is_some_and(|outcome| {
+                    !matches!(outcome, Outcome::Success | Outcome::Commit)
+                }) && stations[&msg]
+                    .iter()
+                    .any(|(_, station)| is_hand_back(*station, world)) =>
+            {
+                continue
+            }
             Fact::Pop(PopFact::EndpointChosen { msg, producer, .. }) => {
                 (msg, Station::Routing(producer))
             }

@@ -8,7 +8,7 @@ mod waves;
 
 use lockstep_analysis::explain::Run;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId};
-use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Fact, StoredKind};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::runtime::names::TopicUse;
@@ -80,7 +80,7 @@ struct Builder<'a> {
     run: &'a Run<'a>,
     producer: ProducerId,
     legs: Vec<Leg>,
-    /// Groups whose concurrent listener failed the message and whose retry is not scheduled yet.
+    /// Groups whose classic consumer failed the message and still has it.
     /// The broker's fact does not name the group.
     failed: Vec<GroupId>,
     /// Whether a gRPC producer has routed the current attempt; the proxy's send is the same leg.
@@ -119,15 +119,22 @@ impl Builder<'_> {
             }
             Fact::MessageAcknowledged { client, queue, offset, .. } => {
                 let (group, offset) = (Some(self.group_of(client)), i64::from(offset));
-                // A SimpleConsumer also acknowledges a message that it has dead-lettered.
+                // A consumer also counts a message as consumed once it has sent it back to the
+                // broker, but that message has already moved on.
+                let has_moved_on = match self.last(group) {
+                    Station::Delay(_) | Station::DeadLetter => true,
+                    Station::Queue { queue: other, .. } => other != queue,
+                    _ => false,
+                };
                 let from = Station::Consumer { client, queue, offset };
-                let to = Station::Acked { queue, offset };
-                (self.last(group) != Station::DeadLetter).then_some((group, from, to))
+                (!has_moved_on).then_some((group, from, Station::Acked { queue, offset }))
             }
-            Fact::HandlingEnded { client, queue, outcome, .. } if outcome != Outcome::Success => {
+            Fact::HandlingEnded { client, queue, outcome, .. }
+                if !matches!(outcome, Outcome::Success | Outcome::Commit) =>
+            {
                 self.note_failure(client);
                 // Only the first message of a failed batch is named in the suspension.
-                self.returned(client).filter(|_| self.suspends(index, queue))
+                self.suspends(index, queue).then(|| self.returned(client))?
             }
             Fact::ConsumeTimedOut { client, .. } => {
                 self.note_failure(client);
@@ -176,8 +183,9 @@ impl Builder<'_> {
     }
 
     /// Returns the move from a consumer back to the queue, if that consumer has the message.
-    fn returned(&self, client: ClientId) -> Option<Move> {
+    fn returned(&mut self, client: ClientId) -> Option<Move> {
         let group = Some(self.group_of(client));
+        self.failed.retain(|failed| Some(*failed) != group);
         match self.last(group) {
             from @ Station::Consumer { client: holder, queue, offset } if holder == client => {
                 Some((group, from, Station::Queue { queue, offset }))
@@ -197,8 +205,7 @@ impl Builder<'_> {
 
     fn note_failure(&mut self, client: ClientId) {
         let group = self.group_of(client);
-        let is_concurrent = self.run.world.shared.group(group).listener == ListenerKind::Concurrent;
-        if is_concurrent && !self.is_grpc(client) && !self.failed.contains(&group) {
+        if !self.is_grpc(client) && !self.failed.contains(&group) {
             self.failed.push(group);
         }
     }
