@@ -18,6 +18,7 @@ pub(super) fn visits(scope: Scope<'_>) -> Vec<Visit> {
         holder: None,
         visible_ms: None,
         blockers: 0,
+        is_sent_back: false,
     };
     let home = scope.home();
     for (index, signal) in scope.signals() {
@@ -47,6 +48,8 @@ struct Machine<'a> {
     visible_ms: Option<Ms>,
     /// Number of earlier messages that block the queue.
     blockers: u32,
+    /// Whether the latest delivery ended with a send-back to the broker.
+    is_sent_back: bool,
 }
 
 impl Machine<'_> {
@@ -165,7 +168,7 @@ impl Machine<'_> {
     fn on_delivery(&mut self, fact: Fact) -> Option<State> {
         match fact {
             Fact::HandlingStarted { client, .. } if self.scope.is_classic(client) => {
-                self.holder = Some(client);
+                (self.holder, self.is_sent_back) = (Some(client), false);
                 Some(State::InFlight)
             }
             // A FIFO push consumer retries locally, while the message stays invisible.
@@ -196,8 +199,14 @@ impl Machine<'_> {
             Fact::ResultDiscarded { client, .. } if self.scope.is_classic(client) => {
                 self.returned_by(client, State::Ready)
             }
-            // A SimpleConsumer also acknowledges a message that it has dead-lettered.
-            Fact::MessageAcknowledged { .. } if !self.is_in(&[State::DeadLetter]) => {
+            Fact::MessageScheduled { .. } if self.is_in(&[State::WaitingForRetry]) => {
+                self.is_sent_back = true;
+                None
+            }
+            // Consumers also acknowledge a message that they have sent back or dead-lettered.
+            Fact::MessageAcknowledged { .. }
+                if !self.is_sent_back && !self.is_in(&[State::DeadLetter]) =>
+            {
                 Some(State::Acknowledged)
             }
             _ => None,

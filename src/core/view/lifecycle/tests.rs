@@ -73,6 +73,13 @@ fn a_concurrent_failure_returns_through_the_retry_topic_and_blocks_nothing() {
 }
 
 #[test]
+fn a_message_that_an_orderly_consumer_sends_back_is_not_acknowledged() {
+    let life = lifecycle(&session_at(&lesson("05-3-max-reconsume-5.0"), 130_000), "A2");
+    assert_eq!(life.visits_to(Acknowledged).count(), 0, "{life:?}");
+    assert!(life.transitions().contains(&(WaitingForRetry, Ready)), "{life:?}");
+}
+
+#[test]
 fn a_pop_delivery_ends_with_its_invisible_time() {
     let life = lifecycle(&session(&lesson("06-2-invisible-time"), 26_000), "A1");
     let expected = [Initialized, Ready, InFlight, WaitingForRetry, InFlight, Acknowledged];
