@@ -10,7 +10,7 @@ use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
-use lockstep_view::itinerary::{is_movement, waves, Wave};
+use lockstep_view::itinerary::{is_movement, waves, Station, Wave};
 
 use super::flow::Flow;
 
@@ -18,6 +18,8 @@ use super::flow::Flow;
 pub const WAVE_MS: f64 = 440.0;
 /// Shortest wave: five frames at 60 Hz.
 pub const MIN_WAVE_MS: f64 = 80.0;
+/// A leg into or out of a delay level passes the commit log, and takes this much longer.
+const DELAY_LEG_FACTOR: f64 = 2.5;
 /// Speed from which tokens no longer travel one by one.
 const FLOW_SPEED: f64 = 20.0;
 /// Longest real time that one frame advances a wave. On a slow machine a wave takes longer, so
@@ -163,7 +165,10 @@ impl Trail {
             }
         };
         self.started += 1;
-        let duration_ms = wanted_ms.clamp(MIN_WAVE_MS, WAVE_MS);
+        let is_delay = |station| matches!(station, Station::Delay(_));
+        let is_long = wave.legs.iter().any(|leg| is_delay(leg.from) || is_delay(leg.to));
+        let factor = if is_long { DELAY_LEG_FACTOR } else { 1.0 };
+        let duration_ms = wanted_ms.clamp(MIN_WAVE_MS, WAVE_MS) * factor;
         self.travel = Some(Travel { wave, before, after, progress: 0.0, duration_ms });
     }
 

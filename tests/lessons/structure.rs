@@ -235,9 +235,9 @@ const STEP_LINK: &str = "](http://127.0.0.1:8080/#s=";
 
 #[test]
 fn every_step_that_the_readme_links_exists() {
-    let lessons = folder::texts(LESSONS);
+    let lessons = support::texts(LESSONS);
     let links: Vec<&str> =
-        include_str!("../www/lessons/README.md").split(STEP_LINK).skip(1).collect();
+        include_str!("../../www/lessons/README.md").split(STEP_LINK).skip(1).collect();
     assert!(links.len() >= 30);
     for link in links {
         let (id, step) = link.split_once(')').unwrap().0.split_once("&b=").unwrap();

@@ -139,6 +139,7 @@ mod tests {
     }
 
     #[test]
+    #[allow(clippy::disallowed_methods, reason = "the test reads the lessons")]
     fn every_state_on_a_lesson_step_is_known_in_advance() {
         let mut missing = Vec::new();
         let lessons = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../www/lessons");

@@ -7,6 +7,7 @@ use super::State::*;
 use super::*;
 use crate::test_runs::{message, session};
 
+#[allow(clippy::disallowed_methods, reason = "the test reads the lessons")]
 fn lesson(id: &str) -> String {
     let path = format!("{}/../../../www/lessons/{id}.scn", env!("CARGO_MANIFEST_DIR"));
     std::fs::read_to_string(path).unwrap()
@@ -74,7 +75,7 @@ fn a_concurrent_failure_returns_through_the_retry_topic_and_blocks_nothing() {
 
 #[test]
 fn a_message_that_an_orderly_consumer_sends_back_is_not_acknowledged() {
-    let life = lifecycle(&session_at(&lesson("05-3-max-reconsume-5.0"), 130_000), "A2");
+    let life = lifecycle(&session(&lesson("05-3-max-reconsume-5.0"), 130_000), "A2");
     assert_eq!(life.visits_to(Acknowledged).count(), 0, "{life:?}");
     assert!(life.transitions().contains(&(WaitingForRetry, Ready)), "{life:?}");
 }
