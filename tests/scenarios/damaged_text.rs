@@ -8,12 +8,18 @@ use crate::rng::Rng;
 fn damaged_lessons_round_trip() {
     let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("www/lessons");
     let mut rng = Rng(7);
-    for entry in std::fs::read_dir(folder).unwrap() {
-        let text = std::fs::read_to_string(entry.unwrap().path()).unwrap();
+    // Sorted, so that every machine damages each file in the same way.
+    let mut paths: Vec<_> = std::fs::read_dir(folder).unwrap().map(|e| e.unwrap().path()).collect();
+    paths.sort();
+    for path in paths {
+        let text = std::fs::read_to_string(path).unwrap();
         let original: Vec<char> = text.chars().collect();
         for _ in 0..8 {
             let mut chars = original.clone();
             for _ in 0..=rng.below(6) {
+                if chars.is_empty() {
+                    break;
+                }
                 let at = rng.below(chars.len());
                 match rng.below(4) {
                     0 => drop(chars.remove(at)),

@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::world::World;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
@@ -65,6 +65,8 @@ fn is_hand_back(station: Station, world: &World) -> bool {
 fn stations_by_facts(session: &Session) -> BTreeMap<MsgId, Vec<(u32, Station)>> {
     let world = session.world();
     let mut stations: BTreeMap<MsgId, Vec<(u32, Station)>> = BTreeMap::new();
+    // The proxy's send continues the leg that a gRPC producer has started.
+    let mut with_endpoint = BTreeSet::new();
     // The last result of each consumer for each message. A classic consumer counts a failed message
     // as consumed after sending it back, which is not an acknowledgement on its path.
     let mut results = BTreeMap::new();
@@ -84,11 +86,10 @@ fn stations_by_facts(session: &Session) -> BTreeMap<MsgId, Vec<(u32, Station)>> 
                 continue
             }
             Fact::Pop(PopFact::EndpointChosen { msg, producer, .. }) => {
+                with_endpoint.insert(msg);
                 (msg, Station::Routing(producer))
             }
-            Fact::SendStarted { msg, producer, .. }
-                if !world.producers[producer.index()].is_grpc(&world.shared) =>
-            {
+            Fact::SendStarted { msg, producer, .. } if !with_endpoint.contains(&msg) => {
                 (msg, Station::Routing(producer))
             }
             Fact::TransactionPrepared { msg, queue } => (msg, Station::Half(queue)),
@@ -189,7 +190,8 @@ fn waves_hold_every_leg_once_and_show_no_arrival_early() {
 
 /// Returns the path of A1 in a scenario with one queue and these further lines.
 fn path_of_a1(kind: &str, lines: &str) -> String {
-    let text = format!("topic orders {kind} 1 queue\nproducer p1\n{lines}\nrun until 60s");
+    let text =
+        format!("topic orders {kind} 1 queue\nproducer p1 selects by hash\n{lines}\nrun until 60s");
     let session = play(&program("test", &text).unwrap());
     let index = FactIndex::of(session.facts());
     let legs = itinerary(&Run::of(&session, &index), MsgId(0));

@@ -134,7 +134,7 @@ fn guided_pacing_reaches_every_step_of_every_lesson_within_a_minute() {
 fn guided_pacing_marks_idle_time_and_shows_every_leg() {
     let mut player = Player::new(&lesson("07-1"));
     player.guided(0, 300_000);
-    assert_eq!(player.guided(300_000, 1_803_000).last(), Some(&1_502_950));
+    assert_eq!(player.guided(300_000, 1_803_000).last(), Some(&1_503_000));
     assert_eq!(player.shown, player.all_legs());
 }
 

@@ -13,6 +13,7 @@ const UNHEALTHY: &[(&str, &[&str])] = &[
     ("02-4-two-in-one-request", &["ManyInRequest"]),
     ("02-5-negative-key", &["NegativeKey", "NegativeKey"]),
     ("02-6-broker-lost", &["BrokersChanged"]),
+    ("02-8-two-threads", &["SeveralThreads"]),
     ("03-1-demo-concurrent", &["ConcurrentListener"]),
     ("03-3-unordered-group", &["UnorderedGroup"]),
     ("03-4-four-combinations", &["ConcurrentListener"]),

@@ -5,7 +5,7 @@ use super::*;
 const RUN: &str = "\
 topic    orders FIFO 2 queues
 group    billing reads orders orderly
-producer p1
+producer p1 to orders
 consumer c1 in billing
 at 1s    p1 sends A1 A2
 beat 3s  A1 is stored.
@@ -53,7 +53,6 @@ fn errors_have_a_position_and_a_suggestion() {
         ("show message A9", "never-sent", (7, 14), None),
         ("show message first", "expected", (7, 14), None),
         ("show queue q2", "no-such-queue", (7, 12), None),
-        ("show queue q0\ntopic other", "which-one", (7, 12), None),
         ("show chart", "expected", (7, 6), Some("charts")),
         ("show charts, routing", "expected", (7, 14), None),
         ("show", "unfinished", (7, 5), None),
@@ -93,4 +92,11 @@ fn the_word_keeps_its_meaning_in_prose_comments_and_names() {
 fn a_declaration_is_formatted_like_a_statement() {
     let formatted = format(&format!("{RUN}show message  A1 ,why\n"));
     assert_eq!(formatted, format!("{RUN}show     message A1, why\n"));
+}
+
+#[test]
+fn a_queue_needs_its_topic_if_there_are_several() {
+    let text = "topic orders\ntopic other\nbeat 1s Look.\nshow queue q0\n";
+    let found = problem(text);
+    assert_eq!((found.code(), found.span.line, found.span.column), ("which-one", 4, 12));
 }
