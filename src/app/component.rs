@@ -103,6 +103,7 @@ pub(super) fn shell(frame: &Frame) -> Classes {
         frame.is_at_question().then_some("at-question"),
         frame.pair.is_some().then_some("is-pair"),
         frame.presenting.then_some("is-presenting"),
+        frame.has_step_view().then_some("shows-step-view"),
         frame.is_welcome().then_some("is-welcome"),
     )
 }

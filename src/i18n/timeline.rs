@@ -15,6 +15,7 @@ crate::catalogue! {
         by_beat = "Beat", "节拍";
         speed = "Speed", "速度";
         guided = "Guided", "导览";
+        show_evidence = "Show details for this step", "查看这一步的详情";
         stop_at = "Stop at", "停止于";
         stop_violation = "first violation", "首次违例";
         stop_beat = "next beat", "下一拍";
@@ -32,6 +33,7 @@ crate::catalogue! {
     with {
         event(number: &str) = "event {number}", "事件 {number}";
         skipping(time: &str) = "skipping {time}", "跳过 {time}";
+        showing(time: &str) = "showing {time}", "正在显示 {time}";
         times(factor: &str) = "{factor}×", "{factor}×";
     }
 }

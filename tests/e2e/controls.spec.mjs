@@ -91,6 +91,8 @@ for (const [hand, { press, choose }] of Object.entries(HANDS)) {
       await press(page, button(page, 'To the beginning'));
       await until(page, (now) => now.event === 0);
       await choose(page.getByLabel('Speed'), 0);
+      await expect(page.locator('.speed-select .select-text')).toHaveText('Guided');
+      await choose(page.getByLabel('Speed'), 1);
       await expect(page.locator('.speed-select .select-text')).toHaveText('1/10×');
       await choose(page.getByLabel('Stop at'), 1);
       await expect(page.locator('.stop-select .select-text')).toHaveText(/beat/);
@@ -289,6 +291,8 @@ const DRIVEN = [
   // lessons.spec: ways on; compare.spec: comparisons; violation.spec: causes and what would move a thing.
   '[data-opens]', '[data-testid=compare]', '.lesson-ways button', '.tick-link', '[data-testid=try]', '[data-testid=to-question]', '[data-testid=why] button',
   '.toggle', '.log-list', '.log-line button', 'input[type=search]',
+  // commit-log.spec and lifecycle.spec.
+  '.cl-toggle', '.life-state',
   // glossary.spec: terms.
   '.term', '.term-card .link', '.terms summary', '.terms .link',
   // panels.spec: views and their tables.

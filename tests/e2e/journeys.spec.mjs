@@ -130,10 +130,20 @@ test('guided pacing is the default in a lesson and marks skipped idle time', asy
   await page.goto('./#s=07-1-unpaid-order-30m&b=2');
   await until(page, (now) => now.time === 300_000 && Boolean(now.hash));
   await expect(page.getByLabel('Speed').locator('option:checked')).toHaveText('Guided');
-  const marker = page.waitForFunction(() => document.querySelector('.skipping:not([hidden])')?.textContent);
+  const marker = page.waitForFunction(() => document.querySelector('.skipping')?.textContent);
   await CONTROLS.Play(page);
   expect(await (await marker).jsonValue()).toMatch(/^skipping 24\s?m/);
   await until(page, (now) => now.time === 1_790_000 && !now.playing);
+});
+
+test('the stage names its time while it catches up with a step', async ({ page }) => {
+  await page.goto('./#s=01-1-orders-on-four-queues&b=2');
+  await until(page, (now) => now.time === 3000 && Boolean(now.hash));
+  const marker = page.waitForFunction(() => document.querySelector('.catching-up')?.textContent);
+  await CONTROLS.Next(page);
+  expect(await (await marker).jsonValue()).toBe('showing 00:03.200');
+  await arrived(page);
+  await expect(page.locator('.catching-up')).toHaveCount(0);
 });
 
 test('a high speed shows flow on the wires instead of single tokens', async ({ page }) => {

@@ -71,3 +71,12 @@ test('a tablet opens the drawer for the view and closes it again', async ({ page
   await next(page, 35_000);
   await expect(page.locator('.shell')).not.toHaveClass(/panel-open/);
 });
+
+test('on a phone a button opens the view that a step declares', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./#s=03-8-not-my-key&b=5');
+  const button = page.getByRole('button', { name: 'Show details for this step' });
+  await button.click();
+  await expect(page.locator('.log-list')).toBeInViewport();
+  await expect(button).toHaveCount(0);
+});

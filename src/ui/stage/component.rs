@@ -23,6 +23,7 @@ use super::lane::{is_compact, Columns, Lane};
 use super::layout::{Density, Layout};
 use super::legend::{self, Legend};
 use super::lock_gate::gate;
+use super::marker::marker;
 use super::narration::Narration;
 use super::overview::use_overview;
 use super::rests::{Carrier, Nodes, Rest, Rests};
@@ -38,7 +39,6 @@ use crate::state::msg::{Msg, Tab};
 use crate::ui::actions;
 use crate::ui::draw::{classes, Draw};
 use crate::ui::highlight::rules;
-use crate::ui::transport::skipping;
 
 /// Properties of [`Stage`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -82,7 +82,7 @@ pub fn Stage(props: &Props) -> Html {
         <div {class}>
             { overview.unwrap_or_else(|| html! { <div key="no-overview" hidden=true /> }) }
             <Drawing key="drawing" frame={frame.clone()} {layout} on={on.clone()} />
-            <div key="end" class="stage-viewport-end">{ skipping(frame) }</div>
+            { marker(frame, on) }
             <AccessibleList key="twin" frame={calm.clone()} on={on.clone()} />
             // On a phone the legend is inside the scrolling area.
             { (!is_phone).then(|| legend_of(frame)) }

@@ -46,6 +46,8 @@ mod legend;
 #[cfg(target_arch = "wasm32")]
 mod lock_gate;
 #[cfg(target_arch = "wasm32")]
+mod marker;
+#[cfg(target_arch = "wasm32")]
 mod narration;
 #[cfg(target_arch = "wasm32")]
 mod overview;

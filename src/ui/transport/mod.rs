@@ -1,11 +1,7 @@
 //! Playback controls: play, step, speed, auto-pause, the clock and the manual action buttons.
 
-mod skipping;
-
 use crate::state::guide::GUIDED;
 use std::rc::Rc;
-
-pub(crate) use skipping::skipping;
 
 use lockstep_sim::base::ids::Ms;
 use web_sys::HtmlInputElement;

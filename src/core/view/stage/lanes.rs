@@ -6,6 +6,7 @@ use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::nodes::consumer::classic::{Client, ProcessQueue};
 use lockstep_sim::nodes::consumer::status::Status;
+use lockstep_sim::protocol::message::Message;
 
 use super::consumers::rows;
 use super::pop::{self, PopStates};
@@ -94,7 +95,13 @@ fn lane(
 /// Returns the number of sends in flight to a queue.
 fn arriving(scene: &Scene<'_>, queue: MessageQueue) -> u32 {
     let sendings = scene.world.producers.iter().flat_map(|producer| &producer.sending);
-    sendings.filter(|s| s.queue == queue && !is_stored(scene, s.msg)).count() as u32
+    // A delayed or transactional message is not appended to the queue that it was sent to.
+    let is_direct = |message: &Message| {
+        message.delay_level == 0 && message.timer_delay_ms == 0 && !message.transaction
+    };
+    let direct =
+        sendings.filter(|s| s.queue == queue && is_direct(scene.world.shared.message(s.msg)));
+    direct.filter(|s| !is_stored(scene, s.msg)).count() as u32
 }
 
 /// Returns the live consumer of a group that has the queue, preferring one that has not dropped it.

@@ -475,3 +475,19 @@ at 1s p2 sends 100 messages over 30 groups, 20 a second
     assert_eq!(portless(stage(text, 500, 8)), [true, false]);
     assert_eq!(portless(stage(POISON, 500, 8)), [false]);
 }
+
+#[test]
+fn a_delayed_send_opens_no_slot_in_its_queue() {
+    let arriving = |options: &str| {
+        let text = format!(
+            "topic orders NORMAL 1 queue\nproducer p1 selects by round-robin\nat 1s p1 sends A1{options}"
+        );
+        let mut session = crate::test_runs::session(&text, 999);
+        while session.world().producers[0].sending.is_empty() {
+            assert!(session.step());
+        }
+        crate::test_runs::stage(&session, 0).lanes[0].arriving
+    };
+    assert_eq!(arriving(""), 1);
+    assert_eq!(arriving(", delay level 3"), 0);
+}
