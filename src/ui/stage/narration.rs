@@ -141,7 +141,7 @@ fn beat_text(beat: &Beat, frame: &Frame) -> String {
 /// measured alone, because beside its extra button the beats would take height from the lanes.
 fn room(frame: &Frame, waiting: Option<&str>, text: Shell) -> Html {
     // Use the longest name, so that the reserved space does not depend on the shown group.
-    let groups = frame.stage.groups.iter().filter(|_| !frame.stage.other_groups.is_empty());
+    let groups = frame.stage.groups.iter().filter(|_| frame.stage.groups.len() > 1);
     let longest = groups.max_by_key(|name| name.len());
     let turned = longest.map_or_else(String::new, |name| text.group_turns(name) + " ");
     let turned = turned.as_str();
