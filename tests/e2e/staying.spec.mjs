@@ -8,8 +8,11 @@ const chosen = (page) => page.locator('.option[aria-pressed=true]');
 /** Selects a message on the stage. */
 const select = (page, name) => page.locator('.stage-region svg [data-subject]').filter({ hasText: new RegExp(`^${name}$`) }).first().click();
 
-/** Waits until the address says where the run stands. */
-const told = (page, ms) => expect.poll(() => page.url()).toMatch(new RegExp(`[&]t=${ms}$`));
+/** Waits until the page has written the position to the address; a link may have had it already. */
+const told = async (page, ms) => {
+  await expect.poll(() => page.url()).toMatch(new RegExp(`[&]t=${ms}$`));
+  await page.waitForFunction(() => history.state !== null);
+};
 
 test('a reload in the middle of a lesson keeps the instant, the answer and the hints', async ({ page }) => {
   await openLesson(page, '05-1-poison-message', 5_000);

@@ -21,11 +21,20 @@ pub struct Slide {
 pub struct Written(Option<(i64, i64)>);
 
 impl Written {
+    /// Describes an element that was rendered with this translation.
+    pub fn at(by: Point) -> Self {
+        Self::of(Some(by))
+    }
+
+    fn of(by: Option<Point>) -> Self {
+        let hundredths = |value: f64| (value * 100.0).round() as i64;
+        Self(by.map(|(x, y)| (hundredths(x), hundredths(y))))
+    }
+
     /// Sets the element's translation, or removes it for `None`. Skips the write if it is
     /// unchanged.
     pub fn renew(&mut self, element: &Element, by: Option<Point>) {
-        let hundredths = |value: f64| (value * 100.0).round() as i64;
-        let next = Self(by.map(|(x, y)| (hundredths(x), hundredths(y))));
+        let next = Self::of(by);
         if *self == next {
             return;
         }

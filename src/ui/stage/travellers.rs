@@ -40,6 +40,9 @@ pub struct Props {
 pub fn Travellers(Props { frame, layout, commit_log }: &Props) -> Html {
     let run = frame.core.read();
     let is_reduced = run.trail().travel().is_some() && prefers_reduced_motion();
+    // The last written position of each token, which outlives a render within the same wave.
+    let positions = use_mut_ref(Vec::<(u32, Written)>::new);
+    let known = positions.take();
     let mut moving = Vec::new();
     let tokens: Vec<Html> = paths(&run, frame, layout, *commit_log)
         .into_iter()
@@ -56,7 +59,11 @@ pub fn Travellers(Props { frame, layout, commit_log }: &Props) -> Html {
             let shown = frame.stage.group.as_ref().map(|group| group.index);
             let is_other = leg.group.is_some_and(|group| Some(group.index()) != shown);
             let class = classes!("traveller", is_other.then_some("is-other-group"));
-            moving.push((node.clone(), path, Written::default()));
+            let written = known.iter().find(|(fact, _)| *fact == leg.fact);
+            positions
+                .borrow_mut()
+                .push(written.copied().unwrap_or((leg.fact, Written::at((x, y)))));
+            moving.push((node.clone(), path));
             html! {
                 <g key={leg.fact} ref={node} {class} transform={translate(x, y)}
                     data-subject={subject_id(Subject::Message(leg.msg))}>{ draw.finish() }</g>
@@ -72,7 +79,8 @@ pub fn Travellers(Props { frame, layout, commit_log }: &Props) -> Html {
                 };
                 // With reduced motion a token is highlighted at one station, then at the next.
                 let share = if is_reduced { (progress + 0.2).round() } else { ease(progress) };
-                for (node, path, written) in &mut moving {
+                for ((node, path), (_, written)) in moving.iter().zip(&mut *positions.borrow_mut())
+                {
                     if let Some(element) = node.cast::<Element>() {
                         written.renew(&element, Some(along(path, share).0));
                     }
