@@ -84,10 +84,16 @@ const line = (name, f) =>
     `${name.padEnd(26)} main thread p50 ${ms(at(f.main, 0.5))}, p95 ${ms(at(f.main, 0.95))}; script p95 ${ms(at(f.script, 0.95))}; ${f.perSecond.toFixed(0)} frames/s`,
   );
 
-async function floor(browser, count) {
+/** Slows the page's processor down by a factor. */
+async function throttle(page, rate) {
+  if (rate > 1) await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate });
+}
+
+async function floor(browser, count, rate) {
   const page = await pageOf(browser, wide);
   await page.goto(new URL(`./?floor=${count}`, baseURL).href);
   await page.waitForFunction((n) => document.querySelectorAll('svg > g').length === n, count);
+  await throttle(page, rate);
   await page.waitForTimeout(500);
   const measured = await frames(browser, page);
   await page.close();
@@ -103,11 +109,12 @@ const visible = () => {
   return [...document.querySelectorAll('svg .token')].filter((token) => sees(token.getBoundingClientRect())).length;
 };
 
-async function playing(browser, text, from, viewport) {
+async function playing(browser, text, from, viewport, rate = 1) {
   const page = await pageOf(browser, viewport);
   await page.goto(new URL(link(text, from), baseURL).href);
   await stands(page);
   await page.getByTestId('play').click();
+  await throttle(page, rate);
   await page.waitForTimeout(1_000);
   const before = await page.evaluate(visible);
   const measured = await frames(browser, page);
@@ -116,17 +123,17 @@ async function playing(browser, text, from, viewport) {
 }
 
 /** Floor and tokens in turns: a machine's speed changes from one minute to the next by more than they differ. */
-async function besideFloor(browser) {
+async function besideFloor(browser, rate) {
   const ratios = [];
   for (let round = 0; round < 3; round += 1) {
-    const bare = await floor(browser, 300);
-    const { page, measured, shown } = await playing(browser, tokens300, 6_000, wide);
+    const bare = await floor(browser, 300, rate);
+    const { page, measured, shown } = await playing(browser, tokens300, 6_000, wide, rate);
     await page.close();
     line(`playing, ${shown} tokens`, measured);
     ratios.push(at(measured.main, 0.5) / at(bare.main, 0.5));
   }
   const [least, median, most] = [0, 0.5, 1].map((share) => at(ratios, share).toFixed(2));
-  console.log(`${''.padEnd(26)} ${median} times the floor (p50; from ${least} to ${most})`);
+  console.log(`${''.padEnd(26)} ${median} times the floor (p50; from ${least} to ${most})${rate > 1 ? `, CPU throttled ${rate} times` : ''}`);
 }
 
 /**
@@ -269,7 +276,8 @@ async function heap(browser) {
 
 const browser = await chromium.launch(launchOptions);
 try {
-  await besideFloor(browser);
+  await besideFloor(browser, 1);
+  await besideFloor(browser, 4);
   const wideRun = await playing(browser, lanes64(100_000, '30s'), 20_000, large);
   line('playing, 64 lanes', wideRun.measured);
   const { page } = wideRun;
