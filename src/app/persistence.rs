@@ -9,10 +9,10 @@ use lockstep_sim::base::ids::{
     BrokerId, ClientId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId, TopicId,
 };
 use lockstep_sim::world::subject::Subject;
-use web_sys::Storage;
 
 use super::link::{Entry, Link};
 use super::App;
+use crate::platform::storage::{read_for_tab, tab_storage, write_for_tab};
 use crate::state::lesson::answers::Answers;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Msg, Tab};
@@ -37,8 +37,7 @@ struct SavedLesson {
 
 impl SavedLesson {
     fn load(scenario: &Scenario) -> Self {
-        let text = storage().and_then(|storage| storage.get_item(&name(scenario)).ok()?);
-        let text = text.unwrap_or_default();
+        let text = read_for_tab(&name(scenario)).unwrap_or_default();
         let mut lines = text.lines();
         let mut line = || lines.next().unwrap_or_default();
         let given = Rc::new(Answers::parse(line()));
@@ -48,7 +47,7 @@ impl SavedLesson {
     fn save(&self, scenario: &Scenario) {
         let selection = self.selection.map(word).unwrap_or_default();
         let text = format!("{}\n{}\n{selection}", self.given.print(), self.tab.word());
-        keep(&name(scenario), &text);
+        write_for_tab(&name(scenario), &text);
     }
 }
 
@@ -106,7 +105,7 @@ impl App {
     /// it.
     pub(super) fn leave(&self) {
         if self.play.clock.playing() && !self.is_welcoming() {
-            keep(LEFT, &format!("{}\n{}", self.play.now(), Link::written()));
+            write_for_tab(LEFT, &format!("{}\n{}", self.play.now(), Link::written()));
         }
     }
 
@@ -122,7 +121,7 @@ impl App {
 
 /// Takes the time saved when this URL was left during playback. Returns it only once.
 pub(super) fn left_at() -> Option<Ms> {
-    let storage = storage()?;
+    let storage = tab_storage()?;
     let left = storage.get_item(LEFT).ok()??;
     // If the removal fails, the same time is merely restored again.
     let _ = storage.remove_item(LEFT);
@@ -173,15 +172,4 @@ fn subject(word: &str) -> Option<Subject> {
         "d" => Subject::Level(id.try_into().ok()?),
         _ => return None,
     })
-}
-
-fn keep(name: &str, text: &str) {
-    // If storage is full or blocked, only the state after a reload is lost.
-    if let Some(storage) = storage() {
-        let _ = storage.set_item(name, text);
-    }
-}
-
-fn storage() -> Option<Storage> {
-    web_sys::window()?.session_storage().ok()?
 }

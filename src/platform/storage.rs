@@ -1,4 +1,4 @@
-//! Local storage.
+//! Local storage, and the session storage of this browser tab.
 
 use web_sys::{window, Storage};
 
@@ -19,7 +19,8 @@ pub fn write(key: &str, value: &str) {
     }
 }
 
-fn tab_storage() -> Option<Storage> {
+/// Returns the session storage of this browser tab, unless it is blocked.
+pub fn tab_storage() -> Option<Storage> {
     window()?.session_storage().ok()?
 }
 

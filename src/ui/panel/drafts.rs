@@ -3,6 +3,7 @@
 
 use web_sys::Storage;
 
+use crate::platform::storage::{read_for_tab, tab_storage};
 use crate::state::lesson::draft_keys::{self, key, Store, OPEN};
 
 impl Store for Storage {
@@ -22,14 +23,14 @@ impl Store for Storage {
 
 /// Moves the draft of a released version of lesson `id` to its current source.
 pub fn migrate(id: &str, source: &str) {
-    if let Some(mut storage) = storage() {
+    if let Some(mut storage) = tab_storage() {
         draft_keys::migrate(&mut storage, id, source);
     }
 }
 
 /// Saves the draft of the source `of`, or removes it if `draft` is `None`.
 pub fn keep(of: &str, draft: Option<&str>) {
-    let Some(storage) = storage() else { return };
+    let Some(storage) = tab_storage() else { return };
     let name = key(of);
     // If storage is full or disabled, the draft is only lost on reload.
     let _ = match draft {
@@ -40,12 +41,12 @@ pub fn keep(of: &str, draft: Option<&str>) {
 
 /// Returns the saved draft of the source `of`, if it differs from that source.
 pub fn kept(of: &str) -> Option<String> {
-    storage()?.get_item(&key(of)).ok()?.filter(|draft| draft != of)
+    read_for_tab(&key(of)).filter(|draft| draft != of)
 }
 
 /// Whether this source was being edited before the page was reloaded. Clears the marker.
 pub fn was_open(of: &str) -> bool {
-    let Some(storage) = storage() else { return false };
+    let Some(storage) = tab_storage() else { return false };
     let is_open = storage.get_item(OPEN).ok().flatten() == Some(key(of));
     if is_open {
         let _ = storage.remove_item(OPEN);
@@ -55,11 +56,7 @@ pub fn was_open(of: &str) -> bool {
 
 /// Clears the marker of the most recently edited draft.
 pub fn close() {
-    if let Some(storage) = storage() {
+    if let Some(storage) = tab_storage() {
         let _ = storage.remove_item(OPEN);
     }
-}
-
-fn storage() -> Option<Storage> {
-    web_sys::window()?.session_storage().ok()?
 }
