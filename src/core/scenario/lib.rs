@@ -3,6 +3,7 @@
 //!
 //! [`parse`] builds a lossless syntax tree, [`compile()`] turns it into a [`Program`] (seed, model,
 //! and commands with their source lines), and [`check`] evaluates its expectations against a run.
+//! [`load`] does the first two after [`normalize`] has rewritten alternative spellings.
 
 mod compile;
 mod diagnostic;
@@ -10,9 +11,11 @@ mod edit;
 mod expect;
 mod fact_text;
 mod focus;
+mod input;
 mod print;
 mod program;
 mod syntax;
+mod warning;
 
 pub use compile::{compile, focuses, load, missing_translations, DEFAULT_SEED, MARGIN_MS};
 pub use diagnostic::{Diagnostic, DiagnosticKind, Expected, Fix};
@@ -26,12 +29,16 @@ pub use expect::{
 };
 pub use fact_text::describe_fact;
 pub use focus::{Focus, StepView};
+#[cfg(not(target_arch = "wasm32"))]
+pub use input::decode;
+pub use input::{decode_with, normalize, recognize, Encoding, InputError};
 pub use print::{print_command, print_commands, print_setting, say_behind};
 pub use program::{Ask, Beat, Choice, Expectation, Framing, Goal, Lang, Planned, Program, Text};
 pub use syntax::action::{
     Action, ConsumerKind, ConsumerOptions, MessageOptions, OwnKey, ProducerOptions, QueueCounts,
     Reads, ReceiveOptions, RequestPart, ResetScope, SendOptions, Setting,
 };
+pub use syntax::annotation::{annotations, Annotations};
 pub use syntax::ast::{Line, LineKind, Question, Scenario, Statement};
 pub use syntax::condition::{
     Condition, Filter, Moment, OffsetKind, QueueName, Term, Times, When, Who,
@@ -48,6 +55,7 @@ pub use syntax::reference::reference;
 pub use syntax::slot::{NameKind, SlotRow, SLOTS};
 pub use syntax::span::{Eol, Name, Span, Spanned};
 pub use syntax::value::{label as parse_label, time as parse_time, write_time};
+pub use warning::{warnings, Warning, WarningKind};
 
 #[cfg(test)]
 mod tests;

@@ -11,6 +11,8 @@ mod queues;
 mod scope;
 mod sends;
 
+use crate::input::Normalized;
+use crate::syntax::slot::NameKind;
 use commands::Commands;
 pub use focus::focuses;
 pub use lesson::missing_translations;
@@ -33,11 +35,27 @@ pub const MARGIN_MS: Ms = 10_000;
 /// Seed used when a scenario has no `seed` statement.
 pub const DEFAULT_SEED: u64 = 1;
 
-/// Parses and compiles scenario source.
+/// Normalizes, parses and compiles scenario source.
 ///
 /// # Errors
 /// Returns all syntax and semantic errors, in source order.
 pub fn load(text: &str) -> Result<Program, Vec<Diagnostic>> {
+    let canonical = Normalized::of(text);
+    let relocated = |problem: Diagnostic| Diagnostic {
+        span: canonical.span(problem.span),
+        fix: canonical.fix(problem.fix),
+        kind: problem.kind,
+    };
+    let mut program = load_canonical(&canonical.text)
+        .map_err(|problems| problems.into_iter().map(relocated).collect::<Vec<_>>())?;
+    for expectation in &mut program.expectations {
+        expectation.span = canonical.span(expectation.span);
+    }
+    Ok(program)
+}
+
+/// Parses and compiles source as it is spelled.
+pub(crate) fn load_canonical(text: &str) -> Result<Program, Vec<Diagnostic>> {
     let parsed = parse(text);
     let mut problems = parsed.problems;
     match compile(&parsed.scenario) {
@@ -57,6 +75,9 @@ pub fn load(text: &str) -> Result<Program, Vec<Diagnostic>> {
 /// already has its own diagnostic.
 fn is_follow_up(problem: &Diagnostic, declared: &Declared) -> bool {
     match &problem.kind {
+        DiagnosticKind::UnknownName { kind: NameKind::Series, name, .. } => {
+            declared.is_series(name)
+        }
         DiagnosticKind::UnknownName { kind, name, .. } => declared.is(name, *kind),
         DiagnosticKind::WhichOne { kind, count: 0, .. } => declared.of(*kind).next().is_some(),
         DiagnosticKind::NeverSent { label } => declared.is_label(label),

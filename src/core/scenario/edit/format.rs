@@ -1,5 +1,7 @@
-//! Source formatter: aligns columns and changes only whitespace.
+//! Source formatter: aligns columns.
 
+use crate::input::normalize;
+use crate::syntax::annotation::{after_keyword, code_line, code_margin, CODE};
 use crate::syntax::ast::{Line, LineKind, Scenario, Statement};
 use crate::syntax::lex::{is_blank, lex, Lexed, TokenKind};
 use crate::syntax::parse::parse;
@@ -14,11 +16,23 @@ const HEAD_MAX: usize = 14;
 const COMMENT_MAX: usize = 60;
 /// Minimum number of spaces before a trailing comment.
 const COMMENT_GAP: usize = 2;
+/// Maximum number of repeated formatting passes.
+const MAX_PASSES: usize = 8;
 
-/// Formats scenario source. Words, comments, line endings and unparsable lines are preserved.
-/// Formatting is idempotent.
+/// Formats scenario source in its [canonical spelling](normalize). Other words, comments and line
+/// endings are preserved; an unparsable line loses its indentation. Formatting is idempotent.
 pub fn format(text: &str) -> String {
-    parse(text).scenario.format()
+    let once = |text: &str| parse(&normalize(text)).scenario.format();
+    let mut text = once(text);
+    // Removing the indentation of an unparsable line can change how it is read.
+    for _ in 0..MAX_PASSES {
+        let again = once(&text);
+        if again == text {
+            break;
+        }
+        text = again;
+    }
+    text
 }
 
 /// A line split into its formatted columns.
@@ -33,12 +47,12 @@ struct FormattedLine {
 }
 
 impl Scenario {
-    /// Returns the formatted source; see [`format()`].
+    /// Returns the source with its columns aligned; see [`format()`].
     pub fn format(&self) -> String {
-        let mut above = None;
+        let (mut above, margin) = (None, code_margin(self));
         let mut formatted = Vec::new();
         for line in &self.lines {
-            formatted.push(format_line(line, above));
+            formatted.push(format_line(line, above, margin));
             if let LineKind::Statement(statement) = &line.kind {
                 above = Some(&**statement);
             }
@@ -93,7 +107,7 @@ fn width(text: &str) -> usize {
     text.chars().map(|c| if wide(c) { 2 } else { 1 }).sum()
 }
 
-fn format_line(line: &Line, above: Option<&Statement>) -> FormattedLine {
+fn format_line(line: &Line, above: Option<&Statement>, code_margin: usize) -> FormattedLine {
     let text = line.text.trim_matches(is_blank);
     match &line.kind {
         LineKind::Blank => FormattedLine::default(),
@@ -101,6 +115,16 @@ fn format_line(line: &Line, above: Option<&Statement>) -> FormattedLine {
             let lexed = lex(&line.text, false);
             let (content, comment) = (sentence(&lexed, 1), comment(line, &lexed));
             FormattedLine { head: Some(SHOW.to_owned()), gap: 1, content, comment }
+        }
+        LineKind::Comment if first_word(text) == CODE => {
+            let content = code_line(text, code_margin);
+            FormattedLine { head: Some(CODE.to_owned()), gap: 1, content, comment: String::new() }
+        }
+        LineKind::Comment if PROSE.contains(&first_word(text)) => {
+            let lexed = lex(&line.text, true);
+            let content = after_keyword(&line.text[..lexed.content_end]).trim_matches(is_blank);
+            let (head, comment) = (Some(first_word(text).to_owned()), comment(line, &lexed));
+            FormattedLine { head, gap: 1, content: content.to_owned(), comment }
         }
         LineKind::Comment => FormattedLine { comment: text.to_owned(), ..FormattedLine::default() },
         LineKind::Unreadable => {

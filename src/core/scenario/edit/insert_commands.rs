@@ -1,5 +1,6 @@
 //! Writes the commands injected during a run back into the scenario source.
 
+use crate::input::normalize;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 
@@ -32,7 +33,7 @@ pub fn with_injected_commands(text: &str, session: &Session) -> String {
 /// Inserts `lines` after the last declaration or action. A `run until` that does not extend past
 /// `last_ms` is moved to [`MARGIN_MS`] after it.
 fn insert_lines(text: &str, lines: &[String], last_ms: Ms) -> String {
-    let parsed = parse(text).scenario;
+    let parsed = parse(&normalize(text)).scenario;
     let statement = |kind: &LineKind, is_it: fn(&Statement, Ms) -> bool| match kind {
         LineKind::Statement(statement) => is_it(statement, last_ms),
         _ => false,

@@ -1,6 +1,7 @@
 //! Maps a command to its source line and to all commands compiled from that line, so that a
 //! suggested fix can replace the whole line.
 
+use crate::input::with_line_feeds;
 use crate::syntax::lex::comment_start;
 use crate::Program;
 
@@ -20,6 +21,7 @@ impl Program {
     /// `None` for a command from elsewhere, such as a manual action.
     pub fn quote(&self, text: &str, index: u32) -> Option<Quote> {
         let line = self.line_of(index)?;
+        let text = with_line_feeds(text);
         let own = text.lines().nth(line as usize - 1)?;
         let words = own[..comment_start(own, false).unwrap_or(own.len())].trim();
         let words = match words.contains('"') {

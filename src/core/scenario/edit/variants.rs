@@ -1,5 +1,6 @@
 //! Scenario variants with a single change, for side-by-side comparison.
 
+use crate::input::normalize;
 use lockstep_sim::base::listener::ListenerKind;
 
 use crate::compile::load;
@@ -83,7 +84,7 @@ impl Variant {
 /// Returns the diagnostics of the original or the modified source.
 pub fn vary(text: &str, variant: Variant) -> Result<Option<String>, Vec<Diagnostic>> {
     let before = load(text)?;
-    let scenario = parse(text).scenario;
+    let scenario = parse(&normalize(text)).scenario;
     let changed = match variant.head() {
         Some((keyword, value)) => with_head(&scenario, keyword, value),
         None => with_listener(&scenario, variant == Variant::Concurrent),

@@ -65,7 +65,7 @@ impl<'a> Evidence<'a> {
     }
 
     /// Returns the messages with these labels. A reused label matches several messages.
-    pub(super) fn labelled<'l>(
+    pub(crate) fn labelled<'l>(
         &self,
         labels: impl Iterator<Item = &'l Label>,
     ) -> BTreeMap<MsgId, Label> {

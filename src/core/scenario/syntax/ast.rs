@@ -32,7 +32,8 @@ pub struct Line {
 pub enum LineKind {
     /// Whitespace only.
     Blank,
-    /// A comment only, or a `show` line; see [`focuses`](crate::focuses).
+    /// A line that does not affect the program: a comment, a Markdown code fence, or a line that
+    /// [`focuses`](crate::focuses) or [`annotations`](crate::annotations) reads.
     Comment,
     /// Continuation of a prose statement that starts on an earlier line.
     Continuation,

@@ -136,6 +136,7 @@ fn unclosed(input: &mut Input<'_>) -> Result<TokenKind, EmptyError> {
 pub fn quote(name: &str) -> String {
     let plain = !name.is_empty()
         && !name.starts_with('#')
+        && crate::input::is_canonical(name)
         && !name.contains(|c: char| is_blank(c) || c.is_control() || c == ',' || c == '"');
     if plain {
         return name.to_owned();

@@ -23,9 +23,25 @@ pub(crate) const BUILT_IN_NODES: [(&str, NameKind); 2] =
 /// Name of the first broker.
 pub(crate) const BROKER: &str = "broker";
 
+/// The keywords by which declarations are recognized.
+const DECLARING: [&str; 10] = [
+    "topic", "group", "add", "broker", "proxy", "producer", "consumer", "joins", "series", "sends",
+];
+
 impl Declared {
     /// Scans all lines for declarations, including lines with syntax errors.
     pub fn collect<'a>(lines: impl Iterator<Item = SourceLine<'a>>) -> Self {
+        Self::scan(lines, |word| word)
+    }
+
+    /// Like [`Self::collect`], but recognizes the keywords of declarations in any case.
+    pub fn collect_ignoring_case<'a>(lines: impl Iterator<Item = SourceLine<'a>>) -> Self {
+        Self::scan(lines, |word| {
+            DECLARING.into_iter().find(|keyword| keyword.eq_ignore_ascii_case(word)).unwrap_or(word)
+        })
+    }
+
+    fn scan<'a>(lines: impl Iterator<Item = SourceLine<'a>>, keyword: fn(&str) -> &str) -> Self {
         let mut declared = Declared::default();
         for (name, kind) in BUILT_IN_NODES {
             declared.add(name, kind);
@@ -37,19 +53,21 @@ impl Declared {
                 ["at", _, rest @ ..] => rest,
                 all => all,
             };
-            match sentence {
-                ["topic", name, ..] => declared.add(name, NameKind::Topic),
-                ["group", name, ..] => declared.add(name, NameKind::Group),
-                ["add", "broker", name, ..] => declared.add(name, NameKind::Broker),
-                ["add", "proxy", name, ..] => declared.add(name, NameKind::Proxy),
-                ["producer", name, ..] => declared.add(name, NameKind::Producer),
-                ["consumer", name, ..] | [name, "joins", ..] => {
-                    declared.add(name, NameKind::Consumer)
+            let [first, second, rest @ ..] = sentence else { continue };
+            match (keyword(first), keyword(second), rest) {
+                ("topic", ..) => declared.add(second, NameKind::Topic),
+                ("group", ..) => declared.add(second, NameKind::Group),
+                ("add", "broker", [name, ..]) => declared.add(name, NameKind::Broker),
+                ("add", "proxy", [name, ..]) => declared.add(name, NameKind::Proxy),
+                // A node may be called `Producer` or `Consumer`.
+                _ if keyword(first) != *first && declared.kind(first).is_some() => {}
+                ("producer", ..) => declared.add(second, NameKind::Producer),
+                ("consumer", ..) => declared.add(second, NameKind::Consumer),
+                (_, "joins", _) => declared.add(first, NameKind::Consumer),
+                ("series", ..) => {
+                    declared.series.insert((*second).to_owned());
                 }
-                ["series", name, ..] => {
-                    declared.series.insert((*name).to_owned());
-                }
-                [_, "sends", labels @ ..] => {
+                (_, "sends", labels) => {
                     let series = labels.iter().filter_map(|word| label_range(word));
                     declared.series.extend(series.map(|(first, _)| first.series));
                 }
@@ -79,6 +97,16 @@ impl Declared {
     /// Whether a name is declared as this kind.
     pub fn is(&self, name: &str, kind: NameKind) -> bool {
         self.names.get(name).is_some_and(|kinds| kinds.iter().any(|k| k.serves(kind)))
+    }
+
+    /// Whether a word is a declared name of any kind, or a series.
+    pub fn is_name(&self, word: &str) -> bool {
+        self.names.contains_key(word) || self.is_series(word)
+    }
+
+    /// Whether a series is declared or has sent messages.
+    pub fn is_series(&self, name: &str) -> bool {
+        self.series.contains(name)
     }
 
     /// Whether a word that looks like a label is a declared name or a queue instead.

@@ -1,5 +1,6 @@
 //! Parser entry point: preserves every line and reports every syntax error.
 
+use super::annotation::{ANNOTATIONS, PRACTICE};
 use super::ast::{Line, LineKind, Scenario, Statement};
 use super::lex::is_blank;
 use super::names::Declared;
@@ -25,7 +26,8 @@ pub(crate) const LINES_MAX: usize = 20_000;
 /// Maximum line length, in bytes.
 pub(crate) const LINE_MAX: usize = 16_384;
 
-/// Parses scenario source. Parsing continues after an error, so all errors are reported together.
+/// Parses canonical scenario source; see [`normalize`](crate::normalize). Parsing continues after an
+/// error, so all errors are reported together.
 pub fn parse(text: &str) -> Parsed {
     let lines = split(text);
     if let Some(problem) = too_large(&lines) {
@@ -38,7 +40,7 @@ pub fn parse(text: &str) -> Parsed {
     let mut reader = Reader { declared, lines: Vec::new(), problems: Vec::new(), text_above: None };
     let mut index = 0;
     while index < lines.len() {
-        let block = block(&lines, index);
+        let block = block(&lines, index, first_word(lines[index].0.text));
         reader.block(&lines[index..index + block]);
         index += block;
     }
@@ -46,7 +48,7 @@ pub fn parse(text: &str) -> Parsed {
 }
 
 /// Returns a diagnostic if the input exceeds the size limits that keep parsing interactive.
-fn too_large(lines: &[(SourceLine<'_>, Eol)]) -> Option<Diagnostic> {
+pub(crate) fn too_large(lines: &[(SourceLine<'_>, Eol)]) -> Option<Diagnostic> {
     if let Some((first, _)) = lines.get(LINES_MAX) {
         let kind = DiagnosticKind::TooManyLines { lines: lines.len(), most: LINES_MAX };
         return Some(Diagnostic::new(first.span(0, 0), kind));
@@ -71,11 +73,11 @@ fn control_character(place: SourceLine<'_>) -> Option<Box<Diagnostic>> {
     Some(Diagnostic::boxed(span, DiagnosticKind::ControlCharacter { code: u32::from(c) }))
 }
 
-/// Returns the number of lines in the statement at `index`. Prose continues on following lines that
-/// are indented further.
-fn block(lines: &[(SourceLine<'_>, Eol)], index: usize) -> usize {
+/// Returns the number of lines in the statement at `index`, whose keyword is `head`. Prose continues
+/// on following lines that are indented further.
+pub(crate) fn block(lines: &[(SourceLine<'_>, Eol)], index: usize, head: &str) -> usize {
     let text = lines[index].0.text;
-    if !PROSE.contains(&first_word(text)) {
+    if !PROSE.contains(&head) {
         return 1;
     }
     let own = indent(text);
@@ -83,6 +85,14 @@ fn block(lines: &[(SourceLine<'_>, Eol)], index: usize) -> usize {
         !is_empty(line) && !line.trim_start_matches(is_blank).starts_with('#') && indent(line) > own
     };
     1 + lines[index + 1..].iter().take_while(|(place, _)| continues(place.text)).count()
+}
+
+/// Whether a line opens or closes a Markdown code block.
+pub(crate) fn is_fence(line: &str) -> bool {
+    let line = line.trim_matches(is_blank);
+    let is_info = |info: &str| info.trim_start().chars().all(char::is_alphanumeric);
+    ["```", "~~~"].iter().any(|fence| line.starts_with(fence))
+        && is_info(line.trim_start_matches(['`', '~']))
 }
 
 fn indent(line: &str) -> usize {
@@ -97,6 +107,8 @@ fn is_empty(line: &str) -> bool {
 #[derive(Clone, Copy)]
 enum TextAbove {
     Plain,
+    /// A `practice` line, whose translation is not a statement either.
+    Practice,
     Question(usize),
 }
 
@@ -113,8 +125,15 @@ impl Reader {
         let Some(((place, _), rest)) = block.split_first() else { return };
         let kind = if is_empty(place.text) {
             LineKind::Blank
-        } else if lex_statement(place.text).tokens.is_empty() {
+        } else if lex_statement(place.text).tokens.is_empty() || is_fence(place.text) {
             LineKind::Comment
+        } else if self.is_annotation(first_word(place.text)) {
+            let problem = block.iter().find_map(|(place, _)| control_character(*place));
+            let is_practice = first_word(place.text) == PRACTICE;
+            self.text_above = is_practice.then_some(TextAbove::Practice);
+            let kind = if problem.is_some() { LineKind::Unreadable } else { LineKind::Comment };
+            self.problems.extend(problem.map(|problem| *problem));
+            kind
         } else {
             self.statement(*place, rest)
         };
@@ -122,6 +141,11 @@ impl Reader {
             let kind = if index == 0 { kind.clone() } else { LineKind::Continuation };
             self.lines.push(line(*place, *eol, kind));
         }
+    }
+
+    fn is_annotation(&self, head: &str) -> bool {
+        let translates = head == "zh" && matches!(self.text_above, Some(TextAbove::Practice));
+        translates || ANNOTATIONS.contains(&head)
     }
 
     fn statement(&mut self, place: SourceLine<'_>, rest: &[(SourceLine<'_>, Eol)]) -> LineKind {
@@ -183,7 +207,7 @@ impl Reader {
                 Span { width: 2, ..line },
                 DiagnosticKind::NothingAbove { word: "zh" },
             )),
-            Some(TextAbove::Plain) => Ok(()),
+            Some(TextAbove::Plain | TextAbove::Practice) => Ok(()),
             Some(TextAbove::Question(expected)) => {
                 let question = question(&text.value)
                     .ok_or_else(|| Diagnostic::boxed(text.span, DiagnosticKind::BadQuestion))?;

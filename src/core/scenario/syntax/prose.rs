@@ -10,7 +10,7 @@ use crate::diagnostic::{Diagnostic, DiagnosticKind};
 /// Keywords of the statements that take free text.
 pub(crate) const PROSE: &[&str] = &[
     "title", "about", "zh", "note", "question", "source", "watch", "beat", "ask", "goal", "hint",
-    "twist", "see",
+    "twist", "see", "practice", "keywords",
 ];
 
 /// Returns the first word of a line.

@@ -17,7 +17,7 @@ const SUBJECTS: [&str; 5] = ["message", "queue", "consumer", "group", "topic"];
 /// The subjects that Why and Inspect can describe.
 const SELECTABLE: [&str; 3] = ["message", "queue", "consumer"];
 
-static VIEWS: [StepView; 7] = [
+pub(crate) static VIEWS: [StepView; 7] = [
     StepView::Why,
     StepView::Inspect,
     StepView::Log(String::new()),

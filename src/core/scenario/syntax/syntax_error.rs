@@ -84,6 +84,10 @@ fn suggest(word: &str, expected: &[Expected]) -> Option<String> {
         if let Some(labels) = value::joined(word) {
             return Some(labels);
         }
+        let series = word.trim_end_matches(|c: char| c.is_ascii_digit());
+        if let (Ok(number), true) = (word[series.len()..].parse::<u32>(), value::is_series(series)) {
+            return Some(format!("{series}{number}")).filter(|label| label != word);
+        }
     }
     let wants_time = wants(|reader| matches!(reader, Reader::Time | Reader::TimeRange));
     let digits = word.len() < 10 && word.chars().all(|c| c.is_ascii_digit());

@@ -1,0 +1,92 @@
+//! Respells keywords that are written in another case. Names stay case-sensitive.
+
+use std::collections::BTreeMap;
+use std::sync::OnceLock;
+
+use super::characters::folded;
+use super::line::Respelled;
+use crate::syntax::annotation::ANNOTATIONS;
+use crate::syntax::form::{self, Elem};
+use crate::syntax::grammar::{Grammar, GRAMMAR};
+use crate::syntax::lex::is_blank;
+use crate::syntax::names::Declared;
+use crate::syntax::show::{SHOW, VIEWS};
+use crate::syntax::slot::TOPIC_TYPES;
+
+/// Returns every keyword's spellings, by its lower-case form.
+fn keywords() -> &'static BTreeMap<String, Vec<&'static str>> {
+    fn collect(elems: &[Elem], words: &mut Vec<&'static str>) {
+        for elem in elems {
+            match elem {
+                Elem::Word(word) => words.push(word),
+                Elem::Slot(row, _) if row.kind != "type" => words.extend(row.words()),
+                Elem::Optional(inner) | Elem::Many(inner) => collect(inner, words),
+                Elem::Choice(ways) => ways.iter().for_each(|way| collect(way, words)),
+                Elem::Slot(..) | Elem::Comma | Elem::Options { .. } => {}
+            }
+        }
+    }
+    static KEYWORDS: OnceLock<BTreeMap<String, Vec<&'static str>>> = OnceLock::new();
+    KEYWORDS.get_or_init(|| {
+        let mut words = vec!["never"];
+        words.extend(VIEWS.iter().map(crate::focus::StepView::word));
+        for row in GRAMMAR.iter().flat_map(|section| section.forms) {
+            collect(&form::read(row.form).unwrap_or_default(), &mut words);
+        }
+        let mut keywords: BTreeMap<String, Vec<&'static str>> = BTreeMap::new();
+        for word in words {
+            let spellings = keywords.entry(word.to_lowercase()).or_default();
+            if !spellings.contains(&word) {
+                spellings.push(word);
+            }
+        }
+        keywords
+    })
+}
+
+/// Whether a word is a keyword in its canonical spelling.
+pub(super) fn is_keyword(word: &str) -> bool {
+    keywords().get(&word.to_lowercase()).is_some_and(|spellings| spellings.contains(&word))
+}
+
+/// Returns the keywords that can start a line.
+pub(super) fn heads() -> impl Iterator<Item = &'static str> {
+    let grammar = Grammar::get().heads.iter().filter_map(|form| form.first_word());
+    grammar.chain([SHOW]).chain(ANNOTATIONS)
+}
+
+/// Respells the keyword that starts a line.
+pub(super) fn respell_head(line: &mut Respelled) {
+    let text = line.text();
+    let start = text.len() - text.trim_start_matches(is_blank).len();
+    let end = text[start..].find(is_blank).map_or(text.len(), |at| start + at);
+    let word = folded(&text[start..end]).to_ascii_lowercase();
+    if let Some(head) = heads().find(|head| *head == word) {
+        line.replace(start..end, head);
+    }
+}
+
+/// Respells the keywords from byte `from` on.
+pub(super) fn respell(line: &mut Respelled, from: usize, declared: &Declared) {
+    let words = line.words(from);
+    let is = |index: usize, keyword: &str| {
+        words.get(index).is_some_and(|word| word.text.eq_ignore_ascii_case(keyword))
+    };
+    let start = if is(0, "at") { 2 } else { 0 };
+    let mut edits = Vec::new();
+    for (index, word) in words.iter().enumerate().filter(|(_, word)| !word.is_free_value) {
+        let topic_type = || TOPIC_TYPES.iter().copied().find(|kind| is(index, kind));
+        let keyword = if is(start, "topic") && index == start + 2 && topic_type().is_some() {
+            topic_type()
+        } else if is(index, "a") {
+            // `A` is also the most common series.
+            ["loop", "transaction", "second"].iter().any(|next| is(index + 1, next)).then_some("a")
+        } else if declared.is_name(&word.text) || is_keyword(&word.text) {
+            None
+        } else {
+            keywords().get(&word.text.to_lowercase()).map(|spellings| spellings[0])
+        };
+        edits.extend(keyword.map(|keyword| (word.range.clone(), keyword.to_owned())));
+    }
+    line.replace_all(edits);
+}

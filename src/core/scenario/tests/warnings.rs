@@ -1,0 +1,108 @@
+//! Warnings about valid source that probably does not do what was meant.
+
+use WarningKind as W;
+
+use super::*;
+
+/// A scenario without warnings, up to its sends.
+const HEAD: &str = "topic orders FIFO 1 queue\ngroup g reads orders fifo, handles in 400ms\n\
+                    producer p1\nconsumer c1 in g\n";
+const SEND: &str = "at 2s p1 sends A1 A2\n";
+
+/// Returns each warning with the source that it marks.
+fn found(text: &str) -> Vec<(WarningKind, &str)> {
+    let program = load(text).unwrap_or_else(|problems| panic!("{problems:#?}"));
+    let session = play(&program);
+    let run = Evidence::of(&session, program.until_ms, true);
+    let all = warnings(text, Some(&run)).into_iter();
+    all.map(|warning| (warning.kind, &text[warning.span.start..warning.span.end])).collect()
+}
+
+#[test]
+fn a_scenario_that_tests_what_it_says_has_no_warning() {
+    let expected = "expect order kept in A\nexpect one owner per queue\nexpect A1 handled before 1h\n\
+                    expect no message dead-lettered\nbeat 1s A text\n  at the end, see below.\n";
+    assert_eq!(found(&format!("{HEAD}{SEND}{expected}")), []);
+}
+
+#[test]
+fn a_source_without_statements_is_reported() {
+    for text in ["", "# a comment\n", "title Only a title\n"] {
+        assert_eq!(found(text), [(W::NoStatements, "")]);
+    }
+}
+
+#[test]
+fn statements_that_continue_a_text_are_reported_once_per_text() {
+    let text = format!("{HEAD}{SEND}beat 2s It dies.\n  at 2s c1 crashes\n  Expect A2 handled\n");
+    assert_eq!(found(&text), [(W::AbsorbedStatements(2), "at 2s c1 crashes")]);
+    let pasted = format!("title Pasted\n    {}", HEAD.replace('\n', "\n    "));
+    assert_eq!(found(&pasted), [(W::AbsorbedStatements(4), "topic orders FIFO 1 queue")]);
+}
+
+#[test]
+fn labels_without_a_space_are_reported_with_a_fix() {
+    let text = format!("{HEAD}at 2s p1 sends A1 A2B1 v2x1 H2O-1\n");
+    assert_eq!(found(&text), [(W::JoinedLabels("A2B1".into()), "A2B1")]);
+    assert_eq!(warnings(&text, None)[0].fix.as_ref().map(|fix| &*fix.replacement), Some("A2 B1"));
+}
+
+#[test]
+fn an_invisible_character_in_quotes_is_reported() {
+    let text = format!("{HEAD}series A message-group \"a\u{200b}\"\n");
+    assert_eq!(found(&text), [(W::InvisibleCharacter('\u{200b}'), "\u{200b}")]);
+}
+
+#[test]
+fn options_of_the_other_client_stack_are_reported() {
+    let classic = format!("{HEAD}at 1s g retryMaxTimes=1, suspend 2s\n");
+    let only_grpc = W::OnlyForGrpc("retry-max-times", Some("max-reconsume-times"));
+    assert_eq!(found(&classic), [(only_grpc, "retryMaxTimes=1")]);
+    let grpc = classic.replace("c1 in g", "c1 in g grpc push");
+    assert_eq!(found(&grpc), [(W::OnlyForClassic("suspend", Some("retry-policy")), "suspend 2s")]);
+    assert_eq!(found(&format!("{grpc}consumer c2 in g\n")), []);
+    let threads = format!("{HEAD}at 1s g consumeThreadMax 64\n");
+    assert_eq!(found(&threads), [(W::ThreadMax, "consumeThreadMax")]);
+}
+
+#[test]
+fn times_that_the_run_cannot_test_are_reported() {
+    let reversed = format!("{HEAD}{SEND}expect A1 not handled between 9s and 1s\n");
+    assert_eq!(found(&reversed), [(W::EmptyRange, "A1 not handled between 9s and 1s")]);
+    let late = format!("{HEAD}{SEND}run until 10s\nexpect A1 not dead-lettered before 60s\n");
+    assert_eq!(found(&late), [(W::AfterTheRun(10_000), "A1 not dead-lettered before 60s")]);
+}
+
+#[test]
+fn guarantees_that_no_message_put_to_the_test_are_reported() {
+    let expected = ["order kept", "order kept in A", "one owner per queue", "no message dead-lettered"];
+    let rejected = HEAD.replace("FIFO ", "");
+    let unread = HEAD.replace("consumer c1 in g\n", "");
+    for (head, condition) in expected.iter().flat_map(|c| [(&rejected, *c), (&unread, *c)]) {
+        let text = format!("{head}{SEND}expect {condition}\n");
+        assert_eq!(found(&text), [(W::NothingDelivered, condition)], "{text}");
+    }
+    let unordered = format!("{rejected}at 2s p1 sends 100 messages\nexpect order kept\n");
+    assert_eq!(found(&unordered), [(W::NoOrderedMessages, "order kept")]);
+}
+
+#[test]
+fn names_that_never_occur_are_reported() {
+    let text = format!(
+        "{HEAD}at 2s p1 sends 10 messages over 2 groups\nat 1s a2 A1 A999 fails once\n\
+         expect order kept in Zed\nexpect ZZ7 not dead-lettered\n"
+    );
+    let message = |label: &'static str| (W::UnknownMessage(label.into()), label);
+    let series = (W::UnknownSeries("Zed".into()), "Zed");
+    assert_eq!(found(&text), [message("a2"), message("A999"), series, message("ZZ7")]);
+    let tagged = HEAD.replace("orders fifo", "orders tagged Paid fifo");
+    let text = format!("{tagged}at 2s p1 sends A1 tag paid\n");
+    assert_eq!(found(&text), [(W::UnknownTag("Paid".into()), "Paid")]);
+}
+
+#[test]
+fn a_load_that_the_run_cuts_short_is_reported() {
+    let load = "at 1s p1 sends 10000 messages over 5 groups, 1 a second";
+    let text = format!("{HEAD}at 0 p1 sends Z1\nrun until 10s\n{load}\n");
+    assert_eq!(found(&text), [(W::UnfinishedLoad(10, 10_000), load)]);
+}

@@ -1,0 +1,139 @@
+//! Warnings about expectations that hold without evidence.
+
+use std::collections::BTreeSet;
+
+use lockstep_sim::base::ids::{GroupId, MessageGroupId, Ms};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::pop::PopFact;
+
+use super::{Warning, WarningKind};
+use crate::expect::{evaluate, Evidence, State};
+use crate::program::Program;
+use crate::syntax::condition::{Condition, Moment, Term, When, Who};
+use crate::syntax::events::MessageEvent;
+use crate::syntax::span::Name;
+
+pub(super) fn check(program: &Program, run: Option<&Evidence<'_>>) -> Vec<Warning> {
+    let delivered = run.filter(|_| !program.expectations.is_empty()).map(Delivered::of);
+    let mut found = Vec::new();
+    for expectation in &program.expectations {
+        let holds = std::cell::LazyCell::new(|| {
+            run.is_some_and(|run| evaluate(&expectation.condition, run).state == State::Holds)
+        });
+        for term in expectation.condition.terms() {
+            let kind = match (when(&term.value), &delivered) {
+                (Some(When::Between(from, to)), _) if from > to => Some(WarningKind::EmptyRange),
+                (_, Some(delivered)) => {
+                    let is_open = || {
+                        let so_far = Evidence { ended: false, ..*delivered.run };
+                        let alone = Condition::Term(Box::new(term.clone()));
+                        evaluate(&alone, &so_far).state == State::Open
+                    };
+                    let is_late = last_time(&term.value) > Some(program.until_ms) && is_open();
+                    let late = is_late.then_some(WarningKind::AfterTheRun(program.until_ms));
+                    late.or_else(|| delivered.lacks(&term.value)).filter(|_| *holds)
+                }
+                _ => None,
+            };
+            found.extend(kind.map(|kind| Warning::new(term.span, kind)));
+        }
+    }
+    found
+}
+
+fn when(term: &Term) -> Option<&When> {
+    match term {
+        Term::Messages { when, .. }
+        | Term::InOrder { when, .. }
+        | Term::Exactly { when, .. }
+        | Term::Queue { when, .. }
+        | Term::Client { when, .. }
+        | Term::Party { when, .. } => Some(when),
+        _ => None,
+    }
+}
+
+/// Returns the latest time that a term names, in ms.
+fn last_time(term: &Term) -> Option<Ms> {
+    match term {
+        Term::Invisible { at_ms, .. } | Term::Owner { at_ms, .. } | Term::Refused { at_ms, .. } => {
+            Some(*at_ms)
+        }
+        Term::Offset { at_ms, .. } => *at_ms,
+        _ => match when(term)? {
+            When::Before(Moment::Time(ms))
+            | When::After(Moment::Time(ms))
+            | When::At(ms)
+            | When::Between(_, ms) => Some(*ms),
+            _ => None,
+        },
+    }
+}
+
+/// The series that each consumer group received, and whether they have a message group.
+struct Delivered<'a> {
+    run: &'a Evidence<'a>,
+    series: BTreeSet<(GroupId, MessageGroupId, bool)>,
+    any_stored: bool,
+}
+
+impl<'a> Delivered<'a> {
+    fn of(run: &'a Evidence<'a>) -> Self {
+        let (mut series, mut any_stored) = (BTreeSet::new(), false);
+        for record in run.facts {
+            match record.fact {
+                Fact::HandlingStarted { client, msg, .. }
+                | Fact::Pop(PopFact::Received { client, msg, .. }) => {
+                    let (shared, group) = (&run.world.shared, run.world.clients[client.index()].group());
+                    let is_ordered = shared.message_group(msg).is_some();
+                    series.insert((group, shared.message(msg).series, is_ordered));
+                }
+                Fact::MessageStored { .. } => any_stored = true,
+                _ => {}
+            }
+        }
+        Self { run, series, any_stored }
+    }
+
+    /// Returns what the run lacks to put a term to the test.
+    fn lacks(&self, term: &Term) -> Option<WarningKind> {
+        use MessageEvent as E;
+        match term {
+            Term::Order { kept: true, series, group, .. } if series.is_empty() => {
+                self.lacks_order(None, group.as_ref())
+            }
+            Term::Order { kept: true, series, group, .. } => {
+                series.iter().find_map(|series| self.lacks_order(Some(series), group.as_ref()))
+            }
+            Term::OneOwner { group } => self
+                .lacks_order(None, group.as_ref())
+                .filter(|kind| *kind == WarningKind::NothingDelivered),
+            // "Not delivered" is itself the claim that nothing was delivered.
+            Term::Messages { who, negated, event: E::DeadLettered | E::Failed, .. } => {
+                let denies = *negated || *who == Who::None;
+                (denies && (!self.any_stored || self.run.world.clients.is_empty()))
+                    .then_some(WarningKind::NothingDelivered)
+            }
+            _ => None,
+        }
+    }
+
+    fn lacks_order(&self, series: Option<&Name>, group: Option<&Name>) -> Option<WarningKind> {
+        let names = &self.run.world.shared.names;
+        // An unknown series has a warning of its own.
+        let series = match series {
+            Some(name) => Some(names.series(&name.value)?),
+            None => None,
+        };
+        let group = group.map(|name| names.group(&name.value));
+        let fitting = self.series.iter().filter(|(in_group, of_series, _)| {
+            series.is_none_or(|series| series == *of_series)
+                && group.is_none_or(|group| group == Some(*in_group))
+        });
+        match fitting.map(|(.., is_ordered)| *is_ordered).max() {
+            None => Some(WarningKind::NothingDelivered),
+            Some(false) => Some(WarningKind::NoOrderedMessages),
+            Some(true) => None,
+        }
+    }
+}

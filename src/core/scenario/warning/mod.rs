@@ -1,0 +1,148 @@
+//! Warnings: source that is valid but probably does not do what its author meant.
+
+mod evidence;
+mod names;
+mod options;
+mod source;
+
+use lockstep_sim::base::compact_sort::CompactSort as _;
+use lockstep_sim::base::ids::Ms;
+
+use crate::compile::compile;
+use crate::diagnostic::Fix;
+use crate::expect::Evidence;
+use crate::input::Normalized;
+use crate::syntax::action::Action;
+use crate::syntax::ast::{Line, Scenario, Statement};
+use crate::syntax::lex::is_blank;
+use crate::syntax::parse::parse;
+use crate::syntax::span::{SourceLine, Span};
+
+/// A warning about scenario source.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Warning {
+    /// Location in the source.
+    pub span: Span,
+    /// Kind of warning, with its details.
+    pub kind: WarningKind,
+    /// Suggested replacement.
+    pub fix: Option<Fix>,
+}
+
+/// The kind of a [`Warning`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum WarningKind {
+    /// The source declares nothing and sends nothing.
+    NoStatements,
+    /// This many indented lines are valid statements, but continue the text above them.
+    AbsorbedStatements(usize),
+    /// A label consists of two labels without a space between them.
+    JoinedLabels(String),
+    /// A quoted value contains this invisible character.
+    InvisibleCharacter(char),
+    /// `consumeThreadMax` is given, which does not determine the size of RocketMQ's thread pool.
+    ThreadMax,
+    /// No consumer of the group uses this option, which belongs to the 4.x client. The second value
+    /// is the gRPC clients' counterpart, if there is one.
+    OnlyForClassic(&'static str, Option<&'static str>),
+    /// No consumer of the group uses this option, which belongs to the gRPC clients. The second
+    /// value is the 4.x client's counterpart, if there is one.
+    OnlyForGrpc(&'static str, Option<&'static str>),
+    /// A time range ends before it starts.
+    EmptyRange,
+    /// A condition names a time after the end of the run, which is given in ms, and is undecided.
+    AfterTheRun(Ms),
+    /// A condition holds because no message that it is about was delivered.
+    NothingDelivered,
+    /// An order is kept because no delivered message has a message group.
+    NoOrderedMessages,
+    /// No message has this label.
+    UnknownMessage(String),
+    /// No message belongs to this series.
+    UnknownSeries(String),
+    /// No message has any of the tags of a subscription; this is the first tag.
+    UnknownTag(String),
+    /// The run ends after the first number of messages of a load of the second number.
+    UnfinishedLoad(u32, u32),
+}
+
+impl Warning {
+    fn new(span: Span, kind: WarningKind) -> Self {
+        Self { span, kind, fix: None }
+    }
+
+    fn with_fix(self, replacement: String) -> Self {
+        Self { fix: Some(Fix { span: self.span, replacement }), ..self }
+    }
+
+    /// Returns a stable identifier for the kind of warning.
+    pub fn code(&self) -> &'static str {
+        match self.kind {
+            WarningKind::NoStatements => "no-statements",
+            WarningKind::AbsorbedStatements(_) => "absorbed-statement",
+            WarningKind::JoinedLabels(_) => "joined-labels",
+            WarningKind::InvisibleCharacter(_) => "invisible-character",
+            WarningKind::ThreadMax
+            | WarningKind::OnlyForClassic(..)
+            | WarningKind::OnlyForGrpc(..) => "unused-option",
+            WarningKind::EmptyRange => "empty-range",
+            WarningKind::AfterTheRun(_) => "after-the-run",
+            WarningKind::NothingDelivered | WarningKind::NoOrderedMessages => "no-evidence",
+            WarningKind::UnknownMessage(_)
+            | WarningKind::UnknownSeries(_)
+            | WarningKind::UnknownTag(_) => "unused-name",
+            WarningKind::UnfinishedLoad(..) => "unfinished-load",
+        }
+    }
+}
+
+/// Returns the warnings about a source, in source order; none if it has errors. `run` is the
+/// finished run of that source. Without it, only the warnings that need no run are returned.
+pub fn warnings(text: &str, run: Option<&Evidence<'_>>) -> Vec<Warning> {
+    let canonical = Normalized::of(text);
+    let parsed = parse(&canonical.text);
+    let program = compile(&parsed.scenario).ok().filter(|_| parsed.problems.is_empty());
+    let Some(program) = program else { return Vec::new() };
+    let scenario = &parsed.scenario;
+    let mut found = source::check(scenario);
+    found.extend(options::check(scenario));
+    found.extend(evidence::check(&program, run));
+    if let Some(run) = run {
+        found.extend(names::check(scenario, &program, run));
+    }
+    for warning in &mut found {
+        warning.span = canonical.span(warning.span);
+        warning.fix = canonical.fix(warning.fix.take());
+    }
+    found.extend(options::thread_max(text, scenario));
+    found.order_by_key(|warning| warning.span.start);
+    found
+}
+
+/// Iterates over the lines with their positions.
+fn lines(scenario: &Scenario) -> impl Iterator<Item = (&Line, SourceLine<'_>)> {
+    scenario.lines.iter().scan(0, |base, line| {
+        let place = SourceLine { text: &line.text, line: line.number, base: *base };
+        *base += line.text.len() + line.eol.text().len();
+        Some((line, place))
+    })
+}
+
+/// Iterates over the declarations and actions with their lines and times.
+fn actions(scenario: &Scenario) -> impl Iterator<Item = (SourceLine<'_>, Ms, &Action)> {
+    lines(scenario).filter_map(|(line, place)| match &line.kind {
+        crate::syntax::ast::LineKind::Statement(statement) => match &**statement {
+            Statement::Do(at_ms, action) => Some((place, *at_ms, &**action)),
+            _ => None,
+        },
+        _ => None,
+    })
+}
+
+/// Returns the span of a line without the whitespace around it.
+fn whole(line: SourceLine<'_>) -> Span {
+    let start = line.text.len() - line.text.trim_start_matches(is_blank).len();
+    line.span(start, line.text.trim_end_matches(is_blank).len().max(start))
+}

@@ -1,0 +1,122 @@
+//! Warnings about messages, series and tags that a run never has, and about loads that it cuts
+//! short. The compiler cannot check these names, because a load generates its own.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lockstep_sim::protocol::command::Label;
+
+use super::{actions, whole, Warning, WarningKind};
+use crate::expect::Evidence;
+use crate::program::Program;
+use crate::syntax::action::{Action, Reads};
+use crate::syntax::ast::Scenario;
+use crate::syntax::condition::{Term, Who};
+use crate::syntax::lex::lex;
+use crate::syntax::span::Spanned;
+
+pub(super) fn check(scenario: &Scenario, program: &Program, run: &Evidence<'_>) -> Vec<Warning> {
+    let mut found = unknown_tags(scenario, run);
+    if actions(scenario).any(|(_, _, action)| matches!(action, Action::Load { .. })) {
+        found.extend(unknown_messages(scenario, program, run));
+        found.extend(unfinished_loads(scenario, run));
+    }
+    found
+}
+
+fn unknown_messages(scenario: &Scenario, program: &Program, run: &Evidence<'_>) -> Vec<Warning> {
+    let shared = &run.world.shared;
+    let mut labels: Vec<&Spanned<Label>> = Vec::new();
+    let mut found = Vec::new();
+    for (_, _, action) in actions(scenario) {
+        match action {
+            Action::Handle { labels: Some(named), .. } | Action::Ack { labels: Some(named), .. } => {
+                labels.extend(named);
+            }
+            Action::ChangeInvisible { label, .. } => labels.push(label),
+            _ => {}
+        }
+    }
+    for term in program.expectations.iter().flat_map(|e| e.condition.terms()) {
+        match &term.value {
+            Term::Messages { who: Who::Each(named), .. }
+            | Term::InOrder { labels: named, .. }
+            | Term::Exactly { labels: named, .. }
+            | Term::Invisible { labels: named, .. }
+            | Term::Grouped { labels: named, .. } => labels.extend(named),
+            Term::Order { series, at, .. } => {
+                labels.extend(at);
+                let unknown = series.iter().filter(|s| shared.names.series(&s.value).is_none());
+                let kind = |series: &Spanned<String>| WarningKind::UnknownSeries(series.value.clone());
+                found.extend(unknown.map(|series| Warning::new(series.span, kind(series))));
+            }
+            _ => {}
+        }
+    }
+    let built = run.labelled(labels.iter().map(|label| &label.value));
+    let built: BTreeSet<&Label> = built.values().collect();
+    labels.retain(|label| !built.contains(&label.value));
+    // The labels of a range share one span.
+    labels.dedup_by_key(|label| label.span);
+    let kind = |label: &Label| WarningKind::UnknownMessage(label.to_string());
+    found.extend(labels.iter().map(|label| Warning::new(label.span, kind(&label.value))));
+    found
+}
+
+fn unfinished_loads(scenario: &Scenario, run: &Evidence<'_>) -> Vec<Warning> {
+    let shared = &run.world.shared;
+    let explicit: BTreeSet<&str> = actions(scenario)
+        .flat_map(|(_, _, action)| action.sent())
+        .map(|label| &*label.value.series)
+        .collect();
+    let mut generated: BTreeMap<&str, u32> = BTreeMap::new();
+    for message in shared.messages.iter() {
+        if !explicit.contains(&*shared.names.series[message.series.index()].name) {
+            *generated.entry(&shared.names.producers[message.producer.index()]).or_default() += 1;
+        }
+    }
+    let mut found = Vec::new();
+    for (line, _, action) in actions(scenario) {
+        let Action::Load { producer, count, .. } = action else { continue };
+        let left = generated.entry(&producer.value).or_default();
+        let sent = (*left).min(*count);
+        *left -= sent;
+        if sent < *count {
+            found.push(Warning::new(whole(line), WarningKind::UnfinishedLoad(sent, *count)));
+        }
+    }
+    found
+}
+
+fn unknown_tags(scenario: &Scenario, run: &Evidence<'_>) -> Vec<Warning> {
+    let mut sent: BTreeSet<&str> = BTreeSet::new();
+    let mut subscriptions: Vec<(_, &Reads)> = Vec::new();
+    for (line, _, action) in actions(scenario) {
+        let reads = match action {
+            Action::Send { options, .. } | Action::Transaction { options, .. } => {
+                sent.extend(options.message.tag.as_deref());
+                continue;
+            }
+            Action::SendTogether { parts, options, .. } => {
+                let all = parts.iter().map(|part| &part.options).chain([&options.message]);
+                sent.extend(all.filter_map(|message| message.tag.as_deref()));
+                continue;
+            }
+            Action::Group { reads, .. } | Action::Subscribe { reads, .. } => reads,
+            Action::Consumer { options, .. } | Action::Start { anew: Some((_, options)), .. } => {
+                options.reads.as_deref().unwrap_or_default()
+            }
+            _ => continue,
+        };
+        subscriptions.extend(reads.iter().map(|reads| (line, reads)));
+    }
+    let unmatched = subscriptions.into_iter().filter(|(_, reads)| {
+        !run.world.shared.messages.is_empty() && reads.tags.iter().all(|tag| !sent.contains(&**tag))
+    });
+    let warnings = unmatched.filter_map(|(line, reads)| {
+        let tag = reads.tags.first()?;
+        let tokens = lex(line.text, false).tokens;
+        let token = tokens.iter().rfind(|token| token.text() == Some(tag))?;
+        Some(Warning::new(line.span(token.start, token.end), WarningKind::UnknownTag(tag.clone())))
+    });
+    warnings.collect()
+}

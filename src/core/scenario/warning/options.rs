@@ -1,0 +1,86 @@
+//! Warnings about options that no consumer uses.
+
+use std::collections::BTreeMap;
+
+use lockstep_sim::protocol::command::GroupSetting;
+use lockstep_sim::protocol::pop::PopSetting;
+
+use super::{actions, Warning, WarningKind};
+use crate::input::with_line_feeds;
+use crate::syntax::action::{Action, ConsumerKind};
+use crate::syntax::ast::Scenario;
+use crate::syntax::span::split;
+
+/// Reports group options that belong to a client stack which none of the group's consumers uses.
+pub(super) fn check(scenario: &Scenario) -> Vec<Warning> {
+    // Whether each group has a 4.x consumer, and whether it has a gRPC consumer.
+    let mut stacks: BTreeMap<&str, (bool, bool)> = BTreeMap::new();
+    for (_, _, action) in actions(scenario) {
+        let (Action::Consumer { group, options, .. }
+        | Action::Start { anew: Some((group, options)), .. }) = action
+        else {
+            continue;
+        };
+        let (classic, grpc) = stacks.entry(&group.value).or_default();
+        *if options.kind == ConsumerKind::Push { classic } else { grpc } = true;
+    }
+    let mut found = Vec::new();
+    for (line, _, action) in actions(scenario) {
+        let (Action::Group { name: group, settings, .. } | Action::Settings { group, settings }) =
+            action
+        else {
+            continue;
+        };
+        for setting in settings {
+            let (option, kind) = match (stacks.get(&*group.value), stack_of(&setting.value)) {
+                (Some((false, true)), Some(kind @ WarningKind::OnlyForClassic(option, _)))
+                | (Some((true, false)), Some(kind @ WarningKind::OnlyForGrpc(option, _))) => {
+                    (option, kind)
+                }
+                _ => continue,
+            };
+            // A setting's span is that of its value.
+            let value = setting.span.end - line.base;
+            let start = line.text[..value].rfind(option).unwrap_or(setting.span.start - line.base);
+            found.push(Warning::new(line.span(start, value), kind));
+        }
+    }
+    found
+}
+
+/// Returns the warning for a setting that only one client stack reads.
+fn stack_of(setting: &GroupSetting) -> Option<WarningKind> {
+    use WarningKind::{OnlyForClassic as Classic, OnlyForGrpc as Grpc};
+    Some(match setting {
+        GroupSetting::MaxReconsumeTimes(_) => Classic("max-reconsume-times", Some("retry-max-times")),
+        GroupSetting::SuspendMs(_) => Classic("suspend", Some("retry-policy")),
+        GroupSetting::BatchMax(_) => Classic("batch", None),
+        GroupSetting::AutoCommit(_) => Classic("autocommit", None),
+        GroupSetting::FromWhere(_) => Classic("from", None),
+        GroupSetting::AwaitTerminationMs(_) => Classic("await-termination", None),
+        GroupSetting::Pop(PopSetting::RetryMaxTimes(_)) => {
+            Grpc("retry-max-times", Some("max-reconsume-times"))
+        }
+        GroupSetting::Pop(PopSetting::Backoff(_)) => Grpc("retry-policy", Some("suspend")),
+        GroupSetting::Pop(PopSetting::Accelerator(_)) => Grpc("accelerator", None),
+        _ => return None,
+    })
+}
+
+/// Reports a group's `consumeThreadMax` without a `consumeThreadMin`. `text` is the original source,
+/// because the canonical one spells both as `threads`.
+pub(super) fn thread_max(text: &str, scenario: &Scenario) -> Vec<Warning> {
+    const MAX: &str = "consumethreadmax";
+    let text = with_line_feeds(text);
+    let original = split(&text);
+    let groups = actions(scenario)
+        .filter(|(_, _, action)| matches!(action, Action::Group { .. } | Action::Settings { .. }));
+    let warning = |number: u32| {
+        let (line, _) = original.get(number as usize - 1)?;
+        let content = line.text.split(" #").next()?.to_ascii_lowercase();
+        let at = content.find(MAX).filter(|_| !content.contains("consumethreadmin"))?;
+        let warning = Warning::new(line.span(at, at + MAX.len()), WarningKind::ThreadMax);
+        Some(warning.with_fix("consumeThreadMin".to_owned()))
+    };
+    groups.filter_map(|(line, ..)| warning(line.line)).collect()
+}

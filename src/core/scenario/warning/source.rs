@@ -1,0 +1,81 @@
+//! Warnings about lines that are read differently than they look.
+
+use super::{actions, lines, whole, Warning, WarningKind};
+use crate::input::characters::is_invisible;
+use crate::input::normalize;
+use crate::syntax::ast::{LineKind, Scenario, Statement};
+use crate::syntax::lex::{is_blank, lex};
+use crate::syntax::parse::parse;
+use crate::syntax::span::Span;
+use crate::syntax::value::label;
+
+pub(super) fn check(scenario: &Scenario) -> Vec<Warning> {
+    let mut found = absorbed(scenario);
+    if found.is_empty() && actions(scenario).next().is_none() {
+        let start = Span { line: 1, column: 1, ..Span::default() };
+        found.push(Warning::new(start, WarningKind::NoStatements));
+    }
+    let sent = || actions(scenario).flat_map(|(_, _, action)| action.sent());
+    let series: std::collections::BTreeSet<&str> = sent().map(|l| &*l.value.series).collect();
+    let mut labels: Vec<_> = sent().collect();
+    labels.dedup_by_key(|label| label.span);
+    for sent in labels {
+        let name = &sent.value.series;
+        let (first, second) = name.split_at(name.rfind(|c: char| c.is_ascii_digit()).map_or(0, |at| at + 1));
+        let is_letter = |name: &str| name.len() == 1 && name.starts_with(char::is_uppercase);
+        let is_series = |name: &str| series.contains(name) || is_letter(name);
+        if label(first).is_some_and(|first| is_series(&first.series)) && is_series(second) {
+            let written = sent.value.to_string();
+            let is_single = written.chars().count() == sent.span.width as usize;
+            let warning = Warning::new(sent.span, WarningKind::JoinedLabels(written));
+            found.push(match is_single {
+                true => warning.with_fix(format!("{first} {second}{}", sent.value.number)),
+                false => warning,
+            });
+        }
+    }
+    for (line, ..) in actions(scenario) {
+        let content = &line.text[..lex(line.text, false).content_end];
+        // U+200D joins the parts of an emoji.
+        let mut chars = content.char_indices().filter(|(_, c)| *c != '\u{200d}');
+        if let Some((at, c)) = chars.find(|(_, c)| is_invisible(*c)) {
+            let span = line.span(at, at + c.len_utf8());
+            found.push(Warning::new(span, WarningKind::InvisibleCharacter(c)));
+        }
+    }
+    found
+}
+
+/// Finds continuation lines that would be statements without their indentation, and reports the
+/// first of each text.
+fn absorbed(scenario: &Scenario) -> Vec<Warning> {
+    if scenario.lines.iter().all(|line| line.kind != LineKind::Continuation) {
+        return Vec::new();
+    }
+    let flat = scenario.lines.iter().flat_map(|l| [l.text.trim_start_matches(is_blank), "\n"]);
+    let flat = parse(&normalize(&flat.collect::<String>())).scenario;
+    let (mut found, mut in_reported_text) = (Vec::<Warning>::new(), false);
+    for ((line, place), alone) in lines(scenario).zip(&flat.lines) {
+        if line.kind == LineKind::Continuation {
+            // Prose keywords such as `see` and `note` are also ordinary words.
+            let LineKind::Statement(statement) = &alone.kind else { continue };
+            use Statement as S;
+            let acts = matches!(
+                **statement,
+                S::Do(..) | S::Expect(_) | S::Seed(_) | S::Model(_) | S::Blocking(_) | S::Set(..)
+                    | S::RunUntil(_) | S::Beat(..) | S::Ask(..) | S::Goal(..) | S::Chinese(_)
+            );
+            match found.last_mut().map(|warning| &mut warning.kind) {
+                _ if !acts => {}
+                Some(WarningKind::AbsorbedStatements(count)) if in_reported_text => *count += 1,
+                _ => {
+                    found.push(Warning::new(whole(place), WarningKind::AbsorbedStatements(1)));
+                    in_reported_text = true;
+                }
+            }
+        } else if line.kind != LineKind::Blank {
+            in_reported_text = false;
+        }
+    }
+    found
+}

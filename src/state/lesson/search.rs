@@ -1,0 +1,113 @@
+//! Search over the lesson catalogue.
+
+use lockstep_sim::base::compact_sort::CompactSort as _;
+
+use super::catalogue::{all, LessonPosition, LESSONS};
+use crate::i18n::Locale;
+
+/// For each of [`LESSONS`], in lower case: its keywords, one per line, and its code and references.
+const TERMS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_terms.rs"));
+
+/// How well a lesson matches a query, best first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Match {
+    Number,
+    /// The query is a keyword; the earlier in the lesson's list, the better.
+    Keyword(usize),
+    TitleOrKeywords,
+    Text,
+}
+
+impl LessonPosition {
+    /// Whether every search word matches the lesson's text in either language, its keywords, its
+    /// code, or a prefix of its number (`5.1`, `05-1`, `5-1`, `5.`, or the chapter number `5`).
+    pub fn is_found(&self, locale: Locale, words: &str) -> bool {
+        self.matches(locale, words).is_some()
+    }
+
+    fn matches(&self, locale: Locale, query: &str) -> Option<Match> {
+        let lesson = self.lesson;
+        let index = LESSONS.iter().position(|other| other.id == lesson.id);
+        let (keywords, code) = index.map_or(("", ""), |index| TERMS[index]);
+        let headline = [lesson.title.0, lesson.title.1, keywords].join(" ").to_lowercase();
+        let (question, about) = (lesson.question, lesson.about);
+        let chapter = self.chapter.name(locale);
+        let text = [question.0, question.1, about.0, about.1, lesson.id, chapter, code, &headline];
+        let text = text.join(" ").to_lowercase();
+        let query = query.to_lowercase();
+        let words = || query.split_whitespace();
+        if !words().all(|word| self.is_number(word) || text.contains(word)) {
+            return None;
+        }
+        let keyword = keywords.lines().position(|keyword| keyword.split_whitespace().eq(words()));
+        Some(match keyword {
+            _ if words().any(|word| self.is_number(word)) => Match::Number,
+            Some(position) => Match::Keyword(position),
+            None if words().all(|word| headline.contains(word)) => Match::TitleOrKeywords,
+            None => Match::Text,
+        })
+    }
+
+    /// Whether a word is the lesson's number or its chapter prefix.
+    fn is_number(&self, word: &str) -> bool {
+        let mut parts = word.splitn(2, ['.', '-', '．', '。']);
+        let chapter = parts.next().and_then(|part| part.parse().ok());
+        chapter == Some(self.chapter_number)
+            && parts.next().is_none_or(|part| part.is_empty() || part.parse() == Ok(self.number))
+    }
+}
+
+/// Searches the lessons. Matches by number come first, then those by keyword and title.
+pub fn find(locale: Locale, words: &str) -> Vec<LessonPosition> {
+    let mut found: Vec<_> =
+        all().filter_map(|place| Some((place.matches(locale, words)?, place))).collect();
+    found.order_by_key(|(quality, _)| *quality);
+    found.into_iter().map(|(_, place)| place).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn found(words: &str) -> Vec<String> {
+        find(Locale::En, words).iter().map(LessonPosition::number_text).collect()
+    }
+
+    #[test]
+    fn a_lesson_is_found_by_its_number() {
+        for place in all() {
+            let (chapter, number) = (place.chapter_number, place.number);
+            for words in [place.number_text(), format!("{chapter:02}-{number}")] {
+                assert_eq!(found(&words).first(), Some(&place.number_text()), "{words}");
+            }
+        }
+        let fifth = |number: &&String| number.starts_with("5.");
+        assert!(found("5.").iter().take_while(fifth).count() > 4);
+        assert!(found("5.99").is_empty());
+    }
+
+    #[test]
+    fn an_empty_query_lists_the_lessons_in_order() {
+        assert_eq!(found(" "), all().map(|place| place.number_text()).collect::<Vec<_>>());
+    }
+
+    #[test]
+    fn common_terms_find_their_lesson_among_the_first_three() {
+        let missed = [
+            ("DLQ", "5.2"),
+            ("stuck", "5.1"),
+            ("duplicate", "4.1"),
+            ("idempotent", "4.1"),
+            ("commit log", "7.3"),
+            ("MessageListenerOrderly", "3.2"),
+            ("Kafka", "10.4"),
+            ("乱序", "3.1"),
+            ("重复消费", "4.1"),
+            ("堆积", "1.3"),
+        ]
+        .into_iter()
+        .filter(|(term, lesson)| !found(term).iter().take(3).any(|number| number == lesson))
+        .map(|(term, lesson)| format!("{term}: {lesson} is not first in {:?}", found(term)));
+        assert_eq!(missed.collect::<Vec<_>>(), Vec::<String>::new());
+    }
+}
