@@ -6,8 +6,8 @@ crate::catalogue! {
     /// Labels of the glossary.
     GlossaryText;
     plain {
-        all = "Terms", "术语";
-        here = "taught by this lesson", "本课讲解";
+        all = "Glossary", "术语表";
+        here = "covered in this lesson", "本课讲解";
     }
     with {
         taught(number: &str, title: &str) = "Lesson {number}: {title}", "第 {number} 课：{title}";
@@ -164,134 +164,131 @@ macro_rules! shape {
 
 terms! {
     (1 . 1) ["message group"], ["消息组"];
-        "Messages with the same message group stay in order with each other, for example those of one order.",
-        "消息组相同的消息彼此保持顺序，比如同一订单的消息。";
+        "A key that identifies messages that must be consumed in the order they were sent, such as all events for one order ID.",
+        "标识一组需要按发送顺序消费的消息，例如同一订单的所有消息。";
     (1 . 4) ["topic"], ["主题"];
-        "Messages are sent to a topic and read from it; it is made of queues.",
-        "消息发送到主题，也从主题读取；主题由队列组成。";
-    (1 . 1) ["queue"], ["队列"];
-        "A part of a topic that keeps its messages in the order of storing; there is order within a queue only.",
-        "主题的一部分，按存储顺序保存消息；只有同一队列之内才有顺序。";
-    (1 . 1) ["lane"], ["泳道"];
-        "A queue as the stage draws it: older messages left, new ones come from the right.",
-        "舞台上画出来的队列：左边是较早的消息，新消息从右边进来。";
-    (1 . 2) ["consumer group"], ["消费组"];
-        "Consumers under one name, which share the queues of a topic; each consumer group reads all messages.",
-        "同一名称下的消费者，共同分担一个主题的队列；每个消费组都读到全部消息。";
+        "A named category that producers send messages to and consumers subscribe to; it consists of one or more queues.",
+        "消息的逻辑分类，由一个或多个队列组成；生产者向主题发送消息，消费者订阅主题。";
+    (1 . 1) ["queue", "lane"], ["队列", "泳道"];
+        "A partition of a topic that stores messages in arrival order (left to right in the diagram); ordering is guaranteed only within a queue.",
+        "主题的分区，按写入顺序存储消息（拓扑图中从左到右排列）；只有同一队列内的消息才保证顺序。";
+    (1 . 2) ["consumer group"], ["消费组", "消费者组", "消费者分组"];
+        "A named set of consumers that share the queues of a topic; each consumer group consumes all messages independently.",
+        "共同分担主题中各队列的一组消费者；每个消费组都独立消费全部消息。";
     (1 . 2) ["broker"], ["Broker"];
-        "The server that stores messages and hands them to consumers.",
-        "存储消息并把消息交给消费者的服务器。";
-    (1 . 1) ["selector"], ["选择器"];
-        "The code of a 4.x producer that chooses the queue of a message, by the hash of its message group for instance.",
-        "4.x 生产者里为消息选择队列的代码，比如按消息组的哈希值。";
+        "The server that stores messages and delivers them to consumers.",
+        "负责存储消息并向消费者投递消息的服务器。";
+    (1 . 1) ["selector", "MessageQueueSelector"], ["选择器", "MessageQueueSelector"];
+        "The MessageQueueSelector that a 4.x producer uses to choose a queue for each message, for example by hashing its message group.",
+        "4.x 生产者用于为消息选择队列的 MessageQueueSelector，例如按消息组的哈希值选择。";
     (1 . 2 Initialised) ["initialized"], ["初始化"];
-        "Built by the producer and not stored yet: no broker and no consumer group knows of it.",
-        "生产者已构建，还没有存储：Broker 和消费组都还不知道它。";
+        "The producer has built the message, but the broker has not stored it yet, so no consumer group can see it.",
+        "消息已由生产者构建，但 Broker 尚未存储，对消费组不可见。";
     (1 . 2 Ready) ["ready"], ["待消费"];
-        "Stored, and in this consumer group not handed out yet.",
-        "已存储，在这个消费组里还没有投递。";
-    (1 . 2 InFlight) ["in flight"], ["消费中"];
-        "With a consumer of this consumer group, which has not answered yet; its slot in the queue is dotted meanwhile.",
-        "已交给这个消费组的消费者，还没有结果；其间它在队列里的位置画成点线。";
-    (1 . 2 Acknowledged) ["acknowledged"], ["已确认"];
-        "Handled and counted as consumed in this consumer group; the record stays in the queue.",
-        "在这个消费组里处理完毕，算作已消费；记录仍留在队列里。";
+        "The message is stored but has not been delivered to this consumer group yet.",
+        "消息已存储，但尚未投递给该消费组。";
+    (1 . 2 InFlight) ["in flight", "in-flight", "inflight"], ["消费中"];
+        "The message has been delivered to a consumer that has not returned a result yet; the diagram draws its queue slot with a dotted outline.",
+        "消息已投递给消费者，尚未返回消费结果；拓扑图用虚线框标出它在队列中的位置。";
+    (1 . 2 Acknowledged) ["acknowledged", "acked"], ["已确认"];
+        "The message has been processed and marked as consumed for this consumer group; it remains stored in the queue.",
+        "消息已处理完成，在该消费组中标记为已消费；消息本身仍保留在队列中。";
     (1 . 2 Retry) ["waiting for a retry", "waiting for retry", "waits for its retry"], ["等待重试"];
-        "It failed and will be tried again.",
-        "处理失败，将再试一次。";
+        "Processing failed and the message will be retried.",
+        "消息消费失败，稍后将重试。";
     (1 . 2 Blocked) ["blocked"], ["阻塞"];
-        "It has to wait because a message before it in its queue is not finished.",
-        "同一队列里排在前面的消息还没有完成，只能等。";
-    (1 . 2 Scheduled) ["scheduled"], ["定时状态", "定时中", "在定时"];
-        "The broker has put it aside until its time; no consumer sees it before.",
-        "Broker 把它放在一边，到时之前没有消费者看得到它。";
+        "The message cannot be processed until an earlier message in the same queue has finished.",
+        "同一队列中靠前的消息尚未处理完成，该消息暂时无法消费。";
+    (1 . 2 Scheduled) ["scheduled"], ["定时中", "定时状态", "在定时"];
+        "The broker holds the message until its delivery time; consumers cannot see it before then.",
+        "消息暂存在 Broker 中，到达投递时间之前对消费者不可见。";
     (1 . 3) ["offset"], ["位点"];
-        "The place of a message in its queue, counted from 0.",
-        "消息在队列里的位置，从 0 数起。";
-    (1 . 3) ["consumer offset"], ["消费位点"];
-        "The next message that a consumer group reads from a queue, as the broker has recorded it.",
-        "消费组在一个队列里下一条要读的消息，由 Broker 记录。";
-    (1 . 3) ["lag"], ["堆积量", "堆积"];
-        "How many messages of a queue a consumer group still has before it: the maximum offset less the consumer offset, which the consumer on the stage counts at once and the broker, in diffTotal, some seconds later.",
-        "消费组在一个队列里还有多少条消息要读：最大位点减去消费位点；舞台按消费者当下记的数，diffTotal 按 Broker 稍晚记录的数。";
+        "The position of a message in its queue, starting at 0.",
+        "消息在队列中的位置，从 0 开始编号。";
+    (1 . 3) ["consumer offset", "committed offset"], ["消费位点"];
+        "The offset of the next message that a consumer group will consume from a queue, as recorded by the broker.",
+        "消费组在某个队列中下一条待消费消息的位点，由 Broker 记录。";
+    (1 . 3) ["lag", "backlog"], ["堆积量", "堆积", "积压"];
+        "The number of messages in a queue that a consumer group has yet to consume (max offset minus consumer offset); the diagram uses the consumer's local offset, while the broker's diffTotal is updated a few seconds later.",
+        "队列中消费组尚未消费的消息数，即最大位点减去消费位点；拓扑图按消费者的本地位点计算，Broker 的 diffTotal 会晚几秒更新。";
     (1 . 3) ["pull"], ["拉取"];
-        "A classic consumer's request for the messages of a queue; where there are none, the broker holds it for up to 20 s.",
-        "经典消费者索取一个队列里的消息；没有消息时，Broker 最多挂住它 20 秒。";
+        "A classic consumer's request for messages from a queue; if there are none, the broker holds the request for up to 20 s (long polling).",
+        "经典消费者从队列获取消息的请求；没有新消息时，Broker 最多将请求挂起 20 秒（长轮询）。";
     (1 . 4) ["topic type", "type of a topic"], ["主题类型", "主题的类型"];
-        "Which messages a topic takes: NORMAL, FIFO, DELAY, TRANSACTION or all (MIXED); the proxy checks it, the broker does not.",
-        "主题接收哪种消息：NORMAL、FIFO、DELAY、TRANSACTION，或全部（MIXED）；Proxy 检查，Broker 不检查。";
+        "The type of message that a topic accepts: NORMAL, FIFO, DELAY, TRANSACTION or any (MIXED); it is enforced by the proxy, not the broker.",
+        "主题允许的消息类型：NORMAL、FIFO、DELAY、TRANSACTION 或不限（MIXED）；由 Proxy 校验，Broker 不校验。";
     (1 . 4) ["proxy"], ["Proxy"];
-        "The server between gRPC clients and the broker; it checks the types of messages and chooses their queues.",
-        "gRPC 客户端与 Broker 之间的服务器；检查消息类型，并选择队列。";
-    (1 . 4) ["4.x client", "classic client"], ["4.x 客户端", "经典客户端"];
-        "A client of the older protocol, which talks to the broker itself and keeps order by locks.",
-        "使用旧协议的客户端，直接与 Broker 通信，用锁来保证顺序。";
+        "The server between gRPC clients and the broker; it validates message types and selects the queue for each message.",
+        "位于 gRPC 客户端与 Broker 之间的服务，负责校验消息类型并为消息选择队列。";
+    (1 . 4) ["4.x client", "classic client", "Remoting client"], ["4.x 客户端", "经典客户端", "Remoting 客户端"];
+        "A client that uses the Remoting protocol; it connects directly to the broker and uses queue locks to preserve order.",
+        "使用 Remoting 协议的客户端，直接与 Broker 通信，通过队列锁保证顺序。";
     (1 . 4) ["gRPC client", "5.x client"], ["gRPC 客户端", "5.x 客户端"];
-        "A client of the 5.x SDKs, which talks to a proxy; the broker keeps the order for it.",
-        "5.x SDK 的客户端，与 Proxy 通信；顺序由 Broker 替它保证。";
-    (1 . 5) ["half message"], ["半消息"];
-        "A message of a transaction: it is stored, and nobody can read it before the commit.",
-        "事务里的消息：已经存储，提交之前谁也读不到。";
-    (1 . 5) ["timer wheel"], ["时间轮"];
-        "Where the broker keeps messages with a delay of any length until their time.",
-        "Broker 存放任意时长延迟消息的地方，到时再投递。";
+        "A client built on a 5.x SDK; it connects to a proxy and relies on the broker to enforce ordering.",
+        "使用 5.x SDK 的客户端，与 Proxy 通信，顺序由 Broker 保证。";
+    (1 . 5) ["half message"], ["半消息", "半事务消息"];
+        "A transactional message that is stored but invisible to consumers until the transaction is committed.",
+        "已存储但尚未提交的事务消息，提交之前对消费者不可见。";
+    (1 . 5) ["timer wheel", "timing wheel"], ["时间轮"];
+        "The broker's data structure for holding messages with an arbitrary delay until their delivery time.",
+        "Broker 用于管理任意时长延迟消息的数据结构，消息到期后才会投递。";
     (2 . 6) ["route"], ["路由"];
-        "The list of a topic's brokers and queues; a client fetches it every 30 s by default, so it learns of changes late.",
-        "一个主题有哪些 Broker 和队列；客户端默认每 30 秒查询一次，所以变化要晚些才知道。";
-    (2 . 6) ["name server"], ["名字服务", "NameServer"];
-        "The server that brokers register with and that clients ask for routes; no message passes through it.",
-        "Broker 向它注册，客户端向它查询路由；消息不经过它。";
+        "The list of a topic's brokers and queues; clients refresh it every 30 s by default, so they see changes with a delay.",
+        "主题的 Broker 和队列列表；客户端默认每 30 秒刷新一次，因此感知变更会有延迟。";
+    (2 . 6) ["name server", "NameServer"], ["NameServer", "名字服务"];
+        "The registry that brokers register with and clients query for routes; messages do not pass through it.",
+        "路由注册中心：Broker 向其注册，客户端从中查询路由；它不参与消息传输。";
     (3 . 2) ["listener"], ["监听器"];
-        "The application's code that a consumer calls with messages; its answer says whether they were handled.",
-        "消费者收到消息后调用的应用代码；它的返回值说明是否处理成功。";
-    (3 . 7) ["tag"], ["标签"];
-        "A label that the producer puts on a message; a consumer group can subscribe to some tags and skip the rest.",
-        "生产者给消息加的分类标记；消费组可以只订阅某些标签，跳过其余消息。";
+        "The application callback that a consumer invokes to process messages; its return value indicates success or failure.",
+        "消费者收到消息后调用的业务回调，其返回值表示消费是否成功。";
+    (3 . 7) ["tag"], ["标签", "Tag"];
+        "A label that the producer sets on a message; a consumer group can subscribe to specific tags and filter out the rest.",
+        "生产者为消息设置的分类标记；消费组可以只订阅指定标签，过滤其余消息。";
     (3 . 7) ["heartbeat"], ["心跳"];
-        "A client's regular sign of life; a classic consumer sends it to the broker every 30 s, with its consumer group and subscriptions.",
-        "客户端定期发出的存活信号；经典消费者每 30 秒向 Broker 发一次，带上所属的消费组和订阅。";
+        "A periodic request that shows a client is alive; a classic consumer sends one to the broker every 30 s with its consumer group and subscriptions.",
+        "客户端定期发送的保活请求；经典消费者每 30 秒向 Broker 发送一次，其中包含消费组和订阅关系。";
     (4 . 1) ["lock"], ["锁"];
-        "It lets one consumer of an ordered consumer group read a queue and no other; the broker keeps it.",
-        "让顺序消费组里只有一个消费者能读这个队列；由 Broker 保管。";
+        "A queue lock, managed by the broker, gives one consumer in an orderly consumer group exclusive access to a queue.",
+        "由 Broker 管理的队列锁，保证顺序消费时一个队列只由消费组中的一个消费者消费。";
     (4 . 1) ["lease"], ["租约"];
-        "A lock is given for 60 s, and its owner renews it every 20 s; when the owner is gone, it runs out.",
-        "锁一次给 60 秒，持有者每 20 秒续一次；持有者不在了，它就到期。";
-    (4 . 5) ["rebalance"], ["重平衡"];
-        "How the consumers of a consumer group share the queues: each works it out every 20 s and when one comes or goes.",
-        "消费组里的消费者怎样分担队列：每个消费者每 20 秒、以及有消费者加入或离开时，各自算一遍。";
-    (5 . 1) ["suspended", "suspend", "SUSPEND_CURRENT_QUEUE_A_MOMENT"], ["暂停", "SUSPEND_CURRENT_QUEUE_A_MOMENT"];
-        "After a failure an ordered consumer leaves the queue alone, for 1 s unless told, and then tries the same message again.",
-        "处理失败后，顺序消费者让队列停一会儿，默认 1 秒，然后再试同一条消息。";
-    (5 . 2) ["max-reconsume-times"], ["max-reconsume-times"];
-        "How often a failed message is tried again at most; ordered classic consumers try for ever unless it is set.",
-        "失败的消息最多重试几次；不设置时，经典的顺序消费者一直重试。";
-    (5 . 2 Dead) ["dead letter"], ["死信"];
-        "A message that is given up after its last attempt; a copy of it lies in the topic %DLQ% of its consumer group.",
-        "最后一次尝试之后被放弃的消息；副本存入该消费组的 %DLQ% 主题。";
-    (10 . 1) ["retry topic"], ["重试主题"];
-        "The topic %RETRY% of a consumer group: messages that failed with a concurrent listener come again from there.",
-        "消费组的 %RETRY% 主题：并发监听器处理失败的消息从这里再来。";
+        "The validity period of a queue lock: it lasts 60 s, is renewed every 20 s, and expires if the owner stops renewing it.",
+        "队列锁的有效期，时长 60 秒，持有者每 20 秒续约一次；停止续约后锁会过期。";
+    (4 . 5) ["rebalance", "rebalancing"], ["重平衡"];
+        "The reassignment of queues among the consumers in a consumer group; each consumer computes it every 20 s and whenever a consumer joins or leaves.",
+        "在消费组内重新分配队列的过程；各消费者每 20 秒独立计算一次，有消费者加入或退出时也会触发。";
+    (5 . 1) ["suspended", "suspend", "SUSPEND_CURRENT_QUEUE_A_MOMENT"], ["暂停", "队列挂起", "挂起队列", "SUSPEND_CURRENT_QUEUE_A_MOMENT"];
+        "After a failure, an orderly consumer pauses the queue (1 s by default) and then retries the same message.",
+        "消费失败后，顺序消费者暂停消费该队列（默认 1 秒），然后重试同一条消息。";
+    (5 . 2) ["max-reconsume-times", "maxReconsumeTimes"], ["max-reconsume-times", "maxReconsumeTimes", "最大重试次数"];
+        "The maximum number of retries for a failed message (maxReconsumeTimes); if it is not set, a classic orderly consumer retries indefinitely.",
+        "消息消费失败后的最大重试次数（maxReconsumeTimes）；未设置时，经典顺序消费者会无限重试。";
+    (5 . 2 Dead) ["dead letter", "dead-letter queue", "dead-lettered", "DLQ"], ["死信", "死信队列", "DLQ"];
+        "A message that has exhausted its retries; a copy is stored in the consumer group's dead-letter queue (DLQ), the %DLQ% topic.",
+        "重试次数耗尽后仍消费失败的消息，其副本存入消费组的死信队列（%DLQ% 主题）。";
+    (10 . 1) ["retry topic", "retry queue"], ["重试主题", "重试队列"];
+        "A consumer group's %RETRY% topic, from which messages that failed in a concurrent listener are redelivered.",
+        "消费组的 %RETRY% 主题，并发监听器消费失败的消息通过它重新投递。";
     (6 . 1) ["POP"], ["POP"];
-        "How gRPC clients get messages: the broker hands them out of any queue and hides them for a while.",
-        "gRPC 客户端取消息的方式：Broker 从任意队列投递，并把投出的消息隐藏一段时间。";
+        "The consumption mode of gRPC clients: the broker delivers messages from any queue and makes them temporarily invisible.",
+        "gRPC 客户端的消费模式：Broker 从任意队列投递消息，已投递的消息在一段时间内不可见。";
     (6 . 1) ["SimpleConsumer"], ["SimpleConsumer"];
-        "A gRPC consumer that leaves it to the application to receive messages and acknowledge each one.",
-        "一种 gRPC 消费者：由应用自己取消息，并逐条确认。";
+        "A gRPC consumer type with which the application explicitly receives messages and acknowledges each one.",
+        "一种 gRPC 消费者，由应用主动接收消息并逐条确认。";
     (6 . 2 Invisible) ["invisible time", "invisible duration"], ["不可见时间"];
-        "How long a message is hidden after it was received; without an acknowledgement by then it is delivered again.",
-        "消息被取走之后隐藏多久；到时还没有确认，就再次投递。";
+        "The period during which a received message is hidden from consumers; if it is not acknowledged in time, it is redelivered.",
+        "消息被接收后对消费者不可见的时长；超时仍未确认，消息将重新投递。";
     (6 . 2) ["receipt handle"], ["句柄"];
-        "What a consumer presents to acknowledge one delivery of a message; it expires with the invisible time.",
-        "消费者确认某一次投递时出示的凭据；不可见时间一到就失效。";
+        "The token that a consumer needs to acknowledge a specific delivery of a message; it expires when the invisible time ends.",
+        "消费者确认某次投递时使用的凭据，不可见时间结束后失效。";
     (6 . 4) ["PushConsumer", "push consumer"], ["PushConsumer"];
-        "A consumer that fetches messages by itself, calls the listener, and acknowledges or retries according to its answer.",
-        "一种消费者：自动取消息、调用监听器，再按返回值确认或重试。";
+        "A consumer type that fetches messages automatically, calls the listener, and acknowledges or retries based on its return value.",
+        "一种消费者类型：自动获取消息并调用监听器，再根据返回值确认或重试。";
     (7 . 3) ["delay level"], ["延迟级别"];
-        "A number that stands for a delay in the table of the broker, by default 18 of them from 1 s to 2 h.",
-        "代表一种延迟的编号，由 Broker 的表决定；默认 18 个，从 1 秒到 2 小时。";
+        "An index into the broker's table of delays (messageDelayLevel); by default there are 18 levels, from 1 s to 2 h.",
+        "Broker 预设延迟时长（messageDelayLevel）的编号；默认共 18 级，从 1 秒到 2 小时。";
     (8 . 3) ["reset"], ["重置"];
-        "The admin tool puts the consumer offset of a consumer group to another place.",
-        "管理工具把消费组的消费位点改到另一个位置。";
+        "An admin operation that moves a consumer group's consumer offset to a different position.",
+        "通过管理工具将消费组的消费位点调整到指定位置。";
 }
 
 #[cfg(test)]

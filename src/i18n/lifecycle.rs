@@ -5,7 +5,7 @@ crate::catalogue! {
     LifecycleText;
     plain {
         title = "Lifecycle", "生命周期";
-        hint = "Select a state to jump to its start.", "选择一个状态，跳转到进入该状态的时刻。";
+        hint = "Select a state to jump to the time the message entered it.", "选择一个状态，跳转到进入该状态的时刻。";
         skipped = "skipped", "已跳过";
         discarded = "discarded", "已丢弃";
         deleted = "deleted", "已删除";

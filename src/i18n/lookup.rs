@@ -4,7 +4,7 @@ crate::catalogue! {
     /// Texts of the lookup by key, tag or message group key.
     LookupText;
     plain {
-        placeholder = "Message key, tag, name (A2, c1) or text", "消息 Key、Tag、名称（A2、c1）或文字";
+        placeholder = "Message key, tag, name (A2, c1) or text", "消息 Key、Tag、名称（A2、c1）或关键字";
         not_stored = "not stored", "尚未存储";
         timer_wheel = "scheduled on the timer wheel", "在时间轮中等待";
         key = "key", "Key";

@@ -6,19 +6,19 @@ crate::catalogue! {
     /// Texts of the overview.
     OverviewText;
     plain {
-        title = "Handling order by topic and consumer group", "各主题与消费组的处理顺序";
-        by_key = "by key", "按键路由";
+        title = "Processing order by topic and consumer group", "各主题与消费组的处理顺序";
+        by_key = "by key", "按 Key 路由";
         round_robin = "round robin", "轮询";
         fixed = "fixed queue", "固定队列";
         mixed = "mixed routing", "混合路由";
-        nothing_handled = "nothing handled yet", "尚未处理消息";
-        violated = "order broken", "顺序被打破";
+        nothing_handled = "nothing processed yet", "尚未处理消息";
+        violated = "order violated", "违反顺序保证";
         reordered = "reordered", "乱序";
-        violated_hint = "Overtaken by a later message of its message group", "被同一消息组中靠后的消息超越";
-        reordered_hint = "Handled after a later message; no ordering guarantee applies", "晚于靠后的消息处理；此处不保证顺序";
+        violated_hint = "A later message in the same message group was processed first", "同一消息组中靠后的消息先被处理";
+        reordered_hint = "Processed after a later message; no ordering guarantee applies", "靠后的消息先被处理；此处不保证顺序";
     }
     with {
-        counts(count: &str, lag: &str) = "{count} handled · lag {lag}", "已处理 {count} · 堆积 {lag}";
+        counts(count: &str, lag: &str) = "{count} processed · lag {lag}", "已处理 {count} · 堆积 {lag}";
     }
 }
 

@@ -7,66 +7,68 @@ crate::catalogue! {
         tabs = "Panel", "面板";
         lesson = "Lesson", "课程";
         why = "Why", "原因";
-        inspect = "Inspect", "检查";
+        inspect = "Inspect", "详情";
         log = "Log", "日志";
         charts = "Charts", "图表";
         scenario = "Scenario", "场景";
         minutes = "min", "分钟";
-        beats = "Beats", "节拍";
-        predict = "Predict, then see", "先预测，再看结果";
-        let_it_run = "Let it run", "继续运行";
-        from_the_beginning = "Play it again", "从头再看一遍";
-        go_there = "Go there", "前往";
-        choose_hint = "Choose here, or click it on the stage.", "在此选择，或在舞台上点击它。";
+        beats = "Lesson steps", "讲解步骤";
+        predict = "Predict the outcome", "预测结果";
+        let_it_run = "Continue", "继续运行";
+        from_the_beginning = "Replay", "重新播放";
+        go_there = "Jump to this time", "跳转到该时刻";
+        choose_hint = "Select an answer here or click it in the diagram.", "在此选择答案，或在拓扑图中点击相应对象。";
         to = "to", "至";
-        right = "That is what happens.", "正是如此。";
-        passed = "You are past this question, and the stage shows its answer.", "这个问题已经过去，舞台上显示的就是答案。";
-        to_asked = "Go back and answer it", "回到提问处作答";
-        begin_again = "Begin again", "重新开始";
-        play_to_see = "Play on to see whether what you did reaches it.", "继续播放，看看你的操作能否达成目标。";
-        see_why = "See why", "看原因";
-        answer_again = "Answer again", "再答一次";
+        right = "Correct.", "回答正确。";
+        passed = "Playback is past this question, so the diagram already shows the answer.", "播放进度已超过该问题，拓扑图中已显示答案。";
+        to_asked = "Go back to the question", "返回问题";
+        begin_again = "Start over", "重新开始";
+        play_to_see = "Resume playback to see whether your action achieves the goal.", "继续播放，看看你的操作能否达成目标。";
+        see_why = "See why", "查看原因";
+        answer_again = "Try again", "重新作答";
         goals = "Goals", "目标";
         goal_before = "Goal: ", "目标：";
-        goal_done = "reached", "已达成";
-        goal_open = "not yet", "未达成";
-        nothing_selected = "Select anything on the stage or the timeline.", "在舞台或时间线上选择任意对象。";
-        select_hint = "A message, a queue, a consumer, a producer or a message group: its values stand here, under RocketMQ's names.", "消息、队列、消费者、生产者或消息组：其数值以 RocketMQ 的名称显示在此。";
-        why_hint = "The panel then says why it moves or waits.", "面板会说明它为何移动或等待。";
-        asked_in = "Asked in", "提问出处";
-        watch = "Watch", "观察点";
-        begin = "New here? Begin with 1.1", "第一次来？从 1.1 开始";
-        in_short = "In short", "小结";
-        by_group = "In each consumer group", "在各个消费组里";
-        twist = "Twist", "变一变";
-        twist_answer = "What comes of it", "看结果";
-        repaired = "See it repaired", "看修复后的版本";
-        back_to_broken = "Back to what breaks", "回到出问题的版本";
-        read_on = "Read on", "延伸阅读";
+        goal_done = "achieved", "已达成";
+        goal_open = "not achieved", "未达成";
+        nothing_selected = "Select an item in the diagram or on the timeline.", "请在拓扑图或时间线中选择一个对象。";
+        select_hint = "Select a message, queue, consumer, producer or message group to see its state, using RocketMQ's field names.", "选择消息、队列、消费者、生产者或消息组，即可查看其状态，字段名与 RocketMQ 一致。";
+        why_hint = "This panel explains why the selected item is progressing or waiting.", "此面板会解释所选对象处于当前状态的原因。";
+        asked_in = "Asked in", "问题来源";
+        watch = "What to watch", "观察重点";
+        begin = "New here? Start with lesson 1.1", "初次使用？从第 1.1 课开始";
+        in_short = "Takeaway", "要点";
+        based_on = "Based on", "参考资料";
+        practice = "In practice", "实际应用";
+        by_group = "Status by consumer group", "各消费组中的状态";
+        twist = "What if", "拓展思考";
+        twist_answer = "Show answer", "查看答案";
+        repaired = "Open the fixed version", "打开修复后的版本";
+        back_to_broken = "Open the original version", "打开修复前的版本";
+        read_on = "Further reading", "延伸阅读";
         next_lesson = "Next lesson", "下一课";
-        own_text = "Your own scenario", "自定义场景";
+        own_text = "Custom scenario", "自定义场景";
         clear_selection = "Clear the selection", "取消选择";
-        recent = "Lately", "最近";
-        show_in_log = "All of it in the log", "在日志中查看全部";
-        before_change = "before your change", "修改前";
-        change_nothing = "You changed this lesson's text. Nothing happens otherwise to any message.", "你修改了这一课的场景文本，但每条消息的经历都没有变。";
-        back_to_lesson = "Back to the lesson's text", "恢复课程原文";
-        change_text = "Change the text", "修改场景文本";
-        goal_by_change = "Your change reaches the goal.", "你的修改达成了目标。";
-        goal_reached = "Goal reached", "目标达成";
-        run_to_see = "Run it to see how.", "运行即可看到过程。";
-        after_question = "After the question", "回答问题之后";
+        recent = "Recent events", "最近事件";
+        show_in_log = "Show all in the log", "在日志中查看全部";
+        before_change = "before your edit", "修改前";
+        change_nothing = "You edited this lesson's scenario. Your edit does not affect any message.", "你修改了本课的场景源码，该修改不影响任何消息。";
+        back_to_lesson = "Restore the original lesson", "恢复原始课程";
+        change_text = "Edit the scenario", "编辑场景";
+        goal_by_change = "Your edit achieves the goal.", "你的修改达成了目标。";
+        goal_reached = "Goal achieved", "目标达成";
+        run_to_see = "Run the scenario to see the result.", "运行场景即可查看结果。";
+        after_question = "Hidden until you answer", "答题后显示";
     }
     with {
         lesson_minutes(minutes: u32) = "{minutes} min", "{minutes} 分钟";
-        wrong(given: &str, right: &str) = "Not “{given}”: the answer is “{right}”.", "不是“{given}”，答案是“{right}”。";
-        asked_at(clock: &str) = "Asked at {clock}", "提问于 {clock}";
+        wrong(given: &str, right: &str) = "“{given}” is incorrect. The answer is “{right}”.", "“{given}”不正确，正确答案是“{right}”。";
+        asked_at(clock: &str) = "Question at {clock}", "提问时刻：{clock}";
         hint(number: usize, count: usize) = "Hint {number} of {count}", "提示 {number}/{count}";
-        beat(number: usize) = "Beat {number}", "第 {number} 拍";
-        changed(title: &str) = "{title}, changed by you", "{title}（已修改）";
-        was(text: &str) = "Before your change: {text}", "修改前：{text}";
-        hand_parts(clock: &str) = "From {clock} on the run is yours; what the lesson says from there is how it was without you.", "从 {clock} 起是你的运行，课程对此后的描述仍是你未介入时的情形。";
-        change_parts(clock: &str) = "You changed this lesson's text. From {clock} on the run is yours; what the lesson says from there is how it was before.", "你修改了这一课的场景文本。从 {clock} 起是你的运行，课程对此后的描述仍是修改前的情形。";
+        beat(number: usize) = "Step {number}", "第 {number} 步";
+        changed(title: &str) = "{title} (edited)", "{title}（已修改）";
+        was(text: &str) = "Before your edit: {text}", "修改前：{text}";
+        hand_parts(clock: &str) = "You changed the run at {clock}. Later lesson steps describe the original run.", "你在 {clock} 执行了手动操作，此后的讲解步骤描述的仍是原始场景。";
+        change_parts(clock: &str) = "You edited this lesson's scenario, and the run diverges at {clock}. Later lesson steps describe the original run.", "你修改了本课的场景源码，运行结果从 {clock} 起出现分歧，此后的讲解步骤描述的仍是原始场景。";
         answer(number: usize) = "Answer {number}", "答案 {number}";
     }
 }
@@ -75,42 +77,42 @@ crate::catalogue! {
     /// Texts of the scenario editor.
     EditorText;
     plain {
-        text = "Scenario text", "场景文本";
+        text = "Scenario source", "场景源码";
         run = "Run", "运行";
-        run_hint = "Run this text from its beginning (Ctrl Enter)", "从头运行此文本（Ctrl Enter）";
-        before = "Text before", "上一个文本";
-        before_hint = "Go back to the text that ran before", "回到之前运行的文本";
+        run_hint = "Run this scenario from the start (Ctrl Enter)", "从头运行此场景（Ctrl Enter）";
+        before = "Previous version", "上一版本";
+        before_hint = "Restore the previously run version", "恢复上一次运行的版本";
         reset = "Reset", "重置";
-        reset_hint = "Back to the text that runs", "恢复为正在运行的文本";
+        reset_hint = "Discard the edits made since the last run", "放弃上次运行之后的修改";
         make_new = "New", "新建";
-        new_hint = "Begin with a small scenario; the way back leads here", "从一个小场景开始；后退可回到这里";
+        new_hint = "Start a new scenario (use the browser's Back button to return)", "新建场景（可通过浏览器的后退按钮返回）";
         open = "Open", "打开";
         open_hint = "Open a .scn file", "打开 .scn 文件";
         save = "Save", "保存";
         save_hint = "Save as a .scn file", "保存为 .scn 文件";
         format = "Format", "格式化";
-        same = "This text runs.", "正在运行此文本。";
-        changed = "Changed. The stage shows the text before; Run plays this one from its beginning.", "已修改，舞台仍显示之前的文本；点“运行”从头播放新文本。";
-        told_lines = "Grey lines are what a lesson tells; the others make the run.", "灰色的行是课程的文字，其余的行决定如何运行。";
-        last_good = "The stage shows the last text that could be read.", "舞台显示最近一次可读的文本。";
-        next_problem = "next problem", "下一个问题";
-        expectations = "Expectations", "期望";
-        no_expectations = "This text expects nothing. A line such as", "此文本没有期望。写一行例如";
-        checks_it = "is checked with every change.", "即会随每次修改检查。";
-        checked = "checked with every change", "每次修改都会检查";
-        holds = "holds", "成立";
-        fails = "fails", "不成立";
-        open_state = "open", "未定";
-        was_so = "held before your change", "修改前成立";
-        too_long = "too long to check while typing", "过长，输入时不检查";
+        same = "No pending changes.", "没有待运行的修改。";
+        changed = "Edited. The diagram still shows the previous version; click Run to apply your changes.", "已修改。拓扑图仍显示上一版本，点击“运行”使修改生效。";
+        told_lines = "Grey lines are lesson text; the other lines define the simulation.", "灰色行是课程讲解，其余行定义模拟过程。";
+        last_good = "The diagram shows the last valid version.", "拓扑图显示的是最近一个没有错误的版本。";
+        next_problem = "next error", "下一个错误";
+        expectations = "Expectations", "预期结果";
+        no_expectations = "This scenario has no expectations. Add a line such as", "此场景未定义预期结果。可添加";
+        checks_it = "to check the result after every edit.", "这样的语句，每次修改后会自动校验。";
+        checked = "checked after every edit", "每次修改后自动校验";
+        holds = "passed", "通过";
+        fails = "failed", "未通过";
+        open_state = "pending", "待定";
+        was_so = "passed before your edit", "修改前通过";
+        too_long = "run too long to check while typing", "运行耗时过长，输入时不自动校验";
     }
     with {
         place(line: u32, column: u32) = "Line {line}, column {column}", "第 {line} 行，第 {column} 列";
-        problems(count: usize) = "{count} ‹problem|problems›", "{count} 个问题";
+        problems(count: usize) = "{count} ‹error|errors›", "{count} 个错误";
         use_fix(text: &str) = "Use {text}", "改用 {text}";
         add_fix(text: &str) = "Add {text}", "添加 {text}";
-        hold(holding: usize, all: usize) = "{holding} of {all} ‹holds|hold›", "{holding}/{all} 成立";
-        hold_changed(holding: usize, all: usize, before: usize) = "{holding} of {all} ‹holds|hold›, {before} held before your change", "{holding}/{all} 成立，{before} 条是修改前的情形";
+        hold(holding: usize, all: usize) = "{holding} of {all} passed", "{holding}/{all} 通过";
+        hold_changed(holding: usize, all: usize, before: usize) = "{holding} of {all} passed; {before} passed only before your edit", "{holding}/{all} 通过，{before} 条仅在修改前通过";
         line(line: u32) = "line {line}", "第 {line} 行";
         lines(count: usize) = "{count} ‹line|lines›", "{count} 行";
         of(index: usize, count: usize) = "{index} of {count}", "{index}/{count}";
@@ -122,7 +124,7 @@ pub fn new_scenario(locale: super::Locale) -> &'static str {
     locale.pick(include_str!("new/en.scn"), include_str!("new/zh.scn"))
 }
 
-/// Returns the singular text "1 problem".
+/// Returns the singular text "1 error".
 pub fn one_problem(locale: super::Locale) -> &'static str {
-    locale.pick("1 problem", "1 个问题")
+    locale.pick("1 error", "1 个错误")
 }

@@ -12,21 +12,21 @@ crate::catalogue! {
     /// Texts of the stage.
     StageText;
     plain {
-        picture = "The stage: producers, routing, queues, locks and consumers. The same as a list stands behind it.", "舞台：生产者、路由、队列、锁与消费者。其后有同样内容的列表。";
-        arrows = "Stage: up and down through queues, left and right through messages", "舞台：上下选择队列，左右选择消息";
-        as_list = "The stage as a list", "舞台列表";
+        picture = "Diagram of producers, routing, queues, locks and consumers. A list with the same information follows.", "拓扑图：生产者、路由、队列、锁和消费者。后面的列表提供相同的信息。";
+        arrows = "Diagram: use the up and down arrow keys to select a queue, left and right to select a message", "拓扑图：按上下方向键选择队列，按左右方向键选择消息";
+        as_list = "Diagram in list form", "拓扑图的列表视图";
         legend = "Legend", "图例";
         producers = "Producers", "生产者";
         routing = "Routing", "路由";
         broker = "Broker", "Broker";
         lock = "Lock", "锁";
         block = "Block", "阻塞";
-        choose_group = "Consumer group whose states the queues show (G)", "队列上显示其状态的消费组（G）";
-        down = "down", "已停";
+        choose_group = "Select the consumer group shown in the diagram (G)", "选择拓扑图中显示的消费组（G）";
+        down = "down", "停机";
         all_deleted = "all deleted", "已全部删除";
-        read_only = "read only", "只读";
-        write_only = "write only", "只写";
-        wheel = "wheel", "时间轮";
+        read_only = "read-only", "只读";
+        write_only = "write-only", "只写";
+        wheel = "timer", "时间轮";
         half_messages = "Half messages", "半消息";
         push = "push", "push";
         simple = "simple", "simple";
@@ -34,29 +34,29 @@ crate::catalogue! {
         pop_unordered = "POP", "POP";
         orderly = "orderly", "顺序";
         concurrent = "concurrent", "并发";
-        handling_before = "handling ", "处理中 ";
-        in_again_before = "again in ", "";
-        ack_again_before = "asks again in ", "";
-        ack_again_after = "", " 后再次请求";
+        handling_before = "processing ", "处理中 ";
+        in_again_before = "retry in ", "";
+        ack_again_before = "resend in ", "";
+        ack_again_after = "", " 后重发请求";
         acking = "acknowledging", "确认中";
-        changing = "changing", "修改中";
-        giving_up = "to dead letters", "转入死信";
+        changing = "updating", "更新中";
+        giving_up = "moving to DLQ", "转入死信队列";
         no_free_thread = "no free thread", "无空闲线程";
-        in_hand = "in hand", "应用持有";
+        in_hand = "not acked yet", "已接收未确认";
         invisible = "invisible", "不可见";
         invisible_before = "invisible ", "不可见 ";
-        handle_over = "time over", "已到期";
-        not_held_back = "nothing holds it back", "无阻塞";
-        backing_off = "waits for its next attempt", "等待下一次尝试";
-        asking_again = "is asked for again", "等待再次请求";
-        no_receive = "no receive waits", "没有接收在等待";
-        waits = "waits, ", "等待，";
-        receive_waits = "receive waits, ", "接收等待中，";
+        handle_over = "expired", "已过期";
+        not_held_back = "not blocked", "未阻塞";
+        backing_off = "waiting for retry", "等待重试";
+        asking_again = "waiting to resend the request", "等待重发请求";
+        no_receive = "not polling", "未发起长轮询";
+        waits = "polling, ", "长轮询，";
+        receive_waits = "long polling, ", "长轮询中，";
         consumers = "Consumers", "消费者";
-        nothing_stored = "nothing stored yet", "尚未存储消息";
+        nothing_stored = "no messages yet", "暂无消息";
         retry_queue = "retry", "重试";
         lease_before = "lease ", "租约 ";
-        handling = "handling", "处理中";
+        handling = "processing", "处理中";
         left_before = "", "剩 ";
         left_after = " left", "";
         in_before = "in ", "";
@@ -69,37 +69,37 @@ crate::catalogue! {
         thread_pool = "Thread pool", "线程池";
         already_acked = "already acked", "消息已确认";
         running_before = "running, ", "运行中，剩 ";
-        stopped = "stopped", "已中断";
-        relock_before = "asks again, ", "";
-        relock_after = "", " 后再次请求锁";
+        stopped = "aborted", "已中断";
+        relock_before = "lock retry in ", "";
+        relock_after = "", " 后重试加锁";
         renews = "renews in ", "续约 ";
-        trusts = "trusts lock ", "本地锁 ";
-        trusts_no_more = "local lock over", "本地锁已过期";
-        cut_off = "cut off", "网络中断";
-        hanging = "stands still", "停住";
-        gone = "gone", "已离开";
-        idle = "idle, nothing to pull", "空闲，无可拉取";
+        trusts = "local lock ", "本地锁 ";
+        trusts_no_more = "local lock expired", "本地锁已过期";
+        cut_off = "partitioned", "网络分区";
+        hanging = "hung", "进程挂起";
+        gone = "offline", "已下线";
+        idle = "idle, no new messages", "空闲，无新消息";
         idle_short = "idle", "空闲";
         not_pulled = "not pulled yet", "尚未拉取";
         not_pulled_brief = "no pull", "未拉取";
-        not_committed = "handled, waits for a COMMIT", "已处理，等待 COMMIT";
+        not_committed = "processed, awaiting COMMIT", "已处理，等待 COMMIT";
         not_committed_short = "not committed", "未提交";
         not_committed_brief = "no commit", "未提交";
         waits_lock_brief = "no lock", "无锁";
         no_thread_brief = "no thread", "无线程";
-        leaving_brief = "leaving", "让出中";
+        leaving_brief = "releasing", "释放中";
         no_queue_brief = "idle", "空闲";
-        waits_lock = "waits for the lock", "等待锁";
-        no_thread = "waits for a thread", "等待线程";
-        leaving = "gives the queue away", "正在让出队列";
+        waits_lock = "waiting for lock", "等待锁";
+        no_thread = "waiting for thread", "等待线程";
+        leaving = "releasing the queue", "正在释放队列";
         paused = "paused", "已暂停";
-        still = "stands still", "停住";
-        no_queue = "has no queue", "没有队列";
-        nobody = "nobody", "无";
+        still = "not running", "未运行";
+        no_queue = "unassigned", "未分配队列";
+        nobody = "none", "无";
         one_thread_serial = "1 thread, serial", "单线程，串行";
         one_thread_async = "1 thread, async", "单线程，异步";
-        nothing_planned = "nothing planned", "无计划";
-        after_answer = "on answer", "等待应答";
+        nothing_planned = "no pending sends", "无待发消息";
+        after_answer = "after ack", "等待响应";
         no_group = "no group", "无消息组";
         hash_ring_short = "consistent hash", "一致性哈希";
         round_robin = "round robin", "轮询";
@@ -107,30 +107,30 @@ crate::catalogue! {
         nothing_scheduled = "nothing scheduled", "无定时消息";
         next_due = "next due in ", "下一条 ";
         next_due_after = "", " 后到期";
-        put_back = "put back when due", "到期后放回";
+        put_back = "enqueued when due", "到期后入队";
         empty_topic = "empty", "空";
         dead_letters = "Dead letters", "死信";
         initialised = "initialized", "初始化";
         ready = "ready", "待消费";
         in_flight = "in flight", "消费中";
-        its_slot = "its slot", "它的位置";
+        its_slot = "queue slot", "队列中的位置";
         waiting_for_retry = "waiting for retry", "等待重试";
         blocked = "blocked", "被阻塞";
-        stored_word = "stored", "已存";
+        stored_word = "stored", "已存储";
         scheduled = "scheduled", "定时中";
         acknowledged = "acknowledged", "已确认";
         dead_letter = "dead letter", "死信";
-        send_refused = "send refused", "发送被拒";
-        passed_over = "passed over", "被越过";
-        next_to_read = "next to read", "下一个读取";
-        next_to_write = "next to write", "下一个写入";
+        send_refused = "send rejected", "发送被拒绝";
+        passed_over = "skipped", "已跳过";
+        next_to_read = "consumer offset", "消费位点";
+        next_to_write = "max offset", "最大位点";
         waiting_word = "waiting", "等待";
-        stands_still = "stands still", "停滞";
-        now = "now", "现在";
+        stands_still = "stalled", "阻塞";
+        now = "now", "当前";
         lag_word = "lag", "堆积";
-        owned_by_nobody = "nobody holds its lock", "无人持有锁";
-        owner_gone = "its owner is gone", "持有者已离开";
-        no_owner = "nobody owns it", "无持有者";
+        owned_by_nobody = "not locked", "未加锁";
+        owner_gone = "owner is offline", "持有者已下线";
+        no_owner = "no owner", "无持有者";
     }
     with {
         messages(count: &str) = "{count} ‹message|messages›, last 60 s", "{count} 条消息，最近 60 s";
@@ -142,44 +142,44 @@ crate::catalogue! {
         unacknowledged_count(count: &str) = "{count} unacked", "未确认 {count}";
         attempt(number: u32) = "attempt {number}", "第 {number} 次";
         joined(first: &str, second: &str) = "{first} · {second}", "{first} · {second}";
-        held_back_by(label: &str, clock: &str) = "yields nothing until {label} is acknowledged, or visible again at {clock}", "在 {label} 确认或于 {clock} 重新可见之前不投递";
-        first_stored(offset: &str) = "first stored offset {offset}", "最小位点 {offset}";
-        reset_waits(offset: &str) = "a reset to offset {offset} waits for the next read", "重置到位点 {offset}，等待下一次读取生效";
-        other_at(group: char, offset: &str) = "group {group} at {offset}", "组 {group} 在 {offset}";
-        other_reads(group: char, name: &str) = "{group}: {name}, next to read", "{group}：{name} 下一个读取";
-        of_group(name: &str) = "states for {name}", "{name} 的状态";
-        invisible_until(clock: &str) = "invisible until {clock}", "{clock} 前不可见";
-        polls(count: u32) = "polls {count}", "长轮询 {count}";
-        reset(offset: &str) = "reset {offset}", "重置 {offset}";
-        again_before(label: &str) = "{label} again in ", "{label} ";
-        again(label: &str) = "{label} again", "重试 {label}";
-        stopped_at(percent: u32) = "stopped at {percent}%", "中断于 {percent}%";
-        lock_refused(client: &str) = "{client} refused", "{client} 被拒";
-        to_come(count: &str) = "{count} to come", "还有 {count} 条";
+        held_back_by(label: &str, clock: &str) = "blocked until {label} is acknowledged or becomes visible again at {clock}", "阻塞中，直到 {label} 被确认或在 {clock} 重新可见";
+        first_stored(offset: &str) = "min offset {offset}", "最小位点 {offset}";
+        reset_waits(offset: &str) = "reset to offset {offset} takes effect on the next pull or POP", "位点将在下一次拉取或 POP 时重置为 {offset}";
+        other_at(group: char, offset: &str) = "consumer group {group} at offset {offset}", "消费组 {group} 的位点为 {offset}";
+        other_reads(group: char, name: &str) = "{group}: consumer offset of {name}", "{group}：{name} 的消费位点";
+        of_group(name: &str) = "status for {name}", "{name} 的状态";
+        invisible_until(clock: &str) = "invisible until {clock}", "{clock} 之前不可见";
+        polls(count: u32) = "long polls: {count}", "长轮询 {count}";
+        reset(offset: &str) = "reset to {offset}", "重置为 {offset}";
+        again_before(label: &str) = "retry {label} in ", "{label} ";
+        again(label: &str) = "retry {label}", "重试 {label}";
+        stopped_at(percent: u32) = "aborted at {percent}%", "中断于 {percent}%";
+        lock_refused(client: &str) = "{client} denied", "{client} 被拒绝";
+        to_come(count: &str) = "{count} to send", "待发 {count} 条";
         load_before(count: &str) = "{count} ‹message|messages› in ", "{count} 条消息 ";
-        handled_by(label: &str, client: &str) = "{label} in {client}, ", "{label} 在 {client}，";
+        handled_by(label: &str, client: &str) = "{label} on {client}, ", "{client} 处理 {label}，";
         held_levels(levels: &str) = "scheduled: {levels}", "定时中：{levels}";
-        next_due_before(label: &str) = "next due {label}, in ", "下一条 {label}，";
+        next_due_before(label: &str) = "{label} due in ", "下一条 {label}，";
         threads_serial(count: usize) = "{count} ‹thread|threads›, serial", "{count} 线程，串行";
         threads_async(count: usize) = "{count} ‹thread|threads›, async", "{count} 线程，异步";
-        consistent(hash: &str, queues: u32, queue: &str) = "{hash} → q{queue} of {queues}", "{hash} → {queues} 中的 q{queue}";
+        consistent(hash: &str, queues: u32, queue: &str) = "{hash} → q{queue} of {queues}", "{hash} → q{queue}（共 {queues} 个）";
         fixed(queue: &str) = "always queue {queue}", "固定队列 {queue}";
         on_time(count: &str) = "{count} scheduled", "定时中 {count}";
         half(count: u32) = "{count} half ‹message|messages›", "半消息 {count}";
         stored(count: &str) = "{count} stored", "已存 {count}";
         waiting(count: &str) = "{count} waiting", "待消费 {count}";
-        tray_limit(limit: u32) = "Retries at most: {limit}.", "最多重试 {limit} 次。";
-        hash_ring(queues: u32) = "consistent hash, {queues}", "一致性哈希，{queues}";
+        tray_limit(limit: u32) = "Max retries: {limit}.", "最多重试 {limit} 次。";
+        hash_ring(queues: u32) = "consistent hash ({queues})", "一致性哈希（{queues}）";
         hash_mod(queues: u32) = "hash mod {queues}", "hash mod {queues}";
         owned_by(name: &str) = "lock held by {name}", "锁由 {name} 持有";
-        owned_by_gone(name: &str) = "lock still held by {name}, which is gone", "锁仍由已离开的 {name} 持有";
-        read_by(names: &str) = "read by {names}", "由 {names} 读取";
-        offsets(next: &str, max: &str, lag: &str) = "next to read {next}, next to write {max}, lag {lag}", "下一个读取 {next}，下一个写入 {max}，堆积 {lag}";
+        owned_by_gone(name: &str) = "lock still held by {name}, which is offline", "锁仍由已下线的 {name} 持有";
+        read_by(names: &str) = "consumed by {names}", "由 {names} 消费";
+        offsets(next: &str, max: &str, lag: &str) = "consumer offset {next}, max offset {max}, lag {lag}", "消费位点 {next}，最大位点 {max}，堆积 {lag}";
         retry_count(failures: u32) = "waiting for retry after {failures} ‹failure|failures›", "失败 {failures} 次，等待重试";
-        retrying(label: &str) = "handling {label} again", "正在重试 {label}";
-        backs_off(label: &str) = "{label} waits for its next attempt", "{label} 等待下一次尝试";
-        unacknowledged(label: &str) = "waits for the acknowledgement of {label}", "等待 {label} 的确认";
-        suspended_by(label: &str) = "suspended by {label}", "因 {label} 挂起";
+        retrying(label: &str) = "retrying {label}", "正在重试 {label}";
+        backs_off(label: &str) = "waiting to retry {label}", "{label} 等待重试";
+        unacknowledged(label: &str) = "waiting for {label} to be acknowledged", "等待确认 {label}";
+        suspended_by(label: &str) = "suspended: {label} failed", "因 {label} 失败而挂起";
     }
 }
 
@@ -294,8 +294,8 @@ impl StageText {
     /// Returns the lines of the empty dead-letter tray when retries are unlimited.
     pub fn tray_unlimited(self) -> [&'static str; 3] {
         self.0.pick(
-            ["Empty: an orderly", "consumer retries", "without limit."],
-            ["空：顺序消费者", "无限次重试。", ""],
+            ["Empty: an orderly", "consumer retries", "indefinitely."],
+            ["暂无死信：顺序", "消费者会无限重试。", ""],
         )
     }
 
@@ -311,6 +311,6 @@ impl StageText {
 
     /// Returns the lines of the empty dead-letter tray.
     pub fn tray_empty(self) -> [&'static str; 3] {
-        self.0.pick(["Empty.", "", ""], ["空。", "", ""])
+        self.0.pick(["Empty.", "", ""], ["暂无死信。", "", ""])
     }
 }
