@@ -17,16 +17,16 @@ crate::catalogue! {
     /// Texts of changes and their effects.
     ChangeText;
     plain {
-        blocking_group = "Block the message group only, as the articles do: `blocking message-group`", "只阻塞消息组（文档中的模型）：`blocking message-group`";
-        blocking_queue = "Block the whole queue, as the open-source broker does: `blocking queue`", "阻塞整个队列（开源 Broker）：`blocking queue`";
+        blocking_group = "Block only the message group, as RocketMQ's documentation describes (`blocking message-group`)", "只阻塞消息组，即文档描述的行为（`blocking message-group`）";
+        blocking_queue = "Block the whole queue, as the open-source broker does (`blocking queue`)", "阻塞整个队列，即开源 Broker 的行为（`blocking queue`）";
         then = ", then ", "，然后 ";
         and_then = "; ", "；";
-        attempt = "Try changes in a branch", "在分支中试一试";
-        none = "No change that was tried moves it sooner.", "试过的改动都不能让它更早推进。";
-        carry_out = "Do it now", "现在执行";
-        price_auto_commit = "The price: with autoCommit ROLLBACK counts as success, and what a listener rolls back is acknowledged all the same.", "代价：autoCommit 打开时 ROLLBACK 视为成功，监听器回滚的消息照样会被确认。";
-        price_order = "The price: order is not kept any more where queues change places.", "代价：队列变动期间不再保证顺序。";
-        never = "It would not happen within ten minutes otherwise.", "否则十分钟内不会发生。";
+        attempt = "Preview fixes", "预览修复方案";
+        none = "None of the tested changes reduces the wait.", "已尝试的修改都无法缩短等待时间。";
+        carry_out = "Apply now", "立即执行";
+        price_auto_commit = "Trade-off: with autoCommit on, ROLLBACK counts as success, so messages that the listener rolls back are still acknowledged.", "代价：开启 autoCommit 后 ROLLBACK 被视为成功，监听器回滚的消息仍会被确认。";
+        price_order = "Trade-off: ordering is not guaranteed for message groups that move to another queue.", "代价：被映射到其他队列的消息组无法保证顺序。";
+        never = "Without this change, it does not happen within ten minutes.", "若不修改，十分钟内不会发生。";
     }
     with {
         line(line: &str) = "`{line}`", "`{line}`";
@@ -34,21 +34,21 @@ crate::catalogue! {
         release(version: &str) = "Use RocketMQ {version} (`model {version}`)", "改用 RocketMQ {version}（`model {version}`）";
         succeeds(what: &str) = "{what} succeeds", "{what} 成功";
         takes(what: &str, time: &str) = "{what} takes {time}", "{what} 耗时 {time}";
-        takes_no_time(what: &str) = "{what} takes no time", "{what} 不耗时";
-        since(at: &str, what: &str, lines: &str) = "From {at} on: {what} ({lines})", "从 {at} 起：{what}（{lines}）";
-        instead(lines: &str, before: &str) = "{lines} instead of {before}", "用 {lines} 代替 {before}";
-        without(lines: &str) = "Without {lines}", "去掉 {lines}";
-        handled(msg: &str, group: &str, at: &str) = "{group} begins to handle {msg} at {at}.", "{group} 将在 {at} 开始处理 {msg}。";
-        received(msg: &str, group: &str, at: &str) = "{group} is given {msg} at {at}.", "{group} 将在 {at} 收到 {msg}。";
-        finished(msg: &str, group: &str, at: &str) = "{group} is done with {msg} at {at}.", "{group} 将在 {at} 完成 {msg}。";
-        sent_back(msg: &str, group: &str, at: &str) = "{msg} of {group} goes back to the broker at {at}.", "{group} 的 {msg} 将在 {at} 发回 Broker。";
-        stored(msg: &str, at: &str) = "{msg} is stored at {at}.", "{msg} 将在 {at} 存储。";
-        applied(at: &str) = "It is carried out at {at}.", "将在 {at} 执行。";
-        kept(series: &str, group: &str) = "The order of {series} is kept in {group}.", "{series} 在 {group} 中保持顺序。";
-        price_reset(group: &str) = "The price: what {group} has not finished before the new offset it never handles; what lies behind it comes again.", "代价：新位点之前 {group} 还没完成的消息不会再处理；之后的会再来一次。";
-        price_limit(group: &str) = "The price: every message of {group} that reaches the limit is given up, as a dead letter.", "代价：{group} 中达到上限的消息都会放弃，成为死信。";
-        price_stop(client: &str) = "The price: what {client} has in hand is not acknowledged and comes again.", "代价：{client} 手里的消息没有确认，会再来一次。";
-        otherwise(at: &str) = "Otherwise at {at}.", "否则在 {at}。";
+        takes_no_time(what: &str) = "{what} completes instantly", "{what} 立即完成";
+        since(at: &str, what: &str, lines: &str) = "Starting at {at}: {what} ({lines})", "从 {at} 起：{what}（{lines}）";
+        instead(lines: &str, before: &str) = "Use {lines} instead of {before}", "用 {lines} 代替 {before}";
+        without(lines: &str) = "Remove {lines}", "删除 {lines}";
+        handled(msg: &str, group: &str, at: &str) = "{group} starts processing {msg} at {at}.", "{group} 将在 {at} 开始处理 {msg}。";
+        received(msg: &str, group: &str, at: &str) = "{group} receives {msg} at {at}.", "{group} 将在 {at} 收到 {msg}。";
+        finished(msg: &str, group: &str, at: &str) = "{group} finishes processing {msg} at {at}.", "{group} 将在 {at} 处理完 {msg}。";
+        sent_back(msg: &str, group: &str, at: &str) = "{group} sends {msg} back to the broker at {at}.", "{group} 将在 {at} 把 {msg} 发回 Broker。";
+        stored(msg: &str, at: &str) = "{msg} is stored at {at}.", "{msg} 将在 {at} 写入存储。";
+        applied(at: &str) = "The command is executed at {at}.", "该命令将在 {at} 执行。";
+        kept(series: &str, group: &str) = "{group} consumes message group {series} in order.", "{group} 将按顺序消费消息组 {series}。";
+        price_reset(group: &str) = "Trade-off: {group} skips unconsumed messages before the new offset, and messages from that offset onward are redelivered.", "代价：{group} 将跳过新位点之前尚未消费的消息，新位点之后的消息会重新投递。";
+        price_limit(group: &str) = "Trade-off: any message that reaches the retry limit in {group} is moved to the dead-letter queue.", "代价：{group} 中达到重试上限的消息都会进入死信队列。";
+        price_stop(client: &str) = "Trade-off: messages that {client} has received but not acknowledged are redelivered.", "代价：{client} 已接收但未确认的消息会重新投递。";
+        otherwise(at: &str) = "Without this change, it happens at {at}.", "若不修改，则要等到 {at}。";
     }
 }
 

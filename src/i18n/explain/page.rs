@@ -15,24 +15,24 @@ crate::catalogue! {
     /// Headings and messages around explanations and diagnoses.
     PageText;
     plain {
-        healthy = "Nothing is wrong with this run.", "这次运行没有问题。";
-        evidence = "Evidence", "证据";
-        repair = "Repair", "修复";
-        words = "These words name nothing. Give a message (A2), a queue (q1, or its topic and q1), `q1 on b2`, `lock q1`, a consumer (c1), `thread 1 of c1`, `message-group A`, `group NAME`, `level 3` or `command 4`.", "无法识别这些词。请给出消息（A2）、队列（q1，或主题加 q1）、`q1 on b2`、`lock q1`、消费者（c1）、`thread 1 of c1`、`message-group A`、`group NAME`、`level 3` 或 `command 4`。";
+        healthy = "No problems found.", "未发现问题。";
+        evidence = "Evidence", "诊断依据";
+        repair = "Suggested fixes", "修复建议";
+        words = "Unrecognized item. Specify a message (A2), a queue (q1, optionally after its topic), `q1 on b2`, `lock q1`, a consumer (c1), `thread 1 of c1`, `message-group A`, `group NAME`, `level 3` or `command 4`.", "无法识别该对象。请指定消息（A2）、队列（q1，可在前面加主题名）、`q1 on b2`、`lock q1`、消费者（c1）、`thread 1 of c1`、`message-group A`、`group NAME`、`level 3` 或 `command 4`。";
     }
     with {
-        since(clock: &str) = "Nothing has happened since {clock}.", "自 {clock} 起没有发生任何事。";
-        leaves(earlier: &str, later: &str) = "This alone does not keep the order: {later} still comes before {earlier}.", "仅此还不足以保证顺序：{later} 仍先于 {earlier}。";
+        since(clock: &str) = "No events since {clock}.", "自 {clock} 起没有新事件。";
+        leaves(earlier: &str, later: &str) = "This change alone does not restore ordering: {later} still comes before {earlier}.", "仅靠此修改无法保证顺序：{later} 仍先于 {earlier}。";
         in_group(title: &str, group: &str) = "{title} (in {group})", "{title}（在 {group} 中）";
-        nothing(word: &str) = "Nothing is called `{word}` at this instant.", "此刻没有名为 `{word}` 的对象。";
-        nearest(word: &str, other: &str) = "Nothing is called `{word}` at this instant. Is it `{other}`?", "此刻没有名为 `{word}` 的对象，是指 `{other}` 吗？";
-        later(word: &str, clock: &str) = "Nothing is called `{word}` yet: it comes at {clock}. Ask for that instant or a later one with `--at`.", "此刻还没有 `{word}`，它在 {clock} 才出现。请用 `--at` 指定那时或之后的时刻。";
-        unsent(word: &str, producer: &str, clock: &str) = "`{word}` is not sent yet: its application hands it to {producer} at {clock}, and until then it waits for nothing else. Ask for that instant or a later one with `--at`.", "`{word}` 尚未发送：应用在 {clock} 才把它交给 {producer}，在此之前它不等待任何东西。请用 `--at` 指定那时或之后的时刻。";
-        no_thread(word: &str, client: &str, most: u32) = "There is no thread {word} of {client}: its threads are 1 to {most}.", "{client} 没有线程 {word}，它的线程编号是 1 到 {most}。";
-        no_level(word: &str, most: u32) = "There is no delay level {word}: the levels are 1 to {most}.", "没有延迟级别 {word}，级别是 1 到 {most}。";
-        no_command(word: &str, most: u32) = "There is no command {word}: the commands are 1 to {most}, in the order of the file.", "没有命令 {word}，命令编号是 1 到 {most}，按文件中的顺序。";
-        unasked(word: &str, kind: &str) = "`{word}` is a {kind}, which waits for nothing itself. Ask for what waits: a message (A2), a queue (q1), a consumer (c1).", "`{word}` 是{kind}，它本身不等待什么。请查询在等待的对象：消息（A2）、队列（q1）、消费者（c1）。";
-        no_group(word: &str) = "There is no consumer group `{word}`.", "没有消费组 `{word}`。";
+        nothing(word: &str) = "No item named `{word}` exists at this time.", "当前时刻不存在名为 `{word}` 的对象。";
+        nearest(word: &str, other: &str) = "No item named `{word}` exists at this time. Did you mean `{other}`?", "当前时刻不存在名为 `{word}` 的对象。是否指 `{other}`？";
+        later(word: &str, clock: &str) = "`{word}` does not exist until {clock}. Use `--at` to specify that time or later.", "`{word}` 在 {clock} 才会出现。请用 `--at` 指定该时刻或更晚的时刻。";
+        unsent(word: &str, producer: &str, clock: &str) = "`{word}` has not been sent yet: the application passes it to {producer} at {clock}. Use `--at` to specify that time or later.", "`{word}` 尚未发送：应用在 {clock} 才调用 {producer} 发送该消息。请用 `--at` 指定该时刻或更晚的时刻。";
+        no_thread(word: &str, client: &str, most: u32) = "{client} has no thread {word}. Thread numbers range from 1 to {most}.", "{client} 没有线程 {word}，线程编号的范围是 1 到 {most}。";
+        no_level(word: &str, most: u32) = "There is no delay level {word}. Levels range from 1 to {most}.", "延迟级别 {word} 不存在，有效范围是 1 到 {most}。";
+        no_command(word: &str, most: u32) = "There is no command {word}. Commands are numbered 1 to {most} in file order.", "命令 {word} 不存在，命令按文件中的顺序编号为 1 到 {most}。";
+        unasked(word: &str, kind: &str) = "`{word}` is a {kind} and cannot be explained. Specify a message (A2), a queue (q1) or a consumer (c1).", "`{word}` 是{kind}，不支持原因分析。请指定消息（A2）、队列（q1）或消费者（c1）。";
+        no_group(word: &str) = "There is no consumer group `{word}`.", "消费组 `{word}` 不存在。";
         sourced(rule: &str, source: &str) = "{rule} ({source})", "{rule}（{source}）";
         labelled(name: &str, what: &str) = "{name}: {what}", "{name}：{what}";
         colon(name: &str) = "{name}:", "{name}：";
