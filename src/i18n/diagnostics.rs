@@ -12,11 +12,11 @@ crate::catalogue! {
     /// Diagnostic messages. Text between backticks is scenario source.
     ProblemText;
     plain {
-        ends_early = "The line ends too early", "这一行没有写完";
-        unclosed_quote = "This quote is never closed: put a `\"` at its end", "引号没有闭合：请在末尾补上 `\"`";
-        offset_of_no_queue = "An offset is the offset of one queue: say of which, as in `reset GROUP in q0 to offset 5`", "位点属于某一个队列：请写明是哪一个，例如 `reset GROUP in q0 to offset 5`";
-        bad_question = "A question ends in a question mark and is followed by two answers or more with `|` between them, the right one marked with `*`", "问题以问号结尾，后接至少两个以 `|` 分隔的答案，正确者标 `*`";
-        goal_without_when = "A goal ends in `when` and a condition, as in `when A1 handled`", "目标以 `when` 加条件结尾，例如 `when A1 handled`";
+        ends_early = "Unexpected end of line", "语句不完整";
+        unclosed_quote = "Unterminated string: add the closing `\"`", "引号未闭合：请在末尾补上 `\"`";
+        offset_of_no_queue = "Resetting to an offset requires a queue: specify one, as in `reset GROUP in q0 to offset 5`", "按位点重置时必须指定队列，例如 `reset GROUP in q0 to offset 5`";
+        bad_question = "A question must end with a question mark, followed by two or more answers separated by `|`; mark the correct answer with `*`", "问题必须以问号结尾，后接至少两个以 `|` 分隔的选项，并用 `*` 标记正确答案";
+        goal_without_when = "A goal must end with `when` and a condition, as in `when A1 handled`", "目标必须以 `when` 和条件结尾，例如 `when A1 handled`";
         comma = "a comma", "逗号";
         line_end = "the end of the line", "行尾";
         topic = "topic", "主题";
@@ -24,45 +24,45 @@ crate::catalogue! {
         producer = "producer", "生产者";
         consumer = "consumer", "消费者";
         party = "consumer, producer, broker or proxy", "消费者、生产者、Broker 或 Proxy";
-        series = "series", "消息系列";
+        series = "message series", "消息系列";
         broker = "broker", "Broker";
         proxy = "proxy", "Proxy";
     }
     with {
         expected(what: &str, all: &str) = "{what}: expected {all}", "{what}，应为{all}";
-        cannot_stand(word: &str) = "`{word}` cannot stand here", "此处不能是 `{word}`";
+        cannot_stand(word: &str) = "Unexpected `{word}`", "此处不能使用 `{word}`";
         about(what: &str, name: &str, kind: &str) = "{what} (`{name}` is a {kind})", "{what}（`{name}` 是{kind}）";
-        unknown_name(kind: &str, name: &str) = "No {kind} is called `{name}`", "没有名为 `{name}` 的{kind}";
-        unknown_name_new(kind: &str, name: &str) = "No {kind} is called `{name}`: declare it, or take a name that is declared", "没有名为 `{name}` 的{kind}：请先声明，或改用已声明的名称";
-        unknown_name_other(kind: &str, name: &str, other: &str) = "No {kind} is called `{name}`; that is a {other}", "没有名为 `{name}` 的{kind}，那是{other}";
-        verb_first(verb: &str) = "No sentence begins with `{verb}`, and nothing has that name: begin with whom it is about, as in `c1 crashes` or `p1 sends A1`", "没有以 `{verb}` 开头的句子，也没有对象叫这个名称：请以所指对象开头，例如 `c1 crashes` 或 `p1 sends A1`";
-        verb_first_mended(verb: &str) = "No sentence begins with `{verb}`: whom it is about comes first", "没有以 `{verb}` 开头的句子：所指对象写在前面";
-        name_always_there(name: &str) = "`{name}` is the name of something that is always there: take another name", "`{name}` 是始终存在的对象的名称：请换一个";
-        name_taken(name: &str, line: u32) = "`{name}` is already declared in line {line}: take another name", "`{name}` 已在第 {line} 行声明：请换一个名称";
-        never_sent(label: &str) = "No line sends {label}: name a message that is sent, or send it", "没有任何一行发送 {label}：请写已发送的消息，或加一行发送它";
-        no_such_queue(topic: &str, id: u16, last: u16) = "`{topic}` has no q{id}: its queues are q0 to q{last}", "`{topic}` 没有 q{id}：它的队列是 q0 至 q{last}";
-        only_queue(topic: &str, id: u16) = "`{topic}` has no q{id}: its only queue is q0", "`{topic}` 没有 q{id}：它只有队列 q0";
-        queue_never_was(topic: &str, id: u16, last: u16) = "`{topic}` has never had a q{id} by this instant: its queues are q0 to q{last}", "`{topic}` 到此时为止从未有过 q{id}：队列是 q0 至 q{last}";
-        only_queue_ever(topic: &str, id: u16) = "`{topic}` has never had a q{id} by this instant: its only queue is q0", "`{topic}` 到此时为止从未有过 q{id}：队列只有 q0";
-        there_is_none(kind: &str) = "There is no {kind}: declare one", "没有{kind}：请声明一个";
-        which_one(count: usize, kind: &str, form: &str) = "There are {count} of them: say which {kind} is meant (`{form}`)", "共有 {count} 个：请写明是哪一个{kind}（`{form}`）";
-        twice(word: &str, line: u32) = "`{word}` stands in line {line} already: keep one of the two", "`{word}` 已出现在第 {line} 行：请只保留一处";
-        nothing_above(word: &str) = "`{word}` has no text above it that it could belong to: put it right below that text", "`{word}` 上方没有它所属的文本：请紧接在那段文本之下写";
-        answer_count(expected: usize, found: usize) = "The question has {expected} ‹answer|answers›, its translation has {found}: give both as many", "问题有 {expected} 个答案，译文有 {found} 个：两者的数目应相同";
-        does_not_apply(word: &str, event: &str) = "`{word}` cannot be said of `{event}`: leave it out", "`{event}` 不能带 `{word}`：请删去";
-        too_early(name: &str, from: &str) = "`{name}` does not exist before {from}: use it then or later", "`{name}` 在 {from} 之前还不存在：请在那时或之后使用";
-        never_or_range(name: &str, most: i64) = "`{name}` is `never`, or a value from 0 to {most}", "`{name}` 应为 `never`，或 0 到 {most} 之间的值";
-        range(name: &str, least: i64, most: i64) = "`{name}` is a value from {least} to {most}", "`{name}` 应为 {least} 到 {most} 之间的值";
-        after_the_run(until: &str) = "This never happens: the run ends at {until}. Take an earlier instant, or let it go on (`run until TIME`)", "这一行永远不会发生：运行在 {until} 结束。请改为更早的时刻，或延长运行（`run until TIME`）";
-        control_character(code: &str) = "A control character ({code}) cannot stand in a scenario: remove it", "场景中不能有控制字符（{code}）：请删除";
-        too_many_lines(lines: usize, most: usize) = "The text has {lines} ‹line|lines›, a scenario has {most} at most: `p1 sends 10000 messages` is a load in one line", "文本有 {lines} 行，场景最多 {most} 行：一行 `p1 sends 10000 messages` 即可发送大量消息";
-        line_too_long(bytes: usize, most: usize) = "The line has {bytes} ‹byte|bytes›, {most} ‹is|are› the most: split it", "这一行有 {bytes} 字节，最多 {most} 字节：请拆成多行";
-        missing_translation(word: &str, language: &str) = "This `{word}` has no text in {language}: add a line `{language}` below it", "此 `{word}` 缺少 {language} 文本：请在其下加一行 `{language}`";
-        did_you_mean(what: &str, fix: &str) = "{what}. Did you mean `{fix}`?", "{what}。是否想写 `{fix}`？";
+        unknown_name(kind: &str, name: &str) = "Unknown {kind} `{name}`", "未找到{kind} `{name}`";
+        unknown_name_new(kind: &str, name: &str) = "Unknown {kind} `{name}`: declare it, or use an existing name", "未找到{kind} `{name}`：请先声明，或改用已声明的名称";
+        unknown_name_other(kind: &str, name: &str, other: &str) = "`{name}` is a {other}, not a {kind}", "`{name}` 是{other}，不是{kind}";
+        verb_first(verb: &str) = "`{verb}` is not a declared name and cannot start a statement: put the subject first, as in `c1 crashes` or `p1 sends A1`", "`{verb}` 不是已声明的名称，不能作为语句开头：请先写对象名称，例如 `c1 crashes` 或 `p1 sends A1`";
+        verb_first_mended(verb: &str) = "A statement cannot start with `{verb}`: put the subject first", "语句不能以 `{verb}` 开头：请先写对象名称";
+        name_always_there(name: &str) = "`{name}` is a reserved name: choose a different name", "`{name}` 是保留名称：请使用其他名称";
+        name_taken(name: &str, line: u32) = "`{name}` is already declared on line {line}: choose a different name", "`{name}` 已在第 {line} 行声明：请使用其他名称";
+        never_sent(label: &str) = "{label} is never sent: add a statement that sends it, or refer to another message", "场景中未发送 {label}：请添加发送该消息的语句，或改用其他消息";
+        no_such_queue(topic: &str, id: u16, last: u16) = "`{topic}` has no q{id}: its queues are q0 to q{last}", "`{topic}` 中不存在 q{id}：队列范围为 q0 至 q{last}";
+        only_queue(topic: &str, id: u16) = "`{topic}` has no q{id}: its only queue is q0", "`{topic}` 中不存在 q{id}：该主题只有队列 q0";
+        queue_never_was(topic: &str, id: u16, last: u16) = "`{topic}` has no q{id} at or before this time: its queues are q0 to q{last}", "截至该时刻，`{topic}` 中从未创建过 q{id}：队列范围为 q0 至 q{last}";
+        only_queue_ever(topic: &str, id: u16) = "`{topic}` has no q{id} at or before this time: its only queue is q0", "截至该时刻，`{topic}` 中从未创建过 q{id}：该主题只有队列 q0";
+        there_is_none(kind: &str) = "No {kind} is declared: declare one first", "尚未声明{kind}：请先声明";
+        which_one(count: usize, kind: &str, form: &str) = "Ambiguous {kind} ({count} declared): specify one, as in `{form}`", "存在 {count} 个{kind}：请指定其中一个，例如 `{form}`";
+        twice(word: &str, line: u32) = "`{word}` already appears on line {line}: remove one of them", "`{word}` 已出现在第 {line} 行：请只保留一处";
+        nothing_above(word: &str) = "`{word}` has no preceding text to attach to: move it directly below the text it belongs to", "`{word}` 前面没有对应的文本：请将其移到对应文本的下一行";
+        answer_count(expected: usize, found: usize) = "The question has {expected} ‹answer|answers› but its translation has {found}: use the same number in both", "问题有 {expected} 个选项，译文有 {found} 个：两者数量必须一致";
+        does_not_apply(word: &str, event: &str) = "`{word}` does not apply to `{event}`: remove it", "`{word}` 不适用于 `{event}`：请删除";
+        too_early(name: &str, from: &str) = "`{name}` does not exist until {from}: move this statement to that time or later", "`{name}` 在 {from} 之前不存在：请将此语句移到该时刻或之后";
+        never_or_range(name: &str, most: i64) = "`{name}` must be `never` or between 0 and {most}", "`{name}` 应为 `never`，或 0 到 {most} 之间的值";
+        range(name: &str, least: i64, most: i64) = "`{name}` must be between {least} and {most}", "`{name}` 应为 {least} 到 {most} 之间的值";
+        after_the_run(until: &str) = "This statement is never executed: the run ends at {until}. Use an earlier time, or extend the run (`run until TIME`)", "此语句不会执行：运行在 {until} 结束。请改为更早的时刻，或延长运行时间（`run until TIME`）";
+        control_character(code: &str) = "Control character {code} is not allowed in a scenario: remove it", "场景中不允许使用控制字符（{code}）：请删除";
+        too_many_lines(lines: usize, most: usize) = "The scenario has {lines} ‹line|lines›; the limit is {most}. To send many messages, use one line such as `p1 sends 10000 messages`", "场景源码有 {lines} 行，超过 {most} 行的上限：如需发送大量消息，可用一行 `p1 sends 10000 messages` 代替";
+        line_too_long(bytes: usize, most: usize) = "The line is {bytes} ‹byte|bytes› long; the limit is {most}. Split it into several lines", "此行有 {bytes} 字节，超过 {most} 字节的上限：请拆分为多行";
+        missing_translation(word: &str, language: &str) = "This `{word}` has no {language} translation: add a `{language}` line below it", "此 `{word}` 缺少 {language} 译文：请在下方添加一行 `{language}`";
+        did_you_mean(what: &str, fix: &str) = "{what}. Did you mean `{fix}`?", "{what}。是否应为 `{fix}`？";
         full_stop(what: &str) = "{what}.", "{what}。";
         value(meaning: &str, example: &str) = "{meaning} ({example})", "{meaning}（{example}）";
         word(word: &str) = "`{word}`", "`{word}`";
-        more(shown: &str, more: usize) = "{shown} or {more} other things", "{shown}，或另外 {more} 种";
+        more(shown: &str, more: usize) = "{shown} or {more} other options", "{shown} 等（另有 {more} 种）";
         last_of(before: &str, last: &str) = "{before} or {last}", "{before}或{last}";
     }
 }
@@ -227,36 +227,36 @@ mod tests {
     /// Test cases: an invalid line to append to [`PRELUDE`] (or a whole scenario), its code, and
     /// its message in both languages.
     const CASES: &[(&str, &str, &str, &str)] = &[
-        ("at 3s billing max-reconsume-tries 3", "expected", "`max-reconsume-tries` cannot stand here (`billing` is a consumer group): expected ", "此处不能是 `max-reconsume-tries`（`billing` 是消费组），应为"),
-        ("at 5s disk 101% full", "expected", "`101%` cannot stand here: expected a percentage, 0% to 100% (92%).", "此处不能是 `101%`，应为百分比，0% 至 100%（92%）。"),
-        ("consumer c2 in billing 2000 threads", "expected", "`2000` cannot stand here: expected a number of threads, 1 to 1000 (20).", "此处不能是 `2000`，应为线程数，1 至 1000（20）。"),
-        ("topic t FIFO 0 queues", "expected", "`0` cannot stand here: expected a number of queues, 1 to 1024 (4)", "此处不能是 `0`，应为队列数，1 至 1024（4）"),
-        ("at 3s p1 sends", "unfinished", "The line ends too early (`p1` is a producer): expected ", "这一行没有写完（`p1` 是生产者），应为"),
-        ("series \"B", "unclosed-quote", "This quote is never closed: put a `\"` at its end.", "引号没有闭合：请在末尾补上 `\"`。"),
-        ("at 3s c11 crashes", "unknown-name", "No consumer is called `c11`. Did you mean `c1`?", "没有名为 `c11` 的消费者。是否想写 `c1`？"),
-        ("at 3s billing crashes", "unknown-name", "No consumer is called `billing`; that is a consumer group.", "没有名为 `billing` 的消费者，那是消费组。"),
-        ("consumer c2 in warehouse", "unknown-name", "No consumer group is called `warehouse`: declare it, or take a name that is declared.", "没有名为 `warehouse` 的消费组：请先声明，或改用已声明的名称。"),
-        ("consumer p1 in billing", "name-taken", "`p1` is already declared in line 3: take another name.", "`p1` 已在第 3 行声明：请换一个名称。"),
-        ("producer broker", "name-taken", "`broker` is the name of something that is always there: take another name.", "`broker` 是始终存在的对象的名称：请换一个。"),
-        ("expect A3 handled", "never-sent", "No line sends A3: name a message that is sent, or send it.", "没有任何一行发送 A3：请写已发送的消息，或加一行发送它。"),
-        ("expect A1 stored in q2", "no-such-queue", "`orders` has no q2: its queues are q0 to q1.", "`orders` 没有 q2：它的队列是 q0 至 q1。"),
-        ("topic more\nexpect A1 stored in more q7", "no-such-queue", "`more` has no q7: its queues are q0 to q3.", "`more` 没有 q7：它的队列是 q0 至 q3。"),
-        ("at 3s reset billing in q9 to offset 0", "queue-never-was", "`orders` has never had a q9 by this instant: its queues are q0 to q1.", "`orders` 到此时为止从未有过 q9：队列是 q0 至 q1。"),
-        ("topic more\nexpect q0 locked", "which-one", "There are 2 of them: say which topic is meant (`TOPIC q0`).", "共有 2 个：请写明是哪一个主题（`TOPIC q0`）。"),
-        ("at 3s reset billing to offset 0", "offset-of-no-queue", "An offset is the offset of one queue: say of which, as in `reset GROUP in q0 to offset 5`. Did you mean `billing in q0`?", "位点属于某一个队列：请写明是哪一个，例如 `reset GROUP in q0 to offset 5`。是否想写 `billing in q0`？"),
-        ("seed 1\nseed 2", "twice", "`seed` stands in line 6 already: keep one of the two.", "`seed` 已出现在第 6 行：请只保留一处。"),
-        ("note x", "nothing-above", "`note` has no text above it that it could belong to: put it right below that text.", "`note` 上方没有它所属的文本：请紧接在那段文本之下写。"),
-        ("ask 1s What next  A | B", "bad-question", "A question ends in a question mark", "问题以问号结尾"),
-        ("ask 1s What next?  A * | B\nzh 然后？  甲 * | 乙 | 丙", "answer-count", "The question has 2 answers, its translation has 3: give both as many.", "问题有 2 个答案，译文有 3 个：两者的数目应相同。"),
-        ("expect A1 stored by c1", "does-not-apply", "`by CONSUMER` cannot be said of `stored`: leave it out.", "`stored` 不能带 `by CONSUMER`：请删去。"),
-        ("goal Do it.", "goal-without-when", "A goal ends in `when` and a condition, as in `when A1 handled`.", "目标以 `when` 加条件结尾，例如 `when A1 handled`。"),
-        ("at 5s producer p2\nat 2s p2 sends B1", "too-early", "`p2` does not exist before 5s: use it then or later.", "`p2` 在 5s 之前还不存在：请在那时或之后使用。"),
-        ("set pullBatchSize 0", "out-of-range", "`pullBatchSize` is a value from 1 to 1024.", "`pullBatchSize` 应为 1 到 1024 之间的值。"),
-        ("set rebalanceLater 9223372036854775807", "out-of-range", "`rebalanceLater` is `never`, or a value from 0 to 86400000000.", "`rebalanceLater` 应为 `never`，或 0 到 86400000000 之间的值。"),
-        ("at 3s kill c1", "verb-first", "No sentence begins with `kill`, and nothing has that name: begin with whom it is about, as in `c1 crashes` or `p1 sends A1`.", "没有以 `kill` 开头的句子，也没有对象叫这个名称：请以所指对象开头，例如 `c1 crashes` 或 `p1 sends A1`。"),
-        ("at 3s stop c1", "verb-first", "No sentence begins with `stop`: whom it is about comes first. Did you mean `c1 stops`?", "没有以 `stop` 开头的句子：所指对象写在前面。是否想写 `c1 stops`？"),
-        ("run until 2s\nat 3s p1 sends B1", "after-the-run", "This never happens: the run ends at 2s. Take an earlier instant, or let it go on (`run until TIME`).", "这一行永远不会发生：运行在 2s 结束。请改为更早的时刻，或延长运行（`run until TIME`）。"),
-        ("title a\u{1b}b", "control-character", "A control character (U+001B) cannot stand in a scenario: remove it.", "场景中不能有控制字符（U+001B）：请删除。"),
+        ("at 3s billing max-reconsume-tries 3", "expected", "Unexpected `max-reconsume-tries` (`billing` is a consumer group): expected ", "此处不能使用 `max-reconsume-tries`（`billing` 是消费组），应为"),
+        ("at 5s disk 101% full", "expected", "Unexpected `101%`: expected a percentage from 0% to 100% (92%).", "此处不能使用 `101%`，应为 0% 至 100% 的百分比（92%）。"),
+        ("consumer c2 in billing 2000 threads", "expected", "Unexpected `2000`: expected a thread count from 1 to 1000 (20).", "此处不能使用 `2000`，应为 1 至 1000 的线程数（20）。"),
+        ("topic t FIFO 0 queues", "expected", "Unexpected `0`: expected a queue count from 1 to 1024 (4)", "此处不能使用 `0`，应为 1 至 1024 的队列数（4）"),
+        ("at 3s p1 sends", "unfinished", "Unexpected end of line (`p1` is a producer): expected ", "语句不完整（`p1` 是生产者），应为"),
+        ("series \"B", "unclosed-quote", "Unterminated string: add the closing `\"`.", "引号未闭合：请在末尾补上 `\"`。"),
+        ("at 3s c11 crashes", "unknown-name", "Unknown consumer `c11`. Did you mean `c1`?", "未找到消费者 `c11`。是否应为 `c1`？"),
+        ("at 3s billing crashes", "unknown-name", "`billing` is a consumer group, not a consumer.", "`billing` 是消费组，不是消费者。"),
+        ("consumer c2 in warehouse", "unknown-name", "Unknown consumer group `warehouse`: declare it, or use an existing name.", "未找到消费组 `warehouse`：请先声明，或改用已声明的名称。"),
+        ("consumer p1 in billing", "name-taken", "`p1` is already declared on line 3: choose a different name.", "`p1` 已在第 3 行声明：请使用其他名称。"),
+        ("producer broker", "name-taken", "`broker` is a reserved name: choose a different name.", "`broker` 是保留名称：请使用其他名称。"),
+        ("expect A3 handled", "never-sent", "A3 is never sent: add a statement that sends it, or refer to another message.", "场景中未发送 A3：请添加发送该消息的语句，或改用其他消息。"),
+        ("expect A1 stored in q2", "no-such-queue", "`orders` has no q2: its queues are q0 to q1.", "`orders` 中不存在 q2：队列范围为 q0 至 q1。"),
+        ("topic more\nexpect A1 stored in more q7", "no-such-queue", "`more` has no q7: its queues are q0 to q3.", "`more` 中不存在 q7：队列范围为 q0 至 q3。"),
+        ("at 3s reset billing in q9 to offset 0", "queue-never-was", "`orders` has no q9 at or before this time: its queues are q0 to q1.", "截至该时刻，`orders` 中从未创建过 q9：队列范围为 q0 至 q1。"),
+        ("topic more\nexpect q0 locked", "which-one", "Ambiguous topic (2 declared): specify one, as in `TOPIC q0`.", "存在 2 个主题：请指定其中一个，例如 `TOPIC q0`。"),
+        ("at 3s reset billing to offset 0", "offset-of-no-queue", "Resetting to an offset requires a queue: specify one, as in `reset GROUP in q0 to offset 5`. Did you mean `billing in q0`?", "按位点重置时必须指定队列，例如 `reset GROUP in q0 to offset 5`。是否应为 `billing in q0`？"),
+        ("seed 1\nseed 2", "twice", "`seed` already appears on line 6: remove one of them.", "`seed` 已出现在第 6 行：请只保留一处。"),
+        ("note x", "nothing-above", "`note` has no preceding text to attach to: move it directly below the text it belongs to.", "`note` 前面没有对应的文本：请将其移到对应文本的下一行。"),
+        ("ask 1s What next  A | B", "bad-question", "A question must end with a question mark", "问题必须以问号结尾"),
+        ("ask 1s What next?  A * | B\nzh 然后？  甲 * | 乙 | 丙", "answer-count", "The question has 2 answers but its translation has 3: use the same number in both.", "问题有 2 个选项，译文有 3 个：两者数量必须一致。"),
+        ("expect A1 stored by c1", "does-not-apply", "`by CONSUMER` does not apply to `stored`: remove it.", "`by CONSUMER` 不适用于 `stored`：请删除。"),
+        ("goal Do it.", "goal-without-when", "A goal must end with `when` and a condition, as in `when A1 handled`.", "目标必须以 `when` 和条件结尾，例如 `when A1 handled`。"),
+        ("at 5s producer p2\nat 2s p2 sends B1", "too-early", "`p2` does not exist until 5s: move this statement to that time or later.", "`p2` 在 5s 之前不存在：请将此语句移到该时刻或之后。"),
+        ("set pullBatchSize 0", "out-of-range", "`pullBatchSize` must be between 1 and 1024.", "`pullBatchSize` 应为 1 到 1024 之间的值。"),
+        ("set rebalanceLater 9223372036854775807", "out-of-range", "`rebalanceLater` must be `never` or between 0 and 86400000000.", "`rebalanceLater` 应为 `never`，或 0 到 86400000000 之间的值。"),
+        ("at 3s kill c1", "verb-first", "`kill` is not a declared name and cannot start a statement: put the subject first, as in `c1 crashes` or `p1 sends A1`.", "`kill` 不是已声明的名称，不能作为语句开头：请先写对象名称，例如 `c1 crashes` 或 `p1 sends A1`。"),
+        ("at 3s stop c1", "verb-first", "A statement cannot start with `stop`: put the subject first. Did you mean `c1 stops`?", "语句不能以 `stop` 开头：请先写对象名称。是否应为 `c1 stops`？"),
+        ("run until 2s\nat 3s p1 sends B1", "after-the-run", "This statement is never executed: the run ends at 2s. Use an earlier time, or extend the run (`run until TIME`).", "此语句不会执行：运行在 2s 结束。请改为更早的时刻，或延长运行时间（`run until TIME`）。"),
+        ("title a\u{1b}b", "control-character", "Control character U+001B is not allowed in a scenario: remove it.", "场景中不允许使用控制字符（U+001B）：请删除。"),
     ];
 
     fn problems() -> Vec<(String, Diagnostic, &'static str, &'static str)> {
@@ -271,24 +271,24 @@ mod tests {
         all.push((
             "lines".into(),
             lines,
-            "The text has 20001 lines, a scenario has 20000 at most: ",
-            "文本有 20001 行，场景最多 20000 行：",
+            "The scenario has 20001 lines; the limit is 20000. ",
+            "场景源码有 20001 行，超过 20000 行的上限：",
         ));
         let long = sized(&format!("topic t\nexpect {}A1 stored\n", "not ".repeat(5_000)));
-        all.push(("length".into(), long, "The line has 20016 bytes, ", "这一行有 20016 字节，"));
+        all.push(("length".into(), long, "The line is 20016 bytes long; ", "此行有 20016 字节，"));
         let none = load("producer p1\nat 1s p1 sends A1\n").expect_err("no topic").remove(0);
         all.push((
             "none".into(),
             none,
-            "There is no topic: declare one.",
-            "没有主题：请声明一个。",
+            "No topic is declared: declare one first.",
+            "尚未声明主题：请先声明。",
         ));
         let missing = missing_translations(&parse("about B\n").scenario).remove(0);
         all.push((
             "missing".into(),
             missing,
-            "This `about` has no text in zh: add a line `zh` below it.",
-            "此 `about` 缺少 zh 文本：请在其下加一行 `zh`。",
+            "This `about` has no zh translation: add a `zh` line below it.",
+            "此 `about` 缺少 zh 译文：请在下方添加一行 `zh`。",
         ));
         all
     }
@@ -362,7 +362,7 @@ mod tests {
         let DiagnosticKind::Expected { expected, .. } = &many.kind else { panic!("{many:?}") };
         let more = expected.len() - LISTED_MAX;
         let said = Locale::ALL.map(|locale| sentence(locale, &many));
-        assert!(said[0].contains(&format!(" or {more} other things")), "{}", said[0]);
-        assert!(said[1].contains(&format!("，或另外 {more} 种")), "{}", said[1]);
+        assert!(said[0].contains(&format!(" or {more} other options")), "{}", said[0]);
+        assert!(said[1].contains(&format!(" 等（另有 {more} 种）")), "{}", said[1]);
     }
 }

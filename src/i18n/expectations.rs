@@ -13,24 +13,24 @@ crate::catalogue! {
     /// Messages about expectations and guarantee violations.
     JudgedText;
     plain {
-        did_not = "It did not happen.", "它没有发生。";
-        never = "It never happened. The last of it:", "它从未发生。与之有关的最后记录：";
-        once = "It happened once.", "它发生了一次。";
-        one_message = "It happened to one message.", "发生在一条消息上。";
-        nobody = "Nobody held it.", "无人持有。";
-        grouped = "It has a message group.", "它带有消息组。";
-        ungrouped = "It has no message group.", "它没有消息组。";
-        not_broken = "Nothing was broken.", "没有违例。";
+        did_not = "The event did not occur.", "该事件未发生。";
+        never = "The event never occurred. Last related events:", "该事件从未发生。最近的相关事件：";
+        once = "The event occurred once.", "该事件发生了 1 次。";
+        one_message = "The event occurred for 1 message.", "有 1 条消息发生了该事件。";
+        nobody = "The queue had no owner.", "该队列没有持有者。";
+        grouped = "The message has a message group.", "该消息设置了消息组。";
+        ungrouped = "The message has no message group.", "该消息未设置消息组。";
+        not_broken = "No ordering violation occurred.", "未出现乱序。";
     }
     with {
-        times(count: u32) = "It happened {count} ‹time|times›.", "它发生了 {count} 次。";
-        messages(count: u32) = "It happened to {count} ‹message|messages›.", "发生在 {count} 条消息上。";
-        sequence(labels: &str) = "The order was {labels}.", "实际顺序为 {labels}。";
-        sequence_more(labels: &str, more: usize) = "The order was {labels} and {more} more.", "实际顺序为 {labels}，另有 {more} 条。";
-        owners(names: &str) = "It was held by {names}.", "由 {names} 持有。";
-        offset(value: &str) = "It was {value}.", "实际为 {value}。";
-        order_broken(later: &str, earlier: &str, group: &str) = "{later} was handled before {earlier} in {group}.", "在 {group} 中，{later} 先于 {earlier} 被处理。";
-        two_owners(first: &str, second: &str, queue: &str) = "{first} and {second} handled {queue} at once.", "{first} 与 {second} 同时处理 {queue}。";
+        times(count: u32) = "The event occurred {count} ‹time|times›.", "该事件发生了 {count} 次。";
+        messages(count: u32) = "The event occurred for {count} ‹message|messages›.", "有 {count} 条消息发生了该事件。";
+        sequence(labels: &str) = "The actual order was {labels}.", "实际顺序为 {labels}。";
+        sequence_more(labels: &str, more: usize) = "The actual order was {labels} and {more} more.", "实际顺序为 {labels}，另有 {more} 条。";
+        owners(names: &str) = "The queue was owned by {names}.", "该队列由 {names} 持有。";
+        offset(value: &str) = "The actual value was {value}.", "实际值为 {value}。";
+        order_broken(later: &str, earlier: &str, group: &str) = "Consumer group {group} processed {later} before {earlier}.", "消费组 {group} 中，{later} 先于 {earlier} 被处理。";
+        two_owners(first: &str, second: &str, queue: &str) = "{first} and {second} consumed {queue} at the same time.", "{first} 与 {second} 同时消费 {queue}。";
     }
 }
 

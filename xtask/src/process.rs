@@ -128,7 +128,7 @@ impl Process {
             Ok(status) => return Err(Error(format!("`{line}` failed ({status})"))),
             Err(error) => error,
         };
-        Err(Error(format!("`{line}` cannot be started: {error}")))
+        Err(Error(format!("failed to start `{line}`: {error}")))
     }
 
     /// Runs the process with its output in the log file `name`, printing periodic progress.
@@ -169,7 +169,7 @@ impl Process {
 
     fn spawn(&mut self) -> Result<Child> {
         let line = self.command_line();
-        self.command.spawn().map_err(|error| Error(format!("`{line}` cannot be started: {error}")))
+        self.command.spawn().map_err(|error| Error(format!("failed to start `{line}`: {error}")))
     }
 }
 

@@ -48,7 +48,7 @@ fn check_port_is_free(port: u16) -> Result {
              `cargo xtask serve --port {}`",
             port.checked_add(1).unwrap_or(DEFAULT_PORT)
         ))),
-        Err(error) => Err(Error(format!("port {port} cannot be used: {error}"))),
+        Err(error) => Err(Error(format!("cannot listen on port {port}: {error}"))),
     }
 }
 

@@ -50,7 +50,7 @@ fn handle_connection(mut stream: TcpStream, dir: &Path) -> io::Result<()> {
     let (method, target) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
     let response = match method {
         "GET" | "HEAD" => file_response(target, dir),
-        _ => Response::text("405 Method Not Allowed", "only GET and HEAD\n"),
+        _ => Response::text("405 Method Not Allowed", "only GET and HEAD are supported\n"),
     };
     write!(
         stream,

@@ -8,32 +8,32 @@ crate::catalogue! {
     /// Names of the packet types that can be dropped.
     PacketText;
     plain {
-        any = "of any kind", "任意类型";
-        send = "send", "发送";
-        send_answer = "answer to a send", "发送的应答";
-        pull = "pull", "拉取";
-        pull_answer = "answer to a pull", "拉取的应答";
-        lock = "lock request", "加锁";
-        lock_answer = "answer to a lock request", "加锁的应答";
-        unlock = "unlock", "解锁";
-        offsets = "offset update", "位点提交";
-        query = "query", "查询";
-        query_answer = "answer to a query", "查询的应答";
-        send_back = "send-back", "退回消息";
-        send_back_answer = "answer to a send-back", "退回消息的应答";
+        any = "any type", "任意类型";
+        send = "send request", "发送请求";
+        send_answer = "send response", "发送响应";
+        pull = "pull request", "拉取请求";
+        pull_answer = "pull response", "拉取响应";
+        lock = "lock request", "加锁请求";
+        lock_answer = "lock response", "加锁响应";
+        unlock = "unlock request", "解锁请求";
+        offsets = "offset commit", "位点提交";
+        query = "query request", "查询请求";
+        query_answer = "query response", "查询响应";
+        send_back = "send-back request", "消息发回请求";
+        send_back_answer = "send-back response", "消息发回响应";
         heartbeat = "heartbeat", "心跳";
-        unregister = "farewell", "注销";
+        unregister = "unregister request", "注销请求";
         notification = "notification", "通知";
-        end_transaction = "end of a transaction", "结束事务";
-        check_transaction = "check of a transaction", "事务回查";
-        reset = "reset", "重置";
-        receive = "receive", "接收";
-        receive_answer = "answer to a receive", "接收的应答";
-        ack = "acknowledgement", "确认";
-        ack_answer = "answer to an acknowledgement", "确认的应答";
-        settings = "settings", "客户端配置";
-        settings_answer = "answer about settings", "客户端配置的应答";
-        other = "another kind", "其他";
+        end_transaction = "end-transaction request", "结束事务请求";
+        check_transaction = "transaction status check", "事务回查";
+        reset = "offset reset", "位点重置";
+        receive = "receive request", "接收请求";
+        receive_answer = "receive response", "接收响应";
+        ack = "ack request", "确认请求";
+        ack_answer = "ack response", "确认响应";
+        settings = "settings request", "配置同步请求";
+        settings_answer = "settings response", "配置同步响应";
+        other = "other", "其他";
     }
     with {}
 }

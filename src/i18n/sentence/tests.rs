@@ -133,10 +133,10 @@ fn sentences_contain_no_internal_names() {
     let chinese = sentences(SETTINGS, Locale::Zh).join("\n");
     for word in [
         "billing 暂停消费",
-        "重置到最新消息之后",
+        "重置到最大位点",
         "CONSUME_FROM_FIRST_OFFSET",
-        "（发送）",
-        "不耗时",
+        "（发送请求）",
+        "立即处理完成",
         "simple by hand",
     ] {
         assert!(chinese.contains(word), "{word}: {chinese}");
@@ -147,9 +147,9 @@ fn sentences_contain_no_internal_names() {
 fn rejections_include_a_remedy() {
     let english = sentences(SETTINGS, Locale::En).join("\n");
     for words in [
-        "c1 is no running SimpleConsumer that is called by hand",
-        "c1 runs already",
-        "c1 does not stand still",
+        "c1 is not a running, manually controlled SimpleConsumer",
+        "c1 is already running",
+        "c1 is not hung",
     ] {
         assert!(english.contains(words), "{words}: {english}");
     }

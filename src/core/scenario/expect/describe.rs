@@ -28,19 +28,19 @@ pub(crate) fn finding(
     let with_facts =
         |text: String| if finding.facts.is_empty() { text } else { format!("{text}: {}", facts()) };
     match &finding.instead {
-        Instead::Facts if finding.facts.is_empty() => "it did not".to_owned(),
+        Instead::Facts if finding.facts.is_empty() => "the event did not occur".to_owned(),
         Instead::Facts => facts(),
-        Instead::Never if finding.facts.is_empty() => "it never happened".to_owned(),
+        Instead::Never if finding.facts.is_empty() => "the event never occurred".to_owned(),
         Instead::Never => {
             let term = super::decide(condition, evidence).1;
             let (label, event) = missing(term, finding, evidence);
-            format!("{label} was never {event}; the last of it: {}", facts())
+            format!("{label} was never {event}; last related events: {}", facts())
         }
         Instead::Times(count) => {
-            with_facts(format!("it happened {count} {}", plural(*count, "time")))
+            with_facts(format!("the event occurred {count} {}", plural(*count, "time")))
         }
         Instead::Messages(count) => {
-            with_facts(format!("it happened to {count} {}", plural(*count, "message")))
+            with_facts(format!("the event occurred for {count} {}", plural(*count, "message")))
         }
         Instead::Sequence(labels) => {
             let shown =
@@ -48,8 +48,8 @@ pub(crate) fn finding(
             let more = labels.len().saturating_sub(SEQUENCE_MAX);
             let more = if more > 0 { format!(" and {more} more") } else { String::new() };
             match labels.is_empty() {
-                true => "it never happened".to_owned(),
-                false => with_facts(format!("the order was {shown}{more}")),
+                true => "the event never occurred".to_owned(),
+                false => with_facts(format!("the actual order was {shown}{more}")),
             }
         }
         Instead::Owners(owners) => {
@@ -57,17 +57,17 @@ pub(crate) fn finding(
             let held: Vec<&str> =
                 owners.iter().filter_map(|c| names.get(c.index())).map(String::as_str).collect();
             let held = if held.is_empty() { "nobody".to_owned() } else { held.join(" and ") };
-            with_facts(format!("{held} held it"))
+            with_facts(format!("the queue was owned by {held}"))
         }
-        Instead::Offset(value) => with_facts(format!("it was {value}")),
+        Instead::Offset(value) => with_facts(format!("the actual value was {value}")),
         Instead::Violations(list) => {
             let descriptions: Vec<String> =
                 list.iter().map(|index| violation(evidence, *index)).collect();
             descriptions.join("; ")
         }
-        Instead::MessageGroup(true) => with_facts("it has a message group".to_owned()),
-        Instead::MessageGroup(false) => with_facts("it has no message group".to_owned()),
-        Instead::NotBroken => "nothing was broken".to_owned(),
+        Instead::MessageGroup(true) => with_facts("the message has a message group".to_owned()),
+        Instead::MessageGroup(false) => with_facts("the message has no message group".to_owned()),
+        Instead::NotBroken => "no ordering violation occurred".to_owned(),
     }
 }
 
@@ -103,7 +103,7 @@ fn violation(evidence: &Evidence<'_>, index: usize) -> String {
     match violation.broken {
         ViolationKind::Order { earlier, later, .. } => {
             format!(
-                "at {at} {} was handled before {} in {group}",
+                "at {at} {} was processed before {} in {group}",
                 shared.label(later),
                 shared.label(earlier)
             )
@@ -114,7 +114,7 @@ fn violation(evidence: &Evidence<'_>, index: usize) -> String {
             };
             let topic = &shared.names.topics[queue.topic.index()].name;
             format!(
-                "at {at} {} and {} handled {topic} q{} at once",
+                "at {at} {} and {} consumed {topic} q{} at the same time",
                 name(first),
                 name(second),
                 queue.id

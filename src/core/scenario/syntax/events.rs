@@ -35,151 +35,151 @@ macro_rules! events {
 events! {
     /// Message events.
     MessageEvent in MESSAGE_EVENTS {
-        Built "built" "the application handed it to a producer's thread";
-        Requested "requested" "a send request left the producer for a queue";
-        SendRepeated "send-repeated" "an attempt to send it by gRPC failed, and another follows";
-        Sent "sent" "the producer got the broker's answer for it";
-        Refused "refused" "its send ended without success";
-        Prepared "prepared" "it was stored as a half message of a transaction";
-        TransactionCommitted "committed" "its transaction was committed";
-        RolledBack "rolled-back" "its transaction was rolled back";
-        Checked "checked" "the broker asked its producer about the transaction";
-        GivenUp "given-up" "the broker set its transaction aside after the last check";
-        Stored "stored" "the broker appended it to a queue of its topic, as sent, put back or committed";
-        Scheduled "scheduled" "the broker put it aside under a delay level";
-        PutBack "put-back" "it left its delay level";
-        Popped "popped" "the broker delivered it by POP; it is invisible from now on";
-        Received "received" "a gRPC consumer got it";
-        Delivered "delivered" "a listener call began for it";
-        Handled "handled" "a listener call ended with success";
-        Failed "failed" "a listener call ended without success";
-        Acknowledged "acknowledged" "the client counted it as consumed";
-        Acked "acked" "the broker took an acknowledgement of POP";
-        AckIgnored "ack-ignored" "an acknowledgement of POP changed nothing: it was delivered again since, its batch is not complete (5.0), the offset is behind it, or the disk is too full for a note of it";
-        AckRejected "ack-rejected" "the broker refused an acknowledgement of POP (MESSAGE_ILLEGAL or NO_MESSAGE)";
-        AckFailed "ack-failed" "a consumer's acknowledgement failed";
-        InvisibleChanged "invisible-changed" "the broker changed when it is visible again";
-        ChangeFailed "change-failed" "a consumer could not change its invisible duration";
-        HandleExpired "handle-expired" "the proxy refused a receipt handle that is worth nothing any more";
-        Renewed "renewed" "a proxy extended its invisible time";
-        RenewalEnded "renewal-ended" "a proxy stopped renewing it";
-        Revived "revived" "it was copied to the POP retry topic, because it was not acknowledged";
-        AttemptFailed "attempt-failed" "a gRPC push consumer's listener failed, and another attempt follows";
-        Forwarded "forwarded" "a gRPC push consumer asked for it to become a dead letter";
-        ForwardFailed "forward-failed" "that request failed";
-        DeadOnReceive "dead-on-receive" "the proxy made it a dead letter on receipt: its attempts were used up";
-        FilteredOnReceive "filtered-on-receive" "the proxy acknowledged it, because it does not match the filter";
-        Discarded "discarded" "a result came too late: its queue had been dropped, or its SimpleConsumer closed";
-        SentBack "sent-back" "it went back to the broker, to come again under a delay level";
-        SentNowhere "sent-nowhere" "it went back to a broker that stored it nowhere: its group has no retry queues";
-        SendBackFailed "send-back-failed" "sending it back to the broker did not work";
-        ConsumeTimedOut "consume-timed-out" "a concurrent listener held it for longer than consumeTimeout";
-        DeadLettered "dead-lettered" "the broker stored it as a dead letter";
-        Deleted "deleted" "retention deleted it";
-        Lost "lost" "a broker's machine died before it was on disk, or its timer wheel found no room for it";
+        Built "built" "the application submitted the message to a producer thread";
+        Requested "requested" "the producer issued a send request for a queue";
+        SendRepeated "send-repeated" "a gRPC send attempt failed and will be retried";
+        Sent "sent" "the producer received the broker's send response";
+        Refused "refused" "the send failed";
+        Prepared "prepared" "the message was stored as a transactional half message";
+        TransactionCommitted "committed" "the transaction was committed";
+        RolledBack "rolled-back" "the transaction was rolled back";
+        Checked "checked" "the broker checked the transaction status with the producer";
+        GivenUp "given-up" "the broker discarded the half message after the last status check";
+        Stored "stored" "the broker appended the message to a queue of its topic after a send, a delay or a commit";
+        Scheduled "scheduled" "the broker stored the message in a delay queue";
+        PutBack "put-back" "the message became due and left the delay queue";
+        Popped "popped" "the broker delivered the message by POP and made it invisible";
+        Received "received" "a gRPC consumer received the message";
+        Delivered "delivered" "the listener started processing the message";
+        Handled "handled" "the listener processed the message successfully";
+        Failed "failed" "the listener failed to process the message";
+        Acknowledged "acknowledged" "the client marked the message as consumed";
+        Acked "acked" "the broker accepted a POP ack";
+        AckIgnored "ack-ignored" "a POP ack had no effect: the message was redelivered in the meantime, its batch is incomplete (5.0), the offset is already past it, or the disk is too full to store the ack";
+        AckRejected "ack-rejected" "the broker rejected a POP ack (MESSAGE_ILLEGAL or NO_MESSAGE)";
+        AckFailed "ack-failed" "a consumer's ack request failed";
+        InvisibleChanged "invisible-changed" "the broker changed the message's invisible time";
+        ChangeFailed "change-failed" "a consumer failed to change the message's invisible time";
+        HandleExpired "handle-expired" "the proxy rejected an expired receipt handle";
+        Renewed "renewed" "a proxy extended the message's invisible time";
+        RenewalEnded "renewal-ended" "a proxy stopped extending the message's invisible time";
+        Revived "revived" "the message was not acknowledged and was copied to the POP retry topic";
+        AttemptFailed "attempt-failed" "a gRPC push consumer's listener failed and the message will be retried";
+        Forwarded "forwarded" "a gRPC push consumer asked the proxy to move the message to the dead-letter queue";
+        ForwardFailed "forward-failed" "the request to move the message to the dead-letter queue failed";
+        DeadOnReceive "dead-on-receive" "the proxy moved the message to the dead-letter queue during a receive: retry limit reached";
+        FilteredOnReceive "filtered-on-receive" "the proxy acknowledged the message because it does not match the filter";
+        Discarded "discarded" "the consume result was discarded: the queue had been dropped or the SimpleConsumer closed";
+        SentBack "sent-back" "the message was sent back to the broker for a delayed retry";
+        SentNowhere "sent-nowhere" "the message was sent back but not stored: the consumer group has no retry queues";
+        SendBackFailed "send-back-failed" "the message could not be sent back to the broker";
+        ConsumeTimedOut "consume-timed-out" "a concurrent listener exceeded consumeTimeout while processing the message";
+        DeadLettered "dead-lettered" "the broker stored the message in the dead-letter queue";
+        Deleted "deleted" "the message was deleted by the retention policy";
+        Lost "lost" "the broker's host failed before the message was flushed, or the timer wheel discarded it because the disk was full";
     }
 }
 
 events! {
     /// Queue events.
     QueueEvent in QUEUE_EVENTS {
-        Locked "locked" "the broker granted its lock to a new owner";
-        Renewed "renewed" "the broker renewed its owner's lock";
-        LockRefused "lock-refused" "the broker refused its lock";
-        Released "released" "its owner gave the lock back";
-        LockMissing "lock-missing" "a client found that it does not hold the lock";
-        RelockScheduled "relock-scheduled" "a client will ask for the lock again";
-        Added "added" "a client began to work on it";
-        Dropped "dropped" "a client stopped working on it";
-        ReleasePostponed "release-postponed" "a client could not give it away: its listener was running";
-        Removed "removed" "a client forgot it";
-        Pulled "pulled" "a pull brought messages";
-        PullHeld "pull-held" "a pull found nothing and is held by the broker";
-        PullPostponed "pull-postponed" "a client did not pull because of its own limits";
-        PullRefused "pull-refused" "the broker refused a pull";
-        Corrected "corrected" "the broker refused the offset of a pull";
-        Filtered "filtered" "a read passed over messages that the subscription does not want";
-        Blocked "blocked" "a POP skipped it because of an unfinished message at this offset";
-        OffsetChosen "offset-chosen" "a new POP group begins to read it at this offset";
-        Suspended "suspended" "a failed ordered message suspended it";
-        Yielded "yielded" "a consume task gave its thread back after maxTimeConsumeContinuously";
-        Committed "committed" "the broker recorded a consumer offset";
-        Reset "reset" "a reset of a consumer offset was set";
-        ResetConsumed "reset-consumed" "a read took a pending reset up";
+        Locked "locked" "the broker granted the queue lock to a new owner";
+        Renewed "renewed" "the broker renewed the owner's lock";
+        LockRefused "lock-refused" "the broker rejected a lock request";
+        Released "released" "the owner released the lock";
+        LockMissing "lock-missing" "a client detected that it does not hold the lock";
+        RelockScheduled "relock-scheduled" "a client scheduled another lock attempt";
+        Added "added" "a client started consuming the queue";
+        Dropped "dropped" "a client stopped consuming the queue";
+        ReleasePostponed "release-postponed" "a client could not release the queue because its listener was still running";
+        Removed "removed" "a client removed its ProcessQueue for the queue";
+        Pulled "pulled" "a pull request returned messages";
+        PullHeld "pull-held" "the broker is holding a pull request that found no messages";
+        PullPostponed "pull-postponed" "a client postponed a pull, for example because of flow control";
+        PullRefused "pull-refused" "the broker rejected a pull request";
+        Corrected "corrected" "the broker rejected the offset of a pull request";
+        Filtered "filtered" "messages that do not match the subscription were skipped";
+        Blocked "blocked" "a POP request skipped the queue because the message at this offset is unacknowledged";
+        OffsetChosen "offset-chosen" "a new POP consumer group started consuming the queue at this offset";
+        Suspended "suspended" "the queue was suspended because an ordered message failed";
+        Yielded "yielded" "a consume task yielded its thread after maxTimeConsumeContinuously";
+        Committed "committed" "the broker updated a consumer offset";
+        Reset "reset" "a consumer offset reset was issued";
+        ResetConsumed "reset-consumed" "a pending offset reset took effect on a pull or POP";
         UpdateIgnored "update-ignored" "an offset update was ignored because a reset is pending";
-        MinRaised "min-raised" "its min offset rose to this offset";
+        MinRaised "min-raised" "the queue's minimum offset advanced to this offset";
     }
 }
 
 events! {
     /// Consumer events.
     ClientEvent in CLIENT_EVENTS {
-        Started "started" "its process started";
-        Stopped "stopped" "its process ended or stood still";
-        Resumed "resumed" "its process went on after standing still";
-        Joined "joined" "the broker took it into its group";
-        Left "left" "the broker removed it from its group";
-        Notified "notified" "it learnt that its group changed";
-        Rebalanced "rebalanced" "a rebalance round began";
-        Balanced "balanced" "a rebalance round ended with every queue as it should be";
-        Registered "registered" "a proxy registered it";
-        Unregistered "dropped" "a proxy dropped it";
-        ReceivedNothing "received-nothing" "a receive brought nothing, or failed with a code";
-        SubscriptionReplaced "subscription-replaced" "its heartbeat changed the group's subscription at the broker";
-        ResetReceived "reset-received" "it cleared queues for a legacy reset";
+        Started "started" "the consumer process started";
+        Stopped "stopped" "the consumer process exited or hung";
+        Resumed "resumed" "the consumer process resumed after hanging";
+        Joined "joined" "the broker added the consumer to its consumer group";
+        Left "left" "the broker removed the consumer from its consumer group";
+        Notified "notified" "the consumer was notified of a consumer group change";
+        Rebalanced "rebalanced" "a rebalance started";
+        Balanced "balanced" "a rebalance finished with all assigned queues acquired";
+        Registered "registered" "a proxy registered the consumer";
+        Unregistered "dropped" "a proxy unregistered the consumer";
+        ReceivedNothing "received-nothing" "a receive request returned no messages or an error code";
+        SubscriptionReplaced "subscription-replaced" "the consumer's heartbeat changed the consumer group's subscription on the broker";
+        ResetReceived "reset-received" "the consumer cleared its cached messages for a legacy offset reset";
     }
 }
 
 events! {
     /// Events of any node: broker, proxy, producer or consumer.
     PartyEvent in PARTY_EVENTS {
-        Started "started" "a broker came up";
+        Started "started" "a broker started";
         Stopped "stopped" "a broker went down";
-        Registered "registered" "a broker entered the routes";
-        Unregistered "unregistered" "a broker left the routes";
-        TimedOut "timed-out" "a request of its got no answer in time";
-        Disconnected "disconnected" "its connection to a broker closed while both were up: after a request that got no answer in time, say";
-        PacketLost "packet-lost" "a message that it sent was lost";
-        RouteChanged "route-changed" "it read a route that differs from the one it knew";
-        ClockJumped "clock-jumped" "its wall clock was set";
-        SegmentDeleted "segment-deleted" "retention deleted a broker's oldest commit-log segment";
-        CacheStale "cache-stale" "a proxy used an entry of its cache that is due for reload";
+        Registered "registered" "a broker was added to the topic routes";
+        Unregistered "unregistered" "a broker was removed from the topic routes";
+        TimedOut "timed-out" "a request from the node timed out";
+        Disconnected "disconnected" "the node's connection to a broker closed while both were running, for example after a request timeout";
+        PacketLost "packet-lost" "a network packet sent by the node was dropped";
+        RouteChanged "route-changed" "the node fetched a changed topic route";
+        ClockJumped "clock-jumped" "the node's system clock was changed";
+        SegmentDeleted "segment-deleted" "the retention policy deleted a broker's oldest CommitLog file";
+        CacheStale "cache-stale" "a proxy used a stale cache entry";
     }
 }
 
 events! {
     /// Reasons for a failed send. A condition may give a response code instead.
     Reason in REASONS {
-        SelectorThrew "selector-threw" "the selector returned an index outside the queue list";
-        TimedOut "timed-out" "no answer within sendMsgTimeout";
-        IllegalQueueId "illegal-queue-id" "the broker refused the queue id";
+        SelectorThrew "selector-threw" "the queue selector returned an out-of-range index";
+        TimedOut "timed-out" "no response within sendMsgTimeout";
+        IllegalQueueId "illegal-queue-id" "the broker rejected the queue ID";
         NoWritableQueue "no-writable-queue" "the topic has no writable queue";
-        TimerIllegal "timer-illegal" "the delivery time is too far ahead (13)";
-        BrokerUnknown "broker-unknown" "an order conf names a broker whose address no route has";
-        ConnectionFailed "connection-failed" "the broker or proxy could not be reached";
-        DiskFull "disk-full" "the broker's disk is full (14)";
-        GroupWithDelay "group-with-delay" "the message builder refuses a message group together with a delivery time or a transaction";
-        TypeConflict "type-conflict" "the topic does not take messages of this type (40014 by gRPC, 13 on the proxy's remoting port)";
-        Proxy "proxy-code" "the proxy refused with a code of the gRPC protocol";
+        TimerIllegal "timer-illegal" "the delivery time is too far in the future (code 13)";
+        BrokerUnknown "broker-unknown" "orderTopicConf lists a broker that is not in any route";
+        ConnectionFailed "connection-failed" "the broker or proxy was unreachable";
+        DiskFull "disk-full" "the broker's disk is full (code 14)";
+        GroupWithDelay "group-with-delay" "the message builder does not allow a message group on a scheduled or transactional message";
+        TypeConflict "type-conflict" "the topic does not accept this message type (code 40014 over gRPC, 13 on the proxy's remoting port)";
+        Proxy "proxy-code" "the proxy rejected the request with a gRPC status code";
     }
 }
 
 events! {
     /// Reasons for a rejected statement. A condition may give a broker response code instead.
     RefusalKind in REFUSALS {
-        Unknown "unknown" "nothing has this name";
-        Exists "exists" "the name is taken";
-        OutOfRange "out-of-range" "a number is outside its range";
-        WrongState "wrong-state" "it is not in a state that allows it";
-        BadDelayTable "bad-delay-table" "the broker cannot read the delay levels";
+        Unknown "unknown" "the name does not exist";
+        Exists "exists" "the name is already in use";
+        OutOfRange "out-of-range" "a number is out of range";
+        WrongState "wrong-state" "the operation is not allowed in the node's current state";
+        BadDelayTable "bad-delay-table" "the broker cannot parse the delay levels";
         NoTopic "no-topic" "the producer has no topic to send to";
-        Broker "broker-error" "the broker answered with an error";
-        SkippedByTool "skipped-by-tool" "the admin tool does not do this";
-        NobodyToPause "nobody-to-pause" "no 4.x consumer of the group runs, and gRPC clients cannot be paused";
-        NotInThisVersion "not-in-this-version" "the modelled release does not have it";
-        BadOrderConf "bad-order-conf" "the order conf cannot be read";
-        NotHeld "not-held" "the consumer does not hold this message";
-        LimitReached "limit-reached" "a bound of the model was reached";
+        Broker "broker-error" "the broker returned an error";
+        SkippedByTool "skipped-by-tool" "the admin tool skips this operation";
+        NobodyToPause "nobody-to-pause" "the consumer group has no running 4.x consumer, and gRPC clients cannot be paused";
+        NotInThisVersion "not-in-this-version" "the modelled RocketMQ version does not support the feature";
+        BadOrderConf "bad-order-conf" "orderTopicConf cannot be parsed";
+        NotHeld "not-held" "the consumer has no receipt handle for the message";
+        LimitReached "limit-reached" "a simulation limit was reached";
     }
 }
 

@@ -14,7 +14,7 @@ pub fn reference() -> String {
         text += &format!("\n## {}\n\n", section.title);
         let options = section.forms.iter().all(|f| matches!(f.make, super::grammar::Make::Part));
         if options {
-            text += &format!("Forms call these options `{}`. ", section.name);
+            text += &format!("The syntax tables refer to these options as `{}`. ", section.name);
         }
         if !section.intro.is_empty() {
             text += section.intro;
@@ -22,7 +22,7 @@ pub fn reference() -> String {
         if options || !section.intro.is_empty() {
             text = format!("{}\n\n", text.trim_end());
         }
-        text += "| form | meaning | default | example |\n|---|---|---|---|\n";
+        text += "| Syntax | Description | Default | Example |\n|---|---|---|---|\n";
         for form in section.forms {
             let row = [
                 code(&shown(form.form)),
@@ -36,7 +36,7 @@ pub fn reference() -> String {
             text += SHOW;
         }
     }
-    text += "\n## Values\n\n| value | meaning | example |\n|---|---|---|\n";
+    text += "\n## Values\n\n| Value | Description | Example |\n|---|---|---|\n";
     for row in
         SLOTS.iter().filter(|row| row.words().is_empty() || matches!(row.kind, "model" | "code"))
     {
@@ -47,30 +47,30 @@ pub fn reference() -> String {
             code(row.example)
         );
     }
-    text += &events("<event>: what happens to messages", MESSAGE_EVENTS);
-    text += &events("<queue-event>: what happens to queues", QUEUE_EVENTS);
-    text += &events("<consumer-event>: what happens to consumers", CLIENT_EVENTS);
-    text += &events("<party-event>: what happens to any party", PARTY_EVENTS);
-    text += &events("<reason>: why sends are refused", REASONS);
-    text += &events("<refusal>: why statements are refused", REFUSALS);
+    text += &events("<event>: message events", MESSAGE_EVENTS);
+    text += &events("<queue-event>: queue events", QUEUE_EVENTS);
+    text += &events("<consumer-event>: consumer events", CLIENT_EVENTS);
+    text += &events("<party-event>: node events", PARTY_EVENTS);
+    text += &events("<reason>: send failure reasons", REASONS);
+    text += &events("<refusal>: statement rejection reasons", REFUSALS);
     text += &keywords();
     text
 }
 
 const INTRO: &str = "# The scenario language
 
-A scenario is a text file (`*.scn`): what the page plays, what a link carries, what the command line checks, what a lesson is and what a test is. One line is one fact; blank lines and comments (`#`) may stand anywhere. This page is made from the tables that the parser follows (`lockstep reference`), so it is always current.
+A scenario is a text file (`*.scn`). The web page, shared links, the command line, lessons and tests all use this format. Each line holds one statement; blank lines and comments (`#`) are allowed anywhere. This page is generated from the parser's grammar tables (`lockstep reference`).
 
-How to read a form: words stand for themselves, `<...>` is a value, `[...]` may be left out, `[...]*` may be repeated, `(a | b)` is a choice, `{...}` is any selection of the options listed under that name, in any order, with or without commas, `{...}+` at least one of them. Names of options are those of RocketMQ; every default is RocketMQ's.
+Syntax notation: plain words are keywords, `<...>` is a value, `[...]` is optional, `[...]*` may be repeated, `(a | b)` is a choice, `{...}` is any combination of the options listed under that name, in any order, with or without commas, and `{...}+` requires at least one of them. Option names and defaults follow RocketMQ.
 ";
 
 /// Reference of the `show` line, which has its own parser.
 const SHOW: &str = r#"
 ### The focus of a step
 
-A `show` line below a `beat` or an `ask` declares what it is about and which view it opens, as in `show group billing, message A2, why`. The parts may come in any order, each at most once. Without a declared subject, the page infers one from the English text. A step opens at most one view; a question opens none, because its options are in the Lesson tab.
+A `show` line below a `beat` or an `ask` declares the subject of the step and the view it opens, as in `show group billing, message A2, why`. The parts may come in any order, each at most once. Without a declared subject, the page infers one from the English text. A step opens at most one view; a question opens none, because its options are in the Lesson tab.
 
-| part | effect |
+| Part | Effect |
 |---|---|
 | `group <group>` | The diagram shows this consumer group. |
 | `topic <topic>` | The diagram shows this topic. |
@@ -79,7 +79,7 @@ A `show` line below a `beat` or an `ask` declares what it is about and which vie
 | `message <label>` | Shows a group that consumes this message and scrolls to it. |
 | `why`, `inspect` | Selects the message, or else the queue, or else the consumer, and opens the Why or Inspect tab. |
 | `log ["<text>"]` | Opens the Log tab, filtered by the text. Names work in both languages. |
-| `client-log ["<text>"]` | The same with only the lines that the clients log. |
+| `client-log ["<text>"]` | Like `log`, but shows only client log lines. |
 | `charts`, `order-strips`, `routing` | Opens that view of the Charts tab. |
 "#;
 
@@ -93,8 +93,10 @@ fn code(text: &str) -> String {
 }
 
 fn events<T>(title: &str, rows: &[EventRow<T>]) -> String {
-    let mut text =
-        format!("\n## {}\n\n| word | meaning |\n|---|---|\n", cell(title).replace('<', "\\<"));
+    let mut text = format!(
+        "\n## {}\n\n| Keyword | Description |\n|---|---|\n",
+        cell(title).replace('<', "\\<")
+    );
     for row in rows {
         text += &format!("| {} | {} |\n", code(row.word), cell(row.meaning));
     }

@@ -12,28 +12,28 @@ use crate::syntax::captures::Captures;
 /// Actions that follow `at <time>`.
 pub(super) const ACTIONS: Section = Section {
     name: "actions",
-    title: "What can happen at an instant",
+    title: "Listener behaviour and configuration changes",
     intro: "",
     forms: &[
         form(
             "(every message | <labels>) (fails | throws | succeeds | returns (null | commit | rollback)) [always | once | twice | <count:first> times | on attempt <count:only>] {rule}",
-            "How listener calls for these messages end from now on; later rules win. fails: SUSPEND_CURRENT_QUEUE_A_MOMENT or RECONSUME_LATER. throws: an exception. A message's attempts are counted by the messages' own reconsume counts, which a rollback does not raise: with autocommit off, rollback once or twice comes back for ever.",
+            "Sets the listener result for these messages; later rules take precedence. `fails` returns SUSPEND_CURRENT_QUEUE_A_MOMENT or RECONSUME_LATER; `throws` throws an exception. Attempts are counted by the message's reconsume count, which a rollback does not increment: with autocommit off, a rule that rolls back once or twice applies indefinitely.",
             "always",
             "at 3s A2 fails always",
             Make::Action(handle),
         ),
         form(
             "(every message | <labels>) takes <duration:takes> [always | once | twice | <count:first> times | on attempt <count:only>] {where-rule}",
-            "How long listener calls for these messages take from now on.",
+            "Sets the listener's processing time for these messages.",
             "always",
             "at 3s A2 takes 2s once, at c1",
             Make::Action(handle),
         ),
-        form("<group> pauses", "suspend(): the 4.x consumers of the group that run stop pulling and rebalancing; gRPC consumers have no suspend(). A process that starts later is not paused.", "", "at 5s billing pauses", Make::Action(|c| Some(Action::Pause { group: c.name("group")? }))),
-        form("<group> resumes", "resume(): the 4.x consumers of the group rebalance and pull again.", "", "at 9s billing resumes", Make::Action(|c| Some(Action::Resume { name: c.name("group")? }))),
-        form("<group> {group}+", "Settings of a consumer group change.", "", "at 20s billing max-reconsume-times 3", Make::Action(|c| Some(Action::Settings { group: c.name("group")?, settings: settings(c) }))),
-        form("<topic> {queue-counts}+", "The topic's numbers of queues change.", "", "at 20s orders 8 write queues", Make::Action(|c| Some(Action::Queues { topic: c.name("topic")?, queues: queue_counts(c) }))),
-        form("set <constant> <value>", "A constant of the model changes.", "", "at 5s set pullBatchSize 1", Make::Action(|c| Some(Action::Set { constant: c.name("constant")?, value: c.spanned_number("value")? }))),
+        form("<group> pauses", "Calls suspend() on the consumer group's running 4.x consumers, which stop pulling and rebalancing. gRPC consumers have no suspend(), and consumers that start later are not paused.", "", "at 5s billing pauses", Make::Action(|c| Some(Action::Pause { group: c.name("group")? }))),
+        form("<group> resumes", "Calls resume() on the consumer group's 4.x consumers, which rebalance and resume pulling.", "", "at 9s billing resumes", Make::Action(|c| Some(Action::Resume { name: c.name("group")? }))),
+        form("<group> {group}+", "Changes the settings of a consumer group.", "", "at 20s billing max-reconsume-times 3", Make::Action(|c| Some(Action::Settings { group: c.name("group")?, settings: settings(c) }))),
+        form("<topic> {queue-counts}+", "Changes the topic's queue counts.", "", "at 20s orders 8 write queues", Make::Action(|c| Some(Action::Queues { topic: c.name("topic")?, queues: queue_counts(c) }))),
+        form("set <constant> <value>", "Changes a model constant.", "", "at 5s set pullBatchSize 1", Make::Action(|c| Some(Action::Set { constant: c.name("constant")?, value: c.spanned_number("value")? }))),
     ],
 };
 

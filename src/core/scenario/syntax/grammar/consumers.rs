@@ -15,56 +15,56 @@ use crate::syntax::span::Spanned;
 /// Consumer actions that follow `at <time>`.
 pub(super) const CONSUMERS: Section = Section {
     name: "consumers",
-    title: "What consumers do",
+    title: "Consumer actions",
     intro: "",
     forms: &[
         form(
             "<consumer> joins <group> [push | grpc push | simple [by hand | in a loop]] {consumer}",
-            "The same as `consumer c2 in billing`.",
-            "push; the group's number of threads",
+            "Equivalent to `consumer c2 in billing`.",
+            "push; the consumer group's thread count",
             "at 2s c2 joins billing",
             Make::Action(consumer),
         ),
         form(
             "<consumer> (stops | crashes | vanishes | hangs)",
-            "stops: shutdown(), with unlock, offsets and farewell. crashes: the process dies and its connection closes. vanishes: the machine is gone, nobody is told. hangs: the process stands still.",
+            "`stops`: calls shutdown(), which releases locks, commits offsets and unregisters. `crashes`: the process dies and its connection closes. `vanishes`: the host fails without closing the connection. `hangs`: the process freezes.",
             "",
             "at 25s c1 crashes",
             Make::Action(stop),
         ),
         form(
             "<consumer> starts [in <group> [push | grpc push | simple [by hand | in a loop]] {consumer}]",
-            "A consumer that has ended starts again, as a new process with a new client id.",
-            "as it was started before",
+            "Restarts a stopped consumer as a new process with a new client ID.",
+            "its previous configuration",
             "at 30s c1 starts",
             Make::Action(start),
         ),
-        form("<consumer> resumes", "A hanging consumer goes on.", "", "at 40s c1 resumes", Make::Action(|c| Some(Action::Resume { name: c.name("consumer")? }))),
+        form("<consumer> resumes", "Resumes a hung consumer.", "", "at 40s c1 resumes", Make::Action(|c| Some(Action::Resume { name: c.name("consumer")? }))),
         form(
             "<consumer> reads (nothing | <topic> [tagged <word:tag> [or <word:tag>]*] [and <topic> [tagged <word:tag> [or <word:tag>]*]]*)",
-            "From now on this consumer subscribes to something else than its group.",
+            "Changes this consumer's subscription independently of its consumer group.",
             "",
             "at 5s c1 reads orders tagged paid",
             Make::Action(|c| Some(Action::Subscribe { consumer: c.name("consumer")?, reads: reads(c)? })),
         ),
         form(
             "<consumer> handles only key <word:own-key> [others (succeed | fail | throw | return (null | commit | rollback))]",
-            "From now on its listener handles messages with this key only, and returns at once for all others.",
+            "Makes the listener process only messages with this key and return immediately for all others.",
             "others succeed",
             "at 5s c1 handles only key k1 others fail",
             Make::Action(|c| Some(Action::OwnKey { consumer: c.name("consumer")?, own: own_key(c)? })),
         ),
-        form("<consumer> receives {receive}", "A SimpleConsumer that is called by hand receives.", "", "at 3s c1 receives max-message-num 1", Make::Action(|c| Some(Action::Receive { consumer: c.name("consumer")?, options: receive(c) }))),
+        form("<consumer> receives {receive}", "Calls receive() on a manually controlled SimpleConsumer.", "", "at 3s c1 receives max-message-num 1", Make::Action(|c| Some(Action::Receive { consumer: c.name("consumer")?, options: receive(c) }))),
         form(
             "<consumer> acks (everything | <labels>)",
-            "It acknowledges messages that it holds; everything: in the order of receipt.",
+            "Acknowledges received messages. `everything` acknowledges all of them in the order received.",
             "",
             "at 4s c1 acks A1",
             Make::Action(|c| Some(Action::Ack { consumer: c.name("consumer")?, labels: c.labels("labels") })),
         ),
         form(
             "<consumer> changes invisible-duration of <label> to <duration:invisible>",
-            "changeInvisibleDuration: the message that it holds is visible again so long from now.",
+            "Calls changeInvisibleDuration(): the received message becomes visible again after this duration.",
             "",
             "at 4s c1 changes invisible-duration of A1 to 60s",
             Make::Action(|c| Some(Action::ChangeInvisible { consumer: c.name("consumer")?, label: c.label("label")?, invisible_ms: c.ms("invisible")? })),
@@ -74,28 +74,28 @@ pub(super) const CONSUMERS: Section = Section {
 
 pub(super) const CONSUMER: Section = Section {
     name: "consumer",
-    title: "Options of a consumer",
-    intro: "max-message-num, invisible-duration and await-duration belong to a SimpleConsumer in a loop.",
+    title: "Consumer options",
+    intro: "max-message-num, invisible-duration and await-duration apply only to a SimpleConsumer running in a loop.",
     forms: &[
         part(
             "<threads:threads-count> (threads | thread)",
-            "Consume threads; the loops of a SimpleConsumer, side by side.",
-            "the group's; 1 loop",
+            "The number of consume threads, or of parallel receive loops for a SimpleConsumer.",
+            "the consumer group's setting; 1 loop",
             "2 threads",
         ),
         MAX,
         INVISIBLE,
         AWAIT,
-        part("through <proxy>", "The proxy that a gRPC consumer speaks to.", "proxy", "through proxy"),
+        part("through <proxy>", "The proxy that a gRPC consumer connects to.", "proxy", "through proxy"),
         part(
             "reads (nothing | <topic> [tagged <word:tag> [or <word:tag>]*] [and <topic> [tagged <word:tag> [or <word:tag>]*]]*)",
-            "What it subscribes to.",
-            "what its group reads",
+            "The consumer's subscriptions.",
+            "the consumer group's subscriptions",
             "reads orders tagged paid or shipped",
         ),
         part(
             "handles only key <word:own-key> [others (succeed | fail | throw | return (null | commit | rollback))]",
-            "Its listener handles messages with this key only, and returns at once for all others.",
+            "The listener processes only messages with this key and returns immediately for all others.",
             "all keys; others succeed",
             "handles only key k1 others fail",
         ),
@@ -104,14 +104,14 @@ pub(super) const CONSUMER: Section = Section {
 
 pub(super) const RECEIVE: Section = Section {
     name: "receive",
-    title: "Options of a receive",
+    title: "Receive options",
     intro: "",
     forms: &[MAX, INVISIBLE, AWAIT],
 };
 
 const MAX: Form = part(
     "max-message-num <batch:max>",
-    "Messages that one receive asks for.",
+    "The maximum number of messages per receive request.",
     "16",
     "max-message-num 1",
 );
@@ -123,7 +123,7 @@ const INVISIBLE: Form = part(
 );
 const AWAIT: Form = part(
     "await-duration <duration:await>",
-    "How long a receive that finds nothing waits.",
+    "The long polling timeout of a receive request.",
     "30s",
     "await-duration 5s",
 );

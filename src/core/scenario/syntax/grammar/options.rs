@@ -21,7 +21,7 @@ pub(super) const fn part(
 
 pub(super) const QUEUE_COUNTS: Section = Section {
     name: "queue-counts",
-    title: "Numbers of queues",
+    title: "Queue counts",
     intro: "",
     forms: &[
         part(
@@ -32,14 +32,14 @@ pub(super) const QUEUE_COUNTS: Section = Section {
         ),
         part(
             "<queues:read-queues> read (queues | queue)",
-            "readQueueNums: queues that consumers are given.",
-            "as before",
+            "readQueueNums: the number of queues assigned to consumers.",
+            "unchanged",
             "4 read queues",
         ),
         part(
             "<queues:write-queues> write (queues | queue)",
-            "writeQueueNums: queues that producers choose from.",
-            "as before",
+            "writeQueueNums: the number of queues that producers can send to.",
+            "unchanged",
             "8 write queues",
         ),
     ],
@@ -47,71 +47,86 @@ pub(super) const QUEUE_COUNTS: Section = Section {
 
 pub(super) const GROUP: Section = Section {
     name: "group",
-    title: "Settings of a consumer group",
-    intro: "They may be changed during the run: `at 20s billing max-reconsume-times 3`.",
+    title: "Consumer group settings",
+    intro: "They can be changed during the run: `at 20s billing max-reconsume-times 3`.",
     forms: &[
-        part("handles in <durations>", "How long a listener call takes; a range is drawn from evenly.", "0", "handles in 300ms..500ms"),
-        part("max-reconsume-times <limit>", "maxReconsumeTimes: repeats after the first delivery, then the message becomes a dead letter. -1 is the listener's default.", "-1: no limit when orderly, 16 when concurrent", "max-reconsume-times 3"),
-        part("suspend (<duration:suspend> | default)", "suspendCurrentQueueTimeMillis: how long a failed ordered message suspends its queue, within 10ms to 30s.", "1s", "suspend 2s"),
-        part("batch <batch>", "consumeMessageBatchMaxSize: messages in one listener call.", "1", "batch 10"),
-        part("threads <threads>", "consumeThreadMax of consumers that start later.", "20", "threads 4"),
-        part("autocommit (on | off)", "autoCommit of the orderly context.", "on", "autocommit off"),
-        part("from (first | last | timestamp [<time:since>])", "consumeFromWhere: where a group without offsets begins. timestamp: at the first message stored at or after an instant.", "last; timestamp: half an hour before the consumer's start", "from first"),
-        part("await-termination (<duration:await> | default)", "awaitTerminationMillisWhenShutdown: how long a clean stop waits for running listeners.", "0", "await-termination 5s"),
-        part("consume-message-orderly (on | off)", "consumeMessageOrderly, an attribute of the group at the broker: POP and gRPC consumers get its messages in order.", "off; on for a group that is declared fifo", "consume-message-orderly on"),
-        part("retry-queue-nums <number:retry-queues>", "retryQueueNums: queues of the retry topic. With 0 the broker takes failed messages and stores them nowhere.", "1", "retry-queue-nums 0"),
-        part("retry-max-times <limit:retries>", "retryMaxTimes: repeats of gRPC consumers after the first delivery. -1 is the model's.", "-1", "retry-max-times 3"),
+        part("handles in <durations>", "The processing time of a listener call. A range is sampled uniformly.", "0", "handles in 300ms..500ms"),
+        part("max-reconsume-times <limit>", "maxReconsumeTimes: the number of retries before a message is moved to the dead-letter queue. -1 selects the default for the listener type.", "-1: no limit when orderly, 16 when concurrent", "max-reconsume-times 3"),
+        part("suspend (<duration:suspend> | default)", "suspendCurrentQueueTimeMillis: how long a failed ordered message suspends its queue (10ms to 30s).", "1s", "suspend 2s"),
+        part("batch <batch>", "consumeMessageBatchMaxSize: the maximum number of messages per listener call.", "1", "batch 10"),
+        part("threads <threads>", "consumeThreadMax for consumers started afterwards.", "20", "threads 4"),
+        part("autocommit (on | off)", "autoCommit of ConsumeOrderlyContext.", "on", "autocommit off"),
+        part("from (first | last | timestamp [<time:since>])", "consumeFromWhere: where a consumer group with no committed offset starts. `timestamp` starts at the first message stored at or after the given time.", "last; timestamp: 30 minutes before the consumer starts", "from first"),
+        part("await-termination (<duration:await> | default)", "awaitTerminationMillisWhenShutdown: how long a graceful shutdown waits for running listeners.", "0", "await-termination 5s"),
+        part("consume-message-orderly (on | off)", "consumeMessageOrderly, a consumer group setting on the broker: POP and gRPC consumers receive messages in order.", "off; on for a consumer group declared as fifo", "consume-message-orderly on"),
+        part("retry-queue-nums <number:retry-queues>", "retryQueueNums: the number of queues in the retry topic. With 0, the broker accepts and discards messages that are sent back.", "1", "retry-queue-nums 0"),
+        part("retry-max-times <limit:retries>", "retryMaxTimes: the maximum number of retries for gRPC consumers. -1 selects the model's default.", "-1", "retry-max-times 3"),
         part("retry-policy (customized <duration:wait> [<duration:wait>]* | exponential [initial <duration:initial-wait>] [max <duration:max-wait>] [multiplier <factor:multiplier>])", "groupRetryPolicy: how long gRPC consumers wait before the next attempt.", "customized 1s 5s 10s 30s 1m 2m ...; exponential: initial 5s, max 2h, multiplier 2", "retry-policy customized 1s 5s 10s"),
-        part("accelerator (on | off)", "The FIFO accelerator of gRPC push consumers that start later: message groups side by side.", "off", "accelerator on"),
+        part("accelerator (on | off)", "enableFifoConsumeAccelerator for gRPC push consumers started afterwards: different message groups are consumed in parallel.", "off", "accelerator on"),
     ],
 };
 
 pub(super) const PRODUCER: Section = Section {
     name: "producer",
-    title: "Options of a producer",
+    title: "Producer options",
     intro: "",
     forms: &[
-        part("to <topic>", "The topic it sends to.", "the only topic", "to orders"),
+        part("to <topic>", "The topic that the producer sends to.", "the only topic", "to orders"),
         part(
             "selects (by (message-group | hash | abs-hash | modulo | round-robin) | queue <queue-id>)",
-            "How it chooses the queue. message-group: the proxy's consistent hash of the message group (5.x). hash: SelectMessageQueueByHash (4.x). abs-hash: Math.abs(hash) % n, written by hand. modulo: id % n, the id being the number in the key. round-robin: no selector. queue: always this one.",
+            "How the queue is selected. `message-group`: the proxy's consistent hash of the message group (5.x). `hash`: SelectMessageQueueByHash (4.x). `abs-hash`: a custom selector using Math.abs(hash) % n. `modulo`: id % n, where id is the number in the key. `round-robin`: no selector. `queue`: a fixed queue.",
             "message-group",
             "selects by hash",
         ),
-        part("(sync | async)", "Whether a thread waits for each answer before it sends on.", "sync", "async"),
-        part("<senders> (threads | thread)", "Sending threads.", "1", "2 threads"),
-        part("through <proxy>", "The proxy that it speaks to; a producer that does not select by message-group then uses the proxy's remoting port.", "proxy; no proxy for a producer that does not select by message-group", "through proxy"),
+        part("(sync | async)", "Whether a thread waits for each response before sending the next message.", "sync", "async"),
+        part("<senders> (threads | thread)", "The number of sender threads.", "1", "2 threads"),
+        part("through <proxy>", "The proxy that the producer connects to. A producer that does not select by `message-group` uses the proxy's remoting port.", "proxy; no proxy for a producer that does not select by message-group", "through proxy"),
     ],
 };
 
 pub(super) const SDK: Section = Section {
     name: "sdk",
-    title: "Settings of a gRPC producer",
-    intro: "They hold for producers that select by message-group. They may be changed during the run.",
+    title: "gRPC producer settings",
+    intro: "They apply to producers that select by `message-group` and can be changed during the run.",
     forms: &[
-        part("sdk <sdk>", "Its SDK, which decides the endpoint that a message group's sends go to; the proxy chooses the queue.", "java", "sdk node"),
-        part("type-check (on | off)", "Whether the SDK checks message types itself when the proxy's settings tell it to.", "on", "type-check off"),
+        part("sdk <sdk>", "The client SDK, which determines the endpoint for each message group. The proxy selects the queue.", "java", "sdk node"),
+        part("type-check (on | off)", "Whether the SDK validates message types locally when the proxy's settings enable validation.", "on", "type-check off"),
     ],
 };
 
 pub(super) const RULE: Section = Section {
     name: "rule",
-    title: "Options of listener rules",
+    title: "Listener rule options",
     intro: "",
     forms: &[
-        part("takes <duration:takes>", "How long the call takes.", "the group's", "takes 2s"),
-        part("in <group>", "In this consumer group only.", "in all", "in billing"),
-        part("at <consumer>", "At this consumer only.", "at all", "at c1"),
+        part(
+            "takes <duration:takes>",
+            "The processing time of the listener call.",
+            "the consumer group's setting",
+            "takes 2s",
+        ),
+        part(
+            "in <group>",
+            "Applies only to this consumer group.",
+            "all consumer groups",
+            "in billing",
+        ),
+        part("at <consumer>", "Applies only to this consumer.", "all consumers", "at c1"),
     ],
 };
 
 pub(super) const WHERE_RULE: Section = Section {
     name: "where-rule",
-    title: "Places of listener rules",
+    title: "Listener rule scope",
     intro: "",
     forms: &[
-        part("in <group>", "In this consumer group only.", "in all", "in billing"),
-        part("at <consumer>", "At this consumer only.", "at all", "at c1"),
+        part(
+            "in <group>",
+            "Applies only to this consumer group.",
+            "all consumer groups",
+            "in billing",
+        ),
+        part("at <consumer>", "Applies only to this consumer.", "all consumers", "at c1"),
     ],
 };
 

@@ -16,28 +16,28 @@ pub(super) const SENDS: Section = Section {
     forms: &[
         form(
             "<producer> sends <labels> {pace send}",
-            "The application hands these messages to a producer's thread, in this order. A letter is a series, A1 A2 are its messages in the order in which they are meant to be handled.",
+            "Submits these messages to a producer thread in the given order. The letter names a series; A1, A2 and so on are its messages in their intended processing order.",
             "",
             "at 3s p1 sends A1 B1 A2 every 200ms",
             Make::Action(|c| Some(Action::Send { producer: c.name("producer")?, labels: c.labels("labels")?, options: send_options(c) })),
         ),
         form(
             "<producer> sends <labels> {message} [and <labels> {message}]* in one request {send}",
-            "Several messages in one request of the gRPC protocol. What is said behind `in one request` holds for all of them.",
+            "Sends several messages in one gRPC request. Options after `in one request` apply to all of them.",
             "",
             "at 3s p1 sends A1 A2 tag x and B1 tag y in one request",
             Make::Action(together),
         ),
         form(
             "<producer> sends <label> in a transaction that (commits | rolls back | stays open) {transaction send}",
-            "A half message, then the decision of its local transaction. It is readable when the transaction is committed. A classic producer runs the local transaction in the thread that sends, which goes on when it is decided. The client leaves a delay level out. With an arbitrary delay a message builder of the gRPC protocol refuses the message; by a classic producer such a transaction is refused from 5.0.0 on, and a 4.x broker does not know the delay.",
+            "Sends a half message and runs the local transaction. The message becomes visible when the transaction is committed. A 4.x producer runs the local transaction on the sending thread, which blocks until it finishes. The client ignores a delay level. An arbitrary delay is rejected by the gRPC message builder; from a 4.x producer, it is rejected by RocketMQ 5.0.0 and later and ignored by a 4.x broker.",
             "",
             "at 3s p1 sends A1 in a transaction that commits after 2s",
             Make::Action(transaction),
         ),
         form(
             "<producer> sends <messages:total> (messages | message) {load}",
-            "A load: messages that the producer makes itself, drawn from the seed.",
+            "Sends a load of messages generated from the random seed.",
             "",
             "at 1s p1 sends 10000 messages over 500 groups, 200 a second",
             Make::Action(load),
@@ -47,27 +47,27 @@ pub(super) const SENDS: Section = Section {
 
 pub(super) const PACE: Section = Section {
     name: "pace",
-    title: "Pace of sends",
+    title: "Send interval",
     intro: "",
     forms: &[part(
         "every <duration:every>",
-        "Distance between two of the messages.",
-        "all at once; a thread that waits for answers sends them one after the other",
+        "The interval between consecutive messages.",
+        "no interval; a synchronous thread sends them sequentially",
         "every 200ms",
     )],
 };
 
 pub(super) const MESSAGE: Section = Section {
     name: "message",
-    title: "Properties of messages in one request",
-    intro: "They hold for the messages before them.",
+    title: "Message properties in a batch request",
+    intro: "They apply to the preceding messages.",
     forms: &[TAG, KEY, DELAY_LEVEL, DELAY, TRAVEL, BODY],
 };
 
 pub(super) const SEND: Section = Section {
     name: "send",
-    title: "Options of sends",
-    intro: "They hold for all messages of the sentence.",
+    title: "Send options",
+    intro: "They apply to all messages in the statement.",
     forms: &[
         TAG,
         KEY,
@@ -75,30 +75,43 @@ pub(super) const SEND: Section = Section {
         DELAY,
         TRAVEL,
         BODY,
-        part("on thread <senders:thread>", "The producer's thread, from 1.", "1", "on thread 2"),
-        part("to <topic>", "The topic.", "the producer's", "to orders"),
+        part(
+            "on thread <senders:thread>",
+            "The producer thread, numbered from 1.",
+            "1",
+            "on thread 2",
+        ),
+        part("to <topic>", "The target topic.", "the producer's topic", "to orders"),
     ],
 };
 
-const TAG: super::Form = part("tag <word:tag>", "Tag.", "none", "tag paid");
-const KEY: super::Form =
-    part("key <word:key>", "Key (KEYS); {n} stands for the message's number.", "none", "key {n}");
+const TAG: super::Form = part("tag <word:tag>", "The message tag.", "none", "tag paid");
+const KEY: super::Form = part(
+    "key <word:key>",
+    "The message key (KEYS). {n} is replaced by the message number.",
+    "none",
+    "key {n}",
+);
 const DELAY_LEVEL: super::Form =
-    part("delay level <level>", "Delay level.", "none", "delay level 16");
+    part("delay level <level>", "The delay level.", "none", "delay level 16");
 const DELAY: super::Form = part(
     "delay <duration:delay>",
-    "An arbitrary delay (TIMER_DELAY_MS; a delivery time in the gRPC protocol). A 4.x broker has no timers and stores the message at once.",
+    "An arbitrary delay (TIMER_DELAY_MS; a delivery time in the gRPC protocol). A 4.x broker does not support it and stores the message without a delay.",
     "none",
     "delay 5s",
 );
-const TRAVEL: super::Form =
-    part("travel <duration:travel>", "Extra time on the way to the broker.", "0", "travel 80ms");
+const TRAVEL: super::Form = part(
+    "travel <duration:travel>",
+    "Additional network latency to the broker.",
+    "0",
+    "travel 80ms",
+);
 const BODY: super::Form =
-    part("body <count:body> [bytes]", "Size of the body in bytes.", "100", "body 2048 bytes");
+    part("body <count:body> [bytes]", "The message body size in bytes.", "100", "body 2048 bytes");
 
 pub(super) const TRANSACTION: Section = Section {
     name: "transaction",
-    title: "Options of transactions",
+    title: "Transaction options",
     intro: "",
     forms: &[
         part(
@@ -109,7 +122,7 @@ pub(super) const TRANSACTION: Section = Section {
         ),
         part(
             "checks answered (commit | rollback | unknown) [(commit | rollback | unknown)]*",
-            "The answers to the broker's checks, in order; the last one is repeated.",
+            "The responses to the broker's transaction status checks, in order. The last one is repeated.",
             "unknown",
             "checks answered unknown commit",
         ),
@@ -118,24 +131,24 @@ pub(super) const TRANSACTION: Section = Section {
 
 pub(super) const LOAD: Section = Section {
     name: "load",
-    title: "Options of loads",
+    title: "Load options",
     intro: "",
     forms: &[
         part(
             "over <groups> (groups | group)",
-            "Message groups that the messages are spread over: series of the load's own, A B and so on, without those that a send or a `series` of the text names.",
+            "The number of message groups to spread the messages over. The load uses its own series (A, B and so on), skipping names used by a send or `series` statement.",
             "without message-group",
             "over 500 groups",
         ),
-        part("without message-group", "No message group.", "this", "without message-group"),
-        part("<rate> a second", "Messages a second.", "100", "200 a second"),
+        part("without message-group", "Sends the messages without a message group.", "no message group", "without message-group"),
+        part("<rate> a second", "The send rate in messages per second.", "100", "200 a second"),
         part(
             "skew <decimal:skew>",
-            "Exponent of the uneven spread: the k-th group gets a share of k^-skew.",
-            "0: even",
+            "The skew exponent: the share of the k-th message group is proportional to k^-skew.",
+            "0 (uniform)",
             "skew 1.2",
         ),
-        part("to <topic>", "The topic.", "the producer's", "to orders"),
+        part("to <topic>", "The target topic.", "the producer's topic", "to orders"),
     ],
 };
 
