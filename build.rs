@@ -1,6 +1,7 @@
 //! Generates the lesson catalogue from the headers of the lesson files, so that the page can list
 //! lessons without fetching them and each title is defined only once.
 
+use std::collections::BTreeSet;
 use std::error::Error;
 use std::fmt::Write as _;
 use std::path::Path;
@@ -22,6 +23,16 @@ fn minutes(program: &Program) -> usize {
     (seconds + 30) / 60
 }
 
+/// Returns a lesson's keywords, one per line, and the names in its code and references.
+fn search_terms(text: &str, program: &Program) -> (String, String) {
+    let found = lockstep_scenario::annotations(&lockstep_scenario::parse(text).scenario);
+    let classes = program.framing.see.iter().filter(|see| !see.starts_with("https://"));
+    let names = classes.chain([&found.code]).flat_map(|text| text.split(|c: char| !c.is_alphanumeric()));
+    // Only camelCase and PascalCase names: other words of code would match too much.
+    let names: BTreeSet<&str> = names.filter(|name| name.chars().skip(1).any(char::is_uppercase)).collect();
+    (found.keywords.join("\n").to_lowercase(), Vec::from_iter(names).join(" ").to_lowercase())
+}
+
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed={LESSONS}");
     let mut files: Vec<_> =
@@ -30,6 +41,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     files.sort();
     let mut table = String::from("&[\n");
     let mut texts = String::from("&[\n");
+    let mut terms = String::from("&[\n");
     for path in &files {
         println!("cargo::rerun-if-changed={}", path.display());
         let text = fs::read_to_string(path)?;
@@ -50,6 +62,7 @@ fn main() -> Result<(), Box<dyn Error>> {
                     program.beats.len(),
                     minutes(&program),
                 )?;
+                writeln!(terms, "{:?},", search_terms(&text, &program))?;
             }
             // Build without the invalid lesson; a test reports the failing line.
             Err(_) => println!("cargo::warning={} cannot be read", path.display()),
@@ -59,6 +72,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let out = env::var("OUT_DIR")?;
     texts.push_str("]\n");
     fs::write(Path::new(&out).join("lessons.rs"), table)?;
+    fs::write(Path::new(&out).join("lesson_terms.rs"), terms + "]\n")?;
     // Full sources, for tests that run without a file system.
     fs::write(Path::new(&out).join("lesson_texts.rs"), texts)?;
     Ok(())

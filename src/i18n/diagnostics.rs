@@ -1,8 +1,9 @@
 //! Messages of scenario diagnostics: what was found, what was expected and how to fix it. The
 //! caller adds the position.
 
-use lockstep_scenario::{write_time, Diagnostic, DiagnosticKind, Expected, NameKind};
+use lockstep_scenario::{parse_label, write_time, Diagnostic, DiagnosticKind, Expected, NameKind};
 
+use super::input::InputText;
 use super::{slots, Locale};
 
 /// Maximum number of alternatives listed in a message; the editor's completion lists all.
@@ -71,7 +72,14 @@ crate::catalogue! {
 pub fn sentence(locale: Locale, problem: &Diagnostic) -> String {
     let text = ProblemText(locale);
     let fix = problem.fix.as_ref().map(|fix| fix.replacement.as_str());
-    let what = text.kind(&problem.kind, fix.is_some());
+    let what = match (&problem.kind, fix) {
+        (DiagnosticKind::Expected { found: Some(word), .. }, Some(fix))
+            if parse_label(fix).is_some() && word.replace('0', "") == fix.replace('0', "") =>
+        {
+            InputText(locale).leading_zero(word)
+        }
+        (kind, _) => text.kind(kind, fix.is_some()),
+    };
     match fix {
         Some(fix) => text.did_you_mean(&what, fix),
         None => text.full_stop(&what),

@@ -10,6 +10,7 @@ pub mod diagnostics;
 pub mod expectations;
 pub mod explain;
 pub mod glossary;
+pub mod input;
 pub mod keys;
 pub mod lifecycle;
 pub mod log;

@@ -112,6 +112,7 @@ mod tests {
             crate::explain::state::StateText,
             crate::expectations::JudgedText,
             crate::glossary::GlossaryText,
+            crate::input::InputText,
             crate::keys::KeysText,
             crate::lifecycle::LifecycleText,
             crate::log::Log,

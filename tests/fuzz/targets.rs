@@ -1,17 +1,23 @@
 //! Fuzz targets, called by the fuzzer (`fuzz/`) and by `tests/scenarios/fuzz.rs`. They panic on
 //! failure.
 
-use lockstep_scenario::{compile, completions, format, load, marks, parse};
+use lockstep_scenario::{annotations, compile, completions, decode, format, load, marks, parse, recognize, warnings};
 
 use super::commands::{drive, Bytes};
 
 /// Longest scenario text, in bytes.
 const LONGEST_TEXT: usize = 4_096;
 
-/// Checks a scenario text: nothing panics, printing the parsed text returns it unchanged, every
+/// Checks a scenario file, decoded and as it is: nothing panics, printing the parsed text returns it unchanged, every
 /// diagnostic has a valid span, and formatting is idempotent.
 pub fn scenario(data: &[u8]) {
-    let Ok(text) = std::str::from_utf8(&data[..data.len().min(LONGEST_TEXT)]) else { return };
+    let data = &data[..data.len().min(LONGEST_TEXT)];
+    let as_is = std::str::from_utf8(data).ok();
+    let decoded = decode(data).ok().filter(|decoded| Some(&**decoded) != as_is);
+    as_is.into_iter().chain(decoded.as_deref()).for_each(source);
+}
+
+fn source(text: &str) {
     let parsed = parse(text);
     assert_eq!(parsed.scenario.print(), text, "printing loses something");
     let _ = compile(&parsed.scenario);
@@ -19,6 +25,10 @@ pub fn scenario(data: &[u8]) {
         assert!(text.get(problem.span.start..problem.span.end).is_some(), "{problem:?}");
         let _ = (problem.code(), problem.to_string());
     }
+    for warning in warnings(text, None) {
+        assert!(text.get(warning.span.start..warning.span.end).is_some(), "{warning:?}");
+    }
+    let _ = (recognize(text), annotations(&parsed.scenario));
     let canonical = format(text);
     assert_eq!(format(&canonical), canonical, "the canonical form is not stable");
     let _ = (marks(text), completions(text, 1, 1));

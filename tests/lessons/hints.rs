@@ -1,7 +1,7 @@
 //! Following the last hint of each goal literally, in either language, reaches the goal.
 //!
-//! A hint may use these instructions: ``in the line `Z`, replace `a` by `b` `` (`Z` is the start of
-//! the line), ``replace the line `Z` by `b` ``, ``replace every `a` by `b` ``, ``add the line `b`
+//! A hint may use these instructions: ``in the line `Z`, replace `a` with `b` `` (`Z` is the start of
+//! the line), ``replace the line `Z` with `b` ``, ``replace every `a` with `b` ``, ``add the line `b`
 //! ``, ``delete the line `Z` ``, and ``in the line `Z`, delete `a` ``.
 
 use std::path::PathBuf;
@@ -44,7 +44,7 @@ fn part(before: &str, after: &str, last: Option<Part>) -> Option<Part> {
             Part::Old(Extent::Line)
         }
         () if ends("replace") || ends("把") => Part::Old(Extent::Piece),
-        () if ends("by") || ends("改成") => Part::New,
+        () if ends("with") || ends("改成") => Part::New,
         () if ["add the line", "add the lines", "加上一行", "加上两行"]
             .map(ends)
             .contains(&true) =>
@@ -215,10 +215,10 @@ fn ambiguous_hint_is_rejected() {
     let text = "topic orders FIFO 4 queues\nmodel 5.3\n";
     let follow = |hint: &str| followed(text, hint);
     assert!(follow("Write `model 4.9`.").unwrap_err().contains("what to do"));
-    assert!(follow("Replace `5.3` by `4.9`.").unwrap_err().contains("in which line"));
-    assert!(follow("In the line `group`, replace `a` by `b`.").unwrap_err().contains("0 lines"));
-    assert!(follow("In the line `model`, replace `5.1` by `4.9`.").is_err());
+    assert!(follow("Replace `5.3` with `4.9`.").unwrap_err().contains("in which line"));
+    assert!(follow("In the line `group`, replace `a` with `b`.").unwrap_err().contains("0 lines"));
+    assert!(follow("In the line `model`, replace `5.1` with `4.9`.").is_err());
     let done = "topic orders FIFO 4 queues\nmodel 4.9\n";
-    assert_eq!(follow("In the line `model`, replace `5.3` by `4.9`.").as_deref(), Ok(done));
+    assert_eq!(follow("In the line `model`, replace `5.3` with `4.9`.").as_deref(), Ok(done));
     assert_eq!(follow("在 `model` 这一行，把 `5.3` 改成 `4.9`。").as_deref(), Ok(done));
 }

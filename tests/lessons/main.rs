@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
 mod hints;
+mod practice;
 mod structure;
 #[path = "../support/mod.rs"]
 mod support;

@@ -7,6 +7,7 @@ mod fuzz;
 mod reference;
 mod regressions;
 mod reports;
+mod respelling;
 mod rng;
 #[path = "../support/mod.rs"]
 mod support;

@@ -1,13 +1,14 @@
-//! The lesson catalogue: order, numbering and search. Metadata comes from the lesson files.
+//! The lesson catalogue: order and numbering. Metadata comes from the lesson files.
 
 use std::sync::OnceLock;
 
-use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 
 use crate::i18n::picker::{Chapter, PickerText};
 use crate::i18n::Locale;
+use crate::state::lesson::released;
 use crate::state::lesson::scenario::Scenario;
+pub use crate::state::lesson::search::find;
 
 /// Metadata from the header of a lesson file.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -94,26 +95,6 @@ impl LessonPosition {
         format!("{} · {lesson} · {last}", self.chapter.name(locale))
     }
 
-    /// Whether every search word matches the lesson's text in either language, or a prefix of its
-    /// number (`5.1`, `05-1`, `5-1`, `5.`, or the chapter number `5`).
-    pub fn is_found(&self, locale: Locale, words: &str) -> bool {
-        let lesson = self.lesson;
-        let pairs = [lesson.title, lesson.question, lesson.about];
-        let texts = pairs.into_iter().flat_map(|(en, zh)| [en, zh]);
-        let text: Vec<&str> = texts.chain([lesson.id, self.chapter.name(locale)]).collect();
-        let text = text.join(" ").to_lowercase();
-        let words = words.to_lowercase();
-        words.split_whitespace().all(|word| self.is_number(word) || text.contains(word))
-    }
-
-    /// Whether a word is the lesson's number or its chapter prefix.
-    fn is_number(&self, word: &str) -> bool {
-        let mut parts = word.splitn(2, ['.', '-', '．', '。']);
-        let chapter = parts.next().and_then(|part| part.parse().ok());
-        chapter == Some(self.chapter_number)
-            && parts.next().is_none_or(|part| part.is_empty() || part.parse() == Ok(self.number))
-    }
-
     /// Formats the lesson number, as in `5.1`.
     pub fn number_text(&self) -> String {
         format!("{}.{}", self.chapter_number, self.number)
@@ -149,17 +130,10 @@ pub fn all() -> impl Iterator<Item = LessonPosition> {
     positions().iter().filter(|place| !place.lesson.is_repaired()).copied()
 }
 
-/// Returns the id of the lesson with the given English title.
+/// Returns the id of the lesson that has the given English title, or had it in a release.
 pub fn titled(title: &str) -> Option<&'static str> {
-    LESSONS.iter().find(|lesson| lesson.title.0 == title).map(|lesson| lesson.id)
-}
-
-/// Searches the lessons. Matches by number come first.
-pub fn find(locale: Locale, words: &str) -> Vec<LessonPosition> {
-    let mut found: Vec<LessonPosition> =
-        all().filter(|place| place.is_found(locale, words)).collect();
-    found.order_by_key(|place| !words.split_whitespace().any(|word| place.is_number(word)));
-    found
+    let current = || LESSONS.iter().find(|lesson| lesson.title.0 == title).map(|lesson| lesson.id);
+    released::titled(title).or_else(current)
 }
 
 /// Returns the lesson that follows a lesson or its repaired version; `None` after the last.
@@ -205,23 +179,6 @@ mod tests {
                 .unwrap_or_else(|| panic!("{} has no place", lesson.id));
             assert!(place.nth >= 1 && place.nth <= place.count, "{}", lesson.id);
         }
-    }
-
-    #[test]
-    fn a_lesson_is_found_by_its_number() {
-        let found = |words: &str| {
-            let positions = find(Locale::En, words);
-            positions.iter().map(LessonPosition::number_text).collect::<Vec<_>>()
-        };
-        for place in all() {
-            let (chapter, number) = (place.chapter_number, place.number);
-            for words in [place.number_text(), format!("{chapter:02}-{number}")] {
-                assert_eq!(found(&words).first(), Some(&place.number_text()), "{words}");
-            }
-        }
-        let fifth = |number: &&String| number.starts_with("5.");
-        assert!(found("5.").iter().take_while(fifth).count() > 4);
-        assert!(found("5.99").is_empty());
     }
 
     #[test]

@@ -11,4 +11,5 @@ pub mod progress;
 pub mod question;
 mod released;
 pub mod scenario;
+mod search;
 pub mod welcome;

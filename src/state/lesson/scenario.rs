@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{Diagnostic, Focus, Lang, Program, Quote};
+use lockstep_scenario::{Annotations, Diagnostic, Focus, Lang, Program, Quote};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::session::Session;
@@ -34,6 +34,7 @@ pub struct Scenario {
     from_link: bool,
     /// The `show` declarations of its steps and questions.
     focuses: Vec<Focus>,
+    annotations: Annotations,
 }
 
 /// The original of an edited lesson.
@@ -68,6 +69,7 @@ impl Scenario {
     /// Returns all diagnostics, in line order.
     pub fn read(id: &str, text: &str) -> Result<Self, Vec<Diagnostic>> {
         let program = lockstep_scenario::load(text)?;
+        let tree = lockstep_scenario::parse(&lockstep_scenario::normalize(text)).scenario;
         Ok(Self {
             id: id.into(),
             text: text.into(),
@@ -75,8 +77,14 @@ impl Scenario {
             changed: None,
             previous_lesson: None,
             from_link: false,
-            focuses: lockstep_scenario::focuses(&lockstep_scenario::parse(text).scenario),
+            focuses: lockstep_scenario::focuses(&tree),
+            annotations: lockstep_scenario::annotations(&tree),
         })
+    }
+
+    /// Returns the advice and code that apply the lesson.
+    pub fn annotations(&self) -> &Annotations {
+        &self.annotations
     }
 
     /// Returns the declared focus of the question `ask` or, if there is no question, of the step
@@ -186,9 +194,9 @@ impl Scenario {
 }
 
 /// Keywords of narrative lines, which do not affect the run.
-const NARRATIVE_KEYWORDS: [&str; 15] = [
+const NARRATIVE_KEYWORDS: [&str; 18] = [
     "title", "zh", "about", "question", "source", "watch", "beat", "note", "ask", "goal", "hint",
-    "twist", "repaired", "see", "show",
+    "twist", "repaired", "see", "show", "practice", "code", "keywords",
 ];
 
 /// Whether a source line is narrative, as opposed to a command or an expectation.

@@ -1,10 +1,10 @@
 //! Diagnostic card of the editor: position, message, suggestion and quick-fix button.
 
-use lockstep_scenario::Diagnostic;
+use lockstep_scenario::{Diagnostic, InputError};
 use yew::prelude::*;
 
 use crate::i18n::panel::EditorText;
-use crate::i18n::{diagnostics, Locale};
+use crate::i18n::{diagnostics, input, Locale};
 use crate::ui::icon::{sized, Icon};
 
 /// Callbacks for the card's buttons. The argument is the index of the diagnostic.
@@ -17,11 +17,12 @@ pub struct DiagnosticCallbacks {
     pub next: Callback<()>,
 }
 
-/// Renders the diagnostic at `index`; `line` is its source line.
+/// Renders the diagnostic at `index`; `line` is its source line. `foreign` replaces its message.
 pub fn problem_card(
     problems: &[Diagnostic],
     index: usize,
     line: &str,
+    foreign: Option<InputError>,
     locale: Locale,
     callbacks: &DiagnosticCallbacks,
 ) -> Html {
@@ -30,7 +31,7 @@ pub fn problem_card(
     let texts = EditorText(locale);
     let Some(problem) = problems.get(index) else { return Html::default() };
     let span = problem.span;
-    let fix = problem.fix.clone().map(|fix| {
+    let fix = problem.fix.clone().filter(|_| foreign.is_none()).map(|fix| {
         let text = fix.replacement.trim().to_owned();
         let text = if fix.span.width == 0 { texts.add_fix(&text) } else { texts.use_fix(&text) };
         let onclick = Callback::from(move |_: MouseEvent| onfix.emit(index));
@@ -43,6 +44,10 @@ pub fn problem_card(
         " ".repeat(span.column.saturating_sub(1) as usize),
         "^".repeat(span.width.max(1) as usize),
     );
+    let message = match foreign {
+        Some(error) => input::error(locale, error),
+        None => diagnostics::sentence(locale, problem),
+    };
     html! {
         <section class="problem" role="alert" data-testid="problem">
             <p key="place" class="problem-place">
@@ -51,7 +56,7 @@ pub fn problem_card(
                 <span class="small muted" hidden={problems.len() < 2}>{ texts.of(index + 1, problems.len()) }</span>
             </p>
             <pre key="excerpt" class="problem-excerpt" aria-hidden="true">{ format!("{line}\n{caret}") }</pre>
-            <p key="text" class="problem-text">{ with_code(&diagnostics::sentence(locale, problem)) }</p>
+            <p key="text" class="problem-text">{ with_code(&message) }</p>
             <div key="foot" class="problem-foot">
                 { fix }
                 <button class="button quiet small" hidden={problems.len() < 2} onclick={next}>

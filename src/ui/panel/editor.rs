@@ -1,6 +1,7 @@
 //! Scenario editor: a transparent textarea over syntax-highlighted source, checked 150 ms after the
 //! last keystroke. Errors never stop the run; the last valid source keeps running.
 
+use super::warnings::warning_list;
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
@@ -68,6 +69,7 @@ pub fn Editor(props: &Props) -> Html {
     let picker = use_node_ref();
     let checked = use_state(|| None::<Checked>);
     let index = use_state(|| 0_usize);
+    let rejected = use_state(|| None);
     let field = use_node_ref();
     let timeout = use_mut_ref(|| None::<Timeout>);
     {
@@ -83,10 +85,11 @@ pub fn Editor(props: &Props) -> Html {
         });
     }
     let set = {
-        let (draft, running) = (draft.clone(), running.clone());
+        let (draft, running, rejected) = (draft.clone(), running.clone(), rejected.clone());
         let of = offered.clone().unwrap_or_else(|| running.clone());
         Callback::from(move |text: String| {
             let text: Rc<str> = text.into();
+            rejected.set(None);
             drafts::keep(&of, Some(&*text).filter(|text| **text != *of));
             draft.set((text != running).then_some(Draft { text }));
         })
@@ -157,6 +160,14 @@ pub fn Editor(props: &Props) -> Html {
             }
         })
     };
+    let onwarningfix = {
+        let (set, text, is_current) = (set.clone(), text.clone(), known.is_some());
+        Callback::from(move |fix| {
+            if let Some(fixed) = apply_fix(&text, &fix).filter(|_| is_current) {
+                set.emit(fixed);
+            }
+        })
+    };
     let online = {
         let (goto, text) = (goto.clone(), text.clone());
         Callback::from(move |line: u32| {
@@ -179,6 +190,7 @@ pub fn Editor(props: &Props) -> Html {
         readable,
         changed: draft.is_some(),
         before: *before,
+        rejected: &rejected,
     };
     // For an unedited lesson, a reached goal is reported only in the Lesson tab.
     let own = scenario.changed.is_some() || draft.is_some() || *running != scenario.text;
@@ -188,9 +200,10 @@ pub fn Editor(props: &Props) -> Html {
         <div key="bar" class="editor-bar">{ bar(&edited, texts, &picker, &set, &run, on) }</div>
         <div key="hint" class="editor-hint small" hidden={hint.is_none()} data-testid="editor-hint">{ hint.as_ref().map(|hint| prose(hint)) }</div>
         <div key="field" class="editor-scroll">{ field_sheet(core, texts, &text, shown.as_ref(), &field, &set, &run, &onnext) }</div>
-        <div key="problem">{ problem_card(&problems, *index, line.unwrap_or_default(), locale, &callbacks) }</div>
+        <div key="problem">{ problem_card(&problems, *index, line.unwrap_or_default(), shown.as_ref().and_then(|c| c.foreign), locale, &callbacks) }</div>
         <div key="verdicts" class="verdict-holder">
             <div role="status">{ reached.then(|| reached_card(scenario, draft.is_none(), locale, on)) }</div>
+            { warning_list(judged.map_or(&[], |c| &c.warnings), locale, &online, &onwarningfix) }
             { verdict_list(judged, locale, &online, onseek.as_ref()) }
         </div>
     </>}
@@ -309,7 +322,8 @@ fn field_sheet(
                     { for (1..=count as u32).map(|line| {
                         let is_wrong = spans.iter().any(|span| span.line == line);
                         let verdict = verdicts.iter().find(|v| v.line == line);
-                        let mark = match (is_wrong, verdict.and_then(|v| v.holds)) {
+                        let has_warning = checked.is_some_and(|c| c.warnings.iter().any(|w| w.span.line == line));
+                        let mark = match (is_wrong || has_warning, verdict.and_then(|v| v.holds)) {
                             (true, _) => Some(Icon::Warn),
                             (_, Some(true)) => Some(Icon::Check),
                             (_, Some(false)) if verdict.is_some_and(|v| v.was) => Some(Icon::Clock),

@@ -1,5 +1,8 @@
 //! Editor toolbar: run, format, open and save.
 
+use lockstep_scenario::InputError;
+use super::lesson_intro::prose;
+use crate::i18n::input;
 use std::rc::Rc;
 
 use web_sys::HtmlInputElement;
@@ -27,6 +30,8 @@ pub struct Edited<'a> {
     pub changed: bool,
     /// Whether there is a previous version to restore.
     pub before: bool,
+    /// Name of the file that could not be opened, and the reason.
+    pub rejected: &'a UseStateHandle<Option<(String, InputError)>>,
 }
 
 /// Renders the toolbar.
@@ -38,7 +43,7 @@ pub fn bar(
     run: &Callback<()>,
     on: &Callback<Msg>,
 ) -> Html {
-    let Edited { id, text, running, problems, readable, changed, before } = *edited;
+    let Edited { id, text, running, problems, readable, changed, before, rejected } = *edited;
     let file = format!("{}.scn", if id.is_empty() { "scenario" } else { id });
     let (run, on) = (run.clone(), on.clone());
     let onrun = Callback::from(move |_: MouseEvent| run.emit(()));
@@ -51,11 +56,18 @@ pub fn bar(
         })
     };
     let onfile = {
-        let set = set.clone();
+        let (set, rejected) = (set.clone(), rejected.clone());
         let too_large = on.reform(|()| Msg::Notice(Notice::FileTooLarge(files::MAX_BYTES)));
         Callback::from(move |event: Event| {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            let name = input.files().and_then(|files| files.item(0)).map(|file| file.name());
+            let (set, rejected) = (set.clone(), rejected.clone());
+            let done = Callback::from(move |text| match text {
+                Ok(text) => set.emit(text),
+                Err(error) => rejected.set(Some((name.clone().unwrap_or_default(), error))),
+            });
             // An unreadable file leaves the editor unchanged; the browser reports the error.
-            let _ = files::read(&event.target_unchecked_into(), set.clone(), &too_large);
+            let _ = files::read(&input, done, &too_large);
         })
     };
     let onsave = {
@@ -91,13 +103,18 @@ pub fn bar(
                 <button class="button primary small" onclick={onrun} disabled={!readable} title={texts.run_hint()} data-testid="run">{ icon(Icon::Play) }{ texts.run() }</button>
                 <button class="button small" onclick={onbefore} hidden={!before} title={texts.before_hint()} data-testid="before">{ texts.before() }</button>
                 <button class="button small" onclick={onreset} hidden={!changed} title={texts.reset_hint()}>{ texts.reset() }</button>
-                <button class="button small" onclick={onformat}>{ texts.format() }</button>
+                <button class="button small" onclick={onformat} disabled={!readable}>{ texts.format() }</button>
                 <button class="button small" onclick={onnew} title={texts.new_hint()} data-testid="new">{ texts.make_new() }</button>
                 <button class="button small" onclick={onopen} title={texts.open_hint()}>{ texts.open() }</button>
                 <button class="button small" onclick={onsave} title={texts.save_hint()}>{ texts.save() }</button>
                 <input ref={picker} type="file" accept=".scn,text/plain" hidden=true onchange={onfile} aria-hidden="true" tabindex="-1" />
             </div>
             <p key="status" class="small muted" role="status">{ status }</p>
+            <div key="rejected" role="alert">
+                if let Some((name, error)) = &**rejected {
+                    <p class="small" data-testid="rejected-file">{ sized(Icon::Warn, 14) }{ " " }<b>{ name.clone() }</b>{ " " }{ prose(&input::error(texts.0, *error)) }</p>
+                }
+            </div>
             // Most of a lesson's source is prose that does not affect the run.
             <p key="told" class="small muted" hidden={!text.lines().any(is_told)}>{ texts.told_lines() }</p>
     </>}

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{Diagnostic, Evidence, Judged, Program, State};
+use lockstep_scenario::{Diagnostic, Evidence, InputError, Judged, Program, State, Warning};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use yew::prelude::*;
@@ -30,6 +30,10 @@ pub struct Checked {
     pub verdicts: Option<Rc<Vec<VerdictView>>>,
     /// Whether every goal is reached at the end of the run.
     pub reached: bool,
+    /// Warnings about a source without errors.
+    pub warnings: Rc<Vec<Warning>>,
+    /// The one message that replaces `problems` if the source is not a scenario at all.
+    pub foreign: Option<InputError>,
 }
 
 /// An expectation and its result.
@@ -53,15 +57,27 @@ pub struct VerdictView {
 /// scenario on the stage.
 pub fn check(text: Rc<str>, open: &Scenario, locale: Locale) -> Checked {
     match lockstep_scenario::load(&text) {
-        Err(problems) => {
-            Checked { text, problems: Rc::new(problems), verdicts: None, reached: false }
+        Err(mut problems) => {
+            let foreign = lockstep_scenario::recognize(&text).err();
+            if foreign.is_some() {
+                problems.truncate(1);
+            }
+            let (problems, warnings) = (Rc::new(problems), Rc::default());
+            Checked { text, problems, verdicts: None, reached: false, warnings, foreign }
         }
         Ok(program) => {
             let lesson = open.lesson_text().filter(|lesson| *lesson != text);
-            let ran = run(&program, &expected(lesson.as_deref()), locale);
+            let session = play(&program);
+            let evidence = session.as_ref().map(|run| Evidence::of(run, program.until_ms, true));
+            let warnings = Rc::new(lockstep_scenario::warnings(&text, evidence.as_ref()));
+            let ran = match &session {
+                Some(run) => Some(judge(&program, run, &expected(lesson.as_deref()), locale)),
+                None if program.expectations.is_empty() => Some((Vec::new(), false)),
+                None => None,
+            };
             let reached = ran.as_ref().is_some_and(|ran| ran.1);
             let verdicts = ran.map(|(verdicts, _)| Rc::new(verdicts));
-            Checked { text, problems: Rc::default(), verdicts, reached }
+            Checked { text, problems: Rc::default(), verdicts, reached, warnings, foreign: None }
         }
     }
 }
@@ -73,19 +89,21 @@ fn expected(lesson: Option<&str>) -> Vec<String> {
     expectations.into_iter().map(|expectation| expectation.text).collect()
 }
 
-/// Returns the results of the expectations and whether all goals are reached. `before` holds the
-/// expectations of the unedited lesson.
-fn run(program: &Program, before: &[String], locale: Locale) -> Option<(Vec<VerdictView>, bool)> {
-    if program.expectations.is_empty() && program.goals.is_empty() {
-        return Some((Vec::new(), false));
-    }
+/// Runs a program to its end, unless that takes more than [`MAX_EVENTS`].
+fn play(program: &Program) -> Option<Session> {
     let mut session = Session::new(program.seed, program.model.clone(), program.journal());
     let mut budget = MAX_EVENTS;
     while session.next_event_at().is_some_and(|at_ms| at_ms <= program.until_ms) {
         budget = budget.checked_sub(1)?;
         session.step();
     }
-    let evidence = Evidence::of(&session, program.until_ms, true);
+    Some(session)
+}
+
+/// Returns the results of the expectations and whether all goals are reached. `before` holds the
+/// expectations of the unedited lesson.
+fn judge(program: &Program, session: &Session, before: &[String], locale: Locale) -> (Vec<VerdictView>, bool) {
+    let evidence = Evidence::of(session, program.until_ms, true);
     let speaker = Speaker { world: session.world(), locale };
     let views = lockstep_scenario::check(program, &evidence).into_iter().map(|verdict| {
         let finding = &verdict.finding;
@@ -114,7 +132,7 @@ fn run(program: &Program, before: &[String], locale: Locale) -> Option<(Vec<Verd
     });
     let reached = !program.goals.is_empty()
         && program.goals.iter().all(|goal| lockstep_scenario::achieved(goal, &evidence));
-    Some((views.collect(), reached))
+    (views.collect(), reached)
 }
 
 /// State of a goal.

@@ -1,9 +1,10 @@
 //! Opening and saving local files. Nothing is uploaded.
 
 use gloo_events::EventListener;
-use js_sys::Array;
+use js_sys::{Array, Uint8Array};
+use lockstep_scenario::{decode_with, recognize, Encoding, InputError};
 use wasm_bindgen::JsCast;
-use web_sys::{Blob, BlobPropertyBag, FileReader, HtmlAnchorElement, HtmlInputElement, Url};
+use web_sys::{Blob, BlobPropertyBag, FileReader, HtmlAnchorElement, HtmlInputElement, TextDecoder, TextDecoderOptions, Url};
 use yew::prelude::*;
 
 /// File size limit, far above the size of any lesson. The editor lays out every line.
@@ -12,27 +13,33 @@ pub const MAX_BYTES: u32 = 250_000;
 /// Reads the file chosen in `input` and emits its text on `done`, or emits `too_large`.
 pub fn read(
     input: &HtmlInputElement,
-    done: Callback<String>,
+    done: Callback<Result<String, InputError>>,
     too_large: &Callback<()>,
 ) -> Option<()> {
     let file = input.files()?.item(0)?;
+    // Reset the input so that choosing the same file again fires `change`.
+    input.set_value("");
     if file.size() > f64::from(MAX_BYTES) {
-        input.set_value("");
         too_large.emit(());
         return None;
     }
     let reader = FileReader::new().ok()?;
     let source = reader.clone();
     EventListener::once(&reader, "load", move |_| {
-        if let Some(text) = source.result().ok().and_then(|value| value.as_string()) {
-            done.emit(text);
+        if let Ok(buffer) = source.result() {
+            let text = decode_with(&Uint8Array::new(&buffer).to_vec(), browser_decoder);
+            done.emit(text.and_then(|text| recognize(&text).map(|()| text)));
         }
     })
     .forget();
-    reader.read_as_text(&file).ok()?;
-    // Reset the input so that choosing the same file again fires `change`.
-    input.set_value("");
-    Some(())
+    reader.read_as_array_buffer(&file).ok()
+}
+
+fn browser_decoder(encoding: Encoding, bytes: &[u8]) -> Option<String> {
+    let options = TextDecoderOptions::new();
+    options.set_fatal(true);
+    let decoder = TextDecoder::new_with_label_and_options(encoding.label(), &options).ok()?;
+    decoder.decode_with_u8_array(bytes).ok()
 }
 
 /// Downloads `text` as a file.

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::edited_lesson::{changed_card, reached_card};
 use super::expectations::{goal_states, GoalState};
-use super::lesson_intro::{closing, opening, prose};
+use super::lesson_intro::{closing, opening, practice, prose};
 use super::question::ask_card;
 use super::scroll::{
     use_beat_in_view, use_goals_in_view, use_question_in_view, use_reason_in_view, use_top,
@@ -106,6 +106,7 @@ pub fn Lesson(props: &Props) -> Html {
             <h3 class="section-label">{ texts.in_short() }</h3>
             <p class="read">{ reader.told("short", &about) }</p>
         </section>
+        { practice(frame, texts, over || !asks_first) }
         { goals(frame, texts, &states, edit, on) }
         { closing(frame, texts, on) }
     </>}

@@ -18,19 +18,45 @@ pub fn opening(frame: &Frame, texts: PanelText, reader: &Reader) -> Html {
     let framing = &frame.scenario.program.framing;
     let language = lang(frame.locale);
     let (question, watch) = (framing.question.get(language), framing.watch.get(language));
+    let (threads, others): (Vec<_>, Vec<_>) = framing.sources.iter().partition(|s| is_thread(s));
     html! {<>
         <p key="question" class="lesson-question" hidden={question.is_empty()}>{ reader.told("question", question) }</p>
-        <p key="sources" class="small muted" hidden={framing.sources.is_empty()}>
-            { texts.asked_in() }{ " " }
-            { for framing.sources.iter().enumerate().map(|(index, source)| html! {
-                <span key={index}>{ if index > 0 { ", " } else { "" } }{ reference(source) }</span>
-            }) }
-        </p>
+        { sources("threads", texts.asked_in(), &threads) }
+        { sources("sources", texts.based_on(), &others) }
         <p key="watch" class="lesson-watch" hidden={watch.is_empty()}>
             { sized(Icon::Eye, 14) }
             <span><b>{ texts.watch() }</b>{ " " }{ reader.told("watch", watch) }</span>
         </p>
     </>}
+}
+
+fn sources(key: &'static str, label: &'static str, sources: &[&String]) -> Html {
+    html! {
+        <p {key} class="small muted" hidden={sources.is_empty()}>
+            { label }{ " " }
+            { for sources.iter().enumerate().map(|(index, source)| html! {
+                <span key={index}>{ if index > 0 { ", " } else { "" } }{ reference(source) }</span>
+            }) }
+        </p>
+    }
+}
+
+/// Whether a source is a public thread, where somebody asked the question.
+fn is_thread(source: &str) -> bool {
+    ["/issues/", "/pull/", "/discussions/", "/questions/"].iter().any(|part| source.contains(part))
+}
+
+/// Renders the advice and the code that apply the lesson to a real deployment.
+pub(super) fn practice(frame: &Frame, texts: PanelText, shown: bool) -> Html {
+    let found = frame.scenario.annotations();
+    let is_empty = found.practice.is_empty() && found.code.is_empty();
+    html! {
+        <section key="practice" class="lesson-part" data-part="practice" hidden={is_empty || !shown}>
+            <h3 class="section-label">{ texts.practice() }</h3>
+            { for found.practice.iter().map(|text| html! { <p class="read">{ prose(text.get(lang(frame.locale))) }</p> }) }
+            <pre class="lesson-code" hidden={found.code.is_empty()}>{ found.code.clone() }</pre>
+        </section>
+    }
 }
 
 /// Renders the follow-up questions (twists), further reading, and links to the repaired or original

@@ -43,6 +43,7 @@ mod syntax_highlight;
 mod throttle;
 mod views;
 mod violation;
+mod warnings;
 mod why;
 
 pub use editor::Draft;

@@ -78,11 +78,8 @@ fn unsupported_label_separators_get_a_fix() {
         ("A3-A5", "A3..A5"),
         ("A3-5", "A3..A5"),
         ("A3－A5", "A3..A5"),
-        ("A3…A5", "A3..A5"),
         ("A3~A5", "A3..A5"),
         ("A3——A5", "A3..A5"),
-        ("A3、A4", "A3 A4"),
-        ("A3，A4，B1", "A3 A4 B1"),
         ("A3-B1", "A3 B1"),
         ("A5-A3", "A5 A3"),
     ] {
@@ -334,8 +331,6 @@ fn control_characters_are_reported_with_their_position() {
         let p = problem(&format!("{line}\n"));
         assert_eq!((p.code(), p.span.column), ("control-character", column), "{line:?}");
     }
-    // With CR-only line endings, the file would otherwise parse as one meaningless line.
-    assert_eq!(problem("title x\rtopic t\rproducer p").code(), "control-character");
     assert!(load("topic\tt\nproducer\u{a0}p\n\u{3000}at 1s p sends A1\r\n# \0").is_ok());
 }
 

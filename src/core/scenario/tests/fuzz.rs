@@ -15,10 +15,16 @@ fn assert_invariants(text: &str) {
     let words = |t: &str| {
         t.split(|c: char| c.is_whitespace() || ",|?？\u{feff}".contains(c)).collect::<String>()
     };
-    assert_eq!(words(&canonical), words(text), "something was lost of {text:?}");
+    // Apart from the spelling, formatting changes only the layout.
+    let aligned = parsed.scenario.format();
+    assert_eq!(words(&aligned), words(text), "something was lost of {text:?}");
     // Formatting does not change the number of syntax errors.
-    let again = parse(&canonical);
-    assert_eq!(again.problems.len(), parsed.problems.len(), "{text:?}\n{canonical:?}");
+    let again = parse(&aligned);
+    assert_eq!(again.problems.len(), parsed.problems.len(), "{text:?}\n{aligned:?}");
+    // Formatting does not change the run.
+    if let Ok(program) = load(text) {
+        assert_eq!(load(&canonical).map(|p| p.journal()), Ok(program.journal()), "{text:?}");
+    }
 }
 
 const PIECES: &[&str] = &[

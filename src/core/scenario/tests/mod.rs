@@ -1,6 +1,8 @@
 //! Tests of the scenario language: parsing, diagnostics, formatting and compilation.
 
+mod annotations;
 mod compile;
+mod decoding;
 mod editor;
 mod errors;
 mod expectations;
@@ -10,7 +12,9 @@ mod pop_and_faults;
 mod print;
 mod print_pop;
 mod show;
+mod spelling;
 mod subjects;
+mod warnings;
 
 use super::*;
 
