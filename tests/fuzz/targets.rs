@@ -1,7 +1,9 @@
 //! Fuzz targets, called by the fuzzer (`fuzz/`) and by `tests/scenarios/fuzz.rs`. They panic on
 //! failure.
 
-use lockstep_scenario::{annotations, compile, completions, decode, format, load, marks, parse, recognize, warnings};
+use lockstep_scenario::{
+    annotations, compile, completions, decode, format, load, marks, parse, recognize, warnings,
+};
 
 use super::commands::{drive, Bytes};
 

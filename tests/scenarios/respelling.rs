@@ -65,7 +65,8 @@ fn line(line: &str, rng: &mut Rng) -> String {
     let mut text = String::new();
     for (index, written) in words.iter().enumerate() {
         let previous = if index == 0 { "" } else { words[index - 1] };
-        let negated = index > 1 && ["with", "without", "by", "blocking"].contains(&words[index - 2]);
+        let negated =
+            index > 1 && ["with", "without", "by", "blocking"].contains(&words[index - 2]);
         match OPTIONS.iter().find(|(option, _)| option == written && rng.below(2) == 0) {
             Some((_, name)) => text.extend([name, pick(rng, &[" ", "=", " = "])]),
             None if previous == "tagged" && words.get(index + 1) == Some(&"or") => {

@@ -22,7 +22,6 @@ pub(crate) fn is_released(id: &str, text: &str) -> bool {
     hashes(id).any(|released| released == hash)
 }
 
-
 /// Returns the lesson that had this English title in a release. A stored edit of a lesson is tied to
 /// it by the title alone.
 pub(crate) fn titled(title: &str) -> Option<&'static str> {

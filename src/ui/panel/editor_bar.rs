@@ -1,8 +1,8 @@
 //! Editor toolbar: run, format, open and save.
 
-use lockstep_scenario::InputError;
 use super::lesson_intro::prose;
 use crate::i18n::input;
+use lockstep_scenario::InputError;
 use std::rc::Rc;
 
 use web_sys::HtmlInputElement;

@@ -102,7 +102,12 @@ fn play(program: &Program) -> Option<Session> {
 
 /// Returns the results of the expectations and whether all goals are reached. `before` holds the
 /// expectations of the unedited lesson.
-fn judge(program: &Program, session: &Session, before: &[String], locale: Locale) -> (Vec<VerdictView>, bool) {
+fn judge(
+    program: &Program,
+    session: &Session,
+    before: &[String],
+    locale: Locale,
+) -> (Vec<VerdictView>, bool) {
     let evidence = Evidence::of(session, program.until_ms, true);
     let speaker = Speaker { world: session.world(), locale };
     let views = lockstep_scenario::check(program, &evidence).into_iter().map(|verdict| {

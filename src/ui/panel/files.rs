@@ -4,7 +4,10 @@ use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array};
 use lockstep_scenario::{decode_with, recognize, Encoding, InputError};
 use wasm_bindgen::JsCast;
-use web_sys::{Blob, BlobPropertyBag, FileReader, HtmlAnchorElement, HtmlInputElement, TextDecoder, TextDecoderOptions, Url};
+use web_sys::{
+    Blob, BlobPropertyBag, FileReader, HtmlAnchorElement, HtmlInputElement, TextDecoder,
+    TextDecoderOptions, Url,
+};
 use yew::prelude::*;
 
 /// File size limit, far above the size of any lesson. The editor lays out every line.

@@ -111,8 +111,13 @@ pub struct Mark {
 pub fn marks(text: &str) -> Vec<Mark> {
     let scenario = parse(text).scenario;
     let known = series(&scenario);
-    let keywords: BTreeSet<&str> =
-        Grammar::get().heads.iter().filter_map(|f| f.first_word()).chain([SHOW]).chain(ANNOTATIONS).collect();
+    let keywords: BTreeSet<&str> = Grammar::get()
+        .heads
+        .iter()
+        .filter_map(|f| f.first_word())
+        .chain([SHOW])
+        .chain(ANNOTATIONS)
+        .collect();
     let mut marks = Vec::new();
     let mut in_prose = false;
     for ((place, _), line) in split(text).into_iter().zip(&scenario.lines) {

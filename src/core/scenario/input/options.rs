@@ -68,8 +68,8 @@ pub(super) fn respell_statement(line: &mut Respelled, from: usize) {
     for (index, word) in words.iter().enumerate().filter(|(_, word)| !word.is_free_value) {
         let name = word.text.split('=').next().unwrap_or_default();
         let end = word.range.start + name.len();
-        let is_levels = name.eq_ignore_ascii_case("messageDelayLevel")
-            && index == start + usize::from(is_set);
+        let is_levels =
+            name.eq_ignore_ascii_case("messageDelayLevel") && index == start + usize::from(is_set);
         if is_levels {
             edits.push((words[start].range.start..end, "delay-levels".to_owned()));
         }

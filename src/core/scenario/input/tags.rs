@@ -40,8 +40,8 @@ fn expression(words: &[Word]) -> (Vec<String>, usize) {
         let is_tag = |next: &Word| {
             !is_keyword(&next.text) && !next.text.starts_with(|c: char| c.is_ascii_digit())
         };
-        let separates = word.text == "or"
-            || (word.text == "," && words.get(index + 1).is_some_and(is_tag));
+        let separates =
+            word.text == "or" || (word.text == "," && words.get(index + 1).is_some_and(is_tag));
         if separates && !expects_tag {
             expects_tag = true;
             continue;

@@ -75,7 +75,8 @@ pub(super) fn respell(line: &mut Respelled, from: usize, declared: &Declared) {
             text.push_str(&digits.text);
             (end, index) = (digits.range.end, index + 2);
         }
-        let separate = words.get(index).filter(|next| is_syntax(next) && unit(&next.text).is_some());
+        let separate =
+            words.get(index).filter(|next| is_syntax(next) && unit(&next.text).is_some());
         if let Some(name) = separate.filter(|_| text.chars().all(is_numeric)) {
             text.push_str(&name.text);
             (end, index) = (name.range.end, index + 1);

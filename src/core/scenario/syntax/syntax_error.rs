@@ -85,7 +85,8 @@ fn suggest(word: &str, expected: &[Expected]) -> Option<String> {
             return Some(labels);
         }
         let series = word.trim_end_matches(|c: char| c.is_ascii_digit());
-        if let (Ok(number), true) = (word[series.len()..].parse::<u32>(), value::is_series(series)) {
+        if let (Ok(number), true) = (word[series.len()..].parse::<u32>(), value::is_series(series))
+        {
             return Some(format!("{series}{number}")).filter(|label| label != word);
         }
     }

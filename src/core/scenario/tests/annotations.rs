@@ -18,7 +18,8 @@ keywords stuck, dead letter，卡住
 #[test]
 fn annotations_are_read_and_leave_the_program_alone() {
     let found = annotations(&parse(TEXT).scenario);
-    let practice = Text { en: "Set a limit and monitor it.".into(), zh: Some("设置上限。".into()) };
+    let practice =
+        Text { en: "Set a limit and monitor it.".into(), zh: Some("设置上限。".into()) };
     assert_eq!(found.practice, [practice]);
     assert_eq!(found.code, "if (failed) { # not a comment\n    return \"x\";\n}");
     assert_eq!(found.keywords, ["stuck", "dead letter", "卡住"]);

@@ -41,7 +41,10 @@ fn full_width_and_invisible_characters_are_respelled() {
     same(
         "",
         &[
-            ("group g reads orders orderly，handles in 400ms", "group g reads orders orderly, handles in 400ms"),
+            (
+                "group g reads orders orderly，handles in 400ms",
+                "group g reads orders orderly, handles in 400ms",
+            ),
             ("topic t FIFO ２ queues ＃ 注释", "topic t FIFO 2 queues"),
             ("at 1。5s p1 sends A1、A2 Ａ3 B1…B3", "at 1.5s p1 sends A1 A2 A3 B1..B3"),
             ("at 1s p\u{200b}1 sends A1", "at 1s p1 sends A1"),
@@ -54,7 +57,9 @@ fn full_width_and_invisible_characters_are_respelled() {
 #[test]
 fn every_kind_of_quote_delimits_a_value() {
     let clean = "series A message-group \"order 1002\"";
-    for quoted in ["“order 1002”", "'order 1002'", "‘order 1002’", "「order 1002」", "“order 1002\""] {
+    for quoted in
+        ["“order 1002”", "'order 1002'", "‘order 1002’", "「order 1002」", "“order 1002\""]
+    {
         same("", &[(&format!("series A message-group {quoted}"), clean)]);
     }
 }
@@ -82,8 +87,14 @@ fn keywords_are_case_insensitive_and_names_are_not() {
         &[
             ("Topic t fifo 2 Queues", "topic t FIFO 2 queues"),
             ("GROUP g READS NOTHING FIFO", "group g reads nothing fifo"),
-            ("AT 1S p1 SENDS A1 IN A TRANSACTION THAT COMMITS", "at 1s p1 sends A1 in a transaction that commits"),
-            ("Producer Producer\nat 1s Producer Sends A1", "producer Producer\nat 1s Producer sends A1"),
+            (
+                "AT 1S p1 SENDS A1 IN A TRANSACTION THAT COMMITS",
+                "at 1s p1 sends A1 in a transaction that commits",
+            ),
+            (
+                "Producer Producer\nat 1s Producer Sends A1",
+                "producer Producer\nat 1s Producer sends A1",
+            ),
             ("SET pullbatchsize 8", "set pullBatchSize 8"),
         ],
     );
@@ -108,11 +119,17 @@ fn units_and_thousands_separators_are_respelled() {
     same(
         GROUP,
         &[
-            ("at 1s p1 sends 10,000 messages, 1,000 a second", "at 1s p1 sends 10000 messages, 1000 a second"),
+            (
+                "at 1s p1 sends 10,000 messages, 1,000 a second",
+                "at 1s p1 sends 10000 messages, 1000 a second",
+            ),
             ("at 1s g handles in 300millis..1sec", "at 1s g handles in 300ms..1s"),
             ("beat 3sec It stops.", "beat 3s It stops."),
             // Valid as written, so the comma separates two options.
-            ("consumer c in g simple in a loop max-message-num 10,100 threads", "consumer c in g simple in a loop max-message-num 10, 100 threads"),
+            (
+                "consumer c in g simple in a loop max-message-num 10,100 threads",
+                "consumer c in g simple in a loop max-message-num 10, 100 threads",
+            ),
         ],
     );
 }
@@ -148,7 +165,8 @@ fn tag_expressions_follow_rocketmq() {
     for all in ["tagged *", "tagged \"*\""] {
         same("", &[(&group(all), &group(""))]);
     }
-    for two in ["\"TagA || TagB\"", "TagA||TagB", "TagA || TagB", "TagA，TagB", "“TagA” or “TagB”"] {
+    for two in ["\"TagA || TagB\"", "TagA||TagB", "TagA || TagB", "TagA，TagB", "“TagA” or “TagB”"]
+    {
         same("", &[(&group(&format!("tagged {two}")), &group("tagged TagA or TagB"))]);
     }
     let consumer = |tags: &str| format!("consumer c in g reads orders tagged {tags}, 2 threads");
@@ -160,7 +178,10 @@ fn an_error_points_into_the_text_as_written() {
     let text = format!("{HEAD}GROUP g reads orders orderly，maxReconsumeTimes=３，suspnd 2s\n");
     let error = problem(&text);
     assert_eq!((&text[error.span.start..error.span.end], error.span.column), ("suspnd", 50));
-    assert_eq!(error.fix.map(|fix| (fix.span, fix.replacement)), Some((error.span, "suspend".into())));
+    assert_eq!(
+        error.fix.map(|fix| (fix.span, fix.replacement)),
+        Some((error.span, "suspend".into()))
+    );
 }
 
 #[test]

@@ -20,7 +20,8 @@ fn found(text: &str) -> Vec<(WarningKind, &str)> {
 
 #[test]
 fn a_scenario_that_tests_what_it_says_has_no_warning() {
-    let expected = "expect order kept in A\nexpect one owner per queue\nexpect A1 handled before 1h\n\
+    let expected =
+        "expect order kept in A\nexpect one owner per queue\nexpect A1 handled before 1h\n\
                     expect no message dead-lettered\nbeat 1s A text\n  at the end, see below.\n";
     assert_eq!(found(&format!("{HEAD}{SEND}{expected}")), []);
 }
@@ -75,7 +76,8 @@ fn times_that_the_run_cannot_test_are_reported() {
 
 #[test]
 fn guarantees_that_no_message_put_to_the_test_are_reported() {
-    let expected = ["order kept", "order kept in A", "one owner per queue", "no message dead-lettered"];
+    let expected =
+        ["order kept", "order kept in A", "one owner per queue", "no message dead-lettered"];
     let rejected = HEAD.replace("FIFO ", "");
     let unread = HEAD.replace("consumer c1 in g\n", "");
     for (head, condition) in expected.iter().flat_map(|c| [(&rejected, *c), (&unread, *c)]) {

@@ -84,7 +84,8 @@ impl<'a> Delivered<'a> {
             match record.fact {
                 Fact::HandlingStarted { client, msg, .. }
                 | Fact::Pop(PopFact::Received { client, msg, .. }) => {
-                    let (shared, group) = (&run.world.shared, run.world.clients[client.index()].group());
+                    let (shared, group) =
+                        (&run.world.shared, run.world.clients[client.index()].group());
                     let is_ordered = shared.message_group(msg).is_some();
                     series.insert((group, shared.message(msg).series, is_ordered));
                 }

@@ -29,7 +29,8 @@ fn unknown_messages(scenario: &Scenario, program: &Program, run: &Evidence<'_>) 
     let mut found = Vec::new();
     for (_, _, action) in actions(scenario) {
         match action {
-            Action::Handle { labels: Some(named), .. } | Action::Ack { labels: Some(named), .. } => {
+            Action::Handle { labels: Some(named), .. }
+            | Action::Ack { labels: Some(named), .. } => {
                 labels.extend(named);
             }
             Action::ChangeInvisible { label, .. } => labels.push(label),
@@ -46,7 +47,8 @@ fn unknown_messages(scenario: &Scenario, program: &Program, run: &Evidence<'_>) 
             Term::Order { series, at, .. } => {
                 labels.extend(at);
                 let unknown = series.iter().filter(|s| shared.names.series(&s.value).is_none());
-                let kind = |series: &Spanned<String>| WarningKind::UnknownSeries(series.value.clone());
+                let kind =
+                    |series: &Spanned<String>| WarningKind::UnknownSeries(series.value.clone());
                 found.extend(unknown.map(|series| Warning::new(series.span, kind(series))));
             }
             _ => {}

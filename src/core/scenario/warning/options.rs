@@ -52,7 +52,9 @@ pub(super) fn check(scenario: &Scenario) -> Vec<Warning> {
 fn stack_of(setting: &GroupSetting) -> Option<WarningKind> {
     use WarningKind::{OnlyForClassic as Classic, OnlyForGrpc as Grpc};
     Some(match setting {
-        GroupSetting::MaxReconsumeTimes(_) => Classic("max-reconsume-times", Some("retry-max-times")),
+        GroupSetting::MaxReconsumeTimes(_) => {
+            Classic("max-reconsume-times", Some("retry-max-times"))
+        }
         GroupSetting::SuspendMs(_) => Classic("suspend", Some("retry-policy")),
         GroupSetting::BatchMax(_) => Classic("batch", None),
         GroupSetting::AutoCommit(_) => Classic("autocommit", None),

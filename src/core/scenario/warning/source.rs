@@ -21,7 +21,8 @@ pub(super) fn check(scenario: &Scenario) -> Vec<Warning> {
     labels.dedup_by_key(|label| label.span);
     for sent in labels {
         let name = &sent.value.series;
-        let (first, second) = name.split_at(name.rfind(|c: char| c.is_ascii_digit()).map_or(0, |at| at + 1));
+        let (first, second) =
+            name.split_at(name.rfind(|c: char| c.is_ascii_digit()).map_or(0, |at| at + 1));
         let is_letter = |name: &str| name.len() == 1 && name.starts_with(char::is_uppercase);
         let is_series = |name: &str| series.contains(name) || is_letter(name);
         if label(first).is_some_and(|first| is_series(&first.series)) && is_series(second) {
@@ -62,8 +63,17 @@ fn absorbed(scenario: &Scenario) -> Vec<Warning> {
             use Statement as S;
             let acts = matches!(
                 **statement,
-                S::Do(..) | S::Expect(_) | S::Seed(_) | S::Model(_) | S::Blocking(_) | S::Set(..)
-                    | S::RunUntil(_) | S::Beat(..) | S::Ask(..) | S::Goal(..) | S::Chinese(_)
+                S::Do(..)
+                    | S::Expect(_)
+                    | S::Seed(_)
+                    | S::Model(_)
+                    | S::Blocking(_)
+                    | S::Set(..)
+                    | S::RunUntil(_)
+                    | S::Beat(..)
+                    | S::Ask(..)
+                    | S::Goal(..)
+                    | S::Chinese(_)
             );
             match found.last_mut().map(|warning| &mut warning.kind) {
                 _ if !acts => {}
