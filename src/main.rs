@@ -2,6 +2,9 @@
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
+    if lockstep::app::run_worker_job() {
+        return;
+    }
     match lockstep::measure::asked() {
         Some(asked) => lockstep::measure::run(asked),
         None => lockstep::app::mount(),

@@ -38,3 +38,8 @@ pub use component::{mount, App};
 
 #[doc(hidden)]
 pub use crate::compat::app::*;
+#[cfg(target_arch = "wasm32")]
+mod worker;
+#[cfg(target_arch = "wasm32")]
+#[doc(hidden)]
+pub use worker::run_worker_job;

@@ -21,11 +21,13 @@ pub mod overview;
 pub mod panel;
 pub mod picker;
 mod plural;
+pub mod reference;
 pub mod sentence;
 pub mod shell;
 mod slots;
 pub mod stage;
 pub mod timeline;
+pub mod tools;
 pub mod views;
 pub mod welcome;
 

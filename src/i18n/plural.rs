@@ -131,6 +131,7 @@ mod tests {
             crate::stage::StageText,
             crate::timeline::TransportText,
             crate::timeline::TimelineText,
+            crate::tools::ToolsText,
             crate::views::ViewsText,
             crate::views::ChartsText,
             crate::views::OrderText,

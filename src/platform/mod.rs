@@ -1,4 +1,4 @@
-//! Browser services: animation frames, painting, storage, clipboard and media queries.
+//! Browser services: animation frames, painting, storage, clipboard, media queries and workers.
 
 pub mod animation_frame;
 pub mod body_attributes;
@@ -8,3 +8,4 @@ pub mod media;
 pub mod paint;
 pub mod panic;
 pub mod storage;
+pub mod worker;

@@ -9,6 +9,8 @@ pub mod flow;
 #[cfg(target_arch = "wasm32")]
 pub mod frame;
 pub mod guide;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod job;
 pub mod lesson;
 #[cfg(target_arch = "wasm32")]
 pub mod msg;

@@ -48,7 +48,7 @@ pub use syntax::events::{
     CLIENT_EVENTS, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS, REASONS, REFUSALS,
 };
 pub use syntax::grammar::{Form, Section, GRAMMAR};
-pub use syntax::lex::quote;
+pub use syntax::lex::{quote, trailing_comment};
 pub use syntax::nearest::nearest;
 pub use syntax::parse::{parse, Parsed};
 pub use syntax::reference::reference;

@@ -1,15 +1,12 @@
 //! Texts of counterfactuals: proposed changes, their effects and the results of trying them.
 
-use std::collections::BTreeMap;
-
-use lockstep_analysis::counterfactual::{gets_by_hand, Attempt, Change, Counterfactual, Effect};
+use lockstep_analysis::counterfactual::{gets_by_hand, Attempt, Change, Counterfactual, Effect, Lines, Quoted};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::protocol::command::{Command, GroupSetting, HandlerRule};
 use lockstep_sim::protocol::fact::StopKind;
 
-use super::lines::{Lines, Quoted};
 use crate::sentence::Speaker;
 use crate::{clock, span};
 
@@ -82,14 +79,6 @@ impl Speaker<'_> {
                 .flat_map(|c| lines(&lockstep_scenario::say_behind(journal, at_ms, c)));
             code(lines.collect())
         };
-        let known = |index: u32| journal.get(index as usize);
-        let lines_of = |changed: BTreeMap<u32, Option<(Ms, Command)>>| {
-            let Lines { before, after, gone } = Lines::of(journal, &changed, quoted);
-            let instead = (!before.is_empty()).then(|| text.instead(&code(after), &code(before)));
-            let without = (!gone.is_empty()).then(|| text.without(&code(gone)));
-            let said: Vec<String> = instead.into_iter().chain(without).collect();
-            said.join(text.and_then())
-        };
         match change {
             Change::Now(commands) => {
                 text.now(&all(commands), &given(self.world.line_ms(), commands))
@@ -97,19 +86,14 @@ impl Speaker<'_> {
             Change::From { at_ms, commands } => {
                 text.since(&clock(*at_ms), &all(commands), &given(*at_ms, commands))
             }
-            Change::Instead(others) => {
-                let new = others.iter().filter_map(|(index, command)| {
-                    Some((*index, Some((known(*index)?.0, command.clone()))))
-                });
-                lines_of(new.collect())
+            Change::Instead(_) | Change::Moved(_) | Change::Without(_) => {
+                let changed = change.of_commands(journal).unwrap_or_default();
+                let Lines { before, after, gone, .. } = Lines::of(journal, &changed, quoted);
+                let instead = (!before.is_empty()).then(|| text.instead(&code(after), &code(before)));
+                let without = (!gone.is_empty()).then(|| text.without(&code(gone)));
+                let said: Vec<String> = instead.into_iter().chain(without).collect();
+                said.join(text.and_then())
             }
-            Change::Moved(others) => {
-                let new = others.iter().filter_map(|(index, to_ms)| {
-                    Some((*index, Some((*to_ms, known(*index)?.1.clone()))))
-                });
-                lines_of(new.collect())
-            }
-            Change::Without(indices) => lines_of(indices.iter().map(|i| (*i, None)).collect()),
             Change::Blocking(Blocking::MessageGroup) => text.blocking_group().to_owned(),
             Change::Blocking(Blocking::Queue) => text.blocking_queue().to_owned(),
             Change::Release(version) => text.release(&version.to_string()),

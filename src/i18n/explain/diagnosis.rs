@@ -10,7 +10,7 @@ use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::protocol::pop::GrpcKind;
 use lockstep_sim::session::Session;
 
-use super::lines::Quoted;
+use super::Quoted;
 use super::page::{section, PageText};
 use crate::sentence::Speaker;
 use crate::{left, number};

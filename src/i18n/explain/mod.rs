@@ -3,7 +3,6 @@
 pub(crate) mod change;
 pub(crate) mod diagnosis;
 pub(crate) mod guarantee;
-pub(crate) mod lines;
 pub(crate) mod page;
 pub(crate) mod reason;
 pub(crate) mod reason_text;
@@ -15,7 +14,7 @@ mod working;
 pub use change::ChangeText;
 pub use diagnosis::SymptomText;
 pub use guarantee::GuaranteeText;
-pub use lines::Quoted;
+pub use lockstep_analysis::counterfactual::Quoted;
 pub use page::{unnamed, PageText};
 pub use rule::RuleText;
 pub use violation::BrokenText;

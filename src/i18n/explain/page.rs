@@ -5,7 +5,7 @@ use lockstep_analysis::explain::{Constant, Counted, Explanation, ResolveError, R
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 
-use super::lines::Quoted;
+use super::Quoted;
 use super::rule::RuleText;
 use crate::diagnostics::ProblemText;
 use crate::sentence::Speaker;

@@ -1,6 +1,7 @@
 //! Scenario editor: a transparent textarea over syntax-highlighted source, checked 150 ms after the
 //! last keystroke. Errors never stop the run; the last valid source keeps running.
 
+use super::completion::{self, use_completer, Completer};
 use super::warnings::warning_list;
 use std::rc::Rc;
 
@@ -71,6 +72,7 @@ pub fn Editor(props: &Props) -> Html {
     let index = use_state(|| 0_usize);
     let rejected = use_state(|| None);
     let field = use_node_ref();
+    let completer = use_completer(&field);
     let timeout = use_mut_ref(|| None::<Timeout>);
     {
         let (checked, index, timeout) = (checked.clone(), index.clone(), timeout.clone());
@@ -199,7 +201,7 @@ pub fn Editor(props: &Props) -> Html {
     html! {<>
         <div key="bar" class="editor-bar">{ bar(&edited, texts, &picker, &set, &run, on) }</div>
         <div key="hint" class="editor-hint small" hidden={hint.is_none()} data-testid="editor-hint">{ hint.as_ref().map(|hint| prose(hint)) }</div>
-        <div key="field" class="editor-scroll">{ field_sheet(core, texts, &text, shown.as_ref(), &field, &set, &run, &onnext) }</div>
+        <div key="field" class="editor-scroll">{ field_sheet(core, texts, &text, shown.as_ref(), (&field, &completer), &set, &run, &onnext) }</div>
         <div key="problem">{ problem_card(&problems, *index, line.unwrap_or_default(), shown.as_ref().and_then(|c| c.foreign), locale, &callbacks) }</div>
         <div key="verdicts" class="verdict-holder">
             <div role="status">{ reached.then(|| reached_card(scenario, draft.is_none(), locale, on)) }</div>
@@ -286,20 +288,22 @@ fn field_sheet(
     texts: EditorText,
     text: &Rc<str>,
     checked: Option<&Checked>,
-    field: &NodeRef,
+    (field, completer): (&NodeRef, &Completer),
     set: &Callback<String>,
     run: &Callback<()>,
     onnext: &Callback<()>,
 ) -> Html {
     let oninput = {
-        let set = set.clone();
+        let (set, completer) = (set.clone(), completer.clone());
         Callback::from(move |event: InputEvent| {
             set.emit(event.target_unchecked_into::<HtmlTextAreaElement>().value());
+            completer.on_input(&event);
         })
     };
     let onkeydown = {
-        let (run, onnext) = (run.clone(), onnext.clone());
+        let (run, onnext, completer) = (run.clone(), onnext.clone(), completer.clone());
         Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
+            _ if completer.on_key(&event) => {}
             "Enter" if event.ctrl_key() || event.meta_key() => {
                 event.prevent_default();
                 run.emit(());
@@ -310,6 +314,10 @@ fn field_sheet(
             }
             _ => {}
         })
+    };
+    let close = {
+        let completer = completer.clone();
+        Callback::from(move |()| completer.close())
     };
     let core = core.read();
     let names = &core.session.world().shared.names;
@@ -343,7 +351,9 @@ fn field_sheet(
                         }) }
                     </pre>
                     <textarea ref={field.clone()} value={text.to_string()} {oninput} {onkeydown} aria-label={texts.text()} wrap="off" rows="1"
-                        spellcheck="false" autocapitalize="off" autocomplete="off" data-testid="editor" />
+                        spellcheck="false" autocapitalize="off" autocomplete="off" data-testid="editor"
+                        onblur={close.reform(drop)} onclick={close.reform(drop)} aria-autocomplete="list" aria-controls={completer.active().map(|_| completion::LIST)} aria-activedescendant={completer.active()} />
+                    { completer.render(texts.0) }
                 </div>
             </div>
     }

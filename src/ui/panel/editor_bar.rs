@@ -1,5 +1,6 @@
 //! Editor toolbar: run, format, open and save.
 
+use super::reference::Reference;
 use super::lesson_intro::prose;
 use crate::i18n::input;
 use lockstep_scenario::InputError;
@@ -107,6 +108,7 @@ pub fn bar(
                 <button class="button small" onclick={onnew} title={texts.new_hint()} data-testid="new">{ texts.make_new() }</button>
                 <button class="button small" onclick={onopen} title={texts.open_hint()}>{ texts.open() }</button>
                 <button class="button small" onclick={onsave} title={texts.save_hint()}>{ texts.save() }</button>
+                <Reference locale={texts.0} />
                 <input ref={picker} type="file" accept=".scn,text/plain" hidden=true onchange={onfile} aria-hidden="true" tabindex="-1" />
             </div>
             <p key="status" class="small muted" role="status">{ status }</p>

@@ -17,6 +17,7 @@ use crate::state::msg::{Msg, Tab};
 
 mod cause_chain;
 mod charts;
+mod completion;
 mod diagnostics;
 mod drafts;
 mod edited_lesson;
@@ -36,11 +37,13 @@ mod log;
 mod lookup;
 mod order;
 pub mod question;
+mod reference;
 mod routing;
 mod scroll;
 mod step_view;
 mod syntax_highlight;
 mod throttle;
+mod tools;
 mod views;
 mod violation;
 mod warnings;
@@ -98,6 +101,7 @@ pub fn Panel(props: &Props) -> Html {
     let (own_wide, step_wide) = (use_state(|| true), use_state(|| false));
     let wide = if view.is_some() { step_wide } else { own_wide };
     let filter = step_view::use_log_filter(view);
+    let tools = tools::use_tools(frame, on);
     let range = use_state(charts::Range::default);
     let (list, body) = (use_node_ref(), use_node_ref());
     let seen = use_mut_ref(fields::FieldHistory::default);
@@ -146,7 +150,7 @@ pub fn Panel(props: &Props) -> Html {
                 <div key={tab.word()} class={classes!("panel-tab", tab.word())}>
                     { match tab {
                         Tab::Lesson => html! { <lesson::Lesson frame={frame.clone()} on={on.clone()} {edit} /> },
-                        Tab::Why => why::why_tab(frame, on),
+                        Tab::Why => tools.render(frame, on),
                         Tab::Inspect => inspect::inspect(frame, on, &mut seen.borrow_mut()),
                         Tab::Log => html! { <log::LogTab frame={frame.clone()} on={on.clone()} {filter} /> },
                         Tab::Charts => html! { <charts::ChartsTab frame={frame.clone()} on={on.clone()} range={*range} /> },

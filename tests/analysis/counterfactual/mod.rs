@@ -1,5 +1,6 @@
 //! Suggested fixes: each has the effect it claims and can be written as scenario lines.
 
+mod applied_source;
 mod diagnosis_fixes;
 mod fix_safety;
 mod inserted_lines;

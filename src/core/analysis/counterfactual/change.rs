@@ -1,5 +1,6 @@
 //! Types for counterfactuals: a change to a run and its intended effect.
 
+use std::collections::BTreeMap;
 use lockstep_sim::base::ids::{GroupId, MessageGroupId, Ms, MsgId};
 use lockstep_sim::model::{Blocking, Version};
 use lockstep_sim::protocol::command::Command;
@@ -37,7 +38,28 @@ pub enum Change {
     Release(Version),
 }
 
+/// The new time and command for each affected journal index; `None` for a removal.
+pub type ChangedCommands = BTreeMap<u32, Option<(Ms, Command)>>;
+
 impl Change {
+    /// Returns the commands of `journal` that the change replaces, moves or removes; `None` for a
+    /// change of another kind.
+    pub fn of_commands(&self, journal: &[(Ms, Command)]) -> Option<ChangedCommands> {
+        let known = |index: &u32| journal.get(*index as usize);
+        Some(match self {
+            Self::Instead(others) => others
+                .iter()
+                .filter_map(|(index, new)| Some((*index, Some((known(index)?.0, new.clone())))))
+                .collect(),
+            Self::Moved(others) => others
+                .iter()
+                .filter_map(|(index, ms)| Some((*index, Some((*ms, known(index)?.1.clone())))))
+                .collect(),
+            Self::Without(indices) => indices.iter().map(|index| (*index, None)).collect(),
+            _ => return None,
+        })
+    }
+
     /// Whether the change applies at the current time, without a replay.
     pub fn is_now(&self) -> bool {
         matches!(self, Self::Now(_))

@@ -5,11 +5,15 @@ pub(crate) mod branch;
 mod change;
 mod consumers;
 mod handover;
+mod lines;
 mod listeners;
 mod producers;
+mod source;
 mod transactions;
 
-pub use change::{Change, Counterfactual, Effect};
+pub use change::{Change, ChangedCommands, Counterfactual, Effect};
+pub use lines::{Lines, Quoted};
+pub use source::source_with_change;
 pub(crate) use handover::SHORT_IDLE_MS;
 pub(crate) use listeners::other_key;
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId, Party};

@@ -143,3 +143,9 @@ pub fn quote(name: &str) -> String {
     }
     format!("\"{}\"", name.replace('\\', "\\\\").replace('"', "\\\""))
 }
+
+/// Returns the comment at the end of a statement that is not prose, with its `#`.
+pub fn trailing_comment(line: &str) -> Option<&str> {
+    comment_start(line, false).map(|at| &line[at..])
+}
+

@@ -32,6 +32,13 @@ pub struct Form {
     pub(crate) make: Make,
 }
 
+impl Form {
+    /// Returns the syntax as the reference shows it.
+    pub fn syntax(&self) -> String {
+        form::shown(self.form)
+    }
+}
+
 /// The syntax tree node that a matched form produces.
 #[derive(Clone, Copy)]
 pub(crate) enum Make {

@@ -1,5 +1,6 @@
 //! Rendering of a change to a run's commands as replaced, inserted and removed scenario lines.
 
+use super::change::ChangedCommands;
 use std::collections::BTreeMap;
 
 use lockstep_scenario::Quote;
@@ -15,21 +16,24 @@ type JournalEntry = (u32, Ms, Command);
 
 /// The scenario lines affected by a change.
 #[derive(Default)]
-pub(super) struct Lines {
+#[non_exhaustive]
+pub struct Lines {
     /// Lines that are replaced.
-    pub(super) before: Vec<String>,
+    pub before: Vec<String>,
     /// Their replacements.
-    pub(super) after: Vec<String>,
+    pub after: Vec<String>,
     /// Lines that are removed.
-    pub(super) gone: Vec<String>,
+    pub gone: Vec<String>,
+    /// The new lines for each affected source line, by its number.
+    pub(super) replaced: BTreeMap<u32, Vec<String>>,
 }
 
 impl Lines {
     /// Computes the affected lines. `changed` maps a journal index to its new command, or to `None`
     /// for a removal.
-    pub(super) fn of(
+    pub fn of(
         journal: &[(Ms, Command)],
-        changed: &BTreeMap<u32, Option<(Ms, Command)>>,
+        changed: &ChangedCommands,
         quoted: Quoted<'_>,
     ) -> Self {
         let mut lines = Self::default();
@@ -63,7 +67,7 @@ impl Lines {
     fn line(
         &mut self,
         journal: &[(Ms, Command)],
-        changed: &BTreeMap<u32, Option<(Ms, Command)>>,
+        changed: &ChangedCommands,
         quote: Quote,
     ) {
         let now = |index: &u32| -> Option<JournalEntry> {
@@ -81,9 +85,11 @@ impl Lines {
         let stays =
             |(_, _, command): &&JournalEntry| !gone.iter().any(|made| belongs(command, made));
         if !left.iter().any(|one| stays(&one)) {
+            self.replaced.insert(quote.line, Vec::new());
             self.gone.push(quote.text);
             return;
         }
+        let first = self.after.len();
         self.before.push(quote.text);
         for (place, one) in left.iter().enumerate() {
             let seen = left.iter().enumerate();
@@ -95,6 +101,7 @@ impl Lines {
             let before = &journal[..(one.0 as usize).min(journal.len())];
             self.after.extend(print_lines(before, one, own.map(|(_, _, command)| command)));
         }
+        self.replaced.insert(quote.line, self.after[first..].to_vec());
     }
 }
 

@@ -1,0 +1,24 @@
+//! Entry point of the module in a worker.
+
+use crate::platform::worker::{own_job, post};
+use crate::state::job::{Job, Report};
+
+/// Minimum time between two progress messages, in ms.
+const PROGRESS_MS: f64 = 100.0;
+
+/// Runs the job that this worker was started with. Returns false in the page, which has none.
+pub fn run_worker_job() -> bool {
+    let Some(job) = own_job().as_deref().and_then(Job::decode) else { return false };
+    let mut posted_ms = 0.0;
+    job.run(&mut |report| {
+        if matches!(report, Report::Progress(..)) {
+            let now_ms = js_sys::Date::now();
+            if now_ms - posted_ms < PROGRESS_MS {
+                return;
+            }
+            posted_ms = now_ms;
+        }
+        post(&report.encode());
+    });
+    true
+}

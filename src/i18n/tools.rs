@@ -1,0 +1,57 @@
+//! Texts of the page's diagnosis and fault search, and of the editor's completion and reference.
+
+crate::catalogue! {
+    /// Texts of the diagnosis, the fault search and the editor's help.
+    ToolsText;
+    plain {
+        views = "Analysis tools", "分析工具";
+        selection = "Selection", "所选对象";
+        diagnosis = "Diagnosis", "诊断";
+        search = "Try to break it", "故障搜索";
+        diagnosis_intro = "Finds out-of-order, duplicate, lost and stalled messages, with evidence and fixes.", "查找乱序、重复消费、消息丢失和消费阻塞，并给出依据和修复建议。";
+        diagnose_all = "Diagnose the whole run", "诊断整个运行";
+        diagnose_now = "Diagnose up to now", "诊断到当前时刻";
+        diagnosing = "Diagnosing…", "正在诊断…";
+        apply = "Apply fix", "应用修复";
+        apply_hint = "Edit the scenario and compare the runs before and after", "修改场景，并对比修改前后的运行";
+        search_intro = "Adds random faults to this scenario until a guarantee is violated, then removes every fault that is not needed.", "向当前场景随机注入故障，直到违反某项保证，再去掉所有不必要的故障。";
+        goals = "Look for", "查找目标";
+        faults = "Faults to inject", "注入的故障";
+        runs = "Schedules", "故障序列数";
+        seed = "Seed", "随机种子";
+        start_search = "Start search", "开始搜索";
+        searching = "Searching…", "正在搜索…";
+        choose_one = "Select at least one item in each list.", "请在每个列表中至少选择一项。";
+        bad_seed = "The seed must be a whole number, 0 or greater.", "随机种子必须是不小于 0 的整数。";
+        violation_found = "Violation found", "发现违反保证的情况";
+        without_faults = "The scenario violates this guarantee without any added fault.", "无需注入任何故障，该场景就会违反此保证。";
+        needed_faults = "These faults are needed:", "需要以下故障：";
+        open_found = "Open as scenario", "作为场景打开";
+        found_title = "Violation found by fault search", "故障搜索发现的问题";
+        cancel = "Cancel", "取消";
+        cancelled = "Cancelled.", "已取消。";
+        outdated = "The scenario has changed since this result was computed.", "得出此结果之后，场景已被修改。";
+        invalid = "The scenario has errors. Fix them in the Scenario tab.", "场景有错误，请在“场景”标签页中修正。";
+        failed = "The background task failed. Reload the page and try again, or use the `lockstep` command.", "后台任务失败。请刷新页面后重试，或使用 `lockstep` 命令。";
+        completions = "Suggestions", "补全建议";
+        completion_keys = "Tab inserts, Esc closes", "Tab 插入，Esc 关闭";
+        reference = "Reference", "语法参考";
+        reference_hint = "Open the scenario language reference. In the editor, Ctrl Space suggests what can come next", "打开场景语言参考。在编辑器中按 Ctrl Space 可查看补全建议";
+        reference_title = "Scenario language reference", "场景语言参考";
+        notation = "`<…>` is a value, `[…]` is optional, `(a | b)` is a choice, and `{…}` stands for any options of that section.", "`<…>` 表示值，`[…]` 可省略，`(a | b)` 表示任选其一，`{…}` 表示对应小节中的任意选项。";
+        filter = "Search statements and options", "搜索语句和选项";
+        nothing = "Nothing matches.", "没有匹配项。";
+        default = "Default: ", "默认值：";
+        example = "Example: ", "示例：";
+        events = "Events in conditions", "条件中的事件";
+        close = "Close", "关闭";
+    }
+    with {
+        problems(count: usize) = "{count} ‹problem|problems› found.", "发现 {count} 个问题。";
+        until(time: &str) = "Diagnosed up to {time}.", "已诊断到 {time}。";
+        cut_short(time: &str) = "The run reached its size limit at {time}; later events were not diagnosed.", "运行在 {time} 达到规模上限，之后的事件未诊断。";
+        bad_runs(most: u32) = "The number of schedules must be from 1 to {most}.", "故障序列数必须在 1 到 {most} 之间。";
+        found_in(number: u32, seed: &str) = "Found in schedule {number} with seed {seed}.", "在第 {number} 个故障序列中发现（随机种子 {seed}）。";
+        go_to(time: &str) = "Go to {time}", "跳转到 {time}";
+    }
+}

@@ -1,0 +1,181 @@
+//! Long computations that run in a worker: their requests and reports, as lists of strings that
+//! can cross threads. The work itself needs no browser.
+
+mod diagnosis;
+mod search;
+
+use lockstep_analysis::explore::{FaultKind, Goal};
+use lockstep_sim::base::ids::Ms;
+
+use crate::i18n::Locale;
+
+/// A computation on a scenario.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Job {
+    pub source: String,
+    pub locale: Locale,
+    pub task: Task,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Task {
+    /// Diagnoses the run up to a time, in ms.
+    Diagnose(Ms),
+    /// Searches fault schedules.
+    Search(SearchSettings),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct SearchSettings {
+    pub goals: Vec<Goal>,
+    pub faults: Vec<FaultKind>,
+    pub seed: u64,
+    /// Number of schedules to try.
+    pub runs: u32,
+}
+
+/// One message from a running job. The texts are in the job's language.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Report {
+    /// So many steps of so many are done.
+    Progress(u32, u32),
+    /// Starts a finding, with its heading and description.
+    Finding(String, String),
+    /// A fact that supports the last finding: its time, its event and its description.
+    Evidence(Ms, u32, String),
+    /// A sentence about the last finding.
+    Note(String),
+    /// A change for the last finding: its description and the source with it, which may be empty.
+    Source(String, String),
+    /// Ends the job, with a closing sentence that may be empty.
+    Done(String),
+}
+
+impl Job {
+    /// Does the work. The last report is [`Report::Done`].
+    pub fn run(&self, report: &mut dyn FnMut(Report)) {
+        let summary = match &self.task {
+            Task::Diagnose(until_ms) => diagnosis::run(self, *until_ms, report),
+            Task::Search(settings) => search::run(self, settings, report),
+        };
+        report(Report::Done(summary));
+    }
+
+    pub fn encode(&self) -> Vec<String> {
+        let mut fields = vec![self.source.clone(), self.locale.tag().to_owned()];
+        match &self.task {
+            Task::Diagnose(until_ms) => fields.push(until_ms.to_string()),
+            Task::Search(SearchSettings { goals, faults, seed, runs }) => fields.extend([
+                goals.iter().map(|goal| goal.name()).collect::<Vec<_>>().join(" "),
+                faults.iter().map(|fault| fault.name()).collect::<Vec<_>>().join(" "),
+                seed.to_string(),
+                runs.to_string(),
+            ]),
+        }
+        fields
+    }
+
+    pub fn decode(fields: &[String]) -> Option<Self> {
+        let [source, locale, task @ ..] = fields else { return None };
+        let task = match task {
+            [until_ms] => Task::Diagnose(until_ms.parse().ok()?),
+            [goals, faults, seed, runs] => Task::Search(SearchSettings {
+                goals: goals.split(' ').filter_map(Goal::of_name).collect(),
+                faults: faults.split(' ').filter_map(FaultKind::of_name).collect(),
+                seed: seed.parse().ok()?,
+                runs: runs.parse().ok()?,
+            }),
+            _ => return None,
+        };
+        Some(Self { source: source.clone(), locale: Locale::of_tag(locale), task })
+    }
+}
+
+impl Report {
+    pub fn encode(self) -> Vec<String> {
+        match self {
+            Self::Progress(done, of) => vec!["progress".into(), done.to_string(), of.to_string()],
+            Self::Finding(heading, text) => vec!["finding".into(), heading, text],
+            Self::Evidence(at_ms, event, text) => {
+                vec!["evidence".into(), at_ms.to_string(), event.to_string(), text]
+            }
+            Self::Note(text) => vec!["note".into(), text],
+            Self::Source(text, source) => vec!["source".into(), text, source],
+            Self::Done(text) => vec!["done".into(), text],
+        }
+    }
+
+    pub fn decode(fields: &[String]) -> Option<Self> {
+        let (kind, values) = fields.split_first()?;
+        Some(match (kind.as_str(), values) {
+            ("progress", [done, of]) => Self::Progress(done.parse().ok()?, of.parse().ok()?),
+            ("finding", [heading, text]) => Self::Finding(heading.clone(), text.clone()),
+            ("evidence", [at_ms, event, text]) => {
+                Self::Evidence(at_ms.parse().ok()?, event.parse().ok()?, text.clone())
+            }
+            ("note", [text]) => Self::Note(text.clone()),
+            ("source", [text, source]) => Self::Source(text.clone(), source.clone()),
+            ("done", [text]) => Self::Done(text.clone()),
+            _ => return None,
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::lesson::scenario::FIRST_TEXT;
+
+    /// Runs a job as a worker does: encoded on the way in and out.
+    fn reports(source: &str, task: Task) -> Vec<Report> {
+        let job = Job { source: source.to_owned(), locale: Locale::En, task };
+        assert_eq!(Job::decode(&job.encode()).as_ref(), Some(&job));
+        let mut all = Vec::new();
+        job.run(&mut |report| {
+            assert_eq!(Report::decode(&report.clone().encode()).as_ref(), Some(&report));
+            all.push(report);
+        });
+        all.retain(|report| !matches!(report, Report::Progress(..)));
+        all
+    }
+
+    fn sources(reports: &[Report]) -> impl Iterator<Item = &String> {
+        reports.iter().filter_map(|report| match report {
+            Report::Source(_, source) => Some(source),
+            _ => None,
+        })
+    }
+
+    #[test]
+    fn a_diagnosis_has_evidence_and_fixes_that_run() {
+        let found = reports(FIRST_TEXT, Task::Diagnose(16_000));
+        assert!(matches!(&found[..], [Report::Finding(_, text), Report::Evidence(..), ..] if text.contains("A2")));
+        assert!(sources(&found).count() > 0);
+        assert!(sources(&found).all(|source| lockstep_scenario::load(source).is_ok()));
+    }
+
+    #[test]
+    fn a_diagnosis_ends_at_its_time() {
+        assert_eq!(reports(FIRST_TEXT, Task::Diagnose(2_000)), [Report::Done("No problems found.".into())]);
+    }
+
+    const CONCURRENT: &str = "topic t 1 queue\ngroup g reads t concurrent, handles in 100ms\n\
+        producer p1 selects by hash\nconsumer c1 in g\nat 3s p1 sends A1..A5, every 1s\n";
+
+    fn search(goal: Goal) -> Vec<Report> {
+        let faults = vec![FaultKind::ListenerFailure];
+        reports(CONCURRENT, Task::Search(SearchSettings { goals: vec![goal], faults, seed: 1, runs: 20 }))
+    }
+
+    #[test]
+    fn a_search_reports_a_scenario_that_expects_the_violation() {
+        let found = search(Goal::Order);
+        assert!(sources(&found).any(|source| source.contains("order broken")), "{found:?}");
+    }
+
+    #[test]
+    fn a_search_without_a_result_reports_its_budget() {
+        let found = search(Goal::OneOwner);
+        assert!(matches!(&found[..], [Report::Done(text)] if text.contains("20 schedules")), "{found:?}");
+    }
+}

@@ -1,0 +1,86 @@
+// The diagnosis and the fault search, which run in a worker.
+import AxeBuilder from '@axe-core/playwright';
+import { expect, openLesson, openText, state, test, until } from './page.mjs';
+
+const SAFE = `topic t FIFO 2 queues
+group g reads t orderly, handles in 300ms
+producer p1 selects by hash
+consumer c1 in g
+at 3s p1 sends A1..A20, every 500ms
+`;
+
+async function openTool(page, name) {
+  await page.getByRole('tab', { name: 'Why' }).click();
+  await page.getByRole('group', { name: 'Analysis tools' }).getByRole('button', { name }).click();
+}
+
+const status = (page) => page.getByTestId('job-status');
+
+test('the diagnosis names the cause, links to its evidence and applies a fix', async ({ page }) => {
+  const downloads = [];
+  page.context().on('request', (request) => request.url().endsWith('.wasm') && downloads.push(request.url()));
+  await openLesson(page, '05-1-poison-message', 1000);
+  await openTool(page, 'Diagnosis');
+  const finding = page.getByTestId('finding').first();
+  await expect(finding).toContainText('A2');
+  expect(downloads).toHaveLength(1);
+  expect((await new AxeBuilder({ page }).include('.panel').analyze()).violations).toEqual([]);
+
+  await finding.locator('.tick-link').first().click();
+  await until(page, (now) => now.time > 4000);
+
+  await finding.getByTestId('apply-fix').first().click();
+  await expect(page.locator('.shell.is-pair')).toBeVisible();
+  await expect(page.locator('.stage')).toHaveCount(2);
+  // Ending the comparison leaves the fixed source open.
+  await page.keyboard.press('c');
+  await expect(page.locator('.shell.is-pair')).toHaveCount(0);
+  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await expect(page.getByTestId('editor')).toHaveValue(/max-reconsume-times \d/);
+});
+
+test('a diagnosis up to now ignores what has not happened yet', async ({ page }) => {
+  await openLesson(page, '05-1-poison-message', 1000);
+  await openTool(page, 'Diagnosis');
+  await expect(page.getByTestId('finding')).not.toHaveCount(0);
+  await page.getByRole('button', { name: 'Diagnose up to now' }).click();
+  await expect(status(page)).toHaveText('No problems found.');
+  await expect(page.getByTestId('finding')).toHaveCount(0);
+});
+
+test('the search finds a fault that breaks the order and opens it with its explanation', async ({ page }) => {
+  await openText(page, SAFE, 0);
+  await openTool(page, 'Try to break it');
+  await page.getByRole('button', { name: 'Start search' }).click();
+  const finding = page.getByTestId('finding');
+  await expect(finding.locator('li code').first()).toHaveText(/^at /, { timeout: 45_000 });
+  expect((await new AxeBuilder({ page }).include('.panel').analyze()).violations).toEqual([]);
+  await finding.getByRole('button', { name: 'Open as scenario' }).click();
+  await expect(page.getByTestId('broken')).toBeVisible();
+  await page.getByRole('tab', { name: 'Scenario' }).click();
+  await expect(page.locator('.verdict[data-holds="true"]')).toHaveCount(1);
+});
+
+test('a search that finds nothing reports its budget, and a long one can be cancelled', async ({ page }) => {
+  await openText(page, SAFE, 0);
+  await openTool(page, 'Try to break it');
+  const faults = page.getByRole('group', { name: 'Faults to inject' }).getByRole('checkbox');
+  for (const fault of await faults.all()) await fault.uncheck();
+  await expect(page.getByRole('button', { name: 'Start search' })).toBeDisabled();
+  await faults.first().check();
+  await page.getByRole('group', { name: 'Look for' }).getByRole('checkbox').first().uncheck();
+  await page.getByLabel('Schedules').fill('5');
+  await page.getByRole('button', { name: 'Start search' }).click();
+  await expect(status(page)).toContainText('No violation in 5 schedules');
+
+  await page.getByLabel('Schedules').fill('1000000');
+  await page.getByRole('button', { name: 'Start search' }).click();
+  await expect(status(page).getByRole('progressbar')).toBeVisible();
+  // The page stays usable meanwhile.
+  await page.getByTestId('play').click();
+  await until(page, (now) => now.time > 0);
+  await status(page).getByRole('button', { name: 'Cancel' }).click();
+  await expect(status(page)).toHaveText('Cancelled.');
+  await expect.poll(() => page.workers().length).toBe(0);
+  expect((await state(page)).time).toBeGreaterThan(0);
+});
