@@ -9,6 +9,7 @@ mod compat;
 pub mod diagnostics;
 pub mod expectations;
 pub mod explain;
+pub mod explore;
 pub mod glossary;
 pub mod input;
 pub mod keys;

@@ -111,6 +111,7 @@ mod tests {
             crate::explain::rule::ValueText,
             crate::explain::state::StateText,
             crate::expectations::JudgedText,
+            crate::explore::ExploreText,
             crate::glossary::GlossaryText,
             crate::input::InputText,
             crate::keys::KeysText,

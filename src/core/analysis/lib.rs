@@ -1,8 +1,9 @@
-//! Analysis of a run: explanations, guarantees, counterfactuals and diagnosis.
+//! Analysis of a run: explanations, guarantees, counterfactuals, diagnosis and fault search.
 
 pub mod counterfactual;
 pub mod diagnose;
 pub mod explain;
+pub mod explore;
 pub mod guarantee;
 pub mod index;
 pub mod violation;

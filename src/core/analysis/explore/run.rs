@@ -1,0 +1,143 @@
+//! Runs one schedule on a bare [`World`], without the snapshots and history of a session.
+
+use std::cell::Cell;
+
+use lockstep_scenario::Program;
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::model::Model;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
+use lockstep_sim::session::MAX_EVENTS;
+use lockstep_sim::world::World;
+
+use super::detector::{Detector, Violation};
+use super::fault::{commands, Fault};
+use super::targets::{Recorder, LONGEST_TIMEOUT_MS};
+use super::Goal;
+
+/// A schedule may take this many times the events of the fault-free run, plus [`SPARE_EVENTS`].
+const EVENT_FACTOR: u32 = 4;
+const SPARE_EVENTS: u32 = 200_000;
+
+/// A violation with its time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Hit {
+    pub at_ms: Ms,
+    pub violation: Violation,
+}
+
+pub(super) enum Verdict {
+    Kept,
+    Broken(Hit),
+    /// The fault at this position does not apply, for example because its node is already down.
+    Refused(usize),
+}
+
+pub(super) struct Runner {
+    seed: u64,
+    model: Model,
+    pub journal: Vec<(Ms, Command)>,
+    /// The scenario's own end.
+    pub until_ms: Ms,
+    event_limit: u32,
+    events: Cell<u64>,
+    cut_short: Cell<bool>,
+}
+
+impl Runner {
+    pub fn new(program: &Program) -> Self {
+        Self {
+            seed: program.seed,
+            model: program.model.clone(),
+            journal: program.journal(),
+            until_ms: program.until_ms,
+            event_limit: MAX_EVENTS,
+            events: Cell::new(0),
+            cut_short: Cell::new(false),
+        }
+    }
+
+    pub fn events(&self) -> u64 {
+        self.events.get()
+    }
+
+    pub fn is_cut_short(&self) -> bool {
+        self.cut_short.get()
+    }
+
+    /// Returns the end of a run with these faults. It leaves time for the broker to notice a silent
+    /// consumer, for its locks and invisible times to expire, and for two rebalances.
+    pub fn horizon_ms(&self, faults: &[Fault]) -> Ms {
+        let model = &self.model;
+        let bounded = |ms: Ms| ms.clamp(0, LONGEST_TIMEOUT_MS);
+        let expiry_ms = (bounded(model.channel_expired_timeout_ms)
+            + bounded(model.channel_scan_ms))
+        .max(bounded(model.rebalance_lock_max_live_time_ms))
+        .max(bounded(model.default_invisible_time_ms));
+        let last_ms = faults.iter().map(Fault::end_ms).fold(self.until_ms, Ms::max);
+        last_ms + expiry_ms + 2 * bounded(model.rebalance_wait_interval_ms)
+    }
+
+    /// Runs the scenario without added faults, and derives the event limit of later runs from it.
+    /// Returns its first violation and its final state.
+    pub fn baseline(&mut self, goals: &[Goal], recorder: &mut Recorder) -> (Option<Hit>, World) {
+        let mut detector = Detector::new(goals);
+        let mut first = None;
+        let world = self.simulate(&self.journal, self.horizon_ms(&[]), |world, record| {
+            recorder.observe(record);
+            if first.is_none() {
+                first = detector.observe(world, record);
+            }
+            true
+        });
+        self.event_limit = (world.event() * EVENT_FACTOR + SPARE_EVENTS).min(MAX_EVENTS);
+        (first.or_else(|| detector.loss(&world)), world)
+    }
+
+    /// Runs the scenario with `faults` until its first violation, or else until `horizon_ms`.
+    pub fn run(&self, faults: &[Fault], goals: &[Goal], horizon_ms: Ms) -> Verdict {
+        let added = commands(faults);
+        let mut journal = Vec::with_capacity(self.journal.len() + added.len());
+        journal.extend_from_slice(&self.journal);
+        journal.extend(added.iter().map(|(at_ms, command, _)| (*at_ms, (*command).clone())));
+        let mut detector = Detector::new(goals);
+        let mut verdict = None;
+        let world = self.simulate(&journal, horizon_ms, |world, record| {
+            verdict = match record.fact {
+                Fact::CommandRefused { index } => (index as usize)
+                    .checked_sub(self.journal.len())
+                    .map(|position| Verdict::Refused(added[position].2)),
+                _ => detector.observe(world, record).map(Verdict::Broken),
+            };
+            verdict.is_none()
+        });
+        verdict.or_else(|| detector.loss(&world).map(Verdict::Broken)).unwrap_or(Verdict::Kept)
+    }
+
+    /// Passes each fact of a run to `observe`, for as long as it returns true.
+    fn simulate(
+        &self,
+        journal: &[(Ms, Command)],
+        horizon_ms: Ms,
+        mut observe: impl FnMut(&World, &FactRecord) -> bool,
+    ) -> World {
+        let mut world = World::new(self.seed, self.model.clone());
+        for (index, (at_ms, _)) in (0..).zip(journal) {
+            world.schedule_command(*at_ms, index);
+        }
+        while world.next_event_at().is_some_and(|at_ms| at_ms <= horizon_ms) {
+            if world.event() >= self.event_limit {
+                self.cut_short.set(true);
+                break;
+            }
+            world.step(journal);
+            let (at_ms, event) = (world.now_ms(), world.event());
+            let mut records = world.facts().iter().map(|&fact| FactRecord { at_ms, event, fact });
+            if !records.all(|record| observe(&world, &record)) {
+                break;
+            }
+        }
+        self.events.set(self.events.get() + u64::from(world.event()));
+        world
+    }
+}

@@ -1,0 +1,98 @@
+//! Texts of the search for faults that break a guarantee.
+
+use lockstep_analysis::explore::{Counterexample, FaultKind, Goal, Violation};
+
+crate::catalogue! {
+    /// Guarantees, fault kinds and results of a search.
+    ExploreText;
+    plain {
+        order = "Message order", "消息顺序";
+        one_owner = "One consumer per queue", "每个队列只有一个消费者";
+        no_loss = "No message loss", "消息不丢失";
+        no_duplicates = "No duplicate consumption", "不重复消费";
+        crash = "Crash or shutdown", "崩溃或停机";
+        pause = "Process pause or slow listener", "进程挂起或监听器处理缓慢";
+        partition = "Network partition", "网络分区";
+        lost_response = "Lost response", "响应丢失";
+        join = "New consumer", "新消费者加入";
+        resize = "Queue count change", "队列数量变更";
+        listener_failure = "Listener failure", "监听器消费失败";
+        order_title = "Messages are processed out of order", "消息乱序消费";
+        one_owner_title = "Two consumers process one queue", "两个消费者同时消费一个队列";
+        no_loss_title = "A message is lost", "消息丢失";
+        no_duplicates_title = "A message is processed twice", "消息重复消费";
+        violated = "A guarantee is violated", "有保证被违反";
+        without_faults = "The scenario violates this guarantee without any added fault.", "无需添加任何故障，该场景本身就会违反此保证。";
+        with_faults = "These added lines cause it, and none of them can be removed:", "由以下新增的语句导致，且每一条都不可缺少：";
+        not_proof = "The search tries only a sample of the possible faults, so a violation may still exist.", "搜索只尝试了部分可能的故障组合，因此仍可能存在违反保证的情况。";
+        cut_short = "Some runs reached the event limit and were checked only up to that point. Send fewer messages or shorten the run.", "部分运行达到了事件数上限，之后的部分未经检查。请减少消息数量或缩短运行时间。";
+        no_activity = "The scenario sends and consumes nothing, so no faults were added. Add a producer, a consumer and some messages.", "该场景没有发送或消费任何消息，因此未添加故障。请添加生产者、消费者和一些消息。";
+        unverified = "The generated scenario did not pass its own check, possibly because it exceeds a size limit. Try a smaller scenario.", "生成的场景未能通过自身的检查，可能是超出了规模上限。请尝试更小的场景。";
+    }
+    with {
+        no_violation(count: &str) = "No violation in {count} ‹schedule|schedules›", "在 {count} 个故障组合中未发现违反保证的情况";
+        progress(done: &str, count: &str) = "Tried {done} of {count} ‹schedule|schedules›", "已尝试 {done} / {count} 个故障组合";
+        found_in(index: u32, seed: u64) = "Found in schedule {index} with seed {seed}.", "在第 {index} 个故障组合中发现（随机种子 {seed}）。";
+        out_of_order(time: &str, group: &str, earlier: &str, later: &str) = "At {time}, order is broken in consumer group {group}: {later} was started before {earlier} was finished.", "{time}，消费组 {group} 出现乱序：{earlier} 尚未处理完成，{later} 就已开始处理。";
+        two_owners(time: &str, group: &str, queue: &str, first: &str, second: &str) = "At {time}, {first} and {second} of consumer group {group} are both processing {queue}.", "{time}，消费组 {group} 的 {first} 和 {second} 同时在消费 {queue}。";
+        lost(time: &str, group: &str, message: &str) = "At {time}, {message} is lost: the broker had stored it, but consumer group {group} can never process it.", "{time}，{message} 丢失：Broker 曾存储该消息，但消费组 {group} 再也无法消费它。";
+        duplicate(time: &str, group: &str, message: &str) = "At {time}, consumer group {group} processes {message} successfully for the second time.", "{time}，消费组 {group} 第二次成功消费了 {message}。";
+        saved(file: &str) = "Saved the scenario to {file}.", "场景已保存到 {file}。";
+    }
+}
+
+impl ExploreText {
+    /// Returns the name of a guarantee.
+    pub fn goal(self, goal: Goal) -> &'static str {
+        match goal {
+            Goal::Order => self.order(),
+            Goal::OneOwner => self.one_owner(),
+            Goal::NoLoss => self.no_loss(),
+            Goal::NoDuplicates => self.no_duplicates(),
+            _ => goal.name(),
+        }
+    }
+
+    /// Returns the name of a kind of fault.
+    pub fn fault(self, kind: FaultKind) -> &'static str {
+        match kind {
+            FaultKind::Crash => self.crash(),
+            FaultKind::Pause => self.pause(),
+            FaultKind::Partition => self.partition(),
+            FaultKind::LostResponse => self.lost_response(),
+            FaultKind::Join => self.join(),
+            FaultKind::Resize => self.resize(),
+            FaultKind::ListenerFailure => self.listener_failure(),
+            _ => kind.name(),
+        }
+    }
+
+    /// Returns a title for a scenario that breaks a guarantee.
+    pub fn title(self, goal: Goal) -> &'static str {
+        match goal {
+            Goal::Order => self.order_title(),
+            Goal::OneOwner => self.one_owner_title(),
+            Goal::NoLoss => self.no_loss_title(),
+            Goal::NoDuplicates => self.no_duplicates_title(),
+            _ => self.violated(),
+        }
+    }
+
+    /// Describes the violation in one sentence.
+    pub fn describe(self, counterexample: &Counterexample) -> String {
+        let time = crate::clock(counterexample.at_ms());
+        match counterexample.violation() {
+            Violation::Order { group, earlier, later, .. } => {
+                self.out_of_order(&time, group, &earlier.to_string(), &later.to_string())
+            }
+            Violation::TwoOwners { group, topic, queue, first, second, .. } => {
+                self.two_owners(&time, group, &format!("{topic} q{queue}"), first, second)
+            }
+            Violation::Lost { group, message, .. } => self.lost(&time, group, &message.to_string()),
+            Violation::Duplicate { group, message, .. } => {
+                self.duplicate(&time, group, &message.to_string())
+            }
+            _ => self.violated().to_owned(),
+        }
+    }
+}
