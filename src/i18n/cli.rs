@@ -6,44 +6,116 @@ crate::catalogue! {
     /// Messages of the command line. Text between backticks is literal input.
     CliText;
     plain {
-        empty = "say what to do", "请写明要做什么";
-        no_such_file = "there is no such file", "没有这个文件";
-        not_text = "it is not text in UTF-8", "它不是 UTF-8 文本";
-        explain_file = "`explain` needs a file, as in `lockstep explain my.scn A2`", "`explain` 需要一个文件，例如 `lockstep explain my.scn A2`";
-        explain_thing = "`explain` needs a thing, such as A2 or q1", "`explain` 需要一个对象，例如 A2 或 q1";
-        compare_files = "`compare` needs two files, or one file and `--with VARIANT`", "`compare` 需要两个文件，或一个文件加 `--with VARIANT`";
+        // Usage errors
+        empty = "no command given", "未指定命令";
+        explain_file = "`explain` requires a file and a subject, as in `lockstep explain my.scn A2`", "`explain` 需要指定文件和对象，例如 `lockstep explain my.scn A2`";
+        explain_thing = "`explain` requires a subject, such as message A2 or queue q1", "`explain` 需要指定对象，例如消息 A2 或队列 q1";
+        compare_files = "`compare` requires two files, or one file and `--with VARIANT`", "`compare` 需要指定两个文件，或一个文件和 `--with VARIANT`";
+        stdin_twice = "standard input (`-`) can be given only once", "标准输入（`-`）只能指定一次";
+        argument_not_utf8 = "an argument is not valid UTF-8", "参数不是有效的 UTF-8 文本";
+        invalid_arguments = "invalid arguments", "参数无效";
+
+        // Causes of file errors
+        no_such_file = "file not found", "文件不存在";
+        not_text = "the file is not valid UTF-8; save it as UTF-8", "文件不是有效的 UTF-8 文本，请以 UTF-8 编码保存";
+        permission_denied = "permission denied", "权限不足";
+        is_directory = "it is a directory, but this command requires a file", "该路径是目录，此命令需要指定文件";
+
+        // Progress
+        comparing = "Comparing the two runs", "正在对比两次运行";
+
+        // Help: headings and commands
+        arguments = "Arguments", "参数";
+        options = "Options", "选项";
+        about_check = "Run scenarios and verify their expectations", "运行场景并验证其中的预期";
+        about_trace = "Run a scenario and print everything that happens", "运行场景并输出全部事件记录";
+        about_explain = "Explain the state of a message, queue or consumer", "解释消息、队列或消费者处于当前状态的原因";
+        about_diagnose = "Find problems in a run and suggest fixes", "诊断运行中的问题并给出修复建议";
+        about_compare = "Show where two runs diverge and how their results differ", "对比两次运行，显示首次分歧和结果差异";
+        about_fmt = "Format scenario files", "格式化场景文件";
+        about_reference = "Print the scenario language reference (Markdown, in English)", "输出场景语言参考（Markdown 格式，英文）";
+        about_completions = "Print a shell completion script", "输出 shell 补全脚本";
+        about_help = "Print help for a command", "显示命令的帮助";
+        details_check = "Exit codes:\n  0  All expectations were met\n  1  An expectation failed, a statement was rejected, or --strict found a warning\n  2  Invalid arguments or input, or the event limit was reached", "退出码:\n  0  全部预期均满足\n  1  预期未满足、语句被拒绝，或 --strict 发现警告\n  2  参数或输入无效，或达到事件数上限";
+        details_trace = "Exit codes:\n  0  The run completed\n  2  Invalid arguments or input, or the event limit was reached", "退出码:\n  0  运行完成\n  2  参数或输入无效，或达到事件数上限";
+        details_explain = "Subjects:\n  Message         A2\n  Queue           q1, orders q1, q0 on b2, orders q0 on b2\n  Topic           orders\n  Queue lock      lock q1\n  Consumer        c1, thread 1 of c1\n  Message group   message-group A\n  Consumer group  group billing\n  Delay level     level 3\n  Command         command 4\n\nExit codes:\n  0  The subject was explained\n  2  Invalid arguments or input, unknown subject, or the event limit was reached", "对象:\n  消息      A2\n  队列      q1、orders q1、q0 on b2、orders q0 on b2\n  主题      orders\n  队列锁    lock q1\n  消费者    c1、thread 1 of c1\n  消息组    message-group A\n  消费组    group billing\n  延迟级别  level 3\n  命令      command 4\n\n退出码:\n  0  已输出解释\n  2  参数或输入无效、对象不存在，或达到事件数上限";
+        details_diagnose = "Exit codes:\n  0  No problems were found\n  1  A problem was found\n  2  Invalid arguments or input, or the event limit was reached", "退出码:\n  0  未发现问题\n  1  发现问题\n  2  参数或输入无效，或达到事件数上限";
+        details_compare = "Variants:\n  Listener type     concurrent, orderly\n  Blocking scope    blocking-queue, blocking-message-group\n  RocketMQ release  model-4.9, model-5.1, model-5.3, documents (the documented behaviour)\n\nExit codes:\n  0  The runs do not diverge\n  1  The runs diverge\n  2  Invalid arguments or input, or the event limit was reached", "变体:\n  监听器类型     concurrent、orderly\n  阻塞范围       blocking-queue、blocking-message-group\n  RocketMQ 版本  model-4.9、model-5.1、model-5.3、documents（文档描述的行为）\n\n退出码:\n  0  两次运行没有分歧\n  1  两次运行出现分歧\n  2  参数或输入无效，或达到事件数上限";
+        details_fmt = "Files are rewritten in place. A file with syntax errors is left unchanged.\nWith -, the formatted source is written to standard output.\n\nExit codes:\n  0  All files are formatted\n  1  --check found a file that is not formatted\n  2  Invalid arguments or input, or a file could not be written", "直接改写原文件；有语法错误的文件保持不变。\n输入为 - 时，格式化结果写入标准输出。\n\n退出码:\n  0  全部文件均已格式化\n  1  --check 发现未格式化的文件\n  2  参数或输入无效，或文件无法写入";
+
+        // Help: arguments and options
+        argument_file = "Scenario file, or - for standard input", "场景文件；- 表示标准输入";
+        argument_paths = "Scenario files, directories to search for .scn files, or - for standard input", "场景文件或目录（递归查找 .scn 文件）；- 表示标准输入";
+        argument_subject = "Message, queue, consumer or other subject to explain (see below)", "要解释的消息、队列、消费者或其他对象（见下文）";
+        argument_shell = "Target shell: bash, elvish, fish, powershell or zsh", "目标 shell：bash、elvish、fish、powershell 或 zsh";
+        argument_command = "Name of the command to describe", "要查看帮助的命令名";
+        option_strict = "Fail if there are warnings", "存在警告时检查不通过";
+        option_client_log = "Include the lines that RocketMQ clients would write to their logs", "同时输出 RocketMQ 客户端会记录的日志";
+        option_at = "Simulation time, such as 12s or 1m30s (default: the end of the run)", "模拟时刻，例如 12s 或 1m30s（默认为运行结束时）";
+        option_in = "Limit the explanation to this consumer group", "只解释该消费组中的状态";
+        option_guarantees = "Also list each ordering and delivery guarantee and whether it held", "同时列出各项顺序和投递保证及其是否成立";
+        option_with = "Compare the scenario with a variant of itself", "将场景与它的一个变体对比";
+        option_check = "List unformatted files without changing them", "只列出未格式化的文件，不做修改";
+        option_format = "Output format: text (default) or json", "输出格式：text（默认）或 json";
+        option_json = "Same as --format json", "等同于 --format json";
+        option_lang = "Language of text output: en (default) or zh", "文本输出的语言：en（默认）或 zh";
+        option_help = "Print help", "显示帮助";
+        option_version = "Print the version", "显示版本";
     }
     with {
         error(what: &str) = "error: {what}", "错误：{what}";
-        no_command(word: &str) = "there is no command `{word}`", "没有命令 `{word}`";
-        no_command_near(word: &str, near: &str) = "there is no command `{word}`; did you mean `{near}`?", "没有命令 `{word}`，是否想写 `{near}`？";
-        no_option(command: &str, option: &str) = "`{command}` has no option `{option}`", "`{command}` 没有选项 `{option}`";
-        no_option_of(command: &str, option: &str, known: &str) = "`{command}` has no option `{option}`; it has {known}", "`{command}` 没有选项 `{option}`，它有 {known}";
-        needs_value(option: &str) = "`{option}` needs a value behind it", "`{option}` 之后需要一个值";
-        needs_file(command: &str) = "`{command}` needs a file", "`{command}` 需要一个文件";
-        one_file(command: &str) = "`{command}` takes one file", "`{command}` 只接受一个文件";
-        no_file(command: &str) = "`{command}` takes no file", "`{command}` 不接受文件";
-        languages(word: &str) = "`--lang {word}`: the languages are en and zh", "`--lang {word}`：语言只有 en 和 zh";
-        time(word: &str) = "`--at {word}`: a time is 400ms, 12s, 1m30s or 00:12", "`--at {word}`：时刻写作 400ms、12s、1m30s 或 00:12";
-        variants(word: &str, all: &str) = "`--with {word}`: a variant is one of {all}", "`--with {word}`：变体是以下之一：{all}";
-        changes_nothing(variant: &str, file: &str) = "`--with {variant}` changes nothing in {file}", "`--with {variant}` 对 {file} 没有任何改动";
+        warning(what: &str) = "warning: {what}", "警告：{what}";
+
+        // Usage errors
+        usage(synopsis: &str) = "Usage: {synopsis}", "用法: {synopsis}";
+        see_help(command: &str) = "For more information, run `{command}`.", "运行 `{command}` 查看详细用法。";
+        no_command(word: &str) = "unknown command `{word}`", "未知命令 `{word}`";
+        no_command_near(word: &str, near: &str) = "unknown command `{word}`; did you mean `{near}`?", "未知命令 `{word}`，是否要使用 `{near}`？";
+        no_option(command: &str, option: &str) = "unknown option `{option}` for `{command}`", "`{command}` 不支持选项 `{option}`";
+        no_option_of(command: &str, option: &str, known: &str) = "unknown option `{option}` for `{command}`; available options: {known}", "`{command}` 不支持选项 `{option}`，可用选项：{known}";
+        option_before_command(option: &str, command: &str) = "`{option}` must come after `{command}`", "`{option}` 必须写在 `{command}` 之后";
+        use_format_json(command: &str) = "unknown option `--json` for `{command}`; use `--format json`", "`{command}` 不支持选项 `--json`，请使用 `--format json`";
+        needs_value(option: &str) = "`{option}` requires a value", "`{option}` 需要指定值";
+        takes_no_value(option: &str) = "`{option}` does not take a value", "`{option}` 不接受值";
+        invalid_value(option: &str, word: &str, all: &str) = "invalid value `{word}` for `{option}`; possible values: {all}", "`{option}` 的值 `{word}` 无效，可选值：{all}";
+        missing_argument(name: &str) = "the argument `{name}` is required", "缺少参数 `{name}`";
+        unexpected_argument(word: &str) = "unexpected argument `{word}`", "多余的参数 `{word}`";
+        needs_file(command: &str) = "`{command}` requires a scenario file", "`{command}` 需要指定场景文件";
+        one_file(command: &str) = "`{command}` accepts only one file", "`{command}` 只接受一个文件";
+        no_file(command: &str) = "`{command}` does not accept a file", "`{command}` 不接受文件参数";
+        languages(word: &str) = "invalid value `{word}` for `--lang`; possible values: en, zh", "`--lang` 的值 `{word}` 无效，可选值：en、zh";
+        time(word: &str) = "invalid value `{word}` for `--at`; use a time such as 400ms, 12s, 1m30s or 00:12", "`--at` 的值 `{word}` 无效，请使用 400ms、12s、1m30s 或 00:12 等时间格式";
+        variants(word: &str, all: &str) = "invalid value `{word}` for `--with`; possible values: {all}", "`--with` 的值 `{word}` 无效，可选值：{all}";
+
+        // Errors and warnings about an input
+        changes_nothing(variant: &str, file: &str) = "`--with {variant}` has no effect on {file}; choose another variant", "`--with {variant}` 不会改变 {file}，请选择其他变体";
         cannot_read(file: &str, why: &str) = "cannot read {file}: {why}", "无法读取 {file}：{why}";
         cannot_write(file: &str, why: &str) = "cannot write {file}: {why}", "无法写入 {file}：{why}";
+        cannot_write_stdout(why: &str) = "cannot write to standard output: {why}", "无法写入标准输出：{why}";
+        no_scenarios(directory: &str) = "no .scn files found in {directory}", "目录 {directory} 中没有 .scn 文件";
         at_place(file: &str, line: u32, column: u32, what: &str) = "{file}:{line}:{column}: error: {what}", "{file}:{line}:{column}: 错误：{what}";
-        one_mistake(file: &str) = "{file}: 1 mistake", "{file}：1 处错误";
-        mistakes(file: &str, count: usize) = "{file}: {count} ‹mistake|mistakes›", "{file}：{count} 处错误";
-        not_canonical(file: &str, line: usize) = "{file}:{line}: not in its canonical form (`lockstep fmt` writes it)", "{file}:{line}: 不是规范格式（`lockstep fmt` 可改写）";
-        formatted(file: &str) = "formatted {file}", "已改写 {file}";
+        one_mistake(file: &str) = "{file}: 1 error", "{file}：1 处错误";
+        mistakes(file: &str, count: usize) = "{file}: {count} ‹error|errors›", "{file}：{count} 处错误";
+        cut_short(file: &str, events: &str, at: &str, until: &str) = "{file}: the simulation reached its limit of {events} ‹event|events› at {at}, before the end of the run at {until}. Send fewer messages or end the run earlier (`run until TIME`)", "{file}：模拟在 {at} 达到 {events} 个事件的上限，未能运行到 {until}。请减少消息数量，或提前结束运行（`run until TIME`）";
+        heading_too_long(count: usize, most: usize, heading: &str) = "the first sentence of a lesson step is its heading; shorten it from {count} to at most {most} ‹character|characters›: {heading}", "讲解步骤的第一句话用作标题，请将其从 {count} 个字符缩短到 {most} 个以内：{heading}";
+        long_heading(file: &str, line: u32, count: usize, most: usize, heading: &str) = "{file}:{line}: warning: the first sentence of a lesson step is its heading; shorten it from {count} to at most {most} ‹character|characters›: {heading}", "{file}:{line}: 警告：讲解步骤的第一句话用作标题，请将其从 {count} 个字符缩短到 {most} 个以内：{heading}";
+
+        // Progress
+        simulating(file: &str) = "Simulating {file}", "正在模拟 {file}";
+        analysing(file: &str) = "Analysing {file}", "正在分析 {file}";
+
+        // Results
+        not_canonical(file: &str, line: usize) = "{file}:{line}: not formatted; run `lockstep fmt` to format it", "{file}:{line}: 未格式化，请运行 `lockstep fmt`";
+        formatted(file: &str) = "formatted {file}", "已格式化 {file}";
         expected(what: &str) = "expected {what}", "预期 {what}";
-        refused(statement: &str) = "statement refused: {statement}", "语句被拒绝：{statement}";
-        happened(what: &str) = "happened: {what}", "实际：{what}";
+        refused(statement: &str) = "statement rejected: {statement}", "语句被拒绝：{statement}";
+        happened(what: &str) = "actual: {what}", "实际：{what}";
         good(file: &str, expectations: &str, events: u32) = "ok    {file}: {expectations}, {events} ‹event|events›", "通过  {file}：{expectations}，{events} 个事件";
-        failed(file: &str, failed: usize, expectations: &str) = "FAIL  {file}: {failed} failed, of {expectations} and all statements", "失败  {file}：{expectations}及全部语句中，{failed} 项不符";
+        failed(file: &str, failed: usize, expectations: &str) = "FAIL  {file}: {failed} ‹failure|failures›, {expectations} checked", "失败  {file}：{failed} 处未通过，共检查 {expectations}";
+        failed_strict(file: &str, count: usize) = "FAIL  {file}: {count} ‹warning|warnings› (`--strict` treats warnings as failures)", "失败  {file}：{count} 条警告（`--strict` 将警告视为失败）";
         line(line: u32, text: &str) = "line {line}: {text}", "第 {line} 行：{text}";
-        refused_line(line: &str, why: &str) = "REFUSED {line} ({why})", "被拒绝 {line}（{why}）";
-        cut_short(file: &str, events: &str, at: &str, until: &str) = "{file}: there is room for {events} ‹event|events›, and they end at {at}: what follows until {until} is not known. Send less, or let the run end earlier (`run until TIME`)", "{file}：最多容纳 {events} 个事件，已在 {at} 用完：此后直到 {until} 的情况未知。请减少发送，或让运行更早结束（`run until TIME`）";
-        long_heading(file: &str, line: u32, count: usize, most: usize, heading: &str) = "{file}:{line}: note: the first sentence of a beat is its heading; this one has {count} ‹character|characters›, a lesson's has {most} at most: {heading}", "{file}:{line}: 提示：节拍的第一句话是它的标题；这一句有 {count} 个字符，课程里最多 {most} 个：{heading}";
-        broken(what: &str) = "BROKEN: {what}", "违例：{what}";
+        refused_line(line: &str, why: &str) = "REJECTED {line} ({why})", "被拒绝 {line}（{why}）";
+        broken(what: &str) = "VIOLATION: {what}", "违反保证：{what}";
     }
 }
 
@@ -57,78 +129,66 @@ impl CliText {
         }
     }
 
-    /// Returns the help text.
+    /// Returns the general help, which lists the commands.
     pub fn help(self) -> &'static str {
         self.0.pick(HELP_EN, HELP_ZH)
     }
 }
 
 const HELP_EN: &str = "\
-lockstep: ordered messages as Apache RocketMQ does them, from scenario files
+Simulate Apache RocketMQ ordered messages from scenario files
 
-usage:
-  lockstep check FILE...          play the files and check what they expect
-  lockstep trace [--json] [--client-log] FILE
-                                  play a file and write what happens, one line for each fact,
-                                  and what the clients would write to their own log files
-  lockstep explain FILE [--at TIME] THING [--in GROUP]
-                                  say why a thing is as it is at an instant (without --at: at the
-                                  end), and what would move it
-                                  THING: A2, q1, orders, orders q1, q0 on b2, orders q0 on b2,
-                                  lock q1, c1, thread 1 of c1, message-group A, group NAME,
-                                  level 3, command 4
-  lockstep diagnose [--guarantees] FILE...
-                                  say what is wrong with a run, with the evidence and the repair
-  lockstep compare FILE FILE
-  lockstep compare FILE --with VARIANT
-                                  play two runs, say where they first part and what becomes of their
-                                  messages; VARIANT: concurrent, orderly, blocking-queue,
-                                  blocking-message-group, model-4.9, model-5.1, model-5.3, documents
-  lockstep fmt [--check] FILE...  bring the files into their canonical form
-  lockstep reference              write the reference of the scenario language (Markdown, English)
-  lockstep --help                 write this
+Usage: lockstep <COMMAND> [OPTIONS]
 
-every command:
-  --lang zh                       say everything in Chinese (--lang en: in English); JSON stays as it is
+Commands:
+  check        Run scenarios and verify their expectations
+  trace        Run a scenario and print everything that happens
+  explain      Explain the state of a message, queue or consumer
+  diagnose     Find problems in a run and suggest fixes
+  compare      Show where two runs diverge and how their results differ
+  fmt          Format scenario files
+  reference    Print the scenario language reference (Markdown, in English)
+  completions  Print a shell completion script
+  help         Print help for a command
 
-exit status:
-  0  everything is as it should be
-  1  an expectation failed, `diagnose` found something, `compare` found that the runs
-     part, or `fmt --check` found a file that is not canonical
-  2  a file could not be read, or the command line makes no sense
+Options:
+      --lang <LANG>  Language of text output: en (default) or zh
+  -h, --help         Print help
+  -V, --version      Print the version
+
+Exit codes:
+  0  Success
+  1  A check failed, a problem was found, the runs diverge, or a file is not formatted
+  2  Invalid arguments or input, or the command could not be completed
+
+Run `lockstep help <COMMAND>` for the arguments and options of a command.
 ";
 
 const HELP_ZH: &str = "\
-lockstep：按 Apache RocketMQ 的方式演示顺序消息，输入为场景文件
+根据场景文件模拟 Apache RocketMQ 顺序消息
 
-用法：
-  lockstep check FILE...          运行文件，检查其中的预期
-  lockstep trace [--json] [--client-log] FILE
-                                  运行文件并写出发生的事，每个事实一行，
-                                  也可写出客户端会写进自己日志的内容
-  lockstep explain FILE [--at TIME] THING [--in GROUP]
-                                  说明某个对象在某一时刻（省略 --at 时为结束时）为何如此，
-                                  以及怎样才能推进
-                                  THING：A2、q1、orders、orders q1、q0 on b2、orders q0 on b2、
-                                  lock q1、c1、thread 1 of c1、message-group A、group NAME、
-                                  level 3、command 4
-  lockstep diagnose [--guarantees] FILE...
-                                  说明一次运行有什么问题，给出证据和修复办法
-  lockstep compare FILE FILE
-  lockstep compare FILE --with VARIANT
-                                  运行两次，说明首次分歧以及消息各自的结局；
-                                  VARIANT：concurrent、orderly、blocking-queue、
-                                  blocking-message-group、model-4.9、model-5.1、model-5.3、documents
-  lockstep fmt [--check] FILE...  把文件改写为规范格式
-  lockstep reference              写出场景语言的参考（Markdown，英文）
-  lockstep --help                 写出本说明
+用法: lockstep <COMMAND> [OPTIONS]
 
-所有命令：
-  --lang zh                       全部用中文（--lang en：用英文）；JSON 不变
+命令:
+  check        运行场景并验证其中的预期
+  trace        运行场景并输出全部事件记录
+  explain      解释消息、队列或消费者处于当前状态的原因
+  diagnose     诊断运行中的问题并给出修复建议
+  compare      对比两次运行，显示首次分歧和结果差异
+  fmt          格式化场景文件
+  reference    输出场景语言参考（Markdown 格式，英文）
+  completions  输出 shell 补全脚本
+  help         显示命令的帮助
 
-退出状态：
-  0  一切正常
-  1  有预期不符，`diagnose` 发现问题，`compare` 发现分歧，
-     或 `fmt --check` 发现不规范的文件
-  2  文件无法读取，或命令行有误
+选项:
+      --lang <LANG>  文本输出的语言：en（默认）或 zh
+  -h, --help         显示帮助
+  -V, --version      显示版本
+
+退出码:
+  0  成功
+  1  检查未通过、发现问题、两次运行出现分歧，或文件未格式化
+  2  参数或输入无效，或命令无法完成
+
+运行 `lockstep help <COMMAND>` 查看各命令的参数和选项。
 ";

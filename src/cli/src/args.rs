@@ -1,63 +1,89 @@
-//! Parser of the command-line options of `explain`, `diagnose` and `compare`.
+//! Parsing of the command line and dispatch to a command.
 
+use std::ffi::OsString;
+use std::path::Path;
+
+use clap::error::ErrorKind;
 use lockstep_i18n::cli::CliText;
+use lockstep_i18n::Locale;
 
-/// Parsed arguments of a command.
-#[derive(Default)]
-pub(crate) struct Args<'a> {
-    /// `--at`
-    pub(crate) at: Option<&'a str>,
-    /// `--in`
-    pub(crate) group: Option<&'a str>,
-    /// `--with`
-    pub(crate) with: Option<&'a str>,
-    /// `--guarantees`
-    pub(crate) guarantees: bool,
-    /// Positional arguments; the first one is the file.
-    pub(crate) words: Vec<&'a str>,
-}
+use crate::console::Console;
+use crate::{commands, usage, Outcome};
 
-impl<'a> Args<'a> {
-    /// Parses the arguments after the command name.
-    ///
-    /// # Errors
-    /// Returns a message for an option that `command` does not have or that lacks its value.
-    pub(crate) fn read(
-        command: &str,
-        words: &[&'a str],
-        known: &[&str],
-        text: CliText,
-    ) -> Result<Self, String> {
-        let mut args = Self::default();
-        let mut words = words.iter();
-        while let Some(word) = words.next() {
-            if !word.starts_with("--") {
-                args.words.push(word);
-                continue;
-            }
-            if !known.contains(word) {
-                return Err(no_option(text, command, word, known));
-            }
-            if *word == "--guarantees" {
-                args.guarantees = true;
-                continue;
-            }
-            let Some(value) = words.next() else { return Err(text.needs_value(word)) };
-            match *word {
-                "--at" => args.at = Some(value),
-                "--in" => args.group = Some(value),
-                _ => args.with = Some(value),
-            }
+/// Runs the command that `arguments` describes. They exclude the program name.
+pub(crate) fn run(mut arguments: Vec<OsString>, console: &mut Console) -> Outcome {
+    let language = take_language(&mut arguments);
+    console.locale = *language.as_ref().unwrap_or(&Locale::En);
+    let text = console.text();
+    let mut cli = commands::cli(text);
+    let name = arguments.iter().filter_map(|word| word.to_str()).find(|w| !w.starts_with('-'));
+    let name = name.filter(|name| cli.find_subcommand(name).is_some()).map(str::to_owned);
+    let name = name.as_deref();
+
+    if let Err(message) = language {
+        return usage::report(&message, name, console);
+    }
+    // A request for help takes precedence over errors in the other arguments.
+    if arguments[..end_of_options(&arguments)].iter().any(|word| word == "--help" || word == "-h") {
+        console.verbatim(&commands::help_text(name, text));
+        return Outcome::Good;
+    }
+
+    let words = std::iter::once("lockstep".into()).chain(protect_file_names(arguments));
+    let matches = match cli.try_get_matches_from_mut(words) {
+        Ok(matches) => matches,
+        Err(error) if error.kind() == ErrorKind::DisplayVersion => {
+            console.verbatim(&cli.render_version());
+            return Outcome::Good;
         }
-        Ok(args)
+        Err(error) => return usage::report(&usage::describe(&error, name, text), name, console),
+    };
+    match commands::run(&matches, console) {
+        Some(Ok(outcome)) => outcome,
+        Some(Err(message)) => usage::report(&message, name, console),
+        None => usage::report_missing_command(console),
     }
 }
 
-/// Formats the error for an unknown option, listing the valid ones.
-pub(crate) fn no_option(text: CliText, command: &str, option: &str, known: &[&str]) -> String {
-    let known: Vec<String> = known.iter().map(|option| format!("`{option}`")).collect();
-    match known.is_empty() {
-        true => text.no_option(command, option),
-        false => text.no_option_of(command, option, &known.join(", ")),
+/// Returns the index of `--`, or the number of arguments if there is none.
+fn end_of_options(arguments: &[OsString]) -> usize {
+    arguments.iter().position(|word| word == "--").unwrap_or(arguments.len())
+}
+
+/// Removes every `--lang` option from the arguments; the last one wins. It is parsed before the
+/// others, because help and usage errors are localized.
+fn take_language(arguments: &mut Vec<OsString>) -> Result<Locale, String> {
+    let text = CliText(Locale::En);
+    let is_language = |word: &OsString| {
+        word.to_str().is_some_and(|word| word == "--lang" || word.starts_with("--lang="))
+    };
+    let mut locale = Locale::En;
+    while let Some(index) = arguments[..end_of_options(arguments)].iter().position(is_language) {
+        let option = arguments.remove(index);
+        let value = match option.to_string_lossy().split_once('=') {
+            Some((_, value)) => value.to_owned(),
+            None if index < arguments.len() => arguments.remove(index).to_string_lossy().into(),
+            None => return Err(text.needs_value("--lang")),
+        };
+        locale = match value.as_str() {
+            "en" => Locale::En,
+            "zh" | "zh-CN" => Locale::Zh,
+            other => return Err(text.languages(other)),
+        };
     }
+    Ok(locale)
+}
+
+/// Prefixes `./` to the name of an existing file such as `-a.scn`, which would otherwise be parsed
+/// as short options. Release 0.1.0 accepts such names without `--`.
+fn protect_file_names(mut arguments: Vec<OsString>) -> Vec<OsString> {
+    let end = end_of_options(&arguments);
+    for word in arguments[..end].iter_mut().skip(1) {
+        let looks_like_option =
+            matches!(word.as_encoded_bytes(), [b'-', next, ..] if *next != b'-');
+        if looks_like_option && Path::new(word).is_file() {
+            *word = Path::new(".").join(&word).into();
+        }
+    }
+    arguments
 }

@@ -1,79 +1,129 @@
 //! `lockstep check`: runs scenarios and verifies their expectations.
 
+use clap::{ArgMatches, Command};
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::{clock, expectations, Locale};
-use lockstep_scenario::{
-    check as judge, play, Beat, Evidence, Judged, Lang, Program, State, Verdict,
-};
+use lockstep_scenario::{check, Beat, Evidence, Judged, Lang, Program, State, Verdict};
+use lockstep_sim::session::Session;
+use serde_json::{json, Value};
 
+use crate::commands::CommandResult;
 use crate::console::Console;
-use crate::{Outcome, WriteResult};
+use crate::diagnostics::Issue;
+use crate::input::{self, Input, Scenario};
+use crate::report::{each_file, Report};
+use crate::{options, Outcome};
+
+pub(crate) fn define(command: Command, text: CliText) -> Command {
+    command.about(text.about_check()).after_help(text.details_check()).args([
+        options::paths(text),
+        options::flag("strict", text.option_strict()),
+        options::format(text),
+    ])
+}
 
 /// Runs each file and reports unmet expectations.
-pub(crate) fn check(files: &[&str], console: &mut Console<'_>) -> WriteResult {
-    let mut worst = Outcome::Good;
-    for file in files {
-        worst = worst.max(check_file(file, console)?);
-    }
-    Ok(worst)
+pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult {
+    let inputs = options::inputs(matches, console.text())?;
+    let (strict, json) = (matches.get_flag("strict"), options::is_json(matches));
+    Ok(each_file(inputs, json, console, |input, report, console| {
+        check_file(input, strict, json, report, console)
+    }))
 }
 
-fn check_file(file: &str, console: &mut Console<'_>) -> WriteResult {
-    let Some((text, program)) = console.open(file)? else { return Ok(Outcome::Unable) };
-    let (texts, locale) = (console.text(), console.locale);
-    headings(file, &program, console)?;
-    let session = play(&program);
-    if console.cut_short(file, &session, program.until_ms)? {
-        return Ok(Outcome::Unable);
+fn check_file(
+    input: &Input,
+    strict: bool,
+    json: bool,
+    report: &mut Report,
+    console: &mut Console,
+) -> Option<Outcome> {
+    let text = console.text();
+    let scenario = input::open(input, report, console)?;
+    let program = &scenario.program;
+    for warning in long_headings(program) {
+        report.warning(warning, &scenario.source, console);
     }
+    let session = scenario.simulate(program.until_ms, report, console).ok()?;
     let evidence = Evidence::of(&session, program.until_ms, true);
-    let verdicts = judge(&program, &evidence);
-    let failed: Vec<&Verdict> =
-        verdicts.iter().filter(|v| v.finding.state != State::Holds).collect();
-    for verdict in &failed {
-        let message = describe(&text, &program, verdict, texts);
-        writeln!(console.out, "{file}:{}: {message}", verdict.line)?;
-        let happened = happened(verdict, &evidence, locale);
-        writeln!(console.out, "    {}", texts.happened(&happened))?;
+    let mut failures =
+        console.progress(&text.analysing(&report.file), || check(program, &evidence));
+    failures.retain(|verdict| verdict.finding.state != State::Holds);
+    let passed = failures.is_empty() && !(strict && report.warning_count() > 0);
+
+    if json {
+        let failures = failures.iter().map(|one| failure_json(one, &scenario, &session, &evidence));
+        report.result = json!({
+            "passed": passed,
+            "expectations": program.expectations.len(),
+            "events": session.event(),
+            "failures": failures.collect::<Value>(),
+        });
+    } else {
+        let file = &report.file;
+        for failure in &failures {
+            let statement = statement(failure, &scenario);
+            let message = match failure.judged {
+                Judged::Expectation(_) => text.expected(statement),
+                Judged::Refusal(..) => text.refused(statement),
+            };
+            console.out(&format!("{file}:{}: {message}", failure.line));
+            console.out(&format!("    {}", text.happened(&happened(failure, &evidence, text.0))));
+        }
+        let expectations = text.expectations(program.expectations.len());
+        console.out(&match failures.len() {
+            0 if passed => text.good(file, &expectations, session.event()),
+            0 => text.failed_strict(file, report.warning_count()),
+            count => text.failed(file, count, &expectations),
+        });
     }
-    let expectations = texts.expectations(program.expectations.len());
-    if failed.is_empty() {
-        writeln!(console.out, "{}", texts.good(file, &expectations, session.event()))?;
-        return Ok(Outcome::Good);
-    }
-    writeln!(console.out, "{}", texts.failed(file, failed.len(), &expectations))?;
-    Ok(Outcome::Found)
+    Some(if passed { Outcome::Good } else { Outcome::Found })
 }
 
-/// Warns about step headings that are too long for a lesson. They do not fail the check.
-fn headings(file: &str, program: &Program, console: &mut Console<'_>) -> std::io::Result<()> {
-    let texts = console.text();
-    for beat in &program.beats {
-        let both = [Some(Lang::En), beat.text.zh.as_ref().map(|_| Lang::Zh)];
+/// Returns a warning for each step heading that is too long for a lesson.
+fn long_headings(program: &Program) -> Vec<Issue> {
+    let mut warnings = Vec::new();
+    for step in &program.beats {
+        let both = [Some(Lang::En), step.text.zh.as_ref().map(|_| Lang::Zh)];
         for lang in both.into_iter().flatten() {
-            let Some(count) = beat.too_long(lang) else { continue };
-            let heading = beat.heading(lang);
-            let most = Beat::HEADING_MAX;
-            let message = texts.long_heading(file, beat.line, count, most, heading);
-            writeln!(console.out, "{message}")?;
+            let Some(count) = step.too_long(lang) else { continue };
+            let message =
+                |text: CliText| text.heading_too_long(count, Beat::HEADING_MAX, step.heading(lang));
+            warnings.push(Issue::new("long-heading", message).at_line(step.line));
         }
     }
-    Ok(())
+    warnings
 }
 
-/// Describes the unmet expectation or rejected command.
-fn describe(text: &str, program: &Program, verdict: &Verdict, texts: CliText) -> String {
-    match &verdict.judged {
+/// Returns the source of the unmet expectation or rejected statement.
+fn statement<'s>(failure: &Verdict, scenario: &'s Scenario) -> &'s str {
+    match failure.judged {
         Judged::Expectation(index) => {
-            let expected = program.expectations.get(*index).map(|e| e.text.as_str());
-            texts.expected(expected.unwrap_or_default())
+            scenario.program.expectations.get(index).map_or("", |expectation| &expectation.text)
         }
-        Judged::Refusal(..) => {
-            let line = text.lines().nth(verdict.line as usize - 1).unwrap_or_default();
-            texts.refused(line.trim())
-        }
+        Judged::Refusal(..) => scenario.line(failure.line).trim(),
     }
+}
+
+fn failure_json(
+    failure: &Verdict,
+    scenario: &Scenario,
+    session: &Session,
+    evidence: &Evidence<'_>,
+) -> Value {
+    let facts = failure.finding.facts.iter().filter_map(|index| evidence.facts.get(*index));
+    let facts = facts.map(|record| crate::json::json(record, session, &scenario.program));
+    json!({
+        "code": match failure.judged {
+            Judged::Expectation(_) => "expectation-failed",
+            Judged::Refusal(..) => "statement-rejected",
+        },
+        "line": failure.line,
+        "statement": statement(failure, scenario),
+        "text": happened(failure, evidence, Locale::En),
+        "evidence": facts.collect::<Value>(),
+    })
 }
 
 /// Describes what happened instead, with the relevant facts and their times.

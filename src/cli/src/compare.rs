@@ -1,57 +1,127 @@
 //! `lockstep compare`: reports the first divergence and the differences between two runs.
 
+use clap::{ArgAction, ArgMatches, Command};
+use lockstep_i18n::cli::CliText;
 use lockstep_i18n::compare::{CompareText, Contrast};
 use lockstep_i18n::explain::PageText;
 use lockstep_i18n::Locale;
-use lockstep_scenario::{load, vary, Lang, Program, Variant};
+use lockstep_scenario::{vary, Lang, Program, Variant};
 use lockstep_sim::session::Session;
-use lockstep_view::compare::{Comparison, Side};
+use lockstep_view::compare::{Comparison, Differences, Side};
+use serde_json::{json, Value};
 
-use crate::args::Args;
+use crate::commands::CommandResult;
 use crate::console::Console;
-use crate::{diagnostics, Outcome, WriteResult};
+use crate::diagnostics::Issue;
+use crate::input::{self, Input, Scenario};
+use crate::json::comparison::comparison_json;
+use crate::report::{write_json, Report};
+use crate::{options, Outcome};
+
+pub(crate) fn define(command: Command, text: CliText) -> Command {
+    let variants = Variant::ALL.map(Variant::name);
+    command
+        .about(text.about_compare())
+        .override_usage("lockstep compare [OPTIONS] <FILE> <FILE | --with VARIANT>")
+        .after_help(text.details_compare())
+        .args([
+            options::file(text).action(ArgAction::Append),
+            options::valued("with", "VARIANT", text.option_with()).value_parser(variants),
+            options::format(text),
+            options::json(text),
+        ])
+}
 
 /// Compares two files, or a file and a variant of it.
-pub(crate) fn compare(words: &[&str], console: &mut Console<'_>) -> WriteResult {
-    let (text, locale) = (console.text(), console.locale);
-    let args = match Args::read("compare", words, &["--with"], text) {
-        Ok(args) => args,
-        Err(message) => return console.usage(&message),
+pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult {
+    let inputs = options::inputs(matches, console.text())?;
+    let variant = options::value(matches, "with").and_then(Variant::of_name);
+    if inputs.len() != if variant.is_some() { 1 } else { 2 } {
+        return Err(console.text().compare_files().to_owned());
+    }
+    let mut reports: Vec<Report> = inputs.iter().map(Report::new).collect();
+    let compared = open_both(&inputs, variant, &mut reports, console)
+        .and_then(|scenarios| simulate(scenarios, &mut reports, console));
+    if options::is_json(matches) {
+        let comparison = compared.as_ref().map_or(Value::Null, |(scenarios, runs, differences)| {
+            comparison_json(runs, differences, scenarios, variant)
+        });
+        write_json(reports, json!({ "comparison": comparison }), console);
+    } else if let Some((scenarios, runs, differences)) = &compared {
+        write_titles(scenarios, variant, console);
+        write_differences(runs, differences, console);
+    }
+    Ok(match compared {
+        None => Outcome::Unable,
+        Some((_, runs, _)) if runs.first().is_some() => Outcome::Found,
+        Some(_) => Outcome::Good,
+    })
+}
+
+/// Opens two inputs, or one input and its variant. Each input has a report.
+fn open_both(
+    inputs: &[Input],
+    variant: Option<Variant>,
+    reports: &mut [Report],
+    console: &mut Console,
+) -> Option<[Scenario; 2]> {
+    let first = input::open(&inputs[0], &mut reports[0], console);
+    let second = match variant {
+        None => input::open(&inputs[1], &mut reports[1], console),
+        Some(variant) => open_variant(&first.as_ref()?.source, variant, &mut reports[0], console),
     };
-    let (first, second) = match (args.words.as_slice(), args.with) {
-        ([first, second], None) => (first, Ok(*second)),
-        ([first], Some(name)) => match Variant::of_name(name) {
-            Some(variant) => (first, Err(variant)),
-            None => {
-                let names = Variant::ALL.map(Variant::name).join(", ");
-                return console.usage(&text.variants(name, &names));
-            }
-        },
-        _ => return console.usage(text.compare_files()),
-    };
-    let Some((source, a)) = console.open(first)? else { return Ok(Outcome::Unable) };
-    let texts = CompareText(locale);
-    let (title, b) = match second {
-        Ok(file) => match console.open(file)? {
-            Some((_, program)) => (title(&program, locale), program),
-            None => return Ok(Outcome::Unable),
-        },
-        Err(variant) => match vary(&source, variant).map(|varied| varied.map(|text| load(&text))) {
-            Ok(Some(Ok(program))) => (texts.variant(variant), program),
-            Ok(None) => {
-                console.error(&text.changes_nothing(variant.name(), first))?;
-                return Ok(Outcome::Unable);
-            }
-            Ok(Some(Err(found))) | Err(found) => {
-                diagnostics::write(first, &source, &found, console)?;
-                return Ok(Outcome::Unable);
-            }
-        },
-    };
-    writeln!(console.out, "{}", texts.run(1, &self::title(&a, locale)))?;
-    writeln!(console.out, "{}\n", texts.run(2, &title))?;
-    let names = [*first, second.unwrap_or(first)];
-    print_report([&a, &b], names, console)
+    Some([first?, second?])
+}
+
+fn open_variant(
+    source: &str,
+    variant: Variant,
+    report: &mut Report,
+    console: &mut Console,
+) -> Option<Scenario> {
+    match vary(source, variant) {
+        Ok(Some(varied)) => return input::compile(varied, report, console),
+        Ok(None) => {
+            let message = |text: CliText| text.changes_nothing(variant.name(), &report.file);
+            let issue = Issue::new("variant-changes-nothing", message);
+            report.error(issue, console);
+        }
+        Err(errors) => report.source_errors(source, &errors, console),
+    }
+    None
+}
+
+/// Runs both scenarios to the later of their end times.
+fn simulate(
+    scenarios: [Scenario; 2],
+    reports: &mut [Report],
+    console: &mut Console,
+) -> Option<([Scenario; 2], Comparison, Differences)> {
+    let programs = scenarios.each_ref().map(|scenario| &scenario.program);
+    let sessions = programs.map(|p| Session::new(p.seed, p.model.clone(), p.journal()));
+    let until_ms = programs[0].until_ms.max(programs[1].until_ms);
+    let mut runs = Comparison::new(sessions.each_ref(), until_ms);
+    let label = console.text().comparing();
+    console.progress(label, || runs.advance(usize::MAX));
+    for side in Side::BOTH {
+        // A variant shares the report of its file.
+        let report = &mut reports[side.index().min(reports.len() - 1)];
+        if let Some(issue) = Issue::event_limit(&report.file, runs.session(side), until_ms) {
+            report.error(issue, console);
+            return None;
+        }
+    }
+    let ends = Side::BOTH.map(|side| runs.world(side).event());
+    let differences = console.progress(label, || runs.differences(ends));
+    Some((scenarios, runs, differences))
+}
+
+fn write_titles([first, second]: &[Scenario; 2], variant: Option<Variant>, console: &mut Console) {
+    let (locale, text) = (console.locale, CompareText(console.locale));
+    let second = variant.map_or_else(|| title(&second.program, locale), |v| text.variant(v));
+    console.out(&text.run(1, &title(&first.program, locale)));
+    console.out(&text.run(2, &second));
+    console.out("");
 }
 
 fn title(program: &Program, locale: Locale) -> String {
@@ -61,59 +131,38 @@ fn title(program: &Program, locale: Locale) -> String {
     }
 }
 
-fn print_report(
-    programs: [&Program; 2],
-    names: [&str; 2],
-    console: &mut Console<'_>,
-) -> WriteResult {
-    let session =
-        |program: &Program| Session::new(program.seed, program.model.clone(), program.journal());
-    let runs = programs.map(session);
-    let until_ms = programs.map(|program| program.until_ms).into_iter().max().unwrap_or(0);
-    let [a, b] = &runs;
-    let mut compared = Comparison::new([a, b], until_ms);
-    compared.advance(usize::MAX);
-    for (side, name) in Side::BOTH.into_iter().zip(names) {
-        if console.cut_short(name, compared.session(side), until_ms)? {
-            return Ok(Outcome::Unable);
-        }
-    }
-    let (locale, out) = (console.locale, &mut *console.out);
-    let (texts, page) = (CompareText(locale), PageText(locale));
-    let contrast = Contrast { compared: &compared, locale };
-    let Some(first) = compared.first() else {
-        writeln!(out, "{}", texts.never_part())?;
-        return Ok(Outcome::Good);
-    };
-    writeln!(out, "{}", texts.at(&lockstep_i18n::clock(first.at_ms)))?;
-    for (place, side) in Side::BOTH.into_iter().enumerate() {
-        writeln!(out, "  {}", texts.side(place + 1, &contrast.did(first, side)))?;
+fn write_differences(runs: &Comparison, found: &Differences, console: &mut Console) {
+    let locale = console.locale;
+    let (text, contrast) = (CompareText(locale), Contrast { compared: runs, locale });
+    let Some(first) = runs.first() else { return console.out(text.never_part()) };
+    let of_run = |side: Side, what: String| text.side(side.index() + 1, &what);
+    console.out(&text.at(&lockstep_i18n::clock(first.at_ms)));
+    for side in Side::BOTH {
+        console.out(&format!("  {}", of_run(side, contrast.did(first, side))));
         if let Some(why) = contrast.why(first, side) {
-            writeln!(out, "    {why}")?;
+            console.out(&format!("    {why}"));
         }
     }
-    let found = compared.differences(Side::BOTH.map(|side| compared.world(side).event()));
-    let none = found.orders.is_empty() && found.rows.is_empty() && found.more == 0;
-    let head = match none {
-        true => texts.nothing_differs_at_end().to_owned(),
-        false => page.colon(texts.what_differs_at_end()),
-    };
-    writeln!(out, "\n{head}")?;
+    console.out("");
+    if found.orders.is_empty() && found.rows.is_empty() && found.more == 0 {
+        console.out(text.nothing_differs_at_end());
+    } else {
+        console.out(&PageText(locale).colon(text.what_differs_at_end()));
+    }
     for row in &found.orders {
-        writeln!(out, "  {}", texts.order())?;
-        for (place, side) in Side::BOTH.into_iter().enumerate() {
-            writeln!(out, "    {}", texts.side(place + 1, &contrast.order(side, row)))?;
+        console.out(&format!("  {}", text.order()));
+        for side in Side::BOTH {
+            console.out(&format!("    {}", of_run(side, contrast.order(side, row))));
         }
     }
     for row in &found.rows {
-        writeln!(out, "  {}", contrast.message(row))?;
-        for (place, side) in Side::BOTH.into_iter().enumerate() {
-            writeln!(out, "    {}", texts.side(place + 1, &contrast.standing(side, row)))?;
+        console.out(&format!("  {}", contrast.message(row)));
+        for side in Side::BOTH {
+            console.out(&format!("    {}", of_run(side, contrast.standing(side, row))));
         }
     }
     if found.more > 0 {
-        writeln!(out, "  {}", texts.more(found.more))?;
+        console.out(&format!("  {}", text.more(found.more)));
     }
-    writeln!(out, "  {}", texts.same(found.same))?;
-    Ok(Outcome::Found)
+    console.out(&format!("  {}", text.same(found.same)));
 }

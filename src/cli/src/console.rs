@@ -1,86 +1,104 @@
-//! Output streams, locale, and file loading with error reporting.
+//! Standard output and standard error. All output passes through here, which escapes it.
 
-use std::io::{self, Write};
-use std::path::Path;
+use std::io::{self, BufWriter, IsTerminal, Stdout, Write};
 
 use lockstep_i18n::cli::CliText;
-use lockstep_i18n::{clock, number, Locale};
-use lockstep_scenario::{load, Program};
-use lockstep_sim::base::ids::Ms;
-use lockstep_sim::session::Session;
+use lockstep_i18n::Locale;
+use serde_json::Value;
 
-use crate::{diagnostics, Outcome, WriteResult};
+use crate::{escape, progress, Outcome};
 
 /// The output streams and the language of all messages.
-pub(crate) struct Console<'w> {
-    /// Standard output.
-    pub(crate) out: &'w mut dyn Write,
-    /// Standard error.
-    pub(crate) err: &'w mut dyn Write,
+///
+/// A write error does not interrupt a command, so its outcome covers all of its inputs.
+/// [`Console::finish`] reports the error.
+pub(crate) struct Console {
+    out: BufWriter<Stdout>,
+    /// The first error from standard output. Later output is discarded.
+    write_error: Option<io::Error>,
     /// The language.
     pub(crate) locale: Locale,
 }
 
-impl Console<'_> {
+impl Console {
+    pub(crate) fn new() -> Self {
+        Self { out: BufWriter::new(io::stdout()), write_error: None, locale: Locale::En }
+    }
+
     /// Returns the message catalogue.
     pub(crate) fn text(&self) -> CliText {
         CliText(self.locale)
     }
 
-    /// Writes an error message.
-    pub(crate) fn error(&mut self, what: &str) -> WriteResult<()> {
-        let line = self.text().error(what);
-        writeln!(self.err, "{line}")
+    /// Writes a line to standard output, with control characters escaped.
+    pub(crate) fn out(&mut self, line: &str) {
+        self.write(|out| writeln!(out, "{}", escape::line(line)));
     }
 
-    /// Writes a usage error followed by the help text.
-    pub(crate) fn usage(&mut self, what: &str) -> WriteResult {
-        self.error(what)?;
-        let help = self.text().help();
-        writeln!(self.err, "\n{help}")?;
-        Ok(Outcome::Unable)
+    /// Writes a JSON value to standard output as one line.
+    pub(crate) fn json(&mut self, value: &Value) {
+        self.write(|out| writeln!(out, "{}", escape::json(&value.to_string())));
     }
 
-    /// Reads a UTF-8 file. On failure, reports the error and returns `None`.
-    pub(crate) fn read(&mut self, file: &str) -> WriteResult<Option<String>> {
-        let text = self.text();
-        let why = match std::fs::read(Path::new(file)) {
-            Ok(bytes) => match String::from_utf8(bytes) {
-                Ok(text) => return Ok(Some(text)),
-                Err(_) => text.not_text().to_owned(),
-            },
-            Err(error) if error.kind() == io::ErrorKind::NotFound => text.no_such_file().to_owned(),
-            Err(error) => error.to_string(),
-        };
-        self.error(&text.cannot_read(file, &why))?;
-        Ok(None)
+    /// Writes text that contains no user input to standard output.
+    pub(crate) fn verbatim(&mut self, text: &str) {
+        self.write(|out| out.write_all(text.as_bytes()));
     }
 
-    /// Reports an error and returns `true` if a run hit the event limit before `until_ms`.
-    pub(crate) fn cut_short(
-        &mut self,
-        file: &str,
-        session: &Session,
-        until_ms: Ms,
-    ) -> WriteResult<bool> {
-        if !session.is_cut_short(until_ms) {
-            return Ok(false);
+    /// Writes scenario source to standard output. It is escaped only for a terminal, because a
+    /// file or an editor must receive it unchanged.
+    pub(crate) fn source(&mut self, source: &str) {
+        if io::stdout().is_terminal() {
+            source.lines().for_each(|line| self.out(line));
+        } else {
+            self.verbatim(source);
         }
-        let (events, at) = (number(i64::from(session.event())), clock(session.world().now_ms()));
-        let what = self.text().cut_short(file, &events, &at, &clock(until_ms));
-        self.error(&what)?;
-        Ok(true)
     }
 
-    /// Loads a scenario file. On failure, reports the errors and returns `None`.
-    pub(crate) fn open(&mut self, file: &str) -> WriteResult<Option<(String, Program)>> {
-        let Some(text) = self.read(file)? else { return Ok(None) };
-        match load(&text) {
-            Ok(program) => Ok(Some((text, program))),
-            Err(found) => {
-                diagnostics::write(file, &text, &found, self)?;
-                Ok(None)
+    /// Whether standard output has failed, so that further output is discarded.
+    pub(crate) fn is_closed(&self) -> bool {
+        self.write_error.is_some()
+    }
+
+    /// Writes a line to standard error, with control characters escaped.
+    pub(crate) fn err(&mut self, line: &str) {
+        self.flush();
+        // A failure of standard error cannot be reported anywhere.
+        let _ = io::stderr().write_all(format!("{}\n", escape::line(line)).as_bytes());
+    }
+
+    /// Writes an error message to standard error.
+    pub(crate) fn error(&mut self, message: &str) {
+        self.err(&self.text().error(message));
+    }
+
+    /// Runs `work`. If it takes long and standard error is a terminal, shows `label` meanwhile.
+    pub(crate) fn progress<T>(&mut self, label: &str, work: impl FnOnce() -> T) -> T {
+        self.flush();
+        progress::on_terminal(&escape::line(label), work)
+    }
+
+    /// Flushes standard output and returns the final outcome of a command.
+    pub(crate) fn finish(mut self, outcome: Outcome) -> Outcome {
+        self.flush();
+        match &self.write_error {
+            // A reader that stops early (`lockstep trace x | head`) is not an error.
+            Some(error) if error.kind() != io::ErrorKind::BrokenPipe => {
+                let message = self.text().cannot_write_stdout(&error.to_string());
+                self.error(&message);
+                Outcome::Unable
             }
+            _ => outcome,
+        }
+    }
+
+    fn flush(&mut self) {
+        self.write(Write::flush);
+    }
+
+    fn write(&mut self, write: impl FnOnce(&mut BufWriter<Stdout>) -> io::Result<()>) {
+        if self.write_error.is_none() {
+            self.write_error = write(&mut self.out).err();
         }
     }
 }

@@ -1,64 +1,107 @@
-//! Rendering of scenario diagnostics with the source line and a caret marker.
+//! Errors and warnings about an input, as text with a source excerpt and as JSON.
 
-use lockstep_i18n::diagnostics;
-use lockstep_scenario::Diagnostic;
+use lockstep_i18n::cli::CliText;
+use lockstep_i18n::{clock, diagnostics, number, Locale};
+use lockstep_scenario::{Diagnostic, Span};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::session::Session;
+use serde_json::{json, Value};
+use unicode_width::UnicodeWidthStr;
 
-use crate::console::Console;
-use crate::WriteResult;
+use crate::escape;
 
-/// Writes all diagnostics of a file.
-pub(crate) fn write(
-    file: &str,
-    text: &str,
-    problems: &[Diagnostic],
-    console: &mut Console<'_>,
-) -> WriteResult<()> {
-    let texts = console.text();
-    let (locale, err) = (console.locale, &mut *console.err);
-    let lines: Vec<&str> =
-        text.split('\n').map(|line| line.strip_suffix('\r').unwrap_or(line)).collect();
-    for problem in problems {
-        let span = problem.span;
-        let what = diagnostics::sentence(locale, problem);
-        writeln!(err, "{}", texts.at_place(file, span.line, span.column, &what))?;
-        let Some(line) = (span.line as usize).checked_sub(1).and_then(|index| lines.get(index))
-        else {
-            continue;
-        };
-        let number = span.line.to_string();
-        let (before, marked) = mark(line, span.column as usize, span.width as usize);
-        writeln!(err, " {number} | {line}")?;
-        writeln!(err, " {:width$} | {before}{marked}", "", width = number.len())?;
+/// An error or a warning.
+pub(crate) struct Issue {
+    /// Stable identifier; `docs/cli.md` lists them.
+    code: &'static str,
+    position: Position,
+    english: String,
+    chinese: String,
+}
+
+enum Position {
+    File,
+    Line(u32),
+    Span(Span),
+}
+
+impl Issue {
+    /// Creates an issue about a whole file. `message` is called for each language, because JSON
+    /// output is always in English.
+    pub(crate) fn new(code: &'static str, message: impl Fn(CliText) -> String) -> Self {
+        let (english, chinese) = (message(CliText(Locale::En)), message(CliText(Locale::Zh)));
+        Self { code, position: Position::File, english, chinese }
     }
-    let count = problems.len();
-    let count = if count == 1 { texts.one_mistake(file) } else { texts.mistakes(file, count) };
-    writeln!(err, "{count}")
-}
 
-/// Returns the padding and the carets that underline a span of a line.
-fn mark(line: &str, column: usize, width: usize) -> (String, String) {
-    let mut chars = line.chars();
-    let before = chars
-        .by_ref()
-        .take(column - 1)
-        .map(|c| if c == '\t' { "\t" } else { &"  "[..columns(c)] })
-        .collect();
-    let marked: usize = chars.take(width).map(columns).sum();
-    (before, "^".repeat(marked.max(1)))
-}
+    /// Sets the position to a whole line, from 1.
+    pub(crate) fn at_line(self, line: u32) -> Self {
+        Self { position: Position::Line(line), ..self }
+    }
 
-/// Returns the terminal width of a character.
-fn columns(c: char) -> usize {
-    match c {
-        '\u{feff}' | '\u{300}'..='\u{36f}' | '\u{200b}'..='\u{200f}' => 0,
-        '\u{1100}'..='\u{115f}'
-        | '\u{2e80}'..='\u{a4cf}'
-        | '\u{ac00}'..='\u{d7a3}'
-        | '\u{f900}'..='\u{faff}'
-        | '\u{fe30}'..='\u{fe6f}'
-        | '\u{ff00}'..='\u{ff60}'
-        | '\u{ffe0}'..='\u{ffe6}'
-        | '\u{1f300}'..='\u{1faff}' => 2,
-        _ => 1,
+    /// Sets the position to a span of the source.
+    pub(crate) fn at_span(self, span: Span) -> Self {
+        Self { position: Position::Span(span), ..self }
+    }
+
+    /// Converts an error in scenario source.
+    pub(crate) fn from_diagnostic(diagnostic: &Diagnostic) -> Self {
+        Self::new(diagnostic.code(), |text| diagnostics::sentence(text.0, diagnostic))
+            .at_span(diagnostic.span)
+    }
+
+    /// Returns an error if a run reached the event limit before `until_ms`.
+    pub(crate) fn event_limit(file: &str, session: &Session, until_ms: Ms) -> Option<Self> {
+        if !session.is_cut_short(until_ms) {
+            return None;
+        }
+        let (events, at) = (number(i64::from(session.event())), clock(session.world().now_ms()));
+        Some(Self::new("event-limit", |text| text.cut_short(file, &events, &at, &clock(until_ms))))
+    }
+
+    /// Returns the message without its position.
+    pub(crate) fn message(&self, locale: Locale) -> &str {
+        locale.pick(&self.english, &self.chinese)
+    }
+
+    /// Returns the prefix of the message, such as `a.scn:3:15: `. It is empty for a whole file,
+    /// whose name is part of the message.
+    pub(crate) fn location(&self, file: &str) -> String {
+        match self.position {
+            Position::File => String::new(),
+            Position::Line(line) => format!("{file}:{line}: "),
+            Position::Span(span) => format!("{file}:{}:{}: ", span.line, span.column),
+        }
+    }
+
+    /// Returns the source line of a span and a line of carets that underlines it.
+    pub(crate) fn excerpt(&self, source: &str) -> Option<[String; 2]> {
+        let Position::Span(span) = self.position else { return None };
+        let line = source.split('\n').nth((span.line as usize).checked_sub(1)?)?;
+        let line = line.strip_suffix('\r').unwrap_or(line);
+        let mut chars = line.chars();
+        let before: String =
+            chars.by_ref().take((span.column as usize).saturating_sub(1)).collect();
+        let marked: String = chars.take(span.width as usize).collect();
+        let width = |text: &str| escape::line(text).width();
+        let padding: Vec<String> = before.split('\t').map(|part| " ".repeat(width(part))).collect();
+        let (padding, carets) = (padding.join("\t"), "^".repeat(width(&marked).max(1)));
+        let number = span.line.to_string();
+        let gutter = " ".repeat(number.len());
+        Some([format!(" {number} | {line}"), format!(" {gutter} | {padding}{carets}")])
+    }
+
+    pub(crate) fn to_json(&self) -> Value {
+        let (line, span) = match self.position {
+            Position::File => (None, None),
+            Position::Line(line) => (Some(line), None),
+            Position::Span(span) => (Some(span.line), Some(span)),
+        };
+        json!({
+            "code": self.code,
+            "line": line,
+            "column": span.map(|span| span.column),
+            "width": span.map(|span| span.width),
+            "text": self.english,
+        })
     }
 }

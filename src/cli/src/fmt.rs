@@ -1,40 +1,84 @@
 //! `lockstep fmt`: the scenario formatter.
 
+use clap::{ArgMatches, Command};
+use lockstep_i18n::cli::CliText;
 use lockstep_scenario::{format, parse};
+use serde_json::json;
 
+use crate::commands::CommandResult;
 use crate::console::Console;
-use crate::{diagnostics, Outcome, WriteResult};
+use crate::diagnostics::Issue;
+use crate::input::{self, Input};
+use crate::report::{each_file, Report};
+use crate::{atomic_write, options, Outcome};
 
-/// Formats each file in place or, with `only_check`, lists the unformatted ones. Lines that do not
-/// parse are reported and left unchanged.
-pub(crate) fn fmt(files: &[&str], only_check: bool, console: &mut Console<'_>) -> WriteResult {
-    let texts = console.text();
-    let mut worst = Outcome::Good;
-    for file in files {
-        let Some(text) = console.read(file)? else {
-            worst = Outcome::Unable;
-            continue;
-        };
-        let found = parse(&text).problems;
-        if !found.is_empty() {
-            diagnostics::write(file, &text, &found, console)?;
-            worst = Outcome::Unable;
-        }
-        let canonical = format(&text);
-        if canonical == text {
-            continue;
-        }
-        if only_check {
-            let differs = text.lines().zip(canonical.lines()).position(|(a, b)| a != b);
-            let line = differs.map_or(text.lines().count(), |index| index + 1);
-            writeln!(console.out, "{}", texts.not_canonical(file, line))?;
-            worst = worst.max(Outcome::Found);
-        } else if let Err(error) = std::fs::write(file, canonical) {
-            console.error(&texts.cannot_write(file, &error.to_string()))?;
-            worst = Outcome::Unable;
-        } else {
-            writeln!(console.out, "{}", texts.formatted(file))?;
-        }
+pub(crate) fn define(command: Command, text: CliText) -> Command {
+    command.about(text.about_fmt()).after_help(text.details_fmt()).args([
+        options::paths(text),
+        options::flag("check", text.option_check()),
+        options::format(text),
+        options::json(text),
+    ])
+}
+
+/// Formats each file in place or, with `--check`, lists the unformatted ones.
+pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult {
+    let inputs = options::inputs(matches, console.text())?;
+    let (only_check, json) = (matches.get_flag("check"), options::is_json(matches));
+    Ok(each_file(inputs, json, console, |input, report, console| {
+        format_file(input, only_check, json, report, console)
+    }))
+}
+
+fn format_file(
+    input: &Input,
+    only_check: bool,
+    json: bool,
+    report: &mut Report,
+    console: &mut Console,
+) -> Option<Outcome> {
+    let text = console.text();
+    let source = input::read(input, report, console)?;
+    // A file with syntax errors may not be a scenario at all, so it is never rewritten.
+    let errors = parse(&source).problems;
+    if !errors.is_empty() {
+        report.source_errors(&source, &errors, console);
+        return None;
     }
-    Ok(worst)
+    let formatted = format(&source);
+    let line = first_difference(&source, &formatted);
+    let (status, message) = match (line, input) {
+        (None, _) => ("unchanged", None),
+        (Some(line), _) if only_check => {
+            ("unformatted", Some(text.not_canonical(&report.file, line)))
+        }
+        (Some(_), Input::Stdin) => ("formatted", None),
+        (Some(_), Input::Path(path)) => {
+            if let Err(error) = atomic_write::replace(path, &formatted) {
+                let issue = Issue::new("unwritable", |text| {
+                    text.cannot_write(&report.file, &input::describe_io_error(&error, text))
+                });
+                report.error(issue, console);
+                return None;
+            }
+            ("formatted", Some(text.formatted(&report.file)))
+        }
+    };
+    let output = (matches!(input, Input::Stdin) && !only_check).then_some(&formatted);
+    if json {
+        report.result = json!({ "status": status, "line": line, "output": output });
+    } else if let Some(output) = output {
+        console.source(output);
+    } else if let Some(message) = message {
+        console.out(&message);
+    }
+    Some(if only_check && line.is_some() { Outcome::Found } else { Outcome::Good })
+}
+
+/// Returns the first line, from 1, in which two texts differ.
+fn first_difference(source: &str, formatted: &str) -> Option<usize> {
+    (source != formatted).then(|| {
+        let index = source.lines().zip(formatted.lines()).position(|(a, b)| a != b);
+        index.map_or(source.lines().count(), |index| index + 1)
+    })
 }

@@ -1,109 +1,114 @@
 //! `lockstep trace`: prints the facts of a run as text or JSON.
 
-use std::io::Write;
-
+use clap::{ArgMatches, Command};
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::sentence::Speaker;
-use lockstep_i18n::{clock, expectations, Locale};
-use lockstep_scenario::play;
+use lockstep_i18n::{clock, expectations};
 use lockstep_sim::monitor::invariants::Violation;
 use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
-use lockstep_view::client_log;
-use lockstep_view::client_log::ClientLine;
+use lockstep_view::client_log::{self, ClientLine};
 
+use crate::commands::CommandResult;
 use crate::console::Console;
-use crate::{json, Outcome, WriteResult};
+use crate::input::{self, Scenario};
+use crate::report::Report;
+use crate::{json, options, Outcome};
 
-/// Output options of a trace.
-#[derive(Clone, Copy)]
-pub(crate) struct TraceOptions {
-    /// One JSON object for each fact.
-    json: bool,
-    /// Whether to include the simulated client log lines.
-    client_log: bool,
-}
-
-impl TraceOptions {
-    /// Reads the options from command-line flags.
-    pub(crate) fn of(flags: &[&str]) -> Self {
-        Self { json: flags.contains(&"--json"), client_log: flags.contains(&"--client-log") }
-    }
+pub(crate) fn define(command: Command, text: CliText) -> Command {
+    command.about(text.about_trace()).after_help(text.details_trace()).args([
+        options::file(text),
+        options::flag("client-log", text.option_client_log()),
+        options::format(text),
+        options::json(text),
+    ])
 }
 
 /// Runs a file and writes one line for each fact.
-pub(crate) fn trace(file: &str, options: TraceOptions, console: &mut Console<'_>) -> WriteResult {
-    let TraceOptions { json, client_log } = options;
-    let Some((text, program)) = console.open(file)? else { return Ok(Outcome::Unable) };
-    let (texts, locale) = (console.text(), console.locale);
-    let session = play(&program);
-    let is_cut = console.cut_short(file, &session, program.until_ms)?;
-    let out = &mut *console.out;
+pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult {
+    let input = options::input(matches, console.text())?;
+    let report = &mut Report::new(&input);
+    let Some(scenario) = input::open(&input, report, console) else { return Ok(Outcome::Unable) };
+    let (session, outcome) = match scenario.simulate(scenario.program.until_ms, report, console) {
+        Ok(session) => (session, Outcome::Good),
+        Err(incomplete) => (*incomplete, Outcome::Unable),
+    };
+    let (json, client_log) = (options::is_json(matches), matches.get_flag("client-log"));
+    write_facts(&scenario, &session, json, client_log, console);
+    Ok(outcome)
+}
+
+fn write_facts(
+    scenario: &Scenario,
+    session: &Session,
+    json: bool,
+    client_log: bool,
+    console: &mut Console,
+) {
     let world = session.world();
     let mut violations = session.violations().iter().peekable();
     let mut event = 0;
     for record in session.facts() {
-        while let Some(violation) = violations.next_if(|v| v.event < record.event) {
-            violated(violation, world, (json, locale), out)?;
+        if console.is_closed() {
+            return;
         }
+        while let Some(violation) = violations.next_if(|v| v.event < record.event) {
+            write_violation(violation, world, json, console);
+        }
+        let log = client_log.then(|| client_log::line(world, record)).flatten();
+        let log = log.map(|line| log_line(&line, world));
         if json {
-            let mut line = json::json(record, &session, &program);
-            let written = client_log.then(|| client_log::line(world, record)).flatten();
-            if let (Some(written), Some(fields)) = (written, line.as_object_mut()) {
-                fields.insert("client_log".to_owned(), logged(&written, world).into());
+            let mut line = json::json(record, session, &scenario.program);
+            if let Some(log) = log {
+                line["client_log"] = log.into();
             }
-            writeln!(out, "{line}")?;
+            console.json(&line);
             continue;
         }
         let number = if event == record.event { String::new() } else { record.event.to_string() };
         event = record.event;
-        let description = match record.fact {
-            Fact::CommandApplied { index } => {
-                program.line_of(index).map(|line| statement(&text, line, texts))
-            }
-            Fact::CommandRefused { index } => {
-                let line = program.line_of(index);
-                let speaker = Speaker { world, locale };
-                let why = world.refusal(index).map(|refusal| speaker.refusal(refusal));
-                let why = why.unwrap_or_default();
-                line.map(|line| texts.refused_line(&statement(&text, line, texts), &why))
-            }
-            _ => None,
-        };
-        let description =
-            description.unwrap_or_else(|| Speaker { world, locale }.fact(&record.fact, None));
-        writeln!(out, "{} {number:>7}  {description}", clock(record.at_ms))?;
-        if let Some(written) = client_log.then(|| client_log::line(world, record)).flatten() {
-            writeln!(out, "                   | {}", logged(&written, world))?;
+        let description = describe(&record.fact, scenario, world, console.text());
+        console.out(&format!("{} {number:>7}  {description}", clock(record.at_ms)));
+        if let Some(log) = log {
+            console.out(&format!("                   | {log}"));
         }
     }
     for violation in violations {
-        violated(violation, world, (json, locale), out)?;
+        write_violation(violation, world, json, console);
     }
-    Ok(if is_cut { Outcome::Unable } else { Outcome::Good })
+}
+
+/// Describes a fact. A command is shown as its source line.
+fn describe(fact: &Fact, scenario: &Scenario, world: &World, text: CliText) -> String {
+    let speaker = Speaker { world, locale: text.0 };
+    let statement = |index| {
+        let line = scenario.program.line_of(index)?;
+        let words: Vec<&str> = scenario.line(line).split_whitespace().collect();
+        Some(text.line(line, &words.join(" ")))
+    };
+    let command = match *fact {
+        Fact::CommandApplied { index } => statement(index),
+        Fact::CommandRefused { index } => statement(index).map(|statement| {
+            let why = world.refusal(index).map(|refusal| speaker.refusal(refusal));
+            text.refused_line(&statement, &why.unwrap_or_default())
+        }),
+        _ => None,
+    };
+    command.unwrap_or_else(|| speaker.fact(fact, None))
 }
 
 /// Formats a client log line, prefixed with the client's name.
-fn logged(line: &ClientLine, world: &World) -> String {
+fn log_line(line: &ClientLine, world: &World) -> String {
     let client = &world.shared.names.clients[line.client.index()];
     format!("{client}: {} {} - {}", line.level.name(), line.class, line.text)
 }
 
-/// Formats a scenario line with its number.
-fn statement(text: &str, line: u32, texts: CliText) -> String {
-    let source = text.lines().nth(line as usize - 1).unwrap_or_default();
-    texts.line(line, &source.split_whitespace().collect::<Vec<_>>().join(" "))
-}
-
-fn violated(
-    violation: &Violation,
-    world: &World,
-    (json, locale): (bool, Locale),
-    out: &mut dyn Write,
-) -> WriteResult<()> {
+fn write_violation(violation: &Violation, world: &World, json: bool, console: &mut Console) {
     if json {
-        return writeln!(out, "{}", json::violation_json(violation, world));
+        return console.json(&json::violation_json(violation, world));
     }
-    let what = expectations::broken(&Speaker { world, locale }, violation);
-    writeln!(out, "{}          {}", clock(violation.at_ms), CliText(locale).broken(&what))
+    let text = console.text();
+    let what = expectations::broken(&Speaker { world, locale: text.0 }, violation);
+    console.out(&format!("{}          {}", clock(violation.at_ms), text.broken(&what)));
 }

@@ -1,5 +1,8 @@
-//! JSON serialization of facts and violations.
+//! JSON serialization of facts and violations, and of the reports that cite them.
 
+pub(crate) mod comparison;
+pub(crate) mod diagnosis;
+pub(crate) mod explanation;
 mod pop;
 mod store;
 
@@ -92,6 +95,12 @@ pub(crate) fn json(record: &FactRecord, session: &Session, program: &Program) ->
         other(f, fact, program);
     }
     Value::Object(fields.map)
+}
+
+/// Serializes the facts with the given indices.
+fn facts(indices: impl Iterator<Item = u32>, session: &Session, program: &Program) -> Value {
+    let records = indices.filter_map(|index| session.facts().get(index as usize));
+    records.map(|record| json(record, session, program)).collect()
 }
 
 fn sending(f: &mut Fields<'_>, fact: &Fact) -> bool {

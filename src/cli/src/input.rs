@@ -1,0 +1,169 @@
+//! The one path from an argument to a scenario: [`expand`] finds files, [`decode`] turns bytes
+//! into text and [`compile`] turns text into a program.
+
+use std::io::{self, Read};
+use std::path::{Path, PathBuf};
+
+use lockstep_i18n::cli::CliText;
+use lockstep_scenario::{load, Program};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::session::Session;
+use walkdir::WalkDir;
+
+use crate::console::Console;
+use crate::diagnostics::Issue;
+use crate::report::Report;
+
+/// A source of scenario text.
+pub(crate) enum Input {
+    Stdin,
+    Path(PathBuf),
+}
+
+impl Input {
+    /// Interprets a command-line argument, where `-` is standard input.
+    pub(crate) fn from_argument(path: &Path) -> Self {
+        if path.as_os_str() == "-" {
+            Self::Stdin
+        } else {
+            Self::Path(path.to_owned())
+        }
+    }
+
+    /// Returns the name used in messages and JSON.
+    pub(crate) fn name(&self) -> String {
+        match self {
+            Self::Stdin => "<stdin>".to_owned(),
+            Self::Path(path) => path.display().to_string(),
+        }
+    }
+
+    pub(crate) fn is_directory(&self) -> bool {
+        matches!(self, Self::Path(path) if path.is_dir())
+    }
+
+    fn bytes(&self) -> io::Result<Vec<u8>> {
+        let Self::Path(path) = self else {
+            let mut bytes = Vec::new();
+            return io::stdin().read_to_end(&mut bytes).map(|_| bytes);
+        };
+        if path.is_dir() {
+            return Err(io::ErrorKind::IsADirectory.into());
+        }
+        std::fs::read(path)
+    }
+}
+
+/// A scenario without errors.
+pub(crate) struct Scenario {
+    /// The text that the positions in `program` refer to.
+    pub(crate) source: String,
+    pub(crate) program: Program,
+}
+
+impl Scenario {
+    /// Simulates the scenario up to `until_ms`. If the run reaches the event limit first, reports
+    /// the error and returns the incomplete run as `Err`.
+    pub(crate) fn simulate(
+        &self,
+        until_ms: Ms,
+        report: &mut Report,
+        console: &mut Console,
+    ) -> Result<Session, Box<Session>> {
+        let Program { seed, model, .. } = &self.program;
+        let mut session = Session::new(*seed, model.clone(), self.program.journal());
+        console.progress(&console.text().simulating(&report.file), || session.run_until(until_ms));
+        match Issue::event_limit(&report.file, &session, until_ms) {
+            None => Ok(session),
+            Some(issue) => {
+                report.error(issue, console);
+                Err(Box::new(session))
+            }
+        }
+    }
+
+    /// Returns a line of the source, from 1.
+    pub(crate) fn line(&self, line: u32) -> &str {
+        self.source.lines().nth((line as usize).saturating_sub(1)).unwrap_or_default()
+    }
+}
+
+/// Replaces a directory with the `.scn` files below it, sorted by path. Links to directories below
+/// it are not followed. A directory that is unreadable or has no such files comes with an error.
+pub(crate) fn expand(input: Input) -> Vec<(Input, Option<Issue>)> {
+    let root = match &input {
+        Input::Path(path) if path.is_dir() => path,
+        _ => return vec![(input, None)],
+    };
+    let mut found = Vec::new();
+    for entry in WalkDir::new(root).sort_by_file_name() {
+        match entry {
+            Ok(entry) => {
+                let path = entry.into_path();
+                // A broken link is kept, so that reading it reports an error.
+                let is_file = path.is_file() || !path.exists();
+                if path.extension().is_some_and(|extension| extension == "scn") && is_file {
+                    found.push((Input::Path(path), None));
+                }
+            }
+            Err(error) => {
+                let input = Input::Path(error.path().unwrap_or(root).to_owned());
+                let cause = error.into_io_error().unwrap_or_else(|| io::ErrorKind::Other.into());
+                let issue = unreadable(&input.name(), &cause);
+                found.push((input, Some(issue)));
+            }
+        }
+    }
+    if found.is_empty() {
+        let issue = Issue::new("no-scenarios", |text| text.no_scenarios(&input.name()));
+        found.push((input, Some(issue)));
+    }
+    found
+}
+
+/// Reads an input and compiles it. On failure, reports the errors and returns `None`.
+pub(crate) fn open(input: &Input, report: &mut Report, console: &mut Console) -> Option<Scenario> {
+    compile(read(input, report, console)?, report, console)
+}
+
+/// Reads an input as text. On failure, reports the error and returns `None`.
+pub(crate) fn read(input: &Input, report: &mut Report, console: &mut Console) -> Option<String> {
+    let bytes = input.bytes().map_err(|error| unreadable(&report.file, &error));
+    let text = bytes.and_then(|bytes| decode(bytes, &report.file));
+    text.map_err(|issue| report.error(issue, console)).ok()
+}
+
+/// Turns the bytes of a file into text.
+fn decode(bytes: Vec<u8>, file: &str) -> Result<String, Issue> {
+    String::from_utf8(bytes)
+        .map_err(|_| Issue::new("encoding", |text| text.cannot_read(file, text.not_text())))
+}
+
+/// Turns text into a program. On failure, reports the errors and returns `None`.
+pub(crate) fn compile(
+    source: String,
+    report: &mut Report,
+    console: &mut Console,
+) -> Option<Scenario> {
+    match load(&source) {
+        Ok(program) => Some(Scenario { source, program }),
+        Err(errors) => {
+            report.source_errors(&source, &errors, console);
+            None
+        }
+    }
+}
+
+fn unreadable(file: &str, error: &io::Error) -> Issue {
+    Issue::new("unreadable", |text| text.cannot_read(file, &describe_io_error(error, text)))
+}
+
+/// Describes a file system error, localized for the common ones.
+pub(crate) fn describe_io_error(error: &io::Error, text: CliText) -> String {
+    match error.kind() {
+        io::ErrorKind::NotFound => text.no_such_file().to_owned(),
+        io::ErrorKind::PermissionDenied => text.permission_denied().to_owned(),
+        io::ErrorKind::IsADirectory => text.is_directory().to_owned(),
+        _ => error.to_string(),
+    }
+}

@@ -1,0 +1,82 @@
+//! The result of `lockstep compare` as JSON. Each pair holds run 1, then run 2.
+
+use lockstep_i18n::compare::Contrast;
+use lockstep_i18n::Locale;
+use lockstep_scenario::Variant;
+use lockstep_view::compare::{Comparison, Difference, Differences, OrderRow, Side, State};
+use serde_json::{json, Value};
+
+use super::english;
+use crate::input::Scenario;
+
+/// Serializes the first divergence of two finished runs and their differences at the end.
+pub(crate) fn comparison_json(
+    runs: &Comparison,
+    differences: &Differences,
+    scenarios: &[Scenario; 2],
+    variant: Option<Variant>,
+) -> Value {
+    let contrast = Contrast { compared: runs, locale: Locale::En };
+    let divergence = runs.first().map(|first| {
+        let sides = Side::BOTH.map(|side| {
+            let (record, program) =
+                (first.sides[side.index()].record, &scenarios[side.index()].program);
+            json!({
+                "fact": record.map(|record| super::json(&record, runs.session(side), program)),
+                "text": contrast.did(first, side),
+                "reason": contrast.why(first, side),
+            })
+        });
+        json!({ "at_ms": first.at_ms, "runs": sides })
+    });
+    json!({
+        "variant": variant.map(Variant::name),
+        "divergence": divergence,
+        "orders": differences.orders.iter().map(|row| order_json(row, runs)).collect::<Value>(),
+        "messages": differences.rows.iter().map(|row| message_json(row, runs)).collect::<Value>(),
+        "omitted": differences.more,
+        "same": differences.same,
+    })
+}
+
+fn order_json(row: &OrderRow, runs: &Comparison) -> Value {
+    let labels = |side: Side| -> Value {
+        row.sides[side.index()].iter().map(|msg| english(runs.world(side)).msg(*msg)).collect()
+    };
+    Side::BOTH.into_iter().map(labels).collect()
+}
+
+fn message_json(row: &Difference, runs: &Comparison) -> Value {
+    let speaker = |side| english(runs.world(side));
+    let label = |side: Side| Some(speaker(side).msg(row.sides[side.index()].msg?));
+    let group = |side: Side| Some(speaker(side).group(row.group[side.index()]?).to_owned());
+    let sides = Side::BOTH.map(|side| {
+        let status = row.sides[side.index()];
+        json!({
+            "state": state_code(status.state),
+            "at_ms": status.at_ms,
+            "attempts": status.attempts,
+            "text": Contrast { compared: runs, locale: Locale::En }.standing(side, row),
+        })
+    });
+    json!({
+        "message": Side::BOTH.into_iter().find_map(label),
+        "group": Side::BOTH.into_iter().find_map(group),
+        "runs": sides,
+    })
+}
+
+fn state_code(state: State) -> &'static str {
+    match state {
+        State::NotStored => "not-stored",
+        State::Scheduled => "delayed",
+        State::NotSent => "send-failed",
+        State::Waiting => "waiting",
+        State::InHand(_) => "in-flight",
+        State::Retrying => "retrying",
+        State::Done => "acked",
+        State::Dead => "dead-lettered",
+        State::Gone => "lost",
+        State::NoGroup => "no-consumer-group",
+    }
+}

@@ -1,0 +1,97 @@
+//! The result of `lockstep explain` as JSON.
+
+use std::fmt::Debug;
+
+use lockstep_analysis::counterfactual::verified_fixes_at;
+use lockstep_analysis::explain::{About, Explanation, Headline, Rule, Run};
+use lockstep_scenario::Program;
+use lockstep_sim::session::Session;
+use serde_json::{json, Map, Value};
+
+use super::{english, facts, Fields};
+use crate::input::Scenario;
+
+/// Serializes an explanation with its verified fixes.
+pub(crate) fn explanation_json(
+    explanation: &Explanation,
+    run: &Run<'_>,
+    session: &Session,
+    scenario: &Scenario,
+) -> Value {
+    let (speaker, program) = (english(run.world), &scenario.program);
+    let command = match explanation.about {
+        About::Command(index) => session.journal().get(index as usize).map(|(_, command)| command),
+        _ => None,
+    };
+    let rules = std::iter::once(explanation.rule).chain(explanation.other_rules().map(|r| r.rule));
+    let rule_json = |rule: Rule| json!({ "name": variant_name(rule), "source": rule.source(), "text": speaker.rule(rule) });
+    let quoted = |index| program.quote(&scenario.source, index);
+    let fixes = verified_fixes_at(session, run.world, &explanation.counterfactuals);
+    let fixes = fixes.iter().map(|(fix, attempt)| {
+        json!({
+            "text": speaker.change_of(&fix.change, session.journal(), &quoted),
+            "effect": speaker.effect(fix, attempt),
+            "effect_at_ms": attempt.with_ms,
+        })
+    });
+    json!({
+        "subject": subject_json(explanation, run, program),
+        "state": state_name(&explanation.headline),
+        "text": speaker.said(explanation, command),
+        "causes": facts(explanation.causes.iter().map(|cause| cause.fact), session, program),
+        "rules": rules.map(rule_json).collect::<Value>(),
+        "fixes": fixes.collect::<Value>(),
+    })
+}
+
+fn subject_json(explanation: &Explanation, run: &Run<'_>, program: &Program) -> Value {
+    let mut fields = Fields { world: run.world, map: Map::new() };
+    let f = &mut fields;
+    match explanation.about {
+        About::Message { msg, .. } => f.set("kind", "message").message(msg),
+        About::Queue { queue, .. } => f.set("kind", "queue").queue(queue),
+        About::Lock { queue, .. } => f.set("kind", "lock").queue(queue),
+        About::Consumer(client) => f.set("kind", "consumer").client(client),
+        About::Thread { client, number } => {
+            f.set("kind", "thread").client(client).set("thread", number)
+        }
+        About::MessageGroup { series, .. } => {
+            let name = run.world.shared.names.series[series.index()].name.as_str();
+            f.set("kind", "message-group").set("series", name)
+        }
+        About::ConsumerGroup(_) => f.set("kind", "consumer-group"),
+        About::Level(level) => f.set("kind", "delay-level").set("level", level),
+        About::Timer(_) => f.set("kind", "timer"),
+        About::Command(index) => {
+            f.set("kind", "command").set("command", index).set("line", program.line_of(index))
+        }
+    };
+    if let Some(group) = explanation.headline.group(run) {
+        f.group(group);
+    }
+    Value::Object(fields.map)
+}
+
+fn state_name(headline: &Headline) -> String {
+    match headline {
+        Headline::Message { reason, .. } | Headline::NotOwner { reason, .. } => {
+            variant_name(reason)
+        }
+        Headline::Queue { state, .. } => variant_name(state),
+        Headline::Lock { state, .. } => variant_name(state),
+        Headline::Consumer { state, .. } | Headline::Thread { state, .. } => variant_name(state),
+        Headline::MessageGroup { state, .. } | Headline::ConsumerGroup { state, .. } => {
+            variant_name(state)
+        }
+        Headline::Level { state, .. } => variant_name(state),
+        Headline::Timer { state, .. } => variant_name(state),
+        Headline::Applied { .. } | Headline::Refused { .. } | Headline::Ahead { .. } => {
+            variant_name(headline)
+        }
+    }
+}
+
+/// Returns the name of an enum's variant. The names of released enums do not change.
+fn variant_name(value: impl Debug) -> String {
+    format!("{value:?}").chars().take_while(char::is_ascii_alphanumeric).collect()
+}
