@@ -1,4 +1,5 @@
-//! Every dependency has an exact version, is used, and has a reason in `docs/dependencies.md`.
+//! Every dependency has an exact version, is used, and has a reason in `docs/dependencies.md`, and
+//! the library crates and the command line can be packaged.
 
 use std::path::{Path, PathBuf};
 
@@ -103,6 +104,22 @@ fn every_workspace_member_is_checked() {
     let (members, _) = members.split_once(']').unwrap();
     for member in members.split('"').skip(1).step_by(2) {
         assert!(PACKAGES.iter().any(|(package, _)| *package == member), "add {member} to PACKAGES");
+    }
+}
+
+#[test]
+fn library_crates_and_the_command_line_meet_the_requirements_of_cargo_package() {
+    let workspace = dependencies(&read(&root("Cargo.toml")));
+    let version = format!("version = \"={}\"", env!("CARGO_PKG_VERSION"));
+    for (package, _) in PACKAGES.iter().filter(|(package, _)| package.starts_with("src/")) {
+        let manifest = read(&root(package).join("Cargo.toml"));
+        assert!(manifest.contains("\ndescription = "), "{package} has no description");
+        assert!(!manifest.contains("\npublish"), "{package}: `publish` breaks `cargo package`");
+        for (name, value) in dependencies(&manifest).iter().filter(|(name, _)| is_own(name)) {
+            assert_eq!(value, "true", "{package}: `{name}` does not come from the workspace");
+            let versioned = workspace.iter().any(|(n, v)| n == name && v.contains(&version));
+            assert!(versioned, "the workspace's `{name}` needs `{version}`");
+        }
     }
 }
 
