@@ -52,8 +52,9 @@ fn subject_json(explanation: &Explanation, run: &Run<'_>, program: &Program) -> 
         About::Queue { queue, .. } => f.set("kind", "queue").queue(queue),
         About::Lock { queue, .. } => f.set("kind", "lock").queue(queue),
         About::Consumer(client) => f.set("kind", "consumer").client(client),
+        // Users count threads from 1.
         About::Thread { client, number } => {
-            f.set("kind", "thread").client(client).set("thread", number)
+            f.set("kind", "thread").client(client).set("thread", u32::from(number) + 1)
         }
         About::MessageGroup { series, .. } => {
             let name = run.world.shared.names.series[series.index()].name.as_str();

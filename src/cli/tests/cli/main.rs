@@ -1,6 +1,17 @@
-//! End-to-end tests of the `lockstep` binary.
+//! End-to-end tests of the `lockstep` binary. They quote only the command line's own messages; other
+//! text is taken from its catalogue or checked by the names, times and codes in it.
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
+mod arguments;
+mod check;
 mod chinese;
-mod commands;
 mod common;
+mod compare;
+mod diagnose;
+mod docs;
+mod explain;
+mod fmt;
+mod help;
+mod input;
+mod output;
+mod trace;

@@ -1,0 +1,48 @@
+//! `lockstep diagnose`.
+
+use lockstep_i18n::explain::PageText;
+use lockstep_i18n::Locale;
+use serde_json::json;
+
+use crate::common::{assert_contains, column, Folder, GOOD, POISON};
+
+#[test]
+fn json_and_text_give_the_problem_its_evidence_and_fixes() {
+    let folder = Folder::new(&[("a.scn", POISON)]);
+    let result = folder.run("diagnose --format json a.scn").exits(1).result();
+    assert!(result["guarantees"].is_null());
+    let findings = result["findings"].as_array().unwrap();
+    let finding = findings.iter().find(|finding| finding["code"] == "poison-message").unwrap();
+    assert_eq!(finding["symptom"], "stalled");
+    assert_eq!(finding["evidence"][0]["message"], "A2");
+
+    let text = folder.run("diagnose a.scn").exits(1).out;
+    for part in [&finding["text"], &finding["evidence"][0]["text"], &finding["fixes"][0]] {
+        assert_contains(&text, part.as_str().unwrap());
+    }
+}
+
+#[test]
+fn a_healthy_run_has_no_findings_and_meets_its_guarantees() {
+    let folder = Folder::new(&[("a.scn", GOOD)]);
+    let healthy = PageText(Locale::En).healthy();
+    assert_eq!(folder.run("diagnose a.scn").exits(0).out, format!("{healthy}\n"));
+    let result = folder.run("diagnose --guarantees --format json a.scn").exits(0).result();
+    assert_eq!(result["findings"], json!([]));
+    assert_eq!(column(&result["guarantees"], "violations"), json!(vec![0; 10]));
+    let text = folder.run("diagnose --guarantees a.scn").exits(0).out;
+    assert_eq!(text.lines().skip(2).count(), 10, "{text}");
+    assert_contains(&text, "\nbilling: ");
+}
+
+#[test]
+fn json_counts_violations_of_an_order_that_is_not_guaranteed() {
+    let source = POISON.replace("orderly", "concurrent").replace("A2 fails", "A1 fails");
+    let call = Folder::new(&[("a.scn", &source)]).run("diagnose --guarantees --format json a.scn");
+    let result = call.exits(1).result();
+    let guarantees = result["guarantees"].as_array().unwrap();
+    let order = guarantees.iter().find(|one| one["code"] == "processing-order").unwrap();
+    let fields =
+        json!([order["group"], order["guaranteed"], order["violations"], order["first_at_ms"]]);
+    assert_eq!(fields, json!(["billing", false, 1, 3_000]));
+}

@@ -1,0 +1,70 @@
+//! `docs/cli.md` covers every command, option and JSON field, and its examples run.
+
+use serde_json::Value;
+
+use crate::common::{assert_contains, Folder};
+
+fn page() -> String {
+    std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/cli.md")).unwrap()
+}
+
+/// A folder with the page's example scenario as `my.scn`.
+fn example(page: &str) -> Folder {
+    let scenario = page.split("```\n").find(|block| block.starts_with("title ")).unwrap();
+    Folder::new(&[("my.scn", scenario)])
+}
+
+#[test]
+fn every_command_and_option_is_documented() {
+    let (page, folder) = (page(), Folder::new(&[]));
+    for name in crate::help::commands(&folder) {
+        assert_contains(&page, &format!("| `{name}"));
+        let help = folder.run(&format!("help {name}")).out;
+        let words = help.split(|c: char| !c.is_ascii_alphabetic() && c != '-');
+        for option in words.filter(|word| word.starts_with("--")) {
+            assert_contains(&page, &format!("`{option}"));
+        }
+    }
+}
+
+#[test]
+fn examples_exit_with_the_stated_code() {
+    let page = page();
+    let folder = example(&page);
+    let examples = page.lines().filter_map(|l| l.strip_prefix("lockstep ")?.split_once("# exits "));
+    let examples: Vec<(&str, &str)> = examples.collect();
+    assert!(examples.len() >= 10, "{examples:?}");
+    for (arguments, code) in examples {
+        folder.run(arguments).exits(code.parse().unwrap());
+    }
+}
+
+/// Asserts that every field is documented, except those of facts and subjects.
+fn assert_documented(value: &Value, page: &str) {
+    match value {
+        Value::Array(items) => items.iter().for_each(|item| assert_documented(item, page)),
+        Value::Object(fields) if !fields.contains_key("event") && !fields.contains_key("kind") => {
+            for (name, value) in fields {
+                assert!(page.contains(&format!("`{name}`")), "`{name}` is not documented");
+                assert_documented(value, page);
+            }
+        }
+        _ => {}
+    }
+}
+
+#[test]
+fn every_json_field_is_documented() {
+    let page = page();
+    let folder = example(&page);
+    folder.write("bad.scn", crate::common::failing());
+    for command in [
+        "check bad.scn none.scn",
+        "explain my.scn --at 12s B1",
+        "diagnose --guarantees my.scn",
+        "compare my.scn --with concurrent",
+        "fmt my.scn",
+    ] {
+        assert_documented(&folder.run(&format!("{command} --format json")).json(), &page);
+    }
+}

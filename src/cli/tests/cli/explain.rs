@@ -1,0 +1,79 @@
+//! `lockstep explain`.
+
+use serde_json::json;
+
+use crate::common::{assert_contains, column, Folder, POISON};
+
+#[test]
+fn json_and_text_give_the_state_causes_rule_and_fixes() {
+    let folder = Folder::new(&[("a.scn", POISON)]);
+    let result = folder.run("explain a.scn --at 6.5s B1 --json").exits(0).result();
+    assert_eq!(result["at_ms"], 6_500);
+    let explanation = &result["explanations"][0];
+    assert_eq!(
+        explanation["subject"],
+        json!({ "kind": "message", "message": "B1", "message_id": 2, "group": "billing" })
+    );
+    assert_eq!(explanation["state"], "Behind");
+    let (causes, rule, fix) =
+        (&explanation["causes"], &explanation["rules"][0], &explanation["fixes"][0]);
+    assert_eq!(causes[0]["at_ms"], 6_000);
+    assert!(column(causes, "line").as_array().unwrap().contains(&json!(9)), "{causes}");
+    assert_eq!(rule["source"], "ConsumeMessageOrderlyService.processConsumeResult");
+    assert_contains(fix["text"].as_str().unwrap(), "`at 6.5s A2 succeeds always, in billing`");
+    assert_eq!(fix["effect_at_ms"], 7_000);
+
+    let text = folder.run("explain a.scn --at 6.5s B1").exits(0).out;
+    assert!(text.starts_with("00:06.500  B1 "), "{text}");
+    assert_contains(&text, "  suspendCurrentQueueTimeMillis  1\u{2009}000 ms");
+    for part in [explanation, &causes[0], rule, fix] {
+        assert_contains(&text, part["text"].as_str().unwrap());
+    }
+}
+
+#[test]
+fn json_identifies_each_kind_of_subject() {
+    let folder = Folder::new(&[("a.scn", POISON)]);
+    for (subject, kind, field, value) in [
+        ("q0", "queue", "topic", json!("orders")),
+        ("lock q0", "lock", "queue", json!(0)),
+        ("c1", "consumer", "consumer", json!("c1")),
+        ("thread 2 of c1", "thread", "thread", json!(2)),
+        ("message-group B", "message-group", "series", json!("B")),
+        ("group billing", "consumer-group", "group", json!("billing")),
+        ("level 3", "delay-level", "level", json!(3)),
+        ("command 1", "command", "line", json!(2)),
+    ] {
+        let result = folder.run(&format!("explain a.scn --json {subject}")).exits(0).result();
+        let found = &result["explanations"][0]["subject"];
+        assert_eq!((&found["kind"], &found[field]), (&json!(kind), &value), "{subject}");
+    }
+}
+
+#[test]
+fn a_topic_stands_for_its_queues_and_a_name_for_its_consumer_group() {
+    let folder = Folder::new(&[("a.scn", &POISON.replace("1 queue", "2 queues"))]);
+    let explain = |subject| folder.run(&format!("explain a.scn --at 6.5s {subject}")).exits(0).out;
+    assert_eq!(explain("billing"), explain("group billing"));
+    assert_eq!(explain("orders"), format!("{}\n{}", explain("orders q0"), explain("orders q1")));
+}
+
+#[test]
+fn a_subject_that_cannot_be_explained_is_named_in_the_error() {
+    let folder = Folder::new(&[("a.scn", POISON)]);
+    for (query, detail) in [
+        ("--at 6s C1", "`C1`"),
+        ("--at 1s B1", "00:03.000"),
+        ("thread 21 of c1", "20"),
+        ("level 0", "18"),
+        ("command 99", "99"),
+        ("A1 --in nobody", "`nobody`"),
+        ("p1", "producer"),
+        ("broker", "`broker`"),
+        ("proxy", "`proxy`"),
+    ] {
+        let call = folder.run(&format!("explain a.scn --json {query}")).exits(2);
+        assert_contains(&call.err, detail);
+        assert_eq!(call.json()["files"][0]["errors"][0]["code"], "unknown-subject");
+    }
+}
