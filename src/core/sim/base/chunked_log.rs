@@ -28,6 +28,11 @@ impl<T: Clone> ChunkedLog<T> {
         self.full.is_empty() && self.tail.is_empty()
     }
 
+    /// Memory that a clone does not share, in bytes.
+    pub(crate) fn clone_bytes(&self) -> usize {
+        size_of_val(&*self.full) + size_of_val(&*self.tail)
+    }
+
     /// Appends an item.
     pub fn push(&mut self, item: T) {
         self.tail.push(item);

@@ -43,7 +43,7 @@ impl Ord for Key {
 }
 
 /// Priority queue of scheduled events.
-#[derive(Clone, Debug, Default)]
+#[derive(Debug, Default)]
 pub struct Agenda {
     heap: BinaryHeap<Key>,
     slots: Vec<Option<Event>>,
@@ -52,6 +52,17 @@ pub struct Agenda {
     now_ms: Ms,
     pass: u32,
     class: u32,
+}
+
+impl Clone for Agenda {
+    /// Copies only the occupied slots, so a past burst of events does not enlarge snapshots.
+    fn clone(&self) -> Self {
+        let slots = self.heap.iter().map(|key| self.slots[key.slot as usize].clone()).collect();
+        let renumber = |(key, slot): (&Key, u32)| Key { slot, ..*key };
+        // The keys are in heap order already, which `from` preserves.
+        let keys: Vec<Key> = self.heap.iter().zip(0..).map(renumber).collect();
+        Self { heap: BinaryHeap::from(keys), slots, free: Vec::new(), ..*self }
+    }
 }
 
 impl Agenda {
@@ -104,6 +115,11 @@ impl Agenda {
     /// Number of scheduled events.
     pub fn len(&self) -> usize {
         self.heap.len()
+    }
+
+    /// Memory of a clone, in bytes.
+    pub(crate) fn clone_bytes(&self) -> usize {
+        self.len() * (size_of::<Key>() + size_of::<Option<Event>>())
     }
 
     /// Whether no event is scheduled.
@@ -166,6 +182,19 @@ mod tests {
             agenda.schedule(5, event.clone());
         }
         assert_eq!(drain(&mut agenda), expected);
+    }
+
+    #[test]
+    fn a_clone_has_the_same_events_and_no_free_slots() {
+        let mut agenda = Agenda::default();
+        for id in 0..500 {
+            agenda.schedule(i64::from(id * 37 % 101), client(id, ClientTimer::Rebalance));
+        }
+        (0..450).for_each(|_| drop(agenda.pop()));
+        let mut copy = agenda.clone();
+        assert_eq!(copy.slots.len(), 50);
+        assert!(copy.unsorted().eq(agenda.unsorted()));
+        assert_eq!(drain(&mut copy), drain(&mut agenda));
     }
 
     #[test]

@@ -4,11 +4,13 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::base::compact_sort::CompactSort as _;
+use crate::base::derived::Derived;
 use crate::base::ids::{
     BrokerId, ClientId, GroupId, MessageGroupId, MessageQueue, Ms, Party, ProducerId, ProxyId,
     TopicId,
 };
 use crate::base::listener::{ListenerKind, Outcome};
+use crate::base::work;
 use crate::model::Model;
 use crate::protocol::command::{FromWhere, GroupSetting};
 use crate::protocol::event::Subscribed;
@@ -173,6 +175,8 @@ pub struct Names {
     pub groups: Vec<Group>,
     /// Message groups and series.
     pub series: Vec<MessageGroup>,
+    /// Each series by its name.
+    by_name: Derived<BTreeMap<String, MessageGroupId>>,
     /// The first series of each key: two series with one key are one message group.
     by_key: BTreeMap<String, MessageGroupId>,
     /// The message group of each series, looked up with every message.
@@ -232,6 +236,7 @@ impl Default for Names {
             ],
             groups: Vec::new(),
             series: Vec::new(),
+            by_name: Derived::default(),
             by_key: BTreeMap::new(),
             message_groups: Vec::new(),
             tags: vec![String::new()],
@@ -329,7 +334,15 @@ impl Names {
 
     /// A series by its short name.
     pub fn series(&self, name: &str) -> Option<MessageGroupId> {
-        self.series.iter().position(|s| s.name == name).map(|i| MessageGroupId(i as u16))
+        let is_it = |series: &MessageGroup| {
+            work::step();
+            series.name == name
+        };
+        // `series` is public, so a caller may have added entries that are not indexed.
+        if self.by_name.len() != self.series.len() {
+            return self.series.iter().position(is_it).map(|i| MessageGroupId(i as u16));
+        }
+        self.by_name.get(name).copied()
     }
 
     /// Returns a series by its short name, creating it with the name as its key if needed.
@@ -345,16 +358,19 @@ impl Names {
             hash: key.map_or(0, java_hash),
         };
         let id = match self.series(name) {
+            Some(id) if self.series[id.index()] == group => id,
             Some(id) => {
-                // The key may have changed, so rebuild the key index.
+                // The key has changed, so rebuild the key index.
                 self.series[id.index()] = group;
                 self.by_key.clear();
                 self.message_groups.clear();
                 id
             }
             None => {
+                let id = MessageGroupId(self.series.len() as u16);
                 self.series.push(group);
-                MessageGroupId((self.series.len() - 1) as u16)
+                self.by_name.insert(name.to_owned(), id);
+                id
             }
         };
         self.index_keys();

@@ -1,6 +1,7 @@
 //! The state of the whole simulated system, and event dispatch.
 
 mod broker_commands;
+pub mod capacity;
 mod commands;
 mod consumer_events;
 mod message_lookup;
@@ -13,6 +14,7 @@ use std::rc::Rc;
 
 use crate::base::hash::StableHasher;
 use crate::base::ids::{BrokerId, ClientId, Ms, Party, ProxyId};
+use crate::base::MAP_ENTRY_BYTES;
 use crate::model::Model;
 use crate::nodes::broker::Broker;
 use crate::nodes::consumer::process::Process;
@@ -94,6 +96,23 @@ impl World {
     /// Hash of the complete state, independent of history. Traverses the whole state.
     pub fn digest(&self) -> u64 {
         StableHasher::of(self)
+    }
+
+    /// Estimates the memory that a clone keeps once the original has moved on, in bytes.
+    pub(crate) fn clone_bytes(&self) -> usize {
+        let of_client = |process: &Process| match process {
+            Process::Classic(client) => client.clone_bytes(),
+            Process::Grpc(client) => client.clone_bytes(),
+        };
+        let names = &self.shared.names;
+        let name_count = names.series.len() + names.keys.len() + names.clients.len();
+        self.shared.agenda.clone_bytes()
+            + self.shared.messages.clone_bytes()
+            + name_count * MAP_ENTRY_BYTES
+            + self.brokers.iter().map(|broker| broker.clone_bytes()).sum::<usize>()
+            + self.proxies.iter().map(|proxy| proxy.clone_bytes()).sum::<usize>()
+            + self.producers.iter().map(|producer| producer.clone_bytes()).sum::<usize>()
+            + self.clients.iter().map(of_client).sum::<usize>()
     }
 
     /// Returns the reason a journal command was refused.

@@ -6,6 +6,7 @@ use super::{Broker, Pull};
 use crate::base::compact_sort::CompactSort as _;
 use crate::base::ids::{ClientId, GroupId, Ms, Party};
 use crate::base::time::next_tick;
+use crate::base::work;
 use crate::protocol::event::{BrokerTimer, Event, Packet, Subscribed};
 use crate::protocol::fact::{Fact, LeaveReason};
 use crate::runtime::shared::Shared;
@@ -27,12 +28,18 @@ pub struct Members(pub Vec<Member>);
 
 impl Broker {
     /// Members of a group, sorted by client id as every client sorts them.
-    pub(super) fn member_list(&self, shared: &Shared, group: GroupId) -> Rc<[ClientId]> {
+    pub(super) fn member_list(&mut self, shared: &Shared, group: GroupId) -> Rc<[ClientId]> {
+        if let Some(list) = self.member_lists.get(&group) {
+            return Rc::clone(list);
+        }
         let members = self.groups.get(&group);
         let mut list: Vec<ClientId> =
             members.map_or_else(Vec::new, |m| m.0.iter().map(|m| m.client).collect());
-        list.order_by_key(|c| (&shared.names.clients[c.index()], *c));
-        list.into()
+        list.order_by_key(|c| {
+            work::step();
+            (&shared.names.clients[c.index()], *c)
+        });
+        Rc::clone(self.member_lists.entry(group).or_insert(list.into()))
     }
 
     pub(super) fn on_heartbeat(
@@ -56,6 +63,7 @@ impl Broker {
             return;
         }
         members.0.push(Member { client, connection, heartbeat_ms: now_ms });
+        self.member_lists.remove(&group);
         shared.fact(Fact::MemberJoined { group, client });
         self.notify(shared, group, Some(client));
         self.schedule_scan(shared);
@@ -109,6 +117,7 @@ impl Broker {
             self.subscriptions.remove(&group);
         }
         if removed {
+            self.member_lists.remove(&group);
             shared.fact(Fact::MemberLeft { group, client, reason });
         }
         removed

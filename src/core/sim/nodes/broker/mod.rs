@@ -31,8 +31,10 @@ pub use store::{corrected_min_offset, ConsumeQueue, Segment, Store, RECORD_OVERH
 pub use subscriptions::TableEntry;
 pub use transaction::Half;
 
+use crate::base::derived::Derived;
 use crate::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party, TopicId};
 use crate::base::time::next_tick;
+use crate::base::MAP_ENTRY_BYTES;
 use crate::protocol::event::{BrokerTimer, Event, Packet, Rpc};
 use crate::protocol::fact::{BrokerStop, Fact, RequestKind};
 use crate::rules::delay::DelayTable;
@@ -78,6 +80,8 @@ pub struct Broker {
     pub locks: LockTable,
     /// Members by consumer group.
     pub groups: BTreeMap<GroupId, Members>,
+    /// Sorted member lists of the groups whose members have not changed since the last query.
+    member_lists: Derived<BTreeMap<GroupId, Rc<[ClientId]>>>,
     /// Held pulls, in order of arrival.
     pub holds: Vec<HeldPull>,
     hold_checks: BTreeSet<Ms>,
@@ -118,6 +122,7 @@ impl Broker {
             durable_records: 0,
             locks: LockTable::default(),
             groups: BTreeMap::new(),
+            member_lists: Derived::default(),
             holds: Vec::new(),
             hold_checks: BTreeSet::new(),
             pop: pop::PopState::default(),
@@ -130,6 +135,13 @@ impl Broker {
             check_scan: transaction_check::CheckScan::default(),
             ops: transaction_op_log::OpBuffer::default(),
         }
+    }
+
+    /// Estimates the memory of a clone, in bytes.
+    pub(crate) fn clone_bytes(&self) -> usize {
+        let pop = self.pop.polls.len() + self.pop.flights.len() + self.pop.checkpoints.len();
+        let in_maps = self.offsets.len() + self.half_senders.len() + self.delay.wheel.len() + pop;
+        self.store.clone_bytes() + size_of_val(&*self.holds) + in_maps * MAP_ENTRY_BYTES
     }
 
     fn party(&self) -> Party {
@@ -321,6 +333,7 @@ impl Broker {
         self.up = false;
         self.locks.clear();
         self.groups.clear();
+        self.member_lists.clear();
         self.subscriptions.clear();
         self.pending_resets.clear();
         self.hold_checks.clear();

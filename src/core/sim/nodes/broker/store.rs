@@ -99,6 +99,13 @@ impl Store {
         (id, record.offset)
     }
 
+    /// Estimates the memory of a clone, in bytes.
+    pub(super) fn clone_bytes(&self) -> usize {
+        let of_queue = |queue: &Rc<ConsumeQueue>| size_of_val(queue) + queue.entries.clone_bytes();
+        let queues: usize = self.queues.iter().flatten().map(of_queue).sum();
+        self.log.clone_bytes() + queues + self.segments.len() * size_of::<Segment>()
+    }
+
     fn grow_segment(&mut self, id: RecordId, bytes: i64, now_ms: Ms) {
         self.end_position += bytes;
         match self.segments.back_mut() {

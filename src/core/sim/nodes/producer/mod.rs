@@ -237,6 +237,18 @@ impl Producer {
         }
     }
 
+    /// Estimates the memory of a clone, in bytes.
+    pub(crate) fn clone_bytes(&self) -> usize {
+        let waiting: usize = self.threads.iter().map(|thread| thread.waiting.len()).sum();
+        let numbers: usize = self.loads.iter().map(|load| size_of_val(&*load.numbers)).sum();
+        size_of::<Self>()
+            + waiting * size_of::<MsgId>()
+            + numbers
+            + size_of_val(&*self.sending)
+            + size_of_val(&*self.transactions)
+            + size_of_val(&*self.plans)
+    }
+
     fn build(
         &self,
         shared: &mut Shared,

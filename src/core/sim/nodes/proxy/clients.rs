@@ -79,11 +79,20 @@ impl Proxy {
     }
 
     pub(super) fn is_registered(&self, client: ClientId, group: GroupId) -> bool {
-        self.clients.iter().any(|c| (c.client, c.group) == (client, group))
+        self.registration(client, group).is_some()
     }
 
     /// Whether a consumer has registered and its connection is open.
     pub(super) fn is_connected(&self, client: ClientId, group: GroupId) -> bool {
-        self.clients.iter().any(|c| (c.client, c.group) == (client, group) && c.connected)
+        self.registration(client, group).is_some_and(|known| known.connected)
+    }
+
+    fn registration(&self, client: ClientId, group: GroupId) -> Option<&Registered> {
+        // Consumers usually register in the order of their ids, so a binary search finds most.
+        let key = |known: &Registered| (known.client, known.group);
+        match self.clients.binary_search_by_key(&(client, group), key) {
+            Ok(index) => self.clients.get(index),
+            Err(_) => self.clients.iter().find(|known| key(known) == (client, group)),
+        }
     }
 }

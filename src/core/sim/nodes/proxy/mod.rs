@@ -22,6 +22,8 @@ pub use renew::{TrackKey, Tracked};
 use transaction::HalfLocation;
 
 use crate::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, Party, ProxyId, TopicId};
+use crate::base::token_table::TokenTable;
+use crate::base::MAP_ENTRY_BYTES;
 use crate::protocol::event::{Event, Packet};
 use crate::protocol::fact::RequestKind;
 use crate::protocol::pop_packet::{Assignment, ConsumerSettings, GrpcCode, PopPacket};
@@ -49,7 +51,7 @@ pub struct Proxy {
     pub clients: Vec<Registered>,
     /// Deliveries that it keeps invisible.
     pub tracked: BTreeMap<TrackKey, Tracked>,
-    relays: Vec<Relay>,
+    relays: TokenTable<Relay>,
     tokens: u32,
     round_robin: BTreeMap<TopicId, u32>,
     broker_turns: BTreeMap<TopicId, u32>,
@@ -73,7 +75,7 @@ impl Proxy {
             caches: Caches::default(),
             clients: Vec::new(),
             tracked: BTreeMap::new(),
-            relays: Vec::new(),
+            relays: TokenTable::default(),
             tokens: 0,
             round_robin: BTreeMap::new(),
             broker_turns: BTreeMap::new(),
@@ -82,6 +84,12 @@ impl Proxy {
             renew_at_ms: None,
             scan_at_ms: None,
         }
+    }
+
+    /// Estimates the memory of a clone, in bytes.
+    pub(crate) fn clone_bytes(&self) -> usize {
+        let in_maps = self.tracked.len() + self.halves.len();
+        size_of_val(&*self.relays) + size_of_val(&*self.clients) + in_maps * MAP_ENTRY_BYTES
     }
 
     fn party(&self) -> Party {
@@ -193,7 +201,7 @@ impl Proxy {
     pub(crate) fn stop(&mut self, shared: &mut Shared, noticed: bool) {
         (self.up, self.silent) = (false, !noticed);
         self.stopped_ms = shared.now_ms;
-        for relay in std::mem::take(&mut self.relays) {
+        for relay in std::mem::take(&mut self.relays).iter() {
             let Some((party, rpc)) = relay.asker else { continue };
             let request = match relay.what {
                 RelayKind::Send { .. } => RequestKind::Send,

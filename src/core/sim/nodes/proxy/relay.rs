@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::renew::TrackKey;
 use super::Proxy;
 use crate::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, Party};
+use crate::base::token_table::HasToken;
 use crate::protocol::event::{Packet, Rpc};
 use crate::protocol::fact::{Fact, RequestKind};
 use crate::protocol::pop_packet::{GrpcCode, Handle, PopPacket};
@@ -42,15 +43,21 @@ pub(super) struct Relay {
     pub what: RelayKind,
 }
 
+impl HasToken for Relay {
+    fn token(&self) -> u32 {
+        self.token
+    }
+}
+
 impl Proxy {
     /// Deadline of an open request, for the network when it loses the answer.
     pub(crate) fn deadline_ms(&self, token: u32) -> Option<Ms> {
-        self.relays.iter().find(|r| r.token == token).map(|r| r.deadline_ms)
+        self.relays.find(token).map(|r| r.deadline_ms)
     }
 
     /// Returns the party that is waiting for a pending request.
     pub fn asker(&self, token: u32) -> Option<Party> {
-        self.relays.iter().find(|r| r.token == token)?.asker.map(|(party, _)| party)
+        self.relays.find(token)?.asker.map(|(party, _)| party)
     }
 
     /// Returns the id of the broker request that serves a party's request.
@@ -74,8 +81,7 @@ impl Proxy {
     }
 
     pub(super) fn close(&mut self, token: u32) -> Option<Relay> {
-        let index = self.relays.iter().position(|r| r.token == token)?;
-        Some(self.relays.swap_remove(index))
+        self.relays.remove(token)
     }
 
     pub(super) fn reply(

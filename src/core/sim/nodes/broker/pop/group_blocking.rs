@@ -13,9 +13,11 @@
 //!   offset.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::rc::Rc;
 
 use super::order_info::{AckNext, Block, RecordKey};
+use crate::base::derived::Derived;
 use crate::base::ids::{AttemptId, MessageGroupId, Ms};
 
 /// A message in flight, or acknowledged while an earlier one is not.
@@ -37,7 +39,52 @@ pub struct Flight {
 
 /// In-flight messages by queue and offset.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct FlightTable(BTreeMap<RecordKey, Rc<BTreeMap<i64, Flight>>>);
+pub struct FlightTable(BTreeMap<RecordKey, Rc<QueueFlights>>);
+
+/// In-flight messages of one queue.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+struct QueueFlights {
+    by_offset: BTreeMap<i64, Flight>,
+    /// Offsets of the flights that are not acknowledged.
+    unacked: Derived<BTreeSet<i64>>,
+    unfinished: Derived<Unfinished>,
+}
+
+impl QueueFlights {
+    fn insert(&mut self, offset: i64, flight: Flight) {
+        self.by_offset.insert(offset, flight);
+        match flight.acked {
+            true => self.unacked.remove(&offset),
+            false => self.unacked.insert(offset),
+        };
+    }
+}
+
+/// The offsets that a scan must visit. Behind a blocked message most offsets are acknowledged, and
+/// visiting those with an unchanged filter has no effect.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Unfinished {
+    /// The range that `offsets` describes.
+    range: Range<i64>,
+    /// Ascending. Includes every offset of the range that is not acknowledged.
+    offsets: Vec<Candidate>,
+    tags: Rc<[u16]>,
+}
+
+/// An offset that a scan must visit.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Candidate {
+    pub(super) offset: i64,
+    /// The series of a message that has no flight and was held back by the last scan. While its
+    /// message group is blocked, the record need not be read again.
+    pub(super) held_back: Option<MessageGroupId>,
+}
+
+impl Unfinished {
+    pub(super) fn below(&mut self, top: i64) -> impl Iterator<Item = &mut Candidate> {
+        self.offsets.iter_mut().take_while(move |candidate| candidate.offset < top)
+    }
+}
 
 /// State of one scan over a queue.
 #[derive(Clone, Debug, Default)]
@@ -45,12 +92,66 @@ pub struct Walk {
     closed: BTreeSet<MessageGroupId>,
     /// The first in-flight message that blocked its group.
     pub held: Option<Block>,
+    /// The visited offsets that are acknowledged or filtered.
+    pub(super) finished: Vec<i64>,
+}
+
+impl Walk {
+    /// Whether an in-flight message has blocked a message group in this scan.
+    pub(super) fn is_blocked(&self, series: Option<MessageGroupId>) -> bool {
+        series.is_some_and(|series| self.closed.contains(&series))
+    }
 }
 
 impl FlightTable {
     /// Messages in flight of a queue.
     pub fn get(&self, key: RecordKey) -> Option<&BTreeMap<i64, Flight>> {
-        self.0.get(&key).map(|flights| &**flights)
+        self.0.get(&key).map(|flights| &flights.by_offset)
+    }
+
+    /// Number of flights in all queues.
+    pub(crate) fn len(&self) -> usize {
+        self.0.values().map(|flights| flights.by_offset.len()).sum()
+    }
+
+    /// Returns the offsets that a scan of `range` must visit. Pass them to
+    /// [`Self::keep_unfinished`] after the scan.
+    pub(super) fn take_unfinished(
+        &mut self,
+        key: RecordKey,
+        range: Range<i64>,
+        tags: &Rc<[u16]>,
+    ) -> Unfinished {
+        let flights = self.0.get_mut(&key).map(Rc::make_mut);
+        let known = flights.map(|flights| std::mem::take(&mut *flights.unfinished));
+        let usable = |known: &Unfinished| known.range.start <= range.start && known.tags == *tags;
+        let (mut offsets, end) = match known.filter(usable) {
+            Some(known) => (known.offsets, known.range.end.max(range.start)),
+            None => (Vec::new(), range.start),
+        };
+        offsets.retain(|candidate| candidate.offset >= range.start);
+        offsets.extend((end..range.end).map(|offset| Candidate { offset, held_back: None }));
+        Unfinished { range: range.start..end.max(range.end), offsets, tags: Rc::clone(tags) }
+    }
+
+    /// Keeps the offsets for the next scan, without `finished` (ascending).
+    pub(super) fn keep_unfinished(
+        &mut self,
+        key: RecordKey,
+        mut unfinished: Unfinished,
+        finished: &[i64],
+    ) {
+        if let Some(flights) = self.0.get_mut(&key) {
+            unfinished.offsets.retain(|known| finished.binary_search(&known.offset).is_err());
+            *Rc::make_mut(flights).unfinished = unfinished;
+        }
+    }
+
+    /// Makes the next scans visit every offset, because records may have been replaced.
+    pub(super) fn forget_scans(&mut self) {
+        for flights in self.0.values_mut() {
+            *Rc::make_mut(flights).unfinished = Unfinished::default();
+        }
     }
 
     /// Whether a scan delivers the message at an offset. Call with ascending offsets.
@@ -65,6 +166,7 @@ impl FlightTable {
         if let Some(flight) = self.get(key).and_then(|flights| flights.get(&offset)) {
             let again = flight.attempt.is_some() && flight.attempt == attempt;
             if flight.acked {
+                walk.finished.push(offset);
                 return false;
             }
             if now_ms < flight.visible_ms && !again {
@@ -73,13 +175,13 @@ impl FlightTable {
                 return false;
             }
         }
-        series.is_none_or(|series| !walk.closed.contains(&series))
+        !walk.is_blocked(series)
     }
 
     /// Registers a delivered message; returns its earlier deliveries.
     pub fn take(&mut self, key: RecordKey, offset: i64, flight: Flight) -> u32 {
         let flights = Rc::make_mut(self.0.entry(key).or_default());
-        let count = flights.get(&offset).map_or(0, |before| {
+        let count = flights.by_offset.get(&offset).map_or(0, |before| {
             let same = before.attempt.is_some() && before.attempt == flight.attempt;
             before.count + u32::from(!same)
         });
@@ -91,11 +193,12 @@ impl FlightTable {
     pub fn ack(&mut self, key: RecordKey, offset: i64, pop_ms: Ms, committed: i64) -> AckNext {
         let Some(flights) = self.0.get_mut(&key) else { return AckNext::Illegal };
         let flights = Rc::make_mut(flights);
-        match flights.get_mut(&offset) {
+        match flights.by_offset.get_mut(&offset) {
             None => return AckNext::Illegal,
             Some(flight) if flight.pop_ms != pop_ms => return AckNext::Nothing,
             Some(flight) => flight.acked = true,
         }
+        flights.unacked.remove(&offset);
         AckNext::Commit(self.advance(key, committed))
     }
 
@@ -103,9 +206,13 @@ impl FlightTable {
     pub fn advance(&mut self, key: RecordKey, committed: i64) -> i64 {
         let mut next = committed;
         let Some(flights) = self.0.get_mut(&key) else { return next };
-        while flights.get(&next).is_some_and(|flight| flight.acked) {
-            Rc::make_mut(flights).remove(&next);
+        while flights.by_offset.get(&next).is_some_and(|flight| flight.acked) {
+            let flights = Rc::make_mut(flights);
+            flights.by_offset.remove(&next);
             next += 1;
+            // Without its flight the message is deliverable again if the offset moves back.
+            let known = &mut flights.unfinished.range;
+            known.start = known.start.max(next);
         }
         next
     }
@@ -121,7 +228,7 @@ impl FlightTable {
     /// acknowledged since.
     pub fn change(&mut self, key: RecordKey, offset: i64, pop_ms: Ms, visible_ms: Ms) -> bool {
         let Some(flights) = self.0.get_mut(&key) else { return false };
-        match Rc::make_mut(flights).get_mut(&offset) {
+        match Rc::make_mut(flights).by_offset.get_mut(&offset) {
             Some(flight) if flight.pop_ms == pop_ms && !flight.acked => {
                 flight.visible_ms = visible_ms;
                 true
@@ -132,14 +239,16 @@ impl FlightTable {
 
     /// First instant at which a message in flight becomes visible.
     pub fn next_visible_ms(&self, key: RecordKey, now_ms: Ms) -> Option<Ms> {
-        let flights = self.get(key)?.values();
-        flights.filter(|f| !f.acked && f.visible_ms > now_ms).map(|f| f.visible_ms).min()
+        let flights = self.0.get(&key)?;
+        let unacked = flights.unacked.iter().filter_map(|offset| flights.by_offset.get(offset));
+        unacked.map(|flight| flight.visible_ms).filter(|ms| *ms > now_ms).min()
     }
 
     /// Shifts all visible times after a change of the broker's clock.
     pub fn shift(&mut self, by_ms: Ms) {
         let queues = self.0.values_mut().map(Rc::make_mut);
-        queues.flat_map(BTreeMap::values_mut).for_each(|flight| flight.visible_ms += by_ms);
+        let flights = queues.flat_map(|flights| flights.by_offset.values_mut());
+        flights.for_each(|flight| flight.visible_ms += by_ms);
     }
 
     /// Removes a queue's entries.

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::{Broker, RecordKey};
+use crate::base::derived::Derived;
 use crate::base::ids::{GroupId, MessageQueue, Ms, Party, TopicId};
 use crate::protocol::event::{BrokerTimer, Event, Rpc};
 use crate::protocol::fact::{Fact, RequestKind};
@@ -41,6 +42,8 @@ pub struct PollTable {
     waiting: BTreeMap<(PollKey, Ms, u32), Rc<PopRequest>>,
     scans: BTreeSet<Ms>,
     arrivals: u32,
+    /// Number of receives under each key that has any.
+    counts: Derived<BTreeMap<PollKey, usize>>,
 }
 
 impl PollTable {
@@ -56,12 +59,18 @@ impl PollTable {
 
     /// Number of receives under a key.
     pub fn count(&self, key: PollKey) -> usize {
-        self.waiting.range((key, Ms::MIN, 0)..=(key, Ms::MAX, u32::MAX)).count()
+        self.counts.get(&key).copied().unwrap_or(0)
+    }
+
+    /// Number of parked receives.
+    pub(crate) fn len(&self) -> usize {
+        self.waiting.len()
     }
 
     /// Parks a request.
     pub fn add(&mut self, request: Rc<PopRequest>) {
         self.arrivals += 1;
+        *self.counts.entry(PollKey::of(&request)).or_default() += 1;
         let expiry_ms = request.born_ms + request.poll_ms;
         self.waiting.insert((PollKey::of(&request), expiry_ms, self.arrivals), request);
     }
@@ -83,7 +92,16 @@ impl PollTable {
     pub fn take_first(&mut self, key: PollKey) -> Option<Rc<PopRequest>> {
         let range = (key, Ms::MIN, 0)..=(key, Ms::MAX, u32::MAX);
         let place = self.waiting.range(range).next().map(|(place, _)| *place)?;
-        self.waiting.remove(&place)
+        self.remove(place)
+    }
+
+    fn remove(&mut self, place: (PollKey, Ms, u32)) -> Option<Rc<PopRequest>> {
+        let request = self.waiting.remove(&place)?;
+        match self.counts.get_mut(&place.0) {
+            Some(count @ 2..) => *count -= 1,
+            _ => drop(self.counts.remove(&place.0)),
+        }
+        Some(request)
     }
 
     /// Shifts all expiry times after a change of the broker's clock.
@@ -98,22 +116,32 @@ impl PollTable {
     /// Drops the receives of a party whose connection closed
     /// (`PopLongPollingService.pollRemotingCommands` skips inactive channels).
     pub(crate) fn forget(&mut self, from: Party) {
-        self.waiting.retain(|_, request| request.from != from);
+        let own = self.waiting.iter().filter(|(_, request)| request.from == from);
+        for place in own.map(|(place, _)| *place).collect::<Vec<_>>() {
+            self.remove(place);
+        }
     }
 
     /// Removes and returns all requests.
     pub fn take_all(&mut self) -> Vec<Rc<PopRequest>> {
         self.scans.clear();
+        self.counts.clear();
         std::mem::take(&mut self.waiting).into_values().collect()
     }
 
     fn groups(&self, topic: TopicId) -> Vec<GroupId> {
-        let from = (PollKey { topic, group: GroupId(0), queue: -1 }, Ms::MIN, 0);
-        let to = (PollKey { topic, group: GroupId(u16::MAX), queue: i32::MAX }, Ms::MAX, u32::MAX);
+        let from = PollKey { topic, group: GroupId(0), queue: -1 };
+        let to = PollKey { topic, group: GroupId(u16::MAX), queue: i32::MAX };
         let mut groups: Vec<GroupId> =
-            self.waiting.range(from..=to).map(|((key, ..), _)| key.group).collect();
+            self.counts.range(from..=to).map(|(key, _)| key.group).collect();
         groups.dedup();
         groups
+    }
+
+    /// Returns the receives that expire before a time, in order.
+    fn expiring_before(&self, at_ms: Ms) -> Vec<(PollKey, Ms, u32)> {
+        let of_key = |key: &PollKey| self.waiting.range((*key, Ms::MIN, 0)..(*key, at_ms, 0));
+        self.counts.keys().flat_map(of_key).map(|(place, _)| *place).collect()
     }
 }
 
@@ -252,11 +280,9 @@ impl Broker {
             return;
         }
         let ahead_ms = shared.model.pop_polling_ahead_ms;
-        let over = |(_, expiry_ms, _): &&(PollKey, Ms, u32)| now_ms > expiry_ms - ahead_ms;
-        let due: Vec<_> = self.pop.polls.waiting.keys().filter(over).copied().collect();
-        for place in due {
+        for place in self.pop.polls.expiring_before(now_ms + ahead_ms) {
             // An earlier one of this scan may have woken it already.
-            if let Some(request) = self.pop.polls.waiting.remove(&place) {
+            if let Some(request) = self.pop.polls.remove(place) {
                 self.woken(shared, &request, Wake::Expiry);
                 self.run_pops(shared, request);
             }

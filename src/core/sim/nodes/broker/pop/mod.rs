@@ -210,6 +210,7 @@ impl Broker {
         self.pop.idle.clear();
         self.pop.order = (*self.pop.persisted_order).clone();
         self.pop.flights = (*self.pop.persisted_flights).clone();
+        self.pop.flights.forget_scans();
         let now_ms = shared.now_ms;
         let open: Vec<RecordKey> = self.pop.order.iter().map(|(key, _)| *key).collect();
         for key in open {

@@ -7,6 +7,7 @@ use super::group_blocking::Walk;
 use super::{Broker, Flight, OrderRules, Taken};
 use crate::base::ids::{MessageQueue, Party, TopicId};
 use crate::base::rng::Stream;
+use crate::base::work;
 use crate::model::{Blocking, Model};
 use crate::nodes::broker::read::{filter_entries, GetStatus};
 use crate::protocol::event::{Cached, Packet};
@@ -140,11 +141,13 @@ impl Broker {
         r: i64,
         got: &mut Collected,
     ) {
-        let n = i64::from(shared.names.topics[topic.index()].read_queues);
-        for k in 0..n {
-            let queue = MessageQueue { topic, broker: self.id, id: ((r + k) % n) as u16 };
-            if !self.is_idle(shared, request, queue) {
-                self.pop_queue(shared, request, queue, got);
+        let count = shared.names.topics[topic.index()].read_queues;
+        let Some(first) = r.checked_rem(i64::from(count)) else { return };
+        for mut ids in [first as u16..count, 0..first as u16] {
+            while let Some(id) = self.next_active_queue(shared, (request.group, topic), ids.clone())
+            {
+                self.pop_queue(shared, request, MessageQueue { topic, broker: self.id, id }, got);
+                ids.start = id + 1;
             }
         }
     }
@@ -302,16 +305,26 @@ impl Broker {
         let from = start.clamp(min, max);
         let top = max.min(from + filter_entries(&shared.model, request.max as usize));
         let mut walk = Walk::default();
-        for offset in from..top {
+        let mut unfinished = self.pop.flights.take_unfinished(key, from..top, &request.tags);
+        for candidate in unfinished.below(top) {
+            let offset = candidate.offset;
+            if walk.is_blocked(candidate.held_back.and_then(|of| shared.names.message_group(of))) {
+                continue;
+            }
+            candidate.held_back = None;
+            work::step();
             let Some(record) = self.store.at(queue, offset).copied() else { continue };
             let message = shared.message(record.msg);
             let series = shared.names.message_group(message.series);
             if !(request.tags.is_empty() || request.tags.contains(&message.tag)) {
                 self.pop.flights.skip(key, offset, series);
+                walk.finished.push(offset);
                 continue;
             }
             let place = (offset, series);
             if !self.pop.flights.delivers(&mut walk, key, place, request.attempt, shared.now_ms) {
+                let in_flight = self.pop.flights.get(key).is_some_and(|f| f.contains_key(&offset));
+                candidate.held_back = (!in_flight).then_some(message.series);
                 continue;
             }
             if got.room(request) == 0 {
@@ -336,6 +349,7 @@ impl Broker {
             };
             self.deliver(shared, request, (queue, start), &cached, (count, count), got);
         }
+        self.pop.flights.keep_unfinished(key, unfinished, &walk.finished);
         if let Some(block) = walk.held {
             let (group, offset, until_ms) = (request.group, block.offset as u32, block.until_ms);
             shared.fact(Fact::Pop(PopFact::PopBlocked { group, queue, offset, until_ms }));

@@ -89,6 +89,11 @@ impl Checkpoints {
         self.table.iter().map(|((key, _), point)| (key, &**point))
     }
 
+    /// Number of checkpoints.
+    pub(crate) fn len(&self) -> usize {
+        self.table.len()
+    }
+
     /// Records an acknowledgement. Returns false if no checkpoint covers the delivery.
     pub fn ack(&mut self, group: GroupId, handle: &Handle) -> bool {
         let Handle { queue, start_offset, pop_ms, offset, .. } = *handle;

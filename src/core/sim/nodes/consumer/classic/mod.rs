@@ -28,6 +28,7 @@ pub use thread_pool::{Call, PoolTask};
 
 use crate::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, Party, TopicId};
 use crate::base::listener::ListenerKind;
+use crate::base::token_table::{HasToken, TokenTable};
 use crate::nodes::consumer::status::Status;
 use crate::protocol::event::{Cached, ClientTimer, Event, Packet, Subscribed};
 use crate::protocol::fact::{Fact, RequestKind};
@@ -106,6 +107,12 @@ pub(crate) struct OpenRequest {
     pub connection: u32,
 }
 
+impl HasToken for OpenRequest {
+    fn token(&self) -> u32 {
+        self.token
+    }
+}
+
 /// A consumer process.
 #[derive(Clone, Debug, Hash)]
 pub struct Client {
@@ -156,7 +163,7 @@ pub struct Client {
     pub leaving: bool,
     /// Whether the shutdown is waiting for a pending lock request.
     unlock_waits: bool,
-    open: Vec<OpenRequest>,
+    open: TokenTable<OpenRequest>,
     /// Its connections to brokers.
     pub connections: Connections,
     workers: [service_threads::Worker; 4],
@@ -168,6 +175,15 @@ pub struct Client {
 }
 
 impl Client {
+    /// Estimates the memory of a clone, in bytes.
+    pub(crate) fn clone_bytes(&self) -> usize {
+        size_of::<Self>()
+            + self.queues.values().map(|queue| queue.clone_bytes()).sum::<usize>()
+            + size_of_val(&*self.open)
+            + size_of_val(&*self.frozen)
+            + self.pool_waiting.len() * size_of::<PoolTask>()
+    }
+
     /// A process that is created now.
     pub(crate) fn new(id: ClientId, group: GroupId, threads: u16, shared: &Shared) -> Self {
         Self {
@@ -196,7 +212,7 @@ impl Client {
             call_numbers: 0,
             leaving: false,
             unlock_waits: false,
-            open: Vec::new(),
+            open: TokenTable::default(),
             connections: Connections::default(),
             workers: Default::default(),
             tokens: 0,
@@ -239,13 +255,12 @@ impl Client {
     }
 
     fn take_request(&mut self, token: u32) -> Option<OpenRequest> {
-        let index = self.open.iter().position(|r| r.token == token)?;
-        Some(self.open.swap_remove(index))
+        self.open.remove(token)
     }
 
     /// Deadline of an open request, for the network when it loses the answer.
     pub(crate) fn deadline_ms(&self, token: u32) -> Option<Ms> {
-        self.open.iter().find(|r| r.token == token).map(|r| r.deadline_ms)
+        self.open.find(token).map(|r| r.deadline_ms)
     }
 
     /// Number of the open pull of a queue.

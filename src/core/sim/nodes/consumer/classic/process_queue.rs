@@ -89,6 +89,11 @@ impl ProcessQueue {
         }
     }
 
+    /// Estimates the memory of a clone, in bytes.
+    pub(super) fn clone_bytes(&self) -> usize {
+        size_of::<Self>() + (self.waiting.len() + self.taken.len()) * size_of::<Cached>()
+    }
+
     /// Puts pulled messages in; true when a consume task has to be started (`dispatchToConsume`).
     pub fn put(&mut self, messages: &[Cached]) -> bool {
         for message in messages {

@@ -11,9 +11,11 @@ use std::rc::Rc;
 pub use lane::{GrpcCall, Lane, LaneState};
 pub use push::ReceiveLoop;
 
+use crate::base::derived::Derived;
 use crate::base::ids::{
     AttemptId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party, ProxyId, TopicId,
 };
+use crate::base::token_table::{HasToken, TokenTable};
 use crate::nodes::consumer::status::Status;
 use crate::protocol::event::{ClientTimer, Event, Packet, Rpc};
 use crate::protocol::fact::{Fact, RequestKind, StopKind};
@@ -39,6 +41,12 @@ struct OpenRequest {
     asked_ms: Ms,
     deadline_ms: Ms,
     what: Pending,
+}
+
+impl HasToken for OpenRequest {
+    fn token(&self) -> u32 {
+        self.token
+    }
 }
 
 /// Phase of a push consumer's graceful shutdown.
@@ -91,7 +99,9 @@ pub struct GrpcClient {
     pub pool_waiting: VecDeque<u32>,
     /// Phase of a graceful shutdown.
     pub closing: Option<Closing>,
-    open: Vec<OpenRequest>,
+    open: TokenTable<OpenRequest>,
+    /// Number of receive loops that are not dropped.
+    live_loops: Derived<usize>,
     tokens: u32,
     numbers: u32,
     attempts: u32,
@@ -133,7 +143,8 @@ impl GrpcClient {
             busy: 0,
             pool_waiting: VecDeque::new(),
             closing: None,
-            open: Vec::new(),
+            open: TokenTable::default(),
+            live_loops: Derived::default(),
             tokens: 0,
             numbers: 0,
             attempts: 0,
@@ -151,6 +162,17 @@ impl GrpcClient {
     /// Whether the process has not ended; true while it is hung.
     pub fn is_alive(&self) -> bool {
         !matches!(self.status, Status::Ended(_))
+    }
+
+    /// Estimates the memory of a clone, in bytes.
+    pub(crate) fn clone_bytes(&self) -> usize {
+        let in_lanes: usize = self.lanes.iter().map(|lane| lane.messages.len()).sum();
+        size_of::<Self>()
+            + size_of_val(&*self.loops)
+            + size_of_val(&*self.open)
+            + size_of_val(&*self.lanes)
+            + size_of_val(&*self.frozen)
+            + (in_lanes + self.held.len()) * size_of::<Delivery>()
     }
 
     fn is_push(&self) -> bool {
@@ -194,13 +216,12 @@ impl GrpcClient {
     }
 
     fn close_request(&mut self, token: u32) -> Option<OpenRequest> {
-        let index = self.open.iter().position(|r| r.token == token)?;
-        Some(self.open.swap_remove(index))
+        self.open.remove(token)
     }
 
     /// Deadline of an open request, for the network when it loses the answer.
     pub(crate) fn deadline_ms(&self, token: u32) -> Option<Ms> {
-        self.open.iter().find(|r| r.token == token).map(|r| r.deadline_ms)
+        self.open.find(token).map(|r| r.deadline_ms)
     }
 
     /// Open receives: of a push consumer those of the loop of this number.
@@ -409,6 +430,7 @@ impl GrpcClient {
     fn forget(&mut self) {
         self.closing = None;
         self.loops.clear();
+        *self.live_loops = 0;
         self.lanes.clear();
         self.calls.clear();
         self.held.clear();

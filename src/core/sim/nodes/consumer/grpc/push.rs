@@ -1,6 +1,7 @@
 //! Receive loops of a push consumer, one per assignment. Each sends one request at a time, without
 //! waiting for earlier messages to be handled.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use super::{GrpcClient, Pending};
@@ -61,13 +62,19 @@ impl GrpcClient {
         if self.status != Status::Running || self.fifo.is_none() {
             return;
         }
-        for known in self.loops.iter_mut().filter(|l| l.from.topic == topic) {
-            known.dropped |= !assignments.contains(&known.from);
+        let live = self.loops.iter().filter(|l| l.from.topic == topic && !l.dropped);
+        if live.map(|l| &l.from).eq(assignments) {
+            return;
+        }
+        let mut missing: BTreeSet<&Assignment> = BTreeSet::new();
+        missing.extend(assignments);
+        for known in self.loops.iter_mut().filter(|l| l.from.topic == topic && !l.dropped) {
+            known.dropped = !missing.remove(&known.from);
         }
         let mut fresh = Vec::new();
         let tags = self.tags(shared, topic);
         for from in assignments {
-            if self.loops.iter().any(|l| l.from == *from && !l.dropped) {
+            if !missing.remove(from) {
                 continue;
             }
             let number = self.next_number();
@@ -85,6 +92,7 @@ impl GrpcClient {
             });
             fresh.push(number);
         }
+        *self.live_loops = self.loops.iter().filter(|l| !l.dropped).count();
         for number in fresh {
             self.receive(shared, number);
         }
@@ -120,7 +128,8 @@ impl GrpcClient {
     }
 
     fn receive_loop(&mut self, number: u32) -> Option<&mut ReceiveLoop> {
-        self.loops.iter_mut().find(|l| l.number == number)
+        let index = self.loops.binary_search_by_key(&number, |l| l.number).ok()?;
+        self.loops.get_mut(index)
     }
 
     /// Sends the next request of a loop, or pauses when its cache is full.
@@ -129,7 +138,7 @@ impl GrpcClient {
             return;
         }
         let model = Rc::clone(&shared.model);
-        let live = self.loops.iter().filter(|l| !l.dropped).count().max(1) as i64;
+        let live = (*self.live_loops).max(1) as i64;
         let most = (model.grpc_max_cache_count / live).max(1);
         let most_bytes = (model.grpc_max_cache_size_mib * 1024 * 1024 / live).max(1);
         let Some(own) = self.receive_loop(number) else { return };

@@ -1,7 +1,13 @@
 //! A run and its history: stepping, seeking, command injection and undo. The journal determines the
 //! run; snapshots only speed up seeking.
 
+#[cfg(test)]
+mod scaling_tests;
+mod snapshots;
+
 use std::rc::Rc;
+
+use snapshots::Snapshots;
 
 use crate::base::ids::Ms;
 use crate::model::Model;
@@ -15,10 +21,30 @@ use crate::world::World;
 pub const SNAPSHOT_INTERVAL: u32 = 512;
 /// Maximum number of snapshots. When exceeded, every other one is dropped and the interval doubles.
 pub const MAX_SNAPSHOTS: usize = 256;
+/// Memory budget of a run's snapshots, in bytes. Exceeding it has the same effect as exceeding
+/// [`MAX_SNAPSHOTS`].
+pub const MAX_SNAPSHOT_BYTES: usize = 64 * 1024 * 1024;
 /// Distance, in events, between a backward step and the extra snapshot taken for further steps.
 const REWIND_MARGIN_EVENTS: u32 = 64;
 /// Default limit on the number of events in a run.
 pub const MAX_EVENTS: u32 = 4_000_000;
+/// Default limit on the number of facts in a run. One event can record a fact for every queue.
+pub const MAX_FACTS: u64 = 8_000_000;
+/// Default limit on the number of events that are scheduled at one time. One event can schedule
+/// another for every consumer or queue.
+pub const MAX_SCHEDULED_EVENTS: u64 = 1_000_000;
+
+/// A limit that ends a run early.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum RunLimit {
+    /// [`MAX_EVENTS`].
+    Events,
+    /// [`MAX_FACTS`].
+    Facts,
+    /// [`MAX_SCHEDULED_EVENTS`].
+    ScheduledEvents,
+}
 
 /// A command injected during the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,11 +68,10 @@ pub struct Session {
     checks: Checks,
     watch: GuaranteeMonitor,
     watched: bool,
-    snapshots: Vec<Rc<World>>,
+    snapshots: Snapshots,
     /// Extra snapshot shortly before the current event, so repeated backward steps replay few
     /// events. In a long run, regular snapshots are thousands of events apart.
     rewind_snapshot: Option<Rc<World>>,
-    interval: u32,
     generation: u32,
     event_limit: u32,
 }
@@ -76,7 +101,7 @@ impl Session {
             model,
             journal,
             injected,
-            snapshots: vec![Rc::new(world.clone())],
+            snapshots: Snapshots::new(&world),
             world,
             facts: Vec::new(),
             events: Vec::new(),
@@ -84,7 +109,6 @@ impl Session {
             watch: GuaranteeMonitor::default(),
             watched: true,
             rewind_snapshot: None,
-            interval: SNAPSHOT_INTERVAL,
             generation: 0,
             event_limit: MAX_EVENTS,
         }
@@ -196,22 +220,53 @@ impl Session {
         }
     }
 
-    /// Sets the event limit. Defaults to [`MAX_EVENTS`].
+    /// Sets the event limit. Defaults to [`MAX_EVENTS`]. A higher one raises the other
+    /// [`RunLimit`]s in proportion.
     #[must_use]
     pub fn with_event_limit(self, event_limit: u32) -> Self {
         Self { event_limit, ..self }
     }
 
-    /// Whether the run has reached its event limit while more events are due by `until_ms`, so that
-    /// its outcome is unknown.
-    pub fn is_cut_short(&self, until_ms: Ms) -> bool {
-        self.world.event() >= self.event_limit
-            && self.next_event_at().is_some_and(|next| next <= until_ms)
+    /// Returns the value of a limit in this run.
+    pub fn limit(&self, limit: RunLimit) -> u64 {
+        let events = u64::from(self.event_limit);
+        let scaled = |default: u64| default.max(default * events / u64::from(MAX_EVENTS));
+        match limit {
+            RunLimit::Events => events,
+            RunLimit::Facts => scaled(MAX_FACTS),
+            RunLimit::ScheduledEvents => scaled(MAX_SCHEDULED_EVENTS),
+        }
     }
 
-    /// Steps one event forward. Returns false when no event remains or the event limit is reached.
+    /// Returns the limit that prevents the next step, if any.
+    #[inline]
+    pub fn reached_limit(&self) -> Option<RunLimit> {
+        // Comparing with the default first keeps the scaling out of every step.
+        let reached = |count: usize, default: u64, limit| {
+            count as u64 >= default && count as u64 >= self.limit(limit)
+        };
+        let event = self.world.event();
+        let scheduled = self.world.shared.agenda.len();
+        if event >= self.event_limit {
+            Some(RunLimit::Events)
+        } else if reached(self.facts_until(event), MAX_FACTS, RunLimit::Facts) {
+            Some(RunLimit::Facts)
+        } else if reached(scheduled, MAX_SCHEDULED_EVENTS, RunLimit::ScheduledEvents) {
+            Some(RunLimit::ScheduledEvents)
+        } else {
+            None
+        }
+    }
+
+    /// Whether the run has reached a [`RunLimit`] while more events are due by `until_ms`, so that
+    /// its outcome is unknown.
+    pub fn is_cut_short(&self, until_ms: Ms) -> bool {
+        self.reached_limit().is_some() && self.next_event_at().is_some_and(|next| next <= until_ms)
+    }
+
+    /// Steps one event forward. Returns false when no event remains or a limit is reached.
     pub fn step(&mut self) -> bool {
-        if self.world.event() >= self.event_limit {
+        if self.reached_limit().is_some() {
             return false;
         }
         if !step(&mut self.world, &self.journal, &self.injected) {
@@ -234,14 +289,7 @@ impl Session {
             self.facts.push(record);
         }
         self.events.push((at_ms, self.facts.len() as u32));
-        if event.is_multiple_of(self.interval) {
-            self.snapshots.push(Rc::new(self.world.clone()));
-            if self.snapshots.len() > MAX_SNAPSHOTS {
-                self.interval *= 2;
-                let interval = self.interval;
-                self.snapshots.retain(|world| world.event().is_multiple_of(interval));
-            }
-        }
+        self.snapshots.offer(&self.world);
     }
 
     /// Steps one event back. Returns false at the beginning.
@@ -257,10 +305,9 @@ impl Session {
 
     /// Seeks to the state after event `target`, or to the end of the run if that is earlier.
     pub fn seek_event(&mut self, target: u32) {
-        let index = self.snapshots.partition_point(|world| world.event() <= target);
         let current = self.world.event();
         let rewind_snapshot = self.rewind_snapshot.iter().filter(|world| world.event() <= target);
-        let known = rewind_snapshot.chain(self.snapshots[..index].last());
+        let known = rewind_snapshot.map(Rc::as_ref).chain([self.snapshots.latest_at(target)]);
         if let Some(snapshot) = known.max_by_key(|world| world.event()) {
             if current > target || snapshot.event() > current {
                 self.world = World::clone(snapshot);
@@ -280,11 +327,8 @@ impl Session {
         if event == self.event() {
             return self.world.clone();
         }
-        let mut world = start.filter(|world| world.event() <= event).unwrap_or_else(|| {
-            // The first snapshot is the state before any event.
-            let later = self.snapshots.partition_point(|world| world.event() <= event);
-            World::clone(&self.snapshots[later - 1])
-        });
+        let start = start.filter(|world| world.event() <= event);
+        let mut world = start.unwrap_or_else(|| self.snapshots.latest_at(event).clone());
         while world.event() < event && step(&mut world, &self.journal, &self.injected) {}
         world
     }
@@ -361,7 +405,7 @@ impl Session {
     fn truncate_history(&mut self, current: u32) {
         self.facts.truncate(self.facts_until(current));
         self.events.truncate(current as usize);
-        self.snapshots.retain(|world| world.event() <= current);
+        self.snapshots.truncate(current);
         self.rewind_snapshot = None;
         // Injected commands follow the scenario's in the journal, in the order in which they took
         // effect.
