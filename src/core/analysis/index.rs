@@ -2,9 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_sim::base::ids::{ClientId, MessageQueue, MsgId};
-use lockstep_sim::protocol::fact::{Fact, FactRecord};
+use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, MsgId};
+use lockstep_sim::protocol::fact::{BrokerStop, Fact, FactRecord};
 use lockstep_sim::protocol::participants::participants;
+use lockstep_sim::protocol::pop::PopFact;
+
+use crate::work;
 
 /// Sentinel for "no fact".
 const NONE: u32 = u32::MAX;
@@ -29,6 +32,40 @@ pub struct FactIndex {
     clients: Vec<u32>,
     queues: BTreeMap<MessageQueue, u32>,
     commands: BTreeMap<u32, u32>,
+    /// The facts of each category, oldest first.
+    categories: BTreeMap<Category, Vec<u32>>,
+}
+
+/// A kind of rare fact that is looked up once per message, where scanning for it would be
+/// quadratic.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Category {
+    /// A broker crashed or lost power.
+    Crash(BrokerId),
+    /// A consumer process started.
+    ConsumerStart(ClientId),
+    /// The read position in a queue was chosen, reset or corrected.
+    Position(MessageQueue),
+    /// A pull skipped messages of a queue because of their tags.
+    Filtered(MessageQueue),
+    /// A heartbeat replaced a broker's subscription table.
+    Subscription(BrokerId, GroupId),
+}
+
+impl Category {
+    fn of(fact: &Fact) -> Option<Self> {
+        Some(match *fact {
+            Fact::BrokerStopped { broker, how } if how != BrokerStop::Clean => Self::Crash(broker),
+            Fact::ConsumerStarted { client } => Self::ConsumerStart(client),
+            Fact::OffsetReset { queue, .. }
+            | Fact::OffsetCorrected { queue, .. }
+            | Fact::QueueAdded { queue, .. }
+            | Fact::Pop(PopFact::PopOffsetChosen { queue, .. }) => Self::Position(queue),
+            Fact::MessagesFiltered { queue, .. } => Self::Filtered(queue),
+            Fact::SubscriptionReplaced { broker, group, .. } => Self::Subscription(broker, group),
+            _ => return None,
+        })
+    }
 }
 
 /// An iterator over the indices of the facts about one entity, newest first.
@@ -45,6 +82,7 @@ impl Iterator for Newest<'_> {
 
     fn next(&mut self) -> Option<u32> {
         loop {
+            work::step();
             let found = self.next;
             self.next = self.before.get(found as usize)?[self.kind];
             if found < self.count {
@@ -88,6 +126,9 @@ impl FactIndex {
             *fact
         {
             self.commands.insert(command, index);
+        }
+        if let Some(category) = Category::of(fact) {
+            self.categories.entry(category).or_default().push(index);
         }
         let named = participants(fact);
         if let Some(msg) = named.msg {
@@ -146,6 +187,17 @@ impl FactIndex {
     /// Returns the facts about a queue among the first `count` facts, oldest first.
     pub fn queue(&self, queue: MessageQueue, count: usize) -> Vec<u32> {
         self.newest_of_queue(queue, count).oldest_first()
+    }
+
+    /// Returns the facts of a category among the first `count` facts, newest first.
+    pub(crate) fn newest_in(
+        &self,
+        category: Category,
+        count: usize,
+    ) -> impl Iterator<Item = u32> + '_ {
+        let all = self.categories.get(&category).map_or(&[][..], Vec::as_slice);
+        let before = &all[..all.partition_point(|fact| (*fact as usize) < count)];
+        before.iter().rev().copied().inspect(|_| work::step())
     }
 
     /// Returns the fact that records a journal command's result, if it is among the first `count`

@@ -6,3 +6,4 @@ pub mod explain;
 pub mod guarantee;
 pub mod index;
 pub mod violation;
+mod work;

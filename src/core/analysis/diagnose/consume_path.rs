@@ -2,7 +2,7 @@
 
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
 use lockstep_sim::base::listener::Outcome;
-use lockstep_sim::monitor::invariants::ViolationKind;
+use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::{Fact, FactRecord, StopKind};
@@ -32,6 +32,9 @@ impl Diagnoser<'_> {
     /// Reports the invariant violations, once per root cause.
     fn violations(&mut self) {
         for violation in self.session.violations() {
+            if self.is_reported(violation) {
+                continue;
+            }
             let Some(broke) = violation::explain(&self.run, violation) else { continue };
             let (evidence, guilt) = (violation::evidence(&self.run, &broke), broke.guilt);
             let ViolationKind::Order { series, earlier, later, .. } = violation.broken else {
@@ -69,17 +72,23 @@ impl Diagnoser<'_> {
                 | RootCause::TakenOver { .. } => Symptom::HandledOutOfOrder,
                 _ => Symptom::OutOfOrder,
             };
-            let known = self
-                .findings
-                .iter()
-                .any(|f| matches!(f.problem, Problem::Broken { guilt: of, .. } if of == guilt));
-            if !known {
-                let repair = violation::repairs(&self.run, &guilt, series);
-                let order = Order { series, group: Some(violation.group), pair: [earlier, later] };
-                let problem = Problem::Broken { guilt, series };
-                self.find_order(symptom, problem, evidence, needs, (order, repair));
-            }
+            let repair = violation::repairs(&self.run, &guilt, series);
+            let order = Order { series, group: Some(violation.group), pair: [earlier, later] };
+            let problem = Problem::Broken { guilt, series };
+            self.find_order(symptom, problem, evidence, needs, (order, repair));
         }
+    }
+
+    /// Whether a finding already covers the root cause of a violation.
+    fn is_reported(&self, violation: &Violation) -> bool {
+        let Some(guilt) = violation::root_cause_of(&self.run, violation) else { return false };
+        self.findings.iter().any(|finding| match (violation.broken, finding.problem) {
+            (ViolationKind::Order { .. }, Problem::Broken { guilt: of, .. }) => of == guilt,
+            (ViolationKind::TwoOwners { .. }, Problem::TwoOwners { from, by }) => {
+                guilt == RootCause::TakenOver { from, by }
+            }
+            _ => false,
+        })
     }
 
     /// Reports acknowledgements sent before the configured processing time has passed. Only a

@@ -1,5 +1,7 @@
 //! Diagnoses hung consumers that keep messages waiting.
 
+use std::collections::BTreeMap;
+
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::protocol::fact::{Fact, FactRecord, StopKind};
 use lockstep_sim::protocol::pop::PopFact;
@@ -15,6 +17,9 @@ pub(super) const WAIT_MS: Ms = 10_000;
 /// A message, the fact that ended its wait (`None` if it is still waiting), and the wait in ms.
 type Waited = (MsgId, Option<u32>, Ms);
 
+/// Times of listener calls by series name, message number and whether the time is that of the end.
+type CallTimes<'a> = BTreeMap<(&'a str, u32, bool), Ms>;
+
 impl Diagnoser<'_> {
     pub(super) fn diagnose_hangs(&mut self) {
         for index in 0..self.run.facts.len() {
@@ -28,7 +33,8 @@ impl Diagnoser<'_> {
             }
             let Some(group) = self.group_of(client) else { continue };
             let held = self.held(client, index);
-            let waits = self.messages().filter_map(|msg| self.waited(msg, group, &held, index));
+            let hang = (index, self.resumed(client, index));
+            let waits = self.messages().filter_map(|msg| self.waited(msg, group, &held, hang));
             let waits: Vec<Waited> = waits.filter(|waited| waited.2 >= WAIT_MS).collect();
             if waits.is_empty() {
                 continue;
@@ -36,7 +42,11 @@ impl Diagnoser<'_> {
             let name = &self.run.world.shared.names.clients[client.index()];
             let repair = without_hangs(&self.run, name);
             let free = repair.as_ref().map(|change| self.with(change));
-            let delays = waits.into_iter().map(|waited| self.delayed(waited, group, index, &free));
+            let calls = free.as_ref().map(|free| self.call_times(free, group, index));
+            let delays = waits.into_iter().map(|waited| match &calls {
+                Some(calls) => self.delayed(waited, group, index, calls),
+                None => waited,
+            });
             let Some((msg, ended, waited_ms)) = delays.max_by_key(|w| w.2) else { continue };
             let reported = |f: &super::Finding| matches!(f.problem, Problem::Stands { group: of, .. } if of == group);
             if waited_ms < WAIT_MS || ended.is_none() && self.findings.iter().any(reported) {
@@ -49,38 +59,52 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Reduces a wait to the part caused by the hang, by comparing with the run without the hang
-    /// (`free`). The message may also have been waiting for something else.
+    /// Returns the fact that ended the hang at fact `hung`, or else the number of facts.
+    fn resumed(&self, client: ClientId, hung: usize) -> usize {
+        let after = self.run.facts[hung..].iter().position(|record| {
+            matches!(record.fact, Fact::ConsumerResumed { client: of } | Fact::ConsumerStarted { client: of } if of == client)
+        });
+        after.map_or(self.run.facts.len(), |after| hung + after)
+    }
+
+    /// Returns, for each message in the run without the hang (`free`), the start of the consumer
+    /// group's first call and the first end of a call from the time of the hang on.
+    fn call_times<'s>(&self, free: &'s Session, group: GroupId, hung: usize) -> CallTimes<'s> {
+        let hung_ms = self.run.facts[hung].at_ms;
+        let world = free.world();
+        let group = world.shared.names.group(&self.run.world.shared.group(group).name);
+        let mut times = CallTimes::new();
+        for record in free.facts() {
+            let (client, msg, is_end) = match record.fact {
+                Fact::HandlingStarted { client, msg, .. } => (client, msg, false),
+                Fact::HandlingEnded { client, msg, .. } if record.at_ms >= hung_ms => {
+                    (client, msg, true)
+                }
+                _ => continue,
+            };
+            if world.clients.get(client.index()).is_some_and(|p| Some(p.group()) == group) {
+                let message = world.shared.message(msg);
+                let series = world.shared.names.series[message.series.index()].name.as_str();
+                times.entry((series, message.number, is_end)).or_insert(record.at_ms);
+            }
+        }
+        times
+    }
+
+    /// Reduces a wait to the part caused by the hang, by comparing with the calls of the run
+    /// without the hang. The message may also have been waiting for something else.
     fn delayed(
         &self,
         (msg, ended, waited_ms): Waited,
         group: GroupId,
         hung: usize,
-        free: &Option<Session>,
+        free: &CallTimes<'_>,
     ) -> Waited {
-        let Some(free) = free else { return (msg, ended, waited_ms) };
         let until_ms = ended.map_or(self.until_ms, |i| self.run.facts[i as usize].at_ms);
-        let hung_ms = self.run.facts[hung].at_ms;
         // Compare the end of the call if one was running, and otherwise its start.
         let called = self.in_call(msg, group, hung).is_some();
-        let names = &self.run.world.shared;
-        let (label, of) = (names.label(msg), &names.group(group).name);
-        let world = free.world();
-        let of_group = |client: ClientId| {
-            let process = world.clients.get(client.index());
-            process.is_some_and(|p| world.shared.group(p.group()).name == *of)
-        };
-        let is_it = |record: &&FactRecord| match record.fact {
-            Fact::HandlingStarted { client, msg, .. } => {
-                world.shared.label(msg) == label && of_group(client) && !called
-            }
-            Fact::HandlingEnded { client, msg, .. } => {
-                world.shared.label(msg) == label && of_group(client) && called
-            }
-            _ => false,
-        };
-        let mut behind = free.facts().iter().filter(|record| !called || record.at_ms >= hung_ms);
-        let free_ms = behind.find(is_it).map_or(until_ms, |record| record.at_ms);
+        let label = self.run.world.shared.label(msg);
+        let free_ms = free.get(&(&label.series, label.number, called)).copied().unwrap_or(until_ms);
         (msg, ended, waited_ms.min((until_ms - free_ms).max(0)))
     }
 
@@ -161,7 +185,7 @@ impl Diagnoser<'_> {
         msg: MsgId,
         group: GroupId,
         held: &[MessageQueue],
-        hung: usize,
+        (hung, resumed): (usize, usize),
     ) -> Option<Waited> {
         let (stored, queue) = self.first_store(msg)?;
         // A message that the subscription filters out is not waiting.
@@ -172,14 +196,6 @@ impl Diagnoser<'_> {
             return None;
         }
         let facts = self.run.facts;
-        let resumed = facts[hung..].iter().position(|r| match (r.fact, facts[hung].fact) {
-            (
-                Fact::ConsumerResumed { client } | Fact::ConsumerStarted { client },
-                Fact::ConsumerStopped { client: of, .. },
-            ) => client == of,
-            _ => false,
-        });
-        let resumed = resumed.map_or(facts.len(), |after| hung + after);
         if stored as usize > resumed {
             return None;
         }

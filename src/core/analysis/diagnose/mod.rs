@@ -17,6 +17,8 @@ mod queue_skew;
 mod refused_requests;
 mod resumed_consumers;
 mod retry_limits;
+#[cfg(test)]
+mod scaling_tests;
 mod send_path;
 mod slow_listeners;
 mod stale_pop_state;

@@ -1,6 +1,8 @@
 //! Diagnoses failed sends and rejected commands.
 
-use lockstep_sim::base::ids::{BrokerId, MsgId, ProducerId};
+use std::collections::BTreeSet;
+
+use lockstep_sim::base::ids::{BrokerId, MessageGroupId, MsgId, ProducerId, TopicId};
 use lockstep_sim::protocol::command::{Command, Refusal};
 use lockstep_sim::protocol::fact::{Fact, SendFailure};
 use lockstep_sim::session::Session;
@@ -11,6 +13,9 @@ use crate::explain::{faults, sending, Run};
 
 /// Maximum number of facts cited per kind of rejection.
 const SHOWN: usize = 3;
+
+/// The label and topic of a message, which a resent copy shares.
+type Identity = (MessageGroupId, u32, TopicId);
 
 /// A producer's sends that failed for the same reason.
 struct Failed {
@@ -50,11 +55,12 @@ impl Diagnoser<'_> {
     /// selector exceptions have their own findings.
     fn sends_failed(&mut self) {
         let mut kinds: Vec<Failed> = Vec::new();
+        let mut kept = None;
         for (index, record) in self.run.facts.iter().enumerate() {
             let Fact::SendFailed { producer, msg, reason } = record.fact else { continue };
             let reported =
                 matches!(reason, SendFailure::TypeConflict { .. } | SendFailure::SelectorThrew);
-            if reported || self.is_kept(msg) {
+            if reported || kept.get_or_insert_with(|| self.kept()).contains(&self.identity(msg)) {
                 continue;
             }
             let full = sending::refused_by(&self.run, msg, reason, index as u32);
@@ -82,24 +88,21 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Whether a message was stored despite the failed send, or was resent under the same label.
-    fn is_kept(&self, msg: MsgId) -> bool {
-        let of = |msg: MsgId| {
-            let message = self.run.world.shared.message(msg);
-            (message.series, message.number, message.topic)
-        };
-        let mut same = self.messages().filter(|other| of(*other) == of(msg));
-        same.any(|other| {
-            let list = self.run.ledger.message(other, self.run.facts.len());
-            list.iter().filter_map(|i| self.run.facts.get(*i as usize)).any(|record| {
-                matches!(
-                    record.fact,
-                    Fact::MessageStored { .. }
-                        | Fact::MessageScheduled { .. }
-                        | Fact::TransactionPrepared { .. }
-                )
-            })
-        })
+    fn identity(&self, msg: MsgId) -> Identity {
+        let message = self.run.world.shared.message(msg);
+        (message.series, message.number, message.topic)
+    }
+
+    /// Returns the messages that a broker accepted, even if a send of them failed.
+    fn kept(&self) -> BTreeSet<Identity> {
+        let mut kept = BTreeSet::new();
+        kept.extend(self.run.facts.iter().filter_map(|record| match record.fact {
+            Fact::MessageStored { msg, .. }
+            | Fact::MessageScheduled { msg, .. }
+            | Fact::TransactionPrepared { msg, .. } => Some(self.identity(msg)),
+            _ => None,
+        }));
+        kept
     }
 
     /// Returns the fact of the command that had filled a broker's disk at the time of fact

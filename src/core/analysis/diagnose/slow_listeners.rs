@@ -54,9 +54,7 @@ impl Diagnoser<'_> {
         let facts = self.run.facts.iter().enumerate();
         let calls = facts.filter_map(|(index, record)| {
             let Fact::HandlingStarted { client, queue, msg, .. } = record.fact else { return None };
-            let group = self
-                .group_of(client)
-                .filter(|group| config_history::is_ordered_at(&self.run, *group, index))?;
+            let group = self.group_of(client)?;
             let behind = self.run.facts[index..].iter().enumerate();
             let mut ends = behind.filter(|(_, r)| match r.fact {
                 Fact::HandlingEnded { client: by, msg: of, .. } => (by, of) == (client, msg),
@@ -73,7 +71,8 @@ impl Diagnoser<'_> {
             let ended = end.map(|(place, _)| (index + place) as u32);
             let time = (record.at_ms, until_ms);
             let (started, is_long) = (index as u32, until_ms - record.at_ms >= LONG_MS);
-            is_long.then_some(Call { client, group, queue, msg, started, ended, time })
+            let counts = is_long && config_history::is_ordered_at(&self.run, group, index);
+            counts.then_some(Call { client, group, queue, msg, started, ended, time })
         });
         calls.filter(|call| !self.is_scripted(call.client)).collect()
     }

@@ -10,6 +10,7 @@ use lockstep_sim::protocol::pop::{GrpcKind, PopFact, SimpleMode};
 
 use super::Diagnoser;
 use crate::explain::{config_history, message, ownership};
+use crate::work;
 
 /// A stall of one queue in one consumer group.
 #[derive(Clone, Copy, Debug)]
@@ -53,8 +54,9 @@ impl Lane {
     /// stalled.
     fn begin(&mut self, at_ms: Ms, client: ClientId, msg: MsgId) -> Option<Ms> {
         // Redelivery of a finished message also ends the stall of the messages after it.
-        let waits = self.open.values().copied().min();
-        let since_ms = self.open.insert(msg, at_ms).or(waits).map(|ms| ms.max(self.moved_ms));
+        let oldest_ms = || self.open.values().inspect(|_| work::step()).min();
+        let since_ms = self.open.get(&msg).or_else(oldest_ms).map(|ms| self.moved_ms.max(*ms));
+        self.open.insert(msg, at_ms);
         let idle = self.running.iter().all(|(_, of)| *of == msg);
         self.running.retain(|(_, of)| *of != msg);
         self.running.push((client, msg));

@@ -29,6 +29,10 @@ impl Diagnoser<'_> {
         let mut after_loss: BTreeMap<(GroupId, BrokerId), (u32, u32)> = BTreeMap::new();
         for (msg, group) in message::waiting(&self.run).collect::<Vec<_>>() {
             let Some(group) = group else { continue };
+            // Only a stored message can be skipped.
+            if self.run.ledger.places_of(msg, self.run.facts.len()).next().is_none() {
+                continue;
+            }
             let stored = || self.first_store(msg).map_or(0, |(fact, _)| fact);
             match message::reason(&self.run, msg, Some(group)) {
                 Reason::NotReadable { queue, .. } => {
@@ -299,6 +303,6 @@ impl Diagnoser<'_> {
 
     /// Iterates over all messages of the run.
     pub(super) fn messages(&self) -> impl Iterator<Item = MsgId> {
-        (0..self.run.world.shared.messages.len() as u32).map(MsgId)
+        (0..self.run.world.shared.messages.len() as u32).map(MsgId).inspect(|_| crate::work::step())
     }
 }

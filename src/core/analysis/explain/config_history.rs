@@ -14,10 +14,12 @@ use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::runtime::names::{Group, TopicUse};
 
 use super::{ownership, Run};
+use crate::index::Category;
 
 /// Returns the applied commands selected by `is_it`, in execution order, with their fact indices.
 fn applied<'a, T>(run: &Run<'a>, is_it: impl Fn(&'a Command) -> Option<T> + 'a) -> Vec<(usize, T)> {
     let ones = (0..).zip(run.journal).filter_map(|(index, (_, command))| {
+        crate::work::step();
         let one = is_it(command)?;
         let fact = run.ledger.command(index, run.facts.len())? as usize;
         matches!(run.facts.get(fact)?.fact, Fact::CommandApplied { .. }).then_some((fact, one))
@@ -112,6 +114,10 @@ pub(crate) fn group_wants_at(
     count: usize,
 ) -> bool {
     let names = &run.world.shared.names;
+    // No consumer has changed its subscription, so the journal need not be searched.
+    if names.own_subscriptions.is_empty() {
+        return ownership::wants(run.world, group, queue, msg);
+    }
     let members = || run.world.clients.iter().filter(|p| p.group() == group);
     let of_member = |name: &str| members().any(|p| names.clients[p.id().index()] == name);
     let changed = applied(run, |command| match command {
@@ -134,8 +140,8 @@ pub(crate) fn group_wants_at(
 pub(crate) fn differ_at(run: &Run<'_>, group: GroupId, count: usize) -> bool {
     let members = run.world.clients.iter().filter(|p| p.group() == group);
     let started = |client: ClientId| {
-        let mut of = run.ledger.newest_of_client(client, count);
-        of.any(|fact| matches!(run.facts.get(fact as usize), Some(r) if matches!(r.fact, Fact::ConsumerStarted { .. })))
+        let count = count.min(run.facts.len());
+        run.ledger.newest_in(Category::ConsumerStart(client), count).next().is_some()
     };
     let started = members.map(Process::id).filter(|client| started(*client));
     let all: Vec<_> = started.map(|client| subscriptions_at(run, client, count)).collect();

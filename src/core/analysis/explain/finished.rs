@@ -3,10 +3,11 @@
 use lockstep_sim::base::ids::{BrokerId, GroupId, MessageQueue, MsgId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::nodes::consumer::process::Process;
-use lockstep_sim::protocol::fact::{BrokerStop, Fact, FactRecord};
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
 
 use super::skipped::{passed_by, started_past};
 use super::{grpc, ownership, resets, Reason, Run, SkippedBy};
+use crate::index::Category;
 
 /// Returns the reason if a consumer group has finished a message or will never receive it.
 pub(crate) fn reason(
@@ -196,7 +197,7 @@ pub(crate) fn last_touch<'a>(
 
 /// Whether a consumer group restarted reading a queue at or below `offset` after fact `since`.
 fn went_back(run: &Run<'_>, group: GroupId, queue: MessageQueue, offset: i64, since: u32) -> bool {
-    let history = run.ledger.newest_of_queue(queue, run.facts.len());
+    let history = run.ledger.newest_in(Category::Position(queue), run.facts.len());
     let mut after = history.take_while(|index| *index > since);
     let fact = |index: u32| run.facts.get(index as usize).map(|r| (index, r.fact));
     after.by_ref().filter_map(fact).any(|(index, fact)| match fact {
@@ -236,9 +237,8 @@ fn forgotten(
 
 /// Whether a broker crashed or lost power after a fact.
 fn crashed_since(run: &Run<'_>, broker: BrokerId, fact: u32) -> bool {
-    run.facts[fact as usize..].iter().any(|record| {
-        matches!(record.fact, Fact::BrokerStopped { broker: of, how } if of == broker && how != BrokerStop::Clean)
-    })
+    let last = run.ledger.newest_in(Category::Crash(broker), run.facts.len()).next();
+    last.is_some_and(|crash| crash >= fact)
 }
 
 /// Whether a consumer group's last action on a copy was to acknowledge it, and the broker has

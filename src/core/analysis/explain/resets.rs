@@ -7,6 +7,7 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, Party};
 use lockstep_sim::protocol::fact::{Fact, ResetHow, StopKind};
 
 use super::{ownership, Reason, Run};
+use crate::index::Category;
 
 /// The outcome of an offset reset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,7 +49,7 @@ pub(crate) fn awaited(run: &Run<'_>, group: GroupId, queue: MessageQueue) -> Opt
     }
     let (client, entry) = ownership::holder(run.world, group, queue)?;
     let until_ms = client.reset_until_ms(run.world.now_ms(), queue).filter(|_| entry.dropped)?;
-    let history = run.ledger.newest_of_queue(queue, run.facts.len());
+    let history = run.ledger.newest_in(Category::Position(queue), run.facts.len());
     let mut facts = history.filter_map(|index| run.facts.get(index as usize));
     let offset = facts.find_map(|record| match record.fact {
         Fact::OffsetReset { group: of, offset, how: ResetHow::Clients, .. } if of == group => {

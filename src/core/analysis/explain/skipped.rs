@@ -8,6 +8,7 @@ use lockstep_sim::protocol::pop::PopFact;
 
 use super::finished::last_touch;
 use super::{config_history, ownership, resets, Run, SkippedBy};
+use crate::index::Category;
 
 /// Returns the cause of a consumer offset moving past a record.
 pub(crate) fn passed_by(
@@ -22,13 +23,13 @@ pub(crate) fn passed_by(
     // Facts from before this record was stored concern an earlier record at the same offset.
     let since = |index: u32| stored.is_none_or(|stored| index > stored);
     let filtered = filtered_by(run, msg, group, (queue, offset));
-    for index in run.ledger.newest_of_queue(queue, run.facts.len()) {
+    let positions = run.ledger.newest_in(Category::Position(queue), run.facts.len());
+    for index in positions.take_while(|index| Some(*index) > filtered) {
         let Some(record) = run.facts.get(index as usize) else { continue };
         let mine = |client: ClientId| {
             run.world.clients.get(client.index()).is_some_and(|c| c.group() == group)
         };
         match record.fact {
-            _ if Some(index) == filtered => return SkippedBy::Filter,
             Fact::OffsetReset { group: of, offset: to, .. }
                 if of == group
                     && i64::from(to) > offset
@@ -63,6 +64,9 @@ pub(crate) fn passed_by(
             _ => {}
         }
     }
+    if filtered.is_some() {
+        return SkippedBy::Filter;
+    }
     match ownership::wants(run.world, group, queue, msg) {
         true if pop_filtered(run, msg, group).is_some() => SkippedBy::Filter,
         true if stored.is_some_and(|fact| lay_before(run, group, (queue, offset), fact)) => {
@@ -93,13 +97,14 @@ pub(crate) fn filtered_by(
             })
         }
     };
-    let reads = run.ledger.newest_of_queue(queue, run.facts.len()).take_while(|i| *i > stored);
-    let mut reads = reads.filter(|index| match run.facts[*index as usize].fact {
-        Fact::MessagesFiltered { client, offset: from, by, .. } => {
-            mine(client) && i64::from(from) <= offset && unwanted(client, by, *index)
-        }
-        _ => false,
-    });
+    let reads = run.ledger.newest_in(Category::Filtered(queue), run.facts.len());
+    let mut reads =
+        reads.take_while(|i| *i > stored).filter(|index| match run.facts[*index as usize].fact {
+            Fact::MessagesFiltered { client, offset: from, by, .. } => {
+                mine(client) && i64::from(from) <= offset && unwanted(client, by, *index)
+            }
+            _ => false,
+        });
     reads.next()
 }
 
@@ -111,15 +116,12 @@ pub(crate) fn wrote_table(
     broker: BrokerId,
     before: u32,
 ) -> Option<(ClientId, u32)> {
-    let mut facts = (0..before).zip(run.facts).rev();
-    facts.find_map(|(index, record)| match record.fact {
-        Fact::SubscriptionReplaced { broker: by, group: of, client, .. }
-            if (by, of) == (broker, group) =>
-        {
-            Some((client, index))
-        }
+    let count = run.facts.len().min(before as usize);
+    let index = run.ledger.newest_in(Category::Subscription(broker, group), count).next()?;
+    match run.facts[index as usize].fact {
+        Fact::SubscriptionReplaced { client, .. } => Some((client, index)),
         _ => None,
-    })
+    }
 }
 
 /// Returns the fact in which a proxy acknowledged a message that did not match the receiver's
@@ -227,7 +229,7 @@ pub(crate) fn started_past(
         run.world.clients.get(client.index()).is_some_and(|c| c.group() == group)
     };
     let mut behind = None;
-    for index in run.ledger.newest_of_queue(queue, deleted as usize) {
+    for index in run.ledger.newest_in(Category::Position(queue), deleted as usize) {
         let Some(record) = run.facts.get(index as usize) else { continue };
         let to = match record.fact {
             Fact::QueueAdded { client, .. } if mine(client) => {

@@ -102,6 +102,17 @@ pub fn explain(run: &Run<'_>, violation: &Violation) -> Option<ViolationExplanat
     }
 }
 
+/// Returns the root cause that [`explain`] reports, without building the causal chains.
+pub(crate) fn root_cause_of(run: &Run<'_>, violation: &Violation) -> Option<RootCause> {
+    match violation.broken {
+        ViolationKind::Order { earlier, later, .. } => {
+            find_root_cause(run, violation, violation.group, earlier, later).map(|(cause, _)| cause)
+        }
+        ViolationKind::TwoOwners { first, second, .. } => second_call(run.facts, violation)
+            .map(|_| RootCause::TakenOver { from: first, by: second }),
+    }
+}
+
 fn explanation(
     run: &Run<'_>,
     violation: &Violation,

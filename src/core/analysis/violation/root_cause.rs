@@ -10,6 +10,7 @@ use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, PopFact, SimpleMode};
 
 use super::{last, place_in_queue, started, stored, until, RootCause};
 use crate::explain::{config_history, resets, Run};
+use crate::index::Category;
 
 /// Returns why `later` started before `earlier` was finished, and the index of the fact
 /// responsible.
@@ -30,7 +31,7 @@ pub(super) fn find_root_cause(
     let mine = |c: ClientId| run.world.clients.get(c.index()).is_some_and(|p| p.group() == group);
     let offset = place_in_queue(run, first);
     let skips = |fact: &Fact| matches!(fact, Fact::OffsetReset { group: of, offset: to, .. } if *of == group && *to > offset);
-    let mut of_queue = run.ledger.newest_of_queue(queue, count);
+    let mut of_queue = run.ledger.newest_in(Category::Position(queue), count);
     let reset = of_queue.find(|i| skips(&run.facts[*i as usize].fact) && !resets::is_lost(run, *i));
     let of_earlier = run.ledger.message(earlier, count);
     let begun = last(
@@ -93,9 +94,7 @@ pub(super) fn find_root_cause(
 fn hands_out_in_order(run: &Run<'_>, (group, client): (GroupId, ClientId), popped: u32) -> bool {
     let push = run.world.clients.get(client.index()).and_then(Process::grpc);
     let push = push.is_some_and(|process| process.kind == GrpcKind::Push);
-    let mut of_client = run.ledger.newest_of_client(client, popped as usize);
-    let started =
-        of_client.find(|i| matches!(run.facts[*i as usize].fact, Fact::ConsumerStarted { .. }));
+    let started = run.ledger.newest_in(Category::ConsumerStart(client), popped as usize).next();
     let read = started.filter(|_| push).map_or(popped, |started| started.min(popped));
     [popped, read]
         .into_iter()

@@ -149,7 +149,7 @@ fn breaks_by(session: &Session, guilt: &RootCause) -> bool {
     let ledger = FactIndex::of(session.facts());
     let run = Run::of(session, &ledger);
     let all = session.violations().iter();
-    all.filter_map(|violation| violation::explain(&run, violation)).any(|b| b.guilt == *guilt)
+    all.filter_map(|violation| violation::root_cause_of(&run, violation)).any(|of| of == *guilt)
 }
 
 /// Moves a send to the first thread of producer `by`; `None` keeps its producer.
