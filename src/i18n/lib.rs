@@ -12,6 +12,7 @@ pub mod explain;
 pub mod glossary;
 pub mod keys;
 pub mod lifecycle;
+pub mod limits;
 pub mod log;
 pub mod log_broker;
 pub mod log_pop;

@@ -114,6 +114,7 @@ mod tests {
             crate::glossary::GlossaryText,
             crate::keys::KeysText,
             crate::lifecycle::LifecycleText,
+            crate::limits::LimitsText,
             crate::log::Log,
             crate::log::Reason,
             crate::log::Action,

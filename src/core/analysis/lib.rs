@@ -5,5 +5,6 @@ pub mod diagnose;
 pub mod explain;
 pub mod guarantee;
 pub mod index;
+pub mod limits;
 pub mod violation;
 mod work;

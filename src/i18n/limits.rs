@@ -1,0 +1,118 @@
+//! Texts for the limits of a run and for what used them up.
+
+use lockstep_analysis::limits::{Activity, LimitReport, RejectedPolls};
+use lockstep_sim::session::RunLimit;
+use lockstep_sim::world::capacity::Capacity;
+use lockstep_sim::world::World;
+
+use crate::{clock, number};
+
+crate::catalogue! {
+    /// Texts for the limits of a run.
+    LimitsText;
+    plain {
+        retries = "The main cause is retries of failed messages. Limit the retries, or end the run earlier (`run until TIME`).", "主要原因是失败消息的重试。请限制重试次数，或提前结束运行（`run until TIME`）。";
+        failed_requests = "The main cause is requests that fail and are repeated. Shorten the fault, or end the run earlier (`run until TIME`).", "主要原因是请求失败后反复重发。请缩短故障时间，或提前结束运行（`run until TIME`）。";
+        empty_polls = "The main cause is pulls and long polls that return no message. Use fewer queues or consumers, or end the run earlier (`run until TIME`).", "主要原因是没有取到消息的拉取和长轮询。请减少队列或消费者，或提前结束运行（`run until TIME`）。";
+        blocked_polls = "The main cause is POP requests that find queues blocked by messages in flight. Use fewer queues or consumers, or shorten the handling time.", "主要原因是 POP 请求遇到被处理中消息阻塞的队列。请减少队列或消费者，或缩短处理时间。";
+        periodic_tasks = "The main cause is periodic tasks such as heartbeats and offset commits. End the run earlier (`run until TIME`).", "主要原因是心跳、位点提交等定时任务。请提前结束运行（`run until TIME`）。";
+    }
+    with {
+        stopped(count: &str) = "The run stopped at a limit after {count} ‹event|events›. Go to its end to see the cause.", "运行在 {count} 个事件后达到上限并停止。跳到运行末尾可查看原因。";
+        event_limit(at: &str, count: &str) = "The run stopped at {at}, at the limit of {count} ‹event|events›; what follows is unknown.", "运行在 {at} 达到 {count} 个事件的上限并停止，之后的结果未知。";
+        fact_limit(at: &str, count: &str) = "The run stopped at {at}, at the limit of {count} recorded ‹fact|facts›; what follows is unknown.", "运行在 {at} 达到 {count} 条事实记录的上限并停止，之后的结果未知。";
+        scheduled_limit(at: &str, count: &str) = "The run stopped at {at}, at the limit of {count} ‹event|events› scheduled at one time; what follows is unknown.", "运行在 {at} 达到同时待处理 {count} 个事件的上限并停止，之后的结果未知。";
+        messages(count: &str) = "The main cause is sending and consuming {count} ‹message|messages›. Send fewer, or end the run earlier (`run until TIME`).", "主要原因是发送和消费 {count} 条消息。请减少消息数量，或提前结束运行（`run until TIME`）。";
+        rebalancing(count: &str) = "The main cause is membership notifications, rebalancing and lock renewals of {count} ‹consumer|consumers›. Use fewer consumers, or end the run earlier (`run until TIME`).", "主要原因是 {count} 个消费者的成员变更通知、负载均衡和队列锁续期。请减少消费者，或提前结束运行（`run until TIME`）。";
+        rejected_cause(details: &str) = "The main cause is rejected long polls. {details}", "主要原因是长轮询被拒绝。{details}";
+        polls_above_size(group: &str, count: &str, topic: &str, size: &str) = "The gRPC consumers of {group} keep {count} long ‹poll|polls› on {topic} at one broker, but popPollingSize is {size}. The broker rejects the excess with TOO_MANY_REQUESTS, and the consumers repeat them even while idle. Use fewer queues or consumers, or raise the limit (`set popPollingSize NUMBER`).", "{group} 的 gRPC 消费者在一个 Broker 上对 {topic} 保持 {count} 个长轮询，而 popPollingSize 为 {size}。Broker 以 TOO_MANY_REQUESTS 拒绝超出的请求，消费者即使空闲也会不断重发。请减少队列或消费者，或调高上限（`set popPollingSize NUMBER`）。";
+        max_brokers(count: &str) = "a run can have at most {count} ‹broker|brokers›", "一次运行最多有 {count} 个 Broker";
+        max_proxies(count: &str) = "a run can have at most {count} ‹proxy|proxies›", "一次运行最多有 {count} 个 Proxy";
+        max_producers(count: &str) = "a run can have at most {count} ‹producer|producers›", "一次运行最多有 {count} 个生产者";
+        max_consumers(count: &str) = "a run can start at most {count} ‹consumer|consumers›, including restarts", "一次运行最多启动 {count} 个消费者（含重启）";
+        max_topics(count: &str) = "a run can have at most {count} ‹topic|topics›, including system, retry and dead-letter topics", "一次运行最多有 {count} 个主题（含系统、重试和死信主题）";
+        max_message_groups(count: &str) = "a run can have at most {count} message ‹group|groups›", "一次运行最多有 {count} 个消息组";
+    }
+}
+
+impl LimitsText {
+    /// Describes the limit at which a run stopped, its cause and a remedy.
+    pub fn report(self, report: &LimitReport, world: &World) -> String {
+        let (at, max) = (clock(report.at_ms), number(report.max as i64));
+        let limit = match report.limit {
+            RunLimit::Facts => self.fact_limit(&at, &max),
+            RunLimit::ScheduledEvents => self.scheduled_limit(&at, &max),
+            _ => self.event_limit(&at, &max),
+        };
+        let cause = match report.cause {
+            Activity::Messages => self.messages(&number(world.shared.messages.len() as i64)),
+            Activity::Retries => self.retries().to_owned(),
+            Activity::RejectedPolls(polls) => {
+                self.rejected_cause(&self.rejected_polls(&polls, world))
+            }
+            Activity::FailedRequests => self.failed_requests().to_owned(),
+            Activity::EmptyPolls => self.empty_polls().to_owned(),
+            Activity::BlockedPolls => self.blocked_polls().to_owned(),
+            Activity::Rebalancing => self.rebalancing(&number(world.clients.len() as i64)),
+            _ => self.periodic_tasks().to_owned(),
+        };
+        [limit, cause].join(self.0.pick(" ", ""))
+    }
+
+    /// Describes long polls above `popPollingSize`, with a remedy.
+    pub fn rejected_polls(self, polls: &RejectedPolls, world: &World) -> String {
+        let group = &world.shared.group(polls.group).name;
+        let topic = &world.shared.names.topics[polls.topic.index()].name;
+        let (count, size) = (number(i64::from(polls.polls)), number(polls.polling_size));
+        self.polls_above_size(group, &count, topic, &size)
+    }
+
+    /// Describes the limit that a refused command names; `None` for an unknown name.
+    pub fn capacity(self, limit: &str) -> Option<String> {
+        let capacity = Capacity::of_limit(limit)?;
+        let count = number(capacity.max() as i64);
+        Some(match capacity {
+            Capacity::Brokers => self.max_brokers(&count),
+            Capacity::Proxies => self.max_proxies(&count),
+            Capacity::Producers => self.max_producers(&count),
+            Capacity::Consumers => self.max_consumers(&count),
+            Capacity::Topics => self.max_topics(&count),
+            Capacity::MessageGroups => self.max_message_groups(&count),
+            _ => return None,
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use lockstep_analysis::limits::limit_report;
+    use lockstep_sim::session::Session;
+
+    use super::*;
+    use crate::Locale;
+
+    #[test]
+    fn a_report_gives_the_limit_and_the_cause_with_their_numbers() {
+        let text = "set popPollingSize 4\ntopic orders FIFO 8 queues\n\
+                    group billing reads orders fifo\nconsumer c1 in billing grpc push";
+        let program = lockstep_scenario::load(text).unwrap_or_else(|errors| panic!("{errors:?}"));
+        let session = Session::new(program.seed, program.model.clone(), program.journal());
+        let mut session = session.with_event_limit(999);
+        session.run_until(60_000);
+        let Some(report) = limit_report(&session) else { panic!("the run reached no limit") };
+        for locale in Locale::ALL {
+            let text = LimitsText(locale).report(&report, session.world());
+            for part in [" 999 ", "billing", " 8 ", "orders", "popPollingSize", " 4"] {
+                assert!(text.contains(part), "`{part}` is missing in: {text}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_capacity_is_given_as_a_number() {
+        let text = LimitsText(Locale::En);
+        let brokers = text.capacity("MAX_BROKERS");
+        assert_eq!(brokers.as_deref(), Some("a run can have at most 16 brokers"));
+        assert_eq!(text.capacity("MAX_OTHER"), None);
+    }
+}
