@@ -15,7 +15,7 @@ Usage: cargo xtask COMMAND
   compat                    check compatibility with the released version
   lint-js                   run ESLint and the TypeScript checker
   soak [--minutes N]        run the exhaustive tests and random simulations
-  bench [--against COMMIT]  run the benchmarks
+  bench [OPTION]            run the benchmarks
   animation                 record the README animation from dist/
   env                       print the shell settings for running trunk directly
 
@@ -85,11 +85,15 @@ Runs ESLint on all JavaScript except the files in tests/e2e/eslint-exempt.json,
 and type-checks non-test JavaScript as configured in tests/e2e/tsconfig.json.";
 
 const BENCH: &str = "\
-Usage: cargo xtask bench [--against COMMIT]
+Usage: cargo xtask bench [--scaling | --against COMMIT]
 
-Benchmarks the core natively and in Chromium, then the page (frame time against a
-baseline, stepping, seeking, loading, heap size), and prints the page's size.
+Benchmarks the core natively, the command line, the core in Chromium and the page
+(frame time against a baseline, stepping, seeking, loading, heap size), and prints
+the page's size.
 
+  --scaling         benchmark only the command line: CPU time and peak memory of
+                    check, explain, diagnose and compare at 10,000 and 100,000
+                    messages
   --against COMMIT  benchmark only the native core, alternating with the core of
                     COMMIT, and print the ratio";
 

@@ -82,6 +82,7 @@ fn run(args: &[&str]) -> Result<ExitCode> {
         ("lint-js", []) => return suite::lint_js(),
         ("e2e", rest) => return suite::e2e(rest),
         ("bench", []) => bench::bench()?,
+        ("bench", ["--scaling"]) => bench::scaling()?,
         ("bench", ["--against", commit]) => bench::compare(commit)?,
         ("animation", []) => bench::animation()?,
         ("soak", rest) => return soak::soak(soak::parse_minutes(rest)?),

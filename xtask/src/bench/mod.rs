@@ -1,8 +1,10 @@
 //! Native and in-browser benchmarks, and the recording of the README animation.
 
 mod compare;
+mod scaling;
 
 pub use compare::compare;
+pub use scaling::scaling;
 
 use crate::build::Profile;
 use crate::process::Process;
@@ -15,11 +17,13 @@ pub fn bench() -> Result {
     let native = Process::new("cargo")?
         .args(["run", "--release", "-p", "lockstep-core", "--example", "bench"])
         .run_streaming()?;
+    println!("\n== command line, release build");
+    let command_line = scaling();
     println!("\n== core in Chromium, release build");
     let browser = build::page(wasm, Profile::Release)?.success && browser_benchmarks()?;
     build::print_sizes()?;
     match (native.success, browser) {
-        (true, true) => Ok(()),
+        (true, true) => command_line,
         (false, _) => Err(Error::from("the native benchmark failed")),
         (true, false) => Err(Error::from("the browser benchmark failed")),
     }

@@ -1,0 +1,178 @@
+//! `cargo xtask bench --scaling`: CPU time and peak memory of the command line at two sizes.
+
+use std::env::consts::EXE_SUFFIX;
+use std::fs;
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+use wait4::Wait4 as _;
+
+use crate::process::Process;
+use crate::{paths, Error, Result};
+
+/// Numbers of messages.
+const SIZES: [u32; 2] = [10_000, 100_000];
+const MESSAGES_PER_SECOND: u32 = 200;
+/// Runs per measurement at each size. Both sizes process the same number of messages in total,
+/// because a single small run is only a few clock ticks long.
+const REPEATS: [u32; 2] = [10, 1];
+/// Number of measurements; the fastest counts.
+const ROUNDS: u32 = 2;
+/// Maximum ratio of the CPU time at the large size to that at the small size.
+const MAX_GROWTH: f64 = 15.0;
+/// Maximum ratio of `diagnose` to `check` on a healthy run.
+const MAX_DIAGNOSE_RATIO: f64 = 5.0;
+
+/// Each command with the arguments after the file.
+const COMMANDS: [(&str, &[&str]); 4] = [
+    ("check", &[]),
+    ("explain", &["A3"]),
+    ("diagnose", &[]),
+    ("compare", &["--with", "blocking-message-group"]),
+];
+
+/// Each client stack with its producer options and consumer kind.
+const STACKS: [(&str, &str, &str); 2] =
+    [("classic", "selects by hash", "push"), ("grpc", "", "grpc push")];
+
+const CASES: [&str; 3] = ["healthy", "poison", "crash"];
+
+/// Resources of one run.
+#[derive(Clone, Copy)]
+struct Usage {
+    user_seconds: f64,
+    peak_bytes: u64,
+}
+
+/// Measures every command on every scenario, and fails if a ratio exceeds its target.
+pub fn scaling() -> Result {
+    let target = paths::root().join("target");
+    let build = Process::new("cargo")?.args(["build", "--release", "-p", "lockstep-cli"]);
+    if !build.env("CARGO_TARGET_DIR", &target).run_streaming()?.success {
+        return Err(Error::from("the command line failed to build"));
+    }
+    let (program, dir) =
+        (target.join(format!("release/lockstep{EXE_SUFFIX}")), target.join("scaling"));
+    fs::create_dir_all(&dir)?;
+    println!("User CPU time and peak resident memory");
+    println!("{:<26}{:>18}{:>18}{:>8}", "messages", SIZES[0], SIZES[1], "ratio");
+    let mut missed = Vec::new();
+    for (stack, producer, consumer) in STACKS {
+        for case in CASES {
+            let files = SIZES.map(|size| dir.join(format!("{stack}-{case}-{size}.scn")));
+            for (file, size) in files.iter().zip(SIZES) {
+                fs::write(file, scenario((producer, consumer), case, size))?;
+            }
+            let mut rows = Vec::new();
+            for (command, args) in COMMANDS {
+                let at =
+                    |size: usize| measure(&program, command, &files[size], args, REPEATS[size]);
+                let row = [at(0)?, at(1)?];
+                let [small, large] = row.map(cell);
+                println!("{stack:<8}{case:<9}{command:<9}{small}{large}{:>8.1}", growth(row));
+                rows.push(row);
+            }
+            if case == "healthy" {
+                let [small, large] = diagnose_ratios(&rows);
+                println!("{stack:<8}{:<18}{small:>18.1}{large:>18.1}", "diagnose / check");
+            }
+            missed.extend(misses(case, &rows).iter().map(|miss| format!("{stack} {case}: {miss}")));
+        }
+    }
+    match missed.is_empty() {
+        true => Ok(()),
+        false => Err(Error(format!("scaling targets missed:\n{}", missed.join("\n")))),
+    }
+}
+
+fn scenario((producer, consumer): (&str, &str), case: &str, messages: u32) -> String {
+    let seconds = messages / MESSAGES_PER_SECOND;
+    let fault = match case {
+        "poison" => "at 0 A2 fails always".to_owned(),
+        "crash" => format!("at {}s c2 crashes", 30 + seconds / 2),
+        _ => String::new(),
+    };
+    format!(
+        "topic orders FIFO 8 queues
+group billing reads orders fifo, handles in 5ms, from first
+producer p1 {producer}
+consumer c1 in billing {consumer}
+consumer c2 in billing {consumer}
+at 30s p1 sends {messages} messages over 100 groups, {MESSAGES_PER_SECOND} a second
+{fault}
+run until {}s
+expect order kept
+",
+        150 + seconds
+    )
+}
+
+/// Returns the mean usage of `repeats` runs, in the fastest round.
+fn measure(
+    program: &Path,
+    command: &str,
+    file: &Path,
+    args: &[&str],
+    repeats: u32,
+) -> Result<Usage> {
+    let mut best = Usage { user_seconds: f64::INFINITY, peak_bytes: 0 };
+    for _ in 0..ROUNDS {
+        let mut seconds = 0.0;
+        for _ in 0..repeats {
+            let mut child = Command::new(program);
+            child.arg(command).arg(file).args(args).stdin(Stdio::null()).stdout(Stdio::null());
+            let used = child.spawn()?.wait4()?;
+            // Exit code 1 reports a finding or a difference.
+            if !matches!(used.status.code(), Some(0 | 1)) {
+                let (file, status) = (file.display(), used.status);
+                return Err(Error(format!("`lockstep {command} {file}` failed ({status})")));
+            }
+            seconds += used.rusage.utime.as_secs_f64();
+            best.peak_bytes = best.peak_bytes.max(used.rusage.maxrss);
+        }
+        best.user_seconds = best.user_seconds.min(seconds / f64::from(repeats));
+    }
+    Ok(best)
+}
+
+fn cell(usage: Usage) -> String {
+    format!("{:>8.3} s{:>5} MB", usage.user_seconds, usage.peak_bytes / 1_000_000)
+}
+
+fn growth([small, large]: [Usage; 2]) -> f64 {
+    large.user_seconds / small.user_seconds
+}
+
+/// Returns the ratio of `diagnose` to `check` at each size. `rows` follows [`COMMANDS`].
+fn diagnose_ratios(rows: &[[Usage; 2]]) -> [f64; 2] {
+    [0, 1].map(|size| rows[2][size].user_seconds / rows[0][size].user_seconds)
+}
+
+/// Describes the targets that the commands of one scenario miss.
+fn misses(case: &str, rows: &[[Usage; 2]]) -> Vec<String> {
+    let ratios = COMMANDS.iter().zip(rows).map(|((command, _), row)| (command, growth(*row)));
+    let mut misses: Vec<String> = ratios
+        .filter(|(_, ratio)| *ratio > MAX_GROWTH)
+        .map(|(command, ratio)| format!("{command} grows {ratio:.1} times, above {MAX_GROWTH}"))
+        .collect();
+    let ratio = diagnose_ratios(rows).into_iter().fold(0.0, f64::max);
+    if case == "healthy" && ratio > MAX_DIAGNOSE_RATIO {
+        misses.push(format!("diagnose costs {ratio:.1} times check, above {MAX_DIAGNOSE_RATIO}"));
+    }
+    misses
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn ratios_above_the_targets_are_reported() {
+        let row =
+            |seconds: [f64; 2]| seconds.map(|user_seconds| Usage { user_seconds, peak_bytes: 0 });
+        let rows = [[1.0, 10.0], [1.0, 15.0], [6.0, 50.0], [1.0, 16.0]].map(row);
+        let growth = "compare grows 16.0 times, above 15";
+        assert_eq!(misses("crash", &rows), [growth]);
+        assert_eq!(misses("healthy", &rows), [growth, "diagnose costs 6.0 times check, above 5"]);
+    }
+}
