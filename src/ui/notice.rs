@@ -1,8 +1,10 @@
 //! Error notice over the stage, shown until it is dismissed or another scenario runs.
 
+use lockstep_analysis::limits::limit_report;
 use yew::prelude::*;
 
 use crate::i18n::compare::CompareText;
+use crate::i18n::limits::LimitsText;
 use crate::i18n::number;
 use crate::i18n::shell::Shell;
 use crate::state::frame::Frame;
@@ -21,7 +23,11 @@ pub fn notice(frame: &Frame, on: &Callback<Msg>) -> Html {
         Notice::DamagedComparison => CompareText(frame.locale).damaged().to_owned(),
         Notice::NoComparison => CompareText(frame.locale).not_now().to_owned(),
         Notice::NothingToCompare => CompareText(frame.locale).nothing_to_vary().to_owned(),
-        Notice::CutShort(events) => text.cut_short(&number(i64::from(*events))),
+        Notice::CutShort(events) => {
+            let stopped = || LimitsText(frame.locale).stopped(&number(i64::from(*events)));
+            let of_second = || limit_message(&frame.pair.as_ref()?.second);
+            limit_message(frame).or_else(of_second).unwrap_or_else(stopped)
+        }
         Notice::FileTooLarge(bytes) => text.file_too_large(bytes / 1_000),
     });
     let on = on.clone();
@@ -36,4 +42,10 @@ pub fn notice(frame: &Frame, on: &Callback<Msg>) -> Html {
             }) }
         </div>
     }
+}
+
+/// Describes the limit and its cause if the frame's run is at a limit.
+fn limit_message(frame: &Frame) -> Option<String> {
+    let session = &frame.core.read().session;
+    Some(LimitsText(frame.locale).report(&limit_report(session)?, session.world()))
 }

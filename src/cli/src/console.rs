@@ -3,8 +3,10 @@
 use std::io::{self, Write};
 use std::path::Path;
 
+use lockstep_analysis::limits::limit_report;
 use lockstep_i18n::cli::CliText;
-use lockstep_i18n::{clock, number, Locale};
+use lockstep_i18n::limits::LimitsText;
+use lockstep_i18n::Locale;
 use lockstep_scenario::{load, Program};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
@@ -56,19 +58,18 @@ impl Console<'_> {
         Ok(None)
     }
 
-    /// Reports an error and returns `true` if a run hit the event limit before `until_ms`.
+    /// Reports an error and returns `true` if a run hit a limit before `until_ms`.
     pub(crate) fn cut_short(
         &mut self,
         file: &str,
         session: &Session,
         until_ms: Ms,
     ) -> WriteResult<bool> {
-        if !session.is_cut_short(until_ms) {
+        let Some(report) = limit_report(session).filter(|_| session.is_cut_short(until_ms)) else {
             return Ok(false);
-        }
-        let (events, at) = (number(i64::from(session.event())), clock(session.world().now_ms()));
-        let what = self.text().cut_short(file, &events, &at, &clock(until_ms));
-        self.error(&what)?;
+        };
+        let what = LimitsText(self.locale).report(&report, session.world());
+        self.error(&format!("{file}: {what}"))?;
         Ok(true)
     }
 

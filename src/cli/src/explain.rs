@@ -3,7 +3,9 @@
 use lockstep_analysis::explain::{resolve_later_subject, resolve_subject, why, ResolveError, Run};
 use lockstep_analysis::guarantee::verdicts_at;
 use lockstep_analysis::index::FactIndex;
+use lockstep_analysis::limits::rejected_polls;
 use lockstep_i18n::explain::{unnamed, PageText};
+use lockstep_i18n::limits::LimitsText;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::{parse_time, play, Program};
 use lockstep_sim::base::ids::Ms;
@@ -120,8 +122,14 @@ fn diagnose_file(file: &str, guarantees: bool, console: &mut Console<'_>) -> Wri
     let speaker = Speaker { world: session.world(), locale };
     let found = lockstep_analysis::diagnose::diagnose(&session, &fact_index, program.until_ms);
     let quoted = |index| program.quote(&text, index);
-    for line in speaker.diagnosis(&session, &found, &quoted) {
-        writeln!(console.out, "{line}")?;
+    let rejected = rejected_polls(&session);
+    for polls in &rejected {
+        writeln!(console.out, "{}", LimitsText(locale).rejected_polls(polls, session.world()))?;
+    }
+    if !found.is_empty() || rejected.is_empty() {
+        for line in speaker.diagnosis(&session, &found, &quoted) {
+            writeln!(console.out, "{line}")?;
+        }
     }
     if guarantees {
         let page = PageText(locale);
@@ -135,5 +143,5 @@ fn diagnose_file(file: &str, guarantees: bool, console: &mut Console<'_>) -> Wri
             writeln!(console.out, "{line}")?;
         }
     }
-    Ok(if found.is_empty() { Outcome::Good } else { Outcome::Found })
+    Ok(if found.is_empty() && rejected.is_empty() { Outcome::Good } else { Outcome::Found })
 }

@@ -8,6 +8,7 @@ use lockstep_sim::protocol::fact::StopKind;
 
 use super::commands_pop::pop_setting;
 use super::Speaker;
+use crate::limits::LimitsText;
 use crate::log::{Action, Reason};
 use crate::{clock, number, span};
 
@@ -88,7 +89,9 @@ impl Speaker<'_> {
             Refusal::WrongState { name, is } => self.unfit(name, *is),
             Refusal::BadDelayTable { token } => reason.bad_table(token),
             Refusal::NoTopic { producer } => reason.no_topic(producer),
-            Refusal::LimitReached { limit } => reason.limit(limit),
+            Refusal::LimitReached { limit } => {
+                LimitsText(self.locale).capacity(limit).unwrap_or_else(|| reason.limit(limit))
+            }
             Refusal::Broker { code, text } => reason.broker_says(*code, text),
             Refusal::SkippedByTool => reason.skipped_by_tool().to_owned(),
             Refusal::NobodyToPause { group } => reason.nobody_to_pause(group),
