@@ -14,6 +14,7 @@ pub mod glossary;
 pub mod input;
 pub mod keys;
 pub mod lifecycle;
+pub mod limits;
 pub mod log;
 pub mod log_broker;
 pub mod log_pop;

@@ -116,6 +116,7 @@ mod tests {
             crate::input::InputText,
             crate::keys::KeysText,
             crate::lifecycle::LifecycleText,
+            crate::limits::LimitsText,
             crate::log::Log,
             crate::log::Reason,
             crate::log::Action,

@@ -6,4 +6,6 @@ pub mod explain;
 pub mod explore;
 pub mod guarantee;
 pub mod index;
+pub mod limits;
 pub mod violation;
+mod work;
