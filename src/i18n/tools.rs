@@ -15,19 +15,15 @@ crate::catalogue! {
         apply = "Apply fix", "应用修复";
         apply_hint = "Edit the scenario and compare the runs before and after", "修改场景，并对比修改前后的运行";
         search_intro = "Adds random faults to this scenario until a guarantee is violated, then removes every fault that is not needed.", "向当前场景随机注入故障，直到违反某项保证，再去掉所有不必要的故障。";
-        goals = "Look for", "查找目标";
+        goals = "Guarantees to break", "要检验的保证";
         faults = "Faults to inject", "注入的故障";
-        runs = "Schedules", "故障序列数";
+        runs = "Schedules", "故障组合数";
         seed = "Seed", "随机种子";
         start_search = "Start search", "开始搜索";
         searching = "Searching…", "正在搜索…";
         choose_one = "Select at least one item in each list.", "请在每个列表中至少选择一项。";
         bad_seed = "The seed must be a whole number, 0 or greater.", "随机种子必须是不小于 0 的整数。";
-        violation_found = "Violation found", "发现违反保证的情况";
-        without_faults = "The scenario violates this guarantee without any added fault.", "无需注入任何故障，该场景就会违反此保证。";
-        needed_faults = "These faults are needed:", "需要以下故障：";
         open_found = "Open as scenario", "作为场景打开";
-        found_title = "Violation found by fault search", "故障搜索发现的问题";
         cancel = "Cancel", "取消";
         cancelled = "Cancelled.", "已取消。";
         outdated = "The scenario has changed since this result was computed.", "得出此结果之后，场景已被修改。";
@@ -50,8 +46,7 @@ crate::catalogue! {
         problems(count: usize) = "{count} ‹problem|problems› found.", "发现 {count} 个问题。";
         until(time: &str) = "Diagnosed up to {time}.", "已诊断到 {time}。";
         cut_short(time: &str) = "The run reached its size limit at {time}; later events were not diagnosed.", "运行在 {time} 达到规模上限，之后的事件未诊断。";
-        bad_runs(most: u32) = "The number of schedules must be from 1 to {most}.", "故障序列数必须在 1 到 {most} 之间。";
-        found_in(number: u32, seed: &str) = "Found in schedule {number} with seed {seed}.", "在第 {number} 个故障序列中发现（随机种子 {seed}）。";
+        bad_runs(most: u32) = "The number of schedules must be from 1 to {most}.", "故障组合数必须在 1 到 {most} 之间。";
         go_to(time: &str) = "Go to {time}", "跳转到 {time}";
     }
 }

@@ -23,7 +23,10 @@ fn from_js(value: &JsValue) -> Option<Vec<String>> {
 impl Worker {
     /// Starts a job. `on` receives each message, or `None` if the worker fails. Returns `None` if
     /// the browser cannot start a worker.
-    pub fn start(job: &[String], on: impl Fn(Option<Vec<String>>) + Clone + 'static) -> Option<Self> {
+    pub fn start(
+        job: &[String],
+        on: impl Fn(Option<Vec<String>>) + Clone + 'static,
+    ) -> Option<Self> {
         let document = web_sys::window()?.document()?;
         let script = document.query_selector("link[rel=modulepreload]").ok()??;
         let script = script.dyn_into::<HtmlLinkElement>().ok()?.href();
@@ -31,7 +34,8 @@ impl Worker {
         options.set_type(WorkerType::Module);
         let worker = web_sys::Worker::new_with_options("worker.js", &options).ok()?;
         let start = Object::new();
-        let fields = [("script", script.into()), ("module", wasm_bindgen::module()), ("job", to_js(job))];
+        let fields =
+            [("script", script.into()), ("module", wasm_bindgen::module()), ("job", to_js(job))];
         for (name, value) in fields {
             Reflect::set(&start, &name.into(), &value).ok()?;
         }

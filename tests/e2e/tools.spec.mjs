@@ -68,7 +68,7 @@ test('a search that finds nothing reports its budget, and a long one can be canc
   for (const fault of await faults.all()) await fault.uncheck();
   await expect(page.getByRole('button', { name: 'Start search' })).toBeDisabled();
   await faults.first().check();
-  await page.getByRole('group', { name: 'Look for' }).getByRole('checkbox').first().uncheck();
+  await page.getByRole('group', { name: 'Guarantees to break' }).getByRole('checkbox').first().uncheck();
   await page.getByLabel('Schedules').fill('5');
   await page.getByRole('button', { name: 'Start search' }).click();
   await expect(status(page)).toContainText('No violation in 5 schedules');

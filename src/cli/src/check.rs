@@ -47,6 +47,7 @@ fn check_file(
     }
     let session = scenario.simulate(program.until_ms, report, console).ok()?;
     let evidence = Evidence::of(&session, program.until_ms, true);
+    scenario.warn_about_run(&evidence, report, console);
     let mut failures =
         console.progress(&text.analysing(&report.file), || check(program, &evidence));
     failures.retain(|verdict| verdict.finding.state != State::Holds);

@@ -4,9 +4,12 @@ use clap::{ArgMatches, Command};
 use lockstep_analysis::diagnose::diagnose;
 use lockstep_analysis::guarantee::verdicts_at;
 use lockstep_analysis::index::FactIndex;
+use lockstep_analysis::limits::rejected_polls;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::explain::PageText;
+use lockstep_i18n::limits::LimitsText;
 use lockstep_i18n::sentence::Speaker;
+use lockstep_scenario::Evidence;
 
 use crate::commands::CommandResult;
 use crate::console::Console;
@@ -50,16 +53,25 @@ fn diagnose_file(
         let findings = diagnose(&session, &FactIndex::of(session.facts()), until_ms);
         (findings, guarantees.then(|| verdicts_at(&session, until_ms)))
     });
-    let outcome = if findings.is_empty() { Outcome::Good } else { Outcome::Found };
+    scenario.warn_about_run(&Evidence::of(&session, until_ms, true), report, console);
+    let rejected = rejected_polls(&session);
+    let outcome =
+        if findings.is_empty() && rejected.is_empty() { Outcome::Good } else { Outcome::Found };
     if json {
-        report.result = diagnosis_json(&findings, verdicts.as_deref(), &session, &scenario);
+        report.result =
+            diagnosis_json(&findings, &rejected, verdicts.as_deref(), &session, &scenario);
         return Some(outcome);
     }
 
     let speaker = Speaker { world: session.world(), locale: console.locale };
     let quoted = |index| scenario.program.quote(&scenario.source, index);
-    for line in speaker.diagnosis(&session, &findings, &quoted) {
-        console.out(&line);
+    for polls in &rejected {
+        console.out(&LimitsText(console.locale).rejected_polls(polls, session.world()));
+    }
+    if !findings.is_empty() || rejected.is_empty() {
+        for line in speaker.diagnosis(&session, &findings, &quoted) {
+            console.out(&line);
+        }
     }
     if let Some(verdicts) = verdicts {
         let page = PageText(console.locale);

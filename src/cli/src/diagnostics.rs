@@ -1,8 +1,10 @@
 //! Errors and warnings about an input, as text with a source excerpt and as JSON.
 
+use lockstep_analysis::limits::limit_report;
 use lockstep_i18n::cli::CliText;
-use lockstep_i18n::{clock, diagnostics, number, Locale};
-use lockstep_scenario::{Diagnostic, Span};
+use lockstep_i18n::limits::LimitsText;
+use lockstep_i18n::{diagnostics, input, Locale};
+use lockstep_scenario::{Diagnostic, InputError, Span, Warning};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use serde_json::{json, Value};
@@ -49,13 +51,23 @@ impl Issue {
             .at_span(diagnostic.span)
     }
 
-    /// Returns an error if a run reached the event limit before `until_ms`.
+    /// Converts a warning about scenario source.
+    pub(crate) fn from_warning(warning: &Warning) -> Self {
+        Self::new(warning.code(), |text| input::warning(text.0, warning)).at_span(warning.span)
+    }
+
+    /// Converts the reason why a file cannot be read as a scenario.
+    pub(crate) fn from_input_error(file: &str, error: InputError) -> Self {
+        let is_text = matches!(error, InputError::NotAScenario { .. });
+        let code = if is_text { error.code() } else { "encoding" };
+        Self::new(code, |text| text.cannot_read(file, &input::error(text.0, error)))
+    }
+
+    /// Returns an error if a run reached one of its limits before `until_ms`.
     pub(crate) fn event_limit(file: &str, session: &Session, until_ms: Ms) -> Option<Self> {
-        if !session.is_cut_short(until_ms) {
-            return None;
-        }
-        let (events, at) = (number(i64::from(session.event())), clock(session.world().now_ms()));
-        Some(Self::new("event-limit", |text| text.cut_short(file, &events, &at, &clock(until_ms))))
+        let limit = session.is_cut_short(until_ms).then(|| limit_report(session))??;
+        let message = |text: CliText| LimitsText(text.0).report(&limit, session.world());
+        Some(Self::new("event-limit", |text| format!("{file}: {}", message(text))))
     }
 
     /// Returns the message without its position.

@@ -2,7 +2,7 @@
 
 use clap::{ArgMatches, Command};
 use lockstep_i18n::cli::CliText;
-use lockstep_scenario::{format, parse};
+use lockstep_scenario::{format, load, normalize, parse};
 use serde_json::json;
 
 use crate::commands::CommandResult;
@@ -40,7 +40,20 @@ fn format_file(
     let text = console.text();
     let source = input::read(input, report, console)?;
     // A file with syntax errors may not be a scenario at all, so it is never rewritten.
-    let errors = parse(&source).problems;
+    // Neither is a file of another type that is valid only after respelling, such as a
+    // `broker.conf` with nothing but `messageDelayLevel`.
+    let is_scenario = match input {
+        Input::Stdin => true,
+        Input::Path(path) => path.extension().is_some_and(|extension| extension == "scn"),
+    };
+    let mut errors = parse(&source).problems;
+    if is_scenario && !errors.is_empty() {
+        let lines: Vec<u32> =
+            parse(&normalize(&source)).problems.iter().map(|e| e.span.line).collect();
+        // `load` has the positions in the text as written.
+        errors = load(&source).err().unwrap_or_default();
+        errors.retain(|error| lines.contains(&error.span.line));
+    }
     if !errors.is_empty() {
         report.source_errors(&source, &errors, console);
         return None;

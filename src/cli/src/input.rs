@@ -1,11 +1,11 @@
-//! The one path from an argument to a scenario: [`expand`] finds files, [`decode`] turns bytes
+//! The one path from an argument to a scenario: [`expand`] finds files, [`read`] turns bytes
 //! into text and [`compile`] turns text into a program.
 
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use lockstep_i18n::cli::CliText;
-use lockstep_scenario::{load, Program};
+use lockstep_scenario::{decode, load, recognize, warnings, Evidence, Program};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use walkdir::WalkDir;
@@ -82,6 +82,19 @@ impl Scenario {
         }
     }
 
+    /// Reports the warnings that only the finished run shows.
+    pub(crate) fn warn_about_run(
+        &self,
+        run: &Evidence<'_>,
+        report: &mut Report,
+        console: &mut Console,
+    ) {
+        let reported = warnings(&self.source, None);
+        for warning in warnings(&self.source, Some(run)).iter().filter(|w| !reported.contains(w)) {
+            report.warning(Issue::from_warning(warning), &self.source, console);
+        }
+    }
+
     /// Returns a line of the source, from 1.
     pub(crate) fn line(&self, line: u32) -> &str {
         self.source.lines().nth((line as usize).saturating_sub(1)).unwrap_or_default()
@@ -129,24 +142,26 @@ pub(crate) fn open(input: &Input, report: &mut Report, console: &mut Console) ->
 /// Reads an input as text. On failure, reports the error and returns `None`.
 pub(crate) fn read(input: &Input, report: &mut Report, console: &mut Console) -> Option<String> {
     let bytes = input.bytes().map_err(|error| unreadable(&report.file, &error));
-    let text = bytes.and_then(|bytes| decode(bytes, &report.file));
+    let text = bytes.and_then(|bytes| {
+        let text = decode(&bytes).and_then(|text| recognize(&text).map(|()| text));
+        text.map_err(|error| Issue::from_input_error(&report.file, error))
+    });
     text.map_err(|issue| report.error(issue, console)).ok()
 }
 
-/// Turns the bytes of a file into text.
-fn decode(bytes: Vec<u8>, file: &str) -> Result<String, Issue> {
-    String::from_utf8(bytes)
-        .map_err(|_| Issue::new("encoding", |text| text.cannot_read(file, text.not_text())))
-}
-
-/// Turns text into a program. On failure, reports the errors and returns `None`.
+/// Turns text into a program and reports the warnings that need no run. On failure, reports the errors and returns `None`.
 pub(crate) fn compile(
     source: String,
     report: &mut Report,
     console: &mut Console,
 ) -> Option<Scenario> {
     match load(&source) {
-        Ok(program) => Some(Scenario { source, program }),
+        Ok(program) => {
+            for warning in warnings(&source, None) {
+                report.warning(Issue::from_warning(&warning), &source, console);
+            }
+            Some(Scenario { source, program })
+        }
         Err(errors) => {
             report.source_errors(&source, &errors, console);
             None

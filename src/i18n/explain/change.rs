@@ -1,6 +1,8 @@
 //! Texts of counterfactuals: proposed changes, their effects and the results of trying them.
 
-use lockstep_analysis::counterfactual::{gets_by_hand, Attempt, Change, Counterfactual, Effect, Lines, Quoted};
+use lockstep_analysis::counterfactual::{
+    gets_by_hand, Attempt, Change, Counterfactual, Effect, Lines, Quoted,
+};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::model::Blocking;
@@ -89,7 +91,8 @@ impl Speaker<'_> {
             Change::Instead(_) | Change::Moved(_) | Change::Without(_) => {
                 let changed = change.of_commands(journal).unwrap_or_default();
                 let Lines { before, after, gone, .. } = Lines::of(journal, &changed, quoted);
-                let instead = (!before.is_empty()).then(|| text.instead(&code(after), &code(before)));
+                let instead =
+                    (!before.is_empty()).then(|| text.instead(&code(after), &code(before)));
                 let without = (!gone.is_empty()).then(|| text.without(&code(gone)));
                 let said: Vec<String> = instead.into_iter().chain(without).collect();
                 said.join(text.and_then())

@@ -10,8 +10,8 @@ use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::protocol::pop::GrpcKind;
 use lockstep_sim::session::Session;
 
-use super::Quoted;
 use super::page::{section, PageText};
+use super::Quoted;
 use crate::sentence::Speaker;
 use crate::{left, number};
 

@@ -5,8 +5,8 @@ use lockstep_analysis::explain::{Constant, Counted, Explanation, ResolveError, R
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 
-use super::Quoted;
 use super::rule::RuleText;
+use super::Quoted;
 use crate::diagnostics::ProblemText;
 use crate::sentence::Speaker;
 use crate::{clock, Locale};

@@ -1,17 +1,19 @@
 //! The diagnosis job.
 
+use crate::i18n::limits::LimitsText;
 use lockstep_analysis::counterfactual::source_with_change;
-use lockstep_analysis::diagnose::diagnose;
+use lockstep_analysis::diagnose::{diagnose, Symptom};
 use lockstep_analysis::index::FactIndex;
+use lockstep_analysis::limits::rejected_polls;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
 use super::{Job, Report};
+use crate::i18n::clock;
 use crate::i18n::explain::PageText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::tools::ToolsText;
-use crate::i18n::clock;
 
 /// Progress steps of the replay. The diagnosis itself counts as many again.
 const STEPS: u32 = 20;
@@ -29,6 +31,11 @@ pub(super) fn run(job: &Job, until_ms: Ms, report: &mut dyn FnMut(Report)) -> St
     let until_ms = if is_cut_short { session.world().now_ms() } else { until_ms };
     let findings = diagnose(&session, &FactIndex::of(session.facts()), until_ms);
     let speaker = Speaker { world: session.world(), locale: job.locale };
+    let rejected = rejected_polls(&session);
+    for polls in &rejected {
+        let text = LimitsText(job.locale).rejected_polls(polls, session.world());
+        report(Report::Finding(speaker.symptom(Symptom::StandsStill).to_owned(), text));
+    }
     for finding in &findings {
         let heading = speaker.symptom(finding.symptom).to_owned();
         report(Report::Finding(heading, speaker.problem(&finding.problem)));
@@ -54,7 +61,7 @@ pub(super) fn run(job: &Job, until_ms: Ms, report: &mut dyn FnMut(Report)) -> St
             report(Report::Source(speaker.change_of(change, session.journal(), &quoted), source));
         }
     }
-    match (is_cut_short, findings.len()) {
+    match (is_cut_short, findings.len() + rejected.len()) {
         (true, _) => texts.cut_short(&clock(until_ms)),
         (false, 0) => page.healthy().to_owned(),
         (false, count) => texts.problems(count),

@@ -149,14 +149,19 @@ mod tests {
     #[test]
     fn a_diagnosis_has_evidence_and_fixes_that_run() {
         let found = reports(FIRST_TEXT, Task::Diagnose(16_000));
-        assert!(matches!(&found[..], [Report::Finding(_, text), Report::Evidence(..), ..] if text.contains("A2")));
+        assert!(
+            matches!(&found[..], [Report::Finding(_, text), Report::Evidence(..), ..] if text.contains("A2"))
+        );
         assert!(sources(&found).count() > 0);
         assert!(sources(&found).all(|source| lockstep_scenario::load(source).is_ok()));
     }
 
     #[test]
     fn a_diagnosis_ends_at_its_time() {
-        assert_eq!(reports(FIRST_TEXT, Task::Diagnose(2_000)), [Report::Done("No problems found.".into())]);
+        assert_eq!(
+            reports(FIRST_TEXT, Task::Diagnose(2_000)),
+            [Report::Done("No problems found.".into())]
+        );
     }
 
     const CONCURRENT: &str = "topic t 1 queue\ngroup g reads t concurrent, handles in 100ms\n\
@@ -164,7 +169,10 @@ mod tests {
 
     fn search(goal: Goal) -> Vec<Report> {
         let faults = vec![FaultKind::ListenerFailure];
-        reports(CONCURRENT, Task::Search(SearchSettings { goals: vec![goal], faults, seed: 1, runs: 20 }))
+        reports(
+            CONCURRENT,
+            Task::Search(SearchSettings { goals: vec![goal], faults, seed: 1, runs: 20 }),
+        )
     }
 
     #[test]
@@ -176,6 +184,9 @@ mod tests {
     #[test]
     fn a_search_without_a_result_reports_its_budget() {
         let found = search(Goal::OneOwner);
-        assert!(matches!(&found[..], [Report::Done(text)] if text.contains("20 schedules")), "{found:?}");
+        assert!(
+            matches!(&found[..], [Report::Done(text)] if text.contains("20 schedules")),
+            "{found:?}"
+        );
     }
 }

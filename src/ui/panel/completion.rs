@@ -62,8 +62,12 @@ impl Completer {
             let typed = items.first()?.replaces;
             let typed = text.get(typed.start..typed.end)?;
             let is_complete = typed.is_empty() || items.iter().any(|item| item.text == typed);
-            (is_deliberate || !is_complete)
-                .then(|| Open { items: items.into(), text: text.into(), selected: 0, is_deliberate })
+            (is_deliberate || !is_complete).then(|| Open {
+                items: items.into(),
+                text: text.into(),
+                selected: 0,
+                is_deliberate,
+            })
         });
         self.open.set(open);
     }
@@ -90,11 +94,14 @@ impl Completer {
             (" ", _) if event.ctrl_key() => self.suggest(true),
             (key @ ("ArrowDown" | "ArrowUp"), Some(open)) if plain => {
                 let count = open.items.len();
-                let selected = (open.selected + if key == "ArrowUp" { count - 1 } else { 1 }) % count;
+                let selected =
+                    (open.selected + if key == "ArrowUp" { count - 1 } else { 1 }) % count;
                 self.open.set(Some(Open { selected, is_deliberate: true, ..open.clone() }));
             }
             ("Tab", Some(open)) if plain => self.accept(open, open.selected),
-            ("Enter", Some(open)) if plain && open.is_deliberate => self.accept(open, open.selected),
+            ("Enter", Some(open)) if plain && open.is_deliberate => {
+                self.accept(open, open.selected)
+            }
             ("Escape", Some(_)) => self.close(),
             ("ArrowLeft" | "ArrowRight" | "Home" | "End" | "PageUp" | "PageDown" | "Enter", _) => {
                 self.close();

@@ -1,7 +1,7 @@
 //! Editor toolbar: run, format, open and save.
 
-use super::reference::Reference;
 use super::lesson_intro::prose;
+use super::reference::Reference;
 use crate::i18n::input;
 use lockstep_scenario::InputError;
 use std::rc::Rc;

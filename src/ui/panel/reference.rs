@@ -1,6 +1,8 @@
 //! The scenario language reference: a button and its searchable dialog.
 
-use lockstep_scenario::{EventRow, Form, CLIENT_EVENTS, GRAMMAR, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS};
+use lockstep_scenario::{
+    EventRow, Form, CLIENT_EVENTS, GRAMMAR, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS,
+};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -35,7 +37,9 @@ pub(super) fn Reference(props: &Props) -> Html {
     };
     let oninput = {
         let query = query.clone();
-        move |event: InputEvent| query.set(event.target_unchecked_into::<HtmlInputElement>().value())
+        move |event: InputEvent| {
+            query.set(event.target_unchecked_into::<HtmlInputElement>().value())
+        }
     };
     // The page's shortcuts do not apply in the dialog.
     let onkeydown = |event: KeyboardEvent| event.stop_propagation();
@@ -59,19 +63,41 @@ pub(super) fn Reference(props: &Props) -> Html {
 
 fn sections(locale: Locale, query: &str) -> Html {
     fn events<T>(rows: &'static [EventRow<T>]) -> impl Iterator<Item = Entry> {
-        rows.iter().map(|row| Entry { syntax: row.word.into(), meaning: row.meaning, default: "", example: "" })
+        rows.iter().map(|row| Entry {
+            syntax: row.word.into(),
+            meaning: row.meaning,
+            default: "",
+            example: "",
+        })
     }
     let texts = ToolsText(locale);
-    let form = |form: &Form| Entry { syntax: form.syntax(), meaning: form.meaning, default: form.default, example: form.example };
+    let form = |form: &Form| Entry {
+        syntax: form.syntax(),
+        meaning: form.meaning,
+        default: form.default,
+        example: form.example,
+    };
     let mut all: Vec<(&str, &str, Vec<Entry>)> = GRAMMAR
         .iter()
-        .map(|s| (translate(locale, s.title), translate(locale, s.intro), s.forms.iter().map(form).collect()))
+        .map(|s| {
+            (
+                translate(locale, s.title),
+                translate(locale, s.intro),
+                s.forms.iter().map(form).collect(),
+            )
+        })
         .collect();
     let words = events(MESSAGE_EVENTS).chain(events(QUEUE_EVENTS)).chain(events(CLIENT_EVENTS));
     all.push((texts.events(), "", words.chain(events(PARTY_EVENTS)).collect()));
     for (title, _, entries) in &mut all {
         entries.retain(|entry| {
-            let text = [title, &*entry.syntax, entry.meaning, translate(locale, entry.meaning), entry.example];
+            let text = [
+                title,
+                &*entry.syntax,
+                entry.meaning,
+                translate(locale, entry.meaning),
+                entry.example,
+            ];
             let text = text.join(" ").to_lowercase();
             query.split_whitespace().all(|word| text.contains(word))
         });

@@ -13,7 +13,9 @@ use crate::support;
 fn deliveries(session: &Session) -> Vec<String> {
     let shared = &session.world().shared;
     let delivery = |record: &lockstep_sim::protocol::fact::FactRecord| match record.fact {
-        Fact::HandlingStarted { msg, .. } => Some(format!("{} {}", record.at_ms, shared.label(msg))),
+        Fact::HandlingStarted { msg, .. } => {
+            Some(format!("{} {}", record.at_ms, shared.label(msg)))
+        }
         _ => None,
     };
     session.facts().iter().filter_map(delivery).collect()
@@ -48,6 +50,9 @@ fn comments_and_other_lines_are_kept() {
     let text = "# head\ntopic t\nproducer p1\nat 1s p1 sends A1 # first\nat 2s  p1 sends A2\n";
     let index = |line| load(text).unwrap().commands.iter().position(|c| c.line == line).unwrap();
     let moved = Change::Moved(vec![(index(4) as u32, 3_000)]);
-    assert_eq!(source_with_change(text, &moved, 0).unwrap(), text.replace("1s p1 sends A1 ", "3s p1 sends A1  "));
+    assert_eq!(
+        source_with_change(text, &moved, 0).unwrap(),
+        text.replace("1s p1 sends A1 ", "3s p1 sends A1  ")
+    );
     assert_eq!(source_with_change(text, &Change::Without(Vec::new()), 0), None);
 }

@@ -2,6 +2,9 @@
 
 use lockstep_analysis::diagnose::{Finding, Problem, Symptom};
 use lockstep_analysis::guarantee::{Promise, Verdict};
+use lockstep_analysis::limits::RejectedPolls;
+use lockstep_i18n::limits::LimitsText;
+use lockstep_i18n::Locale;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::session::Session;
 use serde_json::{json, Value};
@@ -12,11 +15,14 @@ use crate::input::Scenario;
 /// Serializes the findings of a run and, if they were requested, its guarantees.
 pub(crate) fn diagnosis_json(
     findings: &[Finding],
+    rejected: &[RejectedPolls],
     verdicts: Option<&[Verdict]>,
     session: &Session,
     scenario: &Scenario,
 ) -> Value {
-    let findings: Value = findings.iter().map(|one| finding_json(one, session, scenario)).collect();
+    let findings = findings.iter().map(|one| finding_json(one, session, scenario));
+    let findings: Value =
+        rejected.iter().map(|one| polls_json(one, session)).chain(findings).collect();
     let guarantees: Option<Value> =
         verdicts.map(|all| all.iter().map(|one| guarantee_json(one, session)).collect());
     json!({ "findings": findings, "guarantees": guarantees })
@@ -34,6 +40,18 @@ fn finding_json(finding: &Finding, session: &Session, scenario: &Scenario) -> Va
         "advice": finding.needs.as_ref().map(|missing| speaker.missing(missing)),
         "fixes": fixes.collect::<Value>(),
         "still_out_of_order": finding.leaves.map(|pair| pair.map(|msg| speaker.msg(msg))),
+    })
+}
+
+fn polls_json(polls: &RejectedPolls, session: &Session) -> Value {
+    json!({
+        "code": "long-polls-rejected",
+        "symptom": symptom_code(Symptom::StandsStill),
+        "text": LimitsText(Locale::En).rejected_polls(polls, session.world()),
+        "evidence": [],
+        "advice": null,
+        "fixes": [],
+        "still_out_of_order": null,
     })
 }
 

@@ -14,4 +14,5 @@ mod fmt;
 mod help;
 mod input;
 mod output;
+mod spelling;
 mod trace;

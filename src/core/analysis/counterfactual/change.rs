@@ -1,9 +1,9 @@
 //! Types for counterfactuals: a change to a run and its intended effect.
 
-use std::collections::BTreeMap;
 use lockstep_sim::base::ids::{GroupId, MessageGroupId, Ms, MsgId};
 use lockstep_sim::model::{Blocking, Version};
 use lockstep_sim::protocol::command::Command;
+use std::collections::BTreeMap;
 
 /// A change to a run, with its intended effect.
 #[derive(Clone, Debug, PartialEq, Eq)]

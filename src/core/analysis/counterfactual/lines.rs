@@ -31,11 +31,7 @@ pub struct Lines {
 impl Lines {
     /// Computes the affected lines. `changed` maps a journal index to its new command, or to `None`
     /// for a removal.
-    pub fn of(
-        journal: &[(Ms, Command)],
-        changed: &ChangedCommands,
-        quoted: Quoted<'_>,
-    ) -> Self {
+    pub fn of(journal: &[(Ms, Command)], changed: &ChangedCommands, quoted: Quoted<'_>) -> Self {
         let mut lines = Self::default();
         let mut seen: Vec<u32> = Vec::new();
         for (index, new) in changed {
@@ -64,12 +60,7 @@ impl Lines {
     }
 
     /// Records a source line in which some commands change.
-    fn line(
-        &mut self,
-        journal: &[(Ms, Command)],
-        changed: &ChangedCommands,
-        quote: Quote,
-    ) {
+    fn line(&mut self, journal: &[(Ms, Command)], changed: &ChangedCommands, quote: Quote) {
         let now = |index: &u32| -> Option<JournalEntry> {
             let (at_ms, command) = match changed.get(index) {
                 Some(new) => new.clone()?,

@@ -12,9 +12,8 @@ mod source;
 mod transactions;
 
 pub use change::{Change, ChangedCommands, Counterfactual, Effect};
-pub use lines::{Lines, Quoted};
-pub use source::source_with_change;
 pub(crate) use handover::SHORT_IDLE_MS;
+pub use lines::{Lines, Quoted};
 pub(crate) use listeners::other_key;
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId, Party};
 use lockstep_sim::nodes::consumer::process::Process;
@@ -22,6 +21,7 @@ use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::{Fact, RequestKind, StopKind};
 use lockstep_sim::protocol::pop::PopCommand;
 pub(crate) use producers::fitting_type;
+pub use source::source_with_change;
 
 pub use crate::counterfactual::branch::{
     attempt, gets_by_hand, verified_fixes, verified_fixes_at, with as with_change, Attempt,

@@ -148,4 +148,3 @@ pub fn quote(name: &str) -> String {
 pub fn trailing_comment(line: &str) -> Option<&str> {
     comment_start(line, false).map(|at| &line[at..])
 }
-

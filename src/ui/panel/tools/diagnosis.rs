@@ -34,7 +34,8 @@ pub(super) fn Diagnosis(props: &Props) -> Html {
     };
     let (now_ms, end_ms) = (frame.now_ms, frame.until_ms);
     let last = job.state.job.as_ref();
-    let is_current = last.is_some_and(|job| *job.source == **frame.text() && job.locale == frame.locale);
+    let is_current =
+        last.is_some_and(|job| *job.source == **frame.text() && job.locale == frame.locale);
     {
         // Opening the view, or changing the scenario while it is open, starts a diagnosis.
         let start = start.clone();

@@ -58,9 +58,13 @@ impl Reducible for JobState {
             (Event::Started(job), _) => {
                 state = Self { job: Some(job), findings: Vec::new(), phase: Phase::Running(0, 1) };
             }
-            (Event::Cancelled, _) => state = Self { phase: Phase::Cancelled, findings: Vec::new(), ..state },
+            (Event::Cancelled, _) => {
+                state = Self { phase: Phase::Cancelled, findings: Vec::new(), ..state }
+            }
             (Event::Failed, _) => state.phase = Phase::Failed,
-            (Event::Reported(Report::Progress(done, of)), _) => state.phase = Phase::Running(done, of),
+            (Event::Reported(Report::Progress(done, of)), _) => {
+                state.phase = Phase::Running(done, of)
+            }
             (Event::Reported(Report::Done(summary)), _) => state.phase = Phase::Done(summary),
             (Event::Reported(Report::Finding(heading, text)), _) => {
                 state.findings.push(Finding { heading, text, ..Finding::default() });

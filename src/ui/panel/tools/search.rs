@@ -10,7 +10,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::job::{use_job, Finding, JobHandle};
-use crate::i18n::explore;
+use crate::i18n::explore::ExploreText;
 use crate::i18n::tools::ToolsText;
 use crate::state::frame::Frame;
 use crate::state::job::{Job, SearchSettings, Task};
@@ -68,7 +68,8 @@ pub(super) fn use_search(frame: &Rc<Frame>, on: &Callback<Msg>) -> SearchState {
         // Explain the violation once the opened scenario has reached it.
         let (opening, frame, on) = (Rc::clone(&opening), Rc::clone(frame), on.clone());
         use_effect_with((Rc::clone(frame.text()), frame.now_ms), move |(text, now_ms)| {
-            let has_arrived = |(source, at_ms): &mut (Rc<str>, Ms)| source == text && *at_ms <= *now_ms;
+            let has_arrived =
+                |(source, at_ms): &mut (Rc<str>, Ms)| source == text && *at_ms <= *now_ms;
             let Some((_, at_ms)) = opening.borrow_mut().take_if(has_arrived) else { return };
             let all = verdicts(&frame.core.read().session);
             let mut breaches = all.iter().filter_map(|verdict| verdict.first);
@@ -85,20 +86,32 @@ impl SearchState {
         let (texts, locale) = (ToolsText(frame.locale), frame.locale);
         let settings = self.form.settings(texts);
         let onsubmit = {
-            let (job, settings, source) = (self.job.clone(), settings.clone(), Rc::clone(frame.text()));
+            let (job, settings, source) =
+                (self.job.clone(), settings.clone(), Rc::clone(frame.text()));
             Callback::from(move |event: SubmitEvent| {
                 event.prevent_default();
                 if let Ok(settings) = settings.clone() {
-                    job.start(Job { source: source.to_string(), locale, task: Task::Search(settings) });
+                    job.start(Job {
+                        source: source.to_string(),
+                        locale,
+                        task: Task::Search(settings),
+                    });
                 }
             })
         };
-        let goals = Goal::ALL.map(|goal| self.checkbox(goal, explore::goal(locale, goal), |form| &mut form.goals));
-        let faults = FaultKind::ALL.map(|kind| self.checkbox(kind, explore::fault(locale, kind), |form| &mut form.faults));
+        let goals = Goal::ALL.map(|goal| {
+            self.checkbox(goal, ExploreText(locale).goal(goal), |form| &mut form.goals)
+        });
+        let faults = FaultKind::ALL.map(|kind| {
+            self.checkbox(kind, ExploreText(locale).fault(kind), |form| &mut form.faults)
+        });
         let state = &self.job.state;
         let found = state.findings.first().filter(|_| self.job.is_done());
-        let is_found = |text: &Rc<str>| found.is_some_and(|found| found.sources.iter().any(|(_, s)| s == text));
-        let is_outdated = state.job.as_ref().is_some_and(|job| *job.source != **frame.text()) && !is_found(frame.text());
+        let is_found = |text: &Rc<str>| {
+            found.is_some_and(|found| found.sources.iter().any(|(_, s)| s == text))
+        };
+        let is_outdated = state.job.as_ref().is_some_and(|job| *job.source != **frame.text())
+            && !is_found(frame.text());
         html! {
             <form class="tool" data-testid="search" {onsubmit}>
                 <p class="small muted">{ texts.search_intro() }</p>
@@ -117,7 +130,12 @@ impl SearchState {
         }
     }
 
-    fn checkbox<T: Copy + PartialEq + 'static>(&self, item: T, label: &'static str, list: fn(&mut Form) -> &mut Vec<T>) -> Html {
+    fn checkbox<T: Copy + PartialEq + 'static>(
+        &self,
+        item: T,
+        label: &'static str,
+        list: fn(&mut Form) -> &mut Vec<T>,
+    ) -> Html {
         let mut toggled = (*self.form).clone();
         let chosen = list(&mut toggled);
         let checked = chosen.contains(&item);
@@ -157,7 +175,7 @@ impl SearchState {
             <section class="finding" data-testid="finding">
                 <h2>{ found.heading.clone() }</h2>
                 <p class="read">{ found.text.clone() }</p>
-                <p class="small">{ if found.notes.is_empty() { texts.without_faults() } else { texts.needed_faults() } }</p>
+                <p class="small">{ if found.notes.is_empty() { ExploreText(texts.0).without_faults() } else { ExploreText(texts.0).with_faults() } }</p>
                 <ul>{ for found.notes.iter().map(|line| html! { <li><code>{ line.clone() }</code></li> }) }</ul>
                 <button class="button small" type="button" {onclick}>{ texts.open_found() }</button>
             </section>

@@ -1,0 +1,73 @@
+//! Encodings, alternative spellings, warnings and files that are not scenarios.
+
+use serde_json::json;
+
+use crate::common::{assert_contains, column, Folder, GOOD};
+
+const CONF: &str = "brokerName = a\nbrokerId = 0\ndeleteWhen = 04\n";
+
+#[test]
+fn encodings_and_spellings_give_the_same_trace() {
+    let clean = GOOD.replace("producer p1", "producer p1\nseries A message-group 北京");
+    let folder = Folder::new(&[("clean.scn", &clean)]);
+    let (before, after) = clean.split_once("北京").unwrap();
+    folder.write("gbk.scn", [before.as_bytes(), b"\xb1\xb1\xbe\xa9", after.as_bytes()].concat());
+    let utf16 = format!("\u{feff}{clean}");
+    folder.write("utf16.scn", utf16.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>());
+    folder.write("typed.scn", clean.replace("at 3s    p1", "At ３sec p1").replace('\n', "\r"));
+    let expected = folder.run("trace --json clean.scn").exits(0);
+    for file in ["gbk.scn", "utf16.scn", "typed.scn"] {
+        assert_eq!(folder.run(&format!("trace --json {file}")), expected, "{file}");
+    }
+}
+
+#[test]
+fn an_expectation_without_evidence_passes_with_a_warning_unless_strict() {
+    let source =
+        GOOD.replace("consumer c1 in billing", "").replace("A1 handled at 3s", "order kept");
+    let folder = Folder::new(&[("a.scn", &source), ("empty.scn", "")]);
+    assert!(folder.run("check a.scn").exits(0).err.starts_with("a.scn:9:10: warning: "));
+    let call = folder.run("check --strict --format json a.scn empty.scn").exits(1);
+    let warnings = column(&call.json()["files"], "warnings");
+    assert_eq!(column(&warnings[0], "code"), json!(["no-evidence"]));
+    assert_eq!(column(&warnings[1], "code"), json!(["no-statements"]));
+}
+
+#[test]
+fn commands_that_run_a_scenario_warn_about_its_source() {
+    let folder = Folder::new(&[("a.scn", &GOOD.replace("sends A1", "sends A1 A2B1"))]);
+    for command in ["check a.scn", "trace a.scn", "diagnose a.scn", "explain a.scn A1"] {
+        let call = folder.run(command).exits(0);
+        assert_eq!(call.err.matches("warning: `A2B1`").count(), 1, "{command}: {call:?}");
+    }
+}
+
+#[test]
+fn a_file_of_another_kind_gets_one_message() {
+    let folder = Folder::new(&[("broker.conf", CONF)]);
+    for command in ["check", "fmt", "diagnose"] {
+        let call = folder.run(&format!("{command} broker.conf")).exits(2);
+        assert_eq!(call.err.lines().count(), 1, "{call:?}");
+        assert_contains(&call.err, "does not look like a Lockstep scenario");
+    }
+    assert_eq!(folder.read("broker.conf"), CONF);
+}
+
+#[test]
+fn fmt_respells_only_scenario_files() {
+    let line = "messageDelayLevel = 1s 5s\n";
+    let folder = Folder::new(&[("a.scn", line), ("broker.conf", line)]);
+    folder.run("fmt a.scn broker.conf").exits(2);
+    assert_eq!(folder.read("a.scn"), "delay-levels 1s 5s\n");
+    assert_eq!(folder.read("broker.conf"), line);
+}
+
+#[test]
+fn diagnose_names_the_limit_on_long_polls() {
+    let source = "set popPollingSize 2\ntopic t FIFO 4 queues\ngroup g reads t fifo\n\
+                  consumer c1 in g grpc push\nrun until 5s\n";
+    let folder = Folder::new(&[("a.scn", source)]);
+    assert_contains(&folder.run("diagnose a.scn").exits(1).out, "popPollingSize");
+    let result = folder.run("diagnose --format json a.scn").exits(1).result();
+    assert_eq!(column(&result["findings"], "code"), json!(["long-polls-rejected"]));
+}
