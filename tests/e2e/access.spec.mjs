@@ -96,7 +96,7 @@ test.describe('without motion', () => {
     await expect(page.getByTestId('play')).toBeVisible();
     await page.waitForTimeout(300);
     expect(await page.evaluate(() => document.body.dataset.playing)).toBe('false');
-    await page.getByRole('button', { name: 'Next due' }).click();
+    await page.getByRole('button', { name: 'Next timer' }).click();
     await expect.poll(() => page.evaluate(() => Number(document.body.dataset.event))).toBeGreaterThan(0);
   });
 });

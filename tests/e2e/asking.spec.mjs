@@ -11,7 +11,7 @@ const WAYS = {
   'Alt →': (page) => page.keyboard.press('Alt+ArrowRight'),
   ']': (page) => page.keyboard.press(']'),
   'the step size Beat': async (page) => {
-    await page.getByRole('group', { name: 'Step by' }).getByRole('button', { name: 'Beat' }).click();
+    await page.getByRole('group', { name: 'Step by' }).getByRole('button', { name: 'Lesson step' }).click();
     await page.locator('.transport-forward').click();
   },
   'a beat of the panel': (page) => page.locator('.beat.is-to-come > button').last().click(),
@@ -45,7 +45,7 @@ test('back, a link, and a stop condition of nothing pass a question', async ({ p
   await until(page, (now) => now.time === 5_800);
   await page.keyboard.press('[');
   await until(page, (now) => now.time === 4_800);
-  await page.getByLabel('Stop at').selectOption({ label: 'nothing' });
+  await page.getByLabel('Stop at').selectOption({ label: 'end of run' });
   await page.keyboard.press(']');
   await until(page, (now) => now.time === 5_800);
 });
@@ -57,9 +57,9 @@ for (const [width, height] of [[1440, 900], [1000, 800], [700, 800], [390, 844]]
     const shown = page.locator('.stage-svg, .tl-timers, .tl-marks');
     const told = async () => (await shown.allTextContents()).join(' ');
     expect(await told()).toContain('resumes');
-    expect(await told()).not.toContain('again');
+    expect(await told()).not.toContain('retry');
     await openLesson(page, '05-1-poison-message', 5_000);
-    await expect.poll(told).not.toContain('again');
+    await expect.poll(told).not.toContain('retry');
     // That something comes, and when, is on the stage all the same.
     await expect(page.locator('.stage-svg.is-timed, .stage-svg').filter({ hasText: /in 0\.\d s/ }).first()).toBeAttached();
     if (width >= 600) {
@@ -67,19 +67,19 @@ for (const [width, height] of [[1440, 900], [1000, 800], [700, 800], [390, 844]]
       for (const name of ['aria-label', 'title']) {
         const labels = await beats.evaluateAll((all, name) => all.map((each) => each.getAttribute(name)), name);
         expect(labels.length).toBeGreaterThan(0);
-        for (const label of labels.flatMap((label) => label.split('\n'))) expect(label).toContain('After the question');
+        for (const label of labels.flatMap((label) => label.split('\n'))) expect(label).toContain('Hidden until you answer');
       }
     }
     if (width < 1200) await page.getByTestId('to-question').click();
     await options(page).first().click();
     await expect.poll(told).toContain('resumes');
-    await expect(page.locator('.tl-beat:not(.is-seen)[title*="After the question"]')).toHaveCount(0);
+    await expect(page.locator('.tl-beat:not(.is-seen)[title*="Hidden until you answer"]')).toHaveCount(0);
   });
 }
 
 test('the delay shelf keeps the name of what is due next while a question is open', async ({ page }) => {
   await openLesson(page, '07-1-unpaid-order-30m', 1_789_000);
-  const due = page.locator('.stage-svg text').filter({ hasText: 'next due' });
+  const due = page.locator('.stage-svg text').filter({ hasText: 'due in' });
   await expect(due).toContainText('T1');
   await openLesson(page, '07-1-unpaid-order-30m', 1_790_000);
   await expect(due).not.toContainText('T1');
@@ -160,9 +160,9 @@ test('a picture of a message in an answer does not tell how the message stands',
 test('behind a wrong answer there is a way to the reason, and another try, by keyboard alone', async ({ page }) => {
   await openLesson(page, '05-1-poison-message', 5_000);
   await page.keyboard.press('2');
-  await expect(page.locator('.question [role=status]')).toContainText('Not “B2, another order”: the answer is “A2 again”.');
+  await expect(page.locator('.question [role=status]')).toContainText('“B2, from another message group” is incorrect. The answer is “A2 again”.');
   const focused = () => page.evaluate(() => document.activeElement.dataset.testid ?? document.activeElement.textContent.trim());
-  await expect.poll(focused).toMatch(/Let it run$/);
+  await expect.poll(focused).toMatch(/Continue$/);
   await page.keyboard.press('Tab');
   await expect.poll(focused).toBe('see-why');
   await page.keyboard.press('Enter');
@@ -171,7 +171,7 @@ test('behind a wrong answer there is a way to the reason, and another try, by ke
   await expect(page.getByRole('tab', { name: 'Why' })).toHaveAttribute('aria-selected', 'true');
   await expect(page.locator('#panel-body')).toBeFocused();
   await expect(page.locator('.why h2')).toContainText('A2');
-  await expect(page.getByTestId('why')).toContainText('handled again, before everything behind it');
+  await expect(page.getByTestId('why')).toContainText('retried before any later one');
   await expect(page.locator('.why .lately li').first()).toBeVisible();
   await expect(page.locator('.why .rule code').first()).toBeVisible();
   await page.keyboard.press('1');
@@ -181,14 +181,14 @@ test('behind a wrong answer there is a way to the reason, and another try, by ke
   await until(page, (now) => now.time === 5_000 && !now.playing);
   await expect(options(page).first()).toBeFocused();
   await expect(page.locator('.option-mark:not(:empty)')).toHaveCount(0);
-  await expect(page.locator('.beat.is-to-come').first()).toHaveText(/After the question/);
+  await expect(page.locator('.beat.is-to-come').first()).toHaveText(/Hidden until you answer/);
   await page.keyboard.press('1');
-  await expect(page.locator('.question [role=status]')).toContainText('That is what happens');
+  await expect(page.locator('.question [role=status]')).toContainText('Correct.');
   await expect(page.getByTestId('answer-again')).toHaveCount(0);
   // The reason is told behind a right answer as well.
   await page.getByTestId('see-why').focus();
   await page.keyboard.press('Enter');
-  await expect(page.getByTestId('why')).toContainText('handled again, before everything behind it');
+  await expect(page.getByTestId('why')).toContainText('retried before any later one');
 });
 
 test('of what waits for nothing the reason is told where the answer is decided', async ({ page }) => {
@@ -196,38 +196,38 @@ test('of what waits for nothing the reason is told where the answer is decided',
   await page.keyboard.press('1');
   await page.getByTestId('see-why').click();
   await until(page, (now) => now.time === 9_000 && !now.playing);
-  await expect(page.locator('.why h2')).toHaveText('A2 is a dead letter');
+  await expect(page.locator('.why h2')).toHaveText('A2 is in the dead-letter queue');
   await expect(page.locator('.why .rule code').first()).toBeVisible();
 });
 
 test('a link to an instant behind a question says that it is past, and leads back to it', async ({ page }) => {
   await openLesson(page, '01-1-orders-on-four-queues', 5_000);
-  await expect(page.getByTestId('passed')).toContainText('You are past this question');
+  await expect(page.getByTestId('passed')).toContainText('Playback is past this question');
   await expect(options(page)).toHaveCount(0);
   await page.getByTestId('to-asked').focus();
   await page.keyboard.press('Enter');
   await until(page, (now) => now.time === 3_900 && !now.playing);
   await expect(options(page).first()).toBeFocused();
   await page.keyboard.press('2');
-  await expect(page.locator('.question [role=status]')).toContainText('Not “B2”: the answer is “A2”.');
+  await expect(page.locator('.question [role=status]')).toContainText('“B2” is incorrect. The answer is “A2”.');
   // Answered it stays with its answers, wherever the run stands.
   await page.keyboard.press('End');
   await expect(options(page)).toHaveCount(4);
   await expect(page.getByTestId('passed')).toHaveCount(0);
   await page.getByRole('button', { name: '中文' }).click();
-  await expect(page.locator('.question [role=status]')).toContainText('不是“B2”，答案是“A2”。');
+  await expect(page.locator('.question [role=status]')).toContainText('“B2”不正确，正确答案是“A2”。');
 });
 
 test('while the run plays the answered question offers to pause it', async ({ page }) => {
   await openLesson(page, '05-1-poison-message', 5_000);
   await options(page).first().click();
   const button = page.locator('.question-foot button');
-  await expect(button).toHaveText('Let it run');
+  await expect(button).toHaveText('Continue');
   await button.click();
   await expect(button).toHaveText('Pause');
   await button.click();
   await until(page, (now) => !now.playing);
-  await expect(button).toHaveText('Let it run');
+  await expect(button).toHaveText('Continue');
 });
 
 test('the focus stays in the narration when Next comes to the last beat', async ({ page }) => {

@@ -18,7 +18,7 @@ async function tried(page) {
 test('"Do it now" between two events is done at the instant of the clock, and stays there', async ({ page }) => {
   const moves = await tried(page);
   const before = await state(page);
-  await moves.getByRole('button', { name: 'Do it now' }).first().click();
+  await moves.getByRole('button', { name: 'Apply now' }).first().click();
   await until(page, (now) => now.event > before.event);
   const done = await state(page);
   expect(done.time).toBe(BETWEEN);

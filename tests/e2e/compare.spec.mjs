@@ -19,20 +19,20 @@ const slot = (page, number, message) => run(page, number).locator('.stage-svg [d
 test('broken and repaired are opened from the lesson, and the first divergence is named', async ({ page }) => {
   await page.goto(`./#s=${PAYS}&t=2000`);
   await until(page, (now) => now.scenario === PAYS && now.time === 2_000);
-  await page.getByRole('button', { name: 'Compare with the repaired run' }).click();
+  await page.getByRole('button', { name: 'Compare with the fixed version' }).click();
   await expect(page.locator('.pair-run')).toHaveCount(2);
-  await expect(run(page, 1).locator('.pair-head h2')).toHaveText('The neighbour pays');
-  await expect(run(page, 2).locator('.pair-head h2')).toHaveText('What the documents describe');
+  await expect(run(page, 1).locator('.pair-head h2')).toHaveText('Two message groups sharing a queue');
+  await expect(run(page, 2).locator('.pair-head h2')).toHaveText('Fix: block per message group (documented)');
   const parting = page.locator('.pair-parting');
   await expect(parting.getByRole('heading')).toHaveText('First divergence: 00:03.100');
-  await expect(parting.locator('dd').nth(0)).toContainText('3.4 s later: c1 handles B1 from q0.');
-  await expect(parting.locator('dd').nth(0)).toContainText('A1 before it failed');
-  await expect(parting.locator('dd').nth(1)).toHaveText('c1 handles B1 from q0.');
+  await expect(parting.locator('dd').nth(0)).toContainText('3.4 s later: c1 starts processing B1 from q0.');
+  await expect(parting.locator('dd').nth(0)).toContainText('earlier message, A1, failed');
+  await expect(parting.locator('dd').nth(1)).toHaveText('c1 starts processing B1 from q0.');
   // Nothing differs yet, and nothing is said of what is to come.
-  await expect(page.locator('.pair-now')).toContainText('Nothing differs yet.');
+  await expect(page.locator('.pair-now')).toContainText('No differences so far.');
   await page.getByTestId('to-divergence').click();
   await until(page, (now) => now.time === 3_100);
-  await expect(row(page, 'B1').locator('td').nth(1)).toContainText('with c1 since 00:03.100');
+  await expect(row(page, 'B1').locator('td').nth(1)).toContainText('in flight on c1 since 00:03.100');
   await expect(page.locator('.tl-parting')).toBeVisible();
   await page.getByRole('button', { name: 'Close comparison' }).click();
   await expect(page.locator('.pair-run')).toHaveCount(0);
@@ -42,16 +42,16 @@ test('broken and repaired are opened from the lesson, and the first divergence i
 test('from the repaired run, what breaks comes first', async ({ page }) => {
   await page.goto(`./#s=${PAYS}-repaired&t=2000`);
   await until(page, (now) => now.scenario === `${PAYS}-repaired` && now.time === 2_000);
-  await page.getByRole('button', { name: 'Compare with the run that breaks' }).click();
+  await page.getByRole('button', { name: 'Compare with the original version' }).click();
   await until(page, (now) => now.scenario === PAYS && now.time === 2_000);
-  await expect(run(page, 2).locator('.pair-head h2')).toHaveText('What the documents describe');
+  await expect(run(page, 2).locator('.pair-head h2')).toHaveText('Fix: block per message group (documented)');
 });
 
 test('a keyboard is enough: chosen, stepped, sought and closed', async ({ page }) => {
   await page.goto(`./#s=${POISON}&t=3000`);
   await until(page, (now) => now.scenario === POISON && now.time === 3_000);
   await page.keyboard.press('c');
-  const dialog = page.getByRole('dialog', { name: 'What to compare this run with' });
+  const dialog = page.getByRole('dialog', { name: 'Choose what to compare this run with' });
   await expect(dialog).toBeVisible();
   // What would change nothing is not offered: the group is orderly, the queue is what blocks, by 5.3.
   await expect(dialog.locator('[data-against]')).toHaveCount(6);
@@ -79,7 +79,7 @@ test('a keyboard is enough: chosen, stepped, sought and closed', async ({ page }
 
   await page.keyboard.press('End');
   await until(page, (now) => now.time === 16_000);
-  await expect(row(page, 'B2').locator('td')).toHaveText(['waits since 00:03.800', 'acknowledged at 00:05.400']);
+  await expect(row(page, 'B2').locator('td')).toHaveText(['waiting since 00:03.800', 'acknowledged at 00:05.400']);
   await page.keyboard.press('c');
   await expect(page.locator('.pair-run')).toHaveCount(0);
 });
@@ -109,14 +109,14 @@ test('a click in either run selects there, and its counterpart in the other', as
     await expect(run(page, number).locator('.tok.is-selected').filter({ hasText: /^A3$/ })).toHaveCount(1);
   }
   await slot(page, 1, 'B2').click();
-  await expect(panel.getByTestId('why')).toContainText('A2 before it failed');
+  await expect(panel.getByTestId('why')).toContainText('earlier message, A2, failed');
   // The row in the table does the same.
   await row(page, 'B3').getByRole('button').click();
   await expect(panel.locator('h2')).toContainText('B3');
   // A bar on the timeline belongs to its run.
   await page.locator('.tl-row[data-run="2"] .tl-bar').filter({ hasText: 'B2' }).first().click();
   await expect(panel.locator('h2')).toContainText('B2');
-  await expect(panel.getByTestId('why')).not.toContainText('A2 before it failed');
+  await expect(panel.getByTestId('why')).not.toContainText('earlier message, A2, failed');
   await page.locator('.tl-row:not([data-run]) .tl-bar.is-failed').first().click();
   await expect(panel.locator('h2')).toContainText('A2');
   await expect(panel.getByTestId('why')).toContainText('suspended until');
@@ -145,20 +145,20 @@ test('a text that was changed is compared with the one before', async ({ page })
   await page.goto(`./#s=${POISON}&t=3000`);
   await until(page, (now) => now.scenario === POISON && now.time === 3_000);
   await page.getByRole('tab', { name: 'Scenario' }).click();
-  const field = page.getByRole('textbox', { name: 'Scenario text' });
+  const field = page.getByRole('textbox', { name: 'Scenario source' });
   await field.fill((await field.inputValue()).replace('handles in 600ms', 'handles in 600ms, suspend 5s'));
   await expect(page.getByTestId('run')).toBeEnabled();
   await page.keyboard.press('Control+Enter');
   await until(page, (now) => now.scenario === '');
   await page.getByRole('tab', { name: 'Lesson' }).click();
-  await page.getByRole('button', { name: 'Compare with the run before' }).click();
+  await page.getByRole('button', { name: 'Compare with the previous run' }).click();
   await expect(page.locator('.pair-run')).toHaveCount(2);
   // The one before is the first: there A2 comes again after one second.
   const parting = page.locator('.pair-parting dd');
-  await expect(parting.nth(0)).toContainText('c1 handles A2 from q1');
+  await expect(parting.nth(0)).toContainText('c1 starts processing A2 from q1');
   await expect(parting.nth(1)).toContainText('4.0 s later');
-  await expect(page.locator('.pair-run[data-run="1"] .pair-head h2')).toHaveText(/the text before$/);
-  await expect(page.locator('.pair-run[data-run="2"] .pair-head h2')).toHaveText(/your text$/);
+  await expect(page.locator('.pair-run[data-run="1"] .pair-head h2')).toHaveText(/\(previous version\)$/);
+  await expect(page.locator('.pair-run[data-run="2"] .pair-head h2')).toHaveText(/\(your version\)$/);
   // Closed, the newer one stays, and nothing of it is lost.
   await page.getByRole('button', { name: 'Close comparison' }).click();
   await expect(page.locator('.pair-run')).toHaveCount(0);
@@ -180,11 +180,11 @@ test('the lesson goes on in a comparison: its captions stand below both runs, an
   await beside(page, `s=${PAYS}&t=3000&c=${PAYS}-repaired`, 3_000);
   const narration = page.locator('.narration');
   await expect(narration).toHaveCount(1);
-  await expect(narration).toContainText('Two orders, one queue.');
+  await expect(narration).toContainText('Two message groups share one queue.');
   await narration.getByRole('button', { name: 'Next' }).click();
   // No question stops two runs.
   await until(page, (now) => now.time === 3_500 && !now.playing);
-  await expect(narration).toContainText('Nothing moves.');
+  await expect(narration).toContainText('The entire queue is blocked.');
   await expect(narration).toBeInViewport({ ratio: 1 });
 });
 
@@ -216,7 +216,7 @@ async function tried(page, number, message) {
 
 test('in a comparison a change of the first run takes the place of the second one', async ({ page }) => {
   const compare = await tried(page, 1, 'B2');
-  await expect(page.getByTestId('beside')).toContainText('takes the place of run 2');
+  await expect(page.getByTestId('beside')).toContainText('replaces run 2');
   const title = run(page, 2).locator('.pair-head h2');
   const before = await title.textContent();
   await compare.first().click();
@@ -226,7 +226,7 @@ test('in a comparison a change of the first run takes the place of the second on
 
 test('in a comparison it is said why a change of the second run cannot be compared', async ({ page }) => {
   const compare = await tried(page, 2, 'A3');
-  await expect(page.getByTestId('beside')).toContainText('only changes of run 1');
+  await expect(page.getByTestId('beside')).toContainText('only changes to run 1');
   await expect(compare).toHaveCount(0);
 });
 
@@ -249,16 +249,16 @@ test('a damaged comparison is told of, and the first run is shown alone', async 
     await until(page, (now) => now.scenario === '01-1-orders-on-four-queues');
     await page.goto(`./#s=${POISON}&t=3000&${part}`);
     await until(page, (now) => now.scenario === POISON && now.time === 3_000);
-    await expect(page.locator('.notice'), part).toContainText('cut off or changed on its way');
+    await expect(page.locator('.notice'), part).toContainText('truncated or modified');
     await expect(page.locator('.pair-run')).toHaveCount(0);
   }
   // A change that changes nothing.
   await page.goto(`./#s=${POISON}&t=2000&c=orderly`);
-  await expect(page.locator('.notice')).toContainText('makes no difference');
+  await expect(page.locator('.notice')).toContainText('has no effect on the scenario');
   // A text that cannot be played with the first one.
   await openText(page, 'topic orders 1 queue\n', 0);
   await page.goto(`./#x=${encodeURIComponent('topic orders 1 queue\n')}&t=0&y=nonsense`);
-  await expect(page.locator('.notice')).toContainText('cannot be compared');
+  await expect(page.locator('.notice')).toContainText('Cannot compare');
 });
 
 test.describe('on a telephone', () => {
@@ -271,7 +271,7 @@ test.describe('on a telephone', () => {
     const handle = page.locator('.sheet-handle');
     for (let stop = 0; stop < 2; stop += 1) await handle.press('Enter');
     await expect(page.locator('.shell.panel-full')).toHaveCount(1);
-    await page.getByRole('button', { name: 'Compare with the repaired run' }).click();
+    await page.getByRole('button', { name: 'Compare with the fixed version' }).click();
     await expect(run(page, 1)).toBeVisible();
     await expect(page.locator('.shell.panel-full, .shell.panel-open')).toHaveCount(0);
     const covered = () =>

@@ -53,9 +53,9 @@ for (const [hand, { press, choose }] of Object.entries(HANDS)) {
       await opens(page.locator('.scenario-button'), 'Scenarios');
       await opens(page.locator('.verdict-chips > .holds').first(), 'Guarantees');
       await opens(button(page, 'All guarantees'), 'Guarantees');
-      await opens(page.locator('.compare-button'), 'What to compare this run with');
-      await opens(button(page, 'Keys and words'), 'Keys');
-      for (const [control, name] of [[page.locator('.compare-button'), 'What to compare this run with'], [button(page, 'Keys and words'), 'Keys']]) {
+      await opens(page.locator('.compare-button'), 'Choose what to compare this run with');
+      await opens(button(page, 'Shortcuts and glossary'), 'Keyboard shortcuts');
+      for (const [control, name] of [[page.locator('.compare-button'), 'Choose what to compare this run with'], [button(page, 'Shortcuts and glossary'), 'Keyboard shortcuts']]) {
         await press(page, control);
         const dialog = page.getByRole('dialog', { name });
         await press(page, dialog.getByRole('button', { name: 'Close' }));
@@ -75,7 +75,7 @@ for (const [hand, { press, choose }] of Object.entries(HANDS)) {
 
     test('the transport: steps of each size, next due, beginning, play, speed, where to stop', async ({ page }) => {
       const at = await state(page);
-      for (const size of ['Event', 'Decision', 'Beat']) {
+      for (const size of ['Event', 'Decision', 'Lesson step']) {
         await press(page, button(page, size));
         await expect(button(page, size)).toHaveAttribute('aria-pressed', 'true');
         await press(page, page.locator('.transport-back'));
@@ -86,16 +86,16 @@ for (const [hand, { press, choose }] of Object.entries(HANDS)) {
         await page.goto('about:blank');
         await poison(page);
       }
-      await press(page, button(page, 'Next due'));
+      await press(page, button(page, 'Next timer'));
       await until(page, (now) => now.event > at.event);
-      await press(page, button(page, 'To the beginning'));
+      await press(page, button(page, 'Go to the start'));
       await until(page, (now) => now.event === 0);
       await choose(page.getByLabel('Speed'), 0);
       await expect(page.locator('.speed-select .select-text')).toHaveText('Guided');
       await choose(page.getByLabel('Speed'), 1);
       await expect(page.locator('.speed-select .select-text')).toHaveText('1/10×');
       await choose(page.getByLabel('Stop at'), 1);
-      await expect(page.locator('.stop-select .select-text')).toHaveText(/beat/);
+      await expect(page.locator('.stop-select .select-text')).toHaveText(/lesson step/);
       await press(page, page.getByTestId('play'));
       await until(page, (now) => now.playing);
       await press(page, page.getByTestId('play'));
@@ -103,9 +103,9 @@ for (const [hand, { press, choose }] of Object.entries(HANDS)) {
     });
 
     test('the timeline: zoom, bookmark, beats, rows, and the narration beside it', async ({ page }) => {
-      await press(page, button(page, 'Show less time'));
+      await press(page, button(page, 'Zoom in'));
       await expect(page.locator('.tl-zoom')).toContainText('8 s');
-      await press(page, button(page, 'Show more time'));
+      await press(page, button(page, 'Zoom out'));
       await expect(page.locator('.tl-zoom')).toContainText('16 s');
       await press(page, page.locator('.tl-mark-now'));
       await expect(page.locator('.tl-bookmark')).toHaveCount(1);
@@ -113,9 +113,9 @@ for (const [hand, { press, choose }] of Object.entries(HANDS)) {
       await until(page, (now) => now.time === 2_000);
       await press(page, page.locator('.tl-bookmark'));
       await until(page, (now) => now.time === 5_000);
-      await choose(page.getByLabel('One row for each'), 1);
+      await choose(page.getByLabel('Group rows by'), 1);
       await expect(page.locator('.tl-name b').first()).toHaveText('A');
-      await press(page, button(page, 'Previous beat'));
+      await press(page, button(page, 'Previous step'));
       await until(page, (now) => now.time < 5_000);
       const before = await state(page);
       await press(page, page.locator('.narration').getByRole('button', { name: 'Next' }));
@@ -123,7 +123,7 @@ for (const [hand, { press, choose }] of Object.entries(HANDS)) {
     });
 
     test('the lines between the regions', async ({ page }) => {
-      for (const [name, region, grow, side] of [[/^Width of the panel/, '.panel-region', 'ArrowLeft', 'width'], [/^Height of the timeline/, '.timeline-region', 'ArrowUp', 'height']]) {
+      for (const [name, region, grow, side] of [[/^Resize the panel/, '.panel-region', 'ArrowLeft', 'width'], [/^Resize the timeline/, '.timeline-region', 'ArrowUp', 'height']]) {
         const line = page.getByRole('separator', { name });
         const size = async () => (await page.locator(region).boundingBox())[side];
         const before = await size();
@@ -181,7 +181,7 @@ for (const [hand, { press, choose }] of Object.entries(HANDS)) {
         await expect(tab(page, name)).toHaveAttribute('aria-selected', 'true');
       }
       await open(page, 'Log');
-      for (const name of ['Send', 'Delay', 'Handle', 'Retry', 'Lock', 'Rebalance', 'Pull', 'Fault', 'Client log', 'Routine too']) {
+      for (const name of ['Send', 'Delay', 'Consume', 'Retry', 'Lock', 'Rebalance', 'Pull', 'Fault', 'Client log', 'Include routine events']) {
         const toggle = button(page, name);
         const was = await toggle.getAttribute('aria-pressed');
         await press(page, toggle);
@@ -199,18 +199,18 @@ for (const [hand, { press, choose }] of Object.entries(HANDS)) {
       await open(page, 'Charts');
       const panel = page.locator('.panel-region');
       const wide = (await panel.boundingBox()).width;
-      await press(page, button(page, 'Narrow'));
+      await press(page, button(page, 'Collapse'));
       await expect.poll(async () => (await panel.boundingBox()).width).toBeLessThan(wide);
       await choose(page.getByLabel('Range'), 1);
-      await expect(page.locator('.panel-region .select-text').first()).not.toHaveText('whole run');
-      await press(page, button(page, 'Lag per queue, as a table'));
+      await expect(page.locator('.panel-region .select-text').first()).not.toHaveText('entire run');
+      await press(page, button(page, 'Lag per queue: table view'));
       await expect(page.locator('.view-card.lag table')).toBeVisible();
       for (const name of ['CSV', 'SVG']) {
         const waiting = page.waitForEvent('download');
         await press(page, button(page, name));
         expect((await waiting).suggestedFilename()).toMatch(/\.(csv|svg)$/);
       }
-      for (const name of ['Order strips', 'Routing', 'Charts']) {
+      for (const name of ['Message order', 'Routing', 'Charts']) {
         await press(page, button(page, name));
         await expect(button(page, name)).toHaveAttribute('aria-pressed', 'true');
       }
@@ -226,7 +226,7 @@ for (const [hand, { press, choose }] of Object.entries(HANDS)) {
       await field.fill(text.replace('throws always', 'throws once'));
       await press(page, page.getByTestId('run'));
       await until(page, (now) => now.scenario === '');
-      await press(page, button(page, 'Text before'));
+      await press(page, button(page, 'Previous version'));
       await expect(field).toHaveValue(text);
       const saved = page.waitForEvent('download');
       await press(page, button(page, 'Save'));
@@ -249,7 +249,7 @@ for (const [hand, { press, choose }] of Object.entries(HANDS)) {
       }
       await expect(page.locator('.lane.is-selected')).toHaveCount(1);
       const why = page.locator('.panel-body');
-      await expect(why).toContainText('q1 waits');
+      await expect(why).toContainText('q1 is waiting');
       const link = why.locator('.tick-link').first();
       await press(page, link);
       await until(page, (now) => now.time < 5_000);

@@ -5,7 +5,7 @@ const field = (page) => page.getByTestId('editor');
 async function edit(page) {
   await open(page);
   await page.getByRole('tab', { name: 'Scenario' }).click();
-  await expect(field(page)).toHaveValue(/title\s+The poison message/);
+  await expect(field(page)).toHaveValue(/title\s+Poison message in an ordered queue/);
 }
 
 test('a mistake names its line and column and the run goes on', async ({ page }) => {
@@ -56,13 +56,13 @@ test('a changed text runs as a new run, and the text before is one click away', 
   await edit(page);
   const before = await state(page);
   const text = await field(page).inputValue();
-  await field(page).fill(text.replace('The poison message', 'A milder poison'));
+  await field(page).fill(text.replace('Poison message in an ordered queue', 'A milder poison'));
   await expect(page.getByTestId('run')).toBeEnabled();
   await page.getByTestId('run').click();
   await until(page, (now) => now.run > before.run && now.event > 0);
   await expect(page.locator('header.header')).toContainText('A milder poison');
   await page.getByTestId('before').click();
-  await expect(page.locator('header.header')).toContainText('The poison message');
+  await expect(page.locator('header.header')).toContainText('Poison message in an ordered queue');
 });
 
 test('expectations are judged while typing, and a failed one says what happened instead', async ({ page }) => {
@@ -75,7 +75,7 @@ test('expectations are judged while typing, and a failed one says what happened 
   await field(page).fill(`${text}\nexpect      A2 failed 3 times\n`);
   await expect(verdicts).toHaveCount(count + 1);
   await expect(page.locator('.verdict.fails')).toHaveCount(1);
-  await expect(page.locator('.verdict.fails')).toContainText('It happened 8 times.');
+  await expect(page.locator('.verdict.fails')).toContainText('The event occurred 8 times.');
 });
 
 test('a file of one\'s own can be opened', async ({ page }) => {

@@ -13,14 +13,14 @@ async function at(page, ms) {
   if (page.viewportSize().width < 600) await page.locator('#tab-lesson').click();
 }
 
-const word = (page, name) => page.locator('.lesson .term', { hasText: new RegExp(`^${name}$`, 'i') }).first();
+const word = (page, name) => page.locator('.lesson .term:visible', { hasText: new RegExp(`^${name}$`, 'i') }).first();
 const card = (page, name) => page.getByRole('dialog', { name, exact: true });
 
 test('a term is told by keyboard, and its lesson is one step away', async ({ page }) => {
   await at(page, 2_000);
   await word(page, 'lease').focus();
   await page.keyboard.press('Enter');
-  await expect(card(page, 'lease')).toContainText('its owner renews it every 20 s');
+  await expect(card(page, 'lease')).toContainText('is renewed every 20 s');
   await page.keyboard.press('Escape');
   await expect(card(page, 'lease')).toBeHidden();
   await expect(word(page, 'lease')).toBeFocused();
@@ -29,7 +29,7 @@ test('a term is told by keyboard, and its lesson is one step away', async ({ pag
   await page.keyboard.press('Space');
   await expect(card(page, 'lease')).toBeVisible();
   await page.keyboard.press('Tab');
-  const way = page.getByRole('button', { name: 'Lesson 4.1: kill -9 and the 60 s lease' });
+  const way = page.getByRole('button', { name: 'Lesson 4.1: Lock takeover after kill -9' });
   await expect(way).toBeFocused();
   await page.keyboard.press('Enter');
   await until(page, (now) => now.scenario === '04-1-kill-minus-nine');
@@ -41,8 +41,8 @@ test('a term is told to a mouse that rests on it, and stays after a click', asyn
   await at(page, 4_600);
   const lag = card(page, 'lag');
   await word(page, 'lag').hover();
-  await expect(lag).toContainText('the maximum offset less the consumer offset');
-  await expect(lag).toContainText('taught by this lesson');
+  await expect(lag).toContainText('max offset minus consumer offset');
+  await expect(lag).toContainText('covered in this lesson');
   // On the way to what is told it stays, elsewhere it goes.
   await lag.hover();
   await page.waitForTimeout(400);
@@ -65,8 +65,8 @@ test('a term is told to a mouse that rests on it, and stays after a click', asyn
 test('a text marks each term once, and what is told is no part of the text', async ({ page }) => {
   await at(page, 1_000);
   const about = page.locator('.lesson-head .read');
-  await expect(about.locator('.term')).toHaveText(['broker', 'consumer offset', 'consumer group', 'queue', 'gRPC clients', 'locks']);
-  await expect(about).toContainText('The broker keeps a consumer offset for each consumer group and queue: the next message');
+  await expect(about.locator('.term')).toHaveText(['broker', 'consumer offset', 'consumer group', 'queue', 'Lag']);
+  await expect(about).toContainText('The broker stores a consumer offset, the next message to read, for each consumer group and queue.');
 });
 
 test('all terms are in the list behind the question mark, with ways to their lessons', async ({ page }) => {
@@ -79,7 +79,7 @@ test('all terms are in the list behind the question mark, with ways to their les
   expect(await list.locator('dt').count()).toBeGreaterThan(29);
   await list.getByRole('button', { name: /^Lesson 4\.5/ }).click();
   await until(page, (now) => now.scenario === '04-5-hand-over');
-  await expect(card(page, 'Keys')).toBeHidden();
+  await expect(card(page, 'Keyboard shortcuts')).toBeHidden();
 });
 
 for (const [size, viewport] of Object.entries(SIZES)) {

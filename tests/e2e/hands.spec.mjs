@@ -36,26 +36,26 @@ test('a right click on a consumer kills it; the text has it, and it is taken bac
   await poison(page);
   const before = await state(page);
   await menuOf(page, '.stage-svg .consumer[data-subject], .stage-svg [data-subject^="c"]');
-  await expect(dialog(page)).toHaveAccessibleName('What to do with c1');
+  await expect(dialog(page)).toHaveAccessibleName('Actions for c1');
   // What makes no sense now is not there.
-  await expect(item(page, 'Start c1 again')).toHaveCount(0);
+  await expect(item(page, 'Restart c1')).toHaveCount(0);
   await item(page, 'Kill c1 (kill -9)').click();
   await expect(dialog(page)).toBeHidden();
   await until(page, (now) => now.event > before.event && now.hash !== before.hash);
   await expect(done(page)).toContainText('c1 crashes.');
   expect(await text(page)).toContain('at 6.05s c1 crashes\n');
   // It is another run than the lesson's now, and says so.
-  await expect(page.locator('.scenario-title')).toContainText('changed');
+  await expect(page.locator('.scenario-title')).toContainText('(edited)');
   await page.locator('#tab-lesson').click();
-  await expect(page.getByTestId('changed')).toContainText('From 00:06.050 on the run is yours');
+  await expect(page.getByTestId('changed')).toContainText('You changed the run at 00:06.050');
   // Its card is gone; among the faults it can be started, and nothing else can be done to it.
   await page.keyboard.press('f');
   await dialog(page).getByRole('combobox').selectOption('c1');
-  await expect(item(page, 'Start c1 again')).toBeVisible();
+  await expect(item(page, 'Restart c1')).toBeVisible();
   await expect(item(page, 'Kill c1 (kill -9)')).toHaveCount(0);
-  await item(page, 'Take back: c1 crashes').click();
+  await item(page, 'Undo: c1 crashes').click();
   await until(page, (now) => now.event === before.event && now.hash === before.hash && now.time === before.time);
-  await expect(done(page)).toContainText('Taken back');
+  await expect(done(page)).toContainText('Action undone');
   expect(await text(page)).not.toContain('at 6.05s');
 });
 
@@ -63,7 +63,7 @@ test('the run by hand is the run of its text', async ({ page }) => {
   await poison(page);
   await page.keyboard.press('f');
   await dialog(page).getByRole('combobox').selectOption('c2');
-  await item(page, 'Let the machine of c2 vanish').click();
+  await item(page, 'Crash c2\'s host (connections stay open)').click();
   await page.keyboard.press('End');
   await until(page, (now) => now.time >= 16_000 && !now.playing && Boolean(now.hash));
   const byHand = await state(page);
@@ -86,7 +86,7 @@ test('a message is sent by keyboard alone, S and Enter, and taken back by Ctrl Z
   await expect(group).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(dialog(page)).toBeHidden();
-  await expect(done(page)).toContainText(/p\d gets \w+ to send/);
+  await expect(done(page)).toContainText(/p\d sends \w+/);
   // Nothing had the focus, and now nothing is framed: the stage has it.
   await expect(page.locator('#stage')).toBeFocused();
   expect(await text(page)).toMatch(/at 6\.05s p\d sends [A-Z]\d+\n/);
@@ -106,16 +106,16 @@ test('what is wrong in the form is told at its field, with what to write', async
   const group = dialog(page).getByLabel('Message group');
   await group.fill('A1');
   await expect(group).toHaveAttribute('aria-invalid', 'true');
-  await expect(group).toHaveAccessibleDescription(/A letter such as A, or the name of a message group/);
+  await expect(group).toHaveAccessibleDescription(/Enter a letter such as A or a message group name/);
   const before = await state(page);
   await page.keyboard.press('Enter');
   await expect(dialog(page)).toBeVisible();
   await expect(group).toBeFocused();
   expect((await state(page)).event).toBe(before.event);
   await group.fill('A');
-  const many = dialog(page).getByLabel('How many');
+  const many = dialog(page).getByLabel('Count');
   await many.fill('1000');
-  await expect(many).toHaveAccessibleDescription('A number from 1 to 100');
+  await expect(many).toHaveAccessibleDescription('Enter a number from 1 to 100.');
   await many.fill('3');
   await dialog(page).getByLabel('Tag').fill('paid');
   await expect(dialog(page)).toContainText(/sends A\d+\.\.A\d+, tag paid/);
@@ -142,13 +142,13 @@ test('a delay can be given where the topic lets messages wait, and nowhere else'
   await page.keyboard.press('s');
   const delay = dialog(page).getByLabel('Delay');
   await delay.fill('soon');
-  await expect(delay).toHaveAccessibleDescription('A level such as 3, or a time such as 5s');
+  await expect(delay).toHaveAccessibleDescription('Enter a delay level such as 3 or a duration such as 5s.');
   await delay.fill('5s');
   await page.keyboard.press('Enter');
   expect(await text(page)).toMatch(/p1 sends A2, delay 5s\n/);
   await openText(page, scenario('TRANSACTION'), 2_700);
   await page.keyboard.press('s');
-  await dialog(page).getByRole('combobox', { name: 'Transaction' }).selectOption('rolls back');
+  await dialog(page).getByRole('combobox', { name: 'Transaction' }).selectOption('roll back');
   await page.getByTestId('send-now').click();
   expect(await text(page)).toContain('in a transaction that rolls back');
 });
@@ -159,7 +159,7 @@ test('the menu key opens the menu of the selected thing, arrows walk in it, Esca
   await page.keyboard.press('ArrowDown');
   for (const key of ['Shift+F10', 'ContextMenu']) {
     await page.keyboard.press(key);
-    await expect(dialog(page)).toHaveAccessibleName('What to do with q0');
+    await expect(dialog(page)).toHaveAccessibleName('Actions for q0');
     const items = dialog(page).getByRole('menuitem');
     await expect(items.first()).toBeFocused();
     await page.keyboard.press('ArrowDown');
@@ -180,8 +180,8 @@ test('the list of the stage has the same menus', async ({ page }) => {
   const line = page.locator('.twin button').filter({ hasText: /^q1:/ });
   await line.focus();
   await page.keyboard.press('Shift+F10');
-  await expect(dialog(page)).toHaveAccessibleName('What to do with q1');
-  await item(page, 'Give orders 8 queues').press('Enter');
+  await expect(dialog(page)).toHaveAccessibleName('Actions for q1');
+  await item(page, 'Resize orders to 8 queues').press('Enter');
   await expect(done(page)).toContainText('orders');
   expect(await text(page)).toContain('at 6.05s orders 8 queues\n');
 });
@@ -189,11 +189,11 @@ test('the list of the stage has the same menus', async ({ page }) => {
 test('tokens, producers, locks and the broker have menus of their own', async ({ page }) => {
   await poison(page);
   for (const [selector, name] of [
-    ['.stage-svg [data-subject^="m"]', /What to do with [A-D]\d/],
-    ['.stage-svg [data-subject^="p"]', 'What to do with p1'],
-    ['.stage-svg [data-subject^="k"] .lock', /What to do with q\d/],
-    ['.stage-svg [data-machine="b0"]', 'What to do with broker'],
-    ['.stage-svg [data-subject^="g"]', /What to do with [A-D]/],
+    ['.stage-svg [data-subject^="m"]', /Actions for [A-D]\d/],
+    ['.stage-svg [data-subject^="p"]', 'Actions for p1'],
+    ['.stage-svg [data-subject^="k"] .lock', /Actions for q\d/],
+    ['.stage-svg [data-machine="b0"]', 'Actions for broker'],
+    ['.stage-svg [data-subject^="g"]', /Actions for [A-D]/],
   ]) {
     await menuOf(page, selector);
     await expect(dialog(page)).toHaveAccessibleName(name);
@@ -212,13 +212,13 @@ test('calls and names on the timeline have the menus of their things, and a doub
   const msg = await bar.getAttribute('data-msg');
   const span = page.locator('.tl-zoom span');
   await bar.click({ button: 'right' });
-  await expect(dialog(page)).toHaveAccessibleName(/What to do with [A-D]\d/);
+  await expect(dialog(page)).toHaveAccessibleName(/Actions for [A-D]\d/);
   await page.keyboard.press('Escape');
   // Asking has selected it, and moved the clock by nothing.
   await expect(page.locator(`.stage-svg [data-subject="m${msg}"].is-selected`).first()).toBeVisible();
   expect((await state(page)).time).toBe(6_050);
   await page.locator('.tl-name').nth(1).click({ button: 'right' });
-  await expect(dialog(page)).toHaveAccessibleName('What to do with q1');
+  await expect(dialog(page)).toHaveAccessibleName('Actions for q1');
   await page.keyboard.press('Escape');
   const wide = await span.textContent();
   await bar.dblclick();
@@ -233,14 +233,14 @@ test('of two runs the second is taken back by key and has its timeline menus', a
   await expect(second).toBeVisible();
   await until(page, (now) => now.time === 6_050 && Boolean(now.hash));
   await page.locator('.tl-row[data-run="2"] [data-msg]').first().click({ button: 'right' });
-  await expect(dialog(page)).toHaveAccessibleName(/What to do with [A-D]\d/);
+  await expect(dialog(page)).toHaveAccessibleName(/Actions for [A-D]\d/);
   await dialog(page).getByRole('menuitem').first().click();
   await expect(page.getByTestId('take-back')).toBeVisible();
   const changed = await text(page);
   expect(changed).toContain('at 6.05s ');
   await page.locator('#stage').focus();
   await page.keyboard.press('Control+z');
-  await expect(done(page)).toContainText('Taken back');
+  await expect(done(page)).toContainText('Action undone');
   expect(await text(page)).not.toContain('at 6.05s ');
 });
 
@@ -251,7 +251,7 @@ test('of two runs each has its own menus, and the text of each has what was done
   await expect(second).toBeVisible();
   await until(page, (now) => now.time === 6_050 && Boolean(now.hash));
   await second.locator('.stage-svg [data-subject^="m"]').first().click({ button: 'right', force: true });
-  await expect(dialog(page)).toHaveAccessibleName(/What to do with [A-D]\d/);
+  await expect(dialog(page)).toHaveAccessibleName(/Actions for [A-D]\d/);
   await page.keyboard.press('Escape');
   // A key asks about the run that the panel tells of.
   await page.keyboard.press('f');
@@ -267,20 +267,20 @@ test('brokers and proxies that the stage draws have menus', async ({ page }) => 
   await page.goto('./#s=06-2-invisible-time&t=8000');
   await until(page, (now) => now.time === 8_000 && !now.playing && Boolean(now.hash));
   await menuOf(page, '.stage-svg [data-machine="p0"] .proxy-frame');
-  await expect(dialog(page)).toHaveAccessibleName('What to do with proxy');
-  await item(page, 'Stop proxy cleanly').click();
+  await expect(dialog(page)).toHaveAccessibleName('Actions for proxy');
+  await item(page, 'Shut down proxy gracefully').click();
   expect(await text(page)).toContain('at 8s proxy stops\n');
   await page.goto('./#s=09-7-half-the-cluster&t=12000');
   await until(page, (now) => now.time === 12_000 && !now.playing && Boolean(now.hash));
   await menuOf(page, '.broker-name[data-machine="b1"]');
-  await expect(dialog(page)).toHaveAccessibleName('What to do with a');
+  await expect(dialog(page)).toHaveAccessibleName('Actions for a');
 });
 
 test('a run that is over goes on for what is done at its end', async ({ page }) => {
   await poison(page, 16_000);
   await page.keyboard.press('s');
   await page.keyboard.press('Enter');
-  await expect(done(page)).toContainText('to send');
+  await expect(done(page)).toContainText(/p\d sends \w+/);
   const end = await state(page);
   expect(end.time).toBeGreaterThanOrEqual(16_000);
   await page.keyboard.press(' ');
@@ -310,7 +310,7 @@ test('buttons of the transport: send, fault; keys: legend, branch, zoom; none of
   await expect(dialog(page)).toHaveAccessibleName('Send a message');
   await dialog(page).getByRole('button', { name: 'Close' }).click();
   await page.locator('.transport .hands-fault').click();
-  await expect(dialog(page)).toHaveAccessibleName('Cause a fault');
+  await expect(dialog(page)).toHaveAccessibleName('Inject a fault');
   await page.keyboard.press('Escape');
 
   await expect(page.locator('.legend')).toBeVisible();

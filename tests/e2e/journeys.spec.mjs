@@ -87,8 +87,8 @@ for (const [control, press] of Object.entries(CONTROLS)) {
       test.setTimeout(240_000);
       await openAtStart(page, id);
       // The first events of a run are at time 0, which a link to that time has already passed.
-      await page.getByRole('button', { name: 'To the beginning' }).click();
-      await page.getByLabel('Stop at').selectOption({ label: control === 'Play' ? 'next beat' : 'nothing' });
+      await page.getByRole('button', { name: 'Go to the start' }).click();
+      await page.getByLabel('Stop at').selectOption({ label: control === 'Play' ? 'next lesson step' : 'end of run' });
       await page.evaluate(watchTokens);
       for (let now = await state(page); now.time < endMs; now = await state(page)) {
         const before = now.time;
@@ -115,13 +115,13 @@ test('the stage shows a state only when its token has arrived', async ({ page })
       const consumer = document.querySelector('.stage-canvas [data-subject^="c"]');
       if (token) window.frames_seen += 1;
       if (token && token.right < lane.getBoundingClientRect().left && lane.textContent.includes('lag 1')) window.early.push('stored');
-      if (token && document.querySelector('.is-timed').textContent.includes('handling')) window.early.push(`handled by ${consumer.dataset.subject}`);
+      if (token && document.querySelector('.is-timed').textContent.includes('processing')) window.early.push(`handled by ${consumer.dataset.subject}`);
       requestAnimationFrame(sample);
     };
     sample();
   });
   await CONTROLS.Next(page);
-  await expect(page.locator('.is-timed').first()).toContainText('handling');
+  await expect(page.locator('.is-timed').first()).toContainText('processing');
   expect(await page.evaluate(() => window.frames_seen)).toBeGreaterThan(20);
   expect(await page.evaluate(() => window.early)).toEqual([]);
 });
@@ -171,7 +171,7 @@ test.describe('with reduced motion', () => {
       sample();
     });
     await CONTROLS.Next(page);
-    await expect(page.locator('.is-timed').first()).toContainText('handling');
+    await expect(page.locator('.is-timed').first()).toContainText('processing');
     expect(await page.evaluate(() => window.visits.A1)).toEqual([...SENT, ...DELIVERED]);
     expect(await page.evaluate(() => window.positions.size)).toBe(4);
   });

@@ -51,8 +51,8 @@ test('a lesson is gone through: question, beats, prediction, hints, repaired ver
   await page.getByTestId('play').click();
   await until(page, (now) => !now.playing && now.time === 3_200);
   await answer(page, 1);
-  await expect(page.locator('.question [role=status]')).toContainText('Not “');
-  await page.getByRole('button', { name: 'Let it run' }).click();
+  await expect(page.locator('.question [role=status]')).toContainText('” is incorrect.');
+  await page.getByRole('button', { name: 'Continue' }).click();
   await until(page, (now) => now.time > 3_300);
   await page.keyboard.press('End');
   await until(page, (now) => !now.playing && now.time >= 12_000);
@@ -66,9 +66,9 @@ test('a lesson is gone through: question, beats, prediction, hints, repaired ver
   await expect(page.locator('.hint-button')).toBeHidden();
   await expect(page.locator('.goal.is-reached')).toHaveCount(0);
 
-  await page.getByRole('button', { name: 'See it repaired' }).click();
+  await page.getByRole('button', { name: 'Open the fixed version' }).click();
   await until(page, (now) => now.scenario === '05-5-neighbour-pays-repaired');
-  await page.getByRole('button', { name: 'Back to what breaks' }).click();
+  await page.getByRole('button', { name: 'Open the original version' }).click();
   await until(page, (now) => now.scenario === '05-5-neighbour-pays');
   await expect(page.locator('.hints li')).toHaveCount(0);
 });
@@ -79,7 +79,7 @@ const thing = (page, name) => page.locator('.stage-region svg [data-subject]').f
 test('a question for a thing on the stage is answered by a click on it', async ({ page }) => {
   await page.goto('./#s=01-3-offsets-and-lag&t=12000');
   await until(page, (now) => now.scenario === '01-3-offsets-and-lag' && now.time === 12_000);
-  await expect(page.locator('.question [role=status]')).toContainText('click it on the stage');
+  await expect(page.locator('.question [role=status]')).toContainText('click it in the diagram');
   // Another kind of thing is only selected.
   await page.locator('.stage-region svg .lane[data-subject]').first().click({ position: { x: 12, y: 12 } });
   await page.getByRole('tab', { name: 'Lesson' }).click();
@@ -111,7 +111,7 @@ test('a question stops the run whatever tab is open, and says that it waits', as
   await page.getByRole('tab', { name: 'Scenario' }).click();
   await page.getByTestId('play').click();
   await until(page, (now) => !now.playing && now.time === 5_000);
-  await expect(page.locator('.narration')).toContainText('A question waits: What does c1 handle next from q1?');
+  await expect(page.locator('.narration')).toContainText('Question: Which message does c1 process next from q1?');
   await page.getByTestId('to-question').click();
   await expect(options(page)).toHaveCount(4);
   await expect(page.getByTestId('to-question')).toBeHidden();
@@ -140,7 +140,7 @@ test('on a telephone a question stops the run as well, and its sheet opens for i
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page);
   await until(page, (now) => !now.playing && now.time === 5_000);
-  await expect(page.locator('.narration')).toContainText('A question waits');
+  await expect(page.locator('.narration')).toContainText('Question: ');
   await page.getByTestId('to-question').click();
   await expect(options(page).first()).toBeInViewport();
   await expect(page.getByTestId('to-question')).toBeHidden();
@@ -150,19 +150,19 @@ test('what a question asks for is not told before by the headings of later beats
   await page.goto('./#s=05-1-poison-message&t=5000');
   await until(page, (now) => !now.playing && now.time === 5_000);
   const later = page.locator('.beat.is-to-come').first();
-  await expect(later).toHaveText(/After the question/);
+  await expect(later).toHaveText(/Hidden until you answer/);
   await answer(page, 0);
-  await expect(later).toHaveText(/A2 again/);
+  await expect(later).toHaveText(/A2 is retried/);
 });
 
 test('what comes after a question that was passed is told by its headings, up to the next one', async ({ page }) => {
   await page.goto('./#s=05-1-poison-message&t=5800');
   await until(page, (now) => !now.playing && now.time === 5_800);
   await expect(page.getByTestId('to-asked')).toBeVisible();
-  await expect(page.locator('.beat.is-to-come').first()).not.toHaveText(/After the question/);
+  await expect(page.locator('.beat.is-to-come').first()).not.toHaveText(/Hidden until you answer/);
   await page.getByTestId('to-asked').click();
   await until(page, (now) => now.time === 5_000);
-  await expect(page.locator('.beat.is-to-come').first()).toHaveText(/After the question/);
+  await expect(page.locator('.beat.is-to-come').first()).toHaveText(/Hidden until you answer/);
 });
 
 test('a lesson that is chosen is in the address, and the way back leads to the one before', async ({ page }) => {
@@ -170,7 +170,7 @@ test('a lesson that is chosen is in the address, and the way back leads to the o
   await until(page, (now) => now.scenario === '01-1-orders-on-four-queues');
   await page.getByRole('tab', { name: 'Log' }).click();
   await page.keyboard.press('/');
-  await page.keyboard.type('life of a message');
+  await page.keyboard.type('message lifecycle');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   await until(page, (now) => now.scenario === '01-2-life-of-a-message');
@@ -183,7 +183,7 @@ test('a lesson that is chosen is in the address, and the way back leads to the o
 /** Does what the last hint of 05-5 says, and runs it by the keyboard right after the last key. */
 async function followHint(page) {
   await page.getByTestId('change-text').click();
-  const text = page.getByRole('textbox', { name: 'Scenario text' });
+  const text = page.getByRole('textbox', { name: 'Scenario source' });
   await text.fill((await text.inputValue()).replace('FIFO 1 queue', 'FIFO 2 queues'));
   await page.keyboard.press('Control+Enter');
   await until(page, (now) => now.scenario === '');
@@ -194,20 +194,20 @@ test('a goal is reached by following its last hint, and the lesson stays the les
   for (let hint = 1; hint <= 3; hint += 1) await page.locator('.hint-button').click();
   await followHint(page);
   // Where one writes, the hint is read, and what became of the goal.
-  await expect(page.getByTestId('editor-hint')).toContainText('replace 1 queue by 2 queues');
-  await expect(page.getByTestId('reached')).toContainText('Goal reached');
+  await expect(page.getByTestId('editor-hint')).toContainText('replace 1 queue with 2 queues');
+  await expect(page.getByTestId('reached')).toContainText('Goal achieved');
   await expect(page.locator('.verdict.fails')).toHaveCount(0);
-  await expect(page.locator('.verdict.was').first()).toContainText('held before your change');
-  await expect(page.locator('.scenario-title')).toHaveText('5.5 The neighbour pays, changed by you');
+  await expect(page.locator('.verdict.was').first()).toContainText('passed before your edit');
+  await expect(page.locator('.scenario-title')).toHaveText('5.5 Two message groups sharing a queue (edited)');
   await page.getByRole('tab', { name: 'Lesson' }).click();
   await expect(page.locator('.hints li')).toHaveCount(3);
   await runUntil(page, (now) => now.time > 4_000);
   await expect(page.locator('.goal.is-reached')).toHaveCount(1);
   // Whoever has reached it may go on trying.
   await expect(page.getByTestId('change-text')).toBeVisible();
-  await expect(page.getByTestId('changed')).toContainText('From 00:03.000 on the run is yours');
+  await expect(page.getByTestId('changed')).toContainText('the run diverges at 00:03.000');
   await expect(page.locator('.beat.is-before')).toHaveCount(3);
-  await expect(page.locator('.narration-text')).toHaveText(/^Before your change: /);
+  await expect(page.locator('.narration-text')).toHaveText(/^Before your edit: /);
   // The way on, and the way back.
   await expect(page.locator('.lesson-ways [data-opens="05-6-dead-letter-again"]')).toBeVisible();
   await page.getByTestId('back-to-lesson').click();
@@ -222,7 +222,7 @@ test('a beat that is about another consumer group says so', async ({ page }) => 
   await expect(page.locator('.narration-turned')).toHaveCount(0);
   await page.locator('.narration').getByRole('button', { name: 'Next' }).click();
   await until(page, (now) => now.time === 19_500);
-  await expect(page.locator('.narration-text')).toHaveText(/^The stage now shows the group report\. r1 begins with A1/);
+  await expect(page.locator('.narration-text')).toHaveText(/^Showing consumer group “report”\. r1 starts with A1/);
 });
 
 test('the editor of a lesson shows what happens, not its prose', async ({ page }) => {
@@ -236,13 +236,13 @@ test('the editor of a lesson shows what happens, not its prose', async ({ page }
 test('a change that shows only behind the lesson\'s own end is told of', async ({ page }) => {
   await begin(page, '01-3-offsets-and-lag');
   await page.getByTestId('change-text').click();
-  const text = page.getByRole('textbox', { name: 'Scenario text' });
+  const text = page.getByRole('textbox', { name: 'Scenario source' });
   const reset = 'at 70s reset billing in q0 to offset 0\n';
   await text.fill(`${(await text.inputValue()).replace('75s', '95s')}\n${reset}`);
   await page.keyboard.press('Control+Enter');
   await until(page, (now) => now.scenario === '');
   await page.getByRole('tab', { name: 'Lesson' }).click();
-  await expect(page.getByTestId('changed')).toContainText(/From 01:(1[5-9]|[23]\d)\.\d+ on the run is yours/);
+  await expect(page.getByTestId('changed')).toContainText(/the run diverges at 01:(1[5-9]|[23]\d)\.\d+/);
 });
 
 for (const tab of ['Why', 'Inspect', 'Log']) {
@@ -259,7 +259,7 @@ for (const tab of ['Why', 'Inspect', 'Log']) {
     await page.keyboard.press('End');
     await until(page, (now) => now.time === 16_000);
     // The log has rows only where people look, and those are the newest ones.
-    await expect(page.locator('.panel-body')).toContainText(tab === 'Log' ? 'A2 fails' : 'B2');
+    await expect(page.locator('.panel-body')).toContainText(tab === 'Log' ? 'failed to process A2' : 'B2');
   });
 }
 
@@ -282,7 +282,7 @@ test('what is shared of a changed lesson is that lesson, changed', async ({ page
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.goto('about:blank');
   await page.goto(link);
-  await expect(page.locator('.scenario-title')).toHaveText('5.5 The neighbour pays, changed by you');
+  await expect(page.locator('.scenario-title')).toHaveText('5.5 Two message groups sharing a queue (edited)');
   await page.getByTestId('back-to-lesson').click();
   await until(page, (now) => now.scenario === '05-5-neighbour-pays');
 });
@@ -309,27 +309,27 @@ test('the focus stays where something can be done with it', async ({ page }) => 
   await page.goto('./#s=05-1-poison-message&t=5000');
   await until(page, (now) => now.time === 5_000 && !now.playing);
   await answer(page, 0);
-  await expect.poll(() => focused(page)).toMatch(/Let it run$/);
+  await expect.poll(() => focused(page)).toMatch(/Continue$/);
   await page.keyboard.press('Enter');
   await until(page, (now) => now.time >= 5_800);
   await page.keyboard.press('End');
   await until(page, (now) => !now.playing && now.time === 16_000);
   // At the end there is nothing to run on to.
-  await page.getByRole('button', { name: 'Play it again' }).press('Enter');
+  await page.getByRole('button', { name: 'Replay' }).press('Enter');
   await until(page, (now) => now.playing && now.time < 5_000);
   await page.goto('./#s=05-1-poison-message&t=6000');
   await until(page, (now) => now.time === 6_000 && !now.playing);
   await thing(page, 'B2').click();
   await page.getByTestId('try').press('Enter');
   await expect(page.getByTestId('moves')).toBeVisible();
-  expect(await focused(page)).toMatch(/^SECTION What would move it/);
-  await page.locator('.move-deeds').getByRole('button', { name: 'Do it now' }).first().press('Enter');
+  expect(await focused(page)).toMatch(/^SECTION Ways to unblock/);
+  await page.locator('.move-deeds').getByRole('button', { name: 'Apply now' }).first().press('Enter');
   await expect.poll(() => focused(page)).toMatch(/^panel-body /);
   // What is taken away with the button leaves the focus near it.
   await page.goto('./#s=05-5-neighbour-pays&t=12000');
   await until(page, (now) => now.scenario === '05-5-neighbour-pays' && now.time === 12_000);
   await page.getByRole('tab', { name: 'Lesson' }).click();
-  await page.getByRole('button', { name: 'Compare with the repaired run' }).press('Enter');
+  await page.getByRole('button', { name: 'Compare with the fixed version' }).press('Enter');
   await expect(page.locator('.pair-run')).toHaveCount(2);
   await expect.poll(() => focused(page)).toMatch(/^stage /);
 });
@@ -349,7 +349,7 @@ test('what is done is remembered in the browser, and shown in the list', async (
   await opener(page).click();
   const list = page.getByRole('dialog', { name: 'Scenarios' });
   await expect(list.locator(`[data-lesson="${id}"] .picker-mark.is-done`)).toHaveCount(1);
-  await expect(list).toContainText(`1 of ${ids.length} lessons done`);
+  await expect(list).toContainText(`1 of ${ids.length} lessons completed`);
   await expect(list.locator('[data-lesson]')).toHaveCount(ids.length);
   // A symptom finds the lesson that somebody with it needs.
   await list.getByRole('searchbox').fill('kill -9');
@@ -386,7 +386,7 @@ for (const part of [0, 1, 2, 3]) {
         // The page leads the keyboard there.
         await expect(options(page).first(), id).toBeFocused();
         await answer(page, rightly ? right : (right + 1) % count);
-        const verdict = rightly ? 'That is what happens' : 'Not “';
+        const verdict = rightly ? 'Correct.' : '” is incorrect.';
         await expect(page.locator('.question [role=status]'), id).toContainText(verdict);
       }
     }
@@ -434,7 +434,7 @@ for (const part of [0, 1, 2, 3]) {
       }
       await expect(hint, goal.id).toBeHidden();
       await page.keyboard.press('6');
-      const field = page.getByRole('textbox', { name: 'Scenario text' });
+      const field = page.getByRole('textbox', { name: 'Scenario source' });
       await field.fill(followed(await field.inputValue(), goal));
       await expect(page.getByTestId('run'), goal.id).toBeEnabled();
       await page.keyboard.press('Control+Enter');
@@ -463,13 +463,13 @@ test('a lesson that is opened is read from beat to beat, at the speed of the clo
   await page.locator('[data-lesson="05-5-neighbour-pays"]').click();
   await until(page, (now) => now.scenario === '05-5-neighbour-pays');
   await expect(page.locator('.speed-select option:checked')).toHaveText('1×');
-  await expect(page.locator('.stop-select option:checked')).toHaveText('next beat');
+  await expect(page.locator('.stop-select option:checked')).toHaveText('next lesson step');
   await expect(page.locator('.panel-body')).toHaveJSProperty('scrollTop', 0);
 });
 
 test('what a lesson answers is told in short behind its last beat, not before its question', async ({ page }) => {
   await begin(page, '01-1-orders-on-four-queues');
-  const short = page.locator('.lesson').getByText('In short');
+  const short = page.locator('.lesson').getByText('Takeaway');
   await expect(short).toBeHidden();
   await page.keyboard.press('End');
   await until(page, (now) => !now.playing && now.time > 10_000);
@@ -486,7 +486,7 @@ test('a message says in Inspect how far it is with each consumer group', async (
   await until(page, (now) => now.time === 9_000 && Boolean(now.hash));
   await thing(page, 'A2').click();
   await page.keyboard.press('3');
-  await expect(page.locator('.panel-body')).toContainText('billingA2 is a dead letter');
+  await expect(page.locator('.panel-body')).toContainText('billingA2 is in the dead-letter queue');
   await expect(page.locator('.panel-body')).toContainText('auditA2 is acknowledged');
 });
 

@@ -47,7 +47,7 @@ test('an instant outside the run is the nearest one inside', async ({ page }) =>
 test('a text with mistakes comes into the editor, and something else runs meanwhile', async ({ page }) => {
   await page.goto(`./#x=${encodeURIComponent(TEXT.replace('topic', 'topc'))}`);
   await until(page, (now) => now.event > 0);
-  await expect(notice(page)).toContainText('has mistakes');
+  await expect(notice(page)).toContainText('has errors');
   await expect(page.getByTestId('editor')).toHaveValue(/topc t FIFO/);
   await expect(page.getByTestId('problem-place')).toHaveText('Line 2, column 1');
   await page.getByTestId('fix').click();
@@ -59,7 +59,7 @@ test('a text with mistakes comes into the editor, and something else runs meanwh
 for (const hash of ['#x=%E0%A4', '#x=', '#s=', '#s=../../etc/passwd']) {
   test(`a damaged link is told of: ${hash}`, async ({ page }) => {
     await page.goto(`./${hash}`);
-    await expect(notice(page)).toContainText('This link is damaged');
+    await expect(notice(page)).toContainText('This link is invalid');
     await until(page, (now) => now.event > 0);
     await notice(page).getByRole('button').click();
     await expect(notice(page)).toHaveCount(0);
@@ -71,7 +71,7 @@ test('a lesson that does not exist is told of', async ({ page }) => {
   // A server that answers every address with the page itself: nothing is missing, and still.
   await page.route('**/lessons/99-9-nosuch.scn', (route) => route.fulfill({ body: '<!doctype html><title>x</title>' }));
   await follow(page, 's=99-9-nosuch');
-  await expect(notice(page)).toContainText('There is no lesson 99-9-nosuch here');
+  await expect(notice(page)).toContainText('Lesson 99-9-nosuch was not found');
   expect((await state(page)).scenario).toBe('05-1-poison-message');
 });
 
@@ -80,8 +80,8 @@ test('a file that is too large is told of and not opened', async ({ page }) => {
   await page.getByRole('tab', { name: 'Scenario' }).click();
   const file = page.locator('input[type=file]');
   await file.setInputFiles({ name: 'log.txt', mimeType: 'text/plain', buffer: Buffer.alloc(300_000, 'x\n') });
-  await expect(notice(page)).toContainText('A scenario file has 250 kB at most');
-  await expect(page.getByTestId('editor')).toHaveValue(/The poison message/);
+  await expect(notice(page)).toContainText('scenario files are limited to 250 kB');
+  await expect(page.getByTestId('editor')).toHaveValue(/Poison message in an ordered queue/);
 });
 
 /** Runs a text from the editor. */
@@ -108,7 +108,7 @@ test('a text that was run is there after a reload, and back leads to what was op
   await expect(title(page)).toHaveText('Mine');
   // The page had opened without anything in its address.
   await page.goBack();
-  await expect(title(page)).toContainText('The poison message');
+  await expect(title(page)).toContainText('Poison message in an ordered queue');
   await page.goForward();
   await expect(title(page)).toHaveText('Mine');
 });
@@ -126,7 +126,7 @@ test('a text that is too long for an address is there after a reload too', async
   const address = page.url();
   const other = await page.context().newPage();
   await other.goto(address);
-  await expect(notice(other)).toContainText('too long for an address');
+  await expect(notice(other)).toContainText('too large for a URL');
   await other.close();
 });
 

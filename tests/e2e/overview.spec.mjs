@@ -9,7 +9,7 @@ for (const [width, height] of [[1440, 900], [1280, 720], [390, 844]]) {
     await page.setViewportSize({ width, height });
     await openLesson(page, '03-4-four-combinations', 3_700);
     const cards = page.locator('.overview-card');
-    await expect(cards.locator('.overview-verdict')).toHaveText(['', 'order broken', 'reordered', 'reordered']);
+    await expect(cards.locator('.overview-verdict')).toHaveText(['', 'order violated', 'reordered', 'reordered']);
     for (const card of await cards.all()) {
       await expect(card).toBeInViewport({ ratio: 1 });
       await expect(card.locator('.overview-token')).toHaveCount(6);
@@ -17,14 +17,14 @@ for (const [width, height] of [[1440, 900], [1280, 720], [390, 844]]) {
     await expect(cards.nth(1).locator('.overview-token.is-violated')).toHaveText('A1');
     await cards.nth(3).click();
     await expect(cards.nth(3)).toHaveAttribute('aria-pressed', 'true');
-    await expect(page.locator('.group-choice [role=status]')).toHaveText('states for free');
+    await expect(page.locator('.group-choice [role=status]')).toHaveText('status for free');
   });
 }
 
 test('global and partitioned order are compared side by side', async ({ page }) => {
   await openLesson(page, '09-4-global-order', 3_550);
   await expect(page.locator('.overview-topic')).toHaveText(['global · 1 queue · by key', 'parted · 4 queues · by key']);
-  await expect(page.locator('.overview-counts')).toHaveText(['0 handled · lag 20', '15 handled · lag 5']);
+  await expect(page.locator('.overview-counts')).toHaveText(['0 processed · lag 20', '15 processed · lag 5']);
 });
 
 test('acknowledged work runs in the thread pool until the consumer crashes', async ({ page }) => {
@@ -32,16 +32,16 @@ test('acknowledged work runs in the thread pool until the consumer crashes', asy
   await expect(page.locator('.pool-task.is-running .token-label')).toHaveText(['A1', 'A2']);
   expect(await overlaps(page)).toEqual([]);
   await openLesson(page, '03-5-answers-early', 5_000);
-  await expect(page.locator('.pool-task .row-word')).toHaveText(['stopped at 33%', 'stopped at 30%']);
+  await expect(page.locator('.pool-task .row-word')).toHaveText(['aborted at 33%', 'aborted at 30%']);
 });
 
 test('the legend lists the states of the whole run and no others', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   const states = page.locator('.legend li').filter({ has: page.locator('.token') });
   await openLesson(page, '09-4-global-order', 1_000);
-  await expect(states).toHaveText([/initialized/, /ready/, /in flight/, /its slot/, /acknowledged/]);
+  await expect(states).toHaveText([/initialized/, /ready/, /in flight/, /queue slot/, /acknowledged/]);
   await openLesson(page, '05-1-poison-message', 1_000);
-  await expect(states).toHaveText([/initialized/, /ready/, /in flight/, /its slot/, /retry/, /blocked/, /acknowledged/]);
+  await expect(states).toHaveText([/initialized/, /ready/, /in flight/, /queue slot/, /retry/, /blocked/, /acknowledged/]);
   await expect(page.locator('.overview')).toHaveCount(0);
 });
 
@@ -59,7 +59,7 @@ test('small screens show producers, routing, the refused consumer and the lease'
   await expect(page.locator('.port').filter({ hasText: 'mod 4' })).toHaveCount(4);
   await page.setViewportSize({ width: 390, height: 844 });
   await openLesson(page, '04-1-kill-minus-nine', 61_000);
-  await expect(page.locator('.phone-note')).toHaveText('c2 refused · lease 20 s');
+  await expect(page.locator('.phone-note')).toHaveText('c2 denied · lease 20 s');
 });
 
 test('the name of a terminated lock owner does not cover a lease on compact lanes', async ({ page }) => {

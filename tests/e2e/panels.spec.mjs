@@ -23,18 +23,18 @@ test.describe('charts', () => {
   });
 
   test('show lag, latency, time, load and throughput, each with words for it', async ({ page }) => {
-    for (const title of ['Lag per queue', 'From stored to handled', 'Where the time went', 'Load per queue', 'Throughput']) {
+    for (const title of ['Lag per queue', 'Latency from storage to processing', 'Time spent in each state', 'Load per queue', 'Throughput']) {
       const card = page.getByRole('region', { name: title, exact: true });
       await expect(card.getByRole('img')).toHaveAttribute('aria-label', /\S{3}/);
       await expect(card.locator('.plot-box svg.plot')).toBeVisible();
     }
-    await expect(page.getByRole('region', { name: 'Lag per queue', exact: true }).getByRole('img')).toHaveAttribute('aria-label', /The highest is q1/);
-    await expect(page.locator('.view-foot p')).toContainText('At 00:08.000: q1 has');
+    await expect(page.getByRole('region', { name: 'Lag per queue', exact: true }).getByRole('img')).toHaveAttribute('aria-label', /q1 has the highest peak/);
+    await expect(page.locator('.view-foot p')).toContainText(/At 00:08\.000: \d+ waiting in q1/);
   });
 
   test('are tables as well, and a row leads to its instant', async ({ page }) => {
     const card = page.getByRole('region', { name: 'Lag per queue', exact: true });
-    await card.getByRole('button', { name: 'Lag per queue, as a table' }).click();
+    await card.getByRole('button', { name: 'Lag per queue: table view' }).click();
     const table = card.getByRole('table');
     await expect(table.getByRole('columnheader').nth(1)).toHaveText('q1');
     await table.getByRole('row').nth(2).getByRole('button').click();
@@ -70,7 +70,7 @@ test.describe('charts', () => {
     const svg = await plot.boundingBox();
     await page.mouse.move(svg.x + 48 + (svg.width - 108) / 2, svg.y + svg.height / 2);
     await expect(page.locator('.view-foot p')).toContainText(/At 00:0(6\.9|7\.0)/);
-    await page.getByLabel('Range').selectOption('whole run');
+    await page.getByLabel('Range').selectOption('entire run');
     await expect.poll(instants).toContain('0 s');
   });
 
@@ -93,9 +93,9 @@ test.describe('charts', () => {
     await expect(page.getByRole('tab', { name: 'Charts' })).toHaveAttribute('aria-selected', 'true');
     const panel = page.locator('.panel-region');
     const wide = (await panel.boundingBox()).width;
-    await page.getByRole('button', { name: 'Narrow' }).focus();
+    await page.getByRole('button', { name: 'Collapse' }).focus();
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('button', { name: 'Wide' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Expand' })).toBeVisible();
     expect((await panel.boundingBox()).width).toBeLessThan(wide / 1.5);
     // The drawing follows the room it has.
     await expect.poll(async () => {
@@ -128,7 +128,7 @@ test.describe('order strips', () => {
     await openLesson(page, '05-1-poison-message', 8_000);
     await view(page, 'order');
     const card = page.locator('.order-card').first();
-    await expect(card).toContainText('Order kept');
+    await expect(card).toContainText('Order preserved');
     await expect(page.locator('.order-link')).not.toHaveCount(0);
     await expect(page.locator('.order-link.is-broken, .order-octagon, .late-ring')).toHaveCount(0);
   });
@@ -137,10 +137,10 @@ test.describe('order strips', () => {
     await openLesson(page, '02-6-broker-lost', 25_000);
     await view(page, 'order');
     const card = page.locator('.order-card.is-broken').first();
-    await expect(card).toContainText('Order broken');
+    await expect(card).toContainText('Order violated');
     await expect(card.locator('.order-octagon').first()).toBeVisible();
     await expect(card.locator('.order-link.is-broken').first()).toBeVisible();
-    await expect(card.locator('.order-rows li').first()).toContainText(/overtook|began before/);
+    await expect(card.locator('.order-rows li').first()).toContainText(/overtook|started before/);
     await card.getByRole('button', { name: 'Why' }).first().click();
     await expect(page.getByRole('tab', { name: 'Why' })).toHaveAttribute('aria-selected', 'true');
   });
@@ -151,7 +151,7 @@ test.describe('order strips', () => {
     await page.locator('.order-card').first().locator('.order-cell').nth(1).click();
     await until(page, (now) => now.time < 8_000);
     await expect(page.locator('.order-marked').first()).toBeVisible();
-    await page.locator('.order-card').first().getByRole('button', { name: /as a table/ }).focus();
+    await page.locator('.order-card').first().getByRole('button', { name: /: table view/ }).focus();
     await page.keyboard.press('Enter');
     const table = page.locator('.order-card').first().getByRole('table');
     await expect(table.getByRole('columnheader')).toHaveCount(6);
@@ -173,7 +173,7 @@ test.describe('routing microscope', () => {
 
   test('begins with the groups of the run', async ({ page }) => {
     await expect(page.getByTestId('groups')).toHaveValue(/order-\d+/);
-    await expect(page.getByLabel('Number of queues before', { exact: true }).last()).toHaveValue('4');
+    await expect(page.getByLabel('Queue count before resizing', { exact: true }).last()).toHaveValue('4');
   });
 
   test('shows what every function answers, and where the SDKs disagree', async ({ page }) => {
@@ -183,8 +183,8 @@ test.describe('routing microscope', () => {
       await expect(row(page, name).getByRole('cell').nth(1)).toHaveText(queue);
     }
     await expect(row(page, 'Java and Go SDK')).toContainText('ec631deb07700ee6');
-    await expect(row(page, 'C++ SDK')).toContainText('depends on the platform');
-    await expect(every(page)).toContainText('The SDKs disagree: q0, q1, q2');
+    await expect(row(page, 'C++ SDK')).toContainText('platform-dependent');
+    await expect(every(page)).toContainText('the SDKs select different queues: q0, q1, q2');
   });
 
   test('shows the trap of Math.abs where it bites', async ({ page }) => {
@@ -208,7 +208,7 @@ test.describe('routing microscope', () => {
 
   test('by keyboard: more queues, another group, and the scenario that shows it', async ({ page }) => {
     await page.getByTestId('groups').fill('order-1001\norder-1002');
-    const more = page.getByRole('button', { name: 'One queue more' }).first();
+    const more = page.getByRole('button', { name: 'Add one queue' }).first();
     await more.focus();
     await page.keyboard.press('Enter');
     await expect(page.locator('.view-card.links h3')).toHaveText('From 5 to 8 queues');
@@ -217,7 +217,7 @@ test.describe('routing microscope', () => {
     await page.keyboard.press('Enter');
     await expect(every(page).locator('h3')).toContainText('order-1002');
     const before = await state(page);
-    await page.getByRole('button', { name: 'Grow with messages waiting' }).click();
+    await page.getByRole('button', { name: 'Resize with a backlog' }).click();
     await until(page, (now) => now.run > before.run && now.event > 0);
   });
 });

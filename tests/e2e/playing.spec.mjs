@@ -14,8 +14,8 @@ test('twenty events back and forward again lead to the same hash', async ({ page
   await open(page);
   await stopAfter(page, 5_000);
   const start = await state(page);
-  const back = page.getByRole('button', { name: 'Back one event' });
-  const forward = page.getByRole('button', { name: 'Forward one event' });
+  const back = page.getByRole('button', { name: 'Previous event' });
+  const forward = page.getByRole('button', { name: 'Next event' });
   const hashes = new Map([[start.event, start.hash]]);
   for (let n = 1; n <= 20; n += 1) {
     await back.click();
@@ -37,11 +37,11 @@ test('a decision is a larger step than an event, and back is as fine as forward'
   await stopAfter(page, 4_500);
   await page.getByRole('button', { name: 'Decision', exact: true }).click();
   const start = await state(page);
-  await page.getByRole('button', { name: 'Forward one decision' }).click();
+  await page.getByRole('button', { name: 'Next decision' }).click();
   await until(page, (now) => now.event > start.event);
-  await page.getByRole('button', { name: 'Forward one decision' }).click();
-  await page.getByRole('button', { name: 'Back one decision' }).click();
-  await page.getByRole('button', { name: 'Back one decision' }).click();
+  await page.getByRole('button', { name: 'Next decision' }).click();
+  await page.getByRole('button', { name: 'Previous decision' }).click();
+  await page.getByRole('button', { name: 'Previous decision' }).click();
   await until(page, (now) => now.event <= start.event);
 });
 
@@ -53,7 +53,7 @@ test('speed changes how fast virtual time passes, not where events stand', async
   const fast = await state(page);
   const seen = await page.locator('.clock').textContent();
   expect(seen).toMatch(/^\d\d:\d\d\.\d{3}$/);
-  await page.getByRole('button', { name: 'To the beginning' }).click();
+  await page.getByRole('button', { name: 'Go to the start' }).click();
   await until(page, (now) => now.event === 0);
   await page.getByLabel('Speed').selectOption({ label: '1 000×'.replace(' ', '\u2009') });
   await page.getByTestId('play').click();
@@ -79,7 +79,7 @@ test('the lesson goes to its beats and keeps the first answer', async ({ page })
   await options.nth(1).click();
   await expect(options.nth(1)).toHaveAttribute('aria-pressed', 'true');
   await expect(options.nth(0)).toBeDisabled();
-  await page.getByRole('button', { name: 'Let it run' }).click();
+  await page.getByRole('button', { name: 'Continue' }).click();
   await until(page, (now) => now.playing);
 });
 

@@ -98,7 +98,7 @@ test('the presentation has a button in the header and one to leave it, in both l
   await until(page, (now) => now.scenario === '05-1-poison-message');
   await expect(shell(page)).toHaveCount(0);
   await page.keyboard.press('?');
-  await expect(page.getByRole('dialog', { name: '按键' })).toContainText('投影显示');
+  await expect(page.getByRole('dialog', { name: '快捷键' })).toContainText('进入演示模式');
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: '演示', exact: true }).focus();
   await page.keyboard.press('Enter');

@@ -12,7 +12,7 @@ test('the list of scenarios opens, finds, and plays what is chosen', async ({ pa
   await expect(list.locator('[aria-current=true]')).toHaveCount(1);
   const lessons = await list.locator('[data-lesson]').count();
   expect(lessons).toBeGreaterThan(5);
-  await list.getByRole('searchbox').fill('clean stop');
+  await list.getByRole('searchbox').fill('graceful shutdown');
   await expect(list.locator('[data-lesson]')).not.toHaveCount(lessons);
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
@@ -59,9 +59,9 @@ test('everything about time works from the keyboard, and never while typing', as
 test('the legend of keys opens by ? and closes by Escape', async ({ page }) => {
   await open(page);
   await page.keyboard.press('?');
-  await expect(page.getByRole('dialog', { name: 'Keys' })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('dialog', { name: 'Keys' })).toBeHidden();
+  await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeHidden();
 });
 
 test('tabs are one stop, arrows move inside', async ({ page }) => {
@@ -129,7 +129,7 @@ for (const [width, height] of [[1280, 720], [1920, 1080], [3840, 2160]]) {
     await page.setViewportSize({ width, height });
     await open(page);
     await page.keyboard.press('?');
-    const dialog = page.getByRole('dialog', { name: 'Keys' });
+    const dialog = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
     await expect(dialog).toBeInViewport({ ratio: 1 });
     await dialog.locator('summary').scrollIntoViewIfNeeded();
     await expect(dialog.locator('summary')).toBeInViewport({ ratio: 1 });

@@ -37,13 +37,13 @@ const card = (page, name) => page.locator('.stage-svg .card', { has: page.locato
 
 test('a push consumer shows its attempt, its back-off and the invisible time, and the queue its block', async ({ page }) => {
   await openAt(page, ORDERED, 8_000);
-  const holder = page.locator('.stage-svg .is-grpc', { hasText: 'again in' });
+  const holder = page.locator('.stage-svg .is-grpc', { hasText: 'retry in' });
   await expect(holder).toHaveCount(1);
   await expect(holder).toContainText('attempt 2');
   await expect(holder).toContainText(/invisible \d+\.\d s/);
   await expect(holder.locator('.bar-left')).toHaveAttribute('stroke-dasharray', /^[89]\d\.\d 200$/);
   await expect(page.locator('.stage-svg .is-grpc')).toHaveCount(2);
-  await expect(stage(page)).toContainText('receive waits');
+  await expect(stage(page)).toContainText('long polling');
   // The block stands in place of the lock: the message that is waited for, and for how long at most.
   const gate = page.locator('.gate').first();
   await expect(gate.locator('.gate-label')).toHaveText('A2');
@@ -68,13 +68,13 @@ test('the other group is there, its offset is a mark, and a choice colours the l
   await expect(page.locator('.other-group')).toContainText('audit');
   await expect(page.locator('.lane').first()).toContainText('a');
   await expect(page.locator('.reset-line')).toHaveCount(0);
-  const choice = page.getByRole('combobox', { name: /Consumer group/ });
+  const choice = page.getByRole('combobox', { name: /Select the consumer group/ });
   await choice.selectOption({ label: 'audit' });
   await expect(page.locator('.other-group')).toContainText('billing');
   await expect(page.locator('.stage-svg .lock').first()).toBeVisible();
   // Its reset waits for the next pull of the queue.
   await expect(page.locator('.reset-line')).toHaveCount(1);
-  await expect(page.locator('.gate .reset')).toHaveText('reset 2');
+  await expect(page.locator('.gate .reset')).toHaveText('reset to 2');
   await page.locator('.timeline-region').click({ position: { x: 4, y: 4 } });
   await page.keyboard.press('g');
   await expect(choice.locator('option:checked')).toHaveText('billing');
@@ -106,9 +106,9 @@ test('brokers stand apart, deleted records leave a gap, a half message is aside'
 
 test('the list behind the stage says the same', async ({ page }) => {
   await openAt(page, ORDERED, 8_000);
-  const twin = page.getByRole('region', { name: 'The stage as a list' });
-  await expect(twin).toContainText('yields nothing until A2 is acknowledged');
-  await expect(twin).toContainText('A2, attempt 2, waits for its next attempt, invisible until');
+  const twin = page.getByRole('region', { name: 'Diagram in list form' });
+  await expect(twin).toContainText('blocked until A2 is acknowledged');
+  await expect(twin).toContainText('A2, attempt 2, waiting for retry, invisible until');
   await expect(twin).toContainText('audit, orderly');
 });
 
@@ -123,7 +123,7 @@ test('Inspect shows the broker\'s record, the receipt handle and the receives, a
   await expect(fields.locator('.is-changed')).toHaveCount(0);
   for (let i = 0; i < 40 && (await fields.locator('.is-changed').count()) === 0; i += 1) {
     const before = await state(page);
-    await page.getByRole('button', { name: 'Forward one event' }).click();
+    await page.getByRole('button', { name: 'Next event' }).click();
     await until(page, (now) => now.event === before.event + 1);
   }
   expect(await fields.locator('.is-changed').count()).toBeGreaterThan(0);

@@ -17,7 +17,7 @@ const field = (page, name) => page.locator('.fields > div', { has: page.getByTex
 
 test('a blocked span says its cause, and a fault has its word beside the beat of its instant', async ({ page }) => {
   await openLesson(page, '04-1-kill-minus-nine', 30_000);
-  await expect(page.locator('.tl-cause:visible')).toHaveText(Array(4).fill('waits for the lock of c1'));
+  await expect(page.locator('.tl-cause:visible')).toHaveText(Array(4).fill("waiting for c1's lock"));
   await expect(page.locator('.tl-mark', { hasText: 'c1' })).toHaveCount(1);
   await openLesson(page, '06-2-invisible-time', 15_500);
   await expect(page.locator('.tl-cause:visible')).toHaveText(['A1 invisible', 'A1 invisible']);
@@ -26,12 +26,12 @@ test('a blocked span says its cause, and a fault has its word beside the beat of
 test('a consumer that is cut off shows how long it trusts its lock, unless that is being asked', async ({ page }) => {
   const note = page.locator('.card[data-subject=c0] .card-note');
   await openLesson(page, '04-3-cut-off-45-s', 41_000);
-  await expect(note).toHaveText('cut off');
+  await expect(note).toHaveText('partitioned');
   await openLesson(page, '04-3-cut-off-45-s', 46_000);
-  await expect(note).toHaveText(/^trusts lock 5\.0\ss$/);
+  await expect(note).toHaveText(/^local lock 5\.0\ss$/);
   await expect(page.locator('.cut-mark')).toHaveCount(1);
   await openLesson(page, '04-3-cut-off-45-s', 60_000);
-  await expect(note).toHaveText('local lock over');
+  await expect(note).toHaveText('local lock expired');
 });
 
 test('the list behind the stage is given to readers without having the focus', async ({ page }) => {
@@ -42,10 +42,10 @@ test('the list behind the stage is given to readers without having the focus', a
 });
 
 test('order strips do not call an order kept that was overtaken, or of which they show a part', async ({ page }) => {
-  for (const [id, verdict] of [['02-2-sends-in-flight', 'Overtaken, no guarantee broken'], ['09-1-hot-group', 'No guarantee broken']]) {
+  for (const [id, verdict] of [['02-2-sends-in-flight', 'Reordered, no guarantee violated'], ['09-1-hot-group', 'No guarantee violated']]) {
     await openLesson(page, id, 9_000);
     await page.keyboard.press('5');
-    await page.getByRole('button', { name: 'Order strips' }).click();
+    await page.getByRole('button', { name: 'Message order' }).click();
     await expect(page.locator('.order-card .chip').first()).toHaveText(verdict);
   }
 });

@@ -28,7 +28,7 @@ test('a reload in the middle of a lesson keeps the instant, the answer and the h
   await expect(chosen(page)).toHaveAttribute('data-option', '2');
   await expect(page.locator('.hints li')).toHaveCount(2);
   // The answer counts: nothing that comes stops at the question, or is told as behind it.
-  await expect(page.locator('.beat.is-to-come').first()).not.toHaveText(/After the question/);
+  await expect(page.locator('.beat.is-to-come').first()).not.toHaveText(/Hidden until you answer/);
   // It is read on from beat to beat, as before.
   await page.getByTestId('play').click();
   await until(page, (now) => !now.playing && now.time > 5_800);
@@ -134,7 +134,7 @@ test('a message that was selected before a question is not its answer after a re
 
 test('the address of a damaged link stays, however long the run stands', async ({ page }) => {
   await page.goto('./#x=%E0%A4');
-  await expect(page.locator('.notice')).toContainText('This link is damaged');
+  await expect(page.locator('.notice')).toContainText('This link is invalid');
   await page.keyboard.press('End');
   await until(page, (now) => !now.playing && now.time === 16_000);
   await page.waitForTimeout(700);
@@ -152,7 +152,7 @@ test('what was done by hand goes on with the answer and the hints, says that it 
   await expect(page.getByTestId('done')).toBeVisible();
   await expect(chosen(page)).toHaveCount(1);
   await expect(page.locator('.hints li')).toHaveCount(1);
-  await expect(page.getByTestId('goal-waits')).toContainText('Play on');
+  await expect(page.getByTestId('goal-waits')).toContainText('Resume playback');
   const { time } = await state(page);
   await page.reload();
   await until(page, (now) => now.scenario === '' && now.time === time);

@@ -25,7 +25,7 @@ test('the future is not shown: a step back hides what came after', async ({ page
   await stopAfter(page, 6_000);
   const before = await page.locator('.tl-bar').count();
   expect(before).toBeGreaterThan(4);
-  await page.getByRole('button', { name: 'To the beginning' }).click();
+  await page.getByRole('button', { name: 'Go to the start' }).click();
   await until(page, (now) => now.event === 0);
   await expect(page.locator('.tl-bar')).toHaveCount(0);
 });
@@ -47,7 +47,7 @@ test('zoom changes what a screen shows and keeps the playhead', async ({ page })
   const head = page.locator('.tl-head');
   const before = (await head.boundingBox()).x;
   await expect(page.locator('.tl-zoom')).toContainText('16 s');
-  await page.getByRole('button', { name: 'Show less time' }).click();
+  await page.getByRole('button', { name: 'Zoom in' }).click();
   await expect(page.locator('.tl-zoom')).toContainText('8 s');
   await expect.poll(async () => Math.abs((await head.boundingBox()).x - before)).toBeLessThan(2);
   await tracks(page).focus();
@@ -72,7 +72,7 @@ test.describe('rows', () => {
     await until(page, (now) => now.time === 5_000 && !now.playing);
     const queues = await names(page);
     expect(queues.every((name) => /^q\d+$/.test(name))).toBe(true);
-    const rows = page.getByLabel('One row for each');
+    const rows = page.getByLabel('Group rows by');
     await rows.selectOption('group');
     await expect.poll(async () => (await names(page)).slice(0, 2)).toEqual(['A', 'B']);
     const groups = await names(page);
@@ -125,7 +125,7 @@ test('bookmarks are set by key and button, lead back, stop the run, and are reme
   await page.keyboard.press('m');
   const flags = page.locator('.tl-bookmark');
   await expect(flags).toHaveCount(1);
-  const mark = page.getByRole('button', { name: 'Bookmark this instant' });
+  const mark = page.getByRole('button', { name: 'Bookmark the current time' });
   await expect(mark).toHaveAttribute('aria-pressed', 'true');
   await page.goto('./#s=05-1-poison-message&t=1000');
   await until(page, (now) => now.time === 1_000 && !now.playing);

@@ -15,9 +15,9 @@ test('a run stops at the first broken guarantee, and the timeline marks it', asy
   const stopped = await state(page);
   expect(stopped.time).toBeLessThan(33_000);
   await expect(page.locator('.tl-broken span')).toHaveCount(1);
-  await expect(page.locator('header.header')).toContainText('Order broken in');
+  await expect(page.locator('header.header')).toContainText('Order violated in');
   // One step before it, the guarantee still holds and nothing is marked.
-  await page.getByRole('button', { name: 'Back one event' }).click();
+  await page.getByRole('button', { name: 'Previous event' }).click();
   await until(page, (now) => now.event === stopped.event - 1);
   await expect(page.locator('.tl-broken span')).toHaveCount(0);
 });
@@ -31,14 +31,14 @@ test('what would move a message is tried in a branch, told with what comes other
   const before = await state(page);
   await page.getByTestId('try').click();
   const moves = page.getByTestId('moves');
-  await expect(moves.locator('li').first()).toContainText('billing begins to handle B2');
-  await expect(moves).toContainText('It would not happen within ten minutes otherwise.');
+  await expect(moves.locator('li').first()).toContainText('billing starts processing B2');
+  await expect(moves).toContainText('Without this change, it does not happen within ten minutes.');
   // A branch leaves the run alone.
   expect(await state(page)).toEqual(before);
-  await moves.getByRole('button', { name: 'Do it now' }).first().click();
+  await moves.getByRole('button', { name: 'Apply now' }).first().click();
   await until(page, (now) => now.hash && now.hash !== before.hash);
   await page.getByTestId('play').click();
-  await expect(page.getByTestId('why')).toContainText('The group has handled it and counts it as consumed', { timeout: 15_000 });
+  await expect(page.getByTestId('why')).toContainText('The consumer group has consumed the message', { timeout: 15_000 });
 });
 
 const CONCURRENT = './#s=03-1-demo-concurrent&t=32000';
@@ -53,21 +53,21 @@ async function behind(page) {
 test('the chips tell what is kept, broken and not promised; the list behind them has all of it', async ({ page }) => {
   await behind(page);
   const chips = page.locator('.verdict-chips > .chip');
-  await expect(page.locator('.verdict-chips > .broken')).toHaveText(['Order broken in A']);
-  await expect(chips.filter({ hasText: 'One owner not promised' })).toHaveClass(/open/);
-  await expect(chips.filter({ hasText: 'Nothing lost' })).toHaveClass(/holds/);
+  await expect(page.locator('.verdict-chips > .broken')).toHaveText(['Order violated in A']);
+  await expect(chips.filter({ hasText: 'Exclusivity not guaranteed' })).toHaveClass(/open/);
+  await expect(chips.filter({ hasText: 'No message loss' })).toHaveClass(/holds/);
   await page.getByRole('button', { name: 'All guarantees' }).click();
   const list = page.getByRole('dialog', { name: 'Guarantees' });
   await expect(list.locator('.guarantee')).toHaveCount(10);
   const handled = list.locator('[data-guarantee=OrderHandled]');
-  await expect(handled).toContainText('not promised and not so');
+  await expect(handled).toContainText('not guaranteed; violated');
   await expect(handled).toContainText('MessageListenerOrderly in demo');
-  await expect(list.locator('[data-guarantee=Progress]')).toContainText('longest standstill: q2');
+  await expect(list.locator('[data-guarantee=Progress]')).toContainText(/longest stall: [^,]+ on q2/);
   // Its instant leads there, and the list is out of the way.
   await handled.getByRole('button').click();
   await until(page, (now) => now.time === STARTED && !now.playing);
   await expect(list).toBeHidden();
-  await expect(page.getByTestId('broken')).toContainText('A1 is handled before A0 is finished.');
+  await expect(page.getByTestId('broken')).toContainText('A1 started processing before A0 finished.');
 });
 
 test('a violation is told as two chains of steps, each of which leads to its instant and lights up', async ({ page }) => {
@@ -79,15 +79,15 @@ test('a violation is told as two chains of steps, each of which leads to its ins
   await expect(story.locator('.chain')).toHaveCount(2);
   await expect(story.locator('.step.is-guilty')).toHaveCount(1);
   await expect(page.getByTestId('problem')).toContainText('concurrent listener');
-  const stored = story.locator('.step', { hasText: 'A1 is stored in q1' });
+  const stored = story.locator('.step', { hasText: 'A1 was stored in q1' });
   await stored.hover();
   await expect(page.locator('.tok.is-hovered', { hasText: 'A1' })).toHaveCount(1);
   await stored.getByRole('button').click();
   await until(page, (now) => now.time === 1_006);
   // The story stays while people walk along its steps, and so does what would have kept the order.
-  await expect(story).toContainText('A1 is handled before A0 is finished.');
+  await expect(story).toContainText('A1 started processing before A0 finished.');
   await story.getByTestId('try').click();
-  await expect(page.getByTestId('moves')).toContainText('The order of A is kept in demo.');
+  await expect(page.getByTestId('moves')).toContainText('demo consumes message group A in order.');
   await story.locator('.effect button').click();
   await until(page, (now) => now.time === STARTED);
   // Whoever selects something asks about that.
@@ -110,7 +110,7 @@ test('chips, list and steps work by keyboard', async ({ page }) => {
   await story.locator('.step button').last().focus();
   await page.keyboard.press('Enter');
   await until(page, (now) => now.time === 1_000);
-  await story.locator('.step', { hasText: 'A0 is stored in q1' }).getByRole('button').focus();
+  await story.locator('.step', { hasText: 'A0 was stored in q1' }).getByRole('button').focus();
   await page.keyboard.press('Enter');
   await until(page, (now) => now.time === 1_002);
   await expect(page.locator('.tok.is-hovered', { hasText: 'A0' })).toHaveCount(1);
@@ -123,14 +123,14 @@ test.describe('on a phone', () => {
 
   test('one chip stands for what holds and opens the list', async ({ page }) => {
     await behind(page);
-    await page.getByRole('button', { name: 'guarantees hold' }).click();
+    await page.getByRole('button', { name: 'guarantees met' }).click();
     const list = page.getByRole('dialog', { name: 'Guarantees' });
     await expect(list.locator('.guarantee').last()).toBeVisible();
     const box = await list.boundingBox();
     expect(box.x).toBeGreaterThanOrEqual(0);
     expect(box.x + box.width).toBeLessThanOrEqual(390);
     await list.locator('[data-guarantee=OrderAcknowledged] button').click();
-    await expect(page.getByTestId('broken')).toContainText('is acknowledged after');
+    await expect(page.getByTestId('broken')).toContainText('was acknowledged after');
   });
 });
 
@@ -168,8 +168,8 @@ test('a lock that is clicked is explained, not its queue', async ({ page }) => {
   const gate = page.locator('.gate[data-subject^="k"]').first();
   await gate.locator('.gate-ring').click({ force: true });
   await expect(page.locator('#tab-why')).toHaveAttribute('aria-selected', 'true');
-  await expect(page.locator('.subject h2')).toContainText('Lock of');
-  await expect(page.getByTestId('why')).toContainText('holds it');
+  await expect(page.locator('.subject h2')).toContainText('Lock on');
+  await expect(page.getByTestId('why')).toContainText('holds the lock');
   await expect(gate).toHaveClass(/is-selected/);
 });
 
@@ -180,16 +180,16 @@ test('a violation of the second run has its story, with the same means', async (
   await second.locator('.chip.broken').first().click();
   await until(page, (now) => now.time === STARTED);
   const story = page.getByTestId('broken');
-  await expect(story).toContainText('A1 is handled before A0 is finished.');
+  await expect(story).toContainText('A1 started processing before A0 finished.');
   await expect(story.locator('.chain')).toHaveCount(2);
   // Its steps light up the second run alone, and lead to its own instants.
-  const stored = story.locator('.step', { hasText: 'A1 is stored in q1' });
+  const stored = story.locator('.step', { hasText: 'A1 was stored in q1' });
   await stored.hover();
   await expect(second.locator('.tok.is-hovered', { hasText: 'A1' })).toHaveCount(1);
   await expect(page.locator('.pair-run[data-run="1"] .tok.is-hovered')).toHaveCount(0);
   await stored.getByRole('button').click();
   await until(page, (now) => now.time === 1_006);
-  await expect(story).toContainText('A1 is handled before A0 is finished.');
+  await expect(story).toContainText('A1 started processing before A0 finished.');
   await story.getByTestId('try').click();
-  await expect(page.getByTestId('moves')).toContainText('The order of A is kept in demo.');
+  await expect(page.getByTestId('moves')).toContainText('demo consumes message group A in order.');
 });

@@ -18,7 +18,7 @@ test('what is on its way is initialized, and a dead letter is one in its slot', 
   await openLesson(page, LIFE, 10_500);
   await expect(page.locator('.lane .slot .token.is-dead')).toHaveText('A2');
   await page.locator('.lane .slot').filter({ hasText: 'A2' }).click();
-  await expect(page.locator('.subject h2')).toHaveText('A2 is a dead letter');
+  await expect(page.locator('.subject h2')).toHaveText('A2 is in the dead-letter queue');
   await expect(page.locator('.subject .token.is-dead')).toHaveCount(1);
   await page.locator('.lane .slot').filter({ hasText: 'A1' }).click();
   await expect(page.locator('.subject h2')).toHaveText('A1 is acknowledged');
@@ -27,19 +27,19 @@ test('what is on its way is initialized, and a dead letter is one in its slot', 
 test('the legend tells the slot of a message in hand, and whose the marks of other groups are', async ({ page }) => {
   await openLesson(page, LIFE, 4_200);
   await expect(page.locator('.legend .token.is-away')).toHaveCount(1);
-  await expect(legend(page)).toContainText('its slot');
-  await page.getByLabel('Consumer group whose states').selectOption('billing');
-  await expect(legend(page)).toContainText('a: audit, next to read');
+  await expect(legend(page)).toContainText('queue slot');
+  await page.getByLabel('Select the consumer group').selectOption('billing');
+  await expect(legend(page)).toContainText('a: consumer offset of audit');
   await expect(page.locator('.lane').first().locator('text', { hasText: /^a$/ })).toHaveCount(1);
 });
 
 test('another consumer group is announced over the queues', async ({ page }) => {
   await openLesson(page, LIFE, 3_600);
   const told = () => page.locator('.stage-svg').first().textContent();
-  await expect.poll(told).toContain('states for billing');
+  await expect.poll(told).toContain('status for billing');
   await page.keyboard.press('g');
-  await expect.poll(told).toContain('states for audit');
-  await expect(page.locator('.group-choice [role=status]')).toHaveText('states for audit');
+  await expect.poll(told).toContain('status for audit');
+  await expect(page.locator('.group-choice [role=status]')).toHaveText('status for audit');
 });
 
 test('a term lights up on the stage what it is the name of, by mouse and by keyboard', async ({ page }) => {
@@ -64,7 +64,7 @@ test('a refused send is counted at its producer, and a line that passes the prox
   // P goes by pick through the proxy, by old past it, by sdk in turn.
   await expect(page.locator('.port').filter({ hasText: 'no group' })).toHaveCount(3);
   await expect(page.locator('.proxy-gap')).toHaveCount(1);
-  await expect(page.locator('.legend')).toContainText('send refused');
+  await expect(page.locator('.legend')).toContainText('send rejected');
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(page.locator('.is-phone .producer').filter({ hasText: 'pick' })).toContainText('2 failed');
   await expect(page.locator('.port').filter({ hasText: 'no group' })).toHaveCount(3);
