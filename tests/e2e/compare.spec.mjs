@@ -233,7 +233,7 @@ test('in a comparison it is said why a change of the second run cannot be compar
 test('a link opens the comparison, and a shared link is that link', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await beside(page, `s=${PAYS}&t=4500&c=${PAYS}-repaired`, 4_500);
-  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toContain(`#s=${PAYS}&t=4500&c=${PAYS}-repaired`);
   // A text beside a text.

@@ -52,7 +52,7 @@ test('a lesson is gone through: question, beats, prediction, hints, repaired ver
   await until(page, (now) => !now.playing && now.time === 3_200);
   await answer(page, 1);
   await expect(page.locator('.question [role=status]')).toContainText('” is incorrect.');
-  await page.getByRole('button', { name: 'Continue' }).click();
+  await page.getByRole('button', { name: 'Continue', exact: true }).click();
   await until(page, (now) => now.time > 3_300);
   await page.keyboard.press('End');
   await until(page, (now) => !now.playing && now.time >= 12_000);
@@ -278,7 +278,7 @@ test('what is shared of a changed lesson is that lesson, changed', async ({ page
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await begin(page, '05-5-neighbour-pays');
   await followHint(page);
-  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.goto('about:blank');
   await page.goto(link);

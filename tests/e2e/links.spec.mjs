@@ -217,7 +217,7 @@ test('a link of two runs has what was done by hand in each of them', async ({ pa
   await second.locator('.stage-svg [data-subject^="c"]').first().click({ button: 'right', force: true });
   await page.getByRole('menuitem', { name: 'Kill c1 (kill -9)', exact: true }).click();
   await expect(page.getByTestId('done')).toContainText('c1 crashes');
-  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const text = decodeURIComponent(new URL(link).hash.split('&y=')[1] ?? '');
   expect(text).toContain('c1 crashes');

@@ -79,7 +79,7 @@ test('the lesson goes to its beats and keeps the first answer', async ({ page })
   await options.nth(1).click();
   await expect(options.nth(1)).toHaveAttribute('aria-pressed', 'true');
   await expect(options.nth(0)).toBeDisabled();
-  await page.getByRole('button', { name: 'Continue' }).click();
+  await page.getByRole('button', { name: 'Continue', exact: true }).click();
   await until(page, (now) => now.playing);
 });
 

@@ -73,7 +73,7 @@ test.describe('rows', () => {
     const queues = await names(page);
     expect(queues.every((name) => /^q\d+$/.test(name))).toBe(true);
     const rows = page.getByLabel('Group rows by');
-    await rows.selectOption('group');
+    await rows.selectOption('msg group');
     await expect.poll(async () => (await names(page)).slice(0, 2)).toEqual(['A', 'B']);
     const groups = await names(page);
     expect(groups.every((name) => /^[A-Z]$/.test(name))).toBe(true);

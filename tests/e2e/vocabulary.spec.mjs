@@ -44,7 +44,7 @@ test('another consumer group is announced over the queues', async ({ page }) => 
 
 test('a term lights up on the stage what it is the name of, by mouse and by keyboard', async ({ page }) => {
   await openLesson(page, LIFE, 3_600);
-  const ready = page.locator('.term').filter({ hasText: /^ready$/ });
+  const ready = page.locator('.term:visible').filter({ hasText: /^ready$/ });
   await ready.hover();
   await expect.poll(() => term(page)).toBe('ready');
   await page.mouse.move(300, 300);
