@@ -126,39 +126,41 @@ fn violation(evidence: &Evidence<'_>, index: usize) -> String {
 /// Describes why a statement was rejected.
 pub(crate) fn refusal(refusal: &Refusal) -> String {
     match refusal {
-        Refusal::Unknown { what, name } => format!("refused: there is no {what} called `{name}`"),
-        Refusal::Exists { name } => format!("refused: `{name}` exists already"),
+        Refusal::Unknown { what, name } => format!("rejected: {what} `{name}` does not exist"),
+        Refusal::Exists { name } => format!("rejected: `{name}` already exists"),
         Refusal::OutOfRange { what, value, min, max } => {
-            format!("refused: {what} {value} is outside {min} to {max}")
+            format!("rejected: {what} {value} is out of range ({min} to {max})")
         }
         Refusal::WrongState { name, .. } => {
-            format!("refused: `{name}` is not in a state that allows it")
+            format!("rejected: not allowed in the current state of `{name}`")
         }
         Refusal::BadDelayTable { token } => {
-            format!("refused: the broker cannot read `{token}` in its delay levels")
+            format!("rejected: invalid entry `{token}` in messageDelayLevel")
         }
-        Refusal::NoTopic { producer } => format!("refused: `{producer}` has no topic to send to"),
-        Refusal::LimitReached { limit } => format!("refused: the limit {limit} is reached"),
+        Refusal::NoTopic { producer } => format!("rejected: `{producer}` has no topic to send to"),
+        Refusal::LimitReached { limit } => {
+            format!("rejected: the simulation limit {limit} was reached")
+        }
         Refusal::Broker { code, text } => {
-            format!("refused: the broker answered {code}, \"{text}\"")
+            format!("rejected: the broker returned error {code}, \"{text}\"")
         }
         Refusal::SkippedByTool => {
-            "refused: the tool skips a queue whose offset comes out as 0".to_owned()
+            "rejected: the admin tool skips a queue whose target offset is 0".to_owned()
         }
         Refusal::NobodyToPause { group } => {
-            format!("refused: no 4.x consumer of `{group}` runs, and gRPC clients cannot be paused")
+            format!("rejected: `{group}` has no running 4.x consumer, and gRPC clients cannot be paused")
         }
         Refusal::NotInThisVersion { what, since: Some(since) } => {
-            format!("refused: RocketMQ has {what} since {since}")
+            format!("rejected: RocketMQ {since} or later is required for {what}")
         }
         Refusal::NotInThisVersion { what, since: None } => {
-            format!("refused: the modelled release has no {what}")
+            format!("rejected: the modelled version does not support {what}")
         }
         Refusal::BadOrderConf { part } => {
-            format!("refused: the order conf has a part that cannot be read, `{part}`")
+            format!("rejected: invalid entry `{part}` in orderTopicConf")
         }
         Refusal::NotHeld { consumer, message } => {
-            format!("refused: `{consumer}` does not hold {message}")
+            format!("rejected: `{consumer}` has no receipt handle for {message}")
         }
     }
 }

@@ -24,7 +24,7 @@ impl FactFormatter<'_> {
                 format!("{} {how} by {}", self.queue(queue), self.client(client))
             }
             Fact::LockRefused { client, queue, owner, left_ms, .. } => format!(
-                "{} refused to {}: {} holds it for another {}",
+                "lock on {} denied to {}: {} holds it for another {}",
                 self.queue(queue),
                 self.client(client),
                 self.client(owner),
@@ -35,44 +35,44 @@ impl FactFormatter<'_> {
             }
             Fact::LockMissing { client, queue, reason } => {
                 let why = match reason {
-                    LockMissing::NotLocked => "the broker refused it",
+                    LockMissing::NotLocked => "the broker rejected the renewal",
                     LockMissing::Expired => "it was not renewed",
                 };
-                format!(
-                    "{} no longer trusts its lock of {}: {why}",
-                    self.client(client),
-                    self.queue(queue)
-                )
+                format!("{} lost its lock on {}: {why}", self.client(client), self.queue(queue))
             }
             Fact::RelockScheduled { client, queue, at_ms } => {
                 format!(
-                    "{} will ask for the lock of {} again at {}",
+                    "{} will retry locking {} at {}",
                     self.client(client),
                     self.queue(queue),
                     time(at_ms)
                 )
             }
             Fact::QueueAdded { client, queue, offset } => {
-                format!("{} took {} from offset {offset}", self.client(client), self.queue(queue))
+                format!(
+                    "{} was assigned {} at offset {offset}",
+                    self.client(client),
+                    self.queue(queue)
+                )
             }
             Fact::QueueDropped { client, queue, reason } => {
                 let why = match reason {
-                    DropReason::Reallocated => "it is somebody else's now",
-                    DropReason::PullIdle => "it was not pulled for too long",
-                    DropReason::OffsetIllegal => "its offset was refused",
-                    DropReason::Reset => "its offset is reset",
-                    DropReason::Unsubscribed => "it is not subscribed to any more",
-                    DropReason::Shutdown => "it stops",
-                    DropReason::Unrouted => "the route has it no more",
+                    DropReason::Reallocated => "reassigned to another consumer",
+                    DropReason::PullIdle => "not pulled for too long",
+                    DropReason::OffsetIllegal => "invalid offset",
+                    DropReason::Reset => "offset reset",
+                    DropReason::Unsubscribed => "unsubscribed",
+                    DropReason::Shutdown => "shutting down",
+                    DropReason::Unrouted => "no longer in the topic route",
                 };
                 format!("{} dropped {}: {why}", self.client(client), self.queue(queue))
             }
             Fact::ReleasePostponed { client, queue } => {
-                format!("{} cannot give {} away yet", self.client(client), self.queue(queue))
+                format!("{} cannot release {} yet", self.client(client), self.queue(queue))
             }
             Fact::QueueRemoved { client, queue, forced } => {
-                let forced = if forced { " by force" } else { "" };
-                format!("{} forgot {}{forced}", self.client(client), self.queue(queue))
+                let forced = if forced { " (forced)" } else { "" };
+                format!("{} removed {}{forced}", self.client(client), self.queue(queue))
             }
             _ => return None,
         })
@@ -90,7 +90,7 @@ impl FactFormatter<'_> {
             }
             Fact::PullHeld { client, queue, offset } => {
                 format!(
-                    "pull of {} from {} at offset {offset} held",
+                    "pull request from {} for {} at offset {offset} held",
                     self.client(client),
                     self.queue(queue)
                 )
@@ -99,13 +99,17 @@ impl FactFormatter<'_> {
                 let why = match reason {
                     PullPause::CachedCount => "too many messages cached",
                     PullPause::CachedSize => "too many bytes cached",
-                    PullPause::Span => "cached offsets too far apart",
+                    PullPause::Span => "offset span too large",
                     PullPause::NotLocked => "not locked",
                     PullPause::Paused => "paused",
-                    PullPause::NotSubscribed => "not subscribed to any more",
+                    PullPause::NotSubscribed => "unsubscribed",
                     PullPause::Failed => "the request failed",
                 };
-                format!("{} did not pull {}: {why}", self.client(client), self.queue(queue))
+                format!(
+                    "{} postponed pulling from {}: {why}",
+                    self.client(client),
+                    self.queue(queue)
+                )
             }
             Fact::OffsetCorrected { client, queue, offset, corrected } => {
                 format!(
@@ -128,15 +132,15 @@ impl FactFormatter<'_> {
             Fact::CommandApplied { index } => format!("command {index} applied"),
             Fact::CommandRefused { index } => match self.world.refusal(index) {
                 Some(why) => format!("command {index} {}", refusal(why)),
-                None => format!("command {index} refused"),
+                None => format!("command {index} rejected"),
             },
             Fact::ConsumerStarted { client } => format!("{} started", self.client(client)),
             Fact::ConsumerStopped { client, how } => {
                 let how = match how {
                     StopKind::Clean => "stopped",
                     StopKind::Crash => "crashed",
-                    StopKind::Silent => "vanished",
-                    StopKind::Hang => "hangs",
+                    StopKind::Silent => "went down with its host",
+                    StopKind::Hang => "hung",
                 };
                 format!("{} {how}", self.client(client))
             }
@@ -148,25 +152,25 @@ impl FactFormatter<'_> {
                 let why = match reason {
                     LeaveReason::Unregistered => "unregistered",
                     LeaveReason::ConnectionClosed => "connection closed",
-                    LeaveReason::Silent => "silent for too long",
-                    LeaveReason::BrokerRestart => "the broker lost its memory",
+                    LeaveReason::Silent => "heartbeat timeout",
+                    LeaveReason::BrokerRestart => "the broker restarted",
                 };
                 format!("{} left {} ({why})", self.client(client), self.group(group))
             }
             Fact::MemberNotified { client } => {
-                format!("{} notified that its group changed", self.client(client))
+                format!("{} notified of a consumer group change", self.client(client))
             }
             Fact::RebalanceStarted { client, cause } => {
                 let why = match cause {
                     RoundCause::Start => "start",
-                    RoundCause::Period => "period",
+                    RoundCause::Period => "periodic",
                     RoundCause::Notification => "notification",
                     RoundCause::Unbalanced => "unbalanced",
                     RoundCause::OffsetCorrected => "corrected offset",
                     RoundCause::Reset => "reset",
                     RoundCause::Resume => "resume",
                 };
-                format!("{} rebalances ({why})", self.client(client))
+                format!("{} started rebalancing ({why})", self.client(client))
             }
             Fact::RebalanceFinished { client, balanced } => {
                 format!(
@@ -176,18 +180,18 @@ impl FactFormatter<'_> {
                 )
             }
             Fact::PacketLost { from, to } => {
-                format!("message from {} to {} lost", party(from), party(to))
+                format!("packet from {} to {} dropped", party(from), party(to))
             }
             Fact::RequestTimedOut { party: who, request } => {
-                format!("{} of {} timed out", request_word(request), party(who))
+                format!("{} from {} timed out", request_word(request), party(who))
             }
             Fact::RequestFailed { party: who, request } => {
-                format!("{} of {} failed with its connection", request_word(request), party(who))
+                format!("{} from {} failed (no connection)", request_word(request), party(who))
             }
             Fact::ConnectionClosed { party: who, broker, cause } => {
                 let why = match cause {
                     CloseCause::TimedOut(request) => format!("{} timed out", request_word(request)),
-                    CloseCause::Silent => "silent for too long".to_owned(),
+                    CloseCause::Silent => "heartbeat timeout".to_owned(),
                 };
                 let broker = party(Party::Broker(broker));
                 format!("connection of {} to {broker} closed ({why})", party(who))
@@ -205,12 +209,12 @@ fn request_word(request: RequestKind) -> &'static str {
         RequestKind::Pull => "pull",
         RequestKind::QueryOffset => "offset query",
         RequestKind::MaxOffset => "maximum offset query",
-        RequestKind::Members => "member list",
+        RequestKind::Members => "consumer list query",
         RequestKind::Heartbeat => "heartbeat",
-        RequestKind::Unregister => "request to leave the group",
+        RequestKind::Unregister => "unregister request",
         RequestKind::SendBack => "send-back",
-        RequestKind::Settings => "exchange of settings",
-        RequestKind::Assignment => "query of assignments",
+        RequestKind::Settings => "settings sync",
+        RequestKind::Assignment => "assignment query",
         RequestKind::Receive => "receive",
         RequestKind::Ack => "acknowledgement",
     }

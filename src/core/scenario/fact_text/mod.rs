@@ -106,7 +106,7 @@ impl FactFormatter<'_> {
     fn message(&self, fact: &Fact) -> Option<String> {
         Some(match *fact {
             Fact::MessageBuilt { producer, msg } => {
-                format!("{} built for {}", self.label(msg), self.producer(producer))
+                format!("{} submitted to {}", self.label(msg), self.producer(producer))
             }
             Fact::SendStarted { producer, msg, queue, attempt } => {
                 let again =
@@ -119,33 +119,37 @@ impl FactFormatter<'_> {
                 )
             }
             Fact::SendCompleted { producer, msg, .. } => {
-                format!("{} confirmed to {}", self.label(msg), self.producer(producer))
+                format!("{} sent successfully by {}", self.label(msg), self.producer(producer))
             }
             Fact::SendFailed { msg, reason, .. } => {
-                format!("{} refused ({})", self.label(msg), failure(reason))
+                format!("{} could not be sent ({})", self.label(msg), failure(reason))
             }
             Fact::MessageStored { msg, queue, offset, kind } => {
                 let how = match kind {
                     StoredKind::Sent => "stored",
-                    StoredKind::PutBack => "put back",
+                    StoredKind::PutBack => "stored after its delay",
                     StoredKind::Retry => "stored for retry",
                     StoredKind::DeadLetter => "stored as a dead letter",
-                    StoredKind::Committed => "stored after its commit",
+                    StoredKind::Committed => "stored after commit",
                 };
                 format!("{} {how} in {} at offset {offset}", self.label(msg), self.queue(queue))
             }
             Fact::MessageScheduled { msg, level, due_ms, dead_for: Some(_) } => {
                 let due = time(due_ms);
                 format!(
-                    "{} scheduled under level {level} as a dead letter, due {due}",
+                    "{} scheduled at delay level {level} as a dead letter, due {due}",
                     self.label(msg)
                 )
             }
             Fact::MessageScheduled { msg, level, due_ms, .. } => {
-                format!("{} scheduled under level {level}, due {}", self.label(msg), time(due_ms))
+                format!(
+                    "{} scheduled at delay level {level}, due {}",
+                    self.label(msg),
+                    time(due_ms)
+                )
             }
             Fact::MessagePutBack { msg, level } => {
-                format!("{} left level {level}", self.label(msg))
+                format!("{} left delay level {level}", self.label(msg))
             }
             _ => return None,
         })
@@ -164,13 +168,13 @@ impl FactFormatter<'_> {
             }
             Fact::HandlingEnded { client, msg, outcome, .. } => {
                 let how = match outcome {
-                    Outcome::Success | Outcome::Commit => "handled",
+                    Outcome::Success | Outcome::Commit => "processed",
                     Outcome::Later => "failed",
                     Outcome::Rollback => "failed (rollback)",
                     Outcome::Null => "failed (null)",
                     Outcome::Exception => "failed (exception)",
                 };
-                format!("{} {how} by {}", self.label(msg), self.client(client))
+                format!("{} {how} on {}", self.label(msg), self.client(client))
             }
             Fact::MessageAcknowledged { client, msg, .. } => {
                 format!("{} acknowledged by {}", self.label(msg), self.client(client))
@@ -192,22 +196,22 @@ impl FactFormatter<'_> {
                 }
             ),
             Fact::TaskYielded { client, queue } => {
-                format!("{} gave its thread for {} back", self.client(client), self.queue(queue))
+                format!(
+                    "{} yielded the consume thread for {}",
+                    self.client(client),
+                    self.queue(queue)
+                )
             }
             Fact::SentBack { client, msg, level, reconsume_times } => format!(
-                "{} sent back by {} under level {level} (reconsume times {reconsume_times})",
+                "{} sent back by {} at delay level {level} (reconsume times {reconsume_times})",
                 self.label(msg),
                 self.client(client)
             ),
             Fact::SendBackFailed { client, msg } => {
-                format!("sending {} back by {} failed", self.label(msg), self.client(client))
+                format!("send-back of {} by {} failed", self.label(msg), self.client(client))
             }
             Fact::SentNowhere { group, msg } => {
-                format!(
-                    "{} stored nowhere: {} has no retry queues",
-                    self.label(msg),
-                    self.group(group)
-                )
+                format!("{} discarded: {} has no retry queues", self.label(msg), self.group(group))
             }
             Fact::DeadLettered { group, msg, .. } => {
                 format!("{} dead-lettered for {}", self.label(msg), self.group(group))

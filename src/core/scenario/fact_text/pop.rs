@@ -10,7 +10,7 @@ use super::{time, FactFormatter};
 fn code_words(code: Option<GrpcCode>) -> String {
     match code.map(GrpcCode::named) {
         Some((number, name)) => format!("{number} {name}"),
-        None => "no answer".to_owned(),
+        None => "no response".to_owned(),
     }
 }
 
@@ -33,13 +33,13 @@ impl FactFormatter<'_> {
                 time(until_ms)
             ),
             PopFact::PopBlocked { group, queue, offset, until_ms } => format!(
-                "{} blocked for {} until {}: offset {offset} is unfinished",
+                "{} blocked for {} until {}: offset {offset} is unacknowledged",
                 self.queue(queue),
                 self.group(group),
                 time(until_ms)
             ),
             PopFact::PollParked { group, from, queue, until_ms } => format!(
-                "receive of {} through {} waits for {} until {}",
+                "receive request from {} through {} held on {} until {}",
                 self.group(group),
                 party(from),
                 which(queue),
@@ -47,29 +47,29 @@ impl FactFormatter<'_> {
             ),
             PopFact::PollWoken { group, from, queue, why } => {
                 let why = match why {
-                    Wake::Arrival => "a message came",
-                    Wake::Acked => "an acknowledgement freed the queue",
-                    Wake::LockFree => "the queue is free again",
-                    Wake::Chain => "another receive left messages",
-                    Wake::Expiry => "its time is nearly over",
+                    Wake::Arrival => "a new message arrived",
+                    Wake::Acked => "an ack unblocked the queue",
+                    Wake::LockFree => "the queue is unblocked",
+                    Wake::Chain => "messages remain after another receive request",
+                    Wake::Expiry => "long polling is about to time out",
                 };
                 let (group, from, queue) = (self.group(group), party(from), which(queue));
-                format!("receive of {group} through {from} for {queue} runs again ({why})")
+                format!("receive request from {group} through {from} rechecked {queue} ({why})")
             }
             PopFact::Acked { group, queue, offset, msg, result } => {
                 let result = match result {
                     AckResult::Next(next) => format!("the consumer offset is {next}"),
                     AckResult::Nothing => {
-                        "nothing changed, it was delivered again since or its batch is not complete".to_owned()
+                        "no effect, the message was redelivered or its batch is incomplete".to_owned()
                     },
-                    AckResult::Below => "nothing changed, the offset is behind it".to_owned(),
-                    AckResult::Noted => "noted".to_owned(),
-                    AckResult::Illegal => "refused, 13: it was not popped".to_owned(),
+                    AckResult::Below => "no effect, the offset is already past it".to_owned(),
+                    AckResult::Noted => "recorded".to_owned(),
+                    AckResult::Illegal => "rejected with code 13: it was not popped".to_owned(),
                     AckResult::Unwritten => {
-                        "nothing noted, the disk is too full".to_owned()
+                        "not recorded, the disk is full".to_owned()
                     }
-                    AckResult::Unreadable => "refused, 13: the queue is not readable".to_owned(),
-                    AckResult::NoMessage => "refused, 208: there is no such offset".to_owned(),
+                    AckResult::Unreadable => "rejected with code 13: the queue is not readable".to_owned(),
+                    AckResult::NoMessage => "rejected with code 208: the offset is out of range".to_owned(),
                 };
                 let (msg, group, queue) = (self.label(msg), self.group(group), self.queue(queue));
                 format!("{msg} acked for {group} in {queue} at offset {offset}: {result}")
@@ -82,7 +82,7 @@ impl FactFormatter<'_> {
                 time(until_ms)
             ),
             PopFact::PopOffsetChosen { group, queue, offset } => {
-                format!("{} begins to read {} at {offset}", self.group(group), self.queue(queue))
+                format!("{} started consuming {} at offset {offset}", self.group(group), self.queue(queue))
             }
             PopFact::Revived { group, queue, msg, .. } => format!(
                 "{} from {} copied to the retry topic of {}",
@@ -90,14 +90,14 @@ impl FactFormatter<'_> {
                 self.queue(queue),
                 self.group(group)
             ),
-            PopFact::OrderInfoSaved => "records of ordered POP written to disk".to_owned(),
+            PopFact::OrderInfoSaved => "ordered POP state persisted to disk".to_owned(),
             PopFact::DeadOnReceive { group, msg, attempt, .. } => format!(
-                "{} has used up its attempts ({attempt}): a dead letter of {}",
+                "{} reached the retry limit (attempt {attempt}): dead-lettered for {}",
                 self.label(msg),
                 self.group(group)
             ),
             PopFact::FilteredOnReceive { group, msg, .. } => {
-                format!("{} acked by the proxy: {} does not want it", self.label(msg), self.group(group))
+                format!("{} acked by the proxy: {} does not subscribe to its tag", self.label(msg), self.group(group))
             }
             _ => return None,
         })
@@ -124,7 +124,7 @@ impl FactFormatter<'_> {
                 format!("{} registered with {}", self.client(client), self.proxy(proxy))
             }
             PopFact::ClientDropped { proxy, client, silent } => {
-                let why = if silent { "it was silent for too long" } else { "it left" };
+                let why = if silent { "heartbeat timeout" } else { "unregistered" };
                 format!("{} dropped by {} ({why})", self.client(client), self.proxy(proxy))
             }
             PopFact::CacheStale { proxy, what } => {
@@ -134,7 +134,7 @@ impl FactFormatter<'_> {
                     Cache::Group(id) => format!("settings of {}", self.group(id)),
                     Cache::Broker(id) => format!("address of {}", self.broker(id)),
                 };
-                format!("{} used an old {what}", self.proxy(proxy))
+                format!("{} used stale cached {what}", self.proxy(proxy))
             }
             PopFact::Received { client, queue, msg, attempt, .. } => format!(
                 "{} received by {} from {} (attempt {attempt})",
@@ -153,7 +153,7 @@ impl FactFormatter<'_> {
     pub(super) fn held(&self, fact: &PopFact) -> Option<String> {
         Some(match *fact {
             PopFact::Renewed { proxy, client, msg, times, until_ms } => format!(
-                "{} of {} renewed by {} until {} (time {times})",
+                "{} of {} renewed by {} until {} (renewal {times})",
                 self.label(msg),
                 self.client(client),
                 self.proxy(proxy),
@@ -161,8 +161,8 @@ impl FactFormatter<'_> {
             ),
             PopFact::RenewalEnded { proxy, msg, why, until_ms, .. } => {
                 let why = match why {
-                    RenewalEnd::TooLong => "renewed for too long",
-                    RenewalEnd::ClientGone => "its consumer is gone",
+                    RenewalEnd::TooLong => "renewal time limit reached",
+                    RenewalEnd::ClientGone => "the consumer is offline",
                     RenewalEnd::Failed => "the broker did not renew it",
                 };
                 let (msg, proxy) = (self.label(msg), self.proxy(proxy));
@@ -172,40 +172,36 @@ impl FactFormatter<'_> {
                 )
             }
             PopFact::BrokerUnknown { proxy, broker, client, msg } => format!(
-                "{} does not find {} for the handle of {} for {}",
+                "{} cannot find {} for the receipt handle of {} for {}",
                 self.proxy(proxy),
                 self.broker(broker),
                 self.client(client),
                 self.label(msg)
             ),
-            PopFact::TransactionUnknown { proxy, msg } => format!(
-                "{} does not know (any more) where the half message of {} is",
-                self.proxy(proxy),
-                self.label(msg)
-            ),
-            PopFact::HandleExpired { client, msg, .. } => format!(
-                "receipt handle of {} for {} is worth nothing any more",
-                self.client(client),
-                self.label(msg)
-            ),
+            PopFact::TransactionUnknown { proxy, msg } => {
+                format!("{} has no record of half message {}", self.proxy(proxy), self.label(msg))
+            }
+            PopFact::HandleExpired { client, msg, .. } => {
+                format!("receipt handle of {} for {} expired", self.client(client), self.label(msg))
+            }
             PopFact::ActFailed { client, msg, act, code, next_ms } => {
                 let act = match act {
                     ActKind::Ack => "acknowledgement",
                     ActKind::Change => "change of the invisible duration",
-                    ActKind::DeadLetter => "forward to the dead letters",
+                    ActKind::DeadLetter => "dead-letter forwarding",
                 };
                 let next = next_ms.map_or(String::new(), |ms| format!(", next at {}", time(ms)));
                 let (msg, client) = (self.label(msg), self.client(client));
                 format!("{act} of {msg} by {client} failed ({}){next}", code_words(code))
             }
             PopFact::AttemptFailed { client, msg, attempt, next_ms, .. } => format!(
-                "attempt {attempt} of {} at {} failed, next at {}",
+                "attempt {attempt} by {} to process {} failed, next at {}",
                 self.client(client),
                 self.label(msg),
                 time(next_ms)
             ),
             PopFact::ForwardedToDeadLetter { client, msg, attempt } => format!(
-                "{} given up by {} after attempt {attempt}: to the dead letters",
+                "{} forwarded to the dead-letter queue by {} after attempt {attempt}",
                 self.label(msg),
                 self.client(client)
             ),

@@ -13,23 +13,25 @@ use super::{time, FactFormatter};
 pub(super) fn failure(reason: SendFailure) -> String {
     let words = match reason {
         SendFailure::SelectorThrew => "the selector threw an exception",
-        SendFailure::TimedOut => "no answer in time",
+        SendFailure::TimedOut => "request timed out",
         SendFailure::IllegalQueueId => "illegal queue id",
         SendFailure::NoWritableQueue => "no writable queue",
-        SendFailure::TimerIllegal => "delivery time too far ahead",
+        SendFailure::TimerIllegal => "delivery time too far in the future",
         SendFailure::BrokerUnknown => "no route has the broker's address",
         SendFailure::ConnectionFailed => "the broker or proxy cannot be reached",
-        SendFailure::DiskFull => "the broker's disk is full, 14",
-        SendFailure::GroupWithDelay => "a message group excludes a delivery time and a transaction",
+        SendFailure::DiskFull => "the broker's disk is full, code 14",
+        SendFailure::GroupWithDelay => {
+            "a message group is not allowed on a scheduled or transactional message"
+        }
         SendFailure::TypeConflict { expected, actual, by } => {
             let expected = expected.map_or("UNSPECIFIED", crate::print::topic_type);
             let actual = crate::print::topic_type(actual);
             let by = match by {
-                TypeCheck::Sdk => "the SDK itself",
-                TypeCheck::Proxy => "the proxy, 40014",
-                TypeCheck::RemotingProxy => "the proxy, 13",
+                TypeCheck::Sdk => "the client SDK",
+                TypeCheck::Proxy => "the proxy, code 40014",
+                TypeCheck::RemotingProxy => "the proxy, code 13",
             };
-            return format!("topic type {expected}, message type {actual}, says {by}");
+            return format!("topic type {expected}, message type {actual}, rejected by {by}");
         }
         SendFailure::Grpc(code) => {
             let (number, name) = code.named();
@@ -58,22 +60,22 @@ impl FactFormatter<'_> {
             }
             Fact::BrokerStarted { broker } => format!("{} started", self.broker(broker)),
             Fact::BrokerRegistered { broker } => {
-                format!("{} entered the routes", self.broker(broker))
+                format!("{} added to the topic routes", self.broker(broker))
             }
             Fact::BrokerUnregistered { broker, reason } => {
                 let why = match reason {
-                    RouteLoss::Unregistered => "it said so",
+                    RouteLoss::Unregistered => "unregistered",
                     RouteLoss::ConnectionClosed => "its connection closed",
-                    RouteLoss::Silent => "it was silent for too long",
+                    RouteLoss::Silent => "heartbeat timeout",
                 };
-                format!("{} left the routes ({why})", self.broker(broker))
+                format!("{} removed from the topic routes ({why})", self.broker(broker))
             }
             Fact::RouteChanged { party: who, topic, queues } => {
                 let topic = &self.world.shared.names.topics[topic.index()].name;
-                format!("{} reads a new route of {topic}: {queues} queues", party(who))
+                format!("{} fetched a new route for {topic}: {queues} queues", party(who))
             }
             Fact::ClockJumped { party: who, ahead_ms } => match ahead_ms {
-                0 => format!("clock of {} set right", party(who)),
+                0 => format!("clock of {} corrected", party(who)),
                 ms if ms > 0 => format!("clock of {} set {} ahead", party(who), time(ms)),
                 ms => format!("clock of {} set {} behind", party(who), time(-ms)),
             },
@@ -85,11 +87,11 @@ impl FactFormatter<'_> {
             ),
             Fact::PullRefused { client, queue, reason } => {
                 let why = match reason {
-                    PullRefusal::SubscriptionMissing => "24, its group does not subscribe to it",
-                    PullRefusal::SubscriptionNotLatest => "25, its group's table is older",
+                    PullRefusal::SubscriptionMissing => "code 24, the consumer group has no subscription",
+                    PullRefusal::SubscriptionNotLatest => "code 25, the subscription on the broker is outdated",
                     PullRefusal::QueueId => "the queue cannot be read",
                 };
-                format!("pull of {} from {} refused ({why})", self.client(client), self.queue(queue))
+                format!("pull request from {} for {} rejected ({why})", self.client(client), self.queue(queue))
             }
             Fact::MessagesFiltered { client, queue, offset, count, by } => {
                 let by = match by {
@@ -97,7 +99,7 @@ impl FactFormatter<'_> {
                     FilterSide::Client => "the client",
                 };
                 format!(
-                    "{by} left out {count} of {} from offset {offset} for {}",
+                    "{by} filtered out {count} in {} from offset {offset} for {}",
                     self.queue(queue),
                     self.client(client)
                 )
@@ -111,15 +113,19 @@ impl FactFormatter<'_> {
         Some(match *fact {
             Fact::OffsetReset { group, queue, offset, how } => {
                 let how = match how {
-                    ResetHow::Pending => "kept until the next read",
+                    ResetHow::Pending => "pending until the next pull or POP",
                     ResetHow::Clients => "sent to the consumers",
-                    ResetHow::Direct => "written at once",
+                    ResetHow::Direct => "applied immediately",
                 };
                 let (group, queue) = (self.group(group), self.queue(queue));
                 format!("offset of {group} in {queue} reset to {offset} ({how})")
             }
             Fact::ResetConsumed { group, queue, offset } => {
-                format!("{} goes on in {} at {offset}", self.group(group), self.queue(queue))
+                format!(
+                    "{} resumed consuming {} at offset {offset}",
+                    self.group(group),
+                    self.queue(queue)
+                )
             }
             Fact::OffsetUpdateIgnored { group, queue, offset } => format!(
                 "offset {offset} of {} in {} ignored: a reset is pending",
@@ -129,7 +135,7 @@ impl FactFormatter<'_> {
             Fact::ResetReceived { client, topic, until_ms } => {
                 let topic = &self.world.shared.names.topics[topic.index()].name;
                 format!(
-                    "{} clears {topic} for a reset, until {}",
+                    "{} cleared {topic} for an offset reset, suspended until {}",
                     self.client(client),
                     time(until_ms)
                 )
@@ -138,18 +144,18 @@ impl FactFormatter<'_> {
                 format!("{} deleted from {} at offset {offset}", self.label(msg), self.queue(queue))
             }
             Fact::MessageLost { msg, queue, offset } => format!(
-                "{} lost from {} at offset {offset}: it was not on disk",
+                "{} lost from {} at offset {offset}: not flushed to disk",
                 self.label(msg),
                 self.queue(queue)
             ),
             Fact::SegmentDeleted { broker, messages, reason } => {
                 let why = match reason {
-                    DeleteReason::Expired => "old enough",
-                    DeleteReason::DiskFilling => "old enough, and the disk is filling",
+                    DeleteReason::Expired => "expired",
+                    DeleteReason::DiskFilling => "expired, and disk usage is high",
                     DeleteReason::DiskFull => "the disk is nearly full",
                 };
                 format!(
-                    "{} deleted a segment with {messages} messages ({why})",
+                    "{} deleted a CommitLog file with {messages} messages ({why})",
                     self.broker(broker)
                 )
             }
@@ -163,7 +169,7 @@ impl FactFormatter<'_> {
                 let how = match decision {
                     Decision::Commit => "committed",
                     Decision::Rollback => "rolled back",
-                    Decision::Unknown => "left open by its transaction",
+                    Decision::Unknown => "has an unknown transaction status",
                 };
                 format!("{} {how}", self.label(msg))
             }
@@ -171,15 +177,15 @@ impl FactFormatter<'_> {
                 format!("transaction of {} checked (check {count})", self.label(msg))
             }
             Fact::WheelGaveUp { msg, queue } => format!(
-                "{} lost: the timer wheel could not put it into {}",
+                "{} lost: the timer wheel could not write it to {}",
                 self.label(msg),
                 self.queue(queue)
             ),
             Fact::TransactionGivenUp { msg } => {
-                format!("transaction of {} given up", self.label(msg))
+                format!("half message {} discarded: check limit reached", self.label(msg))
             }
             Fact::ConsumeTimedOut { client, queue, msg, .. } => format!(
-                "{} held {} from {} longer than the consume time-out",
+                "{} held {} from {} longer than consumeTimeout",
                 self.client(client),
                 self.label(msg),
                 self.queue(queue)

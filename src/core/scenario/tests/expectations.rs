@@ -130,11 +130,11 @@ fn undecided_conditions_stay_open() {
 #[test]
 fn failures_describe_the_observed_outcome() {
     let description = |condition: &str| state_at(12_000, true, condition).1;
-    assert_eq!(description("A2 handled before 4s"), "A2 handled by c1 at 5s");
+    assert_eq!(description("A2 handled before 4s"), "A2 processed on c1 at 5s");
     assert_eq!(
         description("A2 dead-lettered"),
-        "A2 was never dead-lettered; the last of it: A2 delivered to c1 from orders q0 (attempt 3) at 5s; \
-         A2 handled by c1 at 5s; A2 acknowledged by c1 at 5s"
+        "A2 was never dead-lettered; last related events: A2 delivered to c1 from orders q0 (attempt 3) at 5s; \
+         A2 processed on c1 at 5s; A2 acknowledged by c1 at 5s"
     );
     // A compound condition is described by its deciding term.
     for joined in [
@@ -154,18 +154,22 @@ fn failures_describe_the_observed_outcome() {
         description("A2 handled and max-offset of q1 is 0"),
         description("max-offset of q1 is 0")
     );
-    assert!(description("A2 delivered 4 times").starts_with("it happened 3 times: A2 delivered"));
-    assert!(description("q0 owned by nobody at 5s in billing").starts_with("c1 held it"));
+    assert!(
+        description("A2 delivered 4 times").starts_with("the event occurred 3 times: A2 delivered")
+    );
+    assert!(
+        description("q0 owned by nobody at 5s in billing").starts_with("the queue was owned by c1")
+    );
     assert_eq!(
         description("max-offset of q1 is 0"),
-        "it was 1: B1 stored in orders q1 at offset 0 at 3s"
+        "the actual value was 1: B1 stored in orders q1 at offset 0 at 3s"
     );
     assert!(description("delivered exactly A1 A2 A3 in q0")
-        .starts_with("the order was A1 A2 A2 A2 A3: A2 delivered"));
-    assert_eq!(description("order broken"), "nothing was broken");
+        .starts_with("the actual order was A1 A2 A2 A2 A3: A2 delivered"));
+    assert_eq!(description("order broken"), "no ordering violation occurred");
     assert_eq!(
         description("3 messages handled"),
-        "it happened to 4 messages: A3 handled by c1 at 5s"
+        "the event occurred for 4 messages: A3 processed on c1 at 5s"
     );
 }
 
@@ -180,7 +184,7 @@ fn a_refused_statement_fails_unless_it_is_expected() {
     assert_eq!(verdicts[0].line, 4);
     assert_eq!(
         verdicts[0].describe(&program, &evidence),
-        "refused: `c1` is not in a state that allows it"
+        "rejected: not allowed in the current state of `c1`"
     );
     let program = load(&format!("{text}expect statement at 5s refused\n")).expect("fine");
     let session = play(&program);
@@ -235,7 +239,7 @@ fn series_determines_whether_a_message_has_a_message_group() {
         assert_eq!(state(condition, now_ms).0, wanted, "{condition} at {now_ms}");
     }
     let description = state("P1 with message-group", 4_000).1;
-    assert!(description.starts_with("it has no message group"), "{description}");
+    assert!(description.starts_with("the message has no message group"), "{description}");
     // A goal may refer to a message that is never sent.
     let program = load(&format!("{run}goal g  when B1 without message-group\n")).expect("fine");
     let session = play(&program);
