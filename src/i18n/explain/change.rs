@@ -19,7 +19,7 @@ crate::catalogue! {
     plain {
         blocking_group = "Block only the message group, as RocketMQ's documentation describes (`blocking message-group`)", "只阻塞消息组，即文档描述的行为（`blocking message-group`）";
         blocking_queue = "Block the whole queue, as the open-source broker does (`blocking queue`)", "阻塞整个队列，即开源 Broker 的行为（`blocking queue`）";
-        then = ", then ", "，然后 ";
+        then = ", then ", "，然后";
         and_then = "; ", "；";
         attempt = "Preview fixes", "预览修复方案";
         none = "None of the tested changes reduces the wait.", "已尝试的修改都无法缩短等待时间。";
@@ -30,11 +30,15 @@ crate::catalogue! {
     }
     with {
         line(line: &str) = "`{line}`", "`{line}`";
-        now(what: &str, lines: &str) = "If {what} ({lines})", "如果 {what}（{lines}）";
+        now(what: &str, lines: &str) = "If {what} ({lines})", "如果{what}（{lines}）";
         release(version: &str) = "Use RocketMQ {version} (`model {version}`)", "改用 RocketMQ {version}（`model {version}`）";
-        succeeds(what: &str) = "{what} succeeds", "{what} 成功";
-        takes(what: &str, time: &str) = "{what} takes {time}", "{what} 耗时 {time}";
-        takes_no_time(what: &str) = "{what} completes instantly", "{what} 立即完成";
+        succeeds(what: &str) = "{what} succeeds", "{what} 处理成功";
+        takes(what: &str, time: &str) = "{what} takes {time}", "{what} 处理耗时 {time}";
+        takes_no_time(what: &str) = "{what} completes instantly", "{what} 立即处理完成";
+        set(group: &str, setting: &str, value: &str) = "{setting} is set to {value} for {group}", "{group} 的 {setting} 设为 {value}";
+        all_succeed(by: &str) = "processing succeeds for {by}", "{by} 处理成功";
+        all_take(by: &str, time: &str) = "processing takes {time} for {by}", "{by} 的处理耗时为 {time}";
+        all_take_no_time(by: &str) = "processing completes instantly for {by}", "{by} 立即处理完成";
         since(at: &str, what: &str, lines: &str) = "Starting at {at}: {what} ({lines})", "从 {at} 起：{what}（{lines}）";
         instead(lines: &str, before: &str) = "Use {lines} instead of {before}", "用 {lines} 代替 {before}";
         without(lines: &str) = "Remove {lines}", "删除 {lines}";
@@ -69,8 +73,8 @@ impl Speaker<'_> {
     ) -> String {
         let text = ChangeText(self.locale);
         let all = |commands: &[Command]| {
-            let said: Vec<String> = commands.iter().map(|c| self.clause(c)).collect();
-            said.join(text.then())
+            let clauses = commands.iter().map(|c| self.clause(c));
+            clauses.reduce(|all, next| all + text.then() + &self.spaced(next)).unwrap_or_default()
         };
         let code = |lines: Vec<String>| {
             let lines: Vec<String> = lines.iter().map(|line| text.line(line)).collect();
@@ -92,7 +96,7 @@ impl Speaker<'_> {
         };
         match change {
             Change::Now(commands) => {
-                text.now(&all(commands), &given(self.world.line_ms(), commands))
+                text.now(&self.spaced(all(commands)), &given(self.world.line_ms(), commands))
             }
             Change::From { at_ms, commands } => {
                 text.since(&clock(*at_ms), &all(commands), &given(*at_ms, commands))
@@ -116,6 +120,14 @@ impl Speaker<'_> {
         }
     }
 
+    /// Adds the space that separates a name from the Chinese word before it.
+    fn spaced(&self, clause: String) -> String {
+        match clause.starts_with(|c: char| c.is_ascii()) {
+            true => format!("{}{clause}", self.locale.pick("", " ")),
+            false => clause,
+        }
+    }
+
     /// Phrases a command as a condition.
     fn clause(&self, command: &Command) -> String {
         let text = ChangeText(self.locale);
@@ -129,6 +141,23 @@ impl Speaker<'_> {
                     (None, Some(ms)) => text.takes(&label.to_string(), &span(*ms)),
                     _ => self.command(command),
                 }
+            }
+            Command::Handle(HandlerRule { client, group, outcome, handle_ms, .. }) => {
+                let Some(by) = client.as_ref().or(group.as_ref()) else {
+                    return self.command(command);
+                };
+                match (outcome, handle_ms) {
+                    (Some(Outcome::Success | Outcome::Commit), _) => text.all_succeed(by),
+                    (None, Some(0)) => text.all_take_no_time(by),
+                    (None, Some(ms)) => text.all_take(by, &span(*ms)),
+                    _ => self.command(command),
+                }
+            }
+            Command::SetGroup { group, setting }
+                if !matches!(setting, GroupSetting::Paused(_) | GroupSetting::HandleMs(..)) =>
+            {
+                let (name, value) = self.group_setting(setting);
+                text.set(group, name, &value)
             }
             _ => self.command(command),
         }

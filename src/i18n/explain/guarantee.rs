@@ -144,31 +144,44 @@ impl Speaker<'_> {
     pub fn verdict(&self, verdict: &Verdict) -> String {
         let text = GuaranteeText(self.locale);
         let needs = |missing| self.missing(missing).trim_end_matches(['.', '。']).to_owned();
-        let mut said = match (verdict.promise, verdict.breaches) {
+        let status = match (verdict.promise, verdict.breaches) {
             (Promise::Given, 0) => text.kept().to_owned(),
             (Promise::Given, n) => text.broken(n),
             (Promise::NotGiven(missing), 0) => text.not_promised(&needs(&missing)),
             (Promise::NotGiven(missing), n) => text.not_promised_broken(n, &needs(&missing)),
         };
-        let gap = self.locale.pick("; ", "；");
+        let mut details = Vec::new();
         if let Some(first) = verdict.first {
-            said += gap;
-            said += &text.first(&clock(first.at_ms), &self.msg(first.msg));
+            details.push(text.first(&clock(first.at_ms), &self.msg(first.msg)));
         }
         let again = verdict.duplicates;
         if again.all() > 0 {
-            said += gap;
-            said += &text.duplicates(again.retries, again.hand_overs, again.resets, again.expiries);
+            details.push(text.duplicates(
+                again.retries,
+                again.hand_overs,
+                again.resets,
+                again.expiries,
+            ));
         }
         if let Some(block) = verdict.longest {
             let span = left(block.until_ms - block.from_ms);
-            said += gap;
             let (queue, from) = (self.queue(block.queue), clock(block.from_ms));
-            said += &match block.by {
+            details.push(match block.by {
                 Some(msg) => text.longest_by(&queue, &span, &from, &self.msg(msg)),
                 None => text.longest(&queue, &span, &from),
-            };
+            });
         }
-        said
+        if details.is_empty() {
+            return status;
+        }
+        let (gap, stop) = self.locale.pick(("; ", ". "), ("；", "。"));
+        let details = details.join(gap);
+        // The required change ends the verdict, so the details go before it.
+        match status.split_once(stop) {
+            Some((state, change)) => {
+                format!("{state}{gap}{details}{stop}{change}")
+            }
+            None => format!("{status}{gap}{details}"),
+        }
     }
 }

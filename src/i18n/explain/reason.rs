@@ -338,18 +338,19 @@ impl Speaker<'_> {
                 };
                 self.two(why, until)
             }
-            Refusing::Unregistered { broker, at_ms, .. } | Refusing::Outdated { broker, at_ms } => {
-                let broker = self.party(Party::Broker(broker));
-                let again = match by {
-                    Refusing::Unregistered { again, .. } => again,
-                    _ => None,
+            Refusing::Outdated { broker, at_ms } => {
+                let why = text.subscription_outdated(client, self.party(Party::Broker(broker)));
+                let until = match at_ms {
+                    Some(at_ms) => text.outdated_until(client, &clock(at_ms)),
+                    None => text.outdated_on(client),
                 };
-                let why = match by {
-                    Refusing::Outdated { .. } => text.subscription_outdated(client, broker),
-                    Refusing::Unregistered { replaced: true, .. } => {
-                        text.subscription_replaced(broker)
-                    }
-                    _ => text.unregistered(client, broker),
+                self.two(why, until)
+            }
+            Refusing::Unregistered { broker, replaced, again, at_ms } => {
+                let broker = self.party(Party::Broker(broker));
+                let why = match replaced {
+                    true => text.subscription_replaced(broker),
+                    false => text.unregistered(client, broker),
                 };
                 let until = match at_ms {
                     Some(at_ms) if again.is_some() => {

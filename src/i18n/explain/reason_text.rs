@@ -132,9 +132,11 @@ crate::catalogue! {
         refused_by_route(client: &str, proxy: &str) = "The route cached by {proxy} does not include the message's broker, so receive requests from {client} cannot reach it.", "{proxy} 缓存的路由中没有该消息所在的 Broker，{client} 的接收请求无法到达。";
         route_until(until: &str) = "The first request after {until} triggers a route refresh, and the request after that succeeds.", "{until} 之后的第一个请求会触发路由刷新，之后的请求才能成功。";
         unregistered(client: &str, broker: &str) = "{broker} has no subscription for {client}: it has restarted or removed the consumer since the last heartbeat.", "{client} 上次发送心跳后，{broker} 发生过重启或已将其移除，因此没有它的订阅信息。";
-        subscription_outdated(client: &str, broker: &str) = "The consumer group's subscription on {broker} is older than the one {client} uses, so the broker rejects its pull requests as not up to date.", "{broker} 保存的消费组订阅版本比 {client} 的旧，因此以“订阅不是最新”为由拒绝其拉取请求。";
+        subscription_outdated(client: &str, broker: &str) = "The consumer group's subscription on {broker} is older than the one {client} uses.", "{broker} 保存的消费组订阅版本比 {client} 的旧。";
         subscription_replaced(broker: &str) = "A heartbeat from another consumer removed the topic from the consumer group's subscription on {broker}.", "另一个消费者的心跳覆盖了 {broker} 上的消费组订阅，该主题已被移除。";
         refused_until(client: &str, at: &str) = "Pull requests from {client} are rejected (SUBSCRIPTION_NOT_EXIST, 24) until its next heartbeat at {at}.", "在下一次心跳（{at}）之前，{client} 的拉取请求都会被拒绝（SUBSCRIPTION_NOT_EXIST，24）。";
+        outdated_until(client: &str, at: &str) = "Pull requests from {client} are rejected (SUBSCRIPTION_NOT_LATEST, 25) until its next heartbeat at {at}.", "在下一次心跳（{at}）之前，{client} 的拉取请求都会被拒绝（SUBSCRIPTION_NOT_LATEST，25）。";
+        outdated_on(client: &str) = "Pull requests from {client} are rejected (SUBSCRIPTION_NOT_LATEST, 25) until its next heartbeat.", "在下一次心跳之前，{client} 的拉取请求都会被拒绝（SUBSCRIPTION_NOT_LATEST，25）。";
         refused_again(other: &str, at: &str) = "The heartbeat from {other} will remove the topic again at {at}. This repeats as long as both consumers are running.", "{other} 的心跳会在 {at} 再次移除该主题；只要两个消费者都在运行，就会反复出现这种情况。";
         refused_on(client: &str) = "Pull requests from {client} are rejected (SUBSCRIPTION_NOT_EXIST, 24) until its next heartbeat.", "在下一次心跳之前，{client} 的拉取请求都会被拒绝（SUBSCRIPTION_NOT_EXIST，24）。";
         unwanted(client: &str) = "The message's tag does not match the subscription, so {client} will skip it on the next fetch.", "消息的标签与订阅不匹配，{client} 下一次获取消息时会跳过它。";

@@ -142,7 +142,7 @@ impl Speaker<'_> {
     }
 
     /// Returns RocketMQ's name for a setting, and its value.
-    fn group_setting(&self, setting: &GroupSetting) -> (&'static str, String) {
+    pub(crate) fn group_setting(&self, setting: &GroupSetting) -> (&'static str, String) {
         let reason = Reason(self.locale);
         match setting {
             GroupSetting::MaxReconsumeTimes(n) => ("maxReconsumeTimes", number(i64::from(*n))),
@@ -174,55 +174,63 @@ impl Speaker<'_> {
         }
     }
 
-    /// Translates the simulation's English name for the subject of a rejection.
+    /// Returns the display name for the subject of a rejection. Setting names stay as they are.
     fn thing(&self, what: &'static str) -> &'static str {
-        let chinese = match what {
-            "topic" => "主题",
-            "group" => "消费组",
-            "producer" => "生产者",
-            "consumer" => "消费者",
-            "party" => "节点",
-            "constant" => "常量",
-            "broker" => "Broker",
-            "proxy" => "Proxy",
-            "delay" => "延迟",
-            "await" => "等待时间",
-            "batch" => "批量大小",
-            "body" => "消息体大小",
-            "clock" => "时钟偏差",
-            "count" => "数量",
-            "delay levels" => "延迟级别数",
-            "disk use" => "磁盘使用率",
-            "every" => "发送间隔",
-            "groups" => "消息组数",
-            "handling time" => "处理时间",
-            "invisible time" => "不可见时间",
-            "latency" => "网络延迟",
-            "longest wait" => "最长等待时间",
-            "loops" => "循环数",
-            "messages" => "消息数",
-            "multiplier" => "倍数",
-            "per second" => "每秒消息数",
-            "read queues" => "读队列数",
-            "write queues" => "写队列数",
-            "retry queues" => "重试队列数",
-            "suspend" => "挂起时间",
-            "thread" => "线程编号",
-            "threads" => "线程数",
-            "transaction time" => "本地事务时间",
-            "travel" => "传输耗时",
-            "wait" => "等待时间",
-            "requests of several messages" => "在一个请求中发送多条消息",
-            "consumers by gRPC" => "通过 gRPC 连接的消费者",
-            "resets that the broker carries out" => "服务端位点重置",
-            "resets of one queue" => "重置单个队列的位点",
-            "resets of one queue to an offset" => "将单个队列重置到指定位点",
-            "delivery times in transactions" => "事务消息的定时投递",
-            "topics of type MIXED" => "类型为 MIXED 的主题",
-            "waits" => "重试间隔个数",
-            "queue" => "队列 ID",
-            other => other,
+        let (english, chinese) = match what {
+            "topic" => ("topic", "主题"),
+            "group" => ("consumer group", "消费组"),
+            "producer" => ("producer", "生产者"),
+            "consumer" => ("consumer", "消费者"),
+            "party" => ("node", "节点"),
+            "constant" => ("constant", "常量"),
+            "broker" => ("broker", "Broker"),
+            "proxy" => ("proxy", "Proxy"),
+            "delay" => ("delivery delay", "投递延迟"),
+            "await" => ("wait time", "等待时间"),
+            "batch" => ("batch size", "批量大小"),
+            "body" => ("message body size", "消息体大小"),
+            "clock" => ("clock skew", "时钟偏差"),
+            "count" => ("count", "数量"),
+            "delay levels" => ("number of delay levels", "延迟级别数"),
+            "disk use" => ("disk usage", "磁盘使用率"),
+            "every" => ("send interval", "发送间隔"),
+            "groups" => ("number of message groups", "消息组数"),
+            "handling time" => ("processing time", "处理时间"),
+            "invisible time" => ("invisible time", "不可见时间"),
+            "latency" => ("network latency", "网络延迟"),
+            "longest wait" => ("maximum retry interval", "最大重试间隔"),
+            "loops" => ("number of receive loops", "接收循环数"),
+            "messages" => ("number of messages", "消息数"),
+            "multiplier" => ("backoff multiplier", "退避倍数"),
+            "per second" => ("messages per second", "每秒消息数"),
+            "read queues" => ("number of read queues", "读队列数"),
+            "write queues" => ("number of write queues", "写队列数"),
+            "retry queues" => ("number of retry queues", "重试队列数"),
+            "suspend" => ("suspend time", "挂起时间"),
+            "thread" => ("thread index", "线程编号"),
+            "threads" => ("number of threads", "线程数"),
+            "transaction time" => ("local transaction time", "本地事务时间"),
+            "travel" => ("transit time", "传输耗时"),
+            "wait" => ("retry interval", "重试间隔"),
+            "requests of several messages" => {
+                ("sending multiple messages in one request", "在一个请求中发送多条消息")
+            }
+            "consumers by gRPC" => ("gRPC consumers", "通过 gRPC 连接的消费者"),
+            "resets that the broker carries out" => ("server-side offset resets", "服务端位点重置"),
+            "resets of one queue" => {
+                ("resetting the offset of a single queue", "重置单个队列的位点")
+            }
+            "resets of one queue to an offset" => {
+                ("resetting a single queue to a specific offset", "将单个队列重置到指定位点")
+            }
+            "delivery times in transactions" => {
+                ("scheduled delivery of transactional messages", "事务消息的定时投递")
+            }
+            "topics of type MIXED" => ("MIXED topics", "类型为 MIXED 的主题"),
+            "waits" => ("number of retry intervals", "重试间隔个数"),
+            "queue" => ("queue ID", "队列 ID"),
+            other => (other, other),
         };
-        self.locale.pick(what, chinese)
+        self.locale.pick(english, chinese)
     }
 }

@@ -117,10 +117,10 @@ fn sentences_contain_no_internal_names() {
         "(Send)",
         "（Send）",
         "0.0 s",
-        "is not in a state",
+        "current state",
         "level 0",
         "当前状态",
-        "自身 拒绝",
+        "校验 失败",
         "级别 0",
     ];
     for locale in Locale::ALL {

@@ -6,7 +6,10 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_analysis::explain::{waiting, why, About, Explanation, Part, Rule, Run};
+use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::explain::{
+    waiting, why, About, Explanation, Part, Reason, Refusing, Rule, Run,
+};
 use lockstep_analysis::guarantee::verdicts;
 use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::sentence::Speaker;
@@ -14,7 +17,7 @@ use lockstep_i18n::Locale;
 use lockstep_scenario::print_command;
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageGroupId, MessageQueue, TopicId};
 use lockstep_sim::monitor::guarantee::Guarantee;
-use lockstep_sim::protocol::command::Refusal;
+use lockstep_sim::protocol::command::{Command, GroupSetting, Refusal};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
@@ -176,6 +179,13 @@ fn diagnoses_and_verdicts_are_formatted_in_both_languages() {
             for verdict in verdicts(session) {
                 let text = speaker.verdict(&verdict);
                 assert!(!text.is_empty() && !text.contains(['{', '}']), "{name}: {text}");
+                // The required change follows the details.
+                let change = text.split_once(locale.pick("Required change", "所需修改"));
+                let detail = locale.pick("first violation", "首次违反");
+                assert!(
+                    change.is_none_or(|(_, change)| !change.contains(detail)),
+                    "{name}: {text}"
+                );
             }
         }
     });
@@ -202,6 +212,60 @@ fn version_refusal_names_the_feature_and_its_first_release() {
 }
 
 #[test]
+fn rejected_pull_names_its_response_code() {
+    let session = played("group billing reads orders orderly\nconsumer c1 in billing\n");
+    let (client, broker) = (ClientId(0), BrokerId(0));
+    for (locale, at_ms) in Locale::ALL.into_iter().flat_map(|l| [(l, None), (l, Some(31_000))]) {
+        let unregistered = Refusing::Unregistered { broker, replaced: false, again: None, at_ms };
+        for (by, name, code) in [
+            (unregistered, "SUBSCRIPTION_NOT_EXIST", 24),
+            (Refusing::Outdated { broker, at_ms }, "SUBSCRIPTION_NOT_LATEST", 25),
+        ] {
+            let speaker = Speaker { world: session.world(), locale };
+            let text = speaker.reason(None, &Reason::Refused { client, by });
+            assert!(text.contains(&format!("{name}{}{code}", locale.pick(", ", "，"))), "{text}");
+            assert_eq!(text.matches("SUBSCRIPTION_").count(), 1, "{text}");
+            assert_eq!(text.contains("00:31"), at_ms.is_some(), "{text}");
+        }
+    }
+}
+
+#[test]
+fn rejection_names_its_subject_in_plain_words() {
+    let session = played("run until 1s\n");
+    let every = Refusal::OutOfRange { what: "every", value: -1, min: 0, max: 9 };
+    let reset =
+        Refusal::NotInThisVersion { what: "resets that the broker carries out", since: None };
+    let constant = Refusal::OutOfRange { what: "pullBatchSize", value: 0, min: 1, max: 9 };
+    for (refusal, english, chinese) in [
+        (every, "send interval", "发送间隔"),
+        (reset, "server-side offset resets", "服务端位点重置"),
+        (constant, "pullBatchSize", "pullBatchSize"),
+    ] {
+        for locale in Locale::ALL {
+            let text = Speaker { world: session.world(), locale }.refusal(&refusal);
+            assert!(text.contains(locale.pick(english, chinese)), "{text}");
+        }
+    }
+}
+
+#[test]
+fn immediate_fix_reads_as_a_condition() {
+    let session = played("group billing reads orders orderly\n");
+    let set = |setting| Command::SetGroup { group: "billing".into(), setting };
+    let commands =
+        vec![set(GroupSetting::MaxReconsumeTimes(3)), Command::AddBroker { name: "b2".into() }];
+    let change = Change::Now(commands);
+    let [english, chinese] = Locale::ALL.map(|locale| {
+        Speaker { world: session.world(), locale }.change(&change, session.journal())
+    });
+    let wanted = "If maxReconsumeTimes is set to 3 for billing, then broker b2 is added (";
+    assert!(english.starts_with(wanted), "{english}");
+    let wanted = "如果 billing 的 maxReconsumeTimes 设为 3，然后新增 Broker b2（";
+    assert!(chinese.starts_with(wanted), "{chinese}");
+}
+
+#[test]
 fn failed_consumer_action_has_correct_word_order() {
     let session = played(
         "\
@@ -217,8 +281,8 @@ run until 80s
     use lockstep_sim::protocol::pop::PopFact;
     let [english, chinese] =
         sentences(&session, |f| matches!(f, Fact::Pop(PopFact::ActFailed { .. })));
-    assert!(english.contains("fails to move A1 to the dead letters"), "{english}");
-    assert!(chinese.contains("未能把 A1 转入死信"), "{chinese}");
+    assert!(english.contains("failed to move A1 to the dead-letter queue"), "{english}");
+    assert!(chinese.contains("未能将 A1 转入死信队列"), "{chinese}");
     let [_, parked] =
         sentences(&session, |f| matches!(f, Fact::Pop(PopFact::PollParked { queue: None, .. })));
     assert!(parked.contains("所有队列") && !parked.contains(" 所有队列"), "{parked}");
@@ -236,11 +300,8 @@ run until 20s
 ",
     );
     let [english, _] = sentences(&session, |f| matches!(f, Fact::MessagesFiltered { .. }));
-    assert!(english.contains("1 message whose tag "), "{english}");
-    let (at_ms, start) = session
-        .journal()
-        .iter()
-        .find(|(_, c)| matches!(c, lockstep_sim::protocol::command::Command::StartConsumer { .. }))
-        .unwrap();
+    assert!(english.contains("filtered out 1 message in "), "{english}");
+    let (at_ms, start) =
+        session.journal().iter().find(|(_, c)| matches!(c, Command::StartConsumer { .. })).unwrap();
     assert_eq!(print_command(*at_ms, start), "at 0 consumer c1 in billing 1 thread");
 }
