@@ -53,17 +53,14 @@ fn of_consumer(run: &Run<'_>) -> Vec<String> {
 #[test]
 fn only_applicable_actions_are_offered() {
     let stop = |how| Command::StopConsumer { name: "c1".into(), how };
-    let starts = |formatted: &[String]| formatted.iter().any(|words| words == "Start c1 again");
+    let starts = |formatted: &[String]| formatted.iter().any(|words| words == "Restart c1");
     let running = small(1_200, &[], of_consumer);
     assert!(!starts(&running) && running.len() >= 8, "{running:?}");
-    assert!(!running.iter().any(|words| words == "Let c1 go on"), "{running:?}");
+    assert!(!running.iter().any(|words| words == "Resume c1"), "{running:?}");
     let crashed = small(1_200, &[stop(lockstep_sim::protocol::fact::StopKind::Crash)], of_consumer);
     assert!(starts(&crashed) && crashed.len() == 2, "{crashed:?}");
     let hanging = small(1_200, &[stop(lockstep_sim::protocol::fact::StopKind::Hang)], of_consumer);
-    assert!(
-        !starts(&hanging) && hanging.iter().any(|words| words == "Let c1 go on"),
-        "{hanging:?}"
-    );
+    assert!(!starts(&hanging) && hanging.iter().any(|words| words == "Resume c1"), "{hanging:?}");
 }
 
 #[test]

@@ -37,9 +37,9 @@ fn substituted(text: &str, formatted: &str) -> String {
         };
         lines.iter().position(predicate).unwrap_or_else(|| panic!("{wanted} is no line of\n{text}"))
     };
-    let (instead, gone) = match formatted.split_once("; Without ") {
+    let (instead, gone) = match formatted.split_once("; Remove ") {
         Some((instead, gone)) => (instead, gone),
-        None if formatted.starts_with("Without ") => ("", formatted),
+        None if formatted.starts_with("Remove ") => ("", formatted),
         None => (formatted, ""),
     };
     if let Some((after, before)) = instead.split_once(" instead of ") {

@@ -157,7 +157,7 @@ fn pasted_and_immediate_fixes_match_the_prediction() {
     for locale in Locale::ALL {
         let formatted = Speaker { world: &world, locale }.effect(one, tried);
         assert!(
-            formatted.contains(locale.pick("is given A1 at 00:15.749", "00:15.749 收到 A1")),
+            formatted.contains(locale.pick("receives A1 at 00:15.749", "00:15.749 收到 A1")),
             "{formatted}"
         );
     }

@@ -173,7 +173,11 @@ fn poison_blocking_one_message_group_is_not_reported_as_blocking_all() {
                 Speaker { world: session.world(), locale }.finding(&session, &one).join("\n")
             };
             let [english, chinese] = Locale::ALL.map(formatted);
-            assert_eq!(english.contains("held up everything"), everything, "{english}");
+            assert_eq!(
+                english.contains("blocked all later messages in its queue"),
+                everything,
+                "{english}"
+            );
             assert_eq!(english.contains("in its message group"), !everything, "{english}");
             assert_eq!(chinese.contains("同一消息组"), !everything, "{chinese}");
         }

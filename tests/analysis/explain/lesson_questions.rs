@@ -25,13 +25,13 @@ fn explained(subject: Subject, group: GroupId) -> Option<About> {
 
 /// Expected heading of the explanation, for lessons with one question.
 const HEADINGS: &[(&str, &str)] = &[
-    ("01-1-orders-on-four-queues", "A2 waits behind D1"),
-    ("01-2-life-of-a-message", "A2 is a dead letter"),
+    ("01-1-orders-on-four-queues", "A2 is waiting for D1"),
+    ("01-2-life-of-a-message", "A2 is in the dead-letter queue"),
     ("01-4-topic-types", "P1 was not stored"),
-    ("05-1-poison-message", "A2 waits for its retry"),
-    ("06-8-pause-after-batch", "A2 waits"),
-    ("08-2-skipped-at-the-start", "A10 was passed over"),
-    ("10-2-sqs-message-groups", "N1 waits behind M1"),
+    ("05-1-poison-message", "A2 is waiting for a retry"),
+    ("06-8-pause-after-batch", "A2 is waiting"),
+    ("08-2-skipped-at-the-start", "A10 was skipped"),
+    ("10-2-sqs-message-groups", "N1 is waiting for M1"),
 ];
 
 #[test]

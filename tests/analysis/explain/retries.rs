@@ -48,13 +48,13 @@ fn failed_manual_attempt_reports_when_it_is_visible_again() {
         speaker.fact(&failed.unwrap().fact, None)
     };
     let hidden = reported(COPY);
-    assert!(hidden.contains("invisible time is over"), "{hidden}");
+    assert!(hidden.contains("Its invisible time ends at"), "{hidden}");
     let ordered = COPY
         .replace("orders NORMAL", "orders FIFO")
         .replace("without message-group", "message-group order-1")
         .replace("concurrent", "fifo");
     let kept = reported(&ordered);
-    assert!(kept.contains("the next one starts"), "{kept}");
+    assert!(kept.contains("Retrying at"), "{kept}");
 }
 
 #[test]
