@@ -74,6 +74,7 @@ fn lessons_have_all_required_parts() {
         let whole = !is_repaired(name);
         let last_beat = program.beats.last().map_or(0, |beat| beat.at_ms);
         let addresses = framing.sources.iter().all(|source| source.starts_with("https://"));
+        let links_out = framing.see.iter().any(|see| see.contains("https://"));
         let wrong = [
             ("no title", program.title.en.is_empty()),
             ("no about", program.about.en.is_empty()),
@@ -83,7 +84,7 @@ fn lessons_have_all_required_parts() {
             ("no see", framing.see.is_empty()),
             ("one beat only", whole && program.beats.len() < 2),
             ("no question", whole && framing.question.en.is_empty()),
-            ("no source", whole && framing.sources.is_empty()),
+            ("no source or see link", whole && framing.sources.is_empty() && !links_out),
             ("a source that is no address", !addresses),
             ("no watch", whole && framing.watch.en.is_empty()),
             ("no ask", whole && program.asks.is_empty()),

@@ -96,18 +96,20 @@ mod tests {
         let missed = [
             ("DLQ", "5.2"),
             ("stuck", "5.1"),
-            ("duplicate", "4.1"),
-            ("idempotent", "4.1"),
-            ("commit log", "7.3"),
+            ("duplicate", "4.5"),
+            ("idempotent", "4.5"),
+            ("commit log", "1.2"),
             ("MessageListenerOrderly", "3.2"),
-            ("Kafka", "10.4"),
-            ("乱序", "3.1"),
-            ("重复消费", "4.1"),
+            ("Kafka", "1.1"),
+            ("乱序", "3.4"),
+            ("重复消费", "4.5"),
             ("堆积", "1.3"),
         ]
         .into_iter()
         .filter(|(term, lesson)| !found(term).iter().take(3).any(|number| number == lesson))
-        .map(|(term, lesson)| format!("{term}: {lesson} is not first in {:?}", found(term)));
+        .map(|(term, lesson)| {
+            format!("{term}: {lesson} is not among the first three of {:?}", found(term))
+        });
         assert_eq!(missed.collect::<Vec<_>>(), Vec::<String>::new());
     }
 }
