@@ -34,6 +34,7 @@ pub fn reference() -> String {
         }
         if section.name == "lesson" {
             text += SHOW;
+            text += ANNOTATIONS;
         }
     }
     text += "\n## Values\n\n| Value | Description | Example |\n|---|---|---|\n";
@@ -53,8 +54,7 @@ pub fn reference() -> String {
     text += &events("<party-event>: node events", PARTY_EVENTS);
     text += &events("<reason>: send failure reasons", REASONS);
     text += &events("<refusal>: statement rejection reasons", REFUSALS);
-    text += &keywords();
-    text
+    text + &keywords() + SPELLINGS + WARNINGS
 }
 
 const INTRO: &str = "# The scenario language
@@ -82,6 +82,64 @@ A `show` line below a `beat` or an `ask` declares the subject of the step and th
 | `client-log ["<text>"]` | Like `log`, but shows only client log lines. |
 | `charts`, `order-strips`, `routing` | Opens that view of the Charts tab. |
 "#;
+
+/// Reference of the lines that [`super::annotation`] reads.
+const ANNOTATIONS: &str = r"
+### Advice, code and search terms
+
+These lines do not affect the run.
+
+| Syntax | Description | Example |
+|---|---|---|
+| `practice <text>` | Advice on applying the lesson in production. It may continue on indented lines, and a `zh` line may translate it. | `practice Set a retry limit.` |
+| `code <text>` | One line of configuration, shell or Java, shown with the advice. It is taken literally, including `#`, and keeps its indentation relative to the other `code` lines. It cannot be translated. | `code consumer.setMaxReconsumeTimes(3);` |
+| `keywords <term>, ...` | Search terms in any language, separated by commas. The earlier a term is in the list, the higher the lesson ranks for it. | `keywords DLQ, dead letter, 死信` |
+";
+
+/// Reference of [`crate::input`].
+const SPELLINGS: &str = r#"
+## Accepted spellings and encodings
+
+The page, the command line and the library accept these alternatives to the canonical form. Errors point to the text as written, and `lockstep fmt` writes the canonical form.
+
+| Input | Example | Read as |
+|---|---|---|
+| File encodings | UTF-8 or UTF-16, with or without a byte order mark; GBK | the same text |
+| Line endings | LF, CRLF, CR | a line break |
+| Markdown code fences | a line that starts with three backticks | a blank line |
+| Full-width characters and Chinese punctuation | `A1、Ａ2`, `1。5s`, `B1…B3` | `A1, A2`, `1.5s`, `B1..B3` |
+| Typographic dashes and invisible characters | `message–group`; a zero-width space | `message-group`; nothing |
+| Typographic and single quotes | `“order 1”`, `'order 1'`, `「order 1」` | `"order 1"` |
+| Keywords in any case | `Topic t fifo 2 Queues` | `topic t FIFO 2 queues` |
+| Unit names | `30min`, `20 seconds`, `5 分钟`, `1m05s` | `30m`, `20s`, `5m`, `1m5s` |
+| Thousands separators | `10,000` | `10000` |
+| RocketMQ option names, with or without `=` | `maxReconsumeTimes=3`, `autoCommit = false`, `suspendCurrentQueueTimeMillis 2000` | `max-reconsume-times 3`, `autocommit off`, `suspend 2s` |
+| The broker's delay levels | `messageDelayLevel=1s 5s` | `delay-levels 1s 5s` |
+| RocketMQ class names | `MessageListenerOrderly`, `MessageListenerConcurrently`, `SelectMessageQueueByHash` | `orderly`, `concurrent`, `hash` |
+| Tag expressions | `tagged TagA \|\| TagB`; `tagged *` | `tagged TagA or TagB`; no filter |
+
+Prose, comments, values in straight double quotes, the case of names, and message groups written in Chinese are never respelled. A source that is valid only as written is read as written.
+"#;
+
+/// Reference of [`crate::warning`].
+const WARNINGS: &str = r"
+## Warnings
+
+A warning marks source that is valid but probably does not do what its author meant. It does not change the run, and a source with errors has no warnings.
+
+| Code | Cause | Needs a run |
+|---|---|---|
+| `no-statements` | The source has no declarations or actions. | no |
+| `absorbed-statement` | An indented statement is read as a continuation of the prose above it. | no |
+| `joined-labels` | A label such as `A1A2` looks like two labels without a space. | no |
+| `invisible-character` | A quoted value contains an invisible character. | no |
+| `unused-option` | A group option belongs to a client (4.x or gRPC) that none of the group's consumers uses, or `consumeThreadMax` is given without `consumeThreadMin`. | no |
+| `empty-range` | A time range in an expectation ends before it starts. | no |
+| `after-the-run` | An expectation holds, but names a time after the end of the run and is not fully tested. | yes |
+| `no-evidence` | An expectation holds only because none of its messages was delivered, or because the delivered messages have no message group. | yes |
+| `unused-name` | A message label, series or subscribed tag matches no message of the run. | yes |
+| `unfinished-load` | The run ends before all messages of a load are sent. | yes |
+";
 
 /// Escapes `|` for use in a Markdown table cell.
 fn cell(text: &str) -> String {
