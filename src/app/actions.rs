@@ -12,9 +12,16 @@ use lockstep_view::compare::Side;
 use lockstep_view::stage::TokenState;
 
 use super::link::Entry;
-use super::playback::Playback;
+use super::playback::{Playback, SeekKind};
+use super::slices::addressed;
 use super::App;
 use crate::state::actions::{ActionMenu, LastAction, MenuKind};
+use crate::state::msg::Msg;
+use crate::state::seek::{Seek, Target};
+
+/// Number of facts above which undo replays the run from its start, in slices. `Session::undo`
+/// checks all remaining facts again and cannot be interrupted.
+const MAX_UNDO_FACTS: usize = 300_000;
 
 /// Scenario source with the manually injected commands written into it.
 pub struct EditedSource {
@@ -64,20 +71,33 @@ impl Playback {
         self.written.as_ref().or(second).is_some()
     }
 
+    /// Seeks to the event before the last manual action in a run, without moving the clock.
+    fn rewind_for_undo(&mut self, side: Side) {
+        let last = self.core_of(side).read().session.injected().last().copied();
+        if let Some(last) = last {
+            self.start_seek(Seek::of_run(side, Target::Event(last.after_event)), SeekKind::Action);
+        }
+    }
+
     /// Undoes the last manual action in a run. Returns false if there is none.
     fn undo(&mut self, side: Side) -> bool {
         let now_ms = self.now();
         let mut core = self.core_of(side).write();
-        let taken = core.session.undo();
-        if !taken {
-            return false;
+        let session = &mut core.session;
+        let Some((last, earlier)) = session.injected().split_last() else { return false };
+        if session.facts().len() > MAX_UNDO_FACTS {
+            let journal = session.journal()[..last.index as usize].to_vec();
+            *session =
+                Session::replay(session.seed(), session.model().clone(), journal, earlier.to_vec());
+        } else {
+            session.undo();
         }
-        core.session.seek_time(now_ms);
         core.end_animation();
         core.generation += 1;
         drop(core);
         self.update_edited_source(side);
-        taken
+        self.start_seek(Seek::of_run(side, Target::Time(now_ms)), SeekKind::Action);
+        true
     }
 }
 
@@ -98,7 +118,8 @@ impl App {
 
     /// Undoes the last manual action.
     pub(super) fn undo(&mut self, side: Side) {
-        if self.play.undo(side) {
+        self.play.rewind_for_undo(side);
+        if !self.wait_for_seek(&addressed(side, Msg::TakeBack)) && self.play.undo(side) {
             self.clear_future_violation(side);
             let at_ms = self.play.now();
             self.state.done =

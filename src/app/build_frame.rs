@@ -96,8 +96,8 @@ impl View<'_> {
         settings: Settings,
         revision: u64,
     ) -> Frame {
-        self.core.write().renew();
-        let now_ms = play.clock.now_ms() as Ms;
+        self.core.write().renew(play.is_seeking());
+        let now_ms = play.shown_ms() as Ms;
         let stage = self.shown_stage(now_ms);
         let core = self.core.read();
         Frame {

@@ -18,6 +18,7 @@ use super::lesson_focus::Follower;
 use super::persistence::Persistence;
 use super::playback::Playback;
 use super::render_schedule::{RenderSchedule, RenderScope};
+use super::slices::Slices;
 use super::startup::StartupPhase;
 use super::view_state::ViewState;
 use crate::i18n::shell::Shell;
@@ -72,6 +73,7 @@ pub struct App {
     pub(super) on_second: Callback<Msg>,
     pub(super) comparison: Option<ComparisonState>,
     pub(super) persistence: Persistence,
+    pub(super) slices: Slices,
     _listeners: Vec<EventListener>,
     keeper: FocusKeeper,
     real_ms: f64,
@@ -169,6 +171,7 @@ impl Component for App {
             on,
             comparison: None,
             persistence: Persistence::default(),
+            slices: Slices::default(),
             keeper,
             real_ms: 0.0,
             startup: StartupPhase::default(),
@@ -177,7 +180,7 @@ impl Component for App {
 
     fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
         if let Msg::Tick(real_ms) = msg {
-            let render = self.tick(real_ms);
+            let render = self.tick(real_ms) | self.update_progress();
             self.persist();
             return render;
         }
@@ -186,7 +189,7 @@ impl Component for App {
         let (walks, was_open) = (msg.walks(), self.state.panel_open);
         let is_animated = matches!(msg.inner(), Msg::StepForward(_) | Msg::NextDue | Msg::Do(_))
             || matches!(msg, Msg::SeekBeat(beat) if self.play.is_next_beat(beat));
-        let render = self.act(msg);
+        let render = self.dispatch(msg);
         if is_animated {
             self.play.animate_step();
         }
@@ -202,7 +205,7 @@ impl Component for App {
             }
             self.keeper.soon();
         }
-        render
+        render | self.update_progress()
     }
 
     fn view(&self, _ctx: &Context<Self>) -> Html {
@@ -244,6 +247,7 @@ impl Component for App {
                     // Every sibling needs a key. Otherwise Yew matches them by position and
                     // recreates the stage of the first frame.
                     <key="leave">{ leave_present(frame, on) }</>
+                    { self.progress_view() }
                     <Keys key="keys" frame={self.frame.clone()} on={on.clone()} />
                     <Legend key="legend" frame={frame.clone()} on={on.clone()} />
                     <ActionsDialog key="handsdialog" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
@@ -266,20 +270,19 @@ impl App {
     fn tick(&mut self, real_ms: f64) -> bool {
         self.real_ms = real_ms;
         let playing = self.play.clock.playing();
+        let was_seeking = self.play.is_seeking();
+        let sliced = self.run_slice();
+        // Playback waits for a seek, and resumes after the frame that shows its result.
+        let advances = !was_seeking && !self.play.is_seeking();
         let state = &self.state;
         // Questions do not pause a comparison. If another tab is open, the narration announces the
         // pending question.
         let alone = self.comparison.is_none();
         let asks = || alone;
         let second = self.comparison.as_ref().and_then(|comparison| comparison.selection);
-        let changed =
-            self.play.tick(real_ms, lang(self.settings.locale), [state.selection, second], asks);
-        let moved = self.play.animate_frame(real_ms);
-        let compared =
-            self.comparison.as_mut().is_some_and(|comparison| comparison.look_ahead(&self.play));
-        if self.comparison.as_ref().is_some_and(ComparisonState::looks) {
-            self.frames.request();
-        }
+        let changed = advances
+            && self.play.tick(real_ms, lang(self.settings.locale), [state.selection, second], asks);
+        let moved = advances && !self.play.is_seeking() && self.play.animate_frame(real_ms);
         let stops = playing != self.play.clock.playing();
         if stops {
             self.repeat_welcome();
@@ -289,7 +292,8 @@ impl App {
             self.show_question();
         }
         let started = self.advance_startup();
-        let turn = match stops || compared || started || self.frame.beat != self.play.beat() {
+        let is_new_beat = advances && self.frame.beat != self.play.beat();
+        let turn = match stops || sliced || started || is_new_beat {
             true => RenderScope::All,
             false if moved => RenderScope::Stage,
             false => self.schedule.turn(real_ms, changed),
@@ -335,7 +339,9 @@ impl App {
             self.state.notice = Some(Notice::CutShort(events));
         }
         self.note_welcomed();
-        self.follow_lesson();
+        if !self.play.is_seeking() {
+            self.follow_lesson();
+        }
         let (revision, comparison) = (self.frame.revision + 1, self.comparison.as_mut());
         self.frame = frame(&self.play, &self.state, self.settings, revision, comparison);
         self.schedule.keep_steady(self.frame.stage.lanes.len() > MAX_LANES);
@@ -360,7 +366,7 @@ impl App {
         self.play.tell_now();
         self.painter.set_stage_ms(self.play.stage_ms());
         let again = self.painter.paint(&Instant {
-            now_ms: self.play.clock.now_ms(),
+            now_ms: self.play.shown_ms(),
             real_ms: self.real_ms,
             playing: self.play.clock.playing(),
             speed: self.play.clock.speed(),
@@ -376,14 +382,15 @@ impl App {
     }
 
     /// Publishes the playback state as data attributes of the body, for tests and embedding pages.
-    /// The hash is present only while playback is paused and all components show the current frame.
+    /// The hash is present only while playback is paused, no seek is pending and all components show
+    /// the current frame.
     fn publish(&mut self) {
         let frame = &self.frame;
         if !frame.playing && (!self.panels_current || self.startup != StartupPhase::Over) {
             return self.published.withdraw_hash();
         }
-        let hash =
-            (!frame.playing).then(|| format!("{:016x}", self.play.core.read().session.hash()));
+        let is_settled = !frame.playing && !self.play.is_seeking();
+        let hash = is_settled.then(|| format!("{:016x}", self.play.core.read().session.hash()));
         self.published.write([
             frame.event.to_string(),
             frame.now_ms.to_string(),

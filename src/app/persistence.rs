@@ -75,7 +75,7 @@ impl App {
         }
         (self.persistence.of, self.persistence.saved) = (of, saved);
         let generation = self.play.core.read().generation;
-        let paused = !self.play.clock.playing();
+        let paused = !self.play.clock.playing() && !self.play.is_seeking();
         let place = paused.then(|| (self.play.run, generation, self.play.now()));
         if self.persistence.place != place {
             self.persistence.place = place;

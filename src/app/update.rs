@@ -92,8 +92,8 @@ impl App {
                 self.compare_from_link(with);
             }
             Msg::Changed { lesson, text, at, with } => {
-                let lesson =
-                    lesson.and_then(|(id, lesson)| Scenario::of_link(&text, &id, &lesson).ok());
+                let lesson = lesson
+                    .and_then(|(id, lesson)| Scenario::of_link_deferred(&text, &id, &lesson).ok());
                 match lesson {
                     Some(scenario) => self.open(scenario, at),
                     None => drop(self.run("", &text, at)),
@@ -185,13 +185,16 @@ impl App {
             return false;
         };
         let (mut subject, tells) = self.seek_question_subject(program, ask, decided_ms);
+        if self.wait_for_seek(&Msg::SeeWhy(ask)) {
+            return true;
+        }
         // If the message is already being consumed, the reason it was blocked earlier explains
         // more.
         if tells == Relevance::Little {
             let (before, tells) = self.seek_question_subject(program, ask, asked.at_ms);
             subject = match tells {
                 Relevance::Held => before,
-                _ => self.seek_question_subject(program, ask, decided_ms).0,
+                _ => self.seek_question_subject(program, ask, decided_ms).0.or(subject),
             };
         }
         self.act(Msg::Select(subject));
@@ -206,6 +209,9 @@ impl App {
         at_ms: Ms,
     ) -> (Option<Subject>, Relevance) {
         self.play.seek_time(at_ms);
+        if self.play.is_seeking() {
+            return (None, Relevance::Little);
+        }
         self.follow_lesson();
         let shown = GroupId(self.state.group as u16);
         let core = self.play.core.read();
@@ -226,7 +232,7 @@ impl App {
     /// editor shows the errors.
     pub(super) fn run(&mut self, id: &str, text: &str, at: Option<Start>) -> bool {
         let scenario = match id {
-            "" => Scenario::of_own(text, &self.play.scenario),
+            "" => Scenario::of_own_deferred(text, &self.play.scenario),
             id => Scenario::read(id, text),
         };
         let Ok(scenario) = scenario else { return false };
@@ -259,6 +265,7 @@ impl App {
         self.state.goes_on = false;
         self.comparison = None;
         self.play.open(Rc::new(scenario));
+        self.restart_slices();
         match at {
             Some(Start::Instant(at_ms)) => {
                 self.play.seek_time(at_ms);

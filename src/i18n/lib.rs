@@ -21,6 +21,7 @@ pub mod overview;
 pub mod panel;
 pub mod picker;
 mod plural;
+pub mod progress;
 pub mod sentence;
 pub mod shell;
 mod slots;

@@ -125,6 +125,7 @@ mod tests {
             crate::panel::PanelText,
             crate::panel::EditorText,
             crate::picker::PickerText,
+            crate::progress::ProgressText,
             crate::diagnostics::ProblemText,
             crate::sentence::packets::PacketText,
             crate::shell::Shell,

@@ -7,4 +7,5 @@ pub mod flush_render;
 pub mod media;
 pub mod paint;
 pub mod panic;
+pub mod real_time;
 pub mod storage;

@@ -194,7 +194,7 @@ impl Frame {
         let parts_ms = |known: Option<Ms>| known.into_iter().chain(self.by_hand_ms).min();
         match (&scenario.changed, self.by_hand_ms) {
             (Some(changed), _) => {
-                Some(Changed { parts_ms: parts_ms(changed.parts_ms), ..changed.clone() })
+                Some(Changed { parts_ms: parts_ms(scenario.divergence_ms()), ..changed.clone() })
             }
             (None, Some(_)) if !scenario.id.is_empty() => Some(Changed {
                 id: Rc::clone(&scenario.id),

@@ -28,6 +28,9 @@ const STRETCH_MS: f64 = 14_000.0;
 const MAX_STRETCH_MS: f64 = 30_000.0;
 /// Most events that planning looks ahead. A longer stretch is shown as flow.
 const MAX_LOOKAHEAD_EVENTS: usize = 10_000;
+/// Events between two checks of the planning time. A stretch with fewer is always planned, so the
+/// pacing of a short lesson does not depend on the machine.
+const TIMED_EVENTS: usize = 128;
 /// Reading time for a word (240 words a minute) and for a Chinese character.
 const WORD_MS: f64 = 250.0;
 const CHARACTER_MS: f64 = 160.0;
@@ -55,7 +58,7 @@ struct Plan {
 }
 
 impl Plan {
-    fn new(sessions: &[&Session], from_ms: Ms, end_ms: Ms) -> Self {
+    fn new(sessions: &[&Session], from_ms: Ms, end_ms: Ms, is_late: &dyn Fn() -> bool) -> Self {
         let flow = Self { from_ms, instants: [end_ms].into(), scale: None };
         let (mut instants, mut movements) = (std::collections::BTreeSet::from([end_ms]), 0);
         for session in sessions {
@@ -64,7 +67,9 @@ impl Plan {
             let mut events = 0;
             while world.next_event_at().is_some_and(|at_ms| at_ms <= end_ms) {
                 events += 1;
-                if events > MAX_LOOKAHEAD_EVENTS || !world.step(session.journal()) {
+                let is_too_long =
+                    events > MAX_LOOKAHEAD_EVENTS || (events % TIMED_EVENTS == 0 && is_late());
+                if is_too_long || !world.step(session.journal()) {
                     return flow;
                 }
                 let moves = world.facts().iter().any(is_movement);
@@ -133,13 +138,27 @@ impl Guide {
         passed_ms: f64,
         end_ms: Ms,
     ) -> f64 {
+        self.advance_within(sessions, now_ms, passed_ms, end_ms, &|| false)
+    }
+
+    /// Like [`Self::advance`]. If `is_late` reports that planning takes too long, the stretch is
+    /// shown as flow.
+    pub fn advance_within(
+        &mut self,
+        sessions: &[&Session],
+        now_ms: f64,
+        passed_ms: f64,
+        end_ms: Ms,
+        is_late: &dyn Fn() -> bool,
+    ) -> f64 {
         if self.reading_ms > 0.0 {
             self.hold(passed_ms);
             return now_ms;
         }
         self.plan
             .take_if(|plan| plan.instants.back() != Some(&end_ms) || plan.from_ms as f64 > now_ms);
-        let plan = self.plan.get_or_insert_with(|| Plan::new(sessions, now_ms as Ms, end_ms));
+        let plan =
+            self.plan.get_or_insert_with(|| Plan::new(sessions, now_ms as Ms, end_ms, is_late));
         let Some(&to_ms) = plan.instants.front() else { return now_ms };
         self.skipping_ms = plan.skipped_ms();
         let reached = now_ms + passed_ms * plan.speed(to_ms);

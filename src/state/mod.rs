@@ -14,8 +14,10 @@ pub mod lesson;
 pub mod msg;
 #[cfg(target_arch = "wasm32")]
 pub mod run;
+pub mod seek;
 #[cfg(target_arch = "wasm32")]
 pub mod selected_violation;
 #[cfg(target_arch = "wasm32")]
 pub mod settings;
+pub mod slice;
 pub mod trail;

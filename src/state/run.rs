@@ -1,5 +1,6 @@
 //! The session and its derived data, shared read-only with components.
 
+use super::slice::percent;
 use super::trail::{Pace, Trail};
 use lockstep_view::stage::StageView;
 use std::cell::{Cell, Ref, RefCell, RefMut};
@@ -27,6 +28,10 @@ pub struct RunData {
     /// older.
     pub now_ms: Cell<Ms>,
     ledger: RefCell<FactIndex>,
+    /// The generation and number of the facts in the timeline and the history.
+    fed: (u32, usize),
+    /// The same for the fact index, which a component may have brought further.
+    indexed: Cell<(u32, usize)>,
     trail: Trail,
     /// The stage before and after the wave in progress, with all resting tokens.
     wave_views: Option<(StageView, StageView)>,
@@ -35,11 +40,20 @@ pub struct RunData {
 }
 
 impl RunData {
-    /// Returns the fact index for explanations. It is updated lazily, so it costs nothing if
-    /// unused.
+    /// Returns the fact index for explanations, with all recorded facts.
     pub fn ledger(&self) -> Ref<'_, FactIndex> {
-        self.ledger.borrow_mut().update(self.session.recorded_facts(), self.generation);
+        self.index(self.session.recorded_facts().len());
         self.ledger.borrow()
+    }
+
+    /// Extends the fact index to the first `count` facts.
+    fn index(&self, count: usize) {
+        let (generation, indexed) = self.indexed.get();
+        if generation != self.generation || indexed < count {
+            let facts = &self.session.recorded_facts()[..count];
+            self.ledger.borrow_mut().update(facts, self.generation);
+            self.indexed.set((self.generation, count));
+        }
     }
 
     /// Returns a copy of the world advanced to `now_ms`, which is at or after the current event.
@@ -50,13 +64,35 @@ impl RunData {
         world
     }
 
-    /// Updates the timeline and the stage history with new facts.
-    pub(crate) fn renew(&mut self) {
+    /// Adds at most `limit` new facts to the timeline, the stage history and the fact index.
+    pub(crate) fn feed(&mut self, limit: usize) {
         let facts = self.session.recorded_facts();
+        let facts = &facts[..facts.len().min(self.fed_facts().saturating_add(limit))];
+        self.fed = (self.generation, facts.len());
+        self.index(facts.len());
         self.timeline.update(facts, self.generation);
         let clients = &self.session.world().clients;
         let group_of = |client: ClientId| clients.get(client.index()).map(|c| c.group());
         self.history.update(facts, self.generation, &group_of);
+    }
+
+    fn fed_facts(&self) -> usize {
+        Some(self.fed).filter(|fed| fed.0 == self.generation).map_or(0, |fed| fed.1)
+    }
+
+    /// Whether the derived data covers all recorded facts.
+    pub(crate) fn is_fed(&self) -> bool {
+        self.fed == (self.generation, self.session.recorded_facts().len())
+    }
+
+    /// Returns the share of the recorded facts that the derived data covers.
+    pub(crate) fn fed_percent(&self) -> u8 {
+        percent(0, self.fed_facts() as i64, self.session.recorded_facts().len() as i64)
+    }
+
+    /// Prepares the derived data for a frame. A pending seek feeds the new facts itself.
+    pub(crate) fn renew(&mut self, is_seeking: bool) {
+        self.feed(if is_seeking { 0 } else { usize::MAX });
         self.trail.sync(&self.session);
     }
 
@@ -72,14 +108,11 @@ impl RunData {
 
     /// Lets the trail follow the session. Returns true if a wave has started or was abandoned.
     pub(crate) fn follow(&mut self, pace: Pace) -> bool {
-        let Self { session, ledger, generation, trail, .. } = self;
+        let mut trail = std::mem::take(&mut self.trail);
         let was_travelling = trail.travel().is_some();
-        let index = || {
-            ledger.borrow_mut().update(session.recorded_facts(), *generation);
-            ledger.borrow()
-        };
-        trail.follow(session, index, pace);
-        was_travelling != trail.travel().is_some()
+        trail.follow(&self.session, || self.ledger(), pace);
+        self.trail = trail;
+        was_travelling != self.trail.travel().is_some()
     }
 
     /// Advances the trail by real time. Returns true if the stage has to be rendered.
@@ -153,6 +186,8 @@ impl RunOwner {
             generation: 0,
             now_ms: Cell::default(),
             ledger: RefCell::default(),
+            fed: (0, 0),
+            indexed: Cell::default(),
             trail: Trail::default(),
             wave_views: None,
             guidance: None,

@@ -35,6 +35,8 @@ pub mod panel;
 pub mod picker;
 pub mod plot;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod progress;
+#[cfg(target_arch = "wasm32")]
 pub mod select;
 #[cfg(target_arch = "wasm32")]
 pub mod splitter;

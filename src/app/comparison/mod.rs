@@ -14,14 +14,14 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::{Comparison, Differences, Side};
 
 use super::playback::{session, Playback};
+use crate::platform::real_time;
 use crate::state::comparison::{ComparisonFrame, ComparisonOwner};
 use crate::state::frame::Frame;
+use crate::state::lesson::divergence::comparison_percent;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Against, Notice};
 use crate::state::selected_violation::SelectedViolation;
-
-/// Number of events of both runs that the look-ahead simulates per animation frame.
-const EVENTS_AHEAD: usize = 20_000;
+use crate::state::slice::{Slice, Status, EVENTS_PER_UNIT, SLICE_MS};
 
 /// View state of the second run and cached comparison results.
 pub struct ComparisonState {
@@ -116,7 +116,7 @@ impl ComparisonState {
         Self { is_newer: true, ..self }
     }
 
-    /// Advances the look-ahead by one batch of events. Returns true if this call finished it. A
+    /// Advances the look-ahead by one time slice. Returns true if this call finished it. A
     /// command injected into either run restarts the look-ahead.
     pub fn look_ahead(&mut self, play: &Playback) -> bool {
         let now = generations(play);
@@ -125,7 +125,9 @@ impl ComparisonState {
             (self.found, self.queues) = (None, None);
         }
         let mut compared = self.compared.write();
-        let found = !compared.done() && compared.advance(EVENTS_AHEAD);
+        let slice = Slice::new(real_time::now_ms, SLICE_MS);
+        let found = !compared.done()
+            && slice.run(|| Status::done_if(compared.advance(EVENTS_PER_UNIT))) == Status::Done;
         if found {
             (self.found, self.queues) = (None, None);
         }
@@ -135,6 +137,11 @@ impl ComparisonState {
     /// Whether the look-ahead is still running.
     pub fn looks(&self) -> bool {
         !self.compared.read().done()
+    }
+
+    /// Returns the progress of the look-ahead while it is running.
+    pub(super) fn look_ahead_percent(&self, play: &Playback) -> Option<u8> {
+        self.looks().then(|| comparison_percent(&self.compared.read(), play.until_ms()))
     }
 
     /// Returns the target that a link needs to reproduce this comparison, or `None` for a previewed

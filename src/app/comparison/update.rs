@@ -9,6 +9,7 @@ use super::ComparisonState;
 use crate::app::fetch::{fetch_comparison, fetch_lesson};
 use crate::app::link::{Entry, Link};
 use crate::app::playback::SecondRun;
+use crate::app::slices::addressed;
 use crate::app::App;
 use crate::state::actions::ActionMenu;
 use crate::state::msg::{Against, Msg, Notice, Start, Tab, With};
@@ -96,6 +97,9 @@ impl App {
     /// Seeks to a violation and shows its report in the panel.
     pub(in crate::app) fn explain_violation(&mut self, side: Side, breach: &Breach) -> bool {
         self.play.seek_event(side, breach.event);
+        if self.wait_for_seek(&addressed(side, Msg::Tell(*breach))) {
+            return true;
+        }
         let core = match (side, &self.play.second) {
             (Side::Second, Some(second)) => &second.core,
             _ => &self.play.core,

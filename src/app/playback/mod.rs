@@ -3,9 +3,12 @@
 mod navigation;
 mod pacing;
 mod questions;
+mod seeking;
 
 use lockstep_scenario::Lang;
 use pacing::Pacing;
+use seeking::PendingSeek;
+pub(super) use seeking::SeekKind;
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
@@ -16,18 +19,14 @@ use lockstep_view::compare::{Runs, Side};
 
 use super::actions::EditedSource;
 use super::bookmarks::Bookmarks;
+use crate::platform::real_time;
 use crate::state::clock::Clock;
 use crate::state::lesson::answers::Answers;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::StopAt;
 use crate::state::run::RunOwner;
-
-/// Maximum number of events per animation frame. The rest run in the next frame, and the virtual
-/// clock shows the time reached.
-pub const EVENTS_PER_FRAME: usize = 20_000;
-
-/// Maximum number of events that one jump runs while searching for its target.
-pub const EVENTS_PER_JUMP: usize = 1_000_000;
+use crate::state::seek::{Seek, Target};
+use crate::state::slice::{Slice, Status, EVENTS_PER_UNIT, SLICE_MS};
 
 /// Playback state of the current run.
 pub struct Playback {
@@ -50,6 +49,7 @@ pub struct Playback {
     /// The source including manual actions, if there are any.
     pub written: Option<EditedSource>,
     pacing: Pacing,
+    pending: Option<PendingSeek>,
 }
 
 /// The second run of a comparison.
@@ -84,8 +84,19 @@ impl Playback {
         let given = Rc::default();
         let (second, written) = (None, None);
         let pacing = Pacing::default();
-        let mut play =
-            Self { core, clock, scenario, stop, given, bookmarks, run: 1, second, written, pacing };
+        let mut play = Self {
+            core,
+            clock,
+            scenario,
+            stop,
+            given,
+            bookmarks,
+            run: 1,
+            second,
+            written,
+            pacing,
+            pending: None,
+        };
         play.reset_pacing();
         play
     }
@@ -103,7 +114,7 @@ impl Playback {
         if !scenario.goes_on() {
             self.given = Rc::default();
         }
-        (self.second, self.written) = (None, None);
+        (self.second, self.written, self.pending) = (None, None, None);
         self.bookmarks.open(&scenario.id);
         self.clock.set_now(0.0);
         if scenario.changed.is_some() {
@@ -135,12 +146,16 @@ impl Playback {
     }
 
     /// Adds a second run and seeks it to the current time.
-    pub fn put_beside(&mut self, scenario: Rc<Scenario>, mut session: Session) {
+    pub fn put_beside(&mut self, scenario: Rc<Scenario>, session: Session) {
         self.run += 1;
         self.leave_reading_mode();
-        session.seek_time(self.now());
         let written = EditedSource::of(&scenario.text, &session);
         self.second = Some(SecondRun { core: RunOwner::new(session), scenario, written });
+        let seek = match self.is_seeking() {
+            true => Seek::to_time(self.now()),
+            false => Seek::of_run(Side::Second, Target::Time(self.now())),
+        };
+        self.start_seek(seek, SeekKind::Time);
     }
 
     /// Regenerates a run's edited source from its injected commands.
@@ -177,6 +192,9 @@ impl Playback {
         // The clock may be at an event of the removed run, or past the end of this one.
         let now = self.now().min(self.until_ms());
         self.clock.set_now(now as f64);
+        if self.is_seeking() {
+            self.start_seek(Seek::to_time(now), SeekKind::Time);
+        }
     }
 
     /// Returns the end time in ms; in a comparison, the later of the two.
@@ -244,23 +262,33 @@ impl Playback {
         }
         target = target.min(end);
         let (mut reached, mut playing) = (None, true);
-        let ran = self.runs(|runs| {
-            let mut ran = false;
-            for _ in 0..EVENTS_PER_FRAME {
-                let Some((side, at)) = runs.next(target as Ms) else { return ran };
-                let past = runs.run(side).map_or((0, 0), past);
-                ran |= runs.step(target as Ms).is_some();
-                let ends = |run: &Session| stops(run, past, self.stop, selection[side.index()]);
-                if runs.run(side).is_some_and(ends) {
-                    (reached, playing) = (Some(at), false);
-                    return ran;
+        let mut ran = false;
+        let status = self.runs(|runs| {
+            let status = Slice::new(real_time::now_ms, SLICE_MS).run(|| {
+                for _ in 0..EVENTS_PER_UNIT {
+                    let Some((side, at)) = runs.next(target as Ms) else { return Status::Done };
+                    let past = runs.run(side).map_or((0, 0), past);
+                    if runs.step(target as Ms).is_none() {
+                        // The run has reached its event limit.
+                        reached = Some(at);
+                        return Status::Done;
+                    }
+                    ran = true;
+                    let ends = |run: &Session| stops(run, past, self.stop, selection[side.index()]);
+                    if runs.run(side).is_some_and(ends) {
+                        (reached, playing) = (Some(at), false);
+                        return Status::Done;
+                    }
                 }
+                Status::Pending
+            });
+            if status == Status::Pending {
+                // Hold the clock at the time reached and continue in the next frame.
+                reached = runs.next(target as Ms).map(|(_, at)| at);
             }
-            // The event budget is spent: hold the clock at the time reached and continue next
-            // frame.
-            reached = runs.next(target as Ms).map(|(_, at)| at);
-            ran
+            status
         });
+        self.feed(usize::MAX);
         if let Some(at) = reached {
             self.clock.set_now(at as f64);
         }
@@ -270,6 +298,10 @@ impl Playback {
         if self.clock.now_ms() >= end {
             self.clock.set_now(end);
             self.clock.set_playing(false);
+            if status == Status::Pending {
+                // Playback pauses after the last event of this millisecond.
+                self.seek_time(end as Ms);
+            }
         }
         ran
     }
@@ -301,7 +333,7 @@ impl Playback {
 
     /// Copies the clock's time into the run data that components read.
     pub fn tell_now(&self) {
-        let now_ms = self.now();
+        let now_ms = self.shown_ms() as Ms;
         self.core.read().now_ms.set(now_ms);
         if let Some(second) = &self.second {
             second.core.read().now_ms.set(now_ms);

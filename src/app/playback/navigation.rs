@@ -1,13 +1,13 @@
 //! Stepping and seeking by event, decision, beat, bookmark or time.
 
 use lockstep_sim::base::ids::Ms;
-use lockstep_sim::protocol::fact::{Fact, FactRecord};
-use lockstep_sim::session::Session;
+use lockstep_sim::protocol::fact::Fact;
 use lockstep_view::compare::{Runs, Side};
 use lockstep_view::log::is_decision;
 
-use super::{Playback, EVENTS_PER_JUMP};
+use super::{Playback, SeekKind};
 use crate::state::msg::StepSize;
+use crate::state::seek::{Seek, Target};
 
 impl Playback {
     /// Whether `beat` follows the current one, so that going there is a step and not a seek.
@@ -22,15 +22,15 @@ impl Playback {
             StepSize::Event => {
                 let end = self.until_ms();
                 self.runs(|runs| runs.step(end));
+                self.start_seek(Seek::default(), SeekKind::Step);
             }
-            StepSize::Decision => self.until(|record| is_decision(&record.fact)),
+            StepSize::Decision => self.until(is_decision),
             StepSize::Beat => {
                 let now = self.now();
                 let next = self.beats().find(|&at| at > now).unwrap_or(self.until_ms());
-                return self.seek_time(self.limit_to_next_question(next));
+                self.seek_time(self.limit_to_next_question(next));
             }
         }
-        self.follow();
     }
 
     /// Pauses and steps back, with the same granularity as [`Self::forward`].
@@ -38,37 +38,39 @@ impl Playback {
         self.clock.set_playing(false);
         match size {
             StepSize::Event => {
-                self.runs(|runs| runs.back());
+                let last = self.runs(|runs| {
+                    let side = runs.last()?;
+                    Some(Seek::of_run(side, Target::Event(runs.run(side)?.event() - 1)))
+                });
+                self.start_seek(last.unwrap_or_default(), SeekKind::Step);
             }
-            StepSize::Decision => self.runs(|runs| {
-                let (side, event) = decision_before(runs).unwrap_or_default();
-                runs.seek_event(side, event);
-            }),
+            StepSize::Decision => {
+                let (side, event) = self.runs(|runs| decision_before(runs)).unwrap_or_default();
+                self.start_seek(Seek::to_event(side, event), SeekKind::Step);
+            }
             StepSize::Beat => {
                 let now = self.now();
                 let earlier = self.beats().take_while(|&at| at < now).last();
                 // Before the first beat, go to event 0 rather than to the last event at time 0.
-                return match earlier {
+                match earlier {
                     Some(at) => self.seek_time(at),
                     None => self.seek_event(Side::First, 0),
-                };
+                }
             }
         }
-        self.follow();
     }
 
     /// Skips idle time up to the next decision or stored message, without pausing.
     pub fn next_due(&mut self) {
-        self.until(|f| is_decision(&f.fact) || matches!(f.fact, Fact::MessageStored { .. }));
-        self.follow();
+        self.until(|fact| is_decision(fact) || matches!(fact, Fact::MessageStored { .. }));
     }
 
     /// Pauses and seeks to a time.
     pub fn seek_time(&mut self, at_ms: Ms) {
         self.clock.set_playing(false);
         let at_ms = at_ms.clamp(0, self.until_ms());
-        self.runs(|runs| runs.seek_time(at_ms));
         self.clock.set_now(at_ms as f64);
+        self.start_seek(Seek::to_time(at_ms), SeekKind::Time);
     }
 
     /// Seeks to a beat (0-based). Does nothing if there is no such beat.
@@ -100,32 +102,14 @@ impl Playback {
     /// Pauses and seeks to an event of one run.
     pub fn seek_event(&mut self, side: Side, event: u32) {
         self.clock.set_playing(false);
-        self.runs(|runs| runs.seek_event(side, event));
-        self.follow();
-    }
-
-    /// Sets the clock to the session's time.
-    fn follow(&mut self) {
-        let now = self.runs(|runs| runs.now_ms());
-        self.clock.set_now(now as f64);
+        self.start_seek(Seek::to_event(side, event), SeekKind::Event);
     }
 
     /// Runs until an event records a matching fact or the scenario ends.
-    fn until(&mut self, wanted: impl Fn(&FactRecord) -> bool) {
-        let end = self.until_ms();
-        self.runs(|runs| {
-            for _ in 0..EVENTS_PER_JUMP {
-                let Some((side, _)) = runs.next(end) else { return };
-                let before = runs.run(side).map_or(0, |run| run.facts().len());
-                if runs.step(end).is_none() {
-                    return;
-                }
-                let facts = runs.run(side).map_or(&[][..], Session::facts);
-                if facts.get(before..).is_some_and(|new| new.iter().any(&wanted)) {
-                    return;
-                }
-            }
-        });
+    fn until(&mut self, wanted: fn(&Fact) -> bool) {
+        let end_ms = self.until_ms();
+        let seek = self.runs(|runs| Seek::to_fact(runs, wanted, end_ms));
+        self.start_seek(seek, SeekKind::Step);
     }
 }
 

@@ -4,9 +4,11 @@ use lockstep_scenario::Lang;
 use lockstep_sim::base::ids::Ms;
 
 use super::Playback;
+use crate::platform::real_time;
 use crate::platform::storage::{read_for_tab, write_for_tab};
 use crate::state::guide::{Guide, GUIDED};
 use crate::state::run::RunOwner;
+use crate::state::slice::{Slice, FIRST_SLICE_MS};
 use crate::state::trail::Pace;
 
 /// Session storage key of the user's choice between guided and fixed pacing.
@@ -66,7 +68,10 @@ impl Playback {
         } else {
             let runs: Vec<_> = self.owners().map(|run| run.read()).collect();
             let sessions: Vec<_> = runs.iter().map(|run| &run.session).collect();
-            let reached_ms = guide.advance(&sessions, now_ms, passed_ms, self.stretch_end_ms());
+            let (slice, end_ms) =
+                (Slice::new(real_time::now_ms, FIRST_SLICE_MS), self.stretch_end_ms());
+            let reached_ms =
+                guide.advance_within(&sessions, now_ms, passed_ms, end_ms, &|| slice.is_over());
             drop(runs);
             self.clock.set_now(reached_ms);
         }
@@ -84,7 +89,7 @@ impl Playback {
     pub fn animate_step(&mut self) {
         // The plan no longer starts at the present.
         self.pacing.guide = self.pacing.guide.take().map(|_| Guide::default());
-        for run in self.owners() {
+        for run in self.owners().filter(|_| !self.is_seeking()) {
             run.write().follow(Pace::Step);
         }
     }
@@ -121,7 +126,7 @@ impl Playback {
         }
     }
 
-    fn owners(&self) -> impl Iterator<Item = &RunOwner> {
+    pub(super) fn owners(&self) -> impl Iterator<Item = &RunOwner> {
         std::iter::once(&self.core).chain(self.second.as_ref().map(|second| &second.core))
     }
 }

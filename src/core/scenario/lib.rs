@@ -25,7 +25,8 @@ pub use edit::insert_commands::with_injected_commands;
 pub use edit::quote::Quote;
 pub use edit::variants::{vary, Variant};
 pub use expect::{
-    achieved, check, evaluate, play, Evaluation, Evidence, Instead, Judged, State, Verdict,
+    achieved, check, evaluate, play, unexpected_refusals, Evaluation, Evidence, Instead, Judged,
+    State, Verdict,
 };
 pub use fact_text::describe_fact;
 pub use focus::{Focus, StepView};

@@ -2,6 +2,7 @@
 
 pub mod answers;
 pub mod catalogue;
+pub mod divergence;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod draft_keys;
 #[cfg(any(target_arch = "wasm32", test))]

@@ -1,16 +1,17 @@
 //! The loaded scenario: its parsed program, its source and its relation to a catalogue lesson.
 
 use std::rc::Rc;
+use std::sync::OnceLock;
 
 use lockstep_scenario::{Annotations, Diagnostic, Focus, Lang, Program, Quote};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::session::Session;
-use lockstep_view::compare::Comparison;
 
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::titled;
+use crate::state::lesson::divergence::DivergenceSearch;
 use crate::state::lesson::released::is_released;
+use crate::state::slice::Status;
 
 /// Id of the default lesson. Its source is embedded, so startup needs no fetch.
 pub const FIRST: &str = "05-1-poison-message";
@@ -35,6 +36,8 @@ pub struct Scenario {
     /// The `show` declarations of its steps and questions.
     focuses: Vec<Focus>,
     annotations: Annotations,
+    /// The result of a divergence search that ran after parsing; overrides [`Changed::parts_ms`].
+    found_divergence_ms: OnceLock<Option<Ms>>,
 }
 
 /// The original of an edited lesson.
@@ -79,6 +82,7 @@ impl Scenario {
             from_link: false,
             focuses: lockstep_scenario::focuses(&tree),
             annotations: lockstep_scenario::annotations(&tree),
+            found_divergence_ms: OnceLock::new(),
         })
     }
 
@@ -118,6 +122,15 @@ impl Scenario {
     /// # Errors
     /// See [`Self::read`].
     pub fn of_own(text: &str, open: &Self) -> Result<Self, Vec<Diagnostic>> {
+        Self::of_own_deferred(text, open).map(Self::with_divergence)
+    }
+
+    /// Like [`Self::of_own`], but leaves [`Self::divergence_search`] to the caller. An edited lesson
+    /// counts as diverging from the start until then.
+    ///
+    /// # Errors
+    /// See [`Self::read`].
+    pub fn of_own_deferred(text: &str, open: &Self) -> Result<Self, Vec<Diagnostic>> {
         let own = Self { previous_lesson: open.last_lesson(), ..Self::read("", text)? };
         let Some(id) = titled(own.program.title.get(Lang::En)) else { return Ok(own) };
         let lesson =
@@ -125,10 +138,7 @@ impl Scenario {
         if lesson.as_deref() == Some(text) || is_released(id, text) {
             return Ok(Self { id: id.into(), ..own });
         }
-        let parts_ms = match &lesson {
-            Some(lesson) => divergence_ms(lesson, &own.program),
-            None => Some(0),
-        };
+        let parts_ms = Some(0);
         Ok(Self { changed: Some(Changed { id: id.into(), text: lesson, parts_ms }), ..own })
     }
 
@@ -137,7 +147,39 @@ impl Scenario {
     /// # Errors
     /// See [`Self::read`].
     pub fn of_link(text: &str, id: &str, lesson: &str) -> Result<Self, Vec<Diagnostic>> {
-        Ok(Self { from_link: true, ..Self::of_own(text, &Self::read(id, lesson)?)? })
+        Self::of_link_deferred(text, id, lesson).map(Self::with_divergence)
+    }
+
+    /// Like [`Self::of_link`], but leaves [`Self::divergence_search`] to the caller.
+    ///
+    /// # Errors
+    /// See [`Self::read`].
+    pub fn of_link_deferred(text: &str, id: &str, lesson: &str) -> Result<Self, Vec<Diagnostic>> {
+        Ok(Self { from_link: true, ..Self::of_own_deferred(text, &Self::read(id, lesson)?)? })
+    }
+
+    /// Prepares the search for the divergence from the original, if this is an edit of a known
+    /// lesson source. Pass its result to [`Self::set_divergence_ms`].
+    pub fn divergence_search(&self) -> Option<DivergenceSearch> {
+        DivergenceSearch::new(self.changed.as_ref()?.text.as_ref()?, &self.program)
+    }
+
+    /// Stores the result of the divergence search. The first result stays.
+    pub fn set_divergence_ms(&self, divergence_ms: Option<Ms>) {
+        self.found_divergence_ms.get_or_init(|| divergence_ms);
+    }
+
+    /// Returns the time at which this edit diverges from its lesson, in ms.
+    pub fn divergence_ms(&self) -> Option<Ms> {
+        self.found_divergence_ms.get().copied().unwrap_or(self.changed.as_ref()?.parts_ms)
+    }
+
+    fn with_divergence(mut self) -> Self {
+        if let Some((mut search, changed)) = self.divergence_search().zip(self.changed.as_mut()) {
+            while search.advance() == Status::Pending {}
+            changed.parts_ms = search.divergence_ms();
+        }
+        self
     }
 
     /// Returns the id of the lesson that `text` is an edit of, unless that is the last open lesson.
@@ -178,8 +220,7 @@ impl Scenario {
 
     /// Whether the lesson text for `at_ms` is outdated, because this run has diverged by then.
     pub fn told_before(&self, at_ms: Ms) -> bool {
-        let parts_ms = self.changed.as_ref().and_then(|changed| changed.parts_ms);
-        parts_ms.is_some_and(|parts_ms| at_ms >= parts_ms)
+        self.divergence_ms().is_some_and(|parts_ms| at_ms >= parts_ms)
     }
 
     /// Returns the localized title.
@@ -204,24 +245,6 @@ pub fn is_told(line: &str) -> bool {
     line.split_whitespace().next().is_some_and(|word| NARRATIVE_KEYWORDS.contains(&word))
 }
 
-/// Event limit of the search for a divergence. Every lesson has fewer events.
-const MAX_EVENTS: usize = 120_000;
-
-/// Returns the time at which an edited run diverges from its lesson, in ms, or 0 if the search hits
-/// the event limit.
-fn divergence_ms(lesson: &str, changed: &Program) -> Option<Ms> {
-    let Ok(lesson) = lockstep_scenario::load(lesson) else { return Some(0) };
-    let run =
-        |program: &Program| Session::new(program.seed, program.model.clone(), program.journal());
-    // Compare up to the later end, because the edit may take effect after the earlier one.
-    let until_ms = lesson.until_ms.max(changed.until_ms);
-    let mut compared = Comparison::new([&run(&lesson), &run(changed)], until_ms);
-    match compared.advance(MAX_EVENTS) {
-        true => compared.first().map(|first| first.at_ms),
-        false => Some(0),
-    }
-}
-
 /// Maps a UI locale to the language of scenario texts.
 pub fn lang(locale: Locale) -> Lang {
     locale.pick(Lang::En, Lang::Zh)
@@ -230,6 +253,8 @@ pub fn lang(locale: Locale) -> Lang {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
+
+    use lockstep_sim::session::Session;
 
     use super::*;
 
@@ -271,6 +296,20 @@ mod tests {
         assert_eq!(again.lesson_id(), Some(FIRST));
         let back = Scenario::of_own(FIRST_TEXT, &again).unwrap();
         assert_eq!((&*back.id, back.changed), (FIRST, None));
+    }
+
+    #[test]
+    fn a_deferred_divergence_search_gives_the_same_result() {
+        let text = FIRST_TEXT.replace("A2 throws always", "A2 throws 2 times");
+        let deferred = Scenario::of_own_deferred(&text, &lesson()).unwrap();
+        let mut search = deferred.divergence_search().unwrap();
+        assert_eq!(search.advance(), Status::Pending);
+        assert!(deferred.told_before(0));
+        while search.advance() == Status::Pending {}
+        deferred.set_divergence_ms(search.divergence_ms());
+        assert!(!deferred.told_before(0));
+        let direct = Scenario::of_own(&text, &lesson()).unwrap();
+        assert_eq!(deferred.divergence_ms(), direct.changed.unwrap().parts_ms);
     }
 
     #[test]

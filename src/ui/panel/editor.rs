@@ -4,7 +4,6 @@
 use super::warnings::warning_list;
 use std::rc::Rc;
 
-use gloo_timers::callback::Timeout;
 use lockstep_sim::base::ids::Ms;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -13,8 +12,9 @@ use super::diagnostics::{problem_card, DiagnosticCallbacks};
 use super::drafts;
 use super::edited_lesson::reached_card;
 use super::editor_bar::{bar, Edited};
-use super::expectations::{check, verdict_list, Checked};
+use super::expectations::{verdict_list, Checked};
 use super::lesson_intro::prose;
+use super::source_check::{use_source_check, SourceCheck};
 use super::syntax_highlight::{code_line, hues, wrong};
 use crate::i18n::panel::EditorText;
 use crate::i18n::Locale;
@@ -22,9 +22,6 @@ use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::Msg;
 use crate::state::run::RunHandle;
 use crate::ui::icon::{sized, Icon};
-
-/// Debounce delay before the source is checked, in ms.
-const CHECK_DEBOUNCE_MS: u32 = 150;
 
 /// Edited source that has not been run yet.
 #[derive(Clone, Debug, PartialEq)]
@@ -67,22 +64,13 @@ pub fn Editor(props: &Props) -> Html {
     let texts = EditorText(locale);
     let text = (**draft).as_ref().map_or_else(|| running.clone(), |d| d.text.clone());
     let picker = use_node_ref();
-    let checked = use_state(|| None::<Checked>);
-    let index = use_state(|| 0_usize);
+    let SourceCheck { checked, status, check_now } = use_source_check(&text, scenario, locale);
+    let index = use_state_eq(|| 0_usize);
     let rejected = use_state(|| None);
     let field = use_node_ref();
-    let timeout = use_mut_ref(|| None::<Timeout>);
     {
-        let (checked, index, timeout) = (checked.clone(), index.clone(), timeout.clone());
-        let scenario = Rc::clone(scenario);
-        let wait_ms = if checked.is_none() { 0 } else { CHECK_DEBOUNCE_MS };
-        use_effect_with((text.clone(), locale), move |(text, locale)| {
-            let (text, locale) = (text.clone(), *locale);
-            *timeout.borrow_mut() = Some(Timeout::new(wait_ms, move || {
-                index.set(0);
-                checked.set(Some(check(text, &scenario, locale)));
-            }));
-        });
+        let index = index.clone();
+        use_effect_with(checked.as_ref().map(|c| c.text.clone()), move |_| index.set(0));
     }
     let set = {
         let (draft, running, rejected) = (draft.clone(), running.clone(), rejected.clone());
@@ -95,14 +83,13 @@ pub fn Editor(props: &Props) -> Html {
         })
     };
     // A check result is valid only for the source it was computed from.
-    let known = (*checked).clone().filter(|c| c.text == text);
-    let shown = (*checked).clone();
+    let known = checked.clone().filter(|c| c.text == text);
+    let shown = checked;
     let problems = shown.as_ref().map(|c| c.problems.clone()).unwrap_or_default();
     // Source that has not been checked yet may be submitted; it is checked then.
     let readable = known.as_ref().is_none_or(|c| c.problems.is_empty());
     let run = {
         let (on, text, field) = (on.clone(), text.clone(), field.clone());
-        let (checked, scenario) = (checked.clone(), Rc::clone(scenario));
         let of = offered.clone().unwrap_or_else(|| running.clone());
         Callback::from(move |()| {
             // The textarea may be newer than the last render.
@@ -112,7 +99,7 @@ pub fn Editor(props: &Props) -> Html {
                 drafts::keep(&of, None);
                 on.emit(Msg::RunText(text));
             } else {
-                checked.set(Some(check(text, &scenario, locale)));
+                check_now.emit(text);
             }
         })
     };
@@ -203,6 +190,7 @@ pub fn Editor(props: &Props) -> Html {
         <div key="problem">{ problem_card(&problems, *index, line.unwrap_or_default(), shown.as_ref().and_then(|c| c.foreign), locale, &callbacks) }</div>
         <div key="verdicts" class="verdict-holder">
             <div role="status">{ reached.then(|| reached_card(scenario, draft.is_none(), locale, on)) }</div>
+            { status }
             { warning_list(judged.map_or(&[], |c| &c.warnings), locale, &online, &onwarningfix) }
             { verdict_list(judged, locale, &online, onseek.as_ref()) }
         </div>

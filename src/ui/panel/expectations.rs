@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{Diagnostic, Evidence, InputError, Judged, Program, State, Warning};
+use lockstep_scenario::{
+    Diagnostic, Evidence, InputError, Judged, Program, State, Verdict, Warning,
+};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use yew::prelude::*;
@@ -11,11 +13,8 @@ use crate::i18n::panel::EditorText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::{clock, expectations, Locale};
 use crate::state::frame::Frame;
-use crate::state::lesson::scenario::Scenario;
 use crate::ui::icon::{sized, Icon};
 
-/// Event limit for the background check that runs while the user types.
-const MAX_EVENTS: usize = 60_000;
 /// Maximum number of facts listed below an expectation.
 const MAX_FACTS: usize = 4;
 
@@ -26,7 +25,7 @@ pub struct Checked {
     pub text: Rc<str>,
     /// Compile errors.
     pub problems: Rc<Vec<Diagnostic>>,
-    /// Results of the expectations; `None` if the source has errors or exceeds the event limit.
+    /// Results of the expectations; `None` if the source has errors or the check is unfinished.
     pub verdicts: Option<Rc<Vec<VerdictView>>>,
     /// Whether every goal is reached at the end of the run.
     pub reached: bool,
@@ -53,32 +52,15 @@ pub struct VerdictView {
     pub facts: Vec<(Ms, String)>,
 }
 
-/// Compiles a source, runs it in a separate session and evaluates its expectations. `open` is the
-/// scenario on the stage.
-pub fn check(text: Rc<str>, open: &Scenario, locale: Locale) -> Checked {
-    match lockstep_scenario::load(&text) {
-        Err(mut problems) => {
-            let foreign = lockstep_scenario::recognize(&text).err();
-            if foreign.is_some() {
-                problems.truncate(1);
-            }
-            let (problems, warnings) = (Rc::new(problems), Rc::default());
-            Checked { text, problems, verdicts: None, reached: false, warnings, foreign }
+impl Checked {
+    /// Creates the result for a source with compile errors.
+    pub fn invalid(text: Rc<str>, mut problems: Vec<Diagnostic>) -> Self {
+        let foreign = lockstep_scenario::recognize(&text).err();
+        if foreign.is_some() {
+            problems.truncate(1);
         }
-        Ok(program) => {
-            let lesson = open.lesson_text().filter(|lesson| *lesson != text);
-            let session = play(&program);
-            let evidence = session.as_ref().map(|run| Evidence::of(run, program.until_ms, true));
-            let warnings = Rc::new(lockstep_scenario::warnings(&text, evidence.as_ref()));
-            let ran = match &session {
-                Some(run) => Some(judge(&program, run, &expected(lesson.as_deref()), locale)),
-                None if program.expectations.is_empty() => Some((Vec::new(), false)),
-                None => None,
-            };
-            let reached = ran.as_ref().is_some_and(|ran| ran.1);
-            let verdicts = ran.map(|(verdicts, _)| Rc::new(verdicts));
-            Checked { text, problems: Rc::default(), verdicts, reached, warnings, foreign: None }
-        }
+        let (problems, warnings) = (Rc::new(problems), Rc::default());
+        Self { text, problems, verdicts: None, reached: false, warnings, foreign }
     }
 }
 
@@ -89,28 +71,17 @@ fn expected(lesson: Option<&str>) -> Vec<String> {
     expectations.into_iter().map(|expectation| expectation.text).collect()
 }
 
-/// Runs a program to its end, unless that takes more than [`MAX_EVENTS`].
-fn play(program: &Program) -> Option<Session> {
-    let mut session = Session::new(program.seed, program.model.clone(), program.journal());
-    let mut budget = MAX_EVENTS;
-    while session.next_event_at().is_some_and(|at_ms| at_ms <= program.until_ms) {
-        budget = budget.checked_sub(1)?;
-        session.step();
-    }
-    Some(session)
-}
-
-/// Returns the results of the expectations and whether all goals are reached. `before` holds the
-/// expectations of the unedited lesson.
-fn judge(
+/// Describes the verdicts of a run. `lesson` is the source of the unedited lesson, if any.
+pub fn verdict_views(
+    verdicts: &[Verdict],
     program: &Program,
     session: &Session,
-    before: &[String],
+    lesson: Option<&str>,
     locale: Locale,
-) -> (Vec<VerdictView>, bool) {
-    let evidence = Evidence::of(session, program.until_ms, true);
+) -> Vec<VerdictView> {
+    let before = expected(lesson);
     let speaker = Speaker { world: session.world(), locale };
-    let views = lockstep_scenario::check(program, &evidence).into_iter().map(|verdict| {
+    let views = verdicts.iter().map(|verdict| {
         let finding = &verdict.finding;
         let facts = finding.facts.iter().filter_map(|index| session.facts().get(*index));
         let text = match &verdict.judged {
@@ -135,9 +106,7 @@ fn judge(
             facts: facts.map(|r| (r.at_ms, speaker.fact(&r.fact, None))).take(MAX_FACTS).collect(),
         }
     });
-    let reached = !program.goals.is_empty()
-        && program.goals.iter().all(|goal| lockstep_scenario::achieved(goal, &evidence));
-    (views.collect(), reached)
+    views.collect()
 }
 
 /// State of a goal.
@@ -180,13 +149,12 @@ pub fn verdict_list(
         }
     });
     let empty = verdicts.as_ref().is_some_and(|all| all.is_empty());
-    let too_long = checked.as_ref().is_some_and(|c| c.problems.is_empty() && c.verdicts.is_none());
     html! {
         <section class="verdict-list" hidden={checked.is_none()} aria-label={texts.expectations()}>
             <header key="head">
                 <h3>{ texts.expectations() }</h3>
                 <span class="chip waiting" hidden={count.is_none() || empty}>{ count }</span>
-                <span class="small muted">{ if too_long { texts.too_long() } else { texts.checked() } }</span>
+                <span class="small muted">{ texts.checked() }</span>
             </header>
             <p key="none" class="small muted" hidden={!empty}>
                 { texts.no_expectations() }{ " " }<code>{ "expect order kept in A" }</code>{ " " }{ texts.checks_it() }

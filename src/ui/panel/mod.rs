@@ -38,6 +38,7 @@ mod order;
 pub mod question;
 mod routing;
 mod scroll;
+mod source_check;
 mod step_view;
 mod syntax_highlight;
 mod throttle;

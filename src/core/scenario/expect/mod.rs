@@ -248,6 +248,14 @@ pub fn check(program: &Program, evidence: &Evidence<'_>) -> Vec<Verdict> {
             finding: evaluate(&expectation.condition, evidence),
         })
         .collect();
+    verdicts.extend(unexpected_refusals(program, evidence));
+    verdicts.order_by_key(|verdict| verdict.line);
+    verdicts
+}
+
+/// Returns the part of [`check`] that reports unexpectedly rejected commands, in order of time.
+pub fn unexpected_refusals(program: &Program, evidence: &Evidence<'_>) -> Vec<Verdict> {
+    let mut verdicts = Vec::new();
     let expected: Vec<i64> = program
         .expectations
         .iter()
@@ -269,6 +277,5 @@ pub fn check(program: &Program, evidence: &Evidence<'_>) -> Vec<Verdict> {
             verdicts.push(Verdict { line, judged, finding });
         }
     }
-    verdicts.order_by_key(|verdict| verdict.line);
     verdicts
 }

@@ -1,0 +1,130 @@
+//! Seeks in time slices. While one is pending, the sessions are on their way and playback waits.
+
+use lockstep_sim::base::ids::Ms;
+
+use super::Playback;
+use crate::platform::real_time;
+use crate::state::seek::Seek;
+use crate::state::slice::{Slice, Status, FIRST_SLICE_MS, SLICE_MS};
+
+/// Facts that one unit of work adds to the timeline, the history and the fact index.
+const FACTS_PER_UNIT: usize = 512;
+
+/// How a seek relates to the playback clock.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SeekKind {
+    /// The clock already shows the destination.
+    Time,
+    /// The clock follows on arrival.
+    Event,
+    /// Like [`Self::Event`], and relative to the position before.
+    Step,
+    /// Like [`Self::Time`], to the time at which a cancelled seek comes to rest.
+    Rest,
+    /// Like [`Self::Time`], as part of a manual action or its undo, which later ones wait for.
+    Action,
+}
+
+/// A seek that did not finish in its first slice.
+pub struct PendingSeek {
+    seek: Seek,
+    kind: SeekKind,
+}
+
+impl Playback {
+    /// Runs the first slice of a seek, which replaces a pending one.
+    pub(in crate::app) fn start_seek(&mut self, seek: Seek, kind: SeekKind) {
+        self.pending = Some(PendingSeek { seek, kind });
+        self.run_seek(FIRST_SLICE_MS);
+    }
+
+    /// Runs the next slice of the pending seek, if any.
+    pub(in crate::app) fn continue_seek(&mut self) {
+        self.run_seek(SLICE_MS);
+    }
+
+    fn run_seek(&mut self, budget_ms: f64) {
+        let Some(mut pending) = self.pending.take() else { return };
+        let status = Slice::new(real_time::now_ms, budget_ms).run(|| {
+            // Facts are read first, because the history looks up their consumers in the present.
+            if !self.is_fed() && self.feed(FACTS_PER_UNIT) == Status::Pending {
+                return Status::Pending;
+            }
+            match self.runs(|runs| pending.seek.advance(runs)) {
+                Status::Done => self.feed(FACTS_PER_UNIT),
+                Status::Pending => Status::Pending,
+            }
+        });
+        if status == Status::Pending {
+            self.owners().for_each(|run| run.write().end_animation());
+            // The time spent seeking does not count as playback.
+            self.clock.set_playing(self.clock.playing());
+            self.pending = Some(pending);
+        } else if matches!(pending.kind, SeekKind::Event | SeekKind::Step) {
+            let now_ms = self.runs(|runs| runs.now_ms());
+            self.clock.set_now(now_ms as f64);
+        }
+    }
+
+    /// Adds at most `limit` new facts of each run to its derived data.
+    pub(super) fn feed(&self, limit: usize) -> Status {
+        self.owners().for_each(|run| run.write().feed(limit));
+        Status::done_if(self.is_fed())
+    }
+
+    fn is_fed(&self) -> bool {
+        self.owners().all(|run| run.read().is_fed())
+    }
+
+    /// Rebuilds the derived data in slices if a run's facts have been replaced.
+    pub(in crate::app) fn catch_up(&mut self) {
+        if !self.is_seeking() && !self.is_fed() {
+            self.start_seek(Seek::default(), SeekKind::Action);
+        }
+    }
+
+    /// Pauses and stops the pending seek at the time that it has reached. Completing that
+    /// millisecond can take further slices; cancelling again stops a single run at once.
+    pub(in crate::app) fn cancel_seek(&mut self) {
+        // Once the sessions have arrived, only derived data is missing, which the page needs.
+        let Some(pending) = self.pending.as_ref().filter(|p| !p.seek.is_done()) else { return };
+        let at_ms = self.runs(|runs| pending.seek.resting_ms(runs));
+        let is_repeated = pending.kind == SeekKind::Rest && self.second.is_none();
+        let seek = if is_repeated { Seek::default() } else { Seek::to_time(at_ms) };
+        self.clock.set_playing(false);
+        self.clock.set_now(at_ms as f64);
+        self.start_seek(seek, SeekKind::Rest);
+    }
+
+    /// Whether a seek is pending.
+    pub fn is_seeking(&self) -> bool {
+        self.pending.is_some()
+    }
+
+    /// Returns the kind of the pending seek.
+    pub(in crate::app) fn seek_kind(&self) -> Option<SeekKind> {
+        self.pending.as_ref().map(|pending| pending.kind)
+    }
+
+    /// Returns the progress of the pending seek.
+    pub(in crate::app) fn seek_percent(&self) -> Option<u8> {
+        let seek = &self.pending.as_ref()?.seek;
+        match self.owners().map(|run| run.read().fed_percent()).min() {
+            Some(fed) if seek.is_done() => Some(fed),
+            _ => Some(self.runs(|runs| seek.percent(runs))),
+        }
+    }
+
+    /// Returns the time that the page shows, in ms: the clock's, or that of a seek on its way.
+    pub fn shown_ms(&self) -> f64 {
+        if self.is_seeking() {
+            self.reached_ms() as f64
+        } else {
+            self.clock.now_ms()
+        }
+    }
+
+    fn reached_ms(&self) -> Ms {
+        self.owners().map(|run| run.read().session.world().now_ms()).max().unwrap_or(0)
+    }
+}

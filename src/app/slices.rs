@@ -1,0 +1,192 @@
+//! Work that continues across animation frames: a pending seek, the look-ahead of a comparison and
+//! the divergence search of an edited lesson. One of them gets a time slice per frame, in that
+//! order.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use lockstep_view::compare::Side;
+use yew::prelude::*;
+
+use super::playback::SeekKind;
+use super::App;
+use crate::platform::real_time;
+use crate::state::lesson::divergence::DivergenceSearch;
+use crate::state::msg::{Against, Msg, StepSize};
+use crate::state::slice::{Slice, Status, FIRST_SLICE_MS, SLICE_MS};
+use crate::ui::progress::{Progress, Task, TaskProgress};
+
+/// Maximum number of messages that wait for a seek. A held key sends steps faster than a heavy run
+/// completes them.
+const MAX_WAITING: usize = 8;
+
+/// Real time for which a search runs before its progress is shown, in ms. The page is usable
+/// meanwhile, so a short search needs no indicator.
+const QUIET_SEARCH_MS: f64 = 500.0;
+
+/// State of the work that runs in slices.
+#[derive(Default)]
+pub(super) struct Slices {
+    /// Messages that need the position at which the pending seek arrives.
+    waiting: Vec<Msg>,
+    divergence: Option<DivergenceSearch>,
+    /// Real time at which the current search began.
+    search_began_ms: Option<f64>,
+    /// The progress that is rendered.
+    shown: Option<Progress>,
+    /// Set by the indicator's Cancel button.
+    is_cancelled: Rc<Cell<bool>>,
+}
+
+/// Addresses a message to a run.
+pub(super) fn addressed(side: Side, msg: Msg) -> Msg {
+    match side {
+        Side::First => msg,
+        Side::Second => Msg::InSecond(Box::new(msg)),
+    }
+}
+
+impl App {
+    /// Handles a message other than an animation frame. Returns whether to render.
+    pub(super) fn dispatch(&mut self, msg: Msg) -> bool {
+        let before = self.play.seek_kind();
+        let is_cancelled = self.apply_cancel();
+        let render = self.admit(msg).is_some_and(|msg| self.act(msg));
+        self.play.catch_up();
+        // Cancelling moves the run even if the message itself changes nothing or has to wait.
+        render || is_cancelled || before != self.play.seek_kind()
+    }
+
+    /// Decides what a message does to a pending seek. Returns the message unless it has to wait.
+    fn admit(&mut self, msg: Msg) -> Option<Msg> {
+        let Some(kind) = self.play.seek_kind() else { return Some(msg) };
+        match msg.inner() {
+            // These start from the present, so the seek has to stop first. Steps add up.
+            Msg::StepForward(StepSize::Event | StepSize::Decision)
+            | Msg::StepBack(StepSize::Event | StepSize::Decision)
+            | Msg::NextDue
+            | Msg::Do(_)
+            | Msg::TakeBack
+            | Msg::Hands(Some(_))
+            | Msg::Compare(Against::Tried(_)) => {
+                if matches!(kind, SeekKind::Time | SeekKind::Event) {
+                    self.cancel_seek();
+                }
+                (!self.wait_for_seek(&msg)).then_some(msg)
+            }
+            // These name a destination of their own.
+            inner => {
+                let is_jump = matches!(
+                    inner,
+                    Msg::SeekBeat(_) | Msg::AskAgain(_) | Msg::SeeWhy(_) | Msg::Tell(_)
+                );
+                if is_jump || inner.walks() {
+                    self.slices.waiting.clear();
+                }
+                Some(msg)
+            }
+        }
+    }
+
+    /// If a seek is pending, sends `msg` on its arrival and returns true.
+    pub(super) fn wait_for_seek(&mut self, msg: &Msg) -> bool {
+        let waits = self.play.is_seeking();
+        if waits && self.slices.waiting.len() < MAX_WAITING {
+            self.slices.waiting.push(msg.clone());
+        }
+        waits
+    }
+
+    /// Drops the work for the previous scenario and starts that of the one just opened.
+    pub(super) fn restart_slices(&mut self) {
+        self.slices.waiting.clear();
+        self.slices.divergence = self.play.scenario.divergence_search();
+        self.search_divergence(FIRST_SLICE_MS);
+    }
+
+    /// Runs the slice of an animation frame. Returns whether the whole page has to be rendered.
+    pub(super) fn run_slice(&mut self) -> bool {
+        let is_cancelled = self.apply_cancel();
+        let has_changed = if self.play.is_seeking() {
+            self.play.continue_seek();
+            // Components look up a frame's ids in the present world, which must not be earlier.
+            !self.play.is_seeking() || self.is_frame_ahead()
+        } else {
+            let compared = self
+                .comparison
+                .as_mut()
+                .map(|comparison| (comparison.look_ahead(&self.play), comparison.looks()));
+            match compared {
+                Some((has_finished, looks)) if has_finished || looks => has_finished,
+                _ => self.search_divergence(SLICE_MS),
+            }
+        };
+        if !self.play.is_seeking() {
+            self.slices.waiting.drain(..).for_each(|msg| self.on.emit(msg));
+        }
+        has_changed || is_cancelled
+    }
+
+    /// Updates the indicator and requests a frame if work remains. Returns whether the indicator
+    /// has changed.
+    pub(super) fn update_progress(&mut self) -> bool {
+        let seek = self.play.seek_percent().map(|percent| Progress { task: Task::Seek, percent });
+        let compared = self.comparison.as_ref().and_then(|c| c.look_ahead_percent(&self.play));
+        let search = compared.or_else(|| self.slices.divergence.as_ref().map(|d| d.percent()));
+        if seek.is_some() || search.is_some() {
+            self.frames.request();
+        }
+        let (slices, now_ms) = (&mut self.slices, real_time::now_ms());
+        slices.search_began_ms = search.map(|_| slices.search_began_ms.unwrap_or(now_ms));
+        let is_long = slices.search_began_ms.is_some_and(|began| now_ms - began >= QUIET_SEARCH_MS);
+        let search = search.filter(|_| is_long);
+        let progress = seek.or(search.map(|percent| Progress { task: Task::Compare, percent }));
+        std::mem::replace(&mut slices.shown, progress) != progress
+    }
+
+    /// Renders the progress indicator.
+    pub(super) fn progress_view(&self) -> Html {
+        let (is_cancelled, frames) = (Rc::clone(&self.slices.is_cancelled), self.frames.clone());
+        let oncancel = Callback::from(move |()| {
+            is_cancelled.set(true);
+            frames.request();
+        });
+        let (progress, locale) = (self.slices.shown, self.settings.locale);
+        html! { <TaskProgress key="progress" {progress} {locale} {oncancel} floats=true /> }
+    }
+
+    /// Cancels the work that the indicator shows if the user has asked to. Returns whether so.
+    fn apply_cancel(&mut self) -> bool {
+        let is_cancelled = self.slices.is_cancelled.take();
+        let Some(shown) = self.slices.shown.filter(|_| is_cancelled) else { return false };
+        match shown.task {
+            Task::Seek => self.cancel_seek(),
+            _ if self.comparison.as_ref().is_some_and(|c| c.looks()) => self.end_compare(),
+            _ => self.slices.divergence = None,
+        }
+        true
+    }
+
+    fn cancel_seek(&mut self) {
+        self.slices.waiting.clear();
+        self.play.cancel_seek();
+    }
+
+    /// Runs a slice of the divergence search. Returns whether it has finished in this slice.
+    fn search_divergence(&mut self, budget_ms: f64) -> bool {
+        let slice = Slice::new(real_time::now_ms, budget_ms);
+        let search = &mut self.slices.divergence;
+        let finished = search.take_if(|search| slice.run(|| search.advance()) == Status::Done);
+        if let Some(search) = &finished {
+            self.play.scenario.set_divergence_ms(search.divergence_ms());
+        }
+        finished.is_some()
+    }
+
+    /// Whether the rendered frame shows a later event than a session is at.
+    fn is_frame_ahead(&self) -> bool {
+        let second = self.frame.pair.as_ref().map(|pair| &pair.second);
+        let mut frames = std::iter::once(&self.frame).chain(second);
+        frames.any(|frame| frame.event > frame.core.read().session.event())
+    }
+}

@@ -1,0 +1,17 @@
+//! Texts of the progress indicator for long work.
+
+crate::catalogue! {
+    /// Texts of long seeks, comparisons and checks.
+    ProgressText;
+    plain {
+        seeking = "Simulating…", "正在模拟…";
+        comparing = "Comparing the runs…", "正在对比两次运行…";
+        checking = "Checking…", "正在校验…";
+        cancel = "Cancel", "取消";
+        check_cancelled = "The check was cancelled.", "校验已取消。";
+        check_again = "Check again", "重新校验";
+    }
+    with {
+        check_cut_short(events: &str, at: &str) = "The run reached the simulation limit after {events} ‹event|events›, at {at}. Expectations that depend on the rest of the run are undecided.", "运行在 {at}（{events} 个事件后）达到模拟上限，取决于后续运行的预期结果无法判定。";
+    }
+}
