@@ -39,7 +39,9 @@ fn browser_benchmarks() -> Result<bool> {
     let core = run_browser_script(&url, "tests/e2e/bench.mjs")?;
     println!("\n== page in Chromium");
     let page = run_browser_script(&url, "tests/e2e/bench-page.mjs")?;
-    Ok(core && page)
+    println!("\n== long seeks in Chromium");
+    let seeks = run_browser_script(&url, "tests/e2e/bench-long-tasks.mjs")?;
+    Ok(core && page && seeks)
 }
 
 /// Runs a Node.js script that drives the browser and returns whether it succeeded.
