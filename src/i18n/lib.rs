@@ -24,6 +24,7 @@ pub mod panel;
 pub mod picker;
 mod plural;
 pub mod reference;
+pub mod progress;
 pub mod sentence;
 pub mod shell;
 mod slots;

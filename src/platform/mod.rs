@@ -7,5 +7,6 @@ pub mod flush_render;
 pub mod media;
 pub mod paint;
 pub mod panic;
+pub mod real_time;
 pub mod storage;
 pub mod worker;

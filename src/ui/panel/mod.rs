@@ -40,6 +40,7 @@ pub mod question;
 mod reference;
 mod routing;
 mod scroll;
+mod source_check;
 mod step_view;
 mod syntax_highlight;
 mod throttle;
