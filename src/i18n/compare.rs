@@ -60,11 +60,11 @@ crate::catalogue! {
         model(name: &str) = "RocketMQ {name}", "RocketMQ {name}";
         at(clock: &str) = "First divergence: {clock}", "首次分歧：{clock}";
         side(number: usize, what: &str) = "Run {number}: {what}", "运行 {number}：{what}";
-        later(gap: &str, what: &str) = "{gap} later: {what}", "晚 {gap}：{what}";
-        earlier(gap: &str, what: &str) = "{gap} earlier: {what}", "早 {gap}：{what}";
+        later(gap: &str, what: &str) = "Occurs {gap} later: {what}", "推迟 {gap} 发生：{what}";
+        earlier(gap: &str, what: &str) = "Occurs {gap} earlier: {what}", "提前 {gap} 发生：{what}";
         not_at_all(what: &str) = "Does not occur in this run: {what}", "本次运行中未发生：{what}";
         not_started(client: &str, why: &str) = "{client} fails to start: {why}.", "{client} 启动失败：{why}。";
-        next(clock: &str, what: &str) = "No event at that time. Next, at {clock}: {what}", "该时刻没有对应事件。随后在 {clock}：{what}";
+        next(clock: &str, what: &str) = "No event occurs at that time. The next event is at {clock}: {what}", "该时刻没有对应事件。随后在 {clock}：{what}";
         scheduled(clock: &str) = "in a delay queue since {clock}", "自 {clock} 起在延迟队列中等待";
         not_sent(clock: &str) = "send failed at {clock}", "{clock} 发送失败";
         waiting(clock: &str) = "waiting since {clock}", "自 {clock} 起等待";

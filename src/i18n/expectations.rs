@@ -16,7 +16,7 @@ crate::catalogue! {
         did_not = "The event did not occur.", "该事件未发生。";
         never = "The event never occurred. Last related events:", "该事件从未发生。最近的相关事件：";
         once = "The event occurred once.", "该事件发生了 1 次。";
-        one_message = "The event occurred for 1 message.", "有 1 条消息发生了该事件。";
+        one_message = "1 message matched the condition.", "有 1 条消息符合该条件。";
         nobody = "The queue had no owner.", "该队列没有持有者。";
         grouped = "The message has a message group.", "该消息设置了消息组。";
         ungrouped = "The message has no message group.", "该消息未设置消息组。";
@@ -24,7 +24,7 @@ crate::catalogue! {
     }
     with {
         times(count: u32) = "The event occurred {count} ‹time|times›.", "该事件发生了 {count} 次。";
-        messages(count: u32) = "The event occurred for {count} ‹message|messages›.", "有 {count} 条消息发生了该事件。";
+        messages(count: u32) = "{count} ‹message|messages› matched the condition.", "有 {count} 条消息符合该条件。";
         sequence(labels: &str) = "The actual order was {labels}.", "实际顺序为 {labels}。";
         sequence_more(labels: &str, more: usize) = "The actual order was {labels} and {more} more.", "实际顺序为 {labels}，另有 {more} 条。";
         owners(names: &str) = "The queue was owned by {names}.", "该队列由 {names} 持有。";

@@ -212,8 +212,8 @@ terms! {
         "The number of messages in a queue that a consumer group has yet to consume (max offset minus consumer offset); the diagram uses the consumer's local offset, while the broker's diffTotal is updated a few seconds later.",
         "队列中消费组尚未消费的消息数，即最大位点减去消费位点；拓扑图按消费者的本地位点计算，Broker 的 diffTotal 会晚几秒更新。";
     (1 . 3) ["pull"], ["拉取"];
-        "A classic consumer's request for messages from a queue; if there are none, the broker holds the request for up to 20 s (long polling).",
-        "经典消费者从队列获取消息的请求；没有新消息时，Broker 最多将请求挂起 20 秒（长轮询）。";
+        "A 4.x consumer's request for messages from a queue; if there are none, the broker holds the request for up to 20 s (long polling).",
+        "4.x 消费者从队列获取消息的请求；没有新消息时，Broker 最多将请求挂起 20 秒（长轮询）。";
     (1 . 4) ["topic type", "type of a topic"], ["主题类型", "主题的类型"];
         "The type of message that a topic accepts: NORMAL, FIFO, DELAY, TRANSACTION or any (MIXED); it is enforced by the proxy, not the broker.",
         "主题允许的消息类型：NORMAL、FIFO、DELAY、TRANSACTION 或不限（MIXED）；由 Proxy 校验，Broker 不校验。";
@@ -245,8 +245,8 @@ terms! {
         "A label that the producer sets on a message; a consumer group can subscribe to specific tags and filter out the rest.",
         "生产者为消息设置的分类标记；消费组可以只订阅指定标签，过滤其余消息。";
     (3 . 7) ["heartbeat"], ["心跳"];
-        "A periodic request that shows a client is alive; a classic consumer sends one to the broker every 30 s with its consumer group and subscriptions.",
-        "客户端定期发送的保活请求；经典消费者每 30 秒向 Broker 发送一次，其中包含消费组和订阅关系。";
+        "A periodic request that shows a client is alive; a 4.x consumer sends one to the broker every 30 s with its consumer group and subscriptions.",
+        "客户端定期发送的保活请求；4.x 消费者每 30 秒向 Broker 发送一次，其中包含消费组和订阅关系。";
     (4 . 1) ["lock"], ["锁"];
         "A queue lock, managed by the broker, gives one consumer in an orderly consumer group exclusive access to a queue.",
         "由 Broker 管理的队列锁，保证顺序消费时一个队列只由消费组中的一个消费者消费。";
@@ -260,8 +260,8 @@ terms! {
         "After a failure, an orderly consumer pauses the queue (1 s by default) and then retries the same message.",
         "消费失败后，顺序消费者暂停消费该队列（默认 1 秒），然后重试同一条消息。";
     (5 . 2) ["max-reconsume-times", "maxReconsumeTimes"], ["max-reconsume-times", "maxReconsumeTimes", "最大重试次数"];
-        "The maximum number of retries for a failed message (maxReconsumeTimes); if it is not set, a classic orderly consumer retries indefinitely.",
-        "消息消费失败后的最大重试次数（maxReconsumeTimes）；未设置时，经典顺序消费者会无限重试。";
+        "The maximum number of retries for a failed message (maxReconsumeTimes); if it is not set, a 4.x orderly consumer retries indefinitely.",
+        "消息消费失败后的最大重试次数（maxReconsumeTimes）；未设置时，4.x 顺序消费者会无限重试。";
     (5 . 2 Dead) ["dead letter", "dead-letter queue", "dead-lettered", "DLQ"], ["死信", "死信队列", "DLQ"];
         "A message that has exhausted its retries; a copy is stored in the consumer group's dead-letter queue (DLQ), the %DLQ% topic.",
         "重试次数耗尽后仍消费失败的消息，其副本存入消费组的死信队列（%DLQ% 主题）。";
@@ -272,7 +272,7 @@ terms! {
         "The consumption mode of gRPC clients: the broker delivers messages from any queue and makes them temporarily invisible.",
         "gRPC 客户端的消费模式：Broker 从任意队列投递消息，已投递的消息在一段时间内不可见。";
     (6 . 1) ["SimpleConsumer"], ["SimpleConsumer"];
-        "A gRPC consumer type with which the application explicitly receives messages and acknowledges each one.",
+        "A type of gRPC consumer that leaves it to the application to receive and acknowledge each message.",
         "一种 gRPC 消费者，由应用主动接收消息并逐条确认。";
     (6 . 2 Invisible) ["invisible time", "invisible duration"], ["不可见时间"];
         "The period during which a received message is hidden from consumers; if it is not acknowledged in time, it is redelivered.",
@@ -287,7 +287,7 @@ terms! {
         "An index into the broker's table of delays (messageDelayLevel); by default there are 18 levels, from 1 s to 2 h.",
         "Broker 预设延迟时长（messageDelayLevel）的编号；默认共 18 级，从 1 秒到 2 小时。";
     (8 . 3) ["reset"], ["重置"];
-        "An admin operation that moves a consumer group's consumer offset to a different position.",
+        "An admin operation that moves a consumer group's offset to a different position.",
         "通过管理工具将消费组的消费位点调整到指定位置。";
 }
 

@@ -36,7 +36,7 @@ crate::catalogue! {
         stored_put_back(msg: &str, queue: &str, offset: u32) = "{msg} was written to target queue {queue} at offset {offset}.", "{msg} 已写入目标队列 {queue}，位点 {offset}。";
         stored_retry(msg: &str, queue: &str, offset: u32) = "A retry copy of {msg} was stored in {queue} at offset {offset}.", "{msg} 的重试副本已写入 {queue}，位点 {offset}。";
         stored_dead(msg: &str, queue: &str, offset: u32) = "{msg} was stored in dead-letter queue {queue} at offset {offset}.", "{msg} 已写入死信队列 {queue}，位点 {offset}。";
-        scheduled_dead(msg: &str, level: &str, due: &str) = "{msg} was scheduled for the dead-letter queue at delay level {level}, due at {due}.", "{msg} 进入延迟队列（级别 {level}），{due} 到期后转入死信队列。";
+        scheduled_dead(msg: &str, level: &str, due: &str) = "{msg} was scheduled at delay level {level} and will be moved to the dead-letter queue at {due}.", "{msg} 进入延迟队列（级别 {level}），{due} 到期后转入死信队列。";
         scheduled(msg: &str, level: &str, due: &str) = "{msg} was scheduled at delay level {level}, due at {due}.", "{msg} 进入延迟队列（级别 {level}），{due} 到期。";
         scheduled_wheel(msg: &str, due: &str) = "{msg} was added to the timer wheel, due at {due}.", "{msg} 进入时间轮，{due} 到期。";
         put_back(msg: &str, level: &str) = "{msg} became due and left the delay queue (level {level}).", "{msg} 已到期，从延迟队列（级别 {level}）取出。";
@@ -55,15 +55,15 @@ crate::catalogue! {
         round_balanced(client: &str) = "{client} finished rebalancing and holds all its assigned queues.", "{client} 重平衡完成，已持有分配到的全部队列。";
         round_unbalanced(client: &str) = "{client} finished rebalancing but does not hold all its assigned queues yet.", "{client} 重平衡结束，但尚未持有分配到的全部队列。";
         lock_free(client: &str, queue: &str) = "{client} locked {queue} (the lock was free).", "{client} 锁定 {queue}（此前未被锁定）。";
-        lock_renewed(client: &str, queue: &str) = "{client} renewed its lock on {queue}.", "{client} 对 {queue} 的锁续期成功。";
+        lock_renewed(client: &str, queue: &str) = "{client} renewed its lock on {queue}.", "{client} 成功为 {queue} 的锁续期。";
         lock_expired(client: &str, queue: &str, from: &str) = "{client} locked {queue} after {from}'s lease expired.", "{client} 锁定 {queue}，{from} 的租约已过期。";
         lock_refused(client: &str, queue: &str, owner: &str, left: &str) = "{client} failed to lock {queue}: {owner} holds the lock for another {left}.", "{client} 锁定 {queue} 失败：锁由 {owner} 持有，租约剩余 {left}。";
         lock_released(client: &str, queue: &str) = "{client} unlocked {queue}.", "{client} 释放 {queue} 的锁。";
         lock_missing(client: &str, queue: &str) = "{client} does not hold the lock on {queue}: the broker rejected the last renewal.", "{client} 未持有 {queue} 的锁：Broker 拒绝了上次续期。";
-        lock_stale(client: &str, queue: &str) = "{client}'s local lock on {queue} expired: it was not renewed in time.", "{client} 对 {queue} 的本地锁已过期：未及时续期。";
+        lock_stale(client: &str, queue: &str) = "{client}'s local lock on {queue} expired: it was not renewed in time.", "{client} 持有的 {queue} 本地锁因未及时续期而过期。";
         relock(client: &str, queue: &str, at: &str) = "{client} will retry locking {queue} at {at}.", "{client} 将在 {at} 再次申请 {queue} 的锁。";
         queue_added(client: &str, queue: &str, offset: u32) = "{client} was assigned {queue}, starting at offset {offset}.", "{client} 分配到 {queue}，从位点 {offset} 开始消费。";
-        queue_dropped(client: &str, queue: &str, why: &str) = "{client} dropped {queue}: {why}.", "{client} 停止消费 {queue}：{why}。";
+        queue_dropped(client: &str, queue: &str, why: &str) = "{client} stopped consuming {queue}: {why}.", "{client} 停止消费 {queue}：{why}。";
         release_postponed(client: &str, queue: &str) = "{client} cannot release {queue} yet: its listener is still running.", "{client} 暂时无法释放 {queue}：监听器仍在运行。";
         queue_removed(client: &str, queue: &str) = "{client} removed its ProcessQueue for {queue}.", "{client} 移除 {queue} 的 ProcessQueue。";
         queue_forced(client: &str, queue: &str) = "{client} forcibly released {queue} while its listener was still running.", "{client} 强制释放 {queue}，此时监听器仍在运行。";
@@ -74,15 +74,15 @@ crate::catalogue! {
         offset_corrected(client: &str, queue: &str, offset: u32, corrected: u32) = "The broker rejected offset {offset} of {queue}; {client} will resume at offset {corrected}.", "Broker 判定 {queue} 的位点 {offset} 非法，{client} 将从位点 {corrected} 继续消费。";
         handling(client: &str, msg: &str, queue: &str) = "{client} starts processing {msg} from {queue}.", "{client} 开始处理 {queue} 中的 {msg}。";
         handling_again(client: &str, msg: &str, queue: &str, attempt: u32) = "{client} starts processing {msg} from {queue} again (attempt {attempt}).", "{client} 开始重新处理 {queue} 中的 {msg}（第 {attempt} 次尝试）。";
-        handled(client: &str, msg: &str) = "{client} finished processing {msg}.", "{client} 处理 {msg} 完成。";
-        handled_code(client: &str, msg: &str, code: &str) = "{client} finished processing {msg}: {code}.", "{client} 处理 {msg} 完成：{code}。";
+        handled(client: &str, msg: &str) = "{client} finished processing {msg}.", "{client} 已处理完 {msg}。";
+        handled_code(client: &str, msg: &str, code: &str) = "{client} finished processing {msg}: {code}.", "{client} 已处理完 {msg}：{code}。";
         failed(client: &str, msg: &str, code: &str) = "{client} failed to process {msg}: {code}.", "{client} 处理 {msg} 失败：{code}。";
         acknowledged(client: &str, msg: &str, queue: &str) = "{client} acknowledged {msg} from {queue} successfully.", "{client} 已成功确认 {queue} 中的 {msg}。";
         discarded_closed(client: &str, msg: &str) = "{msg} was not acknowledged: {client} was closed before processing finished.", "{msg} 未被确认：{client} 在处理完成前已关闭。";
-        discarded(client: &str, msg: &str, queue: &str) = "The consume result for {msg} was discarded: {client} had already dropped {queue}.", "{msg} 的消费结果被丢弃：{client} 已停止消费 {queue}。";
+        discarded(client: &str, msg: &str, queue: &str) = "The consumption result for {msg} was discarded: {client} had already stopped consuming {queue}.", "{msg} 的消费结果被丢弃：{client} 已停止消费 {queue}。";
         suspended(queue: &str, msg: &str, failures: u32, until: &str) = "{queue} is suspended until {until}: {msg} failed {failures} ‹time|times›.", "{queue} 暂停消费至 {until}：{msg} 已消费失败 {failures} 次。";
         suspended_first(queue: &str, msg: &str, until: &str) = "{queue} is suspended until {until}: {msg} failed.", "{queue} 暂停消费至 {until}：{msg} 消费失败。";
-        yielded(client: &str, queue: &str) = "{client} yielded the consume thread for {queue}: continuous consumption time limit reached.", "{client} 连续消费 {queue} 的时间达到上限，让出消费线程。";
+        yielded(client: &str, queue: &str) = "{client} yielded the thread consuming {queue}: it reached the time limit for consuming one queue continuously.", "{client} 连续消费 {queue} 的时间达到上限，让出消费线程。";
         sent_back(client: &str, msg: &str, level: &str, times: u16) = "{client} sent {msg} back to the broker (retry {times}, delay level {level}).", "{client} 将 {msg} 发回 Broker（第 {times} 次重试，延迟级别 {level}）。";
         send_back_failed(client: &str, msg: &str) = "{client} failed to send {msg} back to the broker.", "{client} 将 {msg} 发回 Broker 失败。";
         dead_lettered(msg: &str, group: &str) = "{msg} was moved to the dead-letter queue of {group}.", "{msg} 进入 {group} 的死信队列。";
@@ -121,7 +121,7 @@ crate::catalogue! {
         resumed = "consumption resumed", "恢复消费";
         reallocated = "the queue was reassigned to another consumer", "队列已分配给其他消费者";
         unrouted = "the queue is no longer in the topic route", "队列已从主题路由中移除";
-        pull_idle = "the queue was not pulled for too long", "队列长时间未被拉取";
+        pull_idle = "the queue has gone too long without a pull request", "队列长时间未被拉取";
         offset_illegal = "the offset was invalid and was corrected", "位点非法，已被修正";
         shutdown = "the consumer is shutting down", "消费者正在停止";
         unsubscribed = "the consumer unsubscribed from the topic", "已取消订阅该主题";
@@ -146,7 +146,7 @@ crate::catalogue! {
         assignment = "queue assignment", "队列分配";
         receive = "receive", "接收";
         ack = "ack/changeInvisibleDuration", "确认或修改不可见时间";
-        skipped_by_tool = "the admin tool skips this operation", "管理工具会跳过此操作";
+        skipped_by_tool = "the admin tool skips a time-based reset that resolves to offset 0", "按时间重置得到的位点为 0 时，管理工具会跳过该操作";
         type_sdk = "the client SDK", "客户端 SDK 校验";
         type_proxy = "the proxy", "Proxy 校验";
         type_remoting = "the proxy's remoting port", "Proxy 的 Remoting 端口校验";
@@ -169,7 +169,7 @@ crate::catalogue! {
         unfit_down(name: &str) = "{name} is down; start it first", "{name} 已停机，请先启动";
         bad_table(token: &str) = "invalid entry `{token}` in messageDelayLevel", "无法解析 messageDelayLevel 中的 `{token}`";
         nobody_to_pause(group: &str) = "{group} has no running 4.x consumer, and gRPC clients cannot be paused", "{group} 没有运行中的 4.x 消费者，而 gRPC 客户端不能暂停";
-        no_topic(producer: &str) = "{producer} has no topic to send to", "{producer} 未指定主题";
+        no_topic(producer: &str) = "no topic is specified for {producer}", "{producer} 未指定主题";
         broker_says(code: i32, text: &str) = "the broker returned error {code}: {text}", "Broker 返回错误码 {code}：{text}";
         bad_conf(part: &str) = "invalid entry {part} in orderTopicConf", "无法解析 orderTopicConf 中的 {part}";
         not_held(consumer: &str, msg: &str) = "{consumer} has no receipt handle for {msg}", "{consumer} 没有 {msg} 的消息句柄";
@@ -192,8 +192,8 @@ crate::catalogue! {
     with {
         create_topic(name: &str, queues: u16) = "topic {name} is created with {queues} ‹queue|queues›", "创建主题 {name}（{queues} 个队列）";
         update_topic(name: &str, read: u16, write: u16) = "{name} is resized to {write} write and {read} read ‹queue|queues›", "{name} 调整为 {write} 个写队列、{read} 个读队列";
-        name_group(series: &str, key: &str) = "series {series} uses message group {key}", "{series} 系列消息使用消息组 {key}";
-        name_series(series: &str) = "series {series} has no message group", "{series} 系列消息不设置消息组";
+        name_group(series: &str, key: &str) = "message series {series} uses message group {key}", "{series} 系列消息使用消息组 {key}";
+        name_series(series: &str) = "message series {series} has no message group", "{series} 系列消息不设置消息组";
         create_group(name: &str, topics: &str) = "consumer group {name} subscribes to {topics}", "消费组 {name} 订阅 {topics}";
         set_group(group: &str, setting: &str, value: &str) = "{group}: {setting} is set to {value}", "{group}：{setting} 设为 {value}";
         create_producer(name: &str) = "producer {name} is created", "创建生产者 {name}";
@@ -205,8 +205,8 @@ crate::catalogue! {
         vanish(name: &str) = "{name}'s host fails", "{name} 所在主机宕机";
         hang(name: &str) = "{name} hangs", "{name} 进程挂起";
         resume(name: &str) = "{name} resumes", "{name} 恢复运行";
-        fails(what: &str) = "processing will fail for {what}", "{what} 将处理失败";
-        succeeds(what: &str) = "processing will succeed for {what}", "{what} 将处理成功";
+        fails(what: &str) = "processing will fail for {what}", "{what} 的处理结果设为失败";
+        succeeds(what: &str) = "processing will succeed for {what}", "{what} 的处理结果设为成功";
         takes(what: &str, time: &str) = "processing will take {time} for {what}", "{what} 的处理耗时设为 {time}";
         cut(a: &str, b: &str) = "network partition between {a} and {b}", "{a} 与 {b} 之间发生网络分区";
         heal(a: &str, b: &str) = "the network between {a} and {b} is restored", "{a} 与 {b} 之间的网络恢复";

@@ -10,7 +10,7 @@ crate::catalogue! {
         subscription_missing = "the consumer group currently has no subscription to the topic (code 24)", "消费组当前的订阅关系中没有该主题（错误码 24）";
         subscription_not_latest = "the subscription on the broker is older than the consumer's (code 25)", "Broker 上的订阅关系版本低于消费者的版本（错误码 25）";
         queue_id = "the queue is not readable", "该队列不可读";
-        expired = "the file expired and the scheduled cleanup time was reached", "文件已过期，且已到定时清理时间";
+        expired = "the file had expired and was removed by the scheduled cleanup", "文件已过期，且已到定时清理时间";
         disk_filling = "the file expired and disk usage is high", "文件已过期，且磁盘使用率过高";
         disk_full = "forced cleanup because the disk is almost full", "磁盘即将写满，强制清理";
     }

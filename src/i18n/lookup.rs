@@ -15,6 +15,6 @@ crate::catalogue! {
         found(count: &str) = "{count} ‹message|messages› found", "找到 {count} 条消息";
         found_first(count: &str, shown: usize) = "{count} ‹message|messages› found; showing the first {shown}", "找到 {count} 条消息，显示前 {shown} 条";
         stored(queue: &str, offset: u32) = "{queue}, offset {offset}", "{queue}，位点 {offset}";
-        scheduled(level: u8) = "scheduled at delay level {level}", "在延迟级别 {level} 中等待";
+        scheduled(level: u8) = "scheduled at delay level {level}", "在延迟队列（级别 {level}）中等待";
     }
 }

@@ -10,7 +10,7 @@ crate::catalogue! {
         by_key = "by key", "按 Key 路由";
         round_robin = "round robin", "轮询";
         fixed = "fixed queue", "固定队列";
-        mixed = "mixed routing", "混合路由";
+        mixed = "multiple queue selectors", "多种路由方式";
         nothing_handled = "nothing processed yet", "尚未处理消息";
         violated = "order violated", "违反顺序保证";
         reordered = "reordered", "乱序";

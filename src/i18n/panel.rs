@@ -33,7 +33,7 @@ crate::catalogue! {
         nothing_selected = "Select an item in the diagram or on the timeline.", "请在拓扑图或时间线中选择一个对象。";
         select_hint = "Select a message, queue, consumer, producer or message group to see its state, using RocketMQ's field names.", "选择消息、队列、消费者、生产者或消息组，即可查看其状态，字段名与 RocketMQ 一致。";
         why_hint = "This panel explains why the selected item is progressing or waiting.", "此面板会解释所选对象处于当前状态的原因。";
-        asked_in = "Asked in", "问题来源";
+        asked_in = "Original question", "问题出处";
         watch = "What to watch", "观察重点";
         begin = "New here? Start with lesson 1.1", "初次使用？从第 1.1 课开始";
         in_short = "Takeaway", "要点";
@@ -67,7 +67,7 @@ crate::catalogue! {
         beat(number: usize) = "Step {number}", "第 {number} 步";
         changed(title: &str) = "{title} (edited)", "{title}（已修改）";
         was(text: &str) = "Before your edit: {text}", "修改前：{text}";
-        hand_parts(clock: &str) = "You changed the run at {clock}. Later lesson steps describe the original run.", "你在 {clock} 执行了手动操作，此后的讲解步骤描述的仍是原始场景。";
+        hand_parts(clock: &str) = "You performed a manual action at {clock}. Later lesson steps describe the original run.", "你在 {clock} 执行了手动操作，此后的讲解步骤描述的仍是原始场景。";
         change_parts(clock: &str) = "You edited this lesson's scenario, and the run diverges at {clock}. Later lesson steps describe the original run.", "你修改了本课的场景源码，运行结果从 {clock} 起出现分歧，此后的讲解步骤描述的仍是原始场景。";
         answer(number: usize) = "Answer {number}", "答案 {number}";
     }
@@ -104,7 +104,7 @@ crate::catalogue! {
         fails = "failed", "未通过";
         open_state = "pending", "待定";
         was_so = "passed before your edit", "修改前通过";
-        too_long = "run too long to check while typing", "运行耗时过长，输入时不自动校验";
+        too_long = "not checked as you type: the simulation takes too long", "模拟耗时过长，输入时不自动校验";
     }
     with {
         place(line: u32, column: u32) = "Line {line}, column {column}", "第 {line} 行，第 {column} 列";

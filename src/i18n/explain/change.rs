@@ -25,7 +25,7 @@ crate::catalogue! {
         carry_out = "Apply now", "立即执行";
         price_auto_commit = "Trade-off: with autoCommit on, ROLLBACK counts as success, so messages that the listener rolls back are still acknowledged.", "代价：开启 autoCommit 后 ROLLBACK 被视为成功，监听器回滚的消息仍会被确认。";
         price_order = "Trade-off: ordering is not guaranteed for message groups that move to another queue.", "代价：被映射到其他队列的消息组无法保证顺序。";
-        never = "Without this change, it does not happen within ten minutes.", "若不修改，十分钟内不会发生。";
+        never = "Without this change, the wait lasts at least ten more minutes.", "若不修改，至少还要等待十分钟。";
     }
     with {
         line(line: &str) = "`{line}`", "`{line}`";
@@ -45,13 +45,13 @@ crate::catalogue! {
         received(msg: &str, group: &str, at: &str) = "{group} receives {msg} at {at}.", "{group} 将在 {at} 收到 {msg}。";
         finished(msg: &str, group: &str, at: &str) = "{group} finishes processing {msg} at {at}.", "{group} 将在 {at} 处理完 {msg}。";
         sent_back(msg: &str, group: &str, at: &str) = "{group} sends {msg} back to the broker at {at}.", "{group} 将在 {at} 把 {msg} 发回 Broker。";
-        stored(msg: &str, at: &str) = "{msg} is stored at {at}.", "{msg} 将在 {at} 写入存储。";
+        stored(msg: &str, at: &str) = "{msg} is stored at {at}.", "{msg} 将在 {at} 写入 Broker。";
         applied(at: &str) = "The command is executed at {at}.", "该命令将在 {at} 执行。";
         kept(series: &str, group: &str) = "{group} consumes message group {series} in order.", "{group} 将按顺序消费消息组 {series}。";
         price_reset(group: &str) = "Trade-off: {group} skips unconsumed messages before the new offset, and messages from that offset onward are redelivered.", "代价：{group} 将跳过新位点之前尚未消费的消息，新位点之后的消息会重新投递。";
         price_limit(group: &str) = "Trade-off: any message that reaches the retry limit in {group} is moved to the dead-letter queue.", "代价：{group} 中达到重试上限的消息都会进入死信队列。";
         price_stop(client: &str) = "Trade-off: messages that {client} has received but not acknowledged are redelivered.", "代价：{client} 已接收但未确认的消息会重新投递。";
-        otherwise(at: &str) = "Without this change, it happens at {at}.", "若不修改，则要等到 {at}。";
+        otherwise(at: &str) = "Without this change, the wait lasts until {at}.", "若不修改，则要等到 {at}。";
     }
 }
 

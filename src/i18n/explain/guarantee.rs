@@ -31,7 +31,7 @@ crate::catalogue! {
         not_once = "Never delivered", "消息从未投递";
         no_progress = "Consumption stalled", "消费阻塞";
         too_many_attempts = "Retry limit exceeded", "重试次数超限";
-        queue_block = "Block the whole queue (blocking queue) instead of a single message group.", "阻塞整个队列（blocking queue），而不是只阻塞一个消息组。";
+        queue_block = "Block the whole queue (scenario option: blocking queue) instead of a single message group.", "阻塞整个队列（场景选项 blocking queue），而不是只阻塞一个消息组。";
         sync_flush = "Set flushDiskType=SYNC_FLUSH so that the broker responds only after flushing to disk.", "设置 flushDiskType=SYNC_FLUSH，使 Broker 刷盘后再返回响应。";
         room = "Provide enough disk space: a broker with a full disk rejects all writes.", "预留足够的磁盘空间：磁盘已满时 Broker 会拒绝写入。";
         retention = "Increase fileReservedTime and provide enough disk space.", "调大 fileReservedTime，并预留足够的磁盘空间。";
@@ -40,7 +40,7 @@ crate::catalogue! {
         broken(count: u32) = "violated {count} ‹time|times›", "违反 {count} 次";
         not_promised(needs: &str) = "not guaranteed. Required change: {needs}", "不保证。所需修改：{needs}";
         not_promised_broken(count: u32, needs: &str) = "not guaranteed; violated {count} ‹time|times›. Required change: {needs}", "不保证，已违反 {count} 次。所需修改：{needs}";
-        duplicates(retries: u32, hand_overs: u32, resets: u32, expiries: u32) = "redeliveries: {retries} after failures, {hand_overs} after queue handovers, {resets} after offset resets, {expiries} after invisible time expired", "重复投递：失败重试 {retries} 次，队列移交 {hand_overs} 次，位点重置 {resets} 次，不可见时间超时 {expiries} 次";
+        duplicates(retries: u32, hand_overs: u32, resets: u32, expiries: u32) = "redeliveries: {retries} after failures, {hand_overs} after queue handovers, {resets} after offset resets, {expiries} after invisible time expiry", "重复投递：失败重试 {retries} 次，队列移交 {hand_overs} 次，位点重置 {resets} 次，不可见时间超时 {expiries} 次";
         longest(queue: &str, span: &str, from: &str) = "longest stall: {span} on {queue}, starting at {from}", "最长阻塞：{queue}，自 {from} 起持续 {span}";
         longest_by(queue: &str, span: &str, from: &str, msg: &str) = "longest stall: {span} on {queue}, starting at {from}, caused by {msg}", "最长阻塞：{queue}，自 {from} 起持续 {span}，由 {msg} 引起";
         first(at: &str, msg: &str) = "first violation: {msg} at {at}", "首次违反：{at}，消息 {msg}";
@@ -60,7 +60,7 @@ crate::catalogue! {
         await_termination(group: &str) = "Give consumers in {group} time to finish in-flight messages on shutdown (awaitTerminationMillisWhenShutdown).", "让 {group} 的消费者在停止前等待正在消费的消息处理完成（awaitTerminationMillisWhenShutdown）。";
         same_subscriptions(group: &str) = "Use the same subscription for all consumers in {group}.", "保持 {group} 内所有消费者的订阅关系一致。";
         retry_queues(group: &str) = "Configure at least one retry queue (retryQueueNums) for {group}.", "为 {group} 配置至少一个重试队列（retryQueueNums）。";
-        no_accelerator(group: &str) = "Disable the FIFO consume accelerator on the push consumers in {group}.", "关闭 {group} 中 PushConsumer 的 FIFO 消费加速。";
+        no_accelerator(group: &str) = "Disable enableFifoConsumeAccelerator on the push consumers in {group}.", "关闭 {group} 中 PushConsumer 的 enableFifoConsumeAccelerator。";
     }
 }
 

@@ -31,7 +31,7 @@ crate::catalogue! {
         no_thread(word: &str, client: &str, most: u32) = "{client} has no thread {word}. Thread numbers range from 1 to {most}.", "{client} 没有线程 {word}，线程编号的范围是 1 到 {most}。";
         no_level(word: &str, most: u32) = "There is no delay level {word}. Levels range from 1 to {most}.", "延迟级别 {word} 不存在，有效范围是 1 到 {most}。";
         no_command(word: &str, most: u32) = "There is no command {word}. Commands are numbered 1 to {most} in file order.", "命令 {word} 不存在，命令按文件中的顺序编号为 1 到 {most}。";
-        unasked(word: &str, kind: &str) = "`{word}` is a {kind} and cannot be explained. Specify a message (A2), a queue (q1) or a consumer (c1).", "`{word}` 是{kind}，不支持原因分析。请指定消息（A2）、队列（q1）或消费者（c1）。";
+        unasked(word: &str, kind: &str) = "No explanation is available for `{word}`, which is a {kind}. Specify a message (A2), a queue (q1) or a consumer (c1).", "`{word}` 是{kind}，不支持原因分析。请指定消息（A2）、队列（q1）或消费者（c1）。";
         no_group(word: &str) = "There is no consumer group `{word}`.", "消费组 `{word}` 不存在。";
         sourced(rule: &str, source: &str) = "{rule} ({source})", "{rule}（{source}）";
         labelled(name: &str, what: &str) = "{name}: {what}", "{name}：{what}";

@@ -11,19 +11,19 @@ crate::catalogue! {
     BrokenText;
     plain {
         upwards = "Read from the bottom up: each event caused the one above it.", "请从下往上阅读：每个事件都是其上方事件的原因。";
-        two_met = "The violation has two chains of causes. Removing either one prevents it.", "该问题由两条因果链共同导致，消除任意一条即可避免。";
+        two_met = "Two causal chains combine to produce this violation. Breaking either one prevents it.", "该问题由两条因果链共同导致，消除任意一条即可避免。";
         guilty = "root cause", "根本原因";
         would_keep = "How to prevent this violation", "如何避免该问题";
         nothing_keeps = "None of the tested changes prevents this violation.", "已尝试的修改都无法避免该问题。";
     }
     with {
-        order_handled(later: &str, earlier: &str) = "{later} started processing before {earlier} finished.", "{earlier} 尚未处理完成，{later} 就已开始处理。";
+        order_handled(later: &str, earlier: &str) = "Processing of {later} started before {earlier} was fully processed.", "{earlier} 尚未处理完成，{later} 就已开始处理。";
         two_owners(by: &str, from: &str, msg: &str) = "{by} started processing {msg} while {from} was still processing a message from the same queue.", "{from} 仍在处理同一队列的消息时，{by} 开始处理 {msg}。";
         stored_behind(earlier: &str, later: &str) = "{earlier} should precede {later} but was stored after it.", "{earlier} 本应排在 {later} 之前，却存储在其后。";
         stored_apart(earlier: &str, later: &str) = "{earlier} and {later} were stored in different queues.", "{earlier} 与 {later} 存储在不同的队列中。";
-        delivered_late(earlier: &str, later: &str) = "{earlier} was first delivered after {later}.", "{earlier} 的首次投递晚于 {later}。";
+        delivered_late(earlier: &str, later: &str) = "{earlier} was not delivered until after {later}.", "{earlier} 的首次投递晚于 {later}。";
         acknowledged_late(earlier: &str, later: &str) = "{earlier} was acknowledged after {later}.", "{earlier} 的确认晚于 {later}。";
-        queue_order(earlier: &str, later: &str) = "{earlier} precedes {later} in the queue but was first delivered after it.", "{earlier} 在队列中排在 {later} 之前，首次投递却晚于后者。";
+        queue_order(earlier: &str, later: &str) = "{earlier} precedes {later} in the queue but was not delivered until after it.", "{earlier} 在队列中排在 {later} 之前，首次投递却晚于后者。";
         lost(msg: &str, group: &str) = "{msg} was lost before {group} finished consuming it.", "{msg} 在 {group} 消费完成之前丢失。";
         attempts(msg: &str, group: &str) = "{group} processed {msg} more times than its retry limit allows.", "{group} 处理 {msg} 的次数超过了上限。";
     }

@@ -213,7 +213,7 @@ impl Speaker<'_> {
             "thread" => ("thread index", "线程编号"),
             "threads" => ("number of threads", "线程数"),
             "transaction time" => ("local transaction time", "本地事务时间"),
-            "travel" => ("transit time", "传输耗时"),
+            "travel" => ("network latency", "网络延迟"),
             "wait" => ("retry interval", "重试间隔"),
             "requests of several messages" => {
                 ("sending multiple messages in one request", "在一个请求中发送多条消息")
@@ -230,7 +230,7 @@ impl Speaker<'_> {
                 ("scheduled delivery of transactional messages", "事务消息的定时投递")
             }
             "topics of type MIXED" => ("MIXED topics", "类型为 MIXED 的主题"),
-            "waits" => ("number of retry intervals", "重试间隔个数"),
+            "waits" => ("number of retry intervals", "重试间隔的数量"),
             "queue" => ("queue ID", "队列 ID"),
             other => (other, other),
         };
