@@ -33,7 +33,7 @@ crate::catalogue! {
         nothing_selected = "Select an item in the diagram or on the timeline.", "请在拓扑图或时间线中选择一个对象。";
         select_hint = "Select a message, queue, consumer, producer or message group to see its state, using RocketMQ's field names.", "选择消息、队列、消费者、生产者或消息组，即可查看其状态，字段名与 RocketMQ 一致。";
         why_hint = "This panel explains why the selected item is progressing or waiting.", "此面板会解释所选对象处于当前状态的原因。";
-        asked_in = "Original question", "问题出处";
+        asked_in = "Asked in", "问题出处";
         watch = "What to watch", "观察重点";
         begin = "New here? Start with lesson 1.1", "初次使用？从第 1.1 课开始";
         in_short = "Takeaway", "要点";

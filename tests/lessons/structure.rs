@@ -263,8 +263,8 @@ fn covered(table: &str) -> BTreeSet<u32> {
 fn readme_covers_every_capability_and_scenario() {
     let readme = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("www/lessons/README.md");
     let text = std::fs::read_to_string(readme).unwrap();
-    let (rest, scenarios) = text.split_once("## What users need").unwrap();
-    let (_, capabilities) = rest.split_once("## What the documents ask for").unwrap();
+    let (rest, scenarios) = text.split_once("## Lessons by problem").unwrap();
+    let (_, capabilities) = rest.split_once("## Lessons by feature").unwrap();
     assert_eq!(covered(capabilities), (1..=30).collect());
     assert_eq!(covered(scenarios), (1..=15).collect());
     let names = support::texts(LESSONS).into_iter().map(|(name, _)| name).collect();
