@@ -29,7 +29,7 @@ test('a term is told by keyboard, and its lesson is one step away', async ({ pag
   await page.keyboard.press('Space');
   await expect(card(page, 'lease')).toBeVisible();
   await page.keyboard.press('Tab');
-  const way = page.getByRole('button', { name: 'Lesson 4.1: Lock takeover after kill -9' });
+  const way = page.getByRole('button', { name: 'Lesson 4.1: Queue takeover after kill -9' });
   await expect(way).toBeFocused();
   await page.keyboard.press('Enter');
   await until(page, (now) => now.scenario === '04-1-kill-minus-nine');

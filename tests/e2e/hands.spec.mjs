@@ -47,7 +47,7 @@ test('a right click on a consumer kills it; the text has it, and it is taken bac
   // It is another run than the lesson's now, and says so.
   await expect(page.locator('.scenario-title')).toContainText('(edited)');
   await page.locator('#tab-lesson').click();
-  await expect(page.getByTestId('changed')).toContainText('You changed the run at 00:06.050');
+  await expect(page.getByTestId('changed')).toContainText('You performed a manual action at 00:06.050');
   // Its card is gone; among the faults it can be started, and nothing else can be done to it.
   await page.keyboard.press('f');
   await dialog(page).getByRole('combobox').selectOption('c1');

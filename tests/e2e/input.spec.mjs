@@ -93,7 +93,7 @@ test.describe('the editor', () => {
 
   test('warns about an expectation that checks nothing, and still runs', async ({ page }) => {
     await editor(page).fill(`${NODES}at 1s p sends A1 A2\nexpect order kept\n`);
-    await expect(page.getByTestId('warning')).toHaveText([/none of the messages it covers was delivered.*line 5$/i]);
+    await expect(page.getByTestId('warning')).toHaveText([/none of the messages it refers to was delivered.*line 5$/i]);
     await expect(page.getByTestId('problem')).toHaveCount(0);
     await runToEnd(page);
     await expectStored(page, ['A1', 'A2']);

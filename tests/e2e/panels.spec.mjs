@@ -217,7 +217,7 @@ test.describe('routing microscope', () => {
     await page.keyboard.press('Enter');
     await expect(every(page).locator('h3')).toContainText('order-1002');
     const before = await state(page);
-    await page.getByRole('button', { name: 'Resize with a backlog' }).click();
+    await page.getByRole('button', { name: 'Simulate resizing with a backlog' }).click();
     await until(page, (now) => now.run > before.run && now.event > 0);
   });
 });

@@ -32,7 +32,7 @@ test('what would move a message is tried in a branch, told with what comes other
   await page.getByTestId('try').click();
   const moves = page.getByTestId('moves');
   await expect(moves.locator('li').first()).toContainText('billing starts processing B2');
-  await expect(moves).toContainText('Without this change, it does not happen within ten minutes.');
+  await expect(moves).toContainText('Without this change, the wait lasts at least ten more minutes.');
   // A branch leaves the run alone.
   expect(await state(page)).toEqual(before);
   await moves.getByRole('button', { name: 'Apply now' }).first().click();
@@ -67,7 +67,7 @@ test('the chips tell what is kept, broken and not promised; the list behind them
   await handled.getByRole('button').click();
   await until(page, (now) => now.time === STARTED && !now.playing);
   await expect(list).toBeHidden();
-  await expect(page.getByTestId('broken')).toContainText('A1 started processing before A0 finished.');
+  await expect(page.getByTestId('broken')).toContainText('Processing of A1 started before A0 was fully processed.');
 });
 
 test('a violation is told as two chains of steps, each of which leads to its instant and lights up', async ({ page }) => {
@@ -85,7 +85,7 @@ test('a violation is told as two chains of steps, each of which leads to its ins
   await stored.getByRole('button').click();
   await until(page, (now) => now.time === 1_006);
   // The story stays while people walk along its steps, and so does what would have kept the order.
-  await expect(story).toContainText('A1 started processing before A0 finished.');
+  await expect(story).toContainText('Processing of A1 started before A0 was fully processed.');
   await story.getByTestId('try').click();
   await expect(page.getByTestId('moves')).toContainText('demo consumes message group A in order.');
   await story.locator('.effect button').click();
@@ -180,7 +180,7 @@ test('a violation of the second run has its story, with the same means', async (
   await second.locator('.chip.broken').first().click();
   await until(page, (now) => now.time === STARTED);
   const story = page.getByTestId('broken');
-  await expect(story).toContainText('A1 started processing before A0 finished.');
+  await expect(story).toContainText('Processing of A1 started before A0 was fully processed.');
   await expect(story.locator('.chain')).toHaveCount(2);
   // Its steps light up the second run alone, and lead to its own instants.
   const stored = story.locator('.step', { hasText: 'A1 was stored in q1' });
@@ -189,7 +189,7 @@ test('a violation of the second run has its story, with the same means', async (
   await expect(page.locator('.pair-run[data-run="1"] .tok.is-hovered')).toHaveCount(0);
   await stored.getByRole('button').click();
   await until(page, (now) => now.time === 1_006);
-  await expect(story).toContainText('A1 started processing before A0 finished.');
+  await expect(story).toContainText('Processing of A1 started before A0 was fully processed.');
   await story.getByTestId('try').click();
   await expect(page.getByTestId('moves')).toContainText('demo consumes message group A in order.');
 });

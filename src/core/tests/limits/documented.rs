@@ -33,7 +33,7 @@ fn constant(row: &str) -> Option<u64> {
         "Message body" => MAX_BODY_BYTES.into(),
         "Snapshots" => MAX_SNAPSHOTS as u64,
         "Memory of snapshots" => MAX_SNAPSHOT_BYTES as u64 >> 20,
-        "Guarantee breaches kept" => MAX_BREACHES as u64,
+        "Guarantee violations kept" => MAX_BREACHES as u64,
         "Events simulated to verify a fix" => MAX_BRANCH_EVENTS.into(),
         // This crate cannot depend on the page.
         "File opened in the page" => {
