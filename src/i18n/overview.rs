@@ -12,7 +12,7 @@ crate::catalogue! {
         fixed = "fixed queue", "固定队列";
         mixed = "multiple queue selectors", "多种路由方式";
         nothing_handled = "nothing processed yet", "尚未处理消息";
-        violated = "order violated", "违反顺序保证";
+        violated = "violated", "违反顺序保证";
         reordered = "reordered", "乱序";
         violated_hint = "A later message in the same message group was processed first", "同一消息组中靠后的消息先被处理";
         reordered_hint = "Processed after a later message; no ordering guarantee applies", "靠后的消息先被处理；此处不保证顺序";

@@ -34,7 +34,7 @@ crate::catalogue! {
         select_hint = "Select a message, queue, consumer, producer or message group to see its state, using RocketMQ's field names.", "选择消息、队列、消费者、生产者或消息组，即可查看其状态，字段名与 RocketMQ 一致。";
         why_hint = "This panel explains why the selected item is progressing or waiting.", "此面板会解释所选对象处于当前状态的原因。";
         asked_in = "Asked in", "问题出处";
-        watch = "What to watch", "观察重点";
+        watch = "Tip:", "观察重点：";
         begin = "New here? Start with lesson 1.1", "初次使用？从第 1.1 课开始";
         in_short = "Takeaway", "要点";
         based_on = "Based on", "参考资料";

@@ -34,7 +34,7 @@ crate::catalogue! {
         pop_unordered = "POP", "POP";
         orderly = "orderly", "顺序";
         concurrent = "concurrent", "并发";
-        handling_before = "processing ", "处理中 ";
+        handling_before = "running ", "处理中 ";
         in_again_before = "retry in ", "";
         ack_again_before = "resend in ", "";
         ack_again_after = "", " 后重发请求";
@@ -42,7 +42,7 @@ crate::catalogue! {
         changing = "updating", "更新中";
         giving_up = "moving to DLQ", "转入死信队列";
         no_free_thread = "no free thread", "无空闲线程";
-        in_hand = "not acked yet", "已接收未确认";
+        in_hand = "unacked", "未确认";
         invisible = "invisible", "不可见";
         invisible_before = "invisible ", "不可见 ";
         handle_over = "expired", "已过期";

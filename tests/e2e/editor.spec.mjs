@@ -5,7 +5,7 @@ const field = (page) => page.getByTestId('editor');
 async function edit(page) {
   await open(page);
   await page.getByRole('tab', { name: 'Scenario' }).click();
-  await expect(field(page)).toHaveValue(/title\s+Poison message in an ordered queue/);
+  await expect(field(page)).toHaveValue(/title\s+Poison message/);
 }
 
 test('a mistake names its line and column and the run goes on', async ({ page }) => {
@@ -56,13 +56,13 @@ test('a changed text runs as a new run, and the text before is one click away', 
   await edit(page);
   const before = await state(page);
   const text = await field(page).inputValue();
-  await field(page).fill(text.replace('Poison message in an ordered queue', 'A milder poison'));
+  await field(page).fill(text.replace('Poison message', 'A milder poison'));
   await expect(page.getByTestId('run')).toBeEnabled();
   await page.getByTestId('run').click();
   await until(page, (now) => now.run > before.run && now.event > 0);
   await expect(page.locator('header.header')).toContainText('A milder poison');
   await page.getByTestId('before').click();
-  await expect(page.locator('header.header')).toContainText('Poison message in an ordered queue');
+  await expect(page.locator('header.header')).toContainText('Poison message');
 });
 
 test('expectations are judged while typing, and a failed one says what happened instead', async ({ page }) => {

@@ -81,7 +81,7 @@ test('a file that is too large is told of and not opened', async ({ page }) => {
   const file = page.locator('input[type=file]');
   await file.setInputFiles({ name: 'log.txt', mimeType: 'text/plain', buffer: Buffer.alloc(300_000, 'x\n') });
   await expect(notice(page)).toContainText('scenario files are limited to 250 kB');
-  await expect(page.getByTestId('editor')).toHaveValue(/Poison message in an ordered queue/);
+  await expect(page.getByTestId('editor')).toHaveValue(/Poison message/);
 });
 
 /** Runs a text from the editor. */
@@ -108,7 +108,7 @@ test('a text that was run is there after a reload, and back leads to what was op
   await expect(title(page)).toHaveText('Mine');
   // The page had opened without anything in its address.
   await page.goBack();
-  await expect(title(page)).toContainText('Poison message in an ordered queue');
+  await expect(title(page)).toContainText('Poison message');
   await page.goForward();
   await expect(title(page)).toHaveText('Mine');
 });

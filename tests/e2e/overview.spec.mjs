@@ -9,7 +9,7 @@ for (const [width, height] of [[1440, 900], [1280, 720], [390, 844]]) {
     await page.setViewportSize({ width, height });
     await openLesson(page, '03-4-four-combinations', 3_700);
     const cards = page.locator('.overview-card');
-    await expect(cards.locator('.overview-verdict')).toHaveText(['', 'order violated', 'reordered', 'reordered']);
+    await expect(cards.locator('.overview-verdict')).toHaveText(['', 'violated', 'reordered', 'reordered']);
     for (const card of await cards.all()) {
       await expect(card).toBeInViewport({ ratio: 1 });
       await expect(card.locator('.overview-token')).toHaveCount(6);

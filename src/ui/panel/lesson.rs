@@ -106,8 +106,8 @@ pub fn Lesson(props: &Props) -> Html {
             <h3 class="section-label">{ texts.in_short() }</h3>
             <p class="read">{ reader.told("short", &about) }</p>
         </section>
-        { practice(frame, texts, over || !asks_first) }
         { goals(frame, texts, &states, edit, on) }
+        { practice(frame, texts, over || !asks_first) }
         { closing(frame, texts, on) }
     </>}
 }
