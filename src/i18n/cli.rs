@@ -9,7 +9,7 @@ crate::catalogue! {
         // Usage errors
         empty = "no command given", "未指定命令";
         explain_file = "`explain` requires a file and a subject, as in `lockstep explain my.scn A2`", "`explain` 需要指定文件和对象，例如 `lockstep explain my.scn A2`";
-        explain_thing = "`explain` requires a subject, such as message A2 or queue q1", "`explain` 需要指定对象，例如消息 A2 或队列 q1";
+        explain_thing = "`explain` requires an item to explain, such as message A2 or queue q1", "`explain` 需要指定对象，例如消息 A2 或队列 q1";
         compare_files = "`compare` requires two files, or one file and `--with VARIANT`", "`compare` 需要指定两个文件，或一个文件和 `--with VARIANT`";
         stdin_twice = "standard input (`-`) can be given only once", "标准输入（`-`）只能指定一次";
         argument_not_utf8 = "an argument is not valid UTF-8", "参数不是有效的 UTF-8 文本";
@@ -52,7 +52,7 @@ crate::catalogue! {
         option_strict = "Fail if there are warnings", "存在警告时检查不通过";
         option_client_log = "Include the lines that RocketMQ clients would write to their logs", "同时输出 RocketMQ 客户端会记录的日志";
         option_at = "Simulation time, such as 12s or 1m30s (default: the end of the run)", "模拟时刻，例如 12s 或 1m30s（默认为运行结束时）";
-        option_in = "Limit the explanation to this consumer group", "只解释该消费组中的状态";
+        option_in = "Limit the explanation to this consumer group", "只解释对象在指定消费组中的状态";
         option_guarantees = "Also list each ordering and delivery guarantee and whether it held", "同时列出各项顺序和投递保证及其是否成立";
         option_with = "Compare the scenario with a variant of itself", "将场景与它的一个变体对比";
         option_check = "List unformatted files without changing them", "只列出未格式化的文件，不做修改";
@@ -96,7 +96,7 @@ crate::catalogue! {
         at_place(file: &str, line: u32, column: u32, what: &str) = "{file}:{line}:{column}: error: {what}", "{file}:{line}:{column}: 错误：{what}";
         one_mistake(file: &str) = "{file}: 1 error", "{file}：1 处错误";
         mistakes(file: &str, count: usize) = "{file}: {count} ‹error|errors›", "{file}：{count} 处错误";
-        cut_short(file: &str, events: &str, at: &str, until: &str) = "{file}: the simulation reached its limit of {events} ‹event|events› at {at}, before the end of the run at {until}. Send fewer messages or end the run earlier (`run until TIME`)", "{file}：模拟在 {at} 达到 {events} 个事件的上限，未能运行到 {until}。请减少消息数量，或提前结束运行（`run until TIME`）";
+        cut_short(file: &str, events: &str, at: &str, until: &str) = "{file}: the simulation reached its limit of {events} ‹event|events› at {at}, before the end of the run at {until}. Send fewer messages or end the run earlier (`run until TIME`)", "{file}：事件数达到上限（{events} 个），模拟于 {at} 停止，未能运行到 {until}。请减少消息数量，或提前结束运行（`run until TIME`）";
         heading_too_long(count: usize, most: usize, heading: &str) = "the first sentence of a lesson step is its heading; shorten it from {count} to at most {most} ‹character|characters›: {heading}", "讲解步骤的第一句话用作标题，请将其从 {count} 个字符缩短到 {most} 个以内：{heading}";
         long_heading(file: &str, line: u32, count: usize, most: usize, heading: &str) = "{file}:{line}: warning: the first sentence of a lesson step is its heading; shorten it from {count} to at most {most} ‹character|characters›: {heading}", "{file}:{line}: 警告：讲解步骤的第一句话用作标题，请将其从 {count} 个字符缩短到 {most} 个以内：{heading}";
 

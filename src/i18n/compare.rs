@@ -35,7 +35,7 @@ crate::catalogue! {
         before = "Previous run", "上一次运行";
         tried = "Compare both runs", "对比两次运行";
         takes_place = "This replaces run 2.", "此操作将替换运行 2。";
-        of_second = "This change applies to run 2, but only changes to run 1 can be compared. Close the comparison, or select the same item in run 1.", "此修改针对运行 2，但只能对比针对运行 1 的修改。请关闭对比，或在运行 1 中选择同一对象。";
+        of_second = "This change applies to run 2, but you can only compare changes made to run 1. Close the comparison, or select the same item in run 1.", "此修改作用于运行 2，而对比功能仅支持修改运行 1。请关闭对比，或在运行 1 中选择同一对象。";
         close_menu = "Close", "关闭";
         both = "Compare with the fixed version", "与修复后的版本对比";
         both_back = "Compare with the original version", "与修复前的版本对比";
@@ -60,8 +60,8 @@ crate::catalogue! {
         model(name: &str) = "RocketMQ {name}", "RocketMQ {name}";
         at(clock: &str) = "First divergence: {clock}", "首次分歧：{clock}";
         side(number: usize, what: &str) = "Run {number}: {what}", "运行 {number}：{what}";
-        later(gap: &str, what: &str) = "Occurs {gap} later: {what}", "推迟 {gap} 发生：{what}";
-        earlier(gap: &str, what: &str) = "Occurs {gap} earlier: {what}", "提前 {gap} 发生：{what}";
+        later(gap: &str, what: &str) = "This event occurs {gap} later: {what}", "该事件推迟 {gap} 发生：{what}";
+        earlier(gap: &str, what: &str) = "This event occurs {gap} earlier: {what}", "该事件提前 {gap} 发生：{what}";
         not_at_all(what: &str) = "Does not occur in this run: {what}", "本次运行中未发生：{what}";
         not_started(client: &str, why: &str) = "{client} fails to start: {why}.", "{client} 启动失败：{why}。";
         next(clock: &str, what: &str) = "No event occurs at that time. The next event is at {clock}: {what}", "该时刻没有对应事件。随后在 {clock}：{what}";

@@ -11,7 +11,7 @@ crate::catalogue! {
         no_loss = "No message loss", "消息不丢失";
         no_duplicates = "No duplicate consumption", "不重复消费";
         crash = "Crash or shutdown", "崩溃或停机";
-        pause = "Process pause or slow listener", "进程挂起或监听器处理缓慢";
+        pause = "Process pause or slow listener", "进程假死或监听器处理缓慢";
         partition = "Network partition", "网络分区";
         lost_response = "Lost response", "响应丢失";
         join = "New consumer", "新消费者加入";
@@ -21,19 +21,19 @@ crate::catalogue! {
         one_owner_title = "Two consumers process one queue", "两个消费者同时消费一个队列";
         no_loss_title = "A message is lost", "消息丢失";
         no_duplicates_title = "A message is processed twice", "消息重复消费";
-        violated = "A guarantee is violated", "有保证被违反";
-        without_faults = "The scenario violates this guarantee without any added fault.", "无需添加任何故障，该场景本身就会违反此保证。";
-        with_faults = "These added lines cause it, and none of them can be removed:", "由以下新增的语句导致，且每一条都不可缺少：";
+        violated = "A guarantee is violated", "存在违反保证的情况";
+        without_faults = "The scenario violates this guarantee even with no faults injected.", "无需添加任何故障，该场景本身就会违反此保证。";
+        with_faults = "The following added lines cause the violation, and all of them are required:", "该问题由以下新增语句共同导致，缺一不可：";
         not_proof = "The search tries only a sample of the possible faults, so a violation may still exist.", "搜索只尝试了部分可能的故障组合，因此仍可能存在违反保证的情况。";
         cut_short = "Some runs reached the event limit and were checked only up to that point. Send fewer messages or shorten the run.", "部分运行达到了事件数上限，之后的部分未经检查。请减少消息数量或缩短运行时间。";
         no_activity = "The scenario sends and consumes nothing, so no faults were added. Add a producer, a consumer and some messages.", "该场景没有发送或消费任何消息，因此未添加故障。请添加生产者、消费者和一些消息。";
-        unverified = "The generated scenario did not pass its own check, possibly because it exceeds a size limit. Try a smaller scenario.", "生成的场景未能通过自身的检查，可能是超出了规模上限。请尝试更小的场景。";
+        unverified = "The generated scenario could not be verified, possibly because it exceeds a size limit. Try a smaller scenario.", "生成的场景未通过校验，可能是超出了规模上限。请尝试更小的场景。";
     }
     with {
-        no_violation(count: &str) = "No violation in {count} ‹schedule|schedules›", "在 {count} 个故障组合中未发现违反保证的情况";
-        progress(done: &str, count: &str) = "Tried {done} of {count} ‹schedule|schedules›", "已尝试 {done} / {count} 个故障组合";
-        found_in(index: u32, seed: u64) = "Found in schedule {index} with seed {seed}.", "在第 {index} 个故障组合中发现（随机种子 {seed}）。";
-        out_of_order(time: &str, group: &str, earlier: &str, later: &str) = "At {time}, order is broken in consumer group {group}: {later} was started before {earlier} was finished.", "{time}，消费组 {group} 出现乱序：{earlier} 尚未处理完成，{later} 就已开始处理。";
+        no_violation(count: &str) = "No violation in {count} fault ‹schedule|schedules›", "在 {count} 个故障组合中未发现违反保证的情况";
+        progress(done: &str, count: &str) = "Tried {done} of {count} fault ‹schedule|schedules›", "已尝试 {done} / {count} 个故障组合";
+        found_in(index: u32, seed: u64) = "Violation found in fault schedule {index} (seed {seed}).", "在第 {index} 个故障组合中发现问题（随机种子 {seed}）。";
+        out_of_order(time: &str, group: &str, earlier: &str, later: &str) = "At {time}, ordering is violated in consumer group {group}: processing of {later} started before {earlier} finished.", "{time}，消费组 {group} 出现乱序：{earlier} 尚未处理完成，{later} 就已开始处理。";
         two_owners(time: &str, group: &str, queue: &str, first: &str, second: &str) = "At {time}, {first} and {second} of consumer group {group} are both processing {queue}.", "{time}，消费组 {group} 的 {first} 和 {second} 同时在消费 {queue}。";
         lost(time: &str, group: &str, message: &str) = "At {time}, {message} is lost: the broker had stored it, but consumer group {group} can never process it.", "{time}，{message} 丢失：Broker 曾存储该消息，但消费组 {group} 再也无法消费它。";
         duplicate(time: &str, group: &str, message: &str) = "At {time}, consumer group {group} processes {message} successfully for the second time.", "{time}，消费组 {group} 第二次成功消费了 {message}。";

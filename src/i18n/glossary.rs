@@ -188,7 +188,7 @@ terms! {
         "The message is stored but has not been delivered to this consumer group yet.",
         "消息已存储，但尚未投递给该消费组。";
     (1 . 2 InFlight) ["in flight", "in-flight", "inflight"], ["消费中"];
-        "The message has been delivered to a consumer that has not returned a result yet; the diagram draws its queue slot with a dotted outline.",
+        "The message has been delivered to a consumer that has not returned a result yet; a dotted outline in the diagram marks its position in the queue.",
         "消息已投递给消费者，尚未返回消费结果；拓扑图用虚线框标出它在队列中的位置。";
     (1 . 2 Acknowledged) ["acknowledged", "acked"], ["已确认"];
         "The message has been processed and marked as consumed for this consumer group; it remains stored in the queue.",
@@ -254,7 +254,7 @@ terms! {
         "The validity period of a queue lock: it lasts 60 s, is renewed every 20 s, and expires if the owner stops renewing it.",
         "队列锁的有效期，时长 60 秒，持有者每 20 秒续约一次；停止续约后锁会过期。";
     (4 . 5) ["rebalance", "rebalancing"], ["重平衡"];
-        "The reassignment of queues among the consumers in a consumer group; each consumer computes it every 20 s and whenever a consumer joins or leaves.",
+        "The reassignment of queues among the consumers in a consumer group; each consumer recomputes its assignment every 20 s and whenever a consumer joins or leaves.",
         "在消费组内重新分配队列的过程；各消费者每 20 秒独立计算一次，有消费者加入或退出时也会触发。";
     (5 . 1) ["suspended", "suspend", "SUSPEND_CURRENT_QUEUE_A_MOMENT"], ["暂停", "队列挂起", "挂起队列", "SUSPEND_CURRENT_QUEUE_A_MOMENT"];
         "After a failure, an orderly consumer pauses the queue (1 s by default) and then retries the same message.",

@@ -27,15 +27,15 @@ crate::catalogue! {
         leading_zero(label: &str) = "The number in the message label `{label}` cannot have leading zeros", "消息名称 `{label}` 中的编号不能有前导零";
         absorbed(count: usize) = "{count} indented ‹statement is|statements are› treated as a continuation of the preceding text and not executed. Remove the indentation", "有 {count} 条缩进的语句被当作上方文字的续行，不会执行。请去掉缩进";
         joined_labels(label: &str) = "`{label}` is read as a single message, but looks like two labels without a space", "`{label}` 被当作一条消息，但可能是两个消息名称之间漏了空格";
-        invisible(code: &str) = "This quoted value contains the invisible character {code}, so it does not match the same text without it. Delete the character", "引号中的值含有不可见字符 {code}，因此与外观相同的值不匹配。请删除该字符";
+        invisible(code: &str) = "This quoted value contains the invisible character {code}, so it does not match values that look identical. Delete the character", "引号中的值含有不可见字符 {code}，因此与外观相同的值不匹配。请删除该字符";
         only_classic(option: &str) = "`{option}` has no effect: it applies to 4.x push consumers, and this consumer group has only gRPC consumers", "`{option}` 不起作用：它只适用于 4.x Push 消费者，而该消费组只有 gRPC 消费者";
         only_grpc(option: &str) = "`{option}` has no effect: it applies to gRPC consumers, and this consumer group has only 4.x push consumers", "`{option}` 不起作用：它只适用于 gRPC 消费者，而该消费组只有 4.x Push 消费者";
         use_instead(what: &str, option: &str) = "{what}. Use `{option}` instead", "{what}。请改用 `{option}`";
-        after_the_run(until: &str) = "The run ends at {until}, before the time in this condition, so the condition is not fully tested. Extend the run with `run until TIME`", "运行在 {until} 结束，早于此条件中的时间，因此该条件没有得到完整验证。请用 `run until TIME` 延长运行";
+        after_the_run(until: &str) = "The run ends at {until}, before the time in this condition, so the condition is not fully tested. Extend the run with `run until TIME`", "模拟于 {until} 结束，早于此条件指定的时间，因此无法完整验证该条件。请用 `run until TIME` 延长运行时间";
         unknown_message(label: &str) = "No message `{label}` is sent in this run. Check the spelling; names are case-sensitive", "本次运行没有发送消息 `{label}`。请检查拼写，名称区分大小写";
-        unknown_series(name: &str) = "This run has no message series named `{name}`. Check the spelling; names are case-sensitive", "本次运行没有消息系列 `{name}`。请检查拼写，名称区分大小写";
+        unknown_series(name: &str) = "This run has no message series named `{name}`. Check the spelling; names are case-sensitive", "本次运行中不存在名为 `{name}` 的消息系列。请检查拼写，名称区分大小写";
         unknown_tag(tag: &str) = "This subscription matches nothing: no message has the tag `{tag}`. Check the spelling, or add `tag {tag}` to a send statement", "此订阅匹配不到任何消息：没有消息带有标签 `{tag}`。请检查拼写，或在发送语句中加上 `tag {tag}`";
-        unfinished_load(sent: u32, count: u32) = "The run ends after sending only {sent} of {count} ‹message|messages›. Extend it with `run until TIME`, or increase the send rate", "运行结束时只发送了 {count} 条消息中的 {sent} 条。请用 `run until TIME` 延长运行，或提高发送速率";
+        unfinished_load(sent: u32, count: u32) = "The run ends after sending only {sent} of {count} ‹message|messages›. Extend it with `run until TIME`, or increase the send rate", "运行结束时只发送了 {count} 条消息中的 {sent} 条。请用 `run until TIME` 延长运行时间，或提高发送速率";
     }
 }
 

@@ -12,26 +12,26 @@ crate::catalogue! {
     LimitsText;
     plain {
         retries = "The main cause is retries of failed messages. Limit the retries, or end the run earlier (`run until TIME`).", "主要原因是失败消息的重试。请限制重试次数，或提前结束运行（`run until TIME`）。";
-        failed_requests = "The main cause is requests that fail and are repeated. Shorten the fault, or end the run earlier (`run until TIME`).", "主要原因是请求失败后反复重发。请缩短故障时间，或提前结束运行（`run until TIME`）。";
-        empty_polls = "The main cause is pulls and long polls that return no message. Use fewer queues or consumers, or end the run earlier (`run until TIME`).", "主要原因是没有取到消息的拉取和长轮询。请减少队列或消费者，或提前结束运行（`run until TIME`）。";
-        blocked_polls = "The main cause is POP requests that find queues blocked by messages in flight. Use fewer queues or consumers, or shorten the handling time.", "主要原因是 POP 请求遇到被处理中消息阻塞的队列。请减少队列或消费者，或缩短处理时间。";
+        failed_requests = "The main cause is retries of failed requests. Reduce the duration of the fault, or end the run earlier (`run until TIME`).", "主要原因是请求失败后反复重发。请缩短故障时间，或提前结束运行（`run until TIME`）。";
+        empty_polls = "The main cause is pull requests and long polls that return no messages. Use fewer queues or consumers, or end the run earlier (`run until TIME`).", "主要原因是大量拉取和长轮询请求未返回消息。请减少队列或消费者，或提前结束运行（`run until TIME`）。";
+        blocked_polls = "The main cause is repeated POP requests to queues that are blocked by in-flight messages. Use fewer queues or consumers, or reduce the processing time.", "主要原因是队列被尚未确认的消息阻塞，大量 POP 请求取不到消息。请减少队列或消费者，或缩短处理时间。";
         periodic_tasks = "The main cause is periodic tasks such as heartbeats and offset commits. End the run earlier (`run until TIME`).", "主要原因是心跳、位点提交等定时任务。请提前结束运行（`run until TIME`）。";
     }
     with {
-        stopped(count: &str) = "The run stopped at a limit after {count} ‹event|events›. Go to its end to see the cause.", "运行在 {count} 个事件后达到上限并停止。跳到运行末尾可查看原因。";
-        event_limit(at: &str, count: &str) = "The run stopped at {at}, at the limit of {count} ‹event|events›; what follows is unknown.", "运行在 {at} 达到 {count} 个事件的上限并停止，之后的结果未知。";
-        fact_limit(at: &str, count: &str) = "The run stopped at {at}, at the limit of {count} recorded ‹fact|facts›; what follows is unknown.", "运行在 {at} 达到 {count} 条事实记录的上限并停止，之后的结果未知。";
-        scheduled_limit(at: &str, count: &str) = "The run stopped at {at}, at the limit of {count} ‹event|events› scheduled at one time; what follows is unknown.", "运行在 {at} 达到同时待处理 {count} 个事件的上限并停止，之后的结果未知。";
-        messages(count: &str) = "The main cause is sending and consuming {count} ‹message|messages›. Send fewer, or end the run earlier (`run until TIME`).", "主要原因是发送和消费 {count} 条消息。请减少消息数量，或提前结束运行（`run until TIME`）。";
-        rebalancing(count: &str) = "The main cause is membership notifications, rebalancing and lock renewals of {count} ‹consumer|consumers›. Use fewer consumers, or end the run earlier (`run until TIME`).", "主要原因是 {count} 个消费者的成员变更通知、负载均衡和队列锁续期。请减少消费者，或提前结束运行（`run until TIME`）。";
+        stopped(count: &str) = "The run reached a simulation limit after {count} ‹event|events›. Jump to the end of the run to see the cause.", "模拟因达到上限而停止，共执行 {count} 个事件。跳转到运行末尾可查看原因。";
+        event_limit(at: &str, count: &str) = "The run stopped at {at} after reaching the limit of {count} ‹event|events›; later events were not simulated.", "已达到 {count} 个事件的上限，模拟于 {at} 停止，之后的结果未知。";
+        fact_limit(at: &str, count: &str) = "The run stopped at {at} after reaching the limit of {count} log ‹record|records›; later events were not simulated.", "已达到 {count} 条日志记录的上限，模拟于 {at} 停止，之后的结果未知。";
+        scheduled_limit(at: &str, count: &str) = "The run stopped at {at} after reaching the limit of {count} pending ‹event|events›; later events were not simulated.", "待处理事件已达到 {count} 个的上限，模拟于 {at} 停止，之后的结果未知。";
+        messages(count: &str) = "The main cause is sending and consuming {count} ‹message|messages›. Send fewer messages, or end the run earlier (`run until TIME`).", "主要原因是发送和消费 {count} 条消息。请减少消息数量，或提前结束运行（`run until TIME`）。";
+        rebalancing(count: &str) = "The main cause is membership notifications, rebalancing and lock renewals for {count} ‹consumer|consumers›. Use fewer consumers, or end the run earlier (`run until TIME`).", "主要原因是 {count} 个消费者的成员变更通知、重平衡和队列锁续期。请减少消费者，或提前结束运行（`run until TIME`）。";
         rejected_cause(details: &str) = "The main cause is rejected long polls. {details}", "主要原因是长轮询被拒绝。{details}";
-        polls_above_size(group: &str, count: &str, topic: &str, size: &str) = "The gRPC consumers of {group} keep {count} long ‹poll|polls› on {topic} at one broker, but popPollingSize is {size}. The broker rejects the excess with TOO_MANY_REQUESTS, and the consumers repeat them even while idle. Use fewer queues or consumers, or raise the limit (`set popPollingSize NUMBER`).", "{group} 的 gRPC 消费者在一个 Broker 上对 {topic} 保持 {count} 个长轮询，而 popPollingSize 为 {size}。Broker 以 TOO_MANY_REQUESTS 拒绝超出的请求，消费者即使空闲也会不断重发。请减少队列或消费者，或调高上限（`set popPollingSize NUMBER`）。";
-        max_brokers(count: &str) = "a run can have at most {count} ‹broker|brokers›", "一次运行最多有 {count} 个 Broker";
-        max_proxies(count: &str) = "a run can have at most {count} ‹proxy|proxies›", "一次运行最多有 {count} 个 Proxy";
-        max_producers(count: &str) = "a run can have at most {count} ‹producer|producers›", "一次运行最多有 {count} 个生产者";
-        max_consumers(count: &str) = "a run can start at most {count} ‹consumer|consumers›, including restarts", "一次运行最多启动 {count} 个消费者（含重启）";
-        max_topics(count: &str) = "a run can have at most {count} ‹topic|topics›, including system, retry and dead-letter topics", "一次运行最多有 {count} 个主题（含系统、重试和死信主题）";
-        max_message_groups(count: &str) = "a run can have at most {count} message ‹group|groups›", "一次运行最多有 {count} 个消息组";
+        polls_above_size(group: &str, count: &str, topic: &str, size: &str) = "The gRPC consumers of {group} keep {count} long ‹poll|polls› open for {topic} on one broker, but popPollingSize is {size}. The broker rejects the excess requests with TOO_MANY_REQUESTS, and the consumers keep retrying even when idle. Use fewer queues or consumers, or raise the limit (`set popPollingSize NUMBER`).", "{group} 的 gRPC 消费者在一个 Broker 上对 {topic} 保持 {count} 个长轮询，而 popPollingSize 为 {size}。Broker 以 TOO_MANY_REQUESTS 拒绝超出的请求，消费者即使空闲也会不断重发。请减少队列或消费者，或调高上限（`set popPollingSize NUMBER`）。";
+        max_brokers(count: &str) = "a run can have at most {count} ‹broker|brokers›", "单次运行最多支持 {count} 个 Broker";
+        max_proxies(count: &str) = "a run can have at most {count} ‹proxy|proxies›", "单次运行最多支持 {count} 个 Proxy";
+        max_producers(count: &str) = "a run can have at most {count} ‹producer|producers›", "单次运行最多支持 {count} 个生产者";
+        max_consumers(count: &str) = "a run can start at most {count} ‹consumer|consumers›, including restarts", "单次运行最多可启动 {count} 个消费者（含重启）";
+        max_topics(count: &str) = "a run can have at most {count} ‹topic|topics›, including system, retry and dead-letter topics", "单次运行最多支持 {count} 个主题（含系统、重试和死信主题）";
+        max_message_groups(count: &str) = "a run can have at most {count} message ‹group|groups›", "单次运行最多支持 {count} 个消息组";
     }
 }
 

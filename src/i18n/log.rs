@@ -6,7 +6,7 @@ crate::catalogue! {
     plain {
         title = "Log", "日志";
         filter = "Filter", "过滤";
-        filter_hint = "Node, message group, message or text: c1 A A2 lock", "节点、消息组、消息或关键词：c1 A A2 锁";
+        filter_hint = "Node, message group, message or text (e.g. c1, A, A2, lock)", "节点、消息组、消息或关键词（如 c1、A、A2、锁）";
         kinds = "Event types", "事件类型";
         kind_send = "Send", "发送";
         kind_delay = "Delay", "延迟";
@@ -46,7 +46,7 @@ crate::catalogue! {
         client_closed(client: &str) = "{client} is shutting down and notifying its proxy.", "{client} 关闭并通知 Proxy。";
         client_crash(client: &str) = "{client} crashed and its connection was closed.", "{client} 崩溃，连接断开。";
         client_silent(client: &str) = "{client}'s host failed without closing the connection.", "{client} 所在主机宕机，连接未关闭。";
-        client_hang(client: &str) = "{client} stopped responding (process hung).", "{client} 进程挂起。";
+        client_hang(client: &str) = "{client} stopped responding (process hung).", "{client} 进程假死。";
         client_resumed(client: &str) = "{client} resumed.", "{client} 恢复运行。";
         joined(group: &str, client: &str) = "{client} joined consumer group {group}.", "{client} 加入消费组 {group}。";
         left(group: &str, client: &str, why: &str) = "{client} left consumer group {group}: {why}.", "{client} 退出消费组 {group}：{why}。";
@@ -56,7 +56,7 @@ crate::catalogue! {
         round_unbalanced(client: &str) = "{client} finished rebalancing but does not hold all its assigned queues yet.", "{client} 重平衡结束，但尚未持有分配到的全部队列。";
         lock_free(client: &str, queue: &str) = "{client} locked {queue} (the lock was free).", "{client} 锁定 {queue}（此前未被锁定）。";
         lock_renewed(client: &str, queue: &str) = "{client} renewed its lock on {queue}.", "{client} 成功为 {queue} 的锁续期。";
-        lock_expired(client: &str, queue: &str, from: &str) = "{client} locked {queue} after {from}'s lease expired.", "{client} 锁定 {queue}，{from} 的租约已过期。";
+        lock_expired(client: &str, queue: &str, from: &str) = "{client} locked {queue} after {from}'s lease expired.", "{from} 的租约过期后，{client} 锁定 {queue}。";
         lock_refused(client: &str, queue: &str, owner: &str, left: &str) = "{client} failed to lock {queue}: {owner} holds the lock for another {left}.", "{client} 锁定 {queue} 失败：锁由 {owner} 持有，租约剩余 {left}。";
         lock_released(client: &str, queue: &str) = "{client} unlocked {queue}.", "{client} 释放 {queue} 的锁。";
         lock_missing(client: &str, queue: &str) = "{client} does not hold the lock on {queue}: the broker rejected the last renewal.", "{client} 未持有 {queue} 的锁：Broker 拒绝了上次续期。";
@@ -77,12 +77,12 @@ crate::catalogue! {
         handled(client: &str, msg: &str) = "{client} finished processing {msg}.", "{client} 已处理完 {msg}。";
         handled_code(client: &str, msg: &str, code: &str) = "{client} finished processing {msg}: {code}.", "{client} 已处理完 {msg}：{code}。";
         failed(client: &str, msg: &str, code: &str) = "{client} failed to process {msg}: {code}.", "{client} 处理 {msg} 失败：{code}。";
-        acknowledged(client: &str, msg: &str, queue: &str) = "{client} acknowledged {msg} from {queue} successfully.", "{client} 已成功确认 {queue} 中的 {msg}。";
+        acknowledged(client: &str, msg: &str, queue: &str) = "{client} successfully acknowledged {msg} from {queue}.", "{client} 已成功确认 {queue} 中的 {msg}。";
         discarded_closed(client: &str, msg: &str) = "{msg} was not acknowledged: {client} was closed before processing finished.", "{msg} 未被确认：{client} 在处理完成前已关闭。";
         discarded(client: &str, msg: &str, queue: &str) = "The consumption result for {msg} was discarded: {client} had already stopped consuming {queue}.", "{msg} 的消费结果被丢弃：{client} 已停止消费 {queue}。";
         suspended(queue: &str, msg: &str, failures: u32, until: &str) = "{queue} is suspended until {until}: {msg} failed {failures} ‹time|times›.", "{queue} 暂停消费至 {until}：{msg} 已消费失败 {failures} 次。";
         suspended_first(queue: &str, msg: &str, until: &str) = "{queue} is suspended until {until}: {msg} failed.", "{queue} 暂停消费至 {until}：{msg} 消费失败。";
-        yielded(client: &str, queue: &str) = "{client} yielded the thread consuming {queue}: it reached the time limit for consuming one queue continuously.", "{client} 连续消费 {queue} 的时间达到上限，让出消费线程。";
+        yielded(client: &str, queue: &str) = "{client} yielded its consumer thread after reaching the time limit for continuously consuming {queue}.", "{client} 连续消费 {queue} 的时间达到上限，让出消费线程。";
         sent_back(client: &str, msg: &str, level: &str, times: u16) = "{client} sent {msg} back to the broker (retry {times}, delay level {level}).", "{client} 将 {msg} 发回 Broker（第 {times} 次重试，延迟级别 {level}）。";
         send_back_failed(client: &str, msg: &str) = "{client} failed to send {msg} back to the broker.", "{client} 将 {msg} 发回 Broker 失败。";
         dead_lettered(msg: &str, group: &str) = "{msg} was moved to the dead-letter queue of {group}.", "{msg} 进入 {group} 的死信队列。";
@@ -146,7 +146,7 @@ crate::catalogue! {
         assignment = "queue assignment", "队列分配";
         receive = "receive", "接收";
         ack = "ack/changeInvisibleDuration", "确认或修改不可见时间";
-        skipped_by_tool = "the admin tool skips a time-based reset that resolves to offset 0", "按时间重置得到的位点为 0 时，管理工具会跳过该操作";
+        skipped_by_tool = "the admin tool skips a reset by timestamp if the resulting offset is 0", "按时间重置得到的位点为 0 时，管理工具会跳过该操作";
         type_sdk = "the client SDK", "客户端 SDK 校验";
         type_proxy = "the proxy", "Proxy 校验";
         type_remoting = "the proxy's remoting port", "Proxy 的 Remoting 端口校验";
@@ -160,9 +160,9 @@ crate::catalogue! {
         exists(name: &str) = "{name} already exists", "{name} 已存在";
         out_of_range(what: &str, value: i64, min: i64, max: i64) = "{what}: {value} is out of range ({min} to {max})", "{what} {value} 超出范围（{min} 至 {max}）";
         unfit_running(name: &str) = "{name} is already running; stop it before starting it again", "{name} 已在运行，请先停止再启动";
-        unfit_not_running(name: &str) = "{name} is not running (stopped, shutting down or hung); start or resume it first", "{name} 未在运行（已停止、正在停止或已挂起），请先启动或恢复";
-        unfit_not_standing(name: &str) = "{name} is not hung; only a hung consumer can be resumed", "{name} 未挂起，只有已挂起的消费者才能恢复";
-        unfit_not_by_hand(name: &str) = "{name} is not a running, manually controlled SimpleConsumer; other consumers receive and acknowledge automatically. Start it as `simple by hand`, or remove this call", "{name} 不是运行中的手动模式 SimpleConsumer，其他消费者会自动接收和确认消息。请以 `simple by hand` 方式启动，或删除此调用";
+        unfit_not_running(name: &str) = "{name} is not running (stopped, shutting down or hung); start or resume it first", "{name} 未在运行（已停止、正在停止或处于假死状态），请先启动或恢复";
+        unfit_not_standing(name: &str) = "{name} is not hung; only a hung consumer can be resumed", "{name} 未处于假死状态，只有假死的消费者才能恢复";
+        unfit_not_by_hand(name: &str) = "{name} is not a running SimpleConsumer in manual mode; other consumers receive and acknowledge messages automatically. Start it with `simple by hand`, or remove this call", "{name} 不是运行中的手动模式 SimpleConsumer，其他消费者会自动接收和确认消息。请以 `simple by hand` 方式启动，或删除此调用";
         unfit_not_grpc(name: &str) = "{name} is not a gRPC producer; sending several messages in one request requires `selects by message-group`", "{name} 不是 gRPC 生产者；在一个请求中发送多条消息需要使用 `selects by message-group`";
         unfit_classic(name: &str) = "{name} is a 4.x consumer, which connects directly to brokers and cannot use a proxy", "{name} 是 4.x 消费者，直接连接 Broker，不能使用 Proxy";
         unfit_up(name: &str) = "{name} is already running", "{name} 已在运行";
@@ -203,11 +203,11 @@ crate::catalogue! {
         stop(name: &str) = "{name} shuts down gracefully", "{name} 正常停止";
         crash(name: &str) = "{name} crashes", "{name} 崩溃";
         vanish(name: &str) = "{name}'s host fails", "{name} 所在主机宕机";
-        hang(name: &str) = "{name} hangs", "{name} 进程挂起";
+        hang(name: &str) = "{name} hangs", "{name} 进程假死";
         resume(name: &str) = "{name} resumes", "{name} 恢复运行";
-        fails(what: &str) = "processing will fail for {what}", "{what} 的处理结果设为失败";
-        succeeds(what: &str) = "processing will succeed for {what}", "{what} 的处理结果设为成功";
-        takes(what: &str, time: &str) = "processing will take {time} for {what}", "{what} 的处理耗时设为 {time}";
+        fails(what: &str) = "the processing result for {what} is set to failure", "{what} 的处理结果设为失败";
+        succeeds(what: &str) = "the processing result for {what} is set to success", "{what} 的处理结果设为成功";
+        takes(what: &str, time: &str) = "the processing time for {what} is set to {time}", "{what} 的处理耗时设为 {time}";
         cut(a: &str, b: &str) = "network partition between {a} and {b}", "{a} 与 {b} 之间发生网络分区";
         heal(a: &str, b: &str) = "the network between {a} and {b} is restored", "{a} 与 {b} 之间的网络恢复";
         latency(from: &str, to: &str, time: &str) = "latency from {from} to {to} is set to {time}", "{from} 到 {to} 的网络延迟设为 {time}";
@@ -247,7 +247,7 @@ crate::catalogue! {
         handles_in(group: &str, time: &str) = "{group} takes {time} to process a message", "{group} 处理每条消息耗时 {time}";
         handles_between(group: &str, from: &str, to: &str) = "{group} takes {from} to {to} to process a message", "{group} 处理每条消息耗时 {from} 至 {to}";
         reset_latest(group: &str, place: &str) = "the offset of {group} on {place} is reset to the max offset", "将 {group} 在 {place} 上的消费位点重置到最大位点";
-        takes_no_time(what: &str) = "processing will complete instantly for {what}", "{what} 将立即处理完成";
+        takes_no_time(what: &str) = "the processing time for {what} is set to 0 ms", "{what} 的处理耗时设为 0 ms";
         more(first: &str, count: usize) = "{first} and {count} more", "{first} 及另外 {count} 条";
     }
 }

@@ -28,7 +28,7 @@ crate::catalogue! {
         subscriptions(client: &str, group: &str, broker: &str, added: u8, removed: u8) = "{client}'s heartbeat updated the subscriptions of {group} on {broker}: {added} ‹topic|topics› added or changed, {removed} removed.", "{client} 的心跳更新了 {broker} 上 {group} 的订阅关系：新增或变更 {added} 个主题，移除 {removed} 个。";
         pull_refused(client: &str, queue: &str, why: &str) = "The broker rejected {client}'s pull request for {queue}: {why}.", "Broker 拒绝了 {client} 对 {queue} 的拉取请求：{why}。";
         filtered_broker(client: &str, queue: &str, offset: u32, count: u16) = "The broker filtered out {count} ‹message|messages› in {queue}, starting at offset {offset}: no match for {client}'s tag filter.", "Broker 过滤掉 {queue} 中从位点 {offset} 开始的 {count} 条消息：{client} 未订阅其 Tag。";
-        filtered_client(client: &str, queue: &str, offset: u32, count: u16) = "{client} filtered out {count} ‹message|messages› in {queue}, starting at offset {offset}: no match for its tag filter.", "{client} 过滤掉 {queue} 中从位点 {offset} 开始的 {count} 条消息：未订阅其 Tag。";
+        filtered_client(client: &str, queue: &str, offset: u32, count: u16) = "{client} filtered out {count} ‹message|messages› in {queue}, starting at offset {offset}: no match for its tag filter.", "{client} 过滤掉 {queue} 中从位点 {offset} 开始的 {count} 条消息：这些消息的 Tag 不在订阅范围内。";
         reset_pending(group: &str, queue: &str, offset: u32) = "The offset of {group} on {queue} will be reset to {offset} on the next pull or POP.", "{group} 在 {queue} 上的消费位点将重置为 {offset}，下次拉取或 POP 时生效。";
         reset_sent(group: &str, queue: &str, offset: u32) = "The broker notified the online consumers of {group} to reset {queue} to offset {offset}.", "Broker 已通知 {group} 的在线消费者将 {queue} 的位点重置为 {offset}。";
         reset_written(group: &str, queue: &str, offset: u32) = "The offset of {group} on {queue} was overwritten with {offset}.", "{group} 在 {queue} 上的消费位点被直接改为 {offset}。";
@@ -44,7 +44,7 @@ crate::catalogue! {
         transaction_commit(msg: &str) = "The transaction for {msg} was committed.", "{msg} 的事务已提交。";
         transaction_rollback(msg: &str) = "The transaction for {msg} was rolled back; {msg} will not be delivered.", "{msg} 的事务已回滚，{msg} 不会被投递。";
         transaction_unknown(msg: &str) = "The transaction status of {msg} is unknown; the broker will check it later.", "{msg} 的事务状态未知，Broker 稍后将发起回查。";
-        transaction_checked(msg: &str, count: u8) = "The broker checked the transaction status of {msg} (check {count}).", "Broker 第 {count} 次回查 {msg} 的事务状态。";
+        transaction_checked(msg: &str, count: u8) = "The broker checked the transaction status of {msg} (attempt {count}).", "Broker 第 {count} 次回查 {msg} 的事务状态。";
         wheel_gave_up(msg: &str, queue: &str) = "The timer wheel discarded {msg} after three failed attempts to write it to {queue}: the disk is full.", "磁盘已满，时间轮将 {msg} 写入 {queue} 连续失败三次，消息被丢弃。";
         transaction_given_up(msg: &str) = "The broker discarded half message {msg}: transaction check limit reached.", "事务回查次数达到上限，Broker 丢弃半事务消息 {msg}。";
         sent_nowhere(group: &str, msg: &str) = "The broker discarded {msg} after it was sent back: {group} has no retry queues.", "Broker 收到发回的 {msg} 后将其丢弃：{group} 没有重试队列。";

@@ -8,11 +8,11 @@ crate::catalogue! {
         arrival = "a new message arrived", "有新消息到达";
         acked = "an ack unblocked the queue", "消息已确认，队列解除阻塞";
         lock_free = "the timer that unblocks the queue fired", "解除队列阻塞的定时器已触发";
-        chain = "another receive request left messages in the queue", "另一个接收请求结束后仍有剩余消息";
+        chain = "messages were still available after another receive request completed", "上一个接收请求未取完队列中的消息";
         expiry = "the long poll is about to time out", "长轮询即将超时";
-        too_long = "the 3-hour limit on extensions was reached", "续期时长已达 3 小时上限";
+        too_long = "the 3-hour limit for extending the invisible time was reached", "续期时长已达 3 小时上限";
         client_gone = "the consumer is offline", "消费者已下线";
-        renew_failed = "the broker rejected the extension or did not respond", "Broker 未响应或拒绝续期";
+        renew_failed = "the broker rejected the renewal request or did not respond", "Broker 未响应或拒绝续期";
     }
     with {
         endpoint(producer: &str, msg: &str, broker: &str) = "{producer} is sending {msg} to the proxy for {broker}.", "{producer} 向 {broker} 对应的 Proxy 发送 {msg}。";
@@ -23,20 +23,20 @@ crate::catalogue! {
         dropped(proxy: &str, client: &str) = "{proxy} unregistered {client}.", "{proxy} 移除 {client}。";
         stale_route(proxy: &str, topic: &str) = "{proxy} used a stale route for {topic} while refreshing its cache.", "{proxy} 刷新缓存期间仍使用 {topic} 的旧路由。";
         stale_broker(proxy: &str, broker: &str) = "{proxy} used a stale address for {broker} while refreshing its cache.", "{proxy} 刷新缓存期间仍使用 {broker} 的旧地址。";
-        broker_unknown(proxy: &str, broker: &str, client: &str, msg: &str) = "{proxy} rejected {client}'s receipt handle for {msg}: {broker} is not in the route (INVALID_RECEIPT_HANDLE).", "{proxy} 判定 {client} 持有的 {msg} 消息句柄无效：路由中没有 {broker}（INVALID_RECEIPT_HANDLE）。";
+        broker_unknown(proxy: &str, broker: &str, client: &str, msg: &str) = "{proxy} rejected {client}'s receipt handle for {msg}: {broker} is not in the route (INVALID_RECEIPT_HANDLE).", "路由中没有 {broker}，因此 {proxy} 拒绝了 {client} 为 {msg} 提交的消息句柄（INVALID_RECEIPT_HANDLE）。";
         transaction_unknown(proxy: &str, msg: &str) = "{proxy} cannot end the transaction for {msg}: its record of the half message is missing or has expired. The broker will check the status later.", "{proxy} 无法结束 {msg} 的事务：半事务消息的记录不存在或已过期。Broker 稍后将发起回查。";
         stale_type(proxy: &str, topic: &str) = "{proxy} used a stale message type for {topic} while refreshing its cache.", "{proxy} 刷新缓存期间仍使用 {topic} 的旧消息类型。";
         stale_group(proxy: &str, group: &str) = "{proxy} used stale settings for {group} while refreshing its cache.", "{proxy} 刷新缓存期间仍使用 {group} 的旧配置。";
         popped(msg: &str, queue: &str, group: &str, until: &str) = "The broker delivered {msg} from {queue} to {group}; it is invisible until {until}.", "Broker 将 {queue} 中的 {msg} 投递给 {group}，消息在 {until} 前不可见。";
         popped_again(msg: &str, queue: &str, group: &str, attempt: u16, until: &str) = "The broker redelivered {msg} from {queue} to {group} (attempt {attempt}); it is invisible until {until}.", "Broker 将 {queue} 中的 {msg} 重新投递给 {group}（第 {attempt} 次投递），消息在 {until} 前不可见。";
-        blocked(group: &str, queue: &str, offset: u32, until: &str) = "{queue} is blocked for {group}: the message at offset {offset} is unacknowledged and invisible until {until}.", "{queue} 暂时无法向 {group} 投递消息：位点 {offset} 的消息尚未确认，在 {until} 前不可见。";
+        blocked(group: &str, queue: &str, offset: u32, until: &str) = "{queue} is blocked for {group}: the message at offset {offset} is unacknowledged and invisible until {until}.", "{queue} 中的消息暂时无法投递给 {group}：位点 {offset} 的消息尚未确认，在 {until} 前不可见。";
         parked(group: &str, queue: &str, until: &str) = "The broker is holding a receive request from {group} until {until}: no messages are available in {queue}.", "{queue} 暂无可投递的消息，Broker 将 {group} 的接收请求挂起至 {until}。";
         parked_all(group: &str, until: &str) = "The broker is holding a receive request from {group} until {until}: no messages are available in any queue.", "所有队列均无可投递的消息，Broker 将 {group} 的接收请求挂起至 {until}。";
         woken_all(group: &str, why: &str) = "A pending receive request from {group} rechecked all queues: {why}.", "{group} 的长轮询请求被唤醒，重新检查所有队列：{why}。";
         woken(group: &str, queue: &str, why: &str) = "A pending receive request from {group} rechecked {queue}: {why}.", "{group} 的长轮询请求被唤醒，重新检查 {queue}：{why}。";
         ack_next(group: &str, msg: &str, queue: &str, next: u32) = "{msg} was acknowledged; the offset of {group} on {queue} is now {next}.", "{msg} 已确认，{group} 在 {queue} 上的消费位点为 {next}。";
-        ack_nothing(group: &str, msg: &str, queue: &str) = "The ack for {msg} had no effect for {group} on {queue}: it refers to an earlier delivery, or the rest of the batch is still unacknowledged.", "{msg} 的确认未改变 {group} 在 {queue} 上的消费进度：该确认属于更早的 POP 请求，或所在批次尚未全部确认。";
-        ack_below(group: &str, msg: &str, queue: &str) = "The ack for {msg} had no effect: the offset of {group} on {queue} is already past that message.", "{msg} 的确认被忽略：{group} 在 {queue} 上的消费位点已越过该消息。";
+        ack_nothing(group: &str, msg: &str, queue: &str) = "The ack for {msg} had no effect for {group} on {queue}: it refers to an earlier delivery, or the rest of the batch is still unacknowledged.", "{msg} 的确认请求未改变 {group} 在 {queue} 上的消费进度：该请求对应的是之前的某次投递，或同批消息尚未全部确认。";
+        ack_below(group: &str, msg: &str, queue: &str) = "The ack for {msg} had no effect: the offset of {group} on {queue} is already past that message.", "{msg} 的确认请求被忽略：{group} 在 {queue} 上的消费位点已越过该消息。";
         ack_noted(group: &str, msg: &str, queue: &str) = "The broker recorded the ack from {group} for {msg} in {queue}.", "Broker 已记录 {group} 对 {queue} 中 {msg} 的确认。";
         ack_illegal(group: &str, msg: &str, queue: &str) = "The broker rejected the ack for {msg}: it was never delivered to {group} from {queue} (MESSAGE_ILLEGAL).", "Broker 拒绝了 {msg} 的确认请求：{group} 未通过 POP 从 {queue} 获取过该消息（MESSAGE_ILLEGAL）。";
         ack_unwritten(msg: &str, queue: &str) = "The ack for {msg} in {queue} returned SUCCESS but was not stored because the disk is full. The message will be redelivered.", "{queue} 中 {msg} 的确认请求返回 SUCCESS，但因磁盘已满未能写入，消息将被重新投递。";
@@ -45,7 +45,7 @@ crate::catalogue! {
         invisible(msg: &str, queue: &str, until: &str) = "{msg} in {queue} is now invisible until {until}.", "{queue} 中 {msg} 的不可见时间已修改，将于 {until} 重新可见。";
         offset_chosen(group: &str, queue: &str, offset: u32) = "{group} started consuming {queue} at offset {offset}.", "{group} 从位点 {offset} 开始消费 {queue}。";
         revived(msg: &str, queue: &str, group: &str) = "{msg} in {queue} was not acknowledged in time and was copied to the retry topic of {group}.", "{queue} 中的 {msg} 超时未确认，已复制到 {group} 的重试主题。";
-        order_saved(broker: &str) = "{broker} saved its state for ordered POP consumption to disk.", "{broker} 已持久化 POP 顺序消费状态。";
+        order_saved(broker: &str) = "{broker} persisted its ordered POP consumption state.", "{broker} 已持久化 POP 顺序消费状态。";
         received(client: &str, msg: &str, queue: &str) = "{client} received {msg} from {queue}.", "{client} 收到 {queue} 中的 {msg}。";
         received_again(client: &str, msg: &str, queue: &str, attempt: u16) = "{client} received {msg} from {queue} again (attempt {attempt}).", "{client} 再次收到 {queue} 中的 {msg}（第 {attempt} 次投递）。";
         received_nothing(client: &str) = "{client}'s receive request returned no messages.", "{client} 的接收请求未返回消息。";

@@ -20,7 +20,7 @@ crate::catalogue! {
         choose_hint = "Select an answer here or click it in the diagram.", "在此选择答案，或在拓扑图中点击相应对象。";
         to = "to", "至";
         right = "Correct.", "回答正确。";
-        passed = "Playback is past this question, so the diagram already shows the answer.", "播放进度已超过该问题，拓扑图中已显示答案。";
+        passed = "Playback has moved past this question, so the diagram already shows the answer.", "播放进度已超过提问时刻，拓扑图中已显示答案。";
         to_asked = "Go back to the question", "返回问题";
         begin_again = "Start over", "重新开始";
         play_to_see = "Resume playback to see whether your action achieves the goal.", "继续播放，看看你的操作能否达成目标。";
@@ -32,7 +32,7 @@ crate::catalogue! {
         goal_open = "not achieved", "未达成";
         nothing_selected = "Select an item in the diagram or on the timeline.", "请在拓扑图或时间线中选择一个对象。";
         select_hint = "Select a message, queue, consumer, producer or message group to see its state, using RocketMQ's field names.", "选择消息、队列、消费者、生产者或消息组，即可查看其状态，字段名与 RocketMQ 一致。";
-        why_hint = "This panel explains why the selected item is progressing or waiting.", "此面板会解释所选对象处于当前状态的原因。";
+        why_hint = "This panel explains why the selected item is in its current state.", "此面板会解释所选对象处于当前状态的原因。";
         asked_in = "Asked in", "问题出处";
         watch = "Tip:", "观察重点：";
         begin = "New here? Start with lesson 1.1", "初次使用？从第 1.1 课开始";
@@ -81,7 +81,7 @@ crate::catalogue! {
         run = "Run", "运行";
         run_hint = "Run this scenario from the start (Ctrl Enter)", "从头运行此场景（Ctrl Enter）";
         before = "Previous version", "上一版本";
-        before_hint = "Restore the previously run version", "恢复上一次运行的版本";
+        before_hint = "Restore the version from the previous run", "恢复上一次运行的版本";
         reset = "Reset", "重置";
         reset_hint = "Discard the edits made since the last run", "放弃上次运行之后的修改";
         make_new = "New", "新建";
@@ -104,7 +104,7 @@ crate::catalogue! {
         fails = "failed", "未通过";
         open_state = "pending", "待定";
         was_so = "passed before your edit", "修改前通过";
-        too_long = "not checked as you type: the simulation takes too long", "模拟耗时过长，输入时不自动校验";
+        too_long = "Automatic checking is off because this scenario takes too long to simulate", "此场景模拟耗时过长，编辑时不再自动校验预期结果";
     }
     with {
         place(line: u32, column: u32) = "Line {line}, column {column}", "第 {line} 行，第 {column} 列";

@@ -19,7 +19,7 @@ crate::catalogue! {
         order_told = "Ordering: a message is not processed until all earlier messages in its message group have finished processing.", "顺序性：同一消息组内，前一条消息处理完成后，才会开始处理下一条。";
         owner_told = "One owner per queue: two consumers never process messages from the same queue at the same time.", "独占消费：同一队列的消息不会同时由两个消费者处理。";
         loss_told = "No message loss: every stored message is either consumed or moved to the dead-letter queue.", "消息不丢失：存储成功的消息都会被消费，或进入死信队列。";
-        open_told = "The current configuration does not provide this guarantee, so a violation is not an error. The guarantee list explains why and which setting is required.", "当前配置不提供这项保证，因此不满足也不属于错误。原因和所需配置见保证列表。";
+        open_told = "The current configuration does not provide this guarantee, so a violation is not an error. See the list of guarantees for the reason and the required setting.", "当前配置不提供这项保证，因此即使违反也不算错误。原因和所需配置见保证列表。";
         all_guarantees = "All guarantees", "全部保证";
         until_now = "Evaluated from the start of the run to the current time.", "统计范围：从运行开始到当前时刻。";
         to_the_broker = "From producer to broker", "从生产者到 Broker";
@@ -61,7 +61,7 @@ crate::catalogue! {
         cut_short(events: &str) = "The run stopped at the limit of {events} ‹event|events›. Send fewer messages to simulate a longer period.", "已达到 {events} 个事件的上限，运行终止。减少发送的消息数可模拟更长时间。";
         file_too_large(kilobytes: u32) = "Cannot open this file: scenario files are limited to {kilobytes} kB.", "无法打开文件：场景文件不能超过 {kilobytes} kB。";
         hold(count: usize) = "{count} ‹guarantee|guarantees› met", "满足 {count} 项保证";
-        order_broken(group: &str) = "Order violated in {group}", "{group} 出现乱序";
+        order_broken(group: &str) = "Out of order: {group}", "{group} 出现乱序";
         owner_broken(queue: &str) = "{queue} has two owners", "{queue} 有两个持有者";
         lost(count: u32) = "{count} lost", "丢失 {count} 条";
         once_again(count: u32) = "At least once, {count} redelivered", "至少一次，重投 {count} 条";

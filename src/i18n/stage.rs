@@ -76,7 +76,7 @@ crate::catalogue! {
         trusts = "local lock ", "本地锁 ";
         trusts_no_more = "local lock expired", "本地锁已过期";
         cut_off = "partitioned", "网络分区";
-        hanging = "hung", "进程挂起";
+        hanging = "hung", "进程假死";
         gone = "offline", "已下线";
         idle = "idle, no new messages", "空闲，无新消息";
         idle_short = "idle", "空闲";
@@ -113,7 +113,7 @@ crate::catalogue! {
         initialised = "initialized", "初始化";
         ready = "ready", "待消费";
         in_flight = "in flight", "消费中";
-        its_slot = "queue slot", "队列中的位置";
+        its_slot = "position", "队列中的位置";
         waiting_for_retry = "waiting for retry", "等待重试";
         blocked = "blocked", "被阻塞";
         stored_word = "stored", "已存储";

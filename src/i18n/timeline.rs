@@ -73,13 +73,13 @@ crate::catalogue! {
         stops(client: &str) = "{client} stops", "{client} 停止";
         crashes(client: &str) = "{client} crashes", "{client} 崩溃";
         vanishes(client: &str) = "{client} host down", "{client} 宕机";
-        hangs(client: &str) = "{client} hangs", "{client} 挂起";
+        hangs(client: &str) = "{client} hangs", "{client} 假死";
         resumes(client: &str) = "{client} resumes", "{client} 恢复";
         dead_letter(msg: &str) = "{msg} to DLQ", "{msg} 转入死信";
         queue_count(topic: &str, queues: u16) = "{topic}: {queues} ‹queue|queues›", "{topic}：{queues} 个队列";
         cut(a: &str, b: &str) = "{a}, {b} partitioned", "{a} 与 {b} 断连";
         heal(a: &str, b: &str) = "{a}, {b} reconnected", "{a} 与 {b} 恢复连接";
-        group_of_key(name: &str, key: &str) = "{name}: sharding key {key}", "{name}：分片键 {key}";
+        group_of_key(name: &str, key: &str) = "{name}: sharding key {key}", "{name}：分区键 {key}";
         bookmark(clock: &str) = "Bookmark at {clock}", "书签 {clock}";
         retry_row(queue: &str) = "retry {queue}", "重试 {queue}";
     }

@@ -9,15 +9,15 @@ crate::catalogue! {
         diagnosis = "Diagnosis", "诊断";
         search = "Try to break it", "故障搜索";
         diagnosis_intro = "Finds out-of-order, duplicate, lost and stalled messages, with evidence and fixes.", "查找乱序、重复消费、消息丢失和消费阻塞，并给出依据和修复建议。";
-        diagnose_all = "Diagnose the whole run", "诊断整个运行";
+        diagnose_all = "Diagnose the whole run", "诊断整个运行过程";
         diagnose_now = "Diagnose up to now", "诊断到当前时刻";
         diagnosing = "Diagnosing…", "正在诊断…";
         apply = "Apply fix", "应用修复";
-        apply_hint = "Edit the scenario and compare the runs before and after", "修改场景，并对比修改前后的运行";
-        search_intro = "Adds random faults to this scenario until a guarantee is violated, then removes every fault that is not needed.", "向当前场景随机注入故障，直到违反某项保证，再去掉所有不必要的故障。";
-        goals = "Guarantees to break", "要检验的保证";
+        apply_hint = "Apply the fix to the scenario and compare the result with the original run", "修改场景，并对比修改前后的运行结果";
+        search_intro = "Adds random faults to this scenario until a guarantee is violated, then removes the faults that are not needed to reproduce the violation.", "向当前场景随机注入故障，直到违反某项保证，再剔除与复现该问题无关的故障。";
+        goals = "Guarantees to test", "要检验的保证";
         faults = "Faults to inject", "注入的故障";
-        runs = "Schedules", "故障组合数";
+        runs = "Fault schedules", "故障组合数";
         seed = "Seed", "随机种子";
         start_search = "Start search", "开始搜索";
         searching = "Searching…", "正在搜索…";
@@ -30,23 +30,23 @@ crate::catalogue! {
         invalid = "The scenario has errors. Fix them in the Scenario tab.", "场景有错误，请在“场景”标签页中修正。";
         failed = "The background task failed. Reload the page and try again, or use the `lockstep` command.", "后台任务失败。请刷新页面后重试，或使用 `lockstep` 命令。";
         completions = "Suggestions", "补全建议";
-        completion_keys = "Tab inserts, Esc closes", "Tab 插入，Esc 关闭";
+        completion_keys = "Tab to insert, Esc to close", "按 Tab 插入，按 Esc 关闭";
         reference = "Reference", "语法参考";
-        reference_hint = "Open the scenario language reference. In the editor, Ctrl Space suggests what can come next", "打开场景语言参考。在编辑器中按 Ctrl Space 可查看补全建议";
+        reference_hint = "Open the scenario language reference. In the editor, press Ctrl Space for suggestions", "打开场景语言参考。在编辑器中按 Ctrl Space 可查看补全建议";
         reference_title = "Scenario language reference", "场景语言参考";
         notation = "`<…>` is a value, `[…]` is optional, `(a | b)` is a choice, and `{…}` stands for any options of that section.", "`<…>` 表示值，`[…]` 可省略，`(a | b)` 表示任选其一，`{…}` 表示对应小节中的任意选项。";
         filter = "Search statements and options", "搜索语句和选项";
-        nothing = "Nothing matches.", "没有匹配项。";
+        nothing = "No matches found.", "没有匹配项。";
         default = "Default: ", "默认值：";
         example = "Example: ", "示例：";
-        events = "Events in conditions", "条件中的事件";
+        events = "Events for use in conditions", "条件中可用的事件";
         close = "Close", "关闭";
     }
     with {
         problems(count: usize) = "{count} ‹problem|problems› found.", "发现 {count} 个问题。";
         until(time: &str) = "Diagnosed up to {time}.", "已诊断到 {time}。";
-        cut_short(time: &str) = "The run reached its size limit at {time}; later events were not diagnosed.", "运行在 {time} 达到规模上限，之后的事件未诊断。";
-        bad_runs(most: u32) = "The number of schedules must be from 1 to {most}.", "故障组合数必须在 1 到 {most} 之间。";
+        cut_short(time: &str) = "The run reached its size limit at {time}; later events were not diagnosed.", "模拟于 {time} 达到规模上限，之后的事件未诊断。";
+        bad_runs(most: u32) = "The number of fault schedules must be between 1 and {most}.", "故障组合数必须在 1 到 {most} 之间。";
         go_to(time: &str) = "Go to {time}", "跳转到 {time}";
     }
 }

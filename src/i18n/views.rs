@@ -55,11 +55,11 @@ crate::catalogue! {
         max = "max", "最大";
         calls = "listener p50", "监听器 p50";
         others = "others", "其他";
-        hottest = "Top message group", "消息最多的消息组";
+        hottest = "Largest message group", "消息最多的消息组";
         save_csv = "Save all data points as a CSV file", "将所有数据点保存为 CSV 文件";
         save_svg = "Save the charts as an SVG file", "将图表保存为 SVG 文件";
-        line_first = "highest lag, or selected", "堆积最多或已选中";
-        line_second = "second highest", "堆积第二多";
+        line_first = "highest lag (or your selection)", "堆积量最高（或当前所选）";
+        line_second = "second-highest lag", "堆积量第二高";
         line_rest = "all others", "其他";
         range = "Range", "范围";
         whole_run = "entire run", "全部时间";
@@ -69,7 +69,7 @@ crate::catalogue! {
         last_minutes(count: i64) = "last {count} min", "最近 {count} 分钟";
         last_seconds(count: i64) = "last {count} s", "最近 {count} 秒";
         stood(queue: &str) = "{queue} suspended", "{queue} 挂起";
-        time_note(total: &str) = "Per queue, over {total}; labels show time suspended or without an owner", "按队列统计，总时长 {total}；数值为挂起或无持有者的时长";
+        time_note(total: &str) = "Per queue, over {total}; labels show how long each queue was suspended or had no owner", "按队列统计，总时长 {total}；数值为队列处于挂起或无持有者状态的时长";
         load_note(mean: &str) = "Messages stored; dotted line: mean ({mean})", "已存储的消息；虚线：平均值 {mean}";
         hot(group: &str, part: u32, queue: &str) = "{group} alone accounts for {part} % of the messages in {queue}.", "仅 {group} 就占 {queue} 消息量的 {part}%。";
         at_instant(clock: &str) = "At {clock}:", "{clock}：";
@@ -104,7 +104,7 @@ crate::catalogue! {
         kept = "Order preserved", "顺序正常";
         none_broken = "No guarantee violated", "未违反保证";
         not_promised = "Reordered, no guarantee violated", "出现乱序，但未违反保证";
-        broken = "Order violated", "违反顺序保证";
+        broken = "Ordering violated", "违反顺序保证";
         message = "Message", "消息";
         dead = "dead letter", "死信";
         not_yet = "pending", "尚未发生";
@@ -135,7 +135,7 @@ crate::catalogue! {
         title = "Which queue is a message group routed to?", "消息组会路由到哪个队列？";
         groups = "Message groups", "消息组";
         groups_hint = "One per line, or comma-separated; order-0..9999 expands to 10 000 message groups.", "每行一个，或用逗号分隔；order-0..9999 会展开为一万个消息组。";
-        of_run = "Load from this run", "使用当前场景的消息组";
+        of_run = "Use this run's message groups", "使用当前场景的消息组";
         function = "Algorithm", "路由算法";
         by_hash = "SelectMessageQueueByHash", "SelectMessageQueueByHash";
         abs_hash = "Math.abs(hash) % n", "Math.abs(hash) % n";
@@ -154,7 +154,7 @@ crate::catalogue! {
         more = "Add one queue", "增加一个队列";
         queues_before = "Queue count before resizing", "调整前的队列数";
         queues_after = "Queue count after resizing", "调整后的队列数";
-        grow = "Simulate resizing with a backlog", "模拟有堆积时扩容";
+        grow = "Simulate resizing with a backlog", "模拟消息堆积时的扩容";
         grow_hint = "Run a scenario with the first eight message groups in the list", "使用列表中的前八个消息组运行场景";
         copy = "Copy as scenario lines", "复制为场景语句";
         copied = "Copied", "已复制";
@@ -162,7 +162,7 @@ crate::catalogue! {
         group = "message group", "消息组";
         value = "value", "值";
         bits = "low bits", "低位";
-        moves_bold = "bold lines: remapped", "粗线：队列有变化";
+        moves_bold = "Bold lines mark remapped message groups", "粗线表示消息组被路由到其他队列";
         nowhere = "throws", "抛异常";
         platform = "platform-dependent", "取决于平台";
         load = "Load per queue", "各队列负载";
@@ -192,9 +192,9 @@ crate::catalogue! {
         per_cent(value: &str) = "{value} %", "{value}%";
         thrown(count: &str) = "The selector throws an exception for {count} of them.", "其中 {count} 个会导致选择器抛出异常。";
         n_only(n: u32) = "{n} ‹queue|queues›", "{n} 个队列";
-        who_moves(small: u32, large: u32, from: u32, to: u32) = "With {from} or {to} ‹queue|queues›, the lowest {small} or {large} ‹bit selects|bits select› the queue. A message group is remapped if any outlined bit is 1; its new messages can then be consumed before its old ones.", "队列数为 {from} 或 {to} 时，分别由低 {small} 位或低 {large} 位决定队列。只要框出的位中有一位为 1，该消息组就会路由到其他队列，新消息不再排在旧消息之后。";
+        who_moves(small: u32, large: u32, from: u32, to: u32) = "With {from} or {to} ‹queue|queues›, the lowest {small} or {large} ‹bit of the hash or ID selects|bits of the hash or ID select› the queue. A message group is remapped if any outlined bit is 1; its new messages can then be consumed before its old ones.", "队列数为 {from} 或 {to} 时，目标队列分别由消息组哈希值（或 ID）的低 {small} 位或低 {large} 位决定。只要框出的二进制位中有一位为 1，该消息组就会路由到其他队列，新消息可能先于旧消息被消费。";
         trap_text(text: &str) = "The hash of {text} is −2 147 483 648. Its absolute value overflows an int, so the result is still negative.", "{text} 的哈希值是 −2 147 483 648，其绝对值超出 int 的范围，因此结果仍为负数。";
-        every_of(group: &str) = "All algorithms for {group}", "{group} 在各路由算法下的结果";
+        every_of(group: &str) = "Routing results for {group} by algorithm", "{group} 在各路由算法下的结果";
         disagree(count: u32, list: &str) = "With {count} ‹queue|queues›, the SDKs select different queues: {list}.", "队列数为 {count} 时，各 SDK 选择的队列不同：{list}。";
         row_alt(moved: u32, count: usize, from: u32, to: u32) = "Resizing from {from} to {to} ‹queue|queues› remaps {moved} of {count} listed message ‹group|groups›. See the adjacent table for details.", "队列数从 {from} 调整为 {to} 后，所列 {count} 个消息组中有 {moved} 个会路由到其他队列，详见旁边的表格。";
     }

@@ -39,9 +39,9 @@ test('the legend lists the states of the whole run and no others', async ({ page
   await page.setViewportSize({ width: 1440, height: 900 });
   const states = page.locator('.legend li').filter({ has: page.locator('.token') });
   await openLesson(page, '09-4-global-order', 1_000);
-  await expect(states).toHaveText([/initialized/, /ready/, /in flight/, /queue slot/, /acknowledged/]);
+  await expect(states).toHaveText([/initialized/, /ready/, /in flight/, /position/, /acknowledged/]);
   await openLesson(page, '05-1-poison-message', 1_000);
-  await expect(states).toHaveText([/initialized/, /ready/, /in flight/, /queue slot/, /retry/, /blocked/, /acknowledged/]);
+  await expect(states).toHaveText([/initialized/, /ready/, /in flight/, /position/, /retry/, /blocked/, /acknowledged/]);
   await expect(page.locator('.overview')).toHaveCount(0);
 });
 

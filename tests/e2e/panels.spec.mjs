@@ -137,7 +137,7 @@ test.describe('order strips', () => {
     await openLesson(page, '02-6-broker-lost', 25_000);
     await view(page, 'order');
     const card = page.locator('.order-card.is-broken').first();
-    await expect(card).toContainText('Order violated');
+    await expect(card).toContainText('Ordering violated');
     await expect(card.locator('.order-octagon').first()).toBeVisible();
     await expect(card.locator('.order-link.is-broken').first()).toBeVisible();
     await expect(card.locator('.order-rows li').first()).toContainText(/overtook|started before/);

@@ -68,12 +68,12 @@ test('a search that finds nothing reports its budget, and a long one can be canc
   for (const fault of await faults.all()) await fault.uncheck();
   await expect(page.getByRole('button', { name: 'Start search' })).toBeDisabled();
   await faults.first().check();
-  await page.getByRole('group', { name: 'Guarantees to break' }).getByRole('checkbox').first().uncheck();
-  await page.getByLabel('Schedules').fill('5');
+  await page.getByRole('group', { name: 'Guarantees to test' }).getByRole('checkbox').first().uncheck();
+  await page.getByLabel('Fault schedules').fill('5');
   await page.getByRole('button', { name: 'Start search' }).click();
-  await expect(status(page)).toContainText('No violation in 5 schedules');
+  await expect(status(page)).toContainText('No violation in 5 fault schedules');
 
-  await page.getByLabel('Schedules').fill('1000000');
+  await page.getByLabel('Fault schedules').fill('1000000');
   await page.getByRole('button', { name: 'Start search' }).click();
   await expect(status(page).getByRole('progressbar')).toBeVisible();
   // The page stays usable meanwhile.

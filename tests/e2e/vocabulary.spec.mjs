@@ -27,7 +27,7 @@ test('what is on its way is initialized, and a dead letter is one in its slot', 
 test('the legend tells the slot of a message in hand, and whose the marks of other groups are', async ({ page }) => {
   await openLesson(page, LIFE, 4_200);
   await expect(page.locator('.legend .token.is-away')).toHaveCount(1);
-  await expect(legend(page)).toContainText('queue slot');
+  await expect(legend(page)).toContainText('position');
   await page.getByLabel('Select the consumer group').selectOption('billing');
   await expect(legend(page)).toContainText('a: consumer offset of audit');
   await expect(page.locator('.lane').first().locator('text', { hasText: /^a$/ })).toHaveCount(1);

@@ -33,11 +33,11 @@ crate::catalogue! {
         release(version: &str) = "Use RocketMQ {version} (`model {version}`)", "改用 RocketMQ {version}（`model {version}`）";
         succeeds(what: &str) = "{what} succeeds", "{what} 处理成功";
         takes(what: &str, time: &str) = "{what} takes {time}", "{what} 处理耗时 {time}";
-        takes_no_time(what: &str) = "{what} completes instantly", "{what} 立即处理完成";
+        takes_no_time(what: &str) = "{what} is processed instantly", "{what} 立即处理完成";
         set(group: &str, setting: &str, value: &str) = "{setting} is set to {value} for {group}", "{group} 的 {setting} 设为 {value}";
-        all_succeed(by: &str) = "processing succeeds for {by}", "{by} 处理成功";
-        all_take(by: &str, time: &str) = "processing takes {time} for {by}", "{by} 的处理耗时为 {time}";
-        all_take_no_time(by: &str) = "processing completes instantly for {by}", "{by} 立即处理完成";
+        all_succeed(by: &str) = "{by} processes messages successfully", "{by} 成功处理消息";
+        all_take(by: &str, time: &str) = "{by} takes {time} to process each message", "{by} 处理每条消息耗时 {time}";
+        all_take_no_time(by: &str) = "{by} processes messages instantly", "{by} 处理消息的耗时为 0";
         since(at: &str, what: &str, lines: &str) = "Starting at {at}: {what} ({lines})", "从 {at} 起：{what}（{lines}）";
         instead(lines: &str, before: &str) = "Use {lines} instead of {before}", "用 {lines} 代替 {before}";
         without(lines: &str) = "Remove {lines}", "删除 {lines}";
@@ -51,7 +51,7 @@ crate::catalogue! {
         price_reset(group: &str) = "Trade-off: {group} skips unconsumed messages before the new offset, and messages from that offset onward are redelivered.", "代价：{group} 将跳过新位点之前尚未消费的消息，新位点之后的消息会重新投递。";
         price_limit(group: &str) = "Trade-off: any message that reaches the retry limit in {group} is moved to the dead-letter queue.", "代价：{group} 中达到重试上限的消息都会进入死信队列。";
         price_stop(client: &str) = "Trade-off: messages that {client} has received but not acknowledged are redelivered.", "代价：{client} 已接收但未确认的消息会重新投递。";
-        otherwise(at: &str) = "Without this change, the wait lasts until {at}.", "若不修改，则要等到 {at}。";
+        otherwise(at: &str) = "Without this change, the wait lasts until {at}.", "若不修改，需要一直等待到 {at}。";
     }
 }
 

@@ -18,7 +18,7 @@ crate::catalogue! {
         one_owner = "One owner per queue", "队列持有者唯一";
         nothing_lost = "No message loss", "无消息丢失";
         at_least_once = "At-least-once delivery", "至少投递一次";
-        progress = "Consumption progress", "消费持续推进";
+        progress = "No stalled consumption", "无消费阻塞";
         attempts = "Retries within limit", "重试次数不超限";
         kept = "satisfied", "满足";
         not_stored = "Stored out of order", "未按序存储";
@@ -38,8 +38,8 @@ crate::catalogue! {
     }
     with {
         broken(count: u32) = "violated {count} ‹time|times›", "违反 {count} 次";
-        not_promised(needs: &str) = "not guaranteed. Required change: {needs}", "不保证。所需修改：{needs}";
-        not_promised_broken(count: u32, needs: &str) = "not guaranteed; violated {count} ‹time|times›. Required change: {needs}", "不保证，已违反 {count} 次。所需修改：{needs}";
+        not_promised(needs: &str) = "not guaranteed. Required change: {needs}", "无法保证。所需修改：{needs}";
+        not_promised_broken(count: u32, needs: &str) = "not guaranteed; violated {count} ‹time|times›. Required change: {needs}", "无法保证，已违反 {count} 次。所需修改：{needs}";
         duplicates(retries: u32, hand_overs: u32, resets: u32, expiries: u32) = "redeliveries: {retries} after failures, {hand_overs} after queue handovers, {resets} after offset resets, {expiries} after invisible time expiry", "重复投递：失败重试 {retries} 次，队列移交 {hand_overs} 次，位点重置 {resets} 次，不可见时间超时 {expiries} 次";
         longest(queue: &str, span: &str, from: &str) = "longest stall: {span} on {queue}, starting at {from}", "最长阻塞：{queue}，自 {from} 起持续 {span}";
         longest_by(queue: &str, span: &str, from: &str, msg: &str) = "longest stall: {span} on {queue}, starting at {from}, caused by {msg}", "最长阻塞：{queue}，自 {from} 起持续 {span}，由 {msg} 引起";

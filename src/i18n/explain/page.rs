@@ -18,7 +18,7 @@ crate::catalogue! {
         healthy = "No problems found.", "未发现问题。";
         evidence = "Evidence", "诊断依据";
         repair = "Suggested fixes", "修复建议";
-        words = "Unrecognized item. Specify a message (A2), a queue (q1, optionally after its topic), `q1 on b2`, `lock q1`, a consumer (c1), `thread 1 of c1`, `message-group A`, `group NAME`, `level 3` or `command 4`.", "无法识别该对象。请指定消息（A2）、队列（q1，可在前面加主题名）、`q1 on b2`、`lock q1`、消费者（c1）、`thread 1 of c1`、`message-group A`、`group NAME`、`level 3` 或 `command 4`。";
+        words = "Unrecognized item. Specify a message (A2), a queue (q1, optionally preceded by its topic) or a consumer (c1), or use one of these forms: `q1 on b2`, `lock q1`, `thread 1 of c1`, `message-group A`, `group NAME`, `level 3` or `command 4`.", "无法识别该对象。请指定消息（A2）、队列（q1，可在前面加主题名）或消费者（c1），也可以使用以下写法：`q1 on b2`、`lock q1`、`thread 1 of c1`、`message-group A`、`group NAME`、`level 3` 或 `command 4`。";
     }
     with {
         since(clock: &str) = "No events since {clock}.", "自 {clock} 起没有新事件。";
@@ -27,7 +27,7 @@ crate::catalogue! {
         nothing(word: &str) = "No item named `{word}` exists at this time.", "当前时刻不存在名为 `{word}` 的对象。";
         nearest(word: &str, other: &str) = "No item named `{word}` exists at this time. Did you mean `{other}`?", "当前时刻不存在名为 `{word}` 的对象。是否指 `{other}`？";
         later(word: &str, clock: &str) = "`{word}` does not exist until {clock}. Use `--at` to specify that time or later.", "`{word}` 在 {clock} 才会出现。请用 `--at` 指定该时刻或更晚的时刻。";
-        unsent(word: &str, producer: &str, clock: &str) = "`{word}` has not been sent yet: the application passes it to {producer} at {clock}. Use `--at` to specify that time or later.", "`{word}` 尚未发送：应用在 {clock} 才调用 {producer} 发送该消息。请用 `--at` 指定该时刻或更晚的时刻。";
+        unsent(word: &str, producer: &str, clock: &str) = "`{word}` has not been sent yet: the application passes it to {producer} at {clock}. Use `--at` to specify that time or later.", "`{word}` 尚未发送：应用要到 {clock} 才调用 {producer} 发送该消息。请用 `--at` 指定该时刻或更晚的时刻。";
         no_thread(word: &str, client: &str, most: u32) = "{client} has no thread {word}. Thread numbers range from 1 to {most}.", "{client} 没有线程 {word}，线程编号的范围是 1 到 {most}。";
         no_level(word: &str, most: u32) = "There is no delay level {word}. Levels range from 1 to {most}.", "延迟级别 {word} 不存在，有效范围是 1 到 {most}。";
         no_command(word: &str, most: u32) = "There is no command {word}. Commands are numbered 1 to {most} in file order.", "命令 {word} 不存在，命令按文件中的顺序编号为 1 到 {most}。";

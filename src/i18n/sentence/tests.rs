@@ -136,7 +136,7 @@ fn sentences_contain_no_internal_names() {
         "重置到最大位点",
         "CONSUME_FROM_FIRST_OFFSET",
         "（发送请求）",
-        "立即处理完成",
+        "处理耗时设为 0 ms",
         "simple by hand",
     ] {
         assert!(chinese.contains(word), "{word}: {chinese}");
@@ -147,7 +147,7 @@ fn sentences_contain_no_internal_names() {
 fn rejections_include_a_remedy() {
     let english = sentences(SETTINGS, Locale::En).join("\n");
     for words in [
-        "c1 is not a running, manually controlled SimpleConsumer",
+        "c1 is not a running SimpleConsumer in manual mode",
         "c1 is already running",
         "c1 is not hung",
     ] {

@@ -185,7 +185,7 @@ mod tests {
     fn a_search_without_a_result_reports_its_budget() {
         let found = search(Goal::OneOwner);
         assert!(
-            matches!(&found[..], [Report::Done(text)] if text.contains("20 schedules")),
+            matches!(&found[..], [Report::Done(text)] if text.contains("20 fault schedules")),
             "{found:?}"
         );
     }
