@@ -89,7 +89,8 @@ fn accept(text: &str) -> Result<(), Option<Refusal>> {
 #[test]
 fn every_row_gives_the_enforced_limit() {
     let page = read("docs/limits.md");
-    let cells = page.lines().filter_map(|line| {
+    let table = page.lines().take_while(|line| !line.starts_with("## "));
+    let cells = table.filter_map(|line| {
         let mut cells = line.strip_prefix("| ")?.split(" | ");
         Some((cells.next()?, number(cells.next()?)?))
     });
