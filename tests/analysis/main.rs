@@ -10,6 +10,7 @@ mod actions;
 mod counterfactual;
 mod diagnose;
 mod explain;
+mod explore;
 mod guarantee;
 mod helpers;
 #[path = "../support/mod.rs"]

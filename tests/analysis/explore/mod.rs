@@ -1,0 +1,7 @@
+//! The search for faults that break a guarantee.
+
+mod fixture;
+mod goals;
+mod rediscovery;
+mod saved_scenarios;
+mod schedules;
