@@ -13,6 +13,7 @@ crate::catalogue! {
         compare_files = "`compare` requires two files, or one file and `--with VARIANT`", "`compare` 需要指定两个文件，或一个文件和 `--with VARIANT`";
         stdin_twice = "standard input (`-`) can be given only once", "标准输入（`-`）只能指定一次";
         argument_not_utf8 = "an argument is not valid UTF-8", "参数不是有效的 UTF-8 文本";
+        out_is_input = "`--out` would overwrite the input file; choose another file name", "`--out` 会覆盖输入文件，请换一个文件名";
         invalid_arguments = "invalid arguments", "参数无效";
 
         // Causes of file errors
@@ -22,6 +23,8 @@ crate::catalogue! {
         is_directory = "it is a directory, but this command requires a file", "该路径是目录，此命令需要指定文件";
 
         // Progress
+        exploring = "Trying fault schedules", "正在尝试故障组合";
+        shrinking = "Removing unnecessary faults", "正在去除不必要的故障";
         comparing = "Comparing the two runs", "正在对比两次运行";
 
         // Help: headings and commands
@@ -32,6 +35,7 @@ crate::catalogue! {
         about_explain = "Explain the state of a message, queue or consumer", "解释消息、队列或消费者处于当前状态的原因";
         about_diagnose = "Find problems in a run and suggest fixes", "诊断运行中的问题并给出修复建议";
         about_compare = "Show where two runs diverge and how their results differ", "对比两次运行，显示首次分歧和结果差异";
+        about_explore = "Search for faults that break a guarantee", "搜索会导致保证被违反的故障组合";
         about_fmt = "Format scenario files", "格式化场景文件";
         about_reference = "Print the scenario language reference (Markdown, in English)", "输出场景语言参考（Markdown 格式，英文）";
         about_completions = "Print a shell completion script", "输出 shell 补全脚本";
@@ -41,6 +45,7 @@ crate::catalogue! {
         details_explain = "Subjects:\n  Message         A2\n  Queue           q1, orders q1, q0 on b2, orders q0 on b2\n  Topic           orders\n  Queue lock      lock q1\n  Consumer        c1, thread 1 of c1\n  Message group   message-group A\n  Consumer group  group billing\n  Delay level     level 3\n  Command         command 4\n\nExit codes:\n  0  The subject was explained\n  2  Invalid arguments or input, unknown subject, or the event limit was reached", "对象:\n  消息      A2\n  队列      q1、orders q1、q0 on b2、orders q0 on b2\n  主题      orders\n  队列锁    lock q1\n  消费者    c1、thread 1 of c1\n  消息组    message-group A\n  消费组    group billing\n  延迟级别  level 3\n  命令      command 4\n\n退出码:\n  0  已输出解释\n  2  参数或输入无效、对象不存在，或达到事件数上限";
         details_diagnose = "Exit codes:\n  0  No problems were found\n  1  A problem was found\n  2  Invalid arguments or input, or the event limit was reached", "退出码:\n  0  未发现问题\n  1  发现问题\n  2  参数或输入无效，或达到事件数上限";
         details_compare = "Variants:\n  Listener type     concurrent, orderly\n  Blocking scope    blocking-queue, blocking-message-group\n  RocketMQ release  model-4.9, model-5.1, model-5.3, documents (the documented behaviour)\n\nExit codes:\n  0  The runs do not diverge\n  1  The runs diverge\n  2  Invalid arguments or input, or the event limit was reached", "变体:\n  监听器类型     concurrent、orderly\n  阻塞范围       blocking-queue、blocking-message-group\n  RocketMQ 版本  model-4.9、model-5.1、model-5.3、documents（文档描述的行为）\n\n退出码:\n  0  两次运行没有分歧\n  1  两次运行出现分歧\n  2  参数或输入无效，或达到事件数上限";
+        details_explore = "Guarantees: order, one-owner, no-loss, no-duplicates\nFaults: crash, pause, partition, lost-response, join, resize, listener-failure\n\nExit codes:\n  0  No violation was found in the schedules that were tried\n  1  A violation was found\n  2  Invalid arguments or input, the event limit was reached, or --out could not be written", "保证: order, one-owner, no-loss, no-duplicates\n故障: crash, pause, partition, lost-response, join, resize, listener-failure\n\n退出码:\n  0  在已尝试的故障组合中未发现违反保证的情况\n  1  发现违反保证的情况\n  2  参数或输入无效、达到事件数上限，或无法写入 --out 指定的文件";
         details_fmt = "Files are rewritten in place. A file with syntax errors is left unchanged.\nWith -, the formatted source is written to standard output.\n\nExit codes:\n  0  All files are formatted\n  1  --check found a file that is not formatted\n  2  Invalid arguments or input, or a file could not be written", "直接改写原文件；有语法错误的文件保持不变。\n输入为 - 时，格式化结果写入标准输出。\n\n退出码:\n  0  全部文件均已格式化\n  1  --check 发现未格式化的文件\n  2  参数或输入无效，或文件无法写入";
 
         // Help: arguments and options
@@ -55,6 +60,11 @@ crate::catalogue! {
         option_in = "Limit the explanation to this consumer group", "只解释该消费组中的状态";
         option_guarantees = "Also list each ordering and delivery guarantee and whether it held", "同时列出各项顺序和投递保证及其是否成立";
         option_with = "Compare the scenario with a variant of itself", "将场景与它的一个变体对比";
+        option_guarantee = "Guarantees to break, separated by commas (default: order,one-owner)", "要尝试破坏的保证，以逗号分隔（默认为 order,one-owner）";
+        option_fault = "Kinds of fault to add, separated by commas (default: all)", "要添加的故障类型，以逗号分隔（默认为全部）";
+        option_runs = "Maximum number of fault schedules to try (default: 2000)", "最多尝试的故障组合数（默认为 2000）";
+        option_seed = "Random seed that selects the fault schedules (default: 1)", "用于生成故障组合的随机种子（默认为 1）";
+        option_out = "Save the scenario that shows the violation to this file", "将可复现问题的场景保存到该文件";
         option_check = "List unformatted files without changing them", "只列出未格式化的文件，不做修改";
         option_format = "Output format: text (default) or json", "输出格式：text（默认）或 json";
         option_json = "Same as --format json", "等同于 --format json";
@@ -85,6 +95,7 @@ crate::catalogue! {
         no_file(command: &str) = "`{command}` does not accept a file", "`{command}` 不接受文件参数";
         languages(word: &str) = "invalid value `{word}` for `--lang`; possible values: en, zh", "`--lang` 的值 `{word}` 无效，可选值：en、zh";
         time(word: &str) = "invalid value `{word}` for `--at`; use a time such as 400ms, 12s, 1m30s or 00:12", "`--at` 的值 `{word}` 无效，请使用 400ms、12s、1m30s 或 00:12 等时间格式";
+        integer(option: &str, word: &str, min: u64, max: u64) = "invalid value `{word}` for `{option}`; use an integer from {min} to {max}", "`{option}` 的值 `{word}` 无效，请使用 {min} 到 {max} 之间的整数";
         variants(word: &str, all: &str) = "invalid value `{word}` for `--with`; possible values: {all}", "`--with` 的值 `{word}` 无效，可选值：{all}";
 
         // Errors and warnings about an input
@@ -146,6 +157,7 @@ Commands:
   explain      Explain the state of a message, queue or consumer
   diagnose     Find problems in a run and suggest fixes
   compare      Show where two runs diverge and how their results differ
+  explore      Search for faults that break a guarantee
   fmt          Format scenario files
   reference    Print the scenario language reference (Markdown, in English)
   completions  Print a shell completion script
@@ -175,6 +187,7 @@ const HELP_ZH: &str = "\
   explain      解释消息、队列或消费者处于当前状态的原因
   diagnose     诊断运行中的问题并给出修复建议
   compare      对比两次运行，显示首次分歧和结果差异
+  explore      搜索会导致保证被违反的故障组合
   fmt          格式化场景文件
   reference    输出场景语言参考（Markdown 格式，英文）
   completions  输出 shell 补全脚本

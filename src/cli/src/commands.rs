@@ -5,7 +5,7 @@ use clap_complete::Shell;
 use lockstep_i18n::cli::CliText;
 
 use crate::console::Console;
-use crate::{check, compare, diagnose, explain, fmt, trace, usage, Outcome};
+use crate::{check, compare, diagnose, explain, explore, fmt, trace, usage, Outcome};
 
 /// Result of a command. `Err` is the message of a usage error.
 pub(crate) type CommandResult = Result<Outcome, String>;
@@ -22,6 +22,7 @@ const COMMANDS: &[(&str, Define, Run)] = &[
     ("explain", explain::define, explain::run),
     ("diagnose", diagnose::define, diagnose::run),
     ("compare", compare::define, compare::run),
+    ("explore", explore::define, explore::run),
     ("fmt", fmt::define, fmt::run),
     ("reference", |command, text| command.about(text.about_reference()), reference),
     ("completions", define_completions, completions),

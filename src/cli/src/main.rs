@@ -10,6 +10,7 @@ mod diagnose;
 mod diagnostics;
 mod escape;
 mod explain;
+mod explore;
 mod fmt;
 mod input;
 mod json;

@@ -1,4 +1,4 @@
-//! A spinner with the elapsed time, shown during long work.
+//! A spinner or a counter with the elapsed time, shown during long work.
 
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::thread;
@@ -18,6 +18,27 @@ pub(crate) fn on_terminal<T>(label: &str, work: impl FnOnce() -> T) -> T {
         return work();
     }
     show(target, DELAY, label, work)
+}
+
+/// Runs `work`, which calls its argument after each of at most `total` steps. Counts the steps on
+/// standard error if that is a terminal.
+pub(crate) fn counted<T>(label: &str, total: u32, work: impl FnOnce(&(dyn Fn() + Sync)) -> T) -> T {
+    count(ProgressDrawTarget::stderr(), label, total, work)
+}
+
+fn count<T>(
+    target: ProgressDrawTarget,
+    label: &str,
+    total: u32,
+    work: impl FnOnce(&(dyn Fn() + Sync)) -> T,
+) -> T {
+    let style = ProgressStyle::with_template("{spinner} {elapsed:>3} {msg} {pos}/{len}");
+    let bar = ProgressBar::with_draw_target(Some(total.into()), target)
+        .with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()))
+        .with_message(label.to_owned());
+    let result = work(&|| bar.inc(1));
+    bar.finish_and_clear();
+    result
 }
 
 /// Runs `work`, draws a spinner once `delay` has passed, and erases it at the end.
@@ -109,6 +130,15 @@ mod tests {
         assert!(show(target, Duration::ZERO, "Simulating a.scn", wait_for_label));
         let last = drawn.iter().filter(|text| !text.trim().is_empty()).last();
         assert_eq!(last.as_deref(), Some(ERASED));
+    }
+
+    #[test]
+    fn counter_shows_the_steps_and_erases_them() {
+        let (target, drawn) = terminal();
+        count(target, "Trying", 9, |step| step());
+        let drawn: Vec<String> = drawn.iter().filter(|text| !text.trim().is_empty()).collect();
+        assert!(drawn.iter().any(|text| text.contains("Trying 1/9")), "{drawn:?}");
+        assert_eq!(drawn.last().map(String::as_str), Some(ERASED));
     }
 
     #[test]

@@ -63,6 +63,7 @@ fn every_json_field_is_documented() {
         "explain my.scn --at 12s B1",
         "diagnose --guarantees my.scn",
         "compare my.scn --with concurrent",
+        "explore my.scn --guarantee no-duplicates",
         "fmt my.scn",
     ] {
         assert_documented(&folder.run(&format!("{command} --format json")).json(), &page);

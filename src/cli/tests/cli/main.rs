@@ -10,6 +10,7 @@ mod compare;
 mod diagnose;
 mod docs;
 mod explain;
+mod explore;
 mod fmt;
 mod help;
 mod input;

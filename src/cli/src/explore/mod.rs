@@ -1,0 +1,214 @@
+//! `lockstep explore`: searches for faults that make a scenario break a guarantee.
+
+mod parallel;
+
+use std::path::{Path, PathBuf};
+use std::{fs, io, thread};
+
+use clap::{value_parser, ArgAction, ArgMatches, Command, ValueHint};
+use lockstep_analysis::explore::{Counterexample, FaultKind, Goal, Options, Search};
+use lockstep_i18n::cli::CliText;
+use lockstep_i18n::explore::ExploreText;
+use lockstep_i18n::{number, Locale};
+use serde_json::{json, Value};
+
+use crate::commands::CommandResult;
+use crate::console::Console;
+use crate::diagnostics::Issue;
+use crate::input::{self, Input};
+use crate::report::{write_json, Report};
+use crate::{atomic_write, options, progress, Outcome};
+
+const DEFAULT_RUNS: u32 = 2_000;
+
+pub(crate) fn define(command: Command, text: CliText) -> Command {
+    let list = |name, help| {
+        options::valued(name, "LIST", help).value_delimiter(',').action(ArgAction::Append)
+    };
+    command.about(text.about_explore()).after_help(text.details_explore()).args([
+        options::file(text),
+        list("guarantee", text.option_guarantee()).value_parser(Goal::ALL.map(Goal::name)),
+        list("fault", text.option_fault()).value_parser(FaultKind::ALL.map(FaultKind::name)),
+        options::valued("runs", "N", text.option_runs()).allow_negative_numbers(true),
+        options::valued("seed", "N", text.option_seed()).allow_negative_numbers(true),
+        options::valued("out", "FILE", text.option_out())
+            .value_parser(value_parser!(PathBuf))
+            .value_hint(ValueHint::FilePath),
+        options::format(text),
+        options::json(text),
+    ])
+}
+
+/// The parsed options of the command.
+struct Request {
+    options: Options,
+    runs: u32,
+    out: Option<PathBuf>,
+    json: bool,
+}
+
+impl Request {
+    fn parse(matches: &ArgMatches, text: CliText) -> Result<Self, String> {
+        let integer = |name: &str, min: u64, max: u64| {
+            let Some(word) = options::value(matches, name) else { return Ok(None) };
+            let value = word.parse::<u64>().ok().filter(|value| (min..=max).contains(value));
+            value.map(Some).ok_or_else(|| text.integer(&format!("--{name}"), word, min, max))
+        };
+        let names = |option| matches.get_many::<String>(option);
+        let mut options = Options::default();
+        if let Some(names) = names("guarantee") {
+            options = options.with_goals(&Vec::from_iter(names.filter_map(|n| Goal::of_name(n))));
+        }
+        if let Some(names) = names("fault") {
+            let kinds = Vec::from_iter(names.filter_map(|name| FaultKind::of_name(name)));
+            options = options.with_faults(&kinds);
+        }
+        if let Some(seed) = integer("seed", 0, u64::MAX)? {
+            options = options.with_seed(seed);
+        }
+        let runs = integer("runs", 1, u32::MAX.into())?.map_or(DEFAULT_RUNS, |runs| runs as u32);
+        let out = matches.get_one::<PathBuf>("out").filter(|path| path.as_os_str() != "-").cloned();
+        Ok(Self { options, runs, out, json: options::is_json(matches) })
+    }
+}
+
+/// Searches one file and reports the first violation.
+pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult {
+    let text = console.text();
+    let (input, request) = (options::input(matches, text)?, Request::parse(matches, text)?);
+    if let (Input::Path(path), Some(out)) = (&input, &request.out) {
+        if fs::canonicalize(path).is_ok_and(|path| fs::canonicalize(out).is_ok_and(|o| o == path)) {
+            return Err(text.out_is_input().to_owned());
+        }
+    }
+    let mut report = Report::new(&input);
+    let outcome = explore(&input, &request, &mut report, console);
+    if request.json {
+        write_json(vec![report], json!({}), console);
+    }
+    Ok(outcome.unwrap_or(Outcome::Unable))
+}
+
+fn explore(
+    input: &Input,
+    request: &Request,
+    report: &mut Report,
+    console: &mut Console,
+) -> Option<Outcome> {
+    let (text, words) = (console.text(), ExploreText(console.locale));
+    let scenario = input::open(input, report, console)?;
+    let source = &scenario.source;
+    // A scenario that `check` cannot finish is an error here too.
+    scenario.simulate(scenario.program.until_ms, report, console).ok()?;
+    let search = console
+        .progress(&text.simulating(&report.file), || Search::new(source, request.options.clone()))
+        .map_err(|errors| report.source_errors(source, &errors, console))
+        .ok()?;
+    let runs = if search.has_activity() { request.runs } else { 1 };
+    let threads = thread::available_parallelism().map_or(1, usize::from);
+    let scan = progress::counted(text.exploring(), runs, |tried| {
+        parallel::scan(source, &request.options, (runs, threads), tried)
+    });
+    let counterexample = console
+        .progress(text.shrinking(), || Some(search.shrink(&search.try_schedule(scan.first?)?)));
+
+    let mut warn = |code, message: fn(ExploreText) -> &'static str| {
+        let issue = Issue::new(code, |text| message(ExploreText(text.0)).to_owned());
+        report.warning(issue, source, console);
+    };
+    if !search.has_activity() {
+        warn("no-activity", ExploreText::no_activity);
+    }
+    if scan.cut_short {
+        warn("schedule-event-limit", ExploreText::cut_short);
+    }
+    if counterexample.as_ref().is_some_and(|found| !found.is_verified()) {
+        warn("unverified", ExploreText::unverified);
+    }
+
+    let found = scan.first.zip(counterexample);
+    let saved = match (&found, &request.out) {
+        (Some((_, counterexample)), Some(path)) => {
+            Some(save(path, counterexample, report, console))
+        }
+        _ => None,
+    };
+    if request.json {
+        let options = &request.options;
+        report.result = json!({
+            "seed": options.seed(),
+            "guarantees": options.goals().iter().map(|goal| goal.name()).collect::<Value>(),
+            "fault_kinds": options.faults().iter().map(|kind| kind.name()).collect::<Value>(),
+            "schedules": scan.first.map_or(runs, |index| index + 1),
+            "violation": found.as_ref().map(|(index, found)| violation_json(*index, found)),
+        });
+    } else if let Some((index, counterexample)) = &found {
+        console.out(&format!("{}: {}", report.file, words.describe(counterexample)));
+        let saved_to = request.out.as_deref().filter(|_| saved == Some(true));
+        write_details(counterexample, (*index, request.options.seed()), saved_to, console);
+    } else {
+        console.out(&format!("{}: {}", report.file, words.no_violation(&number(runs.into()))));
+        console.out(words.not_proof());
+    }
+    Some(match (found, saved) {
+        (None, _) => Outcome::Good,
+        (_, Some(false)) => Outcome::Unable,
+        _ => Outcome::Found,
+    })
+}
+
+fn scenario_source(counterexample: &Counterexample, locale: Locale) -> String {
+    counterexample.source(ExploreText(locale).title(counterexample.goal()))
+}
+
+/// Writes the added faults, and the scenario unless it was saved.
+fn write_details(
+    counterexample: &Counterexample,
+    (index, seed): (u32, u64),
+    saved_to: Option<&Path>,
+    console: &mut Console,
+) {
+    let words = ExploreText(console.locale);
+    if counterexample.faults().is_empty() {
+        console.out(words.without_faults());
+    } else {
+        console.out(words.with_faults());
+        counterexample.faults().iter().for_each(|line| console.out(&format!("    {line}")));
+        console.out(&words.found_in(index, seed));
+    }
+    match saved_to {
+        Some(path) => console.out(&words.saved(&path.display().to_string())),
+        None => {
+            console.out("");
+            scenario_source(counterexample, words.0).lines().for_each(|line| console.out(line));
+        }
+    }
+}
+
+fn violation_json(index: u32, counterexample: &Counterexample) -> Value {
+    json!({
+        "code": counterexample.goal().name(),
+        "schedule": index,
+        "at_ms": counterexample.at_ms(),
+        "text": ExploreText(Locale::En).describe(counterexample),
+        "faults": counterexample.faults(),
+        "source": scenario_source(counterexample, Locale::En),
+    })
+}
+
+/// Saves the scenario. On failure, reports the error and returns false.
+fn save(
+    path: &Path,
+    counterexample: &Counterexample,
+    report: &mut Report,
+    console: &mut Console,
+) -> bool {
+    let source = scenario_source(counterexample, console.locale);
+    let written: io::Result<()> =
+        if path.is_file() { atomic_write::replace(path, &source) } else { fs::write(path, source) };
+    let Err(error) = written else { return true };
+    let file = path.display().to_string();
+    let message = |text: CliText| text.cannot_write(&file, &input::describe_io_error(&error, text));
+    report.error(Issue::new("unwritable", message), console);
+    false
+}
