@@ -48,7 +48,8 @@ fn core() {
     let Some(window) = web_sys::window() else { return };
     let Some(performance) = window.performance() else { return };
     let report = lockstep_core::bench::run(&|| performance.now());
-    let text = JsValue::from_str(&report.to_string());
+    let search = lockstep_core::bench::search::run(&|| performance.now());
+    let text = JsValue::from_str(&format!("{report}\n{search}"));
     // The property is the only output channel, so a failure cannot be reported.
     let _set = js_sys::Reflect::set(&window, &JsValue::from_str(REPORT), &text);
 }

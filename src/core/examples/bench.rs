@@ -8,4 +8,5 @@ fn main() {
     let begin = Instant::now();
     let now_ms = || begin.elapsed().as_secs_f64() * 1e3;
     println!("{}", lockstep_core::bench::run(&now_ms));
+    println!("{}", lockstep_core::bench::search::run(&now_ms));
 }

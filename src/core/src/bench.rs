@@ -1,6 +1,8 @@
 //! Benchmarks of the simulation engine. The caller supplies the clock, so the same code runs
 //! natively and in a browser.
 
+pub mod search;
+
 use lockstep_analysis::explain::{reason, waiting, Run};
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{ClientId, Ms};

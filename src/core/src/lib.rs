@@ -9,7 +9,7 @@
 //! |---|---|
 //! | [`sim`] | Brokers, proxies, producers, consumers and the session |
 //! | [`scenario`] | The scenario language: parser, compiler, printer and expectations |
-//! | [`analysis`] | Explanations, guarantees, counterfactuals and diagnosis |
+//! | [`analysis`] | Explanations, guarantees, counterfactuals, diagnosis and fault search |
 //! | [`view`] | Projections for display: stage, timeline, log and charts |
 //!
 //! # Load a scenario
