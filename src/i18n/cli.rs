@@ -66,8 +66,7 @@ crate::catalogue! {
         option_seed = "Random seed that selects the fault schedules (default: 1)", "用于生成故障组合的随机种子（默认为 1）";
         option_out = "Save the scenario that shows the violation to this file", "将可复现问题的场景保存到该文件";
         option_check = "List unformatted files without changing them", "只列出未格式化的文件，不做修改";
-        option_format = "Output format: text (default) or json", "输出格式：text（默认）或 json";
-        option_json = "Same as --format json", "等同于 --format json";
+        option_json = "Print the report as JSON", "以 JSON 格式输出报告";
         option_lang = "Language of text output: en (default) or zh", "文本输出的语言：en（默认）或 zh";
         option_help = "Print help", "显示帮助";
         option_version = "Print the version", "显示版本";
@@ -84,7 +83,6 @@ crate::catalogue! {
         no_option(command: &str, option: &str) = "unknown option `{option}` for `{command}`", "`{command}` 不支持选项 `{option}`";
         no_option_of(command: &str, option: &str, known: &str) = "unknown option `{option}` for `{command}`; available options: {known}", "`{command}` 不支持选项 `{option}`，可用选项：{known}";
         option_before_command(option: &str, command: &str) = "`{option}` must come after `{command}`", "`{option}` 必须写在 `{command}` 之后";
-        use_format_json(command: &str) = "unknown option `--json` for `{command}`; use `--format json`", "`{command}` 不支持选项 `--json`，请使用 `--format json`";
         needs_value(option: &str) = "`{option}` requires a value", "`{option}` 需要指定值";
         takes_no_value(option: &str) = "`{option}` does not take a value", "`{option}` 不接受值";
         invalid_value(option: &str, word: &str, all: &str) = "invalid value `{word}` for `{option}`; possible values: {all}", "`{option}` 的值 `{word}` 无效，可选值：{all}";

@@ -147,6 +147,9 @@ impl ProblemText {
             DiagnosticKind::TooEarly { ref name, from_ms } => {
                 self.too_early(name, &write_time(from_ms))
             }
+            DiagnosticKind::OutOfRange { name: "labels", most, .. } => {
+                InputText(self.0).too_many_labels(&super::number(most))
+            }
             DiagnosticKind::OutOfRange { name, least: ..=-1, most } => {
                 self.never_or_range(name, most)
             }

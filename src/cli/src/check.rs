@@ -19,7 +19,7 @@ pub(crate) fn define(command: Command, text: CliText) -> Command {
     command.about(text.about_check()).after_help(text.details_check()).args([
         options::paths(text),
         options::flag("strict", text.option_strict()),
-        options::format(text),
+        options::json(text),
     ])
 }
 

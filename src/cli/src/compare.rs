@@ -27,7 +27,6 @@ pub(crate) fn define(command: Command, text: CliText) -> Command {
         .args([
             options::file(text).action(ArgAction::Append),
             options::valued("with", "VARIANT", text.option_with()).value_parser(variants),
-            options::format(text),
             options::json(text),
         ])
 }

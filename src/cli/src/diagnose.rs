@@ -22,7 +22,7 @@ pub(crate) fn define(command: Command, text: CliText) -> Command {
     command.about(text.about_diagnose()).after_help(text.details_diagnose()).args([
         options::paths(text),
         options::flag("guarantees", text.option_guarantees()),
-        options::format(text),
+        options::json(text),
     ])
 }
 

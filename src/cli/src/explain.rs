@@ -26,7 +26,6 @@ pub(crate) fn define(command: Command, text: CliText) -> Command {
         subject.action(ArgAction::Append).help(text.argument_subject()),
         options::valued("at", "TIME", text.option_at()).allow_negative_numbers(true),
         options::valued("in", "GROUP", text.option_in()),
-        options::format(text),
         options::json(text),
     ])
 }

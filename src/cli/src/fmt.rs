@@ -16,7 +16,6 @@ pub(crate) fn define(command: Command, text: CliText) -> Command {
     command.about(text.about_fmt()).after_help(text.details_fmt()).args([
         options::paths(text),
         options::flag("check", text.option_check()),
-        options::format(text),
         options::json(text),
     ])
 }

@@ -56,19 +56,12 @@ pub(crate) fn input(matches: &ArgMatches, text: CliText) -> Result<Input, String
     inputs(matches, text)?.pop().ok_or_else(|| text.missing_argument("FILE"))
 }
 
-/// Declares `--format`.
-pub(crate) fn format(text: CliText) -> Arg {
-    valued("format", "FORMAT", text.option_format()).value_parser(["text", "json"])
-}
-
-/// Declares `--json`, which is short for `--format json`. `check` and `diagnose` do not have it,
-/// because the frozen recordings in `tests/compat/exit_codes.txt` require them to reject it.
+/// Declares `--json`.
 pub(crate) fn json(text: CliText) -> Arg {
-    flag("json", text.option_json()).overrides_with("format")
+    flag("json", text.option_json())
 }
 
-/// Whether the output format is JSON.
+/// Whether the output is JSON.
 pub(crate) fn is_json(matches: &ArgMatches) -> bool {
-    value(matches, "format") == Some("json")
-        || matches!(matches.try_get_one::<bool>("json"), Ok(Some(true)))
+    matches.get_flag("json")
 }

@@ -20,7 +20,6 @@ pub(crate) fn define(command: Command, text: CliText) -> Command {
     command.about(text.about_trace()).after_help(text.details_trace()).args([
         options::file(text),
         options::flag("client-log", text.option_client_log()),
-        options::format(text),
         options::json(text),
     ])
 }

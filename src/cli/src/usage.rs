@@ -92,8 +92,6 @@ fn unknown_option(option: &str, name: Option<&str>, text: CliText) -> String {
     let has = |option: &str| known.contains(&format!("`{option}`"));
     if has(option) {
         text.option_before_command(option, name)
-    } else if option == "--json" && has("--format") {
-        text.use_format_json(name)
     } else if known.is_empty() {
         text.no_option(name, option)
     } else {

@@ -34,7 +34,6 @@ pub(crate) fn define(command: Command, text: CliText) -> Command {
         options::valued("out", "FILE", text.option_out())
             .value_parser(value_parser!(PathBuf))
             .value_hint(ValueHint::FilePath),
-        options::format(text),
         options::json(text),
     ])
 }

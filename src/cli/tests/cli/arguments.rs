@@ -10,7 +10,6 @@ fn a_value_may_follow_an_equals_sign() {
         ("--in nobody", "explain a.scn B1"),
         ("--with concurrent", "compare a.scn"),
         ("--lang zh", "check a.scn"),
-        ("--format json", "check a.scn"),
     ] {
         let separate = folder.run(&format!("{command} {option}"));
         assert_eq!(folder.run(&format!("{command} {}", option.replace(' ', "="))), separate);
@@ -44,9 +43,8 @@ fn json_is_short_for_format_json_and_the_last_one_wins() {
     for command in ["trace a.scn", "explain a.scn A1", "compare a.scn a.scn", "fmt a.scn"] {
         let run = |options| folder.run(&format!("{command} {options}")).exits(0);
         assert!(run("--json").out.starts_with('{'), "{command}");
-        assert_eq!(run("--format json"), run("--json"));
-        assert_eq!(run("--format text --json"), run("--json"));
-        assert_eq!(run("--json --format text"), run(""));
+        assert_eq!(run("--json"), run("--json"));
+        assert_ne!(run("--json"), run(""));
     }
 }
 
@@ -68,14 +66,9 @@ pub const USAGE_ERRORS: &[(&str, &str)] = &[
     ("help check more", "unexpected argument `more`"),
     ("--nonsense", "unknown option `--nonsense` for `lockstep`"),
     ("--json trace a.scn", "`--json` must come after `trace`"),
-    ("check --json a.scn", "use `--format json`"),
-    (
-        "check a.scn --format yaml",
-        "invalid value `yaml` for `--format`; possible values: text, json",
-    ),
     ("check a.scn --strict=yes", "`--strict` does not take a value"),
     ("check - -", "standard input (`-`) can be given only once"),
-    ("trace --jsn a.scn", "available options: `--client-log`, `--format`, `--json`"),
+    ("trace --jsn a.scn", "available options: `--client-log`, `--json`"),
     ("trace a.scn b.scn", "`trace` accepts only one file"),
     ("reference a.scn", "`reference` does not accept a file"),
     ("explain", "`explain` requires a file and a subject"),

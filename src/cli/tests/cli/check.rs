@@ -50,18 +50,18 @@ fn a_warning_goes_to_standard_error_and_fails_only_with_strict() {
 #[test]
 fn json_lists_warnings() {
     let folder = Folder::new(&[("a.scn", &with_long_heading())]);
-    let call = folder.run("check --format json a.scn").exits(0);
+    let call = folder.run("check --json a.scn").exits(0);
     let warnings = &call.json()["files"][0]["warnings"];
     assert_eq!(column(warnings, "code"), json!(["long-heading"]));
     assert_eq!(column(warnings, "line"), json!([11]));
     assert_eq!(call.result()["passed"], true);
-    assert_eq!(folder.run("check --format json --strict a.scn").exits(1).result()["passed"], false);
+    assert_eq!(folder.run("check --json --strict a.scn").exits(1).result()["passed"], false);
 }
 
 #[test]
 fn json_gives_the_code_line_and_evidence_of_each_failure() {
     let folder = Folder::new(&[("bad.scn", &failing()), ("no.scn", &rejected()), ("a.scn", GOOD)]);
-    let document = folder.run("check --format json bad.scn no.scn a.scn").exits(1).json();
+    let document = folder.run("check --json bad.scn no.scn a.scn").exits(1).json();
     assert_eq!(document["schema"], 1);
     assert_eq!(column(&document["files"], "file"), json!(["bad.scn", "no.scn", "a.scn"]));
     let results = column(&document["files"], "result");

@@ -81,7 +81,7 @@ fn json_is_the_same_in_both_languages() {
         "compare a.scn --with concurrent",
         "fmt --check no.scn",
     ] {
-        let json = |lang| folder.run(&format!("{command} --format json --lang {lang}")).json();
+        let json = |lang| folder.run(&format!("{command} --json --lang {lang}")).json();
         assert_eq!(json("zh"), json("en"), "{command}");
     }
 }

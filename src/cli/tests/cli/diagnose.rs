@@ -9,7 +9,7 @@ use crate::common::{assert_contains, column, Folder, GOOD, POISON};
 #[test]
 fn json_and_text_give_the_problem_its_evidence_and_fixes() {
     let folder = Folder::new(&[("a.scn", POISON)]);
-    let result = folder.run("diagnose --format json a.scn").exits(1).result();
+    let result = folder.run("diagnose --json a.scn").exits(1).result();
     assert!(result["guarantees"].is_null());
     let findings = result["findings"].as_array().unwrap();
     let finding = findings.iter().find(|finding| finding["code"] == "poison-message").unwrap();
@@ -27,7 +27,7 @@ fn a_healthy_run_has_no_findings_and_meets_its_guarantees() {
     let folder = Folder::new(&[("a.scn", GOOD)]);
     let healthy = PageText(Locale::En).healthy();
     assert_eq!(folder.run("diagnose a.scn").exits(0).out, format!("{healthy}\n"));
-    let result = folder.run("diagnose --guarantees --format json a.scn").exits(0).result();
+    let result = folder.run("diagnose --guarantees --json a.scn").exits(0).result();
     assert_eq!(result["findings"], json!([]));
     assert_eq!(column(&result["guarantees"], "violations"), json!(vec![0; 10]));
     let text = folder.run("diagnose --guarantees a.scn").exits(0).out;
@@ -38,7 +38,7 @@ fn a_healthy_run_has_no_findings_and_meets_its_guarantees() {
 #[test]
 fn json_counts_violations_of_an_order_that_is_not_guaranteed() {
     let source = POISON.replace("orderly", "concurrent").replace("A2 fails", "A1 fails");
-    let call = Folder::new(&[("a.scn", &source)]).run("diagnose --guarantees --format json a.scn");
+    let call = Folder::new(&[("a.scn", &source)]).run("diagnose --guarantees --json a.scn");
     let result = call.exits(1).result();
     let guarantees = result["guarantees"].as_array().unwrap();
     let order = guarantees.iter().find(|one| one["code"] == "processing-order").unwrap();

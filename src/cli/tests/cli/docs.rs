@@ -66,6 +66,6 @@ fn every_json_field_is_documented() {
         "explore my.scn --guarantee no-duplicates",
         "fmt my.scn",
     ] {
-        assert_documented(&folder.run(&format!("{command} --format json")).json(), &page);
+        assert_documented(&folder.run(&format!("{command} --json")).json(), &page);
     }
 }

@@ -74,7 +74,7 @@ fn json_has_the_options_and_the_violation() {
     assert_eq!((&violation["code"], &violation["at_ms"]), (&json!("order"), &json!(3_000)));
     assert_eq!(violation["faults"], json!(["at 3s A1 fails once"]));
     assert_eq!(violation["source"], folder.read("found.scn"));
-    assert_eq!(folder.run(&format!("{arguments} --format json --lang zh")), call);
+    assert_eq!(folder.run(&format!("{arguments} --json --lang zh")), call);
 
     let result = folder.run("explore good.scn --runs 5 --guarantee order --json").exits(0).result();
     assert_eq!((&result["schedules"], &result["violation"]), (&json!(5), &Value::Null));

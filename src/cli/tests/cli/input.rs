@@ -39,7 +39,7 @@ fn a_directory_stands_for_its_scenario_files_recursively_and_sorted() {
     let expected = ["d/a.scn", "d/m/a.scn", "d/m/b.scn", "d/n.scn/c.scn", "d/z.scn"];
     let expected = expected.map(|path| path.replace('/', std::path::MAIN_SEPARATOR_STR));
     for (command, code) in [("check", 1), ("diagnose", 0), ("fmt --check", 1)] {
-        let document = folder.run(&format!("{command} --format json d")).exits(code).json();
+        let document = folder.run(&format!("{command} --json d")).exits(code).json();
         assert_eq!(column(&document["files"], "file"), json!(expected), "{command}");
     }
     assert_eq!(folder.run("diagnose d").out.lines().next(), Some(expected[0].as_str()));
@@ -52,7 +52,7 @@ fn links_to_files_are_followed_and_links_to_directories_are_not() {
     for (target, link) in [("a.scn", "d/b.scn"), ("missing", "d/c.scn"), (".", "d/loop")] {
         std::os::unix::fs::symlink(target, folder.0.join(link)).unwrap();
     }
-    let call = folder.run("check --format json d").exits(2);
+    let call = folder.run("check --json d").exits(2);
     assert_eq!(column(&call.json()["files"], "file"), json!(["d/a.scn", "d/b.scn", "d/c.scn"]));
     assert_eq!(call.err, "error: cannot read d/c.scn: file not found\n");
 }
@@ -68,7 +68,7 @@ fn a_directory_without_scenarios_is_an_error() {
 fn unreadable_files_are_named_and_have_a_code() {
     let folder = Folder::new(&[]);
     folder.write("bytes.scn", [0xff, 0xfe, 0x00]);
-    let call = folder.run("check --format json none.scn bytes.scn").exits(2);
+    let call = folder.run("check --json none.scn bytes.scn").exits(2);
     assert!(call.err.starts_with("error: cannot read none.scn: file not found\n"), "{call:?}");
     assert_contains(&call.err, "\nerror: cannot read bytes.scn: ");
     let errors = column(&call.json()["files"], "errors");
@@ -91,7 +91,7 @@ fn every_command_shows_errors_at_their_position() {
         if command.starts_with("trace") {
             continue;
         }
-        let document = folder.run(&format!("{command} --format json")).exits(2).json();
+        let document = folder.run(&format!("{command} --json")).exits(2).json();
         let (file, error) = (&document["files"][0], &document["files"][0]["errors"][0]);
         let fields = json!([error["code"], error["line"], error["column"], error["width"]]);
         assert_eq!(fields, json!(["expected", 2, 15, 19]), "{command}");

@@ -21,7 +21,7 @@ fn a_closed_pipe_does_not_change_the_exit_code() {
         ("check good.scn", 0),
         ("check bad.scn good.scn", 1),
         (&format!("check {}bad.scn", "good.scn ".repeat(300)), 1),
-        ("check --format json bad.scn", 1),
+        ("check --json bad.scn", 1),
         ("diagnose good.scn poison.scn", 1),
         ("compare poison.scn --with concurrent", 1),
         ("fmt --check unformatted.scn", 1),
@@ -95,7 +95,7 @@ fn control_characters_in_file_names_are_escaped_and_json_keeps_the_name() {
     for command in ["check d", "diagnose d", "fmt d"] {
         assert_escaped(&folder.run(command).exits(0), "d/a\\u{1b}\\n\\u{9b}.scn");
     }
-    let call = folder.run("check --format json d").exits(0);
+    let call = folder.run("check --json d").exits(0);
     assert_escaped(&call, "\\u009b");
     assert_eq!(call.json()["files"][0]["file"], name);
 }

@@ -27,7 +27,7 @@ fn an_expectation_without_evidence_passes_with_a_warning_unless_strict() {
         GOOD.replace("consumer c1 in billing", "").replace("A1 handled at 3s", "order kept");
     let folder = Folder::new(&[("a.scn", &source), ("empty.scn", "")]);
     assert!(folder.run("check a.scn").exits(0).err.starts_with("a.scn:9:10: warning: "));
-    let call = folder.run("check --strict --format json a.scn empty.scn").exits(1);
+    let call = folder.run("check --strict --json a.scn empty.scn").exits(1);
     let warnings = column(&call.json()["files"], "warnings");
     assert_eq!(column(&warnings[0], "code"), json!(["no-evidence"]));
     assert_eq!(column(&warnings[1], "code"), json!(["no-statements"]));
@@ -68,6 +68,6 @@ fn diagnose_names_the_limit_on_long_polls() {
                   consumer c1 in g grpc push\nrun until 5s\n";
     let folder = Folder::new(&[("a.scn", source)]);
     assert_contains(&folder.run("diagnose a.scn").exits(1).out, "popPollingSize");
-    let result = folder.run("diagnose --format json a.scn").exits(1).result();
+    let result = folder.run("diagnose --json a.scn").exits(1).result();
     assert_eq!(column(&result["findings"], "code"), json!(["long-polls-rejected"]));
 }

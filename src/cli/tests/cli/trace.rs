@@ -51,7 +51,7 @@ fn pop_facts_have_json_fields() {
 #[test]
 fn a_rejected_statement_is_shown_with_its_reason() {
     let folder = Folder::new(&[("a.scn", &rejected())]);
-    let reason = &folder.run("check --format json a.scn").result()["failures"][0]["text"];
+    let reason = &folder.run("check --json a.scn").result()["failures"][0]["text"];
     let reason = reason.as_str().unwrap();
     assert_contains(reason, "c1");
     let expected = format!("REJECTED line 9: at 5s c1 starts ({reason})\n");

@@ -8,6 +8,7 @@ use super::prose::{first_word, lex_statement, question, PROSE};
 use super::show::{is_show, show};
 use super::span::{split, Eol, SourceLine, Span, Spanned};
 use super::statement::statement;
+use super::value::label_range;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 
 /// The result of parsing scenario source.
@@ -25,6 +26,9 @@ pub(crate) const LINES_MAX: usize = 20_000;
 
 /// Maximum line length, in bytes.
 pub(crate) const LINE_MAX: usize = 16_384;
+
+/// Maximum number of messages in all label ranges together, which the syntax tree holds one by one.
+const RANGE_LABELS_MAX: u32 = 1_000_000;
 
 /// Parses canonical scenario source; see [`normalize`](crate::normalize). Parsing continues after an
 /// error, so all errors are reported together.
@@ -53,9 +57,23 @@ pub(crate) fn too_large(lines: &[(SourceLine<'_>, Eol)]) -> Option<Diagnostic> {
         let kind = DiagnosticKind::TooManyLines { lines: lines.len(), most: LINES_MAX };
         return Some(Diagnostic::new(first.span(0, 0), kind));
     }
-    let (long, _) = lines.iter().find(|(place, _)| place.text.len() > LINE_MAX)?;
-    let kind = DiagnosticKind::LineTooLong { bytes: long.text.len(), most: LINE_MAX };
-    Some(Diagnostic::new(long.span(0, 0), kind))
+    if let Some((long, _)) = lines.iter().find(|(place, _)| place.text.len() > LINE_MAX) {
+        let kind = DiagnosticKind::LineTooLong { bytes: long.text.len(), most: LINE_MAX };
+        return Some(Diagnostic::new(long.span(0, 0), kind));
+    }
+    let mut labels = 0;
+    for (place, _) in lines.iter().filter(|(place, _)| place.text.contains("..")) {
+        for token in lex_statement(place.text).tokens {
+            let range = token.text().filter(|word| word.contains("..")).and_then(label_range);
+            labels += range.map_or(0, |(first, last)| last - first.number + 1);
+            if labels > RANGE_LABELS_MAX {
+                let most = i64::from(RANGE_LABELS_MAX);
+                let kind = DiagnosticKind::OutOfRange { name: "labels", least: 0, most };
+                return Some(Diagnostic::new(place.span(token.start, token.end), kind));
+            }
+        }
+    }
+    None
 }
 
 fn line(place: SourceLine<'_>, eol: Eol, kind: LineKind) -> Line {

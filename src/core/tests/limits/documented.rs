@@ -27,8 +27,8 @@ fn number(text: &str) -> Option<u64> {
 fn constant(row: &str) -> Option<u64> {
     Some(match row {
         "Events in a run" => MAX_EVENTS.into(),
-        "Recorded facts in a run" => MAX_FACTS,
-        "Events scheduled at one time" => MAX_SCHEDULED_EVENTS,
+        "Log records (facts) in a run" => MAX_FACTS,
+        "Pending events" => MAX_SCHEDULED_EVENTS,
         "Times and durations" => MAX_TIME_MS as u64 / 86_400_000,
         "Message body" => MAX_BODY_BYTES.into(),
         "Snapshots" => MAX_SNAPSHOTS as u64,
@@ -66,6 +66,10 @@ fn scenario(row: &str, n: u64) -> String {
             over(n / 4).repeat(3) + &over(n - n / 4 * 3)
         }
         "Messages in a label range" => load(format!("A1..A{n}")),
+        "Messages in all label ranges together" => {
+            // Prose counts too, and is cheap to accept.
+            "see A1..A10000\n".repeat(99) + &format!("see A1..A9999 B1..B{}", n - 999_999)
+        }
         "Messages in a load" => load(format!("{n} messages")),
         "Message groups in a load" => load(format!("1 message over {n} groups")),
         "Rate of a load" => load(format!("1 message, {n} a second")),
@@ -109,5 +113,5 @@ fn every_row_gives_the_enforced_limit() {
             capacities += 1;
         }
     }
-    assert_eq!((rows, capacities), (27, 6), "a row is missing");
+    assert_eq!((rows, capacities), (28, 6), "a row is missing");
 }
