@@ -299,6 +299,8 @@ impl App {
             false => self.schedule.turn(real_ms, changed),
         };
         match turn {
+            // Painting the clock would take time from a seek.
+            RenderScope::Paint if self.play.is_seeking() => return false,
             RenderScope::Paint => {
                 self.paint();
                 return false;

@@ -24,6 +24,10 @@ const MAX_WAITING: usize = 8;
 /// meanwhile, so a short search needs no indicator.
 const QUIET_SEARCH_MS: f64 = 500.0;
 
+/// Minimum real time between two updates of the percentage, in ms. Each one renders the root
+/// component, which would otherwise cost as much as the slices.
+const PROGRESS_MS: f64 = 200.0;
+
 /// State of the work that runs in slices.
 #[derive(Default)]
 pub(super) struct Slices {
@@ -34,6 +38,8 @@ pub(super) struct Slices {
     search_began_ms: Option<f64>,
     /// The progress that is rendered.
     shown: Option<Progress>,
+    /// Real time at which `shown` last changed.
+    shown_at_ms: f64,
     /// Set by the indicator's Cancel button.
     is_cancelled: Rc<Cell<bool>>,
 }
@@ -141,7 +147,13 @@ impl App {
         let is_long = slices.search_began_ms.is_some_and(|began| now_ms - began >= QUIET_SEARCH_MS);
         let search = search.filter(|_| is_long);
         let progress = seek.or(search.map(|percent| Progress { task: Task::Compare, percent }));
-        std::mem::replace(&mut slices.shown, progress) != progress
+        let is_same_task = slices.shown.map(|shown| shown.task) == progress.map(|new| new.task);
+        let is_recent = now_ms - slices.shown_at_ms < PROGRESS_MS;
+        if slices.shown == progress || (is_same_task && is_recent) {
+            return false;
+        }
+        (slices.shown, slices.shown_at_ms) = (progress, now_ms);
+        true
     }
 
     /// Renders the progress indicator.

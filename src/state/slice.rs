@@ -5,7 +5,7 @@
 
 /// Real time of the slice that runs in the handler of a request, in ms. Work that fits in it shows
 /// no progress.
-pub const FIRST_SLICE_MS: f64 = 40.0;
+pub const FIRST_SLICE_MS: f64 = 30.0;
 
 /// Real time of every later slice, in ms.
 pub const SLICE_MS: f64 = 20.0;

@@ -151,11 +151,9 @@ impl Playback {
         self.leave_reading_mode();
         let written = EditedSource::of(&scenario.text, &session);
         self.second = Some(SecondRun { core: RunOwner::new(session), scenario, written });
-        let seek = match self.is_seeking() {
-            true => Seek::to_time(self.now()),
-            false => Seek::of_run(Side::Second, Target::Time(self.now())),
-        };
-        self.start_seek(seek, SeekKind::Time);
+        if !self.redirect_seek() {
+            self.start_seek(Seek::of_run(Side::Second, Target::Time(self.now())), SeekKind::Time);
+        }
     }
 
     /// Regenerates a run's edited source from its injected commands.
@@ -192,9 +190,7 @@ impl Playback {
         // The clock may be at an event of the removed run, or past the end of this one.
         let now = self.now().min(self.until_ms());
         self.clock.set_now(now as f64);
-        if self.is_seeking() {
-            self.start_seek(Seek::to_time(now), SeekKind::Time);
-        }
+        self.redirect_seek();
     }
 
     /// Returns the end time in ms; in a comparison, the later of the two.

@@ -38,6 +38,14 @@ impl Playback {
         self.run_seek(FIRST_SLICE_MS);
     }
 
+    /// Points a pending seek at the clock's time, after a second run has been added or removed.
+    /// Returns false if none is pending.
+    pub(super) fn redirect_seek(&mut self) -> bool {
+        let redirected = PendingSeek { seek: Seek::to_time(self.now()), kind: SeekKind::Time };
+        self.pending = self.pending.as_ref().map(|_| redirected);
+        self.is_seeking()
+    }
+
     /// Runs the next slice of the pending seek, if any.
     pub(in crate::app) fn continue_seek(&mut self) {
         self.run_seek(SLICE_MS);
