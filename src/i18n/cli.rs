@@ -35,7 +35,7 @@ crate::catalogue! {
         about_explain = "Explain the state of a message, queue or consumer", "解释消息、队列或消费者处于当前状态的原因";
         about_diagnose = "Find problems in a run and suggest fixes", "诊断运行中的问题并给出修复建议";
         about_compare = "Show where two runs diverge and how their results differ", "对比两次运行，显示首次分歧和结果差异";
-        about_explore = "Search for faults that break a guarantee", "搜索会导致保证被违反的故障组合";
+        about_explore = "Search for faults that break a guarantee", "搜索会破坏顺序或投递保证的故障组合";
         about_fmt = "Format scenario files", "格式化场景文件";
         about_reference = "Print the scenario language reference (Markdown, in English)", "输出场景语言参考（Markdown 格式，英文）";
         about_completions = "Print a shell completion script", "输出 shell 补全脚本";
@@ -54,17 +54,17 @@ crate::catalogue! {
         argument_subject = "Message, queue, consumer or other subject to explain (see below)", "要解释的消息、队列、消费者或其他对象（见下文）";
         argument_shell = "Target shell: bash, elvish, fish, powershell or zsh", "目标 shell：bash、elvish、fish、powershell 或 zsh";
         argument_command = "Name of the command to describe", "要查看帮助的命令名";
-        option_strict = "Fail if there are warnings", "存在警告时检查不通过";
+        option_strict = "Fail if there are warnings", "将警告视为检查失败";
         option_client_log = "Include the lines that RocketMQ clients would write to their logs", "同时输出 RocketMQ 客户端会记录的日志";
         option_at = "Simulation time, such as 12s or 1m30s (default: the end of the run)", "模拟时刻，例如 12s 或 1m30s（默认为运行结束时）";
         option_in = "Limit the explanation to this consumer group", "只解释对象在指定消费组中的状态";
         option_guarantees = "Also list each ordering and delivery guarantee and whether it held", "同时列出各项顺序和投递保证及其是否成立";
         option_with = "Compare the scenario with a variant of itself", "将场景与它的一个变体对比";
-        option_guarantee = "Guarantees to break, separated by commas (default: order,one-owner)", "要尝试破坏的保证，以逗号分隔（默认为 order,one-owner）";
-        option_fault = "Kinds of fault to add, separated by commas (default: all)", "要添加的故障类型，以逗号分隔（默认为全部）";
+        option_guarantee = "Guarantees to test, separated by commas (default: order,one-owner)", "要检验的保证，以逗号分隔（默认为 order,one-owner）";
+        option_fault = "Fault types to inject, separated by commas (default: all)", "要添加的故障类型，以逗号分隔（默认为全部）";
         option_runs = "Maximum number of fault schedules to try (default: 2000)", "最多尝试的故障组合数（默认为 2000）";
         option_seed = "Random seed that selects the fault schedules (default: 1)", "用于生成故障组合的随机种子（默认为 1）";
-        option_out = "Save the scenario that shows the violation to this file", "将可复现问题的场景保存到该文件";
+        option_out = "Save the scenario that reproduces the violation to this file", "将可复现问题的场景保存到该文件";
         option_check = "List unformatted files without changing them", "只列出未格式化的文件，不做修改";
         option_json = "Print the report as JSON", "以 JSON 格式输出报告";
         option_lang = "Language of text output: en (default) or zh", "文本输出的语言：en（默认）或 zh";
@@ -84,13 +84,13 @@ crate::catalogue! {
         no_option_of(command: &str, option: &str, known: &str) = "unknown option `{option}` for `{command}`; available options: {known}", "`{command}` 不支持选项 `{option}`，可用选项：{known}";
         option_before_command(option: &str, command: &str) = "`{option}` must come after `{command}`", "`{option}` 必须写在 `{command}` 之后";
         needs_value(option: &str) = "`{option}` requires a value", "`{option}` 需要指定值";
-        takes_no_value(option: &str) = "`{option}` does not take a value", "`{option}` 不接受值";
+        takes_no_value(option: &str) = "`{option}` does not take a value", "`{option}` 后面不能带参数值";
         invalid_value(option: &str, word: &str, all: &str) = "invalid value `{word}` for `{option}`; possible values: {all}", "`{option}` 的值 `{word}` 无效，可选值：{all}";
         missing_argument(name: &str) = "the argument `{name}` is required", "缺少参数 `{name}`";
         unexpected_argument(word: &str) = "unexpected argument `{word}`", "多余的参数 `{word}`";
         needs_file(command: &str) = "`{command}` requires a scenario file", "`{command}` 需要指定场景文件";
-        one_file(command: &str) = "`{command}` accepts only one file", "`{command}` 只接受一个文件";
-        no_file(command: &str) = "`{command}` does not accept a file", "`{command}` 不接受文件参数";
+        one_file(command: &str) = "`{command}` accepts only one file", "`{command}` 只能指定一个文件";
+        no_file(command: &str) = "`{command}` does not accept a file", "`{command}` 不支持文件参数";
         languages(word: &str) = "invalid value `{word}` for `--lang`; possible values: en, zh", "`--lang` 的值 `{word}` 无效，可选值：en、zh";
         time(word: &str) = "invalid value `{word}` for `--at`; use a time such as 400ms, 12s, 1m30s or 00:12", "`--at` 的值 `{word}` 无效，请使用 400ms、12s、1m30s 或 00:12 等时间格式";
         integer(option: &str, word: &str, min: u64, max: u64) = "invalid value `{word}` for `{option}`; use an integer from {min} to {max}", "`{option}` 的值 `{word}` 无效，请使用 {min} 到 {max} 之间的整数";
@@ -185,7 +185,7 @@ const HELP_ZH: &str = "\
   explain      解释消息、队列或消费者处于当前状态的原因
   diagnose     诊断运行中的问题并给出修复建议
   compare      对比两次运行，显示首次分歧和结果差异
-  explore      搜索会导致保证被违反的故障组合
+  explore      搜索会破坏顺序或投递保证的故障组合
   fmt          格式化场景文件
   reference    输出场景语言参考（Markdown 格式，英文）
   completions  输出 shell 补全脚本

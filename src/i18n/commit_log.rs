@@ -9,7 +9,7 @@ crate::catalogue! {
         index = "Index of SCHEDULE_TOPIC_XXXX", "SCHEDULE_TOPIC_XXXX 的索引";
         index_note = "Queue ID = level − 1; a queue is created on first use. tagsCode stores the due time, not the tag hash. The broker checks only the first message at each level.", "队列 ID = 级别 − 1，首次使用时创建。tagsCode 存放到期时间，而不是 Tag 哈希。每个级别的定时任务只检查队首。";
         no_queues = "No queue has been created yet.", "尚未创建任何队列。";
-        level_cleared = "level cleared", "级别已清除";
+        level_cleared = "delay level cleared", "延迟级别已清除";
         head = "head", "队首";
         drained = "none pending", "无待投递消息";
     }

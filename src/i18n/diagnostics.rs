@@ -43,15 +43,15 @@ crate::catalogue! {
         never_sent(label: &str) = "{label} is never sent: add a statement that sends it, or refer to another message", "场景中未发送 {label}：请添加发送该消息的语句，或改用其他消息";
         no_such_queue(topic: &str, id: u16, last: u16) = "`{topic}` has no q{id}: its queues are q0 to q{last}", "`{topic}` 中不存在 q{id}：队列范围为 q0 至 q{last}";
         only_queue(topic: &str, id: u16) = "`{topic}` has no q{id}: its only queue is q0", "`{topic}` 中不存在 q{id}：该主题只有队列 q0";
-        queue_never_was(topic: &str, id: u16, last: u16) = "`{topic}` has no q{id} at or before this time: its queues are q0 to q{last}", "截至该时刻，`{topic}` 中从未创建过 q{id}：队列范围为 q0 至 q{last}";
-        only_queue_ever(topic: &str, id: u16) = "`{topic}` has no q{id} at or before this time: its only queue is q0", "截至该时刻，`{topic}` 中从未创建过 q{id}：该主题只有队列 q0";
+        queue_never_was(topic: &str, id: u16, last: u16) = "`{topic}` has not had a queue q{id} up to this point: its queues are q0 to q{last}", "截至该时刻，`{topic}` 中从未创建过 q{id}：队列范围为 q0 至 q{last}";
+        only_queue_ever(topic: &str, id: u16) = "`{topic}` has not had a queue q{id} up to this point: its only queue is q0", "截至该时刻，`{topic}` 中从未创建过 q{id}：该主题只有队列 q0";
         there_is_none(kind: &str) = "No {kind} is declared: declare one first", "尚未声明{kind}：请先声明";
-        which_one(count: usize, kind: &str, form: &str) = "Ambiguous {kind} ({count} declared): specify one, as in `{form}`", "存在 {count} 个{kind}：请指定其中一个，例如 `{form}`";
+        which_one(count: usize, kind: &str, form: &str) = "More than one {kind} is declared ({count} in total): specify which one, as in `{form}`", "存在 {count} 个{kind}：请指定其中一个，例如 `{form}`";
         twice(word: &str, line: u32) = "`{word}` already appears on line {line}: remove one of them", "`{word}` 已出现在第 {line} 行：请只保留一处";
         nothing_above(word: &str) = "`{word}` must follow a line of text: move it directly below the text it refers to", "`{word}` 前面没有对应的文本：请将其移到对应文本的下一行";
         answer_count(expected: usize, found: usize) = "The question has {expected} ‹answer|answers› but its translation has {found}: use the same number in both", "问题有 {expected} 个选项，译文有 {found} 个：两者数量必须一致";
         does_not_apply(word: &str, event: &str) = "`{word}` does not apply to `{event}`: remove it", "`{word}` 不适用于 `{event}`：请删除";
-        too_early(name: &str, from: &str) = "`{name}` does not exist until {from}: move this statement to that time or later", "`{name}` 在 {from} 之前不存在：请将此语句移到该时刻或之后";
+        too_early(name: &str, from: &str) = "`{name}` does not exist until {from}: move this statement to that time or later", "`{name}` 在 {from} 之前尚不存在：请将此语句移到该时刻或之后";
         never_or_range(name: &str, most: i64) = "`{name}` must be `never` or between 0 and {most}", "`{name}` 应为 `never`，或 0 到 {most} 之间的值";
         range(name: &str, least: i64, most: i64) = "`{name}` must be between {least} and {most}", "`{name}` 应为 {least} 到 {most} 之间的值";
         after_the_run(until: &str) = "This statement is never executed: the run ends at {until}. Use an earlier time, or extend the run (`run until TIME`)", "此语句不会执行：模拟于 {until} 结束。请改为更早的时刻，或延长运行时间（`run until TIME`）";
@@ -252,8 +252,8 @@ mod tests {
         ("expect A3 handled", "never-sent", "A3 is never sent: add a statement that sends it, or refer to another message.", "场景中未发送 A3：请添加发送该消息的语句，或改用其他消息。"),
         ("expect A1 stored in q2", "no-such-queue", "`orders` has no q2: its queues are q0 to q1.", "`orders` 中不存在 q2：队列范围为 q0 至 q1。"),
         ("topic more\nexpect A1 stored in more q7", "no-such-queue", "`more` has no q7: its queues are q0 to q3.", "`more` 中不存在 q7：队列范围为 q0 至 q3。"),
-        ("at 3s reset billing in q9 to offset 0", "queue-never-was", "`orders` has no q9 at or before this time: its queues are q0 to q1.", "截至该时刻，`orders` 中从未创建过 q9：队列范围为 q0 至 q1。"),
-        ("topic more\nexpect q0 locked", "which-one", "Ambiguous topic (2 declared): specify one, as in `TOPIC q0`.", "存在 2 个主题：请指定其中一个，例如 `TOPIC q0`。"),
+        ("at 3s reset billing in q9 to offset 0", "queue-never-was", "`orders` has not had a queue q9 up to this point: its queues are q0 to q1.", "截至该时刻，`orders` 中从未创建过 q9：队列范围为 q0 至 q1。"),
+        ("topic more\nexpect q0 locked", "which-one", "More than one topic is declared (2 in total): specify which one, as in `TOPIC q0`.", "存在 2 个主题：请指定其中一个，例如 `TOPIC q0`。"),
         ("at 3s reset billing to offset 0", "offset-of-no-queue", "Resetting to an offset requires a queue: specify one, as in `reset GROUP in q0 to offset 5`. Did you mean `billing in q0`?", "按位点重置时必须指定队列，例如 `reset GROUP in q0 to offset 5`。是否应为 `billing in q0`？"),
         ("seed 1\nseed 2", "twice", "`seed` already appears on line 6: remove one of them.", "`seed` 已出现在第 6 行：请只保留一处。"),
         ("note x", "nothing-above", "`note` must follow a line of text: move it directly below the text it refers to.", "`note` 前面没有对应的文本：请将其移到对应文本的下一行。"),
@@ -261,7 +261,7 @@ mod tests {
         ("ask 1s What next?  A * | B\nzh 然后？  甲 * | 乙 | 丙", "answer-count", "The question has 2 answers but its translation has 3: use the same number in both.", "问题有 2 个选项，译文有 3 个：两者数量必须一致。"),
         ("expect A1 stored by c1", "does-not-apply", "`by CONSUMER` does not apply to `stored`: remove it.", "`by CONSUMER` 不适用于 `stored`：请删除。"),
         ("goal Do it.", "goal-without-when", "A goal must end with `when` and a condition, as in `when A1 handled`.", "目标必须以 `when` 和条件结尾，例如 `when A1 handled`。"),
-        ("at 5s producer p2\nat 2s p2 sends B1", "too-early", "`p2` does not exist until 5s: move this statement to that time or later.", "`p2` 在 5s 之前不存在：请将此语句移到该时刻或之后。"),
+        ("at 5s producer p2\nat 2s p2 sends B1", "too-early", "`p2` does not exist until 5s: move this statement to that time or later.", "`p2` 在 5s 之前尚不存在：请将此语句移到该时刻或之后。"),
         ("set pullBatchSize 0", "out-of-range", "`pullBatchSize` must be between 1 and 1024.", "`pullBatchSize` 应为 1 到 1024 之间的值。"),
         ("set rebalanceLater 9223372036854775807", "out-of-range", "`rebalanceLater` must be `never` or between 0 and 86400000000.", "`rebalanceLater` 应为 `never`，或 0 到 86400000000 之间的值。"),
         ("at 3s kill c1", "verb-first", "`kill` is not a declared name and cannot start a statement: put the subject first, as in `c1 crashes` or `p1 sends A1`.", "`kill` 不是已声明的名称，不能作为语句开头：请先写对象名称，例如 `c1 crashes` 或 `p1 sends A1`。"),

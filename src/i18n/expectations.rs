@@ -26,7 +26,7 @@ crate::catalogue! {
         times(count: u32) = "The event occurred {count} ‹time|times›.", "该事件发生了 {count} 次。";
         messages(count: u32) = "{count} ‹message|messages› matched the condition.", "有 {count} 条消息符合该条件。";
         sequence(labels: &str) = "The actual order was {labels}.", "实际顺序为 {labels}。";
-        sequence_more(labels: &str, more: usize) = "The actual order was {labels} and {more} more.", "实际顺序为 {labels}，另有 {more} 条。";
+        sequence_more(labels: &str, more: usize) = "The actual order was {labels}, followed by {more} more.", "实际顺序为 {labels}，另有 {more} 条。";
         owners(names: &str) = "The queue was owned by {names}.", "该队列由 {names} 持有。";
         offset(value: &str) = "The actual value was {value}.", "实际值为 {value}。";
         order_broken(later: &str, earlier: &str, group: &str) = "Consumer group {group} processed {later} before {earlier}.", "消费组 {group} 中，{later} 先于 {earlier} 被处理。";

@@ -25,12 +25,12 @@ crate::catalogue! {
         without_faults = "The scenario violates this guarantee even with no faults injected.", "无需添加任何故障，该场景本身就会违反此保证。";
         with_faults = "The following added lines cause the violation, and all of them are required:", "该问题由以下新增语句共同导致，缺一不可：";
         not_proof = "The search tries only a sample of the possible faults, so a violation may still exist.", "搜索只尝试了部分可能的故障组合，因此仍可能存在违反保证的情况。";
-        cut_short = "Some runs reached the event limit and were checked only up to that point. Send fewer messages or shorten the run.", "部分运行达到了事件数上限，之后的部分未经检查。请减少消息数量或缩短运行时间。";
-        no_activity = "The scenario sends and consumes nothing, so no faults were added. Add a producer, a consumer and some messages.", "该场景没有发送或消费任何消息，因此未添加故障。请添加生产者、消费者和一些消息。";
+        cut_short = "Some runs reached the event limit and were checked only up to that point. Send fewer messages or shorten the run.", "部分运行达到了事件数上限，只检查了达到上限之前的事件。请减少消息数量或缩短运行时间。";
+        no_activity = "The scenario does not send or consume any messages, so no faults were added. Add a producer, a consumer and some messages.", "该场景没有发送或消费任何消息，因此未添加故障。请添加生产者、消费者和一些消息。";
         unverified = "The generated scenario could not be verified, possibly because it exceeds a size limit. Try a smaller scenario.", "生成的场景未通过校验，可能是超出了规模上限。请尝试更小的场景。";
     }
     with {
-        no_violation(count: &str) = "No violation in {count} fault ‹schedule|schedules›", "在 {count} 个故障组合中未发现违反保证的情况";
+        no_violation(count: &str) = "No violation found in {count} fault ‹schedule|schedules›", "在 {count} 个故障组合中未发现违反保证的情况";
         progress(done: &str, count: &str) = "Tried {done} of {count} fault ‹schedule|schedules›", "已尝试 {done} / {count} 个故障组合";
         found_in(index: u32, seed: u64) = "Violation found in fault schedule {index} (seed {seed}).", "在第 {index} 个故障组合中发现问题（随机种子 {seed}）。";
         out_of_order(time: &str, group: &str, earlier: &str, later: &str) = "At {time}, ordering is violated in consumer group {group}: processing of {later} started before {earlier} finished.", "{time}，消费组 {group} 出现乱序：{earlier} 尚未处理完成，{later} 就已开始处理。";

@@ -165,7 +165,7 @@ macro_rules! shape {
 terms! {
     (1 . 1) ["message group"], ["消息组"];
         "A key that identifies messages that must be consumed in the order they were sent, such as all events for one order ID.",
-        "标识一组需要按发送顺序消费的消息，例如同一订单的所有消息。";
+        "用于标识一组需要按发送顺序消费的消息，例如同一订单的所有消息。";
     (1 . 4) ["topic"], ["主题"];
         "A named category that producers send messages to and consumers subscribe to; it consists of one or more queues.",
         "消息的逻辑分类，由一个或多个队列组成；生产者向主题发送消息，消费者订阅主题。";
@@ -183,7 +183,7 @@ terms! {
         "4.x 生产者用于为消息选择队列的 MessageQueueSelector，例如按消息组的哈希值选择。";
     (1 . 2 Initialised) ["initialized"], ["初始化"];
         "The producer has built the message, but the broker has not stored it yet, so no consumer group can see it.",
-        "消息已由生产者构建，但 Broker 尚未存储，对消费组不可见。";
+        "消息已由生产者构建，但尚未写入 Broker，因此对消费组不可见。";
     (1 . 2 Ready) ["ready"], ["待消费"];
         "The message is stored but has not been delivered to this consumer group yet.",
         "消息已存储，但尚未投递给该消费组。";
@@ -197,7 +197,7 @@ terms! {
         "Processing failed and the message will be retried.",
         "消息消费失败，稍后将重试。";
     (1 . 2 Blocked) ["blocked"], ["阻塞"];
-        "The message cannot be processed until an earlier message in the same queue has finished.",
+        "The message cannot be processed until an earlier message in the same queue has been processed.",
         "同一队列中靠前的消息尚未处理完成，该消息暂时无法消费。";
     (1 . 2 Scheduled) ["scheduled"], ["定时中", "定时状态", "在定时"];
         "The broker holds the message until its delivery time; consumers cannot see it before then.",
@@ -233,7 +233,7 @@ terms! {
         "The broker's data structure for holding messages with an arbitrary delay until their delivery time.",
         "Broker 用于管理任意时长延迟消息的数据结构，消息到期后才会投递。";
     (2 . 6) ["route"], ["路由"];
-        "The list of a topic's brokers and queues; clients refresh it every 30 s by default, so they see changes with a delay.",
+        "The list of a topic's brokers and queues; clients refresh it every 30 s by default, so they do not see changes immediately.",
         "主题的 Broker 和队列列表；客户端默认每 30 秒刷新一次，因此感知变更会有延迟。";
     (2 . 6) ["name server", "NameServer"], ["NameServer", "名字服务"];
         "The registry that brokers register with and clients query for routes; messages do not pass through it.",
@@ -245,14 +245,14 @@ terms! {
         "A label that the producer sets on a message; a consumer group can subscribe to specific tags and filter out the rest.",
         "生产者为消息设置的分类标记；消费组可以只订阅指定标签，过滤其余消息。";
     (3 . 7) ["heartbeat"], ["心跳"];
-        "A periodic request that shows a client is alive; a 4.x consumer sends one to the broker every 30 s with its consumer group and subscriptions.",
+        "A periodic request that signals that a client is alive; a 4.x consumer sends one to the broker every 30 s to report its consumer group and subscriptions.",
         "客户端定期发送的保活请求；4.x 消费者每 30 秒向 Broker 发送一次，其中包含消费组和订阅关系。";
     (4 . 1) ["lock"], ["锁"];
         "A queue lock, managed by the broker, gives one consumer in an orderly consumer group exclusive access to a queue.",
         "由 Broker 管理的队列锁，保证顺序消费时一个队列只由消费组中的一个消费者消费。";
     (4 . 1) ["lease"], ["租约"];
         "The validity period of a queue lock: it lasts 60 s, is renewed every 20 s, and expires if the owner stops renewing it.",
-        "队列锁的有效期，时长 60 秒，持有者每 20 秒续约一次；停止续约后锁会过期。";
+        "队列锁的有效期，时长 60 秒，持有者每 20 秒续期一次；停止续期后锁会过期。";
     (4 . 5) ["rebalance", "rebalancing"], ["重平衡"];
         "The reassignment of queues among the consumers in a consumer group; each consumer recomputes its assignment every 20 s and whenever a consumer joins or leaves.",
         "在消费组内重新分配队列的过程；各消费者每 20 秒独立计算一次，有消费者加入或退出时也会触发。";
@@ -266,7 +266,7 @@ terms! {
         "A message that has exhausted its retries; a copy is stored in the consumer group's dead-letter queue (DLQ), the %DLQ% topic.",
         "重试次数耗尽后仍消费失败的消息，其副本存入消费组的死信队列（%DLQ% 主题）。";
     (10 . 1) ["retry topic", "retry queue"], ["重试主题", "重试队列"];
-        "A consumer group's %RETRY% topic, from which messages that failed in a concurrent listener are redelivered.",
+        "A consumer group's %RETRY% topic, which holds messages that failed in a concurrent listener so that they can be redelivered.",
         "消费组的 %RETRY% 主题，并发监听器消费失败的消息通过它重新投递。";
     (6 . 1) ["POP"], ["POP"];
         "The consumption mode of gRPC clients: the broker delivers messages from any queue and makes them temporarily invisible.",

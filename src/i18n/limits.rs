@@ -11,20 +11,20 @@ crate::catalogue! {
     /// Texts for the limits of a run.
     LimitsText;
     plain {
-        retries = "The main cause is retries of failed messages. Limit the retries, or end the run earlier (`run until TIME`).", "主要原因是失败消息的重试。请限制重试次数，或提前结束运行（`run until TIME`）。";
-        failed_requests = "The main cause is retries of failed requests. Reduce the duration of the fault, or end the run earlier (`run until TIME`).", "主要原因是请求失败后反复重发。请缩短故障时间，或提前结束运行（`run until TIME`）。";
-        empty_polls = "The main cause is pull requests and long polls that return no messages. Use fewer queues or consumers, or end the run earlier (`run until TIME`).", "主要原因是大量拉取和长轮询请求未返回消息。请减少队列或消费者，或提前结束运行（`run until TIME`）。";
-        blocked_polls = "The main cause is repeated POP requests to queues that are blocked by in-flight messages. Use fewer queues or consumers, or reduce the processing time.", "主要原因是队列被尚未确认的消息阻塞，大量 POP 请求取不到消息。请减少队列或消费者，或缩短处理时间。";
-        periodic_tasks = "The main cause is periodic tasks such as heartbeats and offset commits. End the run earlier (`run until TIME`).", "主要原因是心跳、位点提交等定时任务。请提前结束运行（`run until TIME`）。";
+        retries = "The events come mainly from retries of failed messages. Limit the retries, or end the run earlier (`run until TIME`).", "主要原因是失败消息的重试。请限制重试次数，或提前结束运行（`run until TIME`）。";
+        failed_requests = "The events come mainly from retries of failed requests. Reduce the duration of the fault, or end the run earlier (`run until TIME`).", "主要原因是请求失败后反复重发。请缩短故障时间，或提前结束运行（`run until TIME`）。";
+        empty_polls = "The events come mainly from pull requests and long polls that return no messages. Use fewer queues or consumers, or end the run earlier (`run until TIME`).", "主要原因是大量拉取和长轮询请求未返回消息。请减少队列或消费者，或提前结束运行（`run until TIME`）。";
+        blocked_polls = "The events come mainly from repeated POP requests to queues that are blocked by in-flight messages. Use fewer queues or consumers, or reduce the processing time.", "主要原因是队列被尚未确认的消息阻塞，大量 POP 请求取不到消息。请减少队列或消费者，或缩短处理时间。";
+        periodic_tasks = "The events come mainly from periodic tasks such as heartbeats and offset commits. End the run earlier (`run until TIME`).", "主要原因是心跳、位点提交等定时任务。请提前结束运行（`run until TIME`）。";
     }
     with {
-        stopped(count: &str) = "The run reached a simulation limit after {count} ‹event|events›. Jump to the end of the run to see the cause.", "模拟因达到上限而停止，共执行 {count} 个事件。跳转到运行末尾可查看原因。";
+        stopped(count: &str) = "The run reached a simulation limit after {count} ‹event|events›. Jump to the end of the run to see the cause.", "已达到模拟器的运行上限，模拟在处理 {count} 个事件后停止。跳转到运行末尾可查看原因。";
         event_limit(at: &str, count: &str) = "The run stopped at {at} after reaching the limit of {count} ‹event|events›; later events were not simulated.", "已达到 {count} 个事件的上限，模拟于 {at} 停止，之后的结果未知。";
         fact_limit(at: &str, count: &str) = "The run stopped at {at} after reaching the limit of {count} log ‹record|records›; later events were not simulated.", "已达到 {count} 条日志记录的上限，模拟于 {at} 停止，之后的结果未知。";
         scheduled_limit(at: &str, count: &str) = "The run stopped at {at} after reaching the limit of {count} pending ‹event|events›; later events were not simulated.", "待处理事件已达到 {count} 个的上限，模拟于 {at} 停止，之后的结果未知。";
-        messages(count: &str) = "The main cause is sending and consuming {count} ‹message|messages›. Send fewer messages, or end the run earlier (`run until TIME`).", "主要原因是发送和消费 {count} 条消息。请减少消息数量，或提前结束运行（`run until TIME`）。";
-        rebalancing(count: &str) = "The main cause is membership notifications, rebalancing and lock renewals for {count} ‹consumer|consumers›. Use fewer consumers, or end the run earlier (`run until TIME`).", "主要原因是 {count} 个消费者的成员变更通知、重平衡和队列锁续期。请减少消费者，或提前结束运行（`run until TIME`）。";
-        rejected_cause(details: &str) = "The main cause is rejected long polls. {details}", "主要原因是长轮询被拒绝。{details}";
+        messages(count: &str) = "The events come mainly from sending and consuming {count} ‹message|messages›. Send fewer messages, or end the run earlier (`run until TIME`).", "主要原因是收发的消息过多（{count} 条）。请减少消息数量，或提前结束运行（`run until TIME`）。";
+        rebalancing(count: &str) = "The events come mainly from membership notifications, rebalancing and lock renewals for {count} ‹consumer|consumers›. Use fewer consumers, or end the run earlier (`run until TIME`).", "主要原因是 {count} 个消费者产生了大量成员变更通知、重平衡和队列锁续期事件。请减少消费者，或提前结束运行（`run until TIME`）。";
+        rejected_cause(details: &str) = "The events come mainly from rejected long polls. {details}", "主要原因是长轮询被拒绝。{details}";
         polls_above_size(group: &str, count: &str, topic: &str, size: &str) = "The gRPC consumers of {group} keep {count} long ‹poll|polls› open for {topic} on one broker, but popPollingSize is {size}. The broker rejects the excess requests with TOO_MANY_REQUESTS, and the consumers keep retrying even when idle. Use fewer queues or consumers, or raise the limit (`set popPollingSize NUMBER`).", "{group} 的 gRPC 消费者在一个 Broker 上对 {topic} 保持 {count} 个长轮询，而 popPollingSize 为 {size}。Broker 以 TOO_MANY_REQUESTS 拒绝超出的请求，消费者即使空闲也会不断重发。请减少队列或消费者，或调高上限（`set popPollingSize NUMBER`）。";
         max_brokers(count: &str) = "a run can have at most {count} ‹broker|brokers›", "单次运行最多支持 {count} 个 Broker";
         max_proxies(count: &str) = "a run can have at most {count} ‹proxy|proxies›", "单次运行最多支持 {count} 个 Proxy";

@@ -52,9 +52,9 @@ crate::catalogue! {
         left(group: &str, client: &str, why: &str) = "{client} left consumer group {group}: {why}.", "{client} 退出消费组 {group}：{why}。";
         notified(client: &str) = "{client} was notified of a consumer group change.", "{client} 收到消费组变更通知。";
         round_started(client: &str, why: &str) = "{client} started rebalancing (reason: {why}).", "{client} 开始重平衡（原因：{why}）。";
-        round_balanced(client: &str) = "{client} finished rebalancing and holds all its assigned queues.", "{client} 重平衡完成，已持有分配到的全部队列。";
-        round_unbalanced(client: &str) = "{client} finished rebalancing but does not hold all its assigned queues yet.", "{client} 重平衡结束，但尚未持有分配到的全部队列。";
-        lock_free(client: &str, queue: &str) = "{client} locked {queue} (the lock was free).", "{client} 锁定 {queue}（此前未被锁定）。";
+        round_balanced(client: &str) = "{client} finished rebalancing and acquired all of its assigned queues.", "{client} 重平衡完成，已持有分配到的全部队列。";
+        round_unbalanced(client: &str) = "{client} finished rebalancing but has not yet acquired all of its assigned queues.", "{client} 重平衡结束，但尚未持有分配到的全部队列。";
+        lock_free(client: &str, queue: &str) = "{client} locked {queue} (the lock was free).", "{client} 锁定 {queue}（该锁此前无人持有）。";
         lock_renewed(client: &str, queue: &str) = "{client} renewed its lock on {queue}.", "{client} 成功为 {queue} 的锁续期。";
         lock_expired(client: &str, queue: &str, from: &str) = "{client} locked {queue} after {from}'s lease expired.", "{from} 的租约过期后，{client} 锁定 {queue}。";
         lock_refused(client: &str, queue: &str, owner: &str, left: &str) = "{client} failed to lock {queue}: {owner} holds the lock for another {left}.", "{client} 锁定 {queue} 失败：锁由 {owner} 持有，租约剩余 {left}。";
@@ -82,7 +82,7 @@ crate::catalogue! {
         discarded(client: &str, msg: &str, queue: &str) = "The consumption result for {msg} was discarded: {client} had already stopped consuming {queue}.", "{msg} 的消费结果被丢弃：{client} 已停止消费 {queue}。";
         suspended(queue: &str, msg: &str, failures: u32, until: &str) = "{queue} is suspended until {until}: {msg} failed {failures} ‹time|times›.", "{queue} 暂停消费至 {until}：{msg} 已消费失败 {failures} 次。";
         suspended_first(queue: &str, msg: &str, until: &str) = "{queue} is suspended until {until}: {msg} failed.", "{queue} 暂停消费至 {until}：{msg} 消费失败。";
-        yielded(client: &str, queue: &str) = "{client} yielded its consumer thread after reaching the time limit for continuously consuming {queue}.", "{client} 连续消费 {queue} 的时间达到上限，让出消费线程。";
+        yielded(client: &str, queue: &str) = "{client} yielded its consumer thread after consuming {queue} for the maximum continuous time.", "{client} 连续消费 {queue} 的时间达到上限，让出消费线程。";
         sent_back(client: &str, msg: &str, level: &str, times: u16) = "{client} sent {msg} back to the broker (retry {times}, delay level {level}).", "{client} 将 {msg} 发回 Broker（第 {times} 次重试，延迟级别 {level}）。";
         send_back_failed(client: &str, msg: &str) = "{client} failed to send {msg} back to the broker.", "{client} 将 {msg} 发回 Broker 失败。";
         dead_lettered(msg: &str, group: &str) = "{msg} was moved to the dead-letter queue of {group}.", "{msg} 进入 {group} 的死信队列。";
@@ -103,7 +103,7 @@ crate::catalogue! {
         send_timed_out = "the request timed out", "请求超时";
         illegal_queue = "the broker rejected the queue ID", "Broker 判定队列 ID 非法";
         no_writable = "the topic has no writable queue", "主题没有可写队列";
-        broker_unknown = "orderTopicConf lists a broker that is not in any route", "orderTopicConf 中的 Broker 没有路由信息";
+        broker_unknown = "orderTopicConf lists a broker that does not appear in the route data", "orderTopicConf 中的 Broker 没有路由信息";
         connection_failed = "the broker or proxy is unreachable", "无法连接 Broker 或 Proxy";
         disk_full = "the broker's disk is full (code 14)", "Broker 磁盘已满（错误码 14）";
         group_with_delay = "the 5.x client does not allow a message group on a scheduled or transactional message", "5.x 客户端不允许为定时消息或事务消息设置消息组";
@@ -146,7 +146,7 @@ crate::catalogue! {
         assignment = "queue assignment", "队列分配";
         receive = "receive", "接收";
         ack = "ack/changeInvisibleDuration", "确认或修改不可见时间";
-        skipped_by_tool = "the admin tool skips a reset by timestamp if the resulting offset is 0", "按时间重置得到的位点为 0 时，管理工具会跳过该操作";
+        skipped_by_tool = "the admin tool does not reset the offset if the timestamp resolves to offset 0", "按时间重置得到的位点为 0 时，管理工具会跳过该操作";
         type_sdk = "the client SDK", "客户端 SDK 校验";
         type_proxy = "the proxy", "Proxy 校验";
         type_remoting = "the proxy's remoting port", "Proxy 的 Remoting 端口校验";
@@ -162,13 +162,13 @@ crate::catalogue! {
         unfit_running(name: &str) = "{name} is already running; stop it before starting it again", "{name} 已在运行，请先停止再启动";
         unfit_not_running(name: &str) = "{name} is not running (stopped, shutting down or hung); start or resume it first", "{name} 未在运行（已停止、正在停止或处于假死状态），请先启动或恢复";
         unfit_not_standing(name: &str) = "{name} is not hung; only a hung consumer can be resumed", "{name} 未处于假死状态，只有假死的消费者才能恢复";
-        unfit_not_by_hand(name: &str) = "{name} is not a running SimpleConsumer in manual mode; other consumers receive and acknowledge messages automatically. Start it with `simple by hand`, or remove this call", "{name} 不是运行中的手动模式 SimpleConsumer，其他消费者会自动接收和确认消息。请以 `simple by hand` 方式启动，或删除此调用";
+        unfit_not_by_hand(name: &str) = "{name} is not a running SimpleConsumer in manual mode; other consumers receive and acknowledge messages automatically. Start it with `simple by hand`, or remove this call", "{name} 不是运行中的手动模式 SimpleConsumer，无法手动接收或确认消息。请以 `simple by hand` 方式启动，或删除此调用";
         unfit_not_grpc(name: &str) = "{name} is not a gRPC producer; sending several messages in one request requires `selects by message-group`", "{name} 不是 gRPC 生产者；在一个请求中发送多条消息需要使用 `selects by message-group`";
         unfit_classic(name: &str) = "{name} is a 4.x consumer, which connects directly to brokers and cannot use a proxy", "{name} 是 4.x 消费者，直接连接 Broker，不能使用 Proxy";
         unfit_up(name: &str) = "{name} is already running", "{name} 已在运行";
         unfit_down(name: &str) = "{name} is down; start it first", "{name} 已停机，请先启动";
         bad_table(token: &str) = "invalid entry `{token}` in messageDelayLevel", "无法解析 messageDelayLevel 中的 `{token}`";
-        nobody_to_pause(group: &str) = "{group} has no running 4.x consumer, and gRPC clients cannot be paused", "{group} 没有运行中的 4.x 消费者，而 gRPC 客户端不能暂停";
+        nobody_to_pause(group: &str) = "{group} has no running 4.x consumer, and gRPC clients cannot be paused", "{group} 没有运行中的 4.x 消费者（gRPC 客户端不支持暂停）";
         no_topic(producer: &str) = "no topic is specified for {producer}", "{producer} 未指定主题";
         broker_says(code: i32, text: &str) = "the broker returned error {code}: {text}", "Broker 返回错误码 {code}：{text}";
         bad_conf(part: &str) = "invalid entry {part} in orderTopicConf", "无法解析 orderTopicConf 中的 {part}";
@@ -205,8 +205,8 @@ crate::catalogue! {
         vanish(name: &str) = "{name}'s host fails", "{name} 所在主机宕机";
         hang(name: &str) = "{name} hangs", "{name} 进程假死";
         resume(name: &str) = "{name} resumes", "{name} 恢复运行";
-        fails(what: &str) = "the processing result for {what} is set to failure", "{what} 的处理结果设为失败";
-        succeeds(what: &str) = "the processing result for {what} is set to success", "{what} 的处理结果设为成功";
+        fails(what: &str) = "processing of {what} is set to fail", "{what} 的处理结果设为失败";
+        succeeds(what: &str) = "processing of {what} is set to succeed", "{what} 的处理结果设为成功";
         takes(what: &str, time: &str) = "the processing time for {what} is set to {time}", "{what} 的处理耗时设为 {time}";
         cut(a: &str, b: &str) = "network partition between {a} and {b}", "{a} 与 {b} 之间发生网络分区";
         heal(a: &str, b: &str) = "the network between {a} and {b} is restored", "{a} 与 {b} 之间的网络恢复";

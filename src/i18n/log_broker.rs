@@ -45,7 +45,7 @@ crate::catalogue! {
         transaction_rollback(msg: &str) = "The transaction for {msg} was rolled back; {msg} will not be delivered.", "{msg} 的事务已回滚，{msg} 不会被投递。";
         transaction_unknown(msg: &str) = "The transaction status of {msg} is unknown; the broker will check it later.", "{msg} 的事务状态未知，Broker 稍后将发起回查。";
         transaction_checked(msg: &str, count: u8) = "The broker checked the transaction status of {msg} (attempt {count}).", "Broker 第 {count} 次回查 {msg} 的事务状态。";
-        wheel_gave_up(msg: &str, queue: &str) = "The timer wheel discarded {msg} after three failed attempts to write it to {queue}: the disk is full.", "磁盘已满，时间轮将 {msg} 写入 {queue} 连续失败三次，消息被丢弃。";
+        wheel_gave_up(msg: &str, queue: &str) = "The timer wheel discarded {msg} after three failed attempts to write it to {queue}: the disk is full.", "因磁盘已满，时间轮连续三次未能将 {msg} 写入 {queue}，消息被丢弃。";
         transaction_given_up(msg: &str) = "The broker discarded half message {msg}: transaction check limit reached.", "事务回查次数达到上限，Broker 丢弃半事务消息 {msg}。";
         sent_nowhere(group: &str, msg: &str) = "The broker discarded {msg} after it was sent back: {group} has no retry queues.", "Broker 收到发回的 {msg} 后将其丢弃：{group} 没有重试队列。";
         consume_timed_out(client: &str, msg: &str, queue: &str) = "{client} exceeded consumeTimeout while processing {msg} from {queue}.", "{client} 处理 {queue} 中的 {msg} 超时（consumeTimeout）。";

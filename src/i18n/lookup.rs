@@ -6,7 +6,7 @@ crate::catalogue! {
     plain {
         placeholder = "Message key, tag, name (A2, c1) or text", "消息 Key、Tag、名称（A2、c1）或关键字";
         not_stored = "not stored", "尚未存储";
-        timer_wheel = "scheduled on the timer wheel", "在时间轮中等待";
+        timer_wheel = "waiting in the timer wheel", "在时间轮中等待";
         key = "key", "Key";
         tag = "tag", "Tag";
         message_group = "message group", "消息组";

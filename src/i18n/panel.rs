@@ -31,9 +31,9 @@ crate::catalogue! {
         goal_done = "achieved", "已达成";
         goal_open = "not achieved", "未达成";
         nothing_selected = "Select an item in the diagram or on the timeline.", "请在拓扑图或时间线中选择一个对象。";
-        select_hint = "Select a message, queue, consumer, producer or message group to see its state, using RocketMQ's field names.", "选择消息、队列、消费者、生产者或消息组，即可查看其状态，字段名与 RocketMQ 一致。";
+        select_hint = "Select a message, queue, consumer, producer or message group to see its state. Field names match those in RocketMQ.", "选择消息、队列、消费者、生产者或消息组，即可查看其状态，字段名与 RocketMQ 一致。";
         why_hint = "This panel explains why the selected item is in its current state.", "此面板会解释所选对象处于当前状态的原因。";
-        asked_in = "Asked in", "问题出处";
+        asked_in = "Question source", "问题出处";
         watch = "Tip:", "观察重点：";
         begin = "New here? Start with lesson 1.1", "初次使用？从第 1.1 课开始";
         in_short = "Takeaway", "要点";
@@ -51,7 +51,7 @@ crate::catalogue! {
         recent = "Recent events", "最近事件";
         show_in_log = "Show all in the log", "在日志中查看全部";
         before_change = "before your edit", "修改前";
-        change_nothing = "You edited this lesson's scenario. Your edit does not affect any message.", "你修改了本课的场景源码，该修改不影响任何消息。";
+        change_nothing = "You edited this lesson's scenario, but the change does not affect any messages.", "你修改了本课的场景源码，该修改不影响任何消息。";
         back_to_lesson = "Restore the original lesson", "恢复原始课程";
         change_text = "Edit the scenario", "编辑场景";
         goal_by_change = "Your edit achieves the goal.", "你的修改达成了目标。";
@@ -68,7 +68,7 @@ crate::catalogue! {
         changed(title: &str) = "{title} (edited)", "{title}（已修改）";
         was(text: &str) = "Before your edit: {text}", "修改前：{text}";
         hand_parts(clock: &str) = "You performed a manual action at {clock}. Later lesson steps describe the original run.", "你在 {clock} 执行了手动操作，此后的讲解步骤描述的仍是原始场景。";
-        change_parts(clock: &str) = "You edited this lesson's scenario, and the run diverges at {clock}. Later lesson steps describe the original run.", "你修改了本课的场景源码，运行结果从 {clock} 起出现分歧，此后的讲解步骤描述的仍是原始场景。";
+        change_parts(clock: &str) = "You edited this lesson's scenario, and the run diverges from the original at {clock}. Later lesson steps describe the original run.", "你修改了本课的场景源码，运行过程从 {clock} 起与原始场景不同，此后的讲解步骤描述的仍是原始场景。";
         answer(number: usize) = "Answer {number}", "答案 {number}";
     }
 }
@@ -112,7 +112,7 @@ crate::catalogue! {
         use_fix(text: &str) = "Use {text}", "改用 {text}";
         add_fix(text: &str) = "Add {text}", "添加 {text}";
         hold(holding: usize, all: usize) = "{holding} of {all} passed", "{holding}/{all} 通过";
-        hold_changed(holding: usize, all: usize, before: usize) = "{holding} of {all} passed; {before} passed only before your edit", "{holding}/{all} 通过，{before} 条仅在修改前通过";
+        hold_changed(holding: usize, all: usize, before: usize) = "{holding} of {all} passed; {before} passed before your edit but not after", "{holding}/{all} 通过，{before} 条仅在修改前通过";
         line(line: u32) = "line {line}", "第 {line} 行";
         lines(count: usize) = "{count} ‹line|lines›", "{count} 行";
         of(index: usize, count: usize) = "{index} of {count}", "{index}/{count}";

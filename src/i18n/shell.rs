@@ -14,7 +14,7 @@ crate::catalogue! {
         at_least_once = "At least once", "至少一次";
         stored_open = "Stored out of order", "存储乱序";
         order_open = "Order not guaranteed", "不保证顺序";
-        owner_open = "Exclusivity not guaranteed", "不保证独占消费";
+        owner_open = "Multiple owners possible", "不保证独占消费";
         loss_open = "Loss possible", "可能丢消息";
         order_told = "Ordering: a message is not processed until all earlier messages in its message group have finished processing.", "顺序性：同一消息组内，前一条消息处理完成后，才会开始处理下一条。";
         owner_told = "One owner per queue: two consumers never process messages from the same queue at the same time.", "独占消费：同一队列的消息不会同时由两个消费者处理。";
@@ -49,7 +49,7 @@ crate::catalogue! {
         failed = "Lockstep has crashed", "Lockstep 已崩溃";
         failed_hint = "An internal error occurred; details are below. Your scenario is still available from the URL or its file.", "发生内部错误，详情如下。场景仍保存在 URL 或文件中。";
         damaged_link = "This link is invalid: it was truncated or modified. Ask the sender for a new link.", "链接无效：可能已被截断或修改。请向分享者重新获取链接。";
-        text_elsewhere = "This scenario is too large for a URL and is stored only in the browser tab where it was run. Ask the sender for a share link or the scenario file.", "场景过大，无法写入 URL，仅保存在运行它的浏览器标签页中。请向分享者获取分享链接或场景文件。";
+        text_elsewhere = "This scenario is too large for a URL and is stored only in the browser tab where it was run. Ask the sender for a share link or the scenario file.", "场景过大，无法写入 URL，只保存在最初运行该场景的浏览器标签页中。请向分享者获取分享链接或场景文件。";
         link_with_mistakes = "The scenario in this link has errors and cannot run. The errors are marked in the scenario source in the panel.", "链接中的场景有错误，无法运行。错误已在面板的场景源码中标出。";
         dismiss = "Dismiss this notice", "关闭提示";
         reload = "Reload the page", "重新加载页面";
@@ -58,7 +58,7 @@ crate::catalogue! {
         question_waits(question: &str) = "Question: {question}", "请回答：{question}";
         group_turns(group: &str) = "Showing consumer group “{group}”.", "当前显示消费组 {group}。";
         no_lesson(id: &str) = "Lesson {id} was not found. Choose a lesson from the scenario list.", "未找到课程 {id}。请从场景列表中选择课程。";
-        cut_short(events: &str) = "The run stopped at the limit of {events} ‹event|events›. Send fewer messages to simulate a longer period.", "已达到 {events} 个事件的上限，运行终止。减少发送的消息数可模拟更长时间。";
+        cut_short(events: &str) = "The run stopped at the limit of {events} ‹event|events›. To simulate a longer period, send fewer messages.", "已达到 {events} 个事件的上限，运行终止。减少发送的消息数可模拟更长时间。";
         file_too_large(kilobytes: u32) = "Cannot open this file: scenario files are limited to {kilobytes} kB.", "无法打开文件：场景文件不能超过 {kilobytes} kB。";
         hold(count: usize) = "{count} ‹guarantee|guarantees› met", "满足 {count} 项保证";
         order_broken(group: &str) = "Out of order: {group}", "{group} 出现乱序";

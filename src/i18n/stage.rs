@@ -12,7 +12,7 @@ crate::catalogue! {
     /// Texts of the stage.
     StageText;
     plain {
-        picture = "Diagram of producers, routing, queues, locks and consumers. A list with the same information follows.", "拓扑图：生产者、路由、队列、锁和消费者。后面的列表提供相同的信息。";
+        picture = "Diagram of producers, routing, queues, locks and consumers. A list with the same information follows.", "拓扑图：生产者、路由、队列、锁和消费者。相同内容也可在下方列表查看。";
         arrows = "Diagram: use the up and down arrow keys to select a queue, left and right to select a message", "拓扑图：按上下方向键选择队列，按左右方向键选择消息";
         as_list = "Diagram in list form", "拓扑图的列表视图";
         legend = "Legend", "图例";
@@ -133,7 +133,7 @@ crate::catalogue! {
         no_owner = "no owner", "无持有者";
     }
     with {
-        messages(count: &str) = "{count} ‹message|messages›, last 60 s", "{count} 条消息，最近 60 s";
+        messages(count: &str) = "{count} ‹message|messages›, last 60 s", "最近 60 s：{count} 条消息";
         sent(count: &str) = "{count} sent", "已发 {count}";
         failed(count: &str) = "{count} failed", "失败 {count}";
         lag(count: &str) = "lag {count}", "堆积 {count}";
@@ -178,7 +178,7 @@ crate::catalogue! {
         retry_count(failures: u32) = "waiting for retry after {failures} ‹failure|failures›", "失败 {failures} 次，等待重试";
         retrying(label: &str) = "retrying {label}", "正在重试 {label}";
         backs_off(label: &str) = "waiting to retry {label}", "{label} 等待重试";
-        unacknowledged(label: &str) = "waiting for {label} to be acknowledged", "等待确认 {label}";
+        unacknowledged(label: &str) = "waiting for {label} to be acknowledged", "{label} 等待确认";
         suspended_by(label: &str) = "suspended: {label} failed", "因 {label} 失败而挂起";
     }
 }

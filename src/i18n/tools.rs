@@ -14,10 +14,10 @@ crate::catalogue! {
         diagnosing = "Diagnosing…", "正在诊断…";
         apply = "Apply fix", "应用修复";
         apply_hint = "Apply the fix to the scenario and compare the result with the original run", "修改场景，并对比修改前后的运行结果";
-        search_intro = "Adds random faults to this scenario until a guarantee is violated, then removes the faults that are not needed to reproduce the violation.", "向当前场景随机注入故障，直到违反某项保证，再剔除与复现该问题无关的故障。";
+        search_intro = "Adds random faults to this scenario until a guarantee is violated, then removes the faults that are not needed to reproduce the violation.", "向当前场景随机注入故障，直到某项保证被破坏，再逐步剔除多余的故障，只保留复现问题所必需的部分。";
         goals = "Guarantees to test", "要检验的保证";
         faults = "Faults to inject", "注入的故障";
-        runs = "Fault schedules", "故障组合数";
+        runs = "Number of fault schedules", "故障组合数";
         seed = "Seed", "随机种子";
         start_search = "Start search", "开始搜索";
         searching = "Searching…", "正在搜索…";
@@ -26,7 +26,7 @@ crate::catalogue! {
         open_found = "Open as scenario", "作为场景打开";
         cancel = "Cancel", "取消";
         cancelled = "Cancelled.", "已取消。";
-        outdated = "The scenario has changed since this result was computed.", "得出此结果之后，场景已被修改。";
+        outdated = "The scenario has changed since this result was computed.", "场景已修改，此结果可能已过时。";
         invalid = "The scenario has errors. Fix them in the Scenario tab.", "场景有错误，请在“场景”标签页中修正。";
         failed = "The background task failed. Reload the page and try again, or use the `lockstep` command.", "后台任务失败。请刷新页面后重试，或使用 `lockstep` 命令。";
         completions = "Suggestions", "补全建议";
@@ -35,7 +35,7 @@ crate::catalogue! {
         reference_hint = "Open the scenario language reference. In the editor, press Ctrl Space for suggestions", "打开场景语言参考。在编辑器中按 Ctrl Space 可查看补全建议";
         reference_title = "Scenario language reference", "场景语言参考";
         notation = "`<…>` is a value, `[…]` is optional, `(a | b)` is a choice, and `{…}` stands for any options of that section.", "`<…>` 表示值，`[…]` 可省略，`(a | b)` 表示任选其一，`{…}` 表示对应小节中的任意选项。";
-        filter = "Search statements and options", "搜索语句和选项";
+        filter = "Search for a statement or option", "按关键字查找语句或选项";
         nothing = "No matches found.", "没有匹配项。";
         default = "Default: ", "默认值：";
         example = "Example: ", "示例：";
@@ -44,7 +44,7 @@ crate::catalogue! {
     }
     with {
         problems(count: usize) = "{count} ‹problem|problems› found.", "发现 {count} 个问题。";
-        until(time: &str) = "Diagnosed up to {time}.", "已诊断到 {time}。";
+        until(time: &str) = "Diagnosed up to {time}.", "诊断范围截至 {time}。";
         cut_short(time: &str) = "The run reached its size limit at {time}; later events were not diagnosed.", "模拟于 {time} 达到规模上限，之后的事件未诊断。";
         bad_runs(most: u32) = "The number of fault schedules must be between 1 and {most}.", "故障组合数必须在 1 到 {most} 之间。";
         go_to(time: &str) = "Go to {time}", "跳转到 {time}";

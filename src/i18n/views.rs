@@ -28,17 +28,17 @@ crate::catalogue! {
     plain {
         nothing = "No data yet. Start playback to populate the charts.", "暂无数据。开始播放后将显示图表。";
         lag = "Lag per queue", "各队列堆积";
-        lag_note = "Stored, not yet acknowledged", "已存储，尚未确认";
+        lag_note = "Messages stored but not yet acknowledged", "已存储，尚未确认";
         group_lag = "Lag per consumer group", "各消费组堆积";
         group_lag_note = "Total across all queues", "所有队列之和";
         latency = "Latency from storage to processing", "从存储到处理的延迟";
-        latency_note = "All queues, log scale; thin line: listener call time only", "所有队列，对数坐标；细线：监听器调用耗时";
+        latency_note = "All queues, log scale. The thin line shows time spent in the listener.", "所有队列，对数坐标；细线：监听器调用耗时";
         rate = "Throughput", "吞吐量";
         rate_note = "Messages stored and processed per second", "每秒存储和处理的消息数";
         time = "Time spent in each state", "各状态耗时分布";
         load = "Load per queue", "各队列负载";
         waiting = "Backlog per message group", "各消息组堆积";
-        waiting_note = "Currently stored but not yet acknowledged", "当前已存储、尚未确认的消息";
+        waiting_note = "Messages currently stored but not yet acknowledged", "当前已存储、尚未确认的消息";
         none_waits = "No messages are waiting.", "当前没有消息堆积。";
         at = "Time", "时间";
         group = "Message group", "消息组";
@@ -58,7 +58,7 @@ crate::catalogue! {
         hottest = "Largest message group", "消息最多的消息组";
         save_csv = "Save all data points as a CSV file", "将所有数据点保存为 CSV 文件";
         save_svg = "Save the charts as an SVG file", "将图表保存为 SVG 文件";
-        line_first = "highest lag (or your selection)", "堆积量最高（或当前所选）";
+        line_first = "selected queue (default: highest lag)", "堆积量最高或已选中";
         line_second = "second-highest lag", "堆积量第二高";
         line_rest = "all others", "其他";
         range = "Range", "范围";
@@ -69,7 +69,7 @@ crate::catalogue! {
         last_minutes(count: i64) = "last {count} min", "最近 {count} 分钟";
         last_seconds(count: i64) = "last {count} s", "最近 {count} 秒";
         stood(queue: &str) = "{queue} suspended", "{queue} 挂起";
-        time_note(total: &str) = "Per queue, over {total}; labels show how long each queue was suspended or had no owner", "按队列统计，总时长 {total}；数值为队列处于挂起或无持有者状态的时长";
+        time_note(total: &str) = "Measured over {total}. Labels show how long each queue was suspended or had no owner.", "按队列统计，总时长 {total}；数值为队列处于挂起或无持有者状态的时长";
         load_note(mean: &str) = "Messages stored; dotted line: mean ({mean})", "已存储的消息；虚线：平均值 {mean}";
         hot(group: &str, part: u32, queue: &str) = "{group} alone accounts for {part} % of the messages in {queue}.", "仅 {group} 就占 {queue} 消息量的 {part}%。";
         at_instant(clock: &str) = "At {clock}:", "{clock}：";
@@ -80,7 +80,7 @@ crate::catalogue! {
         latency_alt(p50: &str, max: &str) = "Latency from storage to processing. Latest: median {p50}, maximum {max}.", "从存储到处理的延迟。最新数据：中位数 {p50}，最大值 {max}。";
         rate_alt(stored: &str, handled: &str) = "Messages per second over time. Total: {stored} stored, {handled} processed.", "每秒消息数随时间的变化。共存储 {stored} 条，处理 {handled} 条。";
         time_alt(queue: &str, time: &str) = "Time each queue spent in each state. {queue} was stalled the longest: {time}.", "各队列在各状态下的耗时。{queue} 阻塞时间最长：{time}。";
-        load_alt(queue: &str, count: &str) = "Messages per queue. {queue} has the most: {count}.", "各队列的消息数。最多的是 {queue}：{count}。";
+        load_alt(queue: &str, count: &str) = "Messages per queue. {queue} has the most: {count}.", "各队列的消息数。{queue} 最多，为 {count} 条。";
         waiting_alt(group: &str, count: &str) = "Backlog per message group. {group} has the largest: {count}.", "各消息组的堆积量。{group} 最多，为 {count} 条。";
     }
 }
@@ -154,9 +154,9 @@ crate::catalogue! {
         more = "Add one queue", "增加一个队列";
         queues_before = "Queue count before resizing", "调整前的队列数";
         queues_after = "Queue count after resizing", "调整后的队列数";
-        grow = "Simulate resizing with a backlog", "模拟消息堆积时的扩容";
+        grow = "Simulate resizing with a backlog", "模拟有堆积时扩缩容";
         grow_hint = "Run a scenario with the first eight message groups in the list", "使用列表中的前八个消息组运行场景";
-        copy = "Copy as scenario lines", "复制为场景语句";
+        copy = "Copy as scenario source", "复制为场景语句";
         copied = "Copied", "已复制";
         copy_hint = "Copy these message groups as statements to paste into the scenario source", "将这些消息组复制为场景语句，可粘贴到场景源码中";
         group = "message group", "消息组";
@@ -187,10 +187,10 @@ crate::catalogue! {
         change(from: u32, to: u32) = "{from} to {to}", "{from} → {to}";
         count(count: &str) = "{count} message ‹group|groups›", "{count} 个消息组";
         listed(count: &str) = "{count} more message ‹group is|groups are› not listed but included in the load chart.", "另有 {count} 个消息组未列出，但已计入负载图。";
-        empty(count: u32) = "{count} ‹queue is|queues are› not used by any listed message group", "有 {count} 个队列未被所列消息组使用";
+        empty(count: u32) = "{count} ‹queue is|queues are› not used by any listed message group", "有 {count} 个队列没有分到列表中的任何消息组";
         hot_of(group: &str, share: u32) = "Distribution of 10 000 messages if {share} % belong to {group}", "{group} 占 {share}% 流量时，一万条消息的分布";
         per_cent(value: &str) = "{value} %", "{value}%";
-        thrown(count: &str) = "The selector throws an exception for {count} of them.", "其中 {count} 个会导致选择器抛出异常。";
+        thrown(count: &str) = "The selector throws an exception for {count} of the message groups.", "其中 {count} 个会导致选择器抛出异常。";
         n_only(n: u32) = "{n} ‹queue|queues›", "{n} 个队列";
         who_moves(small: u32, large: u32, from: u32, to: u32) = "With {from} or {to} ‹queue|queues›, the lowest {small} or {large} ‹bit of the hash or ID selects|bits of the hash or ID select› the queue. A message group is remapped if any outlined bit is 1; its new messages can then be consumed before its old ones.", "队列数为 {from} 或 {to} 时，目标队列分别由消息组哈希值（或 ID）的低 {small} 位或低 {large} 位决定。只要框出的二进制位中有一位为 1，该消息组就会路由到其他队列，新消息可能先于旧消息被消费。";
         trap_text(text: &str) = "The hash of {text} is −2 147 483 648. Its absolute value overflows an int, so the result is still negative.", "{text} 的哈希值是 −2 147 483 648，其绝对值超出 int 的范围，因此结果仍为负数。";

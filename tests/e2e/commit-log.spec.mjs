@@ -18,7 +18,7 @@ test('a delayed message has a scheduled record, an index entry and then a second
   await expect(page.locator('.panel-tab')).toContainText(/topic\s*SCHEDULE_TOPIC_XXXX.*queueId\s*2.*REAL_TOPIC\s*orders/);
 
   await openLesson(page, LEVELS, 13_100);
-  await expect(log.locator('.cl-record').last()).toHaveText(/A3 level clearedorders q0 ← #2/);
+  await expect(log.locator('.cl-record').last()).toHaveText(/A3 delay level clearedorders q0 ← #2/);
   await expect(log).toBeInViewport({ ratio: 1 });
   await openLesson(page, '07-1-unpaid-order-30m', 70_000);
   await expect(log).toBeInViewport({ ratio: 1 });

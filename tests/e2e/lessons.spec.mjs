@@ -43,7 +43,7 @@ async function answer(page, option) {
 test('a lesson is gone through: question, beats, prediction, hints, repaired version', async ({ page }) => {
   await begin(page, '05-5-neighbour-pays');
   const panel = page.locator('.lesson');
-  await expect(panel).toContainText('Why must order B wait when only order A fails?');
+  await expect(panel).toContainText('Why must message group B wait when only message group A has a failing message?');
   await expect(panel.getByRole('link', { name: 'alibaba/rocketmq #23' })).toHaveAttribute('href', /^https:/);
   await expect(panel).toContainText('which never fail');
 
@@ -205,7 +205,7 @@ test('a goal is reached by following its last hint, and the lesson stays the les
   await expect(page.locator('.goal.is-reached')).toHaveCount(1);
   // Whoever has reached it may go on trying.
   await expect(page.getByTestId('change-text')).toBeVisible();
-  await expect(page.getByTestId('changed')).toContainText('the run diverges at 00:03.000');
+  await expect(page.getByTestId('changed')).toContainText('the run diverges from the original at 00:03.000');
   await expect(page.locator('.beat.is-before')).toHaveCount(3);
   await expect(page.locator('.narration-text')).toHaveText(/^Before your edit: /);
   // The way on, and the way back.
@@ -242,7 +242,7 @@ test('a change that shows only behind the lesson\'s own end is told of', async (
   await page.keyboard.press('Control+Enter');
   await until(page, (now) => now.scenario === '');
   await page.getByRole('tab', { name: 'Lesson' }).click();
-  await expect(page.getByTestId('changed')).toContainText(/the run diverges at 01:(1[5-9]|[23]\d)\.\d+/);
+  await expect(page.getByTestId('changed')).toContainText(/the run diverges from the original at 01:(1[5-9]|[23]\d)\.\d+/);
 });
 
 for (const tab of ['Why', 'Inspect', 'Log']) {

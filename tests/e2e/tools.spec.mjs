@@ -69,11 +69,11 @@ test('a search that finds nothing reports its budget, and a long one can be canc
   await expect(page.getByRole('button', { name: 'Start search' })).toBeDisabled();
   await faults.first().check();
   await page.getByRole('group', { name: 'Guarantees to test' }).getByRole('checkbox').first().uncheck();
-  await page.getByLabel('Fault schedules').fill('5');
+  await page.getByLabel('Number of fault schedules').fill('5');
   await page.getByRole('button', { name: 'Start search' }).click();
-  await expect(status(page)).toContainText('No violation in 5 fault schedules');
+  await expect(status(page)).toContainText('No violation found in 5 fault schedules');
 
-  await page.getByLabel('Fault schedules').fill('1000000');
+  await page.getByLabel('Number of fault schedules').fill('1000000');
   await page.getByRole('button', { name: 'Start search' }).click();
   await expect(status(page).getByRole('progressbar')).toBeVisible();
   // The page stays usable meanwhile.

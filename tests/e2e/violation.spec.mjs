@@ -32,7 +32,7 @@ test('what would move a message is tried in a branch, told with what comes other
   await page.getByTestId('try').click();
   const moves = page.getByTestId('moves');
   await expect(moves.locator('li').first()).toContainText('billing starts processing B2');
-  await expect(moves).toContainText('Without this change, the wait lasts at least ten more minutes.');
+  await expect(moves).toContainText('Without this change, the wait would last at least another ten minutes.');
   // A branch leaves the run alone.
   expect(await state(page)).toEqual(before);
   await moves.getByRole('button', { name: 'Apply now' }).first().click();
@@ -54,7 +54,7 @@ test('the chips tell what is kept, broken and not promised; the list behind them
   await behind(page);
   const chips = page.locator('.verdict-chips > .chip');
   await expect(page.locator('.verdict-chips > .broken')).toHaveText(['Out of order: A']);
-  await expect(chips.filter({ hasText: 'Exclusivity not guaranteed' })).toHaveClass(/open/);
+  await expect(chips.filter({ hasText: 'Multiple owners possible' })).toHaveClass(/open/);
   await expect(chips.filter({ hasText: 'No message loss' })).toHaveClass(/holds/);
   await page.getByRole('button', { name: 'All guarantees' }).click();
   const list = page.getByRole('dialog', { name: 'Guarantees' });

@@ -25,7 +25,7 @@ crate::catalogue! {
         carry_out = "Apply now", "立即执行";
         price_auto_commit = "Trade-off: with autoCommit on, ROLLBACK counts as success, so messages that the listener rolls back are still acknowledged.", "代价：开启 autoCommit 后 ROLLBACK 被视为成功，监听器回滚的消息仍会被确认。";
         price_order = "Trade-off: ordering is not guaranteed for message groups that move to another queue.", "代价：被映射到其他队列的消息组无法保证顺序。";
-        never = "Without this change, the wait lasts at least ten more minutes.", "若不修改，至少还要等待十分钟。";
+        never = "Without this change, the wait would last at least another ten minutes.", "若不修改，至少还要等待十分钟。";
     }
     with {
         line(line: &str) = "`{line}`", "`{line}`";
@@ -51,7 +51,7 @@ crate::catalogue! {
         price_reset(group: &str) = "Trade-off: {group} skips unconsumed messages before the new offset, and messages from that offset onward are redelivered.", "代价：{group} 将跳过新位点之前尚未消费的消息，新位点之后的消息会重新投递。";
         price_limit(group: &str) = "Trade-off: any message that reaches the retry limit in {group} is moved to the dead-letter queue.", "代价：{group} 中达到重试上限的消息都会进入死信队列。";
         price_stop(client: &str) = "Trade-off: messages that {client} has received but not acknowledged are redelivered.", "代价：{client} 已接收但未确认的消息会重新投递。";
-        otherwise(at: &str) = "Without this change, the wait lasts until {at}.", "若不修改，需要一直等待到 {at}。";
+        otherwise(at: &str) = "Without this change, the wait would last until {at}.", "若不修改，需要一直等待到 {at}。";
     }
 }
 

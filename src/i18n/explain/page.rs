@@ -22,7 +22,7 @@ crate::catalogue! {
     }
     with {
         since(clock: &str) = "No events since {clock}.", "自 {clock} 起没有新事件。";
-        leaves(earlier: &str, later: &str) = "This change alone does not restore ordering: {later} still comes before {earlier}.", "仅靠此修改无法保证顺序：{later} 仍先于 {earlier}。";
+        leaves(earlier: &str, later: &str) = "This change alone does not restore ordering: {later} still comes before {earlier}.", "仅靠此修改无法保证顺序：{later} 仍排在 {earlier} 之前。";
         in_group(title: &str, group: &str) = "{title} (in {group})", "{title}（在 {group} 中）";
         nothing(word: &str) = "No item named `{word}` exists at this time.", "当前时刻不存在名为 `{word}` 的对象。";
         nearest(word: &str, other: &str) = "No item named `{word}` exists at this time. Did you mean `{other}`?", "当前时刻不存在名为 `{word}` 的对象。是否指 `{other}`？";

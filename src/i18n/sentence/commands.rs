@@ -230,7 +230,7 @@ impl Speaker<'_> {
                 ("scheduled delivery of transactional messages", "事务消息的定时投递")
             }
             "topics of type MIXED" => ("MIXED topics", "类型为 MIXED 的主题"),
-            "waits" => ("number of retry intervals", "重试间隔的数量"),
+            "waits" => ("number of retry intervals", "重试间隔个数"),
             "queue" => ("queue ID", "队列 ID"),
             other => (other, other),
         };

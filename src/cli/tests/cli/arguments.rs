@@ -38,13 +38,14 @@ fn options_may_come_between_the_words_of_a_subject() {
 }
 
 #[test]
-fn json_is_short_for_format_json_and_the_last_one_wins() {
+fn every_report_is_available_as_json() {
     let folder = Folder::new(&[("a.scn", GOOD)]);
-    for command in ["trace a.scn", "explain a.scn A1", "compare a.scn a.scn", "fmt a.scn"] {
-        let run = |options| folder.run(&format!("{command} {options}")).exits(0);
+    for command in ["check", "trace", "diagnose", "fmt", "explain a.scn A1", "compare a.scn a.scn"]
+    {
+        let file = if command.contains(' ') { "" } else { "a.scn" };
+        let run = |options| folder.run(&format!("{command} {file} {options}")).exits(0);
         assert!(run("--json").out.starts_with('{'), "{command}");
-        assert_eq!(run("--json"), run("--json"));
-        assert_ne!(run("--json"), run(""));
+        assert!(!run("").out.starts_with('{'), "{command}");
     }
 }
 

@@ -47,7 +47,10 @@ fn finding_nothing_states_the_number_of_schedules_and_saves_nothing() {
     let folder = folder();
     let call = folder.run("explore good.scn --runs 40 --guarantee order --out found.scn").exits(0);
     let not_proof = ExploreText(Locale::En).not_proof();
-    assert_eq!(call.out, format!("good.scn: No violation in 40 schedules\n{not_proof}\n"));
+    assert_eq!(
+        call.out,
+        format!("good.scn: No violation found in 40 fault schedules\n{not_proof}\n")
+    );
     assert!(!folder.0.join("found.scn").exists());
 }
 

@@ -2,6 +2,7 @@
 
 use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::protocol::command::Refusal;
+use lockstep_sim::world::capacity::Capacity;
 
 use super::evidence::Evidence;
 use super::{Evaluation, Instead};
@@ -139,7 +140,8 @@ pub(crate) fn refusal(refusal: &Refusal) -> String {
         }
         Refusal::NoTopic { producer } => format!("rejected: `{producer}` has no topic to send to"),
         Refusal::LimitReached { limit } => {
-            format!("rejected: the simulation limit {limit} was reached")
+            let max = Capacity::of_limit(limit).map(|of| format!(" ({})", of.max()));
+            format!("rejected: the simulation limit {limit}{} was reached", max.unwrap_or_default())
         }
         Refusal::Broker { code, text } => {
             format!("rejected: the broker returned error {code}, \"{text}\"")
