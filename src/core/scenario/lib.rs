@@ -23,6 +23,10 @@ pub use edit::completion::{completions, marks, Completion, Mark, MarkKind};
 pub use edit::format::format;
 pub use edit::insert_commands::with_injected_commands;
 pub use edit::quote::Quote;
+pub use edit::setup::{
+    extend_run, live_commands, set_traffic, Setup, SetupEdit, SetupError, SetupField, SetupInput,
+    SetupItem, SetupKey, SetupSection, Traffic, MAX_TRAFFIC_RATE, RUN_EXTENSION_MS,
+};
 pub use edit::variants::{vary, Variant};
 pub use expect::{
     achieved, check, evaluate, play, Evaluation, Evidence, Instead, Judged, State, Verdict,

@@ -27,7 +27,7 @@ fn receive(options: &ReceiveOptions) -> (u32, i64, i64) {
 }
 
 impl ConsumerKind {
-    fn word(self) -> &'static str {
+    pub(crate) fn word(self) -> &'static str {
         match self {
             Self::Push => "push",
             Self::GrpcPush => "grpc push",

@@ -4,4 +4,5 @@ pub(crate) mod completion;
 pub(crate) mod format;
 pub(crate) mod insert_commands;
 pub(crate) mod quote;
+pub(crate) mod setup;
 pub(crate) mod variants;

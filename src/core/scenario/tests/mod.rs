@@ -11,6 +11,8 @@ mod fuzz;
 mod pop_and_faults;
 mod print;
 mod print_pop;
+mod setup;
+mod setup_agreement;
 mod show;
 mod spelling;
 mod subjects;

@@ -1,0 +1,162 @@
+//! Applies a [`SetupEdit`] to the declarations, so that it holds from the start of the run.
+
+use super::declaration::{Declaration, Place};
+use super::key::NEVER;
+use super::read::{client, members};
+use super::source::{name, replace, Entry, LineEdit, Source};
+use super::traffic::end_edits;
+use super::{Setup, SetupEdit, SetupError, SetupItem, SetupKey as Key};
+use crate::syntax::action::Action;
+use crate::syntax::lex::quote;
+use crate::syntax::value::time;
+
+type Edits = Result<Vec<LineEdit>, SetupError>;
+
+impl SetupEdit {
+    /// Returns `text` with the change made to its declarations. An edited line gets the canonical
+    /// spelling and keeps its comment.
+    ///
+    /// # Errors
+    /// Fails if the value is invalid, the item does not exist, or another line contradicts the
+    /// change.
+    pub fn apply(&self, text: &str) -> Result<String, SetupError> {
+        let source = Source::of(text)?;
+        let topic = source.topics().last().copied().map(quote);
+        let free = |prefix| source.free_names(prefix).next().unwrap_or_default();
+        let edits = match self {
+            Self::Set(item, key, typed) => {
+                Setup::of(&source).field(item, *key).ok_or(SetupError::NotFound)?;
+                set(&source, item, *key, &key.canonical(typed)?)?
+            }
+            Self::AddTopic => add_topic(&source, &free("topic-"))?,
+            Self::AddProducer => {
+                let to = topic.map(|topic| format!(" to {topic}")).unwrap_or_default();
+                vec![source.declare("producer", &format!("{}{to}", free("p")))]
+            }
+            Self::AddGroup => {
+                let (group, topic) = (free("group-"), topic.as_deref().unwrap_or("nothing"));
+                vec![
+                    source.declare(
+                        "group",
+                        &format!("{group} reads {topic} orderly, handles in 300ms"),
+                    ),
+                    source.declare("consumer", &format!("{} in {group}", free("c"))),
+                ]
+            }
+            Self::Remove(item) => remove(&source, item)?,
+        };
+        source.edited(&edits)
+    }
+}
+
+fn set(source: &Source<'_>, item: &SetupItem, key: Key, value: &str) -> Edits {
+    if *item == SetupItem::Run {
+        return match (key, time(value)) {
+            (Key::RunUntil, Some(until_ms)) => end_edits(source, until_ms),
+            _ => Ok(vec![set_run(source, key, value)?]),
+        };
+    }
+    let entry = source.declaration(item)?;
+    let (name, place) = (name(entry.action).unwrap_or_default(), key.syntax().1);
+    Ok(match (key, item) {
+        (Key::Consumers, _) => set_consumers(source, name, value.parse().unwrap_or(0)),
+        (Key::Failures, _) => set_failures(source, name, value),
+        (Key::Client, SetupItem::Group(_)) => {
+            source.consumers(name).into_iter().filter_map(|c| set_client(c, value)).collect()
+        }
+        (Key::Client, _) => set_client(entry, value).into_iter().collect(),
+        (Key::MessageGroup, _) => {
+            let words = match value {
+                "" => "without message-group".to_owned(),
+                value => format!("message-group {}", quote(value)),
+            };
+            vec![replace(entry.line, place, &words)?]
+        }
+        (Key::RetryPolicy, _) if value.is_empty() => {
+            let line = Declaration::of(&entry.line.text).ok_or(SetupError::NotFound)?;
+            vec![LineEdit::Replace(entry.line.number, line.without(place))]
+        }
+        _ => vec![replace(entry.line, place, value)?],
+    })
+}
+
+/// Replaces a setting of the run, or inserts it above the first declaration.
+pub(super) fn set_run(source: &Source<'_>, key: Key, value: &str) -> Result<LineEdit, SetupError> {
+    if let Some(line) = source.run_setting(key) {
+        return replace(line, Place::Head, value);
+    }
+    let above = source.entries().next().map_or(source.last_entry(), |first| first.line.number - 1);
+    let statement = format!("{} {value}", key.syntax().0);
+    let (keyword, rest) = statement.split_once(' ').unwrap_or_default();
+    Ok(LineEdit::Insert(above, source.aligned(keyword, rest)))
+}
+
+/// Returns the words that give a further consumer the client type of the group's last one.
+pub(super) fn client_suffix(source: &Source<'_>, group: &str) -> String {
+    let kind = source.consumers(group).pop().and_then(client).filter(|kind| *kind != "push");
+    kind.map(|kind| format!(" {kind}")).unwrap_or_default()
+}
+
+fn set_consumers(source: &Source<'_>, group: &str, count: usize) -> Vec<LineEdit> {
+    let history = members(source, group);
+    let running =
+        history.iter().rfind(|(at_ms, _)| *at_ms == 0).map_or(&[][..], |(_, names)| names);
+    let surplus = running.get(count..).unwrap_or_default();
+    let is_surplus =
+        |entry: &Entry<'_>| surplus.iter().any(|other| name(entry.action) == Some(other));
+    let removed = source.consumers(group).into_iter().filter(is_surplus);
+    let rest = format!("in {}{}", quote(group), client_suffix(source, group));
+    let added = source.free_names("c").take(count.saturating_sub(running.len()));
+    let added = added.map(|name| source.declare("consumer", &format!("{name} {rest}")));
+    removed.map(|entry| LineEdit::Delete(entry.line.number)).chain(added).collect()
+}
+
+fn set_failures(source: &Source<'_>, group: &str, value: &str) -> Vec<LineEdit> {
+    let old = source.entries().filter(|entry| entry.at_ms == 0 && entry.is_rule_of(group));
+    let rule = format!("every message fails {value}, in {}", quote(group));
+    // Above all other rules, which therefore take precedence.
+    let first =
+        source.entries().find(|entry| entry.line.text.split_whitespace().next() == Some("at"));
+    let above = first.map_or(source.last_entry(), |entry| entry.line.number - 1);
+    let new = (value != NEVER).then(|| LineEdit::Insert(above, source.aligned("at 0s", &rule)));
+    old.map(|entry| LineEdit::Delete(entry.line.number)).chain(new).collect()
+}
+
+/// Changes a consumer's client type, and drops the options that the new type does not have.
+fn set_client(entry: Entry<'_>, kind: &str) -> Option<LineEdit> {
+    let in_loop = kind == "simple in a loop";
+    let options = [
+        (Place::After("max-message-num"), in_loop),
+        (Place::After("invisible-duration"), in_loop),
+        (Place::After("await-duration"), in_loop),
+        (Place::Before("threads"), kind != "simple by hand"),
+        (Place::After("through"), kind != "push"),
+    ];
+    let mut line = Declaration::of(&entry.line.text)?.with(Place::Head, kind);
+    for (place, _) in options.into_iter().filter(|(_, applies)| !applies) {
+        line = Declaration::of(&line)?.without(place);
+    }
+    Some(LineEdit::Replace(entry.line.number, line))
+}
+
+/// Declares a topic. Producers that relied on there being only one are given its name.
+fn add_topic(source: &Source<'_>, new: &str) -> Edits {
+    let mut edits = vec![source.declare("topic", &format!("{new} FIFO 2 queues"))];
+    if let [only] = source.topics()[..] {
+        for entry in source.entries() {
+            if matches!(entry.action, Action::Producer { options, .. } if options.topic.is_none()) {
+                edits.push(replace(entry.line, Key::SendsTo.syntax().1, &quote(only))?);
+            }
+        }
+    }
+    Ok(edits)
+}
+
+fn remove(source: &Source<'_>, item: &SetupItem) -> Edits {
+    let mut entries = vec![source.declaration(item)?];
+    if let SetupItem::Group(group) = item {
+        entries.extend(source.consumers(group));
+        entries.extend(source.entries().filter(|entry| entry.is_rule_of(group)));
+    }
+    Ok(entries.into_iter().map(|entry| LineEdit::Delete(entry.line.number)).collect())
+}

@@ -1,0 +1,258 @@
+//! The settings that a form offers: their syntax, defaults and permitted values.
+
+use super::declaration::{Declaration, Place};
+use super::SetupError;
+use crate::input::normalize;
+use crate::syntax::parse::parse;
+use crate::syntax::slot::{slot, Reader, MODELS, TOPIC_TYPES};
+use lockstep_sim::rules::delay::DelayTable;
+
+/// The most consumers that a form gives one consumer group.
+const MAX_CONSUMERS: i64 = 64;
+
+/// RocketMQ's default `messageDelayLevel`.
+const DELAY_LEVELS: &str = "1s 5s 10s 30s 1m 2m 3m 4m 5m 6m 7m 8m 9m 10m 20m 30m 1h 2h";
+
+/// The value of [`SetupKey::Failures`] for a listener that succeeds.
+pub(super) const NEVER: &str = "never";
+
+/// A setting.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum SetupKey {
+    /// The RocketMQ version.
+    Version,
+    /// The end of the run.
+    RunUntil,
+    /// `messageDelayLevel`.
+    DelayLevels,
+    /// What a failed ordered message blocks.
+    Blocking,
+    /// The random seed.
+    Seed,
+    /// A topic's `message.type`.
+    TopicType,
+    /// `readQueueNums` and `writeQueueNums`. Where they differ, the value is the latter.
+    Queues,
+    /// A producer's default topic.
+    SendsTo,
+    /// A producer's queue selector.
+    Selector,
+    /// Synchronous or asynchronous sending.
+    SendMode,
+    /// The number of sender threads.
+    SenderThreads,
+    /// The number of running consumers in a consumer group.
+    Consumers,
+    /// The client type of a consumer, or of all consumers of a group (empty if they differ).
+    Client,
+    /// The listener type.
+    Listener,
+    /// The duration of a listener call.
+    HandlingTime,
+    /// How often the listener fails on each message.
+    Failures,
+    /// `maxReconsumeTimes`.
+    MaxReconsumeTimes,
+    /// `retryMaxTimes`.
+    RetryMaxTimes,
+    /// `consumeMessageOrderly`.
+    ConsumeOrderly,
+    /// A consumer group's subscriptions.
+    Reads,
+    /// `suspendCurrentQueueTimeMillis`.
+    Suspend,
+    /// `consumeMessageBatchMaxSize`.
+    Batch,
+    /// `consumeThreadMax`.
+    Threads,
+    /// `consumeFromWhere`.
+    From,
+    /// `awaitTerminationMillisWhenShutdown`.
+    AwaitTermination,
+    /// `groupRetryPolicy`.
+    RetryPolicy,
+    /// `enableFifoConsumeAccelerator`.
+    Accelerator,
+    /// The message group of a series; empty if it has none.
+    MessageGroup,
+    /// How often the messages of a rule fail.
+    Attempts,
+}
+
+/// The kind of value that a setting takes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum SetupInput {
+    /// One of a list.
+    Choice,
+    /// An integer within inclusive bounds.
+    Number(i64, i64),
+    /// A duration with its unit.
+    Duration,
+    /// A duration or a range of durations.
+    DurationRange,
+    /// A list of delays.
+    DelayLevels,
+    /// A retry policy.
+    RetryPolicy,
+    /// Any text on one line.
+    Text,
+}
+
+const GROUP: &str = "group g reads nothing orderly";
+const RULE: &str = "at 0 every message fails";
+
+impl SetupKey {
+    /// Whether RocketMQ applies a new value without a restart.
+    pub fn is_live(self) -> bool {
+        matches!(
+            self,
+            Self::Queues
+                | Self::Consumers
+                | Self::HandlingTime
+                | Self::Failures
+                | Self::MaxReconsumeTimes
+                | Self::RetryMaxTimes
+                | Self::ConsumeOrderly
+                | Self::Suspend
+                | Self::Batch
+                | Self::RetryPolicy
+        )
+    }
+
+    /// Returns the kind of value that the setting takes.
+    pub fn input(self) -> SetupInput {
+        let number = |kind| match slot(kind).map(|row| row.reader) {
+            Some(Reader::Number(least, most)) => SetupInput::Number(least, most),
+            _ => SetupInput::Text,
+        };
+        match self {
+            Self::Seed => number("seed"),
+            Self::Queues => number("queues"),
+            Self::SenderThreads => number("senders"),
+            Self::MaxReconsumeTimes | Self::RetryMaxTimes => number("limit"),
+            Self::Batch => number("batch"),
+            Self::Threads => number("threads"),
+            Self::Consumers => SetupInput::Number(0, MAX_CONSUMERS),
+            Self::RunUntil | Self::Suspend | Self::AwaitTermination => SetupInput::Duration,
+            Self::HandlingTime => SetupInput::DurationRange,
+            Self::DelayLevels => SetupInput::DelayLevels,
+            Self::RetryPolicy => SetupInput::RetryPolicy,
+            Self::MessageGroup => SetupInput::Text,
+            _ => SetupInput::Choice,
+        }
+    }
+
+    /// Returns the choices that do not depend on the scenario.
+    pub(super) fn choices(self) -> &'static [&'static str] {
+        match self {
+            Self::Version => MODELS,
+            Self::Blocking => &["queue", "message-group"],
+            Self::TopicType => TOPIC_TYPES,
+            Self::Selector => &[
+                "by message-group",
+                "by hash",
+                "by abs-hash",
+                "by modulo",
+                "by round-robin",
+                "queue 0",
+                "queue 1",
+                "queue 2",
+                "queue 3",
+            ],
+            Self::SendMode => &["sync", "async"],
+            Self::Client => &["push", "grpc push", "simple in a loop", "simple by hand"],
+            Self::Listener => &["orderly", "concurrent", "fifo"],
+            Self::Failures => &[NEVER, "once", "twice", "3 times", "always"],
+            Self::Attempts => &["once", "twice", "3 times", "always"],
+            Self::ConsumeOrderly | Self::Accelerator => &["off", "on"],
+            Self::From => &["last", "first", "timestamp"],
+            _ => &[],
+        }
+    }
+
+    /// Returns the value that applies when the source does not give one.
+    pub(super) fn default(self) -> &'static str {
+        match self {
+            Self::DelayLevels => DELAY_LEVELS,
+            Self::Seed | Self::SenderThreads | Self::Batch => "1",
+            Self::Queues => "4",
+            Self::HandlingTime | Self::AwaitTermination => "0",
+            Self::MaxReconsumeTimes | Self::RetryMaxTimes => "-1",
+            Self::Suspend => "1s",
+            Self::Threads => "20",
+            Self::Attempts => "always",
+            _ => self.choices().first().copied().unwrap_or_default(),
+        }
+    }
+
+    /// Returns the shortest statement that can hold the setting, and its place in the statement.
+    pub(super) fn syntax(self) -> (&'static str, Place) {
+        match self {
+            Self::Version => ("model", Place::Head),
+            Self::RunUntil => ("run until", Place::Head),
+            Self::DelayLevels => ("delay-levels", Place::Head),
+            Self::Blocking => ("blocking", Place::Head),
+            Self::Seed => ("seed", Place::Head),
+            Self::TopicType => ("topic t", Place::Head),
+            Self::Queues => ("topic t", Place::Before("queues")),
+            Self::SendsTo => ("producer p", Place::After("to")),
+            Self::Selector => ("producer p", Place::After("selects")),
+            Self::SendMode => ("producer p", Place::Flag),
+            Self::SenderThreads => ("producer p", Place::Before("threads")),
+            Self::Consumers | Self::Client => ("consumer c in g", Place::Head),
+            Self::Listener => (GROUP, Place::Listener),
+            Self::Reads => (GROUP, Place::Subscriptions),
+            Self::HandlingTime => (GROUP, Place::After("handles in")),
+            Self::MaxReconsumeTimes => (GROUP, Place::After("max-reconsume-times")),
+            Self::RetryMaxTimes => (GROUP, Place::After("retry-max-times")),
+            Self::ConsumeOrderly => (GROUP, Place::After("consume-message-orderly")),
+            Self::Suspend => (GROUP, Place::After("suspend")),
+            Self::Batch => (GROUP, Place::After("batch")),
+            Self::Threads => (GROUP, Place::After("threads")),
+            Self::From => (GROUP, Place::After("from")),
+            Self::AwaitTermination => (GROUP, Place::After("await-termination")),
+            Self::RetryPolicy => (GROUP, Place::After("retry-policy")),
+            Self::Accelerator => (GROUP, Place::After("accelerator")),
+            Self::MessageGroup => ("series A", Place::Head),
+            Self::Failures | Self::Attempts => (RULE, Place::Head),
+        }
+    }
+
+    /// Returns the canonical spelling of a typed value, after parsing it in a statement of its own.
+    pub(super) fn canonical(self, typed: &str) -> Result<String, SetupError> {
+        let (typed, invalid) = (typed.trim(), SetupError::Value(self.input()));
+        if typed.contains(char::is_control) {
+            return Err(invalid);
+        }
+        let value = match self {
+            Self::MessageGroup => Some(typed.to_owned()),
+            Self::Consumers => integer(typed, 0, MAX_CONSUMERS).map(|count| count.to_string()),
+            Self::Failures if typed == NEVER => Some(NEVER.to_owned()),
+            Self::RetryPolicy if typed.is_empty() => Some(String::new()),
+            Self::DelayLevels => {
+                let table = typed.split_whitespace().collect::<Vec<_>>().join(" ");
+                DelayTable::parse(&table).ok().and_then(|_| self.parsed(&table))
+            }
+            _ => self.parsed(typed),
+        };
+        value.ok_or(invalid)
+    }
+
+    fn parsed(self, typed: &str) -> Option<String> {
+        let (statement, place) = self.syntax();
+        let line = normalize(&Declaration::of(statement)?.with(place, typed));
+        let declaration = Declaration::of(&line).filter(|_| parse(&line).problems.is_empty())?;
+        let value = declaration.get(place)?;
+        // Reject a value that smuggles in a comment or a further option.
+        let alone = Declaration::of(statement)?.with(place, value);
+        alone.split_whitespace().eq(line.split_whitespace()).then(|| value.to_owned())
+    }
+}
+
+/// Parses an integer within inclusive bounds, in any spelling that the language accepts.
+fn integer(typed: &str, least: i64, most: i64) -> Option<i64> {
+    let number = SetupKey::Seed.parsed(typed)?.parse().ok()?;
+    (least..=most).contains(&number).then_some(number)
+}

@@ -1,0 +1,244 @@
+//! A valid scenario source with line-level edits. Lines that are not edited keep their bytes.
+
+use std::ops::Range;
+
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::base::listener::Outcome;
+
+use super::declaration::{Declaration, Place};
+use super::{SetupError, SetupItem, SetupKey};
+use crate::compile::load;
+use crate::input::{normalize, with_line_feeds};
+use crate::program::Program;
+use crate::syntax::action::Action;
+use crate::syntax::ast::{Line, Scenario, Statement};
+use crate::syntax::lex::lex;
+use crate::syntax::parse::parse;
+use crate::syntax::prose::first_word;
+use crate::syntax::span::split;
+
+/// A declaration or timed statement.
+#[derive(Clone, Copy)]
+pub(super) struct Entry<'a> {
+    /// Its line, in canonical spelling.
+    pub line: &'a Line,
+    pub at_ms: Ms,
+    pub action: &'a Action,
+}
+
+impl<'a> Entry<'a> {
+    pub fn get(&self, place: Place) -> Option<&'a str> {
+        Declaration::of(&self.line.text)?.get(place)
+    }
+
+    /// Whether this rule makes every message fail, or succeed, for exactly this consumer group.
+    pub fn is_rule_of(&self, name: &str) -> bool {
+        matches!(self.action, Action::Handle {
+            labels: None, client: None, handle_ms: None, group: Some(group),
+            outcome: Some(Outcome::Later | Outcome::Exception | Outcome::Success), ..
+        } if group.value == name)
+    }
+
+    /// Whether this rule makes the listener fail and belongs to no consumer group's settings.
+    pub fn is_failure_rule(&self) -> bool {
+        matches!(self.action, Action::Handle { outcome: Some(Outcome::Later | Outcome::Exception), group, .. }
+            if group.as_ref().is_none_or(|group| !self.is_rule_of(&group.value)))
+    }
+}
+
+/// A change to one line, which is identified by its number.
+pub(super) enum LineEdit {
+    Replace(u32, String),
+    Delete(u32),
+    /// Inserts below the line; 0 is the top of the source.
+    Insert(u32, String),
+}
+
+pub(super) struct Source<'a> {
+    original: &'a str,
+    pub tree: Scenario,
+    pub program: Program,
+}
+
+/// Compiles a source, and reports its first error as a conflict.
+pub(super) fn checked(text: &str) -> Result<Program, SetupError> {
+    load(text).map_err(|problems| match problems.into_iter().next() {
+        Some(problem) => {
+            let index = problem.span.line.saturating_sub(1) as usize;
+            let text = with_line_feeds(text);
+            let words = text.lines().nth(index).unwrap_or_default().split_whitespace();
+            SetupError::Conflict(words.collect::<Vec<_>>().join(" "), Box::new(problem))
+        }
+        None => SetupError::NotFound,
+    })
+}
+
+impl<'a> Source<'a> {
+    pub fn of(original: &'a str) -> Result<Self, SetupError> {
+        let program = checked(original)?;
+        Ok(Self { original, tree: parse(&normalize(original)).scenario, program })
+    }
+
+    /// Returns the declarations and timed statements in source order.
+    pub fn entries(&self) -> impl Iterator<Item = Entry<'_>> {
+        self.tree.statements().filter_map(|(line, statement)| match statement {
+            Statement::Do(at_ms, action) => Some(Entry { line, at_ms: *at_ms, action }),
+            _ => None,
+        })
+    }
+
+    /// Returns the declarations and timed statements in time order.
+    pub fn timeline(&self) -> Vec<Entry<'_>> {
+        let mut entries: Vec<_> = self.entries().collect();
+        entries.sort_by_key(|entry| (entry.at_ms, first_word(&entry.line.text) == "at"));
+        entries
+    }
+
+    /// Returns the statement that declares an item.
+    pub fn declaration(&self, item: &SetupItem) -> Result<Entry<'_>, SetupError> {
+        let found = match item {
+            SetupItem::Rule(index) => self.entries().filter(Entry::is_failure_rule).nth(*index),
+            item => self.entries().find(|entry| declared(entry.action).as_ref() == Some(item)),
+        };
+        found.ok_or(SetupError::NotFound)
+    }
+
+    /// Returns the line that holds a setting of the run.
+    pub fn run_setting(&self, key: SetupKey) -> Option<&Line> {
+        let holds = |statement: &Statement| match statement {
+            Statement::Model(_) => key == SetupKey::Version,
+            Statement::Seed(_) => key == SetupKey::Seed,
+            Statement::Blocking(_) => key == SetupKey::Blocking,
+            Statement::RunUntil(_) => key == SetupKey::RunUntil,
+            Statement::Do(0, action) => {
+                key == SetupKey::DelayLevels && matches!(**action, Action::DelayLevels { .. })
+            }
+            _ => false,
+        };
+        self.tree.statements().filter(|(_, s)| holds(s)).map(|(line, _)| line).last()
+    }
+
+    /// Returns the names of the topics.
+    pub fn topics(&self) -> Vec<&str> {
+        let topic = |entry: Entry<'_>| matches!(entry.action, Action::Topic { .. });
+        let topics = self.entries().filter(|entry| topic(*entry));
+        topics.filter_map(|entry| name(entry.action)).collect()
+    }
+
+    /// Returns the declarations of a consumer group's consumers.
+    pub fn consumers(&self, of: &str) -> Vec<Entry<'_>> {
+        let is_member = |entry: &Entry<'_>| matches!(entry.action, Action::Consumer { group, .. } if group.value == of);
+        self.entries().filter(is_member).collect()
+    }
+
+    /// Returns `prefix1`, `prefix2`, ..., skipping the words that the source uses.
+    pub fn free_names(&self, prefix: &'static str) -> impl Iterator<Item = String> + '_ {
+        let words: Vec<String> = self
+            .entries()
+            .flat_map(|entry| lex(&entry.line.text, false).tokens)
+            .filter_map(|token| token.text().map(str::to_lowercase))
+            .collect();
+        (1..u32::MAX).map(move |n| format!("{prefix}{n}")).filter(move |name| !words.contains(name))
+    }
+
+    /// Returns the number of the last declaration or timed statement, or else of the last line.
+    pub fn last_entry(&self) -> u32 {
+        self.entries().last().map_or(self.tree.lines.len() as u32, |entry| entry.line.number)
+    }
+
+    /// Inserts a declaration below the last one with the same keyword, or else below the last one.
+    pub fn declare(&self, keyword: &str, rest: &str) -> LineEdit {
+        let word = |entry: &Entry<'_>| first_word(&entry.line.text).to_owned();
+        let same = self.entries().filter(|entry| word(entry) == keyword).last();
+        let above = same.or_else(|| self.entries().filter(|entry| word(entry) != "at").last());
+        let number = above.map_or(self.last_entry(), |entry| entry.line.number);
+        LineEdit::Insert(number, self.aligned(keyword, rest))
+    }
+
+    /// Writes a statement with its second word in the column that the first declaration uses.
+    pub fn aligned(&self, keyword: &str, rest: &str) -> String {
+        let first = self.entries().next().map_or("", |entry| &entry.line.text);
+        let column = lex(first, false).tokens.get(1).map_or(0, |token| token.start);
+        let is_aligned = column > first_word(first).len() + 1;
+        let width = if is_aligned { column - 1 } else { 0 };
+        format!("{keyword:<width$} {rest}")
+    }
+
+    /// Returns the source with the edits made, if it is still valid.
+    pub fn edited(&self, edits: &[LineEdit]) -> Result<String, SetupError> {
+        let eol = if self.original.contains("\r\n") { "\r\n" } else { "\n" };
+        let mut text = String::new();
+        let insert = |text: &mut String, below: u32| {
+            for edit in edits {
+                match edit {
+                    LineEdit::Insert(number, line) if *number == below => {
+                        if !text.is_empty() && !text.ends_with(['\n', '\r']) {
+                            text.push_str(eol);
+                        }
+                        text.extend([line, eol]);
+                    }
+                    _ => {}
+                }
+            }
+        };
+        insert(&mut text, 0);
+        for ((content, end), number) in self.lines().into_iter().zip(1..) {
+            let changes = |edit: &&LineEdit| matches!(edit, LineEdit::Replace(n, _) | LineEdit::Delete(n) if *n == number);
+            let ending = &self.original[content.end..end];
+            let line = &self.original[content];
+            match edits.iter().find(changes) {
+                Some(LineEdit::Replace(_, line)) => text.extend([line, ending]),
+                // The comment of a deleted statement stays.
+                Some(_) => {
+                    if let Some(comment) = lex(line, false).comment {
+                        text.extend([&line[comment..], ending]);
+                    }
+                }
+                None => text.extend([line, ending]),
+            }
+            insert(&mut text, number);
+        }
+        checked(&text).map(|_| text)
+    }
+
+    /// Returns the byte range of each original line, and the end of its line ending.
+    fn lines(&self) -> Vec<(Range<usize>, usize)> {
+        // This keeps all byte offsets.
+        let text = with_line_feeds(self.original);
+        let lines = split(&text).into_iter().map(|(line, eol)| {
+            let end = line.base + line.text.len();
+            (line.base..end, end + eol.text().len())
+        });
+        lines.collect()
+    }
+}
+
+/// Returns the edit that puts `value` at a place of a line.
+pub(super) fn replace(line: &Line, place: Place, value: &str) -> Result<LineEdit, SetupError> {
+    let declaration = Declaration::of(&line.text).ok_or(SetupError::NotFound)?;
+    Ok(LineEdit::Replace(line.number, declaration.with(place, value)))
+}
+
+/// Returns the name that a statement declares.
+pub(super) fn name(action: &Action) -> Option<&str> {
+    match action {
+        Action::Topic { name, .. }
+        | Action::Producer { name, .. }
+        | Action::Group { name, .. }
+        | Action::Consumer { name, .. }
+        | Action::Series { series: name, .. } => Some(&name.value),
+        _ => None,
+    }
+}
+
+/// Returns the item that a statement declares.
+pub(super) fn declared(action: &Action) -> Option<SetupItem> {
+    let name = name(action)?.to_owned();
+    Some(match action {
+        Action::Topic { .. } => SetupItem::Topic(name),
+        Action::Producer { .. } => SetupItem::Producer(name),
+        Action::Group { .. } => SetupItem::Group(name),
+        Action::Consumer { .. } => SetupItem::Consumer(name),
+        _ => SetupItem::Series(name),
+    })
+}
