@@ -7,6 +7,7 @@ mod messages;
 mod nodes;
 mod route_preview;
 mod send;
+mod ungrouped;
 
 use lockstep_analysis::explain::Run;
 use lockstep_sim::base::ids::{BrokerId, GroupId, Party, ProxyId};

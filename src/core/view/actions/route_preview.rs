@@ -48,7 +48,7 @@ impl SeriesChoice {
     }
 
     /// Returns the message group as it exists or will be created.
-    fn group(&self, run: &Run<'_>) -> MessageGroup {
+    pub fn group(&self, run: &Run<'_>) -> MessageGroup {
         let names = &run.world.shared.names;
         let known = names.series(&self.series).filter(|_| self.declared.is_none());
         known.map(|id| names.series[id.index()].clone()).unwrap_or_else(|| {

@@ -141,12 +141,17 @@ impl Draft {
         })
     }
 
-    /// Whether messages to the chosen topic may be delayed.
+    /// Whether messages from the chosen producer to the chosen topic may be delayed.
     pub fn may_wait(&self, run: &Run<'_>) -> bool {
+        let shared = &run.world.shared;
+        let producer = shared.names.producer(&self.producer);
+        let producer = producer.and_then(|id| run.world.producers.get(id.index()));
+        let is_direct = producer.is_some_and(|producer| producer.speaks_to(shared).is_none());
         match self.kind(run) {
             Some(TopicType::Delay | TopicType::Mixed) => true,
-            // Releases before 5.0.0 have no topic types.
-            kind => kind.is_some() && run.world.shared.model.version < Version(5, 0, 0),
+            // Releases before 5.0.0 have no topic types, and only a proxy checks them.
+            Some(kind) if is_direct && kind != TopicType::Transaction => true,
+            kind => kind.is_some() && shared.model.version < Version(5, 0, 0),
         }
     }
 
