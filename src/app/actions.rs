@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_scenario::{load, with_injected_commands};
+use lockstep_scenario::{extend_run, load, with_injected_commands};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::participants::participants;
@@ -15,6 +15,23 @@ use super::link::Entry;
 use super::playback::Playback;
 use super::App;
 use crate::state::actions::{ActionMenu, LastAction, MenuKind};
+
+/// How long a run continues after a manual fault, in ms. A takeover can take the heartbeat timeout
+/// of 120 s, followed by a rebalance.
+const RECOVERY_MS: Ms = 180_000;
+
+/// Returns the time of the last manual action from which the system recovers by a timeout.
+fn last_fault_ms(session: &Session) -> Option<Ms> {
+    let mut commands =
+        session.injected().iter().filter_map(|i| session.journal().get(i.index as usize));
+    let fault = commands.rfind(|(_, command)| {
+        matches!(
+            command,
+            Command::StopConsumer { .. } | Command::StopBroker { .. } | Command::Cut { .. }
+        )
+    });
+    fault.map(|(at_ms, _)| *at_ms)
+}
 
 /// Scenario source with the manually injected commands written into it.
 pub struct EditedSource {
@@ -35,6 +52,17 @@ impl EditedSource {
         // Inserting commands into a valid scenario keeps it valid.
         let until_ms = load(&text).map_or(0, |program| program.until_ms);
         Some(Self { text: text.into(), until_ms, from_ms })
+    }
+
+    /// Extends the run until the system has had time to recover from the last manual fault.
+    pub(super) fn with_recovery(self, session: &Session) -> Self {
+        let Some(until_ms) = last_fault_ms(session).map(|at_ms| at_ms + RECOVERY_MS) else {
+            return self;
+        };
+        match extend_run(&self.text, until_ms) {
+            Ok(text) => Self { text: text.into(), until_ms: until_ms.max(self.until_ms), ..self },
+            Err(_) => self,
+        }
     }
 }
 

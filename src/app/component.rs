@@ -17,6 +17,7 @@ use super::fetch::LatestRequest;
 use super::lesson_focus::Follower;
 use super::persistence::Persistence;
 use super::playback::Playback;
+use super::playground::PlaygroundState;
 use super::render_schedule::{RenderSchedule, RenderScope};
 use super::startup::StartupPhase;
 use super::view_state::ViewState;
@@ -29,6 +30,7 @@ use crate::platform::paint::{Instant, Painter};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
 use crate::state::msg::{Msg, Notice, Tab};
+use crate::state::playground::Playground;
 use crate::state::settings::Settings;
 use crate::ui::actions::{ActionsDialog, LastActionNote};
 use crate::ui::bottom_sheet::SheetHandle;
@@ -38,6 +40,7 @@ use crate::ui::header::{leave_present, Header};
 use crate::ui::keys::{Keys, Legend};
 use crate::ui::notice::notice;
 use crate::ui::panel::Panel;
+use crate::ui::playground::StageTools;
 use crate::ui::splitter::{self, Line, Splitter};
 use crate::ui::stage::layout::MAX_LANES;
 use crate::ui::stage::Stage;
@@ -72,6 +75,7 @@ pub struct App {
     pub(super) on_second: Callback<Msg>,
     pub(super) comparison: Option<ComparisonState>,
     pub(super) persistence: Persistence,
+    pub(super) playground: PlaygroundState,
     _listeners: Vec<EventListener>,
     keeper: FocusKeeper,
     real_ms: f64,
@@ -165,6 +169,7 @@ impl Component for App {
             painter,
             frames,
             _listeners: listeners(&on),
+            playground: PlaygroundState::new(&on),
             on_second: on.reform(|msg| Msg::InSecond(Box::new(msg))),
             on,
             comparison: None,
@@ -186,7 +191,7 @@ impl Component for App {
         let (walks, was_open) = (msg.walks(), self.state.panel_open);
         let is_animated = matches!(msg.inner(), Msg::StepForward(_) | Msg::NextDue | Msg::Do(_))
             || matches!(msg, Msg::SeekBeat(beat) if self.play.is_next_beat(beat));
-        let render = self.act(msg);
+        let render = self.act_with_history(msg);
         if is_animated {
             self.play.animate_step();
         }
@@ -219,6 +224,7 @@ impl Component for App {
         html! {
             <ContextProvider<Locale> context={frame.locale}>
             <ContextProvider<Painter> context={self.painter.clone()}>
+            <ContextProvider<Playground> context={self.playground_context()}>
                 <Patterns />
                 <div class={shell(frame)}>
                     <Header key="header" frame={frame.clone()} on={on.clone()} />
@@ -229,6 +235,7 @@ impl Component for App {
                             Some(pair) => html! { <ComparisonView key="two" frame={self.frame.clone()} calm={frame.clone()} pair={pair.clone()} on={on.clone()} on_second={self.on_second.clone()} /> },
                         } }
                         { notice(frame, on) }
+                        <StageTools key="tools" frame={frame.clone()} on={on.clone()} />
                         <LastActionNote key="done" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
                     </main>
                     <section key="timeline" class="timeline-region" aria-label={text.timeline()}>
@@ -249,6 +256,7 @@ impl Component for App {
                     <ActionsDialog key="handsdialog" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
                     <CompareMenu key="comparemenu" frame={frame.clone()} on={on.clone()} />
                 </div>
+            </ContextProvider<Playground>>
             </ContextProvider<Painter>>
             </ContextProvider<Locale>>
         }

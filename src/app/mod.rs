@@ -23,6 +23,8 @@ mod persistence;
 #[cfg(target_arch = "wasm32")]
 mod playback;
 #[cfg(target_arch = "wasm32")]
+mod playground;
+#[cfg(target_arch = "wasm32")]
 mod startup;
 #[cfg(target_arch = "wasm32")]
 mod step_view;

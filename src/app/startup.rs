@@ -1,5 +1,7 @@
 //! Two-phase first render: the stage first, and the rest of the page one frame later.
 
+use crate::state::playground::Playground;
+use crate::ui::playground::StageTools;
 use crate::ui::welcome::welcome;
 use yew::prelude::*;
 
@@ -34,6 +36,7 @@ impl App {
         html! {
             <ContextProvider<Locale> context={frame.locale}>
             <ContextProvider<Painter> context={self.painter.clone()}>
+            <ContextProvider<Playground> context={self.playground_context()}>
                 <Patterns />
                 <div class={shell(frame)}>
                     <header key="header-first" class="header"><span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span></header>
@@ -43,6 +46,7 @@ impl App {
                         // Same siblings as in the full view, so that Yew reuses the stage
                         // component.
                         { notice(frame, on) }
+                        <StageTools key="tools" frame={frame.clone()} on={on.clone()} />
                         <LastActionNote key="done" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
                     </main>
                     <section key="timeline-first" class="timeline-region"></section>
@@ -50,6 +54,7 @@ impl App {
                     // Keyboard shortcuts work from the first frame.
                     <Keys key="keys" frame={frame.clone()} on={on.clone()} />
                 </div>
+            </ContextProvider<Playground>>
             </ContextProvider<Painter>>
             </ContextProvider<Locale>>
         }

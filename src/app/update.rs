@@ -40,7 +40,7 @@ impl App {
                 self.show_question();
             }
             Msg::StepBack(size) => play.back(size),
-            Msg::NextDue => play.next_due(),
+            Msg::NextDue => self.skip_idle_time(),
             Msg::SeekTime(at_ms) => play.seek_time(at_ms),
             Msg::Scrub(at_ms) => {
                 play.seek_time(at_ms);

@@ -22,6 +22,7 @@ pub mod panel;
 pub mod picker;
 mod plural;
 pub mod sentence;
+pub mod setup;
 pub mod shell;
 mod slots;
 pub mod stage;

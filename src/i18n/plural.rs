@@ -127,6 +127,7 @@ mod tests {
             crate::picker::PickerText,
             crate::diagnostics::ProblemText,
             crate::sentence::packets::PacketText,
+            crate::setup::SetupText,
             crate::shell::Shell,
             crate::stage::StageText,
             crate::timeline::TransportText,

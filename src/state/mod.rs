@@ -9,9 +9,13 @@ pub mod flow;
 #[cfg(target_arch = "wasm32")]
 pub mod frame;
 pub mod guide;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod history;
 pub mod lesson;
 #[cfg(target_arch = "wasm32")]
 pub mod msg;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod playground;
 #[cfg(target_arch = "wasm32")]
 pub mod run;
 #[cfg(target_arch = "wasm32")]

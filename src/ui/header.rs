@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::i18n::actions::DeedText;
 use crate::i18n::compare::CompareText;
 use crate::i18n::panel::PanelText;
+use crate::i18n::setup::SetupText;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
 use crate::state::actions::{ActionMenu, MenuKind};
@@ -16,6 +17,7 @@ use crate::state::msg::{Msg, Theme};
 use crate::ui::focus;
 use crate::ui::icon::{icon, logo, Icon};
 use crate::ui::picker::Picker;
+use crate::ui::playground::SetupButton;
 use crate::ui::verdicts::Verdicts;
 
 /// Properties of [`Header`].
@@ -83,6 +85,7 @@ pub fn Header(props: &Props) -> Html {
             } else {
                 <Verdicts key="verdicts" frame={frame.clone()} on={on.clone()} />
             }
+            <SetupButton key="setup" class="setup-button" label={SetupText(frame.locale).setup()} />
             <div class="header-actions" key="actions">
                 <button class={classes!("button", "compare-button", (!pair).then_some("quiet"))} onclick={compare} aria-haspopup={(!pair).then_some("dialog")}
                     aria-label={if pair { compare_text.close() } else { compare_text.open() }}>

@@ -86,7 +86,7 @@ pub fn Keys(props: &Props) -> Html {
 }
 
 /// Whether the focused form control should handle the key.
-fn is_typing(event: &KeyboardEvent) -> bool {
+pub(crate) fn is_typing(event: &KeyboardEvent) -> bool {
     let Some(target) = event.target().and_then(|t| t.dyn_into::<Element>().ok()) else {
         return false;
     };
@@ -219,7 +219,7 @@ pub fn Legend(props: &Props) -> Html {
         let on = on.clone();
         Callback::from(move |_: MouseEvent| on.emit(Msg::ToggleHelp))
     };
-    let rows: [(&[&str], &'static str); 28] = [
+    let rows: [(&[&str], &'static str); 29] = [
         (&["Space"], texts.play()),
         (&["←", "→"], texts.step()),
         (&["Shift ←", "Shift →"], texts.decision()),
@@ -238,6 +238,7 @@ pub fn Legend(props: &Props) -> Html {
         (&["F"], texts.fault()),
         (&["Menu", "Shift F10"], texts.menu()),
         (&["Ctrl Z"], texts.take_back()),
+        (&["Ctrl Shift Z"], crate::i18n::setup::SetupText(frame.locale).redo_key()),
         (&["B"], texts.branch()),
         (&["Z"], texts.zoom_to()),
         (&["L"], texts.legend()),

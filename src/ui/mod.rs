@@ -33,6 +33,8 @@ pub mod notice;
 #[cfg(target_arch = "wasm32")]
 pub mod panel;
 pub mod picker;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod playground;
 pub mod plot;
 #[cfg(target_arch = "wasm32")]
 pub mod select;

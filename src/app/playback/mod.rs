@@ -146,7 +146,11 @@ impl Playback {
     /// Regenerates a run's edited source from its injected commands.
     pub(super) fn update_edited_source(&mut self, side: Side) {
         let of = |scenario: &Scenario, core: &RunOwner| {
-            EditedSource::of(&scenario.text, &core.read().session)
+            let session = &core.read().session;
+            let edited = EditedSource::of(&scenario.text, session)?;
+            // A lesson keeps its end, where the user can choose to keep running.
+            let is_lesson = scenario.lesson_id().is_some();
+            Some(if is_lesson { edited } else { edited.with_recovery(session) })
         };
         match (side, &mut self.second) {
             (Side::Second, Some(second)) => second.written = of(&second.scenario, &second.core),

@@ -11,6 +11,7 @@ use lockstep_view::actions::{Draft, DraftError, Field};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
+use super::delay_note::delay_note;
 use super::menu::line;
 use super::with_run;
 use crate::i18n::actions::DeedText;
@@ -121,6 +122,7 @@ pub fn SendForm(props: &Props) -> Html {
             { input(Field::Tag, &now.tag, text.optional()) }
             { input(Field::Key, &now.key, text.optional()) }
             { waits.then(|| input(Field::Delay, &now.delay, text.delay_hint())) }
+            { delay_note(frame, &now, on) }
             { (kind == Some(TopicType::Transaction)).then(|| html! {
                 <div key="decision" class="hands-field"><span aria-hidden="true">{ text.decision() }</span><Select class="hands-select" label={text.decision()} choices={decisions} onchoose={decide} /></div>
             }) }

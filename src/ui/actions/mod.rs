@@ -1,10 +1,12 @@
 //! Manual actions: context menus, fault injection and the send form. They share one modal dialog,
 //! and playback pauses while it is open.
 
+mod delay_note;
 mod form;
 mod last_action;
 mod menu;
 mod pointer;
+mod selection;
 
 use std::rc::Rc;
 
@@ -15,6 +17,7 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
 pub use pointer::{asked, by_key, on_thing, run_of};
+pub(crate) use selection::SelectionActions;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

@@ -15,6 +15,7 @@ use super::scroll::{
     use_beat_in_view, use_goals_in_view, use_question_in_view, use_reason_in_view, use_top,
 };
 use crate::i18n::panel::PanelText;
+use crate::i18n::setup::SetupText;
 use crate::i18n::timeline::TransportText;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
@@ -24,6 +25,7 @@ use crate::state::lesson::scenario::{lang, FIRST};
 use crate::state::msg::{Msg, Tab};
 use crate::ui::glossary::Reader;
 use crate::ui::icon::{sized, Icon};
+use crate::ui::playground::SetupButton;
 use crate::ui::{focus, labels};
 
 /// Properties of [`Lesson`].
@@ -305,6 +307,7 @@ fn goals(
                 }) }
             </div>
             <button key="edit" class="button" onclick={onedit} data-testid="change-text">{ sized(Icon::Pencil, 14) }{ texts.change_text() }</button>
+            <SetupButton key="setup" class="goal-setup" label={SetupText(frame.locale).open_setup()} />
         </section>
     }
 }

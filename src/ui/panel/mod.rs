@@ -14,6 +14,8 @@ use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::progress::{Mark, Progress};
 use crate::state::msg::{Msg, Tab};
+use crate::state::playground::use_playground;
+use crate::ui::actions::SelectionActions;
 
 mod cause_chain;
 mod charts;
@@ -38,6 +40,7 @@ mod order;
 pub mod question;
 mod routing;
 mod scroll;
+mod setup;
 mod step_view;
 mod syntax_highlight;
 mod throttle;
@@ -107,6 +110,7 @@ pub fn Panel(props: &Props) -> Html {
         use_effect_with(Rc::as_ptr(&frame.scenario) as usize, move |_| bench.set(Bench::default()));
     }
     use_draft(frame, on, &draft);
+    let (input, on_tab) = (setup::use_input(frame), setup::use_tab_callback(on));
     {
         // Only a new selection answers a question, not one restored on mount or with a scenario.
         let (on, frame) = (on.clone(), frame.clone());
@@ -140,7 +144,7 @@ pub fn Panel(props: &Props) -> Html {
     use_panel_width(tab, *wide && button(tab) == Tab::Charts);
     html! {
         <div class="panel" data-tab={tab.word()}>
-            { tabs(tab, texts, &list, on) }
+            { tabs(tab, texts, &list, &on_tab) }
             <div key="body" ref={body} class="panel-body" id="panel-body" role="tabpanel" aria-labelledby={format!("tab-{}", button(tab).word())} tabindex="-1">
                 <div key="views" class="views-bar" hidden={button(tab) != Tab::Charts}>{ views::bar(tab, frame.locale, &wide, &range, on) }</div>
                 <div key={tab.word()} class={classes!("panel-tab", tab.word())}>
@@ -152,10 +156,11 @@ pub fn Panel(props: &Props) -> Html {
                         Tab::Charts => html! { <charts::ChartsTab frame={frame.clone()} on={on.clone()} range={*range} /> },
                         Tab::Order => html! { <order::OrderTab frame={frame.clone()} on={on.clone()} /> },
                         Tab::Routing => html! { <routing::RoutingTab frame={frame.clone()} on={on.clone()} {bench} /> },
-                        Tab::Scenario => html! { <editor::Editor scenario={frame.scenario.clone()} running={frame.text().clone()} offered={frame.offered.clone()} hint={lesson::last_hint(frame).map(AttrValue::from)} before={frame.previous_text.is_some()} locale={frame.locale} core={frame.core.clone()} on={on.clone()} {draft} {edit} /> },
+                        Tab::Scenario => html! { <setup::ScenarioTab frame={frame.clone()} on={on.clone()} {input} has_draft={draft.is_some()}><editor::Editor scenario={frame.scenario.clone()} running={frame.text().clone()} offered={frame.offered.clone()} hint={lesson::last_hint(frame).map(AttrValue::from)} before={frame.previous_text.is_some()} locale={frame.locale} core={frame.core.clone()} on={on.clone()} draft={draft.clone()} {edit} /></setup::ScenarioTab> },
                     } }
                 </div>
             </div>
+            <key="actions">if !frame.presenting && (frame.panel_open || !frame.has_drawer()) { <SelectionActions frame={frame.clone()} on={on.clone()} /> }</>
         </div>
     }
 }
@@ -164,14 +169,15 @@ pub fn Panel(props: &Props) -> Html {
 #[hook]
 fn use_draft(frame: &Rc<Frame>, on: &Callback<Msg>, draft: &UseStateHandle<Option<Draft>>) {
     let opened = use_mut_ref(|| None::<usize>);
+    let keeps_draft = use_playground().keeps_input;
     {
         let (draft, on) = (draft.clone(), on.clone());
         let lesson = Rc::clone(&frame.scenario);
         let run = (Rc::as_ptr(&frame.scenario) as usize, frame.text().clone());
         use_effect_with(run, move |(scenario, running)| {
             let last = opened.borrow_mut().replace(*scenario);
-            if last == Some(*scenario) {
-                // A manual action changed the running source, so save the draft under its key too.
+            if last == Some(*scenario) || keeps_draft {
+                // An action or the form changed the running source, so save the draft under its key too.
                 if let Some(draft) = &*draft {
                     drafts::keep(running, Some(&draft.text));
                 }

@@ -1,0 +1,182 @@
+//! Handling of playground [`Request`]s, and the undo history of all changes to the source.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use lockstep_sim::base::ids::Ms;
+use lockstep_view::compare::Side;
+use yew::Callback;
+
+use super::link::Entry;
+use super::playback::SecondRun;
+use super::App;
+use crate::state::actions::LastAction;
+use crate::state::history::{History, Version};
+use crate::state::lesson::scenario::Scenario;
+use crate::state::msg::{Against, Msg, Start, Tab};
+use crate::state::playground::{Playground, Request};
+
+pub(super) struct PlaygroundState {
+    history: History,
+    shows_setup: bool,
+    /// The last scenario that a request or an undo opened.
+    opened: Option<Rc<Scenario>>,
+    inbox: Rc<RefCell<Vec<Request>>>,
+    send: Callback<Request>,
+}
+
+impl PlaygroundState {
+    pub fn new(on: &Callback<Msg>) -> Self {
+        let inbox = Rc::<RefCell<Vec<Request>>>::default();
+        let queue = Rc::clone(&inbox);
+        // `Msg` is a closed public type, so requests wait in the inbox. `Stood` wakes the app and
+        // saves the position that a request may leave.
+        let send = on.reform(move |request| {
+            queue.borrow_mut().push(request);
+            Msg::Stood
+        });
+        Self { history: History::default(), shows_setup: false, opened: None, inbox, send }
+    }
+}
+
+impl App {
+    /// Returns the value of the playground context.
+    pub(super) fn playground_context(&self) -> Playground {
+        let state = &self.playground;
+        Playground {
+            shows_setup: state.shows_setup,
+            can_undo: state.history.can_undo(),
+            can_redo: state.history.can_redo(),
+            keeps_input: state.opened.as_ref().is_some_and(|s| Rc::ptr_eq(s, &self.play.scenario)),
+            send: state.send.clone(),
+        }
+    }
+
+    /// Handles a message like [`Self::act`], records its change to the source, and handles the
+    /// request that came with it. Returns whether to render.
+    pub(super) fn act_with_history(&mut self, msg: Msg) -> bool {
+        let (scenario, text, now_ms) =
+            (Rc::clone(&self.play.scenario), self.play.text(), self.play.now());
+        let is_in_editor = self.state.tab == Tab::Scenario && !self.playground.shows_setup;
+        let (mut replaced, mut is_navigation, mut request) = (None, false, None);
+        match msg.inner() {
+            Msg::OpenTab(Tab::Scenario) => self.playground.shows_setup = false,
+            Msg::New => self.playground.shows_setup = self.state.picker_open || !is_in_editor,
+            _ => {}
+        }
+        match &msg {
+            Msg::TakeBack if self.playground.history.can_undo() => {
+                self.undo_change();
+                return true;
+            }
+            Msg::Do(_) => replaced = Some(Version { text, at_ms: None }),
+            Msg::RunText(_) | Msg::New | Msg::RestorePrevious => {
+                replaced = Some(Version { text, at_ms: Some(now_ms) });
+            }
+            Msg::Opened { .. } | Msg::Changed { .. } | Msg::Follow => is_navigation = true,
+            Msg::Stood => {
+                let mut inbox = self.playground.inbox.borrow_mut();
+                request = (!inbox.is_empty()).then(|| inbox.remove(0));
+            }
+            _ => {}
+        }
+        let is_share = matches!(msg, Msg::Share);
+        let render = self.act(msg);
+        if is_share && self.play.written.is_some() && self.comparison.is_none() {
+            // The run's hash counts scheduled commands, so an injected command and its source line
+            // give the same events but different hashes. Continue as the link will.
+            self.reopen(&Version { text: self.play.text(), at_ms: None });
+        }
+        if let Some(replaced) = replaced {
+            self.record(replaced);
+        }
+        if is_navigation && !Rc::ptr_eq(&scenario, &self.play.scenario) {
+            (self.playground.history, self.playground.shows_setup) = (History::default(), false);
+        }
+        // A link with errors opens in the editor.
+        self.playground.shows_setup &= !is_navigation || self.state.offered.is_none();
+        request.map(|request| self.handle(request)).is_some() || render
+    }
+
+    fn handle(&mut self, request: Request) {
+        let (text, now_ms) = (self.play.text(), self.play.now());
+        match request {
+            Request::ShowSetup => {
+                self.playground.shows_setup = true;
+                self.state.act(Msg::OpenTab(Tab::Scenario));
+            }
+            Request::Restart(new) => {
+                self.act(Msg::RunText(new));
+                self.playground.opened = Some(Rc::clone(&self.play.scenario));
+                self.record(Version { text, at_ms: Some(now_ms) });
+            }
+            Request::Continue(new) => {
+                self.reopen(&Version { text: new, at_ms: None });
+                self.record(Version { text, at_ms: None });
+            }
+            Request::Redo => {
+                if let Some(version) = self.playground.history.redo(text, now_ms) {
+                    self.reopen(&version);
+                }
+            }
+        }
+    }
+
+    fn record(&mut self, replaced: Version) {
+        if replaced.text != self.play.text() {
+            self.playground.history.record(replaced);
+        }
+    }
+
+    fn undo_change(&mut self) {
+        let Some(version) = self.playground.history.undo(self.play.text(), self.play.now()) else {
+            return;
+        };
+        // Removing injected commands is cheaper than replaying the run.
+        while self.play.text() != version.text && self.play.written.is_some() {
+            self.undo(Side::First);
+        }
+        if self.play.text() != version.text {
+            self.reopen(&version);
+        }
+        let at_ms = self.play.now();
+        let undone = LastAction { side: Side::First, at_ms, command: None, refusal: None };
+        self.state.done = Some(Rc::new(undone));
+    }
+
+    /// Opens another version of the source. Playback and any comparison continue; so do the
+    /// selection and the bookmarks, unless the version has its own time.
+    fn reopen(&mut self, version: &Version) {
+        let at_ms: Ms = version.at_ms.unwrap_or(self.play.now());
+        let was_playing = self.play.clock.playing();
+        let view = (self.state.selection, self.state.group, self.state.topic);
+        let second = self.play.second.as_ref().map(SecondRun::text);
+        // Back returns to the unmodified lesson.
+        let is_lesson = !self.play.scenario.id.is_empty() && self.play.written.is_none();
+        let bookmarks = std::mem::take(&mut self.play.bookmarks);
+        let is_open = self.run("", &version.text, Some(Start::Instant(at_ms)));
+        if !is_open || version.at_ms.is_none() {
+            self.play.bookmarks = bookmarks;
+            (self.state.selection, self.state.group, self.state.topic) = view;
+        }
+        if !is_open {
+            return;
+        }
+        self.playground.opened = Some(Rc::clone(&self.play.scenario));
+        self.update_url(if is_lesson { Entry::New } else { Entry::Same }, Some(self.play.now()));
+        if let Some(second) = second {
+            self.compare(Against::Text(second));
+        }
+        self.play.clock.set_playing(was_playing);
+    }
+
+    /// Skips to the next due event. Without one, the clock goes to the end instead of back to the
+    /// last event.
+    pub(super) fn skip_idle_time(&mut self) {
+        let before_ms = self.play.now();
+        self.play.next_due();
+        if self.play.now() < before_ms {
+            self.play.seek_time(self.play.until_ms());
+        }
+    }
+}

@@ -1,0 +1,36 @@
+//! The playground's state and requests, which components reach through a Yew context.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+/// A request to the app.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Request {
+    /// Opens the Setup view of the Scenario tab.
+    ShowSetup,
+    /// Runs a source from its start.
+    Restart(Rc<str>),
+    /// Replaces the source with one that has the same past, and keeps the clock.
+    Continue(Rc<str>),
+    /// Redoes the last undone change.
+    Redo,
+}
+
+/// The context value.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Playground {
+    /// Whether the Scenario tab shows the Setup form instead of the source.
+    pub shows_setup: bool,
+    pub can_undo: bool,
+    pub can_redo: bool,
+    /// Whether the open scenario came from a [`Request`] or an undo, which keep unapplied input.
+    pub keeps_input: bool,
+    pub send: Callback<Request>,
+}
+
+/// Returns the playground context; outside the app, one that ignores requests.
+#[hook]
+pub(crate) fn use_playground() -> Playground {
+    use_context::<Playground>().unwrap_or_default()
+}

@@ -1,0 +1,57 @@
+//! The most useful actions of the selected item, as a row of buttons.
+
+use std::rc::Rc;
+
+use lockstep_view::actions::{available_actions, ActionCategory, ActionTarget, AvailableAction};
+use yew::prelude::*;
+
+use super::{group, name, with_run};
+use crate::i18n::actions::DeedText;
+use crate::i18n::sentence::Speaker;
+use crate::i18n::setup::SetupText;
+use crate::state::actions::{ActionMenu, MenuKind};
+use crate::state::msg::Msg;
+use crate::ui::playground::Props;
+
+/// The number of actions that get a button. The menu has all of them.
+const MAX_BUTTONS: usize = 4;
+
+/// Renders nothing without a selection.
+#[component]
+pub(crate) fn SelectionActions(props: &Props) -> Html {
+    let Props { frame, on } = props;
+    let key = (frame.selection, frame.generation, frame.event, frame.locale, group(frame));
+    let found = use_memo(key, |_| {
+        let target = ActionTarget::Subject(frame.selection?);
+        with_run(frame, |run, _, _| {
+            let speaker = Speaker { world: run.world, locale: frame.locale };
+            let actions = shortlist(&available_actions(run, target, group(frame)));
+            let buttons =
+                actions.into_iter().map(|action| (speaker.deed(&action.command), action.command));
+            Some((target, name(&speaker, target), buttons.collect::<Vec<_>>()))
+        })
+    });
+    let Some((target, name, buttons)) = &*found else { return Html::default() };
+    let menu = Msg::Hands(Some(ActionMenu::of(MenuKind::To(*target))));
+    let press = |msg: Msg| on.reform(move |_: MouseEvent| msg.clone());
+    html! {
+        <div class="selection-actions" role="group" aria-label={DeedText(frame.locale).title(name)}>
+            <b key="name" aria-hidden="true">{ name.clone() }</b>
+            { for buttons.iter().map(|(label, command)| html! {
+                <button key={label.clone()} class="button small" onclick={press(Msg::Do(Rc::new([command.clone()])))}>{ label.clone() }</button>
+            }) }
+            <button key="more" class="button small quiet" aria-haspopup="dialog" onclick={press(menu)}>{ SetupText(frame.locale).more_actions() }</button>
+        </div>
+    }
+}
+
+/// Keeps the sends and recoveries, the first fault, and the first and last ordinary change.
+fn shortlist(actions: &[AvailableAction]) -> Vec<AvailableAction> {
+    let of = |sort: ActionCategory| actions.iter().filter(move |action| action.sort == sort);
+    let mut changes = of(ActionCategory::Change);
+    let changes = [changes.next_back(), changes.next()];
+    let first = of(ActionCategory::Send).chain(of(ActionCategory::Mend));
+    let chosen =
+        first.chain(of(ActionCategory::Fault).take(1)).chain(changes.into_iter().flatten());
+    chosen.take(MAX_BUTTONS).cloned().collect()
+}

@@ -1,0 +1,115 @@
+//! Playground controls outside the panel: the Setup button, the end of the run and the redo key.
+
+use std::rc::Rc;
+
+use gloo_events::{EventListener, EventListenerOptions};
+use lockstep_scenario::{extend_run, RUN_EXTENSION_MS};
+use wasm_bindgen::JsCast;
+use yew::prelude::*;
+
+use super::actions::SelectionActions;
+use super::focus;
+use super::icon::{sized, Icon};
+use super::keys::is_typing;
+use crate::i18n::setup::SetupText;
+use crate::i18n::{span, Locale};
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
+use crate::state::playground::{use_playground, Request};
+
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub(crate) struct SetupButtonProps {
+    pub class: &'static str,
+    pub label: &'static str,
+    /// Called before the form opens.
+    #[prop_or_default]
+    pub onopen: Callback<()>,
+}
+
+/// A button that opens the Setup form and moves the focus to it.
+#[component]
+pub(crate) fn SetupButton(props: &SetupButtonProps) -> Html {
+    let (send, onopen) = (use_playground().send, props.onopen.clone());
+    let text = SetupText(use_context::<Locale>().unwrap_or_default());
+    let onclick = move |_: MouseEvent| {
+        onopen.emit(());
+        send.emit(Request::ShowSetup);
+        focus::when_drawn("#panel-body");
+    };
+    html! {
+        <button type="button" class={classes!("button", props.class)} title={text.setup_hint()} {onclick}>
+            <svg class="icon" width="16" height="16" viewBox="0 0 16 16" aria-hidden="true" focusable="false">
+                <path class="icon-line" d="M2.4 4.6h11.2M2.4 11.4h11.2M5.6 2.4v4.4M10.4 9.2v4.4" />
+            </svg>
+            { props.label }
+        </button>
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub(crate) struct Props {
+    pub frame: Rc<Frame>,
+    pub on: Callback<Msg>,
+}
+
+/// Controls over the stage: the offer to keep running at the end of the run, and the selected item's
+/// actions while the panel is out of sight.
+#[component]
+pub(crate) fn StageTools(props: &Props) -> Html {
+    let Props { frame, on } = props;
+    let (text, send) = (SetupText(frame.locale), use_playground().send);
+    use_redo_key(&send);
+    let is_plain =
+        !frame.presenting && !frame.is_welcome() && frame.notice.is_none() && frame.pair.is_none();
+    let has_ended = is_plain && !frame.playing && frame.now_ms >= frame.until_ms;
+    let keep_running = {
+        let (frame, on) = (frame.clone(), on.clone());
+        move |_: MouseEvent| {
+            if let Ok(longer) = extend_run(frame.text(), frame.until_ms + RUN_EXTENSION_MS) {
+                send.emit(Request::Continue(longer.into()));
+                on.emit(Msg::Play);
+            }
+        }
+    };
+    html! {
+        <div class="stage-tools">
+            <div key="end" role="status">
+                if has_ended {
+                    <div class="run-end" data-testid="run-end">
+                        <span>{ text.ended(&span(frame.until_ms)) }</span>
+                        <button class="button small" onclick={keep_running}>{ sized(Icon::Play, 14) }{ text.keep_running() }</button>
+                    </div>
+                }
+            </div>
+            <div key="actions">
+                if is_plain && !frame.panel_open && frame.has_drawer() {
+                    <SelectionActions frame={frame.clone()} on={on.clone()} />
+                }
+            </div>
+        </div>
+    }
+}
+
+/// Redoes on Ctrl+Shift+Z and Ctrl+Y, except in text fields, which have their own history.
+#[hook]
+fn use_redo_key(send: &Callback<Request>) {
+    use_effect_with(send.clone(), |send| {
+        let send = send.clone();
+        let listener = web_sys::window().map(|window| {
+            let options = EventListenerOptions::enable_prevent_default();
+            EventListener::new_with_options(&window, "keydown", options, move |event| {
+                let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
+                let is_redo = match &*event.key().to_ascii_lowercase() {
+                    "z" => event.shift_key() && (event.ctrl_key() || event.meta_key()),
+                    "y" => event.ctrl_key(),
+                    _ => false,
+                };
+                if is_redo && !is_typing(event) {
+                    event.prevent_default();
+                    send.emit(Request::Redo);
+                }
+            })
+        });
+        move || drop(listener)
+    });
+}
