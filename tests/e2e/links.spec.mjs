@@ -198,6 +198,7 @@ test('a new scenario runs, and back leads to what was open before', async ({ pag
   await page.getByRole('button', { name: /^New scenario/ }).click();
   await until(page, (now) => now.scenario === '' && now.event > 0);
   await expect(title(page)).toHaveText('A new scenario');
+  await page.getByTestId('show-source').click();
   await expect(editor(page)).toHaveValue(/p1 sends A1 A2 A3/);
   await expect(page.locator('.verdict.holds')).toHaveCount(1);
   await page.goBack();

@@ -32,10 +32,10 @@ test('Learn opens the first lesson, Back returns, and a later visit skips the we
   await until(later, (now) => now.scenario === '05-1-poison-message');
 });
 
-test('Playground opens the editor', async ({ page }) => {
+test('Playground opens the Setup form', async ({ page }) => {
   await page.goto('./');
   await banner(page).getByRole('button', { name: /^Playground/ }).click();
-  await expect(page.locator('.panel textarea')).toBeVisible();
+  await expect(page.getByTestId('setup')).toBeVisible();
   await expect(banner(page)).toHaveCount(0);
 });
 
