@@ -173,9 +173,11 @@ impl App {
     /// Skips to the next due event. Without one, the clock goes to the end instead of back to the
     /// last event.
     pub(super) fn skip_idle_time(&mut self) {
-        let before_ms = self.play.now();
+        let events =
+            |app: &Self| Side::BOTH.map(|side| app.play.core_of(side).read().session.event());
+        let before = events(self);
         self.play.next_due();
-        if self.play.now() < before_ms {
+        if events(self) == before {
             self.play.seek_time(self.play.until_ms());
         }
     }

@@ -35,9 +35,9 @@ crate::catalogue! {
         traffic_off = "Off. Switch on to send messages from the current time.", "已关闭。开启后从当前时刻开始持续发送消息。";
         no_producer = "Add a producer and restart to send traffic.", "请先添加生产者并重新运行，才能发送流量。";
         producer = "Producer", "生产者";
-        rate = "Messages per second", "每秒消息数";
+        rate = "Messages/s", "每秒消息数";
         groups = "Message groups", "消息组数量";
-        skew = "Skew (0 = even)", "倾斜度（0 为均匀）";
+        skew = "Skew (0 = even)", "倾斜（0 为均匀）";
         apply_traffic = "Send at this rate now", "立即按此设置发送";
         wrong_skew = "Enter a number from 0 to 9, such as 1.5.", "请输入 0 到 9 之间的数，例如 1.5。";
         wrong_choice = "Choose a value from the list.", "请从列表中选择。";

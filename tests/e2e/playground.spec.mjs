@@ -91,7 +91,13 @@ for (const [name, options, input] of WAYS) {
       await expect(field(page, 'Consumers')).toHaveValue('4');
       await act('press', button(page, 'Kill c1 (kill -9)'));
       await expect(queues(page, 'lock still held by c1').first()).toBeAttached();
-      await act('choose', page.getByRole('combobox', { name: 'Speed' }), '10×');
+      if (options.hasTouch) {
+        // A phone has no speed control. The middle of the slider is five minutes into the run.
+        await act('press', page.locator('.transport-slider'));
+        await act('press', page.getByTestId('play'));
+      } else {
+        await act('choose', page.getByRole('combobox', { name: 'Speed' }), '10×');
+      }
       await expect(queues(page, /lock held by c[234]/)).toHaveCount(8, { timeout: 60_000 });
 
       if (options.hasTouch) {
@@ -103,7 +109,7 @@ for (const [name, options, input] of WAYS) {
       await act('type', page.getByTestId('hands').getByLabel('Delay'), '2');
       await act('press', button(page, 'Send without a message group'));
       const sent = await state(page);
-      await until(page, (now) => now.time > sent.time + 10_000);
+      await until(page, (now) => now.time > sent.time + 7_000);
 
       await act('press', page.getByTestId('play'));
       await until(page, (now) => !now.playing);
@@ -234,8 +240,13 @@ test.describe('on a wide screen', () => {
 
   test('the next timer never moves the clock back', async ({ page }) => {
     await openText(page, SMALL, 9_000);
-    await page.locator('.transport-due').click();
-    await until(page, (now) => now.time === 11_000);
+    const times = [9_000];
+    for (let presses = 0; presses < 4; presses += 1) {
+      await page.locator('.transport-due').click();
+      times.push((await state(page)).time);
+    }
+    expect(times).toEqual(times.toSorted((a, b) => a - b));
+    expect(times.at(-1)).toBe(11_000);
     await expect(button(page, 'Keep running')).toBeVisible();
   });
 
