@@ -17,6 +17,7 @@ use super::fetch::LatestRequest;
 use super::lesson_focus::Follower;
 use super::persistence::Persistence;
 use super::playback::Playback;
+use super::playground::PlaygroundState;
 use super::render_schedule::{RenderSchedule, RenderScope};
 use super::slices::Slices;
 use super::startup::StartupPhase;
@@ -30,6 +31,7 @@ use crate::platform::paint::{Instant, Painter};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
 use crate::state::msg::{Msg, Notice, Tab};
+use crate::state::playground::Playground;
 use crate::state::settings::Settings;
 use crate::ui::actions::{ActionsDialog, LastActionNote};
 use crate::ui::bottom_sheet::SheetHandle;
@@ -39,6 +41,7 @@ use crate::ui::header::{leave_present, Header};
 use crate::ui::keys::{Keys, Legend};
 use crate::ui::notice::notice;
 use crate::ui::panel::Panel;
+use crate::ui::playground::StageTools;
 use crate::ui::splitter::{self, Line, Splitter};
 use crate::ui::stage::layout::MAX_LANES;
 use crate::ui::stage::Stage;
@@ -74,6 +77,7 @@ pub struct App {
     pub(super) comparison: Option<ComparisonState>,
     pub(super) persistence: Persistence,
     pub(super) slices: Slices,
+    pub(super) playground: PlaygroundState,
     _listeners: Vec<EventListener>,
     keeper: FocusKeeper,
     real_ms: f64,
@@ -167,6 +171,7 @@ impl Component for App {
             painter,
             frames,
             _listeners: listeners(&on),
+            playground: PlaygroundState::new(&on),
             on_second: on.reform(|msg| Msg::InSecond(Box::new(msg))),
             on,
             comparison: None,
@@ -222,6 +227,7 @@ impl Component for App {
         html! {
             <ContextProvider<Locale> context={frame.locale}>
             <ContextProvider<Painter> context={self.painter.clone()}>
+            <ContextProvider<Playground> context={self.playground_context()}>
                 <Patterns />
                 <div class={shell(frame)}>
                     <Header key="header" frame={frame.clone()} on={on.clone()} />
@@ -232,6 +238,7 @@ impl Component for App {
                             Some(pair) => html! { <ComparisonView key="two" frame={self.frame.clone()} calm={frame.clone()} pair={pair.clone()} on={on.clone()} on_second={self.on_second.clone()} /> },
                         } }
                         { notice(frame, on) }
+                        <StageTools key="tools" frame={frame.clone()} on={on.clone()} />
                         <LastActionNote key="done" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
                     </main>
                     <section key="timeline" class="timeline-region" aria-label={text.timeline()}>
@@ -253,6 +260,7 @@ impl Component for App {
                     <ActionsDialog key="handsdialog" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
                     <CompareMenu key="comparemenu" frame={frame.clone()} on={on.clone()} />
                 </div>
+            </ContextProvider<Playground>>
             </ContextProvider<Painter>>
             </ContextProvider<Locale>>
         }

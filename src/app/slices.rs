@@ -57,7 +57,7 @@ impl App {
     pub(super) fn dispatch(&mut self, msg: Msg) -> bool {
         let before = self.play.seek_kind();
         let is_cancelled = self.apply_cancel();
-        let render = self.admit(msg).is_some_and(|msg| self.act(msg));
+        let render = self.admit(msg).is_some_and(|msg| self.act_with_history(msg));
         self.play.catch_up();
         // Cancelling moves the run even if the message itself changes nothing or has to wait.
         render || is_cancelled || before != self.play.seek_kind()

@@ -26,6 +26,7 @@ mod plural;
 pub mod progress;
 pub mod reference;
 pub mod sentence;
+pub mod setup;
 pub mod shell;
 mod slots;
 pub mod stage;

@@ -130,6 +130,7 @@ mod tests {
             crate::progress::ProgressText,
             crate::diagnostics::ProblemText,
             crate::sentence::packets::PacketText,
+            crate::setup::SetupText,
             crate::shell::Shell,
             crate::stage::StageText,
             crate::timeline::TransportText,

@@ -9,11 +9,15 @@ pub mod flow;
 #[cfg(target_arch = "wasm32")]
 pub mod frame;
 pub mod guide;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod history;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod job;
 pub mod lesson;
 #[cfg(target_arch = "wasm32")]
 pub mod msg;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod playground;
 #[cfg(target_arch = "wasm32")]
 pub mod run;
 pub mod seek;

@@ -3,7 +3,7 @@
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::fact::Fact;
-use lockstep_sim::session::{Session, MAX_SNAPSHOTS, SNAPSHOT_INTERVAL};
+use lockstep_sim::session::Session;
 use lockstep_view::compare::{Runs, Side};
 
 use super::slice::{percent, Status, EVENTS_PER_UNIT};
@@ -58,13 +58,7 @@ impl Target {
 
 /// Moves a run to the snapshot from which `event` is replayed, unless its present is closer.
 fn restore_snapshot(run: &mut Session, event: u32) {
-    // Snapshots are at the multiples of an interval that doubles as the run grows. If the session
-    // keeps fewer, it replays the difference here.
-    let mut interval = SNAPSHOT_INTERVAL;
-    while (run.recorded_events() / interval) as usize >= MAX_SNAPSHOTS {
-        interval *= 2;
-    }
-    let snapshot = event - event % interval;
+    let snapshot = run.snapshot_event(event);
     if !(snapshot..=event).contains(&run.event()) {
         run.seek_event(snapshot);
     }

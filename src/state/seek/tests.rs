@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
+use lockstep_sim::session::SNAPSHOT_INTERVAL;
 use std::cell::Cell;
 
 use lockstep_view::log::is_decision;

@@ -154,6 +154,11 @@ impl Session {
         self.events.len() as u32
     }
 
+    /// Returns the event of the snapshot from which a seek to `event` replays.
+    pub fn snapshot_event(&self, event: u32) -> u32 {
+        self.snapshots.latest_at(event).event()
+    }
+
     /// Counter incremented whenever recorded history is replaced.
     pub fn generation(&self) -> u32 {
         self.generation
