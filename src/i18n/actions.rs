@@ -38,7 +38,7 @@ crate::catalogue! {
         no_series = "Enter a letter such as A or a message group name such as order-1007, not a message name such as A1.", "请输入字母（如 A）或消息组名称（如 order-1007），不要输入消息名（如 A1）。";
         goes_to = "Target queue", "目标队列";
         in_turn = "round robin", "轮询各队列";
-        of_load = "This message group is already used by generated traffic. Choose another, such as Z.", "自动生成的消息已使用该消息组，请改用其他消息组，例如 Z。";
+        of_load = "This message group is already used by generated traffic. Choose another, such as Z.", "该消息组已被自动生成的消息占用，请改用其他消息组，例如 Z。";
         taken = "That name is already in use. Choose another letter.", "名称已被占用，请改用其他字母。";
         no_word = "Enter a single line without quotes or backslashes.", "请输入单行文本，不能包含引号或反斜杠。";
         no_delay = "Enter a delay level such as 3 or a duration such as 5s.", "请输入延迟级别（如 3）或时长（如 5s）。";
@@ -64,8 +64,8 @@ crate::catalogue! {
         resume(name: &str) = "Resume {name}", "恢复 {name}";
         start(name: &str) = "Restart {name}", "重启 {name}";
         add(name: &str, group: &str) = "Add {name} to {group}", "将 {name} 加入 {group}";
-        fails(what: &str) = "Make processing of {what} fail from now on", "让 {what} 从现在起消费失败";
-        succeeds(what: &str) = "Make processing of {what} succeed from now on", "让 {what} 从现在起消费成功";
+        fails(what: &str) = "Make processing of {what} fail from now on", "从现在起让 {what} 消费失败";
+        succeeds(what: &str) = "Make processing of {what} succeed from now on", "从现在起让 {what} 消费成功";
         takes(what: &str, time: &str) = "Set the processing time of {what} to {time}", "将 {what} 的处理耗时设为 {time}";
         all_take(name: &str, time: &str) = "Set {name}'s processing time to {time} per message", "将 {name} 处理每条消息的耗时设为 {time}";
         cut(a: &str, b: &str) = "Partition {a} from {b}", "断开 {a} 与 {b} 之间的网络";
@@ -79,7 +79,7 @@ crate::catalogue! {
         refuse(name: &str, request: &str, code: &str) = "Make {name} reject requests ({request}) with {code}", "使 {name} 拒绝请求（{request}）并返回 {code}";
         serve(name: &str, request: &str) = "Make {name} accept requests ({request}) again", "使 {name} 恢复处理请求（{request}）";
         queues(topic: &str, count: u16) = "Resize {topic} to {count} ‹queue|queues›", "将 {topic} 的队列数调整为 {count}";
-        latest(group: &str, place: &str) = "Reset {group} to the latest offset on {place}", "将 {group} 在 {place} 上的位点重置为最新";
+        latest(group: &str, place: &str) = "Reset {group} to the latest offset on {place}", "将 {group} 在 {place} 上的位点重置到最新位点";
         offset(group: &str, place: &str, offset: &str) = "Reset {group}'s offset on {place} to {offset}", "将 {group} 在 {place} 上的位点重置为 {offset}";
         pause(group: &str) = "Pause {group}", "暂停 {group}";
         receive(name: &str, count: u32) = "Receive up to {count} ‹message|messages› on {name}", "由 {name} 接收最多 {count} 条消息";

@@ -10,7 +10,7 @@ crate::catalogue! {
         empty = "no command given", "未指定命令";
         explain_file = "`explain` requires a file and a subject, as in `lockstep explain my.scn A2`", "`explain` 需要指定文件和对象，例如 `lockstep explain my.scn A2`";
         explain_thing = "`explain` requires an item to explain, such as message A2 or queue q1", "`explain` 需要指定对象，例如消息 A2 或队列 q1";
-        compare_files = "`compare` requires two files, or one file and `--with VARIANT`", "`compare` 需要指定两个文件，或一个文件和 `--with VARIANT`";
+        compare_files = "`compare` requires two files, or one file and `--with VARIANT`", "`compare` 需要指定两个文件，或者指定一个文件并加上 `--with VARIANT`";
         stdin_twice = "standard input (`-`) can be given only once", "标准输入（`-`）只能指定一次";
         argument_not_utf8 = "an argument is not valid UTF-8", "参数不是有效的 UTF-8 文本";
         out_is_input = "`--out` would overwrite the input file; choose another file name", "`--out` 会覆盖输入文件，请换一个文件名";
@@ -24,7 +24,7 @@ crate::catalogue! {
 
         // Progress
         exploring = "Trying fault schedules", "正在尝试故障组合";
-        shrinking = "Removing unnecessary faults", "正在去除不必要的故障";
+        shrinking = "Removing unnecessary faults", "正在排除与问题无关的故障";
         comparing = "Comparing the two runs", "正在对比两次运行";
 
         // Help: headings and commands
@@ -53,12 +53,12 @@ crate::catalogue! {
         argument_paths = "Scenario files, directories to search for .scn files, or - for standard input", "场景文件或目录（递归查找 .scn 文件）；- 表示标准输入";
         argument_subject = "Message, queue, consumer or other subject to explain (see below)", "要解释的消息、队列、消费者或其他对象（见下文）";
         argument_shell = "Target shell: bash, elvish, fish, powershell or zsh", "目标 shell：bash、elvish、fish、powershell 或 zsh";
-        argument_command = "Name of the command to describe", "要查看帮助的命令名";
+        argument_command = "Name of the command to describe", "命令名称（显示该命令的帮助）";
         option_strict = "Fail if there are warnings", "将警告视为检查失败";
-        option_client_log = "Include the lines that RocketMQ clients would write to their logs", "同时输出 RocketMQ 客户端会记录的日志";
+        option_client_log = "Include the lines that RocketMQ clients would write to their logs", "同时输出模拟的 RocketMQ 客户端日志";
         option_at = "Simulation time, such as 12s or 1m30s (default: the end of the run)", "模拟时刻，例如 12s 或 1m30s（默认为运行结束时）";
         option_in = "Limit the explanation to this consumer group", "只解释对象在指定消费组中的状态";
-        option_guarantees = "Also list each ordering and delivery guarantee and whether it held", "同时列出各项顺序和投递保证及其是否成立";
+        option_guarantees = "Also list each ordering and delivery guarantee and whether it held", "同时列出各项顺序保证和投递保证的检查结果";
         option_with = "Compare the scenario with a variant of itself", "将场景与它的一个变体对比";
         option_guarantee = "Guarantees to test, separated by commas (default: order,one-owner)", "要检验的保证，以逗号分隔（默认为 order,one-owner）";
         option_fault = "Fault types to inject, separated by commas (default: all)", "要添加的故障类型，以逗号分隔（默认为全部）";
@@ -97,7 +97,7 @@ crate::catalogue! {
         variants(word: &str, all: &str) = "invalid value `{word}` for `--with`; possible values: {all}", "`--with` 的值 `{word}` 无效，可选值：{all}";
 
         // Errors and warnings about an input
-        changes_nothing(variant: &str, file: &str) = "`--with {variant}` has no effect on {file}; choose another variant", "`--with {variant}` 不会改变 {file}，请选择其他变体";
+        changes_nothing(variant: &str, file: &str) = "`--with {variant}` has no effect on {file}; choose another variant", "`--with {variant}` 对 {file} 没有影响，请选择其他变体";
         cannot_read(file: &str, why: &str) = "cannot read {file}: {why}", "无法读取 {file}：{why}";
         cannot_write(file: &str, why: &str) = "cannot write {file}: {why}", "无法写入 {file}：{why}";
         cannot_write_stdout(why: &str) = "cannot write to standard output: {why}", "无法写入标准输出：{why}";

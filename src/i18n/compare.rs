@@ -35,7 +35,7 @@ crate::catalogue! {
         before = "Previous run", "上一次运行";
         tried = "Compare both runs", "对比两次运行";
         takes_place = "This replaces run 2.", "此操作将替换运行 2。";
-        of_second = "This change applies to run 2, but only changes to run 1 can be compared. Close the comparison, or select the same item in run 1.", "此修改作用于运行 2，而对比功能仅支持修改运行 1。请关闭对比，或在运行 1 中选择同一对象。";
+        of_second = "This change applies to run 2, but only changes to run 1 can be compared. Close the comparison, or select the same item in run 1.", "此修改针对运行 2，但目前只能对比运行 1 修改前后的结果。请关闭对比，或在运行 1 中选择同一对象。";
         close_menu = "Close", "关闭";
         both = "Compare with the fixed version", "与修复后的版本对比";
         both_back = "Compare with the original version", "与修复前的版本对比";
@@ -69,7 +69,7 @@ crate::catalogue! {
         not_sent(clock: &str) = "send failed at {clock}", "于 {clock} 发送失败";
         waiting(clock: &str) = "waiting since {clock}", "自 {clock} 起等待";
         in_hand(client: &str, clock: &str) = "in flight on {client} since {clock}", "自 {clock} 起由 {client} 处理";
-        in_two_hands(client: &str, clock: &str, other: &str) = "in flight on {client} since {clock}, while {other} is still processing it", "自 {clock} 起由 {client} 处理，而 {other} 也仍在处理该消息";
+        in_two_hands(client: &str, clock: &str, other: &str) = "in flight on {client} since {clock}, while {other} is still processing it", "自 {clock} 起由 {client} 处理，同时 {other} 仍在处理该消息";
         retrying(clock: &str) = "failed at {clock}, waiting for retry", "于 {clock} 消费失败，等待重试";
         done(clock: &str) = "acknowledged at {clock}", "已于 {clock} 确认";
         dead(clock: &str) = "moved to the DLQ at {clock}", "于 {clock} 进入死信队列";

@@ -36,7 +36,7 @@ crate::catalogue! {
         unknown_name(kind: &str, name: &str) = "Unknown {kind} `{name}`", "未找到{kind} `{name}`";
         unknown_name_new(kind: &str, name: &str) = "Unknown {kind} `{name}`: declare it, or use an existing name", "未找到{kind} `{name}`：请先声明，或改用已声明的名称";
         unknown_name_other(kind: &str, name: &str, other: &str) = "`{name}` is a {other}, not a {kind}", "`{name}` 是{other}，不是{kind}";
-        verb_first(verb: &str) = "`{verb}` is not a declared name and cannot start a statement: put the subject first, as in `c1 crashes` or `p1 sends A1`", "`{verb}` 不是已声明的名称，不能作为语句开头：请先写对象名称，例如 `c1 crashes` 或 `p1 sends A1`";
+        verb_first(verb: &str) = "`{verb}` is not a declared name and cannot start a statement: put the subject first, as in `c1 crashes` or `p1 sends A1`", "`{verb}` 不是已声明的名称，不能作为语句开头：请以对象名称开头，例如 `c1 crashes` 或 `p1 sends A1`";
         verb_first_mended(verb: &str) = "A statement cannot start with `{verb}`: put the subject first", "语句不能以 `{verb}` 开头：请先写对象名称";
         name_always_there(name: &str) = "`{name}` is a reserved name: choose a different name", "`{name}` 是保留名称：请使用其他名称";
         name_taken(name: &str, line: u32) = "`{name}` is already declared on line {line}: choose a different name", "`{name}` 已在第 {line} 行声明：请使用其他名称";
@@ -48,15 +48,15 @@ crate::catalogue! {
         there_is_none(kind: &str) = "No {kind} is declared: declare one first", "尚未声明{kind}：请先声明";
         which_one(count: usize, kind: &str, form: &str) = "More than one {kind} is declared ({count} in total): specify which one, as in `{form}`", "存在 {count} 个{kind}：请指定其中一个，例如 `{form}`";
         twice(word: &str, line: u32) = "`{word}` already appears on line {line}: remove one of them", "`{word}` 已出现在第 {line} 行：请只保留一处";
-        nothing_above(word: &str) = "`{word}` must follow a line of text: move it directly below the text it refers to", "`{word}` 前面没有对应的文本：请将其移到对应文本的下一行";
+        nothing_above(word: &str) = "`{word}` must follow a line of text: move it directly below the text it refers to", "`{word}` 必须紧跟在一行文本之后：请将其移到对应文本的下一行";
         answer_count(expected: usize, found: usize) = "The question has {expected} ‹answer|answers› but its translation has {found}: use the same number in both", "问题有 {expected} 个选项，译文有 {found} 个：两者数量必须一致";
         does_not_apply(word: &str, event: &str) = "`{word}` does not apply to `{event}`: remove it", "`{word}` 不适用于 `{event}`：请删除";
-        too_early(name: &str, from: &str) = "`{name}` does not exist until {from}: move this statement to that time or later", "`{name}` 在 {from} 之前尚不存在：请将此语句移到该时刻或之后";
+        too_early(name: &str, from: &str) = "`{name}` does not exist until {from}: move this statement to that time or later", "`{name}` 要到 {from} 才会创建：请将此语句的执行时间改为该时刻或更晚";
         never_or_range(name: &str, most: i64) = "`{name}` must be `never` or between 0 and {most}", "`{name}` 应为 `never`，或 0 到 {most} 之间的值";
         range(name: &str, least: i64, most: i64) = "`{name}` must be between {least} and {most}", "`{name}` 应为 {least} 到 {most} 之间的值";
         after_the_run(until: &str) = "This statement is never executed: the run ends at {until}. Use an earlier time, or extend the run (`run until TIME`)", "此语句不会执行：模拟于 {until} 结束。请改为更早的时刻，或延长运行时间（`run until TIME`）";
         control_character(code: &str) = "Control character {code} is not allowed in a scenario: remove it", "场景中不允许使用控制字符（{code}）：请删除";
-        too_many_lines(lines: usize, most: usize) = "The scenario has {lines} ‹line|lines›; the limit is {most}. To send many messages, use one line such as `p1 sends 10000 messages`", "场景源码有 {lines} 行，超过 {most} 行的上限：如需发送大量消息，可用一行 `p1 sends 10000 messages` 代替";
+        too_many_lines(lines: usize, most: usize) = "The scenario has {lines} ‹line|lines›; the limit is {most}. To send many messages, use one line such as `p1 sends 10000 messages`", "场景源码有 {lines} 行，超过 {most} 行的上限：如需发送大量消息，只需写一行，例如 `p1 sends 10000 messages`";
         line_too_long(bytes: usize, most: usize) = "The line is {bytes} ‹byte|bytes› long; the limit is {most}. Split it into several lines", "此行有 {bytes} 字节，超过 {most} 字节的上限：请拆分为多行";
         missing_translation(word: &str, language: &str) = "This `{word}` has no {language} translation: add a `{language}` line below it", "此 `{word}` 缺少 {language} 译文：请在下方添加一行 `{language}`";
         did_you_mean(what: &str, fix: &str) = "{what}. Did you mean `{fix}`?", "{what}。是否应为 `{fix}`？";
@@ -256,15 +256,15 @@ mod tests {
         ("topic more\nexpect q0 locked", "which-one", "More than one topic is declared (2 in total): specify which one, as in `TOPIC q0`.", "存在 2 个主题：请指定其中一个，例如 `TOPIC q0`。"),
         ("at 3s reset billing to offset 0", "offset-of-no-queue", "Resetting to an offset requires a queue: specify one, as in `reset GROUP in q0 to offset 5`. Did you mean `billing in q0`?", "按位点重置时必须指定队列，例如 `reset GROUP in q0 to offset 5`。是否应为 `billing in q0`？"),
         ("seed 1\nseed 2", "twice", "`seed` already appears on line 6: remove one of them.", "`seed` 已出现在第 6 行：请只保留一处。"),
-        ("note x", "nothing-above", "`note` must follow a line of text: move it directly below the text it refers to.", "`note` 前面没有对应的文本：请将其移到对应文本的下一行。"),
+        ("note x", "nothing-above", "`note` must follow a line of text: move it directly below the text it refers to.", "`note` 必须紧跟在一行文本之后：请将其移到对应文本的下一行。"),
         ("ask 1s What next  A | B", "bad-question", "A question must end with a question mark", "问题必须以问号结尾"),
         ("ask 1s What next?  A * | B\nzh 然后？  甲 * | 乙 | 丙", "answer-count", "The question has 2 answers but its translation has 3: use the same number in both.", "问题有 2 个选项，译文有 3 个：两者数量必须一致。"),
         ("expect A1 stored by c1", "does-not-apply", "`by CONSUMER` does not apply to `stored`: remove it.", "`by CONSUMER` 不适用于 `stored`：请删除。"),
         ("goal Do it.", "goal-without-when", "A goal must end with `when` and a condition, as in `when A1 handled`.", "目标必须以 `when` 和条件结尾，例如 `when A1 handled`。"),
-        ("at 5s producer p2\nat 2s p2 sends B1", "too-early", "`p2` does not exist until 5s: move this statement to that time or later.", "`p2` 在 5s 之前尚不存在：请将此语句移到该时刻或之后。"),
+        ("at 5s producer p2\nat 2s p2 sends B1", "too-early", "`p2` does not exist until 5s: move this statement to that time or later.", "`p2` 要到 5s 才会创建：请将此语句的执行时间改为该时刻或更晚。"),
         ("set pullBatchSize 0", "out-of-range", "`pullBatchSize` must be between 1 and 1024.", "`pullBatchSize` 应为 1 到 1024 之间的值。"),
         ("set rebalanceLater 9223372036854775807", "out-of-range", "`rebalanceLater` must be `never` or between 0 and 86400000000.", "`rebalanceLater` 应为 `never`，或 0 到 86400000000 之间的值。"),
-        ("at 3s kill c1", "verb-first", "`kill` is not a declared name and cannot start a statement: put the subject first, as in `c1 crashes` or `p1 sends A1`.", "`kill` 不是已声明的名称，不能作为语句开头：请先写对象名称，例如 `c1 crashes` 或 `p1 sends A1`。"),
+        ("at 3s kill c1", "verb-first", "`kill` is not a declared name and cannot start a statement: put the subject first, as in `c1 crashes` or `p1 sends A1`.", "`kill` 不是已声明的名称，不能作为语句开头：请以对象名称开头，例如 `c1 crashes` 或 `p1 sends A1`。"),
         ("at 3s stop c1", "verb-first", "A statement cannot start with `stop`: put the subject first. Did you mean `c1 stops`?", "语句不能以 `stop` 开头：请先写对象名称。是否应为 `c1 stops`？"),
         ("run until 2s\nat 3s p1 sends B1", "after-the-run", "This statement is never executed: the run ends at 2s. Use an earlier time, or extend the run (`run until TIME`).", "此语句不会执行：模拟于 2s 结束。请改为更早的时刻，或延长运行时间（`run until TIME`）。"),
         ("title a\u{1b}b", "control-character", "Control character U+001B is not allowed in a scenario: remove it.", "场景中不允许使用控制字符（U+001B）：请删除。"),

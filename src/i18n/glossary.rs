@@ -174,7 +174,7 @@ terms! {
         "主题的分区，按写入顺序存储消息（拓扑图中从左到右排列）；只有同一队列内的消息才保证顺序。";
     (1 . 2) ["consumer group"], ["消费组", "消费者组", "消费者分组"];
         "A named set of consumers that share the queues of a topic; each consumer group consumes all messages independently.",
-        "共同分担主题中各队列的一组消费者；每个消费组都独立消费全部消息。";
+        "共同消费主题的一组消费者，队列在组内分配；每个消费组都独立消费全部消息。";
     (1 . 2) ["broker"], ["Broker"];
         "The server that stores messages and delivers them to consumers.",
         "负责存储消息并向消费者投递消息的服务器。";
@@ -189,7 +189,7 @@ terms! {
         "消息已存储，但尚未投递给该消费组。";
     (1 . 2 InFlight) ["in flight", "in-flight", "inflight"], ["消费中"];
         "The message has been delivered to a consumer that has not returned a result yet; a dotted outline in the diagram marks its position in the queue.",
-        "消息已投递给消费者，尚未返回消费结果；拓扑图用虚线框标出它在队列中的位置。";
+        "消息已投递给消费者，但消费者尚未返回消费结果；拓扑图用虚线框标出它在队列中的位置。";
     (1 . 2 Acknowledged) ["acknowledged", "acked"], ["已确认"];
         "The message has been processed and marked as consumed for this consumer group; it remains stored in the queue.",
         "消息已处理完成，在该消费组中标记为已消费；消息本身仍保留在队列中。";
@@ -210,7 +210,7 @@ terms! {
         "消费组在某个队列中下一条待消费消息的位点，由 Broker 记录。";
     (1 . 3) ["lag", "backlog"], ["堆积量", "堆积", "积压"];
         "The number of messages in a queue that a consumer group has yet to consume (max offset minus consumer offset); the diagram uses the consumer's local offset, while the broker's diffTotal is updated a few seconds later.",
-        "队列中消费组尚未消费的消息数，即最大位点减去消费位点；拓扑图按消费者的本地位点计算，Broker 的 diffTotal 会晚几秒更新。";
+        "消费组在某个队列中尚未消费的消息数，即最大位点减去消费位点；拓扑图按消费者的本地位点计算该值，Broker 统计的 diffTotal 则会滞后几秒。";
     (1 . 3) ["pull"], ["拉取"];
         "A 4.x consumer's request for messages from a queue; if there are none, the broker holds the request for up to 20 s (long polling).",
         "4.x 消费者从队列获取消息的请求；没有新消息时，Broker 最多将请求挂起 20 秒（长轮询）。";
@@ -231,7 +231,7 @@ terms! {
         "已存储但尚未提交的事务消息，提交之前对消费者不可见。";
     (1 . 5) ["timer wheel", "timing wheel"], ["时间轮"];
         "The broker's data structure for holding messages with an arbitrary delay until their delivery time.",
-        "Broker 用于管理任意时长延迟消息的数据结构，消息到期后才会投递。";
+        "Broker 用于暂存定时消息的数据结构，支持任意延迟时长，消息到期后才会投递。";
     (2 . 6) ["route"], ["路由"];
         "The list of a topic's brokers and queues; clients refresh it every 30 s by default, so they do not see changes immediately.",
         "主题的 Broker 和队列列表；客户端默认每 30 秒刷新一次，因此感知变更会有延迟。";
@@ -267,7 +267,7 @@ terms! {
         "重试次数耗尽后仍消费失败的消息，其副本存入消费组的死信队列（%DLQ% 主题）。";
     (10 . 1) ["retry topic", "retry queue"], ["重试主题", "重试队列"];
         "A consumer group's %RETRY% topic, which holds messages that failed in a concurrent listener so that they can be redelivered.",
-        "消费组的 %RETRY% 主题，并发监听器消费失败的消息通过它重新投递。";
+        "消费组的 %RETRY% 主题，用于重新投递并发消费时处理失败的消息。";
     (6 . 1) ["POP"], ["POP"];
         "The consumption mode of gRPC clients: the broker delivers messages from any queue and makes them temporarily invisible.",
         "gRPC 客户端的消费模式：Broker 从任意队列投递消息，已投递的消息在一段时间内不可见。";

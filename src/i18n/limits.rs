@@ -11,7 +11,7 @@ crate::catalogue! {
     /// Texts for the limits of a run.
     LimitsText;
     plain {
-        retries = "The events come mainly from retries of failed messages. Limit the retries, or end the run earlier (`run until TIME`).", "主要原因是失败消息的重试。请限制重试次数，或提前结束运行（`run until TIME`）。";
+        retries = "The events come mainly from retries of failed messages. Limit the retries, or end the run earlier (`run until TIME`).", "主要原因是消息消费失败后反复重试。请限制重试次数，或提前结束运行（`run until TIME`）。";
         failed_requests = "The events come mainly from retries of failed requests. Reduce the duration of the fault, or end the run earlier (`run until TIME`).", "主要原因是请求失败后反复重发。请缩短故障时间，或提前结束运行（`run until TIME`）。";
         empty_polls = "The events come mainly from pull requests and long polls that return no messages. Use fewer queues or consumers, or end the run earlier (`run until TIME`).", "主要原因是大量拉取和长轮询请求未返回消息。请减少队列或消费者，或提前结束运行（`run until TIME`）。";
         blocked_polls = "The events come mainly from repeated POP requests to queues that are blocked by in-flight messages. Use fewer queues or consumers, or reduce the processing time.", "主要原因是队列被尚未确认的消息阻塞，大量 POP 请求取不到消息。请减少队列或消费者，或缩短处理时间。";
@@ -25,7 +25,7 @@ crate::catalogue! {
         messages(count: &str) = "The events come mainly from sending and consuming {count} ‹message|messages›. Send fewer messages, or end the run earlier (`run until TIME`).", "主要原因是收发的消息过多（{count} 条）。请减少消息数量，或提前结束运行（`run until TIME`）。";
         rebalancing(count: &str) = "The events come mainly from membership notifications, rebalancing and lock renewals for {count} ‹consumer|consumers›. Use fewer consumers, or end the run earlier (`run until TIME`).", "主要原因是 {count} 个消费者产生了大量成员变更通知、重平衡和队列锁续期事件。请减少消费者，或提前结束运行（`run until TIME`）。";
         rejected_cause(details: &str) = "The events come mainly from rejected long polls. {details}", "主要原因是长轮询被拒绝。{details}";
-        polls_above_size(group: &str, count: &str, topic: &str, size: &str) = "The gRPC consumers of {group} keep {count} long ‹poll|polls› open for {topic} on one broker, but popPollingSize is {size}. The broker rejects the excess requests with TOO_MANY_REQUESTS, and the consumers keep retrying even when idle. Use fewer queues or consumers, or raise the limit (`set popPollingSize NUMBER`).", "{group} 的 gRPC 消费者在一个 Broker 上对 {topic} 保持 {count} 个长轮询，而 popPollingSize 为 {size}。Broker 以 TOO_MANY_REQUESTS 拒绝超出的请求，消费者即使空闲也会不断重发。请减少队列或消费者，或调高上限（`set popPollingSize NUMBER`）。";
+        polls_above_size(group: &str, count: &str, topic: &str, size: &str) = "The gRPC consumers of {group} keep {count} long ‹poll|polls› open for {topic} on one broker, but popPollingSize is {size}. The broker rejects the excess requests with TOO_MANY_REQUESTS, and the consumers keep retrying even when idle. Use fewer queues or consumers, or raise the limit (`set popPollingSize NUMBER`).", "{group} 的 gRPC 消费者向同一个 Broker 发起了 {count} 个针对 {topic} 的长轮询请求，而 popPollingSize 仅为 {size}。Broker 以 TOO_MANY_REQUESTS 拒绝超出的请求，消费者即使空闲也会不断重发。请减少队列或消费者，或调高上限（`set popPollingSize NUMBER`）。";
         max_brokers(count: &str) = "a run can have at most {count} ‹broker|brokers›", "单次运行最多支持 {count} 个 Broker";
         max_proxies(count: &str) = "a run can have at most {count} ‹proxy|proxies›", "单次运行最多支持 {count} 个 Proxy";
         max_producers(count: &str) = "a run can have at most {count} ‹producer|producers›", "单次运行最多支持 {count} 个生产者";

@@ -59,7 +59,7 @@ crate::catalogue! {
         lock_expired(client: &str, queue: &str, from: &str) = "{client} locked {queue} after {from}'s lease expired.", "{from} 的租约过期后，{client} 锁定 {queue}。";
         lock_refused(client: &str, queue: &str, owner: &str, left: &str) = "{client} failed to lock {queue}: {owner} holds the lock for another {left}.", "{client} 锁定 {queue} 失败：锁由 {owner} 持有，租约剩余 {left}。";
         lock_released(client: &str, queue: &str) = "{client} unlocked {queue}.", "{client} 释放 {queue} 的锁。";
-        lock_missing(client: &str, queue: &str) = "{client} does not hold the lock on {queue}: the broker rejected the last renewal.", "{client} 未持有 {queue} 的锁：Broker 拒绝了上次续期。";
+        lock_missing(client: &str, queue: &str) = "{client} does not hold the lock on {queue}: the broker rejected the last renewal.", "{client} 未持有 {queue} 的锁：Broker 拒绝了上一次续期请求。";
         lock_stale(client: &str, queue: &str) = "{client}'s local lock on {queue} expired: it was not renewed in time.", "{client} 持有的 {queue} 本地锁因未及时续期而过期。";
         relock(client: &str, queue: &str, at: &str) = "{client} will retry locking {queue} at {at}.", "{client} 将在 {at} 再次申请 {queue} 的锁。";
         queue_added(client: &str, queue: &str, offset: u32) = "{client} was assigned {queue}, starting at offset {offset}.", "{client} 分配到 {queue}，从位点 {offset} 开始消费。";
@@ -82,7 +82,7 @@ crate::catalogue! {
         discarded(client: &str, msg: &str, queue: &str) = "The consumption result for {msg} was discarded: {client} had already stopped consuming {queue}.", "{msg} 的消费结果被丢弃：{client} 已停止消费 {queue}。";
         suspended(queue: &str, msg: &str, failures: u32, until: &str) = "{queue} is suspended until {until}: {msg} failed {failures} ‹time|times›.", "{queue} 暂停消费至 {until}：{msg} 已消费失败 {failures} 次。";
         suspended_first(queue: &str, msg: &str, until: &str) = "{queue} is suspended until {until}: {msg} failed.", "{queue} 暂停消费至 {until}：{msg} 消费失败。";
-        yielded(client: &str, queue: &str) = "{client} yielded its consumer thread after consuming {queue} for the maximum continuous time.", "{client} 连续消费 {queue} 的时间达到上限，让出消费线程。";
+        yielded(client: &str, queue: &str) = "{client} yielded its consumer thread after consuming {queue} for the maximum continuous time.", "{client} 连续消费 {queue} 的时间达到上限，因此让出消费线程。";
         sent_back(client: &str, msg: &str, level: &str, times: u16) = "{client} sent {msg} back to the broker (retry {times}, delay level {level}).", "{client} 将 {msg} 发回 Broker（第 {times} 次重试，延迟级别 {level}）。";
         send_back_failed(client: &str, msg: &str) = "{client} failed to send {msg} back to the broker.", "{client} 将 {msg} 发回 Broker 失败。";
         dead_lettered(msg: &str, group: &str) = "{msg} was moved to the dead-letter queue of {group}.", "{msg} 进入 {group} 的死信队列。";
@@ -146,7 +146,7 @@ crate::catalogue! {
         assignment = "queue assignment", "队列分配";
         receive = "receive", "接收";
         ack = "ack/changeInvisibleDuration", "确认或修改不可见时间";
-        skipped_by_tool = "the admin tool does not reset the offset if the timestamp resolves to offset 0", "按时间重置得到的位点为 0 时，管理工具会跳过该操作";
+        skipped_by_tool = "the admin tool does not reset the offset if the timestamp resolves to offset 0", "按时间重置位点时，如果该时间对应的位点为 0，管理工具不会执行重置";
         type_sdk = "the client SDK", "客户端 SDK 校验";
         type_proxy = "the proxy", "Proxy 校验";
         type_remoting = "the proxy's remoting port", "Proxy 的 Remoting 端口校验";
@@ -162,7 +162,7 @@ crate::catalogue! {
         unfit_running(name: &str) = "{name} is already running; stop it before starting it again", "{name} 已在运行，请先停止再启动";
         unfit_not_running(name: &str) = "{name} is not running (stopped, shutting down or hung); start or resume it first", "{name} 未在运行（已停止、正在停止或处于假死状态），请先启动或恢复";
         unfit_not_standing(name: &str) = "{name} is not hung; only a hung consumer can be resumed", "{name} 未处于假死状态，只有假死的消费者才能恢复";
-        unfit_not_by_hand(name: &str) = "{name} is not a running SimpleConsumer in manual mode; other consumers receive and acknowledge messages automatically. Start it with `simple by hand`, or remove this call", "{name} 不是运行中的手动模式 SimpleConsumer，无法手动接收或确认消息。请以 `simple by hand` 方式启动，或删除此调用";
+        unfit_not_by_hand(name: &str) = "{name} is not a running SimpleConsumer in manual mode; other consumers receive and acknowledge messages automatically. Start it with `simple by hand`, or remove this call", "{name} 不是以手动模式运行的 SimpleConsumer，或尚未运行，因此无法手动接收或确认消息。请以 `simple by hand` 方式启动，或删除此调用";
         unfit_not_grpc(name: &str) = "{name} is not a gRPC producer; sending several messages in one request requires `selects by message-group`", "{name} 不是 gRPC 生产者；在一个请求中发送多条消息需要使用 `selects by message-group`";
         unfit_classic(name: &str) = "{name} is a 4.x consumer, which connects directly to brokers and cannot use a proxy", "{name} 是 4.x 消费者，直接连接 Broker，不能使用 Proxy";
         unfit_up(name: &str) = "{name} is already running", "{name} 已在运行";
@@ -172,7 +172,7 @@ crate::catalogue! {
         no_topic(producer: &str) = "no topic is specified for {producer}", "{producer} 未指定主题";
         broker_says(code: i32, text: &str) = "the broker returned error {code}: {text}", "Broker 返回错误码 {code}：{text}";
         bad_conf(part: &str) = "invalid entry {part} in orderTopicConf", "无法解析 orderTopicConf 中的 {part}";
-        not_held(consumer: &str, msg: &str) = "{consumer} has no receipt handle for {msg}", "{consumer} 没有 {msg} 的消息句柄";
+        not_held(consumer: &str, msg: &str) = "{consumer} has no receipt handle for {msg}", "{consumer} 未持有 {msg} 的消息句柄";
         type_conflict(by: &str, actual: &str, expected: &str) = "{by} rejected message type {actual} for a topic of type {expected}", "{by}失败：消息类型 {actual} 与主题类型 {expected} 不匹配";
         answered(code: &str) = "the proxy returned {code}", "Proxy 返回 {code}";
         newer(what: &str, since: &str, own: &str) = "RocketMQ {since} or later is required for {what}; this scenario uses {own}", "RocketMQ 从 {since} 起才支持{what}，当前场景使用 {own}";

@@ -27,27 +27,27 @@ crate::catalogue! {
         clock_right(party: &str) = "{party}'s clock was set to the correct time.", "{party} 的时钟已校准。";
         subscriptions(client: &str, group: &str, broker: &str, added: u8, removed: u8) = "{client}'s heartbeat updated the subscriptions of {group} on {broker}: {added} ‹topic|topics› added or changed, {removed} removed.", "{client} 的心跳更新了 {broker} 上 {group} 的订阅关系：新增或变更 {added} 个主题，移除 {removed} 个。";
         pull_refused(client: &str, queue: &str, why: &str) = "The broker rejected {client}'s pull request for {queue}: {why}.", "Broker 拒绝了 {client} 对 {queue} 的拉取请求：{why}。";
-        filtered_broker(client: &str, queue: &str, offset: u32, count: u16) = "The broker filtered out {count} ‹message|messages› in {queue}, starting at offset {offset}: no match for {client}'s tag filter.", "Broker 过滤掉 {queue} 中从位点 {offset} 开始的 {count} 条消息：{client} 未订阅其 Tag。";
+        filtered_broker(client: &str, queue: &str, offset: u32, count: u16) = "The broker filtered out {count} ‹message|messages› in {queue}, starting at offset {offset}: no match for {client}'s tag filter.", "Broker 过滤掉 {queue} 中从位点 {offset} 开始的 {count} 条消息：{client} 未订阅这些消息的 Tag。";
         filtered_client(client: &str, queue: &str, offset: u32, count: u16) = "{client} filtered out {count} ‹message|messages› in {queue}, starting at offset {offset}: no match for its tag filter.", "{client} 过滤掉 {queue} 中从位点 {offset} 开始的 {count} 条消息：这些消息的 Tag 不在订阅范围内。";
         reset_pending(group: &str, queue: &str, offset: u32) = "The offset of {group} on {queue} will be reset to {offset} on the next pull or POP.", "{group} 在 {queue} 上的消费位点将重置为 {offset}，下次拉取或 POP 时生效。";
         reset_sent(group: &str, queue: &str, offset: u32) = "The broker notified the online consumers of {group} to reset {queue} to offset {offset}.", "Broker 已通知 {group} 的在线消费者将 {queue} 的位点重置为 {offset}。";
         reset_written(group: &str, queue: &str, offset: u32) = "The offset of {group} on {queue} was overwritten with {offset}.", "{group} 在 {queue} 上的消费位点被直接改为 {offset}。";
         reset_taken(group: &str, queue: &str, offset: u32) = "The offset reset for {group} on {queue} took effect; consumption resumes at offset {offset}.", "{group} 在 {queue} 上的位点重置已生效，从位点 {offset} 继续消费。";
-        update_ignored(group: &str, queue: &str, offset: u32) = "The broker ignored offset {offset} committed by {group} for {queue}: an offset reset is pending.", "Broker 忽略了 {group} 为 {queue} 提交的位点 {offset}：存在尚未生效的位点重置。";
-        reset_received(client: &str, topic: &str, until: &str) = "{client} cleared its cached messages for {topic} after an offset reset and is suspended until {until}.", "{client} 因位点重置清空 {topic} 的本地缓存，暂停消费至 {until}。";
+        update_ignored(group: &str, queue: &str, offset: u32) = "The broker ignored offset {offset} committed by {group} for {queue}: an offset reset is pending.", "Broker 忽略了 {group} 为 {queue} 提交的位点 {offset}：该队列的位点重置尚未生效。";
+        reset_received(client: &str, topic: &str, until: &str) = "{client} cleared its cached messages for {topic} after an offset reset and is suspended until {until}.", "{client} 收到位点重置通知，已清空 {topic} 的本地缓存，并暂停消费至 {until}。";
         deleted(msg: &str, queue: &str, offset: u32) = "{msg} ({queue}, offset {offset}) was permanently deleted.", "{msg}（{queue}，位点 {offset}）已被永久删除。";
         lost(msg: &str, queue: &str, offset: u32) = "{msg} ({queue}, offset {offset}) was lost: it had not been flushed when the host lost power.", "{msg}（{queue}，位点 {offset}）丢失：断电时尚未刷盘。";
         segment(broker: &str, messages: u32, why: &str) = "{broker} deleted its oldest CommitLog file ({messages} ‹message|messages›): {why}.", "{broker} 删除了最早的 CommitLog 文件（含 {messages} 条消息）：{why}。";
         min_raised(queue: &str, min: u32) = "The minimum offset of {queue} advanced to {min}.", "{queue} 的最小位点更新为 {min}。";
         stored_committed(msg: &str, queue: &str, offset: u32) = "{msg} was committed and stored in {queue} at offset {offset}.", "{msg} 已提交并写入 {queue}，位点 {offset}。";
-        prepared(msg: &str, queue: &str) = "Half message {msg} was stored; it is invisible to consumers until it is committed to {queue}.", "半事务消息 {msg} 已存储，提交前对消费者不可见，提交后写入 {queue}。";
+        prepared(msg: &str, queue: &str) = "Half message {msg} was stored; it is invisible to consumers until it is committed to {queue}.", "半事务消息 {msg} 已存储。事务提交后，该消息才会写入 {queue} 并对消费者可见。";
         transaction_commit(msg: &str) = "The transaction for {msg} was committed.", "{msg} 的事务已提交。";
         transaction_rollback(msg: &str) = "The transaction for {msg} was rolled back; {msg} will not be delivered.", "{msg} 的事务已回滚，{msg} 不会被投递。";
         transaction_unknown(msg: &str) = "The transaction status of {msg} is unknown; the broker will check it later.", "{msg} 的事务状态未知，Broker 稍后将发起回查。";
         transaction_checked(msg: &str, count: u8) = "The broker checked the transaction status of {msg} (attempt {count}).", "Broker 第 {count} 次回查 {msg} 的事务状态。";
         wheel_gave_up(msg: &str, queue: &str) = "The timer wheel discarded {msg} after three failed attempts to write it to {queue}: the disk is full.", "因磁盘已满，时间轮连续三次未能将 {msg} 写入 {queue}，消息被丢弃。";
         transaction_given_up(msg: &str) = "The broker discarded half message {msg}: transaction check limit reached.", "事务回查次数达到上限，Broker 丢弃半事务消息 {msg}。";
-        sent_nowhere(group: &str, msg: &str) = "The broker discarded {msg} after it was sent back: {group} has no retry queues.", "Broker 收到发回的 {msg} 后将其丢弃：{group} 没有重试队列。";
+        sent_nowhere(group: &str, msg: &str) = "The broker discarded {msg} after it was sent back: {group} has no retry queues.", "{group} 没有重试队列，因此 Broker 丢弃了消费者发回的 {msg}。";
         consume_timed_out(client: &str, msg: &str, queue: &str) = "{client} exceeded consumeTimeout while processing {msg} from {queue}.", "{client} 处理 {queue} 中的 {msg} 超时（consumeTimeout）。";
     }
 }

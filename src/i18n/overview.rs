@@ -15,7 +15,7 @@ crate::catalogue! {
         violated = "violated", "违反顺序保证";
         reordered = "reordered", "乱序";
         violated_hint = "A later message in the same message group was processed first", "同一消息组中靠后的消息先被处理";
-        reordered_hint = "A later message was processed first, but no ordering guarantee applies", "靠后的消息先被处理，但本就不保证顺序";
+        reordered_hint = "A later message was processed first, but no ordering guarantee applies", "靠后的消息先被处理，但当前配置不保证顺序";
     }
     with {
         counts(count: &str, lag: &str) = "{count} processed · lag {lag}", "已处理 {count} · 堆积 {lag}";

@@ -20,7 +20,7 @@ crate::catalogue! {
         choose_hint = "Select an answer here or click it in the diagram.", "在此选择答案，或在拓扑图中点击相应对象。";
         to = "to", "至";
         right = "Correct.", "回答正确。";
-        passed = "Playback has moved past this question, so the diagram already shows the answer.", "播放进度已超过提问时刻，拓扑图中已显示答案。";
+        passed = "Playback has moved past this question, so the diagram already shows the answer.", "播放进度已越过这道题，拓扑图中已显示答案。";
         to_asked = "Go back to the question", "返回问题";
         begin_again = "Start over", "重新开始";
         play_to_see = "Resume playback to see whether your action achieves the goal.", "继续播放，看看你的操作能否达成目标。";
@@ -31,7 +31,7 @@ crate::catalogue! {
         goal_done = "achieved", "已达成";
         goal_open = "not achieved", "未达成";
         nothing_selected = "Select an item in the diagram or on the timeline.", "请在拓扑图或时间线中选择一个对象。";
-        select_hint = "Select a message, queue, consumer, producer or message group to see its state. Field names match those in RocketMQ.", "选择消息、队列、消费者、生产者或消息组，即可查看其状态，字段名与 RocketMQ 一致。";
+        select_hint = "Select a message, queue, consumer, producer or message group to see its state. Field names match those in RocketMQ.", "选择消息、队列、消费者、生产者或消息组，即可查看其状态。字段名与 RocketMQ 中的一致。";
         why_hint = "This panel explains why the selected item is in its current state.", "此面板会解释所选对象处于当前状态的原因。";
         asked_in = "Question source", "问题出处";
         watch = "Tip:", "观察重点：";
@@ -51,7 +51,7 @@ crate::catalogue! {
         recent = "Recent events", "最近事件";
         show_in_log = "Show all in the log", "在日志中查看全部";
         before_change = "before your edit", "修改前";
-        change_nothing = "You edited this lesson's scenario, but the change does not affect any messages.", "你修改了本课的场景源码，该修改不影响任何消息。";
+        change_nothing = "You edited this lesson's scenario, but the change does not affect any messages.", "你修改了本课的场景源码，但没有消息因此受到影响。";
         back_to_lesson = "Restore the original lesson", "恢复原始课程";
         change_text = "Edit the scenario", "编辑场景";
         goal_by_change = "Your edit achieves the goal.", "你的修改达成了目标。";
@@ -67,8 +67,8 @@ crate::catalogue! {
         beat(number: usize) = "Step {number}", "第 {number} 步";
         changed(title: &str) = "{title} (edited)", "{title}（已修改）";
         was(text: &str) = "Before your edit: {text}", "修改前：{text}";
-        hand_parts(clock: &str) = "You performed a manual action at {clock}. Later lesson steps describe the original run.", "你在 {clock} 执行了手动操作，此后的讲解步骤描述的仍是原始场景。";
-        change_parts(clock: &str) = "You edited this lesson's scenario, and the run diverges from the original at {clock}. Later lesson steps describe the original run.", "你修改了本课的场景源码，运行过程从 {clock} 起与原始场景不同，此后的讲解步骤描述的仍是原始场景。";
+        hand_parts(clock: &str) = "You performed a manual action at {clock}. Later lesson steps describe the original run.", "你在 {clock} 执行了手动操作。此后的讲解仍以原始场景为准，可能与实际运行不符。";
+        change_parts(clock: &str) = "You edited this lesson's scenario, and the run diverges from the original at {clock}. Later lesson steps describe the original run.", "你修改了本课的场景源码，运行过程从 {clock} 起与原始场景不同。此后的讲解仍以原始场景为准。";
         answer(number: usize) = "Answer {number}", "答案 {number}";
     }
 }
@@ -91,8 +91,8 @@ crate::catalogue! {
         save = "Save", "保存";
         save_hint = "Save as a .scn file", "保存为 .scn 文件";
         format = "Format", "格式化";
-        same = "No pending changes.", "没有待运行的修改。";
-        changed = "Edited. The diagram still shows the previous version; click Run to apply your changes.", "已修改。拓扑图仍显示上一版本，点击“运行”使修改生效。";
+        same = "No pending changes.", "源码自上次运行后未修改。";
+        changed = "Edited. The diagram still shows the previous version; click Run to apply your changes.", "源码已修改，但拓扑图仍显示上一版本。点击“运行”即可应用修改。";
         told_lines = "Grey lines are lesson text; the other lines define the simulation.", "灰色行是课程讲解，其余行定义模拟过程。";
         last_good = "The diagram shows the last valid version.", "拓扑图显示的是最近一个没有错误的版本。";
         next_problem = "next error", "下一个错误";
@@ -112,7 +112,7 @@ crate::catalogue! {
         use_fix(text: &str) = "Use {text}", "改用 {text}";
         add_fix(text: &str) = "Add {text}", "添加 {text}";
         hold(holding: usize, all: usize) = "{holding} of {all} passed", "{holding}/{all} 通过";
-        hold_changed(holding: usize, all: usize, before: usize) = "{holding} of {all} passed; {before} passed before your edit but not after", "{holding}/{all} 通过，{before} 条仅在修改前通过";
+        hold_changed(holding: usize, all: usize, before: usize) = "{holding} of {all} passed; {before} passed before your edit but not after", "{holding}/{all} 通过，{before} 条在修改后不再通过";
         line(line: u32) = "line {line}", "第 {line} 行";
         lines(count: usize) = "{count} ‹line|lines›", "{count} 行";
         of(index: usize, count: usize) = "{index} of {count}", "{index}/{count}";

@@ -12,6 +12,6 @@ crate::catalogue! {
         check_again = "Check again", "重新校验";
     }
     with {
-        check_cut_short(events: &str, at: &str) = "The run reached the simulation limit after {events} ‹event|events›, at {at}. Expectations that depend on the rest of the run could not be evaluated.", "模拟于 {at} 达到上限并停止（共 {events} 个事件），因此无法校验与此后事件有关的预期结果。";
+        check_cut_short(events: &str, at: &str) = "The run reached the simulation limit after {events} ‹event|events›, at {at}. Expectations that depend on the rest of the run could not be evaluated.", "模拟于 {at} 达到上限并停止（共 {events} 个事件）。依赖后续事件的预期结果无法校验。";
     }
 }

@@ -21,23 +21,23 @@ crate::catalogue! {
         add_topic = "Add topic", "添加主题";
         add_producer = "Add producer", "添加生产者";
         add_group = "Add consumer group", "添加消费组";
-        run = "Broker and run", "Broker 与运行";
+        run = "Broker and run settings", "Broker 与运行设置";
         select_consumer = "Select a consumer to see its actions:", "选择消费者以查看可用操作：";
-        restart = "Restart with this", "应用并重新运行";
+        restart = "Apply and restart", "应用并重新运行";
         change_now = "Change now", "立即生效";
         discard = "Discard", "放弃更改";
         unchanged = "Change a setting, then choose how to apply it.", "修改配置后，选择生效方式。";
         either = "Restart from 0 s with these settings, or change the running system.", "可以用新配置从 0 秒重新运行，也可以直接更改运行中的系统。";
-        restart_only = "RocketMQ cannot apply these changes while running, so they need a restart.", "RocketMQ 无法在运行中应用这些更改，需要重新运行。";
+        restart_only = "RocketMQ cannot apply these changes at runtime. Restart the scenario to apply them.", "这些配置无法在 RocketMQ 运行期间更改，需要重新运行场景才能生效。";
         has_errors = "Correct the marked settings first.", "请先修正标出的配置项。";
-        draft_kept = "The source has edits that have not been run. They are kept there; this form changes the running scenario.", "源码中有尚未运行的修改，这些修改会保留；此表单更改的是正在运行的场景。";
+        draft_kept = "This form changes only the running scenario. Source edits that you have not run yet are kept in the editor.", "此表单只更改正在运行的场景。你在源码中所做的修改尚未运行，仍会保留在编辑器中。";
         traffic = "Continuous traffic", "持续流量";
-        traffic_off = "Off. Switch on to send messages from the current time.", "已关闭。开启后从当前时刻开始持续发送消息。";
-        no_producer = "Add a producer and restart to send traffic.", "请先添加生产者并重新运行，才能发送流量。";
+        traffic_off = "Traffic is off. Turn it on to start sending messages now.", "已关闭。开启后从当前时刻开始持续发送消息。";
+        no_producer = "To generate traffic, add a producer and restart the scenario.", "如需发送消息，请先添加生产者并重新运行场景。";
         producer = "Producer", "生产者";
         rate = "Messages/s", "每秒消息数";
         groups = "Message groups", "消息组数量";
-        skew = "Skew (0 = even)", "倾斜（0 为均匀）";
+        skew = "Skew (0 = even)", "倾斜度（0 表示均匀）";
         apply_traffic = "Send at this rate now", "立即按此设置发送";
         wrong_skew = "Enter a number from 0 to 9, such as 1.5.", "请输入 0 到 9 之间的数，例如 1.5。";
         wrong_choice = "Choose a value from the list.", "请从列表中选择。";
@@ -54,7 +54,7 @@ crate::catalogue! {
         keep_running = "Keep running", "继续运行";
         more_actions = "More…", "更多…";
         without_group = "Send without a message group", "不带消息组发送";
-        group_with_delay = "The gRPC client rejects a delayed message that has a message group.", "gRPC 客户端不允许延迟消息带有消息组。";
+        group_with_delay = "The gRPC client rejects a delayed message that has a message group.", "gRPC 客户端不允许为延迟消息设置消息组。";
     }
     with {
         topic(name: &str) = "Topic {name}", "主题 {name}";
@@ -62,7 +62,7 @@ crate::catalogue! {
         group(name: &str) = "Consumer group {name}", "消费组 {name}";
         client_of(name: &str) = "Client type of {name}", "{name} 的客户端类型";
         series(name: &str) = "Message group of {name}1, {name}2, …", "{name}1、{name}2… 的消息组";
-        rule(name: &str) = "Failure of {name}", "{name} 消费失败";
+        rule(name: &str) = "Failure rule for {name}", "{name} 消费失败";
         remove(name: &str) = "Remove {name}", "删除 {name}";
         at_start(value: &str) = "At the start: {value}", "初始值：{value}";
         changes_at(value: &str, at: &str) = "Changes to {value} at {at}", "在 {at} 变为 {value}";
@@ -71,7 +71,7 @@ crate::catalogue! {
         conflict(line: &str, error: &str) = "This conflicts with the source line `{line}`. {error}", "与源码中的 `{line}` 冲突。{error}";
         traffic_since(at: &str) = "Sending since {at}.", "从 {at} 开始发送。";
         traffic_from(at: &str) = "Starts at {at}.", "将在 {at} 开始发送。";
-        limit(time: &str, most: &str) = "The run ends at {time} or after {most} events.", "运行到 {time} 或达到 {most} 个事件时结束。";
+        limit(time: &str, most: &str) = "The run ends at {time} or after {most} events.", "运行到 {time} 或事件数达到 {most} 时，模拟结束。";
         ended(time: &str) = "The run ended at {time}.", "运行已在 {time} 结束。";
         no_delay(topic: &str) = "The proxy rejects delayed messages to {topic}. Change its type to DELAY or MIXED.", "Proxy 会拒绝发往 {topic} 的延迟消息，请将主题类型改为 DELAY 或 MIXED。";
         fixed_queue(id: &str) = "Always queue {id}", "固定发往队列 {id}";
@@ -126,7 +126,7 @@ impl SetupText {
             Key::Threads => ("Consumer threads", "消费线程数", "consumeThreadMax"),
             Key::From => ("Initial offset", "初始消费位点", "consumeFromWhere"),
             Key::AwaitTermination => {
-                ("Wait at shutdown", "停止时的等待时间", "awaitTerminationMillisWhenShutdown")
+                ("Shutdown wait time", "停止时的等待时间", "awaitTerminationMillisWhenShutdown")
             }
             Key::RetryPolicy => ("Retry policy (gRPC)", "重试策略（gRPC）", "groupRetryPolicy"),
             Key::Accelerator => {

@@ -12,7 +12,7 @@ crate::catalogue! {
     /// Texts of the stage.
     StageText;
     plain {
-        picture = "Diagram of producers, routing, queues, locks and consumers. A list with the same information follows.", "拓扑图：生产者、路由、队列、锁和消费者。相同内容也可在下方列表查看。";
+        picture = "Diagram of producers, routing, queues, locks and consumers. A list with the same information follows.", "拓扑图，包含生产者、路由、队列、锁和消费者。下方列表提供相同的信息。";
         arrows = "Diagram: use the up and down arrow keys to select a queue, left and right to select a message", "拓扑图：按上下方向键选择队列，按左右方向键选择消息";
         as_list = "Diagram in list form", "拓扑图的列表视图";
         legend = "Legend", "图例";
@@ -20,7 +20,7 @@ crate::catalogue! {
         routing = "Routing", "路由";
         broker = "Broker", "Broker";
         lock = "Lock", "锁";
-        block = "Block", "阻塞";
+        block = "Blocked", "阻塞";
         choose_group = "Select the consumer group shown in the diagram (G)", "选择拓扑图中显示的消费组（G）";
         down = "down", "停机";
         all_deleted = "all deleted", "已全部删除";
@@ -72,7 +72,7 @@ crate::catalogue! {
         stopped = "aborted", "已中断";
         relock_before = "lock retry in ", "";
         relock_after = "", " 后重试加锁";
-        renews = "renews in ", "续约 ";
+        renews = "renews in ", "续期 ";
         trusts = "local lock ", "本地锁 ";
         trusts_no_more = "local lock expired", "本地锁已过期";
         cut_off = "partitioned", "网络分区";
@@ -142,7 +142,7 @@ crate::catalogue! {
         unacknowledged_count(count: &str) = "{count} unacked", "未确认 {count}";
         attempt(number: u32) = "attempt {number}", "第 {number} 次";
         joined(first: &str, second: &str) = "{first} · {second}", "{first} · {second}";
-        held_back_by(label: &str, clock: &str) = "blocked until {label} is acknowledged or becomes visible again at {clock}", "阻塞中，直到 {label} 被确认或在 {clock} 重新可见";
+        held_back_by(label: &str, clock: &str) = "blocked until {label} is acknowledged or becomes visible again at {clock}", "队列阻塞，需等待 {label} 被确认，或等它于 {clock} 重新可见";
         first_stored(offset: &str) = "min offset {offset}", "最小位点 {offset}";
         reset_waits(offset: &str) = "reset to offset {offset} takes effect on the next pull or POP", "位点将在下一次拉取或 POP 时重置为 {offset}";
         other_at(group: char, offset: &str) = "consumer group {group} at offset {offset}", "消费组 {group} 的位点为 {offset}";

@@ -8,13 +8,13 @@ crate::catalogue! {
         selection = "Selection", "所选对象";
         diagnosis = "Diagnosis", "诊断";
         search = "Try to break it", "故障搜索";
-        diagnosis_intro = "Finds out-of-order, duplicate, lost and stalled messages, with evidence and fixes.", "查找乱序、重复消费、消息丢失和消费阻塞，并给出依据和修复建议。";
+        diagnosis_intro = "Detects out-of-order, duplicate, lost and stalled messages, shows the evidence and suggests fixes.", "查找乱序、重复消费、消息丢失和消费阻塞，并给出依据和修复建议。";
         diagnose_all = "Diagnose the whole run", "诊断整个运行过程";
-        diagnose_now = "Diagnose up to now", "诊断到当前时刻";
+        diagnose_now = "Diagnose up to the current time", "诊断到当前时刻";
         diagnosing = "Diagnosing…", "正在诊断…";
         apply = "Apply fix", "应用修复";
         apply_hint = "Apply the fix to the scenario and compare the result with the original run", "修改场景，并对比修改前后的运行结果";
-        search_intro = "Adds random faults to this scenario until a guarantee is violated, then removes the faults that are not needed to reproduce the violation.", "向当前场景随机注入故障，直到某项保证被破坏，再逐步剔除多余的故障，只保留复现问题所必需的部分。";
+        search_intro = "Adds random faults to this scenario until a guarantee is violated, then removes the faults that are not needed to reproduce the violation.", "向当前场景随机注入故障，直到出现违反保证的情况。随后逐个剔除无关的故障，只保留复现问题所必需的故障。";
         goals = "Guarantees to test", "要检验的保证";
         faults = "Faults to inject", "注入的故障";
         runs = "Number of fault schedules", "故障组合数";
@@ -34,7 +34,7 @@ crate::catalogue! {
         reference = "Reference", "语法参考";
         reference_hint = "Open the scenario language reference. In the editor, press Ctrl Space for suggestions", "打开场景语言参考。在编辑器中按 Ctrl Space 可查看补全建议";
         reference_title = "Scenario language reference", "场景语言参考";
-        notation = "`<…>` is a value, `[…]` is optional, `(a | b)` is a choice, and `{…}` stands for any options of that section.", "`<…>` 表示值，`[…]` 可省略，`(a | b)` 表示任选其一，`{…}` 表示对应小节中的任意选项。";
+        notation = "`<…>` is a value, `[…]` is optional, `(a | b)` is a choice, and `{…}` stands for any of the options listed in the named section.", "`<…>` 表示需要填写的值，`[…]` 表示可省略的部分，`(a | b)` 表示任选其一，`{…}` 表示对应小节中的任意选项。";
         filter = "Search for a statement or option", "按关键字查找语句或选项";
         nothing = "No matches found.", "没有匹配项。";
         default = "Default: ", "默认值：";
@@ -45,7 +45,7 @@ crate::catalogue! {
     with {
         problems(count: usize) = "{count} ‹problem|problems› found.", "发现 {count} 个问题。";
         until(time: &str) = "Diagnosed up to {time}.", "诊断范围截至 {time}。";
-        cut_short(time: &str) = "The run reached its size limit at {time}; later events were not diagnosed.", "模拟于 {time} 达到规模上限，之后的事件未诊断。";
+        cut_short(time: &str) = "The run reached its size limit at {time}; later events were not diagnosed.", "模拟于 {time} 达到规模上限，诊断结果不包含此后的事件。";
         bad_runs(most: u32) = "The number of fault schedules must be between 1 and {most}.", "故障组合数必须在 1 到 {most} 之间。";
         go_to(time: &str) = "Go to {time}", "跳转到 {time}";
     }

@@ -32,7 +32,7 @@ crate::catalogue! {
         group_lag = "Lag per consumer group", "各消费组堆积";
         group_lag_note = "Total across all queues", "所有队列之和";
         latency = "Latency from storage to processing", "从存储到处理的延迟";
-        latency_note = "All queues, log scale. The thin line shows time spent in the listener.", "所有队列，对数坐标；细线：监听器调用耗时";
+        latency_note = "All queues, log scale. The thin line shows time spent in the listener.", "统计所有队列，采用对数坐标；细线表示监听器耗时";
         rate = "Throughput", "吞吐量";
         rate_note = "Messages stored and processed per second", "每秒存储和处理的消息数";
         time = "Time spent in each state", "各状态耗时分布";
@@ -58,7 +58,7 @@ crate::catalogue! {
         hottest = "Largest message group", "消息最多的消息组";
         save_csv = "Save all data points as a CSV file", "将所有数据点保存为 CSV 文件";
         save_svg = "Save the charts as an SVG file", "将图表保存为 SVG 文件";
-        line_first = "selected queue (default: highest lag)", "堆积量最高或已选中";
+        line_first = "selected queue (default: highest lag)", "所选队列（默认堆积最多）";
         line_second = "second-highest lag", "堆积量第二高";
         line_rest = "all others", "其他";
         range = "Range", "范围";
@@ -69,13 +69,13 @@ crate::catalogue! {
         last_minutes(count: i64) = "last {count} min", "最近 {count} 分钟";
         last_seconds(count: i64) = "last {count} s", "最近 {count} 秒";
         stood(queue: &str) = "{queue} suspended", "{queue} 挂起";
-        time_note(total: &str) = "Measured over {total}. Labels show how long each queue was suspended or had no owner.", "按队列统计，总时长 {total}；数值为队列处于挂起或无持有者状态的时长";
-        load_note(mean: &str) = "Messages stored; dotted line: mean ({mean})", "已存储的消息；虚线：平均值 {mean}";
-        hot(group: &str, part: u32, queue: &str) = "{group} alone accounts for {part} % of the messages in {queue}.", "仅 {group} 就占 {queue} 消息量的 {part}%。";
+        time_note(total: &str) = "Measured over {total}. Labels show how long each queue was suspended or had no owner.", "统计时长为 {total}；数值表示各队列挂起或没有持有者的时长";
+        load_note(mean: &str) = "Messages stored; dotted line: mean ({mean})", "已存储的消息数；虚线表示平均值（{mean}）";
+        hot(group: &str, part: u32, queue: &str) = "{group} alone accounts for {part} % of the messages in {queue}.", "仅 {group} 一个消息组就占 {queue} 消息量的 {part}%。";
         at_instant(clock: &str) = "At {clock}:", "{clock}：";
         waits(queue: &str, count: &str) = "{count} waiting in {queue}", "{queue} 堆积 {count} 条";
         others_wait(count: &str) = "{count} in all other queues", "其他队列共 {count} 条";
-        lag_alt(queue: &str, peak: &str, now: &str) = "Lag over time. {queue} has the highest peak, {peak}; its current lag is {now}.", "堆积量随时间的变化。{queue} 的峰值最高，为 {peak}；当前为 {now}。";
+        lag_alt(queue: &str, peak: &str, now: &str) = "Lag over time. {queue} has the highest peak, {peak}; its current lag is {now}.", "堆积量随时间的变化。{queue} 的峰值最高，达到 {peak}；该队列当前的堆积量为 {now}。";
         group_lag_alt(list: &str) = "Lag over time by consumer group. Current lag: {list}.", "各消费组堆积量随时间的变化。当前：{list}。";
         latency_alt(p50: &str, max: &str) = "Latency from storage to processing. Latest: median {p50}, maximum {max}.", "从存储到处理的延迟。最新数据：中位数 {p50}，最大值 {max}。";
         rate_alt(stored: &str, handled: &str) = "Messages per second over time. Total: {stored} stored, {handled} processed.", "每秒消息数随时间的变化。共存储 {stored} 条，处理 {handled} 条。";
@@ -113,9 +113,9 @@ crate::catalogue! {
     with {
         overtook(later: &str, earlier: &str) = "{later} overtook {earlier}", "{later} 排到了 {earlier} 之前";
         too_early(later: &str, earlier: &str) = "Processing of {later} started before {earlier} finished", "{earlier} 尚未处理完成，{later} 就已开始处理";
-        stored_first(later: &str, earlier: &str) = "{later} was stored before {earlier}; no guarantee is violated", "{later} 先于 {earlier} 存储：未违反任何保证";
-        handled_first(later: &str, earlier: &str) = "{later} was processed before {earlier}; no guarantee is violated", "{later} 先于 {earlier} 处理：未违反任何保证";
-        counted_first(later: &str, earlier: &str) = "{later} was acknowledged before {earlier}; no guarantee is violated", "{later} 先于 {earlier} 确认：未违反任何保证";
+        stored_first(later: &str, earlier: &str) = "{later} was stored before {earlier}; no guarantee is violated", "{later} 先于 {earlier} 存储，但未违反任何保证";
+        handled_first(later: &str, earlier: &str) = "{later} was processed before {earlier}; no guarantee is violated", "{later} 先于 {earlier} 被处理，但未违反任何保证";
+        counted_first(later: &str, earlier: &str) = "{later} was acknowledged before {earlier}; no guarantee is violated", "{later} 先于 {earlier} 被确认，但未违反任何保证";
         on(label: &str, who: &str, clock: &str) = "{label} on {who} at {clock}", "{label}（{who}，{clock}）";
         messages(count: &str) = "messages: {count}", "消息：{count}";
         attempts(label: &str, count: u32) = "{label} failed {count} ‹time|times›", "{label} 失败 {count} 次";
@@ -123,7 +123,7 @@ crate::catalogue! {
         earlier(count: &str) = "← {count} earlier", "← 前 {count} 条";
         later(count: &str) = "{count} later →", "后 {count} 条 →";
         hidden(count: &str) = "Message groups not shown: {count}", "未显示的消息组：{count}";
-        alt(group: &str, count: &str) = "Order in which the messages of {group} were sent, stored, delivered, processed and acknowledged ({count} in total).", "{group} 的消息在发送、存储、投递、处理和确认各阶段的顺序，共 {count} 条。";
+        alt(group: &str, count: &str) = "Order in which the messages of {group} were sent, stored, delivered, processed and acknowledged ({count} in total).", "{group} 的 {count} 条消息在发送、存储、投递、处理和确认各阶段的顺序。";
         nth(count: u32) = "{count}×", "第 {count} 次";
     }
 }
@@ -154,7 +154,7 @@ crate::catalogue! {
         more = "Add one queue", "增加一个队列";
         queues_before = "Queue count before resizing", "调整前的队列数";
         queues_after = "Queue count after resizing", "调整后的队列数";
-        grow = "Simulate resizing with a backlog", "模拟有堆积时扩缩容";
+        grow = "Simulate resizing with a backlog", "模拟在消息堆积时扩缩容";
         grow_hint = "Run a scenario with the first eight message groups in the list", "使用列表中的前八个消息组运行场景";
         copy = "Copy as scenario source", "复制为场景语句";
         copied = "Copied", "已复制";
@@ -162,7 +162,7 @@ crate::catalogue! {
         group = "message group", "消息组";
         value = "value", "值";
         bits = "low bits", "低位";
-        moves_bold = "Bold lines mark remapped message groups", "粗线表示消息组被路由到其他队列";
+        moves_bold = "Bold lines mark remapped message groups", "粗线表示目标队列发生变化的消息组";
         nowhere = "throws", "抛异常";
         platform = "platform-dependent", "取决于平台";
         load = "Load per queue", "各队列负载";
@@ -171,11 +171,11 @@ crate::catalogue! {
         moving = "Remapped message groups", "队列发生变化的消息组";
         trap = "The Math.abs pitfall", "Math.abs 陷阱";
         trap_note = "The bug does not occur when the queue count is a power of two, so tests often miss it.", "队列数为 2 的幂时不会触发该问题，因此测试中很难发现。";
-        trap_legend = "negative index: the selector throws, the send fails and no message is stored", "索引为负：选择器抛出异常，发送失败，消息未存储";
+        trap_legend = "negative index: the selector throws, the send fails and no message is stored", "索引为负数时，选择器抛出异常，消息发送失败，不会被存储";
         n_queues = "Queue count n", "队列数 n";
         every = "All algorithms", "全部路由算法";
         endpoint = "The SDK only selects the endpoint that receives the request. The proxy selects the queue.", "SDK 只决定请求发往哪个接入点，队列由 Proxy 选择。";
-        turn_note = "Round robin ignores the message group. It starts at a random queue; this example starts at queue 0.", "轮询不考虑消息组。起始队列是随机的，本例从队列 0 开始。";
+        turn_note = "Round robin ignores the message group. It starts at a random queue; this example starts at queue 0.", "轮询算法与消息组无关。起始队列是随机的，本例从队列 0 开始。";
         none = "Enter a message group.", "请输入消息组。";
         agree = "All SDKs select the same queue.", "各 SDK 选择的队列相同。";
     }
@@ -190,10 +190,10 @@ crate::catalogue! {
         empty(count: u32) = "{count} ‹queue is|queues are› not used by any listed message group", "有 {count} 个队列没有分到列表中的任何消息组";
         hot_of(group: &str, share: u32) = "Distribution of 10 000 messages if {share} % belong to {group}", "{group} 占 {share}% 流量时，一万条消息的分布";
         per_cent(value: &str) = "{value} %", "{value}%";
-        thrown(count: &str) = "The selector throws an exception for {count} of the message groups.", "其中 {count} 个会导致选择器抛出异常。";
+        thrown(count: &str) = "The selector throws an exception for {count} of the message groups.", "其中 {count} 个消息组会导致选择器抛出异常。";
         n_only(n: u32) = "{n} ‹queue|queues›", "{n} 个队列";
-        who_moves(small: u32, large: u32, from: u32, to: u32) = "With {from} or {to} ‹queue|queues›, the lowest {small} or {large} ‹bit of the hash or ID selects|bits of the hash or ID select› the queue. A message group is remapped if any outlined bit is 1; its new messages can then be consumed before its old ones.", "队列数为 {from} 或 {to} 时，目标队列分别由消息组哈希值（或 ID）的低 {small} 位或低 {large} 位决定。只要框出的二进制位中有一位为 1，该消息组就会路由到其他队列，新消息可能先于旧消息被消费。";
-        trap_text(text: &str) = "The hash of {text} is −2 147 483 648. Its absolute value overflows an int, so the result is still negative.", "{text} 的哈希值是 −2 147 483 648，其绝对值超出 int 的范围，因此结果仍为负数。";
+        who_moves(small: u32, large: u32, from: u32, to: u32) = "With {from} or {to} ‹queue|queues›, the lowest {small} or {large} ‹bit of the hash or ID selects|bits of the hash or ID select› the queue. A message group is remapped if any outlined bit is 1; its new messages can then be consumed before its old ones.", "队列数为 {from} 或 {to} 时，目标队列分别由消息组哈希值（或 ID）的低 {small} 位或低 {large} 位决定。只要框出的二进制位中有一位为 1，该消息组的目标队列就会改变。此时，它的新消息可能先于旧消息被消费。";
+        trap_text(text: &str) = "The hash of {text} is −2 147 483 648. Its absolute value overflows an int, so the result is still negative.", "{text} 的哈希值是 −2 147 483 648。它的绝对值超出了 int 的范围，因此 Math.abs 仍返回负数。";
         every_of(group: &str) = "Routing results for {group} by algorithm", "{group} 在各路由算法下的结果";
         disagree(count: u32, list: &str) = "With {count} ‹queue|queues›, the SDKs select different queues: {list}.", "队列数为 {count} 时，各 SDK 选择的队列不同：{list}。";
         row_alt(moved: u32, count: usize, from: u32, to: u32) = "Resizing from {from} to {to} ‹queue|queues› remaps {moved} of {count} listed message ‹group|groups›. See the adjacent table for details.", "队列数从 {from} 调整为 {to} 后，所列 {count} 个消息组中有 {moved} 个会路由到其他队列，详见旁边的表格。";

@@ -80,7 +80,7 @@ for (const [name, options, input] of WAYS) {
       await act('choose', field(page, 'Type'), 'MIXED');
       await act('type', field(page, 'Consumers'), '3');
       await act('type', field(page, 'Retry limit'), '2');
-      await act('press', button(page, 'Restart with this'));
+      await act('press', button(page, 'Apply and restart'));
       await expect(queues(page, /lock held by c[123]/)).toHaveCount(8);
 
       await act('press', page.getByRole('switch', { name: 'Continuous traffic' }));
@@ -158,7 +158,7 @@ test.describe('on a wide screen', () => {
     await field(page, 'Queues').fill('0');
     await page.getByRole('tab', { name: 'Log' }).click();
     await page.getByRole('tab', { name: 'Scenario' }).click();
-    await button(page, 'Restart with this').click();
+    await button(page, 'Apply and restart').click();
     await expect(field(page, 'Queues')).toBeFocused();
     await expect(field(page, 'Queues')).toHaveAccessibleDescription(/from 1 to 1024/);
     await field(page, 'Queues').fill('3');
@@ -180,7 +180,7 @@ test.describe('on a wide screen', () => {
     await page.getByTestId('show-setup').click();
     await expect(field(page, 'Queues')).toHaveValue('5');
     await field(page, 'Retry limit').fill('1');
-    await button(page, 'Restart with this').click();
+    await button(page, 'Apply and restart').click();
     await changed();
     await page.getByRole('switch').click();
     await changed();
@@ -205,7 +205,7 @@ test.describe('on a wide screen', () => {
     await page.getByTestId('editor').fill(`${SMALL}# unfinished`);
     await page.getByTestId('show-setup').click();
     await field(page, 'Queues').fill('3');
-    await button(page, 'Restart with this').click();
+    await button(page, 'Apply and restart').click();
     await button(page, 'Hot message group').click();
     await expect(page.locator('.scenario-title')).toHaveText('Hot message group');
     await expect(page.getByTestId('draft-kept')).toBeVisible();
@@ -255,7 +255,7 @@ test.describe('on a wide screen', () => {
     await openSetup(page);
     await expect(page.getByTestId('setup-goal')).toBeEmpty();
     await field(page, 'Listener').selectOption('orderly');
-    await button(page, 'Restart with this').click();
+    await button(page, 'Apply and restart').click();
     await page.locator('#stage').focus();
     await page.keyboard.press('End');
     await expect(page.getByTestId('setup-goal')).toContainText('Goal achieved');

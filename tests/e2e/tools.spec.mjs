@@ -43,7 +43,7 @@ test('a diagnosis up to now ignores what has not happened yet', async ({ page })
   await openLesson(page, '05-1-poison-message', 1000);
   await openTool(page, 'Diagnosis');
   await expect(page.getByTestId('finding')).not.toHaveCount(0);
-  await page.getByRole('button', { name: 'Diagnose up to now' }).click();
+  await page.getByRole('button', { name: 'Diagnose up to the current time' }).click();
   await expect(status(page)).toHaveText('No problems found.');
   await expect(page.getByTestId('finding')).toHaveCount(0);
 });

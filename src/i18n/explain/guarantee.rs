@@ -50,14 +50,14 @@ crate::catalogue! {
         sync_sends(producer: &str) = "Make {producer} wait for each send result before sending the next message.", "让 {producer} 同步发送，收到发送结果后再发送下一条。";
         one_producer(series: &str) = "Send message group {series} from a single producer.", "只用一个生产者发送消息组 {series} 的消息。";
         one_thread(series: &str) = "Send message group {series} from a single thread.", "只用一个线程发送消息组 {series} 的消息。";
-        one_message(producer: &str) = "Make {producer} send one message per request.", "让 {producer} 每个请求只发送一条消息。";
+        one_message(producer: &str) = "Make {producer} send one message per request.", "让 {producer} 在每个请求中只发送一条消息。";
         fixed_queues(topic: &str) = "Keep the queue count of {topic} fixed, or change it only when there is no backlog.", "保持 {topic} 的队列数不变，或仅在没有消息堆积时调整。";
         finer_group(series: &str) = "Split {series} into smaller message groups, one for each sequence that must stay in order.", "把 {series} 拆分为粒度更细的消息组，只把业务上必须有序的消息放在同一组。";
         no_delay(series: &str) = "Do not use delayed messages in message group {series}.", "不要在消息组 {series} 中使用延迟消息。";
         no_reset(group: &str) = "Do not reset the offsets of {group} while it has unconsumed messages.", "不要在 {group} 仍有未消费完的消息时重置位点。";
         retry_max_times(group: &str) = "Set a retry limit (retryMaxTimes) so that {group} gives up on permanent failures but still retries transient ones.", "设置合理的重试上限（retryMaxTimes），使 {group} 放弃持续失败的消息，同时为暂时性故障保留足够的重试次数。";
         retry_limit(group: &str) = "Set a retry limit (maxReconsumeTimes) so that {group} gives up on permanent failures but still retries transient ones.", "设置合理的重试上限（maxReconsumeTimes），使 {group} 放弃持续失败的消息，同时为暂时性故障保留足够的重试次数。";
-        await_termination(group: &str) = "Give consumers in {group} time to finish in-flight messages on shutdown (awaitTerminationMillisWhenShutdown).", "让 {group} 的消费者在停止前等待正在消费的消息处理完成（awaitTerminationMillisWhenShutdown）。";
+        await_termination(group: &str) = "Give consumers in {group} time to finish in-flight messages on shutdown (awaitTerminationMillisWhenShutdown).", "让 {group} 的消费者先处理完当前消息再停止（awaitTerminationMillisWhenShutdown）。";
         same_subscriptions(group: &str) = "Use the same subscription for all consumers in {group}.", "保持 {group} 内所有消费者的订阅关系一致。";
         retry_queues(group: &str) = "Configure at least one retry queue (retryQueueNums) for {group}.", "为 {group} 配置至少一个重试队列（retryQueueNums）。";
         no_accelerator(group: &str) = "Disable enableFifoConsumeAccelerator on the push consumers in {group}.", "关闭 {group} 中 PushConsumer 的 enableFifoConsumeAccelerator。";

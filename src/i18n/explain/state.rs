@@ -23,8 +23,8 @@ crate::catalogue! {
         consumer_hangs = "The consumer is hung: it is not processing messages, renewing locks or releasing queues.", "该消费者已假死：不处理消息，不为锁续期，也不释放队列。";
         consumer_hangs_push = "The consumer is hung: it is not receiving, processing or acknowledging messages. The proxy keeps extending the invisible time of its messages as long as it considers the consumer online.", "该消费者已假死，无法接收、处理或确认消息。只要 Proxy 仍认为它在线，就会持续延长其已接收消息的不可见时间。";
         consumer_hangs_simple = "The consumer is hung: it is not receiving, processing or acknowledging messages. Its messages become visible again when their invisible time expires.", "该消费者已假死，无法接收、处理或确认消息。它已接收的消息将在不可见时间结束后重新可见。";
-        consumer_stopping_grpc = "The consumer is shutting down: it stops receiving messages, waits for pending requests and listener calls to finish, and unregisters from the proxy. Any unacknowledged messages then become visible again.", "该消费者正在停止：不再接收新消息，依次等待接收请求和消费任务结束，然后向 Proxy 注销，剩余消息随之重新可见。";
-        consumer_stopping = "The consumer is shutting down: it starts no new tasks, waits for running tasks to finish (up to the configured timeout), then unregisters from its brokers and waits for their responses.", "该消费者正在停止：不再启动新任务，在配置的时限内等待运行中的任务，然后向各 Broker 注销并等待响应。";
+        consumer_stopping_grpc = "The consumer is shutting down: it stops receiving messages, waits for pending requests and listener calls to finish, and unregisters from the proxy. Any unacknowledged messages then become visible again.", "该消费者正在停止，不再接收新消息。它会依次等待接收请求和消费任务结束，然后向 Proxy 注销。注销后，未确认的消息将重新可见。";
+        consumer_stopping = "The consumer is shutting down: it starts no new tasks, waits for running tasks to finish (up to the configured timeout), then unregisters from its brokers and waits for their responses.", "该消费者正在停止，不再启动新任务。它会在配置的时限内等待运行中的任务结束，然后向各 Broker 注销并等待响应。";
         takes_queues = "The consumer has no queues yet. It takes over its assigned queues at the next rebalance.", "该消费者尚未持有队列，将在下一轮重平衡时接管分配给它的队列。";
         thread_idle = "The thread is idle.", "该线程处于空闲状态。";
         group_quiet = "There are no pending messages.", "没有待消费的消息。";
@@ -56,23 +56,23 @@ crate::catalogue! {
         waiting(count: &str, what: &str) = "{count} ‹message is|messages are› pending. {what}", "还有 {count} 条消息未消费完成。{what}";
         waiting_one(what: &str) = "One message is pending. {what}", "还有一条消息未消费完成。{what}";
         lock_held(owner: &str, until: &str) = "{owner} holds the lock, which expires at {until} unless it is renewed.", "{owner} 持有该锁，若不续期将于 {until} 过期。";
-        lock_given(owner: &str, at: &str) = "{owner} has stopped consuming the queue and will release the lock at {at}. No other consumer can acquire it until then.", "{owner} 已停止消费该队列，将于 {at} 释放锁，此前其他消费者无法加锁。";
+        lock_given(owner: &str, at: &str) = "{owner} has stopped consuming the queue and will release the lock at {at}. No other consumer can acquire it until then.", "{owner} 已停止消费该队列，但要到 {at} 才释放锁，此前其他消费者无法加锁。";
         lock_gone(owner: &str, until: &str) = "{owner} is offline but holds the lock until it expires at {until}.", "{owner} 已下线，但其持有的锁要到 {until} 才过期。";
         lock_expired(owner: &str, since: &str) = "The lease held by {owner} expired at {since}. The next consumer that requests the lock will acquire it.", "{owner} 的租约已于 {since} 过期，下一个申请的消费者即可获得锁。";
         lock_blocked_group(head: &str, until: &str) = "{head} is in flight and blocks its message group until it is acknowledged or becomes visible again at {until}.", "{head} 尚未确认，所在消息组将一直阻塞，直到该消息被确认或于 {until} 重新可见。";
         lock_blocked(head: &str, until: &str) = "{head} is in flight and blocks the queue until it is acknowledged or becomes visible again at {until}.", "{head} 尚未确认，队列将一直阻塞，直到该消息被确认或于 {until} 重新可见。";
         handles(msg: &str, until: &str) = "Processing {msg} until {until}.", "正在处理 {msg}，将于 {until} 完成。";
         no_queue(others: u16) = "The consumer was not assigned any queues (its subscribed topics have {others} ‹queue|queues› in total).", "该消费者未分配到队列（所订阅的主题共有 {others} 个队列）。";
-        not_member(broker: &str) = "The consumer has no queues: {broker} will not add it to the consumer group until its next heartbeat arrives.", "该消费者未分配到队列：{broker} 收到下一次心跳后才会将其加入消费组。";
+        not_member(broker: &str) = "The consumer has no queues: {broker} will not add it to the consumer group until its next heartbeat arrives.", "该消费者未分配到队列：{broker} 要等收到它的下一次心跳，才会将它加入消费组。";
         not_member_down(broker: &str) = "The consumer has no queues: {broker} is down, so queues cannot be assigned or locked.", "该消费者未分配到队列：{broker} 已停机，无法分配队列，也无法加锁。";
-        lock_down(broker: &str) = "{broker} is down. Its in-memory locks are lost, and no lock can be acquired until the broker recovers. The current owner keeps consuming until its local lock expires.", "{broker} 已停机。锁只保存在 Broker 内存中，现已丢失，恢复之前也无法加锁。原持有者会继续消费，直到本地锁过期。";
+        lock_down(broker: &str) = "{broker} is down. Its in-memory locks are lost, and no lock can be acquired until the broker recovers. The current owner keeps consuming until its local lock expires.", "{broker} 已停机。保存在内存中的锁已全部丢失，Broker 恢复之前，消费者无法加锁。原持有者会继续消费，直到本地锁过期。";
         ended(how: &str) = "The consumer {how}.", "该消费者{how}。";
-        level_gone(head: &str, waiting: &str, levels: u8) = "The broker has only {levels} delay ‹level|levels› configured, so messages at this level are not delivered. This level holds {waiting} ‹message|messages›, starting with {head}. Delivery resumes only if the broker is restarted with this level configured.", "Broker 当前只配置了 {levels} 个延迟级别，不包含该级别。该级别滞留了 {waiting} 条消息，第一条是 {head}；将该级别加回配置并重启 Broker 后才会投递。";
-        level_full(head: &str, due: &str, waiting: &str, broker: &str) = "{waiting} ‹message is|messages are› waiting at this delay level. The first, {head}, was due at {due}, but the disk on {broker} is full, so delivery is blocked until space is freed.", "该延迟级别有 {waiting} 条消息等待投递，队首的 {head} 已于 {due} 到期。{broker} 的磁盘已满，释放空间之前无法写入目标队列。";
-        level_down(head: &str, due: &str, waiting: &str, broker: &str) = "{waiting} ‹message is|messages are› waiting at this delay level. The first, {head}, is scheduled for {due}, but {broker} is down, so delivery is blocked until it recovers.", "该延迟级别有 {waiting} 条消息等待投递，队首的 {head} 到期时间为 {due}。{broker} 已停机，恢复之前无法写入目标队列。";
+        level_gone(head: &str, waiting: &str, levels: u8) = "The broker has only {levels} delay ‹level|levels› configured, so messages at this level are not delivered. This level holds {waiting} ‹message|messages›, starting with {head}. Delivery resumes only if the broker is restarted with this level configured.", "Broker 当前只配置了 {levels} 个延迟级别，不包含该级别，因此有 {waiting} 条消息滞留，第一条是 {head}。重新配置该级别并重启 Broker 后，这些消息才会投递。";
+        level_full(head: &str, due: &str, waiting: &str, broker: &str) = "{waiting} ‹message is|messages are› waiting at this delay level. The first, {head}, was due at {due}, but the disk on {broker} is full, so delivery is blocked until space is freed.", "该延迟级别有 {waiting} 条消息等待投递，队首的 {head} 已于 {due} 到期。{broker} 的磁盘已满，释放空间之前，消息无法写入目标队列。";
+        level_down(head: &str, due: &str, waiting: &str, broker: &str) = "{waiting} ‹message is|messages are› waiting at this delay level. The first, {head}, is scheduled for {due}, but {broker} is down, so delivery is blocked until it recovers.", "该延迟级别有 {waiting} 条消息等待投递，队首的 {head} 到期时间为 {due}。{broker} 已停机，在它恢复之前，消息无法写入目标队列。";
         level_head(head: &str, due: &str, waiting: &str) = "{waiting} ‹message is|messages are› waiting at this delay level. The broker checks only the first, {head}, which is due at {due}.", "该延迟级别有 {waiting} 条消息等待投递。Broker 只检查队首消息 {head}，它将于 {due} 到期。";
         timer_runs(until: &str) = "The timer expires at {until}.", "定时器将于 {until} 到期。";
-        timer_over(at: &str) = "The timer expired at {at}, but the expiry has not been detected yet.", "定时器已于 {at} 到期，但尚未被检测到。";
+        timer_over(at: &str) = "The timer expired at {at}, but the expiry has not been detected yet.", "定时器已于 {at} 到期，但系统尚未检测到这一情况。";
         title_timer(what: &str, of: &str) = "{what}: {of}", "{what}：{of}";
         applied(what: &str) = "Executed: {what}.", "已执行：{what}。";
         ahead(at: &str, what: &str) = "Scheduled for {at}: {what}.", "将于 {at} 执行：{what}。";
@@ -80,7 +80,7 @@ crate::catalogue! {
         title_command(number: u32) = "Command {number}", "命令 {number}";
         collateral(head: &str, same: u32, others: u32, groups: u32) = "Also blocked by {head}: {same} ‹message|messages› in the same message group and {others} unrelated ‹message|messages› (in {groups} other message ‹group|groups›).", "{head} 还阻塞了同一消息组的 {same} 条消息，以及 {others} 条无关消息（涉及另外 {groups} 个消息组）。";
         collateral_own(head: &str, same: u32) = "Also blocked by {head}: {same} ‹message|messages› in the same message group.", "同一消息组中还有 {same} 条消息被 {head} 阻塞。";
-        collateral_more(text: &str) = "{text} Messages further back in the queue were not counted.", "{text}队列中更靠后的消息未计入。";
+        collateral_more(text: &str) = "{text} Messages further back in the queue were not counted.", "{text}以上统计不含队列中更靠后的消息。";
     }
 }
 

@@ -10,7 +10,7 @@ crate::catalogue! {
     /// Texts of a violation report.
     BrokenText;
     plain {
-        upwards = "Read from the bottom up: each event caused the one above it.", "请从下往上阅读：下方的事件是因，上方的事件是果。";
+        upwards = "Read from the bottom up: each event caused the one above it.", "请从下往上阅读：每个事件都是其上方事件的起因。";
         two_met = "This violation results from two chains of events. Breaking either chain prevents it.", "该问题由两条因果链共同导致，消除任意一条即可避免。";
         guilty = "root cause", "根本原因";
         would_keep = "How to prevent this violation", "如何避免该问题";
@@ -19,7 +19,7 @@ crate::catalogue! {
     with {
         order_handled(later: &str, earlier: &str) = "Processing of {later} started before {earlier} was fully processed.", "{earlier} 尚未处理完成，{later} 就已开始处理。";
         two_owners(by: &str, from: &str, msg: &str) = "{by} started processing {msg} while {from} was still processing a message from the same queue.", "{from} 仍在处理同一队列的消息时，{by} 开始处理 {msg}。";
-        stored_behind(earlier: &str, later: &str) = "{earlier} should precede {later} but was stored after it.", "{earlier} 本应排在 {later} 之前，却存储在其后。";
+        stored_behind(earlier: &str, later: &str) = "{earlier} should precede {later} but was stored after it.", "{earlier} 本应排在 {later} 之前，实际存储顺序却相反。";
         stored_apart(earlier: &str, later: &str) = "{earlier} and {later} were stored in different queues.", "{earlier} 与 {later} 存储在不同的队列中。";
         delivered_late(earlier: &str, later: &str) = "{earlier} was not delivered until after {later}.", "{earlier} 的首次投递晚于 {later}。";
         acknowledged_late(earlier: &str, later: &str) = "{earlier} was acknowledged after {later}.", "{earlier} 的确认晚于 {later}。";

@@ -41,7 +41,7 @@ fn errors_in_files_are_in_chinese() {
         assert!(!message.is_ascii() && err.ends_with("a.scn：1 处错误\n"), "{err}");
     }
     assert!(run("fmt --check b.scn", 1).out.starts_with("b.scn:2: 未格式化"));
-    assert_contains(&run("compare b.scn --with orderly", 2).err, "不会改变 b.scn");
+    assert_contains(&run("compare b.scn --with orderly", 2).err, "对 b.scn 没有影响");
 }
 
 #[test]
