@@ -298,6 +298,9 @@ const DRIVEN = [
   // panels.spec: views and their tables.
   '.segment button', '.wide-button', '.view-card button', '.panel-region select', '.panel-region .button.small', '.panel-region .link', '.table-box',
   '[data-testid=editor]', '[data-testid=run]',
+  // playground.spec and long-work.spec.
+  '.setup-button', '.goal-setup', '.setup :is(input, select, button, summary)', '.selection-actions button', '.run-end button', '.delay-note button',
+  '[data-testid=cancel-task]', '[data-testid=check-again]',
 ];
 
 test('there is no control that no test drives', async ({ page }) => {

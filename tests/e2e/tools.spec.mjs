@@ -36,7 +36,7 @@ test('the diagnosis names the cause, links to its evidence and applies a fix', a
   await page.keyboard.press('c');
   await expect(page.locator('.shell.is-pair')).toHaveCount(0);
   await page.getByRole('tab', { name: 'Scenario' }).click();
-  await expect(page.getByTestId('editor')).toHaveValue(/max-reconsume-times \d/);
+  await expect(page.getByTestId('editor')).toHaveValue(/A2 succeeds always/);
 });
 
 test('a diagnosis up to now ignores what has not happened yet', async ({ page }) => {
