@@ -119,11 +119,11 @@ crate::catalogue! {
         expected(what: &str) = "expected {what}", "预期 {what}";
         refused(statement: &str) = "statement rejected: {statement}", "语句被拒绝：{statement}";
         happened(what: &str) = "actual: {what}", "实际：{what}";
-        good(file: &str, expectations: &str, events: u32) = "ok    {file}: {expectations}, {events} ‹event|events›", "通过  {file}：{expectations}，{events} 个事件";
-        failed(file: &str, failed: usize, expectations: &str) = "FAIL  {file}: {failed} ‹failure|failures›, {expectations} checked", "失败  {file}：{failed} 处未通过，共检查 {expectations}";
-        failed_strict(file: &str, count: usize) = "FAIL  {file}: {count} ‹warning|warnings› (`--strict` treats warnings as failures)", "失败  {file}：{count} 条警告（`--strict` 将警告视为失败）";
+        good(file: &str, expectations: &str, events: u32) = "ok    {file}: {expectations}, {events} ‹event|events›", "[通过] {file}：{expectations}，{events} 个事件";
+        failed(file: &str, failed: usize, expectations: &str) = "FAIL  {file}: {failed} ‹failure|failures›, {expectations} checked", "[失败] {file}：{failed} 处未通过，共检查 {expectations}";
+        failed_strict(file: &str, count: usize) = "FAIL  {file}: {count} ‹warning|warnings› (`--strict` treats warnings as failures)", "[失败] {file}：{count} 条警告（`--strict` 将警告视为失败）";
         line(line: u32, text: &str) = "line {line}: {text}", "第 {line} 行：{text}";
-        refused_line(line: &str, why: &str) = "REJECTED {line} ({why})", "被拒绝 {line}（{why}）";
+        refused_line(line: &str, why: &str) = "REJECTED {line} ({why})", "[被拒绝] {line}（{why}）";
         broken(what: &str) = "VIOLATION: {what}", "违反保证：{what}";
     }
 }

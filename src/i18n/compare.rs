@@ -34,8 +34,8 @@ crate::catalogue! {
         not_stored = "not stored yet", "尚未存储";
         before = "Previous run", "上一次运行";
         tried = "Compare both runs", "对比两次运行";
-        takes_place = "This replaces run 2.", "此操作将替换运行 2。";
-        of_second = "This change applies to run 2, but only changes to run 1 can be compared. Close the comparison, or select the same item in run 1.", "此修改针对运行 2，但目前只能对比运行 1 修改前后的结果。请关闭对比，或在运行 1 中选择同一对象。";
+        takes_place = "This replaces run 2.", "此操作将替换“运行 2”。";
+        of_second = "This change applies to run 2, but only changes to run 1 can be compared. Close the comparison, or select the same item in run 1.", "此修改针对“运行 2”，但目前只能对比“运行 1”修改前后的结果。请关闭对比，或在“运行 1”中选择同一对象。";
         close_menu = "Close", "关闭";
         both = "Compare with the fixed version", "与修复后的版本对比";
         both_back = "Compare with the original version", "与修复前的版本对比";
@@ -49,7 +49,7 @@ crate::catalogue! {
         blocks_queue = "A failed message blocks its queue", "失败消息阻塞整个队列";
         blocks_message_group = "A failed message blocks only its message group", "失败消息只阻塞所属消息组";
         documents = "Behaviour described in RocketMQ's documentation", "RocketMQ 文档描述的行为";
-        damaged = "The comparison in this link is invalid: the link was truncated or modified. Only the first run is shown.", "链接中的对比参数无效，可能已被截断或修改。仅显示运行 1。";
+        damaged = "The comparison in this link is invalid: the link was truncated or modified. Only the first run is shown.", "链接中的对比参数无效，链接可能已被截断或修改。当前仅显示“运行 1”。";
         not_now = "Cannot compare: this change causes errors in the scenario.", "无法对比：此修改会导致场景出错。";
     }
     with {

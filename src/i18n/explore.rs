@@ -25,7 +25,7 @@ crate::catalogue! {
         without_faults = "The scenario violates this guarantee even with no faults injected.", "无需添加任何故障，该场景本身就会违反此保证。";
         with_faults = "The search added the following lines. All of them are needed to reproduce the violation:", "该问题由以下新增语句共同导致，缺一不可：";
         not_proof = "The search tries only a sample of the possible faults, so a violation may still exist.", "本次搜索只覆盖了部分故障组合，因此仍可能存在违反保证的情况。";
-        cut_short = "Some runs reached the event limit and were checked only up to that point. Send fewer messages or shorten the run.", "部分运行达到了事件数上限，因此之后的情况未能检查。请减少消息数量或缩短运行时间。";
+        cut_short = "Some runs reached the event limit and were checked only up to that point. Send fewer messages or shorten the run.", "部分运行达到了事件数上限，因此只检查了达到上限之前的部分。请减少消息数量或缩短运行时间。";
         no_activity = "The scenario does not send or consume any messages, so no faults were added. Add a producer, a consumer and some messages.", "该场景没有发送或消费任何消息，因此未添加故障。请添加生产者、消费者和一些消息。";
         unverified = "The generated scenario could not be verified, possibly because it exceeds a size limit. Try a smaller scenario.", "生成的场景未通过校验，可能是超出了规模上限。请尝试更小的场景。";
     }

@@ -189,7 +189,7 @@ terms! {
         "消息已存储，但尚未投递给该消费组。";
     (1 . 2 InFlight) ["in flight", "in-flight", "inflight"], ["消费中"];
         "The message has been delivered to a consumer that has not returned a result yet; a dotted outline in the diagram marks its position in the queue.",
-        "消息已投递给消费者，但消费者尚未返回消费结果；拓扑图用虚线框标出它在队列中的位置。";
+        "消息已投递给消费者，但消费者尚未返回消费结果；拓扑图用虚线框标出该消息在队列中的位置。";
     (1 . 2 Acknowledged) ["acknowledged", "acked"], ["已确认"];
         "The message has been processed and marked as consumed for this consumer group; it remains stored in the queue.",
         "消息已处理完成，在该消费组中标记为已消费；消息本身仍保留在队列中。";
@@ -237,16 +237,16 @@ terms! {
         "主题的 Broker 和队列列表；客户端默认每 30 秒刷新一次，因此感知变更会有延迟。";
     (2 . 6) ["name server", "NameServer"], ["NameServer", "名字服务"];
         "The registry that brokers register with and clients query for routes; messages do not pass through it.",
-        "路由注册中心：Broker 向其注册，客户端从中查询路由；它不参与消息传输。";
+        "路由注册中心：Broker 向其注册，客户端从中查询路由；NameServer 不参与消息传输。";
     (3 . 2) ["listener"], ["监听器"];
         "The application callback that a consumer invokes to process messages; its return value indicates success or failure.",
-        "消费者收到消息后调用的业务回调，其返回值表示消费是否成功。";
+        "消费者收到消息后调用的业务回调，回调的返回值表示消费是否成功。";
     (3 . 7) ["tag"], ["标签", "Tag"];
         "A label that the producer sets on a message; a consumer group can subscribe to specific tags and filter out the rest.",
         "生产者为消息设置的分类标记；消费组可以只订阅指定标签，过滤其余消息。";
     (3 . 7) ["heartbeat"], ["心跳"];
         "A periodic request that signals that a client is alive; a 4.x consumer sends one to the broker every 30 s to report its consumer group and subscriptions.",
-        "客户端定期发送的保活请求；4.x 消费者每 30 秒向 Broker 发送一次，其中包含消费组和订阅关系。";
+        "客户端定期发送的保活请求；4.x 消费者每 30 秒向 Broker 发送一次心跳，上报消费组和订阅关系。";
     (4 . 1) ["lock"], ["锁"];
         "A queue lock, managed by the broker, gives one consumer in an orderly consumer group exclusive access to a queue.",
         "由 Broker 管理的队列锁，保证顺序消费时一个队列只由消费组中的一个消费者消费。";
@@ -255,7 +255,7 @@ terms! {
         "队列锁的有效期，时长 60 秒，持有者每 20 秒续期一次；停止续期后锁会过期。";
     (4 . 5) ["rebalance", "rebalancing"], ["重平衡"];
         "The reassignment of queues among the consumers in a consumer group; each consumer recomputes its assignment every 20 s and whenever a consumer joins or leaves.",
-        "在消费组内重新分配队列的过程；各消费者每 20 秒独立计算一次，有消费者加入或退出时也会触发。";
+        "在消费组内重新分配队列的过程；各消费者每 20 秒独立计算一次分配结果，有消费者加入或退出时也会重新计算。";
     (5 . 1) ["suspended", "suspend", "SUSPEND_CURRENT_QUEUE_A_MOMENT"], ["暂停", "队列挂起", "挂起队列", "SUSPEND_CURRENT_QUEUE_A_MOMENT"];
         "After a failure, an orderly consumer pauses the queue (1 s by default) and then retries the same message.",
         "消费失败后，顺序消费者暂停消费该队列（默认 1 秒），然后重试同一条消息。";

@@ -15,7 +15,7 @@ crate::catalogue! {
         binary = "This is not a text file. Choose a scenario file (.scn)", "这不是文本文件。请选择场景文件（.scn）";
         unreadable = "This file cannot be read as a scenario", "无法将此文件读取为场景";
         no_statements = "The scenario has no declarations or actions, so nothing runs. Start with a line such as `topic orders FIFO 4 queues`", "场景中没有任何声明或操作，没有可运行的内容。请先添加一条语句，例如 `topic orders FIFO 4 queues`";
-        thread_max = "In RocketMQ, `consumeThreadMax` alone has no effect, because the thread pool never grows beyond `consumeThreadMin`. This run uses the value as the pool size", "在 RocketMQ 中，单独设置 `consumeThreadMax` 无效，线程池大小始终等于 `consumeThreadMin`。本次运行改用前者的值作为线程池大小";
+        thread_max = "In RocketMQ, `consumeThreadMax` alone has no effect, because the thread pool never grows beyond `consumeThreadMin`. This run uses the value as the pool size", "在 RocketMQ 中，单独设置 `consumeThreadMax` 无效，线程池大小始终等于 `consumeThreadMin`。本次模拟则直接将这里设置的值用作线程池大小";
         empty_range = "This time range is empty, because it ends before it starts. Swap the two times", "此时间范围为空：结束时间早于开始时间。请交换这两个时间";
         nothing_delivered = "This expectation passes only because none of the messages it refers to was delivered. Check that the sends succeed and that a consumer subscribes to them", "该预期之所以通过，只是因为相关消息均未投递。请检查发送是否成功，以及是否有消费者订阅了这些消息";
         no_ordered_messages = "This expectation passes only because the delivered messages have no message group, so no ordering applies. Assign message groups, for example with `over 10 groups`", "该预期之所以通过，只是因为已投递的消息均未设置消息组，没有顺序要求。请为它们指定消息组，例如 `over 10 groups`";
@@ -32,7 +32,7 @@ crate::catalogue! {
         only_classic(option: &str) = "`{option}` has no effect: it applies to 4.x push consumers, and this consumer group has only gRPC consumers", "`{option}` 不起作用：它只适用于 4.x Push 消费者，而该消费组只有 gRPC 消费者";
         only_grpc(option: &str) = "`{option}` has no effect: it applies to gRPC consumers, and this consumer group has only 4.x push consumers", "`{option}` 不起作用：它只适用于 gRPC 消费者，而该消费组只有 4.x Push 消费者";
         use_instead(what: &str, option: &str) = "{what}. Use `{option}` instead", "{what}。请改用 `{option}`";
-        after_the_run(until: &str) = "The run ends at {until}, before the time specified in this condition, so the condition cannot be fully checked. Extend the run with `run until TIME`", "模拟于 {until} 结束，早于此条件指定的时间，因此无法完整验证该条件。请用 `run until TIME` 延长运行时间";
+        after_the_run(until: &str) = "The run ends at {until}, before the time specified in this condition, so the condition cannot be fully checked. Extend the run with `run until TIME`", "模拟于 {until} 结束，此时还未到该条件指定的时间，因此无法完整验证该条件。请用 `run until TIME` 延长运行时间";
         unknown_message(label: &str) = "No message `{label}` is sent in this run. Check the spelling; names are case-sensitive", "本次运行没有发送消息 `{label}`。请检查拼写，名称区分大小写";
         unknown_series(name: &str) = "This run has no message series named `{name}`. Check the spelling; names are case-sensitive", "本次运行中不存在名为 `{name}` 的消息系列。请检查拼写，名称区分大小写";
         unknown_tag(tag: &str) = "This subscription matches nothing: no message has the tag `{tag}`. Check the spelling, or add `tag {tag}` to a send statement", "此订阅匹配不到任何消息：没有消息带有标签 `{tag}`。请检查拼写，或在发送语句中加上 `tag {tag}`";

@@ -13,7 +13,7 @@ crate::catalogue! {
     plain {
         retries = "The events come mainly from retries of failed messages. Limit the retries, or end the run earlier (`run until TIME`).", "主要原因是消息消费失败后反复重试。请限制重试次数，或提前结束运行（`run until TIME`）。";
         failed_requests = "The events come mainly from retries of failed requests. Reduce the duration of the fault, or end the run earlier (`run until TIME`).", "主要原因是请求失败后反复重发。请缩短故障时间，或提前结束运行（`run until TIME`）。";
-        empty_polls = "The events come mainly from pull requests and long polls that return no messages. Use fewer queues or consumers, or end the run earlier (`run until TIME`).", "主要原因是大量拉取和长轮询请求未返回消息。请减少队列或消费者，或提前结束运行（`run until TIME`）。";
+        empty_polls = "The events come mainly from pull requests and long polls that return no messages. Use fewer queues or consumers, or end the run earlier (`run until TIME`).", "主要原因是大量的拉取请求和长轮询请求未返回消息。请减少队列或消费者，或提前结束运行（`run until TIME`）。";
         blocked_polls = "The events come mainly from repeated POP requests to queues that are blocked by in-flight messages. Use fewer queues or consumers, or reduce the processing time.", "主要原因是队列被尚未确认的消息阻塞，大量 POP 请求取不到消息。请减少队列或消费者，或缩短处理时间。";
         periodic_tasks = "The events come mainly from periodic tasks such as heartbeats and offset commits. End the run earlier (`run until TIME`).", "主要原因是心跳、位点提交等定时任务。请提前结束运行（`run until TIME`）。";
     }

@@ -36,14 +36,14 @@ crate::catalogue! {
         stored_put_back(msg: &str, queue: &str, offset: u32) = "{msg} was written to target queue {queue} at offset {offset}.", "{msg} 已写入目标队列 {queue}，位点 {offset}。";
         stored_retry(msg: &str, queue: &str, offset: u32) = "A retry copy of {msg} was stored in {queue} at offset {offset}.", "{msg} 的重试副本已写入 {queue}，位点 {offset}。";
         stored_dead(msg: &str, queue: &str, offset: u32) = "{msg} was stored in dead-letter queue {queue} at offset {offset}.", "{msg} 已写入死信队列 {queue}，位点 {offset}。";
-        scheduled_dead(msg: &str, level: &str, due: &str) = "{msg} was scheduled at delay level {level} and will be moved to the dead-letter queue at {due}.", "{msg} 进入延迟队列（级别 {level}），{due} 到期后转入死信队列。";
-        scheduled(msg: &str, level: &str, due: &str) = "{msg} was scheduled at delay level {level}, due at {due}.", "{msg} 进入延迟队列（级别 {level}），{due} 到期。";
-        scheduled_wheel(msg: &str, due: &str) = "{msg} was added to the timer wheel, due at {due}.", "{msg} 进入时间轮，{due} 到期。";
+        scheduled_dead(msg: &str, level: &str, due: &str) = "{msg} was scheduled at delay level {level} and will be moved to the dead-letter queue at {due}.", "{msg} 进入延迟队列（级别 {level}），将于 {due} 到期，随后转入死信队列。";
+        scheduled(msg: &str, level: &str, due: &str) = "{msg} was scheduled at delay level {level}, due at {due}.", "{msg} 进入延迟队列（级别 {level}），将于 {due} 到期。";
+        scheduled_wheel(msg: &str, due: &str) = "{msg} was added to the timer wheel, due at {due}.", "{msg} 进入时间轮，将于 {due} 到期。";
         put_back(msg: &str, level: &str) = "{msg} became due and left the delay queue (level {level}).", "{msg} 已到期，从延迟队列（级别 {level}）取出。";
         put_back_wheel(msg: &str) = "{msg} became due and left the timer wheel.", "{msg} 已到期，从时间轮取出。";
         client_started(client: &str) = "{client} started.", "{client} 已启动。";
         client_clean(client: &str) = "{client} is shutting down: releasing locks, committing offsets, unregistering.", "{client} 正常停止：释放锁、提交位点并注销。";
-        client_closed(client: &str) = "{client} is shutting down and notifying its proxy.", "{client} 关闭并通知 Proxy。";
+        client_closed(client: &str) = "{client} is shutting down and notifying its proxy.", "{client} 已关闭，并通知了 Proxy。";
         client_crash(client: &str) = "{client} crashed and its connection was closed.", "{client} 崩溃，连接断开。";
         client_silent(client: &str) = "{client}'s host failed without closing the connection.", "{client} 所在主机宕机，连接未关闭。";
         client_hang(client: &str) = "{client} stopped responding (process hung).", "{client} 进程假死。";
@@ -56,7 +56,7 @@ crate::catalogue! {
         round_unbalanced(client: &str) = "{client} finished rebalancing but has not yet acquired all of its assigned queues.", "{client} 重平衡结束，但尚未持有分配到的全部队列。";
         lock_free(client: &str, queue: &str) = "{client} locked {queue} (the lock was free).", "{client} 锁定 {queue}（该锁此前无人持有）。";
         lock_renewed(client: &str, queue: &str) = "{client} renewed its lock on {queue}.", "{client} 成功为 {queue} 的锁续期。";
-        lock_expired(client: &str, queue: &str, from: &str) = "{client} locked {queue} after {from}'s lease expired.", "{from} 的租约过期后，{client} 锁定 {queue}。";
+        lock_expired(client: &str, queue: &str, from: &str) = "{client} locked {queue} after {from}'s lease expired.", "{client} 锁定 {queue}（原持有者 {from} 的租约已过期）。";
         lock_refused(client: &str, queue: &str, owner: &str, left: &str) = "{client} failed to lock {queue}: {owner} holds the lock for another {left}.", "{client} 锁定 {queue} 失败：锁由 {owner} 持有，租约剩余 {left}。";
         lock_released(client: &str, queue: &str) = "{client} unlocked {queue}.", "{client} 释放 {queue} 的锁。";
         lock_missing(client: &str, queue: &str) = "{client} does not hold the lock on {queue}: the broker rejected the last renewal.", "{client} 未持有 {queue} 的锁：Broker 拒绝了上一次续期请求。";
@@ -115,7 +115,7 @@ crate::catalogue! {
         own_start = "client startup", "客户端启动";
         period = "periodic timer", "定时触发";
         notification = "broker notification", "收到 Broker 通知";
-        left_unbalanced = "the previous rebalance did not acquire all assigned queues", "上一次重平衡未能获取全部已分配的队列";
+        left_unbalanced = "the previous rebalance did not acquire all assigned queues", "上一次重平衡后，仍有已分配的队列未能获取";
         offset_was_corrected = "an offset was corrected", "位点已修正";
         reset_done = "offset reset", "位点重置";
         resumed = "consumption resumed", "恢复消费";
@@ -162,7 +162,7 @@ crate::catalogue! {
         unfit_running(name: &str) = "{name} is already running; stop it before starting it again", "{name} 已在运行，请先停止再启动";
         unfit_not_running(name: &str) = "{name} is not running (stopped, shutting down or hung); start or resume it first", "{name} 未在运行（已停止、正在停止或处于假死状态），请先启动或恢复";
         unfit_not_standing(name: &str) = "{name} is not hung; only a hung consumer can be resumed", "{name} 未处于假死状态，只有假死的消费者才能恢复";
-        unfit_not_by_hand(name: &str) = "{name} is not a running SimpleConsumer in manual mode; other consumers receive and acknowledge messages automatically. Start it with `simple by hand`, or remove this call", "{name} 不是以手动模式运行的 SimpleConsumer，或尚未运行，因此无法手动接收或确认消息。请以 `simple by hand` 方式启动，或删除此调用";
+        unfit_not_by_hand(name: &str) = "{name} is not a running SimpleConsumer in manual mode; other consumers receive and acknowledge messages automatically. Start it with `simple by hand`, or remove this call", "{name} 无法手动接收或确认消息：它尚未运行，或不是手动模式的 SimpleConsumer。请以 `simple by hand` 方式启动该消费者，或删除此调用";
         unfit_not_grpc(name: &str) = "{name} is not a gRPC producer; sending several messages in one request requires `selects by message-group`", "{name} 不是 gRPC 生产者；在一个请求中发送多条消息需要使用 `selects by message-group`";
         unfit_classic(name: &str) = "{name} is a 4.x consumer, which connects directly to brokers and cannot use a proxy", "{name} 是 4.x 消费者，直接连接 Broker，不能使用 Proxy";
         unfit_up(name: &str) = "{name} is already running", "{name} 已在运行";
@@ -175,7 +175,7 @@ crate::catalogue! {
         not_held(consumer: &str, msg: &str) = "{consumer} has no receipt handle for {msg}", "{consumer} 未持有 {msg} 的消息句柄";
         type_conflict(by: &str, actual: &str, expected: &str) = "{by} rejected message type {actual} for a topic of type {expected}", "{by}失败：消息类型 {actual} 与主题类型 {expected} 不匹配";
         answered(code: &str) = "the proxy returned {code}", "Proxy 返回 {code}";
-        newer(what: &str, since: &str, own: &str) = "RocketMQ {since} or later is required for {what}; this scenario uses {own}", "RocketMQ 从 {since} 起才支持{what}，当前场景使用 {own}";
+        newer(what: &str, since: &str, own: &str) = "RocketMQ {since} or later is required for {what}; this scenario uses {own}", "RocketMQ {since} 及以上版本才支持{what}，当前场景的版本为 {own}";
         no_longer(what: &str, own: &str) = "RocketMQ {own} does not support {what}", "RocketMQ {own} 不支持{what}";
         limit(limit: &str) = "the simulation limit {limit} was reached", "已达到模拟器上限 {limit}";
     }
@@ -222,8 +222,8 @@ crate::catalogue! {
         reset(group: &str, place: &str, target: &str) = "the offset of {group} on {place} is reset to {target}", "将 {group} 在 {place} 上的消费位点重置到 {target}";
         unsubscribe(consumer: &str) = "{consumer} unsubscribes from all topics", "{consumer} 取消订阅所有主题";
         subscribe(consumer: &str, topics: &str) = "{consumer} subscribes to {topics}", "{consumer} 订阅 {topics}";
-        own_key(consumer: &str, key: &str) = "{consumer} processes only messages with key {key} and returns success for the rest", "{consumer} 只处理 Key 为 {key} 的消息，其余消息直接返回成功";
-        own_key_fails(consumer: &str, key: &str) = "{consumer} processes only messages with key {key} and returns failure for the rest", "{consumer} 只处理 Key 为 {key} 的消息，其余消息直接返回失败";
+        own_key(consumer: &str, key: &str) = "{consumer} processes only messages with key {key} and returns success for the rest", "{consumer} 只处理 Key 为 {key} 的消息，对其余消息直接返回成功";
+        own_key_fails(consumer: &str, key: &str) = "{consumer} processes only messages with key {key} and returns failure for the rest", "{consumer} 只处理 Key 为 {key} 的消息，对其余消息直接返回失败";
         transaction(producer: &str, msg: &str) = "{producer} sends {msg} as a transactional message", "{producer} 发送事务消息 {msg}";
         drop_next(count: u32, kind: &str, from: &str, to: &str) = "the next {count} ‹packet|packets› ({kind}) from {from} to {to} will be dropped", "丢弃 {from} 发往 {to} 的后续 {count} 个网络包（{kind}）";
         break_next(count: u32, kind: &str, from: &str, to: &str) = "the next {count} ‹packet|packets› ({kind}) from {from} to {to} will fail with a connection error", "{from} 发往 {to} 的后续 {count} 个网络包（{kind}）将因连接断开而失败";

@@ -25,7 +25,7 @@ crate::catalogue! {
         clock_ahead(party: &str, by: &str) = "{party}'s clock was changed and is now {by} ahead.", "{party} 的时钟已调整，比实际时间快 {by}。";
         clock_behind(party: &str, by: &str) = "{party}'s clock was changed and is now {by} behind.", "{party} 的时钟已调整，比实际时间慢 {by}。";
         clock_right(party: &str) = "{party}'s clock was set to the correct time.", "{party} 的时钟已校准。";
-        subscriptions(client: &str, group: &str, broker: &str, added: u8, removed: u8) = "{client}'s heartbeat updated the subscriptions of {group} on {broker}: {added} ‹topic|topics› added or changed, {removed} removed.", "{client} 的心跳更新了 {broker} 上 {group} 的订阅关系：新增或变更 {added} 个主题，移除 {removed} 个。";
+        subscriptions(client: &str, group: &str, broker: &str, added: u8, removed: u8) = "{client}'s heartbeat updated the subscriptions of {group} on {broker}: {added} ‹topic|topics› added or changed, {removed} removed.", "{client} 的心跳更新了 {broker} 上 {group} 的订阅关系：新增或变更 {added} 个主题的订阅，取消 {removed} 个主题的订阅。";
         pull_refused(client: &str, queue: &str, why: &str) = "The broker rejected {client}'s pull request for {queue}: {why}.", "Broker 拒绝了 {client} 对 {queue} 的拉取请求：{why}。";
         filtered_broker(client: &str, queue: &str, offset: u32, count: u16) = "The broker filtered out {count} ‹message|messages› in {queue}, starting at offset {offset}: no match for {client}'s tag filter.", "Broker 过滤掉 {queue} 中从位点 {offset} 开始的 {count} 条消息：{client} 未订阅这些消息的 Tag。";
         filtered_client(client: &str, queue: &str, offset: u32, count: u16) = "{client} filtered out {count} ‹message|messages› in {queue}, starting at offset {offset}: no match for its tag filter.", "{client} 过滤掉 {queue} 中从位点 {offset} 开始的 {count} 条消息：这些消息的 Tag 不在订阅范围内。";
@@ -34,7 +34,7 @@ crate::catalogue! {
         reset_written(group: &str, queue: &str, offset: u32) = "The offset of {group} on {queue} was overwritten with {offset}.", "{group} 在 {queue} 上的消费位点被直接改为 {offset}。";
         reset_taken(group: &str, queue: &str, offset: u32) = "The offset reset for {group} on {queue} took effect; consumption resumes at offset {offset}.", "{group} 在 {queue} 上的位点重置已生效，从位点 {offset} 继续消费。";
         update_ignored(group: &str, queue: &str, offset: u32) = "The broker ignored offset {offset} committed by {group} for {queue}: an offset reset is pending.", "Broker 忽略了 {group} 为 {queue} 提交的位点 {offset}：该队列的位点重置尚未生效。";
-        reset_received(client: &str, topic: &str, until: &str) = "{client} cleared its cached messages for {topic} after an offset reset and is suspended until {until}.", "{client} 收到位点重置通知，已清空 {topic} 的本地缓存，并暂停消费至 {until}。";
+        reset_received(client: &str, topic: &str, until: &str) = "{client} cleared its cached messages for {topic} after an offset reset and is suspended until {until}.", "{client} 收到位点重置通知，已清空本地缓存的 {topic} 消息，并暂停消费至 {until}。";
         deleted(msg: &str, queue: &str, offset: u32) = "{msg} ({queue}, offset {offset}) was permanently deleted.", "{msg}（{queue}，位点 {offset}）已被永久删除。";
         lost(msg: &str, queue: &str, offset: u32) = "{msg} ({queue}, offset {offset}) was lost: it had not been flushed when the host lost power.", "{msg}（{queue}，位点 {offset}）丢失：断电时尚未刷盘。";
         segment(broker: &str, messages: u32, why: &str) = "{broker} deleted its oldest CommitLog file ({messages} ‹message|messages›): {why}.", "{broker} 删除了最早的 CommitLog 文件（含 {messages} 条消息）：{why}。";

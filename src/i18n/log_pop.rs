@@ -10,9 +10,9 @@ crate::catalogue! {
         lock_free = "a timer fired to unblock the queue", "解除队列阻塞的定时器已触发";
         chain = "messages were still available after another receive request completed", "上一个接收请求结束后，队列中仍有可投递的消息";
         expiry = "the long poll is about to time out", "长轮询即将超时";
-        too_long = "the 3-hour limit for extending the invisible time was reached", "续期时长已达 3 小时上限";
+        too_long = "the 3-hour limit for extending the invisible time was reached", "累计续期时长已达到 3 小时的上限";
         client_gone = "the consumer is offline", "消费者已下线";
-        renew_failed = "the broker rejected the renewal request or did not respond", "Broker 未响应或拒绝续期";
+        renew_failed = "the broker rejected the renewal request or did not respond", "续期请求被 Broker 拒绝或未得到响应";
     }
     with {
         endpoint(producer: &str, msg: &str, broker: &str) = "{producer} is sending {msg} to the proxy for {broker}.", "{producer} 向 {broker} 对应的 Proxy 发送 {msg}。";
@@ -23,8 +23,8 @@ crate::catalogue! {
         dropped(proxy: &str, client: &str) = "{proxy} unregistered {client}.", "{proxy} 移除 {client}。";
         stale_route(proxy: &str, topic: &str) = "{proxy} used a stale route for {topic} while refreshing its cache.", "{proxy} 刷新缓存期间仍使用 {topic} 的旧路由。";
         stale_broker(proxy: &str, broker: &str) = "{proxy} used a stale address for {broker} while refreshing its cache.", "{proxy} 刷新缓存期间仍使用 {broker} 的旧地址。";
-        broker_unknown(proxy: &str, broker: &str, client: &str, msg: &str) = "{proxy} rejected {client}'s receipt handle for {msg}: {broker} is not in the route (INVALID_RECEIPT_HANDLE).", "{proxy} 拒绝了 {client} 提交的 {msg} 的消息句柄：路由中没有 {broker}（INVALID_RECEIPT_HANDLE）。";
-        transaction_unknown(proxy: &str, msg: &str) = "{proxy} cannot end the transaction for {msg}: its record of the half message is missing or has expired. The broker will check the status later.", "{proxy} 无法结束 {msg} 的事务：半事务消息的记录不存在或已过期。Broker 稍后将发起回查。";
+        broker_unknown(proxy: &str, broker: &str, client: &str, msg: &str) = "{proxy} rejected {client}'s receipt handle for {msg}: {broker} is not in the route (INVALID_RECEIPT_HANDLE).", "{proxy} 拒绝了 {client} 为 {msg} 提交的消息句柄：路由中没有 {broker}（INVALID_RECEIPT_HANDLE）。";
+        transaction_unknown(proxy: &str, msg: &str) = "{proxy} cannot end the transaction for {msg}: its record of the half message is missing or has expired. The broker will check the status later.", "{proxy} 无法结束 {msg} 的事务：Proxy 上没有这条半事务消息的记录，或记录已过期。Broker 稍后将发起回查。";
         stale_type(proxy: &str, topic: &str) = "{proxy} used a stale message type for {topic} while refreshing its cache.", "{proxy} 刷新缓存期间仍使用 {topic} 的旧消息类型。";
         stale_group(proxy: &str, group: &str) = "{proxy} used stale settings for {group} while refreshing its cache.", "{proxy} 刷新缓存期间仍使用 {group} 的旧配置。";
         popped(msg: &str, queue: &str, group: &str, until: &str) = "The broker delivered {msg} from {queue} to {group}; it is invisible until {until}.", "Broker 将 {queue} 中的 {msg} 投递给 {group}，消息在 {until} 前不可见。";
@@ -56,11 +56,11 @@ crate::catalogue! {
         act_ack(msg: &str) = "acknowledge {msg}", "确认 {msg}";
         act_change(msg: &str) = "change the invisible time of {msg}", "修改 {msg} 的不可见时间";
         act_dead(msg: &str) = "move {msg} to the dead-letter queue", "将 {msg} 转入死信队列";
-        act_failed(client: &str, act: &str, code: &str) = "{client} failed to {act}: {code}. The request will not be retried.", "{client} 未能{act}：{code}，不再重试。";
-        act_again(client: &str, act: &str, code: &str, next: &str) = "{client} failed to {act}: {code}. Retrying at {next}.", "{client} 未能{act}：{code}，将于 {next} 重试。";
+        act_failed(client: &str, act: &str, code: &str) = "{client} failed to {act}: {code}. The request will not be retried.", "{client} 未能{act}：{code}。该请求不再重试。";
+        act_again(client: &str, act: &str, code: &str, next: &str) = "{client} failed to {act}: {code}. Retrying at {next}.", "{client} 未能{act}：{code}。该请求将于 {next} 重试。";
         attempt_failed_hidden(msg: &str, client: &str, attempt: u16, over: &str) = "{client} failed to process {msg} (attempt {attempt}). Its invisible time ends at {over}.", "{client} 第 {attempt} 次处理 {msg} 失败。该消息的不可见时间将于 {over} 结束。";
         attempt_failed(msg: &str, client: &str, attempt: u16, next: &str) = "{client} failed to process {msg} (attempt {attempt}). Retrying at {next}.", "{client} 第 {attempt} 次处理 {msg} 失败，将于 {next} 重试。";
-        forwarded(client: &str, msg: &str, attempt: u16) = "{client} stopped retrying {msg} after attempt {attempt} and asked the proxy to move it to the dead-letter queue.", "{client} 处理 {msg} 失败 {attempt} 次后停止重试，请求 Proxy 将其转入死信队列。";
+        forwarded(client: &str, msg: &str, attempt: u16) = "{client} stopped retrying {msg} after attempt {attempt} and asked the proxy to move it to the dead-letter queue.", "{client} 处理 {msg} 失败 {attempt} 次后停止重试，并请求 Proxy 将该消息转入死信队列。";
         dead_on_receive(proxy: &str, msg: &str, group: &str, attempt: u16) = "{proxy} moved {msg} to the dead-letter queue of {group} instead of delivering it: retry limit reached after {attempt} ‹attempt|attempts›.", "{proxy} 在处理接收请求时将 {msg} 转入 {group} 的死信队列：重试次数已用尽（已投递 {attempt} 次）。";
         filtered(proxy: &str, msg: &str, group: &str) = "{proxy} acknowledged {msg} without delivering it: {group} does not subscribe to its tag.", "{group} 未订阅 {msg} 的 Tag，因此 {proxy} 直接确认了该消息，不再投递。";
     }

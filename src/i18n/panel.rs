@@ -92,9 +92,9 @@ crate::catalogue! {
         save_hint = "Save as a .scn file", "保存为 .scn 文件";
         format = "Format", "格式化";
         same = "No pending changes.", "源码自上次运行后未修改。";
-        changed = "Edited. The diagram still shows the previous version; click Run to apply your changes.", "源码已修改，但拓扑图仍显示上一版本。点击“运行”即可应用修改。";
+        changed = "Edited. The diagram still shows the previous version; click Run to apply your changes.", "源码已修改，但拓扑图仍显示修改前的场景。点击“运行”即可应用修改。";
         told_lines = "Grey lines are lesson text; the other lines define the simulation.", "灰色行是课程讲解，其余行定义模拟过程。";
-        last_good = "The diagram shows the last valid version.", "拓扑图显示的是最近一个没有错误的版本。";
+        last_good = "The diagram shows the last valid version.", "拓扑图显示的是场景源码最近一个没有错误的版本。";
         next_problem = "next error", "下一个错误";
         expectations = "Expectations", "预期结果";
         no_expectations = "This scenario has no expectations. Add a line such as", "此场景未定义预期结果。可添加";

@@ -30,9 +30,9 @@ crate::catalogue! {
         either = "Restart from 0 s with these settings, or change the running system.", "可以用新配置从 0 秒重新运行，也可以直接更改运行中的系统。";
         restart_only = "RocketMQ cannot apply these changes at runtime. Restart the scenario to apply them.", "这些配置无法在 RocketMQ 运行期间更改，需要重新运行场景才能生效。";
         has_errors = "Correct the marked settings first.", "请先修正标出的配置项。";
-        draft_kept = "This form changes only the running scenario. Source edits that you have not run yet are kept in the editor.", "此表单只更改正在运行的场景。你在源码中所做的修改尚未运行，仍会保留在编辑器中。";
+        draft_kept = "This form changes only the running scenario. Source edits that you have not run yet are kept in the editor.", "此表单只更改正在运行的场景。尚未运行的源码修改仍会保留在编辑器中。";
         traffic = "Continuous traffic", "持续流量";
-        traffic_off = "Traffic is off. Turn it on to start sending messages now.", "已关闭。开启后从当前时刻开始持续发送消息。";
+        traffic_off = "Traffic is off. Turn it on to start sending messages now.", "持续发送已关闭。开启后，生产者将从当前时刻起持续发送消息。";
         no_producer = "To generate traffic, add a producer and restart the scenario.", "如需发送消息，请先添加生产者并重新运行场景。";
         producer = "Producer", "生产者";
         rate = "Messages/s", "每秒消息数";
@@ -69,7 +69,7 @@ crate::catalogue! {
         wrong_number(least: i64, most: i64) = "Enter an integer from {least} to {most}.", "请输入 {least} 到 {most} 之间的整数。";
         wrong_least(least: i64) = "Enter an integer of at least {least}.", "请输入不小于 {least} 的整数。";
         conflict(line: &str, error: &str) = "This conflicts with the source line `{line}`. {error}", "与源码中的 `{line}` 冲突。{error}";
-        traffic_since(at: &str) = "Sending since {at}.", "从 {at} 开始发送。";
+        traffic_since(at: &str) = "Sending since {at}.", "正在发送（开始于 {at}）。";
         traffic_from(at: &str) = "Starts at {at}.", "将在 {at} 开始发送。";
         limit(time: &str, most: &str) = "The run ends at {time} or after {most} events.", "运行到 {time} 或事件数达到 {most} 时，模拟结束。";
         ended(time: &str) = "The run ended at {time}.", "运行已在 {time} 结束。";

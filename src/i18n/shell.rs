@@ -19,7 +19,7 @@ crate::catalogue! {
         order_told = "Ordering: a message is not processed until all earlier messages in its message group have finished processing.", "顺序性：同一消息组内，前一条消息处理完成后，才会开始处理下一条。";
         owner_told = "One owner per queue: two consumers never process messages from the same queue at the same time.", "独占消费：同一队列的消息不会同时由两个消费者处理。";
         loss_told = "No message loss: every stored message is either consumed or moved to the dead-letter queue.", "消息不丢失：存储成功的消息都会被消费，或进入死信队列。";
-        open_told = "The current configuration does not provide this guarantee, so a violation is not an error. See the list of guarantees for the reason and the required setting.", "当前配置不提供这项保证，因此未满足也不算错误。具体原因和所需配置请查看保证列表。";
+        open_told = "The current configuration does not provide this guarantee, so a violation is not an error. See the list of guarantees for the reason and the required setting.", "当前配置不提供这项保证，因此即使违反该保证也不算错误。具体原因和所需配置见保证列表。";
         all_guarantees = "All guarantees", "全部保证";
         until_now = "Evaluated from the start of the run to the current time.", "统计范围：从运行开始到当前时刻。";
         to_the_broker = "From producer to broker", "从生产者到 Broker";
@@ -49,7 +49,7 @@ crate::catalogue! {
         failed = "Lockstep has crashed", "Lockstep 已崩溃";
         failed_hint = "An internal error occurred; details are below. Your scenario is still available from the URL or its file.", "发生内部错误，详情如下。你仍可通过 URL 或场景文件重新打开该场景。";
         damaged_link = "This link is invalid: it was truncated or modified. Ask the sender for a new link.", "链接无效：可能已被截断或修改。请向分享者重新获取链接。";
-        text_elsewhere = "This scenario is too large for a URL and is stored only in the browser tab where it was run. Ask the sender for a share link or the scenario file.", "该场景过大，无法写入 URL，因此只保存在最初运行它的浏览器标签页中。请联系对方获取分享链接或场景文件。";
+        text_elsewhere = "This scenario is too large for a URL and is stored only in the browser tab where it was run. Ask the sender for a share link or the scenario file.", "该场景过大，无法写入 URL，因此只保存在最初运行该场景的浏览器标签页中。请向此 URL 的发送者索取分享链接或场景文件。";
         link_with_mistakes = "The scenario in this link has errors and cannot run. The errors are marked in the scenario source in the panel.", "链接中的场景有错误，无法运行。请在面板的场景源码中查看标出的错误。";
         dismiss = "Dismiss this notice", "关闭提示";
         reload = "Reload the page", "重新加载页面";

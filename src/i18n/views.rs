@@ -58,7 +58,7 @@ crate::catalogue! {
         hottest = "Largest message group", "消息最多的消息组";
         save_csv = "Save all data points as a CSV file", "将所有数据点保存为 CSV 文件";
         save_svg = "Save the charts as an SVG file", "将图表保存为 SVG 文件";
-        line_first = "selected queue (default: highest lag)", "所选队列（默认堆积最多）";
+        line_first = "selected queue (default: highest lag)", "所选队列（默认为堆积最多的队列）";
         line_second = "second-highest lag", "堆积量第二高";
         line_rest = "all others", "其他";
         range = "Range", "范围";
@@ -69,7 +69,7 @@ crate::catalogue! {
         last_minutes(count: i64) = "last {count} min", "最近 {count} 分钟";
         last_seconds(count: i64) = "last {count} s", "最近 {count} 秒";
         stood(queue: &str) = "{queue} suspended", "{queue} 挂起";
-        time_note(total: &str) = "Measured over {total}. Labels show how long each queue was suspended or had no owner.", "统计时长为 {total}；数值表示各队列挂起或没有持有者的时长";
+        time_note(total: &str) = "Measured over {total}. Labels show how long each queue was suspended or had no owner.", "统计时长为 {total}；图中数值表示各队列处于挂起或无持有者状态的时长";
         load_note(mean: &str) = "Messages stored; dotted line: mean ({mean})", "已存储的消息数；虚线表示平均值（{mean}）";
         hot(group: &str, part: u32, queue: &str) = "{group} alone accounts for {part} % of the messages in {queue}.", "仅 {group} 一个消息组就占 {queue} 消息量的 {part}%。";
         at_instant(clock: &str) = "At {clock}:", "{clock}：";
@@ -79,7 +79,7 @@ crate::catalogue! {
         group_lag_alt(list: &str) = "Lag over time by consumer group. Current lag: {list}.", "各消费组堆积量随时间的变化。当前：{list}。";
         latency_alt(p50: &str, max: &str) = "Latency from storage to processing. Latest: median {p50}, maximum {max}.", "从存储到处理的延迟。最新数据：中位数 {p50}，最大值 {max}。";
         rate_alt(stored: &str, handled: &str) = "Messages per second over time. Total: {stored} stored, {handled} processed.", "每秒消息数随时间的变化。共存储 {stored} 条，处理 {handled} 条。";
-        time_alt(queue: &str, time: &str) = "Time each queue spent in each state. {queue} was stalled the longest: {time}.", "各队列在各状态下的耗时。{queue} 阻塞时间最长：{time}。";
+        time_alt(queue: &str, time: &str) = "Time each queue spent in each state. {queue} was stalled the longest: {time}.", "各队列处于各状态的时长。{queue} 阻塞时间最长：{time}。";
         load_alt(queue: &str, count: &str) = "Messages per queue. {queue} has the most: {count}.", "各队列的消息数。{queue} 最多，为 {count} 条。";
         waiting_alt(group: &str, count: &str) = "Backlog per message group. {group} has the largest: {count}.", "各消息组的堆积量。{group} 最多，为 {count} 条。";
     }
@@ -89,7 +89,7 @@ crate::catalogue! {
     /// Texts of the order strips.
     OrderText;
     plain {
-        hint = "Each row lists messages in the order they reached that stage. Parallel lines mean order was preserved; crossing lines mean reordering.", "每行按消息到达该阶段的先后排列。连线平行表示顺序不变，连线交叉表示乱序。";
+        hint = "Each row lists messages in the order they reached that stage. Parallel lines mean order was preserved; crossing lines mean reordering.", "每行代表一个阶段，消息按到达该阶段的先后排列。连线平行表示顺序不变，连线交叉表示乱序。";
         nothing = "No messages with a message group have been sent yet.", "尚未发送带消息组的消息。";
         sent = "Sent", "发送";
         stored = "Stored", "存储";
@@ -170,12 +170,12 @@ crate::catalogue! {
         share = "Share of traffic", "流量占比";
         moving = "Remapped message groups", "队列发生变化的消息组";
         trap = "The Math.abs pitfall", "Math.abs 陷阱";
-        trap_note = "The bug does not occur when the queue count is a power of two, so tests often miss it.", "队列数为 2 的幂时不会触发该问题，因此测试中很难发现。";
+        trap_note = "The bug does not occur when the queue count is a power of two, so tests often miss it.", "队列数为 2 的幂时，选择器不会算出负数索引，因此测试中很难发现这个缺陷。";
         trap_legend = "negative index: the selector throws, the send fails and no message is stored", "索引为负数时，选择器抛出异常，消息发送失败，不会被存储";
         n_queues = "Queue count n", "队列数 n";
         every = "All algorithms", "全部路由算法";
         endpoint = "The SDK only selects the endpoint that receives the request. The proxy selects the queue.", "SDK 只决定请求发往哪个接入点，队列由 Proxy 选择。";
-        turn_note = "Round robin ignores the message group. It starts at a random queue; this example starts at queue 0.", "轮询算法与消息组无关。起始队列是随机的，本例从队列 0 开始。";
+        turn_note = "Round robin ignores the message group. It starts at a random queue; this example starts at queue 0.", "轮询算法选择队列时不考虑消息组。起始队列是随机的，本例从队列 0 开始。";
         none = "Enter a message group.", "请输入消息组。";
         agree = "All SDKs select the same queue.", "各 SDK 选择的队列相同。";
     }
@@ -188,12 +188,12 @@ crate::catalogue! {
         count(count: &str) = "{count} message ‹group|groups›", "{count} 个消息组";
         listed(count: &str) = "{count} more message ‹group is|groups are› not listed but included in the load chart.", "另有 {count} 个消息组未列出，但已计入负载图。";
         empty(count: u32) = "{count} ‹queue is|queues are› not used by any listed message group", "有 {count} 个队列没有分到列表中的任何消息组";
-        hot_of(group: &str, share: u32) = "Distribution of 10 000 messages if {share} % belong to {group}", "{group} 占 {share}% 流量时，一万条消息的分布";
+        hot_of(group: &str, share: u32) = "Distribution of 10 000 messages if {share} % belong to {group}", "一万条消息的分布（假设 {group} 占 {share}% 的流量）";
         per_cent(value: &str) = "{value} %", "{value}%";
         thrown(count: &str) = "The selector throws an exception for {count} of the message groups.", "其中 {count} 个消息组会导致选择器抛出异常。";
         n_only(n: u32) = "{n} ‹queue|queues›", "{n} 个队列";
-        who_moves(small: u32, large: u32, from: u32, to: u32) = "With {from} or {to} ‹queue|queues›, the lowest {small} or {large} ‹bit of the hash or ID selects|bits of the hash or ID select› the queue. A message group is remapped if any outlined bit is 1; its new messages can then be consumed before its old ones.", "队列数为 {from} 或 {to} 时，目标队列分别由消息组哈希值（或 ID）的低 {small} 位或低 {large} 位决定。只要框出的二进制位中有一位为 1，该消息组的目标队列就会改变。此时，它的新消息可能先于旧消息被消费。";
-        trap_text(text: &str) = "The hash of {text} is −2 147 483 648. Its absolute value overflows an int, so the result is still negative.", "{text} 的哈希值是 −2 147 483 648。它的绝对值超出了 int 的范围，因此 Math.abs 仍返回负数。";
+        who_moves(small: u32, large: u32, from: u32, to: u32) = "With {from} or {to} ‹queue|queues›, the lowest {small} or {large} ‹bit of the hash or ID selects|bits of the hash or ID select› the queue. A message group is remapped if any outlined bit is 1; its new messages can then be consumed before its old ones.", "队列数为 {from} 或 {to} 时，目标队列分别由消息组哈希值（或 ID）的低 {small} 位或低 {large} 位决定。只要框出的二进制位中有一位为 1，该消息组的目标队列就会改变。队列改变后，该消息组的新消息可能先于旧消息被消费。";
+        trap_text(text: &str) = "The hash of {text} is −2 147 483 648. Its absolute value overflows an int, so the result is still negative.", "{text} 的哈希值是 −2 147 483 648。这个数的绝对值超出了 int 的范围，因此 Math.abs 仍返回负数。";
         every_of(group: &str) = "Routing results for {group} by algorithm", "{group} 在各路由算法下的结果";
         disagree(count: u32, list: &str) = "With {count} ‹queue|queues›, the SDKs select different queues: {list}.", "队列数为 {count} 时，各 SDK 选择的队列不同：{list}。";
         row_alt(moved: u32, count: usize, from: u32, to: u32) = "Resizing from {from} to {to} ‹queue|queues› remaps {moved} of {count} listed message ‹group|groups›. See the adjacent table for details.", "队列数从 {from} 调整为 {to} 后，所列 {count} 个消息组中有 {moved} 个会路由到其他队列，详见旁边的表格。";

@@ -51,7 +51,7 @@ crate::catalogue! {
         price_reset(group: &str) = "Trade-off: {group} skips unconsumed messages before the new offset, and messages from that offset onward are redelivered.", "代价：{group} 将跳过新位点之前尚未消费的消息，新位点之后的消息会重新投递。";
         price_limit(group: &str) = "Trade-off: any message that reaches the retry limit in {group} is moved to the dead-letter queue.", "代价：{group} 中达到重试上限的消息都会进入死信队列。";
         price_stop(client: &str) = "Trade-off: messages that {client} has received but not acknowledged are redelivered.", "代价：{client} 已接收但未确认的消息会重新投递。";
-        otherwise(at: &str) = "Without this change, the wait would last until {at}.", "若不修改，需要一直等待到 {at}。";
+        otherwise(at: &str) = "Without this change, the wait would last until {at}.", "若不修改，等待将持续到 {at}。";
     }
 }
 

@@ -33,7 +33,7 @@ crate::catalogue! {
         offset_correction = "An out-of-range offset is corrected", "超出队列范围的位点会被纠正";
         reset = "An offset reset moves the consumer offset to a new position", "重置操作会修改消费位点";
         pending_reset = "A pending offset reset takes effect on the next pull", "位点重置在下一次拉取时生效";
-        legacy_reset = "A legacy (client-side) offset reset pauses all consumers in the consumer group", "旧版（客户端侧）位点重置会暂停所有消费者";
+        legacy_reset = "A legacy (client-side) offset reset pauses all consumers in the consumer group", "旧版（客户端侧）位点重置会暂停消费组内的所有消费者";
         consumed = "Consuming a message advances the offset but does not delete the message", "消费只推进位点，不删除消息";
         limit_goes_round = "In 5.0.0 to 5.1.0, an ordered message that reaches the retry limit goes to the retry topic, not the dead-letter queue", "在 5.0.0 至 5.1.0 中，达到重试上限的顺序消息进入重试主题，而非死信队列";
         attempts = "A message that exhausts its retries is moved to the dead-letter queue", "重试次数耗尽的消息进入死信队列";

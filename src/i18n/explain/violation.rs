@@ -23,7 +23,7 @@ crate::catalogue! {
         stored_apart(earlier: &str, later: &str) = "{earlier} and {later} were stored in different queues.", "{earlier} 与 {later} 存储在不同的队列中。";
         delivered_late(earlier: &str, later: &str) = "{earlier} was not delivered until after {later}.", "{earlier} 的首次投递晚于 {later}。";
         acknowledged_late(earlier: &str, later: &str) = "{earlier} was acknowledged after {later}.", "{earlier} 的确认晚于 {later}。";
-        queue_order(earlier: &str, later: &str) = "{earlier} precedes {later} in the queue but was not delivered until after it.", "{earlier} 在队列中排在 {later} 之前，首次投递却晚于后者。";
+        queue_order(earlier: &str, later: &str) = "{earlier} precedes {later} in the queue but was not delivered until after it.", "{earlier} 在队列中排在 {later} 之前，首次投递的时间却比后者晚。";
         lost(msg: &str, group: &str) = "{msg} was lost before {group} finished consuming it.", "{msg} 在 {group} 消费完成之前丢失。";
         attempts(msg: &str, group: &str) = "{group} processed {msg} more times than its retry limit allows.", "{group} 处理 {msg} 的次数超过了重试上限。";
     }

@@ -55,15 +55,15 @@ fn reports_are_in_chinese() {
     let run = |arguments| folder.run(&format!("--lang zh {arguments}")).out;
     let check = run("check a.scn bad.scn no.scn");
     for part in [
-        "通过  a.scn：1 项预期，",
+        "[通过] a.scn：1 项预期，",
         "bad.scn:9: 预期 A1 dead-lettered before 4s\n    实际：",
-        "失败  bad.scn：1 处未通过，共检查 1 项预期",
+        "[失败] bad.scn：1 处未通过，共检查 1 项预期",
         "no.scn:9: 语句被拒绝：at 5s    c1 starts\n    实际：",
     ] {
         assert_contains(&check, part);
     }
     let trace = run("trace no.scn");
-    assert_contains(&trace, "被拒绝 第 9 行：at 5s c1 starts（");
+    assert_contains(&trace, "[被拒绝] 第 9 行：at 5s c1 starts（");
     assert!(trace.lines().all(|line| !line.is_ascii()), "{trace}");
     for command in ["explain poison.scn B1", "diagnose poison.scn", "compare poison.scn a.scn"] {
         assert!(!run(command).lines().next().unwrap().is_ascii(), "{command}");

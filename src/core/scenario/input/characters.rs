@@ -74,7 +74,8 @@ pub(super) fn respell(line: &mut Respelled, from: usize) {
         }
         let keeps = verbatim && !is_invisible(c);
         edits.extend(new.filter(|_| !keeps).map(|new| (at..at + c.len_utf8(), new)));
-        at_start = (separates && !(keeps && !is_blank(c))) || (at_start && is_invisible(c));
+        let ends_word = is_blank(c) || (separates && !keeps);
+        at_start = ends_word || (at_start && is_invisible(c));
         verbatim &= !at_start;
         at += c.len_utf8();
     }
