@@ -20,7 +20,7 @@ crate::catalogue! {
         stop_violation = "first violation", "首次违反保证";
         stop_beat = "next lesson step", "下一个讲解步骤";
         stop_bookmark = "next bookmark", "下一个书签";
-        stop_selected = "change to selection", "所选对象变化";
+        stop_selected = "change to selection", "所选对象的状态变化";
         stop_never = "end of run", "不暂停";
         clock = "Virtual time", "虚拟时间";
         back_event = "Previous event", "上一个事件";

@@ -78,7 +78,10 @@ fn commands_and_flags_keep_their_exit_codes() {
         if code == "2" {
             assert!(!output.stderr.is_empty(), "lockstep{arguments} reports on stderr");
         } else {
-            assert!(output.stderr.is_empty(), "lockstep{arguments}: {output:?}");
+            // Only warnings, each with its source excerpt, may accompany a result.
+            let stderr = String::from_utf8_lossy(&output.stderr);
+            let is_warning = |line: &str| line.contains(": warning: ") || line.starts_with(' ');
+            assert!(stderr.lines().all(is_warning), "lockstep{arguments}: {output:?}");
             let may_be_silent = code == "0" && arguments.contains("fmt");
             assert!(may_be_silent || !output.stdout.is_empty(), "lockstep{arguments} prints");
         }

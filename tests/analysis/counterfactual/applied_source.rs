@@ -22,9 +22,9 @@ fn deliveries(session: &Session) -> Vec<String> {
 }
 
 #[test]
-fn every_fix_of_a_symptom_can_be_applied_to_its_source() {
+fn every_fix_of_a_lesson_can_be_applied_to_its_source() {
     let mut applied = 0;
-    support::each("tests/symptoms", 10, |name, text| {
+    support::each("www/lessons", 30, |name, text| {
         let program = load(text).unwrap();
         let (session, until_ms) = (play(&program), program.until_ms);
         let findings = diagnose(&session, &FactIndex::of(session.facts()), until_ms);
@@ -42,7 +42,7 @@ fn every_fix_of_a_symptom_can_be_applied_to_its_source() {
         };
         findings.iter().flat_map(|finding| &finding.repair).filter_map(fault).collect()
     });
-    assert!(applied >= 10, "{applied}");
+    assert!(applied >= 30, "{applied}");
 }
 
 #[test]

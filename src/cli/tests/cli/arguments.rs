@@ -73,7 +73,7 @@ pub const USAGE_ERRORS: &[(&str, &str)] = &[
     ("trace a.scn b.scn", "`trace` accepts only one file"),
     ("reference a.scn", "`reference` does not accept a file"),
     ("explain", "`explain` requires a file and a subject"),
-    ("explain a.scn", "`explain` requires a subject"),
+    ("explain a.scn", "`explain` requires an item to explain"),
     ("explain a.scn A1 --at", "`--at` requires a value"),
     ("explain a.scn A1 --at soon", "invalid value `soon` for `--at`; use a time such as 400ms"),
     ("diagnose", "`diagnose` requires a scenario file"),
