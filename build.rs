@@ -27,8 +27,9 @@ fn minutes(program: &Program) -> usize {
 fn search_terms(text: &str, program: &Program) -> (String, String) {
     let found = lockstep_scenario::annotations(&lockstep_scenario::parse(text).scenario);
     let classes = program.framing.see.iter().filter(|see| !see.starts_with("https://"));
-    let names =
-        classes.chain([&found.code]).flat_map(|text| text.split(|c: char| !c.is_alphanumeric()));
+    let names = classes
+        .chain([&found.code])
+        .flat_map(|text| text.split(|c: char| !c.is_alphanumeric() && c != '_'));
     // Only camelCase and PascalCase names: other words of code would match too much.
     let names: BTreeSet<&str> =
         names.filter(|name| name.chars().skip(1).any(char::is_uppercase)).collect();

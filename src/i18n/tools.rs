@@ -8,7 +8,7 @@ crate::catalogue! {
         selection = "Selection", "所选对象";
         diagnosis = "Diagnosis", "诊断";
         search = "Try to break it", "故障搜索";
-        diagnosis_intro = "Detects out-of-order, duplicate, lost and stalled messages, shows the evidence and suggests fixes.", "查找乱序、重复消费、消息丢失和消费阻塞，并给出依据和修复建议。";
+        diagnosis_intro = "Checks the run for known problems, such as out-of-order, lost or stalled messages, and suggests fixes.", "检查本次运行是否存在乱序、消息丢失、消费阻塞等已知问题，并给出修复建议。";
         diagnose_all = "Diagnose the whole run", "诊断整个运行过程";
         diagnose_now = "Diagnose up to the current time", "诊断到当前时刻";
         diagnosing = "Diagnosing…", "正在诊断…";
@@ -47,6 +47,15 @@ crate::catalogue! {
         until(time: &str) = "Diagnosed up to {time}.", "诊断范围截至 {time}。";
         cut_short(time: &str) = "The run reached its size limit at {time}; later events were not diagnosed.", "模拟于 {time} 达到规模上限，诊断结果不包含此后的事件。";
         bad_runs(most: u32) = "The number of fault schedules must be between 1 and {most}.", "故障组合数必须在 1 到 {most} 之间。";
+        previous_instance(name: &str) = "the previous instance of {name}", "重启前的 {name}";
         go_to(time: &str) = "Go to {time}", "跳转到 {time}";
+    }
+}
+
+/// Returns `earlier`, described as a previous instance if `later` has the same name.
+pub(crate) fn earlier_name(locale: crate::Locale, earlier: &str, later: &str) -> String {
+    match earlier == later {
+        true => ToolsText(locale).previous_instance(earlier),
+        false => earlier.to_owned(),
     }
 }

@@ -202,7 +202,7 @@ test('of what waits for nothing the reason is told where the answer is decided',
 
 test('a link to an instant behind a question says that it is past, and leads back to it', async ({ page }) => {
   await openLesson(page, '01-1-orders-on-four-queues', 5_000);
-  await expect(page.getByTestId('passed')).toContainText('Playback is past this question');
+  await expect(page.getByTestId('passed')).toContainText('Playback has moved past this question');
   await expect(options(page)).toHaveCount(0);
   await page.getByTestId('to-asked').focus();
   await page.keyboard.press('Enter');

@@ -215,7 +215,9 @@ impl Speaker<'_> {
             Problem::Broken { ref guilt, series } => {
                 text.broken(self.series(series), &self.guilt(guilt))
             }
-            Problem::TwoOwners { from, by } => text.two_owners(self.client(by), self.client(from)),
+            Problem::TwoOwners { from, by } => {
+                text.two_owners(self.client(by), &self.earlier_client(from, by))
+            }
             Problem::AnswersEarly { client, work_ms } => {
                 text.answers_early(self.client(client), &left(work_ms))
             }

@@ -42,7 +42,7 @@ impl Speaker<'_> {
         let msg = &self.msg(breach.msg);
         let group = breach.group.map_or("", |group| self.group(group));
         if let Some(Problem::TwoOwners { from, by }) = story.problem {
-            return text.two_owners(self.client(by), self.client(from), msg);
+            return text.two_owners(self.client(by), &self.earlier_client(from, by), msg);
         }
         let Some(earlier) = breach.earlier.map(|earlier| self.msg(earlier)) else {
             return match breach.guarantee {

@@ -45,6 +45,11 @@ impl Speaker<'_> {
         self.party(Party::Client(client))
     }
 
+    /// Names the consumer that held a queue before `later`. A restart keeps a consumer's name.
+    pub(crate) fn earlier_client(&self, earlier: ClientId, later: ClientId) -> String {
+        crate::tools::earlier_name(self.locale, self.client(earlier), self.client(later))
+    }
+
     /// Returns the name of a producer.
     pub fn producer(&self, producer: ProducerId) -> &str {
         self.party(Party::Producer(producer))

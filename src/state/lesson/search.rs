@@ -62,6 +62,21 @@ pub fn find(locale: Locale, words: &str) -> Vec<LessonPosition> {
     let mut found: Vec<_> =
         all().filter_map(|place| Some((place.matches(locale, words)?, place))).collect();
     found.order_by_key(|(quality, _)| *quality);
+    match found.is_empty() {
+        true => find_partly(locale, words),
+        false => found.into_iter().map(|(_, place)| place).collect(),
+    }
+}
+
+/// Finds the lessons that match at least half of the words, those with the most first.
+fn find_partly(locale: Locale, words: &str) -> Vec<LessonPosition> {
+    // Shorter words, such as "my" and "up", occur inside many others.
+    let words: Vec<&str> = words.split_whitespace().filter(|word| word.len() > 2).collect();
+    let missed =
+        |place: &LessonPosition| words.iter().filter(|w| !place.is_found(locale, w)).count();
+    let mut found: Vec<_> = all().map(|place| (missed(&place), place)).collect();
+    found.retain(|(missed, _)| !words.is_empty() && missed * 2 <= words.len());
+    found.order_by_key(|(missed, _)| *missed);
     found.into_iter().map(|(_, place)| place).collect()
 }
 
@@ -84,6 +99,13 @@ mod tests {
         let fifth = |number: &&String| number.starts_with("5.");
         assert!(found("5.").iter().take_while(fifth).count() > 4);
         assert!(found("5.99").is_empty());
+    }
+
+    #[test]
+    fn a_phrase_finds_the_lessons_that_match_most_of_it() {
+        assert!(found("wrong order after scaling").iter().take(3).any(|number| number == "9.3"));
+        assert!(found("messages piling up").iter().take(3).any(|number| number == "1.3"));
+        assert!(found("zebra giraffe order").is_empty());
     }
 
     #[test]

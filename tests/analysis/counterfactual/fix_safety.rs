@@ -74,3 +74,16 @@ fn suggested_shutdown_wait_covers_the_running_call() {
     let two = find(&short, |f| matches!(f.problem, Problem::TwoOwners { .. }));
     assert!(format!("{:?}", two.repair).contains("AwaitTerminationMs(60000)"), "{two:?}");
 }
+
+/// Waiting for the listener at shutdown would keep c1 running until after its restart.
+#[test]
+fn no_fix_gets_a_later_statement_rejected() {
+    let text = "topic orders FIFO 2 queues\ngroup billing reads orders orderly, handles in 300ms\n\
+                producer p1\nconsumer c1 in billing\nat 3s p1 sends A1 A2 A3, every 200ms\n\
+                at 3s A2 takes 1m2s once\nat 4s c1 stops\nat 23s c1 starts\nrun until 3m\n";
+    let found = findings(text);
+    assert!(found.iter().any(|finding| matches!(finding.problem, Problem::TwoOwners { .. })));
+    for change in found.iter().flat_map(|finding| &finding.repair) {
+        assert!(with(text, change).world().shared.refusals.is_empty(), "{change:?}");
+    }
+}

@@ -303,9 +303,13 @@ impl Diagnoser<'_> {
         evidence.dedup();
         if !self.findings.iter().any(|f| f.problem == problem) {
             let leaves = None;
-            // Discard fixes that introduce a new violation.
+            // Discard fixes that introduce a new violation, or get another statement rejected.
             let (session, this) = (self.session, &*self);
-            let breaks = |change: &Change| introduces_violation(session, &this.with(change));
+            let rejected = |run: &Session| run.world().shared.refusals.len();
+            let breaks = |change: &Change| {
+                let fixed = this.with(change);
+                introduces_violation(session, &fixed) || rejected(&fixed) > rejected(session)
+            };
             let repair: Vec<Change> = repair.into_iter().filter(|c| !breaks(c)).collect();
             self.findings.push(Finding { symptom, problem, evidence, needs, repair, leaves });
         }

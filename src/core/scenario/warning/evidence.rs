@@ -104,7 +104,9 @@ impl<'a> Delivered<'a> {
                 self.lacks_order(None, group.as_ref())
             }
             Term::Order { kept: true, series, group, .. } => {
-                series.iter().find_map(|series| self.lacks_order(Some(series), group.as_ref()))
+                let each =
+                    series.iter().map(|series| self.lacks_order(Some(series), group.as_ref()));
+                each.collect::<Option<Vec<_>>>()?.pop()
             }
             Term::OneOwner { group } => self
                 .lacks_order(None, group.as_ref())
