@@ -56,7 +56,7 @@ crate::catalogue! {
         nothing_stored = "no messages yet", "暂无消息";
         retry_queue = "retry", "重试";
         lease_before = "lease ", "租约 ";
-        handling = "processing", "处理中";
+        handling = "running", "处理中";
         left_before = "", "剩 ";
         left_after = " left", "";
         in_before = "in ", "";
@@ -162,7 +162,7 @@ crate::catalogue! {
         next_due_before(label: &str) = "{label} due in ", "下一条 {label}，";
         threads_serial(count: usize) = "{count} ‹thread|threads›, serial", "{count} 线程，串行";
         threads_async(count: usize) = "{count} ‹thread|threads›, async", "{count} 线程，异步";
-        consistent(hash: &str, queues: u32, queue: &str) = "{hash} → q{queue} of {queues}", "{hash} → q{queue}（共 {queues} 个）";
+        consistent(hash: &str, queues: u32, queue: &str) = "{hash} → q{queue} of {queues}", "{hash} → q{queue}/共 {queues}";
         fixed(queue: &str) = "always queue {queue}", "固定队列 {queue}";
         on_time(count: &str) = "{count} scheduled", "定时中 {count}";
         half(count: u32) = "{count} half ‹message|messages›", "半消息 {count}";

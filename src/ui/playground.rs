@@ -72,7 +72,7 @@ pub(crate) fn StageTools(props: &Props) -> Html {
         }
     };
     html! {
-        <div class="stage-tools">
+        <div class={classes!("stage-tools", frame.done.is_some().then_some("is-above-note"))}>
             <div key="end" role="status">
                 if has_ended {
                     <div class="run-end" data-testid="run-end">

@@ -115,13 +115,13 @@ test('the stage shows a state only when its token has arrived', async ({ page })
       const consumer = document.querySelector('.stage-canvas [data-subject^="c"]');
       if (token) window.frames_seen += 1;
       if (token && token.right < lane.getBoundingClientRect().left && lane.textContent.includes('lag 1')) window.early.push('stored');
-      if (token && document.querySelector('.is-timed').textContent.includes('processing')) window.early.push(`handled by ${consumer.dataset.subject}`);
+      if (token && document.querySelector('.is-timed').textContent.includes('running')) window.early.push(`handled by ${consumer.dataset.subject}`);
       requestAnimationFrame(sample);
     };
     sample();
   });
   await CONTROLS.Next(page);
-  await expect(page.locator('.is-timed').first()).toContainText('processing');
+  await expect(page.locator('.is-timed').first()).toContainText('running');
   expect(await page.evaluate(() => window.frames_seen)).toBeGreaterThan(20);
   expect(await page.evaluate(() => window.early)).toEqual([]);
 });
@@ -171,7 +171,7 @@ test.describe('with reduced motion', () => {
       sample();
     });
     await CONTROLS.Next(page);
-    await expect(page.locator('.is-timed').first()).toContainText('processing');
+    await expect(page.locator('.is-timed').first()).toContainText('running');
     expect(await page.evaluate(() => window.visits.A1)).toEqual([...SENT, ...DELIVERED]);
     expect(await page.evaluate(() => window.positions.size)).toBe(4);
   });
