@@ -134,6 +134,7 @@ fn traffic_lasts_until_it_is_switched_off_and_never_changes_the_past() {
 }
 
 #[test]
+#[allow(clippy::disallowed_methods, reason = "the test reads the lesson files")]
 fn lesson_goals_are_reached_by_one_edit() {
     let named = |name: &str| name.to_owned();
     let cases = [

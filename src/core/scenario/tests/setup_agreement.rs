@@ -9,6 +9,7 @@ use crate::*;
 
 const EDITS_PER_SOURCE: usize = 6;
 
+#[allow(clippy::disallowed_methods, reason = "the test reads the lesson files")]
 fn sources() -> Vec<String> {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../www/lessons");
     let mut paths: Vec<_> =
