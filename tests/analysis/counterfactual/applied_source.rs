@@ -4,6 +4,7 @@ use lockstep_analysis::counterfactual::{source_with_change, with_change, Change}
 use lockstep_analysis::diagnose::diagnose;
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
+use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
@@ -34,6 +35,15 @@ fn every_fix_of_a_lesson_can_be_applied_to_its_source() {
             };
             applied += 1;
             let mut fixed = load(&source).unwrap();
+            let is_load =
+                |(_, command): &(u32, Command)| matches!(command, Command::SendLoad { .. });
+            if matches!(change, Change::Instead(new) if new.iter().any(is_load)) {
+                // Source cannot name the message groups of a load, so the same load has other
+                // queues. It must still remove every problem.
+                let run = play(&fixed);
+                let left = diagnose(&run, &FactIndex::of(run.facts()), fixed.until_ms);
+                return (!left.is_empty()).then(|| format!("{name}: {left:?}"));
+            }
             let mut branch = with_change(&session, change, until_ms + 1);
             fixed.until_ms = fixed.until_ms.max(until_ms);
             branch.run_until(fixed.until_ms);

@@ -14,7 +14,8 @@ use super::Change;
 const AFTERMATH_MS: Ms = 90_000;
 
 /// Returns the source of the run with a change applied. Immediate commands are given at `now_ms`.
-/// All other lines and the comments are kept. Returns `None` if the source or the result is
+/// All other lines and the comments are kept; an expectation that becomes invalid is commented out.
+/// Returns `None` if the source or the result is
 /// invalid, or if the change has no effect on the source.
 pub fn source_with_change(text: &str, change: &Change, now_ms: Ms) -> Option<String> {
     let text = normalize(text);
@@ -70,6 +71,15 @@ pub fn source_with_change(text: &str, change: &Change, now_ms: Ms) -> Option<Str
         }
         if line.number == last_action {
             lines.append(&mut added);
+        }
+    }
+    // An expectation or a `show` line may name a queue or a message that the change removes.
+    let errors = load(&lines.join("\n")).err().unwrap_or_default();
+    for number in errors.iter().map(|error| error.span.line as usize) {
+        let is_optional =
+            |line: &&mut String| matches!(line.split_whitespace().next(), Some("expect" | "show"));
+        if let Some(line) = lines.get_mut(number - 1).filter(is_optional) {
+            line.insert_str(0, "# ");
         }
     }
     let mut changed = lines.join("\n") + "\n";
