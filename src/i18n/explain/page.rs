@@ -66,13 +66,18 @@ pub fn unnamed(locale: Locale, why: &ResolveError) -> String {
 impl Speaker<'_> {
     /// Formats a fact with its time, including the details of a command.
     pub fn dated(&self, session: &Session, record: &FactRecord) -> String {
+        format!("{}  {}", clock(record.at_ms), self.recorded(session, record))
+    }
+
+    /// Describes a fact of a session. A fact about a command includes that command.
+    pub fn recorded(&self, session: &Session, record: &FactRecord) -> String {
         let command = match record.fact {
             Fact::CommandApplied { index } | Fact::CommandRefused { index } => {
                 session.journal().get(index as usize).map(|(_, c)| c)
             }
             _ => None,
         };
-        format!("{}  {}", clock(record.at_ms), self.fact(&record.fact, command))
+        self.fact(&record.fact, command)
     }
 
     /// Formats a complete explanation. `session` has been run up to the explained time, and `run`

@@ -6,7 +6,6 @@ use lockstep_analysis::diagnose::{diagnose, Symptom};
 use lockstep_analysis::index::FactIndex;
 use lockstep_analysis::limits::rejected_polls;
 use lockstep_sim::base::ids::Ms;
-use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
 use super::{Job, Report};
@@ -40,13 +39,7 @@ pub(super) fn run(job: &Job, until_ms: Ms, report: &mut dyn FnMut(Report)) -> St
         let heading = speaker.symptom(finding.symptom).to_owned();
         report(Report::Finding(heading, speaker.problem(&finding.problem)));
         for record in finding.evidence.iter().filter_map(|i| session.facts().get(*i as usize)) {
-            let command = match record.fact {
-                Fact::CommandApplied { index } | Fact::CommandRefused { index } => {
-                    session.journal().get(index as usize).map(|(_, command)| command)
-                }
-                _ => None,
-            };
-            let text = speaker.fact(&record.fact, command);
+            let text = speaker.recorded(&session, record);
             report(Report::Evidence(record.at_ms, record.event, text));
         }
         if let Some(missing) = &finding.needs {

@@ -3,7 +3,6 @@
 
 use std::rc::Rc;
 
-use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
@@ -32,12 +31,6 @@ pub struct Step {
 /// Builds the step for a recorded fact, which may be later than the current event.
 pub fn step(core: &RunData, speaker: &Speaker<'_>, fact: u32, on: &Callback<Msg>) -> Option<Step> {
     let record = core.session.recorded_facts().get(fact as usize)?;
-    let command = match record.fact {
-        Fact::CommandApplied { index } | Fact::CommandRefused { index } => {
-            core.session.journal().get(index as usize).map(|(_, command)| command)
-        }
-        _ => None,
-    };
     let about: Rc<[Subject]> = subjects(&record.fact).into();
     let light = {
         let on = on.clone();
@@ -47,7 +40,7 @@ pub fn step(core: &RunData, speaker: &Speaker<'_>, fact: u32, on: &Callback<Msg>
     let (seek, event) = (on.clone(), record.event);
     let onclick = Callback::from(move |_: MouseEvent| seek.emit(Msg::SeekEvent(event)));
     Some(Step {
-        sentence: speaker.fact(&record.fact, command),
+        sentence: speaker.recorded(&core.session, record),
         link: html! { <button class="link tick-link" {onclick}>{ clock(record.at_ms) }</button> },
         enter: Callback::from(move |_| enter(true)),
         leave: Callback::from(move |_| leave(false)),
