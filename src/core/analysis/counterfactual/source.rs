@@ -14,9 +14,8 @@ use super::Change;
 const AFTERMATH_MS: Ms = 90_000;
 
 /// Returns the source of the run with a change applied. Immediate commands are given at `now_ms`.
-/// All other lines and the comments are kept; an expectation that becomes invalid is commented out.
-/// Returns `None` if the source or the result is
-/// invalid, or if the change has no effect on the source.
+/// All other lines and the comments are kept; a check that becomes invalid is commented out.
+/// Returns `None` if the source or the result is invalid, or if the change has no effect.
 pub fn source_with_change(text: &str, change: &Change, now_ms: Ms) -> Option<String> {
     let text = normalize(text);
     let program = load(&text).ok()?;
@@ -73,19 +72,32 @@ pub fn source_with_change(text: &str, change: &Change, now_ms: Ms) -> Option<Str
             lines.append(&mut added);
         }
     }
-    // An expectation or a `show` line may name a queue or a message that the change removes.
-    let errors = load(&lines.join("\n")).err().unwrap_or_default();
-    for number in errors.iter().map(|error| error.span.line as usize) {
-        let is_optional =
-            |line: &&mut String| matches!(line.split_whitespace().next(), Some("expect" | "show"));
-        if let Some(line) = lines.get_mut(number - 1).filter(is_optional) {
-            line.insert_str(0, "# ");
-        }
-    }
+    comment_out_invalid_checks(&mut lines);
     let mut changed = lines.join("\n") + "\n";
     if lockstep_scenario::format(&text) == text {
         changed = lockstep_scenario::format(&changed);
     }
     let result = load(&changed).ok()?;
     (result.journal() != journal || result.model != program.model).then_some(changed)
+}
+
+/// Comments out each expectation, goal and `show` line that names a queue or a message which no
+/// longer exists. A goal takes its translation, hints and notes with it.
+fn comment_out_invalid_checks(lines: &mut [String]) {
+    let starts_with = |line: &str, words: &[&str]| {
+        line.split_whitespace().next().is_some_and(|word| words.contains(&word))
+    };
+    for error in load(&lines.join("\n")).err().unwrap_or_default() {
+        let Some([first, rest @ ..]) = lines.get_mut(error.span.line as usize - 1..) else {
+            continue;
+        };
+        if starts_with(first, &["goal"]) {
+            let attached =
+                rest.iter_mut().take_while(|line| starts_with(line, &["zh", "hint", "note"]));
+            attached.for_each(|line| line.insert_str(0, "# "));
+        }
+        if starts_with(first, &["expect", "goal", "show"]) {
+            first.insert_str(0, "# ");
+        }
+    }
 }
