@@ -6,6 +6,7 @@ pub mod cli;
 pub mod commit_log;
 pub mod compare;
 mod compat;
+mod deployment;
 pub mod diagnostics;
 pub mod expectations;
 pub mod explain;

@@ -127,6 +127,7 @@ mod tests {
             crate::panel::PanelText,
             crate::panel::EditorText,
             crate::picker::PickerText,
+            crate::deployment::DeploymentText,
             crate::progress::ProgressText,
             crate::diagnostics::ProblemText,
             crate::sentence::packets::PacketText,

@@ -3,6 +3,7 @@
 use lockstep_analysis::guarantee::{Missing, Promise, Verdict};
 use lockstep_sim::monitor::guarantee::Guarantee;
 
+use crate::deployment::DeploymentText;
 use crate::sentence::Speaker;
 use crate::{clock, left};
 
@@ -126,6 +127,12 @@ impl Speaker<'_> {
             Missing::SyncFlush => text.sync_flush().to_owned(),
             Missing::Room => text.room().to_owned(),
             Missing::Retention => text.retention().to_owned(),
+            Missing::SameSubscriptions(group) if self.world.same_client_id(group).is_some() => {
+                DeploymentText(self.locale).needs_ids(self.group(group))
+            }
+            Missing::RetryQueues(group) if self.world.shared.names.group_broadcasts(group) => {
+                DeploymentText(self.locale).needs_clustering(self.group(group))
+            }
             Missing::SameSubscriptions(group) => text.same_subscriptions(self.group(group)),
             Missing::RetryQueues(group) => text.retry_queues(self.group(group)),
             Missing::QueueBlock => text.queue_block().to_owned(),

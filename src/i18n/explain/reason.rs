@@ -7,6 +7,7 @@ use lockstep_sim::protocol::fact::{PullPause, SendFailure, StopKind};
 use lockstep_sim::protocol::pop::GrpcKind;
 
 use super::reason_text::ReasonText;
+use crate::deployment::DeploymentText;
 use crate::sentence::Speaker;
 use crate::{clock, number};
 
@@ -166,6 +167,9 @@ impl Speaker<'_> {
             Reason::Done => text.done(),
             Reason::DoneLost => text.done_lost(),
             Reason::Dead => text.dead(),
+            Reason::SentNowhere if self.drops_by_broadcasting() => {
+                DeploymentText(self.locale).dropped()
+            }
             Reason::SentNowhere => text.sent_nowhere(),
             Reason::DoneBehind { head, batch: true } => {
                 return Some(text.done_in_batch(&self.msg(head)));
@@ -317,7 +321,9 @@ impl Speaker<'_> {
             },
             Reason::Next { client } => text.next(self.client(client)),
             Reason::NotAsked { client } => text.not_asked(self.client(client)),
-            Reason::Unassigned { client } => text.unassigned(self.client(client)),
+            Reason::Unassigned { client } => {
+                self.unallocated(client).unwrap_or_else(|| text.unassigned(self.client(client)))
+            }
             Reason::Revives { at_ms } => text.revives(&clock(at_ms)),
             _ => return None,
         })

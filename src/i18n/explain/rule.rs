@@ -2,6 +2,7 @@
 
 use lockstep_analysis::explain::{Amount, Rule, Value, ValueName};
 
+use crate::deployment::DeploymentText;
 use crate::sentence::Speaker;
 use crate::{clock, left, number};
 
@@ -160,6 +161,9 @@ impl Speaker<'_> {
                 text.attempts()
             }
             Rule::LimitGoesRound => text.limit_goes_round(),
+            Rule::RetryQueues if self.drops_by_broadcasting() => {
+                DeploymentText(self.locale).dropped_rule()
+            }
             Rule::RetryQueues => text.retry_queues(),
             Rule::Members => text.members(),
             Rule::Registration => text.registration(),

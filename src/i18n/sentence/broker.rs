@@ -6,6 +6,7 @@ use lockstep_sim::protocol::fact::{
 };
 
 use super::Speaker;
+use crate::deployment::DeploymentText;
 use crate::left;
 use crate::log_broker::BrokerLog;
 
@@ -132,6 +133,9 @@ impl Speaker<'_> {
                 log.wheel_gave_up(&self.msg(msg), &self.queue(queue))
             }
             Fact::TransactionGivenUp { msg } => log.transaction_given_up(&self.msg(msg)),
+            Fact::SentNowhere { group, msg } if self.world.shared.names.group_broadcasts(group) => {
+                DeploymentText(self.locale).log_dropped(self.group(group), &self.msg(msg))
+            }
             Fact::SentNowhere { group, msg } => log.sent_nowhere(self.group(group), &self.msg(msg)),
             Fact::ConsumeTimedOut { client, queue, msg, .. } => {
                 log.consume_timed_out(self.client(client), &self.msg(msg), &self.queue(queue))

@@ -5,6 +5,7 @@ use lockstep_sim::protocol::command::{
     Command, FromWhere, GroupSetting, Label, MessageSpec, Refusal, Unfit,
 };
 use lockstep_sim::protocol::fact::StopKind;
+use lockstep_sim::protocol::property::Property;
 
 use super::commands_pop::pop_setting;
 use super::Speaker;
@@ -62,6 +63,7 @@ impl Speaker<'_> {
                 action.latency(&name(from), &name(to), &format!("{} ms", number(*ms)))
             }
             Command::SetDelayLevels { table } => action.delay_levels(table),
+            _ if let Some(property) = Property::of(command) => self.property(&property),
             Command::SetConstant { name, value } => action.constant(name, &number(*value)),
             Command::Pop(command) => self.pop_command(command),
             _ => self.broker_command(command),

@@ -8,6 +8,7 @@ use lockstep_sim::nodes::consumer::classic::Task;
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::message::Record;
+use lockstep_sim::protocol::property::Strategy;
 use lockstep_sim::runtime::names::Names;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::commit_log::scheduled_record;
@@ -212,6 +213,15 @@ fn client_fields(core: &RunData, id: ClientId) -> Vec<Line> {
             if queues.is_empty() { "\u{2013}".to_owned() } else { queues.join(", ") },
         ),
     ];
+    let names = &shared.names;
+    lines.extend(names.fixed_client_id(client.id).map(|id| Line::new("clientId", id.to_owned())));
+    let mode = if client.broadcasts() { "BROADCASTING" } else { "CLUSTERING" };
+    lines.push(Line::new("messageModel", mode.to_owned()));
+    if !client.broadcasts() {
+        let name =
+            if names.strategy(client.id) == Strategy::Circle { "AVG_BY_CIRCLE" } else { "AVG" };
+        lines.push(Line::new("allocateMessageQueueStrategy", name.to_owned()));
+    }
     let model = &shared.model;
     lines.push(Line::new("pullBatchSize", number(model.pull_batch_size)));
     lines.push(Line::new("pullThresholdForQueue", number(model.pull_threshold_for_queue)));
@@ -222,6 +232,8 @@ fn client_fields(core: &RunData, id: ClientId) -> Vec<Line> {
             group.suspend_ms
         };
         lines.push(Line::new("suspendCurrentQueueTimeMillis", ms(suspend_ms)));
+    }
+    if client.locks_queues() {
         lines.push(Line::new("lockMaxLiveTime", ms(model.client_lock_max_live_time_ms)));
         lines.push(Line::new("lockInterval", ms(model.rebalance_lock_interval_ms)));
         if client.status == Status::Running {

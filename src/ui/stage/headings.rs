@@ -1,10 +1,13 @@
 //! Column headings and broker names.
 
-use lockstep_view::stage::{LockView, StageView};
+use lockstep_sim::base::ids::GroupId;
+use lockstep_view::stage::{GroupView, LockView, StageView};
 
 use super::delay_shelf;
 use super::layout::{Layout, GUTTER};
+use crate::i18n::sentence::Speaker;
 use crate::i18n::stage::StageText;
+use crate::state::frame::Frame;
 use crate::ui::draw::Draw;
 
 /// Width of the consumer column's heading, in px.
@@ -16,7 +19,8 @@ fn wide(text: &str) -> f64 {
 }
 
 /// Draws the column headings.
-pub fn headings(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
+pub fn headings(draw: &mut Draw, frame: &Frame, layout: &Layout, text: StageText) {
+    let view = &*frame.stage;
     let mut heading = |key: &'static str, x: f64, name: &'static str, note: String| {
         draw.text_with_note(key, "heading", (x, 28.0), name, ("heading-note", note));
     };
@@ -26,12 +30,14 @@ pub fn headings(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageT
     let alone = view.group.as_ref().filter(|_| view.other_groups.is_empty());
     let room = layout.cards.w - ROOM_OF_NAME;
     let group = alone.map(|group| {
-        let whole = text.group(group);
+        let deployment = deployment(frame, group);
+        let whole =
+            deployment.map_or_else(|| text.group(group), |how| format!("{}, {how}", group.name));
         // Show the consumption mode only if it fits; the Inspect tab always has it.
         if wide(&whole) <= room {
             whole
         } else {
-            group.name.to_string()
+            deployment.unwrap_or(&group.name).to_owned()
         }
     });
     if !view.producers.is_empty() {
@@ -54,6 +60,13 @@ pub fn headings(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageT
     if view.lanes.iter().any(|lane| lane.lock != LockView::None) {
         draw.text("lock", "heading middle", (layout.gate_x, 28.0), gates);
     }
+}
+
+/// Names what is unusual about a consumer group's deployment, such as broadcasting.
+fn deployment(frame: &Frame, group: &GroupView) -> Option<&'static str> {
+    let core = frame.core.read();
+    let speaker = Speaker { world: core.session.world(), locale: frame.locale };
+    speaker.deployment(GroupId(group.index as u16))
 }
 
 /// Describes the shown topic, and the shown consumer group if there are several.

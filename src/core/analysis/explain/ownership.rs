@@ -3,7 +3,6 @@
 
 use std::rc::Rc;
 
-use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, TopicId};
 use lockstep_sim::nodes::consumer::classic::{Client, ProcessQueue};
 use lockstep_sim::nodes::consumer::process::Process;
@@ -72,7 +71,7 @@ pub(crate) fn is_grpc(world: &World, group: GroupId) -> bool {
 
 /// Returns the classic consumer that has a queue in its process queue table. Among several, it
 /// prefers one that has not dropped the queue, is not hung, and holds the broker lock, in that
-/// order.
+/// order. In broadcasting mode, it is the one that is furthest behind.
 pub(crate) fn holder(
     world: &World,
     group: GroupId,
@@ -85,13 +84,19 @@ pub(crate) fn holder(
         .filter_map(|client| Some((client, &**client.queues.get(&queue)?)))
         .min_by_key(|(client, entry)| {
             let stands = client.status == Status::Hanging;
-            (entry.dropped, stands, lock.is_some_and(|owner| owner != client.id), client.id)
+            let ahead = client.offsets.get(&queue).filter(|_| client.broadcasts());
+            (entry.dropped, ahead, stands, lock.is_some_and(|owner| owner != client.id), client.id)
         })
 }
 
 /// Returns a consumer group's next offset in a queue: the owner's local offset, or else the
 /// broker's.
 pub(crate) fn next_offset(world: &World, group: GroupId, queue: MessageQueue) -> Option<i64> {
+    if world.shared.names.group_broadcasts(group) {
+        // Each consumer has its own offset, and the slowest one counts.
+        let own = |client: &Client| client.offsets.get(&queue).copied();
+        return processes(world, group).filter_map(Process::classic).filter_map(own).min();
+    }
     let recorded =
         || world.brokers.get(queue.broker.index())?.offsets.get(&(group, queue)).copied();
     holder(world, group, queue)
@@ -198,16 +203,39 @@ pub(crate) fn lowest_held_offset(
     processes(world, group).filter_map(of).min()
 }
 
-/// Returns the member that a queue is allocated to, based on the broker's member list.
+/// Returns the member that allocates a queue to itself, based on the broker's member list.
 pub(crate) fn allocated(world: &World, group: GroupId, queue: MessageQueue) -> Option<ClientId> {
+    let (members, queues) = allocation_input(world, group, queue)?;
+    let names = &world.shared.names;
+    if names.has_default_deployment() {
+        let count = members.len();
+        return (0..count)
+            .find(|i| averagely(&queues, count, *i).contains(&queue))
+            .map(|i| members[i]);
+    }
+    members.iter().copied().find(|c| names.share_of(*c, &members, &queues).contains(&queue))
+}
+
+/// Whether the group has members and every one of them leaves a routed queue to another, because
+/// they share a client ID or use different strategies.
+pub(crate) fn is_left_out(world: &World, group: GroupId, queue: MessageQueue) -> bool {
+    let input = allocation_input(world, group, queue);
+    input.is_some_and(|(members, queues)| !members.is_empty() && queues.contains(&queue))
+        && allocated(world, group, queue).is_none()
+}
+
+/// Returns a group's sorted members at a queue's broker, and the read queues of the queue's topic.
+fn allocation_input(
+    world: &World,
+    group: GroupId,
+    queue: MessageQueue,
+) -> Option<(Vec<ClientId>, Vec<MessageQueue>)> {
     let broker = world.brokers.get(queue.broker.index())?;
     let names = &world.shared.names;
     let mut members: Vec<ClientId> =
         broker.members(group)?.0.iter().map(|member| member.client).collect();
-    members.order_by_key(|c| (&names.clients[c.index()], *c));
-    let queues = world.shared.name_server.route(names, queue.topic).read_list(queue.topic);
-    let count = members.len();
-    (0..count).find(|i| averagely(&queues, count, *i).contains(&queue)).map(|i| members[i])
+    names.sort_members(&mut members);
+    Some((members, world.shared.name_server.route(names, queue.topic).read_list(queue.topic)))
 }
 
 /// Whether a message's tag passes all of a consumer group's filters: the broker's subscription

@@ -199,6 +199,7 @@ pub enum Reason {
     NotAsked { client: ClientId },
     /// A gRPC push consumer has no receive loop for the queue yet and is waiting for its
     /// assignment.
+    /// For a classic consumer: no member of its group allocates the queue to itself.
     Unassigned { client: ClientId },
 }
 

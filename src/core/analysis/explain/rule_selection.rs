@@ -169,6 +169,9 @@ pub(crate) fn rule_of(run: &Run<'_>, reason: &Reason, group: Option<GroupId>) ->
         Reason::Acting { .. } => Rule::Acknowledge,
         Reason::Revives { .. } => Rule::Revive,
         Reason::NotAsked { .. } => Rule::SimpleAsks,
+        Reason::Unassigned { client } if run.world.clients[client.index()].classic().is_some() => {
+            Rule::Allocation
+        }
         Reason::Unassigned { .. } => Rule::Assignment,
     }
 }

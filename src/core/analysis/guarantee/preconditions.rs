@@ -59,9 +59,10 @@ pub enum Missing {
     Retention,
     /// Enough free disk space for writes: `diskSpaceWarningLevelRatio`.
     Room,
-    /// The same subscription for all members.
+    /// A consistent consumer group: the same subscription for all members, and a different client
+    /// ID for each.
     SameSubscriptions(GroupId),
-    /// At least one retry queue: `retryQueueNums`.
+    /// At least one retry queue (`retryQueueNums`), which broadcasting mode does not use.
     RetryQueues(GroupId),
     /// Blocking of the whole queue instead of one message group.
     QueueBlock,
@@ -91,17 +92,18 @@ impl<'a> Promises<'a> {
         let world = self.session.world();
         let Some(group) = group else { return of_missing(self.storing) };
         let resets = || resets(self.session, group);
+        let shared_id = || world.same_client_id(group).map(|_| Missing::SameSubscriptions(group));
         of_missing(match guarantee {
             Guarantee::OrderStored => self.storing,
             Guarantee::OrderHandled | Guarantee::OrderDelivered | Guarantee::OrderAcknowledged => {
-                reading(self.session, group).or_else(resets).or(self.routing)
+                reading(self.session, group).or_else(shared_id).or_else(resets).or(self.routing)
             }
             Guarantee::QueueOrder => {
                 reading(self.session, group).or_else(|| side_by_side(world, group)).or_else(resets)
             }
-            Guarantee::OneOwner => {
-                reading(self.session, group).or_else(|| stops(self.session, group))
-            }
+            Guarantee::OneOwner => reading(self.session, group)
+                .or_else(shared_id)
+                .or_else(|| stops(self.session, group)),
             Guarantee::NothingLost => losses(self.session, group),
             Guarantee::Progress => blocks(world, group),
             Guarantee::AtLeastOnce | Guarantee::Attempts => None,
@@ -302,7 +304,10 @@ fn losses(session: &Session, group: GroupId) -> Option<Missing> {
     if ever_differed(session, group) {
         return Some(Missing::SameSubscriptions(group));
     }
-    let none = world.shared.group(group).retry_queue_nums == 0;
+    let of = world.shared.group(group);
+    let drops =
+        world.shared.names.group_broadcasts(group) && of.listener == ListenerKind::Concurrent;
+    let none = of.retry_queue_nums == 0 || drops;
     none.then_some(Missing::RetryQueues(group))
 }
 

@@ -7,7 +7,9 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::{Model, Version};
 use lockstep_sim::protocol::command::{Command, GroupSetting, HandlerRule, Subscription};
 use lockstep_sim::protocol::pop::{PopCommand, ProducerSetting};
+use lockstep_sim::protocol::property::Property;
 
+use super::properties::check_client_kinds;
 use super::queues::{resolve_queue_counts, Deferred, Entry};
 use super::scope::{Scope, DEFAULT_QUEUES};
 use crate::diagnostic::Diagnostic;
@@ -26,6 +28,8 @@ pub(super) struct Commands<'a> {
     planned: Vec<Entry>,
     /// Start command of each consumer, reused by `starts`.
     pub(super) consumers: BTreeMap<String, Command>,
+    /// The consumer properties, each with the span of its owner.
+    pub(super) properties: Vec<Spanned<Property>>,
     pub(super) last_ms: Ms,
 }
 
@@ -45,14 +49,22 @@ impl StatementContext<'_> {
 
 impl<'a> Commands<'a> {
     pub fn new(scope: &'a Scope) -> Self {
-        Self { scope, planned: Vec::new(), consumers: BTreeMap::new(), last_ms: 0 }
+        Self {
+            scope,
+            planned: Vec::new(),
+            consumers: BTreeMap::new(),
+            properties: Vec::new(),
+            last_ms: 0,
+        }
     }
 
     /// Returns the commands in execution order, and the latest time that they reach.
     pub fn finish(mut self, problems: &mut Vec<Diagnostic>) -> (Vec<Planned>, Ms) {
         self.planned.order_by_key(|e| (e.planned.at_ms, e.rank, e.planned.line));
         resolve_queue_counts(&mut self.planned, problems);
-        (self.planned.into_iter().map(|entry| entry.planned).collect(), self.last_ms)
+        let planned: Vec<Planned> = self.planned.into_iter().map(|entry| entry.planned).collect();
+        check_client_kinds(&self.properties, &planned, problems);
+        (planned, self.last_ms)
     }
 
     pub(super) fn push(&mut self, s: &StatementContext<'_>, rank: u8, command: Command) {
@@ -256,14 +268,15 @@ impl<'a> Commands<'a> {
                 self.producer_settings(s, &producer, settings);
             }
             Action::Set { constant, value } => {
+                let command =
+                    Command::SetConstant { name: constant.value.clone(), value: value.value };
+                if let Some(property) = Property::of(&command) {
+                    return self.property(s, property, constant.span);
+                }
                 // The bounds are the same in every release, so any model can validate the value.
                 let mut model = Model::of(Version(5, 3, 3));
                 s.problems.extend(super::set(&mut model, constant, value));
-                self.push(
-                    s,
-                    0,
-                    Command::SetConstant { name: constant.value.clone(), value: value.value },
-                );
+                self.push(s, 0, command);
             }
             _ => self.fault(s, action),
         }

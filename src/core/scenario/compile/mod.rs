@@ -7,6 +7,7 @@ mod consumers;
 mod faults;
 mod focus;
 mod lesson;
+mod properties;
 mod queues;
 mod scope;
 mod sends;

@@ -4,6 +4,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{Command, ResetTarget};
 use lockstep_sim::protocol::fact::BrokerStop;
 use lockstep_sim::protocol::pop::{PopCommand, ProducerSetting};
+use lockstep_sim::protocol::property::{Property, Strategy};
 
 use crate::syntax::keywords::{word_of, PACKETS, REQUESTS, SDKS};
 use crate::syntax::lex::quote;
@@ -60,6 +61,7 @@ pub(super) fn fault(command: &Command) -> String {
             format!("order-conf of {} removed", quote(topic))
         }
         Command::ResetOffset { .. } => reset(command),
+        _ if let Some(property) = Property::of(command) => self::property(&property),
         Command::SetConstant { name, value: -1 } => format!("set {name} never"),
         Command::SetConstant { name, value } => format!("set {name} {value}"),
         _ => String::new(),
@@ -145,4 +147,17 @@ fn table_words(table: &str) -> String {
     } else {
         format!("\"{}\"", table.replace('\\', "\\\\").replace('"', "\\\""))
     }
+}
+
+fn property(property: &Property) -> String {
+    let (keyword, value) = match property {
+        Property::ClientId { id, .. } => ("client-id", quote(id)),
+        Property::Strategy { strategy: Strategy::Circle, .. } => ("allocation", "circle".into()),
+        Property::MessageModel { broadcasting: true, .. } => {
+            ("message-model", "broadcasting".into())
+        }
+        Property::MessageModel { .. } => ("message-model", "clustering".into()),
+        _ => ("allocation", "average".into()),
+    };
+    format!("{keyword} of {} is {value}", quote(property.owner()))
 }

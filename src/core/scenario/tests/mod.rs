@@ -11,6 +11,7 @@ mod fuzz;
 mod pop_and_faults;
 mod print;
 mod print_pop;
+mod properties;
 mod setup;
 mod setup_agreement;
 mod show;

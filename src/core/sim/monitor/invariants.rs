@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::ids::{ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, TopicId};
-use crate::base::listener::Outcome;
+use crate::base::listener::{ListenerKind, Outcome};
 use crate::model::Blocking;
 use crate::protocol::fact::{Fact, FactRecord, StopKind};
 use crate::protocol::pop::PopFact;
@@ -68,16 +68,29 @@ pub fn second_call(facts: &[FactRecord], violation: &Violation) -> Option<(u32, 
     own.next()
 }
 
-/// Whether a queue should have only one consumer of the group: true for classic consumers, and for
-/// gRPC consumers of an ordered group under queue-level blocking.
+/// Whether a queue should have only one consumer of the group: true for classic consumers in
+/// clustering mode, and for gRPC consumers of an ordered group under queue-level blocking.
 fn owns_queues(world: &World, group: GroupId, client: ClientId) -> bool {
     let model = &world.shared.model;
-    !is_grpc(world, client)
-        || world.shared.group(group).pop.orderly && model.blocking == Blocking::Queue
+    !is_grpc(world, client) && !world.shared.names.broadcasts(client)
+        || is_grpc(world, client)
+            && world.shared.group(group).pop.orderly
+            && model.blocking == Blocking::Queue
 }
 
 fn is_grpc(world: &World, client: ClientId) -> bool {
     world.clients.get(client.index()).is_some_and(|process| process.grpc().is_some())
+}
+
+/// Those for whom order holds: a consumer group or, in broadcasting mode, one of its client IDs.
+type Reader = (GroupId, Option<ClientId>);
+
+fn reader(world: &World, client: ClientId) -> Reader {
+    let names = &world.shared.names;
+    (
+        world.clients[client.index()].group(),
+        names.broadcasts(client).then(|| names.identity(client)),
+    )
 }
 
 /// Progress of a message in a consumer group.
@@ -131,7 +144,7 @@ pub struct Checks {
     /// For each stored message: its ordering group and its rank in it.
     ranks: Vec<Option<(MessageGroupId, u32)>>,
     /// Keyed by topic too, because order is guaranteed only within a topic.
-    tracks: BTreeMap<(GroupId, TopicId, MessageGroupId), Track>,
+    tracks: BTreeMap<(Reader, TopicId, MessageGroupId), Track>,
     handling: BTreeMap<(GroupId, MessageQueue), Vec<(ClientId, MsgId)>>,
     /// Hung processes, whose listener calls are suspended until they resume.
     hanging: Vec<ClientId>,
@@ -156,10 +169,16 @@ impl Checks {
                 let group = world.clients[client.index()].group();
                 let by_grpc = is_grpc(world, client);
                 let ends_here = by_grpc || !world.shared.group(group).auto_commit;
+                let reader = reader(world, client);
+                let drops = reader.1.is_some()
+                    && world.shared.group(group).listener == ListenerKind::Concurrent;
                 match outcome {
-                    Outcome::Success if ends_here => self.on_handled(world, group, msg, by_grpc),
+                    Outcome::Success if ends_here => self.on_handled(world, reader, msg, by_grpc),
+                    Outcome::Later | Outcome::Null | Outcome::Exception if drops => {
+                        self.on_done(world, reader, msg);
+                    }
                     Outcome::Later | Outcome::Null | Outcome::Exception => {
-                        self.on_failed(world, group, msg);
+                        self.on_failed(world, reader, msg);
                     }
                     _ => {}
                 }
@@ -170,11 +189,10 @@ impl Checks {
                 }
             }
             Fact::MessageAcknowledged { client, msg, .. } => {
-                let group = world.clients[client.index()].group();
-                self.on_acknowledged(world, group, msg, is_grpc(world, client));
+                self.on_acknowledged(world, reader(world, client), msg, is_grpc(world, client));
             }
             Fact::ResultDiscarded { client, msg, .. } => {
-                self.on_discarded(world, world.clients[client.index()].group(), msg);
+                self.on_discarded(world, reader(world, client), msg);
             }
             // These messages count as finished: one stored nowhere is lost, and one that the proxy
             // dead-lettered on receive or that is scheduled for the dead-letter queue never reaches
@@ -183,7 +201,7 @@ impl Checks {
             | Fact::MessageScheduled { msg, dead_for: Some(group), .. }
             | Fact::SentNowhere { group, msg }
             | Fact::Pop(PopFact::DeadOnReceive { group, msg, .. }) => {
-                self.on_done(world, group, msg);
+                self.on_done(world, (group, None), msg);
             }
             Fact::ConsumerStopped { client, how: StopKind::Hang } => self.hanging.push(client),
             // A listener call that outlives a graceful shutdown ends normally.
@@ -251,8 +269,9 @@ impl Checks {
     }
 
     fn on_reset(&mut self, group: GroupId, is_reset: impl Fn(MessageQueue) -> bool) {
-        for ((topic, series), order) in &self.stored {
-            let Some(track) = self.tracks.get_mut(&(group, *topic, *series)) else { continue };
+        for ((_, topic, series), track) in self.tracks.iter_mut().filter(|(of, _)| of.0 .0 == group)
+        {
+            let Some(order) = self.stored.get(&(*topic, *series)) else { continue };
             if order.iter().any(|(_, queue)| queue.topic == *topic && is_reset(*queue)) {
                 track.apply_reset(|rank| {
                     order.get(rank as usize).is_some_and(|(_, q)| is_reset(*q))
@@ -277,7 +296,7 @@ impl Checks {
             return;
         }
         let Some((of, rank)) = self.rank(msg) else { return };
-        let track = self.tracks.entry((group, message.topic, of)).or_default();
+        let track = self.tracks.entry((reader(world, client), message.topic, of)).or_default();
         let seen = track.seen(rank);
         if matches!(*seen, Seen::Handled | Seen::Finished) {
             return;
@@ -305,17 +324,17 @@ impl Checks {
 
     /// Returns the track and rank of a stored message; None when the consumer group has not started
     /// any message of its message group.
-    fn track(&mut self, world: &World, group: GroupId, msg: MsgId) -> Option<(&mut Track, u32)> {
+    fn track(&mut self, world: &World, reader: Reader, msg: MsgId) -> Option<(&mut Track, u32)> {
         let (of, rank) = self.rank(msg)?;
         let message = world.shared.message(msg);
-        let track = self.tracks.get_mut(&(group, message.topic, of))?;
+        let track = self.tracks.get_mut(&(reader, message.topic, of))?;
         Some((track, rank))
     }
 
     /// Records a SUCCESS that does not finish the message (no autocommit, or a gRPC ack is
     /// outstanding). Later messages are in order from here on.
-    fn on_handled(&mut self, world: &World, group: GroupId, msg: MsgId, by_grpc: bool) {
-        let Some((track, rank)) = self.track(world, group, msg) else { return };
+    fn on_handled(&mut self, world: &World, reader: Reader, msg: MsgId, by_grpc: bool) {
+        let Some((track, rank)) = self.track(world, reader, msg) else { return };
         track.open.retain(|(open, _)| *open != rank);
         let seen = track.seen(rank);
         if by_grpc && *seen != Seen::Finished {
@@ -324,8 +343,8 @@ impl Checks {
     }
 
     /// Records a failed listener call.
-    fn on_failed(&mut self, world: &World, group: GroupId, msg: MsgId) {
-        let Some((track, rank)) = self.track(world, group, msg) else { return };
+    fn on_failed(&mut self, world: &World, reader: Reader, msg: MsgId) {
+        let Some((track, rank)) = self.track(world, reader, msg) else { return };
         let seen = track.seen(rank);
         if *seen == Seen::Begun {
             *seen = Seen::Failed;
@@ -333,8 +352,8 @@ impl Checks {
     }
 
     /// Reopens a message whose result was discarded.
-    fn on_discarded(&mut self, world: &World, group: GroupId, msg: MsgId) {
-        let Some((track, rank)) = self.track(world, group, msg) else { return };
+    fn on_discarded(&mut self, world: &World, reader: Reader, msg: MsgId) {
+        let Some((track, rank)) = self.track(world, reader, msg) else { return };
         let is_open = track.open.iter().any(|(open, _)| *open == rank);
         if !is_open && matches!(track.seen(rank), Seen::Begun | Seen::Failed) {
             track.open.push((rank, 0));
@@ -344,25 +363,25 @@ impl Checks {
     /// Records that a consumer counted the message as consumed. From 5.0.0 to 5.1.0, a classic
     /// consumer also does so for a failed ordered message that it sent to the retry topic at the
     /// retry limit; that message stays unfinished until its copy finishes.
-    fn on_acknowledged(&mut self, world: &World, group: GroupId, msg: MsgId, by_grpc: bool) {
-        self.finish(world, group, msg, |seen| by_grpc || seen != Seen::Failed);
+    fn on_acknowledged(&mut self, world: &World, reader: Reader, msg: MsgId, by_grpc: bool) {
+        self.finish(world, reader, msg, |seen| by_grpc || seen != Seen::Failed);
     }
 
-    fn on_done(&mut self, world: &World, group: GroupId, msg: MsgId) {
-        self.finish(world, group, msg, |_| true);
+    fn on_done(&mut self, world: &World, reader: Reader, msg: MsgId) {
+        self.finish(world, reader, msg, |_| true);
     }
 
     fn finish(
         &mut self,
         world: &World,
-        group: GroupId,
+        reader: Reader,
         msg: MsgId,
         is_over: impl Fn(Seen) -> bool,
     ) {
         let message = world.shared.message(msg);
         let Some((of, rank)) = self.rank(msg) else { return };
         // A message can finish before the consumer group has started any of its message group.
-        let track = self.tracks.entry((group, message.topic, of)).or_default();
+        let track = self.tracks.entry((reader, message.topic, of)).or_default();
         let seen = track.seen(rank);
         if is_over(*seen) {
             *seen = Seen::Finished;

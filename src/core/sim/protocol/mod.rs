@@ -8,3 +8,4 @@ pub mod participants;
 pub mod pop;
 pub mod pop_packet;
 pub mod pop_timer;
+pub mod property;

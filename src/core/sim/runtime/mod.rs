@@ -2,6 +2,7 @@
 
 pub mod agenda;
 pub mod connection;
+mod deployment;
 pub mod name_server;
 pub mod names;
 pub mod net;

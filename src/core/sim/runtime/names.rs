@@ -17,6 +17,7 @@ use crate::protocol::event::Subscribed;
 use crate::protocol::pop::{PopAttributes, PopSetting};
 use crate::rules::message_type::TopicType;
 use crate::rules::routing::java_hash;
+use crate::runtime::deployment::Deployment;
 
 /// The purpose of a topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -202,6 +203,8 @@ pub struct Names {
     pub producers: Vec<String>,
     /// Consumer names; a restarted process has a new id under the same name.
     pub clients: Vec<String>,
+    /// Client IDs, allocation strategies and message models.
+    pub(super) deployment: Deployment,
 }
 
 /// The schedule topic's id.
@@ -249,6 +252,7 @@ impl Default for Names {
             proxies: vec!["proxy".to_owned()],
             producers: Vec::new(),
             clients: Vec::new(),
+            deployment: Deployment::default(),
         }
     }
 }

@@ -150,14 +150,14 @@ impl Shared {
         }
     }
 
-    /// Returns a consumer's own subscriptions, else its group's. The retry topic is last.
+    /// Returns a consumer's own subscriptions, else its group's. The retry topic is last; a
+    /// broadcasting consumer does not subscribe to it.
     pub fn subscriptions_of(&self, client: ClientId, group: GroupId) -> Rc<[Subscribed]> {
         let own = self.names.own_subscriptions.get(&self.names.clients[client.index()]);
         let of_group = &self.group(group).subscriptions;
-        own.map_or_else(
-            || of_group.as_slice().into(),
-            |own| own.iter().chain(of_group.last()).cloned().collect(),
-        )
+        let (topics, retry) = of_group.split_at(of_group.len().saturating_sub(1));
+        let retry = if self.names.broadcasts(client) { &[] } else { retry };
+        own.map_or(topics, |own| own).iter().chain(retry).cloned().collect()
     }
 
     /// Consumer group by id.

@@ -16,6 +16,7 @@ use crate::protocol::command::{
 };
 use crate::protocol::event::Subscribed;
 use crate::protocol::fact::{Fact, StopKind};
+use crate::protocol::property::Property;
 use crate::rules::delay::DelayTable;
 use crate::rules::message_type::TopicType;
 use crate::runtime::names::{Group, Topic, TopicUse, MAX_SERIES, MAX_TOPICS};
@@ -70,6 +71,10 @@ impl World {
     }
 
     fn try_apply(&mut self, command: &Command) -> Applied {
+        if let Some(property) = Property::of(command) {
+            Rc::make_mut(&mut self.shared.names).set_property(property);
+            return Ok(());
+        }
         match command {
             Command::CreateTopic { name, kind, read_queues, write_queues } => {
                 self.create_topic(name, *kind, *read_queues, *write_queues)
@@ -434,8 +439,17 @@ impl World {
         let threads = threads.unwrap_or(default);
         in_range("threads", i64::from(threads), 1, 1_000)?;
         let id = ClientId(self.clients.len() as u16);
-        Rc::make_mut(&mut self.shared.names).clients.push(name.to_owned());
+        let names = Rc::make_mut(&mut self.shared.names);
+        names.clients.push(name.to_owned());
+        names.start_process(id, group);
         let mut client = Client::new(id, group, threads, &self.shared);
+        if client.broadcasts() {
+            let names = &self.shared.names;
+            let same = self.clients.iter().rfind(|p| names.identity(p.id()) == names.identity(id));
+            if let Some(earlier) = same.and_then(Process::classic) {
+                client.load_offsets(earlier);
+            }
+        }
         client.start(&mut self.shared);
         self.clients.push(Process::Classic(Rc::new(client)));
         Ok(())

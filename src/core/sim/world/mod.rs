@@ -4,6 +4,7 @@ mod broker_commands;
 pub mod capacity;
 mod commands;
 mod consumer_events;
+mod members;
 mod message_lookup;
 mod offset_reset;
 mod pop_commands;

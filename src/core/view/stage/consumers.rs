@@ -75,7 +75,7 @@ fn waiting(scene: &Scene<'_>, client: &Client, queue: MessageQueue, pq: &Process
         Idle::Still
     } else if pq.dropped {
         Idle::Leaving
-    } else if orderly && !pq.locked {
+    } else if client.locks_queues() && !pq.locked {
         Idle::NoLock
     } else if pq.task == Task::Queued || (!orderly && pq.has_waiting()) {
         Idle::NoThread

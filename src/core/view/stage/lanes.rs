@@ -105,6 +105,7 @@ fn arriving(scene: &Scene<'_>, queue: MessageQueue) -> u32 {
 }
 
 /// Returns the live consumer of a group that has the queue, preferring one that has not dropped it.
+/// In broadcasting mode, it is the one that is furthest behind.
 fn holder<'a>(
     scene: &Scene<'a>,
     group: GroupId,
@@ -112,9 +113,11 @@ fn holder<'a>(
 ) -> Option<(&'a Client, &'a ProcessQueue)> {
     let entries =
         scene.clients_of(group).filter_map(|client| Some((client, &**client.queues.get(&queue)?)));
-    entries
-        .filter(|(client, _)| !matches!(client.status, Status::Ended(_)))
-        .min_by_key(|(client, pq)| (pq.dropped, client.id))
+    entries.filter(|(client, _)| !matches!(client.status, Status::Ended(_))).min_by_key(
+        |(client, pq)| {
+            (pq.dropped, client.offsets.get(&queue).filter(|_| client.broadcasts()), client.id)
+        },
+    )
 }
 
 /// Returns the next offset in the owning consumer's local store (`RemoteBrokerOffsetStore`).
@@ -281,7 +284,9 @@ pub(super) fn finished_state(scene: &Scene<'_>, queue: MessageQueue, offset: i64
 fn lock(scene: &Scene<'_>, queue: MessageQueue) -> LockView {
     let Some(group) = scene.group else { return LockView::None };
     let shared = &scene.world.shared;
-    if shared.group(group).listener == ListenerKind::Concurrent {
+    if shared.group(group).listener == ListenerKind::Concurrent
+        || shared.names.group_broadcasts(group)
+    {
         return LockView::None;
     }
     let broker = &scene.world.brokers[queue.broker.index()];
@@ -318,8 +323,18 @@ fn stall_cause(
         _ if suspended.is_some() => suspended,
         LockView::Held { gone: true, .. } if waits => Some(StallCause::OwnerGone),
         LockView::Free if waits && view.rows.is_empty() => Some(StallCause::NoOwner),
+        LockView::None if waits && view.rows.is_empty() && is_left_out(scene) => {
+            Some(StallCause::NoOwner)
+        }
         _ => retrying(scene, view, holder),
     }
+}
+
+/// Whether the selected group's members can leave a queue unallocated.
+fn is_left_out(scene: &Scene<'_>) -> bool {
+    let world = scene.world;
+    let disagree = |group| world.same_client_id(group).or_else(|| world.mixed_strategies(group));
+    scene.group.and_then(disagree).is_some()
 }
 
 /// Returns [`StallCause::Retrying`] if the head has failed and blocks a record, visible or not.

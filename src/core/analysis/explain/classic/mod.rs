@@ -266,7 +266,6 @@ fn not_cached(
     {
         return Reason::ResetPause { client: id, until_ms };
     }
-    let orderly = client.listener == ListenerKind::Orderly;
     let cached = entry.count() as u32;
     let waits = client.waits_for(queue).filter(|thread| *thread != Thread::OrderlyTimers);
     if let Some(thread) = waits.filter(|_| !client.suspended) {
@@ -284,7 +283,9 @@ fn not_cached(
             None => Reason::PullFailed { client: id },
         },
         Some(PullPause::NotSubscribed) => Reason::OfOtherReader { client: id },
-        None if orderly && !entry.locked => lock_missing(world, client, (queue, entry), None),
+        None if client.locks_queues() && !entry.locked => {
+            lock_missing(world, client, (queue, entry), None)
+        }
         None => {
             match (lost_requests::pull(world, client, queue), unregistered(world, client, queue)) {
                 (Some(until_ms), _) => Reason::AnswerLost { client: id, until_ms },

@@ -40,7 +40,8 @@ pub(super) fn lock_of_another(
 ) -> Option<Reason> {
     let lock = world.brokers.get(queue.broker.index())?.locks.get(group, queue)?;
     let until_ms = lock.last_update_ms + world.shared.model.rebalance_lock_max_live_time_ms;
-    if asks == Some(lock.owner) || until_ms < world.now_ms() {
+    let identity = |client| world.shared.names.identity(client);
+    if asks.map(identity) == Some(identity(lock.owner)) || until_ms < world.now_ms() {
         return None;
     }
     let owner = lock.owner;
@@ -165,6 +166,9 @@ pub(crate) fn without_owner(run: &Run<'_>, group: GroupId, queue: MessageQueue) 
                 _ => true,
             };
             lock(None).filter(outlasts).unwrap_or(absent)
+        }
+        (None, None) if ownership::is_left_out(world, group, queue) => {
+            Reason::Unassigned { client: candidate.id }
         }
         (None, None) => allocated_to(world, candidate, (group, queue), lock(Some(candidate.id))),
     }

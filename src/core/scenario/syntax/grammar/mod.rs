@@ -8,6 +8,7 @@ mod declarations;
 mod faults;
 mod heads;
 mod options;
+mod properties;
 mod qualifiers;
 mod sends;
 
@@ -75,6 +76,7 @@ pub const GRAMMAR: &[Section] = &[
     actions::ACTIONS,
     sends::SENDS,
     consumers::CONSUMERS,
+    properties::PROPERTIES,
     faults::FAULTS,
     heads::EXPECTATIONS,
     conditions::CONDITIONS,
@@ -148,6 +150,7 @@ impl Grammar {
                     &heads::TEXTS,
                     &heads::SETTINGS,
                     &declarations::DECLARATIONS,
+                    &properties::PROPERTIES,
                     &heads::TIMED,
                     &heads::EXPECTATIONS,
                     &heads::LESSON,
@@ -156,6 +159,7 @@ impl Grammar {
                     &actions::ACTIONS,
                     &sends::SENDS,
                     &consumers::CONSUMERS,
+                    &properties::PROPERTIES,
                     &faults::FAULTS,
                     &declarations::DECLARATIONS,
                 ]),

@@ -23,7 +23,11 @@ impl GuaranteeMonitor {
         let detached = before.detached && world.shared.message(msg).topic != queue.topic;
         let new = Seen { begun: true, failed_last: false, detached, attempt, ..before };
         *self.seen(group, msg) = new;
-        if before.begun {
+        // In broadcasting mode, every client ID receives the message once.
+        let names = &world.shared.names;
+        let first_for_id =
+            names.broadcasts(client) && self.broadcast.insert((names.identity(client), msg));
+        if before.begun && !first_for_id {
             self.repeat(world, record, (group, queue, msg), before);
         }
         let lost = self.is_lost(msg, queue);

@@ -12,6 +12,7 @@ mod storage;
 mod view;
 
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 
 use cached::CacheOnly;
 pub use findings::{Block, Breach, Duplicates, MAX_BREACHES};
@@ -53,6 +54,8 @@ pub struct GuaranteeMonitor {
     cache_only: Vec<CacheOnly>,
     /// Consumers that ended.
     ended: Vec<ClientId>,
+    /// The messages that each client ID has received in broadcasting mode.
+    broadcast: BTreeSet<(ClientId, MsgId)>,
     /// Updated lazily on query, so that it does not slow the run.
     kinds: RefCell<Kinds>,
 }

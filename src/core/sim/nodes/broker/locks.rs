@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::base::ids::{ClientId, GroupId, MessageQueue, Ms};
 use crate::protocol::fact::GrantKind;
+use crate::runtime::names::Names;
 
 /// A queue lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -65,6 +66,22 @@ impl LockTable {
         };
         self.0.insert((group, queue), lock);
         LockAnswer::Granted(how)
+    }
+
+    /// Makes `client` the holder of a lock that is held under its client ID, because the broker
+    /// compares only IDs. Source: `RebalanceLockManager.LockEntry.isLocked`.
+    pub(crate) fn pass_to_same_id(
+        &mut self,
+        names: &Names,
+        group: GroupId,
+        queue: MessageQueue,
+        client: ClientId,
+    ) {
+        let held = self.0.get_mut(&(group, queue));
+        if let Some(lock) = held.filter(|lock| names.identity(lock.owner) == names.identity(client))
+        {
+            lock.owner = client;
+        }
     }
 
     /// Releases a lock. Returns true if the client held it, expired or not.

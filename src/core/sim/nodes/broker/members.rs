@@ -3,10 +3,8 @@
 use std::rc::Rc;
 
 use super::{Broker, Pull};
-use crate::base::compact_sort::CompactSort as _;
 use crate::base::ids::{ClientId, GroupId, Ms, Party};
 use crate::base::time::next_tick;
-use crate::base::work;
 use crate::protocol::event::{BrokerTimer, Event, Packet, Subscribed};
 use crate::protocol::fact::{Fact, LeaveReason};
 use crate::runtime::shared::Shared;
@@ -35,10 +33,7 @@ impl Broker {
         let members = self.groups.get(&group);
         let mut list: Vec<ClientId> =
             members.map_or_else(Vec::new, |m| m.0.iter().map(|m| m.client).collect());
-        list.order_by_key(|c| {
-            work::step();
-            (&shared.names.clients[c.index()], *c)
-        });
+        shared.names.sort_members(&mut list);
         Rc::clone(self.member_lists.entry(group).or_insert(list.into()))
     }
 

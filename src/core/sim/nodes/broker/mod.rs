@@ -183,6 +183,7 @@ impl Broker {
             }
             Packet::Unlock { rpc, group, queues } => {
                 for queue in queues.iter().filter(|q| q.broker == self.id) {
+                    self.locks.pass_to_same_id(&shared.names, group, *queue, client);
                     if self.locks.unlock(group, *queue, client) {
                         shared.fact(Fact::LockReleased { group, client, queue: *queue });
                     }
@@ -249,6 +250,7 @@ impl Broker {
         let (now_ms, live_ms) = (shared.now_ms, shared.model.rebalance_lock_max_live_time_ms);
         let mut granted = Vec::with_capacity(queues.len());
         for &queue in queues.iter().filter(|q| q.broker == self.id) {
+            self.locks.pass_to_same_id(&shared.names, group, queue, client);
             match self.locks.try_lock(group, queue, client, now_ms, live_ms) {
                 LockAnswer::Granted(how) => {
                     granted.push(queue);

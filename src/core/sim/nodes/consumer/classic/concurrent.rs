@@ -44,6 +44,7 @@ impl Client {
                 self.finish_concurrent(shared, &call, &call.batch);
                 self.release_thread(shared);
             }
+            _ if self.broadcasts() => self.drop_failed(shared, &call),
             Outcome::Later | Outcome::Null | Outcome::Exception => {
                 self.back_calls.push((call, 0, Vec::new()));
                 self.send_next_back(shared, self.back_calls.len() - 1);
@@ -52,7 +53,7 @@ impl Client {
     }
 
     /// Removes finished messages; the offset is the lowest unfinished one and only rises.
-    fn finish_concurrent(&mut self, shared: &mut Shared, call: &Call, done: &[Cached]) {
+    pub(super) fn finish_concurrent(&mut self, shared: &mut Shared, call: &Call, done: &[Cached]) {
         let (client, queue) = (self.id, call.queue);
         let Some(entry) = self.entry(queue, call.serial) else { return };
         let offset = entry.remove(done);

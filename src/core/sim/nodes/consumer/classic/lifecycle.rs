@@ -18,10 +18,10 @@ impl Client {
         self.read_routes(shared);
         self.send_heartbeats(shared, AfterHeartbeat::Start);
         let model = Rc::clone(&shared.model);
-        if self.orderly() {
+        if self.locks_queues() {
             self.renew_at_ms = shared.now_ms + model.lock_renewal_initial_delay_ms;
             shared.after(model.lock_renewal_initial_delay_ms, self.timer(ClientTimer::RenewLocks));
-        } else {
+        } else if !self.orderly() {
             shared.after(model.consume_timeout_ms, self.timer(ClientTimer::CleanExpired));
         }
         shared.after(model.persist_offset_initial_delay_ms, self.timer(ClientTimer::PushOffsets));
@@ -157,6 +157,9 @@ impl Client {
 
     /// Pushes the offsets of all owned queues, one-way.
     pub(super) fn push_all_offsets(&mut self, shared: &mut Shared) {
+        if self.save_offsets() {
+            return;
+        }
         for broker in self.brokers() {
             let owned = self
                 .offsets
@@ -172,6 +175,9 @@ impl Client {
 
     /// Pushes the offset of one queue, one-way.
     pub(super) fn push_offset(&mut self, shared: &mut Shared, queue: MessageQueue) {
+        if self.save_offsets() {
+            return;
+        }
         if let Some(offset) = self.offsets.get(&queue) {
             let packet =
                 Packet::PushOffsets { group: self.group, offsets: Rc::new([(queue, *offset)]) };

@@ -1,6 +1,7 @@
 //! The classic consumer (`DefaultMQPushConsumer`): rebalance, locks, pull loop, consume services
 //! and offsets. It relies only on packets from brokers and on its own clock.
 
+mod broadcasting;
 mod concurrent;
 mod connect;
 mod consume_timeout;
@@ -172,6 +173,7 @@ pub struct Client {
     /// Next lock renewal.
     pub renew_at_ms: Ms,
     frozen: Vec<Event>,
+    offset_file: broadcasting::OffsetFile,
 }
 
 impl Client {
@@ -219,6 +221,7 @@ impl Client {
             serials: 0,
             renew_at_ms: 0,
             frozen: Vec::new(),
+            offset_file: broadcasting::OffsetFile::new(shared.names.broadcasts(id)),
         }
     }
 
@@ -229,6 +232,11 @@ impl Client {
 
     fn orderly(&self) -> bool {
         self.listener == ListenerKind::Orderly
+    }
+
+    /// Whether it locks its queues at the broker: an orderly consumer in clustering mode.
+    pub fn locks_queues(&self) -> bool {
+        self.orderly() && !self.broadcasts()
     }
 
     fn party(&self) -> Party {

@@ -56,13 +56,13 @@ impl Client {
             self.mutex_waiting.push((queue, serial));
             return;
         }
-        let now_ms = shared.now_ms;
+        let (now_ms, locks) = (shared.now_ms, self.locks_queues());
         let (live_ms, delay_ms) =
             (shared.model.client_lock_max_live_time_ms, shared.model.relock_delay_ms);
         let Some(entry) = self.entry(queue, serial).filter(|e| !e.dropped) else {
             return self.release_thread(shared);
         };
-        if entry.locked && !entry.is_lock_expired(now_ms, live_ms) {
+        if !locks || entry.locked && !entry.is_lock_expired(now_ms, live_ms) {
             entry.task = Task::Running { begin_ms: now_ms };
             self.turn(shared, queue, serial);
         } else {
@@ -90,7 +90,7 @@ impl Client {
 
     /// Runs one iteration of the consume loop: checks, then a listener call with the next batch.
     fn turn(&mut self, shared: &mut Shared, queue: MessageQueue, serial: u32) {
-        let now_ms = shared.now_ms;
+        let (now_ms, locks) = (shared.now_ms, self.locks_queues());
         let model = std::rc::Rc::clone(&shared.model);
         let batch_max = usize::from(shared.group(self.group).batch_max);
         let Some(entry) = self.entry(queue, serial).filter(|e| !e.dropped) else {
@@ -99,7 +99,7 @@ impl Client {
         let Task::Running { begin_ms } = entry.task else { return self.release_thread(shared) };
         let lock_lost =
             !entry.locked || entry.is_lock_expired(now_ms, model.client_lock_max_live_time_ms);
-        if lock_lost {
+        if locks && lock_lost {
             self.relock_later(shared, queue, serial, model.relock_delay_in_loop_ms);
             return self.release_thread(shared);
         }

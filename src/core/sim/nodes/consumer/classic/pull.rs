@@ -30,7 +30,7 @@ impl Client {
     pub(super) fn on_pull_turn(&mut self, shared: &mut Shared, queue: MessageQueue, serial: u32) {
         let (now_ms, orderly, client) = (shared.now_ms, self.orderly(), self.id);
         let model = Rc::clone(&shared.model);
-        let paused = self.suspended;
+        let (paused, locks) = (self.suspended, self.locks_queues());
         if self.leaving {
             return;
         }
@@ -46,7 +46,7 @@ impl Client {
             Some((PullPause::CachedSize, soon_ms))
         } else if !orderly && entry.span() > model.consume_concurrently_max_span {
             Some((PullPause::Span, soon_ms))
-        } else if orderly && !entry.locked {
+        } else if locks && !entry.locked {
             Some((PullPause::NotLocked, late_ms))
         } else {
             None
@@ -70,7 +70,7 @@ impl Client {
         let Some(version_ms) = self.sub_version_ms(queue.topic) else {
             return self.pull_again(shared, queue, serial, PullPause::NotSubscribed);
         };
-        let commit = self.offsets.get(&queue).copied().unwrap_or(0);
+        let commit = self.offsets.get(&queue).filter(|_| !self.broadcasts()).copied().unwrap_or(0);
         let Some(entry) = self.entry(queue, serial) else { return };
         entry.pulling = true;
         let offset = entry.next_offset;
@@ -216,7 +216,7 @@ impl Client {
         self.push_offset(shared, queue);
         let forced = self.forces_unlock(shared, last_lock_ms);
         let listening = self.is_listening(queue, serial);
-        let waits = self.orderly() && !forced && listening;
+        let waits = self.locks_queues() && !forced && listening;
         if waits {
             self.corrections.push(Correction { queue, serial, cached, of_reset });
             let timer = self.timer(ClientTimer::CorrectionWait { queue, serial });
@@ -224,7 +224,7 @@ impl Client {
             if !of_reset {
                 self.block_thread(Thread::PullTimers);
             }
-        } else if self.orderly() {
+        } else if self.locks_queues() {
             self.unlock_or_later(shared, queue, cached);
         }
         self.forget(shared, queue, forced && listening);
@@ -268,6 +268,10 @@ impl Client {
         queue: MessageQueue,
         serial: Option<u32>,
     ) {
+        if self.broadcasts() {
+            // The local file has no offset, and the broker's is not consulted.
+            return self.on_offset(shared, queue, serial, None);
+        }
         let group = self.group;
         let limit_ms = shared.model.query_offset_timeout_ms;
         self.send_request(

@@ -11,7 +11,6 @@ use crate::base::rng::Stream;
 use crate::model::{Model, Version, NEVER};
 use crate::protocol::event::{ClientTimer, Packet};
 use crate::protocol::fact::{DropReason, Fact, RoundCause};
-use crate::rules::allocate::averagely;
 use crate::runtime::shared::Shared;
 
 /// A step of a round.
@@ -151,6 +150,9 @@ impl Client {
     pub(super) fn advance_round(&mut self, shared: &mut Shared) {
         while let Some(work) = self.round.work.pop_front() {
             let continues = match work {
+                Work::Topic(topic) if self.broadcasts() => {
+                    return self.on_members(shared, topic, Some(&[self.id]));
+                }
                 Work::Topic(topic) => {
                     let Some(broker) = self.member_broker(shared, topic) else {
                         self.on_members(shared, topic, None);
@@ -204,8 +206,7 @@ impl Client {
             return self.advance_round(shared);
         };
         let queues = self.routes.get(&topic).cloned().unwrap_or_else(|| Rc::new([]));
-        let me = members.iter().position(|m| *m == self.id).unwrap_or(members.len());
-        self.round.allocated = averagely(&queues, members.len(), me).to_vec();
+        self.round.allocated = shared.names.share_of(self.id, members, &queues);
         let idle_ms = shared.model.pull_max_idle_time_ms;
         let now_ms = shared.now_ms;
         let mut plan = Vec::new();
@@ -246,7 +247,7 @@ impl Client {
         if force_after_ms == NEVER {
             self.offsets.remove(&queue);
         }
-        if !self.orderly() {
+        if !self.locks_queues() {
             self.forget(shared, queue, false);
             return true;
         }
@@ -344,7 +345,12 @@ impl Client {
         if self.queues.contains_key(&queue) {
             return true;
         }
-        if !self.orderly() {
+        if let Some(offset) = self.saved_offset(queue) {
+            self.offsets.insert(queue, offset);
+            self.add_queue(shared, queue, offset);
+            return true;
+        }
+        if !self.locks_queues() {
             self.offsets.remove(&queue);
             self.ask_start_offset(shared, queue, None);
             return false;
@@ -380,16 +386,21 @@ impl Client {
         offset: Option<i64>,
     ) {
         if let (Some(offset), false) = (offset, self.queues.contains_key(&queue)) {
-            self.serials += 1;
-            let mut entry = ProcessQueue::new(self.serials, offset, shared.now_ms);
-            // Before 4.9.5 the round does not record the lock that it took; the next renewal does.
-            entry.locked = self.orderly() && shared.model.version >= Version(4, 9, 5);
-            self.queues.insert(queue, Rc::new(entry));
-            self.round.added.push((queue, self.serials));
-            self.round.changed = true;
-            shared.fact(Fact::QueueAdded { client: self.id, queue, offset: offset as u32 });
+            self.add_queue(shared, queue, offset);
         }
         self.advance_round(shared);
+    }
+
+    fn add_queue(&mut self, shared: &mut Shared, queue: MessageQueue, offset: i64) {
+        self.serials += 1;
+        let mut entry = ProcessQueue::new(self.serials, offset, shared.now_ms);
+        // Before 4.9.5 the round does not record the lock that it took; the next renewal does.
+        entry.locked = self.locks_queues() && shared.model.version >= Version(4, 9, 5);
+        entry.offset_confirmed |= self.broadcasts();
+        self.queues.insert(queue, Rc::new(entry));
+        self.round.added.push((queue, self.serials));
+        self.round.changed = true;
+        shared.fact(Fact::QueueAdded { client: self.id, queue, offset: offset as u32 });
     }
 
     /// Dispatches the first pulls, and schedules an early round if a lock was refused. Returns

@@ -86,7 +86,7 @@ impl Client {
             next && (with_dropped || !entry.dropped)
         });
         let broker = held.clone().map(|(queue, _)| queue.broker).min();
-        let Some(broker) = broker.filter(|_| self.orderly()) else {
+        let Some(broker) = broker.filter(|_| self.locks_queues()) else {
             self.push_all_offsets(shared);
             return self.unregister_next(shared, known.into());
         };

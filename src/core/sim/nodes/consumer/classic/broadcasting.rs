@@ -1,0 +1,64 @@
+//! What differs in broadcasting mode: offsets are kept in a local file (`LocalFileOffsetStore`),
+//! and a failed concurrent call is not retried.
+
+use std::collections::BTreeMap;
+use std::hash::{Hash, Hasher};
+
+use super::{Call, Client};
+use crate::base::ids::MessageQueue;
+use crate::protocol::fact::Fact;
+use crate::runtime::shared::Shared;
+
+/// The contents of `offsets.json`; None in clustering mode.
+#[derive(Clone, Debug, Default)]
+pub(super) struct OffsetFile(Option<BTreeMap<MessageQueue, i64>>);
+
+impl OffsetFile {
+    pub(super) fn new(broadcasting: bool) -> Self {
+        Self(broadcasting.then(BTreeMap::new))
+    }
+}
+
+/// Adds nothing to the state digest in clustering mode.
+impl Hash for OffsetFile {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.0.iter().for_each(|offsets| offsets.hash(state));
+    }
+}
+
+impl Client {
+    /// Whether it consumes in broadcasting mode.
+    pub fn broadcasts(&self) -> bool {
+        self.offset_file.0.is_some()
+    }
+
+    /// Loads the file of an earlier process. The file's path contains the client ID and the
+    /// consumer group, so the caller passes a process that had both.
+    pub(crate) fn load_offsets(&mut self, earlier: &Self) {
+        if self.broadcasts() && earlier.broadcasts() {
+            self.offset_file = earlier.offset_file.clone();
+        }
+    }
+
+    /// Returns a queue's offset in the local file.
+    pub fn saved_offset(&self, queue: MessageQueue) -> Option<i64> {
+        self.offset_file.0.as_ref()?.get(&queue).copied()
+    }
+
+    /// Writes the offsets to the local file. Returns false in clustering mode, which has none.
+    pub(super) fn save_offsets(&mut self) -> bool {
+        let Some(file) = &mut self.offset_file.0 else { return false };
+        file.extend(&self.offsets);
+        true
+    }
+
+    /// Drops the messages of a failed concurrent call; RocketMQ only logs a warning. Source:
+    /// `ConsumeMessageConcurrentlyService.processConsumeResult`.
+    pub(super) fn drop_failed(&mut self, shared: &mut Shared, call: &Call) {
+        for message in &call.batch {
+            shared.fact(Fact::SentNowhere { group: self.group, msg: message.msg });
+        }
+        self.finish_concurrent(shared, call, &call.batch);
+        self.release_thread(shared);
+    }
+}

@@ -1,0 +1,82 @@
+//! Texts about client IDs, allocation strategies and broadcasting.
+
+use lockstep_sim::base::ids::{ClientId, GroupId};
+use lockstep_sim::protocol::property::{Property, Strategy};
+
+use crate::sentence::Speaker;
+
+crate::catalogue! {
+    /// Texts about client IDs, allocation strategies and broadcasting.
+    DeploymentText;
+    plain {
+        broadcasting = "broadcasting", "广播消费";
+        same_client_id = "same client ID", "客户端 ID 相同";
+        mixed_strategies = "mixed strategies", "分配策略不一致";
+        circle = "circle allocation", "环形分配";
+        average = "average allocation", "平均分配";
+        dropped = "The listener failed, and the consumer dropped the message: broadcasting mode has no retries.", "监听器消费失败，消费者丢弃了这条消息：广播消费模式不会重试。";
+        dropped_rule = "In broadcasting mode, a concurrent listener's failed message is dropped", "在广播消费模式下，并发监听器消费失败的消息会被丢弃";
+    }
+    with {
+        uses(owner: &str, what: &str) = "{owner} uses {what}", "{owner} 使用{what}";
+        uses_id(consumer: &str, id: &str) = "{consumer} uses client ID {id}", "{consumer} 使用客户端 ID {id}";
+        uses_clustering(group: &str) = "{group} uses clustering", "{group} 使用集群消费";
+        needs_ids(group: &str) = "Give each consumer in {group} its own client ID.", "为 {group} 的每个消费者设置不同的客户端 ID。";
+        needs_clustering(group: &str) = "Use clustering mode for {group}, so that failed messages are retried.", "让 {group} 使用集群消费模式，使消费失败的消息能够重试。";
+        log_dropped(group: &str, msg: &str) = "A consumer of {group} dropped {msg} after it failed: broadcasting mode has no retries.", "{group} 的消费者丢弃了消费失败的 {msg}：广播消费模式不会重试。";
+        unallocated_same_id(first: &str, second: &str) = "No consumer takes this queue. {first} and {second} have the same client ID, so both take the share of the first entry in the member list, and the share of the second is left out.", "没有消费者认领该队列。{first} 与 {second} 的客户端 ID 相同，两者都认领成员列表中前一项的队列，后一项的队列无人认领。";
+        unallocated_mixed(first: &str, second: &str) = "No consumer takes this queue. {first} and {second} use different allocation strategies, so each leaves it to another member.", "没有消费者认领该队列。{first} 与 {second} 的分配策略不同，各自都认为该队列属于其他成员。";
+    }
+}
+
+impl Speaker<'_> {
+    /// Describes the command that sets a property.
+    pub(crate) fn property(&self, property: &Property) -> String {
+        let (text, owner) = (DeploymentText(self.locale), property.owner());
+        match property {
+            Property::ClientId { id, .. } => text.uses_id(owner, id),
+            Property::Strategy { strategy: Strategy::Circle, .. } => {
+                text.uses(owner, text.circle())
+            }
+            Property::MessageModel { broadcasting: true, .. } => {
+                text.uses(owner, text.broadcasting())
+            }
+            Property::MessageModel { .. } => text.uses_clustering(owner),
+            _ => text.uses(owner, text.average()),
+        }
+    }
+
+    /// Explains why no member of a classic consumer's group allocates a queue to itself.
+    pub(crate) fn unallocated(&self, client: ClientId) -> Option<String> {
+        let (text, group) =
+            (DeploymentText(self.locale), self.world.clients.get(client.index())?.group());
+        let same_id = self.world.same_client_id(group);
+        let same_id =
+            same_id.map(|(a, b)| text.unallocated_same_id(self.client(a), self.client(b)));
+        same_id.or_else(|| {
+            let (a, b) = self.world.mixed_strategies(group)?;
+            Some(text.unallocated_mixed(self.client(a), self.client(b)))
+        })
+    }
+
+    /// Whether broadcasting is the only reason for which this run can drop a failed message.
+    pub(crate) fn drops_by_broadcasting(&self) -> bool {
+        let names = &self.world.shared.names;
+        names.groups.iter().all(|group| group.retry_queue_nums > 0)
+            && self.world.clients.iter().any(|process| names.broadcasts(process.id()))
+    }
+
+    /// Names what is unusual about a consumer group's deployment, for the diagram.
+    pub fn deployment(&self, group: GroupId) -> Option<&'static str> {
+        let (text, world) = (DeploymentText(self.locale), self.world);
+        let names = &world.shared.names;
+        let circle = || world.live_members(group).any(|c| names.strategy(c) == Strategy::Circle);
+        match () {
+            _ if names.group_broadcasts(group) => Some(text.broadcasting()),
+            _ if names.has_default_deployment() => None,
+            _ if world.same_client_id(group).is_some() => Some(text.same_client_id()),
+            _ if world.mixed_strategies(group).is_some() => Some(text.mixed_strategies()),
+            _ => circle().then(|| text.circle()),
+        }
+    }
+}
