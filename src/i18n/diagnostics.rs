@@ -71,6 +71,9 @@ crate::catalogue! {
 /// Returns the message of a diagnostic, without its position.
 pub fn sentence(locale: Locale, problem: &Diagnostic) -> String {
     let text = ProblemText(locale);
+    if let Some(what) = problem.not_modelled().and_then(|f| crate::input::not_modelled(locale, f)) {
+        return text.full_stop(what);
+    }
     let fix = problem.fix.as_ref().map(|fix| fix.replacement.as_str());
     let what = match (&problem.kind, fix) {
         (DiagnosticKind::Expected { found: Some(word), .. }, Some(fix))
@@ -255,6 +258,14 @@ mod tests {
         ("at 3s reset billing in q9 to offset 0", "queue-never-was", "`orders` has not had a queue q9 up to this point: its queues are q0 to q1.", "截至该时刻，`orders` 中从未创建过 q9：队列范围为 q0 至 q1。"),
         ("topic more\nexpect q0 locked", "which-one", "More than one topic is declared (2 in total): specify which one, as in `TOPIC q0`.", "存在 2 个主题：请指定其中一个，例如 `TOPIC q0`。"),
         ("at 3s reset billing to offset 0", "offset-of-no-queue", "Resetting to an offset requires a queue: specify one, as in `reset GROUP in q0 to offset 5`. Did you mean `billing in q0`?", "按位点重置时必须指定队列，例如 `reset GROUP in q0 to offset 5`。是否应为 `billing in q0`？"),
+        ("add broker b2 slave of broker", "expected", "Master/slave replication is not modelled", "不支持模拟主从复制"),
+        ("set brokerRole=SYNC_MASTER", "expected", "Master/slave replication is not modelled", "不支持模拟主从复制"),
+        ("at 3s slave stops", "unknown-name", "Master/slave replication is not modelled", "不支持模拟主从复制"),
+        ("consumer c2 in billing lite pull", "expected", "LitePullConsumer is not modelled.", "不支持模拟 LitePullConsumer。"),
+        ("consumer c2 in billing DefaultLitePullConsumer", "expected", "LitePullConsumer is not modelled.", "不支持模拟 LitePullConsumer。"),
+        ("set popConsumerKVServiceEnable true", "expected", "The KV POP service (popConsumerKVServiceEnable) is not modelled", "不支持模拟基于 KV 存储的 POP 服务"),
+        ("topic chats LITE 1 queue", "expected", "Lite topics are not modelled.", "不支持模拟轻量主题"),
+        ("add broker master\nlatency from c1 master 5ms", "expected", "Unexpected `master`", "此处不能使用 `master`"),
         ("seed 1\nseed 2", "twice", "`seed` already appears on line 6: remove one of them.", "`seed` 已出现在第 6 行：请只保留一处。"),
         ("note x", "nothing-above", "`note` must follow a line of text: move it directly below the text it refers to.", "`note` 必须紧跟在一行文本之后：请将其移到对应文本的下一行。"),
         ("ask 1s What next  A | B", "bad-question", "A question must end with a question mark", "问题必须以问号结尾"),

@@ -1,7 +1,8 @@
 //! Messages about files that cannot be read as scenarios, and warnings about scenario source. The
 //! caller adds the position.
 
-use lockstep_scenario::{write_time, InputError, Warning, WarningKind};
+use lockstep_scenario::{write_time, InputError, NotModelled, Warning, WarningKind};
+use lockstep_sim::model::{Constant, Unit};
 
 use super::diagnostics::ProblemText;
 use super::Locale;
@@ -15,7 +16,12 @@ crate::catalogue! {
         binary = "This is not a text file. Choose a scenario file (.scn)", "这不是文本文件。请选择场景文件（.scn）";
         unreadable = "This file cannot be read as a scenario", "无法将此文件读取为场景";
         no_statements = "The scenario has no declarations or actions, so nothing runs. Start with a line such as `topic orders FIFO 4 queues`", "场景中没有任何声明或操作，没有可运行的内容。请先添加一条语句，例如 `topic orders FIFO 4 queues`";
-        thread_max = "In RocketMQ, `consumeThreadMax` alone has no effect, because the thread pool never grows beyond `consumeThreadMin`. This run uses the value as the pool size", "在 RocketMQ 中，单独设置 `consumeThreadMax` 无效，线程池大小始终等于 `consumeThreadMin`。本次模拟则直接将这里设置的值用作线程池大小";
+        thread_max = "`consumeThreadMax` does not enlarge the thread pool. RocketMQ starts only `consumeThreadMin` threads (20 by default) and rejects a lower maximum", "`consumeThreadMax` 不会扩大线程池。RocketMQ 只启动 `consumeThreadMin` 个线程（默认 20 个），且不允许最大值低于该值";
+        retry_minus_one = "Here `retry-max-times -1` selects the default limit, but in RocketMQ, `retryMaxTimes` -1 dead-letters every message without delivering it. Write `retry-max-times default`, or simulate RocketMQ's behaviour with `set retryMaxTimes -1`", "此处的 `retry-max-times -1` 表示使用默认上限；但在 RocketMQ 中，`retryMaxTimes` 为 -1 时，所有消息都不经投递直接进入死信队列。请改为 `retry-max-times default`，或用 `set retryMaxTimes -1` 模拟 RocketMQ 的行为";
+        no_replication = "Master/slave replication is not modelled, nor are DLedger and controller mode: every broker is a master without slaves. To simulate an outage, use `broker crashes`", "不支持模拟主从复制、DLedger 和 Controller 模式：每个 Broker 都是没有从节点的主节点。如需模拟宕机，请使用 `broker crashes`";
+        no_lite_pull = "LitePullConsumer is not modelled. Use `push`, `grpc push` or `simple` as the consumer type", "不支持模拟 LitePullConsumer。消费者类型请使用 `push`、`grpc push` 或 `simple`";
+        no_kv_pop = "The KV POP service (popConsumerKVServiceEnable) is not modelled: POP always uses the broker's default implementation. Remove this setting", "不支持模拟基于 KV 存储的 POP 服务（popConsumerKVServiceEnable）：POP 始终使用 Broker 的默认实现。请删除该配置";
+        no_lite_topics = "Lite topics are not modelled. For ordering by key, use a FIFO topic with message groups", "不支持模拟轻量主题（LiteTopic）。如需按键保序，请使用 FIFO 主题和消息组";
         empty_range = "This time range is empty, because it ends before it starts. Swap the two times", "此时间范围为空：结束时间早于开始时间。请交换这两个时间";
         nothing_delivered = "This expectation passes only because none of the messages it refers to was delivered. Check that the sends succeed and that a consumer subscribes to them", "该预期之所以通过，只是因为相关消息均未投递。请检查发送是否成功，以及是否有消费者订阅了这些消息";
         no_ordered_messages = "This expectation passes only because the delivered messages have no message group, so no ordering applies. Assign message groups, for example with `over 10 groups`", "该预期之所以通过，只是因为已投递的消息均未设置消息组，没有顺序要求。请为它们指定消息组，例如 `over 10 groups`";
@@ -32,6 +38,13 @@ crate::catalogue! {
         only_classic(option: &str) = "`{option}` has no effect: it applies to 4.x push consumers, and this consumer group has only gRPC consumers", "`{option}` 不起作用：它只适用于 4.x Push 消费者，而该消费组只有 gRPC 消费者";
         only_grpc(option: &str) = "`{option}` has no effect: it applies to gRPC consumers, and this consumer group has only 4.x push consumers", "`{option}` 不起作用：它只适用于 gRPC 消费者，而该消费组只有 4.x Push 消费者";
         use_instead(what: &str, option: &str) = "{what}. Use `{option}` instead", "{what}。请改用 `{option}`";
+        release_not_modelled(written: &str, simulated: &str) = "RocketMQ {written} is not modelled, so this run simulates {simulated}. The modelled releases are 4.4.0 to 5.3.3 and 5.5.0", "不支持模拟 RocketMQ {written}，本次运行按 {simulated} 模拟。支持的版本为 4.4.0 至 5.3.3，以及 5.5.0";
+        in_seconds(name: &str, value: &str, number: i64) = "`{name}` is in seconds, as in RocketMQ, so this run uses {value}. Write `{value}` to confirm this, or `{number}ms` if you meant milliseconds", "与 RocketMQ 一致，`{name}` 的单位是秒，因此本次运行取值为 {value}。如确认无误，请写成 `{value}`；如本意是毫秒，请写成 `{number}ms`";
+        in_minutes(name: &str, value: &str, number: i64) = "`{name}` is in minutes, as in RocketMQ, so this run uses {value}. Write `{value}` to confirm this, or `{number}ms` if you meant milliseconds", "与 RocketMQ 一致，`{name}` 的单位是分钟，因此本次运行取值为 {value}。如确认无误，请写成 `{value}`；如本意是毫秒，请写成 `{number}ms`";
+        not_a_duration(name: &str, value: &str) = "`{name}` is not a time, so this duration is read as the number {value}. Write a number without a unit", "`{name}` 不是时间配置，因此该时长被解析为数字 {value}。请填写不带单位的数字";
+        clamped(name: &str, least: i64, most: i64, value: i64) = "RocketMQ limits `{name}` to between {least} and {most}, so this run uses {value}. Choose a value in that range", "RocketMQ 将 `{name}` 限制在 {least} 到 {most} 之间，因此本次运行取值为 {value}。请使用该范围内的值";
+        whole_hours(name: &str, value: i64) = "`{name}` is in whole hours, so this value is rounded up to {value} h. Write a number of hours", "`{name}` 的单位是整小时，因此该值向上取整为 {value} 小时。请填写小时数";
+        whole_mebibytes(name: &str, value: i64) = "`{name}` is in bytes and is simulated in whole MiB, so this value is rounded up to {value} MiB. Write a multiple of 1048576", "`{name}` 的单位是字节，模拟时以 MiB 为最小单位，因此该值向上取整为 {value} MiB。请填写 1048576 的整数倍";
         after_the_run(until: &str) = "The run ends at {until}, before the time specified in this condition, so the condition cannot be fully checked. Extend the run with `run until TIME`", "模拟于 {until} 结束，此时还未到该条件指定的时间，因此无法完整验证该条件。请用 `run until TIME` 延长运行时间";
         unknown_message(label: &str) = "No message `{label}` is sent in this run. Check the spelling; names are case-sensitive", "本次运行没有发送消息 `{label}`。请检查拼写，名称区分大小写";
         unknown_series(name: &str) = "This run has no message series named `{name}`. Check the spelling; names are case-sensitive", "本次运行中不存在名为 `{name}` 的消息系列。请检查拼写，名称区分大小写";
@@ -51,6 +64,18 @@ pub fn error(locale: Locale, error: InputError) -> String {
     })
 }
 
+/// Returns the error message for a feature that is not modelled, without a full stop.
+pub(crate) fn not_modelled(locale: Locale, feature: NotModelled) -> Option<&'static str> {
+    let text = InputText(locale);
+    Some(match feature {
+        NotModelled::Replication => text.no_replication(),
+        NotModelled::LitePullConsumer => text.no_lite_pull(),
+        NotModelled::KvPopService => text.no_kv_pop(),
+        NotModelled::LiteTopics => text.no_lite_topics(),
+        _ => return None,
+    })
+}
+
 /// Returns the message of a warning.
 pub fn warning(locale: Locale, warning: &Warning) -> String {
     let text = InputText(locale);
@@ -58,6 +83,7 @@ pub fn warning(locale: Locale, warning: &Warning) -> String {
         Some(option) => text.use_instead(&what, option),
         None => what,
     };
+    let has_unit = |name: &str, unit| Constant::named(name).map(Constant::unit) == Some(unit);
     let what = match &warning.kind {
         WarningKind::NoStatements => text.no_statements().to_owned(),
         WarningKind::AbsorbedStatements(count) => text.absorbed(*count),
@@ -66,6 +92,24 @@ pub fn warning(locale: Locale, warning: &Warning) -> String {
         WarningKind::ThreadMax => text.thread_max().to_owned(),
         WarningKind::OnlyForClassic(option, other) => instead(text.only_classic(option), *other),
         WarningKind::OnlyForGrpc(option, other) => instead(text.only_grpc(option), *other),
+        WarningKind::RetryMaxTimesMinusOne => text.retry_minus_one().to_owned(),
+        WarningKind::ReleaseNotModelled(version) => {
+            text.release_not_modelled(&version.to_string(), &version.simulated().to_string())
+        }
+        WarningKind::NotMilliseconds(name, number, ms) if has_unit(name, Unit::Minutes) => {
+            text.in_minutes(name, &write_time(*ms), *number)
+        }
+        WarningKind::NotMilliseconds(name, number, ms) => {
+            text.in_seconds(name, &write_time(*ms), *number)
+        }
+        WarningKind::NotADuration(name, value) => text.not_a_duration(name, value),
+        WarningKind::Clamped(name, range, value) => {
+            text.clamped(name, *range.start(), *range.end(), *value)
+        }
+        WarningKind::RoundedUp(name, value) if has_unit(name, Unit::Hours) => {
+            text.whole_hours(name, *value)
+        }
+        WarningKind::RoundedUp(name, value) => text.whole_mebibytes(name, *value),
         WarningKind::EmptyRange => text.empty_range().to_owned(),
         WarningKind::AfterTheRun(until_ms) => text.after_the_run(&write_time(*until_ms)),
         WarningKind::NothingDelivered => text.nothing_delivered().to_owned(),

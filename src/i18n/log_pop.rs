@@ -51,6 +51,7 @@ crate::catalogue! {
         received_nothing(client: &str) = "{client}'s receive request returned no messages.", "{client} 的接收请求未返回消息。";
         receive_failed(client: &str, code: &str) = "{client}'s receive request failed: {code}.", "{client} 的接收请求失败：{code}。";
         renewed(proxy: &str, msg: &str, client: &str, times: u16, until: &str) = "{proxy} extended the invisible time of {msg} for {client} until {until} (renewal {times}).", "{proxy} 代 {client} 续期，将 {msg} 的不可见时间延长至 {until}（第 {times} 次续期）。";
+        handle_released(proxy: &str, msg: &str, until: &str) = "{proxy} released {msg} because its consumer is offline. The message becomes visible at {until}.", "消费者已离线，{proxy} 释放了 {msg}。消息将于 {until} 重新可见。";
         renewal_ended(proxy: &str, msg: &str, why: &str, until: &str) = "{proxy} stopped extending the invisible time of {msg}: {why}. The message becomes visible at {until}.", "{proxy} 停止延长 {msg} 的不可见时间：{why}。消息将于 {until} 重新可见。";
         handle_expired(client: &str, msg: &str, queue: &str) = "The proxy rejected {client}'s expired receipt handle for {msg} in {queue} (INVALID_RECEIPT_HANDLE).", "Proxy 拒绝了 {client} 的请求：{queue} 中 {msg} 的消息句柄已过期（INVALID_RECEIPT_HANDLE）。";
         act_ack(msg: &str) = "acknowledge {msg}", "确认 {msg}";

@@ -123,7 +123,7 @@ impl SetupText {
                 ("Pause after a failure", "失败后的暂停时间", "suspendCurrentQueueTimeMillis")
             }
             Key::Batch => ("Batch size", "批量消费条数", "consumeMessageBatchMaxSize"),
-            Key::Threads => ("Consumer threads", "消费线程数", "consumeThreadMax"),
+            Key::Threads => ("Consumer threads", "消费线程数", "consumeThreadMin"),
             Key::From => ("Initial offset", "初始消费位点", "consumeFromWhere"),
             Key::AwaitTermination => {
                 ("Shutdown wait time", "停止时的等待时间", "awaitTerminationMillisWhenShutdown")

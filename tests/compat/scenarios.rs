@@ -5,6 +5,8 @@ use std::path::Path;
 
 use lockstep_core::scenario::{check, load, play, Evidence, State};
 
+use crate::corrections::as_released;
+
 /// One line per file: name, number of events, run hash.
 const RECORDED: &str = include_str!("scenarios/hashes.txt");
 
@@ -18,10 +20,19 @@ fn released_scenarios_load_and_give_the_recorded_runs() {
 
     for (file, recorded) in files.iter().zip(RECORDED.lines()) {
         let name = file.file_name().unwrap().to_str().unwrap();
-        let program = load(&fs::read_to_string(file).unwrap())
-            .unwrap_or_else(|errors| panic!("{name} does not load: {errors:?}"));
-        let session = play(&program);
-        assert_eq!(format!("{name} {} {:016x}", session.event(), session.hash()), recorded);
+        let run = |text: &str| {
+            let program =
+                load(text).unwrap_or_else(|errors| panic!("{name} does not load: {errors:?}"));
+            let session = play(&program);
+            (format!("{name} {} {:016x}", session.event(), session.hash()), program, session)
+        };
+        let text = fs::read_to_string(file).unwrap();
+        let released = as_released(name, &text);
+        if released.is_some() {
+            assert_ne!(run(&text).0, recorded, "{name} needs no correction");
+        }
+        let (found, program, session) = run(&released.unwrap_or(text));
+        assert_eq!(found, recorded);
         for verdict in check(&program, &Evidence::of(&session, program.until_ms, true)) {
             assert_eq!(verdict.finding.state, State::Holds, "{name}:{}", verdict.line);
         }

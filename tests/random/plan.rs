@@ -144,11 +144,14 @@ pub fn counts_batches(model: &str) -> bool {
 }
 
 /// Maximum handling times: the fixed part and the rest. In 5.0.0 a renewal does not extend the
-/// block, so a push consumer's batch that takes over a minute restarts forever. 32 messages have to
-/// fit in that time.
+/// block, and 5.1.4 to 5.3.3 do not renew, so a push consumer's batch that takes over a minute
+/// restarts forever. 32 messages have to fit in that time.
 fn longest_handling_ms(model: &str, stack: Stack) -> (Ms, Ms) {
     match (model, stack) {
-        ("5.0.0", Stack::FifoPush | Stack::Accelerated) => (600, 900),
+        (
+            "5.0.0" | "5.1.4" | "5.2.0" | "5.3" | "documents",
+            Stack::FifoPush | Stack::Accelerated,
+        ) => (600, 900),
         _ => (Ms::MAX, Ms::MAX),
     }
 }
@@ -279,7 +282,7 @@ fn hands() -> impl Strategy<Value = Vec<(Ms, Fault)>> {
 /// Generates a run with consumer groups of these types.
 pub fn plan(stacks: &'static [Stack]) -> impl Strategy<Value = Plan> {
     let model = prop::sample::select(vec![
-        "5.3",
+        "5.5",
         "5.3",
         "5.2.0",
         "5.1.4",

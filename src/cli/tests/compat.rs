@@ -2,6 +2,9 @@
 //! no prose is compared. The recordings under `compat/` are frozen.
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
+#[path = "../../../tests/compat/corrections.rs"]
+mod corrections;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
@@ -123,9 +126,13 @@ fn fmt_rewrites_a_file_unless_it_only_checks() {
 /// Between them, the scenarios produce every released kind of fact and of violation.
 #[test]
 fn json_traces_match_the_recorded_digests() {
+    let folder = workspace("digests");
     for recorded in JSON_DIGESTS.lines() {
         let file = recorded.split(' ').next().unwrap();
-        let trace = |flags| digest(&stdout(&scenarios(), &format!("trace {flags} {file}")));
+        let text = fs::read_to_string(scenarios().join(file)).unwrap();
+        fs::write(folder.join(file), corrections::as_released(file, &text).unwrap_or(text))
+            .unwrap();
+        let trace = |flags| digest(&stdout(&folder, &format!("trace {flags} {file}")));
         let ((records, plain), (_, logged)) = (trace("--json"), trace("--json --client-log"));
         assert_eq!(format!("{file} {records} {plain:016x} {logged:016x}"), recorded);
     }

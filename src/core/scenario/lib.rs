@@ -48,6 +48,7 @@ pub use syntax::ast::{Line, LineKind, Question, Scenario, Statement};
 pub use syntax::condition::{
     Condition, Filter, Moment, OffsetKind, QueueName, Term, Times, When, Who,
 };
+pub use syntax::constant::write_constant;
 pub use syntax::events::{
     ClientEvent, EventRow, MessageEvent, PartyEvent, QueueEvent, Reason, RefusalKind,
     CLIENT_EVENTS, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS, REASONS, REFUSALS,
@@ -55,6 +56,7 @@ pub use syntax::events::{
 pub use syntax::grammar::{Form, Section, GRAMMAR};
 pub use syntax::lex::{quote, trailing_comment};
 pub use syntax::nearest::nearest;
+pub use syntax::not_modelled::NotModelled;
 pub use syntax::parse::{parse, Parsed};
 pub use syntax::reference::reference;
 pub use syntax::slot::{NameKind, SlotRow, SLOTS};

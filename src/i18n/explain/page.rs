@@ -123,13 +123,14 @@ impl Speaker<'_> {
             page.colon(text.heading_because()),
             causes.map(|r| self.dated(session, r)),
         );
-        let rule = page.sourced(self.rule(explanation.rule), explanation.rule.source());
+        let version = self.world.shared.model.version;
+        let rule = page.sourced(self.rule(explanation.rule), explanation.rule.source_in(version));
         lines.push(String::new());
         lines.push(page.labelled(text.heading_rule(), &rule));
         let constant = |c: &Constant| format!("  {}  {}", c.name, self.amount(c.amount));
         lines.extend(explanation.constants.iter().map(constant));
         for also in explanation.other_rules() {
-            let rule = page.sourced(self.rule(also.rule), also.rule.source());
+            let rule = page.sourced(self.rule(also.rule), also.rule.source_in(version));
             lines.push(page.labelled(text.heading_rule(), &rule));
             lines.extend(also.constants.iter().map(constant));
         }

@@ -43,6 +43,9 @@ impl Speaker<'_> {
                 text.title_acknowledged(msg)
             }
             Reason::Dead => text.title_dead(msg),
+            Reason::TooLong { client, .. } if self.lacks_renewal(*client) => {
+                text.title_outlasts(msg)
+            }
             Reason::InVain { .. } | Reason::TooLong { .. } => text.title_in_vain(msg),
             Reason::Handled { .. } | Reason::Acting { .. } => text.title_handled(msg),
             Reason::Behind {

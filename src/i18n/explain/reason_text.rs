@@ -27,6 +27,7 @@ crate::catalogue! {
         route_loaded_next = "The next request will trigger a route refresh, so the one after it will succeed.", "下一个请求会触发路由刷新；路由刷新后，后续请求才能成功。";
         dead_gone = "Every request to move the message to the dead-letter queue fails, because the broker has already deleted the original.", "转入死信队列时 Broker 需要读取原消息，但原消息已被清理，因此每次请求都会失败。";
         send_failed_none = "The message was not stored and cannot be consumed. The application received an error.", "消息未存储，无法被消费。应用已收到发送失败的错误。";
+        unless_pull_is_empty = "The exception is a pending pull that returns empty after the listener has succeeded and before the queue is released: the offset then passes the message, and it is not reprocessed.", "有一种例外：如果挂起的拉取请求在监听器成功返回之后、队列释放之前返回空结果，位点会越过该消息，消息不再重新处理。";
         in_vain_nobody = "The consumer that takes over the queue will reprocess the message.", "接管该队列的消费者会重新处理这条消息。";
         cache_bytes = "size in bytes", "字节数";
         cache_count = "message count", "消息数";
@@ -186,6 +187,10 @@ crate::catalogue! {
         invisible_unheard(client: &str, until: &str) = "The broker delivered the message, but {client} has not received the response. It is invisible until {until}, unless {client} retries the receive request with the same attemptId.", "Broker 已投递该消息，但 {client} 未收到响应。消息在 {until} 之前不可见，除非 {client} 以相同的 attemptId 重试接收请求。";
         invisible_standing(client: &str, until: &str) = "The message was delivered to {client}, which is hung and will receive it when it resumes. It is invisible to other consumers until {until}.", "消息已投递给 {client}，但该消费者已假死，恢复后才能收到消息。消息在 {until} 之前对其他消费者不可见。";
         renewed(client: &str) = "The proxy keeps extending the invisible time as long as it considers {client} online.", "只要 Proxy 仍认为 {client} 在线，就会持续延长不可见时间。";
+        not_renewed(release: &str) = "The proxy of RocketMQ {release} does not renew the invisible time: releases 5.1.4 to 5.3.3 never start the renewal task.", "RocketMQ {release} 的 Proxy 不会为不可见时间续期：5.1.4 至 5.3.3 从不启动续期任务。";
+        title_outlasts(msg: &str) = "Processing {msg} takes longer than its invisible time", "{msg} 的处理耗时超过了不可见时间";
+        outlasts(client: &str, since: &str, until: &str, over: &str) = "{client} started processing the message at {since} and will finish at {until}, but from {over} the message is visible and can be redelivered. The ack will be rejected (40013 INVALID_RECEIPT_HANDLE) unless {client} itself has received the message again.", "{client} 正在处理该消息（开始于 {since}），将于 {until} 完成。但从 {over} 起，消息重新可见，可被再次投递。除非 {client} 自己再次收到该消息，否则确认请求会被拒绝（40013 INVALID_RECEIPT_HANDLE）。";
+        also_redelivered(client: &str, until: &str) = "The message was redelivered during this call, and {client} is processing it a second time until {until}. The proxy acknowledges the call that finishes first, using the newer receipt handle.", "该消息在本次调用期间被重新投递，{client} 正在重复处理，将于 {until} 完成。Proxy 会用新的消息句柄确认先完成的那次调用。";
         unheard(head: &str) = "No consumer has received {head}.", "没有消费者收到 {head}。";
         repeatable(head: &str, client: &str) = "{client} has not received {head}, but can get it before the invisible time expires by retrying the receive request with the same attemptId.", "{client} 未收到 {head}，但只要以相同的 attemptId 重试接收请求，就能取回这条消息，无需等待不可见时间结束。";
         standing_with(head: &str, client: &str) = "{client} is hung and will receive {head} when it resumes.", "{client} 已假死，恢复后才能收到 {head}。";

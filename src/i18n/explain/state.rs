@@ -21,6 +21,7 @@ crate::catalogue! {
         lock_free = "The lock is free. The next consumer that requests it will acquire it.", "锁处于空闲状态，下一个申请的消费者即可获得。";
         consumer_idle = "The consumer's queues have no pending messages.", "该消费者的队列中没有待消费的消息。";
         consumer_hangs = "The consumer is hung: it is not processing messages, renewing locks or releasing queues.", "该消费者已假死：不处理消息，不为锁续期，也不释放队列。";
+        consumer_hangs_unrenewed = "The consumer is hung: it is not receiving, processing or acknowledging messages. The proxy of this release does not renew the invisible time, so its messages are redelivered when that time expires.", "该消费者已假死，无法接收、处理或确认消息。该版本的 Proxy 不会为不可见时间续期，因此其已接收的消息会在不可见时间到期后重新投递。";
         consumer_hangs_push = "The consumer is hung: it is not receiving, processing or acknowledging messages. The proxy keeps extending the invisible time of its messages as long as it considers the consumer online.", "该消费者已假死，无法接收、处理或确认消息。只要 Proxy 仍认为它在线，就会持续延长其已接收消息的不可见时间。";
         consumer_hangs_simple = "The consumer is hung: it is not receiving, processing or acknowledging messages. Its messages become visible again when their invisible time expires.", "该消费者已假死，无法接收、处理或确认消息。它已接收的消息将在不可见时间结束后重新可见。";
         consumer_stopping_grpc = "The consumer is shutting down: it stops receiving messages, waits for pending requests and listener calls to finish, and unregisters from the proxy. Any unacknowledged messages then become visible again.", "该消费者正在停止，不再接收新消息。它会依次等待接收请求和消费任务结束，然后向 Proxy 注销。注销后，未确认的消息将重新可见。";
@@ -298,6 +299,9 @@ impl Speaker<'_> {
                 }
             }
             WorkState::Hangs if self.is_simple(client) => text.consumer_hangs_simple().to_owned(),
+            WorkState::Hangs if self.lacks_renewal(client) => {
+                text.consumer_hangs_unrenewed().to_owned()
+            }
             WorkState::Hangs if self.is_grpc(client) => text.consumer_hangs_push().to_owned(),
             WorkState::Hangs => text.consumer_hangs().to_owned(),
             WorkState::Stopping { call } => {

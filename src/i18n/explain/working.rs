@@ -10,6 +10,41 @@ use crate::clock;
 use crate::sentence::Speaker;
 
 impl Speaker<'_> {
+    /// Whether a consumer relies on a renewal that the release's proxy does not perform.
+    pub(super) fn lacks_renewal(&self, client: ClientId) -> bool {
+        let grpc = self.world.clients.get(client.index()).and_then(|process| process.grpc());
+        !self.world.shared.model.proxy_renews() && grpc.is_some_and(|c| c.kind == GrpcKind::Push)
+    }
+
+    fn with_renewal_note(&self, said: String, client: ClientId) -> String {
+        let release = self.world.shared.model.version.to_string();
+        match self.lacks_renewal(client) {
+            true => self.two(said, ReasonText(self.locale).not_renewed(&release)),
+            false => said,
+        }
+    }
+
+    /// Whether a gRPC consumer's call that ends at `until_ms` is for a redelivery of a message whose
+    /// earlier call ends first.
+    fn is_later_call(&self, client: ClientId, msg: Option<MsgId>, until_ms: Ms) -> bool {
+        let grpc = self.world.clients.get(client.index()).and_then(|process| process.grpc());
+        let calls = || {
+            let all = grpc.into_iter().flat_map(|client| &client.calls);
+            all.filter(|call| call.running && Some(call.delivery.handle.msg) == msg)
+        };
+        let Some(own) = calls().find(|call| call.until_ms == until_ms) else { return false };
+        calls().any(|call| call.since_ms < own.since_ms && call.until_ms < until_ms)
+    }
+
+    /// Whether a pull is pending for the dropped queue of a message, with nothing else cached.
+    fn has_last_pull(&self, client: ClientId, msg: Option<MsgId>) -> bool {
+        let classic = self.world.clients.get(client.index()).and_then(|process| process.classic());
+        classic.into_iter().flat_map(|client| client.queues.values()).any(|queue| {
+            let is_taken = queue.taken().iter().any(|cached| Some(cached.msg) == msg);
+            queue.dropped && queue.pulling && is_taken && !queue.has_waiting()
+        })
+    }
+
     /// Describes how a message is being processed, or what it is waiting for.
     pub(super) fn working(&self, msg: Option<MsgId>, reason: &Reason) -> String {
         let text = ReasonText(self.locale);
@@ -23,14 +58,29 @@ impl Speaker<'_> {
             }
             Reason::InVain { client, from_ms, until_ms, heir, gives_ms } => {
                 let vain = text.in_vain(self.client(client), &at(from_ms), &at(until_ms));
-                self.two(vain, self.heir(client, heir, gives_ms))
+                let said = self.two(vain, self.heir(client, heir, gives_ms));
+                match gives_ms.is_none_or(|ms| ms > until_ms) && self.has_last_pull(client, msg) {
+                    true => self.two(said, text.unless_pull_is_empty().to_owned()),
+                    false => said,
+                }
+            }
+            Reason::TooLong { client, from_ms, until_ms, over_ms }
+                if self.lacks_renewal(client) =>
+            {
+                let name = self.client(client);
+                let said = text.outlasts(name, &at(from_ms), &at(until_ms), &at(over_ms));
+                self.with_renewal_note(said, client)
             }
             Reason::TooLong { client, from_ms, until_ms, over_ms } => {
                 text.too_long(self.client(client), &at(from_ms), &at(until_ms), &at(over_ms))
             }
             Reason::VoidCall { client, until_ms, why } => {
+                let is_redelivery = self.is_later_call(client, msg, until_ms);
                 let (client, until) = (self.client(client), &at(until_ms));
                 match why {
+                    DiscardReason::OldHandle if is_redelivery => {
+                        text.also_redelivered(client, until)
+                    }
                     DiscardReason::Parted => text.void_parted(client, until),
                     DiscardReason::Unaware => text.void_unaware(client, until),
                     DiscardReason::OldHandle => text.void_handle(client, until),
@@ -68,6 +118,7 @@ impl Speaker<'_> {
                 let said = text.invisible_at(self.client(client), &at(until_ms));
                 match longer {
                     Longer::Renewed => self.two(said, text.renewed(self.client(client))),
+                    Longer::No => self.with_renewal_note(said, client),
                     _ => said,
                 }
             }
@@ -185,6 +236,7 @@ impl Speaker<'_> {
                     (Longer::Renewed, Some(client)) => {
                         self.two(first, text.renewed(self.client(client)))
                     }
+                    (Longer::No, Some(client)) => self.with_renewal_note(first, client),
                     _ => first,
                 };
                 (first, same_group)

@@ -62,7 +62,10 @@ impl Speaker<'_> {
                 action.latency(&name(from), &name(to), &format!("{} ms", number(*ms)))
             }
             Command::SetDelayLevels { table } => action.delay_levels(table),
-            Command::SetConstant { name, value } => action.constant(name, &number(*value)),
+            Command::SetConstant { name, value } => {
+                let written = lockstep_scenario::write_constant(name, *value);
+                action.constant(name, &written.parse().map_or(written, number))
+            }
             Command::Pop(command) => self.pop_command(command),
             _ => self.broker_command(command),
         }
@@ -153,7 +156,7 @@ impl Speaker<'_> {
                 ("suspendCurrentQueueTimeMillis", format!("{} ms", number(*ms)))
             }
             GroupSetting::BatchMax(n) => ("consumeMessageBatchMaxSize", n.to_string()),
-            GroupSetting::Threads(n) => ("consumeThreadMax", n.to_string()),
+            GroupSetting::Threads(n) => ("consumeThreadMin", n.to_string()),
             GroupSetting::AutoCommit(on) => ("autoCommit", on.to_string()),
             GroupSetting::FromWhere(from) => (
                 "consumeFromWhere",

@@ -190,6 +190,11 @@ impl Speaker<'_> {
                 let until = clock(until_ms);
                 log.renewed(self.proxy(proxy), &self.msg(msg), self.client(client), times, &until)
             }
+            PopFact::RenewalEnded { proxy, msg, until_ms, .. }
+                if !self.world.shared.model.proxy_renews() =>
+            {
+                log.handle_released(self.proxy(proxy), &self.msg(msg), &clock(until_ms))
+            }
             PopFact::RenewalEnded { proxy, msg, why, until_ms, .. } => {
                 let why = match why {
                     RenewalEnd::TooLong => log.too_long(),

@@ -257,7 +257,7 @@ run until 30s
     let reported = at(text, 3_500, behind.expect("a queue has no thread"));
     assert_eq!(reported.1.rule, Rule::Threads);
     assert!(!offered(&reported).is_empty());
-    let max = reported.1.constants.iter().find(|c| c.name == "consumeThreadMax").map(|c| c.amount);
+    let max = reported.1.constants.iter().find(|c| c.name == "consumeThreadMin").map(|c| c.amount);
     assert_eq!(max, Some(lockstep_analysis::explain::Amount::Count(1)), "its own threads count");
 }
 

@@ -151,7 +151,8 @@ fn proxy_renews_only_for_push_consumers() {
         explanation.constants.iter().map(|c| c.name).collect::<Vec<_>>()
     };
     assert_eq!(names("simple in a loop invisible-duration 30s"), Vec::<&str>::new());
-    assert_eq!(names("grpc push"), ["renewAheadTimeMillis"]);
+    assert_eq!(names("grpc push"), ["defaultInvisibleTimeMills"]);
+    assert_eq!(names("grpc push\nmodel 5.5"), ["renewAheadTimeMillis"]);
 }
 
 #[test]

@@ -184,7 +184,7 @@ fn call_outlasting_its_receipt_handle_suggests_a_longer_invisible_time() {
     // A renewed handle stays valid.
     let push =
         SHORT.replace(" simple in a loop max-message-num 1 invisible-duration 10s", " grpc push");
-    let push = push.replace("takes 12s", "takes 120s");
+    let push = format!("model 5.5\n{}", push.replace("takes 12s", "takes 120s"));
     assert!(matches!(reason_at(&push, 70_000, "A1"), Reason::Handled { .. }));
 }
 

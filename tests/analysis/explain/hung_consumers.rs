@@ -10,6 +10,7 @@ use crate::helpers::{at, find, findings, left_out, now, offered, played, reason_
 
 /// c1 hangs while handling A1. A copy goes to the retry topic, where c2 could receive it.
 const POP: &str = "\
+model 5.5
 topic orders NORMAL 1 queue
 series A without message-group
 group billing reads orders concurrent, handles in 20s

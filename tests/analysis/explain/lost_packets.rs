@@ -188,7 +188,7 @@ fn response_lost_in_a_partition_reports_the_partition_and_the_retry() {
     }
     let crash = CUT.replace("at 33s cut g1 from proxy", "at 40.1s g1 crashes");
     let crash = crash.replace("at 50s heal g1 and proxy", "at 50s g2 joins audit grpc push");
-    let one = at(&crash, 55_000, "A2");
+    let one = at(&format!("model 5.5\n{crash}"), 55_000, "A2");
     let longer = match one.1.headline.reason() {
         Some(Reason::Invisible { longer, .. }) => longer,
         other => panic!("{other:?}"),

@@ -20,6 +20,7 @@ mod lost_packets;
 mod mixed_clients;
 mod pop_receives;
 mod refused_requests;
+mod renewal;
 mod retries;
 mod rules;
 mod secondary_reasons;

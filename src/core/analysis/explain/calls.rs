@@ -3,7 +3,7 @@
 //! A classic consumer checks its queue when a call returns, and discards the result if it has
 //! dropped the queue meanwhile (`ConsumeMessageOrderlyService.processConsumeResult`,
 //! `ConsumeMessageConcurrentlyService.ConsumeRequest`). A gRPC consumer acknowledges with the
-//! receipt handle of the delivery that started the call.
+//! receipt handle of the delivery that started the call, which the proxy may replace by a newer one.
 
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
@@ -11,6 +11,8 @@ use lockstep_sim::nodes::consumer::classic::{Call, Client};
 use lockstep_sim::nodes::consumer::grpc::{GrpcCall, GrpcClient};
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::nodes::consumer::status::Status;
+use lockstep_sim::nodes::proxy::TrackKey;
+use lockstep_sim::protocol::pop_packet::Handle;
 use lockstep_sim::world::World;
 
 use super::{ownership, DiscardReason, Reason, Run};
@@ -57,10 +59,13 @@ fn of_classic<'a>(
     })
 }
 
-fn of_grpc(world: &World, client: ClientId, call: &GrpcCall) -> Running {
-    let counts = call.delivery.handle.visible_ms() > world.now_ms();
+fn of_grpc(world: &World, client: &GrpcClient, call: &GrpcCall) -> Running {
+    let counts = match rescued(world, client, call.delivery.handle.msg) {
+        Some(first) => std::ptr::eq(first, call),
+        None => call.delivery.handle.visible_ms() > world.now_ms(),
+    };
     let (since_ms, until_ms) = (call.since_ms, call.until_ms);
-    Running { counts, owned: true, since_ms, until_ms, client, classic: false }
+    Running { counts, owned: true, since_ms, until_ms, client: client.id, classic: false }
 }
 
 /// Returns the expiry time of a call's receipt handle, if it is not renewed and expires before the
@@ -68,11 +73,38 @@ fn of_grpc(world: &World, client: ClientId, call: &GrpcCall) -> Running {
 /// Source: common `ReceiptHandle.isExpired`, proxy `DefaultReceiptHandleManager`.
 pub(crate) fn over_before_end(world: &World, client: &GrpcClient, call: &GrpcCall) -> Option<Ms> {
     let (handle, proxy) = (&call.delivery.handle, world.proxies.get(client.proxy.index())?);
+    if !world.shared.model.proxy_renews() {
+        let newest = newest_handle(world, client, call).unwrap_or(*handle);
+        return Some(newest.over_ms(proxy.clock_ahead_ms)).filter(|ms| *ms <= call.until_ms);
+    }
     let over_ms = handle.over_ms(proxy.clock_ahead_ms);
     let renewed = world.proxies.iter().flat_map(|proxy| &proxy.tracked).any(|(key, _)| {
         (key.group, key.queue, key.offset) == (client.group, handle.queue, handle.offset)
     });
     (over_ms <= call.until_ms && !renewed).then_some(over_ms)
+}
+
+/// Returns the handle that the proxy would use for a call's acknowledgement: that of the message's
+/// latest delivery to the same consumer. Source: proxy `ReceiptHandleGroup.HandleKey`.
+fn newest_handle(world: &World, client: &GrpcClient, call: &GrpcCall) -> Option<Handle> {
+    let key = TrackKey::of(&world.shared.model, client.id, client.group, &call.delivery.handle);
+    Some(world.proxies.get(client.proxy.index())?.tracked.get(&key)?.handle)
+}
+
+/// Returns the consumer's call for a message that ends first, if the proxy will acknowledge it with
+/// the valid handle of a later delivery.
+pub(crate) fn rescued<'a>(
+    world: &World,
+    client: &'a GrpcClient,
+    msg: MsgId,
+) -> Option<&'a GrpcCall> {
+    let own = client.calls.iter().filter(|call| call.running && call.delivery.handle.msg == msg);
+    let first = own.min_by_key(|call| call.until_ms)?;
+    let newest = newest_handle(world, client, first)?;
+    (!world.shared.model.proxy_renews()
+        && newest.pop_ms > first.delivery.handle.pop_ms
+        && over_before_end(world, client, first).is_none())
+    .then_some(first)
 }
 
 /// Returns the running calls for a message in a consumer group, excluding hung processes.
@@ -85,7 +117,7 @@ fn running(run: &Run<'_>, group: GroupId, msg: MsgId) -> Vec<Running> {
             Process::Grpc(client) => {
                 let own = client.calls.iter().filter(|call| call.delivery.handle.msg == msg);
                 let own = own.filter(|call| call.running);
-                found.extend(own.map(|call| of_grpc(run.world, client.id, call)));
+                found.extend(own.map(|call| of_grpc(run.world, client, call)));
             }
         }
     }

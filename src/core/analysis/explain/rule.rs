@@ -1,7 +1,7 @@
 //! The RocketMQ rules behind each reason, with their constants and source locations.
 
 use lockstep_sim::base::ids::{ClientId, GroupId};
-use lockstep_sim::model::NEVER;
+use lockstep_sim::model::{Version, NEVER, PULL_DELAY_WHEN_PAUSED_MS};
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::pop::GrpcKind;
 
@@ -19,7 +19,7 @@ macro_rules! rules {
             /// All rules.
             pub const ALL: &'static [Self] = &[$(Self::$name,)*];
 
-            /// Returns the class and method in RocketMQ's source.
+            /// Returns the class and method in the source of RocketMQ 5.3.3.
             pub fn source(self) -> &'static str {
                 match self {
                     $(Self::$name => $source,)*
@@ -68,7 +68,7 @@ rules! {
     /// A half message is invisible until its transaction is committed.
     HalfMessage: "TransactionalMessageServiceImpl" ["transactionCheckInterval" Ms, "transactionTimeOut" Ms, "transactionCheckMax" Count];
     /// A delay level checks only its first message.
-    DelayLevel: "ScheduleMessageService.executeOnTimeup" ["DELAY_FOR_A_WHILE" Ms];
+    DelayLevel: "ScheduleMessageService.executeOnTimeUp" ["DELAY_FOR_A_WHILE" Ms];
     /// Only the delay levels configured at broker start have a delivery task.
     LevelTable: "ScheduleMessageService.start" [];
     /// An arbitrary delay ends on a tick of the timer wheel.
@@ -114,9 +114,9 @@ rules! {
     /// topic.
     LimitGoesRound: "SendMessageProcessor.handleRetryAndDLQ" ["maxReconsumeTimes" Count];
     /// A consumer group needs a retry queue for its failed messages.
-    RetryQueues: "SendMessageProcessor.consumerSendMsgBack" [];
+    RetryQueues: "AbstractSendMessageProcessor.consumerSendMsgBack" [];
     /// At least one consumer of the group must be running.
-    Members: "ConsumerManager" ["CHANNEL_EXPIRED_TIMEOUT" Ms];
+    Members: "ConsumerManager" ["channelExpiredTimeout" Ms];
     /// A broker knows only the members whose heartbeat it has received since it started.
     Registration: "ConsumerManager.registerConsumer" ["heartbeatBrokerInterval" Ms];
     /// A proxy caches topic routes and refreshes them when they are old.
@@ -128,18 +128,18 @@ rules! {
     /// A lock outlives its owner until its lease expires.
     Lease: "RebalanceLockManager.tryLockBatch" ["rocketmq.broker.rebalance.lockMaxLiveTime" Ms];
     /// A member that sends no heartbeats keeps its membership and queues until it expires.
-    SilentMember: "ClientHousekeepingService.scanExceptionChannel" ["CHANNEL_EXPIRED_TIMEOUT" Ms, "scanExceptionChannel" Ms];
+    SilentMember: "ClientHousekeepingService.scanExceptionChannel" ["channelExpiredTimeout" Ms, "scanExceptionChannel" Ms];
     /// A client treats its lock as valid for a limited time, and renews it.
     ClientLock: "ProcessQueue.isLockExpired" ["rocketmq.client.rebalance.lockMaxLiveTime" Ms, "rocketmq.client.rebalance.lockInterval" Ms, "submitConsumeRequestLaterRefused" Ms];
     /// A hung process makes no progress and does not renew its locks.
-    StandingProcess: "RebalanceLockManager" ["rocketmq.broker.rebalance.lockMaxLiveTime" Ms, "CHANNEL_EXPIRED_TIMEOUT" Ms];
-    /// For a hung gRPC push consumer, the proxy renews messages while it regards the client as
+    StandingProcess: "RebalanceLockManager" ["rocketmq.broker.rebalance.lockMaxLiveTime" Ms, "channelExpiredTimeout" Ms];
+    /// For a hung gRPC push consumer, a proxy that renews does so while it regards the client as
     /// online. A hung `SimpleConsumer`'s messages reappear after their invisible time.
-    GrpcStandingProcess: "proxy DefaultReceiptHandleManager.scheduleRenewTask" ["renewAheadTimeMillis" Ms, "CHANNEL_EXPIRED_TIMEOUT" Ms];
+    GrpcStandingProcess: "proxy DefaultReceiptHandleManager.scheduleRenewTask" ["renewAheadTimeMillis" Ms, "channelExpiredTimeout" Ms];
     /// A network partition drops all traffic, and each side detects it by its own timeouts.
-    Network: "MQClientInstance.sendHeartbeatToAllBroker" ["heartbeatBrokerInterval" Ms, "CHANNEL_EXPIRED_TIMEOUT" Ms];
+    Network: "MQClientInstance.sendHeartbeatToAllBroker" ["heartbeatBrokerInterval" Ms, "channelExpiredTimeout" Ms];
     /// A network partition between a gRPC consumer, its proxy or a broker is detected by timeouts.
-    GrpcNetwork: "clients ClientManagerImpl, proxy GrpcClientChannel" ["HEART_BEAT_PERIOD" Ms, "CHANNEL_EXPIRED_TIMEOUT" Ms];
+    GrpcNetwork: "clients ClientManagerImpl, proxy GrpcClientChannel" ["HEART_BEAT_PERIOD" Ms, "channelExpiredTimeout" Ms];
     /// A broker that is down serves no requests.
     BrokerRuns: "RouteInfoManager" ["registerNameServerPeriod" Ms, "DEFAULT_BROKER_CHANNEL_EXPIRED_TIME" Ms];
     /// A gRPC consumer reaches brokers only through its proxy.
@@ -153,7 +153,7 @@ rules! {
     /// unregisters.
     GrpcStop: "clients PushConsumerImpl.shutDown" ["grpcClientConsumerMaxLongPollingTimeoutMillis" Ms, "requestTimeout" Ms];
     /// A paused consumer does not pull.
-    Pause: "DefaultMQPushConsumerImpl.pullMessage" ["pullTimeDelayMillsWhenException" Ms];
+    Pause: "DefaultMQPushConsumerImpl.pullMessage" ["PULL_TIME_DELAY_MILLS_WHEN_SUSPEND" Ms];
     /// A client with a full cache does not pull.
     FlowControl: "DefaultMQPushConsumerImpl.pullMessage" ["pullThresholdForQueue" Count, "pullThresholdSizeForQueue" Count, "consumeConcurrentlyMaxSpan" Count];
     /// A gRPC push consumer with a full cache does not receive.
@@ -173,9 +173,9 @@ rules! {
     /// A receive that finds nothing is parked on the broker until it is woken or expires.
     Poll: "PopLongPollingService.notifyMessageArriving" ["grpcClientConsumerMaxLongPollingTimeoutMillis" Ms, "enableNotifyAfterPopOrderLockRelease" Switch];
     /// An orderly listener call needs a free thread.
-    Threads: "ConsumeMessageOrderlyService" ["consumeThreadMax" Count, "rocketmq.client.maxTimeConsumeContinuously" Ms];
+    Threads: "ConsumeMessageOrderlyService" ["consumeThreadMin" Count, "rocketmq.client.maxTimeConsumeContinuously" Ms];
     /// A concurrent listener call needs a free thread.
-    ConcurrentThreads: "ConsumeMessageConcurrentlyService" ["consumeThreadMax" Count];
+    ConcurrentThreads: "ConsumeMessageConcurrentlyService" ["consumeThreadMin" Count];
     /// A gRPC push consumer's listener call needs a free thread.
     GrpcThreads: "clients ConsumeService" ["consumptionThreadCount" Count];
     /// Within one process, only one listener call runs per queue.
@@ -193,9 +193,9 @@ rules! {
     /// A failed concurrent message is sent back to the broker and redelivered later.
     SendBack: "ConsumeMessageConcurrentlyService.sendMessageBack" ["maxReconsumeTimes" Count, "submitConsumeRequestLater" Ms];
     /// A concurrent listener processes messages in any order.
-    AnyOrder: "ConsumeMessageConcurrentlyService.submitConsumeRequest" ["consumeThreadMax" Count];
+    AnyOrder: "ConsumeMessageConcurrentlyService.submitConsumeRequest" ["consumeThreadMin" Count];
     /// A popped, unacknowledged message is invisible for a limited time.
-    Invisible: "PopMessageProcessor" ["renewAheadTimeMillis" Ms];
+    Invisible: "PopMessageProcessor" ["defaultInvisibleTimeMills" Ms, "renewAheadTimeMillis" Ms];
     /// An unfinished message blocks its whole queue for an ordered consumer group.
     OrderedPop: "ConsumerOrderInfoManager.needBlock" ["TIMER_TICK_MS" Ms, "enableNotifyAfterPopOrderLockRelease" Switch];
     /// In the `documents` model, an unfinished message blocks only its message group.
@@ -231,7 +231,26 @@ pub struct Constant {
     pub amount: Amount,
 }
 
+/// A fixed value of RocketMQ's that is not a constant of the model.
+const PAUSE_DELAY: &str = "PULL_TIME_DELAY_MILLS_WHEN_SUSPEND";
+
 impl Rule {
+    /// Returns the class and method in the source of a release.
+    pub fn source_in(self, version: Version) -> &'static str {
+        match self {
+            Self::DelayLevel if version < Version(5, 1, 1) => {
+                "ScheduleMessageService.executeOnTimeup"
+            }
+            Self::SendBackAttempts | Self::RetryQueues if version < Version(5, 0, 0) => {
+                "SendMessageProcessor.consumerSendMsgBack"
+            }
+            Self::HandOver if version < Version(5, 2, 0) => {
+                "RebalancePushImpl.removeUnnecessaryMessageQueue"
+            }
+            _ => self.source(),
+        }
+    }
+
     /// Returns the rule's constants with the values in effect for a consumer group and consumer.
     pub(crate) fn constants(
         self,
@@ -239,19 +258,32 @@ impl Rule {
         group: Option<GroupId>,
         client: Option<ClientId>,
     ) -> Vec<Constant> {
+        let model = &run.world.shared.model;
         let constant = |(name, unit): &(&'static str, Unit)| {
             let amount = of_client(run, client, name)
                 .or_else(|| of_group(run, group, name))
-                .or_else(|| run.world.shared.model.constant(name).map(|v| unit.amount(v)))?;
+                .or_else(|| (*name == PAUSE_DELAY).then_some(Amount::Ms(PULL_DELAY_WHEN_PAUSED_MS)))
+                .or_else(|| model.constant(name).map(|v| unit.amount(v)))?;
+            let name = match *name {
+                "channelExpiredTimeout" if model.version < Version(5, 1, 0) => {
+                    "CHANNEL_EXPIRED_TIMEOUT"
+                }
+                name => name,
+            };
             Some(Constant { name, amount })
         };
         let applies = |(name, _): &&(&'static str, Unit)| {
             // A release either delays its unlocks or forces them; omit the constant that it lacks.
             if matches!(*name, "UNLOCK_DELAY_TIME_MILLS" | "rocketmq.client.unlockDelayTimeMills") {
-                return run.world.shared.model.constant(name) != Some(NEVER);
+                return model.constant(name) != Some(NEVER);
             }
-            // The proxy renews only for push consumers, not for a `SimpleConsumer`.
-            *name != "renewAheadTimeMillis" || group.is_none_or(|group| has_push(run, group))
+            // A `SimpleConsumer` chooses its own invisible time, which is never renewed.
+            let is_push = || group.is_none_or(|group| has_push(run, group));
+            match *name {
+                "renewAheadTimeMillis" => model.proxy_renews() && is_push(),
+                "defaultInvisibleTimeMills" => !model.proxy_renews() && is_push(),
+                _ => true,
+            }
         };
         self.names().iter().filter(applies).filter_map(constant).collect()
     }
@@ -278,7 +310,7 @@ impl Unit {
 /// Returns a consumer's own setting, which overrides that of its consumer group.
 fn of_client(run: &Run<'_>, client: Option<ClientId>, name: &str) -> Option<Amount> {
     let threads = match (run.world.clients.get(client?.index())?, name) {
-        (Process::Classic(classic), "consumeThreadMax") => classic.threads,
+        (Process::Classic(classic), "consumeThreadMin") => classic.threads,
         (Process::Grpc(grpc), "consumptionThreadCount") => grpc.threads,
         _ => return None,
     };
@@ -295,7 +327,7 @@ fn of_group(run: &Run<'_>, group: Option<GroupId>, name: &str) -> Option<Amount>
             n => Amount::Count(i64::from(n)),
         },
         "suspendCurrentQueueTimeMillis" if of.suspend_ms >= 0 => Amount::Ms(of.suspend_ms),
-        "consumeThreadMax" if of.threads > 0 => Amount::Count(i64::from(of.threads)),
+        "consumeThreadMin" if of.threads > 0 => Amount::Count(i64::from(of.threads)),
         "consumptionThreadCount" if of.threads > 0 => Amount::Count(i64::from(of.threads)),
         "consumeMessageBatchMaxSize" => Amount::Count(i64::from(of.batch_max)),
         "retryMaxTimes" if of.pop.retry_max_times >= 0 => {
@@ -313,7 +345,7 @@ mod tests {
 
     #[test]
     fn every_rule_constant_exists() {
-        let settings = ["maxReconsumeTimes", "consumeMessageBatchMaxSize"];
+        let settings = ["maxReconsumeTimes", "consumeMessageBatchMaxSize", PAUSE_DELAY];
         for rule in Rule::ALL {
             for (name, _) in rule.names() {
                 let known = CONSTANTS.iter().any(|c| c.name == *name) || settings.contains(name);

@@ -11,6 +11,8 @@ enum Value {
     Milliseconds,
     Boolean,
     FromWhere,
+    /// A maximum pool size, which has no effect above the default `consumeThreadMin`.
+    ThreadMax,
 }
 
 /// RocketMQ's name of each option, and its canonical form with `{}` for the value.
@@ -19,7 +21,7 @@ const OPTIONS: [(&str, &str, Value); 17] = [
     ("suspendCurrentQueueTimeMillis", "suspend {}", Value::Milliseconds),
     ("consumeMessageBatchMaxSize", "batch {}", Value::Same),
     ("consumeThreadMin", "threads {}", Value::Same),
-    ("consumeThreadMax", "threads {}", Value::Same),
+    ("consumeThreadMax", "threads {}", Value::ThreadMax),
     ("autoCommit", "autocommit {}", Value::Boolean),
     ("consumeFromWhere", "from {}", Value::FromWhere),
     ("awaitTerminationMillisWhenShutdown", "await-termination {}", Value::Milliseconds),
@@ -48,6 +50,7 @@ impl Value {
             (Self::Milliseconds, _) if value.bytes().all(|b| b.is_ascii_digit()) => {
                 return format!("{value}ms");
             }
+            (Self::ThreadMax, _) if value.parse::<u32>().is_ok_and(|threads| threads > 20) => "20",
             (Self::Boolean, "true") => "on",
             (Self::Boolean, "false") => "off",
             (Self::FromWhere, "consume_from_first_offset") => "first",

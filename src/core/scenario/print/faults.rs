@@ -60,8 +60,9 @@ pub(super) fn fault(command: &Command) -> String {
             format!("order-conf of {} removed", quote(topic))
         }
         Command::ResetOffset { .. } => reset(command),
-        Command::SetConstant { name, value: -1 } => format!("set {name} never"),
-        Command::SetConstant { name, value } => format!("set {name} {value}"),
+        Command::SetConstant { name, value } => {
+            format!("set {} {}", crate::quote(name), crate::write_constant(name, *value))
+        }
         _ => String::new(),
     }
 }

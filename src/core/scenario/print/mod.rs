@@ -128,6 +128,7 @@ fn pop_setting(setting: &PopSetting) -> String {
     let switch = |on: bool| if on { "on" } else { "off" };
     match setting {
         PopSetting::Orderly(on) => format!("consume-message-orderly {}", switch(*on)),
+        PopSetting::RetryMaxTimes(-1) => "retry-max-times default".to_owned(),
         PopSetting::RetryMaxTimes(n) => format!("retry-max-times {n}"),
         PopSetting::Backoff(Backoff::Customized(waits)) => {
             let waits: Vec<String> = waits.iter().map(|ms| write_time(*ms)).collect();

@@ -1,6 +1,6 @@
 //! Parses the value slots of a form from the tokens of a line.
 
-use lockstep_sim::model::{Model, NEVER};
+use lockstep_sim::model::Model;
 use lockstep_sim::protocol::command::Label;
 use winnow::stream::Stream;
 
@@ -11,7 +11,7 @@ use super::lex::{Token, TokenKind};
 use super::matcher::{Matcher, Step, Tokens};
 use super::slot::{NameKind, Reader, SlotRow};
 use super::span::{Name, Spanned};
-use super::value;
+use super::{constant, value};
 use crate::diagnostic::Expected;
 
 impl Matcher<'_> {
@@ -65,8 +65,7 @@ impl Matcher<'_> {
                 };
                 Value::Number(known.or_else(any)?)
             }
-            Reader::Value if word == "never" => Value::Number(NEVER),
-            Reader::Value => Value::Number(integer(word).or_else(|| value::time(word))?),
+            Reader::Value => Value::Number(constant::read(&caps.text("constant")?, word)?),
             Reader::Label => Value::Labels(vec![Spanned {
                 value: value::label(word)?,
                 span: self.next_span(input),
@@ -185,7 +184,7 @@ fn words(input: &mut Tokens<'_>) -> Option<Value> {
 }
 
 /// Parses an integer: digits with an optional leading minus sign and no digit separators.
-fn integer(word: &str) -> Option<i64> {
+pub(crate) fn integer(word: &str) -> Option<i64> {
     let digits = word.strip_prefix('-').unwrap_or(word);
     (!digits.is_empty() && digits.chars().all(|c| c.is_ascii_digit())).then(|| word.parse().ok())?
 }

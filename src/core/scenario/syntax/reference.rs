@@ -1,5 +1,8 @@
 //! Generates the language reference from the parser's grammar tables.
 
+use lockstep_sim::model::{Model, Unit, Version, CONSTANTS, GRPC_CLIENT};
+
+use super::constant::write_constant;
 use super::events::{
     EventRow, CLIENT_EVENTS, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS, REASONS, REFUSALS,
 };
@@ -54,7 +57,7 @@ pub fn reference() -> String {
     text += &events("<party-event>: node events", PARTY_EVENTS);
     text += &events("<reason>: send failure reasons", REASONS);
     text += &events("<refusal>: statement rejection reasons", REFUSALS);
-    text + &keywords() + SPELLINGS + WARNINGS
+    text + &keywords() + RELEASES + &constants() + SPELLINGS + WARNINGS
 }
 
 const INTRO: &str = "# The scenario language
@@ -96,6 +99,70 @@ These lines do not affect the run.
 | `keywords <term>, ...` | Search terms in any language, separated by commas. The earlier a term is in the list, the higher the lesson ranks for it. | `keywords DLQ, dead letter, 死信` |
 ";
 
+/// Reference of the `model` statement's values and of [`super::not_modelled`].
+const RELEASES: &str = r"
+## Releases
+
+Releases 4.4.0 to 5.3.3 and 5.5.0 are modelled. A series stands for its last modelled release: `4.9` is 4.9.8, `5.1` is 5.1.4, `5.3` is 5.3.3 and `5.5` is 5.5.0. Any other release after 5.3.3 is simulated as 5.5.0, and any other earlier one as the nearest older modelled release, or as 4.4.0.
+
+Besides the defaults of the constants below, these differences most often change a run:
+
+| Behaviour | Releases |
+|---|---|
+| The proxy does not renew the invisible time of a gRPC push consumer's messages. | 5.1.4 to 5.3.3 |
+| The proxy rounds a delivery time up to a delay level, at most two hours. | 5.0.0 and 5.1.0 |
+| A POP reads a topic's queues in descending order. | 5.5.0 |
+| `selects by hash` behaves like `selects by abs-hash`. | before 4.8.0 |
+
+Master/slave replication (including DLedger and controller mode), `LitePullConsumer`, the KV POP service (`popConsumerKVServiceEnable`) and lite topics are not modelled. A statement that asks for one of them is an error.
+";
+
+/// Lists every constant with its unit, default and meaning.
+fn constants() -> String {
+    let mut text = format!(
+        "
+## \\<constant>: model constants
+
+A bare number in `set` has the unit in this table, as in RocketMQ's configuration. A time can also be a duration such as `90s`, and a switch `true` or `false`. `never` stands for -1. Defaults are those of 5.3.3. In every model, gRPC clients follow `rocketmq-client-java` {GRPC_CLIENT}. Values that RocketMQ hard-codes are named after the code that contains them. Quote a name that contains spaces.
+
+`CHANNEL_EXPIRED_TIMEOUT`, the name before 5.1.0, is accepted for `channelExpiredTimeout`. `consumeThreadMax` is accepted but never enlarges the thread pool; a value below `consumeThreadMin`, which RocketMQ rejects, shrinks it.
+
+| Name | Unit | Default | Meaning | Source |
+|---|---|---|---|---|
+"
+    );
+    let model = Model::of(Version(5, 3, 3));
+    for constant in CONSTANTS {
+        let value = model.constant(constant.name).unwrap_or_default();
+        let (unit, default) = match constant.unit() {
+            Unit::Seconds => ("seconds", (value / 1_000).to_string()),
+            Unit::Minutes => ("minutes", (value / 60_000).to_string()),
+            unit => (unit_name(unit), write_constant(constant.name, value)),
+        };
+        let mut meaning = cell(constant.meaning());
+        if let Some((least, most)) = constant.clamp(model.version) {
+            let since = if constant.clamp(Version(4, 9, 8)).is_none() { " from 5.0.0" } else { "" };
+            meaning += &format!(" RocketMQ limits it to between {least} and {most}{since}.");
+        }
+        let (name, source) = (code(constant.name), constant.source);
+        text += &format!("| {name} | {unit} | {default} | {meaning} | {source} |\n");
+    }
+    text
+}
+
+fn unit_name(unit: Unit) -> &'static str {
+    match unit {
+        Unit::Milliseconds => "ms",
+        Unit::Hours => "hours",
+        Unit::Bytes => "bytes",
+        Unit::BytesInWholeMebibytes => "bytes, rounded up to whole MiB",
+        Unit::Mebibytes => "MiB",
+        Unit::Percent => "percent",
+        Unit::Switch => "switch",
+        _ => "number",
+    }
+}
+
 /// Reference of [`crate::input`].
 const SPELLINGS: &str = r#"
 ## Accepted spellings and encodings
@@ -134,6 +201,9 @@ A warning marks source that is valid but probably does not do what its author me
 | `joined-labels` | A label such as `A1A2` looks like two labels without a space. | no |
 | `invisible-character` | A quoted value contains an invisible character. | no |
 | `unused-option` | A group option belongs to a client (4.x or gRPC) that none of the group's consumers uses, or `consumeThreadMax` is given without `consumeThreadMin`. | no |
+| `release-not-modelled` | The `model` line names a release that is not modelled. The warning names the one that is simulated. | no |
+| `constant-unit` | A constant in seconds or minutes is given as a bare number, or a constant that is not a time is given as a duration. | no |
+| `adjusted-value` | A constant is clamped or rounded up, or `retry-max-times -1` is read as `default`. | no |
 | `empty-range` | A time range in an expectation ends before it starts. | no |
 | `after-the-run` | An expectation holds, but names a time after the end of the run and is not fully tested. | yes |
 | `no-evidence` | An expectation holds only because none of its messages was delivered, or because the delivered messages have no message group. | yes |
@@ -163,9 +233,8 @@ fn events<T>(title: &str, rows: &[EventRow<T>]) -> String {
 
 /// Lists the keyword values that have no individual description.
 fn keywords() -> String {
-    let listed = |row: &&SlotRow| {
-        matches!(row.kind, "type" | "packet" | "request" | "sdk" | "grpc-code" | "constant")
-    };
+    let listed =
+        |row: &&SlotRow| matches!(row.kind, "type" | "packet" | "request" | "sdk" | "grpc-code");
     let mut text = String::new();
     for row in SLOTS.iter().filter(listed) {
         let words: Vec<String> = row.words().iter().map(|word| code(word)).collect();

@@ -1,6 +1,6 @@
 //! Value slots of grammar forms: their kinds, ranges and allowed keywords.
 
-use lockstep_sim::model::CONSTANTS;
+use lockstep_sim::model::{ALIASES, CONSTANTS};
 
 use super::events::{
     EventRow, CLIENT_EVENTS, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS, REASONS, REFUSALS,
@@ -144,7 +144,12 @@ pub const SLOTS: &[SlotRow] = &[
     row("queue-id", Reader::Number(0, 1_023), "a queue ID, starting at 0", "2"),
     row("factor", Reader::Number(1, 100), "an integer from 1 to 100", "2"),
     row("decimal", Reader::Decimal, "a number with up to two decimal places", "1.2"),
-    row("value", Reader::Value, "a number, a duration or never", "30s"),
+    row(
+        "value",
+        Reader::Value,
+        "a number, a duration, never, or true or false for a switch",
+        "30s",
+    ),
     row("topic", Reader::Name(NameKind::Topic), "a topic name", "orders"),
     row("group", Reader::Name(NameKind::Group), "a consumer group name", "billing"),
     row("producer", Reader::Name(NameKind::Producer), "a producer name", "p1"),
@@ -190,7 +195,12 @@ pub const SLOTS: &[SlotRow] = &[
     row("word", Reader::Word, "a word or a quoted string", "order-1002"),
     row("words", Reader::Words, "words up to the end of the line, or a quoted string", "1s 5s 10s"),
     row("text", Reader::Text, "text up to the end of the line", "A2 fails."),
-    row("model", Reader::Keyword(models), "4.9, 5.1, 5.3, documents, or an exact version", "5.0.0"),
+    row(
+        "model",
+        Reader::Keyword(models),
+        "4.9, 5.1, 5.3, 5.5, documents, or another 4.x or 5.x version",
+        "5.0.0",
+    ),
     row("type", Reader::Keyword(topic_types), "a topic type", "FIFO"),
     row(
         "constant",
@@ -236,8 +246,8 @@ impl SlotRow {
 /// Topic type keywords.
 pub(crate) const TOPIC_TYPES: &[&str] = &["NORMAL", "FIFO", "DELAY", "TRANSACTION", "MIXED"];
 
-/// Named models. Exact release numbers are also accepted.
-pub(crate) const MODELS: &[&str] = &["5.3", "5.1", "4.9", "documents"];
+/// Named models. Other release numbers are also accepted.
+pub(crate) const MODELS: &[&str] = &["5.3", "5.5", "5.1", "4.9", "documents"];
 
 fn models() -> Vec<&'static str> {
     MODELS.to_vec()
@@ -248,7 +258,7 @@ fn topic_types() -> Vec<&'static str> {
 }
 
 fn constants() -> Vec<&'static str> {
-    CONSTANTS.iter().map(|c| c.name).collect()
+    CONSTANTS.iter().map(|c| c.name).chain(ALIASES.iter().map(|(alias, _)| *alias)).collect()
 }
 
 fn event_words<T>(rows: &[EventRow<T>]) -> Vec<&'static str> {

@@ -6,6 +6,7 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use super::lex::{Token, TokenKind};
 use super::matcher::Matcher;
 use super::nearest::nearest;
+use super::not_modelled::NotModelled;
 use super::slot::{NameKind, Reader};
 use super::value;
 use crate::diagnostic::{Diagnostic, DiagnosticKind, Expected};
@@ -42,9 +43,24 @@ fn verb_first(reading: &Matcher<'_>, tokens: &[Token<'_>]) -> Option<Diagnostic>
     Some(Diagnostic::new(span, kind).with_fix(sentence))
 }
 
+/// Finds a feature that is not modelled, in one or two words from the failure on.
+fn not_modelled(reading: &Matcher<'_>, tokens: &[Token<'_>]) -> Option<Diagnostic> {
+    let rest = tokens.get(reading.misses.position..)?;
+    rest.windows(2).chain(rest.windows(1)).find_map(|words| {
+        let is_name = |word: &Token<'_>| reading.declared.kind(word.raw).is_some();
+        let joined: String = words.iter().map(|word| word.raw).collect();
+        NotModelled::named(&joined).filter(|_| !words.iter().any(is_name))?;
+        let (start, end) = (words.first()?.start, words.last()?.end);
+        let found = Some(reading.place.text[start..end].to_owned());
+        // No token would make the line mean what was asked for.
+        let kind = DiagnosticKind::Expected { expected: Vec::new(), found, subject: None };
+        Some(Diagnostic::new(reading.place.span(start, end), kind))
+    })
+}
+
 /// Builds the diagnostic for the furthest match failure.
 pub(crate) fn problem(reading: &Matcher<'_>, tokens: &[Token<'_>]) -> Diagnostic {
-    if let Some(problem) = verb_first(reading, tokens) {
+    if let Some(problem) = not_modelled(reading, tokens).or_else(|| verb_first(reading, tokens)) {
         return problem;
     }
     let misses = &reading.misses;

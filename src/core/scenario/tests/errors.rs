@@ -186,7 +186,7 @@ fn only_what_a_group_can_do_is_offered_for_a_group() {
 #[test]
 fn all_errors_are_reported() {
     let problems =
-        load("sed 7\nmodel 5.4\n\nat 5 p1 sends A1\nexpect A2 handeld\n").expect_err("four");
+        load("sed 7\nmodel 6.3\n\nat 5 p1 sends A1\nexpect A2 handeld\n").expect_err("four");
     let lines: Vec<_> = problems.iter().map(|p| (p.span.line, p.span.column)).collect();
     assert_eq!(lines, [(1, 1), (2, 7), (4, 4), (5, 11)]);
     let fixes: Vec<_> =

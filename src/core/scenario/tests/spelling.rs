@@ -141,6 +141,7 @@ fn options_may_have_their_rocketmq_names() {
         ("g maxReconsumeTimes=3, autoCommit = false", "g max-reconsume-times 3, autocommit off"),
         ("g consumeMessageBatchMaxSize 10", "g batch 10"),
         ("g consumeThreadMax 8", "g threads 8"),
+        ("g consumeThreadMax 64", "g threads 20"),
         ("g consumeThreadMin 4, consumeThreadMax 8", "g threads 4"),
         ("g consumeThreadMax=8, consumeThreadMin=4", "g threads 4"),
         ("g consumeFromWhere CONSUME_FROM_FIRST_OFFSET", "g from first"),

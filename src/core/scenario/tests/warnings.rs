@@ -114,3 +114,50 @@ fn a_load_that_the_run_cuts_short_is_reported() {
     let text = format!("{HEAD}at 0 p1 sends Z1\nrun until 10s\n{load}\n");
     assert_eq!(found(&text), [(W::UnfinishedLoad(10, 10_000), load)]);
 }
+
+#[test]
+fn a_release_that_is_not_modelled_is_reported() {
+    use lockstep_sim::model::Version;
+    for (name, version) in [("5.4", Version(5, 4, 0)), ("4.0.0", Version(4, 0, 0))] {
+        let text = format!("model {name} # ours\ntopic t\n");
+        assert_eq!(found(&text), [(W::ReleaseNotModelled(version), name)]);
+    }
+    for name in ["4.9.7", "5.2", "5.5", "5.5.0", "documents"] {
+        assert_eq!(found(&format!("model {name}\ntopic t\n")), []);
+    }
+}
+
+/// Release 0.1.0 accepted all of these and stored the numbers unchanged.
+#[test]
+fn a_constant_that_is_not_used_as_written_is_reported() {
+    let max = lockstep_sim::model::CONSTANT_MAX;
+    for (line, kind, marked) in [
+        (
+            "set consumeTimeout 900000",
+            W::NotMilliseconds("consumeTimeout", 900_000, 54_000_000_000),
+            "900000",
+        ),
+        (
+            "at 1s set timerMaxDelaySec 259200000",
+            W::NotMilliseconds("timerMaxDelaySec", 259_200_000, max),
+            "259200000",
+        ),
+        ("set maxCacheMessageSizeInBytes 64", W::RoundedUp("maxCacheMessageSizeInBytes", 1), "64"),
+        ("set fileReservedTime 90m", W::RoundedUp("fileReservedTime", 2), "90m"),
+        ("set pullBatchSize 1s", W::NotADuration("pullBatchSize", "1000".to_owned()), "1s"),
+        ("set diskMaxUsedSpaceRatio 99", W::Clamped("diskMaxUsedSpaceRatio", 10..=95, 95), "99"),
+        ("set consumeThreadMax 64", W::ThreadMax, "consumeThreadMax"),
+        (
+            "group h reads orders fifo, retry-max-times -1",
+            W::RetryMaxTimesMinusOne,
+            "retry-max-times -1",
+        ),
+    ] {
+        assert_eq!(found(&format!("{HEAD}{line}\n")), [(kind, marked)], "{line}");
+    }
+    let unambiguous = "set consumeTimeout 15m\nset fileReservedTime 3d\nset retryMaxTimes -1\n\
+                       set consumeThreadMin 64\nset consumeThreadMax 64\n\
+                       set CHANNEL_EXPIRED_TIMEOUT 35s\nset useServerSideResetOffset false\n\
+                       group h reads orders fifo, retry-max-times default\n";
+    assert_eq!(found(&format!("{HEAD}{unambiguous}")), []);
+}

@@ -3,10 +3,14 @@
 mod evidence;
 mod names;
 mod options;
+mod settings;
 mod source;
+
+use std::ops::RangeInclusive;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
+use lockstep_sim::model::Version;
 
 use crate::compile::compile;
 use crate::diagnostic::Fix;
@@ -50,6 +54,18 @@ pub enum WarningKind {
     /// No consumer of the group uses this option, which belongs to the gRPC clients. The second
     /// value is the 4.x client's counterpart, if there is one.
     OnlyForGrpc(&'static str, Option<&'static str>),
+    /// `retry-max-times -1` selects the default, whereas -1 allows no attempt in RocketMQ.
+    RetryMaxTimesMinusOne,
+    /// This release is not modelled; [`Version::simulated`] runs in its place.
+    ReleaseNotModelled(Version),
+    /// This constant is given as this bare number of seconds or minutes, which is this many ms.
+    NotMilliseconds(&'static str, i64, Ms),
+    /// This constant is not a time but is given as a duration, which is read as this number.
+    NotADuration(&'static str, String),
+    /// RocketMQ limits this constant to this range, so this value applies.
+    Clamped(&'static str, RangeInclusive<i64>, i64),
+    /// This constant is rounded up to this many whole hours or mebibytes.
+    RoundedUp(&'static str, i64),
     /// A time range ends before it starts.
     EmptyRange,
     /// A condition names a time after the end of the run, which is given in ms, and is undecided.
@@ -87,6 +103,11 @@ impl Warning {
             WarningKind::ThreadMax
             | WarningKind::OnlyForClassic(..)
             | WarningKind::OnlyForGrpc(..) => "unused-option",
+            WarningKind::ReleaseNotModelled(_) => "release-not-modelled",
+            WarningKind::NotMilliseconds(..) | WarningKind::NotADuration(..) => "constant-unit",
+            WarningKind::RetryMaxTimesMinusOne
+            | WarningKind::Clamped(..)
+            | WarningKind::RoundedUp(..) => "adjusted-value",
             WarningKind::EmptyRange => "empty-range",
             WarningKind::AfterTheRun(_) => "after-the-run",
             WarningKind::NothingDelivered | WarningKind::NoOrderedMessages => "no-evidence",
@@ -108,6 +129,7 @@ pub fn warnings(text: &str, run: Option<&Evidence<'_>>) -> Vec<Warning> {
     let scenario = &parsed.scenario;
     let mut found = source::check(scenario);
     found.extend(options::check(scenario));
+    found.extend(settings::check(scenario, &program.model));
     found.extend(evidence::check(&program, run));
     if let Some(run) = run {
         found.extend(names::check(scenario, &program, run));

@@ -1,4 +1,4 @@
-//! Warnings about options that no consumer uses.
+//! Warnings about consumer group options that do not have the effect that they suggest.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,8 @@ use crate::syntax::action::{Action, ConsumerKind};
 use crate::syntax::ast::Scenario;
 use crate::syntax::span::split;
 
-/// Reports group options that belong to a client stack which none of the group's consumers uses.
+/// Reports group options that belong to a client stack which none of the group's consumers uses,
+/// and `retry-max-times -1`.
 pub(super) fn check(scenario: &Scenario) -> Vec<Warning> {
     // Whether each group has a 4.x consumer, and whether it has a gRPC consumer.
     let mut stacks: BTreeMap<&str, (bool, bool)> = BTreeMap::new();
@@ -36,6 +37,11 @@ pub(super) fn check(scenario: &Scenario) -> Vec<Warning> {
                 (Some((false, true)), Some(kind @ WarningKind::OnlyForClassic(option, _)))
                 | (Some((true, false)), Some(kind @ WarningKind::OnlyForGrpc(option, _))) => {
                     (option, kind)
+                }
+                _ if setting.value == GroupSetting::Pop(PopSetting::RetryMaxTimes(-1))
+                    && line.text[..setting.span.end - line.base].ends_with('1') =>
+                {
+                    ("retry-max-times", WarningKind::RetryMaxTimesMinusOne)
                 }
                 _ => continue,
             };

@@ -110,7 +110,7 @@ pub enum GroupSetting {
     SuspendMs(Ms),
     /// `consumeMessageBatchMaxSize`, 1 to 1024.
     BatchMax(u16),
-    /// `consumeThreadMax` of each client started later.
+    /// `consumeThreadMin` of each client started later.
     Threads(u16),
     /// `autoCommit` of the orderly context.
     AutoCommit(bool),
@@ -424,7 +424,7 @@ pub enum Command {
         /// time-out.
         noticed: bool,
     },
-    /// Sets the wall clock of a broker or a consumer.
+    /// Sets the wall clock of a broker, a consumer or a producer.
     SetClock {
         /// Party name.
         party: String,
@@ -444,7 +444,7 @@ pub enum Command {
     SetConstant {
         /// Name, see [`crate::model::CONSTANTS`].
         name: String,
-        /// Value in the constant's unit.
+        /// Value in the unit of the constant's field in the model.
         value: i64,
     },
 }

@@ -14,6 +14,7 @@ use crate::base::work;
 use crate::model::Model;
 use crate::protocol::command::{FromWhere, GroupSetting};
 use crate::protocol::event::Subscribed;
+use crate::protocol::message::Message;
 use crate::protocol::pop::{PopAttributes, PopSetting};
 use crate::rules::message_type::TopicType;
 use crate::rules::routing::java_hash;
@@ -74,7 +75,7 @@ pub struct Group {
     pub suspend_ms: Ms,
     /// `consumeMessageBatchMaxSize`.
     pub batch_max: u16,
-    /// `consumeThreadMax`; 0 = the model's.
+    /// `consumeThreadMin`; 0 = the model's.
     pub threads: u16,
     /// `autoCommit`.
     pub auto_commit: bool,
@@ -147,11 +148,7 @@ impl Group {
     /// Effective `maxReconsumeTimes`: for orderly listeners -1 means without limit
     /// (`Integer.MAX_VALUE`), for concurrent ones the group's retry limit.
     pub fn effective_max_reconsume_times(&self, model: &Model) -> i32 {
-        match (self.max_reconsume_times, self.listener) {
-            (-1, ListenerKind::Orderly) => i32::MAX,
-            (-1, ListenerKind::Concurrent) => model.retry_max_times as i32,
-            (n, _) => n,
-        }
+        crate::rules::retry::max_reconsume_times(model, self.listener, self.max_reconsume_times)
     }
 }
 
@@ -185,6 +182,8 @@ pub struct Names {
     pub tags: Vec<String>,
     /// `String.hashCode` of each tag, by number; 0 for none.
     tag_hashes: Vec<i64>,
+    /// Wall clock of each gRPC producer: from when, and how far ahead of the run's clock.
+    grpc_clocks: BTreeMap<ProducerId, Vec<(Ms, Ms)>>,
     /// Subscriptions of consumers that differ from their group's, by consumer name.
     pub own_subscriptions: BTreeMap<String, Rc<[Subscribed]>>,
     /// The proxies of gRPC consumers that do not use the first one, by consumer name.
@@ -241,6 +240,7 @@ impl Default for Names {
             message_groups: Vec::new(),
             tags: vec![String::new()],
             tag_hashes: vec![0],
+            grpc_clocks: BTreeMap::new(),
             own_subscriptions: BTreeMap::new(),
             own_proxies: BTreeMap::new(),
             own_keys: BTreeMap::new(),
@@ -254,6 +254,21 @@ impl Default for Names {
 }
 
 impl Names {
+    /// Sets the wall clock of a gRPC producer from `now_ms` on.
+    pub(crate) fn set_grpc_clock(&mut self, producer: ProducerId, now_ms: Ms, ahead_ms: Ms) {
+        self.grpc_clocks.entry(producer).or_default().push((now_ms, ahead_ms));
+    }
+
+    /// Returns the absolute delivery time of a gRPC producer's delayed message, which the
+    /// application computed from its own clock (`MessageBuilder.setDeliveryTimestamp`). None for a
+    /// 4.x producer, whose delay counts from the message's arrival at the broker.
+    pub(crate) fn delivery_timestamp_ms(&self, message: &Message) -> Option<Ms> {
+        let clock =
+            self.grpc_clocks.get(&message.producer).filter(|_| message.timer_delay_ms > 0)?;
+        let (_, ahead_ms) = clock.iter().rfind(|(since_ms, _)| *since_ms <= message.built_ms)?;
+        Some(message.built_ms + ahead_ms + message.timer_delay_ms)
+    }
+
     /// A topic by name.
     pub fn topic(&self, name: &str) -> Option<TopicId> {
         self.topics.iter().position(|t| t.name == name).map(|i| TopicId(i as u16))

@@ -211,7 +211,7 @@ impl World {
             .is_some_and(|broker| !broker.up && broker.stopped != Some(BrokerStop::PowerLoss))
     }
 
-    /// Sets the wall clock of a broker or a consumer.
+    /// Sets the wall clock of a broker, a consumer or a producer.
     pub(super) fn set_clock(&mut self, name: &str, ahead_ms: Ms) -> Applied {
         const YEAR_MS: Ms = 366 * 24 * 3_600_000;
         in_range("clock", ahead_ms, -YEAR_MS, YEAR_MS)?;
@@ -225,6 +225,14 @@ impl World {
                 Ok(())
             }
             Party::Client(id) => self.set_client_clock(id, ahead_ms),
+            Party::Producer(id) => {
+                // Only a gRPC producer derives anything from its clock: delivery times.
+                if self.producers[id.index()].is_grpc(&self.shared) {
+                    let names = Rc::make_mut(&mut self.shared.names);
+                    names.set_grpc_clock(id, self.shared.now_ms, ahead_ms);
+                }
+                Ok(())
+            }
             _ => Err(unknown("consumer", name)),
         }
     }

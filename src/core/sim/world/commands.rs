@@ -11,8 +11,8 @@ use crate::nodes::consumer::process::Process;
 use crate::nodes::consumer::status::Status;
 use crate::nodes::producer::Producer;
 use crate::protocol::command::{
-    Command, GroupSetting, Load, MessageSpec, Refusal, Subscription, Unfit, MAX_BODY_BYTES,
-    MAX_TIME_MS,
+    Command, GroupSetting, Load, MessageSpec, Refusal, Selector, Subscription, Unfit,
+    MAX_BODY_BYTES, MAX_TIME_MS,
 };
 use crate::protocol::event::Subscribed;
 use crate::protocol::fact::{Fact, StopKind};
@@ -151,8 +151,19 @@ impl World {
                 in_range("threads", i64::from(*threads), 1, 64)?;
                 let topic = topic.as_deref().map(|name| self.topic(name)).transpose()?;
                 let id = ProducerId(self.producers.len() as u16);
-                Rc::make_mut(&mut self.shared.names).producers.push(name.clone());
-                let producer = Producer::new(id, topic, *selector, *mode, *threads, &self.shared);
+                let selector = match selector {
+                    Selector::Hash if self.shared.model.hash_selector_takes_abs_first() => {
+                        Selector::AbsHash
+                    }
+                    other => *other,
+                };
+                let producer = Producer::new(id, topic, selector, *mode, *threads, &self.shared);
+                let is_grpc = producer.is_grpc(&self.shared);
+                let names = Rc::make_mut(&mut self.shared.names);
+                names.producers.push(name.clone());
+                if is_grpc {
+                    names.set_grpc_clock(id, self.shared.now_ms, 0);
+                }
                 self.producers.push(Rc::new(producer));
                 Ok(())
             }

@@ -41,7 +41,7 @@ pub(super) fn longer(
                 && tracked.handle.visible_ms() >= until_ms
         })
     });
-    match renewed {
+    match renewed && world.shared.model.proxy_renews() {
         true => Longer::Renewed,
         false => Longer::No,
     }

@@ -14,13 +14,14 @@ use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::pop_packet::Act;
 use lockstep_sim::world::World;
 
-use super::{calls, Doing, Reason, Run};
+use super::{calls, finished, Doing, Reason, Run};
 
 /// Returns the reason if a consumer has a message: in a call, in a lane, or held by the
 /// application.
 pub(crate) fn in_flight_reason(run: &Run<'_>, client: &GrpcClient, msg: MsgId) -> Option<Reason> {
     let id = client.id;
-    let call = client.calls.iter().find(|c| c.delivery.handle.msg == msg);
+    let call = calls::rescued(run.world, client, msg)
+        .or_else(|| client.calls.iter().find(|c| c.delivery.handle.msg == msg));
     let lane = client.lanes.iter().find(|l| l.messages.iter().any(|d| d.handle.msg == msg));
     let held = client.held(msg).filter(|d| {
         let queue = d.handle.queue;
@@ -32,7 +33,10 @@ pub(crate) fn in_flight_reason(run: &Run<'_>, client: &GrpcClient, msg: MsgId) -
         return Some(Reason::Hangs { client: id });
     }
     if let Some(call) = call {
-        let over = calls::over_before_end(run.world, client, call);
+        // A message that another call has acknowledged is not redelivered when this one overruns.
+        let copy = (call.delivery.handle.queue, call.delivery.handle.offset);
+        let over = calls::over_before_end(run.world, client, call)
+            .filter(|_| !finished::is_acknowledged(run, msg, client.group, copy));
         return Some(match (call.running, over) {
             (true, Some(over_ms)) => Reason::TooLong {
                 client: id,

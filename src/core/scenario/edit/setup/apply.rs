@@ -76,7 +76,7 @@ fn set(source: &Source<'_>, item: &SetupItem, key: Key, value: &str) -> Edits {
             let line = Declaration::of(&entry.line.text).ok_or(SetupError::NotFound)?;
             vec![LineEdit::Replace(entry.line.number, line.without(place))]
         }
-        _ => vec![replace(entry.line, place, value)?],
+        _ => vec![replace(entry.line, place, key.spelled(value))?],
     })
 }
 

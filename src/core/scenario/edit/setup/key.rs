@@ -64,7 +64,7 @@ pub enum SetupKey {
     Suspend,
     /// `consumeMessageBatchMaxSize`.
     Batch,
-    /// `consumeThreadMax`.
+    /// `consumeThreadMin`.
     Threads,
     /// `consumeFromWhere`.
     From,
@@ -169,6 +169,14 @@ impl SetupKey {
             Self::ConsumeOrderly | Self::Accelerator => &["off", "on"],
             Self::From => &["last", "first", "timestamp"],
             _ => &[],
+        }
+    }
+
+    /// Returns a value of the form as it is written in the source.
+    pub(super) fn spelled(self, value: &str) -> &str {
+        match (self, value) {
+            (Self::RetryMaxTimes, "-1") => "default",
+            _ => value,
         }
     }
 

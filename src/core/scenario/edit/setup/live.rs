@@ -38,7 +38,7 @@ impl SetupEdit {
             }
             // The language has no statement that restores the default policy.
             (Key::RetryPolicy, _) if value.is_empty() => return Err(SetupError::NeedsRestart),
-            (_, place) => vec![format!("{quoted} {}", place.option(&value))],
+            (_, place) => vec![format!("{quoted} {}", place.option(key.spelled(&value)))],
         };
         let at = format!("at {}", write_time(at_ms));
         let insert = |s: &String| LineEdit::Insert(source.last_entry(), source.aligned(&at, s));

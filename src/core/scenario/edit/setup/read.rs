@@ -25,6 +25,12 @@ impl Setup {
         sections.extend(rules.map(|(index, entry)| rule(index, entry)));
         sections.push(run(source));
         for field in sections.iter_mut().flat_map(|section| &mut section.fields) {
+            let later = field.changes.iter_mut().map(|(_, value)| value);
+            for value in later.chain([&mut field.value]) {
+                if field.key == Key::RetryMaxTimes && value == "default" {
+                    field.key.default().clone_into(value);
+                }
+            }
             let values = field.changes.iter().map(|(_, value)| value).chain([&field.value]);
             for value in values {
                 if !field.choices.is_empty() && !field.choices.contains(value) {

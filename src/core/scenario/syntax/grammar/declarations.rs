@@ -20,7 +20,7 @@ pub(super) const DECLARATIONS: Section = Section {
     forms: &[
         form(
             "topic <new-topic> [<type>] {queue-counts}",
-            "Declares a topic and its queues.",
+            "Declares a topic and its queues. From 5.1.4, a real broker creates a MIXED topic only with enableMixedMessageType=true, which the simulation assumes.",
             "NORMAL, 4 queues",
             "topic orders FIFO 4 queues",
             Make::Action(topic),
@@ -57,7 +57,7 @@ pub(super) const DECLARATIONS: Section = Section {
         form("add proxy <new-proxy>", "Adds a proxy. The first proxy is named `proxy`.", "", "add proxy proxy-2", Make::Action(|c| Some(Action::AddProxy { name: c.name("new-proxy")? }))),
         form(
             "order-conf of <topic> (is <word:conf> | removed)",
-            "Sets or removes the topic's orderTopicConf on the NameServer. Producers build their queue list from it, even if the listed brokers are down.",
+            "Sets or removes the topic's orderTopicConf on the NameServer. Producers build their queue list from it, even if the listed brokers are down. A real NameServer serves it only with orderMessageEnable=true, which the simulation assumes.",
             "none",
             "order-conf of orders is broker:4",
             Make::Action(|c| Some(Action::OrderConf { topic: c.name("topic")?, conf: c.text("conf") })),

@@ -38,7 +38,7 @@ pub(super) const FAULTS: Section = Section {
         ),
         form(
             "clock of <party> (<duration:ahead> ahead | <duration:behind> behind | right)",
-            "Sets the system clock of a broker or consumer relative to simulation time.",
+            "Sets the system clock of a broker, consumer or producer relative to simulation time. A gRPC producer computes delivery times from its own clock.",
             "right",
             "at 20s clock of c1 40s ahead",
             Make::Action(|c| {

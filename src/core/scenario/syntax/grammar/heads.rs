@@ -51,7 +51,7 @@ pub(super) const SETTINGS: Section = Section {
         }),
         statement(
             "model <model>",
-            "The RocketMQ version to simulate: 4.9, 5.1, 5.3, an exact version, or `documents` (the documented behaviour: like 5.3, but a failed message blocks only its own message group).",
+            "The RocketMQ version to simulate: a series such as 4.9, 5.3 or 5.5, an exact version, or `documents` (the documented behaviour: like 5.3, but a failed message blocks only its own message group).",
             "5.3",
             "model 5.0.0",
             |c| Some(Statement::Model(c.text("model")?)),
@@ -68,7 +68,7 @@ pub(super) const SETTINGS: Section = Section {
         ),
         statement(
             "set <constant> <value>",
-            "Overrides a model constant. Numbers use the constant's own unit; durations take a unit suffix.",
+            "Overrides a model constant. A number has the unit that RocketMQ uses for the constant; a duration is converted.",
             "the model's value",
             "set rocketmq.client.rebalance.lockInterval 10s",
             |c| Some(Statement::Set(c.name("constant")?, c.spanned_number("value")?)),

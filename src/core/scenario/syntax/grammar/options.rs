@@ -54,13 +54,13 @@ pub(super) const GROUP: Section = Section {
         part("max-reconsume-times <limit>", "maxReconsumeTimes: the number of retries before a message is moved to the dead-letter queue. -1 selects the default for the listener type.", "-1: no limit when orderly, 16 when concurrent", "max-reconsume-times 3"),
         part("suspend (<duration:suspend> | default)", "suspendCurrentQueueTimeMillis: how long a failed ordered message suspends its queue (10ms to 30s).", "1s", "suspend 2s"),
         part("batch <batch>", "consumeMessageBatchMaxSize: the maximum number of messages per listener call.", "1", "batch 10"),
-        part("threads <threads>", "consumeThreadMax for consumers started afterwards.", "20", "threads 4"),
+        part("threads <threads>", "The thread pool size of consumers started afterwards: consumeThreadMin, or consumptionThreadCount for gRPC.", "20", "threads 4"),
         part("autocommit (on | off)", "autoCommit of ConsumeOrderlyContext.", "on", "autocommit off"),
         part("from (first | last | timestamp [<time:since>])", "consumeFromWhere: where a consumer group with no committed offset starts. `timestamp` starts at the first message stored at or after the given time.", "last; timestamp: 30 minutes before the consumer starts", "from first"),
         part("await-termination (<duration:await> | default)", "awaitTerminationMillisWhenShutdown: how long a graceful shutdown waits for running listeners.", "0", "await-termination 5s"),
         part("consume-message-orderly (on | off)", "consumeMessageOrderly, a consumer group setting on the broker: POP and gRPC consumers receive messages in order.", "off; on for a consumer group declared as fifo", "consume-message-orderly on"),
         part("retry-queue-nums <number:retry-queues>", "retryQueueNums: the number of queues in the retry topic. With 0, the broker accepts and discards messages that are sent back.", "1", "retry-queue-nums 0"),
-        part("retry-max-times <limit:retries>", "retryMaxTimes: the maximum number of retries for gRPC consumers. -1 selects the model's default.", "-1", "retry-max-times 3"),
+        part("retry-max-times (<limit:retries> | default)", "retryMaxTimes: the maximum number of retries for gRPC consumers. Here -1 means `default`; use `set retryMaxTimes -1` for the effect of -1 in RocketMQ.", "default: 16", "retry-max-times 3"),
         part("retry-policy (customized <duration:wait> [<duration:wait>]* | exponential [initial <duration:initial-wait>] [max <duration:max-wait>] [multiplier <factor:multiplier>])", "groupRetryPolicy: how long gRPC consumers wait before the next attempt.", "customized 1s 5s 10s 30s 1m 2m ...; exponential: initial 5s, max 2h, multiplier 2", "retry-policy customized 1s 5s 10s"),
         part("accelerator (on | off)", "enableFifoConsumeAccelerator for gRPC push consumers started afterwards: different message groups are consumed in parallel.", "off", "accelerator on"),
     ],
@@ -160,6 +160,9 @@ fn setting(cap: &Capture, word: &str) -> Option<GroupSetting> {
         ("limit", _) => GroupSetting::MaxReconsumeTimes(i32::try_from(number).ok()?),
         ("suspend", Value::Ms(ms)) => GroupSetting::SuspendMs(*ms),
         ("default", _) if word == "suspend" => GroupSetting::SuspendMs(-1),
+        ("default", _) if word == "retry-max-times" => {
+            GroupSetting::Pop(PopSetting::RetryMaxTimes(-1))
+        }
         ("default", _) => GroupSetting::AwaitTerminationMs(-1),
         ("batch", Value::Number(_)) => GroupSetting::BatchMax(u16::try_from(number).ok()?),
         ("threads", Value::Number(_)) => GroupSetting::Threads(u16::try_from(number).ok()?),

@@ -77,5 +77,5 @@ pub(super) fn limit(world: &World, group: GroupId, grpc: bool) -> Option<u32> {
             n => i64::from(n),
         },
     };
-    u32::try_from(retries).ok().map(|n| n + 1)
+    u32::try_from(retries + 1).ok()
 }

@@ -1,14 +1,14 @@
 //! The broker's disk-full flag (`RunningFlags.DISK_FULL_BIT`), which is updated only periodically.
 //! The cleaner sets it, and clears it only when no forced deletion is needed (`isSpaceToDelete`).
-//! Up to 4.9.8 a separate task also sets and clears it at a single threshold (`isSpaceFull`); 5.x
-//! never calls that method.
+//! From 4.7.1 to 4.9.8 a separate task also sets and clears it at a single threshold
+//! (`isSpaceFull`); 5.x never calls that method.
 //!
 //! Only the check that will change the flag is scheduled.
 
 use super::Broker;
 use crate::base::ids::Ms;
 use crate::base::time::next_tick;
-use crate::model::{Model, Version};
+use crate::model::Model;
 use crate::protocol::event::{BrokerTimer, Event};
 use crate::runtime::shared::Shared;
 
@@ -23,7 +23,8 @@ impl Broker {
     fn next_disk_check(&self, model: &Model, at_ms: Ms, cleaner_sees: bool) -> Option<Ms> {
         let tick =
             |first_ms: Ms, period_ms: Ms| next_tick(self.started_ms + first_ms, period_ms, at_ms);
-        let task = (model.version < Version(5, 0, 0))
+        let task = model
+            .has_disk_check_task()
             .then(|| tick(model.disk_check_initial_delay_ms, model.disk_check_interval_ms));
         let cleaner = cleaner_sees
             .then(|| tick(model.clean_resource_initial_delay_ms, model.clean_resource_interval_ms));

@@ -2,12 +2,12 @@
 //! storing retries and dead letters.
 
 use super::{Broker, RECORD_OVERHEAD_BYTES};
-use crate::base::ids::{GroupId, MessageQueue, MsgId, Party, ProducerId};
+use crate::base::ids::{GroupId, MessageQueue, Ms, MsgId, Party, ProducerId};
 use crate::base::rng::Stream;
 use crate::protocol::event::{Packet, Refused, Rpc};
 use crate::protocol::fact::{Fact, RequestKind, StoredKind};
 use crate::protocol::message::Record;
-use crate::rules::delay::Timing;
+use crate::rules::delay::{DelayTable, Timing};
 use crate::rules::retry::{retry_topic_landing, send_back, Landing, RetrySend, SendBack};
 use crate::runtime::shared::Shared;
 
@@ -48,14 +48,21 @@ impl Broker {
             return Ok(self.prepare(shared, sender, record));
         }
         let message = shared.message(msg);
-        let (level, timer_ms) = (message.delay_level, message.timer_delay_ms);
+        let timestamp_ms = shared.names.delivery_timestamp_ms(message);
+        let level = match timestamp_ms {
+            Some(deliver_ms) if shared.model.proxy_uses_delay_levels() => {
+                self.level_chosen_by_proxy(shared, deliver_ms)
+            }
+            _ => message.delay_level,
+        };
+        let now_ms = self.wall_ms(shared);
+        let deliver_ms = timestamp_ms.unwrap_or(now_ms + message.timer_delay_ms);
         let record = self.new_record(shared, msg, queue, 0);
         if level > 0 {
             self.schedule_level(shared, record, level);
             return Ok(0);
         }
-        let now_ms = self.wall_ms(shared);
-        match Timing::at(&shared.model, now_ms, now_ms + timer_ms) {
+        match Timing::at(&shared.model, now_ms, deliver_ms) {
             Timing::Illegal => return Err(Refused::TimerIllegal),
             Timing::Wheel { deliver_ms, .. } => {
                 self.schedule_timer(shared, record, deliver_ms);
@@ -64,6 +71,15 @@ impl Broker {
             Timing::Immediate | Timing::Level(_) => {}
         }
         Ok(self.store_record(shared, record, StoredKind::Sent))
+    }
+
+    /// Returns the delay level that a proxy substitutes for a delivery time. It uses its own default
+    /// table, not the broker's. Source: proxy `SendMessageActivity.fillDelayMessageProperty`.
+    fn level_chosen_by_proxy(&self, shared: &Shared, deliver_ms: Ms) -> u8 {
+        let now_ms =
+            if shared.model.proxy_local == 1 { self.wall_ms(shared) } else { shared.now_ms };
+        // A real send takes some time, so a delay that equals a level gets that level.
+        DelayTable::default().compute_delay_level(deliver_ms - now_ms - 1) as u8
     }
 
     fn new_record(

@@ -3,6 +3,10 @@
 //!
 //! The real scan runs every 5 s. A scan that finds no handle near expiry changes nothing, so only
 //! scans that will find one are scheduled, at the same times as in RocketMQ.
+//!
+//! Releases that never scan ([`Model::proxy_renews`]) still track handles: they acknowledge with the
+//! newest one, and release the messages of a client that unregisters. Their scans are scheduled
+//! but do nothing, so a run in which no renewal falls due has the same events and hash either way.
 
 use std::collections::BTreeSet;
 
@@ -125,6 +129,9 @@ impl Proxy {
             return;
         }
         self.renew_at_ms = None;
+        if !shared.model.proxy_renews() {
+            return self.schedule_next_renew(shared);
+        }
         for (client, group) in self.gone() {
             self.clear_handles(shared, client, group);
         }
@@ -141,7 +148,10 @@ impl Proxy {
 
     pub(super) fn schedule_next_renew(&mut self, shared: &mut Shared) {
         let open = self.tracked.values().filter(|t| !t.renewing);
-        if let Some(over_ms) = open.map(|t| t.handle.over_ms(self.clock_ahead_ms)).min() {
+        let near_ms = shared.now_ms + shared.model.renew_ahead_time_ms;
+        let is_pending = |over_ms: &Ms| shared.model.proxy_renews() || *over_ms > near_ms;
+        let expiries = open.map(|t| t.handle.over_ms(self.clock_ahead_ms));
+        if let Some(over_ms) = expiries.filter(is_pending).min() {
             self.schedule_renew(shared, over_ms);
         }
     }
@@ -234,6 +244,10 @@ impl Proxy {
         let own = |key: &&TrackKey| (key.client, key.group) == (client, group);
         let keys: Vec<TrackKey> = self.tracked.keys().filter(own).copied().collect();
         for key in keys {
+            if !shared.model.proxy_renews() && self.is_expired(shared, &self.tracked[&key].handle) {
+                self.tracked.remove(&key);
+                continue;
+            }
             self.end_renewal(shared, key, RenewalEnd::ClientGone, Some(soon_ms));
         }
     }

@@ -98,7 +98,10 @@ impl Proxy {
             if let Some(key) = &shared.names.series[message.series.index()].key {
                 validate::check_message_group(&shared.model, key)?;
             }
-            validate::check_delivery_time(&shared.model, message.timer_delay_ms)?;
+            if let Some(deliver_ms) = shared.names.delivery_timestamp_ms(message) {
+                let now_ms = shared.now_ms + self.clock_ahead_ms;
+                validate::check_delivery_time(&shared.model, deliver_ms - now_ms)?;
+            }
         }
         let topic = shared.message(first).topic;
         self.check_type(shared, topic, first)

@@ -25,6 +25,8 @@ pub const MAX_RECONSUME_TIMES_DEFAULT: i32 = -1;
 pub fn max_reconsume_times(model: &Model, listener: ListenerKind, setting: i32) -> i32 {
     match (setting, listener) {
         (MAX_RECONSUME_TIMES_DEFAULT, ListenerKind::Orderly) => i32::MAX,
+        // The client sends its own limit of 16, so a group's limit of -1 does not affect it.
+        (MAX_RECONSUME_TIMES_DEFAULT, ListenerKind::Concurrent) if model.retry_max_times < 0 => 16,
         (MAX_RECONSUME_TIMES_DEFAULT, ListenerKind::Concurrent) => {
             i32::try_from(model.retry_max_times).unwrap_or(i32::MAX)
         }

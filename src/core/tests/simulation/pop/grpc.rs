@@ -59,7 +59,7 @@ fn seventeen_attempts_then_the_dead_letter_queue() {
     let mut more = Stage::messages(0, 0, &[("a", 1), ("a", 2)]);
     more.push(handle("a", 1, Attempts::All, Outcome::Exception));
     more.push(push(1_000));
-    let mut stage = Stage::newest(1, more);
+    let mut stage = Stage::renewing(1, more);
     stage.until(7_000_000);
     let times: Vec<Ms> = stage
         .calls()
@@ -138,7 +138,7 @@ fn renewals_grow_while_a_listener_works() {
     };
     more.push((0, Command::Handle(slow)));
     more.push(push(1_000));
-    let mut stage = Stage::newest(1, more);
+    let mut stage = Stage::renewing(1, more);
     stage.until(600_000);
     let renewals: Vec<(Ms, Ms)> = stage
         .facts
@@ -169,7 +169,7 @@ fn a_crashed_push_consumer_blocks_its_queue_for_two_minutes() {
     more.push(push(7_000));
     more.push((12_000, Command::StopConsumer { name: "c1".into(), how: StopKind::Crash }));
     more.push(start(12_500, "c2", GrpcKind::Push));
-    let mut stage = Stage::newest(1, more);
+    let mut stage = Stage::renewing(1, more);
     stage.until(200_000);
     assert_eq!(stage.when(|f| matches!(f, PopFact::ClientDropped { silent: true, .. })), [130_000]);
     let visible = |f: &PopFact| matches!(f, PopFact::InvisibleChanged { until_ms: 131_000, .. });

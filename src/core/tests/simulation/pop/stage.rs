@@ -80,6 +80,11 @@ impl Stage {
         Self::new(Model::of(Version(5, 3, 3)), queues, more)
     }
 
+    /// The same with 5.5.0, whose proxy renews invisible times.
+    pub fn renewing(queues: u16, more: Vec<(Ms, Command)>) -> Self {
+        Self::new(Model::of(Version(5, 5, 0)), queues, more)
+    }
+
     /// Sends messages directly to a broker queue at a given time.
     pub fn messages(at_ms: Ms, queue: u16, labels: &[(&str, u32)]) -> Vec<(Ms, Command)> {
         let producer = format!("to-{queue}-{at_ms}");

@@ -143,12 +143,20 @@ impl Broker {
     ) {
         let count = shared.names.topics[topic.index()].read_queues;
         let Some(first) = r.checked_rem(i64::from(count)) else { return };
+        let mut reversed = Vec::new();
         for mut ids in [first as u16..count, 0..first as u16] {
             while let Some(id) = self.next_active_queue(shared, (request.group, topic), ids.clone())
             {
-                self.pop_queue(shared, request, MessageQueue { topic, broker: self.id, id }, got);
+                let queue = MessageQueue { topic, broker: self.id, id };
+                match shared.model.pops_queues_in_reverse() {
+                    true => reversed.push(queue),
+                    false => self.pop_queue(shared, request, queue, got),
+                }
                 ids.start = id + 1;
             }
+        }
+        for queue in reversed.into_iter().rev() {
+            self.pop_queue(shared, request, queue, got);
         }
     }
 

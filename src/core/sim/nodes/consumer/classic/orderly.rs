@@ -158,7 +158,7 @@ impl Client {
         self.turn(shared, queue, serial);
     }
 
-    /// Commits the taken messages, unless the queue was dropped in the meantime.
+    /// Commits the taken messages. The offset stays unchanged if the queue was dropped meanwhile.
     fn commit(&mut self, shared: &mut Shared, queue: MessageQueue, serial: u32, call: &Call) {
         let client = self.id;
         let by_group = shared.model.blocking == Blocking::MessageGroup;
@@ -169,6 +169,7 @@ impl Client {
             false => entry.commit(),
         };
         if entry.dropped {
+            entry.unrecorded.extend(done);
             return self.discard(shared, call);
         }
         for message in done {
@@ -290,6 +291,10 @@ impl Client {
         let auto_commit = shared.group(self.group).auto_commit;
         let begin_ms = back.begin_ms;
         let alive = self.entry(queue, serial).is_some_and(|e| !e.dropped);
+        if !alive && !back.keep && auto_commit {
+            self.commit(shared, queue, serial, &back.call);
+            return self.release_thread(shared);
+        }
         if !alive {
             if let Some(entry) = self.entry(queue, serial) {
                 entry.make_again(&back.call.batch);

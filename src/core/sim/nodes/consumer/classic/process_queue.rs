@@ -64,6 +64,8 @@ pub struct ProcessQueue {
     bytes: u64,
     highest: i64,
     consuming: bool,
+    /// Messages committed after the queue was dropped, which the consumer offset has not passed.
+    pub(super) unrecorded: Vec<Cached>,
 }
 
 impl ProcessQueue {
@@ -86,6 +88,7 @@ impl ProcessQueue {
             bytes: 0,
             highest: -1,
             consuming: false,
+            unrecorded: Vec::new(),
         }
     }
 
@@ -267,6 +270,7 @@ impl ProcessQueue {
     pub fn clear(&mut self) {
         self.waiting.clear();
         self.taken.clear();
+        self.unrecorded.clear();
         self.bytes = 0;
         self.highest = -1;
         self.consuming = false;

@@ -3,8 +3,9 @@
 
 use std::rc::Rc;
 
-use super::{Client, Pending, Thread};
+use super::{Client, Pending, ProcessQueue, Thread};
 use crate::base::ids::MessageQueue;
+use crate::model::PULL_DELAY_WHEN_PAUSED_MS;
 use crate::nodes::consumer::status::Status;
 use crate::protocol::command::FromWhere;
 use crate::protocol::event::{Cached, ClientTimer, Packet, PullStatus};
@@ -39,7 +40,7 @@ impl Client {
         let soon_ms = model.pull_time_delay_when_flow_control_ms;
         let late_ms = model.pull_time_delay_when_exception_ms;
         let pause = if paused {
-            Some((PullPause::Paused, late_ms))
+            Some((PullPause::Paused, PULL_DELAY_WHEN_PAUSED_MS))
         } else if entry.count() as i64 > model.pull_threshold_for_queue {
             Some((PullPause::CachedCount, soon_ms))
         } else if (entry.bytes() / MIB) as i64 > model.pull_threshold_size_for_queue_mib {
@@ -93,6 +94,9 @@ impl Client {
         let Some(entry) = self.entry(queue, serial) else { return };
         entry.pulling = false;
         if entry.dropped {
+            if matches!(status, PullStatus::NotFound | PullStatus::RetryImmediately) {
+                self.advance_dropped(shared, (queue, serial), next_offset);
+            }
             return;
         }
         let asked = entry.next_offset;
@@ -142,6 +146,25 @@ impl Client {
                 self.on_pull_failed(shared, queue, serial);
             }
         }
+    }
+
+    /// Handles the last, empty pull of a dropped queue. If a listener has finished all cached
+    /// messages since the drop, the offset passes them after all, because `correctTagsOffset` does
+    /// not check whether the queue is dropped. The next owner then does not repeat them.
+    fn advance_dropped(
+        &mut self,
+        shared: &mut Shared,
+        (queue, serial): (MessageQueue, u32),
+        next_offset: i64,
+    ) {
+        let is_drained = |entry: &ProcessQueue| entry.count() == 0 && !entry.unrecorded.is_empty();
+        let Some(entry) = self.entry(queue, serial).filter(|e| is_drained(e)) else { return };
+        for Cached { offset, msg, .. } in std::mem::take(&mut entry.unrecorded) {
+            let (client, offset) = (self.id, offset as u32);
+            shared.fact(Fact::MessageAcknowledged { client, queue, offset, msg });
+        }
+        let offset = self.offsets.entry(queue).or_insert(next_offset);
+        *offset = (*offset).max(next_offset);
     }
 
     /// Messages of a pull without those whose tag the client did not subscribe to; None when all
