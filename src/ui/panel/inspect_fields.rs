@@ -204,7 +204,7 @@ fn client_fields(core: &RunData, id: ClientId) -> Vec<Line> {
         Line::new("messageListener", format!("{:?}", client.listener)),
         Line::new("status", format!("{:?}", client.status)),
         Line::new("created", clock(client.created_ms)),
-        Line::new("consumeThreadMax", client.threads.to_string()),
+        Line::new("consumeThreadMin", client.threads.to_string()),
         Line::new("busyThreads", client.busy.to_string()),
         Line::new("consumeMessageBatchMaxSize", group.batch_max.to_string()),
         Line::new("maxReconsumeTimes", number(i64::from(group.max_reconsume_times))),

@@ -102,6 +102,7 @@ pub fn client(world: &World, client: &GrpcClient) -> Vec<Line> {
     let mut lines = vec![
         Line::new("group", world.shared.group(client.group).name.clone()),
         Line::new("clientType", kind),
+        Line::new("clientVersion", format!("Java {}", lockstep_sim::model::GRPC_CLIENT)),
         Line::new("endpoints", names.proxies[client.proxy.index()].clone()),
         Line::new("status", format!("{:?}", client.status)),
         Line::new("created", clock(client.created_ms)),

@@ -56,7 +56,7 @@ pub fn broken(frame: &Frame, violation: &Rc<SelectedViolation>, on: &Callback<Ms
                 <p key="problem" class="read" data-testid="problem">{ speaker.problem(problem) }</p>
             }
             <div key="rule" class="rule">
-                <p class="rule-head"><span class="section-label">{ RuleText(frame.locale).heading_rule() }</span><code>{ story.rule.source() }</code></p>
+                <p class="rule-head"><span class="section-label">{ RuleText(frame.locale).heading_rule() }</span><code>{ story.rule.source_in(speaker.world.shared.model.version) }</code></p>
                 <p class="rule-name">{ speaker.rule(story.rule) }</p>
             </div>
             if !story.would_keep.is_empty() {

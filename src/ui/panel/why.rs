@@ -198,7 +198,7 @@ fn rule_card(speaker: &Speaker<'_>, explanation: &Explanation, words: RuleText) 
         });
         html! {
             <div class="rule">
-                <p class="rule-head"><span class="section-label">{ words.heading_rule() }</span><code>{ breakable(rule.source()) }</code></p>
+                <p class="rule-head"><span class="section-label">{ words.heading_rule() }</span><code>{ breakable(rule.source_in(speaker.world.shared.model.version)) }</code></p>
                 <p class="rule-name">{ speaker.rule(rule) }</p>
                 { table(lines.collect()) }
             </div>

@@ -90,7 +90,8 @@ run until 300s
         "Hung",
     ),
     (
-        "topic orders FIFO 1 queue
+        "model 5.5
+topic orders FIFO 1 queue
 group billing reads orders fifo, handles in 10s
 producer p1
 consumer c1 in billing grpc push

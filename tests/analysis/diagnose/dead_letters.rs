@@ -197,6 +197,7 @@ fn dead_letter_that_was_never_handled_is_not_reported_as_failed() {
 #[test]
 fn grpc_poison_is_diagnosed_before_its_attempts_are_exhausted() {
     let text = "\
+model 5.5
 series A message-group order-1
 group billing reads orders fifo, handles in 100ms
 consumer c1 in billing grpc push

@@ -8,6 +8,7 @@ use crate::helpers::{find, findings, handled_at, has, with, LOST};
 
 /// c1 hangs and reads its delivery long after the invisible time has expired.
 const READ_LATE: &str = "\
+model 5.5
 series A message-group order-1
 group billing reads orders fifo, handles in 1s
 consumer c1 in billing grpc push

@@ -38,7 +38,8 @@ fn kind(problem: &Problem) -> &'static str {
 /// Scenario text, expected problem, and minimum wait (0 if no wait is reported).
 const HIDDEN: &[(&str, &str, Ms)] = &[
     (
-        "group billing reads orders fifo, handles in 5s
+        "model 5.5
+group billing reads orders fifo, handles in 5s
 consumer c1 in billing grpc push
 at 10s p1 sends A1 A2 A3
 at 12s c1 crashes
@@ -48,7 +49,8 @@ run until 300s",
         100_000,
     ),
     (
-        "group billing reads orders fifo, handles in 5s
+        "model 5.5
+group billing reads orders fifo, handles in 5s
 consumer c1 in billing grpc push
 at 10s p1 sends A1
 at 12s c1 vanishes
@@ -58,7 +60,8 @@ run until 300s",
         100_000,
     ),
     (
-        "group billing reads orders fifo
+        "model 5.5
+group billing reads orders fifo
 consumer c1 in billing grpc push
 consumer c2 in billing grpc push
 at 5s c1 vanishes
@@ -99,7 +102,8 @@ run until 200s",
         60_000,
     ),
     (
-        "group billing reads orders fifo, handles in 10ms
+        "model 5.5
+group billing reads orders fifo, handles in 10ms
 consumer c1 in billing grpc push
 at 10s cut c1 from proxy
 at 11s p1 sends A1 A2 A3
@@ -109,7 +113,8 @@ run until 200s",
         60_000,
     ),
     (
-        "group billing reads orders fifo, handles in 5s
+        "model 5.5
+group billing reads orders fifo, handles in 5s
 consumer c1 in billing grpc push
 at 10s p1 sends A1 A2 A3
 at 11s cut c1 from proxy
@@ -170,7 +175,8 @@ run until 200s",
         60_000,
     ),
     (
-        "group billing reads orders fifo, handles in 10ms
+        "model 5.5
+group billing reads orders fifo, handles in 10ms
 consumer c1 in billing grpc push
 at 11s c1 hangs
 at 12s p1 sends A1 A2 A3
@@ -190,7 +196,8 @@ run until 200s",
         0,
     ),
     (
-        "group billing reads orders fifo, handles in 10ms
+        "model 5.5
+group billing reads orders fifo, handles in 10ms
 consumer c1 in billing grpc push
 at 9s proxy answers ack with INTERNAL_SERVER_ERROR
 at 11s p1 sends A1 A2 A3
@@ -302,7 +309,8 @@ fn past_stalls_are_diagnosed_with_a_working_fix() {
 
 /// Similar runs in which every wait is short or intended.
 const HEALTHY: &[&str] = &[
-    "group billing reads orders fifo, handles in 5s
+    "model 5.5
+group billing reads orders fifo, handles in 5s
 consumer c1 in billing grpc push
 at 10s p1 sends A1 A2 A3
 at 12s c1 stops
@@ -321,11 +329,13 @@ at 9s p1 sends A1 A2
 at 10s cut c1 from p1
 at 75s heal c1 and p1
 run until 200s",
-    "group billing reads orders fifo, handles in 70s
+    "model 5.5
+group billing reads orders fifo, handles in 70s
 consumer c1 in billing grpc push
 at 9s p1 sends A1 A2
 run until 200s",
-    "group billing reads orders fifo, retry-policy customized 60s
+    "model 5.5
+group billing reads orders fifo, retry-policy customized 60s
 consumer c1 in billing grpc push
 at 9s p1 sends A1 A2
 at 9s A1 fails once

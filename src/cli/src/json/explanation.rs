@@ -24,7 +24,7 @@ pub(crate) fn explanation_json(
         _ => None,
     };
     let rules = std::iter::once(explanation.rule).chain(explanation.other_rules().map(|r| r.rule));
-    let rule_json = |rule: Rule| json!({ "name": variant_name(rule), "source": rule.source(), "text": speaker.rule(rule) });
+    let rule_json = |rule: Rule| json!({ "name": variant_name(rule), "source": rule.source_in(run.world.shared.model.version), "text": speaker.rule(rule) });
     let quoted = |index| program.quote(&scenario.source, index);
     let fixes = verified_fixes_at(session, run.world, &explanation.counterfactuals);
     let fixes = fixes.iter().map(|(fix, attempt)| {

@@ -62,8 +62,9 @@ pub(super) fn fault(command: &Command) -> String {
         }
         Command::ResetOffset { .. } => reset(command),
         _ if let Some(property) = Property::of(command) => self::property(&property),
-        Command::SetConstant { name, value: -1 } => format!("set {name} never"),
-        Command::SetConstant { name, value } => format!("set {name} {value}"),
+        Command::SetConstant { name, value } => {
+            format!("set {} {}", crate::quote(name), crate::write_constant(name, *value))
+        }
         _ => String::new(),
     }
 }

@@ -244,7 +244,7 @@ impl Proxy {
             let times = if pop.retry_max_times < 0 { usual } else { pop.retry_max_times };
             GroupConfig {
                 orderly: pop.orderly,
-                max_attempts: crate::rules::retry::max_attempts(times).max(1) as u32,
+                max_attempts: crate::rules::retry::max_attempts(times).max(0) as u32,
                 backoff: pop.backoff.clone(),
             }
         });
