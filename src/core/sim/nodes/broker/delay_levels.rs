@@ -11,7 +11,7 @@ use crate::base::ids::{MessageQueue, Ms, RecordId};
 use crate::protocol::event::{BrokerTimer, Event};
 use crate::protocol::fact::{Fact, StoredKind};
 use crate::protocol::message::Record;
-use crate::rules::delay::{failed_put_wait_ms, DelayTable, TaskGrid};
+use crate::rules::delay::{failed_put_wait_ms, level_to_queue, DelayTable, TaskGrid};
 use crate::runtime::names::SCHEDULE_TOPIC;
 use crate::runtime::shared::Shared;
 
@@ -55,7 +55,8 @@ impl DelayService {
 
 /// Queue of a delay level on a broker.
 pub fn level_queue(broker: &Broker, level: u8) -> MessageQueue {
-    MessageQueue { topic: SCHEDULE_TOPIC, broker: broker.id, id: u16::from(level.max(1)) - 1 }
+    let id = level_to_queue(i32::from(level.max(1))) as u16;
+    MessageQueue { topic: SCHEDULE_TOPIC, broker: broker.id, id }
 }
 
 impl Broker {
@@ -89,7 +90,7 @@ impl Broker {
         let due_ms = self.delay.table.deliver_timestamp(i32::from(level), self.wall_ms(shared));
         let waiting = Record {
             topic: SCHEDULE_TOPIC,
-            queue: u16::from(level) - 1,
+            queue: level_queue(self, level).id,
             real: (record.topic, record.queue),
             delay_level: level,
             ..record

@@ -8,7 +8,9 @@ use crate::base::ids::{BrokerId, MessageQueue, Ms, MsgId, Party, TopicId};
 use crate::base::rng::Stream;
 use crate::protocol::command::Selector;
 use crate::protocol::fact::{Fact, SendFailure};
-use crate::rules::routing::{abs_hash, consistent_hash, modulo, select_by_hash};
+use crate::rules::routing::{
+    abs_hash, consistent_hash, modulo, select_by_hash, selected, RoundRobin,
+};
 use crate::runtime::name_server::Route;
 use crate::runtime::names::MessageGroup;
 use crate::runtime::shared::Shared;
@@ -23,13 +25,13 @@ pub struct PublishInfo {
     /// Queues to send to, in order.
     pub queues: Rc<[MessageQueue]>,
     /// Round-robin index of each thread.
-    index: Vec<u32>,
+    index: Vec<i32>,
 }
 
 impl PublishInfo {
     fn read(shared: &mut Shared, topic: TopicId, route: Route, threads: usize) -> Self {
         let queues = route.write_list(topic).into();
-        let mut start = || shared.streams.between(Stream::RoundRobinStart, 0, 0x7fff_ffff) as u32;
+        let mut start = || shared.streams.between(Stream::RoundRobinStart, 0, 0x7fff_ffff) as i32;
         let index = (0..threads).map(|_| start()).collect();
         Self { topic, route: Rc::new(route), queues, index }
     }
@@ -44,8 +46,10 @@ impl PublishInfo {
         let queues = Rc::clone(&self.queues);
         let index = &mut self.index[thread];
         let mut step = || {
-            *index = index.wrapping_add(1) & 0x7fff_ffff;
-            queues[*index as usize % count]
+            let mut round_robin = RoundRobin::classic(*index);
+            let next = round_robin.next(count as u32);
+            *index = round_robin.index();
+            queues[next as usize]
         };
         if let Some(avoid) = avoid {
             if let Some(other) = (0..count).map(|_| step()).find(|q| q.broker != avoid) {
@@ -143,8 +147,8 @@ impl Producer {
             return info.next(usize::from(thread), None).ok_or(SendFailure::NoWritableQueue);
         }
         let index = keyed_index(selector, series, info.queues.len()).unwrap_or(0);
-        let chosen = usize::try_from(index).ok().and_then(|index| info.queues.get(index));
-        chosen.copied().ok_or(SendFailure::SelectorThrew)
+        let index = selected(index, info.queues.len() as u32).ok_or(SendFailure::SelectorThrew)?;
+        Ok(info.queues[index as usize])
     }
 
     /// The queue of a further attempt: another broker's if there is one.

@@ -37,6 +37,11 @@ impl RoundRobin {
         Self { index: start, step: if fault_avoidance { Step::Before } else { Step::After } }
     }
 
+    /// The current index, from which a constructor continues the sequence.
+    pub(crate) fn index(self) -> i32 {
+        self.index
+    }
+
     /// The next of `n` queues.
     pub fn next(&mut self, n: u32) -> u32 {
         let used = match self.step {
