@@ -3,10 +3,10 @@
 //! Source: `RebalancePushImpl.tryRemoveOrderMessageQueue`, `RebalanceService.run`.
 
 use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms};
-use lockstep_sim::model::NEVER;
 use lockstep_sim::nodes::consumer::classic::{Call, Client, ProcessQueue};
 use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::fact::{DropReason, Fact};
+use lockstep_sim::rules::release::{self, Attempt};
 
 use super::{ownership, Reason, Run};
 
@@ -69,18 +69,13 @@ pub(crate) fn predicted_release_ms(
     } else if running {
         round_ms += pause_ms;
     }
-    let forced_ms = match model.force_unlock_after_ms {
-        NEVER => None,
-        after_ms => Some(entry.last_lock_ms + after_ms),
-    };
     for _ in 0..MAX_ROUNDS {
-        if forced_ms.is_some_and(|forced_ms| forced_ms < round_ms) {
-            return Some(round_ms);
+        // Within one millisecond, a rebalance runs before a listener call ends.
+        match release::attempt(model, round_ms, entry.last_lock_ms, call_ms >= round_ms) {
+            Attempt::Release { .. } => return Some(round_ms),
+            Attempt::Wait { until_ms } if call_ms < until_ms => return Some(call_ms),
+            Attempt::Wait { until_ms } => round_ms = until_ms + pause_ms,
         }
-        if call_ms < round_ms + model.release_wait_ms {
-            return Some(round_ms.max(call_ms));
-        }
-        round_ms += model.release_wait_ms + pause_ms;
     }
     None
 }
