@@ -2,19 +2,75 @@
 //! at the time, not with later corrections.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
 use lockstep_sim::model::Model;
 use lockstep_sim::nodes::consumer::process::Process;
-use lockstep_sim::protocol::command::{Command, GroupSetting};
+use lockstep_sim::protocol::command::{Command, Subscription};
 use lockstep_sim::protocol::event::Subscribed;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::runtime::names::{Group, TopicUse};
+use lockstep_sim::runtime::shared::Shared;
 
 use super::{ownership, Run};
 use crate::index::Category;
+
+/// A consumer group's configuration, rebuilt by applying the commands of a run in execution order.
+pub(crate) struct Replay<'a> {
+    shared: &'a Shared,
+    /// The group's settings after the commands so far.
+    pub(crate) group: Group,
+    /// Subscriptions that replace the group's, by consumer name.
+    own: BTreeMap<&'a str, &'a [Subscription]>,
+}
+
+impl<'a> Replay<'a> {
+    /// Starts from the configuration with which the group was created.
+    pub(crate) fn new(shared: &'a Shared, group: GroupId) -> Self {
+        Self { shared, group: shared.group(group).as_created(), own: BTreeMap::new() }
+    }
+
+    /// Replays those of the `applied` commands that precede fact number `count`.
+    fn until(
+        run: &Run<'a>,
+        group: GroupId,
+        applied: &[(usize, &'a Command)],
+        count: usize,
+    ) -> Self {
+        let mut replay = Self::new(&run.world.shared, group);
+        let before = applied.iter().take_while(|(fact, _)| *fact < count);
+        before.for_each(|(_, command)| replay.apply(command));
+        replay
+    }
+
+    /// Applies a command that the run accepted. Unrelated commands have no effect.
+    pub(crate) fn apply(&mut self, command: &'a Command) {
+        match command {
+            Command::SetGroup { group, setting } if *group == self.group.name => {
+                self.group.set(setting);
+            }
+            Command::Subscribe { consumer, subscriptions } => {
+                self.own.insert(consumer, subscriptions);
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns a member's subscriptions, with the retry topic last.
+    pub(crate) fn subscriptions(&self, consumer: &str) -> Rc<[Subscribed]> {
+        let (names, of_group) = (&self.shared.names, &self.group.subscriptions);
+        let Some(own) = self.own.get(consumer) else { return of_group.as_slice().into() };
+        let own = own.iter().filter_map(|one| {
+            let topic = names.topic(&one.topic)?;
+            let tags = one.tags.iter().filter_map(|tag| names.known_tag(tag));
+            Some(Subscribed { topic, tags: tags.collect() })
+        });
+        own.chain(of_group.last().cloned()).collect()
+    }
+}
 
 /// Returns the applied commands selected by `is_it`, in execution order, with their fact indices.
 fn applied<'a, T>(run: &Run<'a>, is_it: impl Fn(&'a Command) -> Option<T> + 'a) -> Vec<(usize, T)> {
@@ -33,16 +89,13 @@ fn applied<'a, T>(run: &Run<'a>, is_it: impl Fn(&'a Command) -> Option<T> + 'a) 
 pub(crate) fn group_at<'a>(run: &Run<'a>, group: GroupId, count: usize) -> Cow<'a, Group> {
     let now = run.world.shared.group(group);
     let all = applied(run, |command| match command {
-        Command::SetGroup { group, setting } if *group == now.name => Some(setting),
+        Command::SetGroup { group, .. } if *group == now.name => Some(command),
         _ => None,
     });
     if all.last().is_none_or(|(fact, _)| *fact < count) {
         return Cow::Borrowed(now);
     }
-    let mut then = now.as_created();
-    let before = all.iter().filter(|(fact, _)| *fact < count);
-    before.for_each(|(_, setting): &(usize, &GroupSetting)| then.set(setting));
-    Cow::Owned(then)
+    Cow::Owned(Replay::until(run, group, &all, count).group)
 }
 
 /// Returns the model constants after the first `count` facts.
@@ -79,22 +132,13 @@ pub(crate) fn subscriptions_at(run: &Run<'_>, client: ClientId, count: usize) ->
     };
     let name = &shared.names.clients[client.index()];
     let all = applied(run, |command| match command {
-        Command::Subscribe { consumer, subscriptions } if consumer == name => Some(subscriptions),
+        Command::Subscribe { consumer, .. } if consumer == name => Some(command),
         _ => None,
     });
     if all.last().is_none_or(|(fact, _)| *fact < count) {
         return shared.subscriptions_of(client, group);
     }
-    let of_group = &shared.group(group).subscriptions;
-    let Some((_, own)) = all.iter().rfind(|(fact, _)| *fact < count) else {
-        return of_group.as_slice().into();
-    };
-    let own = own.iter().filter_map(|one| {
-        let topic = shared.names.topic(&one.topic)?;
-        let tags = one.tags.iter().filter_map(|tag| shared.names.known_tag(tag));
-        Some(Subscribed { topic, tags: tags.collect() })
-    });
-    own.chain(of_group.last().cloned()).collect()
+    Replay::until(run, group, &all, count).subscriptions(name)
 }
 
 /// Whether a consumer's tag filter matched a message after the first `count` facts.

@@ -1,14 +1,21 @@
-//! Queries on a consumer group's past configuration, replayed from the commands of a run.
+//! Queries on the whole history of a consumer group's configuration.
+
+use std::collections::BTreeSet;
 
 use lockstep_sim::base::ids::{ClientId, GroupId};
-use lockstep_sim::nodes::consumer::process::Process;
-use lockstep_sim::protocol::command::{Command, Subscription};
+use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::runtime::names::Group;
 use lockstep_sim::session::Session;
 
-use super::preconditions::past;
+use crate::explain::config_history::Replay;
+
+/// Returns the command that a fact reports as applied.
+fn applied<'a>(session: &'a Session, fact: &Fact) -> Option<&'a Command> {
+    let Fact::CommandApplied { index } = fact else { return None };
+    session.journal().get(*index as usize).map(|(_, command)| command)
+}
 
 /// Whether a consumer group's configuration satisfies `is_so` currently, or did when the group
 /// processed a message. A later correction does not apply retroactively.
@@ -26,67 +33,39 @@ pub(super) fn worked_with(
     }
     let is_member =
         |client: ClientId| world.clients.get(client.index()).is_some_and(|p| p.group() == group);
-    let mut then = now.as_created();
-    for record in session.facts() {
-        match record.fact {
-            Fact::CommandApplied { index } => match session.journal().get(index as usize) {
-                Some((_, Command::SetGroup { group, setting })) if *group == now.name => {
-                    then.set(setting);
-                }
-                _ => {}
-            },
-            Fact::HandlingStarted { client, .. } if is_so(&then) && is_member(client) => {
-                return true;
-            }
-            _ => {}
+    let mut replay = Replay::new(&world.shared, group);
+    session.facts().iter().any(|record| {
+        if let Some(command) = applied(session, &record.fact) {
+            replay.apply(command);
         }
-    }
-    false
+        matches!(record.fact, Fact::HandlingStarted { client, .. }
+            if is_so(&replay.group) && is_member(client))
+    })
 }
 
-/// Whether the members of a consumer group ever had inconsistent subscriptions.
+/// Whether the started members of a consumer group ever had inconsistent subscriptions.
 pub(super) fn ever_differed(session: &Session, group: GroupId) -> bool {
-    let world = session.world();
-    let (names, of) = (&world.shared.names, world.shared.group(group));
-    let members: Vec<ClientId> =
-        world.clients.iter().filter(|p| p.group() == group).map(Process::id).collect();
-    let differ = |own: &[Option<&[Subscription]>]| own.windows(2).any(|pair| pair[0] != pair[1]);
-    // Each member starts with the subscriptions that the group was created with.
-    let created = session.journal().iter().find_map(|(_, command)| match command {
-        Command::CreateGroup { name, subscriptions, .. } if *name == of.name => {
-            Some(subscriptions.as_slice())
-        }
-        _ => None,
-    });
-    let place =
-        |name: &str| members.iter().position(|client| names.clients[client.index()] == name);
-    let mut own = vec![created; members.len()];
-    let mut started = vec![false; members.len()];
-    let mut differed = false;
-    for command in past(session) {
+    let shared = &session.world().shared;
+    // No consumer has changed its subscription, so the facts need not be searched.
+    if shared.names.own_subscriptions.is_empty() {
+        return false;
+    }
+    let mut replay = Replay::new(shared, group);
+    let mut started = BTreeSet::new();
+    let mut commands = session.facts().iter().filter_map(|record| applied(session, &record.fact));
+    commands.any(|command| {
+        replay.apply(command);
         match command {
-            Command::Subscribe { consumer, subscriptions } => {
-                let Some(place) = place(consumer) else { continue };
-                own[place] = Some(subscriptions);
+            Command::StartConsumer { name, group, .. }
+            | Command::Pop(PopCommand::Start { name, group, .. })
+                if *group == replay.group.name =>
+            {
+                started.insert(name.as_str());
             }
-            _ => {
-                let Some(name) = started_by(command) else { continue };
-                let Some(place) = place(name) else { continue };
-                started[place] = true;
-            }
+            Command::Subscribe { .. } => {}
+            _ => return false,
         }
-        let running = own.iter().zip(&started).filter(|(_, started)| **started);
-        let running: Vec<_> = running.map(|(own, _)| *own).collect();
-        differed |= differ(&running);
-    }
-    differed
-}
-
-fn started_by(command: &Command) -> Option<&str> {
-    match command {
-        Command::StartConsumer { name, .. } | Command::Pop(PopCommand::Start { name, .. }) => {
-            Some(name)
-        }
-        _ => None,
-    }
+        let mut all = started.iter().map(|name| replay.subscriptions(name));
+        all.next().is_some_and(|first| all.any(|other| other != first))
+    })
 }
