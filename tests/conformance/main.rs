@@ -2,8 +2,9 @@
 //!
 //! A case has `given`, `when` and `expect`. A driver is selected by the case's form (its keys and
 //! the words of `when`), never by its id. Every expected key is compared with a computed value and
-//! every given key has to be used. A case that no driver supports fails; one for a feature that is
-//! not simulated counts as pending.
+//! every given key has to be used. A case fails if it compares nothing or no driver supports it.
+//! One that tests code which no simulation runs counts as "rule only", and one for a feature that
+//! is not implemented counts as pending.
 //!
 //! `conformance.json` is the base collection and the `conformance-more` files add cases that follow
 //! from the same rules. `LOCKSTEP_CASES` names further files, separated by `:` or `,`. Arguments
@@ -11,6 +12,7 @@
 //! in `golden/conformance.txt`, natively and in wasm (`tests/wasm_suite`); `LOCKSTEP_BLESS=1`
 //! regenerates the counts.
 
+mod self_check;
 // With `path`, submodules resolve beside `suite.rs`, as they do in `tests/wasm_suite`.
 #[path = "suite.rs"]
 mod suite;
@@ -40,8 +42,9 @@ fn main() -> ExitCode {
             report.broken(format!("{path}: {error}"));
         }
     } else if words.is_empty() && report.passed() != suite::PASSED {
-        report.broken(format!("golden/conformance.txt says otherwise:\n{}", suite::PASSED));
+        report.broken(format!("the counts differ from golden/conformance.txt:\n{}", suite::PASSED));
     }
+    self_check::failures().into_iter().for_each(|failure| report.broken(failure));
     add_further_files(&mut report, &wanted);
     // A closed stdout is not an error.
     let _ = std::io::stdout().lock().write_all(report.text().as_bytes());

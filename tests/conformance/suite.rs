@@ -10,7 +10,7 @@ use support::answer::Outcome;
 pub use support::case::Case;
 use support::case::Trouble;
 pub use support::report::Report;
-use support::report::Verdict;
+pub use support::report::Verdict;
 
 /// Name and contents of each case file.
 pub const FILES: [(&str, &str); 3] = [
@@ -19,7 +19,7 @@ pub const FILES: [(&str, &str); 3] = [
     ("conformance-more-pop.json", include_str!("../conformance-more-pop.json")),
 ];
 
-/// Expected number of passing cases per area.
+/// Expected counts of passing cases per area.
 pub const PASSED: &str = include_str!("../golden/conformance.txt");
 
 /// Parses a case file.
@@ -73,15 +73,10 @@ pub fn judge(case: &Case) -> Verdict {
     let Some(form) = forms.into_iter().flatten().find(|form| (form.fits)(case)) else {
         return Verdict::Unsupported(format!("unknown form: {}", case.when));
     };
-    let answer = match (form.run)(case) {
-        Ok(answer) => answer,
-        Err(trouble) => return trouble.into(),
-    };
-    match answer.differences(case) {
+    match (form.run)(case).and_then(|answer| answer.compare(case)) {
         Err(trouble) => trouble.into(),
-        Ok(wrong) if !wrong.is_empty() => Verdict::Failed(wrong),
-        Ok(_) => match case.unread() {
-            unread if unread.is_empty() => Verdict::Passed,
+        Ok(caveats) => match case.unread() {
+            unread if unread.is_empty() => Verdict::Passed(caveats),
             unread => Verdict::Unsupported(format!("given but not used: {}", unread.join(", "))),
         },
     }
@@ -92,7 +87,7 @@ impl From<Trouble> for Verdict {
         match trouble {
             Trouble::Unsupported(what) => Self::Unsupported(what),
             Trouble::Pending(reason) => Self::Pending(reason),
-            Trouble::Wrong(what) => Self::Failed(vec![what]),
+            Trouble::Wrong(what) => Self::Failed(what),
         }
     }
 }

@@ -1,19 +1,21 @@
 //! Topic and message types, their validation, and message groups.
 
+use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::{Model, Version};
 use lockstep_sim::nodes::proxy::validate::{
     check_message_group, check_type, type_conflict_text, type_name, TYPE_CONFLICT_REMOTING_CODE,
 };
-use lockstep_sim::protocol::command::{Command, MessageSpec, Selector, SendMode};
-use lockstep_sim::protocol::fact::{Fact, SendFailure};
-use lockstep_sim::protocol::pop::{PopCommand, ProducerSetting};
+use lockstep_sim::protocol::command::{Command, Selector, Subscription};
+use lockstep_sim::protocol::fact::{SendFailure, TypeCheck};
+use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::protocol::pop_packet::{GrpcCode, SendRefusal};
 use lockstep_sim::rules::message_type::{message_type, Properties, TopicType};
 use serde_json::Value;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::pop_stage::{Plan, TOPIC};
+use crate::suite::support::pop_stage::TOPIC;
+use crate::suite::support::sender::{Sender, PRODUCER, PROXY};
 use crate::suite::Form;
 
 /// The forms of this area.
@@ -42,21 +44,15 @@ fn classify(case: &Case) -> Outcome {
     Ok(Answer::new().with("type", type_name(Some(kind))))
 }
 
-/// A topic without the attribute is NORMAL.
+/// The type of a topic that is declared without one.
 fn topic_type(case: &Case) -> Outcome {
-    let attributes = match case.get("attributes") {
-        Some(Value::Object(map)) => map.clone(),
-        _ => serde_json::Map::new(),
-    };
-    let name =
-        ["message.type", "+message.type"].into_iter().find_map(|key| attributes.get(key)?.as_str());
-    let kind = match name {
-        None => TopicType::Normal,
-        Some(name) => {
-            type_named(name)?.ok_or_else(|| Trouble::Unsupported("UNSPECIFIED".to_owned()))?
-        }
-    };
-    Ok(Answer::new().with("type", type_name(Some(kind))))
+    case.only_if("attributes", serde_json::Map::new())?;
+    let program = lockstep_core::load(&format!("topic {TOPIC} 1 queue"))
+        .map_err(|errors| Trouble::Wrong(format!("{errors:?}")))?;
+    let session = lockstep_core::play(&program);
+    let names = &session.world().shared.names;
+    let kind = names.topic(TOPIC).map(|topic| names.topics[topic.index()].kind);
+    Ok(Answer::new().with("type", type_name(kind)))
 }
 
 /// A type by its name; None = UNSPECIFIED.
@@ -78,122 +74,95 @@ fn refused(refusal: SendRefusal) -> Answer {
         Answer::new().with("accepted", false).with("grpc_code", name).with("grpc_number", number);
     if let Some((expected, actual)) = refusal.types {
         answer.set("message", type_conflict_text(expected, actual));
-        answer.set("remoting_code", TYPE_CONFLICT_REMOTING_CODE);
     }
     answer
 }
 
-/// A message of a type through the proxy's gRPC port; None when the run cannot make such a message.
-fn spec(kind: TopicType) -> Option<(MessageSpec, Option<&'static str>)> {
-    let plain = MessageSpec::new("n", 1);
-    Some(match kind {
-        TopicType::Normal => (plain, None),
-        TopicType::Fifo => (plain, Some("g")),
-        TopicType::Delay => (MessageSpec { timer_delay_ms: 5_000, ..plain }, None),
-        TopicType::Transaction | TopicType::Mixed => return None,
-    })
+/// The way from a producer to the broker.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Path {
+    Direct,
+    Grpc,
+    RemotingProxy,
 }
 
-/// Sends one message and returns whether it was stored or how it failed.
+/// Sends a message of a type and returns its failure; `None` if it was stored.
 fn play(
-    topic: TopicType,
-    message: TopicType,
-    through: bool,
+    case: &Case,
+    (topic, message): (TopicType, TopicType),
+    path: Path,
 ) -> Result<Option<SendFailure>, Trouble> {
-    let Some((message, key)) = spec(message) else {
-        return Trouble::unsupported("type of the message");
-    };
-    let mut plan = Plan::newest(4).kind(topic);
-    let selector = if through { Selector::MessageGroup } else { Selector::RoundRobin };
-    let create = Command::CreateProducer {
-        name: "p".to_owned(),
-        topic: Some(TOPIC.to_owned()),
-        selector,
-        mode: SendMode::Sync,
-        threads: 1,
-    };
-    plan.at(0, create);
-    plan.at(0, Command::NameMessageGroup { series: "n".to_owned(), key: key.map(str::to_owned) });
-    if through {
-        let setting = ProducerSetting::ChecksTypes(false);
-        plan.pop(0, PopCommand::SetProducer { producer: "p".to_owned(), setting });
+    let selector = if path == Path::Grpc { Selector::MessageGroup } else { Selector::RoundRobin };
+    let mut sender = Sender::new(topic, 4, selector);
+    if path == Path::RemotingProxy {
+        let (party, proxy) = (PRODUCER.to_owned(), PROXY.to_owned());
+        sender.plan.pop(0, PopCommand::UseProxy { party, proxy });
     }
-    let (producer, messages) = ("p".to_owned(), vec![message]);
-    plan.at(10, Command::Send { producer, topic: None, thread: 0, messages, every_ms: 0 });
-    let mut run = plan.run();
-    run.until(10_000)?;
-    let failed = |(_, fact): &(i64, Fact)| match fact {
-        Fact::SendFailed { reason, .. } => Some(*reason),
-        _ => None,
-    };
-    let failure = run.facts.iter().find_map(failed);
-    let stored = !run
-        .all(|f| matches!(f, Fact::MessageStored { .. } | Fact::MessageScheduled { .. }))
-        .is_empty();
-    match (failure, stored) {
-        (None, true) => Ok(None),
-        (Some(failure), false) => Ok(Some(failure)),
-        _ => Err(Trouble::Wrong("neither stored nor refused".to_owned())),
+    if case.has("topic") {
+        // A retry topic comes into being with its consumer group.
+        sender.topic = case.text("topic")?.to_owned();
+        let Some(name) = sender.topic.strip_prefix("%RETRY%").map(str::to_owned) else {
+            return Trouble::unsupported(format!("topic `{}`", sender.topic));
+        };
+        let subscriptions = vec![Subscription { topic: TOPIC.to_owned(), tags: Vec::new() }];
+        let listener = ListenerKind::Orderly;
+        sender.plan.at(0, Command::CreateGroup { name, subscriptions, listener });
     }
+    match message {
+        TopicType::Normal => sender.send(None),
+        TopicType::Fifo => sender.send(Some("g")),
+        TopicType::Delay => sender.request(None, 1, |message| message.timer_delay_ms = 5_000),
+        _ => return Trouble::unsupported("type of the message"),
+    }
+    let name = sender.topic.clone();
+    let sent = sender.run()?;
+    let names = &sent.0.world.shared.names;
+    let kind = names.topic(&name).map(|topic| names.topics[topic.index()].kind);
+    case.must_be("topic_type", type_name(kind))?;
+    sent.failure()
 }
 
 fn send(case: &Case) -> Outcome {
-    let topic = type_named(case.text("topic_type")?)?;
-    let message = type_named(case.text("message_type")?)?;
-    let name = if case.has("topic") { case.text("topic")? } else { TOPIC };
-    let through = case.flag_or("proxy_check", !case.says("directly to broker"))?;
-    let checked = through && !name.starts_with("%RETRY%") && !name.starts_with("%DLQ%");
-    let Some(message) = message else {
-        let refusal = SendRefusal { code: GrpcCode::MessagePropertyConflictWithType, types: None };
-        return Ok(refused(refusal));
+    let Some(message) = type_named(case.text("message_type")?)? else {
+        return Trouble::unsupported("type of the message");
     };
-    let rule = if checked { check_type(topic, message) } else { Ok(()) };
-    // The same in the running simulator, where it can be played.
-    if let (Some(topic), Some(_), true) = (topic, spec(message), name == TOPIC) {
-        let failure = play(topic, message, through)?;
-        let conflict = matches!(failure, Some(SendFailure::TypeConflict { .. }));
-        if conflict != rule.is_err() {
-            return Err(Trouble::Wrong(format!("the run says {failure:?}")));
+    let through_proxy = !case.says("directly to broker");
+    case.only_if("proxy_check", through_proxy)?;
+    let accepted = || Answer::new().with("accepted", true);
+    let Some(topic) = type_named(case.text("topic_type")?)? else {
+        let answer = check_type(None, message).map_or_else(refused, |()| accepted());
+        return Ok(answer.rule_only("the proxy knows the type of every topic"));
+    };
+    let types = (topic, message);
+    match play(case, types, if through_proxy { Path::Grpc } else { Path::Direct })? {
+        None => Ok(accepted()),
+        Some(SendFailure::TypeConflict { expected, actual, by: TypeCheck::Proxy }) => {
+            let code = GrpcCode::MessagePropertyConflictWithType;
+            let by_remoting = matches!(
+                play(case, types, Path::RemotingProxy)?,
+                Some(SendFailure::TypeConflict { by: TypeCheck::RemotingProxy, .. })
+            );
+            Ok(refused(SendRefusal { code, types: Some((expected, actual)) })
+                .with("remoting_code", by_remoting.then_some(TYPE_CONFLICT_REMOTING_CODE)))
         }
-    }
-    match rule {
-        Ok(()) => Ok(Answer::new().with("accepted", true)),
-        Err(refusal) => Ok(refused(refusal)),
+        Some(other) => Err(Trouble::Wrong(format!("{other:?}"))),
     }
 }
 
 /// The SDK's builder refuses combinations.
 fn builder(case: &Case) -> Outcome {
-    let steps = case.texts("builder")?;
-    let has = |word: &str| steps.iter().any(|step| step.to_lowercase().contains(word));
-    let (group, delay) = (has("group"), has("delivery"));
-    let transaction = has("transaction");
-    let mut error = Value::Null;
-    if group && delay {
-        // In a run: the producer reports it and nothing is sent.
-        let spec = MessageSpec { timer_delay_ms: 5_000, ..MessageSpec::new("g", 1) };
-        let mut plan = Plan::newest(1);
-        let create = Command::CreateProducer {
-            name: "p".to_owned(),
-            topic: Some(TOPIC.to_owned()),
-            selector: Selector::MessageGroup,
-            mode: SendMode::Sync,
-            threads: 1,
-        };
-        plan.at(0, create);
-        let (producer, messages) = ("p".to_owned(), vec![spec]);
-        plan.at(1, Command::Send { producer, topic: None, thread: 0, messages, every_ms: 0 });
-        let mut run = plan.run();
-        run.until(100)?;
-        let reason = SendFailure::GroupWithDelay;
-        if !run.all(|f| matches!(f, Fact::SendFailed { reason: r, .. } if *r == reason)).is_empty()
-        {
-            error = "IllegalArgumentException".into();
+    let (mut group, mut delay_ms) = (None, 0);
+    for step in case.texts("builder")? {
+        match step {
+            "setMessageGroup" => group = Some("g"),
+            "setDeliveryTimestamp" => delay_ms = 5_000,
+            other => return Trouble::unsupported(format!("builder step `{other}`")),
         }
-    } else if transaction && (group || delay) || group && (has("lite") || has("priority")) {
-        error = "IllegalArgumentException".into();
     }
-    Ok(Answer::new().with("error", error))
+    let mut sender = Sender::grpc(TopicType::Mixed, 1);
+    sender.request(group, 1, |message| message.timer_delay_ms = delay_ms);
+    let refused = sender.run()?.failure()? == Some(SendFailure::GroupWithDelay);
+    Ok(Answer::new().with("error", refused.then_some("IllegalArgumentException")))
 }
 
 fn group(case: &Case) -> Outcome {

@@ -19,11 +19,29 @@ pub enum Got {
     Between(i64),
     /// The expected number must not be below this.
     AtMost(i64),
+    /// The expected number must not be above this.
+    AtLeast(i64),
+    /// An endless series, which must start with the expected list. That list must not be empty.
+    Series(Vec<i64>),
 }
 
 /// All values computed for a case, by the names that `expect` uses.
 #[derive(Default)]
-pub struct Answer(BTreeMap<String, Got>);
+pub struct Answer {
+    values: BTreeMap<String, Got>,
+    /// Keys that the simulation cannot observe, each with the reason.
+    unverified: BTreeMap<&'static str, &'static str>,
+    rule_only: Option<&'static str>,
+}
+
+/// What a passing case leaves unproven about the simulation.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct Caveats {
+    /// The reason why no simulation runs the tested code.
+    pub rule_only: Option<&'static str>,
+    /// Expected keys that were not compared, each with the reason.
+    pub unverified: Vec<(&'static str, &'static str)>,
+}
 
 /// Result of a driver.
 pub type Outcome = Result<Answer, Trouble>;
@@ -41,48 +59,84 @@ impl Answer {
 
     /// Adds a value.
     pub fn set(&mut self, key: &str, value: impl Into<Value>) {
-        self.0.insert(key.to_owned(), Got::Exactly(value.into()));
+        self.values.insert(key.to_owned(), Got::Exactly(value.into()));
     }
 
     /// Adds a text that the expected one must begin with.
     pub fn beginning(mut self, key: &str, text: &str) -> Self {
-        self.0.insert(key.to_owned(), Got::Beginning(text.to_owned()));
+        self.values.insert(key.to_owned(), Got::Beginning(text.to_owned()));
         self
     }
 
     /// Adds a text that the expected one must contain.
     pub fn containing(mut self, key: &str, text: &str) -> Self {
-        self.0.insert(key.to_owned(), Got::Containing(text.to_owned()));
+        self.values.insert(key.to_owned(), Got::Containing(text.to_owned()));
         self
     }
 
     /// Adds a number that the expected range must contain.
     pub fn between(mut self, key: &str, number: i64) -> Self {
-        self.0.insert(key.to_owned(), Got::Between(number));
+        self.values.insert(key.to_owned(), Got::Between(number));
         self
     }
 
     /// Adds a number that the expected one must not be below.
     pub fn at_most(mut self, key: &str, number: i64) -> Self {
-        self.0.insert(key.to_owned(), Got::AtMost(number));
+        self.values.insert(key.to_owned(), Got::AtMost(number));
         self
     }
 
-    /// Lists the mismatches. Every expected key that is not prose must have been computed.
-    pub fn differences(&self, case: &Case) -> Result<Vec<String>, Trouble> {
-        let mut wrong = Vec::new();
+    /// Adds a number that the expected one must not be above.
+    pub fn at_least(mut self, key: &str, number: i64) -> Self {
+        self.values.insert(key.to_owned(), Got::AtLeast(number));
+        self
+    }
+
+    /// Adds an endless series, of which a case lists the first elements.
+    pub fn series(mut self, key: &str, all: Vec<i64>) -> Self {
+        self.values.insert(key.to_owned(), Got::Series(all));
+        self
+    }
+
+    /// Marks a key that the simulation cannot observe. It is reported instead of compared.
+    pub fn unverified(mut self, key: &'static str, reason: &'static str) -> Self {
+        self.unverified.insert(key, reason);
+        self
+    }
+
+    /// Marks the answer as computed by code that no simulation runs.
+    pub fn rule_only(mut self, reason: &'static str) -> Self {
+        self.rule_only = Some(reason);
+        self
+    }
+
+    /// Compares the answer with the expectations. Every expected key that is not prose must be
+    /// computed or marked as unverified, and at least one must be computed.
+    pub fn compare(&self, case: &Case) -> Result<Caveats, Trouble> {
+        let mut caveats = Caveats { rule_only: self.rule_only, unverified: Vec::new() };
+        let (mut compared, mut wrong) = (0, Vec::new());
         for (key, expected) in case.expectations() {
             if PROSE.contains(&key.as_str()) {
                 continue;
             }
-            let Some(got) = self.0.get(key) else {
-                return Trouble::unsupported(format!("nobody computes `{key}`"));
-            };
-            if !got.agrees(expected) {
-                wrong.push(format!("{key}: expected {expected}, got {}", got.show()));
+            if let Some(got) = self.values.get(key) {
+                compared += 1;
+                if !got.agrees(expected) {
+                    wrong.push(format!("{key}: expected {expected}, got {}", got.show()));
+                }
+            } else if let Some((key, reason)) = self.unverified.get_key_value(key.as_str()) {
+                caveats.unverified.push((key, reason));
+            } else {
+                return Trouble::unsupported(format!("no driver computes `{key}`"));
             }
         }
-        Ok(wrong)
+        if compared == 0 {
+            return Err(Trouble::Wrong("the case compares nothing".to_owned()));
+        }
+        if !wrong.is_empty() {
+            return Err(Trouble::Wrong(wrong.join("; ")));
+        }
+        Ok(caveats)
     }
 }
 
@@ -102,6 +156,12 @@ impl Got {
             (Self::AtMost(number), expected) => {
                 expected.as_i64().is_some_and(|most| *number <= most)
             }
+            (Self::AtLeast(number), expected) => {
+                expected.as_i64().is_some_and(|least| *number >= least)
+            }
+            (Self::Series(all), Value::Array(first)) => {
+                (1..=all.len()).contains(&first.len()) && first.iter().zip(all).all(|(a, b)| a == b)
+            }
             _ => false,
         }
     }
@@ -111,7 +171,10 @@ impl Got {
             Self::Exactly(value) => value.to_string(),
             Self::Beginning(text) => format!("\"{text}…\""),
             Self::Containing(text) => format!("\"…{text}…\""),
-            Self::Between(number) | Self::AtMost(number) => number.to_string(),
+            Self::Between(number) | Self::AtMost(number) | Self::AtLeast(number) => {
+                number.to_string()
+            }
+            Self::Series(all) => format!("{all:?}"),
         }
     }
 }

@@ -16,7 +16,7 @@ pub enum Trouble {
     Unsupported(String),
     /// The feature is not simulated.
     Pending(&'static str),
-    /// A condition that the case states itself does not hold.
+    /// An expectation, or a condition that the case states, does not hold.
     Wrong(String),
 }
 
@@ -112,7 +112,8 @@ impl Case {
         self.says(&words) || texts.into_iter().any(|text| text.to_lowercase().contains(&words))
     }
 
-    /// The given value, if there is one.
+    /// The given value, if there is one. The key counts as used, so the value must be.
+    #[must_use]
     pub fn get(&self, key: &str) -> Option<&Value> {
         let value = self.given.get(key)?;
         self.read.borrow_mut().insert(key.to_owned());

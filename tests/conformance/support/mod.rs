@@ -6,5 +6,6 @@ pub mod pop_stage;
 pub mod popper;
 pub mod report;
 pub mod run;
+pub mod sender;
 pub mod stage;
 pub mod version;

@@ -3,19 +3,26 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use crate::suite::support::answer::Caveats;
 use crate::suite::support::case::Case;
 
 /// Result of a case.
+#[derive(Debug, PartialEq, Eq)]
 pub enum Verdict {
-    Passed,
-    Failed(Vec<String>),
+    Passed(Caveats),
+    Failed(String),
     Unsupported(String),
     Pending(&'static str),
 }
 
 #[derive(Default)]
 struct Count {
-    passed: usize,
+    /// Passing cases that exercise code which the simulation runs.
+    simulated: usize,
+    /// Passing cases that exercise other code.
+    rule_only: usize,
+    /// Expected values of passing cases that were not compared.
+    unverified: usize,
     failed: usize,
     unsupported: usize,
     pending: usize,
@@ -25,7 +32,8 @@ struct Count {
 #[derive(Default)]
 pub struct Report {
     areas: BTreeMap<String, Count>,
-    pending: BTreeMap<(String, &'static str), Vec<String>>,
+    /// Case ids by heading and reason.
+    notes: BTreeMap<&'static str, BTreeMap<&'static str, Vec<String>>>,
     complaints: Vec<String>,
 }
 
@@ -50,11 +58,26 @@ impl Report {
     /// Counts a verdict.
     pub fn add(&mut self, case: &Case, verdict: Verdict) {
         let count = self.areas.entry(case.area.clone()).or_default();
+        let mut note = |heading, reason, text: String| {
+            self.notes.entry(heading).or_default().entry(reason).or_default().push(text);
+        };
         match verdict {
-            Verdict::Passed => count.passed += 1,
-            Verdict::Failed(wrong) => {
+            Verdict::Passed(Caveats { rule_only, unverified }) => {
+                match rule_only {
+                    None => count.simulated += 1,
+                    Some(reason) => {
+                        count.rule_only += 1;
+                        note("rule only, not simulated", reason, case.id.clone());
+                    }
+                }
+                count.unverified += unverified.len();
+                for (key, reason) in unverified {
+                    note("unverified values", reason, format!("{} `{key}`", case.id));
+                }
+            }
+            Verdict::Failed(what) => {
                 count.failed += 1;
-                self.complaints.push(format!("{} failed: {}", case.id, wrong.join("; ")));
+                self.complaints.push(format!("{} failed: {what}", case.id));
             }
             Verdict::Unsupported(what) => {
                 count.unsupported += 1;
@@ -62,7 +85,7 @@ impl Report {
             }
             Verdict::Pending(reason) => {
                 count.pending += 1;
-                self.pending.entry((case.area.clone(), reason)).or_default().push(case.id.clone());
+                note("pending", reason, case.id.clone());
             }
         }
     }
@@ -76,20 +99,25 @@ impl Report {
         self.total(|count| count.failed + count.unsupported) == 0 && !self.areas.is_empty()
     }
 
-    /// One line for each area: how many of its cases passed.
+    /// One line for each area: how many of its cases passed, and with which caveats.
     pub fn passed(&self) -> String {
-        let line = |(area, count): (&String, &Count)| format!("{area} {}\n", count.passed);
+        let line = |(area, count): (&String, &Count)| {
+            let Count { simulated, rule_only, unverified, .. } = count;
+            format!(
+                "{area} {simulated} simulated, {rule_only} rule only, {unverified} unverified\n"
+            )
+        };
         self.areas.iter().map(line).collect()
     }
 
     /// One-line counts for each area and the failures, without a test summary line.
-    #[allow(dead_code, reason = "the program for wasm tells this")]
+    #[allow(dead_code, reason = "used only by the wasm runner")]
     pub fn brief(&self) -> String {
         let line = |(area, count): (&String, &Count)| {
-            let Count { passed, failed, unsupported, pending } = count;
+            let Count { simulated, rule_only, failed, unsupported, pending, .. } = count;
             format!(
-                "conformance {area}: {passed} passed, {failed} failed, {unsupported} unsupported, \
-                 {pending} pending"
+                "conformance {area}: {simulated} simulated, {rule_only} rule only, {failed} failed, \
+                 {unsupported} unsupported, {pending} pending"
             )
         };
         let counts = self.areas.iter().map(line);
@@ -97,7 +125,7 @@ impl Report {
     }
 
     /// The whole report.
-    #[allow(dead_code, reason = "the native program tells this")]
+    #[allow(dead_code, reason = "used only by the native runner")]
     pub fn text(&self) -> String {
         let mut text = String::new();
         // Writing to a `String` cannot fail.
@@ -107,19 +135,21 @@ impl Report {
 
     fn write(&self, out: &mut impl Write) -> std::fmt::Result {
         writeln!(out, "\nconformance with RocketMQ's ordered messages\n")?;
-        writeln!(
-            out,
-            "{:<16} {:>7} {:>7} {:>12} {:>8}",
-            "area", "passed", "failed", "unsupported", "pending"
-        )?;
+        writeln!(out, "area             simulated  rule only  failed  unsupported  pending")?;
         for (area, count) in &self.areas {
-            let Count { passed, failed, unsupported, pending } = count;
-            writeln!(out, "{area:<16} {passed:>7} {failed:>7} {unsupported:>12} {pending:>8}")?;
+            let Count { simulated, rule_only, failed, unsupported, pending, .. } = count;
+            writeln!(
+                out,
+                "{area:<16} {simulated:>9} {rule_only:>10} {failed:>7} {unsupported:>12} {pending:>8}"
+            )?;
         }
-        if !self.pending.is_empty() {
-            writeln!(out, "\npending:")?;
-            for ((area, reason), ids) in &self.pending {
-                writeln!(out, "  {area} ({reason}), {}: {}", ids.len(), ids.join(" "))?;
+        let simulated = self.total(|count| count.simulated);
+        let rule_only = self.total(|count| count.rule_only);
+        writeln!(out, "{:<16} {simulated:>9} {rule_only:>10}", "total")?;
+        for (heading, by_reason) in &self.notes {
+            writeln!(out, "\n{heading}:")?;
+            for (reason, ids) in by_reason {
+                writeln!(out, "  {}: {reason}", ids.join(", "))?;
             }
         }
         if !self.complaints.is_empty() {
@@ -128,7 +158,7 @@ impl Report {
                 writeln!(out, "{complaint}")?;
             }
         }
-        let passed = self.total(|count| count.passed);
+        let passed = simulated + rule_only;
         let failed = self.total(|count| count.failed + count.unsupported);
         let pending = self.total(|count| count.pending);
         let word = if self.is_good() { "ok" } else { "FAILED" };

@@ -111,6 +111,14 @@ impl Run {
         }
     }
 
+    /// Delivers a consumer's request to the broker now.
+    pub fn arrive(&mut self, packet: Packet) -> Result<(), Trouble> {
+        let (from, to) = (Party::Client(ClientId(0)), Party::Broker(BrokerId(0)));
+        let at_ms = self.world.now_ms();
+        self.world.shared.agenda.schedule(at_ms, Event::Arrival { from, to, packet });
+        self.step()
+    }
+
     /// Assigns the broker's lock on a queue to a nonexistent client.
     pub fn steal_lock(&mut self, queue: MessageQueue) {
         let now_ms = self.world.now_ms();

@@ -185,13 +185,14 @@ pub fn put_into_schedule_topic(case: &Case) -> Outcome {
         Some(key) => case.number(key)?,
         None => 0,
     };
-    let name = case.text("topic")?;
+    let name = if case.has("topic") { case.text("topic")? } else { TOPIC };
     let at_ms = case.int_or("store_ts", 0)?;
     let mut stage = Stage::new(release_of(case)?, queue + 1);
     stage.store_specs(at_ms, queue, delayed(level));
     let mut run = stage.run();
     run.until(at_ms)?;
     let names = &run.world.shared.names;
+    case.must_be("max_level", run.world.brokers[0].delay.table.max_level())?;
     let Some((level, due_ms)) = scheduled(&run) else {
         return Ok(Answer::new().with("delayed", false));
     };
@@ -206,6 +207,7 @@ pub fn put_into_schedule_topic(case: &Case) -> Outcome {
     Ok(Answer::new()
         .with("delayed", true)
         .with("level_used", level)
+        .with("delay_ms", due_ms - at_ms)
         .with("topic", names.topics[record.topic.index()].name.clone())
         .with("schedule_topic", names.topics[record.topic.index()].name.clone())
         .with("queue", record.queue)

@@ -174,7 +174,6 @@ fn tries(case: &Case) -> Outcome {
 
 fn all_expired_at(case: &Case) -> Outcome {
     let table = locked_by_a(case)?;
-    let _ = case.get("now");
     let group = group_id("g")?;
     let at = case.numbers_said();
     let value: Vec<bool> = at

@@ -7,7 +7,7 @@ use lockstep_sim::rules::message_type::TopicType;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
-use crate::suite::support::stage::{Script, Stage, OWNER, TOPIC, WAITER};
+use crate::suite::support::stage::{Script, Stage, OWNER, TOPIC, WAITER, ZERO_MS};
 use crate::suite::support::version::release_of;
 
 /// Ways in which the owner ends, by the key that gives the time.
@@ -153,8 +153,13 @@ pub fn restart(case: &Case) -> Outcome {
     stage.at(up_ms + 1, slow(0));
     stage.at(a_ms, Command::Heal { a: OWNER.to_owned(), b: broker() });
     let mut run = stage.run();
-    run.until(up_ms + 120_000)?;
+    run.until(up_ms)?;
     let (queue, a, b) = (run.queue(0), run.id(OWNER), run.id(WAITER));
+    let entry = run.client(a).and_then(|client| client.process_queue(queue));
+    let trusted_until = entry.filter(|entry| entry.locked).and_then(|entry| {
+        (up_ms..a_ms).take_while(|ms| !entry.is_lock_expired(ZERO_MS + ms, trust_ms)).last()
+    });
+    run.until(up_ms + 120_000)?;
     let joined =
         run.first(up_ms, |fact| matches!(fact, Fact::MemberJoined { client, .. } if *client == b));
     if joined != Some(b_ms) {
@@ -182,7 +187,7 @@ pub fn restart(case: &Case) -> Outcome {
             }
             _ if key.starts_with("B_") => answer.set(key, handles),
             _ if key.starts_with("A_") && says(&["trust", "until", "valid"]) => {
-                answer.set(key, last_renew_ms + trust_ms);
+                answer.set(key, trusted_until);
             }
             _ if key.starts_with("A_") && says(&["stop", "finds", "missing"]) => {
                 answer.set(key, stops)

@@ -2,12 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, Party};
+use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms};
 use lockstep_sim::model::Model;
 use lockstep_sim::protocol::command::{Command, Refusal, ResetTarget};
 use lockstep_sim::protocol::event::{Event, Packet, PullStatus, Rpc};
 use lockstep_sim::protocol::fact::Fact;
-use serde_json::Value;
 
 use crate::suite::drivers::offset::search::Stored;
 use crate::suite::drivers::offset::store::response;
@@ -183,28 +182,22 @@ fn pending_query(case: &Case) -> Outcome {
     give(&mut run, &reset(TOPIC, GROUP, Some(0), ResetTarget::Offset(target)))
         .map_err(|(_, text)| Trouble::Wrong(text))?;
     let offset = run.world.brokers[0].query_offset(&run.world.shared, GroupId(0), run.queue(0));
-    Ok(Answer::new().with("offset", offset).with("code", code_name(0)))
+    Ok(Answer::new().with("offset", offset))
 }
 
-fn arrive(run: &mut Run, packet: Packet) -> Result<(), Trouble> {
-    let (from, to) = (Party::Client(ClientId(0)), Party::Broker(BrokerId(0)));
-    let at_ms = run.world.now_ms();
-    run.world.shared.agenda.schedule(at_ms, Event::Arrival { from, to, packet });
-    run.step()
-}
-
-/// A client updates the offset while a reset is pending. The update is one-way, and the broker
-/// reports success whether or not it applies it.
+/// A client updates the offset while a reset is pending.
 fn ignored_commit(case: &Case) -> Outcome {
-    let target = case.get("pending_reset").and_then(Value::as_i64).unwrap_or(3);
+    case.only_if("pending_reset", true)?;
     let mut run = queue_with(case, 0, 10)?;
-    give(&mut run, &reset(TOPIC, GROUP, Some(0), ResetTarget::Offset(target)))
+    give(&mut run, &reset(TOPIC, GROUP, Some(0), ResetTarget::Offset(3)))
         .map_err(|(_, text)| Trouble::Wrong(text))?;
     let queue = run.queue(0);
     let before = run.offset(queue);
     let offsets = std::rc::Rc::new([(queue, 9)]);
-    arrive(&mut run, Packet::PushOffsets { group: GroupId(0), offsets })?;
-    Ok(Answer::new().with("code", code_name(0)).with("offset_changed", run.offset(queue) != before))
+    run.arrive(Packet::PushOffsets { group: GroupId(0), offsets })?;
+    Ok(Answer::new()
+        .unverified("code", "offset updates are one-way")
+        .with("offset_changed", run.offset(queue) != before))
 }
 
 /// A classic pull of a queue with a pending reset.
@@ -217,10 +210,10 @@ fn classic_pull(case: &Case) -> Outcome {
     let rpc = Rpc { token: 1, deadline_ms: Ms::MAX, connection: 0 };
     let (group, commit) = (GroupId(0), 0);
     let subscriptions = run.world.shared.group(group).subscriptions.as_slice().into();
-    arrive(&mut run, Packet::Heartbeat { rpc, group, versions: [0, 0].into(), subscriptions })?;
+    run.arrive(Packet::Heartbeat { rpc, group, versions: [0, 0].into(), subscriptions })?;
     let now_ms = run.world.now_ms() - crate::suite::support::stage::ZERO_MS;
     run.until(now_ms)?;
-    arrive(&mut run, Packet::Pull { rpc, group, queue, offset, commit, version_ms: 0 })?;
+    run.arrive(Packet::Pull { rpc, group, queue, offset, commit, version_ms: 0 })?;
     let consumed = run.any(|fact| matches!(fact, Fact::ResetConsumed { .. }));
     let answered = pulled(&mut run, queue)?;
     let pending = run.world.brokers[0].pending_resets.get(&(group, queue)).copied();

@@ -3,11 +3,11 @@
 
 use std::rc::Rc;
 
-use lockstep_sim::base::ids::{Ms, RecordId};
-use lockstep_sim::model::{Model, Version};
+use lockstep_sim::base::ids::Ms;
+use lockstep_sim::model::Model;
 use lockstep_sim::nodes::broker::pop::init_offset;
 use lockstep_sim::nodes::broker::read::status_by_range;
-use lockstep_sim::nodes::broker::{corrected_min_offset, GetStatus, RECORD_OVERHEAD_BYTES};
+use lockstep_sim::nodes::broker::{GetStatus, Store, RECORD_OVERHEAD_BYTES};
 use lockstep_sim::protocol::command::{Command, FromWhere, GroupSetting, MessageSpec};
 use lockstep_sim::protocol::event::PullStatus;
 use lockstep_sim::protocol::fact::Fact;
@@ -66,43 +66,22 @@ fn queue_with(
     Ok(run)
 }
 
-/// Phrases meaning that the index still refers to deleted messages.
-const GONE: [&str; 5] =
-    ["message_gone", "message_removed", "message_deleted", "segment_deleted", "removed"];
-
 /// A pull at any offset: store status, next offset and response code.
 fn pull_status(case: &Case) -> Outcome {
-    let request = case.int("request")?;
-    let requested: usize = case.int_or("maxNums", 32)? as usize;
-    let unknown = case.get("queue").is_some() || !case.flag_or("queue_exists", true)?;
-    let (min, max) =
-        if unknown && !case.has("max") { (0, 0) } else { (case.int("min")?, case.int("max")?) };
-    let mut gone = false;
-    for key in GONE {
-        gone |= case.flag_or(key, false)?;
+    let (request, min, max) = (case.int("request")?, case.int("min")?, case.int("max")?);
+    let run = queue_with(case, min, max, |_| {})?;
+    let shared = &run.world.shared;
+    let read =
+        run.world.brokers[0].read(shared, run.queue(0), request, case.number("maxNums")?, &[]);
+    let answer =
+        Answer::new().with("next_begin", read.next_offset).with("response", response(read.status));
+    if max > 0 {
+        return Ok(answer.with("status", read.store.name()));
     }
-    let range = (!unknown).then_some((min, max));
-    let (status, next) = match status_by_range(Version(5, 3, 3), request, range) {
-        Some(decided) => decided,
-        None => {
-            let mut run = queue_with(case, min, max, |model| {
-                model.mapped_file_size_commit_log_bytes = 1;
-            })?;
-            if gone {
-                // Every message has a segment of its own; the index is not corrected yet.
-                let broker = Rc::make_mut(&mut run.world.brokers[0]);
-                while broker.store.delete_oldest_segment().is_some() {}
-                broker.store.truncate(RecordId(count(max - 1)?));
-            }
-            let shared = &run.world.shared;
-            let read = run.world.brokers[0].read(shared, run.queue(0), request, requested, &[]);
-            (read.store, read.next_offset)
-        }
-    };
-    Ok(Answer::new()
-        .with("status", status.name())
-        .with("next_begin", next)
-        .with("response", response(status.response(request))))
+    let status = status_by_range(shared.model.version, request, Some((min, max)));
+    Ok(answer
+        .rule_only("the store reports an empty queue as NO_MATCHED_LOGIC_QUEUE")
+        .with("status", status.map(|(status, _)| status.name())))
 }
 
 /// Start offset of a new group's POP, and the offset that the broker records.
@@ -137,22 +116,32 @@ fn first_pop(case: &Case) -> Outcome {
             _ => None,
         });
         answer.set("committed", chosen);
-    } else {
-        answer.set("committed", start);
     }
     Ok(answer)
 }
 
-/// The minimum of a queue after the log lost its beginning.
+/// The offset range of a queue after the commit log lost everything before a physical offset.
 fn correct_min(case: &Case) -> Outcome {
-    let (entries, size) = (case.int("entries")?, case.int("message_size")?);
-    let before = case.int_or("previous_min", 0)?;
-    let min = corrected_min_offset(entries, size, case.int("minPhy")?).max(before);
-    Ok(Answer::new()
-        .with("min_offset", min)
-        .with("max_offset", entries)
-        .with("min", min)
-        .with("max", entries))
+    let (bytes, min_position) = (case.number("message_size")?, case.int("minPhy")?);
+    let run = queue_with(case, 0, 1, |_| {})?;
+    let queue = run.queue(0);
+    let Some(sample) = run.world.brokers[0].store.at(queue, 0).copied() else {
+        return Trouble::unsupported("no message");
+    };
+    // One record per segment, so that the log can begin at any record.
+    let mut store = Store::default();
+    store.segment_bytes = 1;
+    for _ in 0..case.int("entries")? {
+        store.append(Record { bytes, ..sample }, 0);
+    }
+    store.set_min_offset(queue, case.int_or("previous_min", 0)?);
+    let obsolete = store.records().filter(|(_, record)| record.position < min_position).count();
+    for _ in 0..obsolete {
+        store.delete_oldest_segment();
+    }
+    store.correct_min_offsets();
+    let (min, max) = store.range(queue);
+    Ok(Answer::new().with("min_offset", min).with("max_offset", max))
 }
 
 const HOUR_MS: Ms = 3_600_000;

@@ -69,7 +69,8 @@ pub fn outcome(value: &Value) -> Option<Listener> {
 pub fn always_suspends(case: &Case) -> Outcome {
     let version = match case.get("mode").and_then(Value::as_str) {
         Some(mode) if mode.contains("4.x") => Version(4, 9, 8),
-        Some(mode) => mode.split_whitespace().find_map(parse).unwrap_or(Version(5, 3, 3)),
+        Some(mode) => (mode.split_whitespace().find_map(parse))
+            .ok_or_else(|| Trouble::Unsupported(format!("mode `{mode}`")))?,
         None => crate::suite::support::version::release_of(case)?,
     };
     let first_ms = case.int("first_delivery")?;
@@ -168,16 +169,17 @@ pub fn dead_letters(run: &Run, queue: u16, when: impl Fn(Ms) -> bool) -> Vec<i64
 }
 
 fn directly(case: &Case) -> Outcome {
+    let answer = Answer::new().rule_only("the admin tool cannot consume a message directly");
     if case.has("listener") {
         let Some(outcome) = outcome(case.value("listener")?) else {
             return Trouble::unsupported("listener");
         };
-        return Ok(Answer::new().with("result", direct_result(outcome)));
+        return Ok(answer.with("result", direct_result(outcome)));
     }
     let outcomes: Option<Vec<Listener>> = case.list("statuses")?.iter().map(outcome).collect();
     let Some(outcomes) = outcomes else { return Trouble::unsupported("statuses") };
     let results: Vec<&str> = outcomes.into_iter().map(direct_result).collect();
-    Ok(Answer::new().with("results", results))
+    Ok(answer.with("results", results))
 }
 
 /// Everything that follows from one result, without the result itself.

@@ -263,13 +263,8 @@ pub fn filtered_read(case: &Case) -> Outcome {
         case.number("requested")?,
         &wanted,
     );
-    let status = match read.status {
-        PullStatus::RetryImmediately if read.messages.is_empty() => "NO_MATCHED_MESSAGE",
-        PullStatus::Found => "FOUND",
-        _ => "OTHER",
-    };
     Ok(Answer::new()
-        .with("status", status)
+        .with("status", read.store.name())
         .with("next_begin", read.next_offset)
         .with("response", code(read.status)))
 }

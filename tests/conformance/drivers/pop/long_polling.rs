@@ -237,7 +237,6 @@ fn hidden_longer(case: &Case) -> Outcome {
         Some(key) => case.int(key)?,
         None => 20_000,
     };
-    let _ = case.get("T0");
     let changes = case.object("change")?.clone();
     let (Some(first), Some(last)) = (popped.first().copied(), popped.last().copied()) else {
         return Trouble::unsupported("nothing popped");

@@ -2,14 +2,18 @@
 //! check at 30999 and 31000`.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 use lockstep_sim::base::ids::{AttemptId, BrokerId, GroupId, MessageQueue, Ms, TopicId};
 use lockstep_sim::model::Version;
 use lockstep_sim::nodes::broker::pop::{Counts, OrderInfoTable, OrderRules, RecordKey, Taken};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::BrokerStop;
 use serde_json::{Map, Value};
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
+use crate::suite::support::pop_stage::Plan;
 use crate::suite::support::version::release_of;
 
 /// A pop time that a case calls `T`.
@@ -263,19 +267,31 @@ pub fn two_queues(case: &Case) -> Outcome {
     Ok(answer)
 }
 
-/// Records that remain after cleaning.
+/// Records that survive a restart, since the broker cleans the table before it persists it.
 pub fn clean(case: &Case) -> Outcome {
     let mut left = Vec::new();
     for name in case.texts("cases")? {
-        let exists = match name {
-            "valid" => true,
-            "unknown topic" | "unknown group" | "readQueueNums=0" => false,
+        let mut plan = Plan::newest(1);
+        plan.at(10, Command::StopBroker { broker: None, how: BrokerStop::Clean });
+        plan.at(20, Command::StartBroker { broker: None });
+        let mut run = plan.run();
+        run.until(0)?;
+        let (mut group, mut queue) = (GroupId(0), run.queue(0));
+        match name {
+            "valid" => {}
+            "unknown topic" => queue.topic = TopicId(999),
+            "unknown group" => group = GroupId(999),
+            "readQueueNums=0" => {
+                Rc::make_mut(&mut run.world.shared.names).topics[queue.topic.index()].read_queues =
+                    0;
+            }
             other => return Trouble::unsupported(format!("case `{other}`")),
-        };
-        let mut play = Play::new(OrderRules::Attempts, 0, 1);
-        play.pop_in(0, vec![1], None);
-        play.table.auto_clean(1, |_| exists);
-        left.push(play.table.iter().count());
+        }
+        let taken = Taken { attempt: None, pop_ms: 0, invisible_ms: Some(3_000), offsets: vec![1] };
+        let order = &mut Rc::make_mut(&mut run.world.brokers[0]).pop.order;
+        order.update(OrderRules::Attempts, (group, queue), &taken, 0);
+        run.until(20)?;
+        left.push(run.world.brokers[0].pop.order.iter().count());
     }
     Ok(Answer::new().with("entries_left", left))
 }
@@ -292,7 +308,9 @@ pub fn old_record(case: &Case) -> Outcome {
     };
     play.table.update(play.rules, key(0), &taken, play.pop_ms);
     let now_ms = case.int("now")?;
-    let mut answer = Answer::new().with("blocked", play.check(None, now_ms));
+    let mut answer = Answer::new()
+        .rule_only("every order record has an invisible time")
+        .with("blocked", play.check(None, now_ms));
     let asked: Vec<String> = case.asked().map(str::to_owned).collect();
     for name in asked {
         if let Some(at_ms) =

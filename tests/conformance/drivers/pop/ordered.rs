@@ -18,6 +18,7 @@ use crate::suite::drivers::pop::{long_polling, order_info};
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
 use crate::suite::support::pop_stage::{label, Plan, PopRun};
+use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
 /// The forms of this area.
@@ -111,7 +112,7 @@ fn invisible_limits(case: &Case) -> Outcome {
 fn assignments(case: &Case) -> Outcome {
     let read: u16 = case.number("read")?;
     let orderly = case.flag_or("consumeMessageOrderly", false)?;
-    let version = crate::suite::support::version::release_of(case)?;
+    let version = release_of(case)?;
     let mut plan = Plan::new(version, read);
     plan.set(PopSetting::Orderly(orderly)).start(0, "c", GrpcKind::Push);
     let mut run = plan.run();
@@ -135,7 +136,8 @@ fn assignments(case: &Case) -> Outcome {
 fn fifo_flag(case: &Case) -> Outcome {
     let kind = match case.get("topic_type").and_then(Value::as_str) {
         Some("NORMAL") => TopicType::Normal,
-        _ => TopicType::Fifo,
+        Some("FIFO") | None => TopicType::Fifo,
+        Some(other) => return Trouble::unsupported(format!("type `{other}`")),
     };
     let orderly = case.flag_or("consumeMessageOrderly", false)?;
     let mut plan = Plan::newest(1).kind(kind);
@@ -149,12 +151,12 @@ fn fifo_flag(case: &Case) -> Outcome {
 
 /// The instants at which the proxy extends a message that is handled for very long.
 fn renewals(case: &Case) -> Outcome {
-    case.only_if("scan_ticks", "5000 k")?;
     case.only_if("client_alive", true)?;
     let pop_ms = case.int("pop")?;
-    case.must_be("invisible", 60_000)?;
-    let version = crate::suite::support::version::release_of(case)?;
+    let version = release_of(case)?;
     let mut plan = Plan::new(version, 1);
+    case.must_be("scan_ticks", format!("{} k", plan.model.renew_schedule_period_ms))?;
+    case.must_be("invisible", plan.model.default_invisible_time_ms)?;
     plan.fill(pop_ms, 0, 1).start(0, "c", GrpcKind::Push);
     plan.handle(None, Attempts::All, None, Some(20_000_000));
     let mut run = plan.run();
@@ -167,18 +169,9 @@ fn renewals(case: &Case) -> Outcome {
             _ => None,
         })
         .collect();
-    let first = |count: Option<usize>| all.iter().take(count.unwrap_or(all.len()));
     Ok(Answer::new()
-        .with(
-            "renew_at",
-            first(case.asked_len("renew_at")).map(|(at_ms, _)| *at_ms).collect::<Vec<Ms>>(),
-        )
-        .with(
-            "visible_until",
-            first(case.asked_len("visible_until"))
-                .map(|(_, until_ms)| *until_ms)
-                .collect::<Vec<Ms>>(),
-        )
+        .series("renew_at", all.iter().map(|(at_ms, _)| *at_ms).collect())
+        .series("visible_until", all.iter().map(|(_, until_ms)| *until_ms).collect())
         .with("last_renewal_ms", all.last().map(|(at_ms, _)| *at_ms)))
 }
 
@@ -188,10 +181,10 @@ fn crash(case: &Case) -> Outcome {
     let heartbeat_ms =
         ["heartbeat", "last_heartbeat", "heartbeat_ms"].into_iter().find(|key| case.has(key));
     let heartbeat_ms = case.int(heartbeat_ms.unwrap_or("heartbeat"))?;
-    let _ = case.get("scan_ticks");
     // Heartbeats come one second after the start and then every 10 s.
     let start_ms = (heartbeat_ms - 1_000).rem_euclid(10_000);
-    let mut plan = Plan::newest(1);
+    let mut plan = Plan::new(release_of(case)?, 1);
+    case.must_be("scan_ticks", format!("{} k", plan.model.channel_scan_ms))?;
     plan.fill(0, 0, 1).start(start_ms, "c1", GrpcKind::Push);
     plan.handle(None, Attempts::All, None, Some(20_000_000));
     let how = StopKind::Crash;

@@ -27,7 +27,7 @@ pub fn check_grid(text: &str, seen: &[Ms]) -> Result<(), Trouble> {
     };
     let fits = start.is_some_and(|start| (0..).zip(seen).all(|(k, at)| *at == start + k * period))
         || first.is_empty() && seen.iter().all(|at| at % period == 0);
-    if fits {
+    if fits && !seen.is_empty() {
         Ok(())
     } else {
         Err(Trouble::Wrong(format!("given {text}, the run has {seen:?}")))
@@ -158,10 +158,10 @@ fn observe(case: &Case, run: &Run, registers_ms: Ms) -> Outcome {
         answer.set(key, postponed.first().copied());
     }
     for key in ["A_fails", "A_fails_at", "A_gives_up_at", "A_failed_attempts"] {
-        answer.set(key, prefix(case, key, &before_lock));
+        answer.set(key, before_lock.clone());
     }
     for key in ["A_renews", "A_renews_at", "A_renewals"] {
-        answer.set(key, prefix(case, key, &renews));
+        answer.set(key, renews.clone());
     }
     for key in [
         "A_removes",
@@ -191,11 +191,6 @@ fn observe(case: &Case, run: &Run, registers_ms: Ms) -> Outcome {
         .with("B_first_round", b_rounds.first().copied())
         .with("B_first_pull", first_pull)
         .with("overlap", run.overlap(queue)))
-}
-
-/// The first instants, as many as the case lists.
-fn prefix(case: &Case, key: &str, all: &[Ms]) -> Vec<Ms> {
-    all.iter().copied().take(case.asked_len(key).unwrap_or(all.len())).collect()
 }
 
 /// A queue is allocated back to its old owner before that owner could release it.
@@ -268,7 +263,7 @@ pub fn late_result(case: &Case) -> Outcome {
     };
     let offset = case.int_or("commit", 1)? - 1;
     let dropped = case.flag_or("pq_dropped", true)?;
-    let _ = case.get("message");
+    let name = if case.has("message") { case.text("message")? } else { "message" };
     let status = if case.has("result") { case.text("result")? } else { case.text("status")? };
     let Some(outcome) = crate::suite::drivers::orderly::outcome(&Value::from(status)) else {
         return Trouble::unsupported(format!("result `{status}`"));
@@ -306,8 +301,8 @@ pub fn late_result(case: &Case) -> Outcome {
     let again = run.handled(queue).iter().any(|call| call.client == b && call.offset == offset);
     Ok(Answer::new()
         .with("offset_updated", updated)
-        .with("offset_includes_x", updated)
-        .with("x_delivered_again_to_new_owner", again)
+        .with(&format!("offset_includes_{name}"), updated)
+        .with(&format!("{name}_delivered_again_to_new_owner"), again)
         .with("delivered_again", again)
         .with("overlap", run.overlap(queue)))
 }

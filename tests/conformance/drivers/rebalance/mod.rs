@@ -4,12 +4,19 @@ pub mod handover;
 pub mod shutdown;
 pub mod startup;
 
+use lockstep_sim::base::ids::Party;
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::event::{Event, Packet, PacketKind};
+use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::rules::allocate::{averagely, by_circle, by_machine_room, check};
 
 use crate::suite::drivers::lock::takeover;
 use crate::suite::drivers::routing::queue_ids;
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
+use crate::suite::support::stage::{Stage, JOINER, OWNER};
+use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
 /// The forms of this area.
@@ -44,33 +51,45 @@ fn allocation(case: &Case) -> Outcome {
     let shares: Vec<Vec<u32>> =
         (0..members).map(|index| strategy(&queues, members, index)).collect();
     let sizes: Vec<usize> = shares.iter().map(Vec::len).collect();
-    Ok(Answer::new().with("allocation", shares).with("sizes", sizes))
+    let answer = Answer::new().with("allocation", shares).with("sizes", sizes);
+    Ok(match case.says("machine room") {
+        true => answer.rule_only("brokers have no machine rooms"),
+        false => answer,
+    })
 }
 
-/// A member that is not in the list gets nothing, whatever the strategy; an empty id is refused.
+/// The queues of a consumer that is missing from the member list because its heartbeats are lost.
 fn stranger(case: &Case) -> Outcome {
-    let me = case.text("cid")?;
-    let (queues, members) = ([0, 1, 2, 3], ["A", "B"]);
-    let index = match check(me, queues.len(), &members) {
-        Err(error) => return Ok(exception(&error)),
-        Ok(index) => index.unwrap_or(members.len()),
-    };
-    let mut all: Vec<u32> = Vec::new();
-    for (_, strategy) in STRATEGIES {
-        all.extend(strategy(&queues, members.len(), index));
+    case.only_if("cid", "not in list")?;
+    let mut stage = Stage::with(release_of(case)?, 4, 4, ListenerKind::Concurrent);
+    stage.start(-10_000, OWNER);
+    let (from, kind) = (None, PacketKind::Heartbeat);
+    stage.at(0, Command::DropNext { from, to: None, kind, count: 100, noticed: false });
+    stage.start(0, JOINER);
+    let mut run = stage.run();
+    run.until(60_000)?;
+    let (owner, me) = (run.id(OWNER), run.id(JOINER));
+    let unlisted = run.events.iter().any(|(_, event)| {
+        matches!(event, Event::Arrival { to, packet: Packet::Members { members, .. }, .. }
+            if *to == Party::Client(me) && **members == [owner])
+    });
+    if !unlisted {
+        return Err(Trouble::Wrong("the consumer gets no member list without itself".to_owned()));
     }
-    Ok(Answer::new().with("allocation", all))
+    let added = run.facts.iter().filter_map(|(_, fact)| match fact {
+        Fact::QueueAdded { client, queue, .. } if *client == me => Some(queue.id),
+        _ => None,
+    });
+    Ok(Answer::new().with("allocation", added.collect::<Vec<_>>()))
 }
 
 fn refused(case: &Case) -> Outcome {
     let count = |key: &str| if case.has(key) { case.list(key).map(<[_]>::len) } else { Ok(1) };
     let members = vec!["A"; count("cidAll")?];
     match check("A", count("mqAll")?, &members) {
-        Err(error) => Ok(exception(&error)),
+        Err(error) => Ok(Answer::new()
+            .rule_only("a rebalance does not validate its arguments")
+            .with("error", format!("IllegalArgumentException: {error}"))),
         Ok(_) => Trouble::unsupported("lists that are not empty"),
     }
-}
-
-fn exception(error: &impl ToString) -> Answer {
-    Answer::new().with("error", format!("IllegalArgumentException: {}", error.to_string()))
 }

@@ -54,8 +54,7 @@ pub fn starts(case: &Case) -> Outcome {
         ("offset_pushes_ms", run.timers(me, |timer| *timer == ClientTimer::PushOffsets)),
         ("route_polls_ms", run.timers(me, |timer| *timer == ClientTimer::RoutePoll)),
     ] {
-        let count = case.asked_len(key).unwrap_or(all.len());
-        answer.set(key, all.into_iter().take(count).collect::<Vec<_>>());
+        answer = answer.series(key, all);
     }
     Ok(answer)
 }

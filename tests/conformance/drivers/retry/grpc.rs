@@ -7,12 +7,12 @@ use lockstep_sim::protocol::command::{Attempts, MessageSpec};
 use lockstep_sim::protocol::fact::{Fact, RequestKind};
 use lockstep_sim::protocol::pop::{Backoff, GrpcKind, PopCommand, PopFact, PopSetting};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
-use lockstep_sim::rules::retry::{send_back, Landing, SendBack};
 use serde_json::Value;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
 use crate::suite::support::pop_stage::{Plan, PopRun, GROUP};
+use crate::suite::support::version::release_of;
 use crate::suite::Form;
 
 /// The forms of this area that need a gRPC consumer or a proxy.
@@ -53,8 +53,8 @@ fn returned(text: &str) -> Result<Returned, Trouble> {
 }
 
 /// A push consumer, one message, and what its listener returns in order; the last one is repeated.
-fn push(max_attempts: i64, results: &[Returned]) -> Result<Plan, Trouble> {
-    let mut plan = Plan::newest(1);
+fn push(case: &Case, max_attempts: i64, results: &[Returned]) -> Result<Plan, Trouble> {
+    let mut plan = Plan::new(release_of(case)?, 1);
     plan.fill(0, 0, 1).set(attempts_limit(max_attempts)?);
     if let Some(last) = results.last() {
         plan.handle(None, Attempts::All, Some(*last), None);
@@ -85,7 +85,7 @@ fn erase(case: &Case) -> Outcome {
     if delivery_attempt != 1 {
         return Trouble::unsupported("a later delivery attempt");
     }
-    let mut run = push(max_attempts, &results)?.run();
+    let mut run = push(case, max_attempts, &results)?.run();
     run.until(60_000)?;
     let dead = count(&run, |f| matches!(f, PopFact::ForwardedToDeadLetter { .. }));
     let retries = count(&run, |f| matches!(f, PopFact::AttemptFailed { .. }));
@@ -119,8 +119,7 @@ fn repeated(case: &Case, times: &[Ms], name: &str) -> Answer {
     let interval_ms = times.windows(2).map(|pair| pair[1] - pair[0]).next().unwrap_or(0);
     let mut answer =
         Answer::new().with("retry_interval_ms", interval_ms).with("interval_ms", interval_ms);
-    let listed = case.asked_len(name).unwrap_or(times.len());
-    answer.set(name, times.iter().copied().take(listed).collect::<Vec<Ms>>());
+    answer = answer.series(name, times.to_vec());
     let asked: Vec<String> = case.asked().map(str::to_owned).collect();
     for key in asked {
         if let Some(at_ms) = key.strip_prefix("count_at_").and_then(|text| text.parse::<Ms>().ok())
@@ -134,7 +133,7 @@ fn repeated(case: &Case, times: &[Ms], name: &str) -> Answer {
 fn forward_fails(case: &Case) -> Outcome {
     let code = code_named(case.text("dlq_response")?)?;
     let first_ms = case.int_or("first_forward_ms", 0)?;
-    let mut plan = push(1, &[Returned::Later])?;
+    let mut plan = push(case, 1, &[Returned::Later])?;
     plan.pop(0, failing(RequestKind::SendBack, code));
     let mut run = plan.run();
     run.until(30_000)?;
@@ -149,7 +148,7 @@ fn forward_fails(case: &Case) -> Outcome {
 fn ack_fails(case: &Case) -> Outcome {
     let code = code_named(case.text("ack_response")?)?;
     let first_ms = case.int_or("first_ack_ms", 0)?;
-    let mut plan = push(17, &[Returned::Success])?;
+    let mut plan = push(case, 17, &[Returned::Success])?;
     plan.pop(0, failing(RequestKind::Ack, code));
     let mut run = plan.run();
     run.until(30_000)?;
@@ -203,14 +202,8 @@ fn filtered(case: &Case) -> Outcome {
 /// A group without retry queue answers SUCCESS and stores nothing.
 fn dead_letter_without_queue(case: &Case) -> Outcome {
     let queues: u16 = case.number("retryQueueNums")?;
-    let _ = case.get("source");
-    let landing = send_back(SendBack {
-        reconsume_times: 0,
-        delay_level: -1,
-        max_reconsume_times: 0,
-        retry_queue_nums: i32::from(queues),
-    });
-    let mut run = push(1, &[Returned::Later])?.run();
+    case.only_if("source", "proxy ForwardMessageToDeadLetterQueue")?;
+    let mut run = push(case, 1, &[Returned::Later])?.run();
     run.until(500)?;
     let names = std::rc::Rc::make_mut(&mut run.world.shared.names);
     if let Some(group) = names.group(GROUP) {
@@ -218,9 +211,6 @@ fn dead_letter_without_queue(case: &Case) -> Outcome {
     }
     run.until(60_000)?;
     let stored = !run.all(|f| matches!(f, Fact::DeadLettered { .. })).is_empty();
-    if stored == (landing == Landing::Nowhere) {
-        return Err(Trouble::Wrong(format!("{landing:?}, but stored: {stored}")));
-    }
     let failed = count(&run, |f| matches!(f, PopFact::ActFailed { .. }));
     Ok(Answer::new()
         .with("answer", if failed == 0 { "SUCCESS(0)" } else { "error" })
@@ -252,11 +242,11 @@ fn on_receive(case: &Case) -> Outcome {
 
 /// Every attempt of a message that always fails.
 fn schedule(case: &Case) -> Outcome {
-    let _ = case.get("mode");
+    case.only_if("mode", "gRPC FIFO PushConsumer")?;
     case.only_if("processing", 0)?;
     let attempts = case.int("maxAttempts")?;
     let first_s = case.int_or("first_delivery_s", 0)?;
-    let mut plan = push(attempts, &[Returned::Later])?;
+    let mut plan = push(case, attempts, &[Returned::Later])?;
     if case.has("customized_s") {
         let waits: Vec<Ms> = case.ints("customized_s")?.iter().map(|s| s * 1_000).collect();
         plan.set(PopSetting::Backoff(Backoff::Customized(waits.into())));

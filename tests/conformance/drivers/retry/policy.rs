@@ -1,13 +1,14 @@
 //! Retry policies of a consumer group.
 
+use lockstep_sim::protocol::pop::{Backoff, GrpcKind, PopSetting};
 use lockstep_sim::rules::retry::{
-    max_attempts, CustomizedRetryPolicy, ExponentialRetryPolicy, GroupRetryPolicy, PolicyKind,
-    RetryPolicy,
+    CustomizedRetryPolicy, ExponentialRetryPolicy, GroupRetryPolicy, PolicyKind, RetryPolicy,
 };
-use serde_json::{Map, Value};
+use serde_json::json;
 
 use crate::suite::support::answer::{Answer, Outcome};
 use crate::suite::support::case::{Case, Trouble};
+use crate::suite::support::pop_stage::Plan;
 
 /// The wait of broker and proxy after so many failures.
 pub fn server_wait(case: &Case) -> Outcome {
@@ -33,8 +34,6 @@ pub fn server_wait(case: &Case) -> Outcome {
 pub fn client_wait(case: &Case) -> Outcome {
     let policy = if case.has("durations_s") {
         let waits = case.ints("durations_s")?.iter().map(|s| s * 1_000).collect();
-        // The limit of attempts does not change the waits.
-        let _ = case.get("maxAttempts");
         let Some(policy) = CustomizedRetryPolicy::new(waits) else {
             return Trouble::unsupported("a policy without waits");
         };
@@ -43,7 +42,6 @@ pub fn client_wait(case: &Case) -> Outcome {
         let multiplier = case.value("multiplier")?.as_f64();
         let multiplier =
             multiplier.ok_or_else(|| Trouble::Unsupported("`multiplier`".to_owned()))?;
-        let _ = case.get("maxAttempts");
         RetryPolicy::Exponential(ExponentialRetryPolicy {
             initial_ms: case.int("initial_ms")?,
             max_ms: case.int("max_ms")?,
@@ -79,63 +77,45 @@ pub fn group_policy(case: &Case) -> Outcome {
         RetryPolicy::Customized(_) if own => "CustomizedRetryPolicy",
         RetryPolicy::Customized(_) => "CustomizedRetryPolicy (default)",
     };
-    Ok(Answer::new().with("policy", name))
+    Ok(Answer::new()
+        .rule_only("a group's back-off policy always has settings")
+        .with("policy", name))
 }
 
-/// The settings that the proxy sends to a gRPC consumer.
+/// The settings that a gRPC consumer receives from the proxy.
 pub fn settings(case: &Case) -> Outcome {
-    let times = case.number("retryMaxTimes")?;
-    let mut answer = Answer::new().with("maxAttempts", max_attempts(times));
-    if case.has("customized_ms") {
-        if let Some(policy) = CustomizedRetryPolicy::new(case.ints("customized_ms")?) {
-            let seconds: Vec<i64> = policy.waits_ms().iter().map(|ms| ms / 1_000).collect();
-            answer.set("customizedBackoff_s", seconds);
+    let mut plan = Plan::newest(1);
+    plan.set(PopSetting::RetryMaxTimes(case.number("retryMaxTimes")?));
+    plan.set(PopSetting::Backoff(backoff_of(case)?)).start(0, "c", GrpcKind::Push);
+    let mut run = plan.run();
+    run.until(2_000)?;
+    let settings = run.world.clients.iter().find_map(|process| process.grpc()?.settings.as_ref());
+    let settings = settings.ok_or_else(|| Trouble::Wrong("no settings arrived".to_owned()))?;
+    let answer = Answer::new().with("maxAttempts", settings.max_attempts);
+    Ok(match &settings.backoff {
+        Backoff::Customized(waits_ms) => {
+            let seconds: Vec<i64> = waits_ms.iter().map(|ms| ms / 1_000).collect();
+            answer.with("customizedBackoff_s", seconds)
         }
-    }
-    if case.has("exponential") {
-        let [initial_ms, max_ms, multiplier] = exponential_of(case)?;
-        let policy = ExponentialRetryPolicy { initial_ms, max_ms, multiplier: multiplier as f64 };
-        let (first_ms, second_ms) =
-            (policy.next_attempt_delay_ms(1), policy.next_attempt_delay_ms(2));
-        for key in case.asked().filter(|key| key.starts_with("exponential")) {
-            let unit_ms = if key.ends_with("_ms") { 1 } else { 1_000 };
-            let parts = [first_ms / unit_ms, policy.max_ms / unit_ms, multiplier];
-            let by_name = |name: &str| match name {
-                "initial_ms" => first_ms,
-                "initial" | "initial_s" => first_ms / 1_000,
-                "max_ms" => policy.max_ms,
-                "max" | "max_s" => policy.max_ms / 1_000,
-                "second_ms" => second_ms,
-                _ => multiplier,
-            };
-            let names = case.asked_in(key);
-            if names.is_empty() {
-                answer.set(key, parts.to_vec());
-            } else {
-                let map: Map<String, Value> =
-                    names.iter().map(|name| ((*name).to_owned(), by_name(name).into())).collect();
-                answer.set(key, map);
-            }
+        Backoff::Exponential { initial_ms, max_ms, multiplier } => {
+            let (initial_s, max_s) = (initial_ms / 1_000, max_ms / 1_000);
+            let value = json!({ "initial_s": initial_s, "max_s": max_s, "multiplier": multiplier });
+            answer.with("exponentialBackoff", value)
         }
-    }
-    Ok(answer)
+    })
 }
 
-/// Initial wait, longest wait and factor, as a list or by name.
-fn exponential_of(case: &Case) -> Result<[i64; 3], Trouble> {
-    let value = case.value("exponential")?;
-    let parts = match value {
-        Value::Array(list) => list.iter().map(Value::as_i64).collect::<Option<Vec<i64>>>(),
-        Value::Object(map) => {
-            let named = |names: [&str; 2]| names.iter().find_map(|name| map.get(*name)?.as_i64());
-            let (initial, max) = (named(["initial_ms", "initial"]), named(["max_ms", "max"]));
-            let factor = named(["multiplier", "factor"]);
-            initial.zip(max).zip(factor).map(|((initial, max), factor)| vec![initial, max, factor])
+/// The group's back-off policy.
+fn backoff_of(case: &Case) -> Result<Backoff, Trouble> {
+    if case.has("customized_ms") {
+        return Ok(Backoff::Customized(case.ints("customized_ms")?.into()));
+    }
+    let given = case.object("exponential")?;
+    let part = |name: &str| given.get(name)?.as_i64();
+    match (part("initial_ms"), part("max_ms"), part("multiplier").map(u32::try_from)) {
+        (Some(initial_ms), Some(max_ms), Some(Ok(multiplier))) => {
+            Ok(Backoff::Exponential { initial_ms, max_ms, multiplier })
         }
-        _ => None,
-    };
-    match parts.as_deref() {
-        Some(&[initial, max, factor]) => Ok([initial, max, factor]),
         _ => Trouble::unsupported("`exponential`"),
     }
 }

@@ -1,11 +1,12 @@
 //! Queue choice: hashes, selectors, round robin, the effect of a changed queue count.
 
 pub mod queue_ids;
+mod sends;
 
 use lockstep_sim::rules::routing::{
-    abs_hash, grpc_route, hash_remainder, java_hash, modulo, moved, node_hash, proxy_queue,
-    proxy_routes_by_group, select_by_hash, selected, sip_floor_mod, sip_hash24, throttled_wait_ms,
-    Permission, RoundRobin, RouteEntry, Sdk, GUAVA_SIP_K0, GUAVA_SIP_K1, SELECTOR_THREW,
+    abs_hash, consistent_hash, grpc_route, hash_remainder, java_hash, moved, node_hash,
+    select_by_hash, selected, sip_floor_mod, sip_hash24, Permission, RoundRobin, RouteEntry, Sdk,
+    GUAVA_SIP_K0, GUAVA_SIP_K1,
 };
 use serde_json::{json, Map, Value};
 
@@ -16,33 +17,36 @@ use crate::suite::Form;
 /// The forms of this area.
 pub const FORMS: &[Form] = &[
     Form { fits: |c| c.says("grpc client picks candidate queue"), run: sip_candidate },
-    Form { fits: |c| c.says("proxy picks the stored queue"), run: proxy_stored },
+    Form { fits: |c| c.says("proxy picks the stored queue"), run: sends::proxy_stored },
     Form { fits: |c| c.says("abs-hash-mod"), run: abs_mod },
     Form { fits: |c| c.says("compare SelectMessageQueueByHash and naive"), run: both_selectors },
     Form { fits: |c| c.says("SelectMessageQueueByHash") && c.has("keys"), run: select_keys },
     Form { fits: |c| c.says("SelectMessageQueueByHash") && c.has("key"), run: select_key },
-    Form { fits: |c| c.says("modulo selector"), run: plain_modulo },
-    Form { fits: |c| c.says("multi-message") || c.has("messages"), run: several_messages },
-    Form { fits: |c| c.says("proxy") && (c.has("group") || c.has("groups")), run: proxy_selects },
-    Form { fits: |c| c.says("selectOne called"), run: select_one },
+    Form { fits: |c| c.says("modulo selector"), run: sends::plain_modulo },
+    Form { fits: |c| c.says("multi-message") || c.has("messages"), run: sends::several_messages },
+    Form {
+        fits: |c| c.says("proxy") && (c.has("group") || c.has("groups")),
+        run: sends::proxy_selects,
+    },
+    Form { fits: |c| c.says("selectOne called"), run: sends::select_one },
     Form { fits: |c| c.says("round robin") && c.has("start_index"), run: round_robin },
     Form { fits: |c| c.when == "hash" && c.has("text"), run: node_text },
     Form { fits: |c| c.says("client selects") && c.has("groups"), run: sdk_selects },
     Form { fits: |c| c.when == "siphash24", run: reference_vector },
     Form { fits: |c| c.says("fraction of groups"), run: fraction_moved },
     Form { fits: |c| c.says("route as seen by gRPC client"), run: route_view },
-    Form { fits: |c| c.has("throttled"), run: throttled },
+    Form { fits: |c| c.has("throttled"), run: sends::throttled },
     Form { fits: |c| c.says("send with queueId"), run: queue_ids::send },
     Form { fits: |c| c.says("pull queue"), run: queue_ids::pull },
     Form { fits: |c| c.says("new queues") || c.says("topic changes"), run: queue_ids::propagation },
 ];
 
 /// Answers every expected key `n<count>` with `pick(count)`.
-fn per_count(case: &Case, pick: impl Fn(u32) -> i64) -> Outcome {
+fn per_count(case: &Case, pick: impl Fn(u16) -> Result<Value, Trouble>) -> Outcome {
     let mut answer = Answer::new();
     for key in case.asked() {
         if let Some(Ok(n)) = key.strip_prefix('n').map(str::parse) {
-            answer.set(key, pick(n));
+            answer.set(key, pick(n)?);
         }
     }
     Ok(answer)
@@ -59,19 +63,13 @@ fn java_candidate(group: &str, n: u32) -> i64 {
 fn sip_candidate(case: &Case) -> Outcome {
     let group = case.text("group")?;
     case.must_be("sip_u64_hex", format!("0x{:016x}", sip(group)))?;
-    per_count(case, |n| java_candidate(group, n))
-}
-
-fn proxy_stored(case: &Case) -> Outcome {
-    let group = case.text("group")?;
-    case.must_be("java_hash", java_hash(group))?;
-    per_count(case, |n| i64::from(proxy_queue(group, n)))
+    per_count(case, |n| Ok(java_candidate(group, n.into()).into()))
 }
 
 fn abs_mod(case: &Case) -> Outcome {
     let key = case.text("key")?;
     case.must_be("java_hash", java_hash(key))?;
-    per_count(case, |n| i64::from(abs_hash(java_hash(key), n)))
+    per_count(case, |n| Ok(abs_hash(java_hash(key), n.into()).into()))
 }
 
 fn both_selectors(case: &Case) -> Outcome {
@@ -121,88 +119,22 @@ fn select_key(case: &Case) -> Outcome {
         .with("throws", selected(i64::from(index), n).is_none()))
 }
 
-fn plain_modulo(case: &Case) -> Outcome {
-    let n = case.number("n")?;
-    let ids = if case.has("ids") { case.ints("ids")? } else { vec![case.int("id")?] };
-    let indexes: Vec<i64> = ids.iter().map(|&id| modulo(id, n)).collect();
-    let fails = indexes.iter().any(|&index| selected(index, n).is_none());
-    let mut answer = Answer::new().with("throws", fails).with("accepted", !fails);
-    if let [index] = indexes[..] {
-        answer.set("index", index);
-    }
-    if fails {
-        for key in ["error", "failure", "exception", "result"] {
-            answer = answer.containing(key, SELECTOR_THREW);
-        }
-    }
-    Ok(answer.with("indexes", indexes))
-}
-
-fn several_messages(case: &Case) -> Outcome {
-    let (messages, group) = (case.number("messages")?, case.text("group")?);
-    if proxy_routes_by_group(messages, group) {
-        let n: u32 = case.number("n")?;
-        return Ok(Answer::new().with("routing", "by group").with("queue", proxy_queue(group, n)));
-    }
-    let text = if group.is_empty() { "round-robin" } else { "round-robin, group ignored" };
-    Ok(Answer::new().with("routing", text))
-}
-
-fn proxy_selects(case: &Case) -> Outcome {
-    let n: u32 = case.number("n")?;
-    // The rule ignores the queue that the client named.
-    let _ = case.get("client_queue_id");
-    if !case.has("groups") {
-        let group = case.text("group")?;
-        let queue = proxy_queue(group, n);
-        return Ok(Answer::new().with("queue", queue).with("same", queue == proxy_queue(group, n)));
-    }
-    let groups = case.texts("groups")?;
-    let queues: Vec<u32> = groups.iter().map(|group| proxy_queue(group, n)).collect();
-    let again: Vec<u32> = groups.iter().map(|group| proxy_queue(group, n)).collect();
-    let mut distinct = queues.clone();
-    distinct.sort_unstable();
-    distinct.dedup();
-    let mut answer = Answer::new();
-    for key in ["same", "same_group_same_queue", "same_queue_for_same_group", "stable"] {
-        answer.set(key, queues == again);
-    }
-    for key in ["different", "different_queues"] {
-        answer.set(key, distinct.len() == queues.len());
-    }
-    Ok(answer.with("queues", queues))
-}
-
-fn select_one(case: &Case) -> Outcome {
-    let n: u32 = case.number("n")?;
-    let mut agree = true;
-    for fault_avoidance in [false, true] {
-        for start in [0, 7, 1_000_000] {
-            let mut turn = RoundRobin::proxy(start, fault_avoidance);
-            let picks: Vec<u32> = (0..4).map(|_| turn.next(n)).collect();
-            agree &= picks[0] == picks[3];
-        }
-    }
-    Ok(Answer::new().with("fourth_equals_first", agree))
-}
-
 fn round_robin(case: &Case) -> Outcome {
     let (start, n) = (case.number("start_index")?, case.number("n")?);
     case.only_if("brokers", 1)?;
-    let mut turn = if case.says("proxy") {
-        RoundRobin::proxy(start, case.flag_or("fault_avoidance", false)?)
-    } else if case.says("grpc") {
-        RoundRobin::grpc_client(start)
+    let (mut index, answer) = if case.says("grpc") {
+        let reason = "gRPC producers use the classic client's round robin, from a random start";
+        (RoundRobin::grpc_client(start), Answer::new().rule_only(reason))
     } else if case.says("4.x") || case.says("classic") {
-        RoundRobin::classic(start)
+        (RoundRobin::classic(start), Answer::new())
     } else {
-        return Trouble::unsupported("whose round robin");
+        return Trouble::unsupported("the round robin of this client");
     };
     let Some(&sends) = case.numbers_said().last() else {
         return Trouble::unsupported("how many sends");
     };
-    let queues: Vec<u32> = (0..sends).map(|_| turn.next(n)).collect();
-    Ok(Answer::new().with("queues", queues))
+    let queues: Vec<u32> = (0..sends).map(|_| index.next(n)).collect();
+    Ok(answer.with("queues", queues))
 }
 
 fn node_text(case: &Case) -> Outcome {
@@ -263,7 +195,10 @@ fn fraction_moved(case: &Case) -> Outcome {
     Ok(Answer::new()
         .with("sip_mod", part(java_candidate))
         .with("abs_mod", part(|group, n| i64::from(abs_hash(java_hash(group), n))))
-        .with("consistent_hash", part(|group, n| i64::from(proxy_queue(group, n)))))
+        .with(
+            "consistent_hash",
+            part(|group, n| consistent_hash(java_hash(group).into(), n).into()),
+        ))
 }
 
 fn route_view(case: &Case) -> Outcome {
@@ -278,6 +213,7 @@ fn route_view(case: &Case) -> Outcome {
     let count =
         |wanted: Permission| route.iter().filter(|entry| entry.permission == wanted).count() as u64;
     Ok(Answer::new()
+        .rule_only("routes have no queue permissions")
         .with("total", route.len())
         .with("none", count(Permission::None))
         .with("read_only", count(Permission::Read))
@@ -304,13 +240,4 @@ fn describe_order(route: &[RouteEntry]) -> String {
         });
     }
     runs.join(", ")
-}
-
-fn throttled(case: &Case) -> Outcome {
-    let throttled = case.flag_or("throttled", false)?;
-    let attempts: u32 = case.number("maxAttempts")?;
-    let waits: Vec<i64> = (2..=attempts)
-        .map(|attempt| if throttled { throttled_wait_ms(attempt) } else { 0 })
-        .collect();
-    Ok(Answer::new().with("ms", waits))
 }

@@ -1,7 +1,7 @@
 //! Queue ids that the broker accepts or refuses.
 
 use lockstep_sim::base::listener::ListenerKind;
-use lockstep_sim::model::Model;
+use lockstep_sim::model::{Model, Version};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::event::{ClientTimer, Event, Packet, PullStatus};
 use lockstep_sim::protocol::fact::{Fact, SendFailure};
@@ -11,14 +11,16 @@ use crate::suite::support::case::{Case, Trouble};
 use crate::suite::support::stage::{Stage, OWNER, TOPIC};
 use crate::suite::support::version::{parse, release_of};
 
-fn answer(case: &Case, accepted: bool) -> Outcome {
-    let mut answer = Answer::new().with("accepted", accepted);
-    if !accepted {
-        answer.set("code", Model::of(release_of(case)?).illegal_queue_code);
-        for key in case.asked() {
-            if let Some(version) = key.strip_prefix("code_up_to_").and_then(parse) {
-                answer.set(key, Model::of(version).illegal_queue_code);
-            }
+/// Runs `accepts` on the case's release and on each release that an expected key names.
+fn answer(case: &Case, accepts: impl Fn(Version) -> Result<bool, Trouble>) -> Outcome {
+    let code = |version| -> Result<Option<i64>, Trouble> {
+        Ok((!accepts(version)?).then(|| Model::of(version).illegal_queue_code))
+    };
+    let own = code(release_of(case)?)?;
+    let mut answer = Answer::new().with("accepted", own.is_none()).with("code", own);
+    for key in case.asked() {
+        if let Some(version) = key.strip_prefix("code_up_to_").and_then(parse) {
+            answer.set(key, code(version)?);
         }
     }
     Ok(answer)
@@ -26,9 +28,13 @@ fn answer(case: &Case, accepted: bool) -> Outcome {
 
 /// A message is sent to a queue id.
 pub fn send(case: &Case) -> Outcome {
+    answer(case, |version| accepts_send(case, version))
+}
+
+fn accepts_send(case: &Case, version: Version) -> Result<bool, Trouble> {
     let id: u16 = case.number("queue_id")?;
     let (read, write) = (case.number("read")?, case.number("write")?);
-    let mut stage = Stage::with(release_of(case)?, read, write, ListenerKind::Orderly);
+    let mut stage = Stage::with(version, read, write, ListenerKind::Orderly);
     stage.store(0, id, 0..1);
     let mut run = stage.run();
     run.until(10_000)?;
@@ -36,14 +42,18 @@ pub fn send(case: &Case) -> Outcome {
         run.any(|fact| matches!(fact, Fact::SendCompleted { queue, .. } if queue.id == id));
     let refused = run
         .any(|fact| matches!(fact, Fact::SendFailed { reason: SendFailure::IllegalQueueId, .. }));
-    answer(case, stored && !refused)
+    Ok(stored && !refused)
 }
 
 /// A consumer pulls a queue that it was allocated before the topic got its queue counts.
 pub fn pull(case: &Case) -> Outcome {
+    answer(case, |version| accepts_pull(case, version))
+}
+
+fn accepts_pull(case: &Case, version: Version) -> Result<bool, Trouble> {
     let id: u16 = case.number("queue_id")?;
     let (read, write): (u16, u16) = (case.number("read")?, case.number("write")?);
-    let mut stage = Stage::with(release_of(case)?, read.max(id + 1), write, ListenerKind::Orderly);
+    let mut stage = Stage::with(version, read.max(id + 1), write, ListenerKind::Orderly);
     stage.start(-10_000, OWNER);
     stage.at(
         0,
@@ -60,7 +70,7 @@ pub fn pull(case: &Case) -> Outcome {
         matches!(event, Event::Arrival { packet: Packet::Pulled { queue: q, status: PullStatus::IllegalQueue, .. }, .. }
             if *q == queue)
     });
-    answer(case, !refused)
+    Ok(!refused)
 }
 
 /// Words of expected keys, and which instant of the run they ask for.
