@@ -47,9 +47,9 @@ fn classify(case: &Case) -> Outcome {
 /// The type of a topic that is declared without one.
 fn topic_type(case: &Case) -> Outcome {
     case.only_if("attributes", serde_json::Map::new())?;
-    let program = lockstep_core::load(&format!("topic {TOPIC} 1 queue"))
+    let program = lockstep_scenario::load(&format!("topic {TOPIC} 1 queue"))
         .map_err(|errors| Trouble::Wrong(format!("{errors:?}")))?;
-    let session = lockstep_core::play(&program);
+    let session = lockstep_scenario::play(&program);
     let names = &session.world().shared.names;
     let kind = names.topic(TOPIC).map(|topic| names.topics[topic.index()].kind);
     Ok(Answer::new().with("type", type_name(kind)))
