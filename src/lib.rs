@@ -11,3 +11,8 @@ pub mod state;
 pub mod ui;
 
 pub use lockstep_i18n as i18n;
+
+/// Runs the Rust examples of the embedding guide as doctests.
+#[cfg(doctest)]
+#[doc = include_str!("../docs/embedding.md")]
+struct EmbeddingGuide;

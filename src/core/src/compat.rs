@@ -1,6 +1,7 @@
 //! Paths and names of release 0.1.0 that have moved or been renamed, kept so that programs written
 //! against it still compile. Workspace code does not use them.
 #![allow(missing_docs, reason = "each item is documented where it is defined")]
+#![allow(deprecated, reason = "deprecated items keep their released paths")]
 
 pub mod agenda {
     pub use lockstep_sim::protocol::event::EventPriority as Place;

@@ -4,5 +4,6 @@ pub mod allocate;
 pub mod delay;
 pub mod message_type;
 pub mod offset_search;
+pub mod release;
 pub mod retry;
 pub mod routing;

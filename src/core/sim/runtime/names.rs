@@ -443,6 +443,7 @@ impl Names {
     }
 
     /// Queues of a topic that may be written, in the order of the route: broker, then id.
+    #[deprecated = "unused by Lockstep"]
     pub fn write_queue(&self, topic: TopicId, index: usize) -> Option<MessageQueue> {
         let n = usize::from(self.topics[topic.index()].write_queues);
         let broker = index.checked_div(n)?;

@@ -189,6 +189,7 @@ impl Timeline {
     }
 
     /// Whether the queue has any listener call.
+    #[deprecated = "unused by Lockstep"]
     pub fn has_bars(&self, queue: MessageQueue) -> bool {
         self.rows.get(&queue).is_some_and(|row| !row.bars.is_empty())
     }
@@ -226,6 +227,7 @@ impl Timeline {
 
     /// Returns the listener call on `queue` that was running at `at_ms`; the latest if there are
     /// several.
+    #[deprecated = "unused by Lockstep"]
     pub fn bar_at(&self, queue: MessageQueue, at_ms: Ms, facts: u32) -> Option<Bar> {
         let bars = &self.rows.get(&queue)?.bars;
         bars.touching(at_ms, at_ms).filter(|s| s.life.begun(facts)).last().map(|s| s.what)

@@ -3,6 +3,7 @@
 use crate::base::ids::Ms;
 use crate::model::Model;
 use crate::protocol::pop_packet::{GrpcCode, SendRefusal};
+use crate::rules::delay::proxy_accepts_delivery_time;
 use crate::rules::message_type::TopicType;
 
 /// RocketMQ's name of a type; None = UNSPECIFIED.
@@ -28,6 +29,7 @@ pub fn type_conflict_text(expected: Option<TopicType>, actual: TopicType) -> Str
 
 /// RocketMQ's text when the Java SDK itself refuses a type (`IllegalArgumentException`). Source:
 /// clients java `ProducerImpl.send0`.
+#[deprecated = "unused by Lockstep"]
 pub fn sdk_conflict_text(topic: &str, expected: &[TopicType], actual: TopicType) -> String {
     let accepts: Vec<&str> = expected.iter().map(|kind| type_name(Some(*kind))).collect();
     format!(
@@ -75,9 +77,9 @@ pub fn check_message_group(model: &Model, group: &str) -> Result<(), SendRefusal
 /// # Errors
 /// ILLEGAL_DELIVERY_TIME (40012) when it is further ahead than the limit; a limit of 0 is none.
 pub fn check_delivery_time(model: &Model, delay_ms: Ms) -> Result<(), SendRefusal> {
-    match model.proxy_max_delay_time_ms > 0 && delay_ms > model.proxy_max_delay_time_ms {
-        true => Err(SendRefusal { code: GrpcCode::IllegalDeliveryTime, types: None }),
-        false => Ok(()),
+    match proxy_accepts_delivery_time(0, delay_ms, model.proxy_max_delay_time_ms) {
+        true => Ok(()),
+        false => Err(SendRefusal { code: GrpcCode::IllegalDeliveryTime, types: None }),
     }
 }
 

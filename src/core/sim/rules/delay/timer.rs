@@ -92,9 +92,10 @@ pub fn timer_delivery_ms(deliver_ms: Ms, precision_ms: Ms) -> Ms {
 }
 
 /// Whether the proxy lets a delivery time through; if not it answers [`ILLEGAL_DELIVERY_TIME`].
-/// `max_delay_ms` is its `maxDelayTimeMills`. Source: proxy `SendMessageActivity.validateDelayTime`.
+/// `max_delay_ms` is its `maxDelayTimeMills`; 0 means no limit. Source: proxy
+/// `SendMessageActivity.validateDelayTime`.
 pub fn proxy_accepts_delivery_time(now_ms: Ms, deliver_ms: Ms, max_delay_ms: Ms) -> bool {
-    deliver_ms.saturating_sub(now_ms) <= max_delay_ms
+    max_delay_ms <= 0 || deliver_ms.saturating_sub(now_ms) <= max_delay_ms
 }
 
 #[cfg(test)]
@@ -154,5 +155,6 @@ mod tests {
     fn the_proxy_accepts_delays_up_to_one_day() {
         assert!(proxy_accepts_delivery_time(0, 86_400_000, 86_400_000));
         assert!(!proxy_accepts_delivery_time(0, 86_400_001, 86_400_000));
+        assert!(proxy_accepts_delivery_time(0, 86_400_001, 0));
     }
 }

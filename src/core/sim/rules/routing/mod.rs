@@ -83,7 +83,7 @@ pub fn proxy_routes_by_group(messages: usize, group: &str) -> bool {
 /// The classic client's `SelectMessageQueueByHash`: remainder first, then the absolute value. Never
 /// fails.
 pub fn select_by_hash(hash: i32, n: u32) -> i32 {
-    abs_remainder(i64::from(hash), n).abs()
+    hash_remainder(hash, n).abs()
 }
 
 /// The remainder that [`select_by_hash`] starts from, with the sign of the hash.

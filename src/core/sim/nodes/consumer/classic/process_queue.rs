@@ -287,6 +287,7 @@ impl ProcessQueue {
     }
 
     /// True when a consume task is active (the dispatch flag).
+    #[deprecated = "unused by Lockstep"]
     pub fn is_consuming(&self) -> bool {
         self.consuming
     }

@@ -11,6 +11,7 @@ use crate::base::rng::Stream;
 use crate::model::{Model, Version, NEVER};
 use crate::protocol::event::{ClientTimer, Packet};
 use crate::protocol::fact::{DropReason, Fact, RoundCause};
+use crate::rules::release::{self, Attempt};
 use crate::runtime::shared::Shared;
 
 /// A step of a round.
@@ -252,16 +253,17 @@ impl Client {
             return true;
         }
         let Some(entry) = self.queues.get(&queue) else { return true };
-        let forced = self.forces_unlock(shared, entry.last_lock_ms);
-        let serial = entry.serial;
-        let listening = self.is_listening(queue, serial);
-        if forced || !listening {
-            self.release_orderly(shared, queue, forced && listening);
-            return true;
-        }
+        let listening = self.is_listening(queue, entry.serial);
+        let attempt = release::attempt(&shared.model, shared.now_ms, entry.last_lock_ms, listening);
+        let until_ms = match attempt {
+            Attempt::Wait { until_ms } => until_ms,
+            Attempt::Release { forced } => {
+                self.release_orderly(shared, queue, forced);
+                return true;
+            }
+        };
         self.round.waits += 1;
         let number = self.round.waits;
-        let until_ms = shared.now_ms + shared.model.release_wait_ms;
         self.round.wait = Some(Wait { number, queue, until_ms });
         shared.at(until_ms, self.timer(ClientTimer::ReleaseWait { wait: number }));
         false
@@ -273,8 +275,7 @@ impl Client {
 
     /// Whether a queue is released despite a running listener: 20 s after the last renewal.
     pub(super) fn forces_unlock(&self, shared: &Shared, last_lock_ms: Ms) -> bool {
-        let force_after_ms = shared.model.force_unlock_after_ms;
-        force_after_ms != NEVER && shared.now_ms > last_lock_ms + force_after_ms
+        release::forces_unlock(&shared.model, shared.now_ms, last_lock_ms)
     }
 
     /// A listener call of a queue ended; the round, or a correction, may be waiting for it.
