@@ -3,6 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lockstep_analysis::diagnose::Diagnosis;
+use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::model::{Blocking, Model, Version};
@@ -13,8 +15,10 @@ use lockstep_sim::protocol::fact::{Decision, Fact, FactRecord};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::protocol::pop_packet::Handle;
 use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
+use super::anomalies::{is_reported, Anomaly};
 use super::census::{self, Offsets};
 use super::habits::{fate, Fate, Habits};
 use super::journal::{journal, HEALED_MS};
@@ -70,6 +74,32 @@ struct Run<'a> {
 /// # Errors
 /// The violated property and its time.
 pub fn judge(plan: &Plan) -> Result<Story, String> {
+    let run = played(plan)?;
+    Ok(Story {
+        windows: run.owners.excused,
+        stale_starts: run.shadow.stale_starts,
+        unrecorded: run.unrecorded,
+    })
+}
+
+/// Plays a plan and returns the anomalies that the shadow model saw.
+///
+/// # Errors
+/// A violated property, or an anomaly that the diagnosis of the same run does not report.
+pub fn diagnosed(plan: &Plan) -> Result<BTreeSet<Anomaly>, String> {
+    let Run { world, journal, shadow, .. } = played(plan)?;
+    let model = Model::named(plan.model).ok_or("no such model")?;
+    let mut session = Session::new(plan.seed, model, journal);
+    while session.event() < world.event() && session.step() {}
+    let diagnosis = Diagnosis::of(&session, &FactIndex::of(session.facts()), world.now_ms());
+    let seen = shadow.anomalies.at_rest(plan.teams.len());
+    match seen.iter().find(|one| !is_reported(&diagnosis, **one)) {
+        Some(missing) => Err(format!("{missing:?} is not in the diagnosis")),
+        None => Ok(seen.into_iter().map(|(anomaly, ..)| anomaly).collect()),
+    }
+}
+
+fn played(plan: &Plan) -> Result<Run<'_>, String> {
     let model = Model::named(plan.model).ok_or("no such model")?;
     let mut world = World::new(plan.seed, model.clone());
     let journal = journal(plan);
@@ -96,11 +126,7 @@ pub fn judge(plan: &Plan) -> Result<Story, String> {
     told.map_err(|why| {
         format!("at {} ms, event {}: {why}", run.world.now_ms(), run.world.event())
     })?;
-    Ok(Story {
-        windows: run.owners.excused,
-        stale_starts: run.shadow.stale_starts,
-        unrecorded: run.unrecorded,
-    })
+    Ok(run)
 }
 
 impl Run<'_> {

@@ -10,6 +10,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![allow(clippy::unwrap_used, clippy::print_stderr, reason = "a test may fail, and tell")]
 
+mod anomalies;
 mod census;
 mod deliveries;
 mod habits;
@@ -23,6 +24,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
+use anomalies::Anomaly;
 use lockstep_scenario::{load, print_commands};
 use plan::{plan, Plan, Stack};
 use proptest::prelude::*;
@@ -30,6 +32,8 @@ use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestError, Test
 
 /// Default number of runs, over all tests.
 const RUNS: u32 = 1_000;
+/// Default number of diagnosed runs. A diagnosis replays its run for every fix that it tries.
+const DIAGNOSED_RUNS: u32 = 150;
 /// Number of runs between two clock checks in a soak.
 const ROUND: u32 = 50;
 
@@ -48,8 +52,13 @@ fn variable(name: &str) -> Option<u64> {
     std::env::var(name).ok()?.parse().ok()
 }
 
-/// Runs plans drawn from a seed. A failure carries the shrunk plan and the error.
-fn round(stacks: &'static [Stack], runs: u32, seed: u64) {
+/// Checks plans drawn from a seed and returns the results. A failure carries the shrunk plan and the
+/// error.
+fn round<T>(
+    stacks: &'static [Stack],
+    (runs, seed): (u32, u64),
+    check: fn(&Plan) -> Result<T, String>,
+) -> Vec<T> {
     let config = Config { cases: runs, failure_persistence: None, ..Config::default() };
     let mut bytes = [0; 32];
     bytes[..8].copy_from_slice(&seed.to_le_bytes());
@@ -57,11 +66,11 @@ fn round(stacks: &'static [Stack], runs: u32, seed: u64) {
     let mut runner = TestRunner::new_with_rng(config, rng);
     let stories = RefCell::new(Vec::new());
     let result = runner.run(&plan(stacks), |plan| {
-        let story = judge::judge(&plan).map_err(TestCaseError::fail)?;
+        let story = check(&plan).map_err(TestCaseError::fail)?;
         stories.borrow_mut().push(story);
         Ok(())
     });
-    let Err(error) = result else { return tell(&stories.into_inner()) };
+    let Err(error) = result else { return stories.into_inner() };
     let TestError::Fail(reason, plan) = error else { panic!("seed {seed}: {error}") };
     let text = format!("# {reason}\n{}", scenario(&plan));
     let name = format!("random-{seed}-{:?}.scn", stacks[0]).to_lowercase();
@@ -92,13 +101,13 @@ fn explore(stacks: &'static [Stack]) {
     let runs = variable("LOCKSTEP_RANDOM_RUNS").map_or(RUNS, |n| n.min(1 << 30) as u32);
     let Some(minutes) = variable("LOCKSTEP_SOAK_MINUTES") else {
         let seed = variable("LOCKSTEP_RANDOM_SEED").unwrap_or(0);
-        return round(stacks, runs.div_ceil(4), seed);
+        return tell(&round(stacks, (runs.div_ceil(4), seed), judge::judge));
     };
     let clock = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |d| d.as_nanos() as u64);
     let first = variable("LOCKSTEP_RANDOM_SEED").unwrap_or(clock >> 8);
     let (begin, length) = (Instant::now(), Duration::from_secs(minutes * 60));
     for (done, seed) in (1..).zip(first..) {
-        round(stacks, ROUND, seed);
+        tell(&round(stacks, (ROUND, seed), judge::judge));
         let elapsed = begin.elapsed();
         let left = length.saturating_sub(elapsed).as_secs();
         eprintln!("{stacks:?}: {} runs, seed {seed} was the last, {left} s left", done * ROUND);
@@ -123,17 +132,31 @@ fn unordered_consumers_lose_nothing() {
     explore(&[Stack::Concurrent, Stack::FreePush]);
 }
 
+const ALL_STACKS: &[Stack] = &[
+    Stack::Orderly,
+    Stack::Concurrent,
+    Stack::FifoPush,
+    Stack::Accelerated,
+    Stack::FreePush,
+    Stack::SimpleLoop,
+    Stack::SimpleByHand,
+];
+
 #[test]
 fn mixed_consumer_groups_keep_their_guarantees() {
-    explore(&[
-        Stack::Orderly,
-        Stack::Concurrent,
-        Stack::FifoPush,
-        Stack::Accelerated,
-        Stack::FreePush,
-        Stack::SimpleLoop,
-        Stack::SimpleByHand,
-    ]);
+    explore(ALL_STACKS);
+}
+
+#[test]
+fn diagnosis_reports_every_duplicate_loss_and_reordering() {
+    let runs = variable("LOCKSTEP_RANDOM_RUNS").map_or(DIAGNOSED_RUNS, |n| n.min(1 << 30) as u32);
+    let seed = variable("LOCKSTEP_RANDOM_SEED").unwrap_or(0);
+    let seen = round(ALL_STACKS, (runs, seed), judge::diagnosed);
+    for anomaly in [Anomaly::Duplicate, Anomaly::Loss, Anomaly::Reordering] {
+        let count = seen.iter().filter(|run| run.contains(&anomaly)).count();
+        eprintln!("{anomaly:?} in {count} of {runs} runs");
+        assert!(count > 0, "no run has a {anomaly:?}");
+    }
 }
 
 proptest! {

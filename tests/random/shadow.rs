@@ -11,6 +11,7 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Fact, StoredKind};
 use lockstep_sim::protocol::pop::{AckResult, PopFact};
 
+use super::anomalies::Anomalies;
 use super::deliveries::Deliveries;
 use super::habits::Habits;
 
@@ -49,6 +50,7 @@ pub struct Shadow {
     /// Acknowledged, wherever they were stored.
     pub finished: BTreeSet<(GroupId, MsgId)>,
     pub deliveries: Deliveries,
+    pub anomalies: Anomalies,
     withheld: BTreeSet<(GroupId, MsgId)>,
     readings: BTreeMap<(GroupId, MessageQueue), Reading>,
 }
@@ -99,6 +101,7 @@ impl Shadow {
         group: impl Fn(ClientId) -> GroupId,
         series: impl Fn(MsgId) -> MessageGroupId,
     ) -> Result<(), String> {
+        self.anomalies.observe(fact, &group, &series);
         match *fact {
             Fact::MessageStored { msg, queue, offset, kind } if kind != StoredKind::DeadLetter => {
                 self.stored.insert(msg);

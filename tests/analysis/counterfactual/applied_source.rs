@@ -1,7 +1,7 @@
 //! A fix that is written into the source gives the run that was verified.
 
 use lockstep_analysis::counterfactual::{source_with_change, with_change, Change};
-use lockstep_analysis::diagnose::diagnose;
+use lockstep_analysis::diagnose::{diagnose, Diagnosis};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
 use lockstep_sim::protocol::command::Command;
@@ -28,7 +28,7 @@ fn every_fix_of_a_lesson_can_be_applied_to_its_source() {
     support::each("www/lessons", 30, |name, text| {
         let program = load(text).unwrap();
         let (session, until_ms) = (play(&program), program.until_ms);
-        let findings = diagnose(&session, &FactIndex::of(session.facts()), until_ms);
+        let issues = Diagnosis::of(&session, &FactIndex::of(session.facts()), until_ms).issues;
         let fault = |change: &Change| {
             let Some(source) = source_with_change(text, change, until_ms) else {
                 return Some(format!("{name}: no source for {change:?}"));
@@ -50,7 +50,7 @@ fn every_fix_of_a_lesson_can_be_applied_to_its_source() {
             (deliveries(&play(&fixed)) != deliveries(&branch))
                 .then(|| format!("{name}: another run from\n{source}"))
         };
-        findings.iter().flat_map(|finding| &finding.repair).filter_map(fault).collect()
+        issues.iter().flat_map(|issue| &issue.fixes).filter_map(fault).collect()
     });
     assert!(applied >= 30, "{applied}");
 }

@@ -7,6 +7,7 @@ mod evidence;
 mod handover;
 mod healthy_runs;
 mod lag;
+mod measured_symptoms;
 mod pop_consumers;
 mod queue_counts;
 mod queue_selection;

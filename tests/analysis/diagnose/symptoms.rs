@@ -14,7 +14,8 @@ fn the_four_symptoms_of_the_checklist_are_traced_to_their_causes() {
         ("3-retry-policy", Symptom::PassedAfterFailure, "GivenUp"),
         ("4-one-queue", Symptom::WaitForEachOther, "OneQueue"),
     ];
-    let files = load_scenarios(SYMPTOMS);
+    let mut files = load_scenarios(SYMPTOMS);
+    files.retain(|file| file.name.starts_with(|c: char| c.is_ascii_digit()));
     assert_eq!(files.len(), expected.len());
     for (Scenario { name, program, .. }, (file, symptom, problem)) in files.iter().zip(expected) {
         assert_eq!(name, file);

@@ -13,7 +13,7 @@ use lockstep_sim::session::Session;
 use super::stall_causes::HELD_MS;
 use super::{Diagnoser, Held, Problem, Symptom};
 use crate::counterfactual::Change;
-use crate::explain::{config_history, faults};
+use crate::explain::{config_history, faults, message, Reason};
 
 /// Number of occurrences that counts as a pattern.
 const MIN_REPEATS: u32 = 3;
@@ -170,6 +170,10 @@ impl Diagnoser<'_> {
                 continue;
             };
             if times < MIN_REPEATS && !kept || self.findings.iter().any(known) {
+                continue;
+            }
+            // A message that an offset reset has skipped is not redelivered and blocks nothing.
+            if matches!(message::reason(&self.run, msg, Some(group)), Reason::Passed { .. }) {
                 continue;
             }
             let dead = self.run.ledger.newest_of(msg, self.run.facts.len()).find(|i| {

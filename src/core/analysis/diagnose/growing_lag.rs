@@ -25,7 +25,7 @@ const LONG_MS: Ms = 60_000;
 /// Minimum wait of the oldest message; anything shorter is treated as a burst.
 const WAIT_MS: Ms = 30_000;
 /// Minimum lag worth reporting.
-const MANY: u32 = 20;
+const MANY: usize = 20;
 /// Number of equal intervals of the traffic period. The lag must grow in each.
 const PARTS: Ms = 3;
 /// Maximum queue count that a fix suggests.
@@ -41,28 +41,38 @@ struct Flow {
 }
 
 /// A growing lag. `came` and `handled` are messages per minute.
-struct Lag {
+pub(super) struct Lag {
+    pub(super) group: GroupId,
+    topic: TopicId,
     came: u32,
     handled: u32,
-    waiting: u32,
+    /// The undelivered messages, each with its storage time.
+    pub(super) waiting: Vec<(MsgId, Ms)>,
     waited_ms: Ms,
-    evidence: Vec<u32>,
+    pub(super) evidence: Vec<u32>,
 }
 
 impl Diagnoser<'_> {
-    pub(super) fn diagnose_lag(&mut self) {
-        for (group, topic) in topics_read(self.session) {
+    /// Measures the growing lags of the queues that are not stalled.
+    pub(super) fn lags(&self) -> Vec<Lag> {
+        let lag = |(group, topic)| {
             let flow = Flow::of(self.session, group, topic);
-            let Some(time) = flow.time(self.until_ms) else { continue };
-            let standing = self.standing_queues(group, &flow, time);
-            let Some(lag) = flow.without(&standing).lag(self.until_ms) else { continue };
+            let standing = self.standing_queues(group, &flow, flow.time(self.until_ms)?);
+            flow.without(&standing).lag((group, topic), self.until_ms)
+        };
+        topics_read(self.session).into_iter().filter_map(lag).collect()
+    }
+
+    pub(super) fn diagnose_lag(&mut self, lags: &[Lag]) {
+        for lag in lags {
+            let Lag { group, topic, came, handled, waited_ms, .. } = *lag;
             if self.is_of_disturbance(group, topic) {
                 continue;
             }
-            let repair = self.keeps_up(group, topic, &lag);
-            let Lag { came, handled, waiting, waited_ms, evidence } = lag;
+            let repair = self.keeps_up(group, topic, lag);
+            let waiting = lag.waiting.len() as u32;
             let problem = Problem::FallsBehind { group, topic, came, handled, waiting, waited_ms };
-            self.find(Symptom::FallsBehind, problem, evidence, None, repair);
+            self.find(Symptom::FallsBehind, problem, lag.evidence.clone(), None, repair);
         }
     }
 
@@ -93,7 +103,7 @@ impl Diagnoser<'_> {
         let after = self.with(&Change::Without(gone));
         let same = self.same_in(&after, group, topic);
         same.is_some_and(|(group, topic)| {
-            Flow::of(&after, group, topic).lag(self.until_ms).is_none()
+            Flow::of(&after, group, topic).lag((group, topic), self.until_ms).is_none()
         })
     }
 
@@ -154,7 +164,7 @@ impl Diagnoser<'_> {
         let same = self.same_in(&after, group, topic);
         same.is_some_and(|(group, topic)| {
             let flow = Flow::of(&after, group, topic);
-            flow.waiting(self.until_ms).count() * 4 <= lag.waiting as usize
+            flow.waiting(self.until_ms).count() * 4 <= lag.waiting.len()
         })
     }
 
@@ -318,17 +328,17 @@ impl Flow {
     }
 
     /// Returns the lag if it grows throughout the traffic period and persists at the end.
-    fn lag(&self, until_ms: Ms) -> Option<Lag> {
+    fn lag(&self, (group, topic): (GroupId, TopicId), until_ms: Ms) -> Option<Lag> {
         let (from_ms, to_ms) = self.time(until_ms)?;
         let took_ms = to_ms - from_ms;
         let part_ms = took_ms / PARTS;
         let ends = (0..=PARTS).map(|part| self.waiting(from_ms + part * part_ms).count());
         let ends: Vec<usize> = ends.collect();
         let grows = ends.windows(2).all(|pair| pair[0] < pair[1]);
-        let waiting = self.waiting(until_ms).count() as u32;
+        let waiting: Vec<(MsgId, Ms)> = self.waiting(until_ms).collect();
         let (oldest, since_ms) = self.waiting(until_ms).min_by_key(|(msg, ms)| (*ms, *msg))?;
         let waited_ms = until_ms - since_ms;
-        if !grows || waiting < MANY || waited_ms < WAIT_MS {
+        if !grows || waiting.len() < MANY || waited_ms < WAIT_MS {
             return None;
         }
         let begun = self.begun.values().filter(|(ms, _)| *ms <= to_ms);
@@ -336,6 +346,14 @@ impl Flow {
         let a_minute = |count: usize| (count as Ms * 60_000 / took_ms) as u32;
         let (came, handled) = (a_minute(self.stored.len()), a_minute(begun.count()));
         let evidence = vec![self.stored[&oldest].2, last];
-        (came > handled).then_some(Lag { came, handled, waiting, waited_ms, evidence })
+        (came > handled).then_some(Lag {
+            group,
+            topic,
+            came,
+            handled,
+            waiting,
+            waited_ms,
+            evidence,
+        })
     }
 }

@@ -1,6 +1,9 @@
-//! Diagnosis of a run: finds its problems, each with evidence and suggested fixes. Findings come
-//! from observed behaviour, so a run in which nothing went wrong has none, whatever its settings.
+//! Diagnosis of a run. [`Diagnosis::of`] measures the symptoms from the facts (`symptoms/`),
+//! attributes each to a cause (`causes/`) and verifies fixes by replay (`fixes/`). The other modules
+//! each find one family of [`Problem`]s, which serve as causes too. Everything comes from observed
+//! behaviour, so a run in which nothing went wrong has no issues, whatever its settings.
 
+mod causes;
 mod consume_path;
 mod dead_letters;
 mod delayed_handover;
@@ -15,6 +18,7 @@ mod overdue_delays;
 mod poison_messages;
 mod queue_skew;
 mod refused_requests;
+mod report;
 mod resumed_consumers;
 mod retry_limits;
 #[cfg(test)]
@@ -26,11 +30,14 @@ mod stall_causes;
 mod stall_intervals;
 mod stalled_queues;
 mod subscriptions;
+mod symptoms;
 mod thread_starvation;
 mod uncommitted_messages;
 mod undecided_transactions;
 mod unreachable_nodes;
 
+pub(crate) use causes::lost_unlock;
+pub use causes::{causes_for, Cause};
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{
     BrokerId, ClientId, GroupId, MessageGroupId, Ms, MsgId, Party, ProducerId, TopicId,
@@ -38,8 +45,11 @@ use lockstep_sim::base::ids::{
 use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 use lockstep_sim::session::Session;
+pub use report::{Diagnosis, Issue};
 pub(crate) use retry_limits::succeeds_at;
 pub(crate) use send_path::stored;
+use symptoms::Progress;
+pub use symptoms::{is_blocking, Observation, SymptomKind};
 
 use crate::counterfactual::branch::introduces_violation;
 use crate::counterfactual::Change;
@@ -260,36 +270,44 @@ struct Diagnoser<'a> {
     findings: Vec<Finding>,
 }
 
-/// Diagnoses a session up to `until_ms` (in ms; at least the time of its last event). `ledger` must
-/// be up to date with the session's facts.
+/// Returns the [`Problem`]s of a session up to `until_ms` (in ms; at least the time of its last
+/// event). `ledger` must be up to date with the session's facts.
+///
+/// A run without findings can still have symptoms. [`Diagnosis::of`] reports those as well.
 pub fn diagnose(session: &Session, ledger: &FactIndex, until_ms: Ms) -> Vec<Finding> {
-    let run = Run::of(session, ledger);
-    let mut diagnoser =
-        Diagnoser { run, session, until_ms: until_ms.max(run.now_ms()), findings: Vec::new() };
-    diagnoser.diagnose_sends();
-    diagnoser.diagnose_rejections();
-    diagnoser.diagnose_mixed_clients();
-    diagnoser.diagnose_consumption();
-    diagnoser.diagnose_failures();
-    diagnoser.diagnose_full_disks();
-    diagnoser.diagnose_undelivered();
-    diagnoser.diagnose_resets();
-    diagnoser.diagnose_ongoing_stalls();
-    diagnoser.diagnose_uncommitted();
-    diagnoser.diagnose_hangs();
-    diagnoser.diagnose_resumed_consumers();
-    diagnoser.diagnose_slow_listeners();
-    diagnoser.diagnose_stall_causes();
-    diagnoser.diagnose_acks();
-    diagnoser.diagnose_transactions();
-    diagnoser.diagnose_lost_half_messages();
-    diagnoser.diagnose_lag();
-    let mut findings = diagnoser.findings;
-    findings.order_by_key(|f| f.symptom);
-    findings
+    let mut diagnoser = Diagnoser::new(session, ledger, until_ms);
+    diagnoser.find_problems(&diagnoser.progress());
+    diagnoser.findings
 }
 
-impl Diagnoser<'_> {
+impl<'a> Diagnoser<'a> {
+    fn new(session: &'a Session, index: &'a FactIndex, until_ms: Ms) -> Self {
+        let run = Run::of(session, index);
+        Self { run, session, until_ms: until_ms.max(run.now_ms()), findings: Vec::new() }
+    }
+
+    fn find_problems(&mut self, progress: &Progress) {
+        self.diagnose_sends();
+        self.diagnose_rejections();
+        self.diagnose_mixed_clients();
+        self.diagnose_consumption();
+        self.diagnose_failures();
+        self.diagnose_full_disks();
+        self.diagnose_undelivered();
+        self.diagnose_resets();
+        self.diagnose_ongoing_stalls();
+        self.diagnose_uncommitted();
+        self.diagnose_hangs();
+        self.diagnose_resumed_consumers();
+        self.diagnose_slow_listeners();
+        self.diagnose_stall_causes(&progress.stalls);
+        self.diagnose_acks();
+        self.diagnose_transactions();
+        self.diagnose_lost_half_messages();
+        self.diagnose_lag(&progress.lags);
+        self.findings.order_by_key(|f| f.symptom);
+    }
+
     /// Adds a finding unless the same problem has already been reported.
     fn find(
         &mut self,

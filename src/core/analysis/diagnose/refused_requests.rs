@@ -88,13 +88,13 @@ impl Diagnoser<'_> {
         }
     }
 
-    fn identity(&self, msg: MsgId) -> Identity {
+    pub(super) fn identity(&self, msg: MsgId) -> Identity {
         let message = self.run.world.shared.message(msg);
         (message.series, message.number, message.topic)
     }
 
     /// Returns the messages that a broker accepted, even if a send of them failed.
-    fn kept(&self) -> BTreeSet<Identity> {
+    pub(super) fn kept(&self) -> BTreeSet<Identity> {
         let mut kept = BTreeSet::new();
         kept.extend(self.run.facts.iter().filter_map(|record| match record.fact {
             Fact::MessageStored { msg, .. }

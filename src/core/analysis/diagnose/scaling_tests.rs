@@ -2,7 +2,7 @@
 
 use lockstep_scenario::{load, play};
 
-use super::diagnose;
+use super::Diagnosis;
 use crate::index::FactIndex;
 use crate::work::steps_of;
 
@@ -25,7 +25,7 @@ fn steps_for(text: &str) -> u64 {
     let program = load(text).unwrap();
     let session = play(&program);
     let index = FactIndex::of(session.facts());
-    steps_of(|| drop(diagnose(&session, &index, program.until_ms)))
+    steps_of(|| drop(Diagnosis::of(&session, &index, program.until_ms)))
 }
 
 fn assert_linear(case: (&str, &str)) {
@@ -70,6 +70,21 @@ fn growing_backlog() {
 #[test]
 fn order_violations() {
     assert_linear(("concurrent, handles in 100ms", ""));
+}
+
+#[test]
+fn duplicates_after_a_reset() {
+    assert_linear((ORDERED, "at 100s reset billing to time 0"));
+}
+
+#[test]
+fn messages_skipped_by_a_reset() {
+    assert_linear(("fifo, handles in 1s", "at 60s reset billing to latest"));
+}
+
+#[test]
+fn hung_call() {
+    assert_linear(("concurrent, handles in 5ms", "at 0 A2 takes 1h once"));
 }
 
 #[test]

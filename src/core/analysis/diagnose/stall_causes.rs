@@ -35,9 +35,10 @@ impl Cause {
 }
 
 impl Diagnoser<'_> {
-    pub(super) fn diagnose_stall_causes(&mut self) {
+    pub(super) fn diagnose_stall_causes(&mut self, stalls: &[Stall]) {
         self.delayed_by_down();
-        let mut stalls = self.stalls(HAND_OVER_MS);
+        let long = stalls.iter().filter(|stall| stall.until_ms - stall.from_ms >= HAND_OVER_MS);
+        let mut stalls: Vec<Stall> = long.copied().collect();
         stalls.order_by_key(|stall| (stall.end.is_none(), stall.from_ms - stall.until_ms));
         for stall in stalls {
             let reported = |f: &super::Finding| matches!(f.problem, Problem::Stands { group, .. } if group == stall.group);

@@ -170,7 +170,7 @@ impl Diagnoser<'_> {
     }
 
     /// Returns the facts that caused a message's stall, and verified fixes.
-    fn moves(&self, msg: MsgId, group: GroupId) -> (Vec<u32>, Vec<Change>) {
+    pub(super) fn moves(&self, msg: MsgId, group: GroupId) -> (Vec<u32>, Vec<Change>) {
         let about = About::Message { msg, group: Some(group) };
         let Some(explanation) = why(&self.run, about) else { return (Vec::new(), Vec::new()) };
         let fixes = verified_fixes(self.session, &explanation).into_iter();

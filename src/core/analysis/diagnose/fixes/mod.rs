@@ -2,4 +2,5 @@
 
 pub(super) mod order;
 pub(super) mod stalls;
+mod symptoms;
 pub(super) mod verify;

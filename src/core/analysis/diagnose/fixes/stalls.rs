@@ -9,7 +9,7 @@ use lockstep_sim::session::Session;
 use crate::counterfactual::{Change, SHORT_IDLE_MS};
 use crate::diagnose::stall_causes::HAND_OVER_MS;
 use crate::diagnose::{Diagnoser, Held};
-use crate::explain::{faults, Run};
+use crate::explain::faults;
 use crate::index::FactIndex;
 use crate::violation::{instead, without};
 
@@ -168,8 +168,7 @@ fn is_held(
     kind: std::mem::Discriminant<Held>,
 ) -> bool {
     let ledger = FactIndex::of(session.facts());
-    let run = Run::of(session, &ledger);
-    let diagnoser = Diagnoser { run, session, until_ms, findings: Vec::new() };
+    let diagnoser = Diagnoser::new(session, &ledger, until_ms);
     let stalls = diagnoser.stalls(HAND_OVER_MS);
     let mut causes =
         stalls.iter().filter(|g| g.group == group).filter_map(|g| diagnoser.held_by(g));

@@ -1,0 +1,86 @@
+//! Causes of delayed messages that are refused, early or late.
+
+use lockstep_sim::base::ids::Party;
+use lockstep_sim::model::Version;
+use lockstep_sim::protocol::fact::{Fact, SendFailure};
+use lockstep_sim::protocol::pop_packet::GrpcCode;
+
+use super::{Attribution, Cause, Detail, Observer, Occurrence};
+use crate::diagnose::SymptomKind;
+
+/// Source: proxy `SendMessageActivity.validateDelayTime`, `HookUtils.transformTimerMessage`.
+pub(super) fn above_limit(observer: &Observer<'_>, one: &Occurrence) -> Option<Attribution> {
+    let shared = &observer.run.world.shared;
+    let (by_proxy, limit_ms) = match one.detail {
+        Detail::Refused(SendFailure::Grpc(GrpcCode::IllegalDeliveryTime)) => {
+            (true, shared.model.proxy_max_delay_time_ms)
+        }
+        Detail::Refused(SendFailure::TimerIllegal) => (false, shared.model.timer_max_delay_ms),
+        // A proxy passes the broker's rejection on under another code.
+        Detail::Refused(SendFailure::Grpc(_))
+            if shared.message(one.msg).timer_delay_ms > shared.model.timer_max_delay_ms =>
+        {
+            (false, shared.model.timer_max_delay_ms)
+        }
+        _ => return None,
+    };
+    Some(Attribution::of(Cause::DelayAboveLimit { by_proxy, limit_ms }, []))
+}
+
+/// The requested delay was dropped, or replaced with a delay level that is due at another time.
+pub(super) fn not_applied(observer: &Observer<'_>, one: &Occurrence) -> Option<Attribution> {
+    let Detail::Delay { level } = one.detail else { return None };
+    let shared = &observer.run.world.shared;
+    let message = shared.message(one.msg);
+    let misses_due_time = || {
+        let due_ms = observer.history(one.msg).facts.iter().find_map(|(_, fact)| match *fact {
+            Fact::MessageScheduled { due_ms, .. } => Some(due_ms),
+            _ => None,
+        });
+        due_ms.is_some_and(|due_ms| match one.kind {
+            SymptomKind::Early => due_ms < one.until_ms,
+            _ => due_ms > one.from_ms,
+        })
+    };
+    let cause = match level {
+        None if message.transaction => Cause::DelayInTransaction,
+        None if shared.model.version < Version(5, 0, 0) => Cause::DelayIgnored,
+        Some(1..) if message.delay_level == 0 && misses_due_time() => Cause::DelayRounded,
+        _ => return None,
+    };
+    Some(Attribution::of(cause, []))
+}
+
+/// The clock of a broker or of the message's producer was changed before the delivery.
+pub(super) fn clock_skew(observer: &Observer<'_>, one: &Occurrence) -> Option<Attribution> {
+    let Detail::Delay { .. } = one.detail else { return None };
+    let producer = Party::Producer(observer.run.world.shared.message(one.msg).producer);
+    let until = one.evidence.last().copied().filter(|_| !one.is_ongoing).unwrap_or(u32::MAX);
+    observer.incidents(0, until).rev().find_map(|(index, fact)| match fact {
+        Fact::ClockJumped { party, .. }
+            if party == producer || matches!(party, Party::Broker(_)) =>
+        {
+            Some(Attribution::of(Cause::ClockSkew { party }, [index]))
+        }
+        _ => None,
+    })
+}
+
+/// The broker restarted with another delay for the message's level.
+/// Source: `ScheduleMessageService.DeliverDelayedMessageTimerTask.correctDeliverTimestamp`.
+pub(super) fn levels_changed(observer: &Observer<'_>, one: &Occurrence) -> Option<Attribution> {
+    let Detail::Delay { level: Some(level @ 1..) } = one.detail else { return None };
+    let scheduled = *one.evidence.first()?;
+    let Fact::MessageScheduled { due_ms, .. } = observer.run.facts[scheduled as usize].fact else {
+        return None;
+    };
+    let mut restarts = observer.incidents(0, u32::MAX);
+    let (restart, _) = restarts.rfind(|(_, fact)| match fact {
+        Fact::BrokerStopped { broker, .. } => {
+            let table = &observer.run.world.brokers[broker.index()].delay.table;
+            table.delay_ms(level.into()) != Some(due_ms - observer.at_ms(scheduled))
+        }
+        _ => false,
+    })?;
+    Some(Attribution::of(Cause::DelayLevelsChanged, [restart]))
+}
