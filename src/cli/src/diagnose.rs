@@ -1,13 +1,11 @@
-//! `lockstep diagnose`: lists the problems in a run, with evidence and fixes.
+//! `lockstep diagnose`: lists the symptoms of a run, with their causes, evidence and fixes.
 
 use clap::{ArgMatches, Command};
-use lockstep_analysis::diagnose::diagnose;
+use lockstep_analysis::diagnose::Diagnosis;
 use lockstep_analysis::guarantee::verdicts_at;
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::limits::rejected_polls;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::explain::PageText;
-use lockstep_i18n::limits::LimitsText;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::Evidence;
 
@@ -49,29 +47,21 @@ fn diagnose_file(
     let scenario = input::open(input, report, console)?;
     let until_ms = scenario.program.until_ms;
     let session = scenario.simulate(until_ms, report, console).ok()?;
-    let (findings, verdicts) = console.progress(&console.text().analysing(&report.file), || {
-        let findings = diagnose(&session, &FactIndex::of(session.facts()), until_ms);
-        (findings, guarantees.then(|| verdicts_at(&session, until_ms)))
+    let (diagnosis, verdicts) = console.progress(&console.text().analysing(&report.file), || {
+        let diagnosis = Diagnosis::of(&session, &FactIndex::of(session.facts()), until_ms);
+        (diagnosis, guarantees.then(|| verdicts_at(&session, until_ms)))
     });
     scenario.warn_about_run(&Evidence::of(&session, until_ms, true), report, console);
-    let rejected = rejected_polls(&session);
-    let outcome =
-        if findings.is_empty() && rejected.is_empty() { Outcome::Good } else { Outcome::Found };
+    let outcome = if diagnosis.issues.is_empty() { Outcome::Good } else { Outcome::Found };
     if json {
-        report.result =
-            diagnosis_json(&findings, &rejected, verdicts.as_deref(), &session, &scenario);
+        report.result = diagnosis_json(&diagnosis, verdicts.as_deref(), &session, &scenario);
         return Some(outcome);
     }
 
     let speaker = Speaker { world: session.world(), locale: console.locale };
     let quoted = |index| scenario.program.quote(&scenario.source, index);
-    for polls in &rejected {
-        console.out(&LimitsText(console.locale).rejected_polls(polls, session.world()));
-    }
-    if !findings.is_empty() || rejected.is_empty() {
-        for line in speaker.diagnosis(&session, &findings, &quoted) {
-            console.out(&line);
-        }
+    for line in speaker.diagnosis_report(&session, &diagnosis, &quoted) {
+        console.out(&line);
     }
     if let Some(verdicts) = verdicts {
         let page = PageText(console.locale);

@@ -1,10 +1,8 @@
 //! The diagnosis job.
 
-use crate::i18n::limits::LimitsText;
 use lockstep_analysis::counterfactual::source_with_change;
-use lockstep_analysis::diagnose::{diagnose, Symptom};
+use lockstep_analysis::diagnose::Diagnosis;
 use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::limits::rejected_polls;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 
@@ -28,33 +26,28 @@ pub(super) fn run(job: &Job, until_ms: Ms, report: &mut dyn FnMut(Report)) -> St
     }
     let is_cut_short = session.is_cut_short(until_ms);
     let until_ms = if is_cut_short { session.world().now_ms() } else { until_ms };
-    let findings = diagnose(&session, &FactIndex::of(session.facts()), until_ms);
+    let diagnosis = Diagnosis::of(&session, &FactIndex::of(session.facts()), until_ms);
     let speaker = Speaker { world: session.world(), locale: job.locale };
-    let rejected = rejected_polls(&session);
-    for polls in &rejected {
-        let text = LimitsText(job.locale).rejected_polls(polls, session.world());
-        report(Report::Finding(speaker.symptom(Symptom::StandsStill).to_owned(), text));
-    }
-    for finding in &findings {
-        let heading = speaker.symptom(finding.symptom).to_owned();
-        report(Report::Finding(heading, speaker.problem(&finding.problem)));
-        for record in finding.evidence.iter().filter_map(|i| session.facts().get(*i as usize)) {
+    for issue in &diagnosis.issues {
+        let heading = speaker.issue_title(issue).to_owned();
+        report(Report::Finding(heading, speaker.issue_summary(issue).join("\n")));
+        for record in issue.evidence.iter().filter_map(|i| session.facts().get(*i as usize)) {
             let text = speaker.recorded(&session, record);
             report(Report::Evidence(record.at_ms, record.event, text));
         }
-        if let Some(missing) = &finding.needs {
+        if let Some(missing) = &issue.advice {
             report(Report::Note(speaker.missing(missing)));
         }
-        if let Some([earlier, later]) = finding.leaves {
+        if let Some([earlier, later]) = issue.still_out_of_order {
             report(Report::Note(page.leaves(&speaker.msg(earlier), &speaker.msg(later))));
         }
-        for change in &finding.repair {
+        for change in &issue.fixes {
             let quoted = |index| program.quote(&job.source, index);
             let source = source_with_change(&job.source, change, until_ms).unwrap_or_default();
             report(Report::Source(speaker.change_of(change, session.journal(), &quoted), source));
         }
     }
-    match (is_cut_short, findings.len() + rejected.len()) {
+    match (is_cut_short, diagnosis.issues.len()) {
         (true, _) => texts.cut_short(&clock(until_ms)),
         (false, 0) => page.healthy().to_owned(),
         (false, count) => texts.problems(count),

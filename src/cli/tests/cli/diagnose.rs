@@ -29,6 +29,7 @@ fn a_healthy_run_has_no_findings_and_meets_its_guarantees() {
     assert_eq!(folder.run("diagnose a.scn").exits(0).out, format!("{healthy}\n"));
     let result = folder.run("diagnose --guarantees --json a.scn").exits(0).result();
     assert_eq!(result["findings"], json!([]));
+    assert_eq!(result["symptoms"], json!([]));
     assert_eq!(column(&result["guarantees"], "violations"), json!(vec![0; 10]));
     let text = folder.run("diagnose --guarantees a.scn").exits(0).out;
     assert_eq!(text.lines().skip(2).count(), 10, "{text}");
@@ -45,4 +46,23 @@ fn json_counts_violations_of_an_order_that_is_not_guaranteed() {
     let fields =
         json!([order["group"], order["guaranteed"], order["violations"], order["first_at_ms"]]);
     assert_eq!(fields, json!(["billing", false, 1, 3_000]));
+}
+
+#[test]
+fn a_symptom_is_reported_with_its_cause_in_json_and_in_both_languages() {
+    let source = include_str!("../../../../tests/symptoms/silent-duplicates.scn");
+    let folder = Folder::new(&[("a.scn", source)]);
+    let result = folder.run("diagnose --json a.scn").exits(1).result();
+    assert_eq!(column(&result["findings"], "code"), json!(["shutdown-did-not-wait"]));
+    assert_eq!(column(&result["findings"], "symptom"), json!(["redelivered"]));
+    let symptom = &result["symptoms"][0];
+    let fields = ["kind", "group", "count", "message", "at_ms", "finding"].map(|key| &symptom[key]);
+    assert_eq!(json!(fields), json!(["duplicated", "G", 10, "A1", 30_000, 0]));
+
+    let text = folder.run("diagnose a.scn").exits(1).out;
+    assert_contains(&text, &format!("Symptom: {}", symptom["text"].as_str().unwrap()));
+    assert_contains(&text, &format!("Cause: {}", result["findings"][0]["text"].as_str().unwrap()));
+    assert_contains(&text, "await-termination");
+    let chinese = folder.run("diagnose --lang zh a.scn").exits(1).out;
+    assert_contains(&chinese, "现象：G 重复消费了 A1。共有 10 条消息受影响。");
 }

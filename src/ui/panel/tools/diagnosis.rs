@@ -102,7 +102,7 @@ fn finding(finding: &Finding, frame: &Frame, until_ms: Ms, on: &Callback<Msg>) -
     html! {
         <section class="finding" data-testid="finding">
             <h2>{ finding.heading.clone() }</h2>
-            <p class="read">{ finding.text.clone() }</p>
+            { for finding.text.lines().map(|line| html! { <p class="read">{ line.to_owned() }</p> }) }
             <div class="lately" hidden={finding.evidence.is_empty()}>
                 <h3 class="section-label">{ page.evidence() }</h3>
                 <ol>{ for evidence }</ol>

@@ -1,0 +1,42 @@
+//! The symptoms of a diagnosis as JSON. The codes are stable and listed in `docs/cli.md`.
+
+use lockstep_analysis::diagnose::{Diagnosis, Issue, Observation, SymptomKind};
+use lockstep_i18n::sentence::Speaker;
+use lockstep_i18n::Locale;
+use lockstep_sim::world::World;
+use serde_json::{json, Value};
+
+/// Serializes every measured symptom, with the index of the finding that explains it.
+pub(crate) fn symptoms_json(diagnosis: &Diagnosis, world: &World) -> Value {
+    let speaker = Speaker { world, locale: Locale::En };
+    let symptom_json = |finding: usize, one: &Observation| {
+        json!({
+            "kind": one.kind.code(),
+            "group": one.group.map(|group| speaker.group(group)),
+            "count": one.messages.len(),
+            "message": speaker.msg(one.example),
+            "at_ms": one.at_ms,
+            "duration_ms": one.duration_ms,
+            "ongoing": one.is_ongoing,
+            "text": speaker.observation(one),
+            "finding": finding,
+        })
+    };
+    let issues = diagnosis.issues.iter().enumerate();
+    let all = issues.flat_map(|(index, issue)| issue.symptoms.iter().map(move |one| (index, one)));
+    all.map(|(finding, one)| symptom_json(finding, one)).collect()
+}
+
+/// Returns the `symptom` field of a finding whose cause is not a `Problem`.
+pub(crate) fn heading_code(issue: &Issue) -> &'static str {
+    match issue.symptoms.first().map(|one| one.kind) {
+        Some(SymptomKind::Reordered) => "out-of-order",
+        Some(SymptomKind::Duplicated) => "redelivered",
+        Some(SymptomKind::Lost | SymptomKind::NeverDelivered) => "not-delivered",
+        Some(SymptomKind::Early) => "delivered-early",
+        Some(SymptomKind::Late) => "delivered-late",
+        Some(SymptomKind::Refused) => "send-rejected",
+        Some(SymptomKind::GrowingLag) => "growing-lag",
+        _ => "stalled",
+    }
+}
