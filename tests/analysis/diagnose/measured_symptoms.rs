@@ -331,3 +331,25 @@ fn every_issue_of_the_corpus_has_a_cause_and_text_in_both_languages() {
     });
     assert!(faults.iter().all(Vec::is_empty), "\n{}", faults.concat().join("\n"));
 }
+
+#[test]
+fn scenarios_of_the_corpus_are_traced_to_their_causes() {
+    const EXPECTED: &[(&str, &str)] = &[
+        ("R46", "retries-block-queue"),
+        ("R63-shorter", "delay-levels-changed"),
+        ("R79-rebalance", "queue-reassigned"),
+        ("a-commit-lost-with-the-power", "broker-crashed"),
+        ("a-consume-time-out-and-a-lost-send-back", "consume-timeout"),
+        ("a-delay-in-a-transaction", "delay-in-transaction"),
+        ("an-ack-on-a-full-disk", "ack-missed"),
+        ("decided-twice", "committed-twice"),
+        ("handled-and-not-committed", "not-committed"),
+    ];
+    let checked = map_corpus(|scenario| {
+        let (_, code) = EXPECTED.iter().find(|(name, _)| *name == scenario.name)?;
+        let found = diagnosis_of(scenario.session(), scenario.program.until_ms).issues;
+        assert!(found.iter().any(|issue| issue.cause.code() == Some(code)), "{found:#?}");
+        Some(())
+    });
+    assert_eq!(checked.into_iter().flatten().count(), EXPECTED.len());
+}
