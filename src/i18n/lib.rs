@@ -31,6 +31,7 @@ pub mod setup;
 pub mod shell;
 mod slots;
 pub mod stage;
+pub mod symptoms;
 pub mod timeline;
 pub mod tools;
 pub mod views;

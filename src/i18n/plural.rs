@@ -134,6 +134,8 @@ mod tests {
             crate::setup::SetupText,
             crate::shell::Shell,
             crate::stage::StageText,
+            crate::symptoms::CauseText,
+            crate::symptoms::ObservationText,
             crate::timeline::TransportText,
             crate::timeline::TimelineText,
             crate::tools::ToolsText,

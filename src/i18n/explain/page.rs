@@ -113,6 +113,7 @@ impl Speaker<'_> {
             _ => None,
         };
         let mut lines = vec![format!("{}  {title}", clock(at_ms)), self.said(explanation, command)];
+        lines.extend(self.symptom_notes(run, explanation));
         let last_ms = session.world().now_ms();
         if last_ms < at_ms {
             lines.push(page.since(&clock(last_ms)));
@@ -152,7 +153,7 @@ impl Speaker<'_> {
 }
 
 /// Appends a heading and its items, unless there are none.
-pub(super) fn section(
+pub(crate) fn section(
     lines: &mut Vec<String>,
     heading: String,
     items: impl Iterator<Item = String>,

@@ -23,7 +23,7 @@ crate::catalogue! {
         half_message = "A half message is invisible until it is committed", "半消息在提交之前不可见";
         level_table = "The broker delivers delayed messages only for the delay levels configured at startup", "Broker 只为启动时已配置的延迟级别投递消息";
         delay_level = "At each delay level, the broker checks the due time of the first message only", "Broker 只检查各延迟级别的队首消息是否到期";
-        timer_wheel = "The timer wheel's tick interval limits the precision of scheduled delivery", "定时消息的投递精度取决于时间轮的刻度";
+        timer_wheel = "The timer wheel limits the precision and the maximum delay of scheduled delivery", "定时消息的投递精度和最大延迟时间受时间轮限制";
         flush = "Data that has not been flushed to disk is lost on power failure", "未刷盘的数据在断电时丢失";
         retention = "Expired commit log files are deleted even if they have not been consumed", "过期文件会被删除，无论其中的消息是否已消费";
         read_queues = "Only read queues are assigned to consumers", "只有读队列会分配给消费者";

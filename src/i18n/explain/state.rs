@@ -1,5 +1,6 @@
 //! Explanation headlines, and the state texts of entities other than messages.
 
+use lockstep_analysis::diagnose::is_blocking;
 use lockstep_analysis::explain::{
     Collateral, Explanation, GroupState, Headline, LevelState, LockState, Part, QueueState, Reason,
     TimerState, WorkState,
@@ -9,6 +10,7 @@ use lockstep_sim::model::Blocking;
 use lockstep_sim::protocol::fact::StopKind;
 
 use crate::sentence::Speaker;
+use crate::symptoms::ObservationText;
 use crate::{clock, number};
 
 crate::catalogue! {
@@ -96,6 +98,11 @@ impl Speaker<'_> {
         };
         match *headline {
             Headline::Message { msg, reason, .. } => self.reason_title(msg, &reason),
+            Headline::Queue { queue, state: QueueState::Moves { msg, reason }, .. }
+                if is_blocking(&reason, self.world.now_ms()) =>
+            {
+                ObservationText(self.locale).title_blocked(&self.queue(queue), &self.msg(msg))
+            }
             Headline::Queue { queue, state, .. } => {
                 let moves = match state {
                     QueueState::Empty => None,

@@ -37,9 +37,10 @@ impl Speaker<'_> {
                 log.send_failed(self.producer(producer), &self.msg(msg), &self.send_failure(reason))
             }
             Fact::MessageStored { msg, queue, offset, kind } => {
+                let ignored = self.ignored_delay(msg);
                 let (msg, queue) = (self.msg(msg), self.queue(queue));
                 match kind {
-                    StoredKind::Sent => log.stored(&msg, &queue, offset),
+                    StoredKind::Sent => log.stored(&msg, &queue, offset) + &ignored,
                     StoredKind::PutBack => log.stored_put_back(&msg, &queue, offset),
                     StoredKind::Retry => log.stored_retry(&msg, &queue, offset),
                     StoredKind::DeadLetter => log.stored_dead(&msg, &queue, offset),

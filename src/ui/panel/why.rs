@@ -55,11 +55,17 @@ pub fn why_tab(frame: &Frame, on: &Callback<Msg>) -> Html {
         name: speaker.value_name(value).into(),
         value: speaker.amount(value.amount).into(),
     });
+    let notes = {
+        let ledger = core.ledger();
+        speaker
+            .symptom_notes(&Run { world: &world, ..Run::of(&core.session, &ledger) }, &explanation)
+    };
     let with = speaker.collateral(&explanation.collateral);
     html! {
         <div key="why">
             { head(frame, &speaker, &explanation) }
             <p key="sentence" class="read" data-testid="why">{ speaker.said(&explanation, None) }</p>
+            <p key="notes" class="read" hidden={notes.is_empty()}>{ notes.join(" ") }</p>
             <div key="lifecycle">{ lifecycle(&core, &speaker, explanation.about, on) }</div>
             <div key="because">{ because(&core, &speaker, &explanation, words, on) }</div>
             <div key="rule">{ rule_card(&speaker, &explanation, words) }</div>

@@ -1,57 +1,48 @@
 //! The result of `lockstep diagnose` as JSON. The codes are stable and listed in `docs/cli.md`.
 
-use lockstep_analysis::diagnose::{Finding, Problem, Symptom};
+use lockstep_analysis::diagnose::{Cause, Diagnosis, Issue, Problem, Symptom};
 use lockstep_analysis::guarantee::{Promise, Verdict};
-use lockstep_analysis::limits::RejectedPolls;
-use lockstep_i18n::limits::LimitsText;
-use lockstep_i18n::Locale;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::session::Session;
 use serde_json::{json, Value};
 
+use super::symptoms::{heading_code, symptoms_json};
 use super::{english, facts};
 use crate::input::Scenario;
 
 /// Serializes the findings of a run and, if they were requested, its guarantees.
 pub(crate) fn diagnosis_json(
-    findings: &[Finding],
-    rejected: &[RejectedPolls],
+    diagnosis: &Diagnosis,
     verdicts: Option<&[Verdict]>,
     session: &Session,
     scenario: &Scenario,
 ) -> Value {
-    let findings = findings.iter().map(|one| finding_json(one, session, scenario));
     let findings: Value =
-        rejected.iter().map(|one| polls_json(one, session)).chain(findings).collect();
+        diagnosis.issues.iter().map(|one| finding_json(one, session, scenario)).collect();
+    let symptoms = symptoms_json(diagnosis, session.world());
     let guarantees: Option<Value> =
         verdicts.map(|all| all.iter().map(|one| guarantee_json(one, session)).collect());
-    json!({ "findings": findings, "guarantees": guarantees })
+    json!({ "findings": findings, "symptoms": symptoms, "guarantees": guarantees })
 }
 
-fn finding_json(finding: &Finding, session: &Session, scenario: &Scenario) -> Value {
+fn finding_json(issue: &Issue, session: &Session, scenario: &Scenario) -> Value {
     let speaker = english(session.world());
     let quoted = |index| scenario.program.quote(&scenario.source, index);
-    let fixes = finding.repair.iter().map(|fix| speaker.change_of(fix, session.journal(), &quoted));
+    let fixes = issue.fixes.iter().map(|fix| speaker.change_of(fix, session.journal(), &quoted));
+    let (code, symptom) = match issue.cause {
+        Cause::Problem { symptom, problem } => {
+            (Some(problem_code(&problem)), symptom_code(symptom))
+        }
+        cause => (cause.code(), heading_code(issue)),
+    };
     json!({
-        "code": problem_code(&finding.problem),
-        "symptom": symptom_code(finding.symptom),
-        "text": speaker.problem(&finding.problem),
-        "evidence": facts(finding.evidence.iter().copied(), session, &scenario.program),
-        "advice": finding.needs.as_ref().map(|missing| speaker.missing(missing)),
+        "code": code,
+        "symptom": symptom,
+        "text": speaker.cause(&issue.cause),
+        "evidence": facts(issue.evidence.iter().copied(), session, &scenario.program),
+        "advice": issue.advice.as_ref().map(|missing| speaker.missing(missing)),
         "fixes": fixes.collect::<Value>(),
-        "still_out_of_order": finding.leaves.map(|pair| pair.map(|msg| speaker.msg(msg))),
-    })
-}
-
-fn polls_json(polls: &RejectedPolls, session: &Session) -> Value {
-    json!({
-        "code": "long-polls-rejected",
-        "symptom": symptom_code(Symptom::StandsStill),
-        "text": LimitsText(Locale::En).rejected_polls(polls, session.world()),
-        "evidence": [],
-        "advice": null,
-        "fixes": [],
-        "still_out_of_order": null,
+        "still_out_of_order": issue.still_out_of_order.map(|pair| pair.map(|msg| speaker.msg(msg))),
     })
 }
 

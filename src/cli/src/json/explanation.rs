@@ -38,6 +38,7 @@ pub(crate) fn explanation_json(
         "subject": subject_json(explanation, run, program),
         "state": state_name(&explanation.headline),
         "text": speaker.said(explanation, command),
+        "notes": speaker.symptom_notes(run, explanation),
         "causes": facts(explanation.causes.iter().map(|cause| cause.fact), session, program),
         "rules": rules.map(rule_json).collect::<Value>(),
         "fixes": fixes.collect::<Value>(),

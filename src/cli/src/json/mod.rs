@@ -5,6 +5,7 @@ pub(crate) mod diagnosis;
 pub(crate) mod explanation;
 mod pop;
 mod store;
+mod symptoms;
 
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::{expectations, Locale};

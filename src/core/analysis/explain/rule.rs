@@ -72,7 +72,7 @@ rules! {
     /// Only the delay levels configured at broker start have a delivery task.
     LevelTable: "ScheduleMessageService.start" [];
     /// An arbitrary delay ends on a tick of the timer wheel.
-    TimerWheel: "TimerMessageStore" ["timerPrecisionMs" Ms];
+    TimerWheel: "TimerMessageStore" ["timerPrecisionMs" Ms, "timerMaxDelaySec" Ms, "maxDelayTimeMills" Ms];
     /// Unflushed data is lost when the host fails.
     Flush: "CommitLog.FlushRealTimeService" ["flushIntervalCommitLog" Ms, "flushCommitLogThoroughInterval" Ms];
     /// A broker with a full disk rejects all writes: sends, send-backs and due delayed messages.

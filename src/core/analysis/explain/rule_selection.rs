@@ -7,6 +7,7 @@ use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::command::{Selector, SendMode};
 use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::protocol::pop::GrpcKind;
+use lockstep_sim::protocol::pop_packet::GrpcCode;
 
 use super::{ownership, Bound, Doing, Reason, Refusing, Rule, Run, SkippedBy};
 
@@ -79,6 +80,10 @@ pub(crate) fn rule_of(run: &Run<'_>, reason: &Reason, group: Option<GroupId>) ->
         Reason::Travels { .. } | Reason::Late { .. } => Rule::StoreFirst,
         Reason::SendFailed { failure: SendFailure::TypeConflict { .. }, .. } => Rule::MessageType,
         Reason::SendFailed { failure: SendFailure::GroupWithDelay, .. } => Rule::OneKind,
+        Reason::SendFailed {
+            failure: SendFailure::TimerIllegal | SendFailure::Grpc(GrpcCode::IllegalDeliveryTime),
+            ..
+        } => Rule::TimerWheel,
         Reason::SendFailed { full: Some(_), .. } => Rule::DiskFull,
         Reason::SendFailed { producer, .. } | Reason::SendLost { producer, .. } => {
             attempts_of(run, *producer)

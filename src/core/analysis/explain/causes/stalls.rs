@@ -27,6 +27,7 @@ impl Chain<'_, '_> {
                 if let Some(queue) = queue {
                     self.last_of_queue(queue, |f| matches!(f, Fact::LockRefused { group: of, .. } if Some(*of) == group));
                     self.last_of_queue(queue, |f| matches!(f, Fact::LockGranted { client, .. } if *client == owner));
+                    self.facts.extend(crate::diagnose::lost_unlock(run, owner, queue, run.facts.len()));
                 }
                 self.end_of(owner);
             }

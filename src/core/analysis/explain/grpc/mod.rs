@@ -26,7 +26,11 @@ pub(crate) fn in_flight_reason(run: &Run<'_>, client: &GrpcClient, msg: MsgId) -
     let held = client.held(msg).filter(|d| {
         let queue = d.handle.queue;
         let broker = &run.world.brokers[queue.broker.index()];
-        d.handle.visible_ms() > run.now_ms()
+        // A reset may have moved the consumer offset of an ordered queue past the message.
+        let offset = broker.offsets.get(&(client.group, queue));
+        let skipped = d.handle.ordered && offset.is_some_and(|offset| *offset > d.handle.offset);
+        !skipped
+            && d.handle.visible_ms() > run.now_ms()
             && awaits_reset(broker, run.world, client.group, queue).is_none()
     });
     if client.status == Status::Hanging && (call.is_some() || lane.is_some()) {
