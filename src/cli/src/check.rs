@@ -1,17 +1,13 @@
 //! `lockstep check`: runs scenarios and verifies their expectations.
 
 use clap::{ArgMatches, Command};
+use lockstep_api::json::check::{check_json, failures, happened, statement};
 use lockstep_i18n::cli::CliText;
-use lockstep_i18n::sentence::Speaker;
-use lockstep_i18n::{clock, expectations, Locale};
-use lockstep_scenario::{check, Beat, Evidence, Judged, Lang, Program, State, Verdict};
-use lockstep_sim::session::Session;
-use serde_json::{json, Value};
+use lockstep_scenario::{Evidence, Judged};
 
 use crate::commands::CommandResult;
 use crate::console::Console;
-use crate::diagnostics::Issue;
-use crate::input::{self, Input, Scenario};
+use crate::input::{self, Input, Simulate};
 use crate::report::{each_file, Report};
 use crate::{options, Outcome};
 
@@ -42,25 +38,17 @@ fn check_file(
     let text = console.text();
     let scenario = input::open(input, report, console)?;
     let program = &scenario.program;
-    for warning in long_headings(program) {
+    for warning in scenario.long_headings() {
         report.warning(warning, &scenario.source, console);
     }
     let session = scenario.simulate(program.until_ms, report, console).ok()?;
     let evidence = Evidence::of(&session, program.until_ms, true);
     scenario.warn_about_run(&evidence, report, console);
-    let mut failures =
-        console.progress(&text.analysing(&report.file), || check(program, &evidence));
-    failures.retain(|verdict| verdict.finding.state != State::Holds);
+    let failures = console.progress(&text.analysing(&report.file), || failures(program, &evidence));
     let passed = failures.is_empty() && !(strict && report.warning_count() > 0);
 
     if json {
-        let failures = failures.iter().map(|one| failure_json(one, &scenario, &session, &evidence));
-        report.result = json!({
-            "passed": passed,
-            "expectations": program.expectations.len(),
-            "events": session.event(),
-            "failures": failures.collect::<Value>(),
-        });
+        report.result = check_json(passed, &failures, &evidence, &session, &scenario);
     } else {
         let file = &report.file;
         for failure in &failures {
@@ -80,63 +68,4 @@ fn check_file(
         });
     }
     Some(if passed { Outcome::Good } else { Outcome::Found })
-}
-
-/// Returns a warning for each step heading that is too long for a lesson.
-fn long_headings(program: &Program) -> Vec<Issue> {
-    let mut warnings = Vec::new();
-    for step in &program.beats {
-        let both = [Some(Lang::En), step.text.zh.as_ref().map(|_| Lang::Zh)];
-        for lang in both.into_iter().flatten() {
-            let Some(count) = step.too_long(lang) else { continue };
-            let message =
-                |text: CliText| text.heading_too_long(count, Beat::HEADING_MAX, step.heading(lang));
-            warnings.push(Issue::new("long-heading", message).at_line(step.line));
-        }
-    }
-    warnings
-}
-
-/// Returns the source of the unmet expectation or rejected statement.
-fn statement<'s>(failure: &Verdict, scenario: &'s Scenario) -> &'s str {
-    match failure.judged {
-        Judged::Expectation(index) => {
-            scenario.program.expectations.get(index).map_or("", |expectation| &expectation.text)
-        }
-        Judged::Refusal(..) => scenario.line(failure.line).trim(),
-    }
-}
-
-fn failure_json(
-    failure: &Verdict,
-    scenario: &Scenario,
-    session: &Session,
-    evidence: &Evidence<'_>,
-) -> Value {
-    let facts = failure.finding.facts.iter().filter_map(|index| evidence.facts.get(*index));
-    let facts = facts.map(|record| crate::json::json(record, session, &scenario.program));
-    json!({
-        "code": match failure.judged {
-            Judged::Expectation(_) => "expectation-failed",
-            Judged::Refusal(..) => "statement-rejected",
-        },
-        "line": failure.line,
-        "statement": statement(failure, scenario),
-        "text": happened(failure, evidence, Locale::En),
-        "evidence": facts.collect::<Value>(),
-    })
-}
-
-/// Describes what happened instead, with the relevant facts and their times.
-fn happened(verdict: &Verdict, evidence: &Evidence<'_>, locale: Locale) -> String {
-    let speaker = Speaker { world: evidence.world, locale };
-    if let Judged::Refusal(_, refusal) = &verdict.judged {
-        return speaker.refusal(refusal);
-    }
-    let finding = &verdict.finding;
-    let count = finding.facts.len();
-    let instead = expectations::instead(&speaker, &finding.instead, count, evidence.violations);
-    let facts = finding.facts.iter().filter_map(|index| evidence.facts.get(*index));
-    let facts = facts.map(|r| format!("{} {}", clock(r.at_ms), speaker.fact(&r.fact, None)));
-    instead.into_iter().chain(facts).collect::<Vec<_>>().join(" ")
 }

@@ -1,6 +1,8 @@
 //! `lockstep compare`: reports the first divergence and the differences between two runs.
 
 use clap::{ArgAction, ArgMatches, Command};
+use lockstep_api::json::comparison::comparison_json;
+use lockstep_api::{Issue, Scenario};
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::compare::{CompareText, Contrast};
 use lockstep_i18n::explain::PageText;
@@ -12,9 +14,7 @@ use serde_json::{json, Value};
 
 use crate::commands::CommandResult;
 use crate::console::Console;
-use crate::diagnostics::Issue;
-use crate::input::{self, Input, Scenario};
-use crate::json::comparison::comparison_json;
+use crate::input::{self, Input};
 use crate::report::{write_json, Report};
 use crate::{options, Outcome};
 
@@ -105,8 +105,8 @@ fn simulate(
     for side in Side::BOTH {
         // A variant shares the report of its file.
         let report = &mut reports[side.index().min(reports.len() - 1)];
-        if let Some(issue) = Issue::event_limit(&report.file, runs.session(side), until_ms) {
-            report.error(issue, console);
+        if let Some(issue) = Issue::event_limit(runs.session(side), until_ms) {
+            report.error(issue.prefixed(&report.file), console);
             return None;
         }
     }

@@ -1,21 +1,18 @@
 //! `lockstep explain`: explains the state of a message, queue, consumer or other subject.
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
-use lockstep_analysis::explain::{resolve_later_subject, resolve_subject, why, ResolveError, Run};
+use lockstep_analysis::explain::{why, Run};
 use lockstep_analysis::index::FactIndex;
+use lockstep_api::json::explanation::explanations_json;
 use lockstep_i18n::cli::CliText;
-use lockstep_i18n::explain::unnamed;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_scenario::parse_time;
 use lockstep_sim::base::ids::Ms;
-use lockstep_sim::session::Session;
-use serde_json::{json, Value};
+use serde_json::json;
 
 use crate::commands::CommandResult;
 use crate::console::Console;
-use crate::diagnostics::Issue;
-use crate::input::{self, Input};
-use crate::json::explanation::explanation_json;
+use crate::input::{self, Input, Simulate};
 use crate::report::{write_json, Report};
 use crate::{options, Outcome};
 
@@ -66,30 +63,22 @@ fn explain(
     console: &mut Console,
 ) -> Option<Outcome> {
     let scenario = input::open(input, report, console)?;
-    let until_ms = scenario.program.until_ms;
-    let at_ms = query.at_ms.unwrap_or(until_ms);
+    let at_ms = query.at_ms.unwrap_or(scenario.program.until_ms);
     let mut session = scenario.simulate(at_ms, report, console).ok()?;
     let label = console.text().analysing(&report.file);
     let index = console.progress(&label, || FactIndex::of(session.facts()));
-    let subjects = match resolve_subject(&Run::of(&session, &index), &query.subject, query.group) {
-        Ok(subjects) => subjects,
-        Err(error) => {
-            let later = console.progress(&label, || resolve_later(&mut session, until_ms, query));
-            let error = later.unwrap_or(error);
-            report.error(Issue::new("unknown-subject", |text| unnamed(text.0, &error)), console);
-            return None;
-        }
-    };
+    let resolve = || scenario.resolve(&mut session, &index, &query.subject, query.group);
+    let subjects =
+        console.progress(&label, resolve).map_err(|issue| report.error(issue, console)).ok()?;
     // Explain the state at the time of `--at`, not at the last event before it.
     let mut world = session.world().clone();
     world.wait_until(at_ms);
     let run = Run { world: &world, ..Run::of(&session, &index) };
-    let explanations = subjects.into_iter().filter_map(|subject| why(&run, subject));
     if json {
-        let all = explanations.map(|one| explanation_json(&one, &run, &session, &scenario));
-        let all: Value = console.progress(&label, || all.collect());
-        report.result = json!({ "at_ms": at_ms, "explanations": all });
+        let result = || explanations_json(subjects, at_ms, &run, &session, &scenario);
+        report.result = console.progress(&label, result);
     } else {
+        let explanations = subjects.into_iter().filter_map(|subject| why(&run, subject));
         let speaker = Speaker { world: &world, locale: console.locale };
         let quoted = |index| scenario.program.quote(&scenario.source, index);
         let all = explanations.map(|one| speaker.explanation_of(&session, &run, &one, &quoted));
@@ -97,13 +86,4 @@ fn explain(
         all.join(&String::new()).iter().for_each(|line| console.out(line));
     }
     Some(Outcome::Good)
-}
-
-/// Returns a more specific error if the subject appears only after the session's current time.
-fn resolve_later(session: &mut Session, until_ms: Ms, query: &Query<'_>) -> Option<ResolveError> {
-    let present = session.event();
-    session.run_until(until_ms);
-    let index = FactIndex::of(session.facts());
-    session.seek_event(present);
-    resolve_later_subject(session, &index, &query.subject, query.group)
 }

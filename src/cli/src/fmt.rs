@@ -1,13 +1,13 @@
 //! `lockstep fmt`: the scenario formatter.
 
 use clap::{ArgMatches, Command};
+use lockstep_api::Issue;
 use lockstep_i18n::cli::CliText;
 use lockstep_scenario::{format, load, normalize, parse};
 use serde_json::json;
 
 use crate::commands::CommandResult;
 use crate::console::Console;
-use crate::diagnostics::Issue;
 use crate::input::{self, Input};
 use crate::report::{each_file, Report};
 use crate::{atomic_write, options, Outcome};

@@ -4,14 +4,15 @@
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
+use lockstep_api::{Issue, Scenario};
 use lockstep_i18n::cli::CliText;
-use lockstep_scenario::{decode, load, recognize, warnings, Evidence, Program};
+use lockstep_scenario::{decode, load, recognize, Evidence};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use walkdir::WalkDir;
 
 use crate::console::Console;
-use crate::diagnostics::Issue;
+use crate::diagnostics::input_error;
 use crate::report::Report;
 
 /// A source of scenario text.
@@ -54,50 +55,43 @@ impl Input {
     }
 }
 
-/// A scenario without errors.
-pub(crate) struct Scenario {
-    /// The text that the positions in `program` refer to.
-    pub(crate) source: String,
-    pub(crate) program: Program,
-}
-
-impl Scenario {
+/// Running a scenario with progress and errors on the console.
+pub(crate) trait Simulate {
     /// Simulates the scenario up to `until_ms`. If the run reaches the event limit first, reports
     /// the error and returns the incomplete run as `Err`.
-    pub(crate) fn simulate(
+    fn simulate(
+        &self,
+        until_ms: Ms,
+        report: &mut Report,
+        console: &mut Console,
+    ) -> Result<Session, Box<Session>>;
+
+    /// Reports the warnings that only the finished run shows.
+    fn warn_about_run(&self, run: &Evidence<'_>, report: &mut Report, console: &mut Console);
+}
+
+impl Simulate for Scenario {
+    fn simulate(
         &self,
         until_ms: Ms,
         report: &mut Report,
         console: &mut Console,
     ) -> Result<Session, Box<Session>> {
-        let Program { seed, model, .. } = &self.program;
-        let mut session = Session::new(*seed, model.clone(), self.program.journal());
+        let mut session = self.session();
         console.progress(&console.text().simulating(&report.file), || session.run_until(until_ms));
-        match Issue::event_limit(&report.file, &session, until_ms) {
+        match Issue::event_limit(&session, until_ms) {
             None => Ok(session),
             Some(issue) => {
-                report.error(issue, console);
+                report.error(issue.prefixed(&report.file), console);
                 Err(Box::new(session))
             }
         }
     }
 
-    /// Reports the warnings that only the finished run shows.
-    pub(crate) fn warn_about_run(
-        &self,
-        run: &Evidence<'_>,
-        report: &mut Report,
-        console: &mut Console,
-    ) {
-        let reported = warnings(&self.source, None);
-        for warning in warnings(&self.source, Some(run)).iter().filter(|w| !reported.contains(w)) {
-            report.warning(Issue::from_warning(warning), &self.source, console);
+    fn warn_about_run(&self, run: &Evidence<'_>, report: &mut Report, console: &mut Console) {
+        for warning in self.run_warnings(run) {
+            report.warning(warning, &self.source, console);
         }
-    }
-
-    /// Returns a line of the source, from 1.
-    pub(crate) fn line(&self, line: u32) -> &str {
-        self.source.lines().nth((line as usize).saturating_sub(1)).unwrap_or_default()
     }
 }
 
@@ -144,7 +138,7 @@ pub(crate) fn read(input: &Input, report: &mut Report, console: &mut Console) ->
     let bytes = input.bytes().map_err(|error| unreadable(&report.file, &error));
     let text = bytes.and_then(|bytes| {
         let text = decode(&bytes).and_then(|text| recognize(&text).map(|()| text));
-        text.map_err(|error| Issue::from_input_error(&report.file, error))
+        text.map_err(|error| input_error(&report.file, error))
     });
     text.map_err(|issue| report.error(issue, console)).ok()
 }
@@ -157,10 +151,11 @@ pub(crate) fn compile(
 ) -> Option<Scenario> {
     match load(&source) {
         Ok(program) => {
-            for warning in warnings(&source, None) {
-                report.warning(Issue::from_warning(&warning), &source, console);
+            let scenario = Scenario { source, program };
+            for warning in scenario.source_warnings() {
+                report.warning(warning, &scenario.source, console);
             }
-            Some(Scenario { source, program })
+            Some(scenario)
         }
         Err(errors) => {
             report.source_errors(&source, &errors, console);

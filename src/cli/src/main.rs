@@ -13,7 +13,6 @@ mod explain;
 mod explore;
 mod fmt;
 mod input;
-mod json;
 mod options;
 mod progress;
 mod report;

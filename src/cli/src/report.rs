@@ -1,10 +1,11 @@
 //! The report on one input, and the output of a command's reports as a JSON document.
 
+use lockstep_api::Issue;
 use lockstep_scenario::Diagnostic;
 use serde_json::{json, Value};
 
 use crate::console::Console;
-use crate::diagnostics::Issue;
+use crate::diagnostics::{excerpt, location};
 use crate::input::{self, Input};
 use crate::Outcome;
 
@@ -60,8 +61,8 @@ impl Report {
     }
 
     fn write(&self, issue: &Issue, message: &str, source: &str, console: &mut Console) {
-        console.err(&format!("{}{message}", issue.location(&self.file)));
-        issue.excerpt(source).iter().flatten().for_each(|line| console.err(line));
+        console.err(&format!("{}{message}", location(issue, &self.file)));
+        excerpt(issue, source).iter().flatten().for_each(|line| console.err(line));
     }
 
     fn into_json(self) -> Value {

@@ -1,6 +1,7 @@
 //! `lockstep trace`: prints the facts of a run as text or JSON.
 
 use clap::{ArgMatches, Command};
+use lockstep_api::{json, Scenario};
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::{clock, expectations};
@@ -12,9 +13,9 @@ use lockstep_view::client_log::{self, ClientLine};
 
 use crate::commands::CommandResult;
 use crate::console::Console;
-use crate::input::{self, Scenario};
+use crate::input::{self, Simulate};
 use crate::report::Report;
-use crate::{json, options, Outcome};
+use crate::{options, Outcome};
 
 pub(crate) fn define(command: Command, text: CliText) -> Command {
     command.about(text.about_trace()).after_help(text.details_trace()).args([

@@ -7,6 +7,7 @@ use std::{fs, io, thread};
 
 use clap::{value_parser, ArgAction, ArgMatches, Command, ValueHint};
 use lockstep_analysis::explore::{Counterexample, FaultKind, Goal, Options, Search};
+use lockstep_api::Issue;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::explore::ExploreText;
 use lockstep_i18n::{number, Locale};
@@ -14,8 +15,7 @@ use serde_json::{json, Value};
 
 use crate::commands::CommandResult;
 use crate::console::Console;
-use crate::diagnostics::Issue;
-use crate::input::{self, Input};
+use crate::input::{self, Input, Simulate};
 use crate::report::{write_json, Report};
 use crate::{atomic_write, options, progress, Outcome};
 

@@ -3,16 +3,30 @@
 use std::fmt::Debug;
 
 use lockstep_analysis::counterfactual::verified_fixes_at;
-use lockstep_analysis::explain::{About, Explanation, Headline, Rule, Run};
+use lockstep_analysis::explain::{why, About, Explanation, Headline, Rule, Run};
 use lockstep_scenario::Program;
+use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use serde_json::{json, Map, Value};
 
 use super::{english, facts, Fields};
-use crate::input::Scenario;
+use crate::Scenario;
+
+/// Serializes the result of `explain`. `run` is the state of `session` at `at_ms`.
+pub fn explanations_json(
+    subjects: Vec<About>,
+    at_ms: Ms,
+    run: &Run<'_>,
+    session: &Session,
+    scenario: &Scenario,
+) -> Value {
+    let all = subjects.into_iter().filter_map(|subject| why(run, subject));
+    let all: Value = all.map(|one| explanation_json(&one, run, session, scenario)).collect();
+    json!({ "at_ms": at_ms, "explanations": all })
+}
 
 /// Serializes an explanation with its verified fixes.
-pub(crate) fn explanation_json(
+fn explanation_json(
     explanation: &Explanation,
     run: &Run<'_>,
     session: &Session,

@@ -7,10 +7,10 @@ use lockstep_view::compare::{Comparison, Difference, Differences, OrderRow, Side
 use serde_json::{json, Value};
 
 use super::english;
-use crate::input::Scenario;
+use crate::Scenario;
 
 /// Serializes the first divergence of two finished runs and their differences at the end.
-pub(crate) fn comparison_json(
+pub fn comparison_json(
     runs: &Comparison,
     differences: &Differences,
     scenarios: &[Scenario; 2],

@@ -1,9 +1,11 @@
 //! JSON serialization of facts and violations, and of the reports that cite them.
 
-pub(crate) mod comparison;
-pub(crate) mod diagnosis;
-pub(crate) mod explanation;
+pub mod check;
+pub mod comparison;
+pub mod diagnosis;
+pub mod explanation;
 mod pop;
+pub(crate) mod state;
 mod store;
 
 use lockstep_i18n::sentence::Speaker;
@@ -68,7 +70,7 @@ impl Fields<'_> {
 }
 
 /// Serializes a fact as a JSON object: time, event number, kind, description and fields.
-pub(crate) fn json(record: &FactRecord, session: &Session, program: &Program) -> Value {
+pub fn json(record: &FactRecord, session: &Session, program: &Program) -> Value {
     let world = session.world();
     let command = match record.fact {
         Fact::CommandApplied { index } => session.journal().get(index as usize).map(|(_, c)| c),
@@ -229,7 +231,7 @@ fn other(f: &mut Fields<'_>, fact: &Fact, program: &Program) {
 }
 
 /// Serializes a guarantee violation as a JSON object.
-pub(crate) fn violation_json(violation: &Violation, world: &World) -> Value {
+pub fn violation_json(violation: &Violation, world: &World) -> Value {
     let kind = match violation.broken {
         ViolationKind::Order { .. } => "Order",
         ViolationKind::TwoOwners { .. } => "TwoOwners",

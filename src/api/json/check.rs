@@ -1,0 +1,77 @@
+//! The result of `lockstep check` as JSON, and the descriptions of its failures.
+
+use lockstep_i18n::sentence::Speaker;
+use lockstep_i18n::{clock, expectations, Locale};
+use lockstep_scenario::{check, Evidence, Judged, Program, State, Verdict};
+use lockstep_sim::session::Session;
+use serde_json::{json, Value};
+
+use crate::Scenario;
+
+/// Returns the unmet expectations and the statements that were rejected unexpectedly.
+pub fn failures(program: &Program, evidence: &Evidence<'_>) -> Vec<Verdict> {
+    let mut verdicts = check(program, evidence);
+    verdicts.retain(|verdict| verdict.finding.state != State::Holds);
+    verdicts
+}
+
+/// Serializes the result of checking a finished run.
+pub fn check_json(
+    passed: bool,
+    failures: &[Verdict],
+    evidence: &Evidence<'_>,
+    session: &Session,
+    scenario: &Scenario,
+) -> Value {
+    let failures = failures.iter().map(|one| failure_json(one, scenario, session, evidence));
+    json!({
+        "passed": passed,
+        "expectations": scenario.program.expectations.len(),
+        "events": session.event(),
+        "failures": failures.collect::<Value>(),
+    })
+}
+
+/// Returns the source of the unmet expectation or rejected statement.
+pub fn statement<'s>(failure: &Verdict, scenario: &'s Scenario) -> &'s str {
+    match failure.judged {
+        Judged::Expectation(index) => {
+            scenario.program.expectations.get(index).map_or("", |expectation| &expectation.text)
+        }
+        Judged::Refusal(..) => scenario.line(failure.line).trim(),
+    }
+}
+
+fn failure_json(
+    failure: &Verdict,
+    scenario: &Scenario,
+    session: &Session,
+    evidence: &Evidence<'_>,
+) -> Value {
+    let facts = failure.finding.facts.iter().filter_map(|index| evidence.facts.get(*index));
+    let facts = facts.map(|record| super::json(record, session, &scenario.program));
+    json!({
+        "code": match failure.judged {
+            Judged::Expectation(_) => "expectation-failed",
+            Judged::Refusal(..) => "statement-rejected",
+        },
+        "line": failure.line,
+        "statement": statement(failure, scenario),
+        "text": happened(failure, evidence, Locale::En),
+        "evidence": facts.collect::<Value>(),
+    })
+}
+
+/// Describes what happened instead, with the relevant facts and their times.
+pub fn happened(verdict: &Verdict, evidence: &Evidence<'_>, locale: Locale) -> String {
+    let speaker = Speaker { world: evidence.world, locale };
+    if let Judged::Refusal(_, refusal) = &verdict.judged {
+        return speaker.refusal(refusal);
+    }
+    let finding = &verdict.finding;
+    let count = finding.facts.len();
+    let instead = expectations::instead(&speaker, &finding.instead, count, evidence.violations);
+    let facts = finding.facts.iter().filter_map(|index| evidence.facts.get(*index));
+    let facts = facts.map(|r| format!("{} {}", clock(r.at_ms), speaker.fact(&r.fact, None)));
+    instead.into_iter().chain(facts).collect::<Vec<_>>().join(" ")
+}
