@@ -4,6 +4,8 @@
 //! - `&b=3` instead of a time names the third beat.
 //! - `&c=05-5-neighbour-pays-repaired` compares with a lesson, `&c=concurrent` with a variant, and
 //!   `&y=…` with another scenario source.
+//! - `#n=412&x=…` gives the total size of `x` and `y`, decoded, in bytes. It comes first, so that a
+//!   truncated link still has it. A link without `n` is not checked.
 //! - `#k=…` replaces a link that is too long for a URL and is stored in the history entry's state.
 
 use std::rc::Rc;
@@ -13,6 +15,7 @@ use lockstep_sim::base::hash::StableHasher;
 use lockstep_sim::base::ids::Ms;
 use wasm_bindgen::JsValue;
 
+use crate::platform::embed::is_embedded;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Against, Start, With};
 
@@ -59,10 +62,15 @@ const MAX_FRAGMENT_LEN: usize = 32 * 1024;
 const STOOD: &str = "stood";
 
 impl Link {
+    const DAMAGED: Self = Self { what: What::Damaged, at: None, with: None };
+
     /// Parses the link in the page's URL.
     pub fn of_page() -> Option<Self> {
         let window = web_sys::window()?;
         let hash = window.location().hash().ok()?;
+        if is_embedded() {
+            return Some(Self::of_player(&hash));
+        }
         let state = window.history().ok()?.state().ok()?.as_string();
         if !hash.starts_with("#k=") {
             let link = Self::parse(&hash)?;
@@ -70,6 +78,13 @@ impl Link {
         }
         let elsewhere = Self { what: What::Elsewhere, at: None, with: None };
         Some(state.and_then(|state| Self::parse(&state)).map_or(elsewhere, Self::stood))
+    }
+
+    /// Parses the link of an embedded player, which starts paused and has no other scenario to
+    /// fall back to.
+    fn of_player(hash: &str) -> Self {
+        let link = Self::parse(hash).unwrap_or(Self::DAMAGED);
+        Self { at: link.at.or(Some(Start::Instant(0))), ..link }
     }
 
     /// Marks the start time as one that this page saved, so that the lesson state is restored too.
@@ -101,7 +116,7 @@ impl Link {
         if hash.is_empty() {
             return Some(Self { what: What::Nothing, at: None, with: None });
         }
-        let (mut what, mut at, mut with) = (None, None, None);
+        let (mut what, mut at, mut with, mut size) = (None, None, None, None);
         for part in hash.trim_start_matches('#').split('&') {
             match part.split_once('=') {
                 Some(("s", id)) if !id.is_empty() && id.bytes().all(is_id) => {
@@ -123,10 +138,26 @@ impl Link {
                 Some(("b", beat)) => {
                     at = beat.parse().ok().and_then(|n: usize| n.checked_sub(1)).map(Start::Beat);
                 }
+                Some(("n", bytes)) => size = Some(bytes.parse().ok()),
                 _ => {}
             }
         }
-        what.map(|what| Self { what, at, with })
+        let link = what.map(|what| Self { what, at, with });
+        match size {
+            Some(size) => {
+                Some(link.filter(|link| size == Some(link.source_len())).unwrap_or(Self::DAMAGED))
+            }
+            None => link,
+        }
+    }
+
+    /// Returns the total size of the sources in the link, in bytes.
+    fn source_len(&self) -> usize {
+        let first = if let What::Text(text) = &self.what { text.len() } else { 0 };
+        match &self.with {
+            Some(With::Run(Against::Text(second))) => first + second.len(),
+            _ => first,
+        }
     }
 
     /// Pushes a history entry for the chosen lesson, so that a reload reopens it and Back returns
@@ -144,9 +175,7 @@ impl Link {
 
     /// Pushes a copy of the current history entry.
     pub fn again() {
-        let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else {
-            return;
-        };
+        let Some(history) = writable_history() else { return };
         let state = history.state().unwrap_or(JsValue::NULL);
         let _ = history.push_state_with_url(&state, "", None);
     }
@@ -195,14 +224,22 @@ impl Link {
                 String::new()
             }
         };
-        format!("{what}{at}{with}")
+        match self.source_len() {
+            0 => format!("{what}{at}{with}"),
+            size => format!("n={size}&{what}{at}{with}"),
+        }
     }
+}
+
+/// Returns the history, except in embed mode: an iframe shares it with the host page.
+fn writable_history() -> Option<web_sys::History> {
+    web_sys::window().filter(|_| !is_embedded())?.history().ok()
 }
 
 /// Writes the URL fragment. An overlong link goes into the history entry's state, which survives
 /// reload and Back; the fragment then holds its hash, so that different links have different URLs.
 fn write(entry: Entry, link: &str) {
-    let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else { return };
+    let Some(history) = writable_history() else { return };
     let (state, address) = match link.len() > MAX_FRAGMENT_LEN {
         true => (JsValue::from_str(link), format!("#k={:016x}", StableHasher::of(&link))),
         false if link.contains("&t=") => (JsValue::from_str(STOOD), format!("#{link}")),

@@ -3,6 +3,7 @@
 use super::link::Link;
 use super::playback::Playback;
 use super::App;
+use crate::platform::embed::is_embedded;
 use crate::platform::media::prefers_reduced_motion;
 use crate::platform::storage::{read, write};
 use crate::state::lesson::progress::Progress;
@@ -12,9 +13,10 @@ use crate::state::lesson::welcome::{is_welcome, start_ms, WELCOME_TEXT};
 const WELCOMED: &str = "lockstep.welcomed";
 
 /// Whether the page was opened without a link, in a browser that has not used Lockstep before.
+/// An embedded player never shows the welcome scene.
 pub(super) fn is_first_visit() -> bool {
     let is_bare = Link::of_page().is_some_and(|link| link.is_nothing());
-    is_bare && read(WELCOMED).is_none() && Progress::load() == Progress::default()
+    is_bare && !is_embedded() && read(WELCOMED).is_none() && Progress::load() == Progress::default()
 }
 
 impl Playback {

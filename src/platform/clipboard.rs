@@ -1,12 +1,28 @@
 //! Clipboard access.
 
-/// Copies text to the clipboard. Returns false if the Clipboard API is unavailable.
+use js_sys::Promise;
+use wasm_bindgen_futures::{spawn_local, JsFuture};
+
+/// Starts copying text to the clipboard. Returns false if the Clipboard API is unavailable; true
+/// does not mean that the browser has allowed the write.
 pub fn copy(text: &str) -> bool {
-    let clipboard = web_sys::window().map(|window| window.navigator().clipboard());
-    let Some(clipboard) = clipboard.filter(|clipboard| !clipboard.is_undefined()) else {
-        return false;
-    };
-    // The promise is not awaited; if it is rejected, there is simply nothing to paste.
-    let _ = clipboard.write_text(text);
-    true
+    write(text).is_some()
+}
+
+/// Copies text to the clipboard and later calls `done` with whether that succeeded. Browsers allow
+/// the write only during a click or key press.
+pub(crate) fn copy_then(text: &str, done: impl FnOnce(bool) + 'static) {
+    let written = write(text).map(JsFuture::from);
+    spawn_local(async move {
+        done(match written {
+            Some(written) => written.await.is_ok(),
+            None => false,
+        });
+    });
+}
+
+/// Starts the write. There is no Clipboard API on plain HTTP.
+fn write(text: &str) -> Option<Promise> {
+    let clipboard = web_sys::window()?.navigator().clipboard();
+    (!clipboard.is_undefined()).then(|| clipboard.write_text(text).into())
 }

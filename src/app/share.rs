@@ -1,0 +1,71 @@
+//! Share: copies the link to the current run and shows the result with the embed code.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::App;
+use crate::platform::clipboard::copy_then;
+use crate::platform::embed::page_url;
+use crate::state::msg::Msg;
+use crate::ui::share::{ShareCard, Shared};
+
+/// State of sharing.
+#[derive(Default)]
+pub(super) struct Sharing {
+    /// A result that the clipboard has reported and the app has not handled yet.
+    arrived: Rc<Cell<Option<Shared>>>,
+    shown: Option<Rc<Shared>>,
+    /// Number of results so far. It is the card's key, so that each result opens a new card.
+    count: u32,
+}
+
+impl App {
+    /// Handles [`Msg::Share`], which arrives twice: for the click, and when the clipboard has
+    /// responded.
+    pub(super) fn share(&mut self) {
+        let sharing = &mut self.state.sharing;
+        if let Some(shared) = sharing.arrived.take() {
+            self.state.shared = shared.is_copied;
+            sharing.shown = Some(Rc::new(shared));
+            sharing.count += 1;
+            return;
+        }
+        let (arrived, on) = (Rc::clone(&sharing.arrived), self.on.clone());
+        let Some(link) = self.link(Some(self.play.now())).address() else { return };
+        let embed_code = self.embed_code(&link).into();
+        let link = AttrValue::from(link);
+        copy_then(&link.clone(), move |is_copied| {
+            arrived.set(Some(Shared { link, embed_code, is_copied }));
+            on.emit(Msg::Share);
+        });
+    }
+
+    /// Renders the card of the last result.
+    pub(super) fn share_view(&self) -> Html {
+        let (sharing, locale) = (&self.state.sharing, self.settings.locale);
+        let card = |shared| html! { <ShareCard key={sharing.count} {shared} {locale} /> };
+        html! { <key="share">{ for sharing.shown.clone().map(card) }</> }
+    }
+
+    /// Returns the HTML of an iframe that shows `link` in embed mode, in the current language.
+    fn embed_code(&self, link: &str) -> String {
+        let (locale, fragment) = (self.settings.locale, link.split_once('#').unwrap_or_default().1);
+        let src = format!("{}?embed&lang={}#{fragment}", page_url(), locale.tag());
+        let title = match self.play.scenario.title(locale) {
+            "" => "Lockstep".to_owned(),
+            title => format!("Lockstep: {title}"),
+        };
+        format!(
+            "<iframe src=\"{}\" title=\"{}\" width=\"600\" height=\"340\" loading=\"lazy\" \
+             allow=\"fullscreen\" style=\"border:0;max-width:100%\"></iframe>",
+            escape_attribute(&src),
+            escape_attribute(&title),
+        )
+    }
+}
+
+fn escape_attribute(text: &str) -> String {
+    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('>', "&gt;")
+}

@@ -1,0 +1,99 @@
+//! The compact player of embed mode: title, verdict, stage, caption and playback controls. It has
+//! no panel, dialogs or global keys, and moves neither the focus nor the host page.
+
+mod controls;
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::i18n::embed::EmbedText;
+use crate::i18n::panel::PanelText;
+use crate::platform::embed::option;
+use crate::platform::media::prefers_reduced_motion;
+use crate::state::frame::Frame;
+use crate::state::msg::{Msg, Notice};
+use crate::ui::comparison::ComparisonView;
+use crate::ui::icon::{icon, Icon};
+use crate::ui::notice::notice;
+use crate::ui::stage::Stage;
+use crate::ui::verdicts::Verdicts;
+use controls::Controls;
+
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub(crate) struct Props {
+    pub frame: Rc<Frame>,
+    /// The throttled frame, for text.
+    pub calm: Rc<Frame>,
+    /// The run counter; `None` until the linked scenario has opened.
+    pub run: Option<u32>,
+    /// URL of the same link in the full page.
+    pub page: AttrValue,
+    pub on: Callback<Msg>,
+    pub on_second: Callback<Msg>,
+}
+
+/// The player.
+#[component]
+pub(crate) fn Player(props: &Props) -> Html {
+    let Props { frame, calm, run, page, on, on_second } = props;
+    let (on, on_second) = (use_without_panels(on), use_without_panels(on_second));
+    use_effect_with((*run, on.clone()), |(run, on)| {
+        if run.is_some() && option("autoplay").is_some() && !prefers_reduced_motion() {
+            on.emit(Msg::Play);
+        }
+    });
+    let texts = EmbedText(calm.locale);
+    let title = match calm.scenario.title(calm.locale) {
+        _ if run.is_none() => "",
+        "" => PanelText(calm.locale).own_text(),
+        title => title,
+    };
+    let stage = run.map(|_| match &calm.pair {
+        None => html! { <Stage key="one" frame={frame.clone()} calm={calm.clone()} on={on.clone()} /> },
+        Some(pair) => html! { <ComparisonView key="two" frame={frame.clone()} calm={calm.clone()} pair={pair.clone()} on={on.clone()} {on_second} /> },
+    });
+    html! {
+        <div class={classes!("embed", run.is_none().then_some("is-empty"))}>
+            <header class="embed-header">
+                <h1 title={title.to_owned()}>{ title }</h1>
+                if run.is_some() && calm.pair.is_none() {
+                    <Verdicts frame={calm.clone()} on={on.clone()} />
+                }
+                <a class="link" href={page.clone()} target="_blank" rel="noopener" title={texts.open_page()} aria-label={texts.open_page()}>
+                    <span>{ "Lockstep" }</span>{ icon(Icon::External) }
+                </a>
+            </header>
+            <main class="stage-region" id="stage" tabindex="-1">
+                <key="stage">{ stage }</>
+                { error(calm, &on) }
+            </main>
+            if run.is_some() {
+                <Controls frame={calm.clone()} {on} />
+            }
+        </div>
+    }
+}
+
+/// Returns a callback that drops the messages for panels and menus, which the player lacks.
+#[hook]
+fn use_without_panels(on: &Callback<Msg>) -> Callback<Msg> {
+    use_callback(on.clone(), |msg: Msg, on| {
+        if !matches!(msg, Msg::Hands(_) | Msg::OpenTab(_) | Msg::SetPanel(_) | Msg::Zoom(_)) {
+            on.emit(msg);
+        }
+    })
+}
+
+/// Renders the notice, with other texts for those that refer to the panel or the lesson list.
+fn error(frame: &Frame, on: &Callback<Msg>) -> Html {
+    let texts = EmbedText(frame.locale);
+    let message = match &frame.notice {
+        Some(Notice::LinkWithMistakes) => texts.has_errors().to_owned(),
+        Some(Notice::NoLesson(id)) => texts.no_lesson(id),
+        _ => return notice(frame, on),
+    };
+    html! {
+        <div key="notice" class="notice-region" role="status"><div class="notice"><p>{ message }</p></div></div>
+    }
+}

@@ -1,0 +1,74 @@
+//! The card that opens after Share: the result of copying the link, and the embed code.
+
+use std::rc::Rc;
+
+use gloo_events::EventListener;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, Node};
+use yew::prelude::*;
+
+use crate::i18n::embed::EmbedText;
+use crate::i18n::shell::Shell;
+use crate::i18n::Locale;
+use crate::ui::copy::{CopyButton, ManualCopy};
+use crate::ui::focus;
+use crate::ui::icon::{icon, Icon};
+
+/// The result of one click on Share.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Shared {
+    pub link: AttrValue,
+    pub embed_code: AttrValue,
+    /// Whether the link is in the clipboard.
+    pub is_copied: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub(crate) struct Props {
+    pub shared: Rc<Shared>,
+    pub locale: Locale,
+}
+
+/// A popover that opens when it is mounted. Escape or a click or the focus elsewhere closes it.
+#[component]
+pub(crate) fn ShareCard(props: &Props) -> Html {
+    let (shared, texts) = (&props.shared, EmbedText(props.locale));
+    let card = use_node_ref();
+    use_effect_with(card.clone(), |card| {
+        let listener = card.cast::<HtmlElement>().map(open);
+        move || drop(listener)
+    });
+    html! {
+        <div ref={card} id="share-card" class="share-card" popover="auto" role="dialog" tabindex="-1" aria-label={texts.share_title()}>
+            <header>
+                <h2>
+                    if shared.is_copied {
+                        { icon(Icon::Check) }{ Shell(props.locale).link_copied() }
+                    } else {
+                        { icon(Icon::Warn) }{ texts.share_title() }
+                    }
+                </h2>
+                <button class="icon-button" popovertarget="share-card" aria-label={texts.close()}>{ icon(Icon::Cross) }</button>
+            </header>
+            if !shared.is_copied {
+                <ManualCopy text={shared.link.clone()} name={texts.link()} />
+            }
+            <CopyButton text={shared.embed_code.clone()} name={texts.embed_code()} label={texts.copy_embed_code()}
+                done={texts.embed_code_copied()} hint={texts.embed_hint()} />
+        </div>
+    }
+}
+
+/// Shows the card and focuses it. Returns the listener that closes it when the focus moves on.
+fn open(card: HtmlElement) -> EventListener {
+    // Showing and hiding fail only for an element that is not a popover.
+    let _ = card.show_popover();
+    let field = card.query_selector("textarea").ok().flatten();
+    focus::focus(&field.unwrap_or_else(|| card.clone().into()));
+    EventListener::new(&card.clone(), "focusout", move |event| {
+        let next = event.unchecked_ref::<FocusEvent>().related_target();
+        if next.is_some_and(|next| !card.contains(next.dyn_ref::<Node>())) {
+            let _ = card.hide_popover();
+        }
+    })
+}
