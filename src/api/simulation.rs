@@ -1,7 +1,10 @@
 //! [`Simulation`]: the operations of the JavaScript API, independent of JavaScript.
 
+use lockstep_analysis::diagnose::diagnose;
 use lockstep_analysis::explain::Run;
+use lockstep_analysis::guarantee::verdicts_at;
 use lockstep_analysis::index::FactIndex;
+use lockstep_analysis::limits::rejected_polls;
 use lockstep_i18n::input;
 use lockstep_scenario::{load, recognize, Evidence};
 use lockstep_sim::base::ids::Ms;
@@ -9,7 +12,7 @@ use lockstep_sim::session::Session;
 use serde_json::Value;
 
 use crate::json::check::{check_json, failures};
-use crate::json::diagnosis::{diagnosis_json, Diagnosis};
+use crate::json::diagnosis::diagnosis_json;
 use crate::json::explanation::explanations_json;
 use crate::json::state::state_json;
 use crate::{json, statement, Issue, Scenario};
@@ -135,8 +138,10 @@ impl Simulation {
     /// Returns `event-limit` if the run reaches one of its limits before its end.
     pub fn diagnose(&mut self) -> Result<Value, Issue> {
         self.at_end(|session, scenario| {
-            let diagnosis = Diagnosis::of(session, scenario.program.until_ms, true);
-            diagnosis_json(&diagnosis, session, scenario)
+            let (index, until_ms) = (FactIndex::of(session.facts()), scenario.program.until_ms);
+            let verdicts = verdicts_at(session, until_ms);
+            let findings = diagnose(session, &index, until_ms);
+            diagnosis_json(&findings, &rejected_polls(session), Some(&verdicts), session, scenario)
         })
     }
 

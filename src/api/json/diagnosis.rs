@@ -1,12 +1,10 @@
 //! The result of `lockstep diagnose` as JSON. The codes are stable and listed in `docs/cli.md`.
 
-use lockstep_analysis::diagnose::{diagnose, Finding, Problem, Symptom};
-use lockstep_analysis::guarantee::{verdicts_at, Promise, Verdict};
-use lockstep_analysis::index::FactIndex;
-use lockstep_analysis::limits::{rejected_polls, RejectedPolls};
+use lockstep_analysis::diagnose::{Finding, Problem, Symptom};
+use lockstep_analysis::guarantee::{Promise, Verdict};
+use lockstep_analysis::limits::RejectedPolls;
 use lockstep_i18n::limits::LimitsText;
 use lockstep_i18n::Locale;
-use lockstep_sim::base::ids::Ms;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::session::Session;
 use serde_json::{json, Value};
@@ -14,36 +12,19 @@ use serde_json::{json, Value};
 use super::{english, facts};
 use crate::Scenario;
 
-/// The problems of a finished run.
-#[non_exhaustive]
-pub struct Diagnosis {
-    /// The problems, each with its evidence and fixes.
-    pub findings: Vec<Finding>,
-    /// Long-polling requests that brokers rejected.
-    pub rejected: Vec<RejectedPolls>,
-    /// The verdict on each guarantee, if requested.
-    pub verdicts: Option<Vec<Verdict>>,
-}
-
-impl Diagnosis {
-    /// Diagnoses a session that has run until `until_ms`.
-    pub fn of(session: &Session, until_ms: Ms, with_guarantees: bool) -> Self {
-        Self {
-            findings: diagnose(session, &FactIndex::of(session.facts()), until_ms),
-            rejected: rejected_polls(session),
-            verdicts: with_guarantees.then(|| verdicts_at(session, until_ms)),
-        }
-    }
-}
-
-/// Serializes the whole result of `diagnose`, for the command line and the JavaScript API.
-pub fn diagnosis_json(diagnosis: &Diagnosis, session: &Session, scenario: &Scenario) -> Value {
-    let Diagnosis { findings, rejected, verdicts } = diagnosis;
+/// Serializes the findings of a run and, if they were requested, its guarantees.
+pub fn diagnosis_json(
+    findings: &[Finding],
+    rejected: &[RejectedPolls],
+    verdicts: Option<&[Verdict]>,
+    session: &Session,
+    scenario: &Scenario,
+) -> Value {
     let findings = findings.iter().map(|one| finding_json(one, session, scenario));
     let findings: Value =
         rejected.iter().map(|one| polls_json(one, session)).chain(findings).collect();
     let guarantees: Option<Value> =
-        verdicts.as_ref().map(|all| all.iter().map(|one| guarantee_json(one, session)).collect());
+        verdicts.map(|all| all.iter().map(|one| guarantee_json(one, session)).collect());
     json!({ "findings": findings, "guarantees": guarantees })
 }
 
