@@ -1,0 +1,97 @@
+//! Building the npm package of the JavaScript API, and testing it as a user installs it.
+
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+use crate::build::Profile;
+use crate::process::{Output, Process};
+use crate::toolchain::{WasmToolchain, TARGET};
+use crate::{browser, paths, setup, Error, Result};
+
+/// The package's hand-written files.
+const SOURCES: &str = "src/js/package";
+
+/// The files of [`SOURCES`] that are shipped.
+const SHIPPED: [&str; 5] =
+    ["package.json", "browser.js", "node.js", "simulation.js", "lockstep.d.ts"];
+
+const VERSION: &str = env!("CARGO_PKG_VERSION");
+
+/// Runs set-up, builds the release tarball and prints its path.
+pub fn package() -> Result {
+    let tarball = build(setup::for_page()?, Profile::Release)?;
+    println!("\n{} ({} KiB)", tarball.display(), fs::metadata(&tarball)?.len() / 1024);
+    Ok(())
+}
+
+/// Tests a development tarball against the command line. Both reuse the crates that the native and
+/// the wasm tests have compiled.
+pub fn test(wasm: WasmToolchain) -> Result<Output> {
+    let tarball = build(wasm, Profile::Dev)?;
+    // `cargo build` would select other features than the tests did, and recompile.
+    run(Process::new("cargo")?.args(["test", "--workspace", "--test", "cli", "--no-run"]))?;
+    let cli = target_dir().join("debug").join(format!("lockstep{}", env::consts::EXE_SUFFIX));
+    Process::new("node")?
+        .args(["tests/e2e/node_modules/@playwright/test/cli.js", "test"])
+        .args(["--config", "tests/e2e/package/playwright.config.mjs"])
+        .env("LOCKSTEP_TARBALL", tarball)
+        .env("LOCKSTEP_CLI", cli)
+        .env("CHROMIUM", browser::for_specs(&[])?.unwrap_or_default())
+        .run_streaming()
+}
+
+/// Builds the tarball and returns its path.
+fn build(wasm: WasmToolchain, profile: Profile) -> Result<PathBuf> {
+    let (cargo_profile, cargo_dir, output) = match profile {
+        Profile::Dev => ("dev", "debug", "dev-npm"),
+        Profile::Release => ("page", "page", "npm"),
+    };
+    let cargo = Process::new("cargo")?.args(["build", "--package", "lockstep-js"]);
+    run(wasm.configure(cargo.args(["--target", TARGET, "--profile", cargo_profile])))?;
+
+    let output = target_dir().join(output);
+    if output.exists() {
+        fs::remove_dir_all(&output)?;
+    }
+    let contents = output.join("contents");
+    fs::create_dir_all(&contents)?;
+    let module = target_dir().join(TARGET).join(cargo_dir).join("lockstep_js.wasm");
+    run(Process::new("wasm-bindgen")?
+        .args(["--target", "web", "--no-typescript", "--out-name", "engine", "--out-dir"])
+        .args([&contents, &module]))?;
+    if profile == Profile::Release {
+        let module = contents.join("engine_bg.wasm");
+        run(Process::new("wasm-opt")?.args([&module]).args(["-Oz", "--output"]).args([&module]))?;
+    }
+    copy_sources(&contents)?;
+    run(Process::new("npm")?
+        .args(["pack", "--silent", "--pack-destination"])
+        .args([&output])
+        .current_dir(&contents))?;
+    Ok(output.join(format!("lockstep-js-{VERSION}.tgz")))
+}
+
+/// Copies the hand-written files and gives the package the workspace's version.
+fn copy_sources(contents: &Path) -> Result {
+    let (root, sources) = (paths::root(), paths::root().join(SOURCES));
+    for name in SHIPPED {
+        fs::copy(sources.join(name), contents.join(name))?;
+    }
+    fs::copy(root.join("LICENSE"), contents.join("LICENSE"))?;
+    fs::copy(root.join("docs/javascript-api.md"), contents.join("README.md"))?;
+    let version = format!("version={VERSION}");
+    run(Process::new("npm")?.args(["pkg", "set", &version]).current_dir(contents))
+}
+
+/// Cargo's output directory.
+fn target_dir() -> PathBuf {
+    paths::root().join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
+}
+
+fn run(process: Process) -> Result {
+    let line = process.command_line();
+    match process.run_streaming()?.success {
+        true => Ok(()),
+        false => Err(Error(format!("`{line}` failed"))),
+    }
+}
