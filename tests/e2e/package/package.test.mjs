@@ -5,6 +5,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { serve } from '../serve.mjs';
 import { snippets } from '../snippets.mjs';
@@ -61,11 +62,12 @@ test.afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 test('the documented example prints the documented output and passes tsc --strict', () => {
   writeFileSync(join(project, 'example.mjs'), EXAMPLE);
-  expect(succeed(process.execPath, ['example.mjs'])).toBe(snippets('javascript-api', 'text')[0]);
+  // Playwright makes its child processes print in colour.
+  expect(stripVTControlCharacters(succeed(process.execPath, ['example.mjs']))).toBe(snippets('javascript-api', 'text')[0]);
   typeCheck('example.mts', EXAMPLE);
 });
 
-test('facts and violations are those of the command line, for a lesson and every kind of fact', () => {
+test('facts and violations are those of the command line, for a lesson and the compatibility scenarios', () => {
   const folder = inCheckout('tests/compat/scenarios');
   const files = [POISON, ...readdirSync(folder).filter((name) => name.endsWith('.scn')).map((name) => join(folder, name))];
   const runs = inNode(async ({ load }, sources) => {
