@@ -141,6 +141,7 @@ impl Component for App {
         } else if !prefers_reduced_motion() {
             play.begin();
         }
+        play.prepare_embedding();
         let link = ctx.link().clone();
         let on = Callback::from(move |msg: Msg| {
             link.send_message(msg);
@@ -215,6 +216,9 @@ impl Component for App {
 
     fn view(&self, _ctx: &Context<Self>) -> Html {
         let (frame, on) = (&self.calm, &self.on);
+        if let Some(player) = self.embed_view(frame) {
+            return player;
+        }
         if self.startup != StartupPhase::Over {
             return self.first_view();
         }
@@ -255,6 +259,7 @@ impl Component for App {
                     // recreates the stage of the first frame.
                     <key="leave">{ leave_present(frame, on) }</>
                     { self.progress_view() }
+                    { self.share_view() }
                     <Keys key="keys" frame={self.frame.clone()} on={on.clone()} />
                     <Legend key="legend" frame={frame.clone()} on={on.clone()} />
                     <ActionsDialog key="handsdialog" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />

@@ -14,7 +14,6 @@ use super::link::{Entry, Link, What};
 use super::persistence::left_at;
 use super::App;
 use crate::i18n::panel::new_scenario;
-use crate::platform::clipboard::copy;
 use crate::state::lesson::question;
 use crate::state::lesson::question::Relevance;
 use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
@@ -149,10 +148,7 @@ impl App {
                 self.leave();
                 return false;
             }
-            Msg::Share => {
-                let address = self.link(Some(self.play.now())).address();
-                self.state.shared = address.is_some_and(|address| copy(&address));
-            }
+            Msg::Share => self.share(),
             Msg::SetLocale(locale) => {
                 self.settings.locale = locale;
                 self.settings.apply(true);

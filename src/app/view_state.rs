@@ -29,6 +29,7 @@ pub(super) struct ViewState {
     pub lit: Rc<[Subject]>,
     /// Whether the last action was copying a link.
     pub shared: bool,
+    pub sharing: super::share::Sharing,
     pub size: (u32, u32),
     pub previous_text: Option<Rc<str>>,
     pub notice: Option<Notice>,

@@ -8,6 +8,7 @@ pub mod compare;
 mod compat;
 mod deployment;
 pub mod diagnostics;
+pub mod embed;
 pub mod expectations;
 pub mod explain;
 pub mod explore;

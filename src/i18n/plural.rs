@@ -97,6 +97,7 @@ mod tests {
             crate::cli::CliText,
             crate::welcome::WelcomeText,
             crate::commit_log::CommitLogText,
+            crate::embed::EmbedText,
             crate::compare::CompareText,
             crate::actions::DeedText,
             crate::explain::violation::BrokenText,

@@ -3,6 +3,7 @@
 pub mod animation_frame;
 pub mod body_attributes;
 pub mod clipboard;
+pub(crate) mod embed;
 pub mod flush_render;
 pub mod media;
 pub mod paint;

@@ -2,8 +2,10 @@
 
 use web_sys::{window, Storage};
 
+use super::embed::is_embedded;
+
 fn storage() -> Option<Storage> {
-    window()?.local_storage().ok()?
+    window().filter(|_| !is_embedded())?.local_storage().ok()?
 }
 
 /// Reads a value; `None` if it is missing or storage is unavailable.
@@ -21,7 +23,7 @@ pub fn write(key: &str, value: &str) {
 
 /// Returns the session storage of this browser tab, unless it is blocked.
 pub fn tab_storage() -> Option<Storage> {
-    window()?.session_storage().ok()?
+    window().filter(|_| !is_embedded())?.session_storage().ok()?
 }
 
 /// Returns a value stored for this browser tab.

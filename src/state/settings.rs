@@ -4,6 +4,7 @@ use web_sys::window;
 
 use super::msg::Theme;
 use crate::i18n::Locale;
+use crate::platform::embed::option;
 use crate::platform::media::prefers;
 use crate::platform::storage::{read, write};
 
@@ -25,8 +26,11 @@ pub struct Settings {
 impl Settings {
     /// Loads the settings, using defaults for those that are not stored.
     pub fn load() -> Self {
-        let theme = read(THEME).map_or(Theme::System, |name| Theme::of_name(&name));
-        let tag = read(LOCALE).or_else(|| window()?.navigator().language()).unwrap_or_default();
+        let setting = |key, parameter| option(parameter).or_else(|| read(key));
+        let theme = setting(THEME, "theme").map_or(Theme::System, |name| Theme::of_name(&name));
+        let tag = setting(LOCALE, "lang")
+            .or_else(|| window()?.navigator().language())
+            .unwrap_or_default();
         let legend = read(LEGEND).as_deref() != Some("off");
         Self { theme, locale: Locale::of_tag(&tag), legend }
     }

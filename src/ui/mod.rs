@@ -8,11 +8,15 @@ pub mod bottom_sheet;
 #[cfg(target_arch = "wasm32")]
 pub mod comparison;
 #[cfg(target_arch = "wasm32")]
+mod copy;
+#[cfg(target_arch = "wasm32")]
 mod deferred;
 #[cfg(target_arch = "wasm32")]
 mod dialog;
 #[cfg(target_arch = "wasm32")]
 pub mod draw;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod embed;
 #[cfg(target_arch = "wasm32")]
 pub mod focus;
 #[cfg(target_arch = "wasm32")]
@@ -40,6 +44,8 @@ pub mod plot;
 pub(crate) mod progress;
 #[cfg(target_arch = "wasm32")]
 pub mod select;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod share;
 #[cfg(target_arch = "wasm32")]
 pub mod splitter;
 pub mod stage;

@@ -8,7 +8,7 @@ use crate::support::files_below;
 const REASONS: &str = "docs/dependencies.md";
 
 /// The folder of each package and the paths of its sources.
-const PACKAGES: [(&str, &[&str]); 10] = [
+const PACKAGES: [(&str, &[&str]); 12] = [
     (
         "",
         &[
@@ -29,6 +29,8 @@ const PACKAGES: [(&str, &[&str]); 10] = [
     ("src/core/analysis", &["src/core/analysis"]),
     ("src/core/view", &["src/core/view"]),
     ("src/i18n", &["src/i18n"]),
+    ("src/api", &["src/api"]),
+    ("src/js", &["src/js"]),
     ("src/cli", &["src/cli/src", "src/cli/tests"]),
     ("xtask", &["xtask/src"]),
     ("fuzz", &["fuzz", "tests/fuzz"]),

@@ -9,6 +9,7 @@ Usage: cargo xtask COMMAND
   setup                     install the missing tools
   serve [--port N]          serve the release build on http://127.0.0.1:8080
   build                     build the page into dist/ and print its size
+  package [--test]          build the npm package of the JavaScript API, or test it
   test                      run all checks and tests
   test --quick              run only the native checks and tests
   e2e [--dev] [ARGS...]     run browser tests against dist/ or a development build
@@ -53,13 +54,22 @@ Runs set-up, builds the page in release mode into dist/ and prints its raw, gzip
 and Brotli sizes. All URLs in dist/ are relative, so any web server can host it
 under any path.";
 
+const PACKAGE: &str = "\
+Usage: cargo xtask package [--test]
+
+Runs set-up and builds the JavaScript API in release mode as an npm tarball in
+target/npm. It publishes nothing.
+
+  --test  build a development tarball in target/dev-npm instead, install it in a
+          temporary folder and test it in Node.js, TypeScript and Chromium";
+
 const TEST: &str = "\
 Usage: cargo xtask test [--quick]
 
 Runs set-up and then, in order: rustfmt, native Clippy, native tests and doctests,
-rustdoc, JavaScript lints, Clippy for wasm32, wasm tests in Chromium, the release
-build and the browser tests. A failed step does not stop the others. The last line
-gives the totals; the exit code is 0 only if nothing failed.
+rustdoc, JavaScript lints, Clippy for wasm32, wasm tests in Chromium, the npm
+package's tests, the release build and the browser tests. A failed step does not stop
+the others. The last line gives the totals; the exit code is 0 only if nothing failed.
 
   --quick  only rustfmt, native Clippy and native tests, without set-up";
 
@@ -129,6 +139,7 @@ pub fn for_command(command: &str) -> Result<&'static str> {
         "setup" => Ok(SETUP),
         "serve" => Ok(SERVE),
         "build" => Ok(BUILD),
+        "package" => Ok(PACKAGE),
         "test" => Ok(TEST),
         "e2e" => Ok(E2E),
         "compat" => Ok(COMPAT),

@@ -8,6 +8,7 @@ mod bench;
 mod browser;
 mod build;
 mod help;
+mod package;
 mod paths;
 mod process;
 mod serve;
@@ -76,6 +77,8 @@ fn run(args: &[&str]) -> Result<ExitCode> {
         ("env", []) => setup::print_env()?,
         ("serve", rest) => serve::serve(serve::parse_port(rest)?)?,
         ("build", []) => build::build()?,
+        ("package", []) => package::package()?,
+        ("package", ["--test"]) => return suite::package(),
         ("test", []) => return suite::all(),
         ("test", ["--quick"]) => return suite::quick(),
         ("compat", []) => return suite::compat(),

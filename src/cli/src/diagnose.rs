@@ -4,6 +4,7 @@ use clap::{ArgMatches, Command};
 use lockstep_analysis::diagnose::Diagnosis;
 use lockstep_analysis::guarantee::verdicts_at;
 use lockstep_analysis::index::FactIndex;
+use lockstep_api::json::diagnosis::diagnosis_json;
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::explain::PageText;
 use lockstep_i18n::sentence::Speaker;
@@ -11,8 +12,7 @@ use lockstep_scenario::Evidence;
 
 use crate::commands::CommandResult;
 use crate::console::Console;
-use crate::input::{self, Input};
-use crate::json::diagnosis::diagnosis_json;
+use crate::input::{self, Input, Simulate};
 use crate::report::{each_file, Report};
 use crate::{options, Outcome};
 

@@ -62,14 +62,14 @@ pub fn Transport(props: &Props) -> Html {
 }
 
 /// Returns the clock text with all digits set to 0, for reserving its width.
-fn room(now_ms: Ms) -> String {
+pub(crate) fn room(now_ms: Ms) -> String {
     clock(now_ms).replace(|c: char| c.is_ascii_digit(), "0")
 }
 
 /// Drives the slider that replaces the timeline in narrow layouts. While `shown`, it follows the
 /// clock in every animation frame.
 #[hook]
-fn use_slider(until_ms: Ms, shown: bool) -> NodeRef {
+pub(crate) fn use_slider(until_ms: Ms, shown: bool) -> NodeRef {
     let node = use_node_ref();
     let painter = use_painter();
     let slider = node.clone();

@@ -26,6 +26,7 @@ pub fn all() -> Result<ExitCode> {
     report.step("lints, JavaScript", || tools().and_then(|_| steps::lints_javascript()));
     report.step("lints, wasm32", || steps::lints_wasm(tools()?));
     report.step("wasm tests in Chromium", || steps::wasm_tests(tools()?));
+    report.step("npm package", || steps::package_tests(tools()?));
     build_and_test_page(&mut report, tools(), Profile::Release, &[]);
     report.finish()
 }
@@ -45,6 +46,14 @@ pub fn compat() -> Result<ExitCode> {
     report.step("library, wasm32", || steps::compat_wasm(wasm));
     report.step("command line", || steps::compat_native("lockstep-cli"));
     build_and_test_page(&mut report, Ok(wasm), Profile::Dev, &["compat.spec.mjs"]);
+    report.finish()
+}
+
+/// Runs the tests of the npm package.
+pub fn package() -> Result<ExitCode> {
+    let wasm = setup::for_tests()?;
+    let mut report = Report::default();
+    report.step("npm package", || steps::package_tests(wasm));
     report.finish()
 }
 

@@ -21,12 +21,14 @@ pub fn lints_native() -> Result<Counts> {
     cargo(&["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"], Runner::ExitStatus)
 }
 
-/// Runs Clippy on the page, compiled for wasm32.
+/// Runs Clippy on the page and the JavaScript API, compiled for wasm32.
 pub fn lints_wasm(wasm: WasmToolchain) -> Result<Counts> {
     let process = Process::new("cargo")?.args([
         "clippy",
         "--package",
         "lockstep",
+        "--package",
+        "lockstep-js",
         "--target",
         TARGET,
         "--all-targets",
@@ -98,6 +100,12 @@ fn wasm_tests_of(
         .env("WASM_BINDGEN_USE_BROWSER", "1")
         .env("WASM_BINDGEN_TEST_TIMEOUT", "300");
     run(wasm.configure(process), Runner::Libtest)
+}
+
+/// Builds a development tarball of the JavaScript API and tests it.
+pub fn package_tests(wasm: WasmToolchain) -> Result<Counts> {
+    let output = crate::package::test(wasm)?;
+    Ok(Runner::Playwright.count(output.success, &output.text))
 }
 
 /// Runs the compatibility tests of one package.

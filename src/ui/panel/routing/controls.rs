@@ -8,6 +8,7 @@ use super::super::views::card;
 use super::{function_name, text_of, value_of, Bench, View};
 use crate::i18n::number;
 use crate::state::msg::Msg;
+use crate::ui::copy::CopyButton;
 use crate::ui::icon::{sized, Icon};
 
 /// Maximum number of `series` lines generated, one per letter.
@@ -96,26 +97,14 @@ fn Count(props: &CountProps) -> Html {
 }
 
 /// Renders the editable list of message groups.
-pub fn groups(view: &View<'_>, copied: &UseStateHandle<bool>) -> Html {
+pub fn groups(view: &View<'_>) -> Html {
     let (results, texts) = (view.results, view.texts);
-    let oninput = {
-        let copied = copied.clone();
-        let change = view.change(|bench, text: String| {
-            bench.text = Some(text);
-            bench.chosen = 0;
-        });
-        Callback::from(move |event: InputEvent| {
-            copied.set(false);
-            change.emit(text_of(&event));
-        })
-    };
+    let change = view.change(|bench, text: String| {
+        bench.text = Some(text);
+        bench.chosen = 0;
+    });
+    let oninput = change.reform(|event: InputEvent| text_of(&event));
     let of_run = view.change(|bench, _: MouseEvent| (bench.text, bench.chosen) = (None, 0));
-    let copy = {
-        let (copied, lines) = (copied.clone(), series_lines(&results.list));
-        Callback::from(move |_: MouseEvent| {
-            copied.set(crate::platform::clipboard::copy(&lines));
-        })
-    };
     let problem = results.problem.as_ref().map(|problem| match problem {
         NamesProblem::TooMany { line } => texts.too_many(*line),
         NamesProblem::Range { line, word } => texts.bad_range(*line, word),
@@ -128,9 +117,7 @@ pub fn groups(view: &View<'_>, copied: &UseStateHandle<bool>) -> Html {
         <p key="problem" class="small routing-problem" role="status">{ problem.unwrap_or_default() }</p>
         <div key="actions" class="editor-actions">
             <button class="button small" onclick={of_run}>{ texts.of_run() }</button>
-            <button class="button small" title={texts.copy_hint()} disabled={results.list.is_empty()} onclick={copy}>
-                { if **copied { texts.copied() } else { texts.copy() } }
-            </button>
+            <CopyButton text={series_lines(&results.list)} name={texts.copy()} label={texts.copy()} done={texts.copied()} hint={texts.copy_hint()} />
         </div>
     </>};
     card("groups", texts.groups(), "", side, body)

@@ -201,12 +201,11 @@ pub fn RoutingTab(props: &Props) -> Html {
     let run = of_run(frame);
     let results = use_memo(((**bench).clone(), run), |(bench, run)| look(bench, run));
     let texts = RoutingText(frame.locale);
-    let copied = use_state(|| false);
     let view = View { results: &results, texts, width, bench };
     html! {<>
         <div key="head" class="routing-head">{ controls::head(&view, on) }</div>
         <div key="grid" class={classes!("view-grid", "is-routing", fits_two_columns(width).then_some("is-two"))} ref={node}>
-            { if width > 0 { cards(&view, &copied) } else { Html::default() } }
+            { if width > 0 { cards(&view) } else { Html::default() } }
         </div>
     </>}
 }
@@ -237,10 +236,10 @@ impl View<'_> {
     }
 }
 
-fn cards(view: &View<'_>, copied: &UseStateHandle<bool>) -> Html {
+fn cards(view: &View<'_>) -> Html {
     html! {<>
         <div key="left" class="view-column">
-            { controls::groups(view, copied) }
+            { controls::groups(view) }
             { list::list_card(view) }
             { list::every(view) }
         </div>

@@ -8,10 +8,10 @@ use serde_json::{json, Value};
 
 use super::symptoms::{heading_code, symptoms_json};
 use super::{english, facts};
-use crate::input::Scenario;
+use crate::Scenario;
 
 /// Serializes the findings of a run and, if they were requested, its guarantees.
-pub(crate) fn diagnosis_json(
+pub fn diagnosis_json(
     diagnosis: &Diagnosis,
     verdicts: Option<&[Verdict]>,
     session: &Session,
