@@ -143,6 +143,7 @@ fn Drawing(props: &DrawingProps) -> Html {
         }
     });
     let menu = use_callback(on.clone(), |event: MouseEvent, on| actions::asked(&event, on));
+    actions::use_long_press(&host, &menu);
     let scroll = use_callback((), |event: Event, ()| scroll_both(&event));
     let zoom = use_callback(on.clone(), |event: MouseEvent, on| {
         if let Some(subject) = subject_at(&event) {

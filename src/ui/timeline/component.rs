@@ -21,6 +21,7 @@ use crate::i18n::{clock, number};
 use crate::platform::paint::use_painter;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
+use crate::ui::actions::use_long_press;
 use crate::ui::focused_queue::{bring, use_concern};
 use crate::ui::icon::{broken_mark, icon, Icon};
 use crate::ui::select::{Choice, Select};
@@ -80,6 +81,7 @@ pub fn Timeline(props: &Props) -> Html {
     // Reserve space for the unrendered rows above the viewport.
     let top = projection.first as f64 * PITCH;
     let handlers = pointer::use_handlers(&root, &tracks, &view, &again, (on, on_second));
+    use_long_press(&body, &handlers.menu);
     let end_ms = frame.until_ms;
     {
         // Scroll the most relevant queue's row into view.

@@ -19,6 +19,10 @@ use crate::ui::stage::svg::subject_of;
 /// Pointer movement below this distance counts as a click.
 const CLICK_PX: i32 = 4;
 
+/// Wheel distance per zoom step. A mouse wheel covers it in one notch, a trackpad pinch in many
+/// small events.
+const ZOOM_STEP_PX: f64 = 50.0;
+
 /// A bar's message, and whether it belongs to the second run of a comparison.
 type Bar = (MsgId, bool);
 
@@ -45,6 +49,8 @@ struct HandlerState {
     hovered: Rc<Cell<Option<Bar>>>,
     /// Whether the minimap's viewport is being dragged.
     on_map: Rc<Cell<bool>>,
+    /// Signed wheel distance since the last zoom step.
+    wheel_px: Rc<Cell<f64>>,
 }
 
 /// Event handlers of the timeline, created once.
@@ -110,6 +116,7 @@ pub fn use_handlers(
         pressed: Rc::default(),
         hovered: Rc::default(),
         on_map: Rc::default(),
+        wheel_px: Rc::default(),
     };
     {
         let (root, state) = (root.clone(), state.clone());
@@ -258,6 +265,8 @@ impl HandlerState {
     }
 
     fn menu(&self, event: MouseEvent) {
+        // The release after a long press must not count as a click.
+        self.drag.take();
         let target = event.target_dyn_into::<Element>();
         let second = target.is_some_and(|target| actions::run_of(&target) == Side::Second);
         actions::asked(&event, self.on_run(second));
@@ -295,13 +304,27 @@ impl HandlerState {
         let (dx, dy) = (event.delta_x(), event.delta_y());
         if event.ctrl_key() || event.meta_key() {
             event.prevent_default();
-            self.zoom(dy < 0.0, self.share(event.client_x()));
+            // A wheel that reports lines or pages sends one event per notch.
+            let is_pixels = event.delta_mode() == web_sys::WheelEvent::DOM_DELTA_PIXEL;
+            if self.completes_zoom_step(if is_pixels { dy } else { dy * ZOOM_STEP_PX }) {
+                self.zoom(dy < 0.0, self.share(event.client_x()));
+            }
         } else if event.shift_key() || dx.abs() > dy.abs() {
             event.prevent_default();
             let by = if dx == 0.0 { dy } else { dx };
             let width_px = self.view.borrow().width_px;
             self.pan(by / width_px.max(1.0));
         }
+    }
+
+    /// Accumulates wheel distance and returns whether it amounts to a zoom step. Reversing the
+    /// direction discards the distance so far.
+    fn completes_zoom_step(&self, px: f64) -> bool {
+        let before = self.wheel_px.get();
+        let total = if before * px < 0.0 { px } else { before + px };
+        let is_step = total.abs() >= ZOOM_STEP_PX;
+        self.wheel_px.set(if is_step { 0.0 } else { total });
+        is_step
     }
 
     fn key(&self, event: KeyboardEvent) {

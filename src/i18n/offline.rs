@@ -1,0 +1,15 @@
+//! Texts for an unavailable network or storage. The loading screen, which must work without
+//! WebAssembly, has its texts in `www/loader/screen.html`.
+
+crate::catalogue! {
+    /// Texts for failed downloads and writes.
+    OfflineText;
+    plain {
+        draft_not_saved = "This draft cannot be saved because browser storage is full or disabled. Copy or download the source before you reload or leave the page.",
+            "浏览器存储已满或被禁用，无法保存草稿。刷新或离开页面前，请先复制或下载场景源码。";
+    }
+    with {
+        lesson_not_downloaded(title: &str) = "The lesson “{title}” could not be downloaded. Check your network connection and open it again.",
+            "课程“{title}”下载失败。请检查网络连接后重新打开。";
+    }
+}
