@@ -36,10 +36,12 @@ pub fn build() -> Result {
     }
     print_sizes()?;
     println!("\nThe directory dist/ can be hosted on any web server, under any path.");
+    println!("The file dist/lockstep-offline.html needs no server. See docs/hosting.md.");
     Ok(())
 }
 
-/// Builds the page into the profile's output directory.
+/// Builds the page into the profile's output directory. A hook in `Trunk.toml` then runs
+/// `xtask/src/site/finish.mjs` on it.
 pub fn page(wasm: WasmToolchain, profile: Profile) -> Result<Output> {
     trunk(wasm)?
         .args(["build"])

@@ -1,0 +1,94 @@
+// Turns the output of trunk into the finished site: adds the loading screen and a Content Security
+// Policy to index.html, and writes the service worker and the single-file copy.
+//
+// Usage: node xtask/src/site/finish.mjs [FOLDER]
+// Trunk runs it after every build, on its staging folder; see Trunk.toml.
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join, sep } from 'node:path';
+
+import { jsonElement, loaderSource, replace, withPolicy } from './html.mjs';
+import { findDomLibrary, openingScene } from './opening-scene.mjs';
+import { SERVICE_WORKER, serviceWorker } from './service-worker.mjs';
+import { SINGLE_FILE, singleFile } from './single-file.mjs';
+
+/** Files that the page never requests, and that some hosts do not serve unchanged. */
+const NOT_NEEDED = /(^|\/)\.|\.(md|py)$/;
+
+/** The script with which trunk starts the module. */
+const TRUNK_SCRIPT = /<script type="?module"?[^>]*>\s*import init\b.*?<\/script>/s;
+
+/**
+ * Reads the files that the page may request, by path.
+ * @param {string} folder
+ */
+function readAssets(folder) {
+  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll(sep, '/'));
+  const isAsset = (/** @type {string} */ path) =>
+    !['index.html', SERVICE_WORKER, SINGLE_FILE].includes(path) && !NOT_NEEDED.test(path) && statSync(join(folder, path)).isFile();
+  return new Map(paths.filter(isAsset).sort().map((path) => [path, readFileSync(join(folder, path))]));
+}
+
+/**
+ * Finds the WebAssembly module and its JavaScript bindings that trunk's script names.
+ * @param {string} html
+ * @param {Map<string, Buffer>} assets
+ */
+function findModule(html, assets) {
+  const start = TRUNK_SCRIPT.exec(html)?.[0] ?? '';
+  const find = (/** @type {string} */ extension) => {
+    const found = [...assets].find(([path]) => path.endsWith(extension) && start.includes(`/${path}`));
+    if (!found) throw new Error(`index.html loads no ${extension} file: the folder must hold the unmodified output of trunk`);
+    return { path: found[0], content: found[1] };
+  };
+  return { script: find('.js'), wasm: find('.wasm') };
+}
+
+/**
+ * Replaces trunk's script and the content of `#app` with the loader and the loading screen.
+ * @param {string} html
+ * @param {Map<string, Buffer>} assets
+ * @param {boolean} wantsScene
+ */
+async function withLoader(html, assets, wantsScene) {
+  const { script, wasm } = findModule(html, assets);
+  const domLibrary = findDomLibrary();
+  if (wantsScene && !domLibrary) console.warn('The opening scene is left out: run `cargo xtask setup` to install Happy DOM.');
+  const scene = wantsScene && domLibrary ? await openingScene(domLibrary, script.content.toString(), wasm.content) : undefined;
+  let screen = loaderSource('screen.html').replace(/^\s+/gm, '');
+  screen = replace(screen, '<!-- heading -->', () => scene?.heading ?? '');
+  screen = replace(screen, '<!-- diagrams -->', () => scene?.diagrams ?? '');
+  const head = `<style>${loaderSource('screen.css')}</style><script>${loaderSource('preferences.js')}</script>`;
+  const module = jsonElement('lockstep-module', { script: `./${script.path}`, wasm: `./${wasm.path}`, bytes: wasm.content.length });
+  const body = `<div id="app">${screen}</div>${module}<script type="module">${loaderSource('start.js')}</script>`;
+  const withHead = replace(html, TRUNK_SCRIPT, () => head);
+  return replace(withHead, /<div id="?app"?>.*?(?=<noscript>)/s, () => body);
+}
+
+/** @param {string} folder */
+async function finish(folder) {
+  const write = (/** @type {string} */ name, /** @type {string} */ content) => writeFileSync(join(folder, name), content);
+  const original = readFileSync(join(folder, 'index.html'), 'utf8');
+  const assets = readAssets(folder);
+  // Only `trunk serve` adds a script with this placeholder.
+  if (original.includes('__TRUNK_ADDRESS__')) {
+    // A development build should be ready quickly.
+    const html = await withLoader(original, assets, process.env.TRUNK_PROFILE !== 'debug');
+    write('index.html', withPolicy(html, 'live-reload'));
+    write(SERVICE_WORKER, loaderSource('unregister.js'));
+    return;
+  }
+  const html = await withLoader(original, assets, true);
+  const marker = `<meta name="lockstep-service-worker" content="${SERVICE_WORKER}">`;
+  const hosted = withPolicy(replace(html, '<title>', (title) => marker + title), 'hosted');
+  write('index.html', hosted);
+  write(SERVICE_WORKER, serviceWorker(new Map([['index.html', Buffer.from(hosted)], ...assets])));
+  write(SINGLE_FILE, singleFile(html, assets));
+}
+
+const folder = process.argv[2] ?? process.env.TRUNK_STAGING_DIR;
+if (folder) {
+  await finish(folder);
+} else {
+  console.error('usage: node xtask/src/site/finish.mjs FOLDER');
+  process.exitCode = 2;
+}
