@@ -88,7 +88,7 @@ console.log(`Longest main-thread task (target ${TARGET_MS} ms; a seek is cancell
 console.log(`${'Scenario'.padEnd(30)}${'      End'.padEnd(30)}   Reload`);
 for (const [name, shape] of Object.entries(SCENARIOS)) {
   if (wanted.length > 0 && !wanted.some((part) => name.includes(part))) continue;
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
   try {
     const address = (ms) => new URL(`./#x=${encodeURIComponent(scenario(shape))}&t=${ms}`, baseURL).href;
     await page.addInitScript(observeTasks);

@@ -38,7 +38,7 @@ const at = (list, share) => [...list].sort((a, b) => a - b)[Math.floor((list.len
 const ms = (value) => `${value.toFixed(1)} ms`;
 
 async function pageOf(browser, viewport) {
-  const page = await browser.newPage({ viewport });
+  const page = await browser.newPage({ viewport, serviceWorkers: 'block' });
   page.on('pageerror', (error) => console.error(`page: ${error.message}`));
   return page;
 }
@@ -234,30 +234,6 @@ async function seeks(browser, page, further) {
   await acts(browser, page, 'seek', point, places, ` (anywhere in ${events} events)`);
 }
 
-async function opening(browser) {
-  const contents = [];
-  const tokens = [];
-  for (let round = 0; round < 5; round += 1) {
-    const page = await pageOf(browser, { width: 1440, height: 900 });
-    await page.addInitScript(() => {
-      const look = () => {
-        if (Number(document.body?.dataset.event) > 0 && document.querySelector('svg .token')) {
-          window.__token = performance.now();
-        } else {
-          requestAnimationFrame(look);
-        }
-      };
-      requestAnimationFrame(look);
-    });
-    await page.goto(new URL('./', baseURL).href);
-    await page.waitForFunction(() => window.__token);
-    contents.push(await page.evaluate(() => performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? NaN));
-    tokens.push(await page.evaluate(() => window.__token));
-    await page.close();
-  }
-  console.log(`opening                    first content ${ms(at(contents, 0.5))}, first moving token ${ms(at(tokens, 0.5))} (medians of 5)`);
-}
-
 async function heap(browser) {
   const page = await pageOf(browser, { width: 1440, height: 900 });
   await page.goto(new URL('./', baseURL).href);
@@ -295,7 +271,6 @@ try {
   await watchFrames(shorter);
   await seeks(browser, shorter, 0);
   await shorter.close();
-  await opening(browser);
   await heap(browser);
 } catch (error) {
   console.error(`The page could not be measured: ${error.message}`);

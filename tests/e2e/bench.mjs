@@ -7,7 +7,7 @@ const WAIT_MS = 120_000;
 
 const browser = await chromium.launch(launchOptions);
 try {
-  const page = await browser.newPage();
+  const page = await browser.newPage({ serviceWorkers: 'block' });
   page.on('pageerror', (error) => console.error(`page: ${error.message}`));
   await page.goto(new URL('./?bench=1', baseURL).href);
   await page.waitForFunction(() => window.__lockstepBench !== undefined, undefined, {

@@ -18,6 +18,7 @@ use permission::Permission;
 pub fn all(permission: Permission) -> Result {
     let started = Instant::now();
     system::browser(permission)?;
+    system::firefox(permission)?;
     let wasm = page_tools(permission)?;
     println!("All tools are installed ({}).", format_duration(started.elapsed()));
     if wasm != WasmToolchain::Native || !cargo_tools::trunk_is_on_user_path()? {
@@ -39,7 +40,12 @@ pub fn for_page() -> Result<WasmToolchain> {
     page_tools(Permission::detect()?)
 }
 
-/// Installs a browser and the tools that build the page.
+/// Installs Firefox, which only the complete test suite requires.
+pub fn firefox() -> Result {
+    system::firefox(Permission::detect()?)
+}
+
+/// Installs Chromium and the tools that build the page.
 pub fn for_tests() -> Result<WasmToolchain> {
     let permission = Permission::detect()?;
     system::browser(permission)?;

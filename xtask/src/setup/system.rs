@@ -1,4 +1,4 @@
-//! System prerequisites: Node.js, the browser, and installation of packages with apt.
+//! System prerequisites: Node.js, the browsers, and installation of packages with apt.
 
 use std::io::{self, IsTerminal};
 
@@ -11,6 +11,8 @@ use crate::{browser, paths, versions, Error, Result};
 const FONT_PACKAGE: &str = "fonts-noto-cjk";
 
 const BROWSER_PACKAGES: [&str; 3] = ["chromium", "chromium-driver", FONT_PACKAGE];
+
+const FIREFOX_PACKAGE: &str = "firefox-esr";
 
 /// Checks that npm and a recent Node.js are installed. Set-up never installs them.
 pub fn node() -> Result {
@@ -51,21 +53,46 @@ pub fn browser(permission: Permission) -> Result {
              both, or set CHROMIUM and CHROMEDRIVER to their paths, and try again.{detail}"
         ))
     };
+    install_browser("Chromium and ChromeDriver", &BROWSER_PACKAGES, permission, failure)?;
+    optional_packages(permission);
+    Ok(())
+}
+
+/// Ensures that Firefox is installed.
+pub fn firefox(permission: Permission) -> Result {
+    if let Some(firefox) = browser::firefox()? {
+        report_ready(&firefox.display().to_string());
+        return Ok(());
+    }
+    install_browser("Firefox", &[FIREFOX_PACKAGE], permission, |detail| {
+        Error(format!(
+            "the tests need Firefox. Install it, or set FIREFOX to its path, and try again.{detail}"
+        ))
+    })
+}
+
+/// Installs a missing browser with apt. `failure` builds the error from the reason that apt
+/// cannot be used.
+fn install_browser(
+    title: &str,
+    packages: &[&str],
+    permission: Permission,
+    failure: impl Fn(&str) -> Error,
+) -> Result {
     if !has_apt()? {
         return Err(failure(""));
     }
-    if !permission.confirm(&format!("Install {} with apt?", BROWSER_PACKAGES.join(", ")))? {
-        let hint = format!(" `cargo xtask setup {}` installs them with apt.", permission::FLAG);
+    let names = packages.join(", ");
+    if !permission.confirm(&format!("Install {names} with apt?"))? {
+        let hint = format!(" `cargo xtask setup {}` installs {names} with apt.", permission::FLAG);
         return Err(failure(&hint));
     }
-    if !has_packages(&BROWSER_PACKAGES)? {
-        return Err(failure(" apt does not list them on this system."));
+    if !has_packages(packages)? {
+        return Err(failure(&format!(" apt cannot install {names} on this system.")));
     }
-    install_step("Chromium and ChromeDriver with apt", "about a minute", || {
-        install("chromium", &BROWSER_PACKAGES)
-    })?;
-    optional_packages(permission);
-    Ok(())
+    install_step(&format!("{title} with apt"), "about a minute", || {
+        install(packages.first().unwrap_or(&title), packages)
+    })
 }
 
 /// Installs what the tests can do without: screenshot tests are skipped without the fonts, and

@@ -135,7 +135,8 @@ pub fn browser_tests(profile: Profile, args: &[&str]) -> Result<Counts> {
         .args(["--config", "tests/e2e/playwright.config.mjs"])
         .args(args)
         .env("BASE_URL", static_server::start(profile.output_dir())?)
-        .env("CHROMIUM", browser::for_specs(args)?.unwrap_or_default());
+        .env("CHROMIUM", browser::for_specs(args)?.unwrap_or_default())
+        .env("FIREFOX", browser::firefox()?.unwrap_or_default());
     run(process, Runner::Playwright)
 }
 

@@ -1,0 +1,71 @@
+// Measures the time from navigation to the first picture and to the first moving message, on a
+// first visit and on a repeat visit without a server. `cargo xtask bench` starts this.
+import { brotliCompressSync } from 'node:zlib';
+
+import { chromium } from '@playwright/test';
+
+import { baseURL, launchOptions } from './browser.mjs';
+import { downloadSite, serve } from './site.mjs';
+
+const ROUNDS = 5;
+const NETWORKS = [
+  ['unthrottled', null],
+  ['10 Mbit/s, 40 ms', { offline: false, latency: 40, downloadThroughput: 10e6 / 8, uploadThroughput: -1 }],
+];
+
+/** Runs in the page: notes the first frame in which a message is travelling. */
+function watchForMovement() {
+  const look = () => {
+    if (document.querySelector('.traveller')) window.firstMovement = performance.now();
+    else requestAnimationFrame(look);
+  };
+  requestAnimationFrame(look);
+}
+
+/** Opens the welcome scene in a new tab. The first contentful paint includes its diagram. */
+async function visit(context, url, network) {
+  const page = await context.newPage();
+  if (network) {
+    const session = await context.newCDPSession(page);
+    await session.send('Network.enable');
+    await session.send('Network.emulateNetworkConditions', network);
+  }
+  await page.goto(url, { waitUntil: 'commit' });
+  await page.waitForFunction(() => window.firstMovement, undefined, { polling: 100, timeout: 60_000 });
+  const times = await page.evaluate(() => [performance.getEntriesByName('first-contentful-paint')[0].startTime, window.firstMovement]);
+  await page.locator('html[data-offline-ready]').waitFor({ timeout: 60_000 });
+  await page.close();
+  return times;
+}
+
+function report(name, visits) {
+  const median = (index) => visits.map((times) => times[index]).sort((a, b) => a - b)[Math.floor(visits.length / 2)].toFixed(0);
+  console.log(`${name.padEnd(30)} first picture ${median(0)} ms, first moving message ${median(1)} ms (medians of ${visits.length})`);
+}
+
+const files = await downloadSite(baseURL);
+for (const [path, content] of files) files.set(path, brotliCompressSync(content));
+const sendCompressed = (response, content) => response.writeHead(200, { 'Content-Encoding': 'br', 'Cache-Control': 'no-cache' }).end(content);
+
+const browser = await chromium.launch(launchOptions);
+try {
+  const repeats = [];
+  for (const [name, network] of NETWORKS) {
+    const visits = [];
+    for (let round = 0; round < ROUNDS; round += 1) {
+      const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
+      await context.addInitScript(watchForMovement);
+      const server = await serve(files, sendCompressed);
+      visits.push(await visit(context, server.url, network).finally(server.close));
+      if (!network) repeats.push(await visit(context, server.url));
+      await context.close();
+    }
+    report(`first visit, ${name}`, visits);
+  }
+  report('repeat visit, no server', repeats);
+} catch (error) {
+  console.error(`Loading could not be measured: ${error.message}`);
+  process.exitCode = 1;
+} finally {
+  await browser.close();
+}
