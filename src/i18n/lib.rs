@@ -21,6 +21,7 @@ pub mod log;
 pub mod log_broker;
 pub mod log_pop;
 pub mod lookup;
+pub mod offline;
 pub mod overview;
 pub mod panel;
 pub mod picker;

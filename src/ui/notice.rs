@@ -6,8 +6,10 @@ use yew::prelude::*;
 use crate::i18n::compare::CompareText;
 use crate::i18n::limits::LimitsText;
 use crate::i18n::number;
+use crate::i18n::offline::OfflineText;
 use crate::i18n::shell::Shell;
 use crate::state::frame::Frame;
+use crate::state::lesson::catalogue::LESSONS;
 use crate::state::msg::{Msg, Notice};
 use crate::ui::icon::{icon, Icon};
 
@@ -18,7 +20,12 @@ pub fn notice(frame: &Frame, on: &Callback<Msg>) -> Html {
     let message = frame.notice.as_ref().map(|notice| match notice {
         Notice::DamagedLink => text.damaged_link().to_owned(),
         Notice::TextElsewhere => text.text_elsewhere().to_owned(),
-        Notice::NoLesson(id) => text.no_lesson(id),
+        Notice::NoLesson(id) => match LESSONS.iter().find(|lesson| lesson.id == &**id) {
+            Some(lesson) => {
+                OfflineText(frame.locale).lesson_not_downloaded(lesson.title(frame.locale))
+            }
+            None => text.no_lesson(id),
+        },
         Notice::LinkWithMistakes => text.link_with_mistakes().to_owned(),
         Notice::DamagedComparison => CompareText(frame.locale).damaged().to_owned(),
         Notice::NoComparison => CompareText(frame.locale).not_now().to_owned(),

@@ -92,6 +92,10 @@ const skipWelcome = () => {
   if (location.protocol.startsWith('http')) localStorage.setItem('lockstep.welcomed', 'yes');
 };
 
+// Caching the whole site for each test is slow, and hides requests from `page.route`. Playwright's
+// own `serviceWorkers: 'block'` logs a warning, which would fail the test.
+const withoutServiceWorker = () => delete Navigator.prototype.serviceWorker;
+
 /** Waits until every travelling token has arrived. */
 export const arrived = (page) => expect(page.locator('.stage.is-travelling')).toHaveCount(0, { timeout: 40_000 });
 
@@ -103,7 +107,10 @@ export const test = base.extend({
   pacing: ['fixed', { option: true }],
   /** Whether this browser has been past the welcome scene, so that a bare address opens a lesson. */
   welcomed: [true, { option: true }],
-  page: async ({ page, systemType, pacing, welcomed }, use) => {
+  /** Whether the page may install its service worker. */
+  offlineCache: [false, { option: true }],
+  page: async ({ page, systemType, pacing, welcomed, offlineCache }, use) => {
+    if (!offlineCache) await page.context().addInitScript(withoutServiceWorker);
     if (welcomed) await page.context().addInitScript(skipWelcome);
     if (pacing) await page.context().addInitScript(choosePacing, pacing);
     if (systemType) await page.addInitScript(withoutOwnType);

@@ -1,4 +1,4 @@
-//! Discovery of Chromium and ChromeDriver, and the WebDriver capabilities for the wasm tests.
+//! Discovery of the browsers and ChromeDriver, and the WebDriver capabilities for the wasm tests.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -49,6 +49,17 @@ pub fn for_specs(args: &[&str]) -> Result<Option<PathBuf>> {
         Some(shell) if !needs_window && env::var_os("CHROMIUM").is_none() => Ok(Some(shell)),
         _ => chromium(),
     }
+}
+
+/// The browser named by `FIREFOX`, or an installed Firefox.
+pub fn firefox() -> Result<Option<PathBuf>> {
+    let macos = PathBuf::from("/Applications/Firefox.app/Contents/MacOS/firefox");
+    let windows =
+        env::var_os("ProgramFiles").map(|dir| Path::new(&dir).join(r"Mozilla Firefox\firefox.exe"));
+    Ok(program_from_env("FIREFOX")?
+        .or(paths::which("firefox-esr")?)
+        .or(paths::which("firefox")?)
+        .or(windows.into_iter().chain([macos]).find(|path| path.is_file())))
 }
 
 /// The driver named by `CHROMEDRIVER`, or the one on `PATH`.

@@ -30,12 +30,13 @@ Installs whatever is missing:
   - the wasm32 standard library, with rustup
   - trunk and wasm-bindgen: prebuilt with cargo-binstall or, for trunk, from
     conda-forge if micromamba, mamba or conda is installed; otherwise compiled
-  - wasm-opt, Playwright, axe, ESLint and TypeScript, with npm
+  - wasm-opt, Happy DOM, Playwright, Puppeteer, axe, ESLint and TypeScript, with npm
 
 The tools are installed per user and shared by all clones.
 
 These change the system and need confirmation:
   - Chromium, its headless shell, ChromeDriver and the Noto CJK fonts, with apt
+  - Firefox ESR, with apt
   - Debian's Rust compiler, only if rustup cannot add the wasm32 target
 
   --install-system-packages  do not ask; implied for root and when CI=true";
@@ -52,7 +53,7 @@ Usage: cargo xtask build
 
 Runs set-up, builds the page in release mode into dist/ and prints its raw, gzip
 and Brotli sizes. All URLs in dist/ are relative, so any web server can host it
-under any path.";
+under any path. dist/lockstep-offline.html works without a server.";
 
 const PACKAGE: &str = "\
 Usage: cargo xtask package [--test]

@@ -22,7 +22,7 @@ const total = [0, 0, 0];
 const lines = [];
 for (const kind of kinds) {
   const sum = [0, 0, 0];
-  for (const file of readdirSync(folder, { recursive: true }).filter((name) => extname(name) === kind)) {
+  for (const file of readdirSync(folder, { recursive: true }).filter((name) => extname(name) === kind && name !== 'lockstep-offline.html')) {
     const bytes = readFileSync(join(folder, file));
     [bytes.length, gzipSync(bytes, { level: 9 }).length, brotli(bytes).length].forEach((size, at) => {
       sum[at] += size;

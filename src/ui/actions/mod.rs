@@ -4,6 +4,7 @@
 mod delay_note;
 mod form;
 mod last_action;
+mod long_press;
 mod menu;
 mod pointer;
 mod selection;
@@ -16,6 +17,7 @@ use lockstep_sim::base::ids::{GroupId, Ms};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::actions::ActionTarget;
 use lockstep_view::compare::Side;
+pub(crate) use long_press::use_long_press;
 pub use pointer::{asked, by_key, on_thing, run_of};
 pub(crate) use selection::SelectionActions;
 use wasm_bindgen::JsCast;

@@ -90,7 +90,8 @@ impl Completer {
     pub fn on_key(&self, event: &KeyboardEvent) -> bool {
         let plain = !(event.ctrl_key() || event.meta_key() || event.shift_key());
         match (event.key().as_str(), &*self.open) {
-            _ if event.is_composing() => return false,
+            // Safari marks the Enter that ends IME composition only by its key code.
+            _ if event.is_composing() || event.key_code() == 229 => return false,
             (" ", _) if event.ctrl_key() => self.suggest(true),
             (key @ ("ArrowDown" | "ArrowUp"), Some(open)) if plain => {
                 let count = open.items.len();

@@ -187,6 +187,7 @@ pub fn Editor(props: &Props) -> Html {
     let judged = shown.as_ref().filter(|c| c.problems.is_empty());
     html! {<>
         <div key="bar" class="editor-bar">{ bar(&edited, texts, &picker, &set, &run, on) }</div>
+        { drafts::warning(draft.is_some(), locale) }
         <div key="hint" class="editor-hint small" hidden={hint.is_none()} data-testid="editor-hint">{ hint.as_ref().map(|hint| prose(hint)) }</div>
         <div key="field" class="editor-scroll">{ field_sheet(core, texts, &text, shown.as_ref(), (&field, &completer), &set, &run, &onnext) }</div>
         <div key="problem">{ problem_card(&problems, *index, line.unwrap_or_default(), shown.as_ref().and_then(|c| c.foreign), locale, &callbacks) }</div>

@@ -114,8 +114,9 @@ fn List(props: &ListProps) -> Html {
     let onenter = {
         let on = on.clone();
         Callback::from(move |event: KeyboardEvent| {
-            // Ignore an Enter that confirms IME composition.
-            if let Some(id) = best.filter(|_| event.key() == "Enter" && !event.is_composing()) {
+            // Ignore an Enter that confirms IME composition. Safari marks it only by key code 229.
+            let is_composing = event.is_composing() || event.key_code() == 229;
+            if let Some(id) = best.filter(|_| event.key() == "Enter" && !is_composing) {
                 event.prevent_default();
                 focus::panel();
                 on.emit(Msg::OpenScenario(id.into()));
