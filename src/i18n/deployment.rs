@@ -14,6 +14,7 @@ crate::catalogue! {
         mixed_strategies = "mixed strategies", "分配策略不一致";
         circle = "circle allocation", "环形分配";
         average = "average allocation", "平均分配";
+        unallocated = "No consumer takes this queue, because the members of the consumer group compute their shares inconsistently.", "没有消费者认领该队列，因为消费组各成员计算出的分配结果不一致。";
         dropped = "The listener failed, and the consumer dropped the message: broadcasting mode has no retries.", "监听器消费失败，消费者丢弃了这条消息：广播消费模式不会重试。";
         dropped_rule = "In broadcasting mode, a concurrent listener's failed message is dropped", "在广播消费模式下，并发监听器消费失败的消息会被丢弃";
     }
@@ -23,6 +24,10 @@ crate::catalogue! {
         uses_clustering(group: &str) = "{group} uses clustering", "{group} 使用集群消费";
         needs_ids(group: &str) = "Give each consumer in {group} its own client ID.", "为 {group} 的每个消费者设置不同的客户端 ID。";
         needs_clustering(group: &str) = "Use clustering mode for {group}, so that failed messages are retried.", "让 {group} 使用集群消费模式，使消费失败的消息能够重试。";
+        cause_same_id(first: &str, second: &str, id: &str) = "{first} and {second} have the same client ID, {id}. Both take the same queues and share their locks, and the remaining queues have no consumer. Give each process its own instanceName.", "{first} 与 {second} 的客户端 ID 相同，都是 {id}。两者认领相同的队列并共用队列锁，其余队列则无人消费。请为每个进程设置不同的 instanceName。";
+        cause_mixed(first: &str, second: &str) = "{first} and {second} use different allocation strategies (allocateMessageQueueStrategy). Each computes its own share, so some queues are taken twice and others not at all.", "{first} 与 {second} 的分配策略（allocateMessageQueueStrategy）不同。两者各自计算应得的队列，导致有的队列被重复认领，有的无人认领。";
+        cause_no_file(client: &str) = "{client} consumes in broadcasting mode and found no saved offset when it restarted, so it started at the end of the queue. The offsets are in a local file whose path contains the client ID (LocalFileOffsetStore).", "{client} 使用广播消费，重启时没有找到已保存的位点，于是从队列末尾开始消费。位点保存在本地文件中，文件路径包含客户端 ID（LocalFileOffsetStore）。";
+        cause_dropped(client: &str) = "The listener of {client} failed. In broadcasting mode, a concurrent listener's failed message is logged and dropped, so retry inside the listener or use one consumer group per instance.", "{client} 的监听器消费失败。在广播消费模式下，并发监听器消费失败的消息只会记录日志，随后被丢弃。请在监听器内部重试，或为每个实例单独创建消费组。";
         log_dropped(group: &str, msg: &str) = "A consumer of {group} dropped {msg} after it failed: broadcasting mode has no retries.", "{group} 的消费者丢弃了消费失败的 {msg}：广播消费模式不会重试。";
         unallocated_same_id(first: &str, second: &str) = "No consumer takes this queue. {first} and {second} have the same client ID, so both take the share of the first entry in the member list, and the share of the second is left out.", "没有消费者认领该队列。{first} 与 {second} 的客户端 ID 相同，两者都认领成员列表中前一项的队列，后一项的队列无人认领。";
         unallocated_mixed(first: &str, second: &str) = "No consumer takes this queue. {first} and {second} use different allocation strategies, so each leaves it to another member.", "没有消费者认领该队列。{first} 与 {second} 的分配策略不同，各自都认为该队列属于其他成员。";
@@ -48,14 +53,12 @@ impl Speaker<'_> {
 
     /// Explains why no member of a classic consumer's group allocates a queue to itself.
     pub(crate) fn unallocated(&self, client: ClientId) -> Option<String> {
-        let (text, group) =
-            (DeploymentText(self.locale), self.world.clients.get(client.index())?.group());
-        let same_id = self.world.same_client_id(group);
-        let same_id =
-            same_id.map(|(a, b)| text.unallocated_same_id(self.client(a), self.client(b)));
-        same_id.or_else(|| {
-            let (a, b) = self.world.mixed_strategies(group)?;
-            Some(text.unallocated_mixed(self.client(a), self.client(b)))
+        let (text, world) = (DeploymentText(self.locale), self.world);
+        let group = world.clients.get(client.index())?.classic()?.group;
+        Some(match (world.same_client_id(group), world.mixed_strategies(group)) {
+            (Some((a, b)), _) => text.unallocated_same_id(self.client(a), self.client(b)),
+            (_, Some((a, b))) => text.unallocated_mixed(self.client(a), self.client(b)),
+            _ => text.unallocated().to_owned(),
         })
     }
 

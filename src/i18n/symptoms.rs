@@ -8,6 +8,7 @@ use lockstep_sim::base::ids::{MsgId, Party};
 use lockstep_sim::model::Version;
 use lockstep_sim::session::Session;
 
+use crate::deployment::DeploymentText;
 use crate::explain::page::section;
 use crate::explain::{PageText, Quoted};
 use crate::limits::LimitsText;
@@ -104,6 +105,7 @@ impl Speaker<'_> {
     pub fn observation(&self, one: &Observation) -> String {
         let text = ObservationText(self.locale);
         let (msg, group) = (&self.msg(one.example), one.group.map_or("", |g| self.group(g)));
+        let group = one.consumer.map_or(group, |client| self.client(client));
         let (time, at) = (&span(one.duration_ms.unwrap_or(0)), &clock(one.at_ms));
         let later = &one.overtaken_by.map(|later| self.msg(later)).unwrap_or_default();
         let queue = &one.queue.map(|queue| self.queue(queue)).unwrap_or_default();
@@ -135,6 +137,7 @@ impl Speaker<'_> {
     /// Describes a cause.
     pub fn cause(&self, cause: &Cause) -> String {
         let (text, model) = (CauseText(self.locale), &self.world.shared.model);
+        let deployment = DeploymentText(self.locale);
         match *cause {
             Cause::Problem { ref problem, .. } => self.problem(problem),
             Cause::RejectedPolls(ref polls) => {
@@ -179,6 +182,15 @@ impl Speaker<'_> {
             Cause::Status { msg, at_ms, ref reason } => {
                 text.status(&self.msg(msg), &clock(at_ms), &self.reason(Some(msg), reason))
             }
+            Cause::SameClientId { first, second } => {
+                let id = self.world.shared.names.fixed_client_id(first).unwrap_or_default();
+                deployment.cause_same_id(self.client(first), self.client(second), id)
+            }
+            Cause::MixedStrategies { first, second } => {
+                deployment.cause_mixed(self.client(first), self.client(second))
+            }
+            Cause::NoOffsetFile { client } => deployment.cause_no_file(self.client(client)),
+            Cause::BroadcastNotRetried { client } => deployment.cause_dropped(self.client(client)),
             Cause::CommittedTwice => text.committed_twice().to_owned(),
             Cause::DelayLevelsChanged => text.delay_levels_changed().to_owned(),
             Cause::InjectedFault => text.injected_fault().to_owned(),

@@ -16,13 +16,13 @@ fn diagnosis_of(session: &Session, until_ms: i64) -> Diagnosis {
     Diagnosis::of(session, &FactIndex::of(session.facts()), until_ms)
 }
 
-fn issues(text: &str) -> Vec<Issue> {
+pub(super) fn issues(text: &str) -> Vec<Issue> {
     let program = load(text).unwrap();
     diagnosis_of(&play(&program), program.until_ms).issues
 }
 
 /// The cause, kind and message count of each symptom.
-fn summary(issues: &[Issue]) -> Vec<(&'static str, SymptomKind, usize)> {
+pub(super) fn summary(issues: &[Issue]) -> Vec<(&'static str, SymptomKind, usize)> {
     let rows = issues.iter().flat_map(|issue| {
         let code = issue.cause.code().unwrap_or("problem");
         issue.symptoms.iter().map(move |one| (code, one.kind, one.messages.len()))
@@ -31,14 +31,18 @@ fn summary(issues: &[Issue]) -> Vec<(&'static str, SymptomKind, usize)> {
 }
 
 /// Returns the source with each fix of an issue applied.
-fn fixed_sources(text: &str, issue: &Issue) -> Vec<String> {
+pub(super) fn fixed_sources(text: &str, issue: &Issue) -> Vec<String> {
     let until_ms = load(text).unwrap().until_ms;
     issue.fixes.iter().map(|fix| source_with_change(text, fix, until_ms).unwrap()).collect()
 }
 
 /// Asserts that a run has exactly this issue, and none after each of its `fixes` fixes.
 #[track_caller]
-fn assert_only_issue(text: &str, expected: (&str, SymptomKind, usize), fixes: usize) -> Issue {
+pub(super) fn assert_only_issue(
+    text: &str,
+    expected: (&str, SymptomKind, usize),
+    fixes: usize,
+) -> Issue {
     let mut found = issues(text);
     assert_eq!((found.len(), summary(&found)), (1, vec![expected]), "{found:#?}");
     assert_eq!(found[0].fixes.len(), fixes, "{found:#?}");
@@ -352,4 +356,28 @@ fn scenarios_of_the_corpus_are_traced_to_their_causes() {
         Some(())
     });
     assert_eq!(checked.into_iter().flatten().count(), EXPECTED.len());
+}
+
+#[test]
+fn release_that_never_renews_is_fixed_by_a_newer_one_or_a_shorter_call() {
+    let text = NO_RENEWAL.replace("set renewSchedulePeriodMillis 1h\n", "");
+    let found = issues(&text);
+    assert!(matches!(found[..], [Issue { cause: Cause::NotRenewed { .. }, .. }]), "{found:#?}");
+    let [newer, shorter] = &fixed_sources(&text, &found[0])[..] else { panic!("{found:#?}") };
+    assert_mentions(newer, "model 5.5.0");
+    assert!(summary(&issues(newer)).iter().all(|(_, kind, _)| *kind != SymptomKind::Duplicated));
+    assert_eq!(issues(shorter), []);
+}
+
+#[test]
+fn retry_limit_of_minus_one_dead_letters_without_a_delivery() {
+    let text = "topic T FIFO 1 queue
+set retryMaxTimes -1
+group G reads T fifo
+producer p1
+consumer c1 in G grpc push
+at 3s p1 sends A1 A2
+run until 60s
+";
+    assert_only_issue(text, ("no-attempts-allowed", SymptomKind::NeverDelivered, 2), 1);
 }

@@ -3,6 +3,7 @@
 mod completeness;
 mod config_history;
 mod dead_letters;
+mod deployments;
 mod evidence;
 mod handover;
 mod healthy_runs;

@@ -2,6 +2,7 @@
 //! depend on the number of messages.
 
 mod delays;
+mod deployments;
 mod duplicates;
 mod problems;
 mod stalls;
@@ -78,6 +79,15 @@ pub enum Cause {
     /// A delay exceeds the limit of the proxy or, if `by_proxy` is false, of the broker.
     DelayAboveLimit { by_proxy: bool, limit_ms: Ms },
 
+    /// Two consumers of a group have the same client ID.
+    SameClientId { first: ClientId, second: ClientId },
+    /// Two consumers of a group use different allocation strategies.
+    MixedStrategies { first: ClientId, second: ClientId },
+    /// A broadcasting consumer restarted without an offset in its local file.
+    NoOffsetFile { client: ClientId },
+    /// A broadcasting consumer dropped a message after a failed concurrent call.
+    BroadcastNotRetried { client: ClientId },
+
     /// No rule applies, but the status of `msg` at `at_ms` describes the obstacle.
     Status { msg: MsgId, at_ms: Ms, reason: Reason },
     /// No rule applies, but the symptom disappears without an injected fault.
@@ -116,6 +126,10 @@ impl Cause {
             Self::DelayLevelsChanged => "delay-levels-changed",
             Self::ClockSkew { .. } => "clock-skew",
             Self::DelayAboveLimit { .. } => "delay-above-limit",
+            Self::SameClientId { .. } => "same-client-id",
+            Self::MixedStrategies { .. } => "mixed-allocation-strategies",
+            Self::NoOffsetFile { .. } => "no-offset-file",
+            Self::BroadcastNotRetried { .. } => "broadcast-not-retried",
             Self::Status { .. } => "message-status",
             Self::InjectedFault => "injected-fault",
             Self::Unknown => "unknown",
@@ -133,6 +147,18 @@ impl Cause {
             (Self::NotRenewed { client, .. }, Problem::Slow { client: slow, .. }) => client == slow,
             (Self::DelayAboveLimit { .. }, Problem::SendsFailed { failure, .. }) => {
                 matches!(occurrence.detail, Detail::Refused(own) if own == failure)
+            }
+            (
+                Self::SameClientId { first, second } | Self::MixedStrategies { first, second },
+                Problem::TwoOwners { from, by },
+            ) => (from.min(by), from.max(by)) == (first, second),
+            (
+                Self::SameClientId { .. } | Self::MixedStrategies { .. },
+                Problem::Stands { group, .. },
+            )
+            | (Self::BroadcastNotRetried { .. }, Problem::Lost { group, .. })
+            | (Self::NoOffsetFile { .. }, Problem::BeginsBehind { group, .. }) => {
+                occurrence.group == Some(group)
             }
             _ => false,
         }
@@ -157,6 +183,8 @@ type Rule = fn(&Observer<'_>, &Occurrence) -> Option<Attribution>;
 const SPECIFIC: &[Rule] = &[
     duplicates::send_retried,
     duplicates::offset_rewound,
+    deployments::members_disagree,
+    deployments::broadcasting,
     duplicates::shutdown_did_not_wait,
     duplicates::not_renewed,
     undelivered::no_attempts,

@@ -7,6 +7,7 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::model::Version;
 use lockstep_sim::protocol::command::{Command, GroupSetting, Label, MessageSpec};
 use lockstep_sim::protocol::pop::PopSetting;
+use lockstep_sim::protocol::property::Property;
 use lockstep_sim::session::Session;
 
 use crate::counterfactual::branch::introduces_violation;
@@ -103,6 +104,22 @@ impl Diagnoser<'_> {
             Cause::DelayIgnored => vec![vec![self.delay_levels()], release(WITH_TIMERS)],
             Cause::DelayLevelsChanged => {
                 vec![vec![without(run, |c| matches!(c, Command::SetDelayLevels { .. }))]]
+            }
+            Cause::SameClientId { second: client, .. } | Cause::NoOffsetFile { client } => {
+                // Try the consumer's latest ID first, then the default IDs for everyone.
+                let name = &run.world.shared.names.clients[client.index()];
+                let owner = |c: &Command| match Property::of(c) {
+                    Some(Property::ClientId { consumer, .. }) => Some(consumer),
+                    _ => None,
+                };
+                let latest = run.journal.iter().rposition(|(_, c)| owner(c).as_ref() == Some(name));
+                let latest = latest.map(|index| Change::Without(vec![index as u32]));
+                vec![vec![latest, without(run, |c| owner(c).is_some())]]
+            }
+            Cause::MixedStrategies { .. } => {
+                vec![vec![without(run, |c| {
+                    matches!(Property::of(c), Some(Property::Strategy { .. }))
+                })]]
             }
             Cause::DelayRounded => vec![release(WITH_TIMERS)],
             Cause::ClockSkew { party } => {

@@ -9,7 +9,9 @@ use crate::counterfactual::branch::is_scripted;
 
 /// Whether it is a duplicate if these two consumers, which may be the same, both process a message.
 fn is_duplicate(observer: &Observer<'_>, a: ClientId, b: ClientId) -> bool {
-    observer.group_of(a) == observer.group_of(b)
+    let names = &observer.run.world.shared.names;
+    let is_broadcast = names.broadcasts(a) && names.clients[a.index()] != names.clients[b.index()];
+    observer.group_of(a) == observer.group_of(b) && !is_broadcast
 }
 
 /// Returns the first successful call of a consumer group that another call repeats: one that

@@ -1,5 +1,6 @@
 //! Measures symptoms from the facts of a run, without regard to their causes.
 
+mod broadcasting;
 mod delays;
 mod duplicates;
 mod history;
@@ -11,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) use history::{Call, History, Observer};
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId, TopicId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, TopicId};
 use lockstep_sim::monitor::invariants::Violation;
 use lockstep_sim::protocol::fact::SendFailure;
 pub use stalls::is_blocking;
@@ -75,6 +76,8 @@ pub struct Observation {
     pub kind: SymptomKind,
     /// The consumer group; `None` before the message is readable.
     pub group: Option<GroupId>,
+    /// The consumer that missed the message, if the group is in broadcasting mode.
+    pub consumer: Option<ClientId>,
     /// The affected messages, in creation order. For a stall, the message at the head of the queue.
     pub messages: Vec<MsgId>,
     /// The message that the fields below describe: the worst case if the symptom has a duration,
@@ -109,6 +112,10 @@ impl Observation {
             Self {
                 kind: example.kind,
                 group: example.group,
+                consumer: match example.detail {
+                    Detail::Missed { client } => Some(client),
+                    _ => None,
+                },
                 messages,
                 example: example.msg,
                 at_ms: example.from_ms,
@@ -153,6 +160,8 @@ pub(super) enum Detail {
     Repeated { first: Call, second: Call },
     /// The final status of a message that was not processed.
     Unprocessed(Reason),
+    /// A broadcasting consumer dropped or skipped the message.
+    Missed { client: ClientId },
     /// No message of the queue was being processed.
     Idle(Stall),
     /// The message stayed unfinished through one or more listener calls.
@@ -200,7 +209,8 @@ impl Observer<'_> {
         found.extend(delays::mistimed(self, &history));
         for group in groups {
             found.extend(duplicates::duplicated(self, &history, *group));
-            found.extend(unprocessed::unprocessed(self, &history, *group));
+            let missed = broadcasting::missed(self, &history, *group);
+            found.extend(missed.or_else(|| unprocessed::unprocessed(self, &history, *group)));
             found.extend(stalls::blocking(self, &history, *group));
         }
         found

@@ -1,0 +1,42 @@
+//! Shared client IDs, mixed allocation strategies and broadcasting.
+
+use lockstep_analysis::diagnose::SymptomKind::{Duplicated, Lost, NeverDelivered, Stalled};
+
+use super::measured_symptoms::{assert_only_issue, fixed_sources, issues, summary};
+
+const SAME_ID: &str = include_str!("../../../www/lessons/09-8-same-client-id.scn");
+const MIXED: &str = include_str!("../../../www/lessons/09-9-mixed-strategies.scn");
+const BROADCASTING: &str = include_str!("../../../www/lessons/03-9-broadcasting.scn");
+
+#[test]
+fn members_that_disagree_cause_both_the_duplicate_and_the_stall() {
+    for (text, code) in [(SAME_ID, "same-client-id"), (MIXED, "mixed-allocation-strategies")] {
+        let found = issues(text);
+        assert_eq!(found.len(), 1, "{found:#?}");
+        assert_eq!(summary(&found), [(code, Duplicated, 1), (code, Stalled, 1)]);
+        let [fixed] = &fixed_sources(text, &found[0])[..] else { panic!("{found:#?}") };
+        assert_eq!(issues(fixed), []);
+    }
+}
+
+#[test]
+fn broadcasting_consumer_without_its_offset_file_misses_messages() {
+    assert_only_issue(BROADCASTING, ("no-offset-file", NeverDelivered, 1), 1);
+}
+
+#[test]
+fn failure_at_one_broadcasting_consumer_is_a_loss_although_another_succeeds() {
+    let text = "topic T 1 queue
+series A without message-group
+group G reads T concurrent
+message-model of G is broadcasting
+producer p1 selects by round-robin
+consumer c1 in G
+consumer c2 in G
+at 5s p1 sends A1 A2
+run until 2m
+";
+    assert_eq!(issues(text), []);
+    let failing = format!("{text}at 1s A1 fails once, at c2\n");
+    assert_only_issue(&failing, ("broadcast-not-retried", Lost, 1), 0);
+}
