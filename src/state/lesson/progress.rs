@@ -35,6 +35,11 @@ impl Progress {
         self.0.get(id).copied()
     }
 
+    /// Returns the status of every started lesson.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (&str, Mark)> {
+        self.0.iter().map(|(id, mark)| (id.as_str(), *mark))
+    }
+
     /// Persists a status. A completed lesson stays completed.
     pub fn remember(id: &str, mark: Mark) {
         let mut progress = Self::load();

@@ -1,0 +1,12 @@
+//! Teaching: tracks, the slides of a lesson, the presenter's timer and a learner's results.
+
+#[cfg(target_arch = "wasm32")]
+pub mod context;
+pub mod course;
+pub mod format;
+pub mod results;
+pub mod slides;
+pub mod stopwatch;
+#[cfg(target_arch = "wasm32")]
+pub mod store;
+pub mod track;

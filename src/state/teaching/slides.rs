@@ -1,0 +1,156 @@
+//! The slides of a lesson: the positions that a presenter visits with Page Down.
+
+use lockstep_scenario::{Program, Text};
+use lockstep_sim::base::compact_sort::CompactSort as _;
+use lockstep_sim::base::ids::Ms;
+
+use super::track::{Item, NoteTarget};
+use crate::state::lesson::answers::Answers;
+
+/// What a slide shows. Numbers are indices into the lesson's steps, questions or goals.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SlideKind {
+    /// The start of the run.
+    Intro,
+    Step(usize),
+    Question(usize),
+    /// The question with its answer revealed.
+    Answer(usize),
+    /// The end of a run that has no steps.
+    Outcome,
+    Goals,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Slide {
+    pub kind: SlideKind,
+    pub at_ms: Ms,
+}
+
+/// Returns the slides in order; there is at least one. Questions are left out unless `asks` is set.
+pub fn slides(program: &Program, asks: bool) -> Vec<Slide> {
+    let slide = |kind, at_ms: Ms| Slide { kind, at_ms: at_ms.min(program.until_ms) };
+    let questions = program.asks.iter().enumerate().filter(|_| asks).flat_map(|(index, ask)| {
+        [SlideKind::Question(index), SlideKind::Answer(index)].map(|kind| slide(kind, ask.at_ms))
+    });
+    let steps = program.beats.iter().enumerate();
+    let steps = steps.map(|(index, beat)| slide(SlideKind::Step(index), beat.at_ms));
+    // A question comes before a step at the same time, which may reveal its answer.
+    let mut numbered: Vec<(usize, Slide)> = questions.chain(steps).enumerate().collect();
+    numbered.order_by_key(|(number, slide)| (slide.at_ms, *number));
+    let mut all: Vec<Slide> = numbered.into_iter().map(|(_, slide)| slide).collect();
+    if all.first().is_none_or(|first| first.at_ms > 0) {
+        all.insert(0, slide(SlideKind::Intro, 0));
+    }
+    if program.beats.is_empty() {
+        all.push(slide(SlideKind::Outcome, program.until_ms));
+    }
+    if !program.goals.is_empty() {
+        all.push(slide(SlideKind::Goals, all.last().map_or(0, |last| last.at_ms)));
+    }
+    all
+}
+
+/// Returns the index of the slide that playback is at or has last passed. Several slides can share
+/// a time; `visited`, the slide that the presenter last moved to, decides between them.
+pub fn locate(slides: &[Slide], now_ms: Ms, given: &Answers, visited: Option<Slide>) -> usize {
+    let reached = |slide: &Slide| slide.at_ms <= now_ms && slide.kind != SlideKind::Goals;
+    let is_open = |slide: &Slide| {
+        slide.at_ms == now_ms
+            && matches!(slide.kind, SlideKind::Question(ask) if given.answer(ask).is_none())
+    };
+    let visited = slides.iter().position(|slide| Some(*slide) == visited && slide.at_ms == now_ms);
+    let index = visited
+        .or_else(|| slides.iter().position(is_open))
+        .or_else(|| slides.iter().rposition(reached))
+        .unwrap_or(0);
+    // An answer can be given or cleared in the panel without moving.
+    match slides.get(index).map(|slide| slide.kind) {
+        Some(SlideKind::Question(ask)) if given.answer(ask).is_some() => index + 1,
+        Some(SlideKind::Answer(_)) if is_open(&slides[index - 1]) => index - 1,
+        _ => index,
+    }
+}
+
+/// Returns the speaker notes of a slide: the track's, then the lesson's own.
+pub fn notes<'a>(kind: SlideKind, program: &'a Program, item: Option<&'a Item>) -> Vec<&'a Text> {
+    let of_track = |target| item.into_iter().flat_map(move |item| item.notes_for(target));
+    match kind {
+        SlideKind::Step(index) => {
+            let beat = &program.beats[index];
+            // Steps are sorted by time, but notes count them in source order.
+            let number = program.beats.iter().filter(|other| other.line <= beat.line).count();
+            of_track(NoteTarget::Step(number)).chain(&beat.notes).collect()
+        }
+        SlideKind::Question(index) | SlideKind::Answer(index) => {
+            // The nth note belongs to the nth question, and any further ones to the last.
+            let count = if index + 1 == program.asks.len() { usize::MAX } else { 1 };
+            let own = of_track(NoteTarget::Question).skip(index).take(count);
+            own.chain(&program.asks[index].notes).collect()
+        }
+        SlideKind::Goals => {
+            let own = program.goals.iter().flat_map(|goal| &goal.notes);
+            of_track(NoteTarget::Goal).chain(own).collect()
+        }
+        SlideKind::Intro => {
+            [&program.framing.watch].into_iter().filter(|t| !t.en.is_empty()).collect()
+        }
+        SlideKind::Outcome => Vec::new(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
+
+    use super::SlideKind::*;
+    use super::*;
+    use crate::state::lesson::scenario::FIRST_TEXT;
+    use crate::state::teaching::track::Track;
+
+    fn kinds(source: &str, asks: bool) -> Vec<SlideKind> {
+        slides(&lockstep_scenario::load(source).unwrap(), asks).iter().map(|s| s.kind).collect()
+    }
+
+    #[test]
+    fn a_question_and_its_answer_come_between_the_steps() {
+        let all = kinds(FIRST_TEXT, true);
+        assert_eq!(all[..2], [Intro, Step(0)]);
+        assert_eq!(all[4..], [Step(3), Question(0), Answer(0), Step(4), Step(5), Step(6), Goals]);
+        assert_eq!(kinds(FIRST_TEXT, false)[4..6], [Step(3), Step(4)]);
+    }
+
+    #[test]
+    fn a_question_precedes_a_step_at_the_same_time() {
+        let source = "topic t FIFO 1 queue\nbeat 0s Yes.\nask 0s Is it?  yes * | no\n";
+        assert_eq!(kinds(source, true), [Question(0), Answer(0), Step(0)]);
+        assert_eq!(kinds("topic t FIFO 1 queue\nrun until 5s\n", true), [Intro, Outcome]);
+    }
+
+    #[test]
+    fn the_position_follows_playback_and_answers() {
+        let all = slides(&lockstep_scenario::load(FIRST_TEXT).unwrap(), true);
+        let (open, mut answered) = (Answers::default(), Answers::default());
+        answered.give(0, 1);
+        let at = |ms, given, visited| all[locate(&all, ms, given, visited)].kind;
+        assert_eq!(at(4_900, &open, None), Step(3));
+        assert_eq!(at(5_000, &open, None), Question(0));
+        assert_eq!(at(5_000, &answered, Some(all[5])), Answer(0));
+        assert_eq!(at(5_000, &open, Some(all[6])), Question(0));
+        assert_eq!(at(16_000, &open, None), Step(6));
+        assert_eq!(at(16_000, &open, all.last().copied()), Goals);
+        assert_eq!(at(1_000, &open, all.last().copied()), Step(0));
+    }
+
+    #[test]
+    fn notes_come_from_the_track_and_the_lesson() {
+        let source = "topic t FIFO 1 queue\nbeat 2s Late.\nnote Own.\nbeat 1s Early.\n";
+        let marked = source.trim_end().replace('\n', "\n| ");
+        let track = Track::parse(&format!("track 1\nscenario\n| {marked}\nnote 1 Track.")).unwrap();
+        let program = lockstep_scenario::load(source).unwrap();
+        let texts = |step| -> Vec<&str> {
+            notes(Step(step), &program, track.items.first()).iter().map(|t| &*t.en).collect()
+        };
+        assert_eq!((texts(0), texts(1)), (vec![], vec!["Track.", "Own."]));
+    }
+}

@@ -1,0 +1,51 @@
+//! Track links: `#track=90-minutes` for a built-in track, and `#track=CHECKSUM.FILE` for any other.
+//! The checksum comes first, so that a truncated link is recognized. This module handles the
+//! parameter's value after percent-decoding.
+
+use lockstep_sim::base::hash::StableHasher;
+
+use super::{built_in, Track};
+use crate::i18n::teaching_files::FileText;
+use crate::i18n::Locale;
+use crate::state::teaching::format::FormatError;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LinkError {
+    Damaged,
+    Invalid(FormatError),
+}
+
+impl LinkError {
+    pub fn message(&self, locale: Locale) -> String {
+        match self {
+            Self::Damaged => FileText(locale).damaged_link().to_owned(),
+            Self::Invalid(error) => FileText(locale).invalid_link(&error.message(locale)),
+        }
+    }
+}
+
+fn checksum(text: &str) -> String {
+    format!("{:016x}", StableHasher::of(&text))
+}
+
+/// Returns the value of the `track` parameter.
+pub fn value(track: &Track) -> String {
+    if let Some((id, _)) = built_in().find(|(_, known)| known == track) {
+        return id.to_owned();
+    }
+    let text = track.print_short();
+    format!("{}.{text}", checksum(&text))
+}
+
+/// Reads the value of the `track` parameter.
+///
+/// # Errors
+/// Fails if the value was cut or changed, or if it holds an invalid track.
+pub fn parse(value: &str) -> Result<Track, LinkError> {
+    match value.split_once('.') {
+        Some((sum, text)) if sum == checksum(text) => {
+            Track::parse(text).map_err(LinkError::Invalid)
+        }
+        _ => Track::built_in(value).ok_or(LinkError::Damaged),
+    }
+}

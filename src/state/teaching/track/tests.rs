@@ -1,0 +1,160 @@
+#![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
+
+use super::link::{self, LinkError};
+use super::*;
+use crate::state::lesson::catalogue;
+
+const SAMPLE: &str = "\
+track 1
+title <b>Mine</b> & #1
+zh 我的路线
+
+# Opening
+lesson 05-1-poison-message
+minutes 7
+note 2 Ask first.
+zh 先提问。
+note question Vote.
+
+break 10
+
+scenario
+| title Own
+|
+| topic t FIFO 1 queue
+|   beat 1s Nothing happens.
+note 1 Wait.
+# The end
+";
+
+fn program(id: &str) -> lockstep_scenario::Program {
+    lockstep_scenario::load(&std::fs::read_to_string(format!("www/lessons/{id}.scn")).unwrap())
+        .unwrap()
+}
+
+#[test]
+fn built_in_tracks_take_their_stated_time() {
+    let minutes = BUILT_IN.map(|(_, source)| Track::parse(source).unwrap().total_minutes());
+    assert_eq!(minutes[..2], [20, 90]);
+    assert!((180..=240).contains(&minutes[2]), "{minutes:?}");
+}
+
+#[test]
+fn the_first_two_tracks_have_notes_for_every_step_in_both_languages() {
+    for id in ["20-minutes", "90-minutes"] {
+        let track = Track::built_in(id).unwrap();
+        assert!(track.title.zh.is_some() && track.lessons().count() > 2);
+        for (_, item) in track.lessons() {
+            for target in item.content.note_targets() {
+                let notes: Vec<_> = item.notes_for(target).collect();
+                let is_complete = !notes.is_empty() && notes.iter().all(|note| note.zh.is_some());
+                assert!(is_complete, "{id}: {} {target:?}", item.content.title(Locale::En));
+            }
+        }
+    }
+}
+
+#[test]
+fn every_catalogue_lesson_has_a_question_and_a_goal() {
+    for position in catalogue::all() {
+        let program = program(position.lesson.id);
+        assert!(!program.asks.is_empty() && !program.goals.is_empty(), "{}", position.lesson.id);
+    }
+}
+
+#[test]
+fn printing_loses_nothing() {
+    let track = Track::parse(SAMPLE).unwrap();
+    assert_eq!(track.print(), SAMPLE);
+    assert_eq!((track.title(Locale::En), track.total_minutes()), ("<b>Mine</b> & #1", 22));
+    for (_, track) in built_in() {
+        assert_eq!(Track::parse(&track.print()).unwrap(), track);
+        assert_eq!(Track::parse(&track.print_short()).unwrap(), track);
+    }
+}
+
+#[test]
+fn other_spellings_give_the_same_track() {
+    let spellings = [
+        format!("\u{feff}{}", SAMPLE.replace('\n', "\r\n")),
+        SAMPLE.replace('\n', "\r"),
+        SAMPLE.replace('\n', "\n\n\t"),
+        SAMPLE.trim_end().replace("minutes 7", "Minutes\u{3000}７ "),
+        SAMPLE.replace("05-1-poison-message", "5.1"),
+        SAMPLE.replace("# Opening\n", "").replace("-message", "-message.scn  # Opening"),
+    ];
+    for text in spellings {
+        assert_eq!(Track::parse(&text), Track::parse(SAMPLE), "{text:?}");
+    }
+}
+
+#[test]
+fn errors_give_the_line_and_a_remedy() {
+    let cases = [
+        ("track 1", "topic t", 1, "must begin with “track 1”"),
+        ("track 1", "track 2", 1, "newer version"),
+        ("# Opening", "title Again", 5, "Remove one"),
+        ("# Opening", "minutes 3", 5, "Move it below"),
+        ("poison-message", "poison-mesage", 6, "Did you mean “05-1-poison-message”?"),
+        ("minutes 7", "minutes 7.5", 7, "whole number from 1 to 600"),
+        ("minutes 7", "minutes 99999999999", 7, "whole number"),
+        ("minutes 7", "minuts 7", 7, "Use one of: title, lesson"),
+        ("minutes 7", "zh 七", 7, "directly after"),
+        ("minutes 7", "notes 5-minutes", 7, "no built-in track"),
+        ("note 2", "note 8", 8, "has 7 steps"),
+        ("note 2", "note 0", 8, "has 7 steps"),
+        ("note 2", "note", 8, "note 1|question|goal TEXT"),
+        ("break 10", "| topic t", 12, "must follow"),
+        ("break 10", "scenario\nbreak 1", 12, "starting with “|”"),
+        ("| topic t", "| topc t", 17, "topic"),
+        ("note 1 Wait", "note goal Wait", 19, "no goal"),
+    ];
+    for (from, to, line, remedy) in cases {
+        let error = Track::parse(&SAMPLE.replace(from, to)).unwrap_err();
+        let message = error.message(Locale::En);
+        assert!(message.starts_with(&format!("Line {line}: ")), "{to}: {message}");
+        assert!(message.contains(remedy), "{to}: {message}");
+        assert!(error.message(Locale::Zh).starts_with(&format!("第 {line} 行")));
+    }
+    assert_eq!(Track::parse("").unwrap_err().line, 1);
+}
+
+#[test]
+fn every_prefix_of_a_file_is_rejected_or_survives_printing() {
+    for (end, _) in SAMPLE.char_indices() {
+        if let Ok(track) = Track::parse(&SAMPLE[..end]) {
+            assert_eq!(Track::parse(&track.print()), Ok(track));
+        }
+    }
+}
+
+#[test]
+fn a_link_holds_the_track_and_detects_truncation() {
+    let track = Track::parse(SAMPLE).unwrap();
+    let value = link::value(&track);
+    assert_eq!(link::parse(&value), Ok(track));
+    for (end, _) in value.char_indices() {
+        assert_eq!(link::parse(&value[..end]), Err(LinkError::Damaged));
+    }
+}
+
+#[test]
+fn links_do_not_repeat_built_in_notes() {
+    let mut track = Track::built_in("90-minutes").unwrap();
+    assert_eq!(link::value(&track), "90-minutes");
+    track.items.swap(0, 1);
+    let value = link::value(&track);
+    assert!(value.len() < 2_000, "{value}");
+    assert_eq!(link::parse(&value), Ok(track));
+}
+
+#[test]
+fn editing_a_note_keeps_the_other_language() {
+    let mut track = Track::parse(SAMPLE).unwrap();
+    let item = &mut track.items[0];
+    item.set_note((NoteTarget::Step(2), 0), "新的\n要点", Locale::Zh);
+    item.set_note((NoteTarget::Question, 0), " ", Locale::En);
+    item.set_note((NoteTarget::Goal, 0), "Pairs.\nbreak 5", Locale::En);
+    let expected = "note 2 Ask first.\nzh 新的 要点\nnote goal Pairs. break 5\n\n";
+    assert!(track.print().contains(expected), "{}", track.print());
+}
