@@ -21,6 +21,7 @@ use super::playground::PlaygroundState;
 use super::render_schedule::{RenderSchedule, RenderScope};
 use super::slices::Slices;
 use super::startup::StartupPhase;
+use super::teaching::TeachingState;
 use super::view_state::ViewState;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
@@ -33,6 +34,7 @@ use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
 use crate::state::msg::{Msg, Notice, Tab};
 use crate::state::playground::Playground;
 use crate::state::settings::Settings;
+use crate::state::teaching::context::Teaching;
 use crate::ui::actions::{ActionsDialog, LastActionNote};
 use crate::ui::bottom_sheet::SheetHandle;
 use crate::ui::comparison::{CompareMenu, ComparisonView};
@@ -42,6 +44,7 @@ use crate::ui::keys::{Keys, Legend};
 use crate::ui::notice::notice;
 use crate::ui::panel::Panel;
 use crate::ui::playground::StageTools;
+use crate::ui::presenter::PresenterStage;
 use crate::ui::splitter::{self, Line, Splitter};
 use crate::ui::stage::layout::MAX_LANES;
 use crate::ui::stage::Stage;
@@ -78,6 +81,7 @@ pub struct App {
     pub(super) persistence: Persistence,
     pub(super) slices: Slices,
     pub(super) playground: PlaygroundState,
+    pub(super) teaching: TeachingState,
     _listeners: Vec<EventListener>,
     keeper: FocusKeeper,
     real_ms: f64,
@@ -172,6 +176,7 @@ impl Component for App {
             frames,
             _listeners: listeners(&on),
             playground: PlaygroundState::new(&on),
+            teaching: TeachingState::new(&on),
             on_second: on.reform(|msg| Msg::InSecond(Box::new(msg))),
             on,
             comparison: None,
@@ -194,7 +199,7 @@ impl Component for App {
         let (walks, was_open) = (msg.walks(), self.state.panel_open);
         let is_animated = matches!(msg.inner(), Msg::StepForward(_) | Msg::NextDue | Msg::Do(_))
             || matches!(msg, Msg::SeekBeat(beat) if self.play.is_next_beat(beat));
-        let render = self.dispatch(msg);
+        let render = self.dispatch_with_teaching(msg);
         if is_animated {
             self.play.animate_step();
         }
@@ -214,6 +219,25 @@ impl Component for App {
     }
 
     fn view(&self, _ctx: &Context<Self>) -> Html {
+        let teaching = self.teaching_context();
+        let page = self.page(&teaching);
+        html! {
+            <ContextProvider<Teaching> context={teaching}>
+                { page }
+                { self.teaching_view(&self.calm) }
+            </ContextProvider<Teaching>>
+        }
+    }
+
+    fn rendered(&mut self, _ctx: &Context<Self>, _first: bool) {
+        self.painter.renew();
+        self.paint();
+        self.publish();
+    }
+}
+
+impl App {
+    fn page(&self, teaching: &Teaching) -> Html {
         let (frame, on) = (&self.calm, &self.on);
         if self.startup != StartupPhase::Over {
             return self.first_view();
@@ -229,7 +253,7 @@ impl Component for App {
             <ContextProvider<Painter> context={self.painter.clone()}>
             <ContextProvider<Playground> context={self.playground_context()}>
                 <Patterns />
-                <div class={shell(frame)}>
+                <div class={shell(frame)} data-slide={teaching.position.as_ref().map(|position| position.name())} inert={teaching.handout.is_some()}>
                     <Header key="header" frame={frame.clone()} on={on.clone()} />
                     { welcome(frame, on) }
                     <main key="stage" class="stage-region" id="stage" tabindex="-1">
@@ -240,6 +264,7 @@ impl Component for App {
                         { notice(frame, on) }
                         <StageTools key="tools" frame={frame.clone()} on={on.clone()} />
                         <LastActionNote key="done" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
+                        <key="presenter">if frame.presenting { <PresenterStage frame={self.frame.clone()} /> }</>
                     </main>
                     <section key="timeline" class="timeline-region" aria-label={text.timeline()}>
                         <Splitter line={Line::Timeline} label={text.drag_timeline()} />
@@ -266,14 +291,6 @@ impl Component for App {
         }
     }
 
-    fn rendered(&mut self, _ctx: &Context<Self>, _first: bool) {
-        self.painter.renew();
-        self.paint();
-        self.publish();
-    }
-}
-
-impl App {
     /// Handles an animation frame. Returns whether to render.
     fn tick(&mut self, real_ms: f64) -> bool {
         self.real_ms = real_ms;

@@ -283,7 +283,7 @@ impl App {
 
     /// Opens the scenario named in the URL. Returns true if the page changed without a fetch.
     fn follow(&mut self) -> bool {
-        if self.return_to_welcome() {
+        if self.follow_track_link() || self.return_to_welcome() {
             return true;
         }
         let left = left_at().map(Start::Stood);

@@ -18,6 +18,7 @@ use crate::ui::focus;
 use crate::ui::icon::{icon, logo, Icon};
 use crate::ui::picker::Picker;
 use crate::ui::playground::SetupButton;
+use crate::ui::presenter::PresenterBar;
 use crate::ui::verdicts::Verdicts;
 
 /// Properties of [`Header`].
@@ -69,6 +70,10 @@ pub fn Header(props: &Props) -> Html {
     };
     let (theme_icon, theme_name) =
         if frame.dark { (Icon::Sun, text.to_light()) } else { (Icon::Moon, text.to_dark()) };
+    if frame.presenting {
+        let title = number.unwrap_or_default() + &title;
+        return html! { <PresenterBar frame={frame.clone()} on={on.clone()} {title} /> };
+    }
     html! {
         <header class="header">
             <a class="button skip-link" key="skip" href="#stage">{ text.skip() }</a>
@@ -110,7 +115,7 @@ pub fn Header(props: &Props) -> Html {
     }
 }
 
-/// Renders the exit button of presentation mode, in which the header is hidden.
+/// Renders the exit button of presentation mode, which has no header.
 pub fn leave_present(frame: &Frame, on: &Callback<Msg>) -> Html {
     if !frame.presenting {
         return Html::default();

@@ -9,15 +9,18 @@ use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 use yew::prelude::*;
 
 use crate::i18n::keys::KeysText;
+use crate::i18n::presenter::PresenterText;
 use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, StepSize, Tab};
+use crate::state::teaching::context::use_teaching;
 use crate::ui::actions::by_key;
 use crate::ui::dialog::{use_cancel, use_dialog};
 use crate::ui::focus;
 use crate::ui::glossary::{self, Reader};
 use crate::ui::icon::{icon, Icon};
 use crate::ui::panel::question::answer_by_key;
+use crate::ui::presenter::slide_key;
 
 /// Properties of [`Keys`] and [`Legend`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -32,18 +35,27 @@ pub struct Props {
 #[component]
 pub fn Keys(props: &Props) -> Html {
     let Props { frame, on } = props;
-    let latest = use_mut_ref(|| frame.clone());
-    *latest.borrow_mut() = frame.clone();
+    let teaching = use_teaching();
+    let latest = use_mut_ref(|| (frame.clone(), teaching.clone()));
+    *latest.borrow_mut() = (frame.clone(), teaching);
     let on = on.clone();
     use_effect_with((), move |()| {
         let listener = web_sys::window().and_then(|w| w.document()).map(|document| {
             let options = gloo_events::EventListenerOptions::enable_prevent_default();
             EventListener::new_with_options(&document, "keydown", options, move |event| {
                 let event = event.unchecked_ref::<KeyboardEvent>();
-                if event.default_prevented() || is_typing(event) {
+                let (frame, teaching) = latest.borrow().clone();
+                let is_covered = teaching.dialog.is_some() || teaching.handout.is_some();
+                if event.default_prevented() || is_covered {
                     return;
                 }
-                let frame = latest.borrow().clone();
+                if let Some(request) = slide_key(event).filter(|_| turns_slides(event, &frame)) {
+                    event.prevent_default();
+                    return teaching.send.emit(request);
+                }
+                if is_typing(event) {
+                    return;
+                }
                 let plain = !(event.ctrl_key() || event.meta_key() || event.alt_key());
                 let target = event.target().and_then(|t| t.dyn_into::<Element>().ok());
                 if let Some(own) = target.as_ref().and_then(|t| t.closest("dialog").ok()?) {
@@ -83,6 +95,14 @@ pub fn Keys(props: &Props) -> Html {
         move || drop(listener)
     });
     html! { <span hidden=true></span> }
+}
+
+/// Whether Page Down and Page Up change the slide instead of scrolling. A clicker cannot move the
+/// focus, so only the editor and open dialogs keep these keys.
+fn turns_slides(event: &KeyboardEvent, frame: &Frame) -> bool {
+    let target = event.target().and_then(|t| t.dyn_into::<Element>().ok());
+    let owner = target.and_then(|t| t.closest("textarea, dialog[open], .picker").ok().flatten());
+    frame.presenting && owner.is_none()
 }
 
 /// Whether the focused form control should handle the key.
@@ -219,7 +239,7 @@ pub fn Legend(props: &Props) -> Html {
         let on = on.clone();
         Callback::from(move |_: MouseEvent| on.emit(Msg::ToggleHelp))
     };
-    let rows: [(&[&str], &'static str); 29] = [
+    let rows: [(&[&str], &'static str); 30] = [
         (&["Space"], texts.play()),
         (&["←", "→"], texts.step()),
         (&["Shift ←", "Shift →"], texts.decision()),
@@ -244,6 +264,7 @@ pub fn Legend(props: &Props) -> Html {
         (&["L"], texts.legend()),
         (&["C"], texts.compare()),
         (&["P"], texts.present()),
+        (&["PgUp", "PgDn"], PresenterText(frame.locale).slides_key()),
         (&["/"], texts.search()),
         (&["F8"], texts.next_problem()),
         (&["Ctrl Enter"], texts.run_text()),

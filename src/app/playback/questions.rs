@@ -13,9 +13,13 @@ impl Playback {
         let now = self.now();
         let here = self.scenario.program.asks.iter().position(|ask| ask.at_ms == now)?;
         let open = !self.clock.playing() && self.given.answer(here).is_none();
-        // Questions were written for the original run, so edited runs and comparisons skip them.
-        let alone = self.second.is_none() && !self.is_changed();
-        (open && alone).then_some(here)
+        (open && self.asks_questions()).then_some(here)
+    }
+
+    /// Whether questions apply. They were written for the original run, so edited runs and
+    /// comparisons skip them.
+    pub(in crate::app) fn asks_questions(&self) -> bool {
+        self.second.is_none() && !self.is_changed()
     }
 
     /// Whether the lesson was changed, by editing its source or by a manual action.

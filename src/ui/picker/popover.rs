@@ -15,6 +15,7 @@ use crate::state::lesson::progress::{Mark, Progress};
 use crate::state::msg::{Msg, Tab};
 use crate::ui::focus;
 use crate::ui::icon::{icon, sized, Icon};
+use crate::ui::track::PickerLinks;
 
 /// Properties of [`Picker`].
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -190,6 +191,7 @@ fn List(props: &ListProps) -> Html {
                     <span class="picker-text"><b>{ texts.edit() }</b><span class="small muted">{ texts.edit_hint() }</span></span>
                 </button>
             </div>
+            <PickerLinks key="teaching" {locale} />
         </div>
     }
 }

@@ -1,0 +1,149 @@
+//! Opening a track: from a link, from the tracks dialog, or again after a reload.
+
+use std::rc::Rc;
+
+use js_sys::{Date, Promise};
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::JsFuture;
+use yew::Callback;
+
+use super::TeachingState;
+use crate::app::fetch::{fetch_lesson, LatestRequest};
+use crate::app::link::{Entry, Link};
+use crate::app::App;
+use crate::platform::storage::{read_for_tab, write_for_tab};
+use crate::state::lesson::scenario::Scenario;
+use crate::state::msg::Msg;
+use crate::state::settings::Settings;
+use crate::state::teaching::context::{Dialog, Purpose, Request};
+use crate::state::teaching::course::Course;
+use crate::state::teaching::stopwatch::Stopwatch;
+use crate::state::teaching::track::link::{self, LinkError};
+use crate::state::teaching::track::{Content, Track};
+use crate::ui::focus;
+
+/// Session storage key of the current track: its item, the timer and the track file, by line.
+const COURSE: &str = "lockstep.course";
+
+impl TeachingState {
+    /// Loads a track's lessons and sends [`Request::Loaded`].
+    pub(super) fn load(&mut self, track: Track, purpose: Purpose) {
+        self.task = Rc::default();
+        (self.shared.is_loading, self.shared.missing_lesson) = (true, None);
+        let (task, send) = (Rc::downgrade(&self.task), self.shared.send.clone());
+        yew::platform::spawn_local(async move {
+            let course = load_course(track).await;
+            if task.upgrade().is_some() {
+                send.emit(Request::Loaded(course, purpose));
+            }
+        });
+    }
+
+    /// Saves the position in the current track for this browser tab.
+    pub(super) fn save(&self) {
+        let Some((course, index)) = &self.shared.course else {
+            // A track that is still being restored must survive another reload.
+            if !self.shared.is_loading {
+                write_for_tab(COURSE, "");
+            }
+            return;
+        };
+        let (timer, track) = (self.shared.timer.print(), course.track.print());
+        write_for_tab(COURSE, &format!("{index}\n{timer}\n{track}"));
+    }
+
+    pub(super) fn restore(&mut self) -> Option<()> {
+        let saved = read_for_tab(COURSE)?;
+        let mut parts = saved.splitn(3, '\n');
+        let (index, timer) = (parts.next()?.parse().ok()?, Stopwatch::parse(parts.next()?)?);
+        let track = Track::parse(parts.next()?).ok()?;
+        self.shared.timer = timer;
+        self.load(track, Purpose::Resume(index));
+        Some(())
+    }
+}
+
+/// Loads all lessons of a track. Fails with the title of the first that is unavailable.
+async fn load_course(track: Track) -> Result<Rc<Course>, String> {
+    let start = |content: &Content| match content {
+        Content::Lesson(position) => Some((position.lesson.id, download(position.lesson.id))),
+        Content::Own(own) => Some(("", Promise::resolve(&JsValue::from_str(&own.source)))),
+        Content::Break => None,
+    };
+    let downloads: Vec<_> = track.items.iter().map(|item| start(&item.content)).collect();
+    let mut scenarios = Vec::new();
+    for (item, download) in track.items.iter().zip(downloads) {
+        let Some((id, download)) = download else {
+            scenarios.push(None);
+            continue;
+        };
+        let text = JsFuture::from(download).await.ok().and_then(|text| text.as_string());
+        let scenario = text.and_then(|text| Scenario::read(id, &text).ok());
+        let missing = || item.content.title(Settings::load().locale);
+        scenarios.push(Some(Rc::new(scenario.ok_or_else(missing)?)));
+    }
+    Ok(Rc::new(Course { track, scenarios }))
+}
+
+/// Starts a download. The promise resolves to the lesson's source, or to null on failure.
+fn download(id: &str) -> Promise {
+    Promise::new(&mut |resolve, _| {
+        let done = Callback::from(move |msg| {
+            let text = match msg {
+                Msg::Opened { text, .. } => JsValue::from_str(&text),
+                _ => JsValue::NULL,
+            };
+            // A promise's resolver does not throw.
+            let _ = resolve.call1(&JsValue::NULL, &text);
+        });
+        fetch_lesson(&LatestRequest::default(), &done, id.into(), None, None);
+    })
+}
+
+impl App {
+    /// Shows the track in the page's URL, if it names one.
+    pub(in crate::app) fn follow_track_link(&mut self) -> bool {
+        let fragment = Link::written();
+        let Some(value) = fragment.strip_prefix("#track=") else { return false };
+        let value = js_sys::decode_uri_component(value).ok().and_then(|value| value.as_string());
+        let track = value.map_or(Err(LinkError::Damaged), |value| link::parse(&value));
+        let track = track.map_err(|error| error.message(self.settings.locale));
+        self.teaching.shared.dialog = Some(Dialog::Tracks(Some(track)));
+        self.play.clock.set_playing(false);
+        // The dialog stores the track, so a reload must not bring back its unedited version.
+        self.update_url(Entry::Same, Some(self.play.now()));
+        true
+    }
+
+    pub(super) fn use_course(&mut self, course: Result<Rc<Course>, String>, purpose: Purpose) {
+        let shared = &mut self.teaching.shared;
+        shared.is_loading = false;
+        let course = match course {
+            Ok(course) => course,
+            Err(title) => {
+                shared.missing_lesson = Some(title);
+                shared.dialog.get_or_insert(Dialog::Tracks(None));
+                return;
+            }
+        };
+        let first = match purpose {
+            Purpose::Resume(index) => {
+                shared.course = Some((Rc::clone(&course), index.min(course.track.items.len())));
+                return;
+            }
+            Purpose::Handout => return self.open_handout(course),
+            Purpose::Study(index) => index,
+            Purpose::Present => {
+                shared.timer = Stopwatch::started(Date::now());
+                0
+            }
+        };
+        (shared.course, shared.dialog) = (Some((course, first)), None);
+        self.state.picker_open = false;
+        if purpose == Purpose::Present {
+            self.dispatch(Msg::Present(true));
+        }
+        self.open_item(first);
+        focus::when_drawn("#stage");
+    }
+}

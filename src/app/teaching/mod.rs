@@ -1,0 +1,156 @@
+//! Handling of teaching [`Request`]s: presentation, tracks, the notes window and handouts.
+
+mod handout;
+mod loading;
+mod results;
+mod slides;
+
+use std::cell::RefCell;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use js_sys::Date;
+use yew::prelude::*;
+
+use super::App;
+use crate::platform::popup::Popup;
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
+use crate::state::teaching::context::{Request, Teaching};
+use crate::state::teaching::results::Status;
+use crate::state::teaching::slides::Slide;
+use crate::state::teaching::stopwatch::Stopwatch;
+use crate::ui::presenter::Notes;
+use crate::ui::track::{HandoutPage, TeachingDialog};
+
+pub(super) struct TeachingState {
+    /// The context value, without its position.
+    shared: Teaching,
+    inbox: Rc<RefCell<VecDeque<Request>>>,
+    /// The slide that the presenter last moved to, and the run that it belongs to.
+    visited: Option<(u32, Slide)>,
+    notes: Option<Popup>,
+    /// The status last recorded for a teacher's lesson, and its run.
+    recorded: Option<(u32, Status)>,
+    /// Kept alive by the state and watched by the task that loads a track or draws a handout.
+    /// Replacing it cancels that task.
+    task: Rc<()>,
+}
+
+impl TeachingState {
+    pub fn new(on: &Callback<Msg>) -> Self {
+        let inbox = Rc::<RefCell<VecDeque<Request>>>::default();
+        let queue = Rc::clone(&inbox);
+        // `Msg` is a closed public type, so requests wait in the inbox, and `Stood` wakes the app.
+        let send = on.reform(move |request| {
+            queue.borrow_mut().push_back(request);
+            Msg::Stood
+        });
+        let mut state = Self {
+            shared: Teaching { send, ..Teaching::default() },
+            inbox,
+            visited: None,
+            notes: None,
+            recorded: None,
+            task: Rc::default(),
+        };
+        state.restore();
+        state
+    }
+}
+
+impl App {
+    /// Returns the value of the teaching context.
+    pub(super) fn teaching_context(&self) -> Teaching {
+        let is_needed = self.state.presenting || self.teaching.notes.is_some();
+        let position = is_needed.then(|| Rc::new(self.position()));
+        Teaching { position, ..self.teaching.shared.clone() }
+    }
+
+    /// Renders the dialogs, the handout and the notes window.
+    pub(super) fn teaching_view(&self, frame: &Rc<Frame>) -> Html {
+        let (shared, locale) = (&self.teaching.shared, frame.locale);
+        let notes = self.teaching.notes.as_ref().map(|popup| {
+            let host = popup.host.clone();
+            create_portal(
+                html! { <Notes host={host.clone()} {locale} is_dark={frame.dark} /> },
+                host,
+            )
+        });
+        html! {<>
+            <key="dialog">if let Some(dialog) = shared.dialog.clone() { <TeachingDialog {dialog} frame={frame.clone()} /> }</>
+            <key="handout">if let Some(handout) = shared.handout.clone() { <HandoutPage {handout} {locale} /> }</>
+            <key="notes">{ notes }</>
+        </>}
+    }
+
+    /// Handles a message like [`Self::dispatch`], or the request that it stands for. Returns
+    /// whether to render.
+    pub(super) fn dispatch_with_teaching(&mut self, msg: Msg) -> bool {
+        let is_wake_up = matches!(msg, Msg::Stood);
+        let request = is_wake_up.then(|| self.teaching.inbox.borrow_mut().pop_front()).flatten();
+        if let Some(request) = request {
+            self.handle_teaching(request);
+            self.teaching.save();
+            return true;
+        }
+        if let Msg::Answer(ask, option) = msg {
+            self.record_answer(ask, option);
+        }
+        let scenario = Rc::clone(&self.play.scenario);
+        let render = self.dispatch(msg);
+        if !Rc::ptr_eq(&scenario, &self.play.scenario) {
+            self.find_in_course();
+        }
+        self.record_own_lesson();
+        render
+    }
+
+    fn handle_teaching(&mut self, request: Request) {
+        let shared = &mut self.teaching.shared;
+        shared.is_popup_blocked = false;
+        match request {
+            Request::Next => self.next_slide(),
+            Request::Previous => self.previous_slide(),
+            Request::GoTo(index) => {
+                self.find_in_course();
+                self.show_slide(index, false);
+            }
+            Request::ToggleTimer => shared.timer = shared.timer.toggled(Date::now()),
+            Request::ResetTimer => shared.timer = Stopwatch::started(Date::now()),
+            Request::OpenNotes => self.teaching.open_notes(),
+            Request::CloseNotes => self.teaching.notes = None,
+            Request::Show(dialog) => {
+                if shared.is_loading {
+                    self.teaching.task = Rc::default();
+                }
+                (shared.dialog, shared.is_loading, shared.missing_lesson) = (dialog, false, None);
+                self.state.picker_open = false;
+                self.play.clock.set_playing(false);
+            }
+            Request::Load(track, purpose) => self.teaching.load(track, purpose),
+            Request::Loaded(course, purpose) => self.use_course(course, purpose),
+            Request::Drawn(diagrams) => {
+                if let Some(handout) = &mut shared.handout {
+                    handout.diagrams = Some(diagrams);
+                }
+            }
+            Request::CloseHandout => self.close_handout(),
+            Request::LeaveTrack => shared.course = None,
+        }
+    }
+}
+
+impl TeachingState {
+    fn open_notes(&mut self) {
+        if let Some(popup) = &self.notes {
+            return popup.focus();
+        }
+        let send = self.shared.send.clone();
+        self.notes = Popup::open(move || send.emit(Request::CloseNotes));
+        self.shared.is_popup_blocked = self.notes.is_none();
+        if self.shared.timer == Stopwatch::default() {
+            self.shared.timer = Stopwatch::started(Date::now());
+        }
+    }
+}

@@ -1,0 +1,40 @@
+//! Recording of a learner's results. A presenter's answers are the audience's and do not count.
+
+use crate::app::App;
+use crate::state::teaching::results::Status;
+use crate::state::teaching::store;
+
+impl App {
+    /// Returns the result id of the open scenario if it is a teacher's lesson in the current track.
+    fn own_lesson_id(&self) -> Option<String> {
+        let (course, index) = self.teaching.shared.course.as_ref()?;
+        let item = course.item_of(*index, &self.play.scenario)?;
+        item.content.result_id().filter(|_| self.play.scenario.lesson_id().is_none())
+    }
+
+    pub(super) fn record_answer(&self, ask: usize, option: usize) {
+        let play = &self.play;
+        let choice = play.scenario.program.asks.get(ask).and_then(|ask| ask.choices.get(option));
+        let counts = !self.state.presenting && play.given.answer(ask).is_none();
+        let id = Some(play.scenario.id.to_string()).filter(|id| !id.is_empty());
+        let id = id.or_else(|| self.own_lesson_id()).filter(|_| counts);
+        if let Some((id, choice)) = id.zip(choice) {
+            store::update_results(|results| results.answer(&id, ask as u32 + 1, choice.right));
+        }
+    }
+
+    /// Records the status of a teacher's lesson. The Lesson tab records that of catalogue lessons.
+    pub(super) fn record_own_lesson(&mut self) {
+        let Some(id) = self.own_lesson_id().filter(|_| !self.state.presenting) else { return };
+        let (play, program) = (&self.play, &self.play.scenario.program);
+        let last_ms = program.beats.last().map_or(program.until_ms, |beat| beat.at_ms);
+        let is_done = play.now() >= last_ms && play.given.answered() == program.asks.len();
+        let status = if is_done { Status::Completed } else { Status::Started };
+        let reached = Some((play.run, status));
+        if std::mem::replace(&mut self.teaching.recorded, reached) != reached {
+            store::update_results(|results| {
+                results.reach(&id, status);
+            });
+        }
+    }
+}

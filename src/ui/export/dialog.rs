@@ -1,0 +1,80 @@
+//! The content of the export dialog.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::capture::Capture;
+use super::png::rasterize;
+use super::svg::file_stem;
+use crate::i18n::clock;
+use crate::i18n::tracks::ExportText;
+use crate::platform::paint::elements;
+use crate::state::frame::Frame;
+use crate::state::lesson::scenario::lang;
+use crate::ui::panel::files::{save, save_blob};
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub frame: Rc<Frame>,
+}
+
+/// The buttons that save the diagram.
+#[component]
+pub fn ExportForm(Props { frame }: &Props) -> Html {
+    let (text, has_failed) = (ExportText(frame.locale), use_state(|| false));
+    let export = |as_png: bool| {
+        let (frame, has_failed) = (Rc::clone(frame), has_failed.setter());
+        move |_: MouseEvent| {
+            let (frame, has_failed) = (Rc::clone(&frame), has_failed.clone());
+            yew::platform::spawn_local(async move {
+                has_failed.set(download(&frame, as_png).await.is_none());
+            });
+        }
+    };
+    html! {<>
+        <p>{ text.about() }</p>
+        <div class="teaching-actions">
+            <button class="button primary" onclick={export(false)}>{ text.svg() }</button>
+            <button class="button" onclick={export(true)}>{ text.png() }</button>
+        </div>
+        <p class="teaching-error" role="alert">{ has_failed.then(|| text.failed()) }</p>
+    </>}
+}
+
+async fn download(frame: &Frame, as_png: bool) -> Option<()> {
+    let svg = document(frame)?;
+    let name =
+        format!("{}-{}ms", file_stem(frame.scenario.title(frame.locale), "lockstep"), frame.now_ms);
+    match as_png {
+        true => save_blob(&format!("{name}.png"), &rasterize(&svg).await?),
+        false => save(&format!("{name}.svg"), &svg),
+    }
+}
+
+/// Returns the SVG document of the stage on the page. Compared runs are stacked.
+fn document(frame: &Frame) -> Option<String> {
+    let page = web_sys::window()?.document()?;
+    let heading = |frame: &Frame| {
+        let parts = [frame.scenario.title(frame.locale), &clock(frame.now_ms)].join(" · ");
+        parts.trim_start_matches(" · ").to_owned()
+    };
+    // The page's headings name the variant that the second run uses.
+    let mut names = elements(&page, "#stage .pair-head h2").filter_map(|name| name.text_content());
+    let stages = elements(&page, "#stage .stage").map(|stage| (stage, names.next()));
+    let stages: Vec<_> = stages.filter(|(stage, _)| stage.client_width() > 0).collect();
+    let (mut capture, mut sheet) = Capture::begin(&stages.first()?.0, "", "--stage")?;
+    sheet.paragraph(&heading(frame), 18.0, 650);
+    for (stage, name) in &stages {
+        if let Some(name) = name {
+            sheet.paragraph(name, 15.0, 650);
+        }
+        capture.stage(stage, &mut sheet);
+    }
+    let step = frame.beat.and_then(|beat| frame.scenario.program.beats.get(beat));
+    if let Some(step) = step.filter(|step| frame.pair.is_none() && !frame.told_before(step.at_ms)) {
+        sheet.paragraph(&step.text.get(lang(frame.locale)).replace('`', ""), 15.0, 400);
+    }
+    sheet.height += 12.0;
+    Some(sheet.finish(&heading(frame), frame.locale.tag(), &capture.defs()))
+}

@@ -1,0 +1,53 @@
+//! Names of slides and of positions in a track.
+
+use crate::i18n::presenter::PresenterText;
+use crate::i18n::Locale;
+use crate::state::lesson::catalogue::{next_of, LessonPosition};
+use crate::state::teaching::context::{Interlude, Position};
+use crate::state::teaching::slides::SlideKind;
+use crate::state::teaching::track::Content;
+
+pub fn slide_name(kind: SlideKind, locale: Locale) -> String {
+    let text = PresenterText(locale);
+    match kind {
+        SlideKind::Step(index) => text.step(index + 1),
+        SlideKind::Intro => text.intro().to_owned(),
+        SlideKind::Question(_) => text.question().to_owned(),
+        SlideKind::Answer(_) => text.answer().to_owned(),
+        SlideKind::Outcome => text.outcome().to_owned(),
+        SlideKind::Goals => text.exercise().to_owned(),
+    }
+}
+
+pub fn interlude_name(interlude: Interlude, locale: Locale) -> String {
+    match interlude {
+        Interlude::Break(minutes) => PresenterText(locale).pause(minutes),
+        Interlude::End => PresenterText(locale).end().to_owned(),
+    }
+}
+
+/// Returns the title of the open lesson, with its number.
+pub fn lesson_title(position: &Position, locale: Locale) -> String {
+    let number = LessonPosition::of_scenario(&position.scenario).map(|p| p.number_text() + " ");
+    number.unwrap_or_default() + position.scenario.title(locale)
+}
+
+/// Returns `Lesson 2 of 5` for a lesson of the current track.
+pub fn lesson_count(position: &Position, locale: Locale) -> Option<String> {
+    let (course, index) = position.item().and(position.course.as_ref())?;
+    let number = course.track.lessons().take_while(|(other, _)| other <= index).count();
+    Some(PresenterText(locale).lesson_of(number, course.track.lessons().count()))
+}
+
+/// Returns the name of what follows the open lesson or break; `None` if nothing does.
+pub fn following(position: &Position, locale: Locale) -> Option<String> {
+    if position.course.is_none() {
+        let next = next_of(position.scenario.lesson_id()?)?;
+        return Some(Content::Lesson(next).title(locale));
+    }
+    match position.next_item() {
+        Some(item) => Some(item.content.title(locale)),
+        None if position.interlude() == Some(Interlude::End) => None,
+        None => Some(interlude_name(Interlude::End, locale)),
+    }
+}

@@ -1,0 +1,193 @@
+//! The notes window: the lesson's slides, the speaker notes, the answer and the next slide.
+
+use gloo_events::{EventListener, EventListenerOptions};
+use lockstep_scenario::{Program, Text};
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::labels::{following, interlude_name, lesson_count, lesson_title, slide_name};
+use super::slide_key;
+use super::timer::Timer;
+use crate::i18n::presenter::PresenterText;
+use crate::i18n::Locale;
+use crate::state::lesson::scenario::lang;
+use crate::state::teaching::context::{use_teaching, Position, Request};
+use crate::state::teaching::slides::{notes, Slide, SlideKind};
+use crate::ui::icon::{icon, Icon};
+use crate::ui::panel::prose;
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    /// The element in the other window that this component is rendered into.
+    pub host: Element,
+    pub locale: Locale,
+    pub is_dark: bool,
+}
+
+#[component]
+pub fn Notes(props: &Props) -> Html {
+    let (teaching, locale) = (use_teaching(), props.locale);
+    let text = PresenterText(locale);
+    use_input(&props.host, &teaching.send);
+    use_effect_with((props.host.clone(), locale, props.is_dark), |(host, locale, is_dark)| {
+        let Some(document) = host.owner_document() else { return };
+        document.set_title(&format!("{} · Lockstep", PresenterText(*locale).notes()));
+        if let Some(root) = document.document_element() {
+            // These fail only for an invalid attribute name.
+            let _ = root.set_attribute("lang", locale.tag());
+            let _ = root.set_attribute("data-theme", if *is_dark { "dark" } else { "light" });
+        }
+    });
+    let Some(position) = teaching.position.as_deref() else { return Html::default() };
+    let interlude = position.interlude();
+    let title =
+        interlude.map_or_else(|| lesson_title(position, locale), |i| interlude_name(i, locale));
+    let track = position.course.as_ref().map(|(course, _)| course.track.title(locale).to_owned());
+    let count = lesson_count(position, locale);
+    let program = &position.scenario.program;
+    let slides = position.slides.iter().enumerate().filter(|_| interlude.is_none());
+    html! {
+        <div class="notes" data-slide={position.name()}>
+            <header>
+                <p class="muted">{ track.into_iter().chain(count).collect::<Vec<_>>().join(" · ") }</p>
+                <h1>{ title.clone() }</h1>
+            </header>
+            <nav aria-label={text.slides()}>
+                { for slides.map(|(index, slide)| html! {
+                    <button key={index} data-action={index.to_string()} aria-current={(index == position.slide).then_some("step")}>
+                        { list_entry(slide.kind, program, locale) }
+                    </button>
+                }) }
+            </nav>
+            <Timer {locale} />
+            // Keyed, so that each slide starts scrolled to the top.
+            <>
+                <main key={title + &position.name()} tabindex="0">
+                    if interlude.is_none() { { current(position, locale) } }
+                    { upcoming(position, locale) }
+                </main>
+            </>
+            <footer>
+                <button class="button" data-action="previous">{ icon(Icon::Left) }{ text.previous() }</button>
+                <button class="button primary" data-action="next">{ text.next() }{ icon(Icon::Right) }</button>
+                <span class="muted"><kbd class="keycap">{ "PgUp" }</kbd>{ " " }<kbd class="keycap">{ "PgDn" }</kbd></span>
+            </footer>
+        </div>
+    }
+}
+
+/// Handles the other window's keys and clicks. Its objects fail `instanceof` checks against this
+/// window's classes, so casts are unchecked and Yew's listeners are not used.
+#[hook]
+fn use_input(host: &Element, send: &Callback<Request>) {
+    use_effect_with((host.clone(), send.clone()), |(host, send)| {
+        let (on_key, on_click) = (send.clone(), send.clone());
+        let options = EventListenerOptions::enable_prevent_default();
+        let keys = host.owner_document().map(|document| {
+            EventListener::new_with_options(&document, "keydown", options, move |event| {
+                if let Some(request) = slide_key(event.unchecked_ref()) {
+                    event.prevent_default();
+                    on_key.emit(request);
+                }
+            })
+        });
+        let clicks = EventListener::new(host, "click", move |event| {
+            if let Some(request) = clicked(event) {
+                on_click.emit(request);
+            }
+        });
+        move || drop((keys, clicks))
+    });
+}
+
+fn clicked(event: &Event) -> Option<Request> {
+    let button = event.target()?.unchecked_ref::<Element>().closest("[data-action]").ok()??;
+    Some(match button.get_attribute("data-action")?.as_str() {
+        "next" => Request::Next,
+        "previous" => Request::Previous,
+        "toggle-timer" => Request::ToggleTimer,
+        "reset-timer" => Request::ResetTimer,
+        index => Request::GoTo(index.parse().ok()?),
+    })
+}
+
+fn list_entry(kind: SlideKind, program: &Program, locale: Locale) -> Html {
+    let (number, name) = match kind {
+        SlideKind::Step(index) => {
+            (Some(index + 1), program.beats[index].heading(lang(locale)).to_owned())
+        }
+        kind => (None, slide_name(kind, locale)),
+    };
+    html! {<><span class="muted">{ number }</span><span>{ prose(&name) }</span></>}
+}
+
+fn section(part: &'static str, label: &str, texts: &[&str]) -> Html {
+    let texts: Vec<_> = texts.iter().filter(|text| !text.is_empty()).collect();
+    html! {
+        if !texts.is_empty() {
+            <section data-part={part}>
+                <h2>{ label }</h2>
+                { for texts.iter().map(|text| html! { <p>{ prose(text) }</p> }) }
+            </section>
+        }
+    }
+}
+
+fn localized<'a>(texts: impl IntoIterator<Item = &'a Text>, locale: Locale) -> Vec<&'a str> {
+    texts.into_iter().map(|text| text.get(lang(locale))).collect()
+}
+
+/// Returns the text that the audience sees on a slide.
+fn caption(kind: SlideKind, program: &Program) -> Vec<&Text> {
+    match kind {
+        SlideKind::Intro => vec![&program.framing.question],
+        SlideKind::Step(index) => vec![&program.beats[index].text],
+        SlideKind::Question(index) | SlideKind::Answer(index) => {
+            vec![&program.asks[index].question]
+        }
+        SlideKind::Goals => program.goals.iter().map(|goal| &goal.text).collect(),
+        SlideKind::Outcome => Vec::new(),
+    }
+}
+
+fn current(position: &Position, locale: Locale) -> Html {
+    let (text, kind, program) =
+        (PresenterText(locale), position.kind(), &position.scenario.program);
+    let notes = localized(notes(kind, program, position.item()), locale);
+    let (label, solution): (_, Vec<&Text>) = match kind {
+        SlideKind::Question(index) | SlideKind::Answer(index) => {
+            let correct = program.asks[index].choices.iter().filter(|choice| choice.right);
+            (text.answer(), correct.map(|choice| &choice.text).collect())
+        }
+        SlideKind::Goals => {
+            (text.solution(), program.goals.iter().filter_map(|goal| goal.hints.last()).collect())
+        }
+        _ => ("", Vec::new()),
+    };
+    html! {<>
+        { match notes.is_empty() {
+            true => section("no-notes", text.notes(), &[text.no_notes()]),
+            false => section("notes", text.notes(), &notes),
+        } }
+        { section("screen", text.on_screen(), &localized(caption(kind, program), locale)) }
+        { section("answer", label, &localized(solution, locale)) }
+    </>}
+}
+
+fn upcoming(position: &Position, locale: Locale) -> Html {
+    let text = PresenterText(locale);
+    match position.slides.get(position.slide + 1).filter(|_| position.interlude().is_none()) {
+        Some(Slide { kind: kind @ (SlideKind::Answer(_) | SlideKind::Outcome), .. }) => {
+            section("next", text.up_next(), &[&slide_name(*kind, locale)])
+        }
+        Some(Slide { kind, .. }) => {
+            let caption = localized(caption(*kind, &position.scenario.program), locale);
+            section("next", &text.then(&slide_name(*kind, locale)), &caption)
+        }
+        None => {
+            let next = following(position, locale);
+            section("next", text.up_next(), &[next.as_deref().unwrap_or(text.last_slide())])
+        }
+    }
+}

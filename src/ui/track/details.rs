@@ -1,0 +1,121 @@
+//! A track's lessons with the learner's progress, and the ways to use and share the track.
+
+use std::rc::Rc;
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::results::summary_line;
+use crate::i18n::picker::PickerText;
+use crate::i18n::tracks::TrackText;
+use crate::i18n::Locale;
+use crate::platform::clipboard::copy;
+use crate::state::teaching::context::{use_teaching, Purpose, Request};
+use crate::state::teaching::results::Status;
+use crate::state::teaching::store;
+use crate::state::teaching::track::{link, Item, Track};
+use crate::ui::export::file_stem;
+use crate::ui::focus;
+use crate::ui::icon::{icon, sized, Icon};
+use crate::ui::panel::files::save;
+
+/// Length from which a link may not survive being sent, in characters.
+const LONG_LINK: usize = 4_000;
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub track: Rc<Track>,
+    pub is_built_in: bool,
+    pub locale: Locale,
+    pub onedit: Callback<()>,
+}
+
+/// Returns the page's absolute URL with a link to the track as its fragment.
+fn address(track: &Track) -> Option<String> {
+    let page = web_sys::window()?.location().href().ok()?;
+    let value = js_sys::encode_uri_component(&link::value(track));
+    Some(format!("{}#track={value}", page.split('#').next()?))
+}
+
+#[component]
+pub fn Details(Props { track, is_built_in, locale, onedit }: &Props) -> Html {
+    let (teaching, locale) = (use_teaching(), *locale);
+    let (text, picker) = (TrackText(locale), PickerText(locale));
+    let (results, shared) = (use_memo((), |()| store::results()), use_state(|| None::<String>));
+    let load = |purpose| {
+        let track = Rc::clone(track);
+        teaching.send.reform(move |_: MouseEvent| Request::Load((*track).clone(), purpose))
+    };
+    let share = {
+        let (track, shared) = (Rc::clone(track), shared.setter());
+        move |_: MouseEvent| {
+            // The link is also shown, because the clipboard may be unavailable.
+            shared.set(address(&track).inspect(|address| {
+                copy(address);
+            }));
+            focus::when_drawn(".track-link input");
+        }
+    };
+    let download = {
+        let track = Rc::clone(track);
+        move |_: MouseEvent| {
+            // The browser reports a blocked download itself.
+            let _ = save(
+                &format!("{}.track", file_stem(track.title(locale), "lockstep")),
+                &track.print(),
+            );
+        }
+    };
+    let current = teaching.course.as_ref().filter(|(course, _)| course.track == **track);
+    let row = |(index, item): (usize, &Item)| {
+        let minutes = html! { <span class="small muted picker-time">{ picker.minutes(item.planned_minutes() as usize) }</span> };
+        let title = html! { <span class="picker-text">{ item.content.title(locale) }</span> };
+        let Some(id) = item.content.result_id() else {
+            return html! { <li class="track-break">{ title }{ minutes }</li> };
+        };
+        let (mark, status) = match results.of(&id).map(|result| result.status) {
+            Some(Status::Completed) => ("is-done", picker.done()),
+            Some(Status::Started) => ("is-begun", picker.begun()),
+            None => ("", ""),
+        };
+        let is_current = current.is_some_and(|(_, current)| *current == index);
+        html! {
+            <li>
+                <button class="picker-item" aria-current={is_current.then_some("true")} onclick={load(Purpose::Study(index))}>
+                    <span class={classes!("picker-mark", mark)} aria-hidden="true">{ sized(Icon::Check, 10) }</span>
+                    { title }<span class="visually-hidden">{ status }</span>{ minutes }
+                </button>
+            </li>
+        }
+    };
+    let ids: Vec<String> = track.items.iter().filter_map(|item| item.content.result_id()).collect();
+    let status = match () {
+        () if teaching.is_loading => text.loading().to_owned(),
+        () if ids.is_empty() => text.empty().to_owned(),
+        () => summary_line(results.summary(&ids), locale),
+    };
+    html! {
+        <section class="track-details">
+            <h3>{ track.title(locale) }</h3>
+            <p class="small muted" role="status">{ status }</p>
+            <div class="teaching-actions">
+                <button class="button primary" disabled={ids.is_empty()} onclick={load(Purpose::Present)}>{ icon(Icon::Present) }{ text.present() }</button>
+                <button class="button" disabled={ids.is_empty()} onclick={load(Purpose::Handout)}>{ text.handout() }</button>
+                <button class="button" onclick={share}>{ text.share() }</button>
+                <button class="button" onclick={download}>{ text.save_file() }</button>
+                <button class="button" onclick={onedit.reform(|_| ())}>{ if *is_built_in { text.duplicate() } else { text.edit() } }</button>
+                if current.is_some() {
+                    <button class="button" onclick={teaching.on(Request::LeaveTrack)}>{ text.leave() }</button>
+                }
+            </div>
+            if let Some(address) = &*shared {
+                <label class="track-link small">
+                    { text.link() }
+                    <input readonly=true value={address.clone()} onfocus={|event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select()} />
+                </label>
+                if address.len() > LONG_LINK { <p class="small muted">{ text.long_link() }</p> }
+            }
+            <ol class="track-items">{ for track.items.iter().enumerate().map(row) }</ol>
+        </section>
+    }
+}

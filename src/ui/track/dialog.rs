@@ -1,0 +1,82 @@
+//! The dialog that holds the tracks, the results or the export, and the buttons that open it.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::library::Library;
+use super::results::ResultsView;
+use crate::i18n::presenter::PresenterText;
+use crate::i18n::tracks::{ExportText, ResultsText, TrackText};
+use crate::i18n::Locale;
+use crate::state::frame::Frame;
+use crate::state::teaching::context::{use_teaching, Dialog, Purpose, Request};
+use crate::ui::dialog::use_dialog;
+use crate::ui::export::ExportForm;
+use crate::ui::focus;
+use crate::ui::icon::{icon, Icon};
+
+fn title(dialog: &Dialog, locale: Locale) -> &'static str {
+    match dialog {
+        Dialog::Tracks(_) => TrackText(locale).tracks(),
+        Dialog::Results => ResultsText(locale).title(),
+        Dialog::Export => ExportText(locale).title(),
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub dialog: Dialog,
+    pub frame: Rc<Frame>,
+}
+
+#[component]
+pub fn TeachingDialog(Props { dialog, frame }: &Props) -> Html {
+    let (send, locale, element) = (use_teaching().send, frame.locale, use_dialog(true));
+    let close = send.reform(|()| {
+        focus::when_drawn(".scenario-button");
+        Request::Show(None)
+    });
+    // A file input also fires `cancel`, when its chooser is dismissed; only `close` is the dialog's.
+    let onclose = close.reform(|_: Event| ());
+    let class =
+        classes!("teaching-dialog", matches!(dialog, Dialog::Tracks(_)).then_some("is-wide"));
+    html! {
+        <dialog {class} ref={element} aria-label={title(dialog, locale)} {onclose}>
+            <header>
+                <h2>{ title(dialog, locale) }</h2>
+                <button class="icon-button" aria-label={TrackText(locale).close()} onclick={close.reform(|_| ())}>{ icon(Icon::Cross) }</button>
+            </header>
+            { match dialog {
+                Dialog::Tracks(linked) => html! { <Library linked={linked.clone()} source={frame.text().clone()} {locale} /> },
+                Dialog::Results => html! { <ResultsView {locale} /> },
+                Dialog::Export => html! { <ExportForm frame={frame.clone()} /> },
+            } }
+        </dialog>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct LinksProps {
+    pub locale: Locale,
+}
+
+/// The picker's buttons for the dialogs, and for the next lesson of the current track.
+#[component]
+pub fn PickerLinks(LinksProps { locale }: &LinksProps) -> Html {
+    let (teaching, locale) = (use_teaching(), *locale);
+    let next = teaching.course.as_ref().and_then(|(course, current)| {
+        let (index, item) = course.track.lessons().find(|(index, _)| index > current)?;
+        let open = Request::Loaded(Ok(Rc::clone(course)), Purpose::Study(index));
+        let label = PresenterText(locale).then(&item.content.title(locale));
+        Some(html! { <button class="button small picker-next" onclick={teaching.on(open)}>{ label }</button> })
+    });
+    html! {
+        <div class="picker-links">
+            { for [Dialog::Tracks(None), Dialog::Results, Dialog::Export].map(|dialog| html! {
+                <button class="button small" aria-haspopup="dialog" onclick={teaching.on(Request::Show(Some(dialog.clone())))}>{ title(&dialog, locale) }</button>
+            }) }
+            { next }
+        </div>
+    }
+}

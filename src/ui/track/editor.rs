@@ -1,0 +1,208 @@
+//! The editor of a teacher's track. Every change is saved at once.
+
+use std::rc::Rc;
+
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+use super::file_button::FileButton;
+use crate::i18n::diagnostics::sentence;
+use crate::i18n::presenter::PresenterText;
+use crate::i18n::teaching_files::FileText;
+use crate::i18n::tracks::TrackText;
+use crate::i18n::Locale;
+use crate::state::lesson::catalogue::{LessonPosition, LESSONS};
+use crate::state::lesson::scenario::lang;
+use crate::state::teaching::format::whole_number;
+use crate::state::teaching::track::{set_text, Content, Item, NoteTarget, Track, MAX_MINUTES};
+use crate::ui::focus;
+use crate::ui::icon::{icon, Icon};
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct Props {
+    pub track: Rc<Track>,
+    /// The source of the open scenario.
+    pub source: Rc<str>,
+    pub locale: Locale,
+    pub onchange: Callback<Track>,
+    pub onerror: Callback<String>,
+    pub ondone: Callback<()>,
+    pub ondelete: Callback<()>,
+}
+
+impl Props {
+    /// Returns an event handler that changes a copy of the track, or reports why it cannot.
+    fn try_edit<E: 'static>(
+        &self,
+        change: impl Fn(&mut Track, E) -> Result<(), String> + 'static,
+    ) -> Callback<E> {
+        let Self { track, onchange, onerror, .. } = self.clone();
+        Callback::from(move |event| {
+            let mut track = (*track).clone();
+            match change(&mut track, event) {
+                Ok(()) => onchange.emit(track),
+                Err(error) => onerror.emit(error),
+            }
+        })
+    }
+
+    fn edit<E: 'static>(&self, change: impl Fn(&mut Track, E) + 'static) -> Callback<E> {
+        self.try_edit(move |track, event| {
+            change(track, event);
+            Ok(())
+        })
+    }
+}
+
+fn input_value(event: &Event) -> String {
+    event.target_unchecked_into::<HtmlInputElement>().value()
+}
+
+fn own_lesson(source: &str, locale: Locale) -> Result<Item, String> {
+    Content::own(source).map(Item::new).map_err(|diagnostics| {
+        let located = |d: &lockstep_scenario::Diagnostic| {
+            FileText(locale).at_line(d.span.line as usize, &sentence(locale, d))
+        };
+        diagnostics.first().map(located).unwrap_or_default()
+    })
+}
+
+#[component]
+pub fn Editor(props: &Props) -> Html {
+    let (locale, track) = (props.locale, &props.track);
+    let text = TrackText(locale);
+    let (select, confirms, notes_of) = (use_node_ref(), use_state(|| false), use_state(|| None));
+    let rename = props
+        .edit(move |track, event: Event| set_text(&mut track.title, &input_value(&event), locale));
+    let add_lesson = {
+        let select = select.clone();
+        props.edit(move |track, _: MouseEvent| {
+            let chosen =
+                select.cast::<HtmlSelectElement>().and_then(|s| LessonPosition::of(&s.value()));
+            track.items.extend(chosen.map(|position| Item::new(Content::Lesson(position))));
+        })
+    };
+    let add_break = props.edit(|track, _: MouseEvent| {
+        track.items.push(Item { minutes: Some(10), ..Item::new(Content::Break) });
+    });
+    let add_open = {
+        let source = Rc::clone(&props.source);
+        props.try_edit(move |track, _: MouseEvent| {
+            own_lesson(&source, locale).map(|item| track.items.push(item))
+        })
+    };
+    let add_item = props.edit(|track, item| track.items.push(item));
+    let add_file =
+        move |source: String| own_lesson(&source, locale).map(|item| add_item.emit(item));
+    let delete = {
+        let (confirms, ondelete) = (confirms.clone(), props.ondelete.clone());
+        move |_: MouseEvent| if *confirms { ondelete.emit(()) } else { confirms.set(true) }
+    };
+    let keep = {
+        let confirms = confirms.setter();
+        move |_: FocusEvent| confirms.set(false)
+    };
+    let done = props.ondone.reform(|_: MouseEvent| focus::when_drawn(".track-entry[aria-current]"));
+    let positions = LESSONS.iter().filter_map(|lesson| LessonPosition::of(lesson.id));
+    html! {
+        <section class="track-details track-editor">
+            <label class="small">{ text.name() }<input class="track-name" value={track.title.get(lang(locale)).to_owned()} onchange={rename} /></label>
+            <ol class="track-items">{ for (0..track.items.len()).map(|index| row(props, index, &notes_of)) }</ol>
+            <div class="teaching-actions">
+                <select ref={select} aria-label={text.lesson_to_add()}>
+                    { for positions.filter(|position| !position.lesson.is_repaired()).enumerate().map(|(index, position)| html! {
+                        <option value={position.lesson.id} selected={index == 0}>{ Content::Lesson(position).title(locale) }</option>
+                    }) }
+                </select>
+                <button class="button" onclick={add_lesson}>{ icon(Icon::Plus) }{ text.add_lesson() }</button>
+            </div>
+            <div class="teaching-actions">
+                <button class="button" onclick={add_break}>{ text.add_break() }</button>
+                <button class="button" onclick={add_open}>{ text.add_open() }</button>
+                <FileButton label={text.add_file()} {locale} ontext={add_file} onerror={props.onerror.clone()} />
+            </div>
+            <div class="teaching-actions track-finish">
+                <button class="button primary" onclick={done}>{ text.done() }</button>
+                <button class="button quiet" onclick={delete} onblur={keep}>{ if *confirms { text.confirm_delete() } else { text.delete() } }</button>
+            </div>
+        </section>
+    }
+}
+
+/// Renders an item. `notes_of` is the index of the item whose notes are open.
+fn row(props: &Props, index: usize, notes_of: &UseStateHandle<Option<usize>>) -> Html {
+    let (locale, item) = (props.locale, &props.track.items[index]);
+    let (text, title) = (TrackText(locale), item.content.title(locale));
+    let move_button = |to: Option<usize>, class: &'static str, label: String| {
+        let onclick = to.map(|to| {
+            props.edit(move |track, event: MouseEvent| {
+                track.items.swap(index, to);
+                follow_item(&event, to, class);
+            })
+        });
+        html! { <button class={classes!("icon-button", class)} aria-label={label.clone()} title={label} aria-disabled={to.is_none().to_string()} {onclick}>{ icon(Icon::Chevron) }</button> }
+    };
+    let below = Some(index + 1).filter(|to| *to < props.track.items.len());
+    let remove = props.edit(move |track, _: MouseEvent| drop(track.items.remove(index)));
+    let set_minutes = props.try_edit(move |track, event: Event| {
+        let minutes =
+            whole_number(input_value(&event).trim()).filter(|m| (1..=MAX_MINUTES).contains(m));
+        track.items[index].minutes =
+            Some(minutes.ok_or_else(|| FileText(locale).minutes(MAX_MINUTES))?);
+        Ok(())
+    });
+    let (has_notes, is_open) = (!item.content.note_targets().is_empty(), **notes_of == Some(index));
+    let toggle = {
+        let notes_of = notes_of.setter();
+        move |_: MouseEvent| notes_of.set((!is_open).then_some(index))
+    };
+    html! {
+        <li class="track-row">
+            <span class="track-row-title">{ title.clone() }</span>
+            <label class="small muted">
+                <input inputmode="numeric" aria-label={text.minutes_for(&title)} value={item.planned_minutes().to_string()} onchange={set_minutes} />
+                { text.minutes_unit() }
+            </label>
+            <button class="icon-button" disabled={!has_notes} aria-label={format!("{}: {title}", text.notes())} title={text.notes()} aria-expanded={is_open.to_string()} onclick={toggle}>{ icon(Icon::Pencil) }</button>
+            { move_button(index.checked_sub(1), "track-up", text.move_up(&title)) }
+            { move_button(below, "track-down", text.move_down(&title)) }
+            <button class="icon-button" aria-label={text.remove(&title)} title={text.remove(&title)} onclick={remove}>{ icon(Icon::Cross) }</button>
+            if is_open && has_notes { <div class="track-notes">{ note_fields(props, index) }</div> }
+        </li>
+    }
+}
+
+/// Moves the focus to the same button in the row that the item moves to, so that pressing it again
+/// moves the same item.
+fn follow_item(event: &MouseEvent, to: usize, class: &str) -> Option<bool> {
+    let list = event.target()?.unchecked_ref::<web_sys::Element>().closest("ol").ok()??;
+    let button = list.children().item(to as u32)?.query_selector(&format!(".{class}")).ok()??;
+    Some(focus::focus(&button))
+}
+
+/// Renders a field for each note of an item, and an empty one for each part without a note.
+fn note_fields(props: &Props, index: usize) -> Html {
+    let (locale, item) = (props.locale, &props.track.items[index]);
+    let field = |target: NoteTarget, nth: usize| {
+        let text = PresenterText(locale);
+        let label = match target {
+            NoteTarget::Step(number) => text.step(number),
+            NoteTarget::Question => text.question().to_owned(),
+            NoteTarget::Goal => text.exercise().to_owned(),
+        };
+        let value = item.notes_for(target).nth(nth).map_or("", |note| note.get(lang(locale)));
+        let onchange = props.edit(move |track, event: Event| {
+            let input = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+            track.items[index].set_note((target, nth), &input, locale);
+        });
+        html! { <label class="small">{ label }<textarea rows="2" value={value.to_owned()} {onchange} /></label> }
+    };
+    let fields = |target| (0..item.notes_for(target).count().max(1)).map(move |nth| (target, nth));
+    item.content
+        .note_targets()
+        .into_iter()
+        .flat_map(fields)
+        .map(|(target, nth)| field(target, nth))
+        .collect()
+}

@@ -1,0 +1,51 @@
+//! A button that reads a text file.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::i18n::teaching_files::FileText;
+use crate::i18n::{input, Locale};
+use crate::ui::panel::files::read_text;
+
+/// File size limit. A track can hold many scenarios.
+const MAX_BYTES: u32 = 2_000_000;
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub label: &'static str,
+    pub locale: Locale,
+    /// Uses the file's text, or returns why it cannot.
+    pub ontext: Callback<String, Result<(), String>>,
+    pub onerror: Callback<String>,
+}
+
+#[component]
+pub fn FileButton(props: &Props) -> Html {
+    let (chooser, locale) = (use_node_ref(), props.locale);
+    let onclick = {
+        let chooser = chooser.clone();
+        move |_: MouseEvent| {
+            chooser.cast::<HtmlInputElement>().iter().for_each(|input| input.click())
+        }
+    };
+    let (ontext, onerror) = (props.ontext.clone(), props.onerror.clone());
+    let onchange = move |event: Event| {
+        let chooser: HtmlInputElement = event.target_unchecked_into();
+        let name = chooser.files().and_then(|files| files.item(0)).map(|file| file.name());
+        let (name, text, ontext) = (name.unwrap_or_default(), FileText(locale), ontext.clone());
+        let fail = onerror.reform(move |what: String| text.in_file(&name, &what));
+        let too_large = fail.reform(move |()| text.too_large(MAX_BYTES / 1_000));
+        let done = Callback::from(move |read: Result<String, _>| {
+            let read = read.map_err(|error| input::error(locale, error));
+            if let Err(what) = read.and_then(|text| ontext.emit(text)) {
+                fail.emit(what);
+            }
+        });
+        // The browser reports a file that it cannot read.
+        let _ = read_text(&chooser, MAX_BYTES, done, &too_large);
+    };
+    html! {<>
+        <button class="button" {onclick}>{ props.label }</button>
+        <input type="file" hidden=true ref={chooser} {onchange} />
+    </>}
+}

@@ -1,0 +1,12 @@
+//! Tracks: their dialog and editor, the printable handout, and a learner's results.
+
+mod details;
+mod dialog;
+mod editor;
+mod file_button;
+mod handout;
+mod library;
+mod results;
+
+pub use dialog::{PickerLinks, TeachingDialog};
+pub use handout::{diagram_times, HandoutPage};

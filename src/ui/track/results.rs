@@ -1,0 +1,102 @@
+//! A learner's results, with their export and import.
+
+use yew::prelude::*;
+
+use super::file_button::FileButton;
+use crate::i18n::teaching_files::FileText;
+use crate::i18n::tracks::ResultsText;
+use crate::i18n::Locale;
+use crate::state::lesson::catalogue;
+use crate::state::teaching::results::{Outcome, Results, Status, Summary};
+use crate::state::teaching::store;
+use crate::state::teaching::track::Content;
+use crate::ui::panel::files::save;
+
+/// Formats the completed lessons and, if there are any, the answers.
+pub fn summary_line(summary: Summary, locale: Locale) -> String {
+    let text = ResultsText(locale);
+    let lessons = text.lessons_completed(summary.completed, summary.lessons);
+    match summary.answered {
+        0 => lessons,
+        answered => format!("{lessons} · {}", text.first_try(summary.correct, answered)),
+    }
+}
+
+/// Returns the ids and titles of the catalogue's lessons and of those in stored tracks.
+fn known_lessons(locale: Locale) -> Vec<(String, String)> {
+    let stored = store::tracks().into_iter().flat_map(|(_, track)| track.items);
+    let own = stored.map(|item| item.content).filter(|content| matches!(content, Content::Own(_)));
+    let mut lessons: Vec<(String, String)> = Vec::new();
+    for content in catalogue::all().map(Content::Lesson).chain(own) {
+        let id = content.result_id().filter(|id| lessons.iter().all(|(known, _)| known != id));
+        lessons.extend(id.map(|id| (id, content.title(locale))));
+    }
+    lessons
+}
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub locale: Locale,
+}
+
+#[component]
+pub fn ResultsView(Props { locale }: &Props) -> Html {
+    let (locale, text) = (*locale, ResultsText(*locale));
+    let (results, report) = (use_state(store::results), use_state(|| Ok(String::new())));
+    let lessons = use_memo(locale, |locale| known_lessons(*locale));
+    let export = |_: MouseEvent| {
+        // The browser reports a blocked download itself.
+        let _ = save("lockstep-progress.txt", &store::results().print());
+    };
+    let import = {
+        let (results, report) = (results.setter(), report.setter());
+        move |file: String| {
+            let imported = Results::parse(&file).map_err(|error| error.message(locale))?;
+            report.set(match store::import_results(&imported) {
+                true => Ok(text.imported(imported.iter().count())),
+                false => Err(FileText(locale).not_imported().to_owned()),
+            });
+            results.set(store::results());
+            Ok(())
+        }
+    };
+    let onerror = {
+        let report = report.setter();
+        move |error| report.set(Err(error))
+    };
+    let row = |(id, title): &(String, String)| {
+        let result = results.of(id)?;
+        let outcome = |outcome: &Outcome| match outcome {
+            Outcome::Correct => text.correct(),
+            Outcome::Retried => text.retried(),
+            Outcome::Wrong => text.wrong(),
+        };
+        Some(html! {
+            <tr>
+                <th scope="row">{ title }</th>
+                <td>{ if result.status == Status::Completed { text.completed() } else { text.started() } }</td>
+                <td>{ result.answers.values().map(outcome).collect::<Vec<_>>().join(" · ") }</td>
+            </tr>
+        })
+    };
+    let rows: Vec<Html> = lessons.iter().filter_map(row).collect();
+    let ids: Vec<String> = lessons.iter().map(|(id, _)| id.clone()).collect();
+    html! {<>
+        <p class="results-summary">{ summary_line(results.summary(&ids), locale) }</p>
+        if rows.is_empty() {
+            <p class="muted">{ text.nothing() }</p>
+        } else {
+            <table class="results-table">
+                <thead><tr><th>{ text.lesson() }</th><th>{ text.status() }</th><th>{ text.questions() }</th></tr></thead>
+                <tbody>{ for rows }</tbody>
+            </table>
+        }
+        <div class="teaching-actions">
+            <button class="button" onclick={export}>{ text.export() }</button>
+            <FileButton label={text.import()} {locale} ontext={import} {onerror} />
+        </div>
+        <p class="teaching-error" role="alert">{ (*report).clone().err() }</p>
+        <p role="status">{ (*report).clone().ok() }</p>
+        <p class="small muted">{ text.local() }</p>
+    </>}
+}

@@ -1,0 +1,60 @@
+// The diagram as a standalone SVG or PNG file.
+import { expect, openLesson, openText, test, until } from './page.mjs';
+import { download, MARKUP, openDialog, OWN_LESSON } from './teaching.mjs';
+
+/** Saves the diagram as SVG and parses the file. */
+async function exported(page) {
+  await openDialog(page, 'Export diagram');
+  const file = await download(page, 'Save as SVG');
+  const parsed = await page.evaluate((text) => {
+    const svg = new DOMParser().parseFromString(text, 'image/svg+xml');
+    const all = (selector, read) => [...svg.querySelectorAll(selector)].map(read);
+    return {
+      tags: [...new Set(all('*', (element) => element.tagName))],
+      texts: all('text', (text) => text.textContent),
+      ids: all('[id]', (element) => element.id),
+      size: ['width', 'height'].map((side) => Number(svg.documentElement.getAttribute(side))),
+    };
+  }, String(file.bytes));
+  expect(['svg', 'title', 'defs', 'pattern', 'g', 'rect', 'circle', 'path', 'text', 'tspan']).toEqual(expect.arrayContaining(parsed.tags));
+  return { ...parsed, name: file.name, source: String(file.bytes) };
+}
+
+test('the SVG has every label of the diagram and needs no other file, and the PNG shows it', async ({ page }) => {
+  await openLesson(page, '05-1-poison-message', 11_200);
+  const labels = await page.locator('.stage-svg text').allTextContents();
+  const svg = await exported(page);
+  expect(svg.name).toBe('poison-message-11200ms.svg');
+  expect(svg.texts).toEqual(expect.arrayContaining([...labels, 'Poison message · 00:11.200']));
+  expect(svg.source).not.toMatch(/var\(|class=|href=|color\(/);
+  expect(new Set([...svg.source.matchAll(/url\(#?(.*?)\)/g)].map((match) => match[1]))).toEqual(new Set(svg.ids));
+  const png = await download(page, 'Save as PNG');
+  const image = await page.evaluate(async (bytes) => {
+    const bitmap = await createImageBitmap(new Blob([new Uint8Array(bytes)]));
+    const context = new OffscreenCanvas(bitmap.width, bitmap.height).getContext('2d');
+    context.drawImage(bitmap, 0, 0);
+    const pixels = new Uint32Array(context.getImageData(0, 0, bitmap.width, bitmap.height).data.buffer);
+    // Message group A is #0b63b8.
+    return { size: [bitmap.width / 2, bitmap.height / 2], blue: pixels.filter((pixel) => pixel === 0xffb8630b).length };
+  }, [...png.bytes]);
+  expect(image.size).toEqual(svg.size);
+  expect(image.blue).toBeGreaterThan(500);
+});
+
+test('the commit log and both runs of a comparison are exported', async ({ page }) => {
+  await page.goto('./#s=07-3-what-level-3-means&b=3');
+  await until(page, (now) => now.scenario === '07-3-what-level-3-means' && !now.playing);
+  expect((await exported(page)).texts).toContain('Commit log');
+  await page.keyboard.press('Escape');
+  await page.goto('./#s=05-1-poison-message&t=5800&c=blocking-message-group');
+  await expect(page.locator('.pair-run')).toHaveCount(2);
+  expect((await exported(page)).texts).toEqual(expect.arrayContaining(await page.locator('.pair-head h2').allTextContents()));
+});
+
+test('markup in a title or step stays text', async ({ page }) => {
+  await openText(page, OWN_LESSON, 1_200);
+  const svg = await exported(page);
+  expect(svg.texts).toEqual(expect.arrayContaining([`${MARKUP} · 00:01.200`, `Step ${MARKUP}`]));
+  expect(svg.name).toMatch(/^[\w-]+\.svg$/);
+  expect((await download(page, 'Save as PNG')).bytes.subarray(1, 4).toString()).toBe('PNG');
+});

@@ -1,0 +1,100 @@
+// Helpers for the specs of tracks, presentation and export.
+import { readFile } from 'node:fs/promises';
+import { expect, until } from './page.mjs';
+
+export const MARKUP = '<b id=x>"&amp;</title></text><img src=x>';
+
+/** A lesson with markup in every text. */
+export const OWN_LESSON = `title ${MARKUP}
+topic orders FIFO 2 queues
+series A message-group order-1
+group billing reads orders orderly, handles in 500ms
+producer p1 selects by hash
+consumer c1 in billing
+at 1s p1 sends A1 A2
+run until 5s
+beat 1.2s Step ${MARKUP}
+note Lesson note ${MARKUP}
+ask 1.3s Question ${MARKUP}?  yes ${MARKUP} * | no
+beat 3s Both are done.
+`;
+
+export const OWN_TRACK = `track 1
+title Track ${MARKUP}
+
+scenario
+${OWN_LESSON.replace(/^(?=.)/gm, '| ')}note 1 Track note ${MARKUP}
+`;
+
+export const button = (within, name) => within.getByRole('button', { name, exact: true });
+
+/** Opens a dialog through the picker. */
+export async function openDialog(page, name) {
+  await page.locator('.scenario-button').click();
+  await button(page, name).click();
+  const dialog = page.getByRole('dialog', { name, exact: true });
+  await expect(dialog).toBeVisible();
+  return dialog;
+}
+
+/** Opens the tracks dialog with a built-in track selected. */
+export async function openTrack(page, id) {
+  await page.goto(`./#track=${id}`);
+  const dialog = page.getByRole('dialog', { name: /^(Tracks|学习路线)$/ });
+  await expect(dialog).toBeVisible();
+  return dialog;
+}
+
+/** Presents the selected track. */
+export async function present(page) {
+  await page.locator('.track-details .primary').click();
+  await expect(page.locator('.shell.is-presenting')).toHaveAttribute('data-slide', 'intro');
+  await until(page, (now) => now.time === 0 && !now.playing);
+}
+
+export async function openNotes(page) {
+  const [notes] = await Promise.all([page.waitForEvent('popup'), button(page, 'Speaker notes').click()]);
+  await expect(notes.locator('.notes')).toBeVisible();
+  return notes;
+}
+
+/** Presses a button that asks for a file, and chooses one with this content. */
+export async function upload(page, label, name, content) {
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, label).click()]);
+  await chooser.setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(content) });
+}
+
+/** Presses a button that saves a file, and returns the file's name and bytes. */
+export async function download(page, label) {
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, label).click()]);
+  return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
+}
+
+const read = (path) => readFile(new URL(`../../www/${path}`, import.meta.url), 'utf8');
+
+/** Lists the slides that a built-in track must have, from its file and those of its lessons. */
+export async function slidesOf(id) {
+  const slides = [];
+  for (const item of (await read(`tracks/${id}.track`)).split(/^(?=lesson |break )/m).slice(1)) {
+    const lesson = /^lesson (\S+)/.exec(item)?.[1];
+    if (!lesson) {
+      slides.push({ name: 'break' });
+      continue;
+    }
+    const note = (target, nth = 0) => [...item.matchAll(new RegExp(`^note ${target} (.*)`, 'gm'))][nth]?.[1].replaceAll('`', '');
+    let [steps, questions] = [0, 0];
+    slides.push({ lesson, name: 'intro' });
+    for (const [, keyword, rest] of (await read(`lessons/${lesson}.scn`)).matchAll(/^(beat|ask) +(.*)/gm)) {
+      if (keyword !== 'ask') {
+        steps += 1;
+        slides.push({ lesson, name: `step-${steps}`, note: note(steps) });
+        continue;
+      }
+      questions += 1;
+      const answer = rest.split(/ {2,}| \| /).find((choice) => choice.endsWith(' *')).slice(0, -2);
+      for (const kind of ['question', 'answer']) slides.push({ lesson, name: `${kind}-${questions}`, note: note('question', questions - 1), answer });
+    }
+    slides.push({ lesson, name: 'goals', note: note('goal') });
+  }
+  return [...slides, { name: 'end' }];
+}

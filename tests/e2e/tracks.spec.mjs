@@ -1,0 +1,143 @@
+// Building and sharing a track, its handout, and a learner's progress.
+import { expect, openLesson, openText, test, until } from './page.mjs';
+import { button, download, MARKUP, openDialog, openNotes, openTrack, OWN_LESSON, OWN_TRACK, present, upload } from './teaching.mjs';
+
+const LESSON = '05-1-poison-message';
+
+test('a teacher picks, reorders and annotates lessons, and shares the track as a link and a file', async ({ page }) => {
+  await openText(page, OWN_LESSON, 0);
+  let dialog = await openDialog(page, 'Tracks');
+  await button(dialog, 'New track').click();
+  await expect(dialog.getByLabel('Track name')).toBeFocused();
+  await dialog.getByLabel('Track name').fill('Team 培训');
+  await dialog.getByLabel('Lesson to add').selectOption(LESSON);
+  for (const name of ['Add lesson', 'Add break', 'Add break', 'Add the open scenario']) await button(dialog, name).click();
+  await button(dialog, 'Remove: Break').last().click();
+  await button(dialog, `Move up: ${MARKUP}`).click();
+  await page.keyboard.press('Enter');
+  await button(dialog, 'Move down: 5.1 Poison message').click();
+  await dialog.getByLabel('Minutes for Break').fill('0');
+  await page.keyboard.press('Tab');
+  await expect(dialog.getByRole('alert')).toContainText('whole number from 1 to 600');
+  await dialog.getByLabel('Minutes for Break').fill('15');
+  await button(dialog, 'Speaker notes: 5.1 Poison message').click();
+  await dialog.getByLabel('Step 2').fill('Mention\nthe rebalance.');
+  await button(dialog, 'Finish editing').click();
+  const file = await download(page, 'Save as file');
+  expect(file.name).toBe('team-培训.track');
+  const source = OWN_LESSON.replace(/^(?=.)/gm, '| ');
+  expect(String(file.bytes)).toBe(`track 1\ntitle Team 培训\n\nscenario\n${source}\nbreak 15\n\nlesson ${LESSON}\nnote 2 Mention the rebalance.\n`);
+  await button(dialog, 'Copy link').click();
+  const link = await dialog.getByLabel('Link to this track').inputValue();
+
+  await page.reload();
+  dialog = await openDialog(page, 'Tracks');
+  await dialog.getByRole('button', { name: /^Team/ }).click();
+  for (const name of ['Edit track', 'Delete track', 'Confirm deletion']) await button(dialog, name).click();
+  await expect(dialog.locator('.track-entry')).toHaveCount(3);
+  await page.goto(link.slice(0, -30));
+  await expect(dialog.getByRole('alert')).toContainText('incomplete or damaged');
+  await page.goto(link);
+  await expect(dialog.locator('.track-details h3')).toHaveText('Team 培训');
+  expect((await download(page, 'Save as file')).bytes).toEqual(file.bytes);
+  await upload(page, 'Open track file', 'again.track', Buffer.from(`\ufeff${String(file.bytes).replaceAll('\n', '\r\n')}`, 'utf16le'));
+  await upload(page, 'Open track file', 'other.track', String(file.bytes).replace('break 15', 'break 5'));
+  await expect(dialog.locator('.track-entry')).toHaveCount(5);
+});
+
+test('invalid files and full storage are reported', async ({ page }) => {
+  const dialog = await openTrack(page, '20-minutes');
+  await upload(page, 'Open track file', 'a.track', 'track 1\n\nlesson 05-1-poison-mesage\n');
+  await expect(dialog.getByRole('alert')).toHaveText(`Cannot open a.track. Line 3: There is no lesson “05-1-poison-mesage”. Did you mean “${LESSON}”?`);
+  await button(dialog, 'Edit a copy').click();
+  await upload(page, 'Add scenario file', 'a.scn', 'title A\ntopc t FIFO 1 queue\n');
+  await expect(dialog.getByRole('alert')).toContainText('Cannot open a.scn. Line 2:');
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('full', 'QuotaExceededError');
+    };
+  });
+  await upload(page, 'Add scenario file', 'b.scn', OWN_LESSON);
+  await expect(dialog.getByRole('alert')).toContainText('was not saved');
+  await expect(dialog.locator('.track-row').last()).toContainText(MARKUP);
+});
+
+test('the handout has diagrams and questions, and gives answers only on request', async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await button(await openTrack(page, '20-minutes'), 'Print handout').click();
+  await expect(button(page, 'Print')).toBeEnabled();
+  const lesson = page.locator('.handout-lesson', { hasText: '5.1 Poison message' });
+  await expect(lesson.locator('figure > svg')).toHaveCount(1);
+  await expect(lesson.locator('figure > svg > rect')).toHaveAttribute('fill', /^#fff/);
+  // Countdowns show the diagram's time, not that of the run behind the handout.
+  await expect(lesson.locator('figure')).toContainText('0.8 s');
+  await expect(lesson.locator('.handout-question li')).toHaveCount(4);
+  await expect(lesson).not.toContainText(/A2 is retried|correct answer|throws 2 times|Ask the audience/);
+  await page.getByLabel('Include answers').check();
+  await expect(lesson.locator('.is-correct')).toHaveText('A2 again (correct answer)');
+  await expect(lesson).toContainText(/A2 is retried.*throws 2 times/s);
+  await expect(lesson.locator('figure > svg')).toHaveCount(2);
+  const pages = String(await page.pdf()).match(/\/Type \/Page\b/g).length;
+  expect(pages).toBeGreaterThan(3);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog', { name: 'Tracks' })).toBeVisible();
+  await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
+});
+
+test('markup in a title, note or track name stays text in the handout and the notes window', async ({ page }) => {
+  const dialog = await openTrack(page, '20-minutes');
+  await upload(page, 'Open track file', 'markup.track', OWN_TRACK);
+  await expect(dialog.locator('.track-details h3')).toHaveText(`Track ${MARKUP}`);
+  await button(dialog, 'Print handout').click();
+  for (const label of ['Include answers', 'Include speaker notes']) await page.getByLabel(label).check();
+  await expect(page.locator('.handout figure > svg > title')).toHaveText([MARKUP, MARKUP]);
+  for (const start of ['Track', 'Step', 'Question', 'yes', 'Track note', 'Lesson note']) await expect(page.locator('.handout')).toContainText(`${start} ${MARKUP}`);
+  await expect(page.locator('#x, img')).toHaveCount(0);
+  await button(page, 'Close').click();
+  await present(page);
+  const notes = await openNotes(page);
+  await notes.keyboard.press('PageDown');
+  await expect(notes.locator('h1')).toHaveText(MARKUP);
+  for (const start of ['Track', 'Step', 'Question', 'Track note', 'Lesson note']) await expect(notes.locator('.notes')).toContainText(`${start} ${MARKUP}`);
+  for (const window of [page, notes]) await expect(window.locator('#x, img')).toHaveCount(0);
+});
+
+test("a learner follows a track, and a teacher's lesson counts towards it", async ({ page }) => {
+  const dialog = await openTrack(page, '20-minutes');
+  await upload(page, 'Open track file', 'own.track', `${OWN_TRACK}lesson 5.1\n`);
+  await dialog.locator('.picker-item', { hasText: MARKUP }).click();
+  await until(page, (now) => now.scenario === '' && now.time === 1_200 && !now.playing);
+  await page.keyboard.press(']');
+  await page.locator('.option').first().click();
+  await page.keyboard.press('End');
+  await page.locator('.scenario-button').click();
+  await button(page, 'Up next: 5.1 Poison message').click();
+  await until(page, (now) => now.scenario === LESSON);
+  await openDialog(page, 'Tracks');
+  await expect(dialog.getByRole('status')).toHaveText('1 of 2 lessons completed · 1 of 1 answer correct on the first try');
+  await button(dialog, 'Leave this track').click();
+  await expect(dialog.locator('.picker-item[aria-current]')).toHaveCount(0);
+});
+
+test('progress is summarized, exported, and merged on import', async ({ page }) => {
+  await openLesson(page, LESSON, 5_000);
+  await page.locator('.option').nth(1).click();
+  await page.getByTestId('answer-again').click();
+  await page.locator('.option').first().click();
+  await page.keyboard.press('End');
+  const dialog = await openDialog(page, 'My progress');
+  await expect(dialog.locator('tbody tr')).toHaveText(['5.1 Poison messageCompletedCorrect on retry']);
+  const own = `lesson ${LESSON} completed\nanswer 1 retried\n`;
+  expect(String((await download(page, 'Export progress')).bytes)).toBe(`progress 1\n${own}`);
+  const [before, after] = ['lesson 01-1-orders-on-four-queues completed\nanswer 1 correct\n', 'lesson 99-1-future started\n'];
+  await upload(page, 'Import progress', 'bad.txt', `progress 1\n${after}answer one correct\n`);
+  await expect(dialog.getByRole('alert')).toContainText('Cannot open bad.txt. Line 3: Write this line as');
+  await expect(dialog.locator('tbody tr')).toHaveCount(1);
+  await upload(page, 'Import progress', 'good.txt', `progress 1\n${before}lesson ${LESSON} started\n${after}`);
+  await expect(dialog.locator('.results-summary')).toHaveText(/^2 of \d+ lessons completed · 1 of 2 answers correct on the first try$/);
+  expect(String((await download(page, 'Export progress')).bytes)).toBe(`progress 1\n${before}${own}${after}`);
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.scenario-button')).toBeFocused();
+  await page.keyboard.press('/');
+  await expect(page.locator('.picker-mark.is-done')).toHaveCount(2);
+});
