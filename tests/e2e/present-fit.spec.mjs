@@ -1,6 +1,6 @@
 // Every slide of the built-in tracks fits a projector, with its title and verdict.
-import { expect, state, test } from './page.mjs';
-import { openTrack, present, slidesOf } from './teaching.mjs';
+import { expect, test, until } from './page.mjs';
+import { slidesOf } from './teaching.mjs';
 
 /** Lists what is cut off or needs scrolling, once the diagram has had some frames to adapt. */
 async function problems() {
@@ -31,34 +31,34 @@ async function problems() {
   return find();
 }
 
-const TRACKS = ['half-day', '90-minutes', '20-minutes'];
+const all = (await Promise.all(['20-minutes', '90-minutes', 'half-day'].map(slidesOf))).flat();
+const lessons = [...new Set(all.map((slide) => slide.lesson).filter(Boolean))].sort();
+const slideNames = (lesson) => [...new Set(all.filter((slide) => slide.lesson === lesson).map((slide) => slide.name))];
+const LESSONS_PER_TEST = 7;
 
 for (const [width, height, locale] of [[1280, 720, 'en-US'], [1920, 1080, 'zh-CN']]) {
   test.describe(`at ${width} x ${height} in ${locale}`, () => {
     test.use({ viewport: { width, height }, locale });
 
-    test('the slides of all built-in tracks fit', async ({ page }) => {
-      test.setTimeout(300_000);
-      const [checked, failures] = [new Set(), []];
-      for (const id of TRACKS) {
-        const slides = await slidesOf(id);
-        if (slides.every((slide) => !slide.lesson || checked.has(slide.lesson))) continue;
-        await openTrack(page, id);
-        await present(page);
-        for (const slide of slides) {
-          await expect(page.locator('.shell')).toHaveAttribute('data-slide', slide.name);
-          if (slide.lesson && !checked.has(slide.lesson)) {
-            // Going back to a slide shows its final state without the animation.
-            for (const key of ['PageDown', 'PageUp']) if (slide.name !== 'goals') await page.keyboard.press(key);
-            expect((await state(page)).scenario).toBe(slide.lesson);
-            for (const problem of await page.evaluate(problems)) failures.push(`${slide.lesson} ${slide.name}: ${problem}`);
-            if (slide.name === 'goals') checked.add(slide.lesson);
-          }
+    for (let first = 0; first < lessons.length; first += LESSONS_PER_TEST) {
+      test(`the slides fit, from ${lessons[first]}`, async ({ page }) => {
+        test.slow();
+        const failures = [];
+        for (const lesson of lessons.slice(first, first + LESSONS_PER_TEST)) {
+          const names = slideNames(lesson);
+          await page.goto(`./#s=${lesson}&b=${names.filter((name) => name.startsWith('step')).length}`);
+          await until(page, (now) => now.scenario === lesson && now.time > 0 && !now.playing);
+          if (lesson === lessons[first]) await page.keyboard.press('p');
           await page.keyboard.press('PageDown');
+          // Going backwards shows each slide's final state without the animation.
+          for (const name of names.toReversed()) {
+            await expect(page.locator('.shell')).toHaveAttribute('data-slide', name);
+            for (const problem of await page.evaluate(problems)) failures.push(`${lesson} ${name}: ${problem}`);
+            await page.keyboard.press('PageUp');
+          }
         }
-      }
-      expect(failures).toEqual([]);
-      expect(checked.size).toBeGreaterThan(20);
-    });
+        expect(failures).toEqual([]);
+      });
+    }
   });
 }

@@ -4,6 +4,8 @@ import { button, download, MARKUP, openDialog, openNotes, openTrack, OWN_LESSON,
 
 const LESSON = '05-1-poison-message';
 
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
+
 test('a teacher picks, reorders and annotates lessons, and shares the track as a link and a file', async ({ page }) => {
   await openText(page, OWN_LESSON, 0);
   let dialog = await openDialog(page, 'Tracks');
@@ -29,6 +31,7 @@ test('a teacher picks, reorders and annotates lessons, and shares the track as a
   expect(String(file.bytes)).toBe(`track 1\ntitle Team 培训\n\nscenario\n${source}\nbreak 15\n\nlesson ${LESSON}\nnote 2 Mention the rebalance.\n`);
   await button(dialog, 'Copy link').click();
   const link = await dialog.getByLabel('Link to this track').inputValue();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(link);
 
   await page.reload();
   dialog = await openDialog(page, 'Tracks');
