@@ -72,6 +72,9 @@ export async function download(page, label) {
 
 const read = (path) => readFile(new URL(`../../www/${path}`, import.meta.url), 'utf8');
 
+const UNITS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+const milliseconds = (time) => [...time.matchAll(/([\d.]+)([a-z]+)/g)].reduce((sum, [, count, unit]) => sum + count * UNITS[unit], 0);
+
 /** Lists the slides that a built-in track must have, from its file and those of its lessons. */
 export async function slidesOf(id) {
   const slides = [];
@@ -84,7 +87,9 @@ export async function slidesOf(id) {
     const note = (target, nth = 0) => [...item.matchAll(new RegExp(`^note ${target} (.*)`, 'gm'))][nth]?.[1].replaceAll('`', '');
     let [steps, questions] = [0, 0];
     slides.push({ lesson, name: 'intro' });
-    for (const [, keyword, rest] of (await read(`lessons/${lesson}.scn`)).matchAll(/^(beat|ask) +(.*)/gm)) {
+    const statements = [...(await read(`lessons/${lesson}.scn`)).matchAll(/^(beat|ask) +(\S+) +(.*)/gm)];
+    statements.sort((a, b) => milliseconds(a[2]) - milliseconds(b[2]) || a[1].localeCompare(b[1]));
+    for (const [, keyword, , rest] of statements) {
       if (keyword !== 'ask') {
         steps += 1;
         slides.push({ lesson, name: `step-${steps}`, note: note(steps) });

@@ -12,7 +12,7 @@ use crate::i18n::presenter::PresenterText;
 use crate::i18n::teaching_files::FileText;
 use crate::i18n::tracks::TrackText;
 use crate::i18n::Locale;
-use crate::state::lesson::catalogue::{LessonPosition, LESSONS};
+use crate::state::lesson::catalogue::{self, LessonPosition};
 use crate::state::lesson::scenario::lang;
 use crate::state::teaching::format::whole_number;
 use crate::state::teaching::track::{set_text, Content, Item, NoteTarget, Track, MAX_MINUTES};
@@ -104,14 +104,13 @@ pub fn Editor(props: &Props) -> Html {
         move |_: FocusEvent| confirms.set(false)
     };
     let done = props.ondone.reform(|_: MouseEvent| focus::when_drawn(".track-entry[aria-current]"));
-    let positions = LESSONS.iter().filter_map(|lesson| LessonPosition::of(lesson.id));
     html! {
         <section class="track-details track-editor">
             <label class="small">{ text.name() }<input class="track-name" value={track.title.get(lang(locale)).to_owned()} onchange={rename} /></label>
             <ol class="track-items">{ for (0..track.items.len()).map(|index| row(props, index, &notes_of)) }</ol>
             <div class="teaching-actions">
                 <select ref={select} aria-label={text.lesson_to_add()}>
-                    { for positions.filter(|position| !position.lesson.is_repaired()).enumerate().map(|(index, position)| html! {
+                    { for catalogue::all().enumerate().map(|(index, position)| html! {
                         <option value={position.lesson.id} selected={index == 0}>{ Content::Lesson(position).title(locale) }</option>
                     }) }
                 </select>
