@@ -10,7 +10,7 @@ test('the 90-minute track runs from start to end on Page Down, with the notes wi
   await present(page);
   const notes = await openNotes(page);
   const slides = await slidesOf('90-minutes');
-  expect(slides.filter((slide) => slide.note).length).toBeGreaterThan(70);
+  expect(slides.filter((slide) => slide.lesson && slide.name !== 'intro' && !slide.note)).toEqual([]);
   for (const [index, slide] of slides.entries()) {
     // The clicker's keys go to whichever window has the focus.
     if (index > 0) await (index % 3 ? page : notes).keyboard.press('PageDown');
