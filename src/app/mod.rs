@@ -35,6 +35,8 @@ mod startup;
 #[cfg(target_arch = "wasm32")]
 mod step_view;
 #[cfg(target_arch = "wasm32")]
+mod teaching;
+#[cfg(target_arch = "wasm32")]
 mod update;
 #[cfg(target_arch = "wasm32")]
 mod view_state;

@@ -26,6 +26,7 @@ pub mod overview;
 pub mod panel;
 pub mod picker;
 mod plural;
+pub mod presenter;
 pub mod progress;
 pub mod reference;
 pub mod sentence;
@@ -34,8 +35,10 @@ pub mod shell;
 mod slots;
 pub mod stage;
 pub mod symptoms;
+pub mod teaching_files;
 pub mod timeline;
 pub mod tools;
+pub mod tracks;
 pub mod views;
 pub mod welcome;
 

@@ -8,6 +8,7 @@ pub mod flush_render;
 pub mod media;
 pub mod paint;
 pub mod panic;
+pub mod popup;
 pub mod real_time;
 pub mod storage;
 pub mod worker;

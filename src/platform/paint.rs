@@ -336,6 +336,17 @@ fn collect(before: Vec<Timer>) -> Vec<Timer> {
     list
 }
 
+/// Paints the timed elements below `root` for a time of their own, until the next animation frame.
+pub(crate) fn paint_still(root: &Element, now_ms: Ms) {
+    for Timer { element, cadence, value, .. } in collect(Vec::new()) {
+        if root.contains(Some(&element)) {
+            let last = String::new();
+            Timer { cadence, element, is_on_stage: true, text: None, value, last }
+                .paint(now_ms as f64);
+        }
+    }
+}
+
 /// Returns the elements that match a selector.
 pub fn elements(document: &Document, selector: &str) -> impl Iterator<Item = Element> {
     let list = document.query_selector_all(selector).ok();

@@ -15,6 +15,9 @@ mod deferred;
 mod dialog;
 #[cfg(target_arch = "wasm32")]
 pub mod draw;
+#[cfg(any(target_arch = "wasm32", test))]
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
+pub(crate) mod export;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod embed;
 #[cfg(target_arch = "wasm32")]
@@ -41,6 +44,8 @@ pub mod picker;
 pub(crate) mod playground;
 pub mod plot;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod presenter;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod progress;
 #[cfg(target_arch = "wasm32")]
 pub mod select;
@@ -52,6 +57,8 @@ pub mod stage;
 pub mod timeline;
 #[cfg(target_arch = "wasm32")]
 pub mod token;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod track;
 #[cfg(target_arch = "wasm32")]
 pub mod transport;
 #[cfg(target_arch = "wasm32")]

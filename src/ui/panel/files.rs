@@ -19,10 +19,22 @@ pub fn read(
     done: Callback<Result<String, InputError>>,
     too_large: &Callback<()>,
 ) -> Option<()> {
+    let recognized = |text: String| recognize(&text).map(|()| text);
+    let done = done.reform(move |text: Result<String, InputError>| text.and_then(recognized));
+    read_text(input, MAX_BYTES, done, too_large)
+}
+
+/// Like [`read`], for any text file of up to `max_bytes`.
+pub fn read_text(
+    input: &HtmlInputElement,
+    max_bytes: u32,
+    done: Callback<Result<String, InputError>>,
+    too_large: &Callback<()>,
+) -> Option<()> {
     let file = input.files()?.item(0)?;
     // Reset the input so that choosing the same file again fires `change`.
     input.set_value("");
-    if file.size() > f64::from(MAX_BYTES) {
+    if file.size() > f64::from(max_bytes) {
         too_large.emit(());
         return None;
     }
@@ -30,8 +42,7 @@ pub fn read(
     let source = reader.clone();
     EventListener::once(&reader, "load", move |_| {
         if let Ok(buffer) = source.result() {
-            let text = decode_with(&Uint8Array::new(&buffer).to_vec(), browser_decoder);
-            done.emit(text.and_then(|text| recognize(&text).map(|()| text)));
+            done.emit(decode_with(&Uint8Array::new(&buffer).to_vec(), browser_decoder));
         }
     })
     .forget();
@@ -51,7 +62,12 @@ pub fn save(name: &str, text: &str) -> Option<()> {
     let options = BlobPropertyBag::new();
     options.set_type("text/plain;charset=utf-8");
     let blob = Blob::new_with_str_sequence_and_options(&parts, &options).ok()?;
-    let url = Url::create_object_url_with_blob(&blob).ok()?;
+    save_blob(name, &blob)
+}
+
+/// Downloads a blob as a file.
+pub fn save_blob(name: &str, blob: &Blob) -> Option<()> {
+    let url = Url::create_object_url_with_blob(blob).ok()?;
     let document = web_sys::window()?.document()?;
     let link: HtmlAnchorElement = document.create_element("a").ok()?.dyn_into().ok()?;
     link.set_href(&url);

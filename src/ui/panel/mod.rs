@@ -27,7 +27,7 @@ mod editor;
 mod editor_bar;
 mod expectations;
 mod fields;
-mod files;
+pub(crate) mod files;
 mod fixes;
 mod inspect;
 mod inspect_fields;
