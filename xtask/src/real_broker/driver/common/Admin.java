@@ -1,0 +1,159 @@
+package lockstep;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.rocketmq.client.consumer.PullResult;
+import org.apache.rocketmq.client.consumer.PullStatus;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.common.constant.PermName;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
+
+/** The administration of one run: topics, consumer groups, offset resets and reading the store. */
+final class Admin {
+    private static final int TOPIC_NOT_EXIST = 17;
+    private static final int CONSUMER_NOT_ONLINE = 206;
+    private static final long TIMEOUT_MS = 60_000;
+
+    private final Run run;
+    private final DefaultMQAdminExt tool;
+    /** The highest queue count that each topic has had. */
+    private final Map<String, Integer> queueCounts = new HashMap<>();
+
+    Admin(Run run, DefaultMQAdminExt tool) {
+        this.run = run;
+        this.tool = tool;
+    }
+
+    void updateTopic(Step step) throws Exception {
+        String topic = step.text("topic");
+        queueCounts.merge(topic, Math.max(step.number("read"), step.number("write")), Math::max);
+        putTopic(run.unique(topic), step.number("read"), step.number("write"), step.text("type"));
+    }
+
+    /** Creates a group with its retry topic, as if the group had had consumers before. */
+    void createGroup(String group) throws Exception {
+        updateGroup(group);
+        putTopic(MixAll.getRetryTopic(run.unique(group)), 1, 1, null);
+    }
+
+    void updateGroup(String group) throws Exception {
+        Release.updateGroup(tool, run.broker().address(), run.unique(group), run.application().group(group));
+    }
+
+    /** Does what {@code mqadmin resetOffsetByTime} does. */
+    void reset(Step step) throws Exception {
+        String group = run.unique(step.text("group"));
+        String topic = run.unique(step.text("topic"));
+        long timestamp = step.has("time") ? run.wallClock(step.millis("time")) : -1;
+        try {
+            if (step.has("queue")) {
+                MessageQueue queue = new MessageQueue(topic, run.broker().name(), step.number("queue"));
+                long offset = step.has("offset") ? step.millis("offset")
+                    : step.has("time") ? tool.searchOffset(queue, timestamp) : tool.maxOffset(queue);
+                if (offset > 0) {
+                    Release.resetQueue(tool, run.broker().address(), group, queue, offset);
+                } else {
+                    run.failed("admin", "reset", "skipped");
+                }
+            } else {
+                resetTopic(group, topic, timestamp, step.flag("force"));
+            }
+        } catch (MQClientException | MQBrokerException error) {
+            run.failed("admin", "reset", Remoting.code(error));
+        }
+    }
+
+    /** Reads every queue and dead-letter queue of the run from the broker. */
+    @SuppressWarnings("deprecation") // No other consumer reads a queue without a consumer offset.
+    void readStore() throws Exception {
+        var reader = new org.apache.rocketmq.client.consumer.DefaultMQPullConsumer(MixAll.TOOLS_CONSUMER_GROUP);
+        reader.setNamesrvAddr(Cluster.NAME_SERVER);
+        reader.setInstanceName(run.unique("reader"));
+        reader.start();
+        Pull pull = (queue, offset) -> reader.pull(queue, "*", offset, 32);
+        try {
+            for (Map.Entry<String, Integer> topic : queueCounts.entrySet()) {
+                String name = run.unique(topic.getKey());
+                // Queues that the scenario removed must be readable again.
+                if (run.plan().all("topic").anyMatch(step -> step.at() > 0 || step.number("read") < step.number("write"))) {
+                    putTopic(name, topic.getValue(), topic.getValue(), null);
+                }
+                for (MessageExt message : read(pull, name, topic.getValue())) {
+                    run.observations().stored(run.timeOf(message.getStoreTimestamp()), topic.getKey(),
+                        message.getQueueId(), message.getQueueOffset(), Producer.label(message.getBody()));
+                }
+            }
+            for (Step group : run.plan().all("group").toList()) {
+                String topic = MixAll.getDLQTopic(run.unique(group.text("group")));
+                if (exists(topic)) {
+                    putTopic(topic, 1, 1, null);
+                    for (MessageExt message : read(pull, topic, 1)) {
+                        run.observations().deadLettered(run.timeOf(message.getStoreTimestamp()), group.text("group"),
+                            message.getQueueOffset(), Producer.label(message.getBody()));
+                    }
+                }
+            }
+        } finally {
+            reader.shutdown();
+        }
+    }
+
+    private interface Pull {
+        PullResult from(MessageQueue queue, long offset) throws Exception;
+    }
+
+    /** Returns the messages of a topic in the order of the commit log. */
+    private List<MessageExt> read(Pull pull, String topic, int queues) throws Exception {
+        List<MessageExt> messages = new ArrayList<>();
+        for (int id = 0; id < queues; id++) {
+            MessageQueue queue = new MessageQueue(topic, run.broker().name(), id);
+            PullResult result = pull.from(queue, 0);
+            while (result.getPullStatus() == PullStatus.FOUND) {
+                messages.addAll(result.getMsgFoundList());
+                result = pull.from(queue, result.getNextBeginOffset());
+            }
+        }
+        messages.sort(Comparator.comparing(MessageExt::getCommitLogOffset));
+        return messages;
+    }
+
+    private void resetTopic(String group, String topic, long timestamp, boolean force) throws Exception {
+        try {
+            tool.resetOffsetByTimestamp(topic, group, timestamp, force);
+        } catch (MQClientException error) {
+            if (error.getResponseCode() != CONSUMER_NOT_ONLINE) {
+                throw error;
+            }
+            tool.resetOffsetByTimestampOld(group, topic, timestamp, force);
+        }
+    }
+
+    private boolean exists(String topic) throws Exception {
+        try {
+            tool.examineTopicRouteInfo(topic);
+            return true;
+        } catch (MQClientException error) {
+            if (error.getResponseCode() == TOPIC_NOT_EXIST) {
+                return false;
+            }
+            throw error;
+        }
+    }
+
+    private void putTopic(String name, int read, int write, String type) throws Exception {
+        TopicConfig config = new TopicConfig(name, read, write, PermName.PERM_READ | PermName.PERM_WRITE);
+        if (type != null) {
+            Release.setType(config, type);
+        }
+        tool.createAndUpdateTopicConfig(run.broker().address(), config);
+        Tasks.retry("no route for " + name, TIMEOUT_MS, () -> tool.examineTopicRouteInfo(name));
+    }
+}

@@ -1,0 +1,55 @@
+package lockstep;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.BrokerStartup;
+
+/**
+ * Runs the two halves of {@code BrokerStartup.main}, each after a byte on standard input: loading
+ * the store, and serving. A restarted broker can then serve at the time that the scenario states.
+ *
+ * <p>Arguments: configuration file, file to create when ready, whether to load classes in advance.
+ */
+public final class BrokerLauncher {
+    private BrokerLauncher() {}
+
+    /** Returns without starting the broker if the input ends. */
+    public static void main(String[] args) throws IOException {
+        if (Boolean.parseBoolean(args[2])) {
+            loadClasses();
+        }
+        Files.writeString(Path.of(args[1]), "");
+        if (System.in.read() < 0) {
+            return;
+        }
+        BrokerController controller = BrokerStartup.createBrokerController(new String[] {"-c", args[0]});
+        if (System.in.read() >= 0) {
+            BrokerStartup.start(controller);
+        }
+    }
+
+    private static void loadClasses() throws IOException {
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+            if (entry.matches(".*/(rocketmq-(broker|store|remoting|common)|netty-(buffer|common|transport))-\\d[^/]*")) {
+                try (JarFile jar = new JarFile(entry)) {
+                    jar.stream().map(JarEntry::getName).filter(name -> name.endsWith(".class"))
+                        .forEach(BrokerLauncher::load);
+                }
+            }
+        }
+    }
+
+    private static void load(String file) {
+        try {
+            Class.forName(file.replaceFirst("\\.class$", "").replace('/', '.'), false,
+                BrokerLauncher.class.getClassLoader());
+        } catch (ClassNotFoundException | LinkageError error) {
+            // The class needs an optional library, so the broker does not use it.
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package lockstep;
+
+import java.net.InetAddress;
+import java.net.Socket;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
+
+/** The name server, the broker and the proxy that all runs share. */
+final class Cluster {
+    static final int NAME_SERVER_PORT = 9876;
+    static final int GRPC_PORT = 8081;
+    static final String NAME_SERVER = "127.0.0.1:" + NAME_SERVER_PORT;
+    static final String PROXY_REMOTING = "127.0.0.1:8080";
+    static final long START_TIMEOUT_MS = 180_000;
+
+    private final Jvm jvm;
+    private final DefaultMQAdminExt admin;
+    private final Broker shared;
+    private final AtomicInteger brokers = new AtomicInteger();
+    /** Starting a broker loads the machine, so only one starts at a time. */
+    private final Semaphore starting = new Semaphore(1, true);
+
+    Cluster(Jvm jvm, boolean proxy) throws Exception {
+        this.jvm = jvm;
+        jvm.start("namesrv", "org.apache.rocketmq.namesrv.NamesrvStartup");
+        awaitPort(NAME_SERVER_PORT);
+        admin = new DefaultMQAdminExt(20_000);
+        admin.setNamesrvAddr(NAME_SERVER);
+        admin.start();
+        shared = startBroker(null, false);
+        if (proxy) {
+            startProxy();
+        }
+    }
+
+    DefaultMQAdminExt admin() {
+        return admin;
+    }
+
+    Broker sharedBroker() {
+        return shared;
+    }
+
+    /** Starts another broker, in a cluster of its own. Null selects the default delay levels. */
+    Broker startBroker(String delayLevels, boolean restarts) throws Exception {
+        starting.acquire();
+        try {
+            Broker broker = new Broker(jvm, brokers.getAndIncrement(), delayLevels, restarts);
+            Tasks.retry("the broker did not register", START_TIMEOUT_MS,
+                () -> admin.examineTopicRouteInfo(broker.name()));
+            return broker;
+        } finally {
+            starting.release();
+        }
+    }
+
+    private void startProxy() throws Exception {
+        // With useEndpointPortFromRequest, a client that connects through a relay keeps using it.
+        String config = jvm.write("conf/proxy.json", """
+            {
+              "rocketMQClusterName": "%s",
+              "namesrvAddr": "%s",
+              "localServeAddr": "127.0.0.1",
+              "remotingAccessAddr": "127.0.0.1",
+              "useEndpointPortFromRequest": true,
+              "enablePrintJstack": false
+            }
+            """.formatted(shared.cluster(), NAME_SERVER));
+        jvm.start("proxy", "org.apache.rocketmq.proxy.ProxyStartup", "-pc", config, "-pm", "cluster");
+        awaitPort(GRPC_PORT);
+        awaitPort(8080);
+    }
+
+    static void awaitPort(int port) throws TimeoutException {
+        Tasks.retry("no server started on port " + port, START_TIMEOUT_MS,
+            () -> new Socket(InetAddress.getLoopbackAddress(), port).close());
+    }
+}

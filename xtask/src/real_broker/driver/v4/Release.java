@@ -1,0 +1,38 @@
+package lockstep;
+
+import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.common.subscription.SubscriptionGroupConfig;
+import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
+
+/** The calls that are specific to RocketMQ 4.x. */
+final class Release {
+    static final boolean HAS_PROXY = false;
+
+    private Release() {}
+
+    /** Does nothing, because 4.x topics have no type. */
+    static void setType(TopicConfig config, String type) {}
+
+    static void updateGroup(DefaultMQAdminExt tool, String broker, String name, Step settings) throws Exception {
+        SubscriptionGroupConfig config = new SubscriptionGroupConfig();
+        config.setGroupName(name);
+        if (settings.has("retry-max-times") && settings.number("retry-max-times") >= 0) {
+            config.setRetryMaxTimes(settings.number("retry-max-times"));
+        }
+        tool.createAndUpdateSubscriptionGroupConfig(broker, config);
+    }
+
+    static void resetQueue(DefaultMQAdminExt tool, String broker, String group, MessageQueue queue, long offset)
+        throws Exception {
+        tool.updateConsumeOffset(broker, group, queue, offset);
+    }
+
+    static Producer grpcProducer(Run run, Step declaration) {
+        throw new UnsupportedOperationException("RocketMQ 4.x has no gRPC protocol");
+    }
+
+    static Consumer grpcConsumer(Run run, Step start) {
+        throw new UnsupportedOperationException("RocketMQ 4.x has no gRPC protocol");
+    }
+}

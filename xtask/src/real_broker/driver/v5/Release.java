@@ -1,0 +1,49 @@
+package lockstep;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.remoting.protocol.subscription.CustomizedRetryPolicy;
+import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
+import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
+
+/** The calls that are specific to RocketMQ 5.x. */
+final class Release {
+    static final boolean HAS_PROXY = true;
+
+    private Release() {}
+
+    static void setType(TopicConfig config, String type) {
+        config.setAttributes(new HashMap<>(Map.of("+message.type", type)));
+    }
+
+    static void updateGroup(DefaultMQAdminExt tool, String broker, String name, Step settings) throws Exception {
+        SubscriptionGroupConfig config = new SubscriptionGroupConfig();
+        config.setGroupName(name);
+        config.setConsumeMessageOrderly(settings.flag("fifo"));
+        if (settings.has("retry-max-times") && settings.number("retry-max-times") >= 0) {
+            config.setRetryMaxTimes(settings.number("retry-max-times"));
+        }
+        if (settings.has("retry-waits")) {
+            CustomizedRetryPolicy policy = new CustomizedRetryPolicy();
+            policy.setNext(Stream.of(settings.text("retry-waits").split(" ")).mapToLong(Long::parseLong).toArray());
+            config.getGroupRetryPolicy().setCustomizedRetryPolicy(policy);
+        }
+        tool.createAndUpdateSubscriptionGroupConfig(broker, config);
+    }
+
+    static void resetQueue(DefaultMQAdminExt tool, String broker, String group, MessageQueue queue, long offset)
+        throws Exception {
+        tool.resetOffsetByQueueId(broker, group, queue.getTopic(), queue.getQueueId(), offset);
+    }
+
+    static Producer grpcProducer(Run run, Step declaration) {
+        return new GrpcProducer(run, declaration);
+    }
+
+    static Consumer grpcConsumer(Run run, Step start) {
+        return start.text("kind").equals("push") ? new GrpcPushConsumer(run, start) : new GrpcSimpleConsumer(run, start);
+    }
+}

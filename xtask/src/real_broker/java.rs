@@ -1,0 +1,98 @@
+//! Builds the Java driver and runs it in namespaces of its own.
+
+use std::env;
+use std::ffi::OsString;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use super::entries;
+use crate::process::Process;
+use crate::{paths, Error, Result};
+
+/// The network namespace has only loopback: some RocketMQ ports listen on every interface, whatever
+/// the configuration says. The PID namespace ends every server together with the driver.
+const UNSHARE: [&str; 6] =
+    ["--map-root-user", "--net", "--pid", "--mount-proc", "--fork", "--kill-child"];
+
+const IN_NAMESPACE: [&str; 4] = ["sh", "-c", r#"ip link set lo up && exec "$@""#, "sh"];
+
+/// The driver mostly waits, so it needs neither the optimising compiler nor a parallel collector.
+const JVM_OPTIONS: [&str; 6] = [
+    "-Xmx2g",
+    "-Xms512m",
+    "-Xmn128m",
+    "-XX:TieredStopAtLevel=1",
+    "-XX:+UseSerialGC",
+    "-XX:-UsePerfData",
+];
+
+/// Fails unless the required programs are installed and namespaces can be created.
+pub fn check_requirements() -> Result {
+    for program in ["unshare", "ip", "java", "javac", "mvn"] {
+        if paths::which(program)?.is_none() {
+            return Err(Error(format!(
+                "`{program}` is not on PATH; real-broker needs Linux with util-linux and iproute2, \
+                 JDK 17 and Maven"
+            )));
+        }
+    }
+    if isolated()?.args(["true"]).capture().success {
+        return Ok(());
+    }
+    Err(Error(format!(
+        "refusing to start RocketMQ without a network namespace: `unshare {} true` must succeed, \
+         which needs unprivileged user namespaces or root",
+        UNSHARE.join(" ")
+    )))
+}
+
+fn isolated() -> Result<Process> {
+    Ok(Process::new("unshare")?.args(UNSHARE).args(IN_NAMESPACE))
+}
+
+/// The driver, compiled for one release.
+pub struct Driver {
+    class_path: OsString,
+}
+
+impl Driver {
+    /// Gets the release through Maven and compiles the driver into `scratch`.
+    pub fn build(release: &str, scratch: &Path) -> Result<Self> {
+        let source = paths::root().join("xtask/src/real_broker/driver");
+        let flavour = if release.starts_with("4.") { "v4" } else { "v5" };
+        let list = scratch.join("class-path.txt");
+        Process::new("mvn")?
+            .current_dir(&source)
+            .args(["--batch-mode", "--activate-profiles", flavour, "dependency:build-classpath"])
+            .args([
+                format!("-Drocketmq.version={release}"),
+                format!("-Dmdep.outputFile={}", list.display()),
+            ])
+            .run_logged(&format!("maven-rocketmq-{release}"), None)?;
+
+        let classes = scratch.join("classes");
+        let class_path = class_path(&classes, &fs::read_to_string(list)?)?;
+        Process::new("javac")?
+            .env("CLASSPATH", &class_path)
+            .args(["-Xlint:all", "-Werror", "-proc:none", "-d"])
+            .args([classes])
+            .args(entries(&source.join("common"))?)
+            .args(entries(&source.join(flavour))?)
+            .run_logged(&format!("javac-rocketmq-{release}"), None)?;
+        Ok(Self { class_path })
+    }
+
+    /// Prepares the process of the driver. `Main.java` lists its arguments.
+    pub fn process(&self) -> Result<Process> {
+        let java = isolated()?.env("CLASSPATH", &self.class_path).args(["java"]);
+        Ok(java.args(JVM_OPTIONS).args(["lockstep.Main"]))
+    }
+}
+
+/// Puts the gRPC client before `rocketmq-proto`, which has other classes with the same names.
+fn class_path(classes: &Path, from_maven: &str) -> Result<OsString> {
+    let mut jars: Vec<PathBuf> = env::split_paths(from_maven.trim()).collect();
+    jars.sort_by_key(|jar| !jar.to_string_lossy().contains("rocketmq-client-java"));
+    jars.insert(0, classes.to_owned());
+    env::join_paths(jars).map_err(|error| Error(format!("cannot build the class path: {error}")))
+}

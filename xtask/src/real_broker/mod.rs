@@ -1,0 +1,95 @@
+//! `cargo xtask real-broker`: records scenarios on real RocketMQ clusters. `docs/fidelity.md` is
+//! its manual.
+
+mod java;
+mod options;
+
+use std::fs;
+use std::path::{self, Path, PathBuf};
+use std::process::ExitCode;
+
+pub use options::Options;
+
+use crate::process::Process;
+use crate::{paths, Error, Result};
+
+/// Records on each release in turn. Fails if a scenario was refused or could not be recorded.
+pub fn record(options: &Options) -> Result<ExitCode> {
+    let files: Vec<PathBuf> =
+        options.files.iter().map(|file| in_repository(file)).collect::<Result<_>>()?;
+    check_names(&files)?;
+    java::check_requirements()?;
+    let mut complete = true;
+    for release in &options.releases {
+        println!("== RocketMQ {release}");
+        let committed = paths::root().join("tests/real_broker/recordings").join(release);
+        let files = if files.is_empty() { recorded_files(&committed)? } else { files.clone() };
+        let out = match &options.out {
+            Some(out) => path::absolute(out.join(release))?,
+            None => committed,
+        };
+        complete &= record_release(release, options.runs, &files, &out)?;
+    }
+    Ok(if complete { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+fn record_release(release: &str, runs: u32, files: &[PathBuf], out: &Path) -> Result<bool> {
+    let scratch = paths::root().join("target/real-broker").join(release);
+    if scratch.exists() {
+        fs::remove_dir_all(&scratch)?;
+    }
+    let (plans, cluster) = (scratch.join("plans"), scratch.join("cluster"));
+    fs::create_dir_all(&plans)?;
+    let planned = Process::new("cargo")?
+        .args(["run", "--quiet", "--example", "real_broker_plan", "--"])
+        .args([&plans])
+        .args(files)
+        .run_interactive()?;
+    if !planned {
+        return Err(Error::from("the scenarios could not be compiled"));
+    }
+    let driver = java::Driver::build(release, &scratch)?.process()?;
+    let complete = driver
+        .args([release, &runs.to_string()])
+        .args([&plans, out, &cluster])
+        .run_interactive()?;
+    if !complete {
+        println!("Not every scenario was recorded. Server logs, if any: {}", cluster.display());
+    }
+    Ok(complete)
+}
+
+/// Returns the path as a recording states it: relative to the repository if it is inside.
+fn in_repository(file: &Path) -> Result<PathBuf> {
+    let file = file
+        .canonicalize()
+        .map_err(|error| Error(format!("cannot read {}: {error}", file.display())))?;
+    Ok(file.strip_prefix(paths::root().canonicalize()?).unwrap_or(&file).to_owned())
+}
+
+/// A recording is named after its scenario, so the names must differ.
+fn check_names(files: &[PathBuf]) -> Result {
+    for (index, file) in files.iter().enumerate() {
+        let clashes = |other: &&PathBuf| *other != file && other.file_stem() == file.file_stem();
+        if let Some(other) = files[..index].iter().find(clashes) {
+            let (file, other) = (file.display(), other.display());
+            return Err(Error(format!("{other} and {file} have the same name; rename one")));
+        }
+    }
+    Ok(())
+}
+
+/// Returns the scenario of each recording in a directory.
+fn recorded_files(directory: &Path) -> Result<Vec<PathBuf>> {
+    let scenario = |recording: &PathBuf| {
+        let text = fs::read_to_string(recording)?;
+        let file = text.lines().find_map(|line| line.strip_prefix("scenario "));
+        file.map(PathBuf::from)
+            .ok_or_else(|| Error(format!("{} is not a recording", recording.display())))
+    };
+    entries(directory)?.iter().map(scenario).collect()
+}
+
+fn entries(directory: &Path) -> Result<Vec<PathBuf>> {
+    fs::read_dir(directory)?.map(|entry| Ok(entry?.path())).collect()
+}
