@@ -1,12 +1,7 @@
 package lockstep;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import org.apache.rocketmq.client.consumer.PullResult;
-import org.apache.rocketmq.client.consumer.PullStatus;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.MixAll;
@@ -24,12 +19,14 @@ final class Admin {
 
     private final Run run;
     private final DefaultMQAdminExt tool;
+    private final StoreReader reader;
     /** The highest queue count that each topic has had. */
     private final Map<String, Integer> queueCounts = new HashMap<>();
 
-    Admin(Run run, DefaultMQAdminExt tool) {
+    Admin(Run run, Cluster cluster) {
         this.run = run;
-        this.tool = tool;
+        tool = cluster.admin();
+        reader = cluster.reader();
     }
 
     void updateTopic(Step step) throws Exception {
@@ -72,57 +69,30 @@ final class Admin {
     }
 
     /** Reads every queue and dead-letter queue of the run from the broker. */
-    @SuppressWarnings("deprecation") // No other consumer reads a queue without a consumer offset.
     void readStore() throws Exception {
-        var reader = new org.apache.rocketmq.client.consumer.DefaultMQPullConsumer(MixAll.TOOLS_CONSUMER_GROUP);
-        reader.setNamesrvAddr(Cluster.NAME_SERVER);
-        reader.setInstanceName(run.unique("reader"));
-        reader.start();
-        Pull pull = (queue, offset) -> reader.pull(queue, "*", offset, 32);
-        try {
-            for (Map.Entry<String, Integer> topic : queueCounts.entrySet()) {
-                String name = run.unique(topic.getKey());
-                // Queues that the scenario removed must be readable again.
-                if (run.plan().all("topic").anyMatch(step -> step.at() > 0 || step.number("read") < step.number("write"))) {
-                    putTopic(name, topic.getValue(), topic.getValue(), null);
-                }
-                for (MessageExt message : read(pull, name, topic.getValue())) {
-                    run.observations().stored(run.timeOf(message.getStoreTimestamp()), topic.getKey(),
-                        message.getQueueId(), message.getQueueOffset(), Producer.label(message.getBody()));
-                }
+        boolean hidesQueues = run.plan().all("topic")
+            .anyMatch(step -> step.at() > 0 || step.number("read") < step.number("write"));
+        for (Map.Entry<String, Integer> topic : queueCounts.entrySet()) {
+            String name = run.unique(topic.getKey());
+            if (hidesQueues) {
+                putTopic(name, topic.getValue(), topic.getValue(), null);
             }
-            for (Step group : run.plan().all("group").toList()) {
-                String topic = MixAll.getDLQTopic(run.unique(group.text("group")));
-                if (exists(topic)) {
-                    putTopic(topic, 1, 1, null);
-                    for (MessageExt message : read(pull, topic, 1)) {
-                        run.observations().deadLettered(run.timeOf(message.getStoreTimestamp()), group.text("group"),
-                            message.getQueueOffset(), Producer.label(message.getBody()));
-                    }
-                }
-            }
-        } finally {
-            reader.shutdown();
-        }
-    }
-
-    private interface Pull {
-        PullResult from(MessageQueue queue, long offset) throws Exception;
-    }
-
-    /** Returns the messages of a topic in the order of the commit log. */
-    private List<MessageExt> read(Pull pull, String topic, int queues) throws Exception {
-        List<MessageExt> messages = new ArrayList<>();
-        for (int id = 0; id < queues; id++) {
-            MessageQueue queue = new MessageQueue(topic, run.broker().name(), id);
-            PullResult result = pull.from(queue, 0);
-            while (result.getPullStatus() == PullStatus.FOUND) {
-                messages.addAll(result.getMsgFoundList());
-                result = pull.from(queue, result.getNextBeginOffset());
+            for (MessageExt message : reader.read(run.broker(), name, topic.getValue())) {
+                run.observations().stored(run.timeOf(message.getStoreTimestamp()), topic.getKey(),
+                    message.getQueueId(), message.getQueueOffset(), Producer.label(message.getBody()));
             }
         }
-        messages.sort(Comparator.comparing(MessageExt::getCommitLogOffset));
-        return messages;
+        for (Step group : run.plan().all("group").toList()) {
+            String topic = MixAll.getDLQTopic(run.unique(group.text("group")));
+            if (exists(topic)) {
+                // Some releases create it without read permission.
+                putTopic(topic, 1, 1, null);
+                for (MessageExt message : reader.read(run.broker(), topic, 1)) {
+                    run.observations().deadLettered(run.timeOf(message.getStoreTimestamp()), group.text("group"),
+                        message.getQueueOffset(), Producer.label(message.getBody()));
+                }
+            }
+        }
     }
 
     private void resetTopic(String group, String topic, long timestamp, boolean force) throws Exception {

@@ -26,7 +26,7 @@ final class ClassicProducer extends Producer {
     void start() throws Exception {
         boolean proxied = run.plan().all("use-proxy").anyMatch(step -> step.text("party").equals(name));
         Remoting.connect(run, name, client, proxied ? Cluster.PROXY_REMOTING : Cluster.NAME_SERVER);
-        client.start();
+        Release.start(client);
     }
 
     @Override

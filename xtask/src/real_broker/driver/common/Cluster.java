@@ -2,9 +2,9 @@ package lockstep;
 
 import java.net.InetAddress;
 import java.net.Socket;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 
 /** The name server, the broker and the proxy that all runs share. */
@@ -14,13 +14,15 @@ final class Cluster {
     static final String NAME_SERVER = "127.0.0.1:" + NAME_SERVER_PORT;
     static final String PROXY_REMOTING = "127.0.0.1:8080";
     static final long START_TIMEOUT_MS = 180_000;
+    private static final int PROBES = 6;
+    private static final long PROBE_INTERVAL_MS = 100;
+    private static final long PROMPT_MS = 60;
 
     private final Jvm jvm;
     private final DefaultMQAdminExt admin;
+    private final StoreReader reader;
     private final Broker shared;
     private final AtomicInteger brokers = new AtomicInteger();
-    /** Starting a broker loads the machine, so only one starts at a time. */
-    private final Semaphore starting = new Semaphore(1, true);
 
     Cluster(Jvm jvm, boolean proxy) throws Exception {
         this.jvm = jvm;
@@ -29,6 +31,7 @@ final class Cluster {
         admin = new DefaultMQAdminExt(20_000);
         admin.setNamesrvAddr(NAME_SERVER);
         admin.start();
+        reader = new StoreReader();
         shared = startBroker(null, false);
         if (proxy) {
             startProxy();
@@ -39,21 +42,30 @@ final class Cluster {
         return admin;
     }
 
+    StoreReader reader() {
+        return reader;
+    }
+
+    /** Waits until the broker answers promptly, so that new runs do not overload the machine. */
+    synchronized void awaitResponsive() throws Exception {
+        MessageQueue queue = new MessageQueue(shared.name(), shared.name(), 0);
+        for (int prompt = 0; prompt < PROBES; ) {
+            long began = System.currentTimeMillis();
+            Tasks.sleep(PROBE_INTERVAL_MS);
+            admin.maxOffset(queue);
+            prompt = System.currentTimeMillis() - began <= PROBE_INTERVAL_MS + PROMPT_MS ? prompt + 1 : 0;
+        }
+    }
+
     Broker sharedBroker() {
         return shared;
     }
 
     /** Starts another broker, in a cluster of its own. Null selects the default delay levels. */
     Broker startBroker(String delayLevels, boolean restarts) throws Exception {
-        starting.acquire();
-        try {
-            Broker broker = new Broker(jvm, brokers.getAndIncrement(), delayLevels, restarts);
-            Tasks.retry("the broker did not register", START_TIMEOUT_MS,
-                () -> admin.examineTopicRouteInfo(broker.name()));
-            return broker;
-        } finally {
-            starting.release();
-        }
+        Broker broker = new Broker(jvm, brokers.getAndIncrement(), delayLevels, restarts);
+        Tasks.retry("the broker did not register", START_TIMEOUT_MS, () -> admin.examineTopicRouteInfo(broker.name()));
+        return broker;
     }
 
     private void startProxy() throws Exception {

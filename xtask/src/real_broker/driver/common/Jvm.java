@@ -16,10 +16,11 @@ import java.util.stream.Stream;
 final class Jvm {
     private static final String LOGBACK = """
         <configuration>
-          <appender name="console" class="%sch.qos.logback.core.ConsoleAppender">
+          <appender name="file" class="%sch.qos.logback.core.FileAppender">
+            <file>${user.home}/errors.log</file>
             <encoder><pattern>%%d %%level %%logger %%message%%n</pattern></encoder>
           </appender>
-          <root level="ERROR"><appender-ref ref="console"/></root>
+          <root level="ERROR"><appender-ref ref="file"/></root>
         </configuration>
         """;
     private static final List<String> OPTIONS = List.of(
@@ -43,10 +44,10 @@ final class Jvm {
             // Without an address, RocketMQ asks a public host for one.
             "rocketmq.namesrv.addr", Cluster.NAME_SERVER,
             "jdk.net.hosts.file", write("conf/hosts", "127.0.0.1 localhost " + host + "\n"),
+            "rmq.logback.configurationFile", write("conf/logback.xml", LOGBACK.formatted("org.apache.rocketmq.logging.")),
             "rocketmq.log.level", "ERROR",
             "rocketmq.client.logLevel", "ERROR");
         properties.forEach(System::setProperty);
-        write("conf/logback.xml", LOGBACK.formatted("org.apache.rocketmq.logging."));
     }
 
     /** Prepares the directory, and fails unless loopback is the only usable network interface. */
@@ -81,7 +82,6 @@ final class Jvm {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPTIONS);
         properties.forEach((key, value) -> command.add("-D" + key + "=" + value));
-        command.add("-Drmq.logback.configurationFile=" + home.resolve("conf/logback.xml"));
         command.addAll(List.of(mainAndArguments));
         ProcessBuilder builder = new ProcessBuilder(command)
             .directory(home.toFile())

@@ -17,11 +17,8 @@ import java.util.stream.Stream;
  */
 public final class Main {
     /** Maximum number of runs that share the cluster. */
-    private static final int PARALLEL_RUNS = 40;
-    /** Minimum interval between the starts of two runs, which spreads the load of starting clients. */
-    private static final long START_INTERVAL_MS = 900;
-    private static final int TRIES = 4;
-    private static final long RETRY_PAUSE_MS = 10_000;
+    private static final int PARALLEL_RUNS = 60;
+    private static final int TRIES = 6;
 
     private final Semaphore places = new Semaphore(PARALLEL_RUNS, true);
     private final Cluster cluster;
@@ -100,9 +97,9 @@ public final class Main {
         return plans;
     }
 
-    private CompletableFuture<Observations> start(Run run) throws InterruptedException {
+    private CompletableFuture<Observations> start(Run run) throws Exception {
         places.acquire();
-        Thread.sleep(START_INTERVAL_MS);
+        cluster.awaitResponsive();
         return Tasks.supply(() -> performOnTime(run)).whenComplete((result, error) -> places.release());
     }
 
@@ -119,7 +116,7 @@ public final class Main {
                 throw new IllegalStateException(run.defect());
             }
             System.out.printf("repeating a run of %s: %s%n", plan.name(), run.defect());
-            Thread.sleep(attempt * RETRY_PAUSE_MS);
+            cluster.awaitResponsive();
         }
     }
 

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Run {
     /** A run is invalid if the driver begins a step later than this. */
     private static final long MAX_DELAY_MS = 250;
-    /** A run is invalid if a client takes longer than this to start, unless a fault slows it. */
-    private static final long MAX_START_MS = 900;
+    /** A run is invalid if a send or the start of a client takes longer than this. */
+    private static final long MAX_CALL_MS = 900;
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 
     private final Plan plan;
@@ -41,7 +41,7 @@ final class Run {
         String delayLevels = plan.all("delay-levels").map(step -> step.text("table")).reduce((a, b) -> b).orElse(null);
         broker = plan.needsOwnBroker()
             ? cluster.startBroker(delayLevels, plan.has("start-broker")) : cluster.sharedBroker();
-        admin = new Admin(this, cluster.admin());
+        admin = new Admin(this, cluster);
     }
 
     Observations perform() throws Exception {
@@ -152,7 +152,8 @@ final class Run {
             List<Step> messages = List.copyOf(request);
             request.clear();
             Producer producer = producers.get(step.text("producer"));
-            on("producer " + producer.name + " " + step.text("thread"), () -> producer.submit(messages));
+            on("producer " + producer.name + " " + step.text("thread"),
+                () -> timed("a send", step.millis("travel"), () -> producer.submit(messages)));
         }
     }
 
@@ -162,13 +163,18 @@ final class Run {
         Consumer consumer = step.text("kind").equals("classic")
             ? new ClassicConsumer(this, step) : Release.grpcConsumer(this, step);
         consumers.put(consumer.name, consumer);
-        on("consumer " + consumer.name, () -> {
-            long began = now();
-            consumer.start();
-            if (now() - began > MAX_START_MS && !plan.has("latency", "cut", "stop-broker", "crash-broker")) {
-                defect = consumer.name + " took " + (now() - began) + " ms to start";
-            }
-        });
+        on("consumer " + consumer.name, () -> timed("the start of " + consumer.name, 0, consumer::start));
+    }
+
+    /** Runs a client call that only a fault or an overloaded machine can make slow. */
+    private void timed(String what, long expectedMillis, Tasks.Action call) throws Exception {
+        long began = now();
+        call.run();
+        long took = now() - began;
+        if (took > expectedMillis + MAX_CALL_MS && !ended
+            && !plan.has("latency", "cut", "lose-send", "stop-broker", "crash-broker")) {
+            defect = what + " took " + took + " ms";
+        }
     }
 
     private void waitUntil(long time) {

@@ -1,5 +1,7 @@
 package lockstep;
 
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.common.subscription.SubscriptionGroupConfig;
@@ -26,6 +28,10 @@ final class Release {
     static void resetQueue(DefaultMQAdminExt tool, String broker, String group, MessageQueue queue, long offset)
         throws Exception {
         tool.updateConsumeOffset(broker, group, queue, offset);
+    }
+
+    static void start(DefaultMQProducer producer) throws MQClientException {
+        producer.start();
     }
 
     static Producer grpcProducer(Run run, Step declaration) {

@@ -3,6 +3,8 @@ package lockstep;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.protocol.subscription.CustomizedRetryPolicy;
@@ -37,6 +39,12 @@ final class Release {
     static void resetQueue(DefaultMQAdminExt tool, String broker, String group, MessageQueue queue, long offset)
         throws Exception {
         tool.resetOffsetByQueueId(broker, group, queue.getTopic(), queue.getQueueId(), offset);
+    }
+
+    static void start(DefaultMQProducer producer) throws MQClientException {
+        // Automatic batching is off, but its two threads wake up every half of this delay.
+        producer.batchMaxDelayMs(2_000);
+        producer.start();
     }
 
     static Producer grpcProducer(Run run, Step declaration) {

@@ -1,0 +1,51 @@
+//! The comparison notices an engine that has a wrong constant or a wrong hash.
+
+use lockstep_scenario::Program;
+use lockstep_sim::protocol::command::Command;
+
+use crate::compare::compare;
+use crate::recording::find;
+
+fn assert_detected(name: &str, change: impl Fn(&mut Program)) {
+    for release in ["5.3.3", "5.5.0"] {
+        let recording = find(name, release);
+        let mut program = recording.on_release(&recording.program().unwrap());
+        assert_ne!(compare(&program, recording).matching_runs, 0, "{name} on {release}");
+        change(&mut program);
+        assert_eq!(compare(&program, recording).matching_runs, 0, "{name} on {release}, changed");
+    }
+}
+
+#[test]
+fn a_wrong_lock_lease_is_detected() {
+    for lease_ms in [55_000, 65_000] {
+        assert_detected("04-1-kill-minus-nine", |program| {
+            program.model.rebalance_lock_max_live_time_ms = lease_ms;
+        });
+    }
+}
+
+#[test]
+fn a_wrong_suspend_time_is_detected() {
+    for suspend_ms in [900, 1_100] {
+        assert_detected("05-2-max-reconsume", |program| {
+            program.model.suspend_current_queue_time_ms = suspend_ms;
+        });
+    }
+}
+
+/// The hash is not a constant of the model. Appending `1` to every message group has the effect
+/// of an engine that hashes to `31 * hashCode + 49`.
+#[test]
+fn a_wrong_hash_is_detected() {
+    // SelectMessageQueueByHash, and the proxy's consistent hash.
+    for name in ["01-1-orders-on-four-queues", "05-6-dead-letter-again"] {
+        assert_detected(name, |program| {
+            for planned in &mut program.commands {
+                if let Command::NameMessageGroup { key: Some(key), .. } = &mut planned.command {
+                    key.push('1');
+                }
+            }
+        });
+    }
+}
