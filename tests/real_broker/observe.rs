@@ -103,6 +103,9 @@ impl Observer<'_> {
                 let text = format!("{verb} {}: {code}", shared.label(msg));
                 self.failed(&names.clients[client.index()], text);
             }
+            Fact::BrokerStarted { .. } if self.now_ms > 0 => {
+                self.push("broker restarts".to_owned(), "accepts connections".to_owned(), 0);
+            }
             Fact::CommandRefused { index } => self.refused(index),
             _ => {}
         }

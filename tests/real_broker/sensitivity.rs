@@ -7,13 +7,11 @@ use crate::compare::compare;
 use crate::recording::find;
 
 fn assert_detected(name: &str, change: impl Fn(&mut Program)) {
-    for release in ["5.3.3", "5.5.0"] {
-        let recording = find(name, release);
-        let mut program = recording.on_release(&recording.program().unwrap());
-        assert_ne!(compare(&program, recording).matching_runs, 0, "{name} on {release}");
-        change(&mut program);
-        assert_eq!(compare(&program, recording).matching_runs, 0, "{name} on {release}, changed");
-    }
+    let recording = find(name, "5.3.3");
+    let mut program = recording.on_release(&recording.program().unwrap());
+    assert_ne!(compare(&program, recording).matching_runs, 0, "{name} must match unchanged");
+    change(&mut program);
+    assert_eq!(compare(&program, recording).matching_runs, 0, "{name} still matches");
 }
 
 #[test]

@@ -25,11 +25,12 @@ fn only_a_change_of_the_commands_makes_a_recording_stale() {
         assert!(source.contains(from), "{from}");
         recording.is_of(&lockstep_scenario::load(&source.replacen(from, to, 1)).unwrap())
     };
+    let model = source.lines().find(|line| line.starts_with("model ")).unwrap();
     assert!(survives("title ", "# A comment.\ntitle Another "));
     assert!(survives("\nbeat ", "\nbeat 5m A late step.\nbeat "));
-    assert!(survives("model       5.3", "model 4.9"));
+    assert!(survives(model, "model 4.9"));
     assert!(!survives("4 queues", "5 queues"));
     assert!(!survives("every 200ms", "every 201ms"));
     assert!(!survives("message-group order-1002", "message-group order-2"));
-    assert!(!survives("model       5.3", "set pullBatchSize 1"));
+    assert!(!survives(model, "set pullBatchSize 1"));
 }

@@ -3,6 +3,7 @@ package lockstep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeoutException;
 
 /** A broker process and its store. */
 final class Broker {
@@ -21,7 +22,8 @@ final class Broker {
         Path store = jvm.home().resolve(name());
         // Apart from addresses and file sizes, three settings differ from the defaults: MIXED topics
         // are allowed, a busy machine does not make the broker reject requests, and the timer wheel
-        // is rarely flushed, because that takes much CPU time.
+        // is rarely flushed, because that takes much CPU time. Only the shared broker has a timer
+        // wheel, which is slow to load.
         config = jvm.write("conf/" + name() + ".conf", """
             brokerClusterName=%s
             brokerName=%s
@@ -38,9 +40,10 @@ final class Broker {
             enableMixedMessageType=true
             brokerFastFailureEnable=false
             timerFlushIntervalMs=3600000
+            timerWheelEnable=%b
             %s
             """.formatted(cluster(), name(), Cluster.NAME_SERVER, port(), store, store.resolve("commitlog"),
-                delayLevels == null ? "" : "messageDelayLevel=" + delayLevels));
+                number == 0, delayLevels == null ? "" : "messageDelayLevel=" + delayLevels));
         process = launch();
         advance(process);
         advance(process);
@@ -80,10 +83,12 @@ final class Broker {
         }
     }
 
-    void start() throws IOException {
+    /** Returns when the broker accepts connections. */
+    void start() throws IOException, TimeoutException {
         process = next;
         next = null;
         advance(process);
+        Cluster.awaitPort(port());
     }
 
     void kill() {

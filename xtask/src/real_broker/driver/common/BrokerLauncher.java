@@ -11,7 +11,7 @@ import org.apache.rocketmq.broker.BrokerStartup;
 
 /**
  * Runs the two halves of {@code BrokerStartup.main}, each after a byte on standard input: loading
- * the store, and serving. A restarted broker can then serve at the time that the scenario states.
+ * the store, and serving. A restarted broker can then load its store before it is due to start.
  *
  * <p>Arguments: configuration file, file to create when ready, whether to load classes in advance.
  */

@@ -45,6 +45,7 @@ final class Jvm {
             "rocketmq.namesrv.addr", Cluster.NAME_SERVER,
             "jdk.net.hosts.file", write("conf/hosts", "127.0.0.1 localhost " + host + "\n"),
             "rmq.logback.configurationFile", write("conf/logback.xml", LOGBACK.formatted("org.apache.rocketmq.logging.")),
+            "logback.configurationFile", write("conf/logback_client.xml", LOGBACK.formatted("")),
             "rocketmq.log.level", "ERROR",
             "rocketmq.client.logLevel", "ERROR");
         properties.forEach(System::setProperty);

@@ -19,6 +19,8 @@ public final class Main {
     /** Maximum number of runs that share the cluster. */
     private static final int PARALLEL_RUNS = 60;
     private static final int TRIES = 6;
+    /** Interval between runs that restart their broker, so that the restarts do not coincide. */
+    private static final long RESTART_INTERVAL_MS = 12_000;
 
     private final Semaphore places = new Semaphore(PARALLEL_RUNS, true);
     private final Cluster cluster;
@@ -76,6 +78,9 @@ public final class Main {
             List<CompletableFuture<Observations>> started = new ArrayList<>();
             for (Run run : prepared) {
                 started.add(main.start(run));
+                if (plan.has("start-broker")) {
+                    Thread.sleep(RESTART_INTERVAL_MS);
+                }
             }
             results.add(Tasks.supply(() -> write(plan, release, started, output)));
         }

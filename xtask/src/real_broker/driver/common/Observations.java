@@ -35,6 +35,10 @@ final class Observations {
         entries.add(new Entry("dead letters of " + group, null, 0, 0, new Event(label + " offset " + offset, at)));
     }
 
+    synchronized void brokerStarted(long at) {
+        entries.add(new Entry("broker restarts", null, 0, 0, new Event("accepts connections", at)));
+    }
+
     synchronized void failed(long at, String party, String operation, String code) {
         entries.add(new Entry("errors of " + party, null, 0, 0, new Event(operation + ": " + code, at)));
     }

@@ -58,8 +58,8 @@ final class Refusals {
         if (send.has("transaction") && (!grpc || send.text("transaction").equals("unknown"))) {
             return "a transaction that stays open or is sent by a 4.x producer";
         }
-        if (send.millis("delay") > 0 && plan.has("crash-broker")) {
-            return "a timer message together with a broker crash";
+        if (send.millis("delay") > 0 && plan.needsOwnBroker()) {
+            return "a timer message together with a change to the broker";
         }
         return send.has("request") && !grpc ? "a batch request from a 4.x producer" : null;
     }

@@ -134,7 +134,7 @@ final class Run {
             }
             case "cut", "heal", "latency", "lose-send" -> network.apply(step);
             case "stop-broker", "crash-broker" -> on("broker", () -> broker.stop(step.is("crash-broker")));
-            case "start-broker" -> on("broker", broker::start);
+            case "start-broker" -> on("broker", this::startBroker);
             default -> throw new UnsupportedOperationException(step.verb());
         }
     }
@@ -164,6 +164,11 @@ final class Run {
             ? new ClassicConsumer(this, step) : Release.grpcConsumer(this, step);
         consumers.put(consumer.name, consumer);
         on("consumer " + consumer.name, () -> timed("the start of " + consumer.name, 0, consumer::start));
+    }
+
+    private void startBroker() throws Exception {
+        broker.start();
+        observations.brokerStarted(now());
     }
 
     /** Runs a client call that only a fault or an overloaded machine can make slow. */

@@ -1,0 +1,13 @@
+//! Texts about recordings of real RocketMQ clusters.
+
+crate::catalogue! {
+    /// Texts of the line that says which recordings a lesson matches.
+    RecordedText;
+    plain {
+        separator = ", ", "、";
+    }
+    with {
+        matches(releases: &str) = "Matches runs recorded on real RocketMQ: {releases}.", "与真实 RocketMQ 的实测结果一致：{releases}。";
+        release(release: &str, matching: &str, runs: &str) = "{release} ({matching} of {runs})", "{release}（{runs} 次中 {matching} 次一致）";
+    }
+}
