@@ -28,6 +28,7 @@ pub mod picker;
 mod plural;
 pub mod presenter;
 pub mod progress;
+pub mod recorded;
 pub mod reference;
 pub mod sentence;
 pub mod setup;

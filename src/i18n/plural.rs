@@ -131,6 +131,7 @@ mod tests {
             crate::picker::PickerText,
             crate::deployment::DeploymentText,
             crate::progress::ProgressText,
+            crate::recorded::RecordedText,
             crate::diagnostics::ProblemText,
             crate::sentence::packets::PacketText,
             crate::setup::SetupText,

@@ -16,6 +16,7 @@ Usage: cargo xtask COMMAND
   compat                    check compatibility with the released version
   lint-js                   run ESLint and the TypeScript checker
   soak [--minutes N]        run the exhaustive tests and random simulations
+  real-broker [FILE...]     record scenarios on real RocketMQ clusters
   bench [OPTION]            run the benchmarks
   animation                 record the README animation from dist/
   env                       print the shell settings for running trunk directly
@@ -126,6 +127,17 @@ failing run is shrunk, printed as a scenario and saved to a file.
 `LOCKSTEP_RANDOM_SEED=N cargo test --test random` repeats the runs of a seed.
 `cargo xtask test` includes such runs with a fixed seed.";
 
+const REAL_BROKER: &str = "\
+Usage: cargo xtask real-broker [--release VERSION]... [--runs N] [--out DIR] [FILE...]
+
+Gets RocketMQ through Maven, starts a cluster in a network namespace that has only
+loopback, runs the scenario files with the Java clients and writes their recordings.
+Without files, repeats every existing recording. Needs Linux, JDK 17 and Maven.
+
+  --release VERSION  4.9.7, 5.3.3 or 5.5.0; may be repeated (default: all three)
+  --runs N           runs of each scenario (default 3)
+  --out DIR          write to DIR/VERSION (default: tests/real_broker/recordings)";
+
 const ENV: &str = "\
 Usage: eval \"$(cargo xtask env)\"
        cargo xtask env | Invoke-Expression    (PowerShell)
@@ -148,6 +160,7 @@ pub fn for_command(command: &str) -> Result<&'static str> {
         "bench" => Ok(BENCH),
         "animation" => Ok(ANIMATION),
         "soak" => Ok(SOAK),
+        "real-broker" => Ok(REAL_BROKER),
         "env" => Ok(ENV),
         "help" | "--help" | "-h" => Ok(GENERAL),
         _ => Err(Error(format!("unknown command `{command}`\n\n{GENERAL}"))),

@@ -11,6 +11,7 @@ mod help;
 mod package;
 mod paths;
 mod process;
+mod real_broker;
 mod serve;
 mod setup;
 mod soak;
@@ -89,6 +90,7 @@ fn run(args: &[&str]) -> Result<ExitCode> {
         ("bench", ["--against", commit]) => bench::compare(commit)?,
         ("animation", []) => bench::animation()?,
         ("soak", rest) => return soak::soak(soak::parse_minutes(rest)?),
+        ("real-broker", rest) => return real_broker::record(&real_broker::Options::parse(rest)?),
         ("help", [topic]) => println!("{}", help::for_command(topic).unwrap_or(help::GENERAL)),
         ("help", _) => println!("{}", help::GENERAL),
         (arg, []) if is_help(arg) => println!("{}", help::GENERAL),

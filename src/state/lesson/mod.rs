@@ -10,6 +10,8 @@ pub(crate) mod focus;
 #[cfg(target_arch = "wasm32")]
 pub mod progress;
 pub mod question;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod recorded;
 mod released;
 pub mod scenario;
 mod search;

@@ -11,6 +11,7 @@ use super::edited_lesson::{changed_card, reached_card};
 use super::expectations::{goal_states, GoalState};
 use super::lesson_intro::{closing, opening, practice, prose};
 use super::question::ask_card;
+use super::recorded::recorded;
 use super::scroll::{
     use_beat_in_view, use_goals_in_view, use_question_in_view, use_reason_in_view, use_top,
 };
@@ -110,6 +111,7 @@ pub fn Lesson(props: &Props) -> Html {
         </section>
         { goals(frame, texts, &states, edit, on) }
         { practice(frame, texts, over || !asks_first) }
+        { recorded(frame) }
         { closing(frame, texts, on) }
     </>}
 }

@@ -39,6 +39,7 @@ mod log;
 mod lookup;
 mod order;
 pub mod question;
+mod recorded;
 mod reference;
 mod routing;
 mod scroll;
