@@ -15,11 +15,11 @@ mod deferred;
 mod dialog;
 #[cfg(target_arch = "wasm32")]
 pub mod draw;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod embed;
 #[cfg(any(target_arch = "wasm32", test))]
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
 pub(crate) mod export;
-#[cfg(target_arch = "wasm32")]
-pub(crate) mod embed;
 #[cfg(target_arch = "wasm32")]
 pub mod focus;
 #[cfg(target_arch = "wasm32")]

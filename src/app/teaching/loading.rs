@@ -11,6 +11,7 @@ use super::TeachingState;
 use crate::app::fetch::{fetch_lesson, LatestRequest};
 use crate::app::link::{Entry, Link};
 use crate::app::App;
+use crate::platform::embed::is_embedded;
 use crate::platform::storage::{read_for_tab, write_for_tab};
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::Msg;
@@ -104,7 +105,8 @@ impl App {
     /// Shows the track in the page's URL, if it names one.
     pub(in crate::app) fn follow_track_link(&mut self) -> bool {
         let fragment = Link::written();
-        let Some(value) = fragment.strip_prefix("#track=") else { return false };
+        let value = fragment.strip_prefix("#track=").filter(|_| !is_embedded());
+        let Some(value) = value else { return false };
         let value = js_sys::decode_uri_component(value).ok().and_then(|value| value.as_string());
         let track = value.map_or(Err(LinkError::Damaged), |value| link::parse(&value));
         let track = track.map_err(|error| error.message(self.settings.locale));

@@ -107,6 +107,7 @@ crate::catalogue! {
         stands_stranded(msg: &str, group: &str, why: &str) = "{msg} cannot be delivered to {group}. {why}", "{msg} 无法投递给 {group}。{why}";
         held(msg: &str, group: &str, waited: &str, why: &str) = "A queue consumed by {group} was blocked, and {msg} waited {waited}. {why}", "{group} 消费的一个队列发生阻塞，{msg} 等待了 {waited}。{why}";
         held_dead_push(client: &str) = "{client} crashed with unacknowledged messages. The proxy considers a consumer online for two minutes after its last heartbeat and keeps extending the invisible time of its messages. During that period they stay invisible and block the queue for all consumers.", "{client} 崩溃时仍有消息未确认。最后一次心跳后的两分钟内，Proxy 仍认为该消费者在线，并不断延长这些消息的不可见时间。在此期间，所有消费者都无法消费该队列。";
+        held_dead_unrenewed(client: &str) = "{client} crashed with unacknowledged messages. They blocked the queue for all consumers until their invisible time expired.", "{client} 崩溃时仍有消息未确认。在这些消息的不可见时间结束之前，所有消费者都无法消费该队列。";
         held_dead_simple(client: &str) = "{client} crashed with unacknowledged messages. The proxy does not extend the invisible time for a SimpleConsumer, but the messages blocked the queue for all consumers until the requested invisible time expired.", "{client} 崩溃时仍有消息未确认。Proxy 不会为 SimpleConsumer 延长不可见时间，但这些消息仍会阻塞队列：接收时指定的不可见时间结束之前，所有消费者都无法消费该队列。";
         held_cut(a: &str, b: &str) = "A network partition between {a} and {b} dropped all requests and responses.", "{a} 与 {b} 之间发生网络分区，请求和响应全部丢失。";
         held_down(party: &str) = "{party} was down.", "{party} 当时已停机。";
@@ -411,6 +412,9 @@ impl Speaker<'_> {
                 let process = self.world.clients.get(client.index()).and_then(Process::grpc);
                 let renewed = process.is_none_or(|p| p.kind == GrpcKind::Push);
                 match renewed {
+                    true if !self.world.shared.model.proxy_renews() => {
+                        text.held_dead_unrenewed(self.client(client))
+                    }
                     true => text.held_dead_push(self.client(client)),
                     false => text.held_dead_simple(self.client(client)),
                 }

@@ -9,7 +9,7 @@ use super::results::summary_line;
 use crate::i18n::picker::PickerText;
 use crate::i18n::tracks::TrackText;
 use crate::i18n::Locale;
-use crate::platform::clipboard::copy;
+use crate::platform::clipboard::copy_then;
 use crate::state::teaching::context::{use_teaching, Purpose, Request};
 use crate::state::teaching::results::Status;
 use crate::state::teaching::store;
@@ -50,9 +50,7 @@ pub fn Details(Props { track, is_built_in, locale, onedit }: &Props) -> Html {
         let (track, shared) = (Rc::clone(track), shared.setter());
         move |_: MouseEvent| {
             // The link is also shown, because the clipboard may be unavailable.
-            shared.set(address(&track).inspect(|address| {
-                copy(address);
-            }));
+            shared.set(address(&track).inspect(|address| copy_then(address, drop)));
             focus::when_drawn(".track-link input");
         }
     };

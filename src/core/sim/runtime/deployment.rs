@@ -103,7 +103,7 @@ impl Names {
     }
 
     /// Sorts the members of a group by client ID, as every client does.
-    pub fn sort_members(&self, members: &mut Vec<ClientId>) {
+    pub fn sort_members(&self, members: &mut [ClientId]) {
         members.order_by_key(|c| {
             work::step();
             let id = self.fixed_client_id(*c).unwrap_or(&self.clients[c.index()]);

@@ -228,7 +228,8 @@ pub(super) fn ack_missed(observer: &Observer<'_>, one: &Occurrence) -> Option<At
                 visible_ms = Some(until_ms);
             }
             Fact::Pop(PopFact::Popped { group, until_ms, .. }) if Some(group) == one.group => {
-                if visible_ms.replace(until_ms).is_some_and(|ms| ms <= observer.at_ms(*index)) {
+                let previous_ms = visible_ms.replace(until_ms);
+                if previous_ms.is_some_and(|ms| ms <= observer.at_ms(*index)) {
                     let cause = Cause::AckMissed { client: first.client };
                     return Some(Attribution::of(cause, [*index].into_iter().chain(failed)));
                 }
