@@ -71,6 +71,7 @@ impl Driver {
             .run_logged(&format!("maven-rocketmq-{release}"), None)?;
 
         let classes = scratch.join("classes");
+        fs::create_dir_all(&classes)?;
         let class_path = class_path(&classes, &fs::read_to_string(list)?)?;
         Process::new("javac")?
             .env("CLASSPATH", &class_path)
