@@ -159,3 +159,12 @@ fn assert_lines_kept(before: &str, after: &str, is_live: bool, context: &str) {
         }
     }
 }
+
+#[test]
+fn live_change_of_a_group_named_like_a_verb_is_read_back() {
+    let group = SetupItem::Group("throws".to_owned());
+    let edit = SetupEdit::Set(group.clone(), Key::Suspend, "14s".to_owned());
+    let edited = edit.apply_at("topic T\ngroup throws reads T orderly\n", 5_000).expect("an edit");
+    let setup = Setup::read(&edited).expect("a scenario");
+    assert_eq!(setup.field(&group, Key::Suspend).map(|field| field.value_at(5_000)), Some("14s"));
+}

@@ -149,7 +149,8 @@ impl<'a> Declaration<'a> {
 fn shape(tokens: &[Token<'_>]) -> Option<(usize, &'static [&'static str])> {
     let skipped = if tokens.first()?.raw == "at" { 2 } else { 0 };
     let words: Vec<&str> = tokens.iter().skip(skipped).map(|token| token.raw).collect();
-    let verb = words.iter().position(|word| matches!(*word, "fails" | "throws"));
+    // The first word is the subject, even if a consumer group is named like a verb.
+    let verb = (1..words.len()).find(|index| matches!(words[*index], "fails" | "throws"));
     let (fixed, sets): (usize, &[&str]) = match (&words[..], verb) {
         (["topic", ..], _) => (2, &["queue-counts"]),
         (["group", ..], _) => (3, &["group"]),
