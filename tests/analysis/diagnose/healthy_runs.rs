@@ -42,6 +42,8 @@ const UNHEALTHY: &[(&str, &[&str])] = &[
     ("06-6-first-is-missing", &["UnorderedGroup"]),
     ("06-7-attempts-used-up", &["GivenUp"]),
     ("06-7-attempts-used-up-repaired", &["GivenUp"]),
+    ("06-9-no-renewal", &["InvisibleTooShort", "Slow"]),
+    ("06-9-no-renewal-repaired", &["Slow"]),
     ("07-4-ordered-and-delayed", &["Delays", "TypeMismatch", "SendsFailed"]),
     ("07-5-table-changed", &["CommandsRefused"]),
     ("08-1-where-a-group-begins", &["BeginsBehind", "BeginsBehind"]),
@@ -57,6 +59,8 @@ const UNHEALTHY: &[(&str, &[&str])] = &[
     ("09-4-global-order", &["OneQueue"]),
     ("09-6-queues-taken-away", &["WriteAboveRead"]),
     ("09-7-half-the-cluster", &["FewQueues"]),
+    ("09-8-same-client-id", &["TwoOwners"]),
+    ("09-9-mixed-strategies", &["TwoOwners"]),
     ("10-1-key-shared", &["SentBack"]),
     ("10-2-sqs-message-groups", &["OneQueue"]),
     ("10-3-sessions", &["SentBack"]),
@@ -79,8 +83,8 @@ fn lessons_have_exactly_their_listed_findings() {
 
 /// Lessons that have symptoms but no `Problem`, with the causes of those symptoms.
 const ONLY_SYMPTOMS: &[(&str, &[&str])] = &[
+    ("03-9-broadcasting", &["no-offset-file"]),
     ("04-5-hand-over", &["queue-reassigned"]),
-    ("04-6-long-handler-repaired", &["queue-reassigned"]),
     ("04-9-broker-restart", &["message-status"]),
     ("06-8-pause-after-batch", &["message-status"]),
     ("08-3-reset-while-it-runs", &["offset-rewound", "skipped-by-reset"]),

@@ -154,7 +154,13 @@ impl Checker<'_> {
         let now_ms = session.world().now_ms();
         let label = || session.world().shared.label(msg);
         let lasts_ms = now_ms - since_ms;
-        if longest_ms(reason).is_some_and(|most| lasts_ms > most) {
+        // Classic consumers that disagree leave a queue out for as long as they run.
+        let is_left_out = matches!(*reason, Reason::Unassigned { client } if {
+            let world = session.world();
+            let group = world.clients[client.index()].group();
+            world.same_client_id(group).or(world.mixed_strategies(group)).is_some()
+        });
+        if !is_left_out && longest_ms(reason).is_some_and(|most| lasts_ms > most) {
             let fault =
                 format!("{}: {} at {now_ms}: {reason:?} lasts {lasts_ms} ms", self.name, label());
             self.faults.push(fault);

@@ -23,7 +23,7 @@ fn the_settings_of_a_group_are_offered_for_a_group() {
 fn names_and_keywords_are_offered_where_they_fit() {
     assert_eq!(suggested("consumer c2 in "), ["billing"]);
     assert_eq!(suggested("at 3s cut c1 from b"), ["broker"]);
-    assert_eq!(suggested("model 5."), ["5.3", "5.1"]);
+    assert_eq!(suggested("model 5."), ["5.3", "5.5", "5.1"]);
     assert!(suggested("expect A1 h").contains(&"handled".to_owned()));
     assert!(suggested("s").iter().eq(["seed", "set", "series", "source", "see"].iter()));
     assert!(completions("", 1, 1).iter().any(|c| c.text == "title" && c.meaning.is_some()));
