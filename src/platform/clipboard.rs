@@ -24,5 +24,5 @@ pub(crate) fn copy_then(text: &str, done: impl FnOnce(bool) + 'static) {
 /// Starts the write. There is no Clipboard API on plain HTTP.
 fn write(text: &str) -> Option<Promise> {
     let clipboard = web_sys::window()?.navigator().clipboard();
-    (!clipboard.is_undefined()).then(|| clipboard.write_text(text).into())
+    (!clipboard.is_undefined()).then(|| clipboard.write_text(text))
 }
