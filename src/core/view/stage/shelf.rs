@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, TopicId};
+use lockstep_sim::base::ids::{GroupId, MessageQueue, Ms, MsgId, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::broker::{Broker, Half};
 use lockstep_sim::protocol::command::{Command, MessageSpec};
@@ -34,7 +34,11 @@ fn is_ever_used(scene: &Scene<'_>) -> bool {
         _ => false,
     };
     let names = &scene.world.shared.names;
-    names.groups.iter().any(|group| group.listener == ListenerKind::Concurrent)
+    let retries_by_level = |group: GroupId| {
+        names.groups[group.index()].listener == ListenerKind::Concurrent
+            && !names.group_broadcasts(group)
+    };
+    (0..names.groups.len() as u16).map(GroupId).any(retries_by_level)
         || scene.options.journal.iter().any(|(_, command)| delays(command))
 }
 
@@ -144,7 +148,9 @@ pub(super) fn tray(scene: &Scene<'_>, tokens: &mut Tokens) -> TrayView {
         count += max - min;
     }
     let model = &scene.world.shared.model;
+    let broadcasts = scene.group.is_some_and(|g| scene.world.shared.names.group_broadcasts(g));
     let limit = match (scene.pop, group.pop.retry_max_times) {
+        _ if broadcasts && group.listener == ListenerKind::Concurrent => 0,
         (true, -1) => model.retry_max_times as i32,
         (true, own) => own,
         (false, _) => group.effective_max_reconsume_times(model),

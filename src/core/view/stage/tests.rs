@@ -491,3 +491,17 @@ fn a_delayed_send_opens_no_slot_in_its_queue() {
     assert_eq!(arriving(""), 1);
     assert_eq!(arriving(", delay level 3"), 0);
 }
+
+#[test]
+fn concurrent_broadcasting_shows_no_retries() {
+    let clustering = "topic T 1 queue\ngroup G reads T concurrent\nconsumer c1 in G\n";
+    let retries = |text: &str| {
+        let view = stage(text, 5_000, 12);
+        (view.tray.limit, view.shelf == StageView::default().shelf)
+    };
+    assert_eq!(retries(clustering), (Some(16), false));
+    assert_eq!(
+        retries(&format!("{clustering}message-model of G is broadcasting\n")),
+        (Some(0), true)
+    );
+}
