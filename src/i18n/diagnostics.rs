@@ -264,6 +264,8 @@ mod tests {
         ("consumer c2 in billing lite pull", "expected", "LitePullConsumer is not modelled.", "不支持模拟 LitePullConsumer。"),
         ("consumer c2 in billing DefaultLitePullConsumer", "expected", "LitePullConsumer is not modelled.", "不支持模拟 LitePullConsumer。"),
         ("set popConsumerKVServiceEnable true", "expected", "The KV POP service (popConsumerKVServiceEnable) is not modelled", "不支持模拟基于 KV 存储的 POP 服务"),
+        ("group fans reads orders concurrent, broadcasting", "expected", "These settings are statements of their own", "这些设置需要写成单独的语句"),
+        ("consumer c2 in billing, instanceName app", "expected", "These settings are statements of their own", "这些设置需要写成单独的语句"),
         ("topic chats LITE 1 queue", "expected", "Lite topics are not modelled.", "不支持模拟轻量主题"),
         ("add broker master\nlatency from c1 master 5ms", "expected", "Unexpected `master`", "此处不能使用 `master`"),
         ("seed 1\nseed 2", "twice", "`seed` already appears on line 6: remove one of them.", "`seed` 已出现在第 6 行：请只保留一处。"),

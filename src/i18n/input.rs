@@ -22,6 +22,7 @@ crate::catalogue! {
         no_lite_pull = "LitePullConsumer is not modelled. Use `push`, `grpc push` or `simple` as the consumer type", "不支持模拟 LitePullConsumer。消费者类型请使用 `push`、`grpc push` 或 `simple`";
         no_kv_pop = "The KV POP service (popConsumerKVServiceEnable) is not modelled: POP always uses the broker's default implementation. Remove this setting", "不支持模拟基于 KV 存储的 POP 服务（popConsumerKVServiceEnable）：POP 始终使用 Broker 的默认实现。请删除该配置";
         no_lite_topics = "Lite topics are not modelled. For ordering by key, use a FIFO topic with message groups", "不支持模拟轻量主题（LiteTopic）。如需按键保序，请使用 FIFO 主题和消息组";
+        property_statements = "These settings are statements of their own: `message-model of GROUP is broadcasting`, `client-id of CONSUMER is ID` and `allocation of CONSUMER is circle`. Only the `average` and `circle` strategies are modelled", "这些设置需要写成单独的语句：`message-model of GROUP is broadcasting`、`client-id of CONSUMER is ID` 和 `allocation of CONSUMER is circle`。分配策略仅支持模拟 `average` 和 `circle`";
         empty_range = "This time range is empty, because it ends before it starts. Swap the two times", "此时间范围为空：结束时间早于开始时间。请交换这两个时间";
         nothing_delivered = "This expectation passes only because none of the messages it refers to was delivered. Check that the sends succeed and that a consumer subscribes to them", "该预期之所以通过，只是因为相关消息均未投递。请检查发送是否成功，以及是否有消费者订阅了这些消息";
         no_ordered_messages = "This expectation passes only because the delivered messages have no message group, so no ordering applies. Assign message groups, for example with `over 10 groups`", "该预期之所以通过，只是因为已投递的消息均未设置消息组，没有顺序要求。请为它们指定消息组，例如 `over 10 groups`";
@@ -71,6 +72,7 @@ pub(crate) fn not_modelled(locale: Locale, feature: NotModelled) -> Option<&'sta
         NotModelled::Replication => text.no_replication(),
         NotModelled::LitePullConsumer => text.no_lite_pull(),
         NotModelled::KvPopService => text.no_kv_pop(),
+        NotModelled::OtherConsumerProperty => text.property_statements(),
         NotModelled::LiteTopics => text.no_lite_topics(),
         _ => return None,
     })

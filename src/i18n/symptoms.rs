@@ -146,6 +146,9 @@ impl Speaker<'_> {
             Cause::ShutdownDidNotWait { client, await_ms } => {
                 text.shutdown_did_not_wait(self.client(client), &span(await_ms))
             }
+            Cause::ConsumerCrashed { client } if self.world.shared.names.broadcasts(client) => {
+                deployment.cause_crashed(self.client(client))
+            }
             Cause::ConsumerCrashed { client } => text.consumer_crashed(self.client(client)),
             Cause::QueueReassigned { from, to } => {
                 text.queue_reassigned(&self.earlier_client(from, to), self.client(to))
@@ -189,6 +192,7 @@ impl Speaker<'_> {
             Cause::MixedStrategies { first, second } => {
                 deployment.cause_mixed(self.client(first), self.client(second))
             }
+            Cause::BroadcastConsumerStuck { client } => deployment.cause_stuck(self.client(client)),
             Cause::NoOffsetFile { client } => deployment.cause_no_file(self.client(client)),
             Cause::BroadcastNotRetried { client } => deployment.cause_dropped(self.client(client)),
             Cause::CommittedTwice => text.committed_twice().to_owned(),

@@ -40,3 +40,22 @@ run until 2m
     let failing = format!("{text}at 1s A1 fails once, at c2\n");
     assert_only_issue(&failing, ("broadcast-not-retried", Lost, 1), 0);
 }
+
+const TWO_ORDERLY: &str = "topic T 1 queue
+group G reads T orderly, handles in 200ms
+message-model of G is broadcasting
+producer p1 selects by hash
+consumer c1 in G
+consumer c2 in G
+at 3s p1 sends A1..A3
+run until 3m
+";
+
+#[test]
+fn healthy_broadcasting_consumer_does_not_hide_a_stuck_one() {
+    assert_eq!(issues(TWO_ORDERLY), []);
+    for fault in ["at 1s A2 takes 1h, at c2", "at 2s cut c2 from broker", "at 2s c2 hangs"] {
+        let found = summary(&issues(&format!("{TWO_ORDERLY}{fault}\n")));
+        assert!(found.contains(&("broadcast-consumer-stuck", Stalled, 1)), "{fault}: {found:?}");
+    }
+}

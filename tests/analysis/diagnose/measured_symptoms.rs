@@ -381,3 +381,31 @@ run until 60s
 ";
     assert_only_issue(text, ("no-attempts-allowed", SymptomKind::NeverDelivered, 2), 1);
 }
+
+#[test]
+fn producer_clock_that_is_behind_makes_a_delivery_early() {
+    let text = "topic T DELAY 1 queue
+series A without message-group
+group G reads T concurrent
+producer p1
+consumer c1 in G
+at 0s clock of p1 40s behind
+at 1s p1 sends A1 delay 60s
+run until 2m
+";
+    assert_only_issue(text, ("clock-skew", SymptomKind::Early, 1), 1);
+}
+
+#[test]
+fn acknowledged_message_that_is_processed_again_from_the_cache_is_not_skipped() {
+    let text = "topic T FIFO 2 queues
+group G reads T fifo
+producer p1
+consumer c1 in G grpc push
+consumer c2 in G grpc push
+at 1s A1 takes 90s
+at 1s p1 sends A1 A2
+run until 5m
+";
+    assert_mentions(&explained(text, 300_000, "A2"), "A2 is acknowledged");
+}

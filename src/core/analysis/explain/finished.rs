@@ -76,7 +76,14 @@ pub(crate) fn reason(
         return None;
     }
     // Still finished: the offset moved back but has passed the message again.
-    let done = matches!(last.map(|(_, r)| r.fact), Some(Fact::MessageAcknowledged { .. }));
+    let done = match last.map(|(_, record)| record.fact) {
+        Some(Fact::MessageAcknowledged { .. }) => true,
+        // A second delivery can wait in a consumer's cache until after the first is acknowledged.
+        Some(Fact::HandlingStarted { .. }) if grpc => {
+            was_acknowledged(run, msg, group, (queue, offset))
+        }
+        _ => false,
+    };
     let again = grpc && grpc::comes_again(run.world, group, (queue, offset));
     if done && !again && !nowhere && resets::awaited(run, group, queue).is_none() {
         return Some(Reason::Done);
@@ -102,6 +109,15 @@ pub(crate) fn is_acknowledged(
 ) -> bool {
     let last = last_touch(run, msg, group, copy).map(|(_, record)| record.fact);
     matches!(last, Some(Fact::MessageAcknowledged { .. }))
+}
+
+/// Whether a group member has ever acknowledged the copy at an offset.
+fn was_acknowledged(run: &Run<'_>, msg: MsgId, group: GroupId, copy: (MessageQueue, i64)) -> bool {
+    let history = run.ledger.newest_of(msg, run.facts.len());
+    history.filter_map(|index| run.facts.get(index as usize)).any(|record| {
+        matches!(record.fact, Fact::MessageAcknowledged { client, queue, offset, .. }
+            if (queue, i64::from(offset)) == copy && run.world.clients[client.index()].group() == group)
+    })
 }
 
 /// Whether the copy at an offset was lost from disk, even if the offset has been reused.

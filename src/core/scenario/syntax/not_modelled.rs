@@ -14,6 +14,9 @@ pub enum NotModelled {
     KvPopService,
     /// Lite topics and their consumers.
     LiteTopics,
+    /// A client ID, allocation strategy or message model in any form but its own statement, such as
+    /// an option or another strategy.
+    OtherConsumerProperty,
 }
 
 impl NotModelled {
@@ -44,6 +47,14 @@ impl NotModelled {
             "lite" | "litetopic" | "litetopics" | "litepush" | "litepushconsumer" => {
                 Self::LiteTopics
             }
+            "broadcast"
+            | "broadcasting"
+            | "messagemodel"
+            | "clientid"
+            | "instancename"
+            | "allocation"
+            | "strategy"
+            | "allocatemessagequeuestrategy" => Self::OtherConsumerProperty,
             _ => return None,
         })
     }

@@ -364,7 +364,10 @@ impl Checks {
     /// consumer also does so for a failed ordered message that it sent to the retry topic at the
     /// retry limit; that message stays unfinished until its copy finishes.
     fn on_acknowledged(&mut self, world: &World, reader: Reader, msg: MsgId, by_grpc: bool) {
-        self.finish(world, reader, msg, |seen| by_grpc || seen != Seen::Failed);
+        // A broadcasting consumer does not read the retry topic, so no copy returns.
+        self.finish(world, reader, msg, |seen| {
+            by_grpc || reader.1.is_some() || seen != Seen::Failed
+        });
     }
 
     fn on_done(&mut self, world: &World, reader: Reader, msg: MsgId) {

@@ -2,6 +2,7 @@
 
 use lockstep_sim::base::ids::Party;
 use lockstep_sim::model::Version;
+use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, SendFailure};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
@@ -56,14 +57,22 @@ pub(super) fn clock_skew(observer: &Observer<'_>, one: &Occurrence) -> Option<At
     let Detail::Delay { .. } = one.detail else { return None };
     let producer = Party::Producer(observer.run.world.shared.message(one.msg).producer);
     let until = one.evidence.last().copied().filter(|_| !one.is_ongoing).unwrap_or(u32::MAX);
-    observer.incidents(0, until).rev().find_map(|(index, fact)| match fact {
-        Fact::ClockJumped { party, .. }
-            if party == producer || matches!(party, Party::Broker(_)) =>
-        {
-            Some(Attribution::of(Cause::ClockSkew { party }, [index]))
-        }
+    let of_broker = observer.incidents(0, until).rev().find_map(|(index, fact)| match fact {
+        Fact::ClockJumped { party: party @ Party::Broker(_), .. } => Some((party, index)),
         _ => None,
-    })
+    });
+    // A change of a producer's clock records no fact of its own.
+    let of_producer = || {
+        let (run, name) = (&observer.run, observer.run.world.shared.names.party_name(producer));
+        let sets =
+            |(_, c): &(_, Command)| matches!(c, Command::SetClock { party, .. } if party == name);
+        let command = run.journal.iter().position(sets)?;
+        let fact =
+            run.ledger.command(command as u32, run.facts.len()).filter(|fact| *fact < until)?;
+        Some((producer, fact))
+    };
+    let (party, fact) = of_broker.or_else(of_producer)?;
+    Some(Attribution::of(Cause::ClockSkew { party }, [fact]))
 }
 
 /// The broker restarted with another delay for the message's level.

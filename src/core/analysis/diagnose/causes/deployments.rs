@@ -45,10 +45,11 @@ pub(super) fn members_disagree(observer: &Observer<'_>, one: &Occurrence) -> Opt
 }
 
 pub(super) fn broadcasting(_: &Observer<'_>, one: &Occurrence) -> Option<Attribution> {
-    let Detail::Missed { client } = one.detail else { return None };
-    let cause = match one.kind {
-        SymptomKind::Lost => Cause::BroadcastNotRetried { client },
-        _ => Cause::NoOffsetFile { client },
+    let cause = match (one.detail, one.kind) {
+        (Detail::Missed { client }, SymptomKind::Lost) => Cause::BroadcastNotRetried { client },
+        (Detail::Missed { client }, _) => Cause::NoOffsetFile { client },
+        (Detail::Behind { client, .. }, _) => Cause::BroadcastConsumerStuck { client },
+        _ => return None,
     };
     Some(Attribution::of(cause, []))
 }

@@ -87,6 +87,8 @@ pub enum Cause {
     NoOffsetFile { client: ClientId },
     /// A broadcasting consumer dropped a message after a failed concurrent call.
     BroadcastNotRetried { client: ClientId },
+    /// One broadcasting consumer makes no progress, although another does.
+    BroadcastConsumerStuck { client: ClientId },
 
     /// No rule applies, but the status of `msg` at `at_ms` describes the obstacle.
     Status { msg: MsgId, at_ms: Ms, reason: Reason },
@@ -130,6 +132,7 @@ impl Cause {
             Self::MixedStrategies { .. } => "mixed-allocation-strategies",
             Self::NoOffsetFile { .. } => "no-offset-file",
             Self::BroadcastNotRetried { .. } => "broadcast-not-retried",
+            Self::BroadcastConsumerStuck { .. } => "broadcast-consumer-stuck",
             Self::Status { .. } => "message-status",
             Self::InjectedFault => "injected-fault",
             Self::Unknown => "unknown",

@@ -95,6 +95,7 @@ impl Diagnoser<'_> {
             }
             Cause::CallHoldsOffset { client }
             | Cause::CallBlocksQueue { client }
+            | Cause::BroadcastConsumerStuck { client }
             | Cause::ConsumeTimeout { client } => {
                 vec![vec![self.shorter_calls(client, SHORT_CALL_MS)]]
             }

@@ -1,11 +1,12 @@
-//! Measures messages that one broadcasting consumer misses, whatever the others receive.
+//! Measures messages that one broadcasting consumer misses or is stuck at, whatever the others receive.
 
-use lockstep_sim::base::ids::{ClientId, GroupId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::classic::Client;
 use lockstep_sim::protocol::fact::Fact;
 
-use super::{Detail, History, Observer, Occurrence, SymptomKind};
+use super::{Call, Detail, History, Observer, Occurrence, SymptomKind};
+use crate::diagnose::stalled_queues::MIN_STALL_MS;
 use crate::explain::ownership;
 
 /// Returns the occurrence if a consumer dropped the message after a failure, or restarted past it.
@@ -60,10 +61,7 @@ fn skipped(
 ) -> Option<(ClientId, [u32; 2])> {
     let world = observer.run.world;
     let name = |client: ClientId| &world.shared.names.clients[client.index()];
-    let (stored, queue, offset) = history.facts.iter().find_map(|(index, fact)| match *fact {
-        Fact::MessageStored { queue, offset, .. } => Some((*index, queue, i64::from(offset))),
-        _ => None,
-    })?;
+    let (stored, queue, offset) = first_copy(history)?;
     let started = |(index, fact): (u32, Fact)| match fact {
         Fact::ConsumerStarted { client } if observer.group_of(client) == group => {
             Some((index, client))
@@ -82,4 +80,54 @@ fn skipped(
                     .any(|(_, c)| name(c) == name(*client))
         })?;
     ownership::wants(world, group, queue, history.msg).then_some((client, [stored, restart]))
+}
+
+/// Returns the fact, queue and offset of a message's first storing.
+fn first_copy(history: &History) -> Option<(u32, MessageQueue, i64)> {
+    history.facts.iter().find_map(|(index, fact)| match *fact {
+        Fact::MessageStored { queue, offset, .. } => Some((*index, queue, i64::from(offset))),
+        _ => None,
+    })
+}
+
+/// Returns the occurrence if another consumer has processed the message, which counts as progress
+/// of the consumer group, while one has had it as its next message for a long time.
+pub(super) fn stuck(
+    observer: &Observer<'_>,
+    history: &History,
+    group: GroupId,
+) -> Option<Occurrence> {
+    let world = observer.run.world;
+    if !world.shared.names.group_broadcasts(group) {
+        return None;
+    }
+    let (stored, queue, offset) = first_copy(history)?;
+    let succeeded = |call: &&Call| call.succeeded && observer.group_of(call.client) == group;
+    let elsewhere = history.calls.iter().find(succeeded)?;
+    let mut clients = world.live_members(group).filter_map(|id| observer.process(id).classic());
+    clients.find_map(|client| {
+        let entry = client.process_queue(queue)?;
+        let cached = entry.taken().iter().chain(entry.waiting().take(1)).map(|m| m.offset);
+        let is_own = |call: &&Call| call.client == client.id;
+        if cached.min().unwrap_or(entry.next_offset) != offset
+            || history.calls.iter().filter(is_own).any(|call| call.succeeded)
+        {
+            return None;
+        }
+        // The wait begins when the consumer has finished the message before it.
+        let previous = world.brokers[queue.broker.index()].store.at(queue, offset - 1);
+        let ready = previous
+            .and_then(|record| observer.history(record.msg).calls.iter().rfind(is_own)?.end);
+        let from_ms = observer.at_ms(stored.max(ready.unwrap_or(0))).max(client.created_ms);
+        (observer.until_ms - from_ms >= MIN_STALL_MS).then(|| Occurrence {
+            kind: SymptomKind::Stalled,
+            group: Some(group),
+            msg: history.msg,
+            from_ms,
+            until_ms: observer.until_ms,
+            is_ongoing: true,
+            evidence: [stored].into_iter().chain(elsewhere.end).collect(),
+            detail: Detail::Behind { client: client.id, queue },
+        })
+    })
 }

@@ -76,7 +76,7 @@ pub struct Observation {
     pub kind: SymptomKind,
     /// The consumer group; `None` before the message is readable.
     pub group: Option<GroupId>,
-    /// The consumer that missed the message, if the group is in broadcasting mode.
+    /// The affected consumer, if the group is in broadcasting mode.
     pub consumer: Option<ClientId>,
     /// The affected messages, in creation order. For a stall, the message at the head of the queue.
     pub messages: Vec<MsgId>,
@@ -113,7 +113,7 @@ impl Observation {
                 kind: example.kind,
                 group: example.group,
                 consumer: match example.detail {
-                    Detail::Missed { client } => Some(client),
+                    Detail::Missed { client } | Detail::Behind { client, .. } => Some(client),
                     _ => None,
                 },
                 messages,
@@ -123,6 +123,7 @@ impl Observation {
                 is_ongoing: example.is_ongoing,
                 queue: match example.detail {
                     Detail::Idle(stall) => Some(stall.queue),
+                    Detail::Behind { queue, .. } => Some(queue),
                     Detail::Blocking { longest, .. } => Some(longest.queue),
                     _ => None,
                 },
@@ -162,6 +163,8 @@ pub(super) enum Detail {
     Unprocessed(Reason),
     /// A broadcasting consumer dropped or skipped the message.
     Missed { client: ClientId },
+    /// A broadcasting consumer is stuck at a message that another has processed.
+    Behind { client: ClientId, queue: MessageQueue },
     /// No message of the queue was being processed.
     Idle(Stall),
     /// The message stayed unfinished through one or more listener calls.
@@ -211,7 +214,8 @@ impl Observer<'_> {
             found.extend(duplicates::duplicated(self, &history, *group));
             let missed = broadcasting::missed(self, &history, *group);
             found.extend(missed.or_else(|| unprocessed::unprocessed(self, &history, *group)));
-            found.extend(stalls::blocking(self, &history, *group));
+            let stuck = broadcasting::stuck(self, &history, *group);
+            found.extend(stuck.or_else(|| stalls::blocking(self, &history, *group)));
         }
         found
     }
