@@ -11,6 +11,7 @@ crate::catalogue! {
         embed_code_copied = "Embed code copied", "嵌入代码已复制";
         embed_hint = "Paste this HTML into a web page to show the run in a small player", "将这段 HTML 粘贴到网页中，即可在小型播放器中展示本次运行";
         copy_failed = "The browser did not allow access to the clipboard. Copy the selected text below manually.", "浏览器不允许访问剪贴板，请手动复制下方已选中的文本。";
+        local_file = "This link and the embed code point to a file on this computer. To share them, host Lockstep on a web server.", "该链接和嵌入代码指向本机上的文件。如需分享给他人，请将 Lockstep 部署到 Web 服务器。";
         close = "Close", "关闭";
         open_page = "Open in Lockstep (new tab)", "在 Lockstep 中打开（新标签页）";
         full_screen = "Toggle full screen", "切换全屏";

@@ -16,6 +16,7 @@ crate::catalogue! {
         answer = "Answer", "答案";
         outcome = "End of the run", "运行结束";
         exercise = "Exercise", "练习";
+        exercise_how = "Open this lesson in Lockstep, choose Edit the scenario, change it and run it.", "请在 Lockstep 中打开本课程，选择“编辑场景”，修改后运行。";
         solution = "Solution", "参考解法";
         end = "End of the track", "学习路线已结束";
         on_screen = "On screen", "当前画面";

@@ -7,7 +7,7 @@ crate::catalogue! {
         separator = ", ", "、";
     }
     with {
-        matches(releases: &str) = "Matches runs recorded on real RocketMQ: {releases}.", "与真实 RocketMQ 的实测结果一致：{releases}。";
-        release(release: &str, matching: &str, runs: &str) = "{release} ({matching} of {runs})", "{release}（{runs} 次中 {matching} 次一致）";
+        matches(releases: &str) = "Matches recordings of real RocketMQ: {releases}.", "与真实 RocketMQ 的实测结果一致：{releases}。";
+        release(release: &str, matching: &str, runs: &str) = "{release} ({matching} of {runs} ‹run|runs›)", "{release}（{runs} 次中 {matching} 次一致）";
     }
 }

@@ -53,6 +53,9 @@ pub(crate) fn ShareCard(props: &Props) -> Html {
             if !shared.is_copied {
                 <ManualCopy text={shared.link.clone()} name={texts.link()} />
             }
+            if shared.link.starts_with("file:") {
+                <p>{ texts.local_file() }</p>
+            }
             <CopyButton text={shared.embed_code.clone()} name={texts.embed_code()} label={texts.copy_embed_code()}
                 done={texts.embed_code_copied()} hint={texts.embed_hint()} />
         </div>

@@ -187,6 +187,8 @@ test('what was done by hand is there after a reload, and back leads to the lesso
   // It is the lesson still, changed from there on.
   await page.getByRole('tab', { name: 'Lesson' }).click();
   await expect(page.getByTestId('changed')).toContainText('00:06.050');
+  // The browser drops a pending Back if the page writes its URL at that moment.
+  await expect(page).toHaveURL(/&t=16000/);
   await page.goBack();
   await until(page, (now) => now.scenario === '05-1-poison-message' && now.time === 6_050 && now.hash === before.hash);
 });

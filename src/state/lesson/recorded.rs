@@ -33,7 +33,7 @@ mod tests {
         let index = "a 5.3.3 3 3\na 5.5.0 2 3\na-repaired 4.9.7 3 3\n";
         assert_eq!(
             summary_from(index, "a", Locale::En).as_deref(),
-            Some("Matches runs recorded on real RocketMQ: 5.3.3 (3 of 3), 5.5.0 (2 of 3).")
+            Some("Matches recordings of real RocketMQ: 5.3.3 (3 of 3 runs), 5.5.0 (2 of 3 runs).")
         );
         assert_eq!(summary_from(index, "b", Locale::En), None);
     }

@@ -170,8 +170,10 @@ impl Parts<'_> {
         // A narrow row fits only the countdown.
         let words = |words| if layout.narrow { ("", "") } else { words };
         match hold.state {
-            HoldState::Handling { until_ms, .. } => {
-                let words = words((text.handling_before(), ""));
+            HoldState::Handling { from_ms, until_ms } => {
+                // A countdown with minutes leaves no room for the word.
+                let before = if until_ms - from_ms < 60_000 { text.handling_before() } else { "" };
+                let words = words((before, ""));
                 draw.timed("word", "row-word", first_line, timed(words, until_ms));
             }
             HoldState::BackOff { until_ms, .. } => {

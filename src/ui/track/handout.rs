@@ -199,6 +199,7 @@ impl Lesson<'_> {
             </>},
             SlideKind::Goals => html! {<>
                 <h3>{ text.exercise() }</h3>
+                <p>{ text.exercise_how() }</p>
                 { for program.goals.iter().map(|goal| html! {<>
                     { self.paragraph("", &goal.text) }
                     if let Some(hint) = goal.hints.last().filter(|_| self.answers) {
