@@ -36,7 +36,10 @@ test('a teacher picks, reorders and annotates lessons, and shares the track as a
   await page.reload();
   dialog = await openDialog(page, 'Tracks');
   await dialog.getByRole('button', { name: /^Team/ }).click();
-  for (const name of ['Edit track', 'Delete track', 'Confirm deletion']) await button(dialog, name).click();
+  await button(dialog, 'Edit track').click();
+  // The editor takes the focus on the next frame, which would cancel the confirmation.
+  await expect(dialog.getByLabel('Track name')).toBeFocused();
+  for (const name of ['Delete track', 'Confirm deletion']) await button(dialog, name).click();
   await expect(dialog.locator('.track-entry')).toHaveCount(3);
   await page.goto(link.slice(0, -30));
   await expect(dialog.getByRole('alert')).toContainText('incomplete or damaged');
