@@ -12,6 +12,7 @@ use lockstep_sim::base::ids::{ClientId, Ms};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use lockstep_view::history::History;
+use lockstep_view::processed::Processed;
 use lockstep_view::timeline::Timeline;
 
 /// A session and the data derived from its facts.
@@ -22,6 +23,8 @@ pub struct RunData {
     pub timeline: Timeline,
     /// Past events that the stage needs.
     pub history: History,
+    /// The outcomes of the messages, for the Processed column.
+    pub(crate) processed: Processed,
     /// Incremented whenever recorded facts are replaced: by a new run, or a command after a rewind.
     pub generation: u32,
     /// Time of the playback clock, in ms; at or after the current event. A rendered frame may be
@@ -64,10 +67,15 @@ impl RunData {
         world
     }
 
-    /// Adds at most `limit` new facts to the timeline, the stage history and the fact index.
+    /// Adds at most `limit` new facts to the derived data.
     pub(crate) fn feed(&mut self, limit: usize) {
         let facts = self.session.recorded_facts();
         let facts = &facts[..facts.len().min(self.fed_facts().saturating_add(limit))];
+        if self.fed.0 != self.generation {
+            // The session may be a new one, whose own generation does not show that.
+            self.processed = Processed::default();
+        }
+        self.processed.feed_up_to(&self.session, facts.len());
         self.fed = (self.generation, facts.len());
         self.index(facts.len());
         self.timeline.update(facts, self.generation);
@@ -183,6 +191,7 @@ impl RunOwner {
             session,
             timeline: Timeline::new(),
             history: History::default(),
+            processed: Processed::default(),
             generation: 0,
             now_ms: Cell::default(),
             ledger: RefCell::default(),

@@ -4,6 +4,7 @@
 
 mod itinerary;
 mod pacing;
+mod processed;
 mod routing;
 mod stage_layout;
 #[path = "../support/mod.rs"]

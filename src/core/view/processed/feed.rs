@@ -1,0 +1,437 @@
+//! Translates facts into the progress of each reader.
+
+use std::collections::BTreeMap;
+
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::monitor::invariants::ViolationKind;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::{Fact, FactRecord, StopKind};
+use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopFact, SimpleMode};
+use lockstep_sim::runtime::names::TopicUse;
+use lockstep_sim::session::Session;
+use lockstep_sim::world::World;
+
+use super::order_key::{Stream, StreamOrder};
+use super::reader::{Known, Moved, Reader, ReaderId};
+use super::subscriptions::{matches, Subscriptions};
+
+/// A message that has been stored in its topic.
+#[derive(Clone, Debug)]
+struct Stored {
+    known: Known,
+    /// Its copies in the store, including those in retry and dead-letter topics.
+    copies: Vec<(MessageQueue, u32)>,
+}
+
+/// A consumer's hold on a message.
+#[derive(Clone, Copy, Debug)]
+struct Hold {
+    client: ClientId,
+    msg: MsgId,
+    /// The queue whose cache holds a message that is gone from the store; `None` during a listener
+    /// call, or from a gRPC receive to the result.
+    cached_in: Option<MessageQueue>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Feed {
+    readers: Vec<Reader>,
+    subscriptions: Subscriptions,
+    orders: BTreeMap<Stream, StreamOrder>,
+    /// By message id.
+    stored: Vec<Option<Stored>>,
+    holds: Vec<Hold>,
+    /// For each queue that a classic consumer owns: the end of the offsets that it has pulled.
+    pulled: Vec<(ClientId, MessageQueue, u32)>,
+    /// The consumer whose listener call ended last, and its event.
+    last_call: Option<(ClientId, u32)>,
+}
+
+impl Feed {
+    pub fn readers(&self) -> &[Reader] {
+        &self.readers
+    }
+
+    /// Reads the next fact. The session's world is that of the fact's event or a later one.
+    pub fn observe(&mut self, session: &Session, record: &FactRecord) {
+        let (world, event) = (session.world(), record.event);
+        match record.fact {
+            Fact::CommandApplied { index } => self.on_command(session, event, index),
+            Fact::ConsumerStarted { client } => {
+                let id = reader_of(world, client);
+                self.subscriptions.add_member(id, &world.shared.names.clients[client.index()]);
+                self.reader(id).started.get_or_insert(event);
+                self.resubscribe(world, event);
+            }
+            Fact::MessageStored { msg, queue, offset, .. } => {
+                self.on_stored(world, event, msg, (queue, offset));
+            }
+            Fact::MessageDeleted { msg, queue, offset } => {
+                self.on_gone(world, record, msg, (queue, offset));
+            }
+            Fact::MessageLost { msg, queue, offset } => {
+                self.on_gone(world, record, msg, (queue, offset));
+                let usage = world.shared.names.topics[queue.topic.index()].usage;
+                if matches!(usage, TopicUse::Schedule | TopicUse::Wheel) {
+                    self.on_never_stored(world, record, msg);
+                }
+            }
+            Fact::WheelGaveUp { msg, .. } => self.on_never_stored(world, record, msg),
+            Fact::Pop(fact) => self.observe_pop(world, record, fact),
+            _ => {
+                self.observe_calls(session, record);
+                self.observe_positions(world, record);
+            }
+        }
+    }
+
+    fn observe_calls(&mut self, session: &Session, record: &FactRecord) {
+        let (world, event) = (session.world(), record.event);
+        match record.fact {
+            Fact::HandlingStarted { client, msg, .. } => {
+                self.on_started(session, event, client, msg)
+            }
+            Fact::HandlingEnded { client, msg, outcome, .. } => {
+                self.last_call = Some((client, event));
+                if matches!(outcome, Outcome::Success | Outcome::Commit) {
+                    self.complete(world, record, client, msg);
+                }
+                // A push consumer retries from its cache; a `SimpleConsumer` needs the store.
+                let is_simple = matches!(grpc_kind(world, client), Some(GrpcKind::Simple(_)));
+                self.end_holds(world, record, is_simple, |hold| hold.is_of(client, msg));
+            }
+            Fact::MessageAcknowledged { client, msg, .. } => {
+                self.on_ack_answered(world, record, client, msg);
+                if let Some(entry) = self.reader(reader_of(world, client)).entry_by(client, msg) {
+                    entry.discarded.end = entry.discarded.end.min(event);
+                }
+            }
+            Fact::ResultDiscarded { client, msg, .. } => {
+                let entry = self.reader(reader_of(world, client)).entry_by(client, msg);
+                // The result of a failed call has no entry.
+                if let Some(entry) = entry.filter(|entry| entry.event == event) {
+                    entry.discarded = event..u32::MAX;
+                }
+            }
+            Fact::SentBack { client, msg, .. } => self.set_retried(reader_of(world, client), msg),
+            Fact::DeadLettered { group, msg, .. }
+            | Fact::MessageScheduled { msg, dead_for: Some(group), .. } => {
+                self.reader((group, None)).dead_letter(record, msg);
+            }
+            Fact::SentNowhere { group, msg } => {
+                let caller = self.last_call.filter(|(_, at)| *at == event);
+                let id = caller.map_or((group, None), |(client, _)| reader_of(world, client));
+                self.reader(id).miss(record, msg);
+            }
+            _ => {}
+        }
+    }
+
+    fn observe_positions(&mut self, world: &World, record: &FactRecord) {
+        match record.fact {
+            Fact::QueueAdded { client, queue, offset }
+            | Fact::OffsetCorrected { client, queue, corrected: offset, .. } => {
+                self.reader(reader_of(world, client)).pass(
+                    record,
+                    queue,
+                    offset,
+                    Moved::Positioned,
+                );
+            }
+            Fact::ResetConsumed { group, queue, offset } => {
+                self.reader((group, None)).pass(record, queue, offset, Moved::Positioned);
+            }
+            Fact::OffsetCommitted { group, queue, offset } => {
+                self.reader((group, None)).pass(record, queue, offset, Moved::Committed);
+            }
+            Fact::MessagesPulled { client, queue, offset, count } => {
+                let end = offset + u32::from(count);
+                match self.pulled.iter_mut().find(|of| (of.0, of.1) == (client, queue)) {
+                    Some(known) => known.2 = end,
+                    None => self.pulled.push((client, queue, end)),
+                }
+            }
+            Fact::QueueDropped { client, queue, .. } | Fact::QueueRemoved { client, queue, .. } => {
+                self.pulled.retain(|of| (of.0, of.1) != (client, queue));
+                let is_dropped =
+                    |hold: &Hold| (hold.client, hold.cached_in) == (client, Some(queue));
+                self.end_holds(world, record, true, is_dropped);
+            }
+            Fact::ConsumerStopped { client, how } if how != StopKind::Hang => {
+                self.pulled.retain(|of| of.0 != client);
+                self.end_holds(world, record, true, |hold| hold.client == client);
+            }
+            _ => {}
+        }
+    }
+
+    fn observe_pop(&mut self, world: &World, record: &FactRecord, fact: PopFact) {
+        match fact {
+            PopFact::PopOffsetChosen { group, queue, offset } => {
+                self.reader((group, None)).pass(record, queue, offset, Moved::Positioned);
+            }
+            PopFact::Popped { group, msg, .. } => {
+                // An unordered POP writes a checkpoint, from which the message is revived.
+                let is_revivable = !world.shared.group(group).pop.orderly;
+                if let Some(progress) = self.reader((group, None)).progress(msg) {
+                    progress.is_delivered = true;
+                    progress.is_retried |= is_revivable;
+                }
+            }
+            PopFact::Received { client, msg, .. } => self.hold(world, record.event, client, msg),
+            PopFact::ActFailed { client, msg, act: ActKind::Ack, next_ms: None, .. } => {
+                self.on_ack_answered(world, record, client, msg);
+                if let Some(entry) = self.reader(reader_of(world, client)).entry_by(client, msg) {
+                    if !entry.discarded.contains(&record.event) {
+                        entry.discarded = record.event..u32::MAX;
+                    }
+                }
+            }
+            PopFact::DeadOnReceive { group, msg, .. } => {
+                self.reader((group, None)).dead_letter(record, msg);
+            }
+            PopFact::FilteredOnReceive { group, msg, .. } => {
+                self.reader((group, None)).miss(record, msg);
+            }
+            _ => {}
+        }
+    }
+
+    fn reader(&mut self, id: ReaderId) -> &mut Reader {
+        let index = self.readers.iter().position(|reader| reader.id == id).unwrap_or_else(|| {
+            self.readers.push(Reader::new(id));
+            self.readers.len() - 1
+        });
+        &mut self.readers[index]
+    }
+
+    fn known(&self, msg: MsgId) -> Option<Known> {
+        Some(self.stored.get(msg.index())?.as_ref()?.known)
+    }
+
+    fn on_command(&mut self, session: &Session, event: u32, index: u32) {
+        let names = &session.world().shared.names;
+        match session.journal().get(index as usize) {
+            Some((_, Command::CreateGroup { name, subscriptions, .. })) => {
+                let Some(group) = names.group(name) else { return };
+                self.subscriptions.set_group(names, group, subscriptions);
+                self.reader((group, None));
+            }
+            Some((_, Command::Subscribe { consumer, subscriptions })) => {
+                self.subscriptions.set_consumer(names, consumer, subscriptions);
+            }
+            _ => return,
+        }
+        self.resubscribe(session.world(), event);
+    }
+
+    /// Recounts the backlog of each reader whose subscriptions have changed.
+    fn resubscribe(&mut self, world: &World, event: u32) {
+        for reader in &mut self.readers {
+            let subscriptions = self.subscriptions.of(reader.id);
+            if subscriptions == reader.subscriptions {
+                continue;
+            }
+            for Stored { known, copies } in self.stored.iter().flatten() {
+                let (msg, tag) = (known.key.msg, world.shared.message(known.key.msg).tag);
+                let mut wanted =
+                    copies.iter().filter(|of| matches(&subscriptions, of.0.topic, tag));
+                if wanted.clone().next().is_none() {
+                    if reader.progress(msg).is_some_and(|of| !of.is_delivered && !of.is_gone) {
+                        reader.release(event, msg);
+                    }
+                } else if reader.admit(event, *known) {
+                    wanted.by_ref().for_each(|(queue, offset)| reader.expect(*queue, *offset, msg));
+                }
+            }
+            reader.subscriptions = subscriptions;
+        }
+    }
+
+    /// Gives a message its place in the order. Returns true if a later message precedes it.
+    fn register(&mut self, world: &World, msg: MsgId, queue: MessageQueue) -> bool {
+        let (message, names) = (world.shared.message(msg), &world.shared.names);
+        let stream = (names.order_of(message.series), message.topic);
+        let (key, is_late) = self.orders.entry(stream).or_default().add(msg, message, queue);
+        let has_message_group = names.series[message.series.index()].key.is_some();
+        if self.stored.len() <= msg.index() {
+            self.stored.resize(msg.index() + 1, None);
+        }
+        let known = Known { stream, key, has_message_group };
+        self.stored[msg.index()] = Some(Stored { known, copies: Vec::with_capacity(1) });
+        is_late
+    }
+
+    fn on_stored(&mut self, world: &World, event: u32, msg: MsgId, copy: (MessageQueue, u32)) {
+        let (message, (queue, offset)) = (world.shared.message(msg), copy);
+        let is_new = message.topic == queue.topic && self.known(msg).is_none();
+        let is_late = is_new && self.register(world, msg, queue);
+        let Some(Some(stored)) = self.stored.get_mut(msg.index()) else { return };
+        stored.copies.push(copy);
+        for reader in &mut self.readers {
+            if matches(&reader.subscriptions, queue.topic, message.tag) {
+                reader.admit(event, stored.known);
+                reader.expect(queue, offset, msg);
+                if is_late {
+                    reader.mark_overtakers(event, msg);
+                }
+            }
+        }
+        if let Some(group) = retry_group(world, queue) {
+            self.set_retried((group, None), msg);
+        }
+    }
+
+    /// Records a delayed message that was dropped before it reached its topic.
+    fn on_never_stored(&mut self, world: &World, record: &FactRecord, msg: MsgId) {
+        if self.known(msg).is_some() {
+            return;
+        }
+        let message = world.shared.message(msg);
+        let stream = (world.shared.names.order_of(message.series), message.topic);
+        let key = self.orders.entry(stream).or_default().unstored(msg, message);
+        let known = Known { stream, key, has_message_group: false };
+        for reader in &mut self.readers {
+            if matches(&reader.subscriptions, message.topic, message.tag) {
+                reader.admit(record.event, known);
+                reader.miss(record, msg);
+            }
+        }
+    }
+
+    /// Marks a message as missing for each reader that has neither a copy to read nor one cached.
+    fn on_gone(
+        &mut self,
+        world: &World,
+        record: &FactRecord,
+        msg: MsgId,
+        copy: (MessageQueue, u32),
+    ) {
+        let Some(Some(stored)) = self.stored.get_mut(msg.index()) else { return };
+        let ((queue, offset), tag) = (copy, world.shared.message(msg).tag);
+        stored.copies.retain(|other| *other != copy);
+        for reader in &mut self.readers {
+            let id = reader.id;
+            let is_retry = |queue| retry_group(world, queue) == Some(id.0);
+            let reads = |queue: MessageQueue| {
+                is_retry(queue) || matches(&reader.subscriptions, queue.topic, tag)
+            };
+            if !reads(queue) || stored.copies.iter().any(|(other, _)| reads(*other)) {
+                continue;
+            }
+            let Some(progress) = reader.progress(msg) else { continue };
+            if progress.is_retried && !is_retry(queue) {
+                continue;
+            }
+            progress.is_gone = true;
+            let mut caches = self.pulled.iter().filter(|of| of.1 == queue && offset < of.2);
+            match caches.find(|of| reader_of(world, of.0) == id) {
+                Some(&(client, ..)) => {
+                    self.holds.push(Hold { client, msg, cached_in: Some(queue) });
+                }
+                None if progress.holder.is_none() => reader.miss(record, msg),
+                None => {}
+            }
+        }
+    }
+
+    fn set_retried(&mut self, id: ReaderId, msg: MsgId) {
+        if let Some(progress) = self.reader(id).progress(msg) {
+            progress.is_retried = true;
+        }
+    }
+
+    /// Records that a consumer has received a message, whether or not it subscribes to it.
+    fn hold(&mut self, world: &World, event: u32, client: ClientId, msg: MsgId) {
+        let Some(known) = self.known(msg) else { return };
+        if !self.holds.iter().any(|hold| hold.is_of(client, msg)) {
+            self.holds.push(Hold { client, msg, cached_in: None });
+        }
+        let reader = self.reader(reader_of(world, client));
+        reader.admit(event, known);
+        if let Some(progress) = reader.progress(msg) {
+            progress.holder = Some(client);
+        }
+    }
+
+    /// Removes holds. If `is_final`, their messages are missing if they are gone from the store.
+    fn end_holds(
+        &mut self,
+        world: &World,
+        record: &FactRecord,
+        is_final: bool,
+        ends: impl Fn(&Hold) -> bool,
+    ) {
+        let ended: Vec<Hold> = self.holds.extract_if(.., |hold| ends(hold)).collect();
+        for Hold { client, msg, cached_in } in ended {
+            let reader = self.reader(reader_of(world, client));
+            let Some(progress) = reader.progress(msg) else { continue };
+            progress.holder.take_if(|holder| *holder == client && cached_in.is_none());
+            if is_final && progress.is_gone && progress.holder.is_none() {
+                reader.miss(record, msg);
+            }
+        }
+    }
+
+    fn on_started(&mut self, session: &Session, event: u32, client: ClientId, msg: MsgId) {
+        self.hold(session.world(), event, client, msg);
+        let reader = self.reader(reader_of(session.world(), client));
+        reader.start(client, msg);
+        let all = session.recorded_violations();
+        let later = all[all.partition_point(|violation| violation.event < event)..].iter();
+        for violation in later.take_while(|violation| violation.event == event) {
+            let ViolationKind::Order { earlier, later, .. } = violation.broken else { continue };
+            if violation.group == reader.id.0 && (msg == earlier || msg == later) {
+                reader.violate(event, msg, (earlier, later));
+            }
+        }
+    }
+
+    /// A scripted `SimpleConsumer` has no listener calls: its first ack of a delivery shows that the
+    /// application has processed the message.
+    fn on_ack_answered(
+        &mut self,
+        world: &World,
+        record: &FactRecord,
+        client: ClientId,
+        msg: MsgId,
+    ) {
+        let is_scripted = grpc_kind(world, client) == Some(GrpcKind::Simple(SimpleMode::Scripted));
+        if is_scripted && self.holds.iter().any(|hold| hold.is_of(client, msg)) {
+            self.complete(world, record, client, msg);
+            self.end_holds(world, record, false, |hold| hold.is_of(client, msg));
+        }
+    }
+
+    fn complete(&mut self, world: &World, record: &FactRecord, client: ClientId, msg: MsgId) {
+        let order = self.known(msg).and_then(|known| self.orders.get(&known.stream));
+        let is_broken = order.is_some_and(|order| order.is_broken);
+        self.reader(reader_of(world, client)).complete(record, client, msg, is_broken);
+    }
+}
+
+impl Hold {
+    /// Whether this is the consumer's call for the message, or its receipt of it.
+    fn is_of(&self, client: ClientId, msg: MsgId) -> bool {
+        (self.client, self.msg, self.cached_in) == (client, msg, None)
+    }
+}
+
+fn reader_of(world: &World, client: ClientId) -> ReaderId {
+    let names = &world.shared.names;
+    let identity = names.broadcasts(client).then(|| names.identity(client));
+    (world.clients[client.index()].group(), identity)
+}
+
+fn grpc_kind(world: &World, client: ClientId) -> Option<GrpcKind> {
+    world.clients[client.index()].grpc().map(|client| client.kind)
+}
+
+/// Returns the consumer group whose retry topic a queue belongs to.
+fn retry_group(world: &World, queue: MessageQueue) -> Option<GroupId> {
+    match world.shared.names.topics[queue.topic.index()].usage {
+        TopicUse::Retry(group) | TopicUse::PopRetry(group, _) => Some(group),
+        _ => None,
+    }
+}

@@ -1,0 +1,199 @@
+//! The Processed column: for each message group, the messages in the order in which the application
+//! finished them.
+//!
+//! A message is processed when a listener call succeeds or, for a `SimpleConsumer` without a loop,
+//! when its ack is answered. A failed call adds no entry.
+//!
+//! # Agreement with the order verdict
+//!
+//! [`Row::is_order_broken`] is true only if the order verdict reports a violation, and always if it
+//! reports one for the row's listener calls.
+//!
+//! - An entry is [`Mark::OutOfOrder`] only if it finished before an earlier message. The verdict
+//!   also counts a call that starts while an earlier message is unfinished. If the two still finish
+//!   in order, both entries are [`Mark::InOrder`] and only [`Row::first_violation`] is set.
+//! - Order is that of the message numbers, so a message that overtook another on the way to the
+//!   broker is out of order when it is processed first, although the consumer kept the stored
+//!   order. A row whose messages were stored wrongly but processed in order has no mark.
+//! - An entry is marked from the event at which the verdict knows of the violation. That is after
+//!   the entry appeared if the earlier message had not been stored or delivered by then.
+//! - Messages without a message group have no order to break and are never out of order.
+
+mod feed;
+mod order_key;
+mod reader;
+mod row_log;
+mod subscriptions;
+#[cfg(test)]
+mod tests;
+
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageGroupId, Ms, MsgId, TopicId};
+use lockstep_sim::session::Session;
+use lockstep_sim::world::World;
+
+use feed::Feed;
+use reader::Reader;
+use row_log::RowLog;
+
+/// The outcomes of a run for all consumer groups, at every event that has been fed.
+#[derive(Clone, Debug, Default)]
+pub struct Processed {
+    generation: u32,
+    /// Number of facts read.
+    seen: usize,
+    state: Feed,
+}
+
+/// The outcomes of one message group, or of one series of messages without a message group.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Row {
+    /// Name of the series. If several series share the message group, that of the first.
+    pub series: String,
+    /// Id of that series.
+    pub series_id: MessageGroupId,
+    /// The topic to which the messages were sent.
+    pub topic: TopicId,
+    /// In broadcasting mode, the consumer that the row belongs to: the first process with its
+    /// client ID.
+    pub consumer: Option<ClientId>,
+    /// Whether the messages have a message group, and therefore an order.
+    pub has_message_group: bool,
+    /// The latest entries, in order of completion.
+    pub entries: Vec<Entry>,
+    /// Number of entries before `entries`.
+    pub earlier: usize,
+    /// Stored messages that have no entry yet.
+    pub waiting: usize,
+    /// Entries marked [`Mark::OutOfOrder`].
+    pub out_of_order: usize,
+    /// Entries marked [`Mark::Repeated`].
+    pub repeated: usize,
+    /// Entries marked [`Mark::DeadLettered`].
+    pub dead_lettered: usize,
+    /// Messages whose latest entry is [`Mark::Missing`]. One that is processed after all, following
+    /// an offset reset for example, keeps that entry but no longer counts.
+    pub missing: usize,
+    /// Position of the first entry that is not [`Mark::InOrder`].
+    pub first_anomaly: Option<usize>,
+    /// The earlier and the later message of the first violation among the row's listener calls: the
+    /// later one started before the earlier one had finished.
+    pub first_violation: Option<(MsgId, MsgId)>,
+}
+
+impl Row {
+    /// Whether a message finished, or started, before an earlier one had finished.
+    pub fn is_order_broken(&self) -> bool {
+        self.out_of_order > 0 || self.first_violation.is_some()
+    }
+}
+
+/// One outcome of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Entry {
+    /// The message.
+    pub msg: MsgId,
+    /// Position in its row, from 0.
+    pub position: usize,
+    /// Time of the outcome, in ms.
+    pub at_ms: Ms,
+    /// The consumer that processed it; `None` for a dead letter or a missing message.
+    pub client: Option<ClientId>,
+    /// The kind of outcome.
+    pub mark: Mark,
+    /// Whether the application finished the work, but its result was discarded or its ack rejected.
+    pub is_discarded: bool,
+}
+
+impl Entry {
+    /// Returns the field of the same name.
+    pub fn is_discarded(&self) -> bool {
+        self.is_discarded
+    }
+}
+
+/// The kind of an outcome.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Mark {
+    /// Processed for the first time, without overtaking an earlier message.
+    InOrder,
+    /// Processed before an earlier message of its message group.
+    OutOfOrder {
+        /// The earlier message.
+        before: MsgId,
+    },
+    /// Processed again.
+    Repeated,
+    /// Moved to the dead-letter queue.
+    DeadLettered,
+    /// Not processed: skipped by a reset, a start offset or another consumer's tag filter, deleted
+    /// or lost from the store, or dropped after a failure.
+    Missing,
+}
+
+impl Processed {
+    /// Reads the new facts up to the session's current event. Starts over if the session's
+    /// generation has changed. Another session needs another `Processed`.
+    pub fn feed(&mut self, session: &Session) {
+        self.feed_up_to(session, usize::MAX);
+    }
+
+    /// Like [`Self::feed`], but reads no more than the first `count` facts of the run.
+    pub fn feed_up_to(&mut self, session: &Session, count: usize) {
+        if session.generation() != self.generation {
+            *self = Self { generation: session.generation(), ..Self::default() };
+        }
+        let facts = session.facts();
+        for record in facts.get(self.seen..count.min(facts.len())).unwrap_or_default() {
+            self.state.observe(session, record);
+            self.seen += 1;
+        }
+    }
+
+    /// Returns the rows of a consumer group in the state `world`, by series, topic and consumer.
+    /// A row exists from the event in which its first message is stored.
+    pub fn rows(&self, world: &World, group: GroupId, most_entries: usize) -> Vec<Row> {
+        let logs = self.logs(world, group).into_iter();
+        logs.filter_map(|(consumer, log)| log.row(world, consumer, most_entries)).collect()
+    }
+
+    /// Returns at most `count` entries of a row, from position `from` on.
+    pub fn window(
+        &self,
+        world: &World,
+        group: GroupId,
+        row: &Row,
+        from: usize,
+        count: usize,
+    ) -> Vec<Entry> {
+        let log = self.reader(group, row).and_then(|reader| reader.log((row.series_id, row.topic)));
+        log.map(|log| log.window(world.event(), from, count)).unwrap_or_default()
+    }
+
+    /// Returns the position of a message's latest entry in a row.
+    pub fn position(&self, world: &World, group: GroupId, row: &Row, msg: MsgId) -> Option<usize> {
+        self.reader(group, row)?.position((row.series_id, row.topic), msg, world.event())
+    }
+
+    fn reader(&self, group: GroupId, row: &Row) -> Option<&Reader> {
+        self.state.readers().iter().find(|reader| reader.id == (group, row.consumer))
+    }
+
+    /// Returns the logs of a consumer group in row order, each with its broadcasting consumer.
+    fn logs(&self, world: &World, group: GroupId) -> Vec<(Option<ClientId>, &RowLog)> {
+        use lockstep_sim::base::compact_sort::CompactSort as _;
+        let own = || self.state.readers().iter().filter(|reader| reader.id.0 == group);
+        let has_started = |reader: &&Reader| reader.started.is_some_and(|at| at <= world.event());
+        // Until a consumer starts, the rows of the group as a whole hold its backlog.
+        let is_idle = !own().any(|reader| has_started(&reader));
+        let shown = own().filter(|reader| has_started(reader) || is_idle && reader.id.1.is_none());
+        let mut logs = Vec::new();
+        for reader in shown {
+            logs.extend(reader.logs().map(|log| (reader.id.1, log)));
+        }
+        logs.order_by_key(|(consumer, log)| (log.stream, *consumer));
+        logs
+    }
+}

@@ -1,0 +1,260 @@
+//! The progress of one reader with each message, and the rows that result from it.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
+use lockstep_sim::protocol::event::Subscribed;
+use lockstep_sim::protocol::fact::FactRecord;
+
+use super::order_key::{OrderKey, Stream};
+use super::row_log::{Logged, RowLog};
+use super::Mark;
+
+/// A consumer group or, in broadcasting mode, one of its client IDs.
+pub(super) type ReaderId = (GroupId, Option<ClientId>);
+
+/// A stored message and its place in the intended order.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Known {
+    pub stream: Stream,
+    pub key: OrderKey,
+    pub has_message_group: bool,
+}
+
+/// A reader's progress with a message that it subscribes to or has received.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Progress {
+    known: Known,
+    row: u32,
+    /// Position of its latest entry.
+    latest: Option<u32>,
+    is_waiting: bool,
+    is_processed: bool,
+    /// It was dead-lettered and has not been delivered since.
+    is_dead: bool,
+    /// It was delivered, so it may be processed after the committed offset has passed it.
+    pub is_delivered: bool,
+    /// It returns through a retry topic, whatever happens to the original.
+    pub is_retried: bool,
+    /// The consumer that is processing it, or the gRPC consumer that has received it.
+    pub holder: Option<ClientId>,
+    /// No copy is left in the store.
+    pub is_gone: bool,
+}
+
+/// The reason why a reader's position in a queue has moved.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Moved {
+    Committed,
+    /// A start offset, a reset or a correction.
+    Positioned,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Reader {
+    pub id: ReaderId,
+    /// The event in which its first consumer started.
+    pub started: Option<u32>,
+    pub subscriptions: Vec<Subscribed>,
+    rows: Vec<RowLog>,
+    row_of: BTreeMap<Stream, u32>,
+    /// By message id.
+    progress: Vec<Option<Progress>>,
+    /// The offsets that the reader has not passed yet, sorted by queue and then by offset.
+    ahead: Vec<(MessageQueue, VecDeque<(u32, MsgId)>)>,
+}
+
+impl Reader {
+    pub fn new(id: ReaderId) -> Self {
+        Self {
+            id,
+            started: None,
+            subscriptions: Vec::new(),
+            rows: Vec::new(),
+            row_of: BTreeMap::new(),
+            progress: Vec::new(),
+            ahead: Vec::new(),
+        }
+    }
+
+    pub fn logs(&self) -> impl Iterator<Item = &RowLog> {
+        self.rows.iter()
+    }
+
+    pub fn log(&self, stream: Stream) -> Option<&RowLog> {
+        self.rows.get(*self.row_of.get(&stream)? as usize)
+    }
+
+    /// Returns the position of a message's latest entry up to `event`.
+    pub fn position(&self, stream: Stream, msg: MsgId, event: u32) -> Option<usize> {
+        let progress = self.get(msg).filter(|progress| progress.known.stream == stream)?;
+        let entries = &self.rows[progress.row as usize].entries;
+        let mut own = std::iter::successors(progress.latest, |at| entries[*at as usize].previous);
+        own.find(|at| entries[*at as usize].event <= event).map(|at| at as usize)
+    }
+
+    fn get(&self, msg: MsgId) -> Option<&Progress> {
+        self.progress.get(msg.index())?.as_ref()
+    }
+
+    pub fn progress(&mut self, msg: MsgId) -> Option<&mut Progress> {
+        self.progress.get_mut(msg.index())?.as_mut()
+    }
+
+    fn with_row(&mut self, msg: MsgId) -> Option<(&mut Progress, &mut RowLog)> {
+        let progress = self.progress.get_mut(msg.index())?.as_mut()?;
+        let row = &mut self.rows[progress.row as usize];
+        Some((progress, row))
+    }
+
+    /// Counts a message as waiting unless it already has an entry. Returns true if it was added.
+    pub fn admit(&mut self, event: u32, known: Known) -> bool {
+        let index = known.key.msg.index();
+        if self.progress.len() <= index {
+            self.progress.resize(index + 1, None);
+        }
+        let progress = self.progress[index].get_or_insert_with(|| {
+            let row = *self.row_of.entry(known.stream).or_insert_with(|| {
+                self.rows.push(RowLog::new(known.stream));
+                self.rows.len() as u32 - 1
+            });
+            Progress {
+                known,
+                row,
+                latest: None,
+                is_waiting: false,
+                is_processed: false,
+                is_dead: false,
+                is_delivered: false,
+                is_retried: false,
+                holder: None,
+                is_gone: false,
+            }
+        });
+        let is_new = !progress.is_waiting && progress.latest.is_none();
+        if is_new {
+            progress.is_waiting = true;
+            let row = &mut self.rows[progress.row as usize];
+            row.waiting.insert(known.key);
+            row.totals(event).waiting += 1;
+        }
+        is_new
+    }
+
+    /// Stops counting a message as waiting.
+    pub fn release(&mut self, event: u32, msg: MsgId) {
+        let Some((progress, row)) = self.with_row(msg) else { return };
+        if std::mem::take(&mut progress.is_waiting) {
+            row.waiting.remove(progress.known.key);
+            row.started.remove(progress.known.key);
+            row.totals(event).waiting -= 1;
+        }
+    }
+
+    /// Records the location of a copy of an admitted message.
+    pub fn expect(&mut self, queue: MessageQueue, offset: u32, msg: MsgId) {
+        let index = self.ahead.binary_search_by_key(&queue, |(of, _)| *of).unwrap_or_else(|at| {
+            self.ahead.insert(at, (queue, VecDeque::new()));
+            at
+        });
+        let ahead = &mut self.ahead[index].1;
+        ahead.insert(ahead.partition_point(|(of, _)| *of <= offset), (offset, msg));
+    }
+
+    /// Marks the waiting messages before `offset` as missing, unless they can still be processed.
+    pub fn pass(&mut self, record: &FactRecord, queue: MessageQueue, offset: u32, moved: Moved) {
+        let Ok(index) = self.ahead.binary_search_by_key(&queue, |(of, _)| *of) else { return };
+        let mut undecided = Vec::new();
+        while let Some(copy) = self.ahead[index].1.pop_front_if(|(of, _)| *of < offset) {
+            let Some(progress) = self.get(copy.1).filter(|of| of.is_waiting && !of.is_retried)
+            else {
+                continue;
+            };
+            match progress.holder.is_some() || progress.is_delivered && moved == Moved::Committed {
+                true => undecided.push(copy),
+                false => self.miss(record, copy.1),
+            }
+        }
+        undecided.into_iter().rev().for_each(|copy| self.ahead[index].1.push_front(copy));
+    }
+
+    /// Records the start of a listener call.
+    pub fn start(&mut self, client: ClientId, msg: MsgId) {
+        let Some((progress, row)) = self.with_row(msg) else { return };
+        (progress.holder, progress.is_delivered, progress.is_dead) = (Some(client), true, false);
+        if progress.is_waiting {
+            row.started.insert(progress.known.key);
+        }
+    }
+
+    /// Records an order violation that the start of a call for `msg` revealed.
+    pub fn violate(&mut self, event: u32, msg: MsgId, (earlier, later): (MsgId, MsgId)) {
+        let Some((_, row)) = self.with_row(msg) else { return };
+        row.first_violation.get_or_insert((event, (earlier, later)));
+        if msg == earlier {
+            self.mark_overtakers(event, msg);
+        }
+    }
+
+    /// Marks the entries that should have followed a message which has not been processed.
+    pub fn mark_overtakers(&mut self, event: u32, msg: MsgId) {
+        let Some((progress, row)) = self.with_row(msg) else { return };
+        if progress.known.has_message_group && !progress.is_processed {
+            row.mark_overtakers(event, progress.known.key);
+        }
+    }
+
+    /// Records that the application has processed a message. If the stored order `is_broken`, the
+    /// order verdict already fails, so an earlier message counts even before it is delivered.
+    pub fn complete(&mut self, record: &FactRecord, client: ClientId, msg: MsgId, is_broken: bool) {
+        if self.get(msg).is_some_and(|progress| progress.is_waiting) {
+            self.mark_overtakers(record.event, msg);
+        }
+        let Some((progress, row)) = self.with_row(msg) else { return };
+        let unfinished = if is_broken { &row.waiting } else { &row.started };
+        let Known { key, has_message_group, .. } = progress.known;
+        let mark = match unfinished.first_before(key).filter(|_| has_message_group) {
+            _ if progress.is_processed => Mark::Repeated,
+            Some(before) => Mark::OutOfOrder { before },
+            None => Mark::InOrder,
+        };
+        progress.is_processed = true;
+        self.add_entry(record, Some(client), msg, mark);
+    }
+
+    pub fn dead_letter(&mut self, record: &FactRecord, msg: MsgId) {
+        if self.progress(msg).is_some_and(|of| !std::mem::replace(&mut of.is_dead, true)) {
+            self.add_entry(record, None, msg, Mark::DeadLettered);
+        }
+    }
+
+    /// Marks a message as missing if it is waiting.
+    pub fn miss(&mut self, record: &FactRecord, msg: MsgId) {
+        if self.get(msg).is_some_and(|progress| progress.is_waiting) {
+            self.add_entry(record, None, msg, Mark::Missing);
+        }
+    }
+
+    fn add_entry(&mut self, record: &FactRecord, client: Option<ClientId>, msg: MsgId, mark: Mark) {
+        let FactRecord { event, at_ms, .. } = *record;
+        self.release(event, msg);
+        let Some((progress, row)) = self.with_row(msg) else { return };
+        let (key, previous) = (progress.known.key, progress.latest);
+        if previous.is_some_and(|at| row.entries[at as usize].mark == Mark::Missing) {
+            row.totals(event).missing -= 1;
+        }
+        let (marked, discarded) = (event, 0..0);
+        let entry = Logged { key, event, at_ms, client, mark, marked, discarded, previous };
+        progress.latest = Some(row.push(entry));
+    }
+
+    /// Returns the latest entry that a consumer has made for a message.
+    pub fn entry_by(&mut self, client: ClientId, msg: MsgId) -> Option<&mut Logged> {
+        let (progress, row) = self.with_row(msg)?;
+        let entries = &mut row.entries;
+        let mut own = std::iter::successors(progress.latest, |at| entries[*at as usize].previous);
+        // A consumer's result is rarely decided after several other consumers have had theirs.
+        let position = own.by_ref().take(8).find(|at| entries[*at as usize].client == Some(client));
+        entries.get_mut(position? as usize)
+    }
+}

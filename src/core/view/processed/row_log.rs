@@ -1,0 +1,181 @@
+//! The history of one row, from which its state at any event is read by binary search.
+
+use std::collections::VecDeque;
+
+use lockstep_sim::base::ids::{ClientId, Ms, MsgId};
+use lockstep_sim::world::World;
+
+use super::order_key::{OrderKey, Stream};
+use super::{Entry, Mark, Row};
+
+/// A small sorted set. Most keys are added at the back and removed at the front.
+#[derive(Clone, Debug, Default)]
+pub(super) struct KeySet(VecDeque<OrderKey>);
+
+impl KeySet {
+    pub fn insert(&mut self, key: OrderKey) {
+        if let Err(index) = self.0.binary_search(&key) {
+            self.0.insert(index, key);
+        }
+    }
+
+    pub fn remove(&mut self, key: OrderKey) {
+        if let Ok(index) = self.0.binary_search(&key) {
+            self.0.remove(index);
+        }
+    }
+
+    /// Returns the first message of the set if it precedes `key`.
+    pub fn first_before(&self, key: OrderKey) -> Option<MsgId> {
+        self.0.front().filter(|first| **first < key).map(|first| first.msg)
+    }
+}
+
+/// An entry with the events at which it appeared and changed.
+#[derive(Clone, Debug)]
+pub(super) struct Logged {
+    pub key: OrderKey,
+    pub event: u32,
+    pub at_ms: Ms,
+    pub client: Option<ClientId>,
+    pub mark: Mark,
+    /// The event before which `mark` was [`Mark::InOrder`].
+    pub marked: u32,
+    /// The events during which the result counts as discarded.
+    pub discarded: std::ops::Range<u32>,
+    /// Position of the message's previous entry.
+    pub previous: Option<u32>,
+}
+
+/// The counts of a row from an event on.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Totals {
+    event: u32,
+    pub waiting: u32,
+    pub missing: u32,
+    out_of_order: u32,
+    repeated: u32,
+    dead_lettered: u32,
+    first_anomaly: Option<u32>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct RowLog {
+    pub stream: Stream,
+    pub entries: Vec<Logged>,
+    totals: Vec<Totals>,
+    /// The event, and the earlier and the later message.
+    pub first_violation: Option<(u32, (MsgId, MsgId))>,
+    /// Messages without an entry.
+    pub waiting: KeySet,
+    /// Those of them for which a listener call has started.
+    pub started: KeySet,
+    /// Positions of the entries that are [`Mark::InOrder`], sorted by key.
+    in_order: Vec<u32>,
+}
+
+impl RowLog {
+    pub fn new(stream: Stream) -> Self {
+        Self {
+            stream,
+            entries: Vec::new(),
+            totals: Vec::new(),
+            first_violation: None,
+            waiting: KeySet::default(),
+            started: KeySet::default(),
+            in_order: Vec::new(),
+        }
+    }
+
+    /// Returns the counts from `event` on, which is the latest event.
+    pub fn totals(&mut self, event: u32) -> &mut Totals {
+        let last = self.totals.last().copied();
+        if last.is_none_or(|last| last.event != event) {
+            self.totals.push(Totals { event, ..last.unwrap_or_default() });
+        }
+        let index = self.totals.len() - 1;
+        &mut self.totals[index]
+    }
+
+    /// Appends an entry and returns its position.
+    pub fn push(&mut self, entry: Logged) -> u32 {
+        let position = self.entries.len() as u32;
+        if entry.mark == Mark::InOrder {
+            let index = self.in_order_after(entry.key);
+            self.in_order.insert(index, position);
+        }
+        self.count(entry.event, position, entry.mark);
+        self.entries.push(entry);
+        position
+    }
+
+    /// Marks the entries that should have followed the unprocessed message `earlier`.
+    pub fn mark_overtakers(&mut self, event: u32, earlier: OrderKey) {
+        let mark = Mark::OutOfOrder { before: earlier.msg };
+        let first = self.in_order_after(earlier);
+        for position in self.in_order.split_off(first) {
+            let entry = &mut self.entries[position as usize];
+            (entry.mark, entry.marked) = (mark, event);
+            self.count(event, position, mark);
+        }
+    }
+
+    fn in_order_after(&self, key: OrderKey) -> usize {
+        self.in_order.partition_point(|position| self.entries[*position as usize].key <= key)
+    }
+
+    fn count(&mut self, event: u32, position: u32, mark: Mark) {
+        let totals = self.totals(event);
+        match mark {
+            Mark::InOrder => return,
+            Mark::OutOfOrder { .. } => totals.out_of_order += 1,
+            Mark::Repeated => totals.repeated += 1,
+            Mark::DeadLettered => totals.dead_lettered += 1,
+            Mark::Missing => totals.missing += 1,
+        }
+        totals.first_anomaly = Some(totals.first_anomaly.map_or(position, |at| at.min(position)));
+    }
+
+    fn len_at(&self, event: u32) -> usize {
+        self.entries.partition_point(|entry| entry.event <= event)
+    }
+
+    /// Returns at most `count` entries from position `from` on, as they were after `event`.
+    pub fn window(&self, event: u32, from: usize, count: usize) -> Vec<Entry> {
+        let entries = self.entries.get(from..self.len_at(event)).unwrap_or_default();
+        let shown = |(index, entry): (usize, &Logged)| Entry {
+            msg: entry.key.msg,
+            position: from + index,
+            at_ms: entry.at_ms,
+            client: entry.client,
+            mark: if entry.marked <= event { entry.mark } else { Mark::InOrder },
+            is_discarded: entry.discarded.contains(&event),
+        };
+        entries.iter().take(count).enumerate().map(shown).collect()
+    }
+
+    /// Returns the row in the state `world`; `None` if it does not exist yet.
+    pub fn row(&self, world: &World, consumer: Option<ClientId>, most: usize) -> Option<Row> {
+        let event = world.event();
+        let totals = self.totals[..self.totals.partition_point(|of| of.event <= event)].last()?;
+        let (series_id, topic) = self.stream;
+        let series = world.shared.names.series.get(series_id.index())?;
+        let earlier = self.len_at(event).saturating_sub(most);
+        Some(Row {
+            series: series.name.clone(),
+            series_id,
+            topic,
+            consumer,
+            has_message_group: series.key.is_some(),
+            entries: self.window(event, earlier, most),
+            earlier,
+            waiting: totals.waiting as usize,
+            out_of_order: totals.out_of_order as usize,
+            repeated: totals.repeated as usize,
+            dead_lettered: totals.dead_lettered as usize,
+            missing: totals.missing as usize,
+            first_anomaly: totals.first_anomaly.map(|position| position as usize),
+            first_violation: self.first_violation.filter(|of| of.0 <= event).map(|of| of.1),
+        })
+    }
+}
