@@ -49,6 +49,10 @@ crate::catalogue! {
         which_one(count: usize, kind: &str, form: &str) = "More than one {kind} is declared ({count} in total): specify which one, as in `{form}`", "存在 {count} 个{kind}：请指定其中一个，例如 `{form}`";
         twice(word: &str, line: u32) = "`{word}` already appears on line {line}: remove one of them", "`{word}` 已出现在第 {line} 行：请只保留一处";
         nothing_above(word: &str) = "`{word}` must follow a line of text: move it directly below the text it refers to", "`{word}` 必须紧跟在一行文本之后：请将其移到对应文本的下一行";
+        needs_step(word: &str) = "`{word}` must follow a `beat` or an `ask`: move it below the step or question it belongs to", "`{word}` 必须位于 `beat` 或 `ask` 之后：请将其移到所属步骤或问题的下方";
+        needs_goal(word: &str) = "`{word}` must follow a `goal`: move it below the goal it belongs to", "`{word}` 必须位于 `goal` 之后：请将其移到所属目标的下方";
+        named_twice(word: &str, line: u32) = "The `{word}` on line {line} already names this: remove one of them", "第 {line} 行的 `{word}` 已为其命名：请只保留一处";
+        too_wide(most: i64) = "The text is too long for its place in the diagram: shorten it to {most} characters, counting a Chinese character as two", "文本过长，图中无法容纳：请缩短至 {most} 个字符以内（一个汉字按两个字符计）";
         answer_count(expected: usize, found: usize) = "The question has {expected} ‹answer|answers› but its translation has {found}: use the same number in both", "问题有 {expected} 个选项，译文有 {found} 个：两者数量必须一致";
         does_not_apply(word: &str, event: &str) = "`{word}` does not apply to `{event}`: remove it", "`{word}` 不适用于 `{event}`：请删除";
         too_early(name: &str, from: &str) = "`{name}` does not exist until {from}: move this statement to that time or later", "`{name}` 要到 {from} 才会创建：请将此语句的执行时间改为该时刻或更晚";
@@ -143,6 +147,16 @@ impl ProblemText {
     /// Describes errors of position, count and size.
     fn bounds(self, kind: &DiagnosticKind) -> String {
         match *kind {
+            DiagnosticKind::Twice { word: word @ ("event" | "label"), line } => {
+                self.named_twice(word, line)
+            }
+            DiagnosticKind::NothingAbove { word: word @ ("show" | "callout") } => {
+                self.needs_step(word)
+            }
+            DiagnosticKind::NothingAbove { word: word @ ("control" | "solved") } => {
+                self.needs_goal(word)
+            }
+            DiagnosticKind::OutOfRange { name: "text width", most, .. } => self.too_wide(most),
             DiagnosticKind::Twice { word, line } => self.twice(word, line),
             DiagnosticKind::NothingAbove { word } => self.nothing_above(word),
             DiagnosticKind::AnswerCount { expected, found } => self.answer_count(expected, found),
@@ -270,6 +284,10 @@ mod tests {
         ("add broker master\nlatency from c1 master 5ms", "expected", "Unexpected `master`", "此处不能使用 `master`"),
         ("seed 1\nseed 2", "twice", "`seed` already appears on line 6: remove one of them.", "`seed` 已出现在第 6 行：请只保留一处。"),
         ("note x", "nothing-above", "`note` must follow a line of text: move it directly below the text it refers to.", "`note` 必须紧跟在一行文本之后：请将其移到对应文本的下一行。"),
+        ("callout message A1: Late", "nothing-above", "`callout` must follow a `beat` or an `ask`: move it below", "`callout` 必须位于 `beat` 或 `ask` 之后："),
+        ("solved Done.", "nothing-above", "`solved` must follow a `goal`: move it below", "`solved` 必须位于 `goal` 之后："),
+        ("event A1: paid\nevent A1: sent", "twice", "The `event` on line 6 already names this: remove one of them.", "第 6 行的 `event` 已为其命名：请只保留一处。"),
+        ("event A1: payment received", "out-of-range", "The text is too long for its place in the diagram: shorten it to 12 characters", "文本过长，图中无法容纳：请缩短至 12 个字符以内"),
         ("ask 1s What next  A | B", "bad-question", "A question must end with a question mark", "问题必须以问号结尾"),
         ("ask 1s What next?  A * | B\nzh 然后？  甲 * | 乙 | 丙", "answer-count", "The question has 2 answers but its translation has 3: use the same number in both.", "问题有 2 个选项，译文有 3 个：两者数量必须一致。"),
         ("expect A1 stored by c1", "does-not-apply", "`by CONSUMER` does not apply to `stored`: remove it.", "`by CONSUMER` 不适用于 `stored`：请删除。"),

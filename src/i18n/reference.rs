@@ -17,14 +17,17 @@ pub fn translate(locale: Locale, english: &'static str) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use lockstep_scenario::{CLIENT_EVENTS, GRAMMAR, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS};
+    use lockstep_scenario::{
+        CLIENT_EVENTS, GRAMMAR, MESSAGE_EVENTS, PARTY_EVENTS, PRESENTATION_SYNTAX, QUEUE_EVENTS,
+    };
 
     use super::*;
 
     #[test]
     fn every_description_has_a_translation() {
-        let mut texts: Vec<&str> = GRAMMAR.iter().flat_map(|s| [s.title, s.intro]).collect();
-        texts.extend(GRAMMAR.iter().flat_map(|s| s.forms).map(|form| form.meaning));
+        let sections = || GRAMMAR.iter().chain([&PRESENTATION_SYNTAX]);
+        let mut texts: Vec<&str> = sections().flat_map(|s| [s.title, s.intro]).collect();
+        texts.extend(sections().flat_map(|s| s.forms).map(|form| form.meaning));
         texts.extend(MESSAGE_EVENTS.iter().map(|row| row.meaning));
         texts.extend(QUEUE_EVENTS.iter().map(|row| row.meaning));
         texts.extend(CLIENT_EVENTS.iter().map(|row| row.meaning));

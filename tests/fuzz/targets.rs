@@ -2,7 +2,8 @@
 //! failure.
 
 use lockstep_scenario::{
-    annotations, compile, completions, decode, format, load, marks, parse, recognize, warnings,
+    annotations, compile, completions, decode, format, load, marks, parse, presentation, recognize,
+    warnings,
 };
 
 use super::commands::{drive, Bytes};
@@ -30,7 +31,7 @@ fn source(text: &str) {
     for warning in warnings(text, None) {
         assert!(text.get(warning.span.start..warning.span.end).is_some(), "{warning:?}");
     }
-    let _ = (recognize(text), annotations(&parsed.scenario));
+    let _ = (recognize(text), annotations(&parsed.scenario), presentation(&parsed.scenario));
     let canonical = format(text);
     assert_eq!(format(&canonical), canonical, "the canonical form is not stable");
     let _ = (marks(text), completions(text, 1, 1));

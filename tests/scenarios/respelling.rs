@@ -21,7 +21,7 @@ const OPTIONS: [(&str, &str); 3] = [
 ];
 
 const PROSE: &str = "title about zh note question source watch beat ask goal hint twist see \
-    practice code keywords repaired delay-levels";
+    practice code keywords event label callout control solved repaired delay-levels";
 
 fn pick<'a>(rng: &mut Rng, choices: &[&'a str]) -> &'a str {
     choices[rng.below(choices.len())]

@@ -12,15 +12,19 @@ mod expect;
 mod fact_text;
 mod focus;
 mod input;
+mod presentation;
 mod print;
 mod program;
 mod syntax;
 mod warning;
 
-pub use compile::{compile, focuses, load, missing_translations, DEFAULT_SEED, MARGIN_MS};
+pub use compile::{
+    compile, focuses, load, missing_translations, presentation, DEFAULT_SEED, MARGIN_MS,
+};
 pub use diagnostic::{Diagnostic, DiagnosticKind, Expected, Fix};
 pub use edit::completion::{completions, marks, Completion, Mark, MarkKind};
 pub use edit::format::format;
+pub use edit::hint::{apply_hint, solution, HintError};
 pub use edit::insert_commands::with_injected_commands;
 pub use edit::quote::Quote;
 pub use edit::setup::{
@@ -37,6 +41,7 @@ pub use focus::{Focus, StepView};
 #[cfg(not(target_arch = "wasm32"))]
 pub use input::decode;
 pub use input::{decode_with, normalize, recognize, Encoding, InputError};
+pub use presentation::{Callout, Control, Part, Presentation, Subject};
 pub use print::{print_command, print_commands, print_setting, say_behind};
 pub use program::{Ask, Beat, Choice, Expectation, Framing, Goal, Lang, Planned, Program, Text};
 pub use syntax::action::{
@@ -53,7 +58,7 @@ pub use syntax::events::{
     ClientEvent, EventRow, MessageEvent, PartyEvent, QueueEvent, Reason, RefusalKind,
     CLIENT_EVENTS, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS, REASONS, REFUSALS,
 };
-pub use syntax::grammar::{Form, Section, GRAMMAR};
+pub use syntax::grammar::{Form, Section, GRAMMAR, PRESENTATION_SYNTAX};
 pub use syntax::lex::{quote, trailing_comment};
 pub use syntax::nearest::nearest;
 pub use syntax::not_modelled::NotModelled;

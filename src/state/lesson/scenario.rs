@@ -3,7 +3,7 @@
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use lockstep_scenario::{Annotations, Diagnostic, Focus, Lang, Program, Quote};
+use lockstep_scenario::{Annotations, Diagnostic, Focus, Lang, Presentation, Program, Quote};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 
@@ -36,6 +36,7 @@ pub struct Scenario {
     /// The `show` declarations of its steps and questions.
     focuses: Vec<Focus>,
     annotations: Annotations,
+    presentation: Presentation,
     /// The result of a divergence search that ran after parsing; overrides [`Changed::parts_ms`].
     found_divergence_ms: OnceLock<Option<Ms>>,
 }
@@ -82,6 +83,7 @@ impl Scenario {
             from_link: false,
             focuses: lockstep_scenario::focuses(&tree),
             annotations: lockstep_scenario::annotations(&tree),
+            presentation: lockstep_scenario::presentation(&tree),
             found_divergence_ms: OnceLock::new(),
         })
     }
@@ -89,6 +91,11 @@ impl Scenario {
     /// Returns the advice and code that apply the lesson.
     pub fn annotations(&self) -> &Annotations {
         &self.annotations
+    }
+
+    /// Returns the words and parts that the scenario declares for its diagram.
+    pub fn presentation(&self) -> &Presentation {
+        &self.presentation
     }
 
     /// Returns the declared focus of the question `ask` or, if there is no question, of the step
@@ -235,9 +242,10 @@ impl Scenario {
 }
 
 /// Keywords of narrative lines, which do not affect the run.
-const NARRATIVE_KEYWORDS: [&str; 18] = [
+const NARRATIVE_KEYWORDS: [&str; 23] = [
     "title", "zh", "about", "question", "source", "watch", "beat", "note", "ask", "goal", "hint",
-    "twist", "repaired", "see", "show", "practice", "code", "keywords",
+    "twist", "repaired", "see", "show", "practice", "code", "keywords", "event", "label",
+    "callout", "control", "solved",
 ];
 
 /// Whether a source line is narrative, as opposed to a command or an expectation.

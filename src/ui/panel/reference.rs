@@ -1,7 +1,8 @@
 //! The scenario language reference: a button and its searchable dialog.
 
 use lockstep_scenario::{
-    EventRow, Form, CLIENT_EVENTS, GRAMMAR, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS,
+    EventRow, Form, CLIENT_EVENTS, GRAMMAR, MESSAGE_EVENTS, PARTY_EVENTS, PRESENTATION_SYNTAX,
+    QUEUE_EVENTS,
 };
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -79,6 +80,7 @@ fn sections(locale: Locale, query: &str) -> Html {
     };
     let mut all: Vec<(&str, &str, Vec<Entry>)> = GRAMMAR
         .iter()
+        .chain([&PRESENTATION_SYNTAX])
         .map(|s| {
             (
                 translate(locale, s.title),

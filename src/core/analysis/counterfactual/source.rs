@@ -81,8 +81,8 @@ pub fn source_with_change(text: &str, change: &Change, now_ms: Ms) -> Option<Str
     (result.journal() != journal || result.model != program.model).then_some(changed)
 }
 
-/// Comments out each expectation, goal and `show` line that names a queue or a message which no
-/// longer exists. A goal takes its translation, hints and notes with it.
+/// Comments out each expectation, goal, `show`, `event`, `label` and `callout` line that names
+/// something which no longer exists, together with the lines that belong to it.
 fn comment_out_invalid_checks(lines: &mut [String]) {
     let starts_with = |line: &str, words: &[&str]| {
         line.split_whitespace().next().is_some_and(|word| words.contains(&word))
@@ -91,13 +91,13 @@ fn comment_out_invalid_checks(lines: &mut [String]) {
         let Some([first, rest @ ..]) = lines.get_mut(error.span.line as usize - 1..) else {
             continue;
         };
-        if starts_with(first, &["goal"]) {
-            let attached =
-                rest.iter_mut().take_while(|line| starts_with(line, &["zh", "hint", "note"]));
-            attached.for_each(|line| line.insert_str(0, "# "));
-        }
-        if starts_with(first, &["expect", "goal", "show"]) {
-            first.insert_str(0, "# ");
-        }
+        let attached: &[&str] = match first.split_whitespace().next() {
+            Some("goal") => &["zh", "hint", "note", "control", "solved"],
+            Some("event" | "label" | "callout") => &["zh"],
+            Some("expect" | "show") => &[],
+            _ => continue,
+        };
+        let attached = rest.iter_mut().take_while(|line| starts_with(line, attached));
+        attached.chain([first]).for_each(|line| line.insert_str(0, "# "));
     }
 }

@@ -5,19 +5,19 @@ use super::scope::Scope;
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::focus::Focus;
 use crate::syntax::ast::{LineKind, Scenario, Statement};
-use crate::syntax::show::{is_show, show, SHOW};
+use crate::syntax::show::{is_show, show, Show, SHOW};
 use crate::syntax::slot::NameKind;
-use crate::syntax::span::SourceLine;
+use crate::syntax::span::{Name, Spanned};
 
 /// Returns the focus that steps and questions declare with `show` lines, in source order.
 /// [`compile`](super::compile) reports the errors in these lines.
 pub fn focuses(scenario: &Scenario) -> Vec<Focus> {
-    collect(scenario, &mut Vec::new())
+    shows(scenario, &mut Vec::new()).into_iter().map(|show| show.focus).collect()
 }
 
 /// Reports misplaced `show` lines and unknown names in them.
 pub(super) fn validate(scenario: &Scenario, scope: &Scope, problems: &mut Vec<Diagnostic>) {
-    for focus in collect(scenario, problems) {
+    for Show { focus, .. } in shows(scenario, problems) {
         let names = [
             (NameKind::Group, &focus.group),
             (NameKind::Topic, &focus.topic),
@@ -31,21 +31,26 @@ pub(super) fn validate(scenario: &Scenario, scope: &Scope, problems: &mut Vec<Di
         if let Some(message) = &focus.message {
             scope.sent(message, problems);
         }
-        problems.extend(unknown_queue(&focus, scope));
+        if let Some(queue) = &focus.queue {
+            problems.extend(unknown_queue(queue, focus.topic.as_ref(), scope, "topic TOPIC"));
+        }
     }
 }
 
-fn unknown_queue(focus: &Focus, scope: &Scope) -> Option<Diagnostic> {
-    let queue = focus.queue.as_ref()?;
-    let declared = focus.topic.as_ref().map(|topic| topic.value.as_str());
+/// Checks a queue of `topic` or of the only topic. `form` is the syntax that names a topic.
+pub(super) fn unknown_queue(
+    queue: &Spanned<u16>,
+    topic: Option<&Name>,
+    scope: &Scope,
+    form: &'static str,
+) -> Option<Diagnostic> {
+    let declared = topic.map(|topic| topic.value.as_str());
     let kind = match declared.map_or_else(|| scope.only(NameKind::Topic), Ok) {
         Ok(topic) => {
             let queues = scope.queues_of(topic).filter(|queues| queue.value >= *queues)?;
             DiagnosticKind::NoSuchQueue { topic: topic.to_owned(), id: queue.value, queues }
         }
-        Err(count) => {
-            DiagnosticKind::WhichOne { kind: NameKind::Topic, count, form: "topic TOPIC" }
-        }
+        Err(count) => DiagnosticKind::WhichOne { kind: NameKind::Topic, count, form },
     };
     Some(Diagnostic::new(queue.span, kind))
 }
@@ -65,12 +70,11 @@ enum Above {
     Show(u32),
 }
 
-fn collect(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> Vec<Focus> {
+/// Returns the `show` lines that have a step or question, in source order.
+pub(super) fn shows(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> Vec<Show> {
     let mut found = Vec::new();
-    let (mut above, mut base) = (Above::Nothing, 0);
-    for line in &scenario.lines {
-        let place = SourceLine { text: &line.text, line: line.number, base };
-        base += line.text.len() + line.eol.text().len();
+    let mut above = Above::Nothing;
+    for (line, place) in scenario.lines.iter().zip(scenario.source_lines()) {
         let misplaced = |kind| Diagnostic::new(head_span(scenario, line.number, SHOW), kind);
         match &line.kind {
             LineKind::Statement(statement) => match **statement {
@@ -83,14 +87,14 @@ fn collect(scenario: &Scenario, problems: &mut Vec<Diagnostic>) -> Vec<Focus> {
             },
             LineKind::Unreadable => above = Above::Unreadable,
             LineKind::Comment if is_show(&line.text) => match (above, show(place)) {
-                (Above::Step { line: step_line, is_question }, Ok(focus)) => {
+                (Above::Step { line: step_line, is_question }, Ok(Show { focus, parts })) => {
                     // A question needs the Lesson tab for its options.
                     if let Some(view) = focus.view.as_ref().filter(|_| is_question) {
                         let word = view.value.word();
                         let kind = DiagnosticKind::DoesNotApply { word, event: "ask" };
                         problems.push(Diagnostic::new(view.span, kind));
                     }
-                    found.push(Focus { step_line, ..focus });
+                    found.push(Show { focus: Focus { step_line, ..focus }, parts });
                     above = Above::Show(line.number);
                 }
                 (Above::Show(line), _) => {

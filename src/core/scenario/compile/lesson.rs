@@ -1,5 +1,6 @@
 //! Collects lesson content: texts, steps (`beat`), quiz questions, goals and expectations.
 
+use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 
 use super::conditions::Resolver;
@@ -225,7 +226,7 @@ fn plain(text: &str) -> Text {
 
 /// Returns a diagnostic for each text that has no Chinese (`zh`) translation.
 pub fn missing_translations(scenario: &Scenario) -> Vec<Diagnostic> {
-    let mut missing = Vec::new();
+    let mut missing = super::presentation::missing_translations(scenario);
     let mut statements = scenario.statements().peekable();
     while let Some((line, statement)) = statements.next() {
         let word = match statement {
@@ -249,5 +250,6 @@ pub fn missing_translations(scenario: &Scenario) -> Vec<Diagnostic> {
             ));
         }
     }
+    missing.order_by_key(|problem| problem.span.line);
     missing
 }

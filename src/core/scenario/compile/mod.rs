@@ -7,6 +7,7 @@ mod consumers;
 mod faults;
 mod focus;
 mod lesson;
+mod presentation;
 mod properties;
 mod queues;
 mod scope;
@@ -20,6 +21,7 @@ pub use lesson::missing_translations;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::{Model, NotSet};
+pub use presentation::presentation;
 use scope::Scope;
 
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
@@ -108,6 +110,7 @@ pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Diagnostic>> {
     }
     let mut lesson = lesson::collect(scenario, &scope, &mut problems);
     focus::validate(scenario, &scope, &mut problems);
+    presentation::validate(scenario, &scope, &mut problems);
     lesson.beats.order_by_key(|beat| beat.at_ms);
     lesson.asks.order_by_key(|ask| ask.at_ms);
     let (commands, last_ms) = commands.finish(&mut problems);

@@ -221,6 +221,13 @@ impl Scope {
         self.names(NameKind::Series).chain(self.sent.iter().map(|l| l.series.as_str())).collect()
     }
 
+    /// Returns the first message from `first` to number `last` that no statement could send.
+    pub fn first_unsent(&self, first: &Label, last: u32) -> Option<Label> {
+        let numbers = (first.number..=last).take_while(|_| !self.loads);
+        let mut labels = numbers.map(|number| Label { series: first.series.clone(), number });
+        labels.find(|label| !self.sent.contains(label))
+    }
+
     /// Checks that some statement sends this message.
     pub fn sent(&self, label: &Spanned<Label>, problems: &mut Vec<Diagnostic>) {
         if self.loads || self.sent.contains(&label.value) {

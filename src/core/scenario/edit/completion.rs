@@ -1,16 +1,16 @@
 //! Editor support: code completion and syntax highlighting.
 
-use crate::syntax::annotation::ANNOTATIONS;
 use std::collections::BTreeSet;
 
-use crate::diagnostic::Expected;
+use crate::diagnostic::{DiagnosticKind, Expected};
 use crate::syntax::ast::{Scenario, Statement};
-use crate::syntax::grammar::{Grammar, GRAMMAR};
+use crate::syntax::display::{display, subject_colon, Keyword};
+use crate::syntax::grammar::{GRAMMAR, PRESENTATION_SYNTAX};
 use crate::syntax::lex::{is_blank, lex};
 use crate::syntax::names::Declared;
 use crate::syntax::parse::parse;
 use crate::syntax::prose::{first_word, lex_statement, PROSE};
-use crate::syntax::show::SHOW;
+use crate::syntax::show::{is_show, show};
 use crate::syntax::span::{split, SourceLine, Span};
 use crate::syntax::statement::expected_at;
 use crate::syntax::value::label_range;
@@ -44,7 +44,7 @@ pub fn completions(text: &str, line: u32, column: u32) -> Vec<Completion> {
     let replaces = place.span(start, end);
     let short = SourceLine { text: &before[..start], ..*place };
     let mut words: Vec<(String, Option<&'static str>)> = Vec::new();
-    for expected in expected_at(short, &declared) {
+    for expected in expected_after(short, &declared) {
         match expected {
             Expected::Word(word) => words.push((word.to_owned(), meaning(word))),
             Expected::Value(row) => {
@@ -63,12 +63,41 @@ pub fn completions(text: &str, line: u32, column: u32) -> Vec<Completion> {
     words.into_iter().map(|(text, meaning)| Completion { text, meaning, replaces }).collect()
 }
 
+/// Returns the tokens accepted at the end of a partial line.
+fn expected_after(start: SourceLine<'_>, declared: &Declared) -> Vec<Expected> {
+    if start.text.trim_matches(is_blank).is_empty() {
+        return crate::input::heads().map(Expected::Word).collect();
+    }
+    let keyword = Keyword::of(start.text);
+    if keyword.is_some_and(|keyword| !keyword.has_subject() || subject_colon(start.text).is_some())
+    {
+        return Vec::new();
+    }
+    if keyword.is_none() && !is_show(start.text) {
+        return expected_at(start, declared);
+    }
+    let expected = |text: &str| {
+        let place = SourceLine { text, ..start };
+        let problem =
+            keyword.map_or_else(|| show(place).err(), |k| display(k, place, &[]).err())?;
+        let is_at_end = problem.span.start >= start.base + start.text.trim_end().len();
+        match problem.kind {
+            DiagnosticKind::Expected { expected, .. } if is_at_end => Some(expected),
+            _ => None,
+        }
+    };
+    // A complete `show` line reports what else it accepts only after an invalid word.
+    let found = expected(start.text).or_else(|| expected(&format!("{} ?", start.text)));
+    let mut found = found.unwrap_or_default();
+    found.retain(|one| !matches!(one, Expected::Word(":" | "...")));
+    found
+}
+
 /// Returns the keywords that can start a line.
 fn heads(line: u32, end: usize) -> Vec<Completion> {
     let replaces = Span { line, column: 1, width: 0, start: end, end };
     let mut seen = BTreeSet::new();
-    let words = Grammar::get().heads.iter().filter_map(|form| form.first_word());
-    words
+    crate::input::heads()
         .filter(|word| seen.insert(*word))
         .map(|word| Completion { text: word.to_owned(), meaning: meaning(word), replaces })
         .collect()
@@ -80,6 +109,7 @@ fn meaning(word: &str) -> Option<&'static str> {
         |form: &str| form.split([' ', '(', '|', ')']).find(|w| !w.is_empty()) == Some(word);
     GRAMMAR
         .iter()
+        .chain([&PRESENTATION_SYNTAX])
         .flat_map(|section| section.forms)
         .find(|form| begins(form.form))
         .map(|form| form.meaning)
@@ -111,13 +141,7 @@ pub struct Mark {
 pub fn marks(text: &str) -> Vec<Mark> {
     let scenario = parse(text).scenario;
     let known = series(&scenario);
-    let keywords: BTreeSet<&str> = Grammar::get()
-        .heads
-        .iter()
-        .filter_map(|f| f.first_word())
-        .chain([SHOW])
-        .chain(ANNOTATIONS)
-        .collect();
+    let keywords: BTreeSet<&str> = crate::input::heads().collect();
     let mut marks = Vec::new();
     let mut in_prose = false;
     for ((place, _), line) in split(text).into_iter().zip(&scenario.lines) {

@@ -3,9 +3,10 @@
 use crate::input::normalize;
 use crate::syntax::annotation::{after_keyword, code_line, code_margin, CODE};
 use crate::syntax::ast::{Line, LineKind, Scenario, Statement};
+use crate::syntax::display::{subject_colon, Keyword};
 use crate::syntax::lex::{is_blank, lex, Lexed, TokenKind};
 use crate::syntax::parse::parse;
-use crate::syntax::prose::{first_word, lex_statement, question, when_start, PROSE};
+use crate::syntax::prose::{first_word, lex_statement, question, when_start, width, PROSE};
 use crate::syntax::show::{is_show, SHOW};
 
 /// Minimum width of the first column: the length of the longest keywords.
@@ -98,15 +99,6 @@ impl FormattedLine {
     }
 }
 
-/// Returns the display width in columns, counting wide characters as two.
-fn width(text: &str) -> usize {
-    let wide = |c: char| {
-        matches!(c, '\u{1100}'..='\u{115f}' | '\u{2e80}'..='\u{a4cf}' | '\u{ac00}'..='\u{d7a3}' | '\u{f900}'..='\u{faff}'
-            | '\u{fe30}'..='\u{fe6f}' | '\u{ff00}'..='\u{ff60}' | '\u{ffe0}'..='\u{ffe6}' | '\u{1f300}'..='\u{1faff}')
-    };
-    text.chars().map(|c| if wide(c) { 2 } else { 1 }).sum()
-}
-
 fn format_line(line: &Line, above: Option<&Statement>, code_margin: usize) -> FormattedLine {
     let text = line.text.trim_matches(is_blank);
     match &line.kind {
@@ -124,7 +116,8 @@ fn format_line(line: &Line, above: Option<&Statement>, code_margin: usize) -> Fo
             let lexed = lex(&line.text, true);
             let content = after_keyword(&line.text[..lexed.content_end]).trim_matches(is_blank);
             let (head, comment) = (Some(first_word(text).to_owned()), comment(line, &lexed));
-            FormattedLine { head, gap: 1, content: content.to_owned(), comment }
+            let content = with_subject(&line.text[..lexed.content_end]).unwrap_or(content.into());
+            FormattedLine { head, gap: 1, content, comment }
         }
         LineKind::Comment => FormattedLine { comment: text.to_owned(), ..FormattedLine::default() },
         LineKind::Unreadable => {
@@ -187,6 +180,16 @@ fn sentence(lexed: &Lexed<'_>, from: usize) -> String {
         text.push_str(token.raw);
     }
     text
+}
+
+/// Formats the content of a display line that has a subject: `A1 B1: created`.
+fn with_subject(line: &str) -> Option<String> {
+    Keyword::of(line).filter(|keyword| keyword.has_subject())?;
+    let colon = subject_colon(line)?;
+    let subject = sentence(&lex(&line[..colon.start], true), 1);
+    let formatted = format!("{subject}: {}", line[colon.end..].trim_matches(is_blank));
+    // A space before `#` would turn the rest of the line into a comment.
+    lex(&formatted, true).comment.is_none().then(|| formatted.trim_end().to_owned())
 }
 
 fn format_question(prose: &str) -> String {

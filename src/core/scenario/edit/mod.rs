@@ -2,6 +2,7 @@
 
 pub(crate) mod completion;
 pub(crate) mod format;
+pub(crate) mod hint;
 pub(crate) mod insert_commands;
 pub(crate) mod quote;
 pub(crate) mod setup;

@@ -6,11 +6,12 @@ use std::sync::OnceLock;
 use super::characters::folded;
 use super::line::Respelled;
 use crate::syntax::annotation::ANNOTATIONS;
+use crate::syntax::display::{Keyword, CALLOUT_SUBJECTS};
 use crate::syntax::form::{self, Elem};
 use crate::syntax::grammar::{Grammar, GRAMMAR};
 use crate::syntax::lex::is_blank;
 use crate::syntax::names::Declared;
-use crate::syntax::show::{SHOW, VIEWS};
+use crate::syntax::show::{NO, PARTS, SHOW, SUBJECTS, VIEWS};
 use crate::syntax::slot::TOPIC_TYPES;
 
 /// Returns every keyword's spellings, by its lower-case form.
@@ -50,9 +51,9 @@ pub(super) fn is_keyword(word: &str) -> bool {
 }
 
 /// Returns the keywords that can start a line.
-pub(super) fn heads() -> impl Iterator<Item = &'static str> {
+pub(crate) fn heads() -> impl Iterator<Item = &'static str> {
     let grammar = Grammar::get().heads.iter().filter_map(|form| form.first_word());
-    grammar.chain([SHOW]).chain(ANNOTATIONS)
+    grammar.chain([SHOW]).chain(Keyword::ALL.map(Keyword::word)).chain(ANNOTATIONS)
 }
 
 /// Respells the keyword that starts a line.
@@ -89,4 +90,24 @@ pub(super) fn respell(line: &mut Respelled, from: usize, declared: &Declared) {
         edits.extend(keyword.map(|keyword| (word.range.clone(), keyword.to_owned())));
     }
     line.replace_all(edits);
+}
+
+/// Respells the parts in a `show` line. Elsewhere these words may be values that the user chose.
+pub(super) fn respell_parts(line: &mut Respelled) {
+    let words = line.words(0);
+    let edits = words.windows(2).filter_map(|pair| {
+        let mut keywords = PARTS.iter().map(|(word, _)| *word).chain([NO]);
+        let keyword = keywords.find(|keyword| pair[1].text.eq_ignore_ascii_case(keyword))?;
+        let is_name = SUBJECTS.contains(&pair[0].text.as_str());
+        (!is_name).then(|| (pair[1].range.clone(), keyword.to_owned()))
+    });
+    line.replace_all(edits.collect());
+}
+
+/// Respells the word that starts the subject of a callout.
+pub(super) fn respell_callout(line: &mut Respelled) {
+    let Some(word) = line.words(0).into_iter().nth(1) else { return };
+    if let Some(keyword) = CALLOUT_SUBJECTS.iter().find(|k| word.text.eq_ignore_ascii_case(k)) {
+        line.replace(word.range, keyword);
+    }
 }

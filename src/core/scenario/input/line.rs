@@ -74,6 +74,14 @@ impl Respelled {
         words
     }
 
+    /// Applies `respell` to the bytes before `end`, as if the line ended there.
+    pub fn respell_before(&mut self, end: usize, respell: impl FnOnce(&mut Self)) {
+        let (text, origin) = (self.text.split_off(end), self.origin.split_off(end + 1));
+        respell(self);
+        self.text.push_str(&text);
+        self.origin.extend(origin);
+    }
+
     pub fn append_to(mut self, text: &mut String, origin: &mut Vec<usize>) {
         self.origin.pop();
         text.push_str(&self.text);

@@ -15,14 +15,17 @@ use std::borrow::Cow;
 #[cfg(not(target_arch = "wasm32"))]
 pub use decode::decode;
 pub use decode::{decode_with, Encoding};
+pub(crate) use keywords::heads;
 use line::Respelled;
 pub use recognize::recognize;
 
 use crate::compile::load_canonical;
 use crate::diagnostic::Fix;
+use crate::syntax::display::{subject_colon, Keyword};
 use crate::syntax::names::Declared;
 use crate::syntax::parse::{block, is_fence, too_large};
 use crate::syntax::prose::{first_word, when_start, PROSE};
+use crate::syntax::show::is_show;
 use crate::syntax::span::{split, SourceLine, Span};
 
 /// The reason why a file cannot be read as a scenario at all.
@@ -133,6 +136,8 @@ enum Syntax {
     Condition,
     /// The separators between the answers of a question.
     Answers,
+    /// The names before the colon of a display line.
+    Subject,
 }
 
 /// Returns the respelled text and the original offset of each of its bytes.
@@ -155,6 +160,7 @@ fn respell(text: &str) -> (String, Vec<usize>) {
             Syntax::Nothing => {}
             Syntax::Whole => respell_words(&mut line, 0, &declared),
             Syntax::Answers => characters::respell_answers(&mut line),
+            Syntax::Subject => respell_subject(&mut line),
             Syntax::Condition => {
                 if let Some(from) = condition_start(&mut line) {
                     characters::respell(&mut line, from);
@@ -193,6 +199,9 @@ fn respell_heads(
             "goal" => syntax[index + count - 1] = Syntax::Condition,
             "ask" if count == 1 => syntax[index] = Syntax::Answers,
             "zh" if count == 1 && after_question => syntax[index] = Syntax::Answers,
+            _ if Keyword::of(head).is_some_and(Keyword::has_subject) => {
+                syntax[index] = Syntax::Subject;
+            }
             _ if head == "code" || PROSE.contains(&head) => {}
             _ => syntax[index] = Syntax::Whole,
         }
@@ -210,12 +219,26 @@ fn condition_start(line: &mut Respelled) -> Option<usize> {
     Some(at + "when".len())
 }
 
+fn respell_subject(line: &mut Respelled) {
+    let Some(colon) = subject_colon(line.text()) else { return };
+    line.replace(colon.clone(), ":");
+    line.respell_before(colon.start, |subject| {
+        characters::respell(subject, 0);
+        if Keyword::of(subject.text()) == Some(Keyword::Callout) {
+            keywords::respell_callout(subject);
+        }
+    });
+}
+
 fn respell_words(line: &mut Respelled, from: usize, declared: &Declared) {
     options::respell_statement(line, from);
     if first_word(&line.text()[from..]) == "repaired" {
         return;
     }
     keywords::respell(line, from, declared);
+    if is_show(line.text()) {
+        keywords::respell_parts(line);
+    }
     if line.words(from).iter().all(|word| word.text != "delay-levels") {
         units::respell(line, from, declared);
         options::respell(line, from, declared);

@@ -2,6 +2,7 @@
 //! syntax tree holds them as [`LineKind::Comment`].
 
 use super::ast::{LineKind, Scenario};
+use super::display::Keyword;
 use super::lex::is_blank;
 use super::prose::{content, first_word, join};
 use crate::program::Text;
@@ -29,6 +30,7 @@ pub struct Annotations {
 pub fn annotations(scenario: &Scenario) -> Annotations {
     let mut found = Annotations::default();
     let (mut code, margin) = (Vec::new(), code_margin(scenario));
+    let mut below_practice = false;
     for (index, line) in scenario.lines.iter().enumerate() {
         if line.kind != LineKind::Comment {
             continue;
@@ -41,8 +43,12 @@ pub fn annotations(scenario: &Scenario) -> Annotations {
         };
         match first_word(&line.text) {
             CODE => code.push(code_line(&line.text, margin)),
-            PRACTICE => found.practice.push(Text { en: text(), zh: None }),
-            "zh" => {
+            PRACTICE => {
+                found.practice.push(Text { en: text(), zh: None });
+                below_practice = true;
+            }
+            head if Keyword::of(head).is_some() => below_practice = false,
+            "zh" if below_practice => {
                 if let Some(practice) = found.practice.last_mut() {
                     practice.zh = Some(text());
                 }

@@ -5,7 +5,7 @@ use lockstep_sim::model::Blocking;
 
 use super::action::Action;
 use super::condition::Condition;
-use super::span::{Eol, Name, Spanned};
+use super::span::{Eol, Name, SourceLine, Spanned};
 
 /// A parsed scenario. Every character of the source is preserved.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
@@ -33,7 +33,8 @@ pub enum LineKind {
     /// Whitespace only.
     Blank,
     /// A line that does not affect the program: a comment, a Markdown code fence, or a line that
-    /// [`focuses`](crate::focuses) or [`annotations`](crate::annotations) reads.
+    /// [`focuses`](crate::focuses), [`annotations`](crate::annotations) or
+    /// [`presentation`](crate::presentation()) reads.
     Comment,
     /// Continuation of a prose statement that starts on an earlier line.
     Continuation,
@@ -108,6 +109,15 @@ impl Scenario {
             text.push_str(line.eol.text());
         }
         text
+    }
+
+    /// Iterates over the lines with their positions in the source.
+    pub(crate) fn source_lines(&self) -> impl Iterator<Item = SourceLine<'_>> {
+        self.lines.iter().scan(0, |base, line| {
+            let place = SourceLine { text: &line.text, line: line.number, base: *base };
+            *base += line.text.len() + line.eol.text().len();
+            Some(place)
+        })
     }
 
     /// Iterates over the statements with their lines.

@@ -95,11 +95,12 @@ fn options(input: &mut &'static str) -> ParseResult<Elem> {
 /// Returns a form for display, without its capture names.
 pub(crate) fn shown(form: &str) -> String {
     let mut text = String::new();
-    let mut hidden = false;
+    let (mut in_slot, mut hidden) = (false, false);
     for c in form.chars() {
         match c {
-            ':' => hidden = true,
-            '>' => hidden = false,
+            '<' => in_slot = true,
+            ':' => hidden = in_slot,
+            '>' => (in_slot, hidden) = (false, false),
             _ => {}
         }
         if !hidden {

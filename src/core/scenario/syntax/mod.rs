@@ -6,6 +6,8 @@ pub(crate) mod ast;
 pub(crate) mod captures;
 pub(crate) mod condition;
 pub(crate) mod constant;
+mod cursor;
+pub(crate) mod display;
 pub(crate) mod events;
 pub(crate) mod form;
 pub(crate) mod grammar;

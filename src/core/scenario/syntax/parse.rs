@@ -2,6 +2,7 @@
 
 use super::annotation::{ANNOTATIONS, PRACTICE};
 use super::ast::{Line, LineKind, Scenario, Statement};
+use super::display::{display, translation, Keyword};
 use super::lex::is_blank;
 use super::names::Declared;
 use super::prose::{first_word, lex_statement, question, PROSE};
@@ -127,6 +128,8 @@ enum TextAbove {
     Plain,
     /// A `practice` line, whose translation is not a statement either.
     Practice,
+    /// A display line; the same applies.
+    Display(Keyword),
     Question(usize),
 }
 
@@ -152,6 +155,8 @@ impl Reader {
             let kind = if problem.is_some() { LineKind::Unreadable } else { LineKind::Comment };
             self.problems.extend(problem.map(|problem| *problem));
             kind
+        } else if let Some(kind) = self.display(*place, rest) {
+            kind
         } else {
             self.statement(*place, rest)
         };
@@ -164,6 +169,29 @@ impl Reader {
     fn is_annotation(&self, head: &str) -> bool {
         let translates = head == "zh" && matches!(self.text_above, Some(TextAbove::Practice));
         translates || ANNOTATIONS.contains(&head)
+    }
+
+    /// Checks a display line or its translation. Returns `None` for any other line.
+    fn display(
+        &mut self,
+        place: SourceLine<'_>,
+        rest: &[(SourceLine<'_>, Eol)],
+    ) -> Option<LineKind> {
+        let rest: Vec<SourceLine<'_>> = rest.iter().map(|(place, _)| *place).collect();
+        let keyword = Keyword::of(place.text);
+        let problem = match (keyword, self.text_above) {
+            (Some(keyword), _) => display(keyword, place, &rest).err(),
+            (None, Some(TextAbove::Display(above))) if first_word(place.text) == "zh" => {
+                translation(above, place, &rest).err()
+            }
+            _ => return None,
+        };
+        self.text_above = keyword.map(TextAbove::Display);
+        let mut lines = std::iter::once(&place).chain(&rest);
+        let problem = lines.find_map(|line| control_character(*line)).or(problem);
+        let kind = if problem.is_some() { LineKind::Unreadable } else { LineKind::Comment };
+        self.problems.extend(problem.map(|problem| *problem));
+        Some(kind)
     }
 
     fn statement(&mut self, place: SourceLine<'_>, rest: &[(SourceLine<'_>, Eol)]) -> LineKind {
@@ -225,7 +253,7 @@ impl Reader {
                 Span { width: 2, ..line },
                 DiagnosticKind::NothingAbove { word: "zh" },
             )),
-            Some(TextAbove::Plain | TextAbove::Practice) => Ok(()),
+            Some(TextAbove::Plain | TextAbove::Practice | TextAbove::Display(_)) => Ok(()),
             Some(TextAbove::Question(expected)) => {
                 let question = question(&text.value)
                     .ok_or_else(|| Diagnostic::boxed(text.span, DiagnosticKind::BadQuestion))?;

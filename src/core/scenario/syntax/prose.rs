@@ -10,7 +10,7 @@ use crate::diagnostic::{Diagnostic, DiagnosticKind};
 /// Keywords of the statements that take free text.
 pub(crate) const PROSE: &[&str] = &[
     "title", "about", "zh", "note", "question", "source", "watch", "beat", "ask", "goal", "hint",
-    "twist", "see", "practice", "keywords",
+    "twist", "see", "practice", "keywords", "event", "label", "callout", "control", "solved",
 ];
 
 /// Returns the first word of a line.
@@ -41,6 +41,15 @@ pub(crate) fn join(mut text: String, more: &str) -> String {
     }
     text.push_str(more);
     text
+}
+
+/// Returns the display width in columns, counting wide characters as two.
+pub(crate) fn width(text: &str) -> usize {
+    let wide = |c: char| {
+        matches!(c, '\u{1100}'..='\u{115f}' | '\u{2e80}'..='\u{a4cf}' | '\u{ac00}'..='\u{d7a3}' | '\u{f900}'..='\u{faff}'
+            | '\u{fe30}'..='\u{fe6f}' | '\u{ff00}'..='\u{ff60}' | '\u{ffe0}'..='\u{ffe6}' | '\u{1f300}'..='\u{1faff}')
+    };
+    text.chars().map(|c| if wide(c) { 2 } else { 1 }).sum()
 }
 
 /// Builds an `ask` statement, which requires at least one correct answer.

@@ -7,7 +7,7 @@ use super::events::{
     EventRow, CLIENT_EVENTS, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS, REASONS, REFUSALS,
 };
 use super::form::shown;
-use super::grammar::GRAMMAR;
+use super::grammar::{Section, GRAMMAR, PRESENTATION_SYNTAX};
 use super::slot::{SlotRow, SLOTS};
 
 /// Returns the language reference as Markdown.
@@ -25,18 +25,11 @@ pub fn reference() -> String {
         if options || !section.intro.is_empty() {
             text = format!("{}\n\n", text.trim_end());
         }
-        text += "| Syntax | Description | Default | Example |\n|---|---|---|---|\n";
-        for form in section.forms {
-            let row = [
-                code(&shown(form.form)),
-                cell(form.meaning),
-                cell(form.default),
-                code(form.example),
-            ];
-            text += &format!("| {} |\n", row.join(" | "));
-        }
+        text += &forms(section);
         if section.name == "lesson" {
             text += SHOW;
+            let Section { title, intro, .. } = PRESENTATION_SYNTAX;
+            text += &format!("\n### {title}\n\n{intro}\n\n{}", forms(&PRESENTATION_SYNTAX));
             text += ANNOTATIONS;
         }
     }
@@ -58,6 +51,18 @@ pub fn reference() -> String {
     text += &events("<reason>: send failure reasons", REASONS);
     text += &events("<refusal>: statement rejection reasons", REFUSALS);
     text + &keywords() + RELEASES + &constants() + SPELLINGS + WARNINGS
+}
+
+/// Returns the table of a section's forms.
+fn forms(section: &Section) -> String {
+    let mut text =
+        String::from("| Syntax | Description | Default | Example |\n|---|---|---|---|\n");
+    for form in section.forms {
+        let row =
+            [code(&shown(form.form)), cell(form.meaning), cell(form.default), code(form.example)];
+        text += &format!("| {} |\n", row.join(" | "));
+    }
+    text
 }
 
 const INTRO: &str = "# The scenario language
@@ -84,6 +89,7 @@ A `show` line below a `beat` or an `ask` declares the subject of the step and th
 | `log ["<text>"]` | Opens the Log tab, filtered by the text. Names work in both languages. |
 | `client-log ["<text>"]` | Like `log`, but shows only client log lines. |
 | `charts`, `order-strips`, `routing` | Opens that view of the Charts tab. |
+| `threads`, `no locks`, ... | Shows or hides [a part of the diagram](#words-and-parts-of-the-diagram). |
 "#;
 
 /// Reference of the lines that [`super::annotation`] reads.

@@ -5,6 +5,7 @@ mod actions;
 mod conditions;
 mod consumers;
 mod declarations;
+mod display;
 mod faults;
 mod heads;
 mod options;
@@ -13,6 +14,8 @@ mod qualifiers;
 mod sends;
 
 use std::sync::OnceLock;
+
+pub use display::PRESENTATION_SYNTAX;
 
 use super::action::Action;
 use super::ast::Statement;

@@ -1,0 +1,134 @@
+//! The words and parts that a scenario declares for its diagram. None of them affects the run.
+
+use std::collections::BTreeMap;
+
+use crate::program::Text;
+use crate::syntax::value::label;
+
+/// The content of the `event`, `label`, `callout`, `control` and `solved` lines, and the parts that
+/// `show` lines name.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Presentation {
+    /// Disjoint label ranges, by series and first number.
+    pub(crate) events: BTreeMap<(String, u32), EventRange>,
+    pub(crate) labels: Vec<(String, Text)>,
+    /// By the line of the step.
+    pub(crate) callouts: Vec<(u32, Callout)>,
+    /// The line of the step, the part, and whether it is shown.
+    pub(crate) parts: Vec<(u32, Part, bool)>,
+    pub(crate) control: Option<Control>,
+    pub(crate) solved: Option<Text>,
+}
+
+/// Consecutive messages of a series that have the same business event.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct EventRange {
+    /// Number of the last message.
+    pub last: u32,
+    /// Line of the declaration.
+    pub line: u32,
+    pub text: Text,
+}
+
+impl Presentation {
+    /// Returns the business event of the message with this label, such as `A2`.
+    pub fn event(&self, label_text: &str) -> Option<&Text> {
+        let message = label(label_text)?;
+        let range = self.event_in(&message.series, message.number, message.number)?;
+        Some(&range.text)
+    }
+
+    /// Returns a declared range that overlaps the numbers `first..=last` of a series.
+    pub(crate) fn event_in(&self, series: &str, first: u32, last: u32) -> Option<&EventRange> {
+        let ((of, _), range) = self.events.range(..=(series.to_owned(), last)).next_back()?;
+        (of == series && range.last >= first).then_some(range)
+    }
+
+    /// Returns the display name of a producer, consumer, consumer group or series.
+    pub fn label(&self, name: &str) -> Option<&Text> {
+        self.labels.iter().find(|(of, _)| of == name).map(|(_, text)| text)
+    }
+
+    /// Returns the callout of a step or question. `step_line` is as in
+    /// [`Focus::step_line`](crate::Focus::step_line).
+    pub fn callout(&self, step_line: u32) -> Option<&Callout> {
+        self.callouts.iter().find(|(line, _)| *line == step_line).map(|(_, callout)| callout)
+    }
+
+    /// Returns whether a step or question shows a part; `None` if it leaves that to the page.
+    pub fn part(&self, step_line: u32, part: Part) -> Option<bool> {
+        let mut declared = self.parts.iter();
+        declared.find(|(line, of, _)| (*line, *of) == (step_line, part)).map(|(.., shown)| *shown)
+    }
+
+    /// Returns the words of the exercise's switch.
+    pub fn control(&self) -> Option<&Control> {
+        self.control.as_ref()
+    }
+
+    /// Returns the caption of the run that achieves the goal.
+    pub fn solved(&self) -> Option<&Text> {
+        self.solved.as_ref()
+    }
+}
+
+/// A short text that points at one item of the diagram.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Callout {
+    /// The item.
+    pub subject: Subject,
+    /// The text.
+    pub text: Text,
+}
+
+/// The item that a callout points at.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Subject {
+    /// A message, by its label.
+    Message(String),
+    /// A queue, by its id within the step's [`Focus::topic`](crate::Focus::topic) or the scenario's
+    /// only topic.
+    Queue(u16),
+    /// The lock of a queue, identified like [`Self::Queue`].
+    Lock(u16),
+    /// A consumer, by its name.
+    Consumer(String),
+    /// A producer, by its name.
+    Producer(String),
+    /// A message in the Processed column, by its label.
+    Processed(String),
+}
+
+/// An optional part of the diagram.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum Part {
+    /// The message groups between the producer and the queues.
+    RoutingKeys,
+    /// The arithmetic that selects a queue.
+    Hash,
+    /// The queue locks.
+    Locks,
+    /// The offsets.
+    Offsets,
+    /// The threads of the consumers.
+    Threads,
+    /// The delay levels.
+    DelayLevels,
+    /// The dead-letter queue.
+    DeadLetters,
+}
+
+/// The words of an exercise's two-way switch.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Control {
+    /// The setting that the switch changes.
+    pub name: Text,
+    /// Its value in the lesson as written.
+    pub before: Text,
+    /// Its value in the lesson's [`solution`](crate::solution).
+    pub after: Text,
+}

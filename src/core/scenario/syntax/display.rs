@@ -1,0 +1,189 @@
+//! Parser of the display lines: `event`, `label`, `callout`, `control` and `solved`. They do not
+//! affect the program, so the syntax tree holds them and their translations as
+//! [`LineKind::Comment`](super::ast::LineKind::Comment).
+
+use lockstep_sim::protocol::command::Label;
+
+use super::annotation::after_keyword;
+use super::cursor::Cursor;
+use super::lex::{is_blank, lex};
+use super::prose::{content, first_word, join, width};
+use super::slot::slot;
+use super::span::{Name, SourceLine, Span, Spanned};
+use super::value::{label, label_range, queue_id};
+use crate::diagnostic::{Diagnostic, DiagnosticKind, Expected};
+use crate::presentation::Subject;
+
+/// The words that start the subject of a callout.
+pub(crate) const CALLOUT_SUBJECTS: [&str; 6] =
+    ["message", "queue", "lock", "consumer", "producer", "processed"];
+
+const COLONS: [char; 2] = [':', '：'];
+const BARS: [char; 2] = ['|', '｜'];
+
+/// The keyword of a display line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Keyword {
+    Event,
+    Label,
+    Callout,
+    Control,
+    Solved,
+}
+
+impl Keyword {
+    pub const ALL: [Self; 5] =
+        [Self::Event, Self::Label, Self::Callout, Self::Control, Self::Solved];
+
+    /// Returns the keyword that starts a line.
+    pub fn of(line: &str) -> Option<Self> {
+        let head = first_word(line);
+        Self::ALL.into_iter().find(|keyword| keyword.word() == head)
+    }
+
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Event => "event",
+            Self::Label => "label",
+            Self::Callout => "callout",
+            Self::Control => "control",
+            Self::Solved => "solved",
+        }
+    }
+
+    /// Whether names and a colon precede the text.
+    pub fn has_subject(self) -> bool {
+        matches!(self, Self::Event | Self::Label | Self::Callout)
+    }
+
+    /// Maximum width of each text, in columns.
+    fn most_columns(self) -> usize {
+        match self {
+            Self::Event => 12,
+            Self::Label => 24,
+            Self::Callout => 60,
+            Self::Control => 32,
+            Self::Solved => 300,
+        }
+    }
+}
+
+/// The item that a display line describes.
+pub(crate) enum Target {
+    /// Label ranges, each as its first label and last number.
+    Messages(Vec<Spanned<(Label, u32)>>),
+    Name(Name),
+    Callout(Spanned<Subject>),
+    /// The goal above the line.
+    Goal,
+}
+
+/// A parsed display line.
+pub(crate) struct Display {
+    pub target: Target,
+    /// One text, or the name and the two values of a control.
+    pub texts: Vec<String>,
+}
+
+/// Returns the byte range of the colon that ends the subject: the first one outside quotes.
+pub(crate) fn subject_colon(line: &str) -> Option<std::ops::Range<usize>> {
+    let tokens = lex(line, true).tokens;
+    tokens.iter().filter(|token| !token.raw.starts_with('"')).find_map(|token| {
+        let (at, colon) = token.raw.match_indices(COLONS).next()?;
+        Some(token.start + at..token.start + at + colon.len())
+    })
+}
+
+/// Parses a display line and its continuation lines.
+pub(crate) fn display(
+    keyword: Keyword,
+    place: SourceLine<'_>,
+    rest: &[SourceLine<'_>],
+) -> Result<Display, Box<Diagnostic>> {
+    if !keyword.has_subject() {
+        return Ok(Display { target: Target::Goal, texts: translation(keyword, place, rest)? });
+    }
+    let colon = subject_colon(place.text);
+    let lexed = lex(&place.text[..colon.as_ref().map_or(place.text.len(), |at| at.start)], true);
+    let mut cursor = Cursor::new(place, lexed.tokens, lexed.content_end)?;
+    let target = target(keyword, &mut cursor)?;
+    match colon.filter(|_| cursor.peek().is_none()) {
+        Some(colon) => Ok(Display { target, texts: texts(keyword, place, colon.end, rest)? }),
+        None => {
+            let more = slot("label").filter(|_| keyword == Keyword::Event).map(Expected::Value);
+            Err(cursor.unexpected(more.into_iter().chain([Expected::Word(":")]).collect()))
+        }
+    }
+}
+
+/// Parses the texts of the `zh` line below a display line.
+pub(crate) fn translation(
+    keyword: Keyword,
+    place: SourceLine<'_>,
+    rest: &[SourceLine<'_>],
+) -> Result<Vec<String>, Box<Diagnostic>> {
+    texts(keyword, place, place.text.len() - after_keyword(place.text).len(), rest)
+}
+
+fn target(keyword: Keyword, cursor: &mut Cursor<'_>) -> Result<Target, Box<Diagnostic>> {
+    let name = |text: &str| Some(text.to_owned());
+    if keyword == Keyword::Label {
+        return cursor.value(&["producer", "consumer", "group", "series"], name).map(Target::Name);
+    }
+    if keyword == Keyword::Event {
+        let mut ranges = vec![cursor.value(&["labels"], label_range)?];
+        ranges.extend(std::iter::from_fn(|| cursor.read(|token| label_range(token.text()?))));
+        return Ok(Target::Messages(ranges));
+    }
+    let message = |text: &str| label(text).and(name(text));
+    let subject = match cursor.keyword(&CALLOUT_SUBJECTS, None)?.value {
+        "message" => cursor.value(&["label"], |text| message(text).map(Subject::Message)),
+        "queue" => cursor.value(&["queue"], |text| queue_id(text).map(Subject::Queue)),
+        "lock" => cursor.value(&["queue"], |text| queue_id(text).map(Subject::Lock)),
+        "consumer" => cursor.value(&["consumer"], |text| name(text).map(Subject::Consumer)),
+        "producer" => cursor.value(&["producer"], |text| name(text).map(Subject::Producer)),
+        _ => cursor.value(&["label"], |text| message(text).map(Subject::Processed)),
+    };
+    subject.map(Target::Callout)
+}
+
+/// Parses the text that starts at byte `from`, and checks that it fits its place in the diagram.
+fn texts(
+    keyword: Keyword,
+    place: SourceLine<'_>,
+    from: usize,
+    rest: &[SourceLine<'_>],
+) -> Result<Vec<String>, Box<Diagnostic>> {
+    let end = lex(place.text, true).content_end.max(from);
+    let first = place.text[from..end].trim_start_matches(is_blank);
+    let span = place.span(end - first.len(), end);
+    let whole = rest.iter().fold(first.to_owned(), |text, line| join(text, content(line.text)));
+    let missing = |expected: Option<Expected>| unexpected(place.span(end, end), None, expected);
+    let mut pieces = vec![whole.as_str()];
+    if keyword == Keyword::Control {
+        let (name, values) =
+            whole.split_once(COLONS).ok_or_else(|| missing(Some(Expected::Word(":"))))?;
+        let (before, after) =
+            values.split_once(BARS).ok_or_else(|| missing(Some(Expected::Word("|"))))?;
+        if let Some(bar) = after.matches(BARS).next() {
+            return Err(unexpected(span, Some(bar), Some(Expected::End)));
+        }
+        pieces = vec![name, before, after];
+    }
+    let checked = pieces.into_iter().map(|piece| match piece.trim_matches(is_blank) {
+        "" => Err(missing(slot("text").map(Expected::Value))),
+        text if width(text) > keyword.most_columns() => {
+            let most = keyword.most_columns() as i64;
+            let kind = DiagnosticKind::OutOfRange { name: "text width", least: 1, most };
+            let at = first.find(text).map(|at| end - first.len() + at);
+            Err(Diagnostic::boxed(at.map_or(span, |at| place.span(at, at + text.len())), kind))
+        }
+        text => Ok(text.to_owned()),
+    });
+    checked.collect()
+}
+
+fn unexpected(span: Span, found: Option<&str>, expected: Option<Expected>) -> Box<Diagnostic> {
+    let (found, expected) = (found.map(str::to_owned), expected.into_iter().collect());
+    Diagnostic::boxed(span, DiagnosticKind::Expected { expected, found, subject: None })
+}

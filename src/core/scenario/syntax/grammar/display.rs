@@ -1,0 +1,55 @@
+//! Documentation of the lines that describe the diagram. They have their own parsers.
+
+use super::{form, Make, Section};
+
+/// The syntax of the lines that [`presentation`](crate::presentation()) reads. It is not part of
+/// [`GRAMMAR`](super::GRAMMAR), whose words are respelled as keywords in every statement.
+pub const PRESENTATION_SYNTAX: Section = Section {
+    name: "presentation",
+    title: "Words and parts of the diagram",
+    intro: "These lines do not affect the run. A `zh` line below one translates its text, without the names before the colon; for `control` it translates all three texts. In the length limits, a Chinese character counts as two.",
+    forms: &[
+        form(
+            "event <labels>: <text>",
+            "The business event that these messages stand for, in up to 12 characters.",
+            "none",
+            "event A1 B1..B3: created",
+            Make::Sentence,
+        ),
+        form(
+            "label (<producer> | <consumer> | <group> | <series>): <text>",
+            "The name that the diagram shows, in up to 24 characters.",
+            "the name in the source",
+            "label A: Order 1002",
+            Make::Sentence,
+        ),
+        form(
+            "callout (message <label> | processed <label> | queue q0 | lock q0 | consumer <consumer> | producer <producer>): <text>",
+            "Up to 60 characters that point at one item during the preceding step or question, which can have one callout. `processed` is the message in the Processed column. If there are several topics, a queue or a lock needs `show topic`.",
+            "none",
+            "callout processed A3: Shipped before it was paid",
+            Make::Sentence,
+        ),
+        form(
+            "show [[no] (routing-keys | hash | locks | offsets | threads | delay-levels | dead-letters)]*",
+            "Shows or hides parts of the diagram during the preceding step or question. The same line may name the step's subject and view.",
+            "the parts that the run uses",
+            "show message A2, threads, no locks",
+            Make::Sentence,
+        ),
+        form(
+            "control <text>: <text> | <text>",
+            "The two-way switch of the preceding goal: its name, the lesson as written, and the lesson with the edit of the last hint. Each text has up to 32 characters.",
+            "none",
+            "control Listener: Concurrent | Orderly",
+            Make::Sentence,
+        ),
+        form(
+            "solved <text>",
+            "The caption of the run that achieves the preceding goal, in up to 300 characters.",
+            "none",
+            "solved One thread processes the queue, so A3 waits for A2.",
+            Make::Sentence,
+        ),
+    ],
+};

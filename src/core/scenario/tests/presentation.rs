@@ -1,0 +1,250 @@
+//! The `event`, `label`, `callout`, `control` and `solved` lines, and the parts of `show`.
+
+use super::*;
+
+const RUN: &str = "\
+topic    orders FIFO 2 queues
+group    billing reads orders orderly
+producer p1 to orders
+consumer c1 in billing
+at 1s    p1 sends A1..A4 B1
+beat 3s  A1 is stored.
+";
+
+const GOAL: &str = "goal     Process it.  when A1 handled\n";
+
+const WORDS: &str = "\
+zh       A1 已存储。
+callout  processed A3: Shipped: too early
+zh       发货过早
+note     Wait.
+zh       等待。
+show     message A2, threads, no locks
+event    A1 B1: created
+zh       已创建
+event    A2..A3: paid
+zh       已支付
+label    p1: Shop
+zh       商店
+label    A: Order #1002  # the first order
+zh       订单 1002
+goal     Process it.  when A1 handled
+zh       处理它。
+control  Listener: Concurrent | Orderly
+zh       监听器：并发｜顺序
+hint     Look.
+zh       看。
+solved   One thread
+         at a time.
+zh       逐条处理。
+";
+
+fn declared(lines: &str) -> Presentation {
+    let text = format!("{RUN}{lines}");
+    load(&text).expect(lines);
+    presentation(&parse(&normalize(&text)).scenario)
+}
+
+fn both(text: Option<&Text>) -> Option<(&str, &str)> {
+    text.map(|text| (text.get(Lang::En), text.get(Lang::Zh)))
+}
+
+#[test]
+fn every_line_is_read_with_its_translation() {
+    let all = declared(WORDS);
+    let events = ["A1", "B1", "A2", "A3", "A4", "B2", "x"].map(|label| both(all.event(label)));
+    let (created, paid) = (Some(("created", "已创建")), Some(("paid", "已支付")));
+    assert_eq!(events, [created, created, paid, paid, None, None, None]);
+    let labels = ["p1", "A", "c1"].map(|name| both(all.label(name)));
+    assert_eq!(labels, [Some(("Shop", "商店")), Some(("Order #1002", "订单 1002")), None]);
+    let callout = all.callout(6).expect("callout");
+    assert_eq!(callout.subject, Subject::Processed("A3".to_owned()));
+    assert_eq!(both(Some(&callout.text)), Some(("Shipped: too early", "发货过早")));
+    let parts = [Part::Threads, Part::Locks, Part::Hash].map(|part| all.part(6, part));
+    assert_eq!(parts, [Some(true), Some(false), None]);
+    assert_eq!((all.callout(5), all.part(5, Part::Threads)), (None, None));
+    let Control { name, before, after } = all.control().expect("control");
+    assert_eq!(
+        [name, before, after].map(|text| both(Some(text))),
+        [("Listener", "监听器"), ("Concurrent", "并发"), ("Orderly", "顺序")].map(Some)
+    );
+    assert_eq!(both(all.solved()), Some(("One thread at a time.", "逐条处理。")));
+    assert_eq!(declared(""), Presentation::default());
+}
+
+#[test]
+fn every_subject_and_part_has_a_keyword() {
+    for (words, subject) in [
+        ("message A2", Subject::Message("A2".to_owned())),
+        ("queue q1", Subject::Queue(1)),
+        ("lock q0", Subject::Lock(0)),
+        ("consumer c1", Subject::Consumer("c1".to_owned())),
+        ("producer \"p1\"", Subject::Producer("p1".to_owned())),
+    ] {
+        let all = declared(&format!("ask 4s Next?  A2 * | A1\ncallout {words}: Here\n"));
+        assert_eq!(all.callout(7).map(|callout| &callout.subject), Some(&subject));
+    }
+    let all = declared("show routing, no routing-keys hash offsets delay-levels dead-letters\n");
+    assert_eq!(all.part(6, Part::RoutingKeys), Some(false));
+    for part in [Part::Hash, Part::Offsets, Part::DelayLevels, Part::DeadLetters] {
+        assert_eq!(all.part(6, part), Some(true), "{part:?}");
+    }
+    let routing = format!("{RUN}show routing\n");
+    let view = focuses(&parse(&routing).scenario).remove(0).view.map(|view| view.value);
+    assert_eq!(view, Some(StepView::Routing));
+    assert_eq!(declared("show routing\n"), Presentation::default());
+}
+
+#[test]
+fn the_lines_change_neither_the_program_nor_other_translations() {
+    let text = format!("{RUN}practice Retry.\n{}", WORDS.split_once('\n').expect("lines").1);
+    assert_eq!(annotations(&parse(&text).scenario).practice[0].zh, None);
+    let text = format!("{RUN}{WORDS}");
+    let tree = parse(&text).scenario;
+    let mut in_statement = true;
+    let without = tree.lines.iter().map(|line| {
+        if line.kind != LineKind::Continuation {
+            in_statement = matches!(line.kind, LineKind::Statement(_));
+        }
+        format!("{}\n", if in_statement { &line.text } else { "" })
+    });
+    let program = load(&text).expect("valid");
+    assert_eq!(Ok(&program), load(&without.collect::<String>()).as_ref());
+    assert_eq!(program.beats[0].text.get(Lang::Zh), "A1 已存储。");
+    assert_eq!(program.goals[0].hints[0].get(Lang::Zh), "看。");
+}
+
+#[test]
+fn errors_have_a_position_and_a_suggestion() {
+    let below_goal = |lines: &str| format!("{GOAL}{lines}");
+    for (lines, code, position, fix) in [
+        ("event A1..A5: paid", "never-sent", (7, 7), None),
+        ("event first: paid", "expected", (7, 7), None),
+        ("event A1 paid", "expected", (7, 10), None),
+        ("event A1", "unfinished", (7, 9), None),
+        ("event A1:", "unfinished", (7, 10), None),
+        ("event A1: payment received", "out-of-range", (7, 11), None),
+        ("event A1: paid\nzh 已经收到了付款", "out-of-range", (8, 4), None),
+        ("event A1..A3: paid\nevent B1 A2: sent", "twice", (8, 10), None),
+        ("event A1: pa\u{7}id", "control-character", (7, 13), None),
+        ("label biling: Billing", "unknown-name", (7, 7), Some("billing")),
+        ("label Zed: Order", "unknown-name", (7, 7), None),
+        ("label orders: Orders", "unknown-name", (7, 7), None),
+        ("label p1 c1: Shop", "expected", (7, 10), None),
+        ("label \"p1: Shop", "unclosed-quote", (7, 7), None),
+        ("label p1: Shop\nlabel p1: Store", "twice", (8, 1), None),
+        ("label p1: Shop\nzh 商店\nzh 店", "nothing-above", (9, 1), None),
+        ("callout mesage A1: Here", "expected", (7, 9), Some("message")),
+        ("callout processed A9: Here", "never-sent", (7, 19), None),
+        ("callout lock q2: Here", "no-such-queue", (7, 14), None),
+        ("callout consumer c11: Here", "unknown-name", (7, 18), Some("c1")),
+        ("callout producer c1: Here", "unknown-name", (7, 18), None),
+        ("callout lock q0: Here\ntopic other", "which-one", (7, 14), None),
+        ("callout lock q0: Here\ncallout queue q0: There", "twice", (8, 1), None),
+        (&below_goal("callout lock q0: Here"), "nothing-above", (8, 1), None),
+        ("control Listener: A | B", "nothing-above", (7, 1), None),
+        ("solved Done.", "nothing-above", (7, 1), None),
+        (&below_goal("control Listener"), "unfinished", (8, 17), None),
+        (&below_goal("control Listener: A"), "unfinished", (8, 20), None),
+        (&below_goal("control Listener: A | B | C"), "expected", (8, 9), None),
+        (&below_goal("control Listener: A | B\nzh 监听器"), "unfinished", (9, 7), None),
+        (&below_goal("solved Done.\nsolved Again."), "twice", (9, 1), None),
+        ("show no", "unfinished", (7, 8), None),
+        ("show no routing", "expected", (7, 9), Some("routing-keys")),
+        ("show locks, no locks", "expected", (7, 16), None),
+    ] {
+        let found = problem(&format!("{RUN}{lines}\n"));
+        let at = (found.span.line, found.span.column);
+        assert_eq!((found.code(), at), (code, position), "{lines}");
+        if let DiagnosticKind::Expected { expected, .. } = &found.kind {
+            assert!(!expected.is_empty(), "{lines}");
+        }
+        assert_eq!(found.fix.as_ref().map(|fix| fix.replacement.as_str()), fix, "{lines}");
+    }
+    declared("callout lock q3: Here\nshow topic other\ntopic other 4 queues\n");
+}
+
+#[test]
+fn the_words_keep_their_meaning_in_names_values_and_prose() {
+    let text = "\
+topic    event FIFO 1 queue
+group    control reads event orderly
+producer label to event
+consumer no in control
+consumer Locks in control
+series   solved message-group Callout
+client-id of no is Processed
+client-id of Locks is Dead-Letters
+at 1s    label sends solved1
+beat 2s  The
+         event is stored.
+show     consumer no
+beat 3s  Next.
+show     consumer Locks
+";
+    assert_eq!(normalize(text), text);
+    assert_eq!(load(text).expect("valid").beats[0].text.en, "The event is stored.");
+    assert_eq!(presentation(&parse(text).scenario), Presentation::default());
+    let named = presentation(&parse(&format!("{text}label label: Shop\n")).scenario);
+    assert_eq!(both(named.label("label")), Some(("Shop", "Shop")));
+}
+
+#[test]
+fn names_are_respelled_and_texts_are_not() {
+    let typed = "Callout Lock ｑ1：Held，“still”\nSHOW No Dead-Letters\nevent A1、Ａ2 ：Ｐaid\n";
+    let all = declared(typed);
+    let callout = all.callout(6).expect("callout");
+    assert_eq!((&callout.subject, &*callout.text.en), (&Subject::Lock(1), "Held，“still”"));
+    assert_eq!(all.part(6, Part::DeadLetters), Some(false));
+    assert_eq!(all.event("A2").map(|text| &*text.en), Some("Ｐaid"));
+    let found = problem(&format!("{RUN}event Ａ1、A9：paid\n"));
+    assert_eq!((found.code(), found.span.column, found.span.width), ("never-sent", 10, 2));
+}
+
+#[test]
+fn the_lines_are_formatted_like_statements() {
+    let text = format!("{RUN}{WORDS}");
+    assert_eq!(format(&text), text);
+    let formatted = format(&format!("{RUN}event A1  ,B1 :created\nlabel A:# 1\n"));
+    assert_eq!(formatted, format!("{RUN}event    A1, B1: created\nlabel    A:# 1\n"));
+}
+
+#[test]
+fn a_missing_translation_is_reported_at_its_line() {
+    let missing = |text: &str| -> Vec<u32> {
+        missing_translations(&parse(text).scenario).iter().map(|found| found.span.line).collect()
+    };
+    assert_eq!(missing(&format!("{RUN}{WORDS}")), []);
+    let lines =
+        "callout lock q0: Here\nzh 这里\nevent A1: paid\nlabel A: Order\npractice Do.\nzh 做。\n";
+    assert_eq!(missing(&format!("{RUN}{lines}")), [6, 9, 10]);
+}
+
+#[test]
+fn keywords_and_names_are_completed_and_highlighted() {
+    let suggested = |line: &str| -> Vec<String> {
+        let found = completions(&format!("{RUN}{line}"), 7, line.chars().count() as u32 + 1);
+        found.into_iter().map(|completion| completion.text).collect()
+    };
+    assert_eq!(suggested("cal"), ["callout"]);
+    assert_eq!(suggested("callout pro"), ["producer", "processed"]);
+    assert_eq!(suggested("callout consumer "), ["c1"]);
+    assert_eq!(suggested("label "), ["p1", "c1", "billing"]);
+    assert_eq!(suggested("show threads, no d"), ["delay-levels", "dead-letters"]);
+    assert_eq!(suggested("show message A1, lo"), ["log", "locks"]);
+    assert_eq!(suggested("label p1: "), [""; 0]);
+    assert!(completions("", 1, 1).iter().any(|c| c.text == "event" && c.meaning.is_some()));
+    let text = format!("{RUN}event A1 A2: paid\n");
+    let marked = marks(&text).into_iter().filter(|mark| mark.span.line == 7);
+    let marked: Vec<&str> = marked.map(|mark| &text[mark.span.start..mark.span.end]).collect();
+    assert_eq!(marked, ["event", "A1", "A2"]);
+}
+
+#[test]
+fn the_examples_of_the_reference_are_valid() {
+    for form in PRESENTATION_SYNTAX.forms {
+        let above = if form.meaning.contains("goal") { GOAL } else { "" };
+        let sends = "at 2s p1 sends B2 B3\n";
+        assert_ne!(declared(&format!("{above}{}\n{sends}", form.example)), Presentation::default());
+    }
+}
