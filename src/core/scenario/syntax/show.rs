@@ -83,7 +83,14 @@ fn item(
     accepted.extend(VIEWS.iter().map(StepView::word).filter(|_| focus.view.is_none()));
     accepted.extend(parts.iter().chain(parts.first().and(Some(&NO))));
     let end = (!seen.is_empty()).then_some(Expected::End);
-    let Spanned { value: mut word, span } = cursor.keyword(&accepted, end)?;
+    let is_view =
+        cursor.peek().is_some_and(|next| VIEWS.iter().any(|view| view.word() == next.raw));
+    let Spanned { value: mut word, span } =
+        cursor.keyword(&accepted, end).map_err(|mut problem| {
+            // A second view is not a misspelt part.
+            problem.fix.take_if(|_| is_view);
+            problem
+        })?;
     let is_shown = word != NO;
     if !is_shown {
         word = cursor.keyword(&parts, None)?.value;

@@ -106,7 +106,9 @@ fn the_lines_change_neither_the_program_nor_other_translations() {
         if line.kind != LineKind::Continuation {
             in_statement = matches!(line.kind, LineKind::Statement(_));
         }
-        format!("{}\n", if in_statement { &line.text } else { "" })
+        // Spaces keep the positions of the other lines.
+        let blank = " ".repeat(line.text.len());
+        format!("{}\n", if in_statement { &line.text } else { &blank })
     });
     let program = load(&text).expect("valid");
     assert_eq!(Ok(&program), load(&without.collect::<String>()).as_ref());
