@@ -27,6 +27,7 @@ pub mod panel;
 pub mod picker;
 mod plural;
 pub mod presenter;
+pub mod processed;
 pub mod progress;
 pub mod recorded;
 pub mod reference;

@@ -98,6 +98,7 @@ mod tests {
             crate::welcome::WelcomeText,
             crate::commit_log::CommitLogText,
             crate::embed::EmbedText,
+            crate::processed::ProcessedText,
             crate::offline::OfflineText,
             crate::compare::CompareText,
             crate::actions::DeedText,

@@ -3,6 +3,8 @@
 
 use std::collections::BTreeSet;
 
+use lockstep_analysis::explain::{reason, Reason, Run, SkippedBy};
+use lockstep_analysis::index::FactIndex;
 use lockstep_sim::base::ids::{GroupId, MessageGroupId, MsgId, TopicId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::monitor::guarantee::Guarantee;
@@ -121,6 +123,38 @@ fn call_faults(session: &Session, group: GroupId, rows: &[Row]) -> Option<String
     (entries != calls).then(|| format!("{} entries for {} calls", entries.len(), calls.len()))
 }
 
+/// Checks the missing and the waiting messages against their explanations.
+fn explanation_faults(session: &Session, group: GroupId, rows: &[Row]) -> Vec<String> {
+    let mut index = FactIndex::default();
+    index.update(session.facts(), 0);
+    let (run, world) = (Run::of(session, &index), session.world());
+    let mut faults = Vec::new();
+    // An explanation is about the consumer group as a whole.
+    for row in rows.iter().filter(|row| row.consumer.is_none()) {
+        let all = (0..world.shared.messages.len() as u32).map(MsgId);
+        let mut unfinished = 0;
+        for msg in all.filter(|msg| stream(world, *msg) == (row.series_id, row.topic)) {
+            let latest = row.entries.iter().rfind(|entry| entry.msg == msg);
+            let reason = reason(&run, msg, Some(group));
+            let is_right = match (latest.map(|entry| entry.mark), reason) {
+                (Some(Mark::Missing), Reason::Done | Reason::Dead) => false,
+                (Some(Mark::Missing), _) => reason.is_over() || reason == Reason::WheelGaveUp,
+                (None, Reason::Passed { by }) => by == SkippedBy::Filter,
+                (None, Reason::Done | Reason::Dead | Reason::SentNowhere) => false,
+                _ => true,
+            };
+            unfinished += usize::from(latest.is_none() && !reason.is_over());
+            if !is_right {
+                faults.push(format!("{} is {reason:?}: {latest:?}", world.shared.label(msg)));
+            }
+        }
+        if row.waiting > unfinished {
+            faults.push(format!("{} of {} wait, not {unfinished}", row.waiting, row.series));
+        }
+    }
+    faults
+}
+
 fn faults(name: &str, text: &str) -> Vec<String> {
     let Ok(program) = program(name, text) else { return Vec::new() };
     let mut session = lockstep_scenario::play(&program);
@@ -143,6 +177,7 @@ fn faults(name: &str, text: &str) -> Vec<String> {
             if event == events {
                 found.extend(rows.iter().flat_map(|row| row_faults(world, row)));
                 found.extend(call_faults(&session, group, &rows));
+                found.extend(explanation_faults(&session, group, &rows));
             }
             let at = format!("{name}, {} at {} ms", world.shared.group(group).name, world.now_ms());
             faults.extend(found.into_iter().map(|fault| format!("{at}: {fault}")));

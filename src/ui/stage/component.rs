@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::world::subject::Subject;
+use lockstep_view::processed::Row;
 use lockstep_view::stage::{LaneView, LockView, TokenLocation};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::JsCast;
@@ -26,6 +27,7 @@ use super::lock_gate::gate;
 use super::marker::marker;
 use super::narration::Narration;
 use super::overview::use_overview;
+use super::processed::{self, Band};
 use super::rests::{Carrier, Nodes, Rest, Rests};
 use super::scroll::{use_concern_in_view, use_parting_in_view, use_topic_in_view};
 use super::svg::{num, subject_id, subject_of};
@@ -56,6 +58,7 @@ pub struct Props {
 struct DrawingProps {
     frame: Rc<Frame>,
     layout: Rc<Layout>,
+    processed: Rc<Vec<Row>>,
     on: Callback<Msg>,
 }
 
@@ -68,6 +71,7 @@ pub fn Stage(props: &Props) -> Html {
         pool::with_room(layout, frame)
     });
     let overview = use_overview(frame, on);
+    let processed = processed::use_rows(frame, calm);
     let pop = frame.stage.group.as_ref().is_some_and(|group| group.pop);
     let is_phone = layout.density == Density::Phone;
     let class = classes!(
@@ -81,7 +85,10 @@ pub fn Stage(props: &Props) -> Html {
     html! {
         <div {class}>
             { overview.unwrap_or_else(|| html! { <div key="no-overview" hidden=true /> }) }
-            <Drawing key="drawing" frame={frame.clone()} {layout} on={on.clone()} />
+            <div key="body" class="stage-body">
+                <Drawing key="drawing" frame={frame.clone()} {layout} processed={processed.clone()} on={on.clone()} />
+                { processed::column(frame, &processed) }
+            </div>
             { marker(frame, on) }
             <AccessibleList key="twin" frame={calm.clone()} on={on.clone()} />
             // On a phone the legend is inside the scrolling area.
@@ -96,7 +103,7 @@ pub fn Stage(props: &Props) -> Html {
 /// The scrollable, interactive drawing.
 #[component]
 fn Drawing(props: &DrawingProps) -> Html {
-    let DrawingProps { frame, layout, on } = props;
+    let DrawingProps { frame, layout, processed, on } = props;
     let host = use_node_ref();
     use_size(&host, on);
     let commit_log = use_commit_log(frame, layout, &host);
@@ -150,8 +157,10 @@ fn Drawing(props: &DrawingProps) -> Html {
             on.emit(Msg::Zoom(subject));
         }
     });
-    let view_box = AttrValue::from(format!("0 0 {} {}", num(layout.width), num(layout.height)));
-    let (width, height, scale) = (num(layout.width), num(layout.height), num(layout.zoom));
+    let band = Band::of(&commit_log, f64::from(frame.size.1), processed.len());
+    let height = band.map_or(0.0, |band| band.rect.bottom()).max(layout.height);
+    let (width, height, scale) = (num(layout.width), num(height), num(layout.zoom));
+    let view_box = AttrValue::from(format!("0 0 {width} {height}"));
     let style = format!("width:{width}px;height:{height}px;zoom:{scale}");
     html! {
         <div class="stage-scroll" ref={host} tabindex="0" role="group" aria-label={text.arrows()}
@@ -172,6 +181,7 @@ fn Drawing(props: &DrawingProps) -> Html {
                 // tokens that move or show progress.
                 <div key="carried">{ carried(frame, &rests, &view_box) }</div>
                 { commit_log.html.clone() }
+                { processed::band(frame, processed, band) }
                 <svg class="stage-svg is-moving" key="free" viewBox={view_box} aria-hidden="true">
                     { flow_wires(frame.core.read().trail().flow(), &frame.stage, layout) }
                     <g key="tokens">{ free(frame, &rests) }</g>

@@ -56,6 +56,8 @@ mod phone;
 #[cfg(target_arch = "wasm32")]
 mod pool;
 #[cfg(target_arch = "wasm32")]
+mod processed;
+#[cfg(target_arch = "wasm32")]
 mod producer;
 #[cfg(target_arch = "wasm32")]
 mod rests;

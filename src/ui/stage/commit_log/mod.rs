@@ -27,6 +27,11 @@ pub struct CommitLog {
     pub layout: Rc<Layout>,
     /// The point that tokens pass when they are appended; None if the log is closed.
     pub append_point: Option<Point>,
+    /// The space of the log or its toggle.
+    pub rect: Rect,
+    /// The lower edge of the elements above the open log.
+    pub top: f64,
+    pub is_open: bool,
     /// The log, or only its toggle.
     pub html: Html,
 }
@@ -77,6 +82,9 @@ pub fn use_commit_log(frame: &Frame, layout: &Rc<Layout>, host: &NodeRef) -> Com
             false => Rc::clone(layout),
         },
         append_point: view.as_ref().map(|v| geometry::append_point(&heading, v.records.len())),
+        rect,
+        top: geometry::heading(layout).y,
+        is_open,
         html: html! { <Section key="commit-log" {view} {rect} {caption_h} {is_drawn} {text} {toggle} /> },
     }
 }

@@ -1,0 +1,29 @@
+//! Texts of the Processed column.
+
+crate::catalogue! {
+    /// Texts of the Processed column.
+    ProcessedText;
+    plain {
+        title = "Processed", "已处理";
+        title_hint = "Messages in the order in which the application finished them", "按应用处理完成的先后排列的消息";
+        nothing = "nothing yet", "暂无消息";
+        overlap = "calls overlapped", "处理时间重叠";
+        repeated = "processed again", "重复处理";
+        dead_lettered = "dead-lettered", "进入死信队列";
+        missing = "not processed", "未被处理";
+        discarded = "result discarded", "处理结果被丢弃";
+    }
+    with {
+        before(later: &str, earlier: &str) = "{later} before {earlier}", "{later} 先于 {earlier}";
+        overtook(earlier: &str) = "finished before {earlier}", "先于 {earlier} 处理完成";
+        out_of_order(count: usize) = "{count} out of order", "乱序 {count} 条";
+        repeats(count: usize) = "{count} repeated", "重复 {count} 次";
+        dead_letters(count: usize) = "{count} dead-lettered", "死信 {count} 条";
+        missed(count: usize) = "{count} missing", "缺失 {count} 条";
+        waiting(count: usize) = "{count} waiting", "待处理 {count} 条";
+        earlier(count: usize) = "{count} earlier", "此前 {count} 条";
+        more_rows(count: usize) = "+{count} more", "另有 {count} 组";
+        entry(name: &str, remarks: &str) = "{name} ({remarks})", "{name}（{remarks}）";
+        row(name: &str, entries: &str) = "{name}: {entries}", "{name}：{entries}";
+    }
+}
