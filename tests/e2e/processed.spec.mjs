@@ -89,7 +89,9 @@ for (const [lesson, ms] of [['03-1-demo-concurrent', 35_000], ['03-9-broadcastin
       await page.setViewportSize({ width, height });
       await frames(page, 4);
       await expect(rows(page).first()).toBeAttached();
-      if (await page.locator('.processed.is-unseen:visible').count()) continue;
+      // The open commit log fills a low stage.
+      if (height === 720 && (await page.locator('.commit-log').count())) continue;
+      await expect(shown(page), `${width} px`).not.toContainClass('is-unseen');
       await expect.poll(() => faults(page), `${width} px`).toEqual([]);
       if (width > 1440) continue;
       const [drawing, stage] = await Promise.all(['.stage-scroll', '.stage'].map((part) => page.locator(part).boundingBox()));

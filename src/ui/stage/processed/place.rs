@@ -54,7 +54,8 @@ pub struct Band {
 
 impl Band {
     /// Places the band beside the closed commit log, or below the open one. It never moves another
-    /// element or makes a stage scroll, so the result is `None` if no line is free.
+    /// element or makes a stage scroll, except on a phone, so the result is `None` if no line is
+    /// free.
     ///
     /// `viewport_h` is the height of the stage in CSS pixels.
     pub fn of(log: &CommitLog, viewport_h: f64, rows: usize) -> Option<Self> {
@@ -70,7 +71,7 @@ impl Band {
         let w = if is_beside { lane.right() } else { layout.width - log.x } - x;
         let heading_h = if is_stacked { LINE_H } else { 0.0 };
         let free = ((layout.height - y - heading_h) / LINE_H) as usize;
-        let scrolls = layout.height > (viewport_h / layout.zoom).ceil();
+        let scrolls = is_stacked || layout.height > (viewport_h / layout.zoom).ceil();
         let lines = if scrolls { free.max(MOST_ADDED_LINES) } else { free };
         if lines == 0 {
             return None;
