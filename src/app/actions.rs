@@ -14,7 +14,7 @@ use lockstep_view::stage::TokenState;
 use super::link::Entry;
 use super::playback::{Playback, SeekKind};
 use super::slices::addressed;
-use super::App;
+use super::Root;
 use crate::state::actions::{ActionMenu, LastAction, MenuKind};
 use crate::state::msg::Msg;
 use crate::state::seek::{Seek, Target};
@@ -129,7 +129,7 @@ impl Playback {
     }
 }
 
-impl App {
+impl Root {
     /// Injects commands into a run and updates the URL.
     pub(super) fn run_manual_action(&mut self, side: Side, commands: &[Command]) {
         self.clear_future_violation(side);

@@ -1,10 +1,11 @@
-//! The root Yew component, [`App`].
+//! The root Yew component, [`Root`].
 
 use super::welcome::is_first_visit;
 use crate::platform::media::prefers_reduced_motion;
 use crate::state::lesson::scenario::lang;
 use crate::state::lesson::welcome::WELCOME_TEXT;
 use crate::ui::welcome::welcome;
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
@@ -32,9 +33,9 @@ use crate::platform::paint::{Instant, Painter};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
 use crate::state::msg::{Msg, Notice, Tab};
-use crate::state::playground::Playground;
+use crate::state::playground::{self, Playground};
 use crate::state::settings::Settings;
-use crate::state::teaching::context::Teaching;
+use crate::state::teaching::context::{self as teaching, Teaching};
 use crate::ui::actions::{ActionsDialog, LastActionNote};
 use crate::ui::bottom_sheet::SheetHandle;
 use crate::ui::comparison::{CompareMenu, ComparisonView};
@@ -55,8 +56,21 @@ use crate::ui::transport::Transport;
 /// Stage size in the reference window, used until the stage is measured.
 const DEFAULT_SIZE: (u32, u32) = (1_064, 612);
 
+/// A message to the root component. [`Msg`] is a released type and cannot gain variants.
+pub(super) enum RootMsg {
+    Public(Msg),
+    Playground(playground::Request),
+    Teaching(teaching::Request),
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    /// Receives the callback for public messages.
+    pub sender: Rc<OnceCell<Callback<Msg>>>,
+}
+
 /// The root component, and the only one that mutates application state.
-pub struct App {
+pub(super) struct Root {
     pub(super) play: Playback,
     pub(super) settings: Settings,
     pub(super) state: ViewState,
@@ -118,18 +132,9 @@ pub(super) fn shell(frame: &Frame) -> Classes {
     )
 }
 
-/// Mounts the application in the `#app` element.
-pub fn mount() {
-    crate::platform::panic::watch();
-    let root = window().document().and_then(|document| document.get_element_by_id("app"));
-    if let Some(root) = root {
-        yew::Renderer::<App>::with_root(root).render();
-    }
-}
-
-impl Component for App {
-    type Message = Msg;
-    type Properties = ();
+impl Component for Root {
+    type Message = RootMsg;
+    type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
         let settings = Settings::load();
@@ -147,13 +152,14 @@ impl Component for App {
         }
         play.prepare_embedding();
         let link = ctx.link().clone();
-        let on = Callback::from(move |msg: Msg| {
+        let send = Callback::from(move |msg: RootMsg| {
             link.send_message(msg);
             flush_render::soon();
         });
+        let on = ctx.props().sender.get_or_init(|| send.reform(RootMsg::Public)).clone();
         let tick = on.clone();
         let frames = Frames::new(move |real_ms| tick.emit(Msg::Tick(real_ms)));
-        ctx.link().send_message(Msg::Follow);
+        ctx.link().send_message(RootMsg::Public(Msg::Follow));
         let keeper = FocusKeeper::default();
         keeper.watch();
         let painter = Painter::default();
@@ -176,8 +182,8 @@ impl Component for App {
             painter,
             frames,
             _listeners: listeners(&on),
-            playground: PlaygroundState::new(&on),
-            teaching: TeachingState::new(&on),
+            playground: PlaygroundState::new(send.reform(RootMsg::Playground)),
+            teaching: TeachingState::new(send.reform(RootMsg::Teaching)),
             on_second: on.reform(|msg| Msg::InSecond(Box::new(msg))),
             on,
             comparison: None,
@@ -189,21 +195,17 @@ impl Component for App {
         }
     }
 
-    fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
-        if let Msg::Tick(real_ms) = msg {
+    fn update(&mut self, _ctx: &Context<Self>, msg: RootMsg) -> bool {
+        if let RootMsg::Public(Msg::Tick(real_ms)) = msg {
             let render = self.tick(real_ms) | self.update_progress();
             self.persist();
             return render;
         }
         self.frames.request();
         self.state.shared = false;
-        let (walks, was_open) = (msg.walks(), self.state.panel_open);
-        let is_animated = matches!(msg.inner(), Msg::StepForward(_) | Msg::NextDue | Msg::Do(_))
-            || matches!(msg, Msg::SeekBeat(beat) if self.play.is_next_beat(beat));
-        let render = self.dispatch_with_teaching(msg);
-        if is_animated {
-            self.play.animate_step();
-        }
+        let walks = matches!(&msg, RootMsg::Public(msg) if msg.walks());
+        let was_open = self.state.panel_open;
+        let render = self.route(msg);
         self.persist();
         if render {
             self.rebuild_frame();
@@ -237,7 +239,42 @@ impl Component for App {
     }
 }
 
-impl App {
+impl Root {
+    /// Passes a message to its handler. Returns whether to render.
+    fn route(&mut self, msg: RootMsg) -> bool {
+        let scenario = Rc::clone(&self.play.scenario);
+        let render = match msg {
+            RootMsg::Public(msg) => self.handle_public(msg),
+            RootMsg::Playground(request) => {
+                self.handle_playground(request);
+                true
+            }
+            RootMsg::Teaching(request) => {
+                self.handle_teaching(request);
+                return true;
+            }
+        };
+        if !Rc::ptr_eq(&scenario, &self.play.scenario) {
+            self.find_in_course();
+        }
+        self.record_own_lesson();
+        render
+    }
+
+    /// Handles a public message, and animates it if it is a step. Returns whether to render.
+    fn handle_public(&mut self, msg: Msg) -> bool {
+        let is_animated = matches!(msg.inner(), Msg::StepForward(_) | Msg::NextDue | Msg::Do(_))
+            || matches!(msg, Msg::SeekBeat(beat) if self.play.is_next_beat(beat));
+        if let Msg::Answer(ask, option) = msg {
+            self.record_answer(ask, option);
+        }
+        let render = self.dispatch(msg);
+        if is_animated {
+            self.play.animate_step();
+        }
+        render
+    }
+
     fn page(&self, teaching: &Teaching) -> Html {
         let (frame, on) = (&self.calm, &self.on);
         if let Some(player) = self.embed_view(frame) {

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::link::Link;
 use super::playback::Playback;
-use super::App;
+use super::Root;
 use crate::i18n::Locale;
 use crate::platform::embed::{is_embedded, page_url};
 use crate::platform::paint::Painter;
@@ -26,7 +26,7 @@ impl Playback {
     }
 }
 
-impl App {
+impl Root {
     /// Renders the player, or returns `None` outside embed mode.
     pub(super) fn embed_view(&self, calm: &Rc<Frame>) -> Option<Html> {
         if !is_embedded() {

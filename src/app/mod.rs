@@ -27,6 +27,8 @@ mod playback;
 #[cfg(target_arch = "wasm32")]
 mod playground;
 #[cfg(target_arch = "wasm32")]
+mod public;
+#[cfg(target_arch = "wasm32")]
 mod share;
 #[cfg(target_arch = "wasm32")]
 mod slices;
@@ -44,7 +46,9 @@ mod view_state;
 mod welcome;
 
 #[cfg(target_arch = "wasm32")]
-pub use component::{mount, App};
+use component::Root;
+#[cfg(target_arch = "wasm32")]
+pub use public::{mount, App};
 
 #[doc(hidden)]
 pub use crate::compat::app::*;

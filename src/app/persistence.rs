@@ -11,7 +11,7 @@ use lockstep_sim::base::ids::{
 use lockstep_sim::world::subject::Subject;
 
 use super::link::{Entry, Link};
-use super::App;
+use super::Root;
 use crate::platform::storage::{read_for_tab, tab_storage, write_for_tab};
 use crate::state::lesson::answers::Answers;
 use crate::state::lesson::scenario::Scenario;
@@ -60,7 +60,7 @@ pub(super) struct Persistence {
     follows: Option<Timeout>,
 }
 
-impl App {
+impl Root {
     /// Saves changed lesson state and schedules a URL update when the paused position changes.
     pub(super) fn persist(&mut self) {
         let (given, scenario) = (Rc::clone(&self.play.given), &self.play.scenario);

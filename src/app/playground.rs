@@ -1,6 +1,5 @@
 //! Handling of playground [`Request`]s, and the undo history of all changes to the source.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use lockstep_sim::base::ids::Ms;
@@ -9,7 +8,7 @@ use yew::Callback;
 
 use super::link::Entry;
 use super::playback::SecondRun;
-use super::App;
+use super::Root;
 use crate::state::actions::LastAction;
 use crate::state::history::{History, Version};
 use crate::state::lesson::scenario::Scenario;
@@ -21,25 +20,16 @@ pub(super) struct PlaygroundState {
     shows_setup: bool,
     /// The last scenario that a request or an undo opened.
     opened: Option<Rc<Scenario>>,
-    inbox: Rc<RefCell<Vec<Request>>>,
     send: Callback<Request>,
 }
 
 impl PlaygroundState {
-    pub fn new(on: &Callback<Msg>) -> Self {
-        let inbox = Rc::<RefCell<Vec<Request>>>::default();
-        let queue = Rc::clone(&inbox);
-        // `Msg` is a closed public type, so requests wait in the inbox. `Stood` wakes the app and
-        // saves the position that a request may leave.
-        let send = on.reform(move |request| {
-            queue.borrow_mut().push(request);
-            Msg::Stood
-        });
-        Self { history: History::default(), shows_setup: false, opened: None, inbox, send }
+    pub fn new(send: Callback<Request>) -> Self {
+        Self { history: History::default(), shows_setup: false, opened: None, send }
     }
 }
 
-impl App {
+impl Root {
     /// Returns the value of the playground context.
     pub(super) fn playground_context(&self) -> Playground {
         let state = &self.playground;
@@ -52,13 +42,13 @@ impl App {
         }
     }
 
-    /// Handles a message like [`Self::act`], records its change to the source, and handles the
-    /// request that came with it. Returns whether to render.
+    /// Handles a message like [`Self::act`], and records its change to the source. Returns whether
+    /// to render.
     pub(super) fn act_with_history(&mut self, msg: Msg) -> bool {
         let (scenario, text, now_ms) =
             (Rc::clone(&self.play.scenario), self.play.text(), self.play.now());
         let is_in_editor = self.state.tab == Tab::Scenario && !self.playground.shows_setup;
-        let (mut replaced, mut is_navigation, mut request) = (None, false, None);
+        let (mut replaced, mut is_navigation) = (None, false);
         match msg.inner() {
             Msg::OpenTab(Tab::Scenario) => self.playground.shows_setup = false,
             Msg::New => self.playground.shows_setup = self.state.picker_open || !is_in_editor,
@@ -74,10 +64,6 @@ impl App {
                 replaced = Some(Version { text, at_ms: Some(now_ms) });
             }
             Msg::Opened { .. } | Msg::Changed { .. } | Msg::Follow => is_navigation = true,
-            Msg::Stood => {
-                let mut inbox = self.playground.inbox.borrow_mut();
-                request = (!inbox.is_empty()).then(|| inbox.remove(0));
-            }
             _ => {}
         }
         let is_share = matches!(msg, Msg::Share);
@@ -95,10 +81,12 @@ impl App {
         }
         // A link with errors opens in the editor.
         self.playground.shows_setup &= !is_navigation || self.state.offered.is_none();
-        request.map(|request| self.handle(request)).is_some() || render
+        render
     }
 
-    fn handle(&mut self, request: Request) {
+    pub(super) fn handle_playground(&mut self, request: Request) {
+        // The request may leave this position.
+        self.save_position();
         let (text, now_ms) = (self.play.text(), self.play.now());
         match request {
             Request::ShowSetup => {
@@ -120,6 +108,7 @@ impl App {
                 }
             }
         }
+        self.play.catch_up();
     }
 
     fn record(&mut self, replaced: Version) {

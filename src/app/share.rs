@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::App;
+use super::Root;
 use crate::platform::clipboard::copy_then;
 use crate::platform::embed::page_url;
 use crate::state::msg::Msg;
@@ -21,7 +21,7 @@ pub(super) struct Sharing {
     count: u32,
 }
 
-impl App {
+impl Root {
     /// Handles [`Msg::Share`], which arrives twice: for the click, and when the clipboard has
     /// responded.
     pub(super) fn share(&mut self) {

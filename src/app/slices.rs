@@ -9,7 +9,7 @@ use lockstep_view::compare::Side;
 use yew::prelude::*;
 
 use super::playback::SeekKind;
-use super::App;
+use super::Root;
 use crate::platform::real_time;
 use crate::state::lesson::divergence::DivergenceSearch;
 use crate::state::msg::{Against, Msg, StepSize};
@@ -52,7 +52,7 @@ pub(super) fn addressed(side: Side, msg: Msg) -> Msg {
     }
 }
 
-impl App {
+impl Root {
     /// Handles a message other than an animation frame. Returns whether to render.
     pub(super) fn dispatch(&mut self, msg: Msg) -> bool {
         let before = self.play.seek_kind();

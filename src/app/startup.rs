@@ -6,7 +6,7 @@ use crate::ui::welcome::welcome;
 use yew::prelude::*;
 
 use super::component::shell;
-use super::App;
+use super::Root;
 use crate::i18n::Locale;
 use crate::platform::paint::Painter;
 use crate::ui::actions::LastActionNote;
@@ -28,7 +28,7 @@ pub(super) enum StartupPhase {
     Over,
 }
 
-impl App {
+impl Root {
     /// Renders only the stage. The surrounding components take longer than a frame to build and are
     /// not needed for the first paint.
     pub(super) fn first_view(&self) -> Html {

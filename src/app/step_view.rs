@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lockstep_sim::world::subject::Subject;
 
 use super::lesson_focus::Place;
-use super::App;
+use super::Root;
 use crate::platform::media::{is_narrow, prefers};
 use crate::state::lesson::focus;
 use crate::state::msg::Tab;
@@ -25,7 +25,7 @@ pub(super) struct StepViews {
     opened_drawer: bool,
 }
 
-impl App {
+impl Root {
     /// Applies the declared topic and view when the step or question changes. `is_new_step` is
     /// false if only the question has changed.
     pub(super) fn follow_declaration(&mut self, is_new_step: bool) {

@@ -1,4 +1,4 @@
-//! The main message handler of [`App`], including opening scenarios and following links.
+//! The main message handler of [`Root`], including opening scenarios and following links.
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use super::comparison::ComparisonState;
 use super::fetch::{fetch_edited_lesson, fetch_lesson};
 use super::link::{Entry, Link, What};
 use super::persistence::left_at;
-use super::App;
+use super::Root;
 use crate::i18n::panel::new_scenario;
 use crate::state::lesson::question;
 use crate::state::lesson::question::Relevance;
@@ -20,7 +20,7 @@ use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
 use crate::state::msg::{Against, Msg, Notice, Start, Tab};
 use crate::state::settings;
 
-impl App {
+impl Root {
     /// Handles every message except animation frames. Returns whether to render.
     pub(super) fn act(&mut self, msg: Msg) -> bool {
         // In presentation mode, continuing from a question closes the panel again.

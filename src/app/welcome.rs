@@ -2,7 +2,7 @@
 
 use super::link::Link;
 use super::playback::Playback;
-use super::App;
+use super::Root;
 use crate::platform::embed::is_embedded;
 use crate::platform::media::prefers_reduced_motion;
 use crate::platform::storage::{read, write};
@@ -28,7 +28,7 @@ impl Playback {
     }
 }
 
-impl App {
+impl Root {
     /// Whether the welcome scene is shown as it was written.
     pub(super) fn is_welcoming(&self) -> bool {
         is_welcome(&self.play.scenario) && self.play.written.is_none() && self.comparison.is_none()

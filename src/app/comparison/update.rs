@@ -10,12 +10,12 @@ use crate::app::fetch::{fetch_comparison, fetch_lesson};
 use crate::app::link::{Entry, Link};
 use crate::app::playback::SecondRun;
 use crate::app::slices::addressed;
-use crate::app::App;
+use crate::app::Root;
 use crate::state::actions::ActionMenu;
 use crate::state::msg::{Against, Msg, Notice, Start, Tab, With};
 use crate::state::selected_violation::SelectedViolation;
 
-impl App {
+impl Root {
     /// Starts the comparison that a link requests.
     pub(in crate::app) fn compare_from_link(&mut self, with: Option<With>) {
         match with {

@@ -8,7 +8,7 @@ use crate::app::build_frame::frame;
 use crate::app::lesson_focus::Follower;
 use crate::app::playback::Playback;
 use crate::app::view_state::ViewState;
-use crate::app::App;
+use crate::app::Root;
 use crate::state::frame::Frame;
 use crate::state::lesson::focus;
 use crate::state::lesson::scenario::Scenario;
@@ -19,7 +19,7 @@ use crate::state::teaching::course::Course;
 use crate::ui::export::{draw_off_screen, next_task, paper_size};
 use crate::ui::track::diagram_times;
 
-impl App {
+impl Root {
     pub(super) fn open_handout(&mut self, course: Rc<Course>) {
         self.dispatch(Msg::Present(false));
         // Diagrams take their colours from the page, and paper is white.

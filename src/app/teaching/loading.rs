@@ -10,7 +10,7 @@ use yew::Callback;
 use super::TeachingState;
 use crate::app::fetch::{fetch_lesson, LatestRequest};
 use crate::app::link::{Entry, Link};
-use crate::app::App;
+use crate::app::Root;
 use crate::platform::embed::is_embedded;
 use crate::platform::storage::{read_for_tab, write_for_tab};
 use crate::state::lesson::scenario::Scenario;
@@ -101,7 +101,7 @@ fn download(id: &str) -> Promise {
     })
 }
 
-impl App {
+impl Root {
     /// Shows the track in the page's URL, if it names one.
     pub(in crate::app) fn follow_track_link(&mut self) -> bool {
         let fragment = Link::written();

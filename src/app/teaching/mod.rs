@@ -5,17 +5,14 @@ mod loading;
 mod results;
 mod slides;
 
-use std::cell::RefCell;
-use std::collections::VecDeque;
 use std::rc::Rc;
 
 use js_sys::Date;
 use yew::prelude::*;
 
-use super::App;
+use super::Root;
 use crate::platform::popup::Popup;
 use crate::state::frame::Frame;
-use crate::state::msg::Msg;
 use crate::state::teaching::context::{Request, Teaching};
 use crate::state::teaching::results::Status;
 use crate::state::teaching::slides::Slide;
@@ -26,7 +23,6 @@ use crate::ui::track::{HandoutPage, TeachingDialog};
 pub(super) struct TeachingState {
     /// The context value, without its position.
     shared: Teaching,
-    inbox: Rc<RefCell<VecDeque<Request>>>,
     /// The slide that the presenter last moved to, and the run that it belongs to.
     visited: Option<(u32, Slide)>,
     notes: Option<Popup>,
@@ -38,17 +34,9 @@ pub(super) struct TeachingState {
 }
 
 impl TeachingState {
-    pub fn new(on: &Callback<Msg>) -> Self {
-        let inbox = Rc::<RefCell<VecDeque<Request>>>::default();
-        let queue = Rc::clone(&inbox);
-        // `Msg` is a closed public type, so requests wait in the inbox, and `Stood` wakes the app.
-        let send = on.reform(move |request| {
-            queue.borrow_mut().push_back(request);
-            Msg::Stood
-        });
+    pub fn new(send: Callback<Request>) -> Self {
         let mut state = Self {
             shared: Teaching { send, ..Teaching::default() },
-            inbox,
             visited: None,
             notes: None,
             recorded: None,
@@ -59,7 +47,7 @@ impl TeachingState {
     }
 }
 
-impl App {
+impl Root {
     /// Returns the value of the teaching context.
     pub(super) fn teaching_context(&self) -> Teaching {
         let is_needed = self.state.presenting || self.teaching.notes.is_some();
@@ -84,29 +72,7 @@ impl App {
         </>}
     }
 
-    /// Handles a message like [`Self::dispatch`], or the request that it stands for. Returns
-    /// whether to render.
-    pub(super) fn dispatch_with_teaching(&mut self, msg: Msg) -> bool {
-        let is_wake_up = matches!(msg, Msg::Stood);
-        let request = is_wake_up.then(|| self.teaching.inbox.borrow_mut().pop_front()).flatten();
-        if let Some(request) = request {
-            self.handle_teaching(request);
-            self.teaching.save();
-            return true;
-        }
-        if let Msg::Answer(ask, option) = msg {
-            self.record_answer(ask, option);
-        }
-        let scenario = Rc::clone(&self.play.scenario);
-        let render = self.dispatch(msg);
-        if !Rc::ptr_eq(&scenario, &self.play.scenario) {
-            self.find_in_course();
-        }
-        self.record_own_lesson();
-        render
-    }
-
-    fn handle_teaching(&mut self, request: Request) {
+    pub(super) fn handle_teaching(&mut self, request: Request) {
         let shared = &mut self.teaching.shared;
         shared.is_popup_blocked = false;
         match request {
@@ -138,6 +104,7 @@ impl App {
             Request::CloseHandout => self.close_handout(),
             Request::LeaveTrack => shared.course = None,
         }
+        self.teaching.save();
     }
 }
 

@@ -1,10 +1,10 @@
 //! Recording of a learner's results. A presenter's answers are the audience's and do not count.
 
-use crate::app::App;
+use crate::app::Root;
 use crate::state::teaching::results::Status;
 use crate::state::teaching::store;
 
-impl App {
+impl Root {
     /// Returns the result id of the open scenario if it is a teacher's lesson in the current track.
     fn own_lesson_id(&self) -> Option<String> {
         let (course, index) = self.teaching.shared.course.as_ref()?;
@@ -12,7 +12,7 @@ impl App {
         item.content.result_id().filter(|_| self.play.scenario.lesson_id().is_none())
     }
 
-    pub(super) fn record_answer(&self, ask: usize, option: usize) {
+    pub(in crate::app) fn record_answer(&self, ask: usize, option: usize) {
         let play = &self.play;
         let choice = play.scenario.program.asks.get(ask).and_then(|ask| ask.choices.get(option));
         let counts = !self.state.presenting && play.given.answer(ask).is_none();
@@ -24,7 +24,7 @@ impl App {
     }
 
     /// Records the status of a teacher's lesson. The Lesson tab records that of catalogue lessons.
-    pub(super) fn record_own_lesson(&mut self) {
+    pub(in crate::app) fn record_own_lesson(&mut self) {
         let Some(id) = self.own_lesson_id().filter(|_| !self.state.presenting) else { return };
         let (play, program) = (&self.play, &self.play.scenario.program);
         let last_ms = program.beats.last().map_or(program.until_ms, |beat| beat.at_ms);

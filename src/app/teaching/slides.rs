@@ -7,13 +7,13 @@ use lockstep_view::compare::Side;
 use crate::app::fetch::fetch_lesson;
 use crate::app::link::{Entry, Link};
 use crate::app::step_view::StepViews;
-use crate::app::App;
+use crate::app::Root;
 use crate::state::lesson::catalogue::next_of;
 use crate::state::msg::{Msg, Start, Tab};
 use crate::state::teaching::context::Position;
 use crate::state::teaching::slides::{locate, slides, SlideKind};
 
-impl App {
+impl Root {
     pub(super) fn position(&self) -> Position {
         let play = &self.play;
         let slides = slides(&play.scenario.program, play.asks_questions());
@@ -118,7 +118,7 @@ impl App {
 
     /// Makes the open scenario the track's current item. Any other scenario is a detour, after
     /// which the track continues.
-    pub(super) fn find_in_course(&mut self) {
+    pub(in crate::app) fn find_in_course(&mut self) {
         let Some((course, index)) = &mut self.teaching.shared.course else { return };
         let last_lesson = || (0..=*index).rfind(|index| course.scenario(*index).is_some());
         *index = course.find(*index, &self.play.scenario).or_else(last_lesson).unwrap_or(*index);
