@@ -122,7 +122,7 @@ impl View<'_> {
             found: self.found.clone(),
             parting: Rc::clone(&self.parting),
             pair: None,
-            beat: self.scenario.beat_at(now_ms),
+            beat: self.scenario.beat_at(play.caption_ms()),
             turned: state.turned,
             given: Rc::clone(&play.given),
             asked: play.asked(),

@@ -359,7 +359,8 @@ impl Root {
             self.show_question();
         }
         let started = self.advance_startup();
-        let is_new_beat = advances && self.frame.beat != self.play.beat();
+        let beat = self.play.scenario.beat_at(self.play.caption_ms());
+        let is_new_beat = advances && self.frame.beat != beat;
         let turn = match stops || sliced || started || is_new_beat {
             true => RenderScope::All,
             false if moved => RenderScope::Stage,
@@ -413,6 +414,7 @@ impl Root {
         }
         let (revision, comparison) = (self.frame.revision + 1, self.comparison.as_mut());
         self.frame = frame(&self.play, &self.state, self.settings, revision, comparison);
+        self.play.note_caption();
         self.schedule.keep_steady(self.frame.stage.lanes.len() > MAX_LANES);
     }
 
@@ -435,7 +437,7 @@ impl Root {
         self.play.tell_now();
         self.painter.set_stage_ms(self.play.stage_ms());
         let again = self.painter.paint(&Instant {
-            now_ms: self.play.shown_ms(),
+            now_ms: self.play.displayed_ms(),
             real_ms: self.real_ms,
             playing: self.play.clock.playing(),
             speed: self.play.clock.speed(),

@@ -10,7 +10,7 @@ use lockstep_analysis::explain::Run;
 use lockstep_analysis::index::FactIndex;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
-use lockstep_view::itinerary::{is_movement, waves, Station, Wave};
+use lockstep_view::itinerary::{is_movement, waves, Leg, Station, Wave};
 
 use super::flow::Flow;
 
@@ -29,8 +29,11 @@ const MAX_FRAME_MS: f64 = 40.0;
 const STEP_MS: f64 = 7_000.0;
 /// Most movements of one step that are shown one by one.
 const MAX_STEP_MOVEMENTS: usize = 260;
-/// Target for the lag of the stage behind a clock that runs at a fixed speed.
-const LAG_MS: f64 = 1_500.0;
+/// Longest real time for which the stage is behind a clock that runs at a fixed speed. A wave that
+/// cannot arrive in this time is not shown.
+const MAX_LAG_MS: f64 = 480.0;
+/// Real time that a wave needs beyond its motion: the frame that shows its arrival, and one spare.
+const ARRIVAL_MS: f64 = 32.0;
 /// Most waves that may wait at a fixed speed.
 const MAX_BACKLOG: usize = 40;
 /// Each hurried wave takes this share of the one before, until the target is reached. The first
@@ -61,6 +64,13 @@ pub struct Travel {
     /// Progress from 0 to 1.
     pub progress: f64,
     duration_ms: f64,
+    /// Real time by which it has to arrive; infinite unless the speed is fixed.
+    due_ms: f64,
+}
+
+fn are_independent(first: &Wave, second: &Wave) -> bool {
+    let conflicts = |a: &Leg| second.legs.iter().any(|b| a.msg == b.msg || a.to == b.to);
+    !first.legs.iter().any(conflicts)
 }
 
 /// The stage's position in one run.
@@ -68,9 +78,12 @@ pub struct Travel {
 pub struct Trail {
     /// The last event whose waves are queued.
     event: u32,
-    queue: VecDeque<Wave>,
+    /// Waves that wait, each with the real time by which it has to arrive.
+    queue: VecDeque<(Wave, f64)>,
+    /// Real time since the last jump.
+    real_ms: f64,
     travel: Option<Travel>,
-    /// Target real time of a wave; None while the backlog decides.
+    /// Target real time of a wave; None at a fixed speed.
     target_ms: Option<f64>,
     speed: f64,
     /// Waves started since the target was set.
@@ -122,7 +135,12 @@ impl Trail {
             self.travel = None;
             return self.flow.record(new);
         }
-        self.queue.extend(waves(&Run::of(session, &index()), shown));
+        let due_ms = match pace {
+            Pace::Fixed(_) => self.real_ms + MAX_LAG_MS,
+            _ => f64::INFINITY,
+        };
+        let waves = waves(&Run::of(session, &index()), shown);
+        self.queue.extend(waves.into_iter().map(|wave| (wave, due_ms)));
         let target_ms = match pace {
             Pace::Step => Some(STEP_MS / self.queue.len().max(1) as f64),
             Pace::Guided(wave_ms) => Some(wave_ms),
@@ -141,13 +159,24 @@ impl Trail {
     /// Advances by `passed_ms` of real time. Returns true if the stage has to be rendered.
     pub fn advance(&mut self, session: &Session, passed_ms: f64) -> bool {
         let flow_ended = self.flow.decay(passed_ms);
+        self.real_ms += passed_ms;
         // Tokens are painted at their destination for one frame before the state changes.
-        if let Some(arrived) = self.travel.take_if(|travel| travel.progress >= 1.0) {
+        let is_over = |travel: &mut Travel| travel.progress >= 1.0 || travel.due_ms < self.real_ms;
+        if let Some(arrived) = self.travel.take_if(is_over) {
+            self.queue.retain(|(_, due_ms)| *due_ms >= self.real_ms);
             self.start(session, Some(arrived.after));
             return true;
         }
         if let Some(travel) = &mut self.travel {
-            let step = passed_ms.min(MAX_FRAME_MS) / travel.duration_ms;
+            // Move fast enough for this wave and for each waiting one to arrive in time.
+            let deadlines = [travel.due_ms].into_iter().chain(self.queue.iter().map(|w| w.1));
+            let rates = deadlines.zip(0_u32..).map(|(due_ms, ahead)| {
+                let ahead = f64::from(ahead);
+                let left_ms = due_ms - self.real_ms - ARRIVAL_MS * (ahead + 1.0);
+                (ahead + 1.0 - travel.progress) / left_ms.max(1.0)
+            });
+            let hurried = passed_ms * rates.fold(0.0, f64::max);
+            let step = hurried.max(passed_ms.min(MAX_FRAME_MS) / travel.duration_ms);
             travel.progress = (travel.progress + step).min(1.0);
         }
         flow_ended
@@ -155,21 +184,26 @@ impl Trail {
 
     /// Starts the next wave, if any. `shown` is the state on which the previous one ended.
     fn start(&mut self, session: &Session, shown: Option<World>) {
-        let Some(wave) = self.queue.pop_front() else { return };
+        let Some((mut wave, due_ms)) = self.queue.pop_front() else { return };
+        // At a fixed speed, waves that share no message or destination travel together.
+        while let Some((next, _)) =
+            self.queue.pop_front_if(|(next, _)| due_ms.is_finite() && are_independent(&wave, next))
+        {
+            wave.legs.extend(next.legs);
+            wave.after_event = next.after_event;
+        }
         let before = session.world_at(wave.before_event, shown);
         let after = session.world_at(wave.after_event, Some(before.clone()));
         let wanted_ms = match self.target_ms {
             Some(target_ms) => target_ms.max(WAVE_MS * RAMP.powi(self.started)),
-            None => {
-                (LAG_MS / (self.queue.len() + 1) as f64).min(WAVE_MS) / self.speed.max(1.0).sqrt()
-            }
+            None => WAVE_MS / self.speed.max(1.0).sqrt(),
         };
         self.started += 1;
         let is_delay = |station| matches!(station, Station::Delay(_));
         let is_long = wave.legs.iter().any(|leg| is_delay(leg.from) || is_delay(leg.to));
         let factor = if is_long { DELAY_LEG_FACTOR } else { 1.0 };
         let duration_ms = wanted_ms.clamp(MIN_WAVE_MS, WAVE_MS) * factor;
-        self.travel = Some(Travel { wave, before, after, progress: 0.0, duration_ms });
+        self.travel = Some(Travel { wave, before, after, progress: 0.0, duration_ms, due_ms });
     }
 
     /// Returns the wave in progress; None when the stage shows the session's present.

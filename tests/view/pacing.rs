@@ -148,3 +148,23 @@ fn a_caption_holds_the_clock_for_its_reading_time() {
     let held = (0..).take_while(|_| guide.advance(&[&player.session], 0.0, 100.0, 1_000) == 0.0);
     assert_eq!(held.count(), 18);
 }
+
+#[test]
+fn at_a_fixed_speed_the_stage_is_at_most_half_a_second_behind() {
+    for id in ["01-1", "04-1", "05-1", "07-3"] {
+        let program = lesson(id);
+        let mut player = Player::new(&program);
+        let mut waves = 0;
+        while player.real_ms < program.until_ms.min(30_000) as f64 {
+            let now_ms = player.real_ms as i64;
+            player.session.run_until(now_ms);
+            player.frame(Pace::Fixed(1.0));
+            if let Some(travel) = player.trail.travel() {
+                waves += 1;
+                let lag_ms = now_ms - travel.wave.at_ms;
+                assert!(lag_ms <= 500, "{id}: {lag_ms} ms behind at {now_ms}");
+            }
+        }
+        assert!(waves > 0, "{id}");
+    }
+}

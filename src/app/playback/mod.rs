@@ -247,16 +247,18 @@ impl Playback {
             return false;
         }
         let mut end = self.until_ms() as f64;
-        let stop_ms = match self.stop {
+        let destination_ms = self.destination_ms();
+        let stop = if destination_ms.is_some() { StopAt::Never } else { self.stop };
+        let stop_ms = match stop {
             StopAt::Beat => self.beats().nth(next_beat),
             StopAt::Bookmark => self.bookmarks.after(before_ms),
-            StopAt::FirstViolation | StopAt::Selected | StopAt::Never => None,
+            StopAt::FirstViolation | StopAt::Selected | StopAt::Never => destination_ms,
         };
         if let Some(at) = stop_ms.map(|at| at as f64).filter(|at| *at <= target) {
             end = at.min(end);
         }
         // Pause at the next unanswered question.
-        let stops_here = |at: &f64| self.stop != StopAt::Never && *at <= target && asks();
+        let stops_here = |at: &f64| stop != StopAt::Never && *at <= target && asks();
         if let Some(at) = question_ms.filter(stops_here) {
             end = at.min(end);
         }
@@ -274,7 +276,7 @@ impl Playback {
                         return Status::Done;
                     }
                     ran = true;
-                    let ends = |run: &Session| stops(run, past, self.stop, selection[side.index()]);
+                    let ends = |run: &Session| stops(run, past, stop, selection[side.index()]);
                     if runs.run(side).is_some_and(ends) {
                         (reached, playing) = (Some(at), false);
                         return Status::Done;

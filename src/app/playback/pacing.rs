@@ -23,6 +23,17 @@ pub struct Pacing {
     read_beat: Option<usize>,
     /// Real time of the last animation frame.
     last_real_ms: f64,
+    /// The time that [`Playback::play_to`] is heading for, and its pacing.
+    passage: Option<(Ms, Guide)>,
+    /// The time of the last rendered caption.
+    drawn_ms: Ms,
+}
+
+impl Pacing {
+    /// Returns the guide that sets the pace now.
+    fn active_guide(&self) -> Option<&Guide> {
+        self.passage.as_ref().map(|(_, guide)| guide).or(self.guide.as_ref())
+    }
 }
 
 impl Playback {
@@ -51,32 +62,72 @@ impl Playback {
     pub(super) fn advance_clock(&mut self, real_ms: f64, lang: Lang) -> f64 {
         let now_ms = self.clock.now_ms();
         let target_ms = self.clock.advance(real_ms);
+        let passed_ms = (target_ms - now_ms) / self.clock.speed();
+        if let Some((end_ms, mut guide)) = self.pacing.passage.take().filter(|_| self.clock.playing()) {
+            self.guide_clock(&mut guide, now_ms, passed_ms, end_ms);
+            self.pacing.passage = Some((end_ms, guide));
+            return self.clock.now_ms();
+        }
         let Some(mut guide) = self.pacing.guide.take() else { return target_ms };
-        // The guided clock runs at speed 1, so this is real time.
-        let passed_ms = target_ms - now_ms;
-        self.clock.set_now(now_ms);
         let beat = self.beat();
         let is_new = std::mem::replace(&mut self.pacing.read_beat, beat) != beat;
         if let Some(beat) = beat.filter(|_| is_new) {
             guide.read(self.scenario.program.beats[beat].text.get(lang));
         }
-        if !self.clock.playing() {
+        if self.clock.playing() {
+            self.guide_clock(&mut guide, now_ms, passed_ms, self.stretch_end_ms());
+        } else {
             // Whoever resumes has read the caption.
             guide = Guide::default();
-        } else if self.owners().any(|run| run.read().trail().travel().is_some()) {
-            guide.hold(passed_ms);
-        } else {
-            let runs: Vec<_> = self.owners().map(|run| run.read()).collect();
-            let sessions: Vec<_> = runs.iter().map(|run| &run.session).collect();
-            let (slice, end_ms) =
-                (Slice::new(real_time::now_ms, FIRST_SLICE_MS), self.stretch_end_ms());
-            let reached_ms =
-                guide.advance_within(&sessions, now_ms, passed_ms, end_ms, &|| slice.is_over());
-            drop(runs);
-            self.clock.set_now(reached_ms);
         }
         self.pacing.guide = Some(guide);
         self.clock.now_ms()
+    }
+
+    /// Sets the clock to the time that `guide` reaches from `now_ms` in `passed_ms` of real time.
+    fn guide_clock(&mut self, guide: &mut Guide, now_ms: f64, passed_ms: f64, end_ms: Ms) {
+        if self.stage_ms().is_some() {
+            guide.hold(passed_ms);
+            return self.clock.set_now(now_ms);
+        }
+        let runs: Vec<_> = self.owners().map(|run| run.read()).collect();
+        let sessions: Vec<_> = runs.iter().map(|run| &run.session).collect();
+        let slice = Slice::new(real_time::now_ms, FIRST_SLICE_MS);
+        let reached_ms =
+            guide.advance_within(&sessions, now_ms, passed_ms, end_ms, &|| slice.is_over());
+        drop(runs);
+        self.clock.set_now(reached_ms);
+    }
+
+    /// Plays up to `end_ms` and pauses there, whatever the speed and the auto-pause condition.
+    pub(in crate::app) fn play_to(&mut self, end_ms: Ms) {
+        if end_ms > self.now() {
+            self.pacing.passage = Some((end_ms, Guide::for_passage()));
+            self.clock.set_playing(true);
+        }
+    }
+
+    /// Returns the time that [`Self::play_to`] is heading for.
+    pub(in crate::app) fn destination_ms(&self) -> Option<Ms> {
+        self.pacing.passage.as_ref().filter(|_| self.clock.playing()).map(|(end_ms, _)| *end_ms)
+    }
+
+    /// Returns the time that captions describe: the last one whose events are all drawn.
+    pub(in crate::app) fn caption_ms(&self) -> Ms {
+        let now_ms = self.shown_ms() as Ms;
+        // A step within one millisecond does not take back that millisecond's caption.
+        self.stage_ms().map_or(now_ms, |ms| (ms - 1).max(self.pacing.drawn_ms).min(now_ms))
+    }
+
+    /// Records that the caption has been rendered.
+    pub(in crate::app) fn note_caption(&mut self) {
+        self.pacing.drawn_ms = self.caption_ms();
+    }
+
+    /// Returns the time that the clock displays: the picture's, unless it runs at a fixed speed.
+    pub(in crate::app) fn displayed_ms(&self) -> f64 {
+        let is_fixed = self.clock.playing() && self.pacing.active_guide().is_none();
+        self.stage_ms().filter(|_| !is_fixed).map_or(self.shown_ms(), |ms| ms as f64)
     }
 
     /// Returns the time of the next beat or open question, or the end of the run.
@@ -97,8 +148,8 @@ impl Playback {
     /// Advances the animation by one frame. Returns true if the stage has to be rendered at once.
     pub fn animate_frame(&mut self, real_ms: f64) -> bool {
         let passed_ms = real_ms - std::mem::replace(&mut self.pacing.last_real_ms, real_ms);
-        let pace = self.pacing.guide.as_ref().map_or(Pace::Fixed(self.clock.speed()), Guide::pace);
-        let status = self.pacing.guide.as_ref().map(Guide::skipping_ms);
+        let pace = self.pacing.active_guide().map_or(Pace::Fixed(self.clock.speed()), Guide::pace);
+        let status = self.pacing.active_guide().map(Guide::skipping_ms);
         let mut changed = false;
         for run in self.owners() {
             let mut run = run.write();
@@ -120,7 +171,7 @@ impl Playback {
 
     /// Publishes the pacing to components, for a frame that is built outside an animation frame.
     pub fn publish_pacing(&self) {
-        let status = self.pacing.guide.as_ref().map(Guide::skipping_ms);
+        let status = self.pacing.active_guide().map(Guide::skipping_ms);
         for run in self.owners() {
             run.write().set_guidance(status);
         }

@@ -42,10 +42,12 @@ pub fn Narration(props: &Props) -> Html {
     let text = Shell(frame.locale);
     let beats = &frame.scenario.program.beats;
     let current = frame.beat;
-    let back = use_callback((on.clone(), current), |_: MouseEvent, (on, current)| {
+    // The buttons start from the session's position, which the caption follows.
+    let reached = frame.scenario.beat_at(frame.now_ms);
+    let back = use_callback((on.clone(), reached), |_: MouseEvent, (on, current)| {
         on.emit(Msg::SeekBeat(current.map_or(0, |beat| beat.saturating_sub(1))));
     });
-    let next = use_callback((on.clone(), current), |_: MouseEvent, (on, current)| {
+    let next = use_callback((on.clone(), reached), |_: MouseEvent, (on, current)| {
         on.emit(Msg::SeekBeat(current.map_or(0, |beat| beat + 1)));
     });
     let jump = use_callback(on.clone(), |event: MouseEvent, on| {
@@ -57,11 +59,12 @@ pub fn Narration(props: &Props) -> Html {
     });
     // Announce a question that is hidden because its tab or the panel is closed.
     let closed = || frame.tab != Tab::Lesson || (!frame.panel_open && frame.has_drawer());
-    let question = frame.asked.filter(|_| closed());
+    let is_drawn = frame.core.read().trail().travel().is_none();
+    let question = frame.asked.filter(|_| is_drawn && closed());
     let waits = question.and_then(|index| frame.scenario.program.asks.get(index));
     let answer = use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::OpenTab(Tab::Lesson)));
     let words = current.and_then(|beat| beats.get(beat)).map(|beat| beat_text(beat, frame));
-    let at_end = current.is_some_and(|beat| beat + 1 >= beats.len()) || beats.is_empty();
+    let at_end = reached.is_some_and(|beat| beat + 1 >= beats.len()) || beats.is_empty();
     // Make it explicit that continuing skips the open question.
     let onward =
         if frame.asked.is_some() && !at_end { text.skip_question() } else { text.next_beat() };
@@ -72,6 +75,7 @@ pub fn Narration(props: &Props) -> Html {
     use_focus_at_end(at_end, &back_button, &next_button);
     let broken = frame
         .violation_now()
+        .filter(|_| is_drawn)
         .map(|violation| broken_text(&frame.core.read().session, violation, text));
     let step = last_sentence(frame);
     // Prefer the lesson's question to its summary, which could reveal the answer.
@@ -86,7 +90,7 @@ pub fn Narration(props: &Props) -> Html {
     };
     let waiting = waits.map(|ask| text.question_waits(ask.question.get(lang(frame.locale))));
     let waiting_room = waiting.clone();
-    let words = broken.clone().or(waiting).or(words).or_else(|| step.clone()).unwrap_or_else(about);
+    let words = broken.clone().or(waiting).or(words).or_else(|| drawn_sentence(frame)).unwrap_or_else(about);
     // Steps are announced while paused and beats during playback; the comparison view announces its
     // own steps. A switch of consumer group is announced, so that its numbers are not mistaken for
     // the previous group's.
@@ -180,9 +184,21 @@ const LOOK_BACK: usize = 400;
 
 /// Describes the latest notable fact in one sentence.
 pub fn last_sentence(frame: &Frame) -> Option<String> {
+    sentence_at(frame, u32::MAX)
+}
+
+/// Describes the latest notable fact that the stage has drawn.
+pub(crate) fn drawn_sentence(frame: &Frame) -> Option<String> {
+    let event = frame.core.read().shown_world().event();
+    sentence_at(frame, event)
+}
+
+fn sentence_at(frame: &Frame, event: u32) -> Option<String> {
     let core = frame.core.read();
     let speaker = Speaker { world: core.session.world(), locale: frame.locale };
-    let recent = core.session.facts().iter().rev().take(LOOK_BACK);
+    let facts = core.session.facts();
+    let facts = &facts[..facts.partition_point(|record| record.event <= event)];
+    let recent = facts.iter().rev().take(LOOK_BACK);
     let worth = |fact: &&FactRecord| {
         !is_routine(&fact.fact)
             && !matches!(fact.fact, Fact::CommandApplied { .. })
