@@ -15,6 +15,7 @@ use yew::prelude::*;
 use super::build_frame::frame;
 use super::comparison::ComparisonState;
 use super::fetch::LatestRequest;
+use super::focus_view::FocusState;
 use super::lesson_focus::Follower;
 use super::persistence::Persistence;
 use super::playback::Playback;
@@ -30,6 +31,7 @@ use crate::platform::animation_frame::Frames;
 use crate::platform::body_attributes::Published;
 use crate::platform::flush_render;
 use crate::platform::paint::{Instant, Painter};
+use crate::state::focus_view::{self, FocusView};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
 use crate::state::msg::{Msg, Notice, Tab};
@@ -59,6 +61,7 @@ const DEFAULT_SIZE: (u32, u32) = (1_064, 612);
 /// A message to the root component. [`Msg`] is a released type and cannot gain variants.
 pub(super) enum RootMsg {
     Public(Msg),
+    Focus(focus_view::Request),
     Playground(playground::Request),
     Teaching(teaching::Request),
 }
@@ -94,6 +97,7 @@ pub(super) struct Root {
     pub(super) comparison: Option<ComparisonState>,
     pub(super) persistence: Persistence,
     pub(super) slices: Slices,
+    pub(super) focus: FocusState,
     pub(super) playground: PlaygroundState,
     pub(super) teaching: TeachingState,
     _listeners: Vec<EventListener>,
@@ -145,17 +149,20 @@ impl Component for Root {
         let (id, text) = if began_with_welcome { ("", WELCOME_TEXT) } else { (FIRST, FIRST_TEXT) };
         let scenario = Scenario::read(id, text).expect("tests read both scenarios");
         let mut play = Playback::new(Rc::new(scenario));
-        if began_with_welcome {
-            play.start_welcome();
-        } else if !prefers_reduced_motion() {
-            play.begin();
-        }
-        play.prepare_embedding();
         let link = ctx.link().clone();
         let send = Callback::from(move |msg: RootMsg| {
             link.send_message(msg);
             flush_render::soon();
         });
+        let focus = FocusState::new(send.reform(RootMsg::Focus));
+        if began_with_welcome {
+            play.start_welcome();
+        } else if focus.shared.is_shown {
+            play.seek_time(0);
+        } else if !prefers_reduced_motion() {
+            play.begin();
+        }
+        play.prepare_embedding();
         let on = ctx.props().sender.get_or_init(|| send.reform(RootMsg::Public)).clone();
         let tick = on.clone();
         let frames = Frames::new(move |real_ms| tick.emit(Msg::Tick(real_ms)));
@@ -166,7 +173,8 @@ impl Component for Root {
         let waker = frames.clone();
         painter.set_waker(move || waker.request());
         let frame = frame(&play, &state, settings, 1, None);
-        Self {
+        let mut root = Self {
+            focus,
             calm: Rc::clone(&frame),
             panels_current: true,
             began_with_welcome,
@@ -192,7 +200,9 @@ impl Component for Root {
             keeper,
             real_ms: 0.0,
             startup: StartupPhase::default(),
-        }
+        };
+        root.update_focus_view(false);
+        root
     }
 
     fn update(&mut self, _ctx: &Context<Self>, msg: RootMsg) -> bool {
@@ -203,7 +213,7 @@ impl Component for Root {
         }
         self.frames.request();
         self.state.shared = false;
-        let walks = matches!(&msg, RootMsg::Public(msg) if msg.walks());
+        let walks = matches!(&msg, RootMsg::Public(msg) if msg.walks()) && !self.shows_focus_view();
         let was_open = self.state.panel_open;
         let render = self.route(msg);
         self.persist();
@@ -226,8 +236,10 @@ impl Component for Root {
         let page = self.page(&teaching);
         html! {
             <ContextProvider<Teaching> context={teaching}>
+            <ContextProvider<FocusView> context={self.focus.shared.clone()}>
                 { page }
                 { self.teaching_view(&self.calm) }
+            </ContextProvider<FocusView>>
             </ContextProvider<Teaching>>
         }
     }
@@ -245,6 +257,10 @@ impl Root {
         let scenario = Rc::clone(&self.play.scenario);
         let render = match msg {
             RootMsg::Public(msg) => self.handle_public(msg),
+            RootMsg::Focus(request) => {
+                self.handle_focus(request);
+                true
+            }
             RootMsg::Playground(request) => {
                 self.handle_playground(request);
                 true
@@ -268,6 +284,7 @@ impl Root {
         if let Msg::Answer(ask, option) = msg {
             self.record_answer(ask, option);
         }
+        self.follow_message(&msg);
         let render = self.dispatch(msg);
         if is_animated {
             self.play.animate_step();
@@ -277,8 +294,8 @@ impl Root {
 
     fn page(&self, teaching: &Teaching) -> Html {
         let (frame, on) = (&self.calm, &self.on);
-        if let Some(player) = self.embed_view(frame) {
-            return player;
+        if let Some(page) = self.embed_view(frame).or_else(|| self.focus_page(frame, teaching)) {
+            return page;
         }
         if self.startup != StartupPhase::Over {
             return self.first_view();
@@ -366,6 +383,7 @@ impl Root {
             false if moved => RenderScope::Stage,
             false => self.schedule.turn(real_ms, changed),
         };
+        let mut is_calm_due = turn != RenderScope::Stage;
         match turn {
             // Painting the clock would take time from a seek.
             RenderScope::Paint if self.play.is_seeking() => return false,
@@ -377,11 +395,11 @@ impl Root {
             RenderScope::Stage | RenderScope::All => {
                 // A wave changes the picture, but not the position that the panels describe.
                 let was_current = self.panels_current && !playing;
-                self.rebuild_frame();
+                is_calm_due |= self.rebuild_frame() && self.focus.shared.is_shown;
                 self.panels_current = was_current;
             }
         }
-        if turn != RenderScope::Stage {
+        if is_calm_due {
             self.refresh_throttled();
             if !playing {
                 // The step may have removed the focused element.
@@ -398,8 +416,9 @@ impl Root {
         self.panels_current = true;
     }
 
-    /// Rebuilds the stage's frame from the current state.
-    fn rebuild_frame(&mut self) {
+    /// Rebuilds the stage's frame from the current state. Returns whether the focus view's caption
+    /// has to follow at once.
+    fn rebuild_frame(&mut self) -> bool {
         self.schedule.drawn(self.real_ms);
         self.panels_current = false;
         self.play.publish_pacing();
@@ -412,10 +431,13 @@ impl Root {
         if !self.play.is_seeking() {
             self.follow_lesson();
         }
+        let last_beat = self.frame.beat;
         let (revision, comparison) = (self.frame.revision + 1, self.comparison.as_mut());
         self.frame = frame(&self.play, &self.state, self.settings, revision, comparison);
         self.play.note_caption();
         self.schedule.keep_steady(self.frame.stage.lanes.len() > MAX_LANES);
+        self.record_progress();
+        self.update_focus_view(self.frame.beat != last_beat)
     }
 
     /// Switches to the consumer group that the lesson discusses when the beat or question changes.

@@ -90,6 +90,7 @@ impl Root {
         let (text, now_ms) = (self.play.text(), self.play.now());
         match request {
             Request::ShowSetup => {
+                self.require_workbench();
                 self.playground.shows_setup = true;
                 self.state.act(Msg::OpenTab(Tab::Scenario));
             }
@@ -111,7 +112,12 @@ impl Root {
         self.play.catch_up();
     }
 
-    fn record(&mut self, replaced: Version) {
+    /// Returns the current source and time.
+    pub(super) fn version(&self) -> Version {
+        Version { text: self.play.text(), at_ms: Some(self.play.now()) }
+    }
+
+    pub(super) fn record(&mut self, replaced: Version) {
         if replaced.text != self.play.text() {
             self.playground.history.record(replaced);
         }

@@ -7,12 +7,9 @@ use lockstep_sim::world::subject::Subject;
 
 use super::lesson_focus::Place;
 use super::Root;
-use crate::platform::media::{is_narrow, prefers};
+use crate::platform::media::{is_narrow, is_phone};
 use crate::state::lesson::focus;
 use crate::state::msg::Tab;
-
-/// Windows in which the panel is a bottom sheet, which would take half of the stage's height.
-const PHONE: &str = "(max-width: 599px)";
 
 /// The view that a step has opened.
 #[derive(Default)]
@@ -85,17 +82,19 @@ impl Root {
         if subject.is_some() {
             (self.state.selection, self.state.told) = (subject, None);
         }
-        if !self.state.panel_open && (self.state.presenting || is_narrow()) && !prefers(PHONE) {
+        // On a phone the panel is a bottom sheet, which would take half of the stage's height.
+        if !self.state.panel_open && (self.state.presenting || is_narrow()) && !is_phone() {
             (self.state.panel_open, self.step_views.opened_drawer) = (true, true);
         }
     }
 
     /// Returns the tab and selection that the current step declares. Steps describe the original
-    /// run, so a changed run or a comparison has none.
+    /// run, so a changed run or a comparison has none. The focus view has no panel.
     fn declared_view(&self) -> Option<(Tab, Option<Subject>)> {
         let play = &self.play;
         let is_changed = play.written.is_some() || play.scenario.told_before(play.until_ms());
-        if is_changed || self.comparison.is_some() || play.asked().is_some() {
+        let has_panel = self.comparison.is_none() && !self.shows_focus_view();
+        if is_changed || !has_panel || play.asked().is_some() {
             return None;
         }
         let declared = play.scenario.focus(play.beat(), None)?;

@@ -17,7 +17,7 @@ use crate::i18n::panel::new_scenario;
 use crate::state::lesson::question;
 use crate::state::lesson::question::Relevance;
 use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
-use crate::state::msg::{Against, Msg, Notice, Start, Tab};
+use crate::state::msg::{Against, Msg, Notice, Start, Tab, With};
 use crate::state::settings;
 
 impl Root {
@@ -76,6 +76,7 @@ impl Root {
                 (self.state.picker_open, self.state.tab) = (false, Tab::Lesson);
                 self.save_position();
                 Link::show(&id);
+                self.focus.is_chosen = true;
                 fetch_lesson(&self.request, &self.on, id, None, None);
             }
             Msg::Opened { id, text, at, with } => {
@@ -88,7 +89,7 @@ impl Root {
                 if !matches!(at, Some(Start::Instant(_))) {
                     self.play.read_along();
                 }
-                self.compare_from_link(with);
+                self.arrive_with(at, with);
             }
             Msg::Changed { lesson, text, at, with } => {
                 let lesson = lesson
@@ -97,7 +98,7 @@ impl Root {
                     Some(scenario) => self.open(scenario, at),
                     None => drop(self.run("", &text, at)),
                 }
-                self.compare_from_link(with);
+                self.arrive_with(at, with);
             }
             Msg::Compare(against) => self.compare(against),
             Msg::Beside(against, text) => {
@@ -168,6 +169,15 @@ impl Root {
             msg => return self.state.act(msg),
         }
         true
+    }
+
+    /// Chooses the screen for a scenario that a link has opened, and opens its comparison.
+    fn arrive_with(&mut self, at: Option<Start>, with: Option<With>) {
+        match with {
+            Some(_) => self.require_workbench(),
+            None => self.arrive(at),
+        }
+        self.compare_from_link(with);
     }
 
     /// Seeks to the time at which a question's answer is decided and explains the question's
@@ -291,8 +301,9 @@ impl Root {
                     return false;
                 }
                 if self.run("", &text, at) {
-                    self.compare_from_link(with);
+                    self.arrive_with(at, with);
                 } else {
+                    self.require_workbench();
                     self.state.notice = Some(Notice::LinkWithMistakes);
                     self.state.offered = Some(text);
                     self.state.act(Msg::OpenTab(Tab::Scenario));
@@ -313,7 +324,9 @@ impl Root {
             }
             // An empty fragment means the default lesson; reopen it when the user navigates back.
             Some(Link { what: What::Nothing, at, .. }) if at.is_some() || !self.is_first() => {
-                self.run(FIRST, FIRST_TEXT, at)
+                self.run(FIRST, FIRST_TEXT, at);
+                self.arrive(at);
+                true
             }
             Some(Link { what: What::Nothing, .. }) | None => false,
         }

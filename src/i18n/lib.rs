@@ -12,6 +12,8 @@ pub mod embed;
 pub mod expectations;
 pub mod explain;
 pub mod explore;
+#[doc(hidden)]
+pub mod focus_view;
 pub mod glossary;
 pub mod input;
 pub mod keys;

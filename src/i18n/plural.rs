@@ -96,6 +96,8 @@ mod tests {
         every![
             crate::cli::CliText,
             crate::welcome::WelcomeText,
+            crate::focus_view::SceneText,
+            crate::focus_view::FocusText,
             crate::commit_log::CommitLogText,
             crate::embed::EmbedText,
             crate::offline::OfflineText,

@@ -7,6 +7,11 @@ pub fn is_narrow() -> bool {
     prefers("(max-width: 1199px)")
 }
 
+/// Whether the window is as narrow as a phone. Matches the style sheet's breakpoint.
+pub fn is_phone() -> bool {
+    prefers("(max-width: 599px)")
+}
+
 /// Whether a media query matches.
 pub fn prefers(query: &str) -> bool {
     window().and_then(|window| window.match_media(query).ok()?).is_some_and(|list| list.matches())

@@ -179,8 +179,9 @@ impl Guide {
         }
         self.plan
             .take_if(|plan| plan.instants.back() != Some(&end_ms) || plan.from_ms as f64 > now_ms);
-        let plan =
-            self.plan.get_or_insert_with(|| Plan::new(sessions, (now_ms as Ms, end_ms), self.is_passage, is_late));
+        let plan = self.plan.get_or_insert_with(|| {
+            Plan::new(sessions, (now_ms as Ms, end_ms), self.is_passage, is_late)
+        });
         let Some(&to_ms) = plan.instants.front() else { return now_ms };
         self.skipping_ms = plan.skipped_ms();
         let flow_ms = if self.is_passage { PASSAGE_MS } else { STRETCH_MS };

@@ -7,6 +7,8 @@ pub mod clock;
 pub mod comparison;
 pub mod flow;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod focus_view;
+#[cfg(target_arch = "wasm32")]
 pub mod frame;
 pub mod guide;
 #[cfg(any(test, target_arch = "wasm32"))]

@@ -39,6 +39,11 @@ pub struct Reader {
 impl Reader {
     /// Renders text with its glossary terms marked. `of` makes element IDs unique within a lesson.
     pub fn told(&self, of: &str, text: &str) -> Html {
+        self.render(of, text, &|words| words.into())
+    }
+
+    /// Like [`Self::told`], and renders the text between terms with `plain`.
+    pub(crate) fn render(&self, of: &str, text: &str, plain: &dyn Fn(&str) -> Html) -> Html {
         let pieces: Vec<Piece<'_>> = pieces(self.locale, text);
         // A line may break after a button, so keep trailing punctuation with the term.
         let tail = |term: usize| match pieces.get(term..) {
@@ -50,7 +55,7 @@ impl Reader {
         let drawn = pieces.iter().enumerate().map(|(key, piece)| match *piece {
             Piece::Plain(words) => {
                 let taken = key.checked_sub(1).map_or("", tail);
-                html! { <span {key}>{ words[taken.len()..].to_owned() }</span> }
+                html! { <span {key}>{ plain(&words[taken.len()..]) }</span> }
             }
             Piece::Code(code) => html! { <code {key}>{ breakable(code) }</code> },
             Piece::Term(word, term) => html! {

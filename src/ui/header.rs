@@ -15,6 +15,7 @@ use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::msg::{Msg, Theme};
 use crate::ui::focus;
+use crate::ui::focus_view::ScreenButton;
 use crate::ui::icon::{icon, logo, Icon};
 use crate::ui::picker::Picker;
 use crate::ui::playground::SetupButton;
@@ -35,21 +36,10 @@ pub struct Props {
 pub fn Header(props: &Props) -> Html {
     let Props { frame, on } = props;
     let text = Shell(frame.locale);
-    let pick = use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::TogglePicker));
     let share = use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::Share));
     let help = use_callback(on.clone(), |_: MouseEvent, on| on.emit(Msg::ToggleHelp));
-    let present = use_callback(on.clone(), |_: MouseEvent, on| {
-        focus::first_seen(&["#stage"]);
-        on.emit(Msg::Present(true));
-    });
     let panel = use_callback((on.clone(), frame.panel_open), |_: MouseEvent, (on, open)| {
         on.emit(Msg::SetPanel(!open))
-    });
-    let speak = use_callback((on.clone(), frame.locale), |_: MouseEvent, (on, locale)| {
-        on.emit(Msg::SetLocale(locale.pick(Locale::Zh, Locale::En)));
-    });
-    let shade = use_callback((on.clone(), frame.dark), |_: MouseEvent, (on, dark)| {
-        on.emit(Msg::SetTheme(if *dark { Theme::Light } else { Theme::Dark }));
     });
     let action_text = DeedText(frame.locale);
     let act = use_callback(on.clone(), |_: MouseEvent, on| {
@@ -60,31 +50,15 @@ pub fn Header(props: &Props) -> Html {
         on.emit(if *pair { Msg::EndCompare } else { Msg::ToggleCompare });
     });
     let compare_text = CompareText(frame.locale);
-    let number = LessonPosition::of_scenario(&frame.scenario)
-        .map(|place| format!("{} ", place.number_text()));
-    let title = frame.scenario.title(frame.locale);
-    let title = match frame.changed() {
-        Some(_) => PanelText(frame.locale).changed(title),
-        None if title.is_empty() => PanelText(frame.locale).own_text().to_owned(),
-        None => title.to_owned(),
-    };
-    let (theme_icon, theme_name) =
-        if frame.dark { (Icon::Sun, text.to_light()) } else { (Icon::Moon, text.to_dark()) };
     if frame.presenting {
-        let title = number.unwrap_or_default() + &title;
-        return html! { <PresenterBar frame={frame.clone()} on={on.clone()} {title} /> };
+        return html! { <PresenterBar frame={frame.clone()} on={on.clone()} title={title(frame)} /> };
     }
     html! {
         <header class="header">
             <a class="button skip-link" key="skip" href="#stage">{ text.skip() }</a>
             <span class="brand" key="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span>
             <span class="header-rule" key="rule"></span>
-            <div class="scenario-picker" key="picker">
-                <button class="scenario-button" onclick={pick} aria-expanded={frame.picker_open.to_string()} aria-haspopup="dialog">
-                    <span class="scenario-title">{ number }{ title }</span>{ icon(Icon::Chevron) }
-                </button>
-                <Picker frame={frame.clone()} on={on.clone()} />
-            </div>
+            { scenario_picker(frame, on, None) }
             if pair {
                 <div class="verdicts" key="pair"><span class="chip waiting">{ compare_text.title() }</span></div>
             } else {
@@ -102,10 +76,9 @@ pub fn Header(props: &Props) -> Html {
                     { icon(if frame.shared { Icon::Check } else { Icon::Share }) }
                     <span class="share-words" aria-live="polite">{ if frame.shared { text.link_copied() } else { text.share() } }</span>
                 </button>
-                <button class="icon-button locale-button" onclick={speak} lang={frame.locale.pick("zh-CN", "en")}
-                    aria-label={frame.locale.pick("切换到中文", "Switch to English")} title={text.language()}>{ frame.locale.pick("中文", "EN") }</button>
-                <button class="icon-button" onclick={shade} aria-label={theme_name} title={theme_name}>{ icon(theme_icon) }</button>
-                <button class="icon-button present-button" onclick={present} aria-label={text.present()} title={text.present_hint()}>{ icon(Icon::Present) }</button>
+                <ScreenButton is_compact=true />
+                { preferences(frame, on) }
+                { present_button(frame, on) }
                 <button class="icon-button help-button" onclick={help} aria-label={text.help()} title={text.help()}>{ icon(Icon::Help) }</button>
                 <button class="icon-button panel-button" onclick={panel} aria-expanded={frame.panel_open.to_string()} aria-label={text.open_panel()}>
                     { icon(Icon::Menu) }
@@ -113,6 +86,55 @@ pub fn Header(props: &Props) -> Html {
             </div>
         </header>
     }
+}
+
+/// Returns the title of the open scenario, with its lesson number.
+fn title(frame: &Frame) -> String {
+    let number =
+        LessonPosition::of_scenario(&frame.scenario).map(|place| place.number_text() + " ");
+    let title = frame.scenario.title(frame.locale);
+    number.unwrap_or_default()
+        + &match frame.changed() {
+            Some(_) => PanelText(frame.locale).changed(title),
+            None if title.is_empty() => PanelText(frame.locale).own_text().to_owned(),
+            None => title.to_owned(),
+        }
+}
+
+/// Renders the title as a button that opens the lesson list. `other` replaces the scenario's title.
+pub(crate) fn scenario_picker(frame: &Rc<Frame>, on: &Callback<Msg>, other: Option<&str>) -> Html {
+    html! {
+        <div class="scenario-picker" key="picker">
+            <button class="scenario-button" onclick={on.reform(|_| Msg::TogglePicker)} aria-expanded={frame.picker_open.to_string()} aria-haspopup="dialog">
+                <span class="scenario-title">{ other.map_or_else(|| title(frame), str::to_owned) }</span>{ icon(Icon::Chevron) }
+            </button>
+            <Picker frame={frame.clone()} on={on.clone()} />
+        </div>
+    }
+}
+
+/// Renders the buttons for the language and the theme.
+pub(crate) fn preferences(frame: &Frame, on: &Callback<Msg>) -> Html {
+    let (text, locale) = (Shell(frame.locale), frame.locale);
+    let (theme, sign, name) = match frame.dark {
+        true => (Theme::Light, Icon::Sun, text.to_light()),
+        false => (Theme::Dark, Icon::Moon, text.to_dark()),
+    };
+    let speak = on.reform(move |_| Msg::SetLocale(locale.pick(Locale::Zh, Locale::En)));
+    html! {<>
+        <button class="icon-button locale-button" onclick={speak} lang={locale.pick("zh-CN", "en")}
+            aria-label={locale.pick("切换到中文", "Switch to English")} title={text.language()}>{ locale.pick("中文", "EN") }</button>
+        <button class="icon-button" onclick={on.reform(move |_| Msg::SetTheme(theme))} aria-label={name} title={name}>{ icon(sign) }</button>
+    </>}
+}
+
+pub(crate) fn present_button(frame: &Frame, on: &Callback<Msg>) -> Html {
+    let text = Shell(frame.locale);
+    let onclick = on.reform(|_: MouseEvent| {
+        focus::first_seen(&["#stage"]);
+        Msg::Present(true)
+    });
+    html! { <button class="icon-button present-button" {onclick} aria-label={text.present()} title={text.present_hint()}>{ icon(Icon::Present) }</button> }
 }
 
 /// Renders the exit button of presentation mode, which has no header.

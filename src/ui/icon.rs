@@ -46,7 +46,7 @@ pub enum Icon {
 
 impl Icon {
     /// Returns the stroked path and the filled path.
-    fn paths(self) -> (&'static str, &'static str) {
+    pub(crate) fn paths(self) -> (&'static str, &'static str) {
         match self {
             Self::Play => ("", "M4.6 2.7v10.6a.7.7 0 0 0 1.07.6l8.3-5.3a.7.7 0 0 0 0-1.2l-8.3-5.3a.7.7 0 0 0-1.07.6z"),
             Self::Pause => ("M5.5 3.2v9.6M10.5 3.2v9.6", ""),

@@ -11,6 +11,7 @@ use yew::prelude::*;
 use crate::i18n::keys::KeysText;
 use crate::i18n::presenter::PresenterText;
 use crate::state::actions::{ActionMenu, MenuKind};
+use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, StepSize, Tab};
 use crate::state::teaching::context::use_teaching;
@@ -36,15 +37,16 @@ pub struct Props {
 pub fn Keys(props: &Props) -> Html {
     let Props { frame, on } = props;
     let teaching = use_teaching();
-    let latest = use_mut_ref(|| (frame.clone(), teaching.clone()));
-    *latest.borrow_mut() = (frame.clone(), teaching);
+    let current = (frame.clone(), teaching, use_focus_view());
+    let latest = use_mut_ref(|| current.clone());
+    *latest.borrow_mut() = current;
     let on = on.clone();
     use_effect_with((), move |()| {
         let listener = web_sys::window().and_then(|w| w.document()).map(|document| {
             let options = gloo_events::EventListenerOptions::enable_prevent_default();
             EventListener::new_with_options(&document, "keydown", options, move |event| {
                 let event = event.unchecked_ref::<KeyboardEvent>();
-                let (frame, teaching) = latest.borrow().clone();
+                let (frame, teaching, view) = latest.borrow().clone();
                 let is_covered = teaching.dialog.is_some() || teaching.handout.is_some();
                 if event.default_prevented() || is_covered {
                     return;
@@ -81,12 +83,16 @@ pub fn Keys(props: &Props) -> Html {
                     // In presentation mode or a closed drawer the answers are hidden, so open the
                     // panel first.
                     let digit = matches!(event.key().as_bytes(), [b'1'..=b'9']);
-                    if digit && !frame.panel_open && frame.has_drawer() {
+                    if digit && !view.is_shown && !frame.panel_open && frame.has_drawer() {
                         event.prevent_default();
                         return on.emit(Msg::OpenTab(Tab::Lesson));
                     }
                 }
-                if let Some(msg) = message(event, &frame) {
+                if let Some(request) = lesson_key(event, &frame, &view) {
+                    event.prevent_default();
+                    return view.send.emit(request);
+                }
+                if let Some(msg) = message(event, &frame, view.is_shown) {
                     event.prevent_default();
                     on.emit(msg);
                 }
@@ -144,8 +150,21 @@ fn is_popover_open() -> bool {
     document.is_some_and(|d| matches!(d.query_selector(":popover-open"), Ok(Some(_))))
 }
 
+/// Maps a key press to a move between the stops of a lesson in the focus view.
+fn lesson_key(event: &KeyboardEvent, frame: &Frame, view: &FocusView) -> Option<Request> {
+    let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key() || event.shift_key());
+    let is_covered = frame.picker_open || frame.help_open || frame.compare_open;
+    let has_steps = !frame.scenario.program.beats.is_empty() && !frame.is_welcome();
+    match event.key().as_str() {
+        _ if !(view.is_shown && is_plain && has_steps) || is_covered => None,
+        "ArrowRight" | "PageDown" | "]" => Some(Request::Next),
+        "ArrowLeft" | "PageUp" | "[" => Some(Request::Back),
+        _ => None,
+    }
+}
+
 /// Maps a key press to an application message.
-fn message(event: &KeyboardEvent, frame: &Rc<Frame>) -> Option<Msg> {
+fn message(event: &KeyboardEvent, frame: &Rc<Frame>, is_focus_view: bool) -> Option<Msg> {
     if event.ctrl_key() || event.meta_key() {
         let undoes = event.key().eq_ignore_ascii_case("z") && !event.shift_key();
         return undoes.then(|| for_focused_run(frame, Msg::TakeBack));
@@ -172,6 +191,8 @@ fn message(event: &KeyboardEvent, frame: &Rc<Frame>) -> Option<Msg> {
         "m" | "M" => Msg::Bookmark,
         "," | "<" => Msg::SeekBookmark(false),
         "." | ">" => Msg::SeekBookmark(true),
+        // A digit that was meant as an answer must not open the workbench.
+        "1" | "2" | "3" | "4" | "5" | "6" if is_focus_view => return None,
         "1" => Msg::OpenTab(Tab::Lesson),
         "2" | "w" | "W" => Msg::OpenTab(Tab::Why),
         "3" => Msg::OpenTab(Tab::Inspect),
@@ -195,19 +216,20 @@ fn message(event: &KeyboardEvent, frame: &Rc<Frame>) -> Option<Msg> {
         "p" | "P" => Msg::Present(!frame.presenting),
         "/" if !frame.picker_open => Msg::TogglePicker,
         "?" => Msg::ToggleHelp,
-        "Escape" => escape(frame)?,
+        "Escape" => escape(frame, is_focus_view)?,
         _ => return None,
     })
 }
 
 /// Returns the message for Escape, which dismisses only the topmost layer.
-fn escape(frame: &Frame) -> Option<Msg> {
+fn escape(frame: &Frame, is_focus_view: bool) -> Option<Msg> {
     Some(match () {
         // The browser closes native popovers and dialogs itself.
         () if is_popover_open() || frame.hands.is_some() => return None,
         () if frame.help_open => Msg::ToggleHelp,
         () if frame.picker_open || frame.compare_open => return None,
-        () if frame.panel_open && frame.has_drawer() => Msg::SetPanel(false),
+        () if is_focus_view && frame.selection.is_some() => Msg::Select(None),
+        () if !is_focus_view && frame.panel_open && frame.has_drawer() => Msg::SetPanel(false),
         () if frame.presenting => Msg::Present(false),
         () if frame.zoom.is_some() => Msg::Unzoom,
         () if frame.selection.is_some() || frame.told.is_some() => Msg::Select(None),

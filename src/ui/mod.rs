@@ -22,6 +22,12 @@ pub(crate) mod embed;
 pub(crate) mod export;
 #[cfg(target_arch = "wasm32")]
 pub mod focus;
+#[cfg(any(target_arch = "wasm32", test))]
+#[cfg_attr(
+    not(target_arch = "wasm32"),
+    allow(dead_code, unused_imports, reason = "used in the page, tested here")
+)]
+pub(crate) mod focus_view;
 #[cfg(target_arch = "wasm32")]
 pub mod focused_queue;
 #[cfg(target_arch = "wasm32")]

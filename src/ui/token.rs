@@ -82,6 +82,19 @@ pub struct Look {
     pub again: bool,
 }
 
+/// The texts of a large token, whose sizes are given instead of derived from its height.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Lettering {
+    /// Font size of the label, and the width to which it is compressed if it is too wide.
+    pub px: f64,
+    pub width: Option<f64>,
+    /// Font size of the event and the badge.
+    pub small_px: f64,
+    /// The business event, below the label.
+    pub event: Option<String>,
+    pub badge: Option<&'static str>,
+}
+
 /// Standard token sizes, as width and height.
 pub mod size {
     /// In a full lane.
@@ -100,7 +113,7 @@ pub mod size {
 
 /// Returns the corner radius for a token height.
 pub fn radius(height: f64) -> f64 {
-    (height * 0.24).min(7.0)
+    (height * 0.24).min(7.0).max(height * 0.17)
 }
 
 /// Estimates the width of a label at 13 px and weight 650, scaled to the token's height.
@@ -130,6 +143,16 @@ pub fn shape(draw: &mut Draw, look: &Look) {
 /// each `transform` costs time in every frame. Only striped and hatched tokens use one, to align
 /// their pattern with the corner.
 pub fn shape_at(draw: &mut Draw, look: &Look, at: (f64, f64)) {
+    shape_lettered(draw, look, at, None);
+}
+
+/// Like [`shape_at`], with the texts of a large token if `lettering` is given.
+pub(crate) fn shape_lettered(
+    draw: &mut Draw,
+    look: &Look,
+    at: (f64, f64),
+    lettering: Option<&Lettering>,
+) {
     let patterned = matches!(look.state, TokenState::Retry(_) | TokenState::Blocked);
     let (group_at, at) = if patterned { (at, (0.0, 0.0)) } else { ((0.0, 0.0), at) };
     let (w, h) = look.size;
@@ -145,9 +168,13 @@ pub fn shape_at(draw: &mut Draw, look: &Look, at: (f64, f64)) {
     // Use an inline style, because the style sheet would override a `fill` attribute.
     let stripes = matches!(look.state, TokenState::Retry(_)).then(|| look.hue.stripes());
     inner.styled_rect("body", "token-body", body, rx, stripes);
-    plate(&mut inner, look, &whole);
-    label(&mut inner, look, &whole);
-    badge(&mut inner, look, at);
+    if let Some(lettering) = lettering {
+        large_texts(&mut inner, look, &whole, lettering);
+    } else {
+        plate(&mut inner, look, &whole);
+        label(&mut inner, look, &whole);
+        badge(&mut inner, look, at);
+    }
     let class = format!("token {} {}", look.hue.class(), state_class(look.state));
     draw.group("token", class, group_at, inner);
 }
@@ -178,6 +205,44 @@ fn label(draw: &mut Draw, look: &Look, whole: &Rect) {
     let font = (px != 13.0).then_some(px);
     let middle = (whole.x + width / 2.0, whole.middle());
     draw.label("label", "token-label", middle, &look.label, font, wide(px).then_some(room));
+}
+
+/// Draws the label, event and badge of a large token.
+fn large_texts(draw: &mut Draw, look: &Look, whole: &Rect, lettering: &Lettering) {
+    let (x, small_px) = (whole.x + whole.w / 2.0, lettering.small_px);
+    if matches!(look.state, TokenState::Retry(_) | TokenState::Blocked) {
+        draw.rect("plate", "token-plate", whole.grown(-whole.h * 0.09), radius(whole.h) / 2.0);
+    }
+    let rise = lettering.event.as_ref().map_or(0.0, |_| small_px * 0.58);
+    draw.label(
+        "label",
+        "token-label",
+        (x, whole.middle() - rise),
+        &look.label,
+        Some(lettering.px),
+        lettering.width,
+    );
+    if let Some(event) = &lettering.event {
+        let at = (x, whole.middle() + lettering.px * 0.52);
+        draw.label("event", "token-label token-event", at, event, Some(small_px), None);
+    }
+    let text = match (look.state, lettering.badge) {
+        (TokenState::Retry(failures @ 1..), _) => format!("×{failures}"),
+        (_, Some(text)) => text.to_owned(),
+        _ => return,
+    };
+    let ems = text.chars().map(|c| if c.len_utf8() < 3 { 0.6 } else { 1.0 }).sum::<f64>();
+    let (w, h) = (small_px * (ems + 0.6), small_px * 1.3);
+    let pill = Rect { x: whole.right() + 3.0 - w, y: whole.y - h * 0.62, w, h };
+    draw.rect("pill", "badge-pill", pill, h / 2.0);
+    draw.label(
+        "count",
+        "badge-text",
+        (pill.x + w / 2.0, pill.middle()),
+        &text,
+        Some(small_px),
+        None,
+    );
 }
 
 fn half_line(state: TokenState) -> f64 {
@@ -213,7 +278,9 @@ fn inside(draw: &mut Draw, look: &Look, whole: &Rect) {
         TokenState::InFlight(span) | TokenState::Invisible(span) => {
             let drains = matches!(look.state, TokenState::Invisible(_));
             let scale = (height / 30.0).max(0.75);
-            let (band, inset) = (3.2 * scale, 2.6 * scale);
+            // A large token keeps its band at the edge, clear of its two lines of text.
+            let (band, inset) =
+                if height > 42.0 { (height * 0.075, 0.5) } else { (3.2 * scale, 2.6 * scale) };
             let d = ring_path(whole, inset + band / 2.0);
             draw.stroke("track", "band-track", d.clone(), band);
             draw.band("band", "band", d, band, (span, drains));

@@ -92,6 +92,11 @@ const skipWelcome = () => {
   if (location.protocol.startsWith('http')) localStorage.setItem('lockstep.welcomed', 'yes');
 };
 
+const chooseScreen = (screen) => {
+  if (!location.protocol.startsWith('http')) return;
+  for (const key of ['lockstep.layout', 'lockstep.slide-layout']) localStorage.setItem(key, screen);
+};
+
 // Caching the whole site for each test is slow, and hides requests from `page.route`. Playwright's
 // own `serviceWorkers: 'block'` logs a warning, which would fail the test.
 const withoutServiceWorker = () => delete Navigator.prototype.serviceWorker;
@@ -107,11 +112,14 @@ export const test = base.extend({
   pacing: ['fixed', { option: true }],
   /** Whether this browser has been past the welcome scene, so that a bare address opens a lesson. */
   welcomed: [true, { option: true }],
+  /** The screen that this browser has chosen for lessons and slides; `null` is the default, the focus view. */
+  chosenScreen: ['workbench', { option: true }],
   /** Whether the page may install its service worker. */
   offlineCache: [false, { option: true }],
-  page: async ({ page, systemType, pacing, welcomed, offlineCache }, use) => {
+  page: async ({ page, systemType, pacing, welcomed, chosenScreen, offlineCache }, use) => {
     if (!offlineCache) await page.context().addInitScript(withoutServiceWorker);
     if (welcomed) await page.context().addInitScript(skipWelcome);
+    if (chosenScreen) await page.context().addInitScript(chooseScreen, chosenScreen);
     if (pacing) await page.context().addInitScript(choosePacing, pacing);
     if (systemType) await page.addInitScript(withoutOwnType);
     const complaints = [];

@@ -3,7 +3,7 @@ import AxeBuilder from '@axe-core/playwright';
 
 import { expect, state, test, until } from './page.mjs';
 
-test.use({ pacing: null, welcomed: false });
+test.use({ pacing: null, welcomed: false, chosenScreen: null });
 
 const banner = (page) => page.getByRole('region', { name: 'Welcome' });
 
@@ -13,7 +13,7 @@ test('a first visit explains Lockstep over a playing scene, without a dialog', a
   await expect(banner(page).getByRole('button')).toHaveText([/^Learn/, /^Playground/, /^Teach/]);
   await expect(page.locator('.traveller').first()).toBeAttached();
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await page.getByTestId('play').click();
+  await page.getByRole('button', { name: 'Pause' }).click();
   await until(page, (now) => !now.playing);
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   await page.reload();
@@ -43,7 +43,7 @@ test('Teach presents the first lesson', async ({ page }) => {
   await page.goto('./');
   await banner(page).getByRole('button', { name: /^Teach/ }).click();
   await until(page, (now) => now.scenario === '01-1-orders-on-four-queues');
-  await expect(page.locator('.shell')).toHaveClass(/is-presenting/);
+  await expect(page.locator('.focus-view')).toHaveClass(/is-slide/);
 });
 
 test('a link opens directly on a first visit', async ({ page }) => {

@@ -63,7 +63,9 @@ impl Playback {
         let now_ms = self.clock.now_ms();
         let target_ms = self.clock.advance(real_ms);
         let passed_ms = (target_ms - now_ms) / self.clock.speed();
-        if let Some((end_ms, mut guide)) = self.pacing.passage.take().filter(|_| self.clock.playing()) {
+        if let Some((end_ms, mut guide)) =
+            self.pacing.passage.take().filter(|_| self.clock.playing())
+        {
             self.guide_clock(&mut guide, now_ms, passed_ms, end_ms);
             self.pacing.passage = Some((end_ms, guide));
             return self.clock.now_ms();

@@ -26,7 +26,7 @@ pub(super) struct TeachingState {
     /// The slide that the presenter last moved to, and the run that it belongs to.
     visited: Option<(u32, Slide)>,
     notes: Option<Popup>,
-    /// The status last recorded for a teacher's lesson, and its run.
+    /// The status last recorded for the open lesson, and its run.
     recorded: Option<(u32, Status)>,
     /// Kept alive by the state and watched by the task that loads a track or draws a handout.
     /// Replacing it cancels that task.

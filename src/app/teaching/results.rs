@@ -1,6 +1,8 @@
 //! Recording of a learner's results. A presenter's answers are the audience's and do not count.
 
 use crate::app::Root;
+use crate::state::lesson::catalogue::LessonPosition;
+use crate::state::lesson::progress::{Mark, Progress};
 use crate::state::teaching::results::Status;
 use crate::state::teaching::store;
 
@@ -23,7 +25,22 @@ impl Root {
         }
     }
 
-    /// Records the status of a teacher's lesson. The Lesson tab records that of catalogue lessons.
+    /// Records the progress in a catalogue lesson when the frame's step or answers have changed.
+    pub(in crate::app) fn record_progress(&mut self) {
+        let (program, id) = (&self.frame.scenario.program, &self.frame.scenario.id);
+        let Some(beat) = self.frame.scenario.beat_at(self.frame.now_ms) else { return };
+        let is_last = beat + 1 == program.beats.len();
+        let is_done = is_last && self.frame.given.answered() == program.asks.len();
+        let reached =
+            Some((self.play.run, if is_done { Status::Completed } else { Status::Started }));
+        let is_listed = || LessonPosition::of(id).is_some_and(|place| !place.lesson.is_repaired());
+        if self.teaching.recorded != reached && is_listed() {
+            self.teaching.recorded = reached;
+            Progress::remember(id, if is_done { Mark::Done } else { Mark::Begun });
+        }
+    }
+
+    /// Records the status of a teacher's lesson.
     pub(in crate::app) fn record_own_lesson(&mut self) {
         let Some(id) = self.own_lesson_id().filter(|_| !self.state.presenting) else { return };
         let (play, program) = (&self.play, &self.play.scenario.program);

@@ -10,26 +10,29 @@ use crate::app::step_view::StepViews;
 use crate::app::Root;
 use crate::state::lesson::catalogue::next_of;
 use crate::state::msg::{Msg, Start, Tab};
-use crate::state::teaching::context::Position;
+use crate::state::teaching::context::{Dialog, Position, Request};
 use crate::state::teaching::slides::{locate, slides, SlideKind};
 
 impl Root {
-    pub(super) fn position(&self) -> Position {
+    pub(in crate::app) fn position(&self) -> Position {
         let play = &self.play;
         let slides = slides(&play.scenario.program, play.asks_questions());
         let visited = self.teaching.visited.filter(|(run, _)| *run == play.run);
-        let slide = locate(&slides, play.now(), &play.given, visited.map(|(_, slide)| slide));
+        let slide = match self.is_in_exercise() {
+            true => slides.len() - 1,
+            false => locate(&slides, play.now(), &play.given, visited.map(|(_, slide)| slide)),
+        };
         let course = self.teaching.shared.course.clone();
         Position { scenario: Rc::clone(&play.scenario), slides, slide, course }
     }
 
-    pub(super) fn next_slide(&mut self) {
+    pub(in crate::app) fn next_slide(&mut self) {
         let position = self.position();
         if position.interlude().is_none() && position.slide + 1 < position.slides.len() {
             return self.show_slide(position.slide + 1, true);
         }
-        if let Some((course, index)) = &position.course {
-            return self.open_item((index + 1).min(course.track.items.len()));
+        if self.is_in_track() {
+            return self.next_in_track();
         }
         if let Some(next) = self.play.scenario.lesson_id().and_then(next_of) {
             let id = next.lesson.id;
@@ -43,7 +46,26 @@ impl Root {
         }
     }
 
-    pub(super) fn previous_slide(&mut self) {
+    /// Whether a track is being presented or studied.
+    pub(in crate::app) fn is_in_track(&self) -> bool {
+        self.teaching.shared.course.is_some()
+    }
+
+    /// Opens the next item of the track. A learner skips breaks, and returns to the list of tracks
+    /// after the last lesson.
+    pub(in crate::app) fn next_in_track(&mut self) {
+        let Some((course, index)) = &self.teaching.shared.course else { return };
+        let count = course.track.items.len();
+        if self.state.presenting || self.teaching.notes.is_some() {
+            return self.open_item((index + 1).min(count));
+        }
+        match (index + 1..count).find(|index| course.scenario(*index).is_some()) {
+            Some(index) => self.open_item(index),
+            None => self.handle_teaching(Request::Show(Some(Dialog::Tracks(None)))),
+        }
+    }
+
+    pub(in crate::app) fn previous_slide(&mut self) {
         let position = self.position();
         // Between two slides, the one just passed is the previous one.
         let is_past = self.play.now() > position.slides[position.slide].at_ms;
@@ -63,10 +85,11 @@ impl Root {
     }
 
     /// Goes to a slide of the open lesson.
-    pub(super) fn show_slide(&mut self, index: usize, is_animated: bool) {
+    pub(in crate::app) fn show_slide(&mut self, index: usize, is_animated: bool) {
         let position = self.position();
         let Some(slide) = position.slides.get(index).copied() else { return };
         self.teaching.visited = Some((self.play.run, slide));
+        self.focus.forget_visit();
         // Questions before the slide are revealed, and the others are open.
         let given = Rc::make_mut(&mut self.play.given);
         for (other, each) in position.slides.iter().enumerate() {
@@ -109,6 +132,7 @@ impl Root {
         let is_presented = self.state.presenting || self.teaching.notes.is_some();
         let at = is_presented.then_some(Start::Instant(0));
         self.state.tab = Tab::Lesson;
+        self.focus.is_chosen = true;
         self.dispatch(Msg::Opened { id, text, at, with: None });
         self.update_url(Entry::New, None);
         if is_presented {

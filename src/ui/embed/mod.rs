@@ -11,12 +11,15 @@ use crate::i18n::embed::EmbedText;
 use crate::i18n::panel::PanelText;
 use crate::platform::embed::option;
 use crate::platform::media::prefers_reduced_motion;
+use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
+use crate::state::lesson::stops::Stop;
 use crate::state::msg::{Msg, Notice};
 use crate::ui::comparison::ComparisonView;
+use crate::ui::focus_view::Diagram;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::notice::notice;
-use crate::ui::stage::Stage;
+use crate::ui::stage::{Narration, Stage};
 use crate::ui::verdicts::Verdicts;
 use controls::Controls;
 
@@ -43,6 +46,7 @@ pub(crate) fn Player(props: &Props) -> Html {
             on.emit(Msg::Play);
         }
     });
+    let is_focus_view = use_focus_view().is_shown;
     let texts = EmbedText(calm.locale);
     let title = match calm.scenario.title(calm.locale) {
         _ if run.is_none() => "",
@@ -50,6 +54,12 @@ pub(crate) fn Player(props: &Props) -> Html {
         title => title,
     };
     let stage = run.map(|_| match &calm.pair {
+        None if is_focus_view => html! {
+            <div key="focus" class="embed-focus">
+                <Diagram frame={frame.clone()} calm={calm.clone()} stop={frame.beat.map_or(Stop::Outcome, Stop::Step)} on={on.clone()} />
+                <Narration frame={calm.clone()} on={on.clone()} />
+            </div>
+        },
         None => html! { <Stage key="one" frame={frame.clone()} calm={calm.clone()} on={on.clone()} /> },
         Some(pair) => html! { <ComparisonView key="two" frame={frame.clone()} calm={calm.clone()} pair={pair.clone()} on={on.clone()} {on_second} /> },
     });

@@ -47,7 +47,7 @@ fn is_thread(source: &str) -> bool {
 }
 
 /// Renders the advice and the code that apply the lesson to a real deployment.
-pub(super) fn practice(frame: &Frame, texts: PanelText, shown: bool) -> Html {
+pub(crate) fn practice(frame: &Frame, texts: PanelText, shown: bool) -> Html {
     let found = frame.scenario.annotations();
     let is_empty = found.practice.is_empty() && found.code.is_empty();
     html! {

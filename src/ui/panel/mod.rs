@@ -11,8 +11,6 @@ use yew::prelude::*;
 
 use crate::i18n::panel::PanelText;
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue::LessonPosition;
-use crate::state::lesson::progress::{Mark, Progress};
 use crate::state::msg::{Msg, Tab};
 use crate::state::playground::use_playground;
 use crate::ui::actions::SelectionActions;
@@ -58,6 +56,7 @@ pub use editor::Draft;
 pub use lesson_intro::{breakable, prose};
 pub use log::Filter;
 pub use routing::Bench;
+pub(crate) use {expectations::goals_reached, lesson_intro::practice, why::summary};
 
 #[doc(hidden)]
 pub use crate::compat::ui::panel::*;
@@ -127,12 +126,6 @@ pub fn Panel(props: &Props) -> Html {
                 question::answer_by_selection(&frame, *chosen, &on);
             }
         });
-    }
-    {
-        let answered = frame.given.answered();
-        let reached = (Rc::as_ptr(&frame.scenario) as usize, frame.beat, answered);
-        let frame = frame.clone();
-        use_effect_with(reached, move |(_, beat, answered)| remember(&frame, *beat, *answered));
     }
     {
         // Scroll to the top when the content changes. The Lesson tab manages its own scroll
@@ -223,17 +216,6 @@ fn use_panel_width(tab: Tab, wide: bool) {
             let _ = root.set_attribute("data-panel", room);
         }
     });
-}
-
-/// Saves the user's progress in the current lesson.
-fn remember(frame: &Frame, beat: Option<usize>, answered: usize) {
-    let (program, id) = (&frame.scenario.program, &frame.scenario.id);
-    if LessonPosition::of(id).is_none_or(|place| place.lesson.is_repaired()) {
-        return;
-    }
-    let Some(beat) = beat else { return };
-    let done = beat + 1 == program.beats.len() && answered == program.asks.len();
-    Progress::remember(id, if done { Mark::Done } else { Mark::Begun });
 }
 
 /// Renders the tab bar: a single tab stop, navigated with the arrow keys.

@@ -74,7 +74,7 @@ pub fn answer_by_selection(frame: &Frame, selection: Option<Subject>, on: &Callb
 /// Returns each answer's badge and its space-separated shortcut keys. Keys follow the answer's
 /// position. If any answer starts with a digit, the badges are letters, to avoid adjacent numbers.
 /// A single-digit answer is its own key.
-fn marks(ask: &Ask) -> Vec<(char, String)> {
+pub(crate) fn marks(ask: &Ask) -> Vec<(char, String)> {
     const LETTERS: [char; 6] = ['a', 'b', 'c', 'd', 'e', 'f'];
     let answers = || ask.choices.iter().map(|choice| choice.text.get(Lang::En));
     let counts = answers().any(|answer| answer.starts_with(|c: char| c.is_ascii_digit()));

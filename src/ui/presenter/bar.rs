@@ -10,6 +10,7 @@ use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::teaching::context::{use_teaching, Request};
 use crate::ui::focus;
+use crate::ui::focus_view::ScreenButton;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::picker::Picker;
 use crate::ui::verdicts::Verdicts;
@@ -51,6 +52,7 @@ pub fn PresenterBar(Props { frame, on, title }: &Props) -> Html {
             <key="verdicts">if frame.pair.is_none() && between.is_none() { <Verdicts frame={frame.clone()} on={on.clone()} /> }</>
             <div class="present-actions" key="actions">
                 <span class="small muted">{ position.and_then(|position| lesson_count(position, locale)) }</span>
+                <ScreenButton is_compact=true />
                 <button class="icon-button" onclick={open_notes} aria-label={text.notes()} title={text.open_notes()}>{ icon(Icon::External) }</button>
                 <button class="icon-button" onclick={teaching.on(Request::Previous)} aria-label={text.previous()} title={text.previous()}>{ icon(Icon::Left) }</button>
                 <button class="icon-button" onclick={teaching.on(Request::Next)} aria-label={text.next()} title={text.next()} aria-disabled={is_last.to_string()}>{ icon(Icon::Right) }</button>

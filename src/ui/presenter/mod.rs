@@ -10,6 +10,7 @@ mod timer;
 use web_sys::KeyboardEvent;
 
 pub use bar::PresenterBar;
+pub use labels::lesson_count;
 pub use notes::Notes;
 pub use stage::PresenterStage;
 

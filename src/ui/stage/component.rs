@@ -128,16 +128,10 @@ fn Drawing(props: &DrawingProps) -> Html {
         use_callback(on.clone(), |event: PointerEvent, on| on.emit(Msg::Hover(subject_at(&event))));
     let leave = use_callback(on.clone(), |_: PointerEvent, on| on.emit(Msg::Hover(None)));
     let arrow = use_callback((on.clone(), frame.clone()), |event: KeyboardEvent, (on, frame)| {
-        if event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key() {
-            return;
-        }
-        if let Some(arrow) = Arrow::of_key(&event.key()) {
-            // Keep the global arrow-key shortcuts from stepping through the run.
-            event.prevent_default();
-            if let Some(subject) = moved(&frame.stage, frame.selection, arrow) {
-                on.emit(Msg::Select(Some(subject)));
-            }
-        } else if event.key() == "Enter" && frame.selection.is_some() {
+        select_by_arrow(&event, frame, on);
+        let is_plain =
+            !(event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key());
+        if is_plain && event.key() == "Enter" && frame.selection.is_some() {
             event.prevent_default();
             on.emit(Msg::OpenTab(Tab::Why));
         }
@@ -180,6 +174,18 @@ fn Drawing(props: &DrawingProps) -> Html {
             </div>
             { (layout.density == Density::Phone).then(|| legend_of(frame)) }
         </div>
+    }
+}
+
+/// Moves the selection if the event is an arrow key without a modifier.
+pub(crate) fn select_by_arrow(event: &KeyboardEvent, frame: &Frame, on: &Callback<Msg>) {
+    let is_plain = !(event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key());
+    if let Some(arrow) = Arrow::of_key(&event.key()).filter(|_| is_plain) {
+        // Keep the global arrow-key shortcuts from stepping through the run.
+        event.prevent_default();
+        if let Some(subject) = moved(&frame.stage, frame.selection, arrow) {
+            on.emit(Msg::Select(Some(subject)));
+        }
     }
 }
 
@@ -346,7 +352,7 @@ fn scroll_both(event: &Event) {
 }
 
 /// Returns the subject of the event target or of its nearest ancestor that has one.
-fn subject_at(event: &Event) -> Option<Subject> {
+pub(crate) fn subject_at(event: &Event) -> Option<Subject> {
     subject_of(&attribute_at(event, "data-subject")?)
 }
 
@@ -358,7 +364,7 @@ fn attribute_at(event: &Event, name: &str) -> Option<String> {
 
 /// Reports the drawing area's size to the app, initially and on every resize.
 #[hook]
-fn use_size(host: &NodeRef, on: &Callback<Msg>) {
+pub(crate) fn use_size(host: &NodeRef, on: &Callback<Msg>) {
     let on = on.clone();
     use_effect_with(host.clone(), move |host| {
         let element = host.cast::<Element>();

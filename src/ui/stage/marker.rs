@@ -28,5 +28,7 @@ pub(crate) fn skipping(frame: &Frame) -> Option<Html> {
     let ms = frame.core.read().skipping_ms().filter(|_| frame.playing)?;
     let time = if ms < 100_000 { left_seconds(ms) } else { left(ms) };
     let words = TransportText(frame.locale).skipping(&time);
-    Some(html! { <div class="stage-marker skipping">{ icon(Icon::NextDue) }<span>{ words }</span></div> })
+    Some(
+        html! { <div class="stage-marker skipping">{ icon(Icon::NextDue) }<span>{ words }</span></div> },
+    )
 }

@@ -83,6 +83,14 @@ pub use lane::resting;
 pub use narration::{last_sentence, Narration};
 #[cfg(target_arch = "wasm32")]
 pub use tokens::state as token_state;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use {
+    accessible_list::AccessibleList,
+    component::{select_by_arrow, subject_at, use_size},
+    marker::skipping,
+    narration::drawn_sentence,
+    travellers::{travelling_state, use_travellers, Traveller},
+};
 
 #[doc(hidden)]
 pub use crate::compat::ui::stage::*;

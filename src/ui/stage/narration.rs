@@ -90,7 +90,12 @@ pub fn Narration(props: &Props) -> Html {
     };
     let waiting = waits.map(|ask| text.question_waits(ask.question.get(lang(frame.locale))));
     let waiting_room = waiting.clone();
-    let words = broken.clone().or(waiting).or(words).or_else(|| drawn_sentence(frame)).unwrap_or_else(about);
+    let words = broken
+        .clone()
+        .or(waiting)
+        .or(words)
+        .or_else(|| drawn_sentence(frame))
+        .unwrap_or_else(about);
     // Steps are announced while paused and beats during playback; the comparison view announces its
     // own steps. A switch of consumer group is announced, so that its numbers are not mistaken for
     // the previous group's.

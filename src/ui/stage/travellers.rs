@@ -22,7 +22,7 @@ use crate::platform::paint::use_painter;
 use crate::state::frame::Frame;
 use crate::state::run::RunData;
 use crate::ui::draw::Draw;
-use crate::ui::token::{shape_at, Hue, Look, TokenState};
+use crate::ui::token::{shape_lettered, Hue, Lettering, Look, TokenState};
 
 /// Properties of [`Travellers`].
 #[derive(Clone, PartialEq, Properties)]
@@ -35,30 +35,50 @@ pub struct Props {
     pub commit_log: Option<Point>,
 }
 
-/// The tokens that are between two stations.
+/// A token on its way.
+pub(crate) struct Traveller {
+    pub leg: Leg,
+    /// At least one point.
+    pub path: Vec<Point>,
+    pub look: Look,
+    pub lettering: Option<Lettering>,
+    /// Whether it belongs to a consumer group that is not shown.
+    pub is_faded: bool,
+}
+
+/// The tokens that are between two stations of the workbench's stage.
 #[component]
 pub fn Travellers(Props { frame, layout, commit_log }: &Props) -> Html {
     let run = frame.core.read();
-    let is_reduced = run.trail().travel().is_some() && prefers_reduced_motion();
+    let shown = frame.stage.group.as_ref().map(|group| group.index);
+    let traveller = |(leg, path): (Leg, Vec<Point>)| {
+        let is_faded = leg.group.is_some_and(|group| Some(group.index()) != shown);
+        Traveller { leg, path, look: look(&run, &leg, layout), lettering: None, is_faded }
+    };
+    let travellers = paths(&run, frame, layout, *commit_log).into_iter().map(traveller).collect();
+    use_travellers(frame, travellers)
+}
+
+/// Renders tokens and moves them along their paths as the trail advances.
+#[hook]
+pub(crate) fn use_travellers(frame: &Frame, travellers: Vec<Traveller>) -> Html {
+    let is_reduced = !travellers.is_empty() && prefers_reduced_motion();
     // The last written position of each token, which outlives a render within the same wave.
     let positions = use_mut_ref(Vec::<(u32, Written)>::new);
     let known = positions.take();
     let mut moving = Vec::new();
-    let tokens: Vec<Html> = paths(&run, frame, layout, *commit_log)
+    let tokens: Vec<Html> = travellers
         .into_iter()
-        .map(|(leg, path)| {
+        .map(|Traveller { leg, path, look, lettering, is_faded }| {
             let node = NodeRef::default();
             let (x, y) = path[0];
-            let look = look(&run, &leg, layout);
             let corner = (-look.size.0 / 2.0, -look.size.1 / 2.0);
             let mut draw = Draw::new();
             if is_reduced {
                 ring(&mut draw, corner, look.size, 4.0);
             }
-            shape_at(&mut draw, &look, corner);
-            let shown = frame.stage.group.as_ref().map(|group| group.index);
-            let is_other = leg.group.is_some_and(|group| Some(group.index()) != shown);
-            let class = classes!("traveller", is_other.then_some("is-other-group"));
+            shape_lettered(&mut draw, &look, corner, lettering.as_ref());
+            let class = classes!("traveller", is_faded.then_some("is-other-group"));
             let written = known.iter().find(|(fact, _)| *fact == leg.fact);
             positions
                 .borrow_mut()
@@ -114,20 +134,23 @@ fn paths(
     })
 }
 
-/// A token keeps the look of the state that it leaves, unless it carries a result back.
-fn look(run: &RunData, leg: &Leg, layout: &Layout) -> Look {
-    let shared = &run.session.world().shared;
-    let state = match (leg.from, leg.to) {
+/// A token keeps the look of the state that it leaves, unless it carries a result.
+pub(crate) fn travelling_state(leg: &Leg) -> TokenState {
+    match (leg.from, leg.to) {
         (_, Station::Acked { .. }) => TokenState::Acknowledged,
         (Station::Producer(_) | Station::Routing(_), _) => TokenState::Initialised,
         (Station::Delay(_) | Station::Half(_), _) => TokenState::Scheduled,
         (Station::Consumer { .. }, _) => TokenState::InFlight(None),
         _ => TokenState::Ready,
-    };
+    }
+}
+
+fn look(run: &RunData, leg: &Leg, layout: &Layout) -> Look {
+    let shared = &run.session.world().shared;
     Look {
         label: shared.label(leg.msg).to_string().into(),
         hue: Hue(hue(&shared.names, shared.message(leg.msg).series)),
-        state,
+        state: travelling_state(leg),
         size: (TOKEN_W, layout.style.token_h),
         again: false,
     }

@@ -1,0 +1,108 @@
+//! The app's side of the focus view: its state, its requests and its page.
+
+mod navigation;
+mod screen;
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::Root;
+use crate::i18n::Locale;
+use crate::platform::paint::Painter;
+use crate::state::focus_view::{FocusView, Request, Screen};
+use crate::state::frame::Frame;
+use crate::state::lesson::catalogue::next_of;
+use crate::state::lesson::stops::Stop;
+use crate::state::playground::Playground;
+use crate::state::teaching::context::Teaching;
+use crate::ui::focus_view::FocusPage;
+use crate::ui::token::Patterns;
+
+pub(super) struct FocusState {
+    /// The context value, as of the last frame.
+    pub shared: FocusView,
+    /// The screen outside presentation mode.
+    screen: Screen,
+    /// The screen in presentation mode.
+    slide_screen: Screen,
+    /// The stop that the learner last moved to, and the run that it belongs to.
+    visited: Option<(u32, Stop)>,
+    /// Whether the lesson that is being fetched was chosen in the page, and not named by a link.
+    pub is_chosen: bool,
+}
+
+impl FocusState {
+    pub fn new(send: Callback<Request>) -> Self {
+        let (screen, slide_screen) = screen::initial();
+        let shared = FocusView { is_shown: screen == Screen::Focus, send, ..FocusView::default() };
+        Self { shared, screen, slide_screen, visited: None, is_chosen: false }
+    }
+
+    /// Lets the time alone decide the stop, as after a seek.
+    pub fn forget_visit(&mut self) {
+        self.visited = None;
+    }
+}
+
+impl Root {
+    pub(super) fn handle_focus(&mut self, request: Request) {
+        let is_presenting = self.state.presenting;
+        match request {
+            Request::Show(screen) => self.choose_screen(screen),
+            Request::Next if is_presenting => self.next_slide(),
+            Request::Back if is_presenting => self.previous_slide(),
+            Request::Next => self.next_stop(),
+            Request::Back => self.previous_stop(),
+            Request::Replay => self.replay(),
+            Request::GoTo(stop) => self.go_to(stop),
+            Request::Answer(ask, option) => self.answer(ask, option),
+            Request::Solve(is_solved) => self.solve(is_solved),
+        }
+    }
+
+    /// Brings the context up to date with a new frame. `has_new_step` tells whether that frame is
+    /// the first to show its step. Returns whether the context has changed.
+    pub(super) fn update_focus_view(&mut self, has_new_step: bool) -> bool {
+        let is_travelling = self.play.stage_ms().is_some();
+        let last = &self.focus.shared;
+        // A caption appears when its events are drawn.
+        let stop = match (self.current_stop(), self.frame.beat) {
+            (stop, _) if !is_travelling || stop.is_closing() || stop == Stop::Outcome => stop,
+            (_, Some(step)) if has_new_step => Stop::Step(step),
+            _ => last.stop,
+        };
+        let follows = self.play.scenario.lesson_id().and_then(next_of).is_some();
+        let shared = FocusView {
+            is_shown: self.shows_focus_view(),
+            stops: self.stops().into_iter().map(|(stop, _)| stop).collect(),
+            stop,
+            is_moving: is_travelling || self.play.clock.playing(),
+            has_sequel: follows || self.is_in_track(),
+            send: last.send.clone(),
+        };
+        screen::publish(shared.is_shown);
+        let has_changed = shared != *last;
+        self.focus.shared = shared;
+        has_changed
+    }
+
+    /// Renders the focus view, or returns `None` if the workbench is shown.
+    pub(super) fn focus_page(&self, calm: &Rc<Frame>, teaching: &Teaching) -> Option<Html> {
+        let slide = teaching.position.as_ref().map(|position| position.name());
+        self.focus.shared.is_shown.then(|| html! {
+            <ContextProvider<Locale> context={calm.locale}>
+            <ContextProvider<Painter> context={self.painter.clone()}>
+            <ContextProvider<Playground> context={self.playground_context()}>
+                <Patterns />
+                <div key="focus" class="focus-shell" data-slide={slide} inert={teaching.handout.is_some()}>
+                    <FocusPage key="page" frame={self.frame.clone()} calm={calm.clone()} on={self.on.clone()} />
+                    { self.progress_view() }
+                    { self.share_view() }
+                </div>
+            </ContextProvider<Playground>>
+            </ContextProvider<Painter>>
+            </ContextProvider<Locale>>
+        })
+    }
+}

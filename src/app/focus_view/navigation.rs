@@ -1,0 +1,190 @@
+//! Moving through the stops of a lesson, answering its questions and solving its exercise.
+
+use lockstep_scenario::solution;
+use lockstep_sim::base::ids::Ms;
+use lockstep_view::compare::Side;
+
+use crate::app::link::Entry;
+use crate::app::Root;
+use crate::state::lesson::catalogue::next_of;
+use crate::state::lesson::stops::{locate, stops, Stop};
+use crate::state::msg::{Msg, Start};
+
+/// Virtual time shown before the point at which a solved run diverges from the lesson.
+const LEAD_IN_MS: Ms = 500;
+
+impl Root {
+    pub(super) fn stops(&self) -> Vec<(Stop, Ms)> {
+        stops(&self.play.scenario.program, self.play.asks_questions())
+    }
+
+    fn visited(&self) -> Option<Stop> {
+        self.focus.visited.filter(|(run, _)| *run == self.play.run).map(|(_, stop)| stop)
+    }
+
+    fn visit(&mut self, stop: Stop) {
+        self.focus.visited = Some((self.play.run, stop));
+        self.state.selection = None;
+    }
+
+    /// Whether the run has diverged from the lesson, so that its steps no longer describe it.
+    fn has_diverged(&self) -> bool {
+        let (play, now_ms) = (&self.play, self.play.now());
+        play.scenario.told_before(now_ms)
+            || play.written.as_ref().is_some_and(|written| written.from_ms <= now_ms)
+    }
+
+    /// Whether the focus view shows the exercise with a changed or replayed run.
+    pub(in crate::app) fn is_in_exercise(&self) -> bool {
+        let has_goal = !self.play.scenario.program.goals.is_empty();
+        let is_visited = self.visited() == Some(Stop::Exercise);
+        self.shows_focus_view() && has_goal && (is_visited || self.has_diverged())
+    }
+
+    /// Returns the stop of the session's position, which the picture may not have reached yet.
+    pub(super) fn current_stop(&self) -> Stop {
+        match self.visited() {
+            Some(Stop::Takeaway) if !self.state.presenting => Stop::Takeaway,
+            _ if self.is_in_exercise() => Stop::Exercise,
+            _ if self.has_diverged() => Stop::Outcome,
+            _ if self.state.presenting => self.position().kind().into(),
+            visited => locate(&self.stops(), self.play.now(), &self.play.given, visited),
+        }
+    }
+
+    pub(super) fn next_stop(&mut self) {
+        // A press on the way to a stop completes that way, and skips no caption.
+        let is_arriving = !self.play.clock.playing() && self.play.stage_ms().is_some();
+        if let Some(at_ms) = self.play.destination_ms().or(is_arriving.then(|| self.play.now())) {
+            return self.jump_to(at_ms);
+        }
+        let (all, current, now_ms) = (self.stops(), self.current_stop(), self.play.now());
+        if self.has_diverged() && now_ms < self.play.until_ms() && current != Stop::Takeaway {
+            return self.play.play_to(self.play.until_ms());
+        }
+        let index = all.iter().position(|(stop, _)| *stop == current);
+        // The outcome of a changed run takes the place of the remaining steps.
+        let closing = || all.iter().position(|(stop, _)| stop.is_closing()).unwrap_or(all.len());
+        let later = all.iter().skip(index.map_or_else(closing, |index| index + 1));
+        let is_ahead = |(stop, at_ms): &&(Stop, Ms)| *at_ms >= now_ms || stop.is_closing();
+        let Some(&(stop, at_ms)) = later.into_iter().find(is_ahead) else {
+            return self.next_lesson();
+        };
+        self.play.clock.set_playing(false);
+        self.visit(stop);
+        if !stop.is_closing() {
+            self.play.play_to(at_ms);
+        }
+    }
+
+    fn next_lesson(&mut self) {
+        if self.is_in_track() {
+            return self.next_in_track();
+        }
+        let next = self.play.scenario.lesson_id().and_then(next_of);
+        self.dispatch(
+            next.map_or(Msg::TogglePicker, |next| Msg::OpenScenario(next.lesson.id.into())),
+        );
+    }
+
+    pub(super) fn previous_stop(&mut self) {
+        let (all, current, now_ms) = (self.stops(), self.current_stop(), self.play.now());
+        let index = all.iter().position(|(stop, _)| *stop == current);
+        let earlier = match index {
+            // Between two stops, the one just passed is the previous one.
+            Some(index) if !current.is_closing() && all[index].1 < now_ms => all.get(index),
+            Some(index) => all[..index].last(),
+            None => all.iter().rfind(|(stop, at_ms)| *at_ms < now_ms && !stop.is_closing()),
+        };
+        if let Some((stop, _)) = earlier {
+            self.go_to(*stop);
+        }
+    }
+
+    /// Goes to a stop without animation. Steps and questions belong to the unchanged lesson.
+    pub(super) fn go_to(&mut self, stop: Stop) {
+        if !stop.is_closing() && self.current_stop().is_closing() {
+            self.restore_lesson();
+        }
+        if self.state.presenting {
+            let slides = self.position().slides;
+            let index = slides.iter().position(|slide| Stop::from(slide.kind) == stop);
+            return self.show_slide(index.unwrap_or(slides.len() - 1), false);
+        }
+        let Some((_, at_ms)) = self.stops().into_iter().find(|(other, _)| *other == stop) else {
+            return;
+        };
+        if !stop.is_closing() || !self.has_diverged() {
+            self.jump_to(at_ms);
+        }
+        self.visit(stop);
+    }
+
+    fn jump_to(&mut self, at_ms: Ms) {
+        self.play.seek_time(at_ms);
+        self.play.core_of(Side::First).write().end_animation();
+    }
+
+    pub(super) fn replay(&mut self) {
+        let (current, now_ms) = (self.current_stop(), self.play.now());
+        let (from_ms, to_ms) = if self.has_diverged() {
+            (self.lead_in_ms(), self.play.until_ms())
+        } else {
+            let earlier = self.stops().into_iter().rfind(|(_, at_ms)| *at_ms < now_ms);
+            (earlier.filter(|_| !current.is_closing()).map_or(0, |(_, at_ms)| at_ms), now_ms)
+        };
+        self.jump_to(from_ms);
+        self.visit(current);
+        self.play.play_to(to_ms);
+    }
+
+    /// Returns the time from which a changed run is worth watching.
+    fn lead_in_ms(&self) -> Ms {
+        let manual_ms = self.play.written.as_ref().map(|written| written.from_ms);
+        let diverges_ms = self.play.scenario.divergence_ms().into_iter().chain(manual_ms).min();
+        diverges_ms.map_or(0, |at_ms| (at_ms - LEAD_IN_MS).max(0))
+    }
+
+    pub(super) fn answer(&mut self, ask: usize, option: usize) {
+        self.record_answer(ask, option);
+        self.dispatch(Msg::Answer(ask, option));
+        if !self.state.presenting {
+            self.visit(Stop::Question(ask));
+            self.next_stop();
+        }
+    }
+
+    pub(super) fn solve(&mut self, is_solved: bool) {
+        if !is_solved {
+            self.restore_lesson();
+            self.go_to(Stop::Exercise);
+            return self.visit(Stop::Exercise);
+        }
+        let Some(source) = self.play.scenario.lesson_text().and_then(|text| solution(&text)) else {
+            return;
+        };
+        self.rerun(&source);
+        self.jump_to(self.lead_in_ms());
+        self.visit(Stop::Exercise);
+        self.play.play_to(self.play.until_ms());
+    }
+
+    /// Reopens the unchanged lesson, if it has been changed.
+    fn restore_lesson(&mut self) {
+        if let Some(text) =
+            self.play.scenario.lesson_text().filter(|text| *text != self.play.text())
+        {
+            self.rerun(&text);
+        }
+    }
+
+    /// Opens another version of the source at its start. Back and Undo return to the current one.
+    fn rerun(&mut self, source: &str) {
+        self.save_position();
+        let replaced = self.version();
+        if self.run("", source, Some(Start::Instant(0))) {
+            self.record(replaced);
+            self.update_url(Entry::New, None);
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! The choice between the focus view and the workbench.
+
+use crate::app::link::Link;
+use crate::app::Root;
+use crate::platform::embed::{is_embedded, option};
+use crate::platform::media::is_phone;
+use crate::platform::storage::{read, read_for_tab, write, write_for_tab};
+use crate::state::focus_view::Screen;
+use crate::state::msg::{Msg, Start, Tab};
+
+/// Storage keys of the user's choices for lessons and for slides.
+const LESSON_SCREEN: &str = "lockstep.layout";
+const SLIDE_SCREEN: &str = "lockstep.slide-layout";
+/// Session storage key of the screen that this tab shows, which a reload restores.
+const TAB_SCREEN: &str = "lockstep.tab-layout";
+
+/// Returns the screen that the `view` parameter of the link or of an embed names.
+fn linked() -> Option<Screen> {
+    let link = Link::written();
+    let name = link.split(['#', '&']).find_map(|part| part.strip_prefix("view="));
+    Screen::of_name(&name.map(str::to_owned).or_else(|| option("view"))?)
+}
+
+fn remembered(key: &str) -> Option<Screen> {
+    Screen::of_name(&read(key)?)
+}
+
+/// Returns the screens of a page that has just opened, outside and in presentation mode.
+pub(super) fn initial() -> (Screen, Screen) {
+    let screen = |key| linked().or_else(|| remembered(key)).unwrap_or_default();
+    (screen(LESSON_SCREEN), screen(SLIDE_SCREEN))
+}
+
+/// Marks the root element, whose zoom in presentation mode depends on the screen.
+pub(super) fn publish(is_focus_view: bool) {
+    if let Some(root) = web_sys::window().and_then(|window| window.document()?.document_element()) {
+        // Fails only for an invalid attribute name.
+        let _ = root.toggle_attribute_with_force("data-focus-view", is_focus_view);
+    }
+}
+
+impl Root {
+    /// Whether the focus view is shown. Only the workbench can show a comparison.
+    pub(in crate::app) fn shows_focus_view(&self) -> bool {
+        let focus = &self.focus;
+        let screen = if self.state.presenting { focus.slide_screen } else { focus.screen };
+        screen == Screen::Focus && self.comparison.is_none()
+    }
+
+    /// Switches the screen at the user's request, and remembers the choice.
+    pub(super) fn choose_screen(&mut self, screen: Screen) {
+        write(if self.state.presenting { SLIDE_SCREEN } else { LESSON_SCREEN }, screen.name());
+        if screen == Screen::Focus {
+            self.dispatch(Msg::EndCompare);
+        }
+        if self.play.destination_ms().is_some() {
+            self.play.clock.set_playing(false);
+        }
+        self.set_screen(screen);
+        self.show_question();
+    }
+
+    fn set_screen(&mut self, screen: Screen) {
+        if self.state.presenting {
+            self.focus.slide_screen = screen;
+        } else {
+            self.focus.screen = screen;
+            write_for_tab(TAB_SCREEN, screen.name());
+        }
+    }
+
+    /// Switches to the workbench for something that only it can show. The user's choice stays.
+    pub(in crate::app) fn require_workbench(&mut self) {
+        self.set_screen(Screen::Workbench);
+    }
+
+    /// Switches to the workbench if `msg` opens one of its panels.
+    pub(in crate::app) fn follow_message(&mut self, msg: &Msg) {
+        match msg {
+            Msg::OpenTab(Tab::Lesson) => {}
+            Msg::OpenTab(_) | Msg::New | Msg::Tell(_) | Msg::SeeWhy(_) => self.require_workbench(),
+            Msg::SeekBeat(_) | Msg::Play | Msg::Toggle if self.play.written.is_none() => {
+                self.focus.forget_visit();
+            }
+            msg if msg.walks() => self.focus.forget_visit(),
+            _ => {}
+        }
+    }
+
+    /// Chooses the screen for a scenario that a link or the lesson list has just opened. In the
+    /// focus view, a chosen lesson waits for the learner at its opening question; a link plays.
+    pub(in crate::app) fn arrive(&mut self, at: Option<Start>) {
+        let is_lesson = !self.play.scenario.program.beats.is_empty();
+        let is_reload = matches!(at, Some(Start::Stood(_)));
+        let restored = read_for_tab(TAB_SCREEN).filter(|_| is_reload);
+        let usual = match is_lesson || is_phone() || is_embedded() {
+            true => remembered(LESSON_SCREEN).unwrap_or_default(),
+            false => Screen::Workbench,
+        };
+        if !self.state.presenting {
+            let restored = restored.and_then(|name| Screen::of_name(&name));
+            self.set_screen(linked().or(restored).unwrap_or(usual));
+        }
+        if std::mem::take(&mut self.focus.is_chosen)
+            && at.is_none()
+            && is_lesson
+            && self.shows_focus_view()
+        {
+            self.play.seek_time(0);
+        }
+    }
+}

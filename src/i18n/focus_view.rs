@@ -1,0 +1,109 @@
+//! Texts of the focus view.
+
+crate::catalogue! {
+    /// Texts of the focus view's diagram.
+    SceneText;
+    plain {
+        picture = "Diagram of producers, queues, consumers and processed messages. A list with the same information follows.", "拓扑图，包含生产者、队列、消费者和处理结果。下方列表提供相同的信息。";
+        producer = "Producer", "生产者";
+        producer_note = "sends messages", "发送消息";
+        queue = "Queue", "队列";
+        queues = "Queues", "队列";
+        queue_note = "stored in order of arrival", "按到达顺序存储";
+        consumer = "Consumer", "消费者";
+        consumer_note = "processes messages", "处理消息";
+        processed = "Processed", "处理结果";
+        processed_note = "in order of completion", "按完成顺序排列";
+        empty = "empty", "空";
+        up_to_date = "up to date", "无堆积";
+        slot_done = "processed", "已处理";
+        slot_away = "in flight", "消费中";
+        slot_ready = "waiting", "等待中";
+        slot_retry = "failed", "失败";
+        slot_dead = "dead", "死信";
+        running = "Running", "处理中";
+        received = "Received", "已接收";
+        failed = "Failed", "失败";
+        killed = "killed", "已终止";
+        stopped = "stopped", "已停止";
+        stopping = "stopping", "正在停止";
+        not_started = "not started", "未启动";
+        lock_refused = "lock refused", "加锁被拒绝";
+        lock_free = "free", "未加锁";
+        lock_expired = "expired", "已过期";
+        ack_rejected = "Ack rejected", "确认被拒绝";
+        discarded = "Discarded", "结果被丢弃";
+        queue_released = "queue released", "队列已释放";
+        expires_before = "expires in ", "";
+        expires_after = "", " 后过期";
+        again = "again", "重复";
+        in_order = "In order", "顺序正确";
+        out_of_order = "Out of order", "乱序";
+        overlapped = "Overlapped", "同时处理";
+        stalled = "Stalled", "停滞";
+        timer_wheel = "Timer wheel", "时间轮";
+    }
+    with {
+        sent_of(sent: usize, total: usize) = "{sent} of {total} sent", "已发 {sent}/{total}";
+        stalled_with(waiting: usize) = "stalled, {waiting} waiting", "停滞，{waiting} 条等待";
+        waiting(waiting: usize) = "{waiting} waiting", "{waiting} 条等待";
+        offset(offset: &str) = "offset {offset}", "位点 {offset}";
+        hash(queues: u32, index: u32) = "hash % {queues} = {index}", "hash % {queues} = {index}";
+        held_by(name: &str) = "held by {name}", "{name} 持有";
+        blocked_by(label: &str) = "for {label}", "等待 {label}";
+        error(code: u32) = "error {code}", "错误 {code}";
+        thread(number: usize) = "Thread {number}", "线程 {number}";
+        serves(queue: &str) = "Serves {queue}", "消费 {queue}";
+        paused(queue: &str) = "{queue} paused", "{queue} 已挂起";
+        waits_for(queue: &str) = "Waits for {queue}", "等待 {queue}";
+        level(level: u32, delay: &str) = "Level {level} · {delay}", "级别 {level} · {delay}";
+        finished_before(later: &str, earlier: &str) = "{later} finished before {earlier}", "{later} 先于 {earlier} 完成";
+        event_before(later: &str, earlier: &str) = "{later} before {earlier}", "{later} 早于 {earlier}";
+        started_early(later: &str, earlier: &str) = "{later} overlapped {earlier}", "{later} 与 {earlier} 同时处理";
+        processed_again(label: &str) = "{label} processed again", "{label} 被重复处理";
+        duplicates(count: usize) = "{count} ‹duplicate|duplicates›", "{count} 条重复";
+        dead_letters(count: usize) = "{count} ‹dead letter|dead letters›", "{count} 条死信";
+        missing(count: usize) = "{count} never processed", "{count} 条未被处理";
+        missing_short(count: usize) = "{count} missing", "缺 {count} 条";
+        processed_in_order(count: usize) = "{count} in order", "{count} 条，顺序正确";
+        processed_count(count: usize) = "{count} processed", "已处理 {count} 条";
+        more_queues(count: usize) = "{count} more ‹queue|queues›", "另有 {count} 个队列";
+        more_producers(count: usize) = "{count} more", "另有 {count} 个";
+        more_consumers(count: usize) = "{count} more ‹consumer|consumers›", "另有 {count} 个消费者";
+        more_rows(count: usize) = "{count} more ‹message group|message groups›", "另有 {count} 个消息组";
+    }
+}
+
+crate::catalogue! {
+    /// Texts of the focus view's header and caption area.
+    FocusText;
+    plain {
+        open_workbench = "Open workbench", "打开工作台";
+        open_focus_view = "Focus view", "专注视图";
+        caption = "Caption", "讲解";
+        start = "Start", "开始";
+        replay = "Replay", "重播";
+        show_answer = "Show answer", "查看答案";
+        to_exercise = "Try it", "动手试试";
+        to_takeaway = "Takeaway", "要点";
+        next_lesson = "Next lesson", "下一课";
+        all_lessons = "All lessons", "全部课程";
+        intro = "Introduction", "引言";
+        question = "Question", "问题";
+        outcome = "Outcome", "结果";
+        exercise = "Exercise", "练习";
+        correct = "Correct.", "回答正确。";
+        scenario = "Scenario", "场景";
+        as_written = "As written", "原始场景";
+        with_change = "With the change", "修改之后";
+        before = "Before", "修改前";
+        after = "After", "修改后";
+        goal_reached = "Goal reached.", "目标已达成。";
+        nothing_processed = "nothing processed", "没有处理任何消息";
+        close = "Close", "关闭";
+    }
+    with {
+        goal(text: &str) = "Goal: {text}", "目标：{text}";
+        wrong(chosen: &str) = "Not “{chosen}”.", "不是“{chosen}”。";
+    }
+}

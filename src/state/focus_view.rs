@@ -1,0 +1,80 @@
+//! The focus view's state and requests, which components reach through a Yew context.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::lesson::stops::Stop;
+
+/// The two screens of the page.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Screen {
+    /// One diagram and one caption.
+    #[default]
+    Focus,
+    /// The diagram with the timeline, the panel and the verdicts.
+    Workbench,
+}
+
+impl Screen {
+    /// Returns the name used in storage and links.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Focus => "focus",
+            Self::Workbench => "workbench",
+        }
+    }
+
+    pub fn of_name(name: &str) -> Option<Self> {
+        [Self::Focus, Self::Workbench].into_iter().find(|screen| screen.name() == name)
+    }
+}
+
+/// A request to the app.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Request {
+    /// Switches the screen and remembers the choice.
+    Show(Screen),
+    /// Plays to the next stop, or opens the next lesson after the last.
+    Next,
+    Back,
+    /// Plays the way to the current stop again.
+    Replay,
+    GoTo(Stop),
+    /// Answers a question, by the indices of the question and the option, and plays the result.
+    Answer(usize, usize),
+    /// Runs the lesson with (`true`) or without the edit that solves its exercise.
+    Solve(bool),
+}
+
+/// The context value.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct FocusView {
+    pub is_shown: bool,
+    pub stops: Rc<[Stop]>,
+    /// The stop whose events are drawn.
+    pub stop: Stop,
+    /// Whether the clock runs or tokens travel.
+    pub is_moving: bool,
+    /// Whether a lesson or an item of a track follows the last stop.
+    pub has_sequel: bool,
+    pub send: Callback<Request>,
+}
+
+impl FocusView {
+    /// Returns an event handler that sends `request`.
+    pub fn on<E: 'static>(&self, request: Request) -> Callback<E> {
+        self.send.reform(move |_| request)
+    }
+
+    /// Returns the stop after the current one.
+    pub fn next_stop(&self) -> Option<Stop> {
+        self.stops.iter().copied().skip_while(|stop| *stop != self.stop).nth(1)
+    }
+}
+
+/// Returns the focus view's context; outside the app, one that ignores requests.
+#[hook]
+pub(crate) fn use_focus_view() -> FocusView {
+    use_context::<FocusView>().unwrap_or_default()
+}

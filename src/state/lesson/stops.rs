@@ -1,0 +1,106 @@
+//! The stops of the focus view: the positions in a lesson to which Next leads.
+
+use lockstep_scenario::Program;
+use lockstep_sim::base::ids::Ms;
+
+use super::answers::Answers;
+use crate::state::teaching::slides::{slides, SlideKind};
+
+/// The content of the caption area. Numbers are indices into the lesson's steps or questions.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Stop {
+    /// The lesson's opening question.
+    #[default]
+    Intro,
+    Step(usize),
+    Question(usize),
+    /// The latest event, where no step describes the run.
+    Outcome,
+    Exercise,
+    Takeaway,
+}
+
+impl From<SlideKind> for Stop {
+    fn from(kind: SlideKind) -> Self {
+        match kind {
+            SlideKind::Intro => Self::Intro,
+            SlideKind::Step(index) => Self::Step(index),
+            SlideKind::Question(index) | SlideKind::Answer(index) => Self::Question(index),
+            SlideKind::Outcome => Self::Outcome,
+            SlideKind::Goals => Self::Exercise,
+        }
+    }
+}
+
+impl Stop {
+    /// Whether it follows the lesson's steps and does not depend on the time.
+    pub fn is_closing(self) -> bool {
+        matches!(self, Self::Exercise | Self::Takeaway)
+    }
+}
+
+/// Returns the stops in order, with their times; there is at least one. Questions are left out
+/// unless `asks` is set.
+pub(crate) fn stops(program: &Program, asks: bool) -> Vec<(Stop, Ms)> {
+    let slides = slides(program, asks).into_iter();
+    let mut all: Vec<(Stop, Ms)> = slides.map(|slide| (slide.kind.into(), slide.at_ms)).collect();
+    all.dedup();
+    if !program.beats.is_empty() && !program.about.en.is_empty() {
+        all.push((Stop::Takeaway, all.last().map_or(0, |last| last.1)));
+    }
+    all
+}
+
+/// Returns the stop that playback is at or has last passed. Several stops can share a time;
+/// `visited`, the one that the learner last moved to, decides between them.
+pub(crate) fn locate(
+    stops: &[(Stop, Ms)],
+    now_ms: Ms,
+    given: &Answers,
+    visited: Option<Stop>,
+) -> Stop {
+    let is_open = |stop| matches!(stop, Stop::Question(ask) if given.answer(ask).is_none());
+    let visited = visited.filter(|stop| stop.is_closing() || stops.contains(&(*stop, now_ms)));
+    let open = || stops.iter().find(|(stop, at_ms)| *at_ms == now_ms && is_open(*stop));
+    let is_passed =
+        |(stop, at_ms): &&(Stop, Ms)| *at_ms <= now_ms && !stop.is_closing() && !is_open(*stop);
+    let by_time = || open().or_else(|| stops.iter().rfind(is_passed)).map(|(stop, _)| *stop);
+    visited.or_else(by_time).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
+
+    use super::Stop::*;
+    use super::*;
+
+    const LESSON: &str = "about Yes.\ntopic t FIFO 1 queue\nbeat 1s One.\n\
+        ask 2s Is it?  yes * | no\nbeat 3s Two.\ngoal Store one.  when max-offset of q0 is 1\n";
+
+    fn stops_of(source: &str) -> Vec<(Stop, Ms)> {
+        stops(&lockstep_scenario::load(source).unwrap(), true)
+    }
+
+    #[test]
+    fn a_lesson_ends_with_its_exercise_and_takeaway() {
+        let kinds = |source| stops_of(source).into_iter().map(|(stop, _)| stop).collect::<Vec<_>>();
+        assert_eq!(kinds(LESSON), [Intro, Step(0), Question(0), Step(1), Exercise, Takeaway]);
+        assert_eq!(kinds("about No steps.\ntopic t FIFO 1 queue\n"), [Intro, Outcome]);
+    }
+
+    #[test]
+    fn a_question_stays_until_the_next_step_only_if_it_was_answered() {
+        let (all, open, mut answered) = (stops_of(LESSON), Answers::default(), Answers::default());
+        answered.give(0, 1);
+        assert_eq!(locate(&all, 2_000, &open, None), Question(0));
+        assert_eq!(locate(&all, 2_500, &open, None), Step(0));
+        assert_eq!(locate(&all, 2_500, &answered, Some(Step(1))), Question(0));
+        assert_eq!(locate(&all, 3_000, &answered, None), Step(1));
+    }
+
+    #[test]
+    fn the_exercise_stays_while_its_run_plays() {
+        assert_eq!(locate(&stops_of(LESSON), 500, &Answers::default(), Some(Exercise)), Exercise);
+    }
+}

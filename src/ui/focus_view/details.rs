@@ -1,0 +1,67 @@
+//! The card beside the selection: its state, the reason for it, and its actions.
+
+use std::rc::Rc;
+
+use lockstep_sim::world::subject::Subject;
+use yew::prelude::*;
+
+use crate::i18n::focus_view::FocusText;
+use crate::platform::embed::is_embedded;
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
+use crate::ui::actions::SelectionActions;
+use crate::ui::icon::{icon, Icon};
+use crate::ui::panel::summary;
+
+/// Width of the card, and its distance from the selection and from the diagram's edges, in px.
+const WIDTH: f64 = 360.0;
+const MARGIN: f64 = 10.0;
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub frame: Rc<Frame>,
+    pub subject: Subject,
+    /// Left, top, right and bottom edge of the selection in the diagram.
+    pub beside: [f64; 4],
+    pub on: Callback<Msg>,
+}
+
+#[component]
+pub fn Details(Props { frame, subject, beside, on }: &Props) -> Html {
+    let [left, top, right, bottom] = *beside;
+    let (width, height) = (f64::from(frame.size.0), f64::from(frame.size.1));
+    let is_low = top + bottom > height;
+    let beside = [right + MARGIN, left - MARGIN - WIDTH]
+        .into_iter()
+        .find(|x| *x >= 0.0 && x + WIDTH <= width);
+    // Without room at either side, the card takes the other half of the diagram.
+    let (x, offset, is_from_bottom) = match beside {
+        Some(x) => (x, (if is_low { height - bottom } else { top }).max(MARGIN), is_low),
+        None => (((width - WIDTH) / 2.0).max(MARGIN), MARGIN, !is_low),
+    };
+    let edge = if is_from_bottom { "bottom" } else { "top" };
+    let style = format!(
+        "left:{}px;{edge}:{}px;max-height:{}px",
+        x as i32,
+        offset as i32,
+        (height - offset - MARGIN) as i32
+    );
+    let summary = summary(frame, *subject).unwrap_or_default();
+    let last = summary.states.len().saturating_sub(1);
+    let close = FocusText(frame.locale).close();
+    html! {
+        <section class="details" {style} aria-live="polite">
+            <header>
+                <h2>{ summary.title }</h2>
+                <button class="icon-button" aria-label={close} title={close} onclick={on.reform(|_| Msg::Select(None))}>{ icon(Icon::Cross) }</button>
+            </header>
+            <ol class="details-states" hidden={summary.states.is_empty()}>
+                { for summary.states.iter().enumerate().map(|(index, state)| html! {
+                    <li aria-current={(index == last).then_some("step")}>{ *state }</li>
+                }) }
+            </ol>
+            <p data-testid="why">{ summary.sentence }</p>
+            <div>if !is_embedded() { <SelectionActions frame={frame.clone()} on={on.clone()} /> }</div>
+        </section>
+    }
+}

@@ -1,0 +1,91 @@
+//! The header of the focus view, and the button that switches between the two screens.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::i18n::focus_view::FocusText;
+use crate::i18n::presenter::PresenterText;
+use crate::i18n::shell::Shell;
+use crate::i18n::Locale;
+use crate::state::focus_view::{use_focus_view, Request, Screen};
+use crate::state::frame::Frame;
+use crate::state::msg::Msg;
+use crate::state::teaching::context::{self as teaching, use_teaching};
+use crate::ui::focus;
+use crate::ui::header::{preferences, present_button, scenario_picker};
+use crate::ui::icon::{icon, logo, Icon};
+use crate::ui::presenter::lesson_count;
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub frame: Rc<Frame>,
+    pub on: Callback<Msg>,
+}
+
+#[component]
+pub fn Header(Props { frame, on }: &Props) -> Html {
+    let (teaching, locale) = (use_teaching(), frame.locale);
+    let position = teaching.position.as_deref().filter(|_| frame.presenting);
+    let between = position.filter(|position| position.interlude().is_some());
+    let track = between.and_then(|position| Some(position.course.as_ref()?.0.track.title(locale)));
+    // Space must keep playing and pausing instead of pressing one of these buttons again.
+    let open_notes = teaching.send.reform(|_: MouseEvent| {
+        focus::first_seen(&["#stage"]);
+        teaching::Request::OpenNotes
+    });
+    let leave = on.reform(|_: MouseEvent| {
+        focus::first_seen(&["#stage"]);
+        Msg::Present(false)
+    });
+    let (text, leave_text) = (PresenterText(locale), Shell(locale).leave_present());
+    html! {
+        <header class="focus-header">
+            <span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span>
+            <span class="header-rule"></span>
+            { scenario_picker(frame, on, track) }
+            <div class="header-actions">
+                if frame.presenting {
+                    <span class="muted">{ position.and_then(|position| lesson_count(position, locale)) }</span>
+                    <ScreenButton is_compact=true />
+                    <button class="icon-button" onclick={open_notes} aria-label={text.notes()} title={text.open_notes()}>{ icon(Icon::External) }</button>
+                    <button class="icon-button" onclick={leave} aria-label={leave_text} title={leave_text} data-testid="leave-present">{ icon(Icon::Cross) }</button>
+                } else {
+                    <ScreenButton />
+                    { preferences(frame, on) }
+                    { present_button(frame, on) }
+                }
+            </div>
+        </header>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct ButtonProps {
+    /// Whether it shows only its icon.
+    #[prop_or_default]
+    pub is_compact: bool,
+}
+
+/// The button that opens the other screen at the same instant.
+#[component]
+pub(crate) fn ScreenButton(props: &ButtonProps) -> Html {
+    let (view, text) = (use_focus_view(), FocusText(use_context::<Locale>().unwrap_or_default()));
+    let (screen, name, lines) = match view.is_shown {
+        true => (Screen::Workbench, text.open_workbench(), "M2.2 3h11.6v10H2.2zM10 3v10M2.2 10H10"),
+        false => (Screen::Focus, text.open_focus_view(), "M2.2 3h11.6v10H2.2zM5.4 10h5.2"),
+    };
+    let onclick = view.send.reform(move |_: MouseEvent| {
+        focus::when_drawn("[data-testid=screen]");
+        Request::Show(screen)
+    });
+    let class = if props.is_compact { "icon-button screen-button" } else { "button screen-button" };
+    html! {
+        <button {class} {onclick} aria-label={name} title={name} data-testid="screen">
+            <svg class="icon" width="16" height="16" viewBox="0 0 16 16" aria-hidden="true" focusable="false">
+                <path class="icon-line" d={lines} />
+            </svg>
+            if !props.is_compact { <span>{ name }</span> }
+        </button>
+    }
+}

@@ -1,0 +1,124 @@
+//! The mark on a step's subject, and its callout.
+
+use super::boxes::Area as _;
+use super::picture::{Align, Item, Picture, Shape, Style};
+use super::text::{halves, width};
+use super::Context;
+use crate::ui::stage::layout::Rect;
+use crate::ui::stage::svg::Path;
+
+/// Distance between a callout and its subject, which the pointer bridges.
+const POINTER: f64 = 9.0;
+
+/// Outlines the first target that is in the picture, and points the callout at it.
+pub fn draw(context: &Context<'_>, picture: &mut Picture) {
+    let cue = context.cue;
+    let mut drawn =
+        cue.targets.iter().enumerate().filter_map(|(rank, t)| Some((rank, picture.locate(*t)?)));
+    let Some((rank, subject)) = drawn.next().filter(|_| cue.is_settled) else { return };
+    let is_subject = |item: &&Item| item.rect == subject;
+    let shapes = || picture.items.iter().filter(is_subject).map(|item| &item.shape);
+    let is_alert = shapes().any(|shape| matches!(shape, Shape::Token(chip) if chip.is_alert));
+    let radius = shapes().find_map(|shape| match shape {
+        Shape::Panel(_, radius) => Some((*radius, 0.0)),
+        Shape::Token(_) => Some((subject.h * 0.17, 2.5)),
+        _ => None,
+    });
+    (picture.subject, picture.is_dim) = (None, false);
+    if let Some((radius, away)) = radius.filter(|_| !is_alert) {
+        // Behind the tokens, whose badges reach beyond them.
+        let outline = Item {
+            shape: Shape::Panel("outline", radius + away),
+            rect: subject.grown(away),
+            subject: None,
+            is_dim: false,
+        };
+        let panel = picture.items.iter().position(|item| item.rect == subject).unwrap_or(0);
+        picture.items.insert(panel + usize::from(away == 0.0), outline);
+    }
+    if let Some(text) = cue.callout.as_ref().filter(|_| rank == 0) {
+        point(picture, text, subject, is_alert);
+    }
+}
+
+/// Draws a callout where it hides the least, and removes the texts that it would cover in part.
+fn point(picture: &mut Picture, text: &str, subject: Rect, is_alert: bool) {
+    let metrics = picture.metrics;
+    let (px, line) = (Style::Callout.measuring_px(metrics.px), metrics.line() + 2.0);
+    let whole = Rect { x: 2.0, y: 2.0, w: metrics.width - 4.0, h: metrics.height - 4.0 };
+    let (one, two) = ([text], halves(text));
+    let mut best: Option<(f64, Rect, &[&str])> = None;
+    for lines in [&one[..], &two[..]] {
+        let w = lines.iter().map(|line| width(line, px)).fold(0.0, f64::max) + metrics.px * 1.2;
+        let size = (w.min(whole.w), lines.len() as f64 * line + metrics.px * 0.6);
+        for (order, rect) in candidates(subject, size, whole).into_iter().enumerate() {
+            let hidden: f64 =
+                picture.items.iter().map(|item| weight(item) * item.rect.overlap(&rect)).sum();
+            let cost =
+                hidden + 50.0 * subject.overlap(&rect) + (order + 12 * lines.len()) as f64 * 12.0;
+            if best.is_none_or(|(least, ..)| cost < least) {
+                best = Some((cost, rect, lines));
+            }
+        }
+    }
+    let Some((_, rect, lines)) = best else { return };
+    let is_covered =
+        |item: &Item| matches!(item.shape, Shape::Text(..)) && item.rect.overlap(&rect) > 0.0;
+    picture.items.retain(|item| !is_covered(item));
+    let class = if is_alert { "callout is-alert" } else { "callout" };
+    picture.add(Shape::Panel(class, metrics.px * 0.55), rect);
+    picture.add(Shape::Path(class, pointer(rect, subject).z()), Rect::default());
+    let mut rest = rect.centred(rect.w, lines.len() as f64 * line);
+    for text in lines {
+        picture.label(rest.take_top(line), Style::Callout, Align::Middle, text);
+    }
+}
+
+/// Returns the cost of hiding one unit of an item's area.
+fn weight(item: &Item) -> f64 {
+    match item.shape {
+        Shape::Token(_) | Shape::Ring(_) => 50.0,
+        Shape::Letter(..) | Shape::Glyph(..) | Shape::Text(Style::Alert | Style::Title, ..) => 8.0,
+        Shape::Text(Style::Strong, ..) => 3.0,
+        Shape::Text(..) => 1.0,
+        _ => 0.0,
+    }
+}
+
+/// Returns the positions around a subject, in order of preference.
+fn candidates(subject: Rect, (w, h): (f64, f64), whole: Rect) -> Vec<Rect> {
+    let (x, y) = subject.centre();
+    let reach = POINTER * 2.5;
+    let (xs, ys) =
+        ([x - w / 2.0, x - reach, x + reach - w], [y - h / 2.0, subject.y, subject.bottom() - h]);
+    let rows = [subject.y - POINTER - h, subject.bottom() + POINTER];
+    let columns = [subject.right() + POINTER, subject.x - POINTER - w];
+    let around = (0..3).flat_map(|i| {
+        [(xs[i], rows[0]), (xs[i], rows[1]), (columns[0], ys[i]), (columns[1], ys[i])]
+    });
+    let inside = |(x, y): (f64, f64)| Rect {
+        x: x.min(whole.right() - w).max(whole.x),
+        y: y.min(whole.bottom() - h).max(whole.y),
+        w,
+        h,
+    };
+    around.map(inside).collect()
+}
+
+/// Returns the triangle on the side of a callout that faces its subject.
+fn pointer(rect: Rect, subject: Rect) -> Path {
+    let side = POINTER - 1.0;
+    let within = |value: f64, from: f64, to: f64| value.min(to - 2.0 * side).max(from + 2.0 * side);
+    let (x, y) = subject.centre();
+    if rect.bottom() <= subject.y || rect.y >= subject.bottom() {
+        let (edge, step) =
+            if rect.y < subject.y { (rect.bottom() - 1.0, side) } else { (rect.y + 1.0, -side) };
+        Path::at(within(x, rect.x, rect.right()) - side, edge).l(side, step).l(side, -step)
+    } else {
+        let (edge, step) =
+            if rect.x < subject.x { (rect.right() - 1.0, side) } else { (rect.x + 1.0, -side) };
+        Path::at(edge, y.clamp(rect.y + side, rect.bottom() - side) - side)
+            .l(step, side)
+            .l(-step, side)
+    }
+}

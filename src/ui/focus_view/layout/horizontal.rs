@@ -1,0 +1,366 @@
+//! The layout for wide areas: columns from the producer on the left to Processed on the right.
+//!
+//! Column widths depend only on the whole run, so they do not change between steps.
+
+use super::boxes::{choose, stack, strongest, Area as _};
+use super::picture::{Align, Anchor, Picture, Shape, Style};
+use super::text::width;
+use super::{Context, Metrics};
+use crate::ui::focus_view::scene::{Consumer, Lane, UNUSED};
+use crate::ui::stage::layout::Rect;
+use crate::ui::stage::svg::Path;
+
+/// Most tokens of a queue and of a row for which a column asks.
+const LANE_TOKENS: usize = 8;
+const ROW_TOKENS: usize = 5;
+
+struct Columns {
+    producers: Rect,
+    routing: Rect,
+    /// The queues and, at its right edge, the locks.
+    broker: Rect,
+    lock_w: f64,
+    consumers: Rect,
+    rows: Rect,
+}
+
+pub fn place(context: &Context<'_>, picture: &mut Picture) {
+    let metrics = picture.metrics;
+    let margin = if metrics.width >= 960.0 { metrics.px * 1.25 } else { 6.0 };
+    let whole = Rect { x: 0.0, y: 0.0, w: metrics.width, h: metrics.height };
+    let mut area = whole.inner(margin, (metrics.height - 440.0).clamp(30.0, 200.0) / 10.0);
+    let has_notes = context.is_simple && metrics.height >= 560.0;
+    let headings = area.take_top(
+        metrics.title() + metrics.gap() / 2.0 + if has_notes { metrics.title() } else { 0.0 },
+    );
+    area.take_bottom(if metrics.height >= 560.0 { metrics.gap() } else { 0.0 });
+    let columns = columns(context, metrics, area);
+    draw_headings(context, picture, &columns, headings);
+    broker(context, picture, &columns);
+    producers(context, picture, columns.producers);
+    routes(context, picture, columns.routing);
+    consumers(context, picture, columns.consumers);
+    rows(context, picture, columns.rows);
+}
+
+fn columns(context: &Context<'_>, metrics: Metrics, mut area: Rect) -> Columns {
+    let (scene, reserved, px) = (context.scene, context.cue.reserved, metrics.px);
+    let is_tight = metrics.width < 960.0;
+    let gap = px * if metrics.width >= 1_400.0 { 2.4 } else { 1.3 };
+    let has_list = !is_tight
+        && scene.routes.is_empty()
+        && scene.producers.iter().any(|p| !p.messages.is_empty());
+    let producer_w = px
+        * if has_list && context.is_simple {
+            10.5
+        } else if is_tight {
+            4.8
+        } else {
+            5.6
+        };
+    let routing_w = match scene.routes.is_empty() {
+        true => gap.max(px * 2.0),
+        false if reserved.keys && metrics.width >= 1_180.0 => px * 12.8,
+        false => px * if is_tight { 4.0 } else { 5.2 },
+    };
+    let has_locks = reserved.locks && scene.can_lock;
+    let lock_w = if has_locks { px * if is_tight { 4.2 } else { 6.0 } } else { 0.0 };
+    let consumer_w = metrics.task_width() + 2.0 * metrics.gap();
+    let fixed = producer_w + routing_w + lock_w + consumer_w + 2.0 * gap + 2.0 * metrics.gap();
+    let longest =
+        |lens: &mut dyn Iterator<Item = usize>, most| lens.max().unwrap_or(0).clamp(3, most);
+    let mut lane = longest(&mut scene.lanes.iter().map(|lane| lane.strip.final_len), LANE_TOKENS);
+    let mut row = longest(&mut [scene.longest_row].into_iter(), ROW_TOKENS);
+    let spare = |lane, row| area.w - fixed - metrics.strip_width(lane) - metrics.strip_width(row);
+    while spare(lane, row) < 0.0 && lane + row > 2 {
+        *(if row > 3 || row >= lane { &mut row } else { &mut lane }) -= 1;
+    }
+    // The queues get most of the remaining width, or all of it if the delay levels need it.
+    let spare = spare(lane, row).max(0.0);
+    let extra = if scene.shelves.is_empty() { spare / 8.0 } else { 0.0 };
+    let producers = area.take_left(producer_w);
+    let routing = area.take_left(routing_w + extra);
+    let broker_w = metrics.strip_width(lane) + 2.0 * metrics.gap() + lock_w + spare - 5.0 * extra;
+    let broker = area.take_left(broker_w);
+    area.take_left(gap + extra);
+    let consumers = area.take_left(consumer_w + extra);
+    area.take_left(gap + extra);
+    Columns { producers, routing, broker, lock_w, consumers, rows: area }
+}
+
+fn draw_headings(context: &Context<'_>, picture: &mut Picture, columns: &Columns, mut band: Rect) {
+    let (scene, text, stage, metrics) =
+        (context.scene, context.text, context.stage, picture.metrics);
+    let mut locks = columns.broker;
+    let queues = locks.take_left(locks.w - columns.lock_w);
+    let queue_heading = match (scene.shelves.is_empty(), scene.lanes.len()) {
+        (false, _) => stage.broker(),
+        (_, 1) => text.queue(),
+        _ => text.queues(),
+    };
+    let shows_locks = scene.lanes.iter().any(|lane| lane.lock.is_some());
+    let is_pop =
+        scene.lanes.iter().any(|lane| lane.lock.as_ref().is_some_and(|l| l.is_order_block));
+    let lock_heading = if is_pop { stage.block() } else { stage.lock() };
+    let has_routes = !scene.routes.is_empty();
+    let producers = Rect {
+        w: columns.producers.w + if has_routes { 0.0 } else { columns.routing.w },
+        ..columns.producers
+    };
+    let all = [
+        (producers, Align::Start, text.producer(), text.producer_note()),
+        (columns.routing, Align::Middle, if has_routes { stage.routing() } else { "" }, ""),
+        (queues, Align::Start, queue_heading, text.queue_note()),
+        (locks, Align::Middle, if shows_locks { lock_heading } else { "" }, ""),
+        (
+            columns.consumers,
+            Align::Start,
+            if scene.consumers.len() > 1 { stage.consumers() } else { text.consumer() },
+            text.consumer_note(),
+        ),
+        (columns.rows, Align::Start, text.processed(), text.processed_note()),
+    ];
+    let first = band.take_top(metrics.title());
+    let style = if metrics.width >= 1_400.0 { Style::Title } else { Style::Strong };
+    for (column, align, heading, note) in all {
+        picture.label(Rect { x: column.x, w: column.w, ..first }, style, align, heading);
+        if band.h >= metrics.line() && width(note, metrics.px) <= column.w {
+            picture.label(
+                Rect { x: column.x, w: column.w, h: metrics.line(), ..band },
+                Style::Note,
+                align,
+                note,
+            );
+        }
+    }
+}
+
+/// Draws the number of items that were left out at the bottom of a column.
+fn summary(
+    picture: &mut Picture,
+    column: &mut Rect,
+    hidden: usize,
+    words: impl Fn(usize) -> String,
+) {
+    if hidden > 0 {
+        (picture.subject, picture.is_dim) = (None, false);
+        let words = [words(hidden).into(), format!("+{hidden}").into()];
+        picture.text(
+            column.take_bottom(picture.metrics.line()),
+            Style::Note,
+            Align::Middle,
+            &words,
+        );
+    }
+}
+
+fn producers(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
+    let (all, metrics) = (&context.scene.producers, picture.metrics);
+    let least = metrics.title() + metrics.line() + 2.0 * metrics.gap();
+    let items: Vec<_> = all.iter().map(|producer| (producer.rank, least + metrics.gap())).collect();
+    let shown = choose(&items, column.h + metrics.gap(), metrics.line());
+    summary(picture, &mut column, all.len() - shown.len(), |n| context.text.more_producers(n));
+    let most = if column.w > metrics.px * 8.0 {
+        column.h
+    } else {
+        least + metrics.px * 2.0 + 2.0 * metrics.gap()
+    };
+    let rects = stack(column, &vec![(least, most); shown.len()], metrics.gap());
+    for (index, rect) in shown.into_iter().zip(rects) {
+        context.producer(picture, &all[index], rect);
+    }
+}
+
+/// Places each route beside its queue. Round robin has no queue, and takes the middle.
+fn routes(context: &Context<'_>, picture: &mut Picture, column: Rect) {
+    let metrics = picture.metrics;
+    let is_wide = column.w > metrics.px * 12.0 && context.cue.parts.keys;
+    let size = match is_wide {
+        true => (metrics.px * 10.2, 2.0 * metrics.line() + 4.0),
+        false => (metrics.letter(), metrics.letter()),
+    };
+    let pitch = size.1 + 4.0;
+    let mut taken: Vec<Rect> = Vec::new();
+    for route in &context.scene.routes {
+        let siblings = || context.scene.routes.iter().filter(|other| other.queue == route.queue);
+        let nth = siblings().position(|other| other.series == route.series).unwrap_or(0);
+        let beside = route.queue.map_or(Some(column), |queue| picture.at(&Anchor::Lane(queue)));
+        let Some(beside) = beside else { continue };
+        let count = siblings().count().min(((beside.h + metrics.gap()) / pitch) as usize).max(1);
+        let y = beside.middle() + (nth as f64 - (count - 1) as f64 / 2.0) * pitch;
+        let rect = Rect { y, h: 0.0, ..column }.centred(size.0, size.1);
+        if nth < count && taken.iter().all(|other| other.overlap(&rect) == 0.0) {
+            taken.push(rect);
+            context.route(picture, route, rect);
+        }
+    }
+}
+
+fn broker(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
+    let (scene, cue, metrics) = (context.scene, context.cue, picture.metrics);
+    let gap = metrics.gap();
+    picture.add(Shape::Panel("zone", metrics.px), columns.broker);
+    let mut area = columns.broker.inner(gap, gap.min(metrics.height / 90.0));
+    area.w -= columns.lock_w;
+    let below = if cue.reserved.offsets && metrics.token.1 >= 44.0 { metrics.line() } else { 0.0 };
+    let least = |lane: &Lane| {
+        metrics.lane_height(lane) + if lane.strip.final_len > 0 { below } else { 0.0 }
+    };
+    let mut items: Vec<_> = scene.lanes.iter().map(|lane| (lane.rank, least(lane) + gap)).collect();
+    // The shelves share one band, as do the dead letters. They compete with the queues for room.
+    let shelf_rank = scene.shelves.iter().map(|shelf| shelf.rank.min(UNUSED - 101)).min();
+    let dead_rank = scene.dead_letters.as_ref().map(|shelf| shelf.rank);
+    let bands = [(shelf_rank, 2.0 * gap), (dead_rank, 0.0)];
+    items.extend(bands.map(|(rank, more)| {
+        (rank.unwrap_or(0), rank.map_or(0.0, |_| metrics.strip_height() + gap + more))
+    }));
+    let best_lane = strongest(scene.lanes.iter().map(|lane| lane.rank), 1);
+    let is_roomy = area.h >= 2.0 * metrics.strip_height() + 6.0 * gap + metrics.line();
+    best_lane.iter().filter(|_| is_roomy).for_each(|index| items[*index].0 = 0);
+    items.iter_mut().filter(|item| item.1 == 0.0).for_each(|item| item.0 = u32::MAX);
+    let mut shown = choose(&items, area.h + gap, metrics.line());
+    let has_dead = shown.pop_if(|index| *index == scene.lanes.len() + 1).and(dead_rank).is_some();
+    let has_shelves = shown.pop_if(|index| *index == scene.lanes.len()).and(shelf_rank).is_some();
+    summary(picture, &mut area, scene.lanes.len() - shown.len(), |n| context.text.more_queues(n));
+    let used = |index: &usize| items[*index].1;
+    let spare = area.h + gap
+        - shown.iter().map(used).sum::<f64>()
+        - if has_dead { used(&(items.len() - 1)) } else { 0.0 };
+    if has_shelves {
+        let band =
+            area.take_top(spare.min(metrics.strip_height() + 2.0 * metrics.title() + 5.0 * gap));
+        shelves(context, picture, Rect { w: band.w + columns.lock_w, ..band });
+    }
+    if let Some(shelf) = scene.dead_letters.as_ref().filter(|_| has_dead) {
+        let rect = area.take_bottom(metrics.strip_height());
+        area.take_bottom(gap);
+        if cue.parts.dead_letters {
+            context.shelf(picture, shelf, rect);
+        }
+    }
+    let heights = shown.iter().map(|index| {
+        let lane = &scene.lanes[*index];
+        let growth =
+            if lane.strip.final_len > 0 { metrics.line() + metrics.px * 2.0 - below } else { 0.0 };
+        (least(lane), least(lane) + growth)
+    });
+    let rects = stack(area, &heights.collect::<Vec<_>>(), gap);
+    for (lane, rect) in shown.into_iter().map(|index| &scene.lanes[index]).zip(rects) {
+        context.lane(picture, lane, rect);
+        if let Some(lock) =
+            lane.lock.as_ref().filter(|_| lane.strip.final_len > 0 && columns.lock_w > 0.0)
+        {
+            let side = (metrics.token.1 * 0.8).max(22.0);
+            let lines = ((rect.h - side - 2.0) / metrics.line()).floor().min(2.0);
+            let cell = Rect { x: rect.right() + 2.0, w: columns.lock_w + gap - 4.0, ..rect };
+            let mut text = cell.centred(cell.w, side + 2.0 + lines * metrics.line());
+            let ring = text.take_top(side + 2.0).centred(side, side);
+            context.lock(picture, (lane, lock), ring, text, Align::Middle);
+        }
+    }
+}
+
+/// Draws the delay levels side by side, below a heading and the ruler of all levels if those fit.
+fn shelves(context: &Context<'_>, picture: &mut Picture, mut band: Rect) {
+    let (scene, metrics) = (context.scene, picture.metrics);
+    band.take_bottom(3.0 * metrics.gap());
+    let cards = band.take_bottom(metrics.strip_height());
+    if !context.cue.parts.delay_levels {
+        return;
+    }
+    let count = (cards.w / (metrics.px * 10.0).max(metrics.strip_width(1))) as usize;
+    let shown = strongest(scene.shelves.iter().map(|shelf| shelf.rank), count);
+    let rects = cards.columns(shown.len(), metrics.gap());
+    for (index, rect) in shown.into_iter().zip(rects) {
+        context.shelf(picture, &scene.shelves[index], rect);
+    }
+    (picture.subject, picture.is_dim) = (None, false);
+    let mut band = band.inner(metrics.pad(), 0.0);
+    if scene.ruler.is_empty() || band.h < metrics.line() {
+        return;
+    }
+    let heading = context.stage.joined(context.stage.delay_levels(), "SCHEDULE_TOPIC_XXXX");
+    let words = [heading.into(), context.stage.delay_levels().into()];
+    picture.text(band.take_top(metrics.title().min(band.h)), Style::Strong, Align::Start, &words);
+    if band.h >= metrics.line() + metrics.gap() {
+        ruler(context, picture, band.take_top(metrics.line() + metrics.gap()));
+    }
+}
+
+/// Draws a tick for every delay level, and the delays that fit. Those in use come first.
+fn ruler(context: &Context<'_>, picture: &mut Picture, mut band: Rect) {
+    let (levels, px) = (&context.scene.ruler, picture.metrics.px);
+    let labels = band.take_top(picture.metrics.line());
+    let cells = labels.inner(px / 2.0, 0.0).columns(levels.len(), 0.0);
+    let line = Path::at(band.x, band.bottom()).h(band.right());
+    let ticks = cells
+        .iter()
+        .fold(line, |path, cell| path.m(cell.centre().0, band.y + 2.0).v(band.bottom()));
+    picture.add(Shape::Path("wire", ticks.done()), band);
+    let mut taken: Vec<Rect> = Vec::new();
+    for is_first_pass in [true, false] {
+        for ((text, is_used), cell) in
+            levels.iter().zip(&cells).filter(|(l, _)| l.1 == is_first_pass)
+        {
+            let rect = cell.centred(width(text, px) + px * 0.4, cell.h);
+            if taken.iter().all(|other| other.overlap(&rect) == 0.0) {
+                taken.push(rect);
+                picture.label(
+                    rect,
+                    if *is_used { Style::Strong } else { Style::Note },
+                    Align::Middle,
+                    text,
+                );
+            }
+        }
+    }
+}
+
+fn consumers(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
+    let (all, metrics) = (&context.scene.consumers, picture.metrics);
+    let gap = metrics.gap();
+    let pitch = metrics.task_height() + gap / 2.0;
+    let height = |tasks: usize| metrics.title() + 1.5 * gap + tasks as f64 * pitch;
+    let items: Vec<_> = all.iter().map(|consumer| (consumer.rank, height(1) + gap)).collect();
+    let shown = choose(&items, column.h + gap, metrics.line());
+    summary(picture, &mut column, all.len() - shown.len(), |n| context.text.more_consumers(n));
+    // Hand out the remaining room one task at a time.
+    let mut room = ((column.h + gap - shown.len() as f64 * (height(1) + gap)) / pitch) as usize;
+    let mut counts = vec![1; shown.len()];
+    for wanted in [|c: &Consumer| c.tasks.len(), |c: &Consumer| c.final_tasks] {
+        for round in 1..=room {
+            for (count, index) in counts.iter_mut().zip(&shown) {
+                if room > 0 && *count == round && *count < wanted(&all[*index]) {
+                    (*count, room) = (*count + 1, room - 1);
+                }
+            }
+        }
+    }
+    let heights: Vec<_> = counts.iter().map(|n| (height(*n), height(*n) * 20.0)).collect();
+    for ((index, count), rect) in shown.into_iter().zip(counts).zip(stack(column, &heights, gap)) {
+        let consumer = &all[index];
+        let Some((area, id)) = context.consumer(picture, consumer, rect).zip(consumer.id) else {
+            continue;
+        };
+        let tasks = strongest(consumer.tasks.iter().map(|task| task.rank), count);
+        let heights =
+            vec![(metrics.task_height(), metrics.task_height() + metrics.px * 1.8); tasks.len()];
+        for (task, rect) in tasks.into_iter().zip(stack(area, &heights, gap / 2.0)) {
+            context.task(picture, (id, task), &consumer.tasks[task], rect);
+        }
+    }
+}
+
+fn rows(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
+    let (all, metrics) = (&context.scene.rows, picture.metrics);
+    let (least, gap) = (metrics.strip_height(), metrics.gap() / 2.0 + 1.0);
+    let items: Vec<_> = all.iter().map(|row| (row.rank, least + gap)).collect();
+    let shown = choose(&items, column.h + gap, metrics.line());
+    summary(picture, &mut column, all.len() - shown.len(), |n| context.text.more_rows(n));
+    let gap =
+        if shown.len() as f64 * (least + metrics.px * 3.0) < column.h { metrics.px } else { gap };
+    let rects = stack(column, &vec![(least, column.h); shown.len()], gap);
+    for (index, rect) in shown.into_iter().zip(rects) {
+        context.row(picture, index, &all[index], rect);
+    }
+}

@@ -1,0 +1,389 @@
+//! The panels of the diagram. Each fills the rectangle that it is given, in either orientation.
+
+use lockstep_sim::base::ids::ClientId;
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::stage::{SlotState, TokenState};
+
+use super::boxes::Area as _;
+use super::picture::{Align, Anchor, Glyph, Picture, Shape, Style};
+use super::strip::{self, Cell};
+use super::text::width;
+use super::{Context, Metrics};
+use crate::ui::focus_view::scene::{
+    Chip, Consumer, Face, Lane, Lock, Producer, Route, Row, Shelf, ShelfKind, Sign, Status, Task,
+    Tone, TROUBLED,
+};
+use crate::ui::stage::layout::Rect;
+
+impl Metrics {
+    /// Height of a queue's panel, without the line below its tokens.
+    pub fn lane_height(&self, lane: &Lane) -> f64 {
+        let tokens = self.token.1 + 2.0 * self.rail();
+        self.title() + self.gap() + if lane.strip.final_len > 0 { tokens } else { 0.0 }
+    }
+
+    /// Height of a panel with a title and tokens.
+    pub fn strip_height(&self) -> f64 {
+        self.title() + self.token.1 + self.gap() + 4.0
+    }
+
+    pub fn task_height(&self) -> f64 {
+        self.token.1.max(2.0 * self.line()) + self.gap() + 1.0
+    }
+
+    /// Width of a task whose text is beside its token.
+    pub fn task_width(&self) -> f64 {
+        self.token.0 + 3.0 * self.gap() + self.px * 7.2
+    }
+
+    /// Side of a message group's letter.
+    pub fn letter(&self) -> f64 {
+        (self.px * 1.9).round()
+    }
+}
+
+impl Context<'_> {
+    /// Starts an item: sets its entity and emphasis, and draws its panel.
+    fn panel(
+        &self,
+        picture: &mut Picture,
+        class: &'static str,
+        rect: Rect,
+        subject: Option<Subject>,
+        rank: u32,
+    ) {
+        // Items that follow from a target rank just behind it.
+        picture.is_dim = self.cue.is_settled && !self.cue.targets.is_empty() && rank >= TROUBLED;
+        picture.subject = subject;
+        picture.add(Shape::Panel(class, picture.metrics.px * 0.8), rect);
+    }
+
+    /// Draws a title with a status at the other end of its line. The status has priority.
+    fn title(picture: &mut Picture, line: Rect, title: &str, status: &Status) {
+        let (px, gap) = (picture.metrics.px, picture.metrics.px * 0.6);
+        let least = picture.least_width(status);
+        let room = (line.w - least - if least > 0.0 { gap } else { 0.0 }).max(px * 2.0);
+        let is_large = width(title, Style::Title.measuring_px(px)) <= room.min(px * 6.0);
+        let style = if is_large { Style::Title } else { Style::Strong };
+        let used = picture.label(Rect { w: room, ..line }, style, Align::Start, title);
+        let mut rest = line;
+        rest.take_left(if used > 0.0 { used + gap } else { 0.0 });
+        picture.status(rest, Align::End, status);
+    }
+
+    pub fn producer(&self, picture: &mut Picture, producer: &Producer, rect: Rect) {
+        let metrics = picture.metrics;
+        self.panel(picture, "card", rect, Some(Subject::Producer(producer.id)), producer.rank);
+        picture.anchor(Anchor::Producer(producer.id), rect);
+        let mut inner = rect.inner(metrics.pad().min(8.0), metrics.gap());
+        if inner.h < metrics.title() + metrics.line() {
+            return Self::title(picture, inner, &producer.name, &producer.status);
+        }
+        let list_h = producer.messages.len() as f64 * metrics.title();
+        let has_list =
+            list_h > 0.0 && inner.h >= list_h + 3.0 * metrics.title() && inner.w > metrics.px * 8.0;
+        let icon = metrics.px * 2.0;
+        if has_list || inner.h >= metrics.title() + metrics.line() + icon {
+            let band = inner.take_top(icon + metrics.gap());
+            picture.add(Shape::Glyph(Glyph::Producer, Tone::Quiet), band.centred(icon, icon));
+        }
+        picture.label(inner.take_top(metrics.title()), Style::Title, Align::Middle, &producer.name);
+        picture.status(inner.take_bottom(metrics.line()), Align::Middle, &producer.status);
+        let pitch = (inner.h / producer.messages.len().max(1) as f64).min(metrics.px * 3.4);
+        let mut list =
+            inner.centred(inner.w - metrics.pad(), pitch * producer.messages.len() as f64);
+        for (text, is_sent) in producer.messages.iter().filter(|_| has_list) {
+            let mut line = list.take_top(pitch);
+            let mark = line.take_left(metrics.px * 1.6).centred(metrics.px, metrics.px);
+            if *is_sent {
+                picture.add(Shape::Glyph(Glyph::Check, Tone::Quiet), mark);
+            }
+            picture.label(
+                line,
+                if *is_sent { Style::Strong } else { Style::Note },
+                Align::Start,
+                text,
+            );
+        }
+    }
+
+    /// Draws a message group's letter, with its key and arithmetic if the rectangle is wide.
+    pub fn route(&self, picture: &mut Picture, route: &Route, mut rect: Rect) {
+        let metrics = picture.metrics;
+        (picture.subject, picture.is_dim) = (None, false);
+        picture.anchor(Anchor::Route(route.series.clone()), rect);
+        if rect.w <= rect.h * 2.0 {
+            return picture.add(Shape::Letter(route.series.clone(), route.hue), rect);
+        }
+        picture.add(Shape::Panel("card", metrics.px * 0.6), rect);
+        let side = metrics.title();
+        let letter = rect.take_left(side + metrics.pad()).centred(side, side);
+        picture.add(Shape::Letter(route.series.clone(), route.hue), letter);
+        let lines =
+            if route.arithmetic.is_some() && rect.h >= 2.0 * metrics.line() { 2.0 } else { 1.0 };
+        let mut text = Rect { w: rect.w - 2.0, ..rect.centred(rect.w, lines * metrics.line()) };
+        picture.label(text.take_top(metrics.line()), Style::Note, Align::Start, &route.key);
+        if let Some(arithmetic) = route.arithmetic.as_ref().filter(|_| lines > 1.0) {
+            picture.label(text, Style::Strong, Align::Start, arithmetic);
+        }
+    }
+
+    pub fn lane(&self, picture: &mut Picture, lane: &Lane, rect: Rect) {
+        let metrics = picture.metrics;
+        self.panel(picture, "card", rect, Some(Subject::Queue(lane.queue)), lane.rank);
+        picture.anchor(Anchor::Lane(lane.queue), rect);
+        let is_slim = lane.strip.final_len == 0;
+        let has_line = !is_slim && rect.h + 0.5 >= metrics.lane_height(lane) + metrics.line();
+        let content_h = metrics.lane_height(lane) + if has_line { metrics.line() } else { 0.0 };
+        let spare = (rect.h - content_h).max(0.0) / 3.0;
+        let mut rest =
+            rect.inner(0.0, metrics.gap() / 2.0 + if is_slim { spare * 1.5 } else { spare });
+        Self::title(
+            picture,
+            rest.take_top(metrics.title()).inner(metrics.inset(), 0.0),
+            &lane.title,
+            &lane.status,
+        );
+        let below = rest.take_bottom(if has_line { metrics.line() } else { 0.0 });
+        let cells = strip::window(picture, &lane.strip, rest);
+        strip::draw(picture, self.cue, &lane.strip, &cells);
+        for Cell { position, rect, chip } in &cells {
+            picture.anchor(Anchor::Slot(lane.queue, *position), *rect);
+            let Some(chip) = chip else { continue };
+            picture.anchor(Anchor::Stored(chip.name.msg), *rect);
+            let line =
+                Rect { x: rect.x, w: rect.w, ..below }.inner(-metrics.gap() / 2.0 + 1.0, 0.0);
+            let word = self.state_word(chip);
+            if has_line && self.cue.parts.offsets {
+                picture.label(line, Style::Note, Align::Middle, &position.to_string());
+            } else if has_line && width(word, Style::Note.measuring_px(metrics.px)) <= line.w {
+                picture.label(line, Style::Note, Align::Middle, word);
+            }
+        }
+        let markers = [(Some(lane.next), "marker"), (lane.reset, "marker is-alert")];
+        for (offset, class) in
+            markers.into_iter().filter(|_| self.cue.parts.offsets && lane.strip.len > 0)
+        {
+            let at = |cell: &Cell<'_>| match offset?.checked_sub(cell.position)? {
+                0 => Some(cell.rect.x - metrics.gap() / 2.0),
+                1 => Some(cell.rect.right() + metrics.gap() / 2.0),
+                _ => None,
+            };
+            if let Some((x, token)) = cells.iter().find_map(|cell| Some((at(cell)?, cell.rect))) {
+                let bar = Rect { x: x - 1.5, w: 3.0, ..token }.inner(0.0, -metrics.rail() / 2.0);
+                picture.add(Shape::Panel(class, 1.5), bar);
+            }
+        }
+    }
+
+    /// Returns the lifecycle state of a stored message in one word.
+    fn state_word(&self, chip: &Chip) -> &'static str {
+        match chip.face {
+            Face::Slot(SlotState::Done) => self.text.slot_done(),
+            Face::Slot(SlotState::Dead) => self.text.slot_dead(),
+            Face::Slot(SlotState::Passed) => self.stage.passed_over(),
+            Face::Slot(_) => self.text.slot_away(),
+            Face::Token(TokenState::Retry(_)) => self.text.slot_retry(),
+            Face::Token(TokenState::Blocked) => self.stage.blocked(),
+            Face::Token(TokenState::Invisible { .. }) => self.stage.invisible(),
+            Face::Token(_) => self.text.slot_ready(),
+        }
+    }
+
+    /// Draws a lock as a ring, with its lease and owner in `text`.
+    pub fn lock(
+        &self,
+        picture: &mut Picture,
+        (lane, lock): (&Lane, &Lock),
+        ring: Rect,
+        mut text: Rect,
+        align: Align,
+    ) {
+        picture.subject = Some(Subject::Lock(lane.queue));
+        picture.anchor(Anchor::Lock(lane.queue), ring);
+        let glyph = if lock.lease.is_some() { Glyph::Locked } else { Glyph::Unlocked };
+        ringed(picture, ring, lock.lease, glyph);
+        let line = picture.metrics.line();
+        for status in [&lock.left, &lock.note] {
+            if text.h + 0.5 >= line {
+                picture.status(text.take_top(line), align, status);
+            }
+        }
+    }
+
+    pub fn shelf(&self, picture: &mut Picture, shelf: &Shelf, rect: Rect) {
+        let metrics = picture.metrics;
+        let subject = if let ShelfKind::Delay(level) = shelf.kind {
+            Some(Subject::Level(level))
+        } else {
+            None
+        };
+        self.panel(picture, "card", rect, subject, shelf.rank);
+        picture.anchor(Anchor::Shelf(shelf.kind), rect);
+        let mut rest = rect.inner(0.0, 2.0);
+        let title = rest.take_top(metrics.title()).inner(metrics.inset(), 0.0);
+        rest.take_bottom(metrics.gap() / 2.0);
+        let wait_w = metrics.token.1 * 0.7 + metrics.gap() + metrics.px * 7.5;
+        let has_wait = shelf.wait.is_some() && rest.w >= metrics.strip_width(1) + wait_w;
+        Self::title(
+            picture,
+            title,
+            &shelf.title,
+            if has_wait { &self.no_status } else { &shelf.status },
+        );
+        if has_wait {
+            let count = metrics.capacity(rest.w - wait_w).min(shelf.strip.final_len);
+            let mut wait = rest;
+            rest = wait.take_left(metrics.strip_width(count));
+            let side = metrics.token.1 * 0.7;
+            ringed(picture, wait.take_left(side).centred(side, side), shelf.wait, Glyph::Clock);
+            picture.status(wait.inner(metrics.gap(), 0.0), Align::Start, &shelf.status);
+        }
+        let cells = strip::window(picture, &shelf.strip, rest);
+        strip::draw(picture, self.cue, &shelf.strip, &cells);
+        for (chip, rect) in cells.iter().filter_map(|cell| Some((cell.chip?, cell.rect))) {
+            picture.anchor(Anchor::Shelved(chip.name.msg), rect);
+        }
+    }
+
+    /// Draws a consumer's card and returns the area for its tasks, unless it has none to show.
+    pub fn consumer(&self, picture: &mut Picture, consumer: &Consumer, rect: Rect) -> Option<Rect> {
+        let metrics = picture.metrics;
+        let class = match consumer.id {
+            None => "zone is-absent",
+            Some(_) if consumer.has_ended => "zone is-ended",
+            Some(_) => "zone",
+        };
+        self.panel(picture, class, rect, consumer.id.map(Subject::Client), consumer.rank);
+        picture.is_dim |= consumer.id.is_none();
+        consumer.ids.iter().for_each(|id| picture.anchor(Anchor::Consumer(*id), rect));
+        let mut rest = rect.inner(metrics.gap(), 0.0);
+        let title = rest.take_top(metrics.title() + metrics.gap()).inner(metrics.gap(), 0.0);
+        Self::title(picture, title, &consumer.name, &consumer.status);
+        rest.take_bottom(metrics.gap());
+        if consumer.has_crashed && consumer.tasks.is_empty() {
+            let side = rest.h.min(rest.w).min(metrics.token.1 * 1.6);
+            picture.add(Shape::Glyph(Glyph::Cross, Tone::Waiting), rest.centred(side, side));
+        }
+        (!consumer.tasks.is_empty()).then_some(rest)
+    }
+
+    pub fn task(
+        &self,
+        picture: &mut Picture,
+        (id, index): (ClientId, usize),
+        task: &Task,
+        rect: Rect,
+    ) {
+        let metrics = picture.metrics;
+        self.panel(picture, "card", rect, Some(Subject::Client(id)), task.rank);
+        picture.anchor(Anchor::Task(id, index), rect);
+        let (w, h) = metrics.token;
+        let mut rest = rect.inner(metrics.gap(), 0.0);
+        let (sign, title, note, align) = if rect.w + 0.5 >= metrics.task_width() {
+            let sign = rest.take_left(w).centred(w, h);
+            rest.take_left(metrics.gap() + 2.0);
+            let lines = if task.title.is_empty() { 1.0 } else { 2.0 };
+            let mut text = Rect {
+                w: rest.w + metrics.gap() / 2.0,
+                ..rest.centred(rest.w, lines * metrics.line())
+            };
+            (sign, text.take_top((lines - 1.0) * metrics.line()), text, Align::Start)
+        } else {
+            let mut all = rest.centred(rect.w - 4.0, h + 2.0 * metrics.line());
+            let (title, note) = (all.take_top(metrics.line()), all.take_bottom(metrics.line()));
+            (all.centred(w, h), title, note, Align::Middle)
+        };
+        let mut name = task.title.clone();
+        match &task.sign {
+            Sign::Vacant => picture.add(Shape::Panel("vacancy", h * 0.17), sign),
+            Sign::Message(chip, more) => {
+                strip::token(picture, self.cue, chip, sign);
+                picture.anchor(Anchor::Held(id, chip.name.msg), sign);
+                if *more > 0 {
+                    name = format!("{name} +{more}");
+                }
+            }
+            Sign::Paused(from_ms, until_ms) => {
+                let side = w.min(h) * 0.8;
+                ringed(
+                    picture,
+                    sign.centred(side, side),
+                    Some((*from_ms, *until_ms)),
+                    Glyph::Pause,
+                );
+            }
+            Sign::Waiting => {
+                picture.add(
+                    Shape::Glyph(Glyph::Hourglass, Tone::Waiting),
+                    sign.centred(h / 2.0, h / 2.0),
+                );
+            }
+        }
+        let style = if task.note.tone == Tone::Alert { Style::Alert } else { Style::Strong };
+        picture.label(title, style, align, &name);
+        picture.status(note, align, &task.note);
+    }
+
+    pub fn row(&self, picture: &mut Picture, index: usize, row: &Row, rect: Rect) {
+        let metrics = picture.metrics;
+        self.panel(picture, "card", rect, None, row.rank);
+        picture.is_dim &= row.status.tone != Tone::Alert;
+        picture.anchor(Anchor::Row(index), rect);
+        let has_footer = rect.h + 0.5 >= metrics.strip_height() + metrics.line();
+        let content_h = metrics.strip_height() + if has_footer { metrics.line() } else { 0.0 };
+        let spare = ((rect.h - content_h) / 4.0).clamp(0.0, metrics.px);
+        let mut rest = rect.inner(0.0, 2.0 + spare);
+        let mut title = rest.take_top(metrics.title()).inner(metrics.inset(), 0.0);
+        let side = metrics.title() - 4.0;
+        let letter_w = side.max(width(&row.series, metrics.px) + 8.0).min(title.w / 2.0);
+        let letter = title.take_left(letter_w).centred(letter_w, side);
+        picture.add(Shape::Letter(row.series.clone(), row.hue), letter);
+        title.take_left(metrics.gap());
+        if has_footer {
+            picture.label(title, Style::Strong, Align::Start, &row.title);
+            rest.take_bottom(metrics.gap() / 2.0);
+            verdict(
+                picture,
+                rest.take_bottom(metrics.line()).inner(metrics.inset(), 0.0),
+                &row.status,
+            );
+        } else if matches!(row.status.tone, Tone::Alert | Tone::Waiting) {
+            verdict(picture, title, &row.status);
+        } else {
+            picture.label(title, Style::Strong, Align::Start, &row.title);
+        }
+        let cells = strip::window(picture, &row.strip, rest);
+        for cell in &cells {
+            match cell.chip {
+                Some(chip) => {
+                    picture.anchor(Anchor::Processed(row.group, chip.name.msg), cell.rect)
+                }
+                None => picture.add(Shape::Panel("vacancy", cell.rect.h * 0.17), cell.rect),
+            }
+        }
+        strip::draw(picture, self.cue, &row.strip, &cells);
+    }
+}
+
+/// Draws a status behind the sign of its tone.
+fn verdict(picture: &mut Picture, mut line: Rect, status: &Status) {
+    let glyph = match status.tone {
+        Tone::Quiet => None,
+        Tone::Good => Some(Glyph::Check),
+        Tone::Waiting => Some(Glyph::Hourglass),
+        Tone::Alert => Some(Glyph::Alert),
+    };
+    if let Some(glyph) = glyph {
+        let side = picture.metrics.px * 1.15;
+        picture.add(Shape::Glyph(glyph, status.tone), line.take_left(side).centred(side, side));
+        line.take_left(picture.metrics.gap());
+    }
+    picture.status(line, Align::Start, status);
+}
+
+/// Draws a glyph inside a ring that drains over a time span.
+fn ringed(picture: &mut Picture, rect: Rect, span: Option<(i64, i64)>, glyph: Glyph) {
+    picture.add(Shape::Ring(span), rect);
+    picture.add(Shape::Glyph(glyph, Tone::Waiting), rect.centred(rect.w * 0.5, rect.h * 0.5));
+}

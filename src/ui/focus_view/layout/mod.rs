@@ -1,0 +1,70 @@
+//! Layout of a [`Scene`]: chooses the items that fit and turns them into a [`Picture`].
+
+mod boxes;
+mod callout;
+mod horizontal;
+mod items;
+mod metrics;
+mod paths;
+mod picture;
+mod strip;
+mod text;
+mod vertical;
+mod wires;
+
+pub use boxes::Area;
+pub use metrics::Metrics;
+pub use paths::leg_path;
+#[cfg(test)]
+pub use picture::Anchor;
+pub use picture::{Align, Glyph, Item, Picture, Shape, Style};
+pub use text::{truncated, width};
+
+use super::scene::{Cue, Scene, Status};
+use crate::i18n::focus_view::SceneText;
+use crate::i18n::stage::StageText;
+use crate::i18n::Locale;
+
+/// The area that the diagram gets.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Viewport {
+    /// Width and height, in CSS px.
+    pub size: (f64, f64),
+    /// Whether it is projected, and so needs larger text.
+    pub is_slide: bool,
+}
+
+/// The inputs that all parts of the layout share.
+struct Context<'a> {
+    scene: &'a Scene,
+    cue: &'a Cue,
+    text: SceneText,
+    stage: StageText,
+    /// Whether the scene has one queue and nothing else on the broker.
+    is_simple: bool,
+    no_status: Status,
+}
+
+impl Picture {
+    pub fn of(scene: &Scene, cue: &Cue, viewport: Viewport, locale: Locale) -> Self {
+        let is_simple = scene.final_lanes <= 1 && scene.shelves.is_empty();
+        let (text, stage) = (SceneText(locale), StageText(locale));
+        let context = Context { scene, cue, text, stage, is_simple, no_status: Status::default() };
+        let is_short = is_simple && scene.lanes.iter().all(|lane| lane.strip.final_len <= 3);
+        let mut picture =
+            Self::new(Metrics::new(viewport.size, viewport.is_slide, is_short, &scene.events));
+        match picture.metrics.is_vertical {
+            true => vertical::place(&context, &mut picture),
+            false => horizontal::place(&context, &mut picture),
+        }
+        wires::draw(&context, &mut picture);
+        let (w, h) = picture.metrics.token;
+        for (chip, series) in &scene.sending {
+            if let Some(rect) = paths::in_transit(&picture, series) {
+                picture.add(Shape::Sending(chip.clone()), rect.centred(w, h));
+            }
+        }
+        callout::draw(&context, &mut picture);
+        picture
+    }
+}

@@ -1,0 +1,84 @@
+//! The paths of travelling tokens.
+
+use lockstep_sim::base::ids::{MessageQueue, MsgId};
+use lockstep_view::itinerary::{Leg, Station};
+
+use super::boxes::Area as _;
+use super::picture::{Anchor, Picture};
+use crate::ui::focus_view::scene::ShelfKind;
+use crate::ui::stage::layout::Rect;
+use crate::ui::stage::route::Point;
+
+/// Number of segments that approximate a curve.
+const SEGMENTS: u32 = 10;
+
+/// Returns the points of a leg of a message of `series`, from the picture `before` it to the
+/// picture `after` it. The path is empty if one of its stations is not drawn. An acknowledged
+/// message travels on to the Processed column.
+pub fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Picture) -> Vec<Point> {
+    let end = match (leg.to, leg.group) {
+        (Station::Acked { .. }, Some(group)) => after.at(&Anchor::Processed(group, leg.msg)),
+        _ => station(after, leg.to, leg.msg, series),
+    };
+    let Some((start, end)) = station(before, leg.from, leg.msg, series).zip(end) else {
+        return Vec::new();
+    };
+    let lock = match (leg.from, leg.to) {
+        (Station::Queue { queue, .. }, Station::Consumer { .. }) => before.at(&Anchor::Lock(queue)),
+        _ => None,
+    };
+    let stops: Vec<Point> =
+        [Some(start), lock, Some(end)].into_iter().flatten().map(|rect| rect.centre()).collect();
+    stops.windows(2).flat_map(|pair| curve(pair[0], pair[1], before.metrics.is_vertical)).collect()
+}
+
+/// Returns where a token rests between its producer and the broker.
+pub fn in_transit(picture: &Picture, series: &str) -> Option<Rect> {
+    picture.at(&Anchor::Route(series.to_owned())).or_else(|| {
+        let from = picture.find(|anchor| matches!(anchor, Anchor::Producer(_)))?;
+        let to = picture.find(|anchor| matches!(anchor, Anchor::Lane(_) | Anchor::Shelf(_)))?;
+        Some(match picture.metrics.is_vertical {
+            true => Rect { y: from.bottom(), h: picture.metrics.line(), ..from },
+            false => Rect { x: from.right(), w: to.x - from.right(), ..from },
+        })
+    })
+}
+
+fn station(picture: &Picture, station: Station, msg: MsgId, series: &str) -> Option<Rect> {
+    let shelf = |kind| {
+        let shelf = picture.at(&Anchor::Shelf(kind))?;
+        Some(picture.at(&Anchor::Shelved(msg)).unwrap_or(shelf))
+    };
+    let slot = |queue: MessageQueue, offset: i64| {
+        picture.at(&Anchor::Slot(queue, offset as usize)).or_else(|| {
+            // A hidden position lies beyond one end of the window.
+            let lane = picture.at(&Anchor::Lane(queue))?;
+            let before = picture.find(
+                |a| matches!(a, Anchor::Slot(own, at) if *own == queue && *at < offset as usize),
+            );
+            Some(before.unwrap_or(Rect { w: picture.metrics.token.0, ..lane }))
+        })
+    };
+    match station {
+        Station::Producer(id) => picture.at(&Anchor::Producer(id)),
+        Station::Routing(_) => in_transit(picture, series),
+        Station::Half(_) => shelf(ShelfKind::Half),
+        Station::Delay(level) => shelf(ShelfKind::Delay(level)),
+        Station::DeadLetter => shelf(ShelfKind::Dead),
+        Station::Queue { queue, offset } | Station::Acked { queue, offset } => slot(queue, offset),
+        Station::Consumer { client, .. } => {
+            picture.at(&Anchor::Held(client, msg)).or_else(|| picture.at(&Anchor::Consumer(client)))
+        }
+        _ => None,
+    }
+}
+
+/// Samples an S-curve that starts and ends in the direction of the flow.
+fn curve(from: Point, to: Point, is_vertical: bool) -> impl Iterator<Item = Point> {
+    (0..=SEGMENTS).map(move |segment| {
+        let t = f64::from(segment) / f64::from(SEGMENTS);
+        let across = t * t * (3.0 - 2.0 * t);
+        let (x, y) = if is_vertical { (across, t) } else { (t, across) };
+        (from.0 + (to.0 - from.0) * x, from.1 + (to.1 - from.1) * y)
+    })
+}

@@ -1,0 +1,209 @@
+//! The picture: positioned shapes, and the anchors that wires, callouts and travelling tokens use.
+
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId};
+use lockstep_sim::world::subject::Subject;
+
+use super::metrics::Metrics;
+use super::text::{truncated, width};
+use crate::ui::focus_view::scene::{Chip, ShelfKind, Status, Target, Tone, Words};
+use crate::ui::stage::layout::Rect;
+
+/// A laid-out scene.
+#[derive(Clone, Debug)]
+pub struct Picture {
+    pub metrics: Metrics,
+    /// From back to front.
+    pub items: Vec<Item>,
+    anchors: Vec<(Anchor, Rect)>,
+    /// The entity and emphasis of the items that are added next.
+    pub(super) subject: Option<Subject>,
+    pub(super) is_dim: bool,
+}
+
+#[derive(Clone, Debug)]
+pub struct Item {
+    pub shape: Shape,
+    pub rect: Rect,
+    /// The entity that a click on it selects.
+    pub subject: Option<Subject>,
+    pub is_dim: bool,
+}
+
+#[derive(Clone, Debug)]
+pub enum Shape {
+    /// A rounded rectangle with its CSS class and corner radius.
+    Panel(&'static str, f64),
+    Text(Style, Align, Words),
+    Token(Chip),
+    /// A token in transit, which may cover other shapes.
+    Sending(Chip),
+    /// The edge of a hidden token, by colour.
+    Sliver(u8),
+    /// The letter of a message group on its colour.
+    Letter(String, u8),
+    /// A path with its CSS class.
+    Path(&'static str, String),
+    /// A ring that drains from one time to another; `None` draws only its track.
+    Ring(Option<(Ms, Ms)>),
+    Glyph(Glyph, Tone),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Glyph {
+    Producer,
+    Locked,
+    Unlocked,
+    Pause,
+    Clock,
+    Hourglass,
+    Check,
+    Cross,
+    Alert,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Style {
+    Title,
+    Strong,
+    Note,
+    Alert,
+    Callout,
+}
+
+impl Style {
+    /// Returns the font size, given the smallest.
+    pub fn px(self, smallest: f64) -> f64 {
+        match self {
+            Self::Title => (smallest * 1.2).round(),
+            Self::Callout => (smallest * 1.1).round(),
+            Self::Strong | Self::Note | Self::Alert => smallest,
+        }
+    }
+
+    /// Returns the font size at which [`width`] gives the width in this style's weight.
+    pub fn measuring_px(self, smallest: f64) -> f64 {
+        self.px(smallest) * if self == Self::Note { 0.97 } else { 1.02 }
+    }
+}
+
+impl From<Tone> for Style {
+    fn from(tone: Tone) -> Self {
+        match tone {
+            Tone::Quiet => Self::Note,
+            Tone::Good | Tone::Waiting => Self::Strong,
+            Tone::Alert => Self::Alert,
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Align {
+    Start,
+    Middle,
+    End,
+}
+
+/// A named position in the picture.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Anchor {
+    Producer(ProducerId),
+    /// The route of a series.
+    Route(String),
+    Shelf(ShelfKind),
+    Lane(MessageQueue),
+    /// A position in a queue, by offset.
+    Slot(MessageQueue, usize),
+    Lock(MessageQueue),
+    Consumer(ClientId),
+    /// A consumer's task, by its index in the scene.
+    Task(ClientId, usize),
+    /// A row of the Processed column, by its index in the scene.
+    Row(usize),
+    /// The tokens of a message.
+    Held(ClientId, MsgId),
+    Shelved(MsgId),
+    Stored(MsgId),
+    Processed(GroupId, MsgId),
+}
+
+impl Picture {
+    pub(super) fn new(metrics: Metrics) -> Self {
+        Self { metrics, items: Vec::new(), anchors: Vec::new(), subject: None, is_dim: false }
+    }
+
+    pub(super) fn add(&mut self, shape: Shape, rect: Rect) {
+        self.items.push(Item { shape, rect, subject: self.subject, is_dim: self.is_dim });
+    }
+
+    pub(super) fn anchor(&mut self, anchor: Anchor, rect: Rect) {
+        self.anchors.push((anchor, rect));
+    }
+
+    /// Adds the first alternative that fits a line, or else the last one truncated. Returns the
+    /// width that it takes.
+    pub(super) fn text(&mut self, line: Rect, style: Style, align: Align, words: &[Words]) -> f64 {
+        let px = style.measuring_px(self.metrics.px);
+        let fitting = words.iter().find(|words| width(&words.text, px) <= line.w).cloned();
+        let shortened = || {
+            let last = words.last().filter(|last| last.countdown.is_none())?;
+            Some(truncated(&last.text, px, line.w).into())
+        };
+        let Some(words) = fitting.or_else(shortened).filter(|words| !words.text.is_empty()) else {
+            return 0.0;
+        };
+        let (w, h) = (width(&words.text, px), style.px(self.metrics.px) * 1.15);
+        let x = match align {
+            Align::Start => line.x,
+            Align::Middle => line.x + (line.w - w) / 2.0,
+            Align::End => line.right() - w,
+        };
+        self.add(Shape::Text(style, align, words), Rect { x, y: line.middle() - h / 2.0, w, h });
+        w
+    }
+
+    pub(super) fn label(&mut self, line: Rect, style: Style, align: Align, text: &str) -> f64 {
+        self.text(line, style, align, &[text.into()])
+    }
+
+    pub(super) fn status(&mut self, line: Rect, align: Align, status: &Status) -> f64 {
+        self.text(line, status.tone.into(), align, &status.words)
+    }
+
+    /// Returns the width of a status in its shortest form.
+    pub(super) fn least_width(&self, status: &Status) -> f64 {
+        let px = Style::from(status.tone).measuring_px(self.metrics.px);
+        status.words.last().map_or(0.0, |words| width(&words.text, px))
+    }
+
+    /// Returns the last anchor that `is_it` accepts.
+    pub fn find(&self, is_it: impl Fn(&Anchor) -> bool) -> Option<Rect> {
+        self.anchors.iter().rfind(|(anchor, _)| is_it(anchor)).map(|(_, rect)| *rect)
+    }
+
+    pub fn at(&self, anchor: &Anchor) -> Option<Rect> {
+        self.find(|other| other == anchor)
+    }
+
+    /// Returns where a target is drawn. A message is where it is most active.
+    pub fn locate(&self, target: Target) -> Option<Rect> {
+        let processed = |msg| self.find(|a| matches!(a, Anchor::Processed(_, own) if *own == msg));
+        match target {
+            Target::Processed(msg) => processed(msg),
+            Target::Entity(Subject::Message(msg)) => self
+                .find(|anchor| matches!(anchor, Anchor::Held(_, own) if *own == msg))
+                .or_else(|| self.at(&Anchor::Shelved(msg)))
+                .or_else(|| self.at(&Anchor::Stored(msg)))
+                .or_else(|| processed(msg)),
+            Target::Entity(Subject::Queue(queue)) => self.at(&Anchor::Lane(queue)),
+            Target::Entity(Subject::Lock(queue)) => {
+                self.at(&Anchor::Lock(queue)).or_else(|| self.at(&Anchor::Lane(queue)))
+            }
+            Target::Entity(Subject::Client(id)) => self.at(&Anchor::Consumer(id)),
+            Target::Entity(Subject::Producer(id)) => self.at(&Anchor::Producer(id)),
+            Target::Entity(Subject::Level(level)) => {
+                self.at(&Anchor::Shelf(ShelfKind::Delay(level)))
+            }
+            Target::Entity(Subject::MessageGroup(_)) => None,
+        }
+    }
+}

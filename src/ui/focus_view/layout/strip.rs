@@ -1,0 +1,80 @@
+//! A window on a sequence of tokens.
+
+use lockstep_sim::world::subject::Subject;
+
+use super::boxes::Area as _;
+use super::picture::{Picture, Shape};
+use crate::ui::focus_view::scene::{Chip, Cue, Strip, Target};
+use crate::ui::stage::layout::Rect;
+
+/// Width of the edge of a hidden token.
+const SLIVER_W: f64 = 4.0;
+
+/// One position of a window.
+pub struct Cell<'a> {
+    pub position: usize,
+    pub rect: Rect,
+    pub chip: Option<&'a Chip>,
+}
+
+/// Returns the positions that fit a band, including those that are still empty.
+pub fn window<'a>(picture: &Picture, strip: &'a Strip, band: Rect) -> Vec<Cell<'a>> {
+    let metrics = picture.metrics;
+    let count = metrics.capacity(band.w).min(strip.final_len);
+    // One position before the anchor gives it context.
+    let context = usize::from(count > 2);
+    let latest = (strip.first + strip.chips.len()).saturating_sub(count);
+    let first = strip.anchor.saturating_sub(context).min(latest).max(strip.first.min(latest));
+    let is_short = strip.final_len < metrics.capacity(band.w) && !metrics.is_vertical;
+    let used = metrics.strip_width(count);
+    let band =
+        if is_short && band.w - used > metrics.token.0 { band } else { band.centred(used, band.h) };
+    let cell = |index: usize| {
+        let x = band.x + metrics.inset() + index as f64 * (metrics.token.0 + metrics.gap());
+        let rect = Rect { x, w: metrics.token.0, ..band }.centred(metrics.token.0, metrics.token.1);
+        let position = first + index;
+        Cell {
+            position,
+            rect,
+            chip: position.checked_sub(strip.first).and_then(|i| strip.chips.get(i)),
+        }
+    };
+    (0..count).map(cell).collect()
+}
+
+/// Draws the tokens of a window, and the edges of those hidden on either side.
+pub fn draw(picture: &mut Picture, cue: &Cue, strip: &Strip, cells: &[Cell<'_>]) {
+    let (Some(first), Some(last)) = (cells.first(), cells.last()) else { return };
+    let hue = |position: usize| {
+        let nearest = position.saturating_sub(strip.first).min(strip.chips.len().saturating_sub(1));
+        strip.chips.get(nearest).map_or(u8::MAX, |chip| chip.name.hue)
+    };
+    let sliver = |x, rect: Rect| Rect { x, w: SLIVER_W, ..rect }.inner(0.0, rect.h * 0.14);
+    if first.position > 0 {
+        let rect = sliver(first.rect.x - SLIVER_W - 2.0, first.rect);
+        picture.add(Shape::Sliver(hue(first.position - 1)), rect);
+    }
+    if last.position + 1 < strip.len {
+        picture
+            .add(Shape::Sliver(hue(last.position + 1)), sliver(last.rect.right() + 2.0, last.rect));
+    }
+    // From right to left, so that no token covers the badge of its neighbour.
+    for cell in cells.iter().rev() {
+        if let Some(chip) = cell.chip {
+            token(picture, cue, chip, cell.rect);
+        }
+    }
+}
+
+/// Draws a token. One that the caption names is never dimmed.
+pub fn token(picture: &mut Picture, cue: &Cue, chip: &Chip, rect: Rect) {
+    let around = (picture.subject, picture.is_dim);
+    picture.subject = Some(Subject::Message(chip.name.msg));
+    picture.is_dim &= cue.rank(|target: Target| target.message() == Some(chip.name.msg)).is_none();
+    picture.add(Shape::Token(chip.clone()), rect);
+    if chip.is_alert {
+        picture.is_dim = false;
+        picture.add(Shape::Panel("outline is-alert", rect.h * 0.17 + 2.0), rect.grown(2.0));
+    }
+    (picture.subject, picture.is_dim) = around;
+}

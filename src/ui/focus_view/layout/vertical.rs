@@ -1,0 +1,170 @@
+//! The layout for phones: bands from the producer at the top to Processed at the bottom. A band has
+//! at most two columns, so that a queue, its lock and its owner can share one.
+
+use super::boxes::{strongest, Area as _};
+use super::picture::{Align, Anchor, Picture, Shape, Style};
+use super::Context;
+use crate::ui::focus_view::scene::Rank;
+use crate::ui::stage::layout::Rect;
+
+const COLUMNS: usize = 2;
+const MARGIN: f64 = 8.0;
+/// Heights of the bands for the producers, for routes, for locks and for bare wires.
+const PRODUCER_H: f64 = 32.0;
+const ROUTING_H: f64 = 40.0;
+const LOCK_H: f64 = 46.0;
+const WIRE_H: f64 = 18.0;
+
+/// Places everything. If the bands need more height than the area has, the picture grows.
+pub fn place(context: &Context<'_>, picture: &mut Picture) {
+    let (scene, cue, metrics) = (context.scene, context.cue, picture.metrics);
+    let (gap, line) = (metrics.gap(), metrics.line());
+    let when = |is_needed: bool, h: f64| if is_needed { h } else { 0.0 };
+    let shelves: Vec<_> = scene.shelves.iter().chain(&scene.dead_letters).collect();
+    let routing_h = if scene.routes.is_empty() { WIRE_H } else { ROUTING_H };
+    let shelf_h = when(!shelves.is_empty(), metrics.strip_height() + 3.0 * gap);
+    let lane_h = metrics.title()
+        + gap
+        + metrics.token.1
+        + 2.0 * metrics.rail()
+        + when(cue.reserved.offsets, line);
+    let lock_h = if cue.reserved.locks && scene.can_lock { LOCK_H } else { WIRE_H };
+    let has_one_task =
+        scene.consumers.iter().all(|c| c.final_tasks == 1) && fits_beside(context, picture);
+    let task_h =
+        if has_one_task { metrics.task_height() } else { metrics.token.1 + 2.0 * line + gap };
+    let consumer_h = metrics.title() + 2.0 * gap + task_h;
+    let row_h = metrics.strip_height() + line;
+    let broker_h = shelf_h + line + lane_h + 2.0 * gap;
+    let least = 2.0 * MARGIN
+        + PRODUCER_H
+        + routing_h
+        + broker_h
+        + lock_h
+        + consumer_h
+        + WIRE_H
+        + line
+        + row_h;
+    let has_two_lines = scene.rows.len() > COLUMNS && least + row_h + gap <= metrics.height;
+    let needed = least + when(has_two_lines, row_h + gap);
+    let extra = ((metrics.height - needed) / 6.0).clamp(0.0, 26.0);
+    picture.metrics.height = metrics.height.max(needed);
+    let mut area = Rect { x: MARGIN, y: MARGIN, w: metrics.width - 2.0 * MARGIN, h: needed };
+
+    let band = area.take_top(PRODUCER_H + extra / 2.0);
+    for (index, rect) in cells(scene.producers.iter().map(|p| p.rank), band, gap) {
+        context.producer(picture, &scene.producers[index], rect);
+    }
+    let routing = area.take_top(routing_h + extra);
+    let mut broker = area.take_top(broker_h + extra / 2.0);
+    (picture.subject, picture.is_dim) = (None, false);
+    picture.add(Shape::Panel("zone", metrics.px), broker);
+    broker = broker.inner(gap, gap);
+    let band = Rect { h: metrics.strip_height(), ..broker.take_top(shelf_h) };
+    for (index, rect) in cells(shelves.iter().map(|shelf| shelf.rank), band, gap) {
+        context.shelf(picture, shelves[index], rect);
+    }
+    let note = broker.take_top(line);
+    let locks = area.take_top(lock_h + extra);
+    lanes(context, picture, [note, broker, locks]);
+    routes(context, picture, routing);
+    consumers(context, picture, area.take_top(consumer_h + extra / 2.0));
+    area.take_top(WIRE_H + extra / 2.0);
+    let heading = area.take_top(line);
+    let count = if has_two_lines { 2 * COLUMNS } else { COLUMNS };
+    let shown = strongest(scene.rows.iter().map(|row| row.rank), count);
+    let hidden =
+        Some(scene.rows.len() - shown.len()).filter(|n| *n > 0).map(|n| context.text.more_rows(n));
+    band_heading(picture, heading, context.text.processed(), hidden);
+    for indices in shown.chunks(COLUMNS) {
+        let rects = area.take_top(row_h + extra / 2.0).columns(shown.len().min(COLUMNS), gap);
+        area.take_top(gap);
+        for (index, rect) in indices.iter().zip(rects) {
+            context.row(picture, *index, &scene.rows[*index], rect);
+        }
+    }
+}
+
+/// Whether a consumer's card is wide enough for a task with its text beside the token.
+fn fits_beside(context: &Context<'_>, picture: &Picture) -> bool {
+    let (metrics, count) = (picture.metrics, context.scene.consumers.len().clamp(1, COLUMNS));
+    let card_w = (metrics.width - 2.0 * MARGIN + metrics.gap()) / count as f64 - metrics.gap();
+    card_w - 2.0 * metrics.gap() >= metrics.task_width()
+}
+
+/// Gives the strongest items a column each.
+fn cells(ranks: impl Iterator<Item = Rank>, band: Rect, gap: f64) -> Vec<(usize, Rect)> {
+    let shown = strongest(ranks, COLUMNS);
+    let rects = band.columns(shown.len(), gap);
+    shown.into_iter().zip(rects).collect()
+}
+
+/// Draws the name of a band, and the number of its items that were left out. The middle of each
+/// column stays free for wires.
+fn band_heading(picture: &mut Picture, line: Rect, name: &str, hidden: Option<String>) {
+    (picture.subject, picture.is_dim) = (None, false);
+    let mut line = line.inner(picture.metrics.gap(), 0.0);
+    picture.label(line.take_left(line.w / 3.0), Style::Strong, Align::Start, name);
+    picture.label(line, Style::Note, Align::End, &hidden.unwrap_or_default());
+}
+
+fn lanes(context: &Context<'_>, picture: &mut Picture, [heading, band, locks]: [Rect; 3]) {
+    let (all, metrics) = (&context.scene.lanes, picture.metrics);
+    let shown = cells(all.iter().map(|lane| lane.rank), band, metrics.gap());
+    let hidden =
+        Some(all.len() - shown.len()).filter(|n| *n > 0).map(|n| context.text.more_queues(n));
+    let name = if all.len() == 1 { context.text.queue() } else { context.text.queues() };
+    band_heading(picture, heading, name, hidden);
+    for (lane, rect) in shown.into_iter().map(|(index, rect)| (&all[index], rect)) {
+        context.lane(picture, lane, rect);
+        if let Some(lock) = lane.lock.as_ref().filter(|_| locks.h >= LOCK_H) {
+            let ring = Rect { x: rect.x, w: rect.w, ..locks }.centred(34.0, 34.0);
+            let text = Rect { x: ring.right() + 4.0, w: rect.right() - ring.right(), ..ring };
+            context.lock(
+                picture,
+                (lane, lock),
+                ring,
+                text.centred(text.w, 2.0 * metrics.line()),
+                Align::Start,
+            );
+        }
+    }
+}
+
+/// Places the letters of the message groups above their queues.
+fn routes(context: &Context<'_>, picture: &mut Picture, band: Rect) {
+    let (all, side) = (&context.scene.routes, picture.metrics.letter());
+    let mut taken: Vec<Rect> = Vec::new();
+    for route in all {
+        let siblings = || all.iter().filter(|other| other.queue == route.queue);
+        let nth = siblings().position(|other| other.series == route.series).unwrap_or(0);
+        let above = route.queue.map_or(Some(band), |queue| picture.at(&Anchor::Lane(queue)));
+        let Some(above) = above else { continue };
+        let count = siblings().count().min((above.w / (side + 8.0)) as usize);
+        let x = above.centre().0 + (nth as f64 - (count - 1) as f64 / 2.0) * (side + 8.0);
+        let rect = Rect { x, w: 0.0, ..band }.centred(side, side);
+        if nth < count && taken.iter().all(|other| other.overlap(&rect) == 0.0) {
+            taken.push(rect);
+            context.route(picture, route, rect);
+        }
+    }
+}
+
+fn consumers(context: &Context<'_>, picture: &mut Picture, band: Rect) {
+    let (all, metrics) = (&context.scene.consumers, picture.metrics);
+    for (index, rect) in cells(all.iter().map(|consumer| consumer.rank), band, metrics.gap()) {
+        let consumer = &all[index];
+        let Some((area, id)) = context.consumer(picture, consumer, rect).zip(consumer.id) else {
+            continue;
+        };
+        let is_low = area.h < metrics.token.1 + 2.0 * metrics.line();
+        let least_w =
+            if is_low { metrics.task_width() } else { metrics.token.0.max(metrics.px * 6.3) };
+        let count = ((area.w + metrics.gap()) / (least_w + metrics.gap())) as usize;
+        let tasks = strongest(consumer.tasks.iter().map(|task| task.rank), count);
+        let rects = area.columns(tasks.len(), metrics.gap());
+        for (task, rect) in tasks.into_iter().zip(rects) {
+            context.task(picture, (id, task), &consumer.tasks[task], rect);
+        }
+    }
+}

@@ -1,0 +1,330 @@
+//! The wires between panels. A dotted wire is stopped, a dashed one is pending, and an end bar means
+//! refused.
+
+use lockstep_sim::base::ids::ClientId;
+use lockstep_view::stage::SlotState;
+
+use super::boxes::Area as _;
+use super::picture::{Anchor, Picture, Shape};
+use super::Context;
+use crate::ui::focus_view::scene::{Chip, Face, Lane, Link};
+use crate::ui::stage::layout::Rect;
+use crate::ui::stage::route::Point;
+use crate::ui::stage::svg::Path;
+
+/// Length of an arrowhead.
+const HEAD: f64 = 7.0;
+
+/// Draws all wires between the items that are in the picture.
+pub fn draw(context: &Context<'_>, picture: &mut Picture) {
+    (picture.subject, picture.is_dim) = (None, false);
+    let mut wires = Wires { context, picture };
+    wires.sends();
+    for lane in &context.scene.lanes {
+        wires.deliveries(lane);
+    }
+    wires.results();
+}
+
+struct Wires<'a> {
+    context: &'a Context<'a>,
+    picture: &'a mut Picture,
+}
+
+/// The end of a wire.
+#[derive(Clone, Copy, PartialEq)]
+enum End {
+    Plain,
+    Arrow,
+}
+
+impl Wires<'_> {
+    fn is_vertical(&self) -> bool {
+        self.picture.metrics.is_vertical
+    }
+
+    fn exit(&self, rect: Rect) -> Point {
+        if self.is_vertical() {
+            (rect.centre().0, rect.bottom())
+        } else {
+            (rect.right(), rect.middle())
+        }
+    }
+
+    fn entry(&self, rect: Rect) -> Point {
+        if self.is_vertical() {
+            (rect.centre().0, rect.y)
+        } else {
+            (rect.x, rect.middle())
+        }
+    }
+
+    fn path(&mut self, class: &'static str, path: Path) {
+        self.picture.add(Shape::Path(class, path.done()), Rect::default());
+    }
+
+    fn arrow(&mut self, class: &'static str, (x, y): Point, points_down: bool) {
+        let head = match points_down {
+            true => Path::at(x, y).l(-HEAD * 0.65, -HEAD).dh(HEAD * 1.3),
+            false => Path::at(x, y).l(-HEAD, -HEAD * 0.65).dv(HEAD * 1.3),
+        };
+        let class = if class.contains("is-active") { "arrow is-active" } else { "arrow" };
+        self.path(class, head);
+    }
+
+    /// Draws a curve in the direction of the flow.
+    fn curve(&mut self, class: &'static str, from: Point, to: Point, end: End) {
+        let short = if end == End::Arrow { HEAD - 1.0 } else { 0.0 };
+        let start = Path::at(from.0, from.1);
+        let path = match self.is_vertical() {
+            true => start.fall(from.1, from.0, to.0, to.1 - short),
+            false => start.wire(from.0, from.1, to.0 - short, to.1),
+        };
+        self.path(class, path);
+        if end == End::Arrow {
+            self.arrow(class, to, self.is_vertical());
+        }
+    }
+
+    /// Returns the last drawn position of a queue up to `position`.
+    fn slot(&self, lane: &Lane, position: usize) -> Option<Rect> {
+        self.picture.find(
+            |a| matches!(a, Anchor::Slot(queue, at) if *queue == lane.queue && *at <= position),
+        )
+    }
+
+    /// Returns the point at which wires enter a queue. In a row, that is its write rail.
+    fn write_point(&self, lane: &Lane) -> Option<Point> {
+        let rect = self.picture.at(&Anchor::Lane(lane.queue))?;
+        let slot = self.slot(lane, usize::MAX).filter(|_| !self.is_vertical());
+        Some(
+            slot.map_or(self.entry(rect), |slot| {
+                (rect.x, slot.y - self.picture.metrics.rail() + 1.0)
+            }),
+        )
+    }
+
+    fn sends(&mut self) {
+        let scene = self.context.scene;
+        // On a phone, the delay levels lie between the producer and the queues.
+        let top =
+            self.picture.find(|a| matches!(a, Anchor::Shelf(_))).filter(|_| self.is_vertical());
+        let entry = |wires: &Self, lane: &Lane| {
+            let (x, y) = wires.write_point(lane)?;
+            Some((x, top.map_or(y, |shelf| shelf.y - wires.picture.metrics.gap())))
+        };
+        let end = if self.is_vertical() { End::Arrow } else { End::Plain };
+        let mut connections: Vec<(Point, Point, End)> = Vec::new();
+        let source = |wires: &Self, id, to: Point| {
+            let rect = wires.picture.at(&Anchor::Producer(id))?;
+            let straight =
+                (to.0.clamp(rect.x + HEAD * 2.0, rect.right() - HEAD * 2.0), rect.bottom());
+            Some(if wires.is_vertical() { straight } else { wires.exit(rect) })
+        };
+        for route in &scene.routes {
+            let Some(rect) = self.picture.at(&Anchor::Route(route.series.clone())) else {
+                continue;
+            };
+            let to = self.entry(rect);
+            let sources = route.producers.iter().filter_map(|id| source(self, *id, to));
+            connections.extend(sources.map(|from| (from, to, End::Plain)));
+            let is_target =
+                |lane: &&Lane| route.queue.map_or(lane.strip.final_len > 0, |q| q == lane.queue);
+            let targets = scene.lanes.iter().filter(is_target).filter_map(|lane| entry(self, lane));
+            connections.extend(targets.map(|to| (self.exit(rect), to, end)));
+        }
+        for lane in scene.lanes.iter().filter(|lane| lane.strip.final_len > 0) {
+            let Some(to) = entry(self, lane).filter(|_| !lane.is_only_delayed) else { continue };
+            let sources = lane.producers.iter().filter_map(|id| source(self, *id, to));
+            connections.extend(sources.map(|from| (from, to, end)));
+        }
+        for (from, to, end) in connections {
+            self.curve("wire", from, to, end);
+        }
+        if !self.is_vertical() {
+            scene.lanes.iter().for_each(|lane| self.write_rail(lane));
+        }
+        self.delays();
+    }
+
+    /// Draws the rail above a queue's tokens, up to the newest one.
+    fn write_rail(&mut self, lane: &Lane) {
+        let newest = self.slot(lane, lane.strip.len.saturating_sub(1));
+        if let Some(((x, y), slot)) = self.write_point(lane).zip(newest) {
+            let tip = (slot.centre().0, slot.y - 1.0);
+            let x = if lane.is_only_delayed { tip.0 } else { x };
+            self.path("wire", Path::at(x, y).h(tip.0).v(tip.1 - HEAD + 1.0));
+            self.arrow("wire", tip, true);
+        }
+    }
+
+    /// Connects the producers with the delay levels, and a level with the queue of its next message.
+    fn delays(&mut self) {
+        let scene = self.context.scene;
+        let mut is_first = scene.sends_delayed && !self.is_vertical();
+        for shelf in &scene.shelves {
+            let Some(rect) = self.picture.at(&Anchor::Shelf(shelf.kind)) else { continue };
+            let producer = self.picture.find(|anchor| matches!(anchor, Anchor::Producer(_)));
+            if let Some(producer) = producer.filter(|_| std::mem::take(&mut is_first)) {
+                self.curve("wire", self.exit(producer), self.entry(rect), End::Arrow);
+            }
+            let lane = scene.lanes.iter().find(|lane| Some(lane.queue) == shelf.destination);
+            let Some((lane, to)) = lane.and_then(|lane| Some((lane, self.write_point(lane)?)))
+            else {
+                continue;
+            };
+            if self.is_vertical() {
+                self.curve("wire is-pending", self.exit(rect), to, End::Arrow);
+            } else {
+                // Down the margin of the broker, past the queues in between.
+                let x = to.0 - self.picture.metrics.gap() / 2.0;
+                let newest = self.slot(lane, lane.strip.len.saturating_sub(1));
+                let path = Path::at(rect.x + HEAD * 4.0, rect.bottom()).dv(HEAD).h(x).v(to.1);
+                self.path("wire is-pending", path.h(newest.map_or(to.0, |slot| slot.centre().0)));
+            }
+        }
+    }
+
+    fn deliveries(&mut self, lane: &Lane) {
+        let Some(rect) =
+            self.picture.at(&Anchor::Lane(lane.queue)).filter(|_| lane.strip.final_len > 0)
+        else {
+            return;
+        };
+        let mut ends: Vec<(Rect, Link, ClientId)> = Vec::new();
+        for consumer in &self.context.scene.consumers {
+            let Some(id) = consumer.id else { continue };
+            let own = || {
+                consumer
+                    .tasks
+                    .iter()
+                    .enumerate()
+                    .filter(|(_, task)| task.sources.contains(&lane.queue))
+            };
+            let drawn = own().filter_map(|(index, task)| {
+                Some((self.picture.at(&Anchor::Task(id, index))?, task))
+            });
+            // Idle threads could take any queue, so they share one wire to their card.
+            let (shared, single): (Vec<_>, Vec<_>) =
+                drawn.partition(|(_, task)| task.sources.len() > 1);
+            ends.extend(single.iter().map(|(rect, task)| (*rect, task.link, id)));
+            let is_owner = consumer
+                .ids
+                .iter()
+                .any(|id| lane.lock.as_ref().is_some_and(|l| l.owner == Some(*id)));
+            if single.is_empty() && (!shared.is_empty() || is_owner || own().count() > 0) {
+                let link = if consumer.has_ended { Link::Stopped } else { Link::Idle };
+                ends.extend(self.picture.at(&Anchor::Consumer(id)).map(|rect| (rect, link, id)));
+            }
+        }
+        let is_active = ends.iter().any(|end| end.1 == Link::Active);
+        let link = if is_active {
+            Link::Active
+        } else if lane.is_stalled {
+            Link::Stopped
+        } else {
+            Link::Idle
+        };
+        let mut from = self.read_rail(lane, rect, class(link));
+        let lock = self.picture.at(&Anchor::Lock(lane.queue));
+        if let Some(lock) = lock {
+            self.curve(class(link), from, self.entry(lock), End::Plain);
+            from = self.exit(lock);
+        }
+        for (rect, link, id) in ends {
+            let mut to = self.entry(rect);
+            if self.is_vertical() {
+                to.1 = self.picture.at(&Anchor::Consumer(id)).map_or(to.1, |card| card.y);
+            }
+            match link {
+                Link::Refused => self.refusal(from, to),
+                Link::Stopped => self.curve(class(link), from, to, End::Plain),
+                _ => self.curve(class(link), from, to, End::Arrow),
+            }
+        }
+    }
+
+    /// Draws the rail below a queue's tokens, from the one being consumed. Returns its end.
+    fn read_rail(&mut self, lane: &Lane, rect: Rect, class: &'static str) -> Point {
+        let is_away = |chip: &&Chip| chip.face == Face::Slot(SlotState::Away);
+        let away = lane
+            .strip
+            .chips
+            .iter()
+            .find(is_away)
+            .and_then(|chip| lane.strip.position(chip.name.msg));
+        let position = away.unwrap_or(lane.next).min(lane.strip.len.saturating_sub(1));
+        let Some(last) = self.slot(lane, usize::MAX).filter(|_| !self.is_vertical()) else {
+            return self.exit(rect);
+        };
+        let y = last.bottom() + self.picture.metrics.rail() - 3.0;
+        let start = match self.picture.at(&Anchor::Slot(lane.queue, position)) {
+            Some(slot) => Path::at(slot.centre().0, slot.bottom() + 2.0).v(y),
+            None => Path::at(last.centre().0, y),
+        };
+        self.path(class, start.h(rect.right()));
+        (rect.right(), y)
+    }
+
+    /// Draws a request that ends at a bar before it reaches the lock.
+    fn refusal(&mut self, lock: Point, task: Point) {
+        let (bar, end) = match self.is_vertical() {
+            true => {
+                let end = (lock.0 + HEAD * 2.0 * (task.0 - lock.0).signum(), lock.1);
+                (Path::at(end.0 - HEAD, end.1).dh(2.0 * HEAD), end)
+            }
+            false => {
+                let end = (lock.0 + HEAD, lock.1 + HEAD * 2.0 * (task.1 - lock.1).signum());
+                (Path::at(end.0, end.1 - HEAD).dv(2.0 * HEAD), end)
+            }
+        };
+        self.curve("wire is-pending", end, task, End::Plain);
+        self.path("wire is-bar", bar);
+    }
+
+    /// Connects each row of the Processed column with the consumer that last added to it.
+    fn results(&mut self) {
+        let scene = self.context.scene;
+        let rows = scene.rows.iter().enumerate();
+        let rows: Vec<_> =
+            rows.filter_map(|(i, row)| Some((row, self.picture.at(&Anchor::Row(i))?))).collect();
+        let top = rows.iter().map(|(_, rect)| rect.y).fold(f64::MAX, f64::min);
+        for (row, rect) in rows {
+            let members = || scene.consumers.iter().filter(|consumer| consumer.group == row.group);
+            let last = members()
+                .find(|consumer| row.consumer.is_some_and(|id| consumer.ids.contains(&id)));
+            let only = members().next().filter(|_| members().count() == 1);
+            let Some(consumer) = last.or(only).filter(|consumer| !consumer.has_ended) else {
+                continue;
+            };
+            let card = consumer.id.and_then(|id| self.picture.at(&Anchor::Consumer(id)));
+            let Some(card) = card.filter(|_| !self.is_vertical() || rect.y == top) else {
+                continue;
+            };
+            let to = self.entry(rect);
+            // Leave the card opposite the row where possible.
+            let from = match self.is_vertical() {
+                true => (to.0.clamp(card.x + 3.0 * HEAD, card.right() - 3.0 * HEAD), card.bottom()),
+                false => (
+                    card.right(),
+                    to.1.clamp(
+                        card.y + 3.0 * HEAD,
+                        (card.bottom() - 3.0 * HEAD).max(card.y + 3.0 * HEAD),
+                    ),
+                ),
+            };
+            let to =
+                if self.is_vertical() { (to.0, to.1 - self.picture.metrics.line()) } else { to };
+            self.curve("wire", from, to, End::Arrow);
+        }
+    }
+}
+
+fn class(link: Link) -> &'static str {
+    match link {
+        Link::Idle => "wire",
+        Link::Active => "wire is-active",
+        Link::Stopped => "wire is-stopped",
+        Link::Refused => "wire is-pending",
+    }
+}

@@ -1,0 +1,32 @@
+//! The focus view: one large diagram and one caption.
+//!
+//! `scene` decides what a state of the run shows, and `layout` turns that into positioned shapes.
+//! Both are independent of the browser. The other modules are Yew components.
+
+mod contrast;
+mod layout;
+mod scene;
+#[cfg(test)]
+mod tests;
+
+#[cfg(target_arch = "wasm32")]
+mod caption;
+#[cfg(target_arch = "wasm32")]
+mod details;
+#[cfg(target_arch = "wasm32")]
+mod diagram;
+#[cfg(target_arch = "wasm32")]
+mod exercise;
+#[cfg(target_arch = "wasm32")]
+mod header;
+#[cfg(target_arch = "wasm32")]
+mod navigation;
+#[cfg(target_arch = "wasm32")]
+mod page;
+#[cfg(target_arch = "wasm32")]
+mod prose;
+#[cfg(target_arch = "wasm32")]
+mod shapes;
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) use {diagram::Diagram, header::ScreenButton, page::FocusPage};

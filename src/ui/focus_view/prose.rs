@@ -1,0 +1,62 @@
+//! Caption text, in which a message is a chip in its colour.
+
+use lockstep_sim::base::ids::MessageGroupId;
+use lockstep_view::stage::hue;
+use yew::prelude::*;
+
+use crate::state::frame::Frame;
+use crate::state::lesson::scenario::lang;
+use crate::ui::labels::split;
+use crate::ui::token::Hue;
+
+/// Renders text with its message labels as chips. `with_events` adds their business events.
+pub fn chips(frame: &Frame, text: &str, with_events: bool) -> Html {
+    // Chinese has no spaces, so only ASCII characters continue a word.
+    let in_word = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
+    let mut nodes: Vec<Html> = Vec::new();
+    let (mut plain_from, mut at) = (0, 0);
+    for word in text.split(|c| !in_word(c)) {
+        let start = at + text[at..].find(word).unwrap_or(0);
+        at = start + word.len();
+        if let Some(chip) = chip(frame, word, with_events) {
+            nodes.extend([html! { { &text[plain_from..start] } }, chip]);
+            plain_from = at;
+        }
+    }
+    nodes.push(html! { { &text[plain_from..] } });
+    nodes.into_iter().collect()
+}
+
+/// Renders text in which backticks mark code.
+pub fn with_code(frame: &Frame, text: &str, with_events: bool) -> Html {
+    let piece = |(index, piece): (usize, &str)| match index % 2 {
+        1 => html! { <code>{ piece }</code> },
+        _ => chips(frame, piece, with_events),
+    };
+    text.split('`').enumerate().map(piece).collect()
+}
+
+/// Renders a label as a chip, if the scenario has its series.
+pub fn chip(frame: &Frame, label: &str, with_event: bool) -> Option<Html> {
+    let (series, _) = split(label)?;
+    let run = frame.core.read();
+    let names = &run.session.world().shared.names;
+    // A series that has sent nothing yet has the colour of its letter.
+    let upcoming = || match series.as_bytes() {
+        [letter] if is_sent(&run.session, series) => Some((letter - b'A') % 8),
+        _ => None,
+    };
+    let colour = names.series(series).map(|id: MessageGroupId| hue(names, id)).or_else(upcoming)?;
+    let event = frame.scenario.presentation().event(label).filter(|_| with_event);
+    let event = event.map(|text| format!(" {}", text.get(lang(frame.locale))));
+    Some(
+        html! { <span class={classes!("message-chip", Hue(colour).class())}><b>{ label }</b>{ event }</span> },
+    )
+}
+
+fn is_sent(session: &lockstep_sim::session::Session, series: &str) -> bool {
+    use lockstep_sim::protocol::command::Command;
+    session.journal().iter().any(|(_, command)| {
+        matches!(command, Command::Send { messages, .. } if messages.iter().any(|m| m.label.series == series))
+    })
+}

@@ -1,0 +1,364 @@
+//! The consumers of a scene and their tasks.
+
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue};
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::nodes::consumer::classic::Client;
+use lockstep_sim::nodes::consumer::status::Status as ProcessStatus;
+use lockstep_sim::protocol::fact::{Fact, FactRecord, StopKind};
+use lockstep_sim::protocol::pop::{ActKind, PopFact};
+use lockstep_sim::world::subject::Subject;
+use lockstep_view::pool::pools;
+use lockstep_view::stage::{
+    HoldState, HoldView, Idle, LaneView, LockView, RowState, SlotState, StageView, TokenLocation,
+    TokenState, TokenView,
+};
+
+use super::{
+    by_group, group_of, Consumer, Face, Lane, Link, Sign, Source, Status, Target, Task, Tone,
+    IN_USE, TROUBLED, UNUSED,
+};
+
+/// Number of recent facts searched for a refused lock or a rejected result.
+const LOOK_BACK: usize = 1_500;
+/// Most threads of one consumer that are projected.
+const MAX_THREADS: usize = 12;
+
+/// Returns the consumers of the projected groups, including those that start later.
+pub fn consumers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Consumer> {
+    let outlined = &source.outline.world;
+    let world = if outlined.event() > source.world.event() { outlined } else { source.world };
+    let mut all = Vec::new();
+    for (group, _) in by_group(source, views) {
+        let mut by_name: Vec<(&str, Vec<ClientId>)> = Vec::new();
+        for id in world.clients.iter().filter(|p| p.group() == group).map(|p| p.id()) {
+            let name = world.shared.names.clients[id.index()].as_str();
+            match by_name.iter_mut().find(|(other, _)| *other == name) {
+                Some((_, ids)) => ids.push(id),
+                None => by_name.push((name, vec![id])),
+            }
+        }
+        let views: Vec<&StageView> = views.iter().filter(|v| group_of(v) == Some(group)).collect();
+        let builder = Builder { source, group, views: &views, lanes };
+        all.extend(by_name.into_iter().map(|(name, ids)| builder.consumer(name, ids)));
+    }
+    all
+}
+
+/// Builds the consumers of one group.
+struct Builder<'a> {
+    source: &'a Source<'a>,
+    group: GroupId,
+    views: &'a [&'a StageView],
+    lanes: &'a [Lane],
+}
+
+impl Builder<'_> {
+    fn consumer(&self, name: &str, ids: Vec<ClientId>) -> Consumer {
+        let (source, outline) = (self.source, self.source.outline);
+        let process = ids.iter().rev().find_map(|id| source.world.clients.get(id.index()));
+        let (id, status) = (process.map(|p| p.id()), process.map(|p| p.status()));
+        let is_concurrent =
+            source.world.shared.group(self.group).listener == ListenerKind::Concurrent;
+        let is_pop = self.views[0].group.as_ref().is_some_and(|group| group.pop);
+        let by_thread = source.cue.parts.threads.unwrap_or(is_concurrent);
+        let mut tasks = match process.map(|process| (process.id(), process.classic())) {
+            None => Vec::new(),
+            Some((_, Some(client))) if by_thread => self.threads(client),
+            Some((id, Some(_))) => self.queues(id),
+            Some((id, None)) => self.holds(id),
+        };
+        let has_ended = matches!(status, Some(ProcessStatus::Ended(_)));
+        tasks.retain(|task| !has_ended || matches!(task.sign, Sign::Message(..)));
+        if let Some(id) = id {
+            tasks.extend(self.pool(id));
+            self.add_incident(id, &mut tasks);
+        }
+        tasks.iter_mut().for_each(|task| task.rank = self.rank(task));
+        let peak = |id: &ClientId| match by_thread || is_pop {
+            true => outline.peak_calls(*id).min(MAX_THREADS),
+            false => outline.queue_count(*id),
+        };
+        let named = source.cue.rank(
+            |target| matches!(target, Target::Entity(Subject::Client(id)) if ids.contains(&id)),
+        );
+        let has_crashed = has_ended && status != Some(ProcessStatus::Ended(StopKind::Clean));
+        let usual = if has_crashed { TROUBLED + 1 } else { UNUSED };
+        Consumer {
+            id,
+            group: self.group,
+            name: source.label(name).unwrap_or_else(|| name.to_owned()),
+            status: self.status(id, status),
+            has_ended,
+            has_crashed,
+            final_tasks: ids.iter().map(peak).chain([tasks.len(), 1]).max().unwrap_or(1),
+            rank: tasks.iter().map(|task| task.rank).chain(named).fold(usual, u32::min),
+            tasks,
+            ids,
+        }
+    }
+
+    fn status(&self, id: Option<ClientId>, status: Option<ProcessStatus>) -> Status {
+        let (source, view) = (self.source, self.views[0]);
+        let (text, stage) = (source.text(), source.stage_text());
+        let is_partitioned = view.consumers.iter().any(|c| Some(c.id) == id && c.cut);
+        let (tone, words) = match status {
+            None => (Tone::Quiet, text.not_started()),
+            Some(ProcessStatus::Ended(StopKind::Clean)) => (Tone::Quiet, text.stopped()),
+            Some(ProcessStatus::Ended(_)) => (Tone::Alert, text.killed()),
+            Some(ProcessStatus::Hanging) => (Tone::Alert, stage.hanging()),
+            Some(ProcessStatus::Stopping { .. }) => (Tone::Waiting, text.stopping()),
+            Some(ProcessStatus::Running) if is_partitioned => (Tone::Alert, stage.cut_off()),
+            Some(ProcessStatus::Running) => {
+                let Some(group) = &view.group else { return Status::default() };
+                let kind = stage.group_kind(group).to_owned();
+                let name = source.label(&group.name).unwrap_or_else(|| group.name.to_string());
+                let with_name = [stage.joined(&name, &kind), name];
+                let with_name = with_name.into_iter().filter(|_| view.groups.len() > 1);
+                return Status::new(Tone::Quiet, with_name.chain([kind.clone()]));
+            }
+        };
+        Status::new(tone, [words])
+    }
+
+    /// A task ranks like its message if a step names that, and otherwise like its queue.
+    fn rank(&self, task: &Task) -> u32 {
+        let named = match &task.sign {
+            Sign::Message(chip, _) => self.source.cue.rank(|t| t.message() == Some(chip.name.msg)),
+            _ => None,
+        };
+        let lanes = self.lanes.iter().filter(|lane| task.sources.contains(&lane.queue));
+        let of_lane = lanes.map(|lane| lane.rank).min().filter(|_| task.link != Link::Idle);
+        let alert = (task.note.tone == Tone::Alert).then_some(TROUBLED);
+        [named, of_lane.map(|rank| rank + 1), alert]
+            .into_iter()
+            .flatten()
+            .fold(IN_USE + 2, u32::min)
+    }
+
+    /// Returns the queues that receive messages, each with its view.
+    fn used_lanes(&self) -> impl Iterator<Item = (&StageView, &LaneView)> {
+        let all = self.views.iter().flat_map(|view| view.lanes.iter().map(move |l| (*view, l)));
+        all.filter(|(_, lane)| lane.max > 0 || self.source.outline.depth(lane.queue) > 0)
+    }
+
+    /// Returns the tokens in a classic consumer's listener calls, each with its queue.
+    fn running(&self, id: ClientId) -> impl Iterator<Item = (&TokenView, MessageQueue)> {
+        self.views.iter().flat_map(move |view| {
+            view.tokens.iter().filter_map(move |token| match token.place {
+                TokenLocation::Row { lane, client, .. } if client == id => {
+                    Some((token, view.lanes[lane].queue))
+                }
+                _ => None,
+            })
+        })
+    }
+
+    /// Puts a token that is being processed into a task.
+    fn occupy(&self, task: &mut Task, token: &TokenView, queue: MessageQueue, more: usize) {
+        task.sign = Sign::Message(self.source.chip(&token.name, Face::Token(token.state)), more);
+        (task.sources, task.link) = (vec![queue], Link::Active);
+        if let TokenState::InFlight { until_ms, .. } = token.state {
+            task.note = self.source.time_left(Tone::Quiet, until_ms);
+        }
+    }
+
+    fn idle(&self, title: String, sources: Vec<MessageQueue>) -> Task {
+        let note = Status::new(Tone::Quiet, [self.source.stage_text().idle_short()]);
+        Task { title, note, sources, ..Task::default() }
+    }
+
+    fn threads(&self, client: &Client) -> Vec<Task> {
+        let (source, id) = (self.source, client.id);
+        let own = self.used_lanes().filter(|(_, lane)| lane.rows.iter().any(|r| r.client == id));
+        let sources: Vec<MessageQueue> = own.map(|(_, lane)| lane.queue).collect();
+        let count = source.outline.peak_calls(id).max(self.running(id).count());
+        let thread = |index: usize| self.idle(source.text().thread(index + 1), sources.clone());
+        let mut tasks: Vec<Task> = (0..count.clamp(1, MAX_THREADS)).map(thread).collect();
+        for (token, queue) in self.running(id) {
+            let TokenState::InFlight { from_ms, .. } = token.state else { continue };
+            let is_free = |index: &usize| tasks.get(*index).is_some_and(|t| t.link == Link::Idle);
+            let planned = source.outline.thread(id, token.name.msg, from_ms);
+            if let Some(index) = planned.into_iter().chain(0..tasks.len()).find(is_free) {
+                self.occupy(&mut tasks[index], token, queue, 0);
+            }
+        }
+        tasks
+    }
+
+    fn queues(&self, id: ClientId) -> Vec<Task> {
+        self.used_lanes().filter_map(|(_, lane)| self.queue(id, lane)).collect()
+    }
+
+    fn queue(&self, id: ClientId, lane: &LaneView) -> Option<Task> {
+        let (text, stage) = (self.source.text(), self.source.stage_text());
+        let name = stage.lane(lane);
+        let mut task = self.idle(text.serves(name), vec![lane.queue]);
+        let mut wait = |note: &str, link| {
+            (task.title, task.sign, task.link) = (text.waits_for(name), Sign::Waiting, link);
+            task.note = Status::new(Tone::Waiting, [note]);
+        };
+        match lane.rows.iter().find(|row| row.client == id).map(|row| &row.state) {
+            Some(RowState::Handling { .. }) => {
+                let mut own = self.running(id).filter(|(_, queue)| *queue == lane.queue);
+                if let Some((token, queue)) = own.next() {
+                    self.occupy(&mut task, token, queue, own.count());
+                }
+            }
+            _ if self.is_refused(id, lane) => wait(text.lock_refused(), Link::Refused),
+            None => return None,
+            Some(RowState::Suspended { from_ms, until_ms, .. }) => {
+                (task.title, task.link) = (text.paused(name), Link::Stopped);
+                task.sign = Sign::Paused(*from_ms, *until_ms);
+                task.note = self.source.time_left(Tone::Waiting, *until_ms);
+            }
+            Some(RowState::Relock { .. } | RowState::Idle(Idle::NoLock)) => {
+                wait(stage.waits_lock_brief(), Link::Stopped);
+            }
+            Some(RowState::Idle(idle)) => {
+                let note = match idle {
+                    Idle::NotCommitted => stage.not_committed_short(),
+                    Idle::NoThread => stage.no_thread_brief(),
+                    Idle::Leaving => stage.leaving_brief(),
+                    Idle::Paused => stage.paused(),
+                    Idle::Still => stage.still(),
+                    Idle::NothingToPull | Idle::NotPulledYet | Idle::NoLock => stage.idle_short(),
+                };
+                task.note = Status::new(Tone::Quiet, [note]);
+            }
+        }
+        Some(task)
+    }
+
+    /// Returns the recent facts up to the shown state, newest first.
+    fn recent(&self) -> impl Iterator<Item = &FactRecord> {
+        let (facts, event) = (self.source.session.facts(), self.source.world.event());
+        facts[..facts.partition_point(|record| record.event <= event)].iter().rev().take(LOOK_BACK)
+    }
+
+    /// Whether a consumer's latest request for a lock was refused, and the same owner still has it.
+    fn is_refused(&self, id: ClientId, lane: &LaneView) -> bool {
+        let LockView::Held { owner: holder, .. } = lane.lock else { return false };
+        let answer = |record: &FactRecord| match record.fact {
+            Fact::LockRefused { client, queue, owner, .. }
+                if (client, queue) == (id, lane.queue) =>
+            {
+                Some(owner == holder)
+            }
+            Fact::LockGranted { client, queue, .. } if (client, queue) == (id, lane.queue) => {
+                Some(false)
+            }
+            _ => None,
+        };
+        holder != id && self.recent().find_map(answer) == Some(true)
+    }
+
+    fn holds(&self, id: ClientId) -> Vec<Task> {
+        let view = self.views[0];
+        let holds = view.consumers.iter().filter(|c| c.id == id).flat_map(|c| &c.holds);
+        let holds = holds.enumerate().filter_map(|(index, hold)| self.hold(id, index, hold));
+        let mut tasks: Vec<Task> = holds.collect();
+        if tasks.is_empty() {
+            let sources = self.used_lanes().map(|(_, lane)| lane.queue).collect();
+            tasks.push(self.idle(String::new(), sources));
+        }
+        tasks
+    }
+
+    fn hold(&self, id: ClientId, index: usize, hold: &HoldView) -> Option<Task> {
+        let source = self.source;
+        let (text, stage) = (source.text(), source.stage_text());
+        // Show the message that the step names, or else the first.
+        let named = |msg| hold.messages.iter().position(|held| held.name.msg == msg);
+        let nth = source.cue.messages().find_map(named).unwrap_or(0);
+        let place = TokenLocation::Hold { client: id, hold: index, nth: nth as u32 };
+        let token = self.views[0].tokens.iter().find(|token| token.place == place)?;
+        let held = &hold.messages[nth];
+        let mut task = self.idle(text.received().to_owned(), Vec::new());
+        task.note = Status::new(Tone::Quiet, [stage.doing(hold.state)]);
+        self.occupy(&mut task, token, held.queue, hold.messages.len() - 1 + hold.more as usize);
+        match hold.state {
+            _ if held.until_ms <= source.now_ms => {
+                task.note = Status::new(Tone::Alert, [stage.handle_over()]);
+            }
+            HoldState::Handling { .. } if nth == 0 => task.title = text.running().to_owned(),
+            HoldState::BackOff { until_ms, .. } if nth == 0 => {
+                (task.title, task.link) = (text.failed().to_owned(), Link::Stopped);
+                let words = [stage.in_again_before(), stage.again_after()];
+                task.note = source.countdown(Tone::Waiting, words, until_ms);
+            }
+            HoldState::InHand => {
+                let words = [text.expires_before(), text.expires_after()];
+                task.note = source.countdown(Tone::Quiet, words, held.until_ms);
+            }
+            _ if nth > 0 => task.note = Status::new(Tone::Quiet, [text.slot_ready()]),
+            _ => {}
+        }
+        Some(task)
+    }
+
+    /// Returns the work that continues after its message was acknowledged.
+    fn pool(&self, id: ClientId) -> Vec<Task> {
+        let source = self.source;
+        let all = pools(source.session.facts(), source.world, self.group, source.now_ms);
+        let work = all.iter().filter(|pool| pool.client == id).flat_map(|pool| &pool.tasks);
+        let task = |work: &lockstep_view::pool::Task| {
+            let (from_ms, until_ms) = (work.from_ms, work.until_ms);
+            let (state, note) = match work.stopped_ms {
+                Some(_) => {
+                    (TokenState::Held, Status::new(Tone::Alert, [source.stage_text().stopped()]))
+                }
+                None => (
+                    TokenState::InFlight { from_ms, until_ms, again: false },
+                    source.time_left(Tone::Quiet, until_ms),
+                ),
+            };
+            let sign = Sign::Message(source.chip(&work.name, Face::Token(state)), 0);
+            Task {
+                title: source.stage_text().thread_pool().to_owned(),
+                note,
+                sign,
+                ..Task::default()
+            }
+        };
+        work.map(task).collect()
+    }
+
+    /// Shows a rejected ack or a discarded result until the consumer gets its next message.
+    fn add_incident(&self, id: ClientId, tasks: &mut Vec<Task>) {
+        let text = self.source.text();
+        let incident = |record: &FactRecord| match record.fact {
+            Fact::HandlingStarted { client, .. } | Fact::Pop(PopFact::Received { client, .. })
+                if client == id =>
+            {
+                Some(None)
+            }
+            Fact::ResultDiscarded { client, msg, .. } if client == id => {
+                Some(Some((msg, text.discarded(), text.queue_released().to_owned())))
+            }
+            Fact::Pop(PopFact::ActFailed {
+                client,
+                msg,
+                act: ActKind::Ack,
+                code: Some(code),
+                ..
+            }) if client == id => {
+                Some(Some((msg, text.ack_rejected(), text.error(code.named().0))))
+            }
+            _ => None,
+        };
+        let Some((msg, title, note)) = self.recent().find_map(incident).flatten() else { return };
+        let mut chip = self.source.chip(&self.source.name(msg), Face::Slot(SlotState::Away));
+        chip.is_alert = true;
+        let is_replaced = |task: &Task| match &task.sign {
+            Sign::Message(other, _) => other.name.msg == msg,
+            sign => matches!(sign, Sign::Vacant),
+        };
+        let index = tasks.iter().position(is_replaced).unwrap_or_else(|| {
+            tasks.push(Task::default());
+            tasks.len() - 1
+        });
+        let task = &mut tasks[index];
+        (task.title, task.note) = (title.to_owned(), Status::new(Tone::Alert, [note]));
+        (task.sign, task.link) = (Sign::Message(chip, 0), Link::Stopped);
+    }
+}

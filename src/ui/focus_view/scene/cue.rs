@@ -1,0 +1,183 @@
+//! The cue of a step: the parts that it shows and the entities that it is about.
+
+use lockstep_scenario::{parse_label, Focus, Lang, Part, Subject as Declared, Text};
+use lockstep_sim::base::ids::{BrokerId, MessageQueue, MsgId, TopicId};
+use lockstep_sim::world::subject::Subject;
+use lockstep_sim::world::World;
+
+use super::Outline;
+use crate::i18n::Locale;
+use crate::state::lesson::focus;
+use crate::state::lesson::scenario::{lang, Scenario};
+use crate::state::lesson::stops::Stop;
+
+/// Something that a step can point at.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Target {
+    Entity(Subject),
+    /// A message in the Processed column.
+    Processed(MsgId),
+}
+
+impl Target {
+    pub fn message(self) -> Option<MsgId> {
+        match self {
+            Self::Entity(Subject::Message(msg)) | Self::Processed(msg) => Some(msg),
+            Self::Entity(_) => None,
+        }
+    }
+}
+
+/// The optional parts of the diagram.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Parts {
+    pub keys: bool,
+    pub hash: bool,
+    pub locks: bool,
+    pub offsets: bool,
+    pub delay_levels: bool,
+    pub dead_letters: bool,
+    /// `None` shows the threads of concurrent listeners only.
+    pub threads: Option<bool>,
+}
+
+impl Parts {
+    /// Returns the parts of a step: those that it declares, that the run uses or that it mentions.
+    fn of(scenario: &Scenario, outline: &Outline, step: Option<(u32, &Text)>) -> Self {
+        let declared = |part| scenario.presentation().part(step?.0, part);
+        let mentions = |wanted: &[&str]| {
+            step.is_some_and(|(_, text)| {
+                words(text.get(Lang::En)).any(|word| wanted.contains(&word))
+            })
+        };
+        let hash = declared(Part::Hash).unwrap_or_else(|| mentions(&["hash", "hashes"]));
+        Self {
+            keys: declared(Part::RoutingKeys).unwrap_or(hash),
+            hash,
+            locks: declared(Part::Locks).unwrap_or_else(|| {
+                outline.has_lock_conflict || mentions(&["lock", "locks", "locked", "lease"])
+            }),
+            offsets: declared(Part::Offsets)
+                .unwrap_or_else(|| outline.has_offset_jump || mentions(&["offset", "offsets"])),
+            delay_levels: declared(Part::DelayLevels).unwrap_or(true),
+            dead_letters: declared(Part::DeadLetters).unwrap_or(outline.has_dead_letters),
+            threads: declared(Part::Threads),
+        }
+    }
+
+    fn or(self, other: Self) -> Self {
+        Self {
+            keys: self.keys || other.keys,
+            hash: self.hash || other.hash,
+            locks: self.locks || other.locks,
+            offsets: self.offsets || other.offsets,
+            delay_levels: self.delay_levels || other.delay_levels,
+            dead_letters: self.dead_letters || other.dead_letters,
+            threads: self.threads,
+        }
+    }
+}
+
+/// The instructions of one stop for the diagram.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Cue {
+    /// The entities that the caption is about, most important first.
+    pub targets: Vec<Target>,
+    /// The text that points at the first target.
+    pub callout: Option<String>,
+    /// Whether the picture is at rest at this stop, so that its targets are marked.
+    pub is_settled: bool,
+    pub parts: Parts,
+    /// The parts that any step shows. They have their room from the start.
+    pub reserved: Parts,
+}
+
+impl Cue {
+    /// Creates the cue of a stop. Queue names refer to `topic` unless the step declares one.
+    pub fn new(
+        scenario: &Scenario,
+        outline: &Outline,
+        (stop, is_settled): (Stop, bool),
+        topic: Option<TopicId>,
+        locale: Locale,
+    ) -> Self {
+        let (program, world) = (&scenario.program, &outline.world);
+        let beats = program.beats.iter().map(|beat| (beat.line, &beat.text));
+        let asks = program.asks.iter().map(|ask| (ask.line, &ask.question));
+        let (step, declared) = match stop {
+            Stop::Step(index) => (beats.clone().nth(index), scenario.focus(Some(index), None)),
+            Stop::Question(index) => (asks.clone().nth(index), scenario.focus(None, Some(index))),
+            _ => (None, None),
+        };
+        let parts = Parts::of(scenario, outline, step);
+        let of_steps = beats.chain(asks).map(|step| Parts::of(scenario, outline, Some(step)));
+        let reserved = of_steps.fold(parts, Parts::or);
+        let topic = declared.and_then(|declared| focus::topic(declared, world)).or(topic);
+        let callout = step.and_then(|(line, _)| scenario.presentation().callout(line));
+        let pointed = callout.and_then(|callout| resolve(&callout.subject, world, topic));
+        let shown =
+            declared.into_iter().flat_map(|declared: &Focus| focus::subjects(declared, world));
+        let named = step.into_iter().flat_map(|(_, text)| words(text.get(Lang::En)));
+        let named = named.filter_map(|word| entity(word, world, topic));
+        let mut targets = Vec::from_iter(pointed);
+        for target in shown.chain(named).map(Target::Entity) {
+            if !targets.contains(&target) {
+                targets.push(target);
+            }
+        }
+        let callout = callout.filter(|_| pointed.is_some() && is_settled);
+        let callout = callout.map(|callout| callout.text.get(lang(locale)).to_owned());
+        Self { targets, callout, is_settled, parts, reserved }
+    }
+
+    /// Returns the position of the first target that `is_it` accepts.
+    pub fn rank(&self, is_it: impl Fn(Target) -> bool) -> Option<u32> {
+        self.targets.iter().position(|target| is_it(*target)).map(|rank| rank as u32)
+    }
+
+    /// Returns the messages that the settled picture has to show, most important first.
+    pub fn messages(&self) -> impl Iterator<Item = MsgId> + '_ {
+        self.targets.iter().filter(|_| self.is_settled).filter_map(|target| target.message())
+    }
+}
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !(c.is_alphanumeric() || c == '-' || c == '_'))
+}
+
+fn resolve(declared: &Declared, world: &World, topic: Option<TopicId>) -> Option<Target> {
+    let names = &world.shared.names;
+    Some(Target::Entity(match declared {
+        Declared::Processed(label) => return message(label, world).map(Target::Processed),
+        Declared::Message(label) => Subject::Message(message(label, world)?),
+        Declared::Queue(id) => Subject::Queue(queue(*id, topic)?),
+        Declared::Lock(id) => Subject::Lock(queue(*id, topic)?),
+        Declared::Consumer(name) => Subject::Client(names.client(name)?),
+        Declared::Producer(name) => Subject::Producer(names.producer(name)?),
+        _ => return None,
+    }))
+}
+
+/// Returns the message, queue, consumer or producer that a word names.
+fn entity(word: &str, world: &World, topic: Option<TopicId>) -> Option<Subject> {
+    let names = &world.shared.names;
+    let of_queue = || queue(word.strip_prefix('q')?.parse().ok()?, topic).map(Subject::Queue);
+    (message(word, world).map(Subject::Message))
+        .or_else(of_queue)
+        .or_else(|| names.client(word).map(Subject::Client))
+        .or_else(|| names.producer(word).map(Subject::Producer))
+}
+
+fn queue(id: u16, topic: Option<TopicId>) -> Option<MessageQueue> {
+    Some(MessageQueue { topic: topic?, broker: BrokerId(0), id })
+}
+
+/// Returns the first message with a label such as `A2`.
+fn message(label: &str, world: &World) -> Option<MsgId> {
+    let (label, shared) = (parse_label(label)?, &world.shared);
+    let wanted = (shared.names.series(&label.series)?, label.number);
+    (0..shared.messages.len() as u32).map(MsgId).find(|msg| {
+        let message = shared.message(*msg);
+        (message.series, message.number) == wanted
+    })
+}

@@ -1,0 +1,281 @@
+//! The content of the diagram, in words and states and without positions.
+
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId};
+use lockstep_view::stage::{Named, SlotState, TokenState};
+
+/// Everything that the diagram can show at one instant. The layout omits what does not fit.
+#[derive(Clone, Debug, Default)]
+pub struct Scene {
+    pub producers: Vec<Producer>,
+    /// Empty unless a topic has several queues.
+    pub routes: Vec<Route>,
+    /// Messages between a producer and the broker, each with its series.
+    pub sending: Vec<(Chip, String)>,
+    /// The delay of every level, and whether the run uses it.
+    pub ruler: Vec<(String, bool)>,
+    pub shelves: Vec<Shelf>,
+    pub lanes: Vec<Lane>,
+    pub dead_letters: Option<Shelf>,
+    pub consumers: Vec<Consumer>,
+    pub rows: Vec<Row>,
+    /// Whether a producer sends delayed or transactional messages.
+    pub sends_delayed: bool,
+    /// Whether a consumer group has locks or an order block.
+    pub can_lock: bool,
+    /// The number of queues at the end of the run, and the most messages in a message group.
+    pub final_lanes: usize,
+    pub longest_row: usize,
+    /// The business events of the whole run, which decide the width of a token.
+    pub events: Vec<String>,
+}
+
+/// The claim of an item to be shown; lower is stronger. A step's targets have their position.
+pub type Rank = u32;
+/// Something is wrong with the item.
+pub const TROUBLED: Rank = 100;
+pub const IN_USE: Rank = 200;
+pub const UNUSED: Rank = 300;
+
+/// A text of one line.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Words {
+    /// For a countdown, its text at the time of the scene.
+    pub text: String,
+    pub countdown: Option<Countdown>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Countdown {
+    pub before: &'static str,
+    pub until_ms: Ms,
+    pub after: &'static str,
+    pub is_in_seconds: bool,
+}
+
+impl<T: Into<String>> From<T> for Words {
+    fn from(text: T) -> Self {
+        Self { text: text.into(), countdown: None }
+    }
+}
+
+/// A short report on an item.
+#[derive(Clone, Debug, Default)]
+pub struct Status {
+    /// Alternatives, longest first.
+    pub words: Vec<Words>,
+    pub tone: Tone,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tone {
+    #[default]
+    Quiet,
+    Good,
+    Waiting,
+    Alert,
+}
+
+impl Status {
+    pub fn new(tone: Tone, words: impl IntoIterator<Item = impl Into<Words>>) -> Self {
+        Self { words: words.into_iter().map(Into::into).collect(), tone }
+    }
+}
+
+/// One drawing of a message.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Chip {
+    pub name: Named,
+    pub face: Face,
+    /// Its business event.
+    pub event: Option<String>,
+    pub is_alert: bool,
+    pub badge: Option<&'static str>,
+}
+
+/// The state that a chip shows: that of a token, or of a position that the token has left.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Face {
+    Token(TokenState),
+    Slot(SlotState),
+}
+
+/// A sequence of messages, of which the layout shows a window.
+#[derive(Clone, Debug, Default)]
+pub struct Strip {
+    pub chips: Vec<Chip>,
+    /// Position of the first chip in the whole sequence.
+    pub first: usize,
+    /// Length of the whole sequence, now and at the end of the run.
+    pub len: usize,
+    pub final_len: usize,
+    /// The position that the window has to include.
+    pub anchor: usize,
+}
+
+#[derive(Clone, Debug)]
+pub struct Producer {
+    pub id: ProducerId,
+    pub name: String,
+    pub status: Status,
+    /// All its messages, if they are few: the label, the event and whether it has been sent.
+    pub messages: Vec<(String, bool)>,
+    pub rank: Rank,
+}
+
+/// The way of one message group from its producers to its queue.
+#[derive(Clone, Debug)]
+pub struct Route {
+    pub series: String,
+    pub hue: u8,
+    pub key: String,
+    pub arithmetic: Option<String>,
+    /// `None` for round robin.
+    pub queue: Option<MessageQueue>,
+    pub producers: Vec<ProducerId>,
+}
+
+/// A place on the broker where messages wait outside their queue.
+#[derive(Clone, Debug)]
+pub struct Shelf {
+    pub kind: ShelfKind,
+    pub title: String,
+    pub status: Status,
+    /// Start and end of the first message's wait.
+    pub wait: Option<(Ms, Ms)>,
+    /// The queue into which the first message is released.
+    pub destination: Option<MessageQueue>,
+    pub strip: Strip,
+    pub rank: Rank,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ShelfKind {
+    /// A delay level, from 1; 0 is the timer wheel.
+    Delay(u8),
+    Half,
+    Dead,
+}
+
+/// A queue.
+#[derive(Clone, Debug)]
+pub struct Lane {
+    pub queue: MessageQueue,
+    pub title: String,
+    pub status: Status,
+    /// Positions are offsets.
+    pub strip: Strip,
+    /// The consumer offset, and the target of a pending reset.
+    pub next: usize,
+    pub reset: Option<usize>,
+    pub is_stalled: bool,
+    /// Whether every message reaches it through a delay level or as a half message.
+    pub is_only_delayed: bool,
+    /// The producers that write to it without a route.
+    pub producers: Vec<ProducerId>,
+    pub lock: Option<Lock>,
+    pub rank: Rank,
+}
+
+/// A queue lock, or the order block of POP.
+#[derive(Clone, Debug)]
+pub struct Lock {
+    /// Start and end of the lease; `None` if the lock is free.
+    pub lease: Option<(Ms, Ms)>,
+    pub owner: Option<ClientId>,
+    pub is_order_block: bool,
+    pub left: Status,
+    pub note: Status,
+}
+
+#[derive(Clone, Debug)]
+pub struct Consumer {
+    /// Its processes, of which there are several after a restart.
+    pub ids: Vec<ClientId>,
+    /// The process that is shown; `None` before the first starts.
+    pub id: Option<ClientId>,
+    pub group: GroupId,
+    pub name: String,
+    pub status: Status,
+    pub has_ended: bool,
+    pub has_crashed: bool,
+    pub tasks: Vec<Task>,
+    /// The most tasks that it has at any time.
+    pub final_tasks: usize,
+    pub rank: Rank,
+}
+
+/// One activity of a consumer: a thread, a queue that it serves, or messages that it holds.
+#[derive(Clone, Debug, Default)]
+pub struct Task {
+    pub title: String,
+    pub note: Status,
+    pub sign: Sign,
+    /// The queues that lead to it.
+    pub sources: Vec<MessageQueue>,
+    pub link: Link,
+    pub rank: Rank,
+}
+
+#[derive(Clone, Debug, Default)]
+pub enum Sign {
+    /// A free position for a message.
+    #[default]
+    Vacant,
+    /// A message, and the number of further ones.
+    Message(Chip, usize),
+    /// A suspension from one time to another.
+    Paused(Ms, Ms),
+    Waiting,
+}
+
+/// The state of the connection between a queue and a task.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Link {
+    #[default]
+    Idle,
+    Active,
+    Stopped,
+    Refused,
+}
+
+/// A row of the Processed column.
+#[derive(Clone, Debug)]
+pub struct Row {
+    pub group: GroupId,
+    pub series: String,
+    pub hue: u8,
+    pub title: String,
+    pub status: Status,
+    pub strip: Strip,
+    /// The consumer that processed its latest message.
+    pub consumer: Option<ClientId>,
+    pub rank: Rank,
+}
+
+impl Strip {
+    pub fn position(&self, msg: MsgId) -> Option<usize> {
+        self.chips.iter().rposition(|chip| chip.name.msg == msg).map(|index| self.first + index)
+    }
+}
+
+#[cfg(test)]
+impl Scene {
+    /// Whether a target is anywhere in the scene, before the layout chooses what fits.
+    pub fn has(&self, target: super::Target) -> bool {
+        use lockstep_sim::world::subject::Subject;
+        let in_rows = |msg| self.rows.iter().any(|row| row.strip.position(msg).is_some());
+        match target {
+            super::Target::Processed(msg) => in_rows(msg),
+            super::Target::Entity(Subject::Message(msg)) => {
+                let shelves =
+                    self.shelves.iter().chain(&self.dead_letters).map(|shelf| &shelf.strip);
+                let mut strips = self.lanes.iter().map(|lane| &lane.strip).chain(shelves);
+                strips.any(|strip| strip.position(msg).is_some()) || in_rows(msg)
+            }
+            super::Target::Entity(Subject::Queue(queue) | Subject::Lock(queue)) => {
+                self.lanes.iter().any(|lane| lane.queue == queue)
+            }
+            super::Target::Entity(_) => true,
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! Rendering of a [`Picture`] as SVG.
+
+use lockstep_sim::world::subject::Subject;
+
+use super::layout::{
+    truncated, width, Align, Area as _, Glyph, Item, Metrics, Picture, Shape, Style,
+};
+use super::scene::{Chip, Face, Tone};
+use crate::ui::draw::{classes, Draw, Timed};
+use crate::ui::stage::layout::Rect;
+use crate::ui::stage::svg::num;
+use crate::ui::stage::{resting, token_state};
+use crate::ui::token::{shape_lettered, Hue, Lettering, Look, TokenState};
+
+/// Draws all items. `selection` gets a ring.
+pub fn draw(picture: &Picture, selection: Option<Subject>) -> Draw {
+    let mut all = Draw::new();
+    for (index, item) in picture.items.iter().enumerate() {
+        let mut draw = Draw::new();
+        let class = shape(&mut draw, item, picture.metrics);
+        let is_selectable =
+            matches!(item.shape, Shape::Panel(..) | Shape::Token(_) | Shape::Ring(_));
+        let subject = item.subject.filter(|_| is_selectable);
+        if subject.is_some()
+            && subject == selection
+            && !matches!(item.shape, Shape::Panel("vacancy", _))
+        {
+            draw.rect("ring", "ring", item.rect.grown(3.0), picture.metrics.px);
+        }
+        all.thing(index, classes(class, &[(item.is_dim, "is-dim")]), (0.0, 0.0), subject, draw);
+    }
+    all
+}
+
+/// Draws one item and returns the class of its group.
+fn shape(draw: &mut Draw, Item { shape, rect, .. }: &Item, metrics: Metrics) -> &'static str {
+    match shape {
+        Shape::Panel(class, radius) => draw.rect("panel", *class, *rect, *radius),
+        Shape::Path(class, d) => draw.path("path", *class, d.clone()),
+        Shape::Text(style, align, words) => {
+            let (x, anchor) = match align {
+                Align::Start => (rect.x, ""),
+                Align::Middle => (rect.centre().0, " at-middle"),
+                Align::End => (rect.right(), " at-end"),
+            };
+            let class = style_class(*style).to_owned() + anchor;
+            let at = (x, rect.middle() + style.px(metrics.px) * 0.36);
+            match words.countdown {
+                None => draw.text("text", class, at, words.text.clone()),
+                Some(countdown) => {
+                    let (before, after) = (countdown.before.into(), countdown.after.into());
+                    let (until_ms, seconds) = (countdown.until_ms, countdown.is_in_seconds);
+                    draw.timed(
+                        "timed",
+                        class,
+                        at,
+                        Timed { before, until_ms, after, seconds, past: None },
+                    );
+                }
+            }
+        }
+        Shape::Token(chip) | Shape::Sending(chip) => {
+            let (look, lettering) = appearance(chip, metrics);
+            shape_lettered(draw, &look, (rect.x, rect.y), Some(&lettering));
+            return "tok";
+        }
+        Shape::Sliver(hue) => {
+            draw.rect("sliver", "sliver", *rect, 2.0);
+            return Hue(*hue).class();
+        }
+        Shape::Letter(series, hue) => {
+            draw.rect("letter", "letter", *rect, rect.h * 0.26);
+            let text = truncated(series, metrics.px, rect.w);
+            draw.label("series", "letter-text", rect.centre(), &text, None, None);
+            return Hue(*hue).class();
+        }
+        Shape::Ring(span) => {
+            let radius = rect.w / 2.0 - metrics.px * 0.17;
+            draw.circle("track", "dial", rect.centre(), radius);
+            if let Some(span) = span {
+                draw.ring("dial", "dial-left", rect.centre(), radius, *span);
+            }
+        }
+        Shape::Glyph(kind, tone) => glyph(draw, *kind, *tone, *rect),
+    }
+    ""
+}
+
+fn style_class(style: Style) -> &'static str {
+    match style {
+        Style::Title => "is-title",
+        Style::Strong => "is-strong",
+        Style::Note => "is-note",
+        Style::Alert => "is-strong is-alert",
+        Style::Callout => "is-callout",
+    }
+}
+
+/// Returns the look and the texts of a token.
+pub fn appearance(chip: &Chip, metrics: Metrics) -> (Look, Lettering) {
+    let state = match chip.face {
+        Face::Token(state) => token_state(state),
+        Face::Slot(state) => resting(state).unwrap_or(TokenState::Ready),
+    };
+    let (w, h) = metrics.token;
+    let label = &chip.name.label;
+    let fitting = ((w - 8.0) / width(label, 1.04)).floor();
+    let px = (h * 0.36).round().min(fitting).max(metrics.px);
+    let event = chip.event.as_ref().filter(|_| metrics.has_events);
+    let lettering = Lettering {
+        px,
+        width: (width(label, px) > w - 4.0).then_some(w - 4.0),
+        small_px: metrics.px,
+        event: event.map(|event| truncated(event, metrics.px, w - 6.0)),
+        badge: chip.badge,
+    };
+    let look = Look {
+        label: label.clone().into(),
+        hue: Hue(chip.name.hue),
+        state,
+        size: metrics.token,
+        again: false,
+    };
+    (look, lettering)
+}
+
+/// Draws a glyph from a grid of 16 units.
+fn glyph(draw: &mut Draw, kind: Glyph, tone: Tone, rect: Rect) {
+    use crate::ui::icon::Icon;
+    let (lines, shapes) = match kind {
+        Glyph::Producer => Icon::Send.paths(),
+        Glyph::Locked => Icon::Lock.paths(),
+        Glyph::Unlocked => Icon::Unlock.paths(),
+        Glyph::Pause => Icon::Pause.paths(),
+        Glyph::Clock => Icon::Clock.paths(),
+        Glyph::Hourglass => Icon::Hourglass.paths(),
+        Glyph::Check => Icon::Check.paths(),
+        Glyph::Cross => ("M2 2l12 12M14 2L2 14", ""),
+        Glyph::Alert => (Icon::Octagon.paths().0, "M5 .4h6L15.6 5v6L11 15.6H5L.4 11V5z"),
+    };
+    let class = match tone {
+        Tone::Quiet => "glyph is-note",
+        Tone::Alert => "glyph is-alert",
+        Tone::Good | Tone::Waiting => "glyph",
+    };
+    // Large glyphs keep a thin line.
+    let scale = rect.w / 16.0;
+    let line = num(1.6 / scale.max(1.0).sqrt());
+    let transform = format!("translate({} {}) scale({})", num(rect.x), num(rect.y), num(scale));
+    draw.node(yew::html! {
+        <g key="glyph" {class} {transform} stroke-width={line}>
+            <path class="glyph-shape" d={shapes} /><path class="glyph-line" d={lines} />
+        </g>
+    });
+}

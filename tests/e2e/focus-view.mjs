@@ -1,0 +1,45 @@
+// Helpers for the specs of the focus view.
+import { arrived, until } from './page.mjs';
+
+export const next = (page) => page.getByTestId('next');
+export const caption = (page) => page.locator('.caption');
+
+/** Waits until the clock has stopped and every token has arrived. */
+export async function settled(page) {
+  await until(page, (now) => !now.playing && Boolean(now.hash));
+  await arrived(page);
+}
+
+/** Opens a lesson, paused at a step or at `t=0`. */
+export async function openAt(page, id, position) {
+  await page.goto(`./#s=${id}&${position}`);
+  await until(page, (now) => now.scenario === id && !now.playing && Boolean(now.hash));
+}
+
+/**
+ * Goes to the next stop without watching the way: a second press of Next completes it. Both presses
+ * happen in one task, so that the way cannot end between them.
+ */
+export async function skipToNext(page) {
+  await page.evaluate(async () => {
+    const button = document.querySelector('[data-testid=next]');
+    button.click();
+    await Promise.resolve();
+    if (document.body.dataset.playing === 'true' || document.querySelector('.is-travelling')) {
+      if (!document.querySelector('.is-slide')) button.click();
+    }
+  });
+  await settled(page);
+}
+
+/** Makes each animation frame count as 40 ms, so that pacing does not depend on the machine. */
+export const fixFrameRate = (page) =>
+  page.addInitScript(() => {
+    const request = window.requestAnimationFrame.bind(window);
+    let [frames, last] = [0, -1];
+    window.requestAnimationFrame = (callback) =>
+      request((now) => {
+        if (now !== last) [frames, last] = [frames + 1, now];
+        callback(frames * 40);
+      });
+  });

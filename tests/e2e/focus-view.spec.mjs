@@ -1,0 +1,162 @@
+// The focus view as a learner uses it: steps, questions, the exercise and the way to the workbench.
+import AxeBuilder from '@axe-core/playwright';
+
+import { caption, fixFrameRate, next, openAt, settled, skipToNext } from './focus-view.mjs';
+import { expect, state, test, until } from './page.mjs';
+
+test.use({ pacing: null, chosenScreen: null, viewport: { width: 1440, height: 900 } });
+test.beforeEach(({ page }) => fixFrameRate(page));
+
+const POISON = '05-1-poison-message';
+const NO_STEPS = 'topic t FIFO 2 queues\ngroup g reads t orderly\nproducer p1\nconsumer c1 in g\nat 2s p1 sends A1 A2\n';
+const diagram = (page) => page.locator('.diagram .stage-canvas');
+const screenButton = (page) => page.getByTestId('screen');
+
+test('the workbench opens at the same instant, and the choice is remembered', async ({ page }) => {
+  await openAt(page, POISON, 'b=4');
+  const before = await state(page);
+  await page.getByRole('button', { name: 'Open workbench' }).click();
+  await expect(page.locator('.timeline-region')).toBeVisible();
+  await expect(screenButton(page)).toBeFocused();
+  expect(await state(page)).toEqual(before);
+  const later = await page.context().newPage();
+  await openAt(later, '04-1-kill-minus-nine', 'b=1');
+  await expect(later.locator('.timeline-region')).toBeVisible();
+  await page.getByRole('button', { name: 'Focus view' }).click();
+  await expect(caption(page)).toContainText('A2 fails');
+  expect(await state(page)).toEqual(before);
+});
+
+test('an answer plays the result and then explains it', async ({ page }) => {
+  await openAt(page, POISON, 'b=4');
+  await next(page).click();
+  await expect(next(page)).toHaveText('Show answer');
+  await settled(page);
+  await page.keyboard.press('2');
+  await expect(page.getByTestId('feedback')).toContainText('Not “B2, from another message group”');
+  await expect(caption(page)).toContainText('A2 is retried');
+  expect((await state(page)).time).toBe(5_800);
+  await page.keyboard.press('ArrowLeft');
+  await expect(page.locator('.option.is-right')).toContainText('A2 again');
+});
+
+test('the exercise is solved with its switch, and Next leads on to the next lesson', async ({ page }) => {
+  await openAt(page, '03-1-demo-concurrent', 'b=4');
+  await expect(next(page)).toHaveText('Try it');
+  await next(page).click();
+  const [before, after] = [0, 1].map((index) => page.locator('.exercise-orders dd').nth(index));
+  await expect(before).toContainText('A5');
+  await expect(after).toHaveText('?');
+  await page.getByRole('button', { name: 'Orderly' }).click();
+  await expect(page.getByTestId('reached')).toBeVisible({ timeout: 50_000 });
+  await expect(after).toHaveText('A0A1A2');
+  await expect(diagram(page)).toContainText('100 in order');
+  await page.getByRole('button', { name: 'Concurrent', exact: true }).click();
+  await expect(page.getByTestId('reached')).toHaveCount(0);
+  await expect(caption(page)).toHaveAttribute('data-kind', 'exercise');
+  await next(page).click();
+  await expect(page.locator('.advice')).toContainText('MessageListenerOrderly');
+  await expect(next(page)).toHaveText('Next lesson');
+  await next(page).click();
+  await until(page, (now) => now.scenario.startsWith('03-2') && now.time === 0 && !now.playing);
+  await expect(next(page)).toHaveText('Start');
+});
+
+test('finishing a lesson records it as done', async ({ page }) => {
+  await openAt(page, '06-2-invisible-time', 'b=1');
+  await skipToNext(page);
+  await page.locator('.option').nth(1).click();
+  await expect(page.getByTestId('feedback')).toHaveText(/Correct/);
+  await skipToNext(page);
+  await skipToNext(page);
+  expect(await page.evaluate(() => localStorage.getItem('lockstep.progress'))).toBe('06-2-invisible-time=done');
+});
+
+test('a selected message shows its state, its reason and its actions', async ({ page }) => {
+  await openAt(page, POISON, 'b=6');
+  await diagram(page).locator('.tok', { hasText: 'B2' }).click();
+  const details = page.locator('.details');
+  await expect(details.locator('[aria-current]')).toHaveText('blocked');
+  await expect(details.getByTestId('why')).toContainText('A2');
+  await page.keyboard.press('Escape');
+  await expect(details).toHaveCount(0);
+  await page.locator('.diagram-scroll').focus();
+  await page.keyboard.press('ArrowDown');
+  await expect(details.getByRole('heading')).toContainText('q0');
+});
+
+test('a scenario without steps opens in the workbench, and plays in the focus view too', async ({ page }) => {
+  await page.goto(`./#x=${encodeURIComponent(NO_STEPS)}&t=0`);
+  await page.getByRole('button', { name: 'Focus view' }).click();
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(diagram(page)).toContainText('2 in order');
+});
+
+test('a comparison, an invalid source and a panel key open the workbench', async ({ page }) => {
+  await page.goto(`./#s=${POISON}&t=5000&c=concurrent`);
+  await expect(page.locator('.pair')).toBeVisible();
+  await openAt(page, '04-1-kill-minus-nine', 'b=1');
+  await expect(caption(page)).toBeVisible();
+  await page.keyboard.press('w');
+  await expect(page.locator('#tab-why')).toHaveAttribute('aria-selected', 'true');
+  await openAt(page, POISON, 'b=1');
+  await expect(caption(page)).toBeVisible();
+  await page.goto('./#x=topic');
+  await expect(page.locator('textarea')).toHaveValue('topic');
+});
+
+test('a slide keeps the size of its diagram at a question and reveals the answer', async ({ page }) => {
+  await openAt(page, POISON, 'b=4');
+  await page.keyboard.press('p');
+  await expect(page.locator('.is-slide')).toBeVisible();
+  const size = await page.locator('.diagram').boundingBox();
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.option')).toHaveCount(4);
+  expect(await page.locator('.diagram').boundingBox()).toEqual(size);
+  await page.keyboard.press('ArrowRight');
+  await expect(page.locator('.option.is-right')).toContainText('A2 again');
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.is-slide')).toHaveCount(0);
+});
+
+test('an embed keeps a stalled queue in view', async ({ page }) => {
+  const source = 'topic t FIFO 8 queues\nseries A message-group 7\ngroup g reads t orderly\nproducer p1 selects by modulo\nconsumer c1 in g\n'
+    + 'at 2s p1 sends 40 messages over 20 groups, 100 a second\nat 4s A1 fails always\nat 4s p1 sends A1 A2\n';
+  await page.setViewportSize({ width: 600, height: 340 });
+  await page.goto(`./?embed#x=${encodeURIComponent(source)}&t=4500`);
+  await expect(diagram(page).getByText('q7', { exact: true })).toBeInViewport();
+  await expect(diagram(page)).toContainText('more queues');
+});
+
+test('with reduced motion a token is only ever drawn at a station', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openAt(page, '06-2-invisible-time', 't=0');
+  await page.evaluate(() => {
+    window.positions = new Set();
+    const sample = () => {
+      for (const token of document.querySelectorAll('.traveller')) window.positions.add(token.getAttribute('transform'));
+      requestAnimationFrame(sample);
+    };
+    sample();
+  });
+  await next(page).click();
+  await expect(caption(page)).toContainText('c1 receives A1');
+  expect(await page.evaluate(() => window.positions.size)).toBe(2);
+});
+
+for (const [colorScheme, viewport] of [['light', { width: 1440, height: 900 }], ['dark', { width: 390, height: 844 }]]) {
+  test.describe(colorScheme, () => {
+    test.use({ colorScheme, viewport });
+
+    test('axe finds nothing at a step, a question, the exercise and the takeaway', async ({ page }) => {
+      await openAt(page, '06-2-invisible-time', 'b=1');
+      await expect(page.getByRole('region', { name: 'Diagram in list form' })).toContainText('A1');
+      for (const dot of [1, 2, 6, 7]) {
+        await page.locator('.caption-dots > i').nth(dot).click();
+        await settled(page);
+        const { violations } = await new AxeBuilder({ page }).analyze();
+        expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.target)}`)).toEqual([]);
+      }
+    });
+  });
+}
