@@ -17,6 +17,7 @@ crate::catalogue! {
         empty = "empty", "空";
         up_to_date = "up to date", "无堆积";
         slot_done = "processed", "已处理";
+        slot_done_short = "done", "已处理";
         slot_away = "in flight", "消费中";
         slot_ready = "waiting", "等待中";
         slot_retry = "failed", "失败";
@@ -105,5 +106,18 @@ crate::catalogue! {
     with {
         goal(text: &str) = "Goal: {text}", "目标：{text}";
         wrong(chosen: &str) = "Not “{chosen}”.", "不是“{chosen}”。";
+    }
+}
+
+impl SceneText {
+    /// Formats a position in an order, counted from 1: `2nd`.
+    pub fn ordinal(self, number: usize) -> String {
+        let suffix = match (number % 10, number % 100) {
+            (_, 11..=13) | (0 | 4.., _) => "th",
+            (1, _) => "st",
+            (2, _) => "nd",
+            _ => "rd",
+        };
+        self.0.pick(format!("{number}{suffix}"), format!("第 {number}"))
     }
 }

@@ -6,7 +6,7 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::monitor::invariants::ViolationKind;
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::fact::{Fact, FactRecord, StopKind};
+use lockstep_sim::protocol::fact::{Fact, FactRecord, ResetHow, StopKind};
 use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopFact, SimpleMode};
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
@@ -46,6 +46,8 @@ pub(super) struct Feed {
     pulled: Vec<(ClientId, MessageQueue, u32)>,
     /// The consumer whose listener call ended last, and its event.
     last_call: Option<(ClientId, u32)>,
+    /// The last event that set a pending offset reset.
+    pending_reset: Option<u32>,
 }
 
 impl Feed {
@@ -142,6 +144,16 @@ impl Feed {
             Fact::ResetConsumed { group, queue, offset } => {
                 self.reader((group, None)).pass(record, queue, offset, Moved::Positioned);
             }
+            Fact::OffsetReset { how: ResetHow::Pending, .. } => {
+                self.pending_reset = Some(record.event)
+            }
+            // The queue's owner goes on with its cache until a pull applies the reset.
+            Fact::OffsetCommitted { group, queue, .. }
+                if self.pending_reset == Some(record.event)
+                    && self
+                        .pulled
+                        .iter()
+                        .any(|of| of.1 == queue && reader_of(world, of.0).0 == group) => {}
             Fact::OffsetCommitted { group, queue, offset } => {
                 self.reader((group, None)).pass(record, queue, offset, Moved::Committed);
             }

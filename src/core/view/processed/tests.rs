@@ -120,6 +120,13 @@ fn a_reset_repeats_or_skips_messages() {
 }
 
 #[test]
+fn a_pending_reset_skips_nothing_that_the_consumer_has_cached() {
+    let source = scenario("orderly", "", "at 1s A1 takes 2s\nat 4s reset billing to latest");
+    assert_eq!(shown(&source, 4_500), "+3");
+    assert_eq!(shown(&source, 90_000), "A1 A2 A3");
+}
+
+#[test]
 fn a_skipped_message_stops_counting_when_it_is_processed_after_all() {
     let source = "topic orders FIFO 1 queue\ngroup billing reads orders fifo\nproducer p1\n\
         at 1s p1 sends A1\nat 2s reset billing in q0 to offset 1\nat 5s c1 joins billing grpc push\n\

@@ -61,7 +61,7 @@ fn columns(context: &Context<'_>, metrics: Metrics, mut area: Rect) -> Columns {
     let routing_w = match scene.routes.is_empty() {
         true => gap.max(px * 2.0),
         false if reserved.keys && metrics.width >= 1_180.0 => px * 12.8,
-        false => px * if is_tight { 4.0 } else { 5.2 },
+        false => px * if is_tight { 4.4 } else { 5.8 },
     };
     let has_locks = reserved.locks && scene.can_lock;
     let lock_w = if has_locks { px * if is_tight { 4.2 } else { 6.0 } } else { 0.0 };
@@ -121,7 +121,7 @@ fn draw_headings(context: &Context<'_>, picture: &mut Picture, columns: &Columns
         (columns.rows, Align::Start, text.processed(), text.processed_note()),
     ];
     let first = band.take_top(metrics.title());
-    let style = if metrics.width >= 1_400.0 { Style::Title } else { Style::Strong };
+    let style = if metrics.width >= 1_400.0 && !has_routes { Style::Title } else { Style::Strong };
     for (column, align, heading, note) in all {
         picture.label(Rect { x: column.x, w: column.w, ..first }, style, align, heading);
         if band.h >= metrics.line() && width(note, metrics.px) <= column.w {

@@ -76,14 +76,14 @@ impl Context<'_> {
         self.panel(picture, "card", rect, Some(Subject::Producer(producer.id)), producer.rank);
         picture.anchor(Anchor::Producer(producer.id), rect);
         let mut inner = rect.inner(metrics.pad().min(8.0), metrics.gap());
-        if inner.h < metrics.title() + metrics.line() {
+        if inner.h + 0.5 < metrics.title() + metrics.line() {
             return Self::title(picture, inner, &producer.name, &producer.status);
         }
         let list_h = producer.messages.len() as f64 * metrics.title();
         let has_list =
             list_h > 0.0 && inner.h >= list_h + 3.0 * metrics.title() && inner.w > metrics.px * 8.0;
         let icon = metrics.px * 2.0;
-        if has_list || inner.h >= metrics.title() + metrics.line() + icon {
+        if has_list || inner.h + 0.5 >= metrics.title() + metrics.line() + icon + metrics.gap() {
             let band = inner.take_top(icon + metrics.gap());
             picture.add(Shape::Glyph(Glyph::Producer, Tone::Quiet), band.centred(icon, icon));
         }
@@ -153,11 +153,15 @@ impl Context<'_> {
             picture.anchor(Anchor::Stored(chip.name.msg), *rect);
             let line =
                 Rect { x: rect.x, w: rect.w, ..below }.inner(-metrics.gap() / 2.0 + 1.0, 0.0);
-            let word = self.state_word(chip);
-            if has_line && self.cue.parts.offsets {
-                picture.label(line, Style::Note, Align::Middle, &position.to_string());
-            } else if has_line && width(word, Style::Note.measuring_px(metrics.px)) <= line.w {
-                picture.label(line, Style::Note, Align::Middle, word);
+            let words = match (self.cue.parts.offsets, chip.face) {
+                (true, _) => vec![position.to_string().into()],
+                (_, Face::Slot(SlotState::Done)) => {
+                    vec![self.text.slot_done().into(), self.text.slot_done_short().into()]
+                }
+                _ => vec![self.state_word(chip).into()],
+            };
+            if has_line {
+                picture.text(line, Style::Note, Align::Middle, &words);
             }
         }
         let markers = [(Some(lane.next), "marker"), (lane.reset, "marker is-alert")];
@@ -176,10 +180,9 @@ impl Context<'_> {
         }
     }
 
-    /// Returns the lifecycle state of a stored message in one word.
+    /// Returns the lifecycle state of an unprocessed message in one word.
     fn state_word(&self, chip: &Chip) -> &'static str {
         match chip.face {
-            Face::Slot(SlotState::Done) => self.text.slot_done(),
             Face::Slot(SlotState::Dead) => self.text.slot_dead(),
             Face::Slot(SlotState::Passed) => self.stage.passed_over(),
             Face::Slot(_) => self.text.slot_away(),
@@ -355,6 +358,16 @@ impl Context<'_> {
         }
         let cells = strip::window(picture, &row.strip, rest);
         for cell in &cells {
+            if rest.h >= metrics.token.1 + 3.0 * metrics.line() {
+                let line =
+                    Rect { y: cell.rect.bottom() + metrics.gap(), h: metrics.line(), ..cell.rect };
+                picture.label(
+                    line,
+                    Style::Note,
+                    Align::Middle,
+                    &self.text.ordinal(cell.position + 1),
+                );
+            }
             match cell.chip {
                 Some(chip) => {
                     picture.anchor(Anchor::Processed(row.group, chip.name.msg), cell.rect)

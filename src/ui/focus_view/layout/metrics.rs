@@ -54,7 +54,7 @@ impl Metrics {
 
     /// Height of a title line.
     pub fn title(&self) -> f64 {
-        (self.px * 1.6).round()
+        (self.px * 1.5).round()
     }
 
     /// Padding inside a panel.
@@ -79,7 +79,7 @@ impl Metrics {
     pub fn rail(&self) -> f64 {
         match self.token.1 {
             _ if self.is_vertical => 4.0,
-            44.0.. => 12.0,
+            44.0.. => 11.0,
             _ => 7.0,
         }
     }

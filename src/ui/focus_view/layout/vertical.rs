@@ -4,7 +4,7 @@
 use super::boxes::{strongest, Area as _};
 use super::picture::{Align, Anchor, Picture, Shape, Style};
 use super::Context;
-use crate::ui::focus_view::scene::Rank;
+use crate::ui::focus_view::scene::{Rank, UNUSED};
 use crate::ui::stage::layout::Rect;
 
 const COLUMNS: usize = 2;
@@ -75,7 +75,7 @@ pub fn place(context: &Context<'_>, picture: &mut Picture) {
     let shown = strongest(scene.rows.iter().map(|row| row.rank), count);
     let hidden =
         Some(scene.rows.len() - shown.len()).filter(|n| *n > 0).map(|n| context.text.more_rows(n));
-    band_heading(picture, heading, context.text.processed(), hidden);
+    band_heading(picture, heading, context.text.processed(), hidden, shown.len());
     for indices in shown.chunks(COLUMNS) {
         let rects = area.take_top(row_h + extra / 2.0).columns(shown.len().min(COLUMNS), gap);
         area.take_top(gap);
@@ -101,21 +101,36 @@ fn cells(ranks: impl Iterator<Item = Rank>, band: Rect, gap: f64) -> Vec<(usize,
 
 /// Draws the name of a band, and the number of its items that were left out. The middle of each
 /// column stays free for wires.
-fn band_heading(picture: &mut Picture, line: Rect, name: &str, hidden: Option<String>) {
+fn band_heading(
+    picture: &mut Picture,
+    line: Rect,
+    name: &str,
+    hidden: Option<String>,
+    columns: usize,
+) {
     (picture.subject, picture.is_dim) = (None, false);
-    let mut line = line.inner(picture.metrics.gap(), 0.0);
-    picture.label(line.take_left(line.w / 3.0), Style::Strong, Align::Start, name);
-    picture.label(line, Style::Note, Align::End, &hidden.unwrap_or_default());
+    let line = line.inner(picture.metrics.gap(), 0.0);
+    picture.label(Rect { w: line.w / 4.0, ..line }, Style::Strong, Align::Start, name);
+    let (area, align) = match columns {
+        1 => (Rect { x: line.centre().0 + MARGIN, w: line.w / 2.0 - MARGIN, ..line }, Align::End),
+        _ => (line.centred(line.w / 2.0 - MARGIN, line.h), Align::Middle),
+    };
+    picture.label(area, Style::Note, align, &hidden.unwrap_or_default());
 }
 
 fn lanes(context: &Context<'_>, picture: &mut Picture, [heading, band, locks]: [Rect; 3]) {
     let (all, metrics) = (&context.scene.lanes, picture.metrics);
-    let shown = cells(all.iter().map(|lane| lane.rank), band, metrics.gap());
+    // A queue that stays empty gets a column only if the step names it.
+    let mut shown = strongest(all.iter().map(|lane| lane.rank), COLUMNS);
+    if shown.iter().any(|index| all[*index].rank < UNUSED) {
+        shown.retain(|index| all[*index].rank < UNUSED);
+    }
+    let rects = band.columns(shown.len(), metrics.gap());
     let hidden =
         Some(all.len() - shown.len()).filter(|n| *n > 0).map(|n| context.text.more_queues(n));
     let name = if all.len() == 1 { context.text.queue() } else { context.text.queues() };
-    band_heading(picture, heading, name, hidden);
-    for (lane, rect) in shown.into_iter().map(|(index, rect)| (&all[index], rect)) {
+    band_heading(picture, heading, name, hidden, shown.len());
+    for (lane, rect) in shown.into_iter().map(|index| &all[index]).zip(rects) {
         context.lane(picture, lane, rect);
         if let Some(lock) = lane.lock.as_ref().filter(|_| locks.h >= LOCK_H) {
             let ring = Rect { x: rect.x, w: rect.w, ..locks }.centred(34.0, 34.0);

@@ -225,11 +225,16 @@ impl Wires<'_> {
         } else {
             Link::Idle
         };
-        let mut from = self.read_rail(lane, rect, class(link));
         let lock = self.picture.at(&Anchor::Lock(lane.queue));
+        let mut from = self.read_rail(lane, rect, lock, class(link));
         if let Some(lock) = lock {
             self.curve(class(link), from, self.entry(lock), End::Plain);
             from = self.exit(lock);
+            if !self.is_vertical() && !ends.is_empty() {
+                // Pass the texts below the lock before turning.
+                let beyond = (from.0 + lock.x - rect.right(), from.1);
+                self.curve(class(link), std::mem::replace(&mut from, beyond), beyond, End::Plain);
+            }
         }
         for (rect, link, id) in ends {
             let mut to = self.entry(rect);
@@ -245,7 +250,13 @@ impl Wires<'_> {
     }
 
     /// Draws the rail below a queue's tokens, from the one being consumed. Returns its end.
-    fn read_rail(&mut self, lane: &Lane, rect: Rect, class: &'static str) -> Point {
+    fn read_rail(
+        &mut self,
+        lane: &Lane,
+        rect: Rect,
+        lock: Option<Rect>,
+        class: &'static str,
+    ) -> Point {
         let is_away = |chip: &&Chip| chip.face == Face::Slot(SlotState::Away);
         let away = lane
             .strip
@@ -262,8 +273,9 @@ impl Wires<'_> {
             Some(slot) => Path::at(slot.centre().0, slot.bottom() + 2.0).v(y),
             None => Path::at(last.centre().0, y),
         };
-        self.path(class, start.h(rect.right()));
-        (rect.right(), y)
+        let end = lock.map_or((rect.right(), y), |lock| (rect.right() - 3.0, lock.middle()));
+        self.path(class, start.h(end.0).v(end.1));
+        end
     }
 
     /// Draws a request that ends at a bar before it reaches the lock.
@@ -274,11 +286,14 @@ impl Wires<'_> {
                 (Path::at(end.0 - HEAD, end.1).dh(2.0 * HEAD), end)
             }
             false => {
-                let end = (lock.0 + HEAD, lock.1 + HEAD * 2.0 * (task.1 - lock.1).signum());
-                (Path::at(end.0, end.1 - HEAD).dv(2.0 * HEAD), end)
+                let end = (lock.0, lock.1 + HEAD * 2.0 * (task.1 - lock.1).signum());
+                (Path::at(end.0 - HEAD, end.1).dh(2.0 * HEAD), end)
             }
         };
-        self.curve("wire is-pending", end, task, End::Plain);
+        match self.is_vertical() {
+            true => self.curve("wire is-pending", end, task, End::Plain),
+            false => self.path("wire is-pending", Path::at(end.0, end.1).v(task.1).h(task.0)),
+        }
         self.path("wire is-bar", bar);
     }
 

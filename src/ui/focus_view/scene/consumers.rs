@@ -1,6 +1,6 @@
 //! The consumers of a scene and their tasks.
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::classic::Client;
 use lockstep_sim::nodes::consumer::status::Status as ProcessStatus;
@@ -22,6 +22,8 @@ use super::{
 const LOOK_BACK: usize = 1_500;
 /// Most threads of one consumer that are projected.
 const MAX_THREADS: usize = 12;
+/// A shorter call has no countdown, which shows tenths of a second.
+const MIN_COUNTDOWN_MS: Ms = 200;
 
 /// Returns the consumers of the projected groups, including those that start later.
 pub fn consumers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Consumer> {
@@ -157,8 +159,13 @@ impl Builder<'_> {
     fn occupy(&self, task: &mut Task, token: &TokenView, queue: MessageQueue, more: usize) {
         task.sign = Sign::Message(self.source.chip(&token.name, Face::Token(token.state)), more);
         (task.sources, task.link) = (vec![queue], Link::Active);
-        if let TokenState::InFlight { until_ms, .. } = token.state {
-            task.note = self.source.time_left(Tone::Quiet, until_ms);
+        if let TokenState::InFlight { from_ms, until_ms, .. } = token.state {
+            task.note = match until_ms - from_ms {
+                ..MIN_COUNTDOWN_MS => {
+                    Status::new(Tone::Quiet, [self.source.stage_text().handling()])
+                }
+                _ => self.source.time_left(Tone::Quiet, until_ms),
+            };
         }
     }
 

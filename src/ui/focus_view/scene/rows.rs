@@ -180,9 +180,7 @@ fn status(
             text.started_early(&label(later), &label(earlier)),
             text.overlapped().to_owned(),
         ]),
-        _ if is_stalled => {
-            Status::new(Tone::Waiting, [text.stalled_with(row.waiting), text.stalled().to_owned()])
-        }
+        _ if is_stalled => Status::new(Tone::Waiting, [text.stalled()]),
         _ if len == 0 => Status::default(),
         _ if row.has_message_group && row.first_anomaly.is_none() => {
             Status::new(Tone::Good, [text.processed_in_order(len), text.in_order().to_owned()])
