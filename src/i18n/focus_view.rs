@@ -101,9 +101,11 @@ crate::catalogue! {
         after = "After", "修改后";
         goal_reached = "Goal reached.", "目标已达成。";
         nothing_processed = "nothing processed", "没有处理任何消息";
+        end = "End of the lesson", "本课结束";
         close = "Close", "关闭";
     }
     with {
+        following(number: &str, title: &str) = "Next: {number} {title}", "下一课：{number} {title}";
         goal(text: &str) = "Goal: {text}", "目标：{text}";
         wrong(chosen: &str) = "Not “{chosen}”.", "不是“{chosen}”。";
     }

@@ -89,7 +89,7 @@ pub fn Header(props: &Props) -> Html {
 }
 
 /// Returns the title of the open scenario, with its lesson number.
-fn title(frame: &Frame) -> String {
+pub(crate) fn title(frame: &Frame) -> String {
     let number =
         LessonPosition::of_scenario(&frame.scenario).map(|place| place.number_text() + " ");
     let title = frame.scenario.title(frame.locale);

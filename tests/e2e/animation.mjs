@@ -1,7 +1,6 @@
-// Makes the short animation of the README anew: docs/pictures/playing.gif. The page plays the
-// first lesson while the browser hands out its frames; those are thinned to a steady rate and
-// packed, each as what differs from the one before.
-import { writeFileSync } from 'node:fs';
+// Records the README's animation, docs/pictures/playing.gif, from playing.scn beside it. The
+// browser's frames are thinned to a steady rate, and each is stored as its difference from the last.
+import { readFileSync, writeFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import gifenc from 'gifenc';
 import { PNG } from 'pngjs';
@@ -9,19 +8,17 @@ import { baseURL, launchOptions } from './browser.mjs';
 
 const { GIFEncoder, quantize, applyPalette } = gifenc;
 
-/** Virtual time at which it begins, and real time that it lasts, in ms. */
-const from = 2900;
-const lasts = 9000;
 /** Frames a second, and the size in CSS pixels. */
 const rate = 20;
-const size = { width: 1280, height: 820 };
+const size = { width: 1280, height: 720 };
 const file = new URL('../../docs/pictures/playing.gif', import.meta.url);
 
 async function record() {
   const browser = await chromium.launch(launchOptions);
   const page = await browser.newPage({ viewport: size, locale: 'en-US', colorScheme: 'light' });
-  await page.goto(`${baseURL}#s=01-1-orders-on-four-queues&t=${from}`);
-  await page.waitForFunction((at) => document.body.dataset.time === String(at) && document.body.dataset.hash, from);
+  const source = readFileSync(new URL('playing.scn', file), 'utf8');
+  await page.goto(`${baseURL}#x=${encodeURIComponent(source)}&b=1`);
+  await page.waitForFunction(() => document.body.dataset.scenario === '' && document.body.dataset.hash);
   // The first picture is the one that stands in a README before it plays: it has to be on the screen.
   await page.screenshot();
   const devtools = await page.context().newCDPSession(page);
@@ -31,14 +28,14 @@ async function record() {
     devtools.send('Page.screencastFrameAck', { sessionId });
   });
   await devtools.send('Page.startScreencast', { format: 'png', everyNthFrame: 1 });
-  const begun = Date.now();
-  // Two steps take A1 from its producer to its acknowledgement.
-  for (const pause of [500, 900]) {
+  // Order breaks, the exercise opens, and its switch fixes the order.
+  for (const [pause, control] of [[1200, 'next'], [3000, 'next'], [1500, 'solve']]) {
     await page.waitForTimeout(pause);
-    await page.locator('.narration > .button:last-child').click();
-    await page.waitForFunction(() => !document.querySelector('.stage.is-travelling'));
+    await page.getByTestId(control).click();
+    await page.waitForFunction(() => document.body.dataset.hash && !document.querySelector('.is-travelling'));
   }
-  await page.waitForTimeout(Math.max(0, begun + lasts - Date.now()));
+  await page.getByTestId('reached').waitFor();
+  await page.waitForTimeout(500);
   await devtools.send('Page.stopScreencast');
   await browser.close();
   return frames;
@@ -47,7 +44,7 @@ async function record() {
 /** The frames on a steady beat: each the last that the browser had shown by then. */
 function steady(frames) {
   const first = frames[0].at;
-  const count = Math.floor((lasts / 1000) * rate);
+  const count = Math.ceil(((frames.at(-1).at - first) / 1000) * rate) + 1;
   return Array.from({ length: count }, (_, index) => {
     const at = first + (index * 1000) / rate;
     return frames.filter((frame) => frame.at <= at).at(-1) ?? frames[0];
@@ -65,7 +62,7 @@ function pack(frames) {
   let shown = null;
   const images = frames.map(({ data }) => PNG.sync.read(Buffer.from(data, 'base64')));
   // One palette for all, with a place left for "as before".
-  const palette = quantize(images[Math.floor(images.length / 2)].data, 255);
+  const palette = quantize(new Uint8Array(Buffer.concat([0.15, 0.4, 0.7].map((share) => images[Math.floor(images.length * share)].data))), 255);
   const clear = palette.length;
   const flush = () => {
     if (shown) gif.writeFrame(shown.pixels, shown.width, shown.height, { ...shown.options, delay: waits });
@@ -88,7 +85,7 @@ function pack(frames) {
     waits += delay;
     before = data;
   }
-  waits += 1500;
+  waits += 3000;
   flush();
   gif.finish();
   return gif.bytes();

@@ -33,7 +33,7 @@ consumer c2 in billing push 32 threads
 at 1s p1 sends ${messages} messages over 500 groups, 20000 a second
 run until ${until}`;
 
-const link = (text, ms) => `./#x=${encodeURIComponent(text)}&t=${ms}`;
+const link = (text, ms, view = 'workbench') => `./#x=${encodeURIComponent(text)}&t=${ms}&view=${view}`;
 const at = (list, share) => [...list].sort((a, b) => a - b)[Math.floor((list.length - 1) * share)] ?? NaN;
 const ms = (value) => `${value.toFixed(1)} ms`;
 
@@ -103,17 +103,17 @@ async function floor(browser, count, rate) {
 
 /** The tokens that people see on the stage. */
 const visible = () => {
-  const stage = document.querySelector('.stage-scroll').getBoundingClientRect();
+  const stage = document.querySelector('.stage-scroll, .diagram-scroll').getBoundingClientRect();
   const sees = ({ left, right, top, bottom }) =>
     right > Math.max(left, stage.left) && left < stage.right && bottom > Math.max(top, stage.top) && top < stage.bottom;
   return [...document.querySelectorAll('svg .token')].filter((token) => sees(token.getBoundingClientRect())).length;
 };
 
-async function playing(browser, text, from, viewport, rate = 1) {
+async function playing(browser, text, from, viewport, rate = 1, view = 'workbench') {
   const page = await pageOf(browser, viewport);
-  await page.goto(new URL(link(text, from), baseURL).href);
+  await page.goto(new URL(link(text, from, view), baseURL).href);
   await stands(page);
-  await page.getByTestId('play').click();
+  await page.keyboard.press('Space');
   await throttle(page, rate);
   await page.waitForTimeout(1_000);
   const before = await page.evaluate(visible);
@@ -124,16 +124,23 @@ async function playing(browser, text, from, viewport, rate = 1) {
 
 /** Floor and tokens in turns: a machine's speed changes from one minute to the next by more than they differ. */
 async function besideFloor(browser, rate) {
-  const ratios = [];
+  const rounds = { workbench: [], focus: [] };
   for (let round = 0; round < 3; round += 1) {
     const bare = await floor(browser, 300, rate);
-    const { page, measured, shown } = await playing(browser, tokens300, 6_000, wide, rate);
-    await page.close();
-    line(`playing, ${shown} tokens`, measured);
-    ratios.push(at(measured.main, 0.5) / at(bare.main, 0.5));
+    for (const [view, ratios] of Object.entries(rounds)) {
+      const { page, measured, shown } = await playing(browser, tokens300, 6_000, wide, rate, view);
+      await page.close();
+      line(`${view}, ${shown} tokens`, measured);
+      ratios.push([0.5, 0.95].map((share) => at(measured.main, share) / at(bare.main, share)));
+    }
   }
-  const [least, median, most] = [0, 0.5, 1].map((share) => at(ratios, share).toFixed(2));
-  console.log(`${''.padEnd(26)} ${median} times the floor (p50; from ${least} to ${most})${rate > 1 ? `, CPU throttled ${rate} times` : ''}`);
+  for (const [view, ratios] of Object.entries(rounds)) {
+    const summary = (index) => {
+      const [least, median, most] = [0, 0.5, 1].map((share) => at(ratios.map((ratio) => ratio[index]), share).toFixed(2));
+      return `${median} (${least} to ${most})`;
+    };
+    console.log(`${view.padEnd(26)} times the floor: p50 ${summary(0)}, p95 ${summary(1)}${rate > 1 ? `, CPU throttled ${rate} times` : ''}`);
+  }
 }
 
 /**

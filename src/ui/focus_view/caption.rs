@@ -9,14 +9,14 @@ use super::exercise::Exercise;
 use super::navigation::Navigation;
 use super::prose::{chips, with_code};
 use crate::i18n::focus_view::FocusText;
-use crate::i18n::panel::PanelText;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue::LessonPosition;
+use crate::state::lesson::catalogue::{next_of, LessonPosition};
 use crate::state::lesson::question::told_by;
 use crate::state::lesson::scenario::lang;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
+use crate::state::teaching::context::use_teaching;
 use crate::ui::focus;
 use crate::ui::glossary::Reader;
 use crate::ui::icon::{sized, Icon};
@@ -31,7 +31,7 @@ pub struct Props {
 
 #[component]
 pub fn Caption(Props { frame, on }: &Props) -> Html {
-    let view = use_focus_view();
+    let (view, is_in_track) = (use_focus_view(), use_teaching().course.is_some());
     let (program, language) = (&frame.scenario.program, lang(frame.locale));
     let place = LessonPosition::of_scenario(&frame.scenario);
     let lesson = place.map(|place| (place.chapter_number, place.number));
@@ -59,8 +59,17 @@ pub fn Caption(Props { frame, on }: &Props) -> Html {
         }
         Stop::Exercise => ("exercise", html! { <Exercise frame={frame.clone()} /> }),
         Stop::Takeaway => {
-            let title = PanelText(frame.locale).in_short();
-            ("takeaway", say(title.into(), Html::default(), program.about.get(language)))
+            let text = FocusText(frame.locale);
+            let next = frame.scenario.lesson_id().and_then(next_of).filter(|_| !is_in_track);
+            let next = next
+                .map(|next| text.following(&next.number_text(), next.lesson.title(frame.locale)));
+            // The takeaway itself covers the diagram, and is announced from here.
+            let announced =
+                html! { <span class="visually-hidden">{ program.about.get(language) }</span> };
+            (
+                "takeaway",
+                html! { <>{ announced }<h2 class="caption-heading">{ text.end() }</h2><p class="caption-text">{ next }</p></> },
+            )
         }
         Stop::Intro if !question.is_empty() => {
             ("intro", say(heading(question), Html::default(), ""))

@@ -10,13 +10,15 @@ use super::header::Header;
 use crate::i18n::panel::PanelText;
 use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
+use crate::state::lesson::scenario::lang;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
 use crate::ui::actions::{ActionsDialog, LastActionNote};
 use crate::ui::comparison::CompareMenu;
+use crate::ui::header::title;
 use crate::ui::keys::{Keys, Legend};
 use crate::ui::notice::notice;
-use crate::ui::panel::practice;
+use crate::ui::panel::{practice, prose};
 use crate::ui::presenter::PresenterStage;
 use crate::ui::welcome::welcome;
 
@@ -32,9 +34,6 @@ pub(crate) struct Props {
 pub(crate) fn FocusPage(Props { frame, calm, on }: &Props) -> Html {
     let view = use_focus_view();
     let heading = view.next_stop().filter(|next| view.is_moving && !next.is_closing());
-    let advice = calm.scenario.annotations();
-    let has_advice =
-        view.stop == Stop::Takeaway && !(advice.practice.is_empty() && advice.code.is_empty());
     let class = classes!(
         "focus-view",
         calm.is_welcome().then_some("with-welcome"),
@@ -45,8 +44,9 @@ pub(crate) fn FocusPage(Props { frame, calm, on }: &Props) -> Html {
             <Header key="header" frame={calm.clone()} on={on.clone()} />
             { welcome(calm, on) }
             <main key="stage" class="stage-region" id="stage" tabindex="-1">
+                <h1 key="title" class="visually-hidden" hidden={calm.is_welcome()}>{ title(calm) }</h1>
                 <Diagram key="diagram" frame={frame.clone()} calm={calm.clone()} stop={view.stop} {heading} on={on.clone()} />
-                <key="advice">if has_advice { <div class="advice" tabindex="0">{ practice(calm, PanelText(calm.locale), true) }</div> }</>
+                <key="advice">if view.stop == Stop::Takeaway { { takeaway(calm) } }</>
                 { notice(calm, on) }
                 <LastActionNote key="done" frame={calm.clone()} on={on.clone()} on_second={on.clone()} />
                 <key="presenter">if calm.presenting { <PresenterStage frame={frame.clone()} /> }</>
@@ -56,6 +56,20 @@ pub(crate) fn FocusPage(Props { frame, calm, on }: &Props) -> Html {
             <Legend key="legend" frame={calm.clone()} on={on.clone()} />
             <ActionsDialog key="actions" frame={calm.clone()} on={on.clone()} on_second={on.clone()} />
             <CompareMenu key="compare" frame={calm.clone()} on={on.clone()} />
+        </div>
+    }
+}
+
+/// Renders the lesson's conclusion and its advice, which cover the diagram.
+fn takeaway(frame: &Frame) -> Html {
+    let text = PanelText(frame.locale);
+    html! {
+        <div class="advice" tabindex="0">
+            <section key="takeaway" class="lesson-part">
+                <h2 class="section-label">{ text.in_short() }</h2>
+                <p class="read">{ prose(frame.scenario.program.about.get(lang(frame.locale))) }</p>
+            </section>
+            { practice(frame, text, true) }
         </div>
     }
 }

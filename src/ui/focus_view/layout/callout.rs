@@ -62,9 +62,7 @@ fn point(picture: &mut Picture, text: &str, subject: Rect, is_alert: bool) {
         }
     }
     let Some((_, rect, lines)) = best else { return };
-    let is_covered =
-        |item: &Item| matches!(item.shape, Shape::Text(..)) && item.rect.overlap(&rect) > 0.0;
-    picture.items.retain(|item| !is_covered(item));
+    picture.remove_below(rect, |shape| matches!(shape, Shape::Text(..)));
     let class = if is_alert { "callout is-alert" } else { "callout" };
     picture.add(Shape::Panel(class, metrics.px * 0.55), rect);
     picture.add(Shape::Path(class, pointer(rect, subject).z()), Rect::default());

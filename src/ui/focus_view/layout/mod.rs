@@ -61,7 +61,11 @@ impl Picture {
         let (w, h) = picture.metrics.token;
         for (chip, series) in &scene.sending {
             if let Some(rect) = paths::in_transit(&picture, series) {
-                picture.add(Shape::Sending(chip.clone()), rect.centred(w, h));
+                let rect = rect.centred(w, h);
+                picture.remove_below(rect, |shape| {
+                    matches!(shape, Shape::Letter(..) | Shape::Text(..) | Shape::Sending(_))
+                });
+                picture.add(Shape::Sending(chip.clone()), rect);
             }
         }
         callout::draw(&context, &mut picture);

@@ -3,6 +3,7 @@
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId};
 use lockstep_sim::world::subject::Subject;
 
+use super::boxes::Area as _;
 use super::metrics::Metrics;
 use super::text::{truncated, width};
 use crate::ui::focus_view::scene::{Chip, ShelfKind, Status, Target, Tone, Words};
@@ -133,6 +134,11 @@ impl Picture {
 
     pub(super) fn add(&mut self, shape: Shape, rect: Rect) {
         self.items.push(Item { shape, rect, subject: self.subject, is_dim: self.is_dim });
+    }
+
+    /// Removes shapes of a kind that a rectangle would cover in part.
+    pub(super) fn remove_below(&mut self, rect: Rect, is_of_kind: fn(&Shape) -> bool) {
+        self.items.retain(|item| !is_of_kind(&item.shape) || item.rect.overlap(&rect) == 0.0);
     }
 
     pub(super) fn anchor(&mut self, anchor: Anchor, rect: Rect) {
