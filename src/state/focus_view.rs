@@ -58,6 +58,8 @@ pub(crate) struct FocusView {
     pub is_moving: bool,
     /// Whether a lesson or an item of a track follows the last stop.
     pub has_sequel: bool,
+    /// The source of the lesson before any change, if it is known.
+    pub original: Option<Rc<str>>,
     pub send: Callback<Request>,
 }
 

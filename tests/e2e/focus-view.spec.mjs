@@ -1,4 +1,6 @@
 // The focus view as a learner uses it: steps, questions, the exercise and the way to the workbench.
+import { readFileSync } from 'node:fs';
+
 import AxeBuilder from '@axe-core/playwright';
 
 import { caption, fixFrameRate, next, openAt, settled, skipToNext } from './focus-view.mjs';
@@ -60,6 +62,17 @@ test('the exercise is solved with its switch, and Next leads on to the next less
   await next(page).click();
   await until(page, (now) => now.scenario.startsWith('03-2') && now.time === 0 && !now.playing);
   await expect(next(page)).toHaveText('Start');
+});
+
+test("the exercise of a user's own lesson can be solved and reset", async ({ page }) => {
+  const source = readFileSync(new URL('../../docs/pictures/playing.scn', import.meta.url), 'utf8');
+  await page.goto(`./#x=${encodeURIComponent(source)}&b=2`);
+  await expect(diagram(page)).toContainText('shipped before paid');
+  await next(page).click();
+  await page.getByTestId('solve').click();
+  await expect(page.getByTestId('reached')).toBeVisible({ timeout: 50_000 });
+  await page.getByTestId('unsolve').click();
+  await expect(diagram(page)).toContainText('shipped before paid');
 });
 
 test('finishing a lesson records it as done', async ({ page }) => {

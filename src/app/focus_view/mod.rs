@@ -28,6 +28,8 @@ pub(super) struct FocusState {
     slide_screen: Screen,
     /// The stop that the learner last moved to, and the run that it belongs to.
     visited: Option<(u32, Stop)>,
+    /// The source that the last exercise ran, and the source that it was made from.
+    solved: Option<(Rc<str>, Rc<str>)>,
     /// Whether the lesson that is being fetched was chosen in the page, and not named by a link.
     pub is_chosen: bool,
 }
@@ -36,7 +38,7 @@ impl FocusState {
     pub fn new(send: Callback<Request>) -> Self {
         let (screen, slide_screen) = screen::initial();
         let shared = FocusView { is_shown: screen == Screen::Focus, send, ..FocusView::default() };
-        Self { shared, screen, slide_screen, visited: None, is_chosen: false }
+        Self { shared, screen, slide_screen, visited: None, solved: None, is_chosen: false }
     }
 
     /// Lets the time alone decide the stop, as after a seek.
@@ -79,6 +81,7 @@ impl Root {
             stop,
             is_moving: is_travelling || self.play.clock.playing(),
             has_sequel: follows || self.is_in_track(),
+            original: self.original(),
             send: last.send.clone(),
         };
         screen::publish(shared.is_shown);

@@ -1,5 +1,7 @@
 //! Moving through the stops of a lesson, answering its questions and solving its exercise.
 
+use std::rc::Rc;
+
 use lockstep_scenario::solution;
 use lockstep_sim::base::ids::Ms;
 use lockstep_view::compare::Side;
@@ -160,20 +162,27 @@ impl Root {
             self.go_to(Stop::Exercise);
             return self.visit(Stop::Exercise);
         }
-        let Some(source) = self.play.scenario.lesson_text().and_then(|text| solution(&text)) else {
+        let Some(source) = self.original().and_then(|text| solution(&text)) else {
             return;
         };
+        self.focus.solved = self.original().map(|original| (source.as_str().into(), original));
         self.rerun(&source);
         self.jump_to(self.lead_in_ms());
         self.visit(Stop::Exercise);
         self.play.play_to(self.play.until_ms());
     }
 
+    /// Returns the source of the lesson before any change. A user's own lesson is not in the
+    /// catalogue, so only its exercise knows that.
+    pub(super) fn original(&self) -> Option<Rc<str>> {
+        let solved =
+            self.focus.solved.as_ref().filter(|solved| solved.0 == self.play.scenario.text);
+        solved.map(|solved| Rc::clone(&solved.1)).or_else(|| self.play.scenario.lesson_text())
+    }
+
     /// Reopens the unchanged lesson, if it has been changed.
     fn restore_lesson(&mut self) {
-        if let Some(text) =
-            self.play.scenario.lesson_text().filter(|text| *text != self.play.text())
-        {
+        if let Some(text) = self.original().filter(|text| *text != self.play.text()) {
             self.rerun(&text);
         }
     }

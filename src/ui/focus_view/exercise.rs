@@ -27,7 +27,7 @@ pub struct Props {
 #[component]
 pub fn Exercise(Props { frame }: &Props) -> Html {
     let (view, text, language) = (use_focus_view(), FocusText(frame.locale), lang(frame.locale));
-    let lesson = frame.scenario.lesson_text();
+    let lesson = view.original.clone();
     let solved = use_memo(lesson.clone(), |lesson| solution(lesson.as_ref()?));
     let is_changed = lesson.as_ref() != Some(frame.text());
     // Until the learner changes something, the solution decides which part is worth showing.

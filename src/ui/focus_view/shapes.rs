@@ -92,6 +92,7 @@ fn style_class(style: Style) -> &'static str {
         Style::Strong => "is-strong",
         Style::Note => "is-note",
         Style::Alert => "is-strong is-alert",
+        Style::LargeAlert => "is-title is-alert",
         Style::Callout => "is-callout",
     }
 }

@@ -76,7 +76,9 @@ fn point(picture: &mut Picture, text: &str, subject: Rect, is_alert: bool) {
 fn weight(item: &Item) -> f64 {
     match item.shape {
         Shape::Token(_) | Shape::Ring(_) => 50.0,
-        Shape::Letter(..) | Shape::Glyph(..) | Shape::Text(Style::Alert | Style::Title, ..) => 8.0,
+        Shape::Letter(..)
+        | Shape::Glyph(..)
+        | Shape::Text(Style::Alert | Style::LargeAlert | Style::Title, ..) => 8.0,
         Shape::Text(Style::Strong, ..) => 3.0,
         Shape::Text(..) => 1.0,
         _ => 0.0,

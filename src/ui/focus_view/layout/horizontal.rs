@@ -13,6 +13,8 @@ use crate::ui::stage::svg::Path;
 /// Most tokens of a queue and of a row for which a column asks.
 const LANE_TOKENS: usize = 8;
 const ROW_TOKENS: usize = 5;
+/// More queues than this that stay empty are only counted.
+const MAX_UNUSED: usize = 2;
 
 struct Columns {
     producers: Rect,
@@ -218,6 +220,14 @@ fn broker(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
     let is_roomy = area.h >= 2.0 * metrics.strip_height() + 6.0 * gap + metrics.line();
     best_lane.iter().filter(|_| is_roomy).for_each(|index| items[*index].0 = 0);
     items.iter_mut().filter(|item| item.1 == 0.0).for_each(|item| item.0 = u32::MAX);
+    let unused = scene.lanes.iter().filter(|lane| lane.rank >= UNUSED).count();
+    let omits_unused = unused > MAX_UNUSED && unused < scene.lanes.len();
+    let is_omitted = |index: usize| {
+        omits_unused && scene.lanes.get(index).is_some_and(|lane| lane.rank >= UNUSED)
+    };
+    (0..items.len())
+        .filter(|index| is_omitted(*index))
+        .for_each(|index| items[index].1 = f64::INFINITY);
     let mut shown = choose(&items, area.h + gap, metrics.line());
     let has_dead = shown.pop_if(|index| *index == scene.lanes.len() + 1).and(dead_rank).is_some();
     let has_shelves = shown.pop_if(|index| *index == scene.lanes.len()).and(shelf_rank).is_some();

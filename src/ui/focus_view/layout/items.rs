@@ -11,7 +11,7 @@ use super::text::width;
 use super::{Context, Metrics};
 use crate::ui::focus_view::scene::{
     Chip, Consumer, Face, Lane, Lock, Producer, Route, Row, Shelf, ShelfKind, Sign, Status, Task,
-    Tone, TROUBLED,
+    Tone, Words, TROUBLED,
 };
 use crate::ui::stage::layout::Rect;
 
@@ -82,6 +82,9 @@ impl Context<'_> {
         let list_h = producer.messages.len() as f64 * metrics.title();
         let has_list =
             list_h > 0.0 && inner.h >= list_h + 3.0 * metrics.title() && inner.w > metrics.px * 8.0;
+        if has_list && inner.h >= list_h + 6.0 * metrics.title() {
+            inner = inner.inner(0.0, metrics.pad());
+        }
         let icon = metrics.px * 2.0;
         if has_list || inner.h + 0.5 >= metrics.title() + metrics.line() + icon + metrics.gap() {
             let band = inner.take_top(icon + metrics.gap());
@@ -261,6 +264,8 @@ impl Context<'_> {
         picture.is_dim |= consumer.id.is_none();
         consumer.ids.iter().for_each(|id| picture.anchor(Anchor::Consumer(*id), rect));
         let mut rest = rect.inner(metrics.gap(), 0.0);
+        let needed = (consumer.final_tasks + 1) as f64 * (metrics.task_height() + metrics.gap());
+        rest.take_top(if rect.h >= needed && !metrics.is_vertical { metrics.pad() } else { 0.0 });
         let title = rest.take_top(metrics.title() + metrics.gap()).inner(metrics.gap(), 0.0);
         Self::title(picture, title, &consumer.name, &consumer.status);
         rest.take_bottom(metrics.gap());
@@ -346,13 +351,10 @@ impl Context<'_> {
         if has_footer {
             picture.label(title, Style::Strong, Align::Start, &row.title);
             rest.take_bottom(metrics.gap() / 2.0);
-            verdict(
-                picture,
-                rest.take_bottom(metrics.line()).inner(metrics.inset(), 0.0),
-                &row.status,
-            );
+            let line = rest.take_bottom(metrics.line()).inner(metrics.inset(), 0.0);
+            verdict(picture, line, &row.status, rect.h >= 2.0 * metrics.strip_height());
         } else if matches!(row.status.tone, Tone::Alert | Tone::Waiting) {
-            verdict(picture, title, &row.status);
+            verdict(picture, title, &row.status, false);
         } else {
             picture.label(title, Style::Strong, Align::Start, &row.title);
         }
@@ -380,7 +382,7 @@ impl Context<'_> {
 }
 
 /// Draws a status behind the sign of its tone.
-fn verdict(picture: &mut Picture, mut line: Rect, status: &Status) {
+fn verdict(picture: &mut Picture, mut line: Rect, status: &Status, may_be_large: bool) {
     let glyph = match status.tone {
         Tone::Quiet => None,
         Tone::Good => Some(Glyph::Check),
@@ -392,7 +394,15 @@ fn verdict(picture: &mut Picture, mut line: Rect, status: &Status) {
         picture.add(Shape::Glyph(glyph, status.tone), line.take_left(side).centred(side, side));
         line.take_left(picture.metrics.gap());
     }
-    picture.status(line, Align::Start, status);
+    let large = if status.tone == Tone::Alert { Style::LargeAlert } else { Style::Title };
+    let fits = |words: &Words| width(&words.text, large.measuring_px(picture.metrics.px)) <= line.w;
+    let is_large = may_be_large && glyph.is_some() && status.words.first().is_some_and(fits);
+    picture.text(
+        line,
+        if is_large { large } else { status.tone.into() },
+        Align::Start,
+        &status.words,
+    );
 }
 
 /// Draws a glyph inside a ring that drains over a time span.

@@ -68,6 +68,7 @@ pub enum Style {
     Strong,
     Note,
     Alert,
+    LargeAlert,
     Callout,
 }
 
@@ -75,7 +76,7 @@ impl Style {
     /// Returns the font size, given the smallest.
     pub fn px(self, smallest: f64) -> f64 {
         match self {
-            Self::Title => (smallest * 1.2).round(),
+            Self::Title | Self::LargeAlert => (smallest * 1.2).round(),
             Self::Callout => (smallest * 1.1).round(),
             Self::Strong | Self::Note | Self::Alert => smallest,
         }
