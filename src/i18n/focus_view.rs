@@ -53,6 +53,7 @@ crate::catalogue! {
         held_by(name: &str) = "held by {name}", "{name} 持有";
         blocked_by(label: &str) = "for {label}", "等待 {label}";
         error(code: u32) = "error {code}", "错误 {code}";
+        attempt(number: u32) = "Attempt {number}", "第 {number} 次投递";
         thread(number: usize) = "Thread {number}", "线程 {number}";
         serves(queue: &str) = "Serves {queue}", "消费 {queue}";
         paused(queue: &str) = "{queue} paused", "{queue} 已挂起";

@@ -1,9 +1,12 @@
 //! The mark on a step's subject, and its callout.
 
+use lockstep_view::stage::TokenState;
+
 use super::boxes::Area as _;
 use super::picture::{Align, Item, Picture, Shape, Style};
 use super::text::{halves, width};
 use super::Context;
+use crate::ui::focus_view::scene::Face;
 use crate::ui::stage::layout::Rect;
 use crate::ui::stage::svg::Path;
 
@@ -37,7 +40,8 @@ pub fn draw(context: &Context<'_>, picture: &mut Picture) {
         picture.items.insert(panel + usize::from(away == 0.0), outline);
     }
     if let Some(text) = cue.callout.as_ref().filter(|_| rank == 0) {
-        point(picture, text, subject, is_alert);
+        let token = picture.items.iter().rfind(|item| item.rect == subject);
+        point(picture, text, token.map_or(subject, extent), is_alert);
     }
 }
 
@@ -53,7 +57,7 @@ fn point(picture: &mut Picture, text: &str, subject: Rect, is_alert: bool) {
         let size = (w.min(whole.w), lines.len() as f64 * line + metrics.px * 0.6);
         for (order, rect) in candidates(subject, size, whole).into_iter().enumerate() {
             let hidden: f64 =
-                picture.items.iter().map(|item| weight(item) * item.rect.overlap(&rect)).sum();
+                picture.items.iter().map(|item| weight(item) * extent(item).overlap(&rect)).sum();
             let cost =
                 hidden + 50.0 * subject.overlap(&rect) + (order + 12 * lines.len()) as f64 * 12.0;
             if best.is_none_or(|(least, ..)| cost < least) {
@@ -70,6 +74,15 @@ fn point(picture: &mut Picture, text: &str, subject: Rect, is_alert: bool) {
     for text in lines {
         picture.label(rest.take_top(line), Style::Callout, Align::Middle, text);
     }
+}
+
+/// Returns an item's rectangle, including the badge above a token.
+fn extent(item: &Item) -> Rect {
+    let Shape::Token(chip) = &item.shape else { return item.rect };
+    let has_badge =
+        chip.badge.is_some() || matches!(chip.face, Face::Token(TokenState::Retry(1..)));
+    let above = if has_badge { item.rect.h * 0.2 } else { 0.0 };
+    Rect { y: item.rect.y - above, h: item.rect.h + above, ..item.rect }
 }
 
 /// Returns the cost of hiding one unit of an item's area.

@@ -280,14 +280,18 @@ impl Builder<'_> {
         let place = TokenLocation::Hold { client: id, hold: index, nth: nth as u32 };
         let token = self.views[0].tokens.iter().find(|token| token.place == place)?;
         let held = &hold.messages[nth];
-        let mut task = self.idle(text.received().to_owned(), Vec::new());
+        let title =
+            if hold.attempt > 1 { text.attempt(hold.attempt) } else { text.received().to_owned() };
+        let mut task = self.idle(title, Vec::new());
         task.note = Status::new(Tone::Quiet, [stage.doing(hold.state)]);
         self.occupy(&mut task, token, held.queue, hold.messages.len() - 1 + hold.more as usize);
         match hold.state {
             _ if held.until_ms <= source.now_ms => {
                 task.note = Status::new(Tone::Alert, [stage.handle_over()]);
             }
-            HoldState::Handling { .. } if nth == 0 => task.title = text.running().to_owned(),
+            HoldState::Handling { .. } if nth == 0 && hold.attempt <= 1 => {
+                task.title = text.running().to_owned()
+            }
             HoldState::BackOff { until_ms, .. } if nth == 0 => {
                 (task.title, task.link) = (text.failed().to_owned(), Link::Stopped);
                 let words = [stage.in_again_before(), stage.again_after()];
