@@ -33,6 +33,7 @@ crate::catalogue! {
         lock_free = "free", "未加锁";
         lock_expired = "expired", "已过期";
         ack_rejected = "Ack rejected", "确认被拒绝";
+        handle_expired = "handle expired", "句柄已过期";
         discarded = "Discarded", "结果被丢弃";
         queue_released = "queue released", "队列已释放";
         expires_before = "expires in ", "";

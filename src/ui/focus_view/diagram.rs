@@ -48,8 +48,8 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, on }: &Props) -> Html 
     let travel = run.trail().travel();
     let outline =
         use_memo((frame.generation, frame.until_ms), |_| Outline::of(&run.session, frame.until_ms));
-    let is_settled = travel.is_none() && is_at(frame, *stop);
-    let cue_stop = heading.filter(|_| !is_settled).unwrap_or(*stop);
+    let is_settled = travel.is_none() && heading.is_none() && is_at(frame, *stop);
+    let cue_stop = heading.unwrap_or(*stop);
     let topic = frame.stage.lanes.first().map(|lane| lane.queue.topic);
     let cue = use_memo((frame.generation, cue_stop, is_settled, topic, frame.locale), |_| {
         Cue::new(&frame.scenario, &outline, (cue_stop, is_settled), topic, frame.locale)

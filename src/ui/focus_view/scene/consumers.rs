@@ -287,7 +287,7 @@ impl Builder<'_> {
         self.occupy(&mut task, token, held.queue, hold.messages.len() - 1 + hold.more as usize);
         match hold.state {
             _ if held.until_ms <= source.now_ms => {
-                task.note = Status::new(Tone::Alert, [stage.handle_over()]);
+                task.note = Status::new(Tone::Alert, [text.handle_expired(), stage.handle_over()]);
             }
             HoldState::Handling { .. } if nth == 0 && hold.attempt <= 1 => {
                 task.title = text.running().to_owned()
