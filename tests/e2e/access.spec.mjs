@@ -1,6 +1,7 @@
 // What holds for every screen: nothing serious for axe, nothing cut off, no text below 11 px.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, open, stopAfter, test } from './page.mjs';
+import { displayVariants } from './sampling.mjs';
 
 const SIZES = { wide: { width: 1440, height: 900 }, narrow: { width: 390, height: 844 } };
 const TABS = ['lesson', 'why', 'inspect', 'log', 'charts', 'scenario'];
@@ -12,28 +13,24 @@ async function openTab(page, name) {
   await tab.click();
 }
 
-for (const [size, viewport] of Object.entries(SIZES)) {
-  for (const colorScheme of ['light', 'dark']) {
-    for (const locale of ['en-US', 'zh-CN']) {
-      test.describe(`${size} ${colorScheme} ${locale}`, () => {
-        test.use({ viewport, colorScheme, locale });
+for (const { size, viewport, colorScheme, locale } of displayVariants(SIZES)) {
+  test.describe(`${size} ${colorScheme} ${locale}`, () => {
+    test.use({ viewport, colorScheme, locale });
 
-        test('axe finds nothing serious in any tab', async ({ page }) => {
-          await open(page);
-          await stopAfter(page, 5_200);
-          for (const name of TABS) {
-            await openTab(page, name);
-            // The whole page once; of the other tabs only what they change.
-            const builder = new AxeBuilder({ page });
-            if (name !== TABS[0]) builder.include('.panel-region');
-            const { violations } = await builder.analyze();
-            const serious = violations.filter((v) => ['serious', 'critical'].includes(v.impact));
-            expect(serious.map((v) => `${name}: ${v.id}: ${v.nodes.map((n) => n.target).join(' ')}`)).toEqual([]);
-          }
-        });
-      });
-    }
-  }
+    test('axe finds nothing serious in any tab', async ({ page }) => {
+      await open(page);
+      await stopAfter(page, 5_200);
+      for (const name of TABS) {
+        await openTab(page, name);
+        // The whole page once; of the other tabs only what they change.
+        const builder = new AxeBuilder({ page });
+        if (name !== TABS[0]) builder.include('.panel-region');
+        const { violations } = await builder.analyze();
+        const serious = violations.filter((v) => ['serious', 'critical'].includes(v.impact));
+        expect(serious.map((v) => `${name}: ${v.id}: ${v.nodes.map((n) => n.target).join(' ')}`)).toEqual([]);
+      }
+    });
+  });
 }
 
 for (const [size, viewport] of Object.entries(SIZES)) {

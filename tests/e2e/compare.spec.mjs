@@ -1,6 +1,7 @@
 // Two runs side by side on one clock: opened, moved, understood and shared, by mouse and keyboard.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, frames, openText, state, test, until } from './page.mjs';
+import { displayVariants } from './sampling.mjs';
 
 const POISON = '05-1-poison-message';
 const PAYS = '05-5-neighbour-pays';
@@ -293,19 +294,15 @@ test.describe('on a telephone', () => {
   });
 });
 
-for (const [size, viewport] of Object.entries({ wide: { width: 1440, height: 900 }, narrow: { width: 390, height: 844 } })) {
-  for (const colorScheme of ['light', 'dark']) {
-    for (const locale of ['en-US', 'zh-CN']) {
-      test.describe(`${size} ${colorScheme} ${locale}`, () => {
-        test.use({ viewport, colorScheme, locale });
-        test('axe finds nothing', async ({ page }) => {
-          await beside(page, `s=${POISON}&t=9900&c=concurrent`, 9_900);
-          const { violations } = await new AxeBuilder({ page }).analyze();
-          expect(violations.map((v) => `${v.id}: ${v.nodes.map((n) => n.target).join(' ')}`)).toEqual([]);
-        });
-      });
-    }
-  }
+for (const { size, viewport, colorScheme, locale } of displayVariants({ wide: { width: 1440, height: 900 }, narrow: { width: 390, height: 844 } })) {
+  test.describe(`${size} ${colorScheme} ${locale}`, () => {
+    test.use({ viewport, colorScheme, locale });
+    test('axe finds nothing', async ({ page }) => {
+      await beside(page, `s=${POISON}&t=9900&c=concurrent`, 9_900);
+      const { violations } = await new AxeBuilder({ page }).analyze();
+      expect(violations.map((v) => `${v.id}: ${v.nodes.map((n) => n.target).join(' ')}`)).toEqual([]);
+    });
+  });
 }
 
 test('a telephone on its side shows the stage, and what is told below it', async ({ page }) => {

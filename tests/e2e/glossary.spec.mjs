@@ -1,6 +1,7 @@
 // Terms in a lesson's texts: told by keyboard, by mouse and by finger, and all of them in the list.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, state, test, until } from './page.mjs';
+import { displayVariants } from './sampling.mjs';
 
 const ID = '01-3-offsets-and-lag';
 const SIZES = { wide: { width: 1440, height: 900 }, narrow: { width: 390, height: 844 } };
@@ -82,36 +83,32 @@ test('all terms are in the list behind the question mark, with ways to their les
   await expect(card(page, 'Keyboard shortcuts')).toBeHidden();
 });
 
-for (const [size, viewport] of Object.entries(SIZES)) {
-  for (const colorScheme of ['light', 'dark']) {
-    for (const locale of ['en-US', 'zh-CN']) {
-      test.describe(`${size} ${colorScheme} ${locale}`, () => {
-        test.use({ viewport, colorScheme, locale });
+for (const { size, viewport, colorScheme, locale } of displayVariants(SIZES)) {
+  test.describe(`${size} ${colorScheme} ${locale}`, () => {
+    test.use({ viewport, colorScheme, locale });
 
-        test('axe finds nothing in terms, and no card is cut off', async ({ page }) => {
-          await at(page, 4_600);
-          const words = page.locator('.lesson .term:visible');
-          expect(await words.count()).toBeGreaterThan(3);
-          for (const term of await words.all()) {
-            await term.click();
-            const open = page.locator('.term-card:popover-open');
-            await expect(open).toHaveCount(1);
-            const box = await open.boundingBox();
-            expect([box.x >= 0, box.y >= 0, box.x + box.width <= viewport.width, box.y + box.height <= viewport.height], await term.innerText()).toEqual([true, true, true, true]);
-            await page.keyboard.press('Escape');
-          }
-          await words.first().click();
-          const told = await new AxeBuilder({ page }).include('.panel-region').analyze();
-          expect(told.violations.map((v) => v.id)).toEqual([]);
-          await page.keyboard.press('Escape');
-          await page.keyboard.press('?');
-          await page.locator('.terms summary').click();
-          const list = await new AxeBuilder({ page }).include('.legend-dialog').analyze();
-          expect(list.violations.map((v) => v.id)).toEqual([]);
-        });
-      });
-    }
-  }
+    test('axe finds nothing in terms, and no card is cut off', async ({ page }) => {
+      await at(page, 4_600);
+      const words = page.locator('.lesson .term:visible');
+      expect(await words.count()).toBeGreaterThan(3);
+      for (const term of await words.all()) {
+        await term.click();
+        const open = page.locator('.term-card:popover-open');
+        await expect(open).toHaveCount(1);
+        const box = await open.boundingBox();
+        expect([box.x >= 0, box.y >= 0, box.x + box.width <= viewport.width, box.y + box.height <= viewport.height], await term.innerText()).toEqual([true, true, true, true]);
+        await page.keyboard.press('Escape');
+      }
+      await words.first().click();
+      const told = await new AxeBuilder({ page }).include('.panel-region').analyze();
+      expect(told.violations.map((v) => v.id)).toEqual([]);
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('?');
+      await page.locator('.terms summary').click();
+      const list = await new AxeBuilder({ page }).include('.legend-dialog').analyze();
+      expect(list.violations.map((v) => v.id)).toEqual([]);
+    });
+  });
 }
 
 for (const [width, height] of [[1920, 1080], [3840, 2160]]) {

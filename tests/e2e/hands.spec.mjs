@@ -2,6 +2,7 @@
 // mouse and by keyboard, in both languages, on a wide screen and on a phone.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, openText, state, test, until } from './page.mjs';
+import { displayVariants } from './sampling.mjs';
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -355,45 +356,41 @@ test('a link has what was done by hand', async ({ page, context }) => {
   expect(decodeURIComponent(link)).toContain('at 6.05s c1 crashes');
 });
 
-for (const [size, viewport] of Object.entries({ wide: { width: 1440, height: 900 }, phone: { width: 360, height: 740 } })) {
-  for (const colorScheme of ['light', 'dark']) {
-    for (const locale of ['en-US', 'zh-CN']) {
-      test.describe(`${size} ${colorScheme} ${locale}`, () => {
-        test.use({ viewport, colorScheme, locale });
+for (const { size, viewport, colorScheme, locale } of displayVariants({ wide: { width: 1440, height: 900 }, phone: { width: 360, height: 740 } })) {
+  test.describe(`${size} ${colorScheme} ${locale}`, () => {
+    test.use({ viewport, colorScheme, locale });
 
-        test('axe finds nothing serious in the menus and the form, and nothing leaves the window', async ({ page }) => {
-          await poison(page);
-          const check = async (what) => {
-            await expect(dialog(page)).toBeVisible();
-            const { violations } = await new AxeBuilder({ page }).include('dialog.hands').analyze();
-            const serious = violations.filter((v) => ['serious', 'critical'].includes(v.impact));
-            expect(serious.map((v) => `${what}: ${v.id}: ${v.nodes.map((n) => n.html).join(' ')}`)).toEqual([]);
-            const box = await dialog(page).boundingBox();
-            expect(box.x, what).toBeGreaterThanOrEqual(0);
-            expect(box.y, what).toBeGreaterThanOrEqual(0);
-            expect(box.x + box.width, what).toBeLessThanOrEqual(viewport.width);
-            expect(box.y + box.height, what).toBeLessThanOrEqual(viewport.height);
-            await page.keyboard.press('Escape');
-            await expect(dialog(page)).toBeHidden();
-          };
-          if (size === 'phone') {
-            await page.locator('.act-button').click();
-            await check('both');
-          } else {
-            await menuOf(page, '.stage-svg [data-subject^="c"]');
-            await check('menu');
-          }
-          await page.keyboard.press('s');
-          await check('form');
-          await page.keyboard.press('f');
-          await check('faults');
-          await menuOf(page, '.stage-svg [data-subject^="m"]');
-          await dialog(page).getByRole('menuitem').nth(2).click();
-          await expect(done(page)).not.toBeEmpty();
-          const { violations } = await new AxeBuilder({ page }).include('.done-region').analyze();
-          expect(violations.filter((v) => ['serious', 'critical'].includes(v.impact))).toEqual([]);
-        });
-      });
-    }
-  }
+    test('axe finds nothing serious in the menus and the form, and nothing leaves the window', async ({ page }) => {
+      await poison(page);
+      const check = async (what) => {
+        await expect(dialog(page)).toBeVisible();
+        const { violations } = await new AxeBuilder({ page }).include('dialog.hands').analyze();
+        const serious = violations.filter((v) => ['serious', 'critical'].includes(v.impact));
+        expect(serious.map((v) => `${what}: ${v.id}: ${v.nodes.map((n) => n.html).join(' ')}`)).toEqual([]);
+        const box = await dialog(page).boundingBox();
+        expect(box.x, what).toBeGreaterThanOrEqual(0);
+        expect(box.y, what).toBeGreaterThanOrEqual(0);
+        expect(box.x + box.width, what).toBeLessThanOrEqual(viewport.width);
+        expect(box.y + box.height, what).toBeLessThanOrEqual(viewport.height);
+        await page.keyboard.press('Escape');
+        await expect(dialog(page)).toBeHidden();
+      };
+      if (size === 'phone') {
+        await page.locator('.act-button').click();
+        await check('both');
+      } else {
+        await menuOf(page, '.stage-svg [data-subject^="c"]');
+        await check('menu');
+      }
+      await page.keyboard.press('s');
+      await check('form');
+      await page.keyboard.press('f');
+      await check('faults');
+      await menuOf(page, '.stage-svg [data-subject^="m"]');
+      await dialog(page).getByRole('menuitem').nth(2).click();
+      await expect(done(page)).not.toBeEmpty();
+      const { violations } = await new AxeBuilder({ page }).include('.done-region').analyze();
+      expect(violations.filter((v) => ['serious', 'critical'].includes(v.impact))).toEqual([]);
+    });
+  });
 }

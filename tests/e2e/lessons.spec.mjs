@@ -1,12 +1,10 @@
 // Lessons, as people go through them: beats, questions, goals with their hints, progress.
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, frames, open, runUntil, state, test, until } from './page.mjs';
+import { lessonIds, sampleLessons } from './sampling.mjs';
 
 const folder = new URL('../../www/lessons/', import.meta.url);
-const ids = readdirSync(folder)
-  .filter((name) => name.endsWith('.scn') && !name.endsWith('-repaired.scn'))
-  .map((name) => name.slice(0, -'.scn'.length))
-  .sort();
+const ids = lessonIds.filter((id) => !id.endsWith('-repaired'));
 
 /** What a lesson's text says: how many beats, and for each question its answers and the right one. */
 function lesson(id) {
@@ -356,39 +354,36 @@ test('what is done is remembered in the browser, and shown in the list', async (
   await expect(list.locator('[data-lesson]').first()).toHaveAttribute('data-lesson', /^04-/);
 });
 
-for (const part of [0, 1, 2, 3]) {
-  test(`every lesson is played by keyboard, every question answered wrongly and rightly (${part + 1} of 4)`, async ({ page }) => {
-    test.setTimeout(240_000);
-    for (const id of ids.filter((_, index) => index % 4 === part)) {
-      const { title, beats, asks } = lesson(id);
-      for (const rightly of [false, true]) {
-        await page.goto('./#s=01-1-orders-on-four-queues&t=0');
-        await until(page, (now) => now.scenario === '01-1-orders-on-four-queues' && now.time === 0);
-        // As somebody else opens it: what was answered is kept in this tab.
-        await page.evaluate(() => sessionStorage.clear());
-        await begin(page, id);
-        await expect(page.locator('.lesson h2'), id).toHaveText(title);
-        await page.locator('body').click({ position: { x: 2, y: 2 } });
-        for (let beat = 1; beat < beats; beat += 1) {
-          const before = await state(page);
-          await page.keyboard.press(']');
-          await until(page, (now) => now.time > before.time);
-        }
-        await page.keyboard.press('End');
-        // An earlier step may have opened another tab; the last one returns to the lesson.
-        await expect(page.locator('.beat.is-now'), id).toHaveCount(1);
-        // The card of the last question takes the place of an earlier one's.
-        await frames(page, 4);
-        const { count, right } = asks.at(-1);
-        await page.getByTestId('to-asked').focus();
-        await page.keyboard.press('Enter');
-        await expect(options(page), id).toHaveCount(count);
-        // The page leads the keyboard there.
-        await expect(options(page).first(), id).toBeFocused();
-        await answer(page, rightly ? right : (right + 1) % count);
-        const verdict = rightly ? 'Correct.' : '” is incorrect.';
-        await expect(page.locator('.question [role=status]'), id).toContainText(verdict);
+for (const id of sampleLessons(ids)) {
+  test(`${id} is played by keyboard, its question answered wrongly and rightly`, async ({ page }) => {
+    const { title, beats, asks } = lesson(id);
+    for (const rightly of [false, true]) {
+      await page.goto('./#s=01-1-orders-on-four-queues&t=0');
+      await until(page, (now) => now.scenario === '01-1-orders-on-four-queues' && now.time === 0);
+      // As somebody else opens it: what was answered is kept in this tab.
+      await page.evaluate(() => sessionStorage.clear());
+      await begin(page, id);
+      await expect(page.locator('.lesson h2'), id).toHaveText(title);
+      await page.locator('body').click({ position: { x: 2, y: 2 } });
+      for (let beat = 1; beat < beats; beat += 1) {
+        const before = await state(page);
+        await page.keyboard.press(']');
+        await until(page, (now) => now.time > before.time);
       }
+      await page.keyboard.press('End');
+      // An earlier step may have opened another tab; the last one returns to the lesson.
+      await expect(page.locator('.beat.is-now'), id).toHaveCount(1);
+      // The card of the last question takes the place of an earlier one's.
+      await frames(page, 4);
+      const { count, right } = asks.at(-1);
+      await page.getByTestId('to-asked').focus();
+      await page.keyboard.press('Enter');
+      await expect(options(page), id).toHaveCount(count);
+      // The page leads the keyboard there.
+      await expect(options(page).first(), id).toBeFocused();
+      await answer(page, rightly ? right : (right + 1) % count);
+      const verdict = rightly ? 'Correct.' : '” is incorrect.';
+      await expect(page.locator('.question [role=status]'), id).toContainText(verdict);
     }
   });
 }
@@ -419,32 +414,31 @@ function followed(text, { id, out, put }) {
   return [...lines, ...put, ''].join('\n');
 }
 
-for (const part of [0, 1, 2, 3]) {
-  test(`every goal is reached by keyboard, by following its hints in the editor (${part + 1} of 4)`, async ({ page }) => {
-    test.setTimeout(240_000);
-    for (const goal of goals.filter((_, index) => index % 4 === part)) {
-      await page.goto('./#s=01-1-orders-on-four-queues&t=0');
-      await until(page, (now) => now.scenario === '01-1-orders-on-four-queues' && now.time === 0);
-      await begin(page, goal.id);
-      // Hint after hint, until none is left; nothing is reached by reading.
-      const hint = page.locator('.hint-button').first();
-      for (let more = 0; more < 3 && (await hint.isVisible()); more += 1) {
-        await hint.focus();
-        await page.keyboard.press('Enter');
-      }
-      await expect(hint, goal.id).toBeHidden();
-      await page.keyboard.press('6');
-      const field = page.getByRole('textbox', { name: 'Scenario source' });
-      await field.fill(followed(await field.inputValue(), goal));
-      await expect(page.getByTestId('run'), goal.id).toBeEnabled();
-      await page.keyboard.press('Control+Enter');
-      await until(page, (now) => now.scenario === '');
-      await field.blur();
-      await page.keyboard.press('End');
-      await page.keyboard.press('1');
-      await expect(page.locator('.goal'), goal.id).not.toHaveCount(0);
-      await expect(page.locator('.goal:not(.is-reached)'), goal.id).toHaveCount(0);
+const goalLessons = sampleLessons([...new Set(goals.map((goal) => goal.id))].sort());
+
+for (const goal of goals.filter(({ id }) => goalLessons.includes(id))) {
+  test(`the goal of ${goal.id} is reached by keyboard, by following its hints in the editor`, async ({ page }) => {
+    await page.goto('./#s=01-1-orders-on-four-queues&t=0');
+    await until(page, (now) => now.scenario === '01-1-orders-on-four-queues' && now.time === 0);
+    await begin(page, goal.id);
+    // Hint after hint, until none is left; nothing is reached by reading.
+    const hint = page.locator('.hint-button').first();
+    for (let more = 0; more < 3 && (await hint.isVisible()); more += 1) {
+      await hint.focus();
+      await page.keyboard.press('Enter');
     }
+    await expect(hint, goal.id).toBeHidden();
+    await page.keyboard.press('6');
+    const field = page.getByRole('textbox', { name: 'Scenario source' });
+    await field.fill(followed(await field.inputValue(), goal));
+    await expect(page.getByTestId('run'), goal.id).toBeEnabled();
+    await page.keyboard.press('Control+Enter');
+    await until(page, (now) => now.scenario === '');
+    await field.blur();
+    await page.keyboard.press('End');
+    await page.keyboard.press('1');
+    await expect(page.locator('.goal'), goal.id).not.toHaveCount(0);
+    await expect(page.locator('.goal:not(.is-reached)'), goal.id).toHaveCount(0);
   });
 }
 

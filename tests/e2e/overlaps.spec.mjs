@@ -1,16 +1,15 @@
 // Nothing of the stage lies on anything else or is cut, in any lesson, and the stage stands still from one
 // beat to the next.
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 
 import { expect, test, until } from './page.mjs';
 import { overlaps } from './overlaps.mjs';
+import { chapterOf, lessonIds, sampleLessons } from './sampling.mjs';
 
 const folder = new URL('../../www/lessons/', import.meta.url);
-const lessons = readdirSync(folder)
-  .filter((file) => file.endsWith('.scn'))
-  .map((file) => file.slice(0, -4))
+const lessons = sampleLessons(lessonIds)
   .map((id) => ({ id, beats: (readFileSync(new URL(`${id}.scn`, folder), 'utf8').match(/^beat /gm) ?? []).length }));
-const chapters = [...new Set(lessons.map(({ id }) => id.slice(0, 2)))];
+const chapters = [...new Set(lessons.map(({ id }) => chapterOf(id)))];
 
 /** Looked at in every beat, and in some. */
 const ALWAYS = [[1440, 900], [390, 844]];
@@ -34,7 +33,7 @@ for (const locale of ['en-US', 'zh-CN']) {
 
       test('nothing lies on anything else, and the stage stands still', async ({ page }) => {
         test.setTimeout(180_000);
-        for (const { id, beats } of lessons.filter((lesson) => lesson.id.startsWith(chapter))) {
+        for (const { id, beats } of lessons.filter((lesson) => chapterOf(lesson.id) === chapter)) {
           const heights = {};
           for (let beat = 1; beat <= beats; beat += 1) {
             // On a tablet a step may open the drawer, which would stay open at the other sizes.

@@ -2,6 +2,7 @@
 // both languages, wide and narrow.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, open, openLesson, state, test, until } from './page.mjs';
+import { displayVariants } from './sampling.mjs';
 
 const SIZES = { wide: { width: 1440, height: 900 }, narrow: { width: 390, height: 844 } };
 const VIEWS = ['charts', 'order', 'routing'];
@@ -114,12 +115,14 @@ test('while a run plays the views are drawn a few times a second, and only the o
     const card = document.querySelector('.view-card.lag .plot-box');
     const watcher = new MutationObserver(() => { count += 1; });
     watcher.observe(card, { childList: true, subtree: true });
-    await new Promise((done) => setTimeout(done, 2_000));
+    const began = performance.now();
+    do await new Promise((done) => setTimeout(done, 2_000));
+    while (count === 0);
     watcher.disconnect();
-    return { count, order: document.querySelectorAll('.order-svg').length };
+    return { count, seconds: (performance.now() - began) / 1_000, order: document.querySelectorAll('.order-svg').length };
   });
   expect(drawn.count).toBeGreaterThan(0);
-  expect(drawn.count).toBeLessThanOrEqual(7);
+  expect(drawn.count / drawn.seconds).toBeLessThanOrEqual(3.5);
   expect(drawn.order).toBe(0);
 });
 
@@ -222,37 +225,33 @@ test.describe('routing microscope', () => {
   });
 });
 
-for (const [size, viewport] of Object.entries(SIZES)) {
-  for (const colorScheme of ['light', 'dark']) {
-    for (const locale of ['en-US', 'zh-CN']) {
-      test.describe(`${size} ${colorScheme} ${locale}`, () => {
-        test.use({ viewport, colorScheme, locale, reducedMotion: 'reduce' });
+for (const { size, viewport, colorScheme, locale } of displayVariants(SIZES)) {
+  test.describe(`${size} ${colorScheme} ${locale}`, () => {
+    test.use({ viewport, colorScheme, locale, reducedMotion: 'reduce' });
 
-        test('axe finds nothing, nothing is cut off, no text is below 11 px', async ({ page }) => {
-          await openLesson(page, '02-6-broker-lost', 25_000);
-          for (const name of VIEWS) {
-            await view(page, name);
-            const { violations } = await new AxeBuilder({ page }).include('.panel-region').analyze();
-            expect(violations.map((v) => `${name}: ${v.id}: ${v.nodes.map((n) => n.target).join(' ')}`)).toEqual([]);
-            const found = await page.evaluate(() => {
-              const small = [];
-              const beyond = [];
-              const panel = document.querySelector('.panel-region').getBoundingClientRect();
-              const walker = document.createTreeWalker(document.querySelector('.panel-region'), NodeFilter.SHOW_TEXT);
-              while (walker.nextNode()) {
-                const element = walker.currentNode.parentElement;
-                const rect = element.getBoundingClientRect();
-                if (!walker.currentNode.data.trim() || rect.width < 2 || element.closest('option')) continue;
-                if (parseFloat(getComputedStyle(element).fontSize) < 11) small.push(walker.currentNode.data);
-                const scrolls = element.closest('.tabs, .table-box, .order-box');
-                if (!scrolls && (rect.left < panel.left - 1 || rect.right > panel.right + 1)) beyond.push(walker.currentNode.data);
-              }
-              return { small, beyond, wide: document.documentElement.scrollWidth - innerWidth };
-            });
-            expect(found, name).toEqual({ small: [], beyond: [], wide: 0 });
+    test('axe finds nothing, nothing is cut off, no text is below 11 px', async ({ page }) => {
+      await openLesson(page, '02-6-broker-lost', 25_000);
+      for (const name of VIEWS) {
+        await view(page, name);
+        const { violations } = await new AxeBuilder({ page }).include('.panel-region').analyze();
+        expect(violations.map((v) => `${name}: ${v.id}: ${v.nodes.map((n) => n.target).join(' ')}`)).toEqual([]);
+        const found = await page.evaluate(() => {
+          const small = [];
+          const beyond = [];
+          const panel = document.querySelector('.panel-region').getBoundingClientRect();
+          const walker = document.createTreeWalker(document.querySelector('.panel-region'), NodeFilter.SHOW_TEXT);
+          while (walker.nextNode()) {
+            const element = walker.currentNode.parentElement;
+            const rect = element.getBoundingClientRect();
+            if (!walker.currentNode.data.trim() || rect.width < 2 || element.closest('option')) continue;
+            if (parseFloat(getComputedStyle(element).fontSize) < 11) small.push(walker.currentNode.data);
+            const scrolls = element.closest('.tabs, .table-box, .order-box');
+            if (!scrolls && (rect.left < panel.left - 1 || rect.right > panel.right + 1)) beyond.push(walker.currentNode.data);
           }
+          return { small, beyond, wide: document.documentElement.scrollWidth - innerWidth };
         });
-      });
-    }
-  }
+        expect(found, name).toEqual({ small: [], beyond: [], wide: 0 });
+      }
+    });
+  });
 }

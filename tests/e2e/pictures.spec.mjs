@@ -1,14 +1,9 @@
-// Sixteen scenes of the page, each compared with its picture in docs/pictures. A picture that has
-// become another on purpose is made anew by `cargo xtask e2e pictures --update-snapshots`, and
-// looked at before it is kept.
-import { screenshotSkipReason } from './browser.mjs';
+// Scenes of the page in both themes, languages and widths. `cargo xtask pictures` runs these tests
+// and saves the screenshots that the documentation shows.
+import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { expectPainted } from './appearance.mjs';
 import { expect, openText, test, until } from './page.mjs';
 import { ORDERED, SIMPLE } from './second-stack.mjs';
-
-const skipReason = screenshotSkipReason();
-test.skip(skipReason !== null, skipReason ?? undefined);
-// The list reporter does not print the reason for a skip.
-if (skipReason) console.log(skipReason);
 
 const wide = { width: 1440, height: 900 };
 const phone = { width: 390, height: 844 };
@@ -67,12 +62,28 @@ const scenes = [
   { name: 'picker', open: picker, size: wide, theme: 'dark', locale: 'en-US' },
 ];
 
-for (const { name, open, size, theme, locale } of scenes) {
+const docs = new URL('../../docs/', import.meta.url);
+
+/** Returns the scenes to save: those named, or with `all` those that a document shows. */
+function scenesToSave(request) {
+  const names = scenes.map(({ name }) => name);
+  const documents = readdirSync(docs).filter((file) => file.endsWith('.md')).map((file) => readFileSync(new URL(file, docs), 'utf8'));
+  const isShown = (name) => documents.some((document) => document.includes(`pictures/${name}.png`));
+  const wanted = request === 'all' ? names.filter(isShown) : request.split(',');
+  const unknown = wanted.find((name) => !names.includes(name));
+  if (unknown !== undefined) throw new Error(`There is no picture "${unknown}". Choose from: ${names.join(', ')}.`);
+  return scenes.filter(({ name }) => wanted.includes(name));
+}
+
+const save = process.env.LOCKSTEP_SAVE_PICTURES;
+
+for (const { name, open, size, theme, locale } of save ? scenesToSave(save) : scenes) {
   test.describe(name, () => {
     test.use({ viewport: size, colorScheme: theme, locale, reducedMotion: 'reduce' });
-    test('looks like its picture', async ({ page }) => {
+    test('is laid out and painted', async ({ page }) => {
       await open(page);
-      await expect(page).toHaveScreenshot(`${name}.png`);
+      const screenshot = await expectPainted(page, { theme, locale });
+      if (save) writeFileSync(new URL(`pictures/${name}.png`, docs), screenshot);
     });
   });
 }

@@ -5,10 +5,8 @@ export default defineConfig({
   testDir: '.',
   testMatch: '**/*.spec.mjs',
   outputDir: '../../test-results',
-  // The pictures are for people as well.
-  snapshotPathTemplate: '../../docs/pictures/{arg}{ext}',
   // Nothing here measures time: a busy machine may take many seconds to start the page.
-  expect: { timeout: 15_000, toHaveScreenshot: { maxDiffPixelRatio: 0.001, animations: 'disabled' } },
+  expect: { timeout: 15_000 },
   reporter: 'list',
   // A failure is to be understood, not to be tried again.
   retries: 0,

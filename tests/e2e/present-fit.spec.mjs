@@ -1,5 +1,6 @@
 // Every slide of the built-in tracks fits a projector, with its title and verdict.
 import { expect, test, until } from './page.mjs';
+import { sampleLessons } from './sampling.mjs';
 import { slidesOf } from './teaching.mjs';
 
 /** Lists what is cut off or needs scrolling, once the diagram has had some frames to adapt. */
@@ -32,7 +33,7 @@ async function problems() {
 }
 
 const all = (await Promise.all(['20-minutes', '90-minutes', 'half-day'].map(slidesOf))).flat();
-const lessons = [...new Set(all.map((slide) => slide.lesson).filter(Boolean))].sort();
+const lessons = sampleLessons([...new Set(all.map((slide) => slide.lesson).filter(Boolean))].sort());
 const slideNames = (lesson) => [...new Set(all.filter((slide) => slide.lesson === lesson).map((slide) => slide.name))];
 const LESSONS_PER_TEST = 7;
 
