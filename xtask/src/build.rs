@@ -2,12 +2,18 @@
 
 use std::path::PathBuf;
 
-use crate::process::{Output, Process};
-use crate::toolchain::WasmToolchain;
+use crate::process::{Background, Output, Process};
+use crate::setup::permission::Permission;
+use crate::setup::wasm_opt::NativeWasmOpt;
+use crate::toolchain::{WasmToolchain, TARGET};
 use crate::{paths, setup, Error, Result};
 
 /// Measures with Node.js, which the build needs anyway and which includes gzip and Brotli.
 const SIZES_SCRIPT: &str = include_str!("sizes.mjs");
+
+/// The binary and the Cargo profile that `index.html` names.
+const BINARY: &str = "lockstep-page";
+const CARGO_PROFILE: &str = "page";
 
 /// Build profile of the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -30,7 +36,7 @@ impl Profile {
 
 /// Runs set-up, builds the page into `dist/` and prints its size.
 pub fn build() -> Result {
-    let wasm = setup::for_page()?;
+    let wasm = prepare_release()?;
     if !page(wasm, Profile::Release)?.success {
         return Err(Error::from("the page failed to build"));
     }
@@ -38,6 +44,24 @@ pub fn build() -> Result {
     println!("\nThe directory dist/ can be hosted on any web server, under any path.");
     println!("The file dist/lockstep-offline.html needs no server. See docs/hosting.md.");
     Ok(())
+}
+
+/// Runs set-up while the release module compiles, and returns the compiler to use.
+pub fn prepare_release() -> Result<WasmToolchain> {
+    let wasm = setup::compiler(Permission::detect()?)?;
+    let module = precompile_release(wasm)?;
+    setup::bundling_tools()?;
+    println!("  .. compiling the page (several minutes the first time)");
+    module.wait()?;
+    Ok(wasm)
+}
+
+/// Starts the Cargo command that trunk runs for a release build. Link-time optimization keeps one
+/// core busy for minutes, so other work can run beside it. Trunk then finds the module up to date,
+/// or reports the errors.
+pub fn precompile_release(wasm: WasmToolchain) -> Result<Background> {
+    let cargo = Process::new("cargo")?.args(["build", "--target", TARGET]);
+    wasm.configure(cargo.args(["--profile", CARGO_PROFILE, "--bin", BINARY])).run_in_background()
 }
 
 /// Builds the page into the profile's output directory. A hook in `Trunk.toml` then runs
@@ -52,7 +76,10 @@ pub fn page(wasm: WasmToolchain, profile: Profile) -> Result<Output> {
 
 /// Prepares a trunk command that uses the given compiler.
 pub fn trunk(wasm: WasmToolchain) -> Result<Process> {
-    let trunk = Process::new("trunk")?;
+    let mut trunk = Process::new("trunk")?;
+    if let Some(wasm_opt) = NativeWasmOpt::find()? {
+        trunk = wasm_opt.configure(trunk)?;
+    }
     Ok(wasm.configure(trunk.env("TRUNK_SKIP_VERSION_CHECK", "true").env("RUST_BACKTRACE", "0")))
 }
 
@@ -67,4 +94,16 @@ pub fn print_sizes() -> Result {
     }
     println!("\n{}", output.text);
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn trunk_builds_what_was_precompiled() {
+        let html = std::fs::read_to_string(paths::root().join("index.html")).unwrap();
+        assert!(html.contains(&format!("data-bin=\"{BINARY}\"")));
+        assert!(html.contains(&format!("data-cargo-profile-release=\"{CARGO_PROFILE}\"")));
+    }
 }

@@ -10,7 +10,8 @@ Usage: cargo xtask COMMAND
   serve [--port N]          serve the release build on http://127.0.0.1:8080
   build                     build the page into dist/ and print its size
   package [--test]          build the npm package of the JavaScript API, or test it
-  test                      run all checks and tests
+  test                      run all checks and tests, the slowest on a sample
+  test --full               the same without sampling
   test --quick              run only the native checks and tests
   e2e [--dev] [ARGS...]     run browser tests against dist/ or a development build
   compat                    check compatibility with the released version
@@ -18,6 +19,7 @@ Usage: cargo xtask COMMAND
   soak [--minutes N]        run the exhaustive tests and random simulations
   real-broker [FILE...]     record scenarios on real RocketMQ clusters
   bench [OPTION]            run the benchmarks
+  pictures [NAME...]        save the documentation's screenshots from dist/
   animation                 record the README animation from dist/
   env                       print the shell settings for running trunk directly
 
@@ -29,6 +31,7 @@ Usage: cargo xtask setup [--install-system-packages]
 
 Installs whatever is missing:
   - the wasm32 standard library, with rustup
+  - a native wasm-opt from conda-forge, if a conda client is installed
   - trunk and wasm-bindgen: prebuilt with cargo-binstall or, for trunk, from
     conda-forge if micromamba, mamba or conda is installed; otherwise compiled
   - wasm-opt, Happy DOM, Playwright, Puppeteer, axe, ESLint and TypeScript, with npm
@@ -66,22 +69,26 @@ target/npm. It publishes nothing.
           temporary folder and test it in Node.js, TypeScript and Chromium";
 
 const TEST: &str = "\
-Usage: cargo xtask test [--quick]
+Usage: cargo xtask test [--quick | --full]
 
 Runs set-up and then, in order: rustfmt, native Clippy, native tests and doctests,
 rustdoc, JavaScript lints, Clippy for wasm32, wasm tests in Chromium, the npm
 package's tests, the release build and the browser tests. A failed step does not stop
 the others. The last line gives the totals; the exit code is 0 only if nothing failed.
 
-  --quick  only rustfmt, native Clippy and native tests, without set-up";
+  --quick  only rustfmt, native Clippy and native tests, without set-up
+  --full   test every lesson, scenario and display variant instead of a sample";
 
 const E2E: &str = "\
-Usage: cargo xtask e2e [--dev] [ARGS...]
+Usage: cargo xtask e2e [--dev] [--full] [ARGS...]
 
 Runs the browser tests in tests/e2e against the existing dist/. ARGS go to
 `playwright test`, for example part of a file name, `-g \"title\"` or `--headed`.
 
-  --dev  make a development build in target/dev-page and test that instead";
+  --dev   make a development build in target/dev-page and test that instead
+  --full  test every lesson and display variant instead of a sample
+
+LOCKSTEP_LESSONS=04-3,09 selects the lessons whose ids begin with these prefixes.";
 
 const COMPAT: &str = "\
 Usage: cargo xtask compat
@@ -108,6 +115,13 @@ the page's size.
                     messages
   --against COMMIT  benchmark only the native core, alternating with the core of
                     COMMIT, and print the ratio";
+
+const PICTURES: &str = "\
+Usage: cargo xtask pictures [NAME...]
+
+Saves screenshots of the existing dist/ in docs/pictures: all that the documentation
+shows, or the named ones, such as `two-runs`. No test compares them. Commit only those
+that a reader would find outdated, because each version stays in the history.";
 
 const ANIMATION: &str = "\
 Usage: cargo xtask animation
@@ -158,6 +172,7 @@ pub fn for_command(command: &str) -> Result<&'static str> {
         "compat" => Ok(COMPAT),
         "lint-js" => Ok(LINT_JS),
         "bench" => Ok(BENCH),
+        "pictures" => Ok(PICTURES),
         "animation" => Ok(ANIMATION),
         "soak" => Ok(SOAK),
         "real-broker" => Ok(REAL_BROKER),

@@ -5,6 +5,7 @@ use std::{env, fs};
 
 use crate::build::Profile;
 use crate::process::{Output, Process};
+use crate::setup::wasm_opt::NativeWasmOpt;
 use crate::toolchain::{WasmToolchain, TARGET};
 use crate::{browser, paths, setup, Error, Result};
 
@@ -61,7 +62,8 @@ fn build(wasm: WasmToolchain, profile: Profile) -> Result<PathBuf> {
         .args([&contents, &module]))?;
     if profile == Profile::Release {
         let module = contents.join("engine_bg.wasm");
-        run(Process::new("wasm-opt")?.args([&module]).args(["-Oz", "--output"]).args([&module]))?;
+        let wasm_opt = NativeWasmOpt::find()?.map_or("wasm-opt".into(), |native| native.path);
+        run(Process::new(wasm_opt)?.args([&module]).args(["-Oz", "--output"]).args([&module]))?;
     }
     copy_sources(&contents)?;
     run(Process::new("npm")?

@@ -25,6 +25,23 @@ pub struct Output {
     pub text: String,
 }
 
+/// A running process, which is killed when this is dropped.
+pub struct Background(Child);
+
+impl Background {
+    /// Waits for the process to exit, whatever its status.
+    pub fn wait(mut self) -> Result {
+        Ok(self.0.wait().map(drop)?)
+    }
+}
+
+impl Drop for Background {
+    fn drop(&mut self) {
+        // Neither call fails for a process that has already exited.
+        drop(self.0.kill().and_then(|()| self.0.wait()));
+    }
+}
+
 /// Builder for a child process.
 pub struct Process {
     /// The program name as given, for messages.
@@ -113,6 +130,12 @@ impl Process {
     pub fn run_interactive(mut self) -> Result<bool> {
         self.command.stdin(Stdio::inherit());
         Ok(self.spawn()?.wait()?.success())
+    }
+
+    /// Starts the process and discards its output.
+    pub fn run_in_background(mut self) -> Result<Background> {
+        self.command.stdout(Stdio::null()).stderr(Stdio::null());
+        self.spawn().map(Background)
     }
 
     /// Hands the terminal over to the process. On Unix it replaces xtask, so it receives
@@ -275,6 +298,17 @@ mod tests {
         let mut lines: Vec<_> = output.text.lines().collect();
         lines.sort_unstable();
         assert_eq!(lines, ["one", "two"]);
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn a_dropped_background_process_ends() {
+        let sleep = Process::new("sleep").unwrap().args(["3600"]).run_in_background().unwrap();
+        let id = sleep.0.id();
+        let probe = || Process::new("sh").unwrap().args(["-c", &format!("kill -0 {id}")]).capture();
+        assert!(probe().success);
+        drop(sleep);
+        assert!(!probe().success);
     }
 
     #[test]

@@ -4,7 +4,7 @@ use std::io::ErrorKind;
 use std::net::{Ipv4Addr, TcpListener};
 use std::num::NonZeroU16;
 
-use crate::{build, setup, Error, Result};
+use crate::{build, Error, Result};
 
 /// Port used without `--port`.
 pub const DEFAULT_PORT: u16 = 8080;
@@ -16,7 +16,7 @@ const OUTPUT_DIR: &str = "target/serve";
 /// Builds the page in release mode and serves it until Ctrl-C.
 pub fn serve(port: u16) -> Result {
     check_port_is_free(port)?;
-    let wasm = setup::for_page()?;
+    let wasm = build::prepare_release()?;
     println!(
         "\nLockstep will be available at http://127.0.0.1:{port}/ once it is built; Ctrl-C stops it.\n"
     );

@@ -3,6 +3,7 @@
 use std::process::ExitCode;
 
 use crate::process::Process;
+use crate::suite::Scope;
 use crate::{Error, Result};
 
 /// Duration of the random runs without `--minutes`.
@@ -25,9 +26,8 @@ pub fn soak(minutes: u32) -> Result<ExitCode> {
 }
 
 fn cargo_test(binary: &str) -> Result<Process> {
-    Ok(Process::new("cargo")?
-        .args(["test", "--profile", "soak", "--package", "lockstep", "--test", binary])
-        .env("LOCKSTEP_WHOLE", "1"))
+    let args = ["test", "--profile", "soak", "--package", "lockstep", "--test", binary];
+    Ok(Scope::Full.configure(Process::new("cargo")?.args(args)))
 }
 
 /// Parses `[--minutes N]`.

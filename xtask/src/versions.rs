@@ -9,6 +9,9 @@ pub const WASM_BINDGEN: &str = "0.2.130";
 /// Trunk's name for the binaryen release that provides `wasm-opt`.
 pub const WASM_OPT: &str = "version_132";
 
+/// Oldest binaryen release whose native `wasm-opt` is used instead of the one from npm.
+pub const WASM_OPT_NATIVE_MIN: u32 = 121;
+
 /// Oldest supported major version of Node.js.
 pub const NODE_MAJOR_MIN: u32 = 20;
 

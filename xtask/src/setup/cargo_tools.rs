@@ -4,14 +4,10 @@ use std::env::consts::EXE_SUFFIX;
 use std::ffi::OsStr;
 use std::fs;
 use std::path::Path;
-use std::time::Duration;
 
-use super::{install_step, report_ready};
+use super::{conda, install_step, report_ready, DOWNLOAD_TIMEOUT};
 use crate::process::Process;
 use crate::{paths, versions, Error, Result};
-
-/// Time after which a download is abandoned in favor of the next source.
-const DOWNLOAD_TIMEOUT: Duration = Duration::from_secs(300);
 
 struct Tool {
     /// Package name, the same for Cargo and conda-forge.
@@ -83,9 +79,8 @@ impl Tool {
         {
             return Ok(());
         }
-        for client in ["micromamba", "mamba", "conda"] {
+        for client in conda::clients()? {
             if self.on_conda_forge
-                && paths::which(client)?.is_some()
                 && install_prebuilt(client, &|| self.install_from_conda_forge(client, &root))
             {
                 return Ok(());
@@ -134,25 +129,15 @@ impl Tool {
 
     /// Installs into a temporary conda environment and copies the executables out of it.
     fn install_from_conda_forge(&self, client: &str, root: &Path) -> Result {
-        let prefix = paths::cache()?.join(format!("conda-{}", self.package));
-        if prefix.exists() {
-            fs::remove_dir_all(&prefix)?;
-        }
-        Process::new(client)?
-            .args(["create", "--yes", "--override-channels", "--channel", "conda-forge"])
-            .args([Path::new("--prefix"), &prefix])
-            .args([format!("{}=={}", self.package, self.version)])
-            .run_logged(&format!("{}-{client}", self.package), Some(DOWNLOAD_TIMEOUT))?;
+        conda::install(client, self.package, &format!("=={}", self.version))?;
         let bin = root.join("bin");
         fs::create_dir_all(&bin)?;
         for program in self.programs {
-            let name = format!("{program}{EXE_SUFFIX}");
-            let candidates = ["bin", "Library/bin"].map(|dir| prefix.join(dir).join(&name));
-            let source = candidates.iter().find(|file| file.is_file());
-            let source = source.ok_or_else(|| Error(format!("the conda package has no {name}")))?;
-            fs::copy(source, bin.join(&name))?;
+            let source = conda::program(self.package, program)?
+                .ok_or_else(|| Error(format!("the conda package has no {program}")))?;
+            fs::copy(source, bin.join(format!("{program}{EXE_SUFFIX}")))?;
         }
-        Ok(fs::remove_dir_all(prefix)?)
+        Ok(fs::remove_dir_all(conda::prefix(self.package)?)?)
     }
 
     fn compile(&self, root: &Path) -> Result {

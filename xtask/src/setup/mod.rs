@@ -1,18 +1,23 @@
 //! Installation of the development tools. Steps that can fail early run before slow ones.
 
 mod cargo_tools;
+mod conda;
 mod npm_tools;
 pub mod permission;
 mod system;
 mod trunk_cache;
+pub mod wasm_opt;
 mod wasm_std;
 
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use crate::process::{format_duration, shell_quote};
 use crate::toolchain::WasmToolchain;
 use crate::{paths, Error, Result};
 use permission::Permission;
+
+/// Time after which a download is abandoned in favor of the next source.
+const DOWNLOAD_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// Installs the tools for all commands.
 pub fn all(permission: Permission) -> Result {
@@ -53,11 +58,22 @@ pub fn for_tests() -> Result<WasmToolchain> {
 }
 
 fn page_tools(permission: Permission) -> Result<WasmToolchain> {
-    for_javascript()?;
-    let wasm = wasm_std::ensure(permission)?;
-    cargo_tools::ensure()?;
-    trunk_cache::link_tools()?;
+    let wasm = compiler(permission)?;
+    bundling_tools()?;
     Ok(wasm)
+}
+
+/// Installs what Cargo needs to compile the page. Node.js comes first, to fail early without it.
+pub fn compiler(permission: Permission) -> Result<WasmToolchain> {
+    for_javascript()?;
+    wasm_std::ensure(permission)
+}
+
+/// Installs the tools that turn the compiled module into the page.
+pub fn bundling_tools() -> Result {
+    cargo_tools::ensure()?;
+    wasm_opt::ensure()?;
+    trunk_cache::link_tools()
 }
 
 /// Prints shell commands that give plain trunk and cargo the environment that xtask uses.

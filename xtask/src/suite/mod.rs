@@ -2,18 +2,21 @@
 
 mod counts;
 mod report;
+mod scope;
 mod steps;
 
 use std::process::ExitCode;
 
-use crate::build::Profile;
+use crate::build::{self, Profile};
+use crate::process::Background;
 use crate::toolchain::WasmToolchain;
 use crate::{setup, Error, Result};
 use counts::Counts;
 use report::Report;
+pub use scope::Scope;
 
 /// Runs set-up and all checks and tests.
-pub fn all() -> Result<ExitCode> {
+pub fn all(scope: Scope) -> Result<ExitCode> {
     let mut report = Report::default();
     let mut wasm = None;
     report.step("set-up", || {
@@ -22,20 +25,22 @@ pub fn all() -> Result<ExitCode> {
         Ok(Counts::default())
     });
     let tools = || wasm.ok_or_else(|| Error::from("not run: set-up failed"));
-    native(&mut report);
+    let module = wasm.map(build::precompile_release).transpose()?;
+    native(&mut report, scope);
     report.step("documentation", steps::documentation);
     report.step("lints, JavaScript", || tools().and_then(|_| steps::lints_javascript()));
     report.step("lints, wasm32", || steps::lints_wasm(tools()?));
     report.step("wasm tests in Chromium", || steps::wasm_tests(tools()?));
     report.step("npm package", || steps::package_tests(tools()?));
-    build_and_test_page(&mut report, tools(), Profile::Release, &[]);
+    module.map(Background::wait).transpose()?;
+    build_and_test_page(&mut report, tools(), Profile::Release, scope, &[]);
     report.finish()
 }
 
 /// Runs the native checks and tests, without set-up.
 pub fn quick() -> Result<ExitCode> {
     let mut report = Report::default();
-    native(&mut report);
+    native(&mut report, Scope::Sample);
     report.finish()
 }
 
@@ -46,7 +51,7 @@ pub fn compat() -> Result<ExitCode> {
     report.step("library, native", || steps::compat_native("lockstep"));
     report.step("library, wasm32", || steps::compat_wasm(wasm));
     report.step("command line", || steps::compat_native("lockstep-cli"));
-    build_and_test_page(&mut report, Ok(wasm), Profile::Dev, &["compat.spec.mjs"]);
+    build_and_test_page(&mut report, Ok(wasm), Profile::Dev, Scope::Full, &["compat.spec.mjs"]);
     report.finish()
 }
 
@@ -67,29 +72,40 @@ pub fn lint_js() -> Result<ExitCode> {
 }
 
 /// Runs the browser tests against `dist/`, or with `--dev` against a fresh development build.
-/// All other arguments go to Playwright.
+/// `--full` turns sampling off. All other arguments go to Playwright.
 pub fn e2e(args: &[&str]) -> Result<ExitCode> {
-    let (dev, args): (Vec<&str>, Vec<&str>) = args.iter().partition(|arg| **arg == "--dev");
+    let (own, args): (Vec<&str>, Vec<&str>) =
+        args.iter().partition(|arg| matches!(**arg, "--dev" | "--full"));
+    let scope = if own.contains(&"--full") { Scope::Full } else { Scope::Sample };
     let wasm = setup::for_tests()?;
     let mut report = Report::default();
-    if dev.is_empty() {
-        report.step("browser tests", || steps::browser_tests(Profile::Release, &args));
+    if own.contains(&"--dev") {
+        build_and_test_page(&mut report, Ok(wasm), Profile::Dev, scope, &args);
     } else {
-        build_and_test_page(&mut report, Ok(wasm), Profile::Dev, &args);
+        report.step("browser tests", || steps::browser_tests(Profile::Release, scope, &args));
     }
     report.finish()
 }
 
-fn native(report: &mut Report) {
+/// Saves the documentation's screenshots from `dist/`: the named ones, or all.
+pub fn pictures(names: &[&str]) -> Result<ExitCode> {
+    setup::for_tests()?;
+    let mut report = Report::default();
+    report.step("pictures", || steps::save_pictures(names));
+    report.finish()
+}
+
+fn native(report: &mut Report, scope: Scope) {
     report.step("formatting", steps::formatting);
     report.step("lints, native", steps::lints_native);
-    report.step("tests, native", steps::native_tests);
+    report.step("tests, native", || steps::native_tests(scope));
 }
 
 fn build_and_test_page(
     report: &mut Report,
     wasm: Result<WasmToolchain>,
     profile: Profile,
+    scope: Scope,
     playwright_args: &[&str],
 ) {
     let title = match profile {
@@ -98,7 +114,7 @@ fn build_and_test_page(
     };
     let built = report.step(title, || steps::build_page(wasm?, profile));
     report.step("browser tests", || match built {
-        true => steps::browser_tests(profile, playwright_args),
+        true => steps::browser_tests(profile, scope, playwright_args),
         false => Err(Error(format!("not run: the {title} failed"))),
     });
 }

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use super::counts::{Counts, Runner};
+use super::Scope;
 use crate::build::Profile;
 use crate::process::Process;
 use crate::toolchain::{WasmToolchain, TARGET};
@@ -56,8 +57,9 @@ pub fn lints_javascript() -> Result<Counts> {
 
 /// Runs the native tests and doctests. Plain `cargo test` is available everywhere and also
 /// runs test binaries with a custom harness.
-pub fn native_tests() -> Result<Counts> {
-    cargo(&["test", "--workspace", "--no-fail-fast"], Runner::Libtest)
+pub fn native_tests(scope: Scope) -> Result<Counts> {
+    let process = Process::new("cargo")?.args(["test", "--workspace", "--no-fail-fast"]);
+    run(scope.configure(process), Runner::Libtest)
 }
 
 /// Checks that the documentation builds without warnings.
@@ -70,7 +72,10 @@ pub fn documentation() -> Result<Counts> {
 
 /// Runs the wasm tests of the page and the core in Chromium.
 pub fn wasm_tests(wasm: WasmToolchain) -> Result<Counts> {
-    let mut counts = wasm_tests_of("lockstep", &["--lib"], &paths::root().join("tests"), wasm)?;
+    // Without wasm tests of its own, the library would be compiled once more to run nothing.
+    let library = has_wasm_unit_tests(&paths::root().join("src")).then_some("--lib");
+    let mut counts =
+        wasm_tests_of("lockstep", library.as_slice(), &paths::root().join("tests"), wasm)?;
     counts += wasm_tests_of("lockstep-core", &[], &paths::root().join("src/core/tests"), wasm)?;
     Ok(counts)
 }
@@ -137,7 +142,18 @@ pub fn build_page(wasm: WasmToolchain, profile: Profile) -> Result<Counts> {
 }
 
 /// Runs the Playwright specs against the existing build of a profile.
-pub fn browser_tests(profile: Profile, args: &[&str]) -> Result<Counts> {
+pub fn browser_tests(profile: Profile, scope: Scope, args: &[&str]) -> Result<Counts> {
+    run(scope.configure(playwright(profile, args)?), Runner::Playwright)
+}
+
+/// Runs the spec of the documentation's scenes and makes it save their screenshots.
+pub fn save_pictures(names: &[&str]) -> Result<Counts> {
+    let process = playwright(Profile::Release, &["pictures.spec.mjs"])?;
+    let names = if names.is_empty() { "all".to_owned() } else { names.join(",") };
+    run(process.env("LOCKSTEP_SAVE_PICTURES", names), Runner::Playwright)
+}
+
+fn playwright(profile: Profile, args: &[&str]) -> Result<Process> {
     let process = npm_tool("@playwright/test/cli.js")?
         .args(["test"])
         .args(["--config", "tests/e2e/playwright.config.mjs"])
@@ -145,7 +161,7 @@ pub fn browser_tests(profile: Profile, args: &[&str]) -> Result<Counts> {
         .env("BASE_URL", static_server::start(profile.output_dir())?)
         .env("CHROMIUM", browser::for_specs(args)?.unwrap_or_default())
         .env("FIREFOX", browser::firefox()?.unwrap_or_default());
-    run(process, Runner::Playwright)
+    Ok(process)
 }
 
 fn npm_tool(script: &str) -> Result<Process> {
@@ -161,6 +177,16 @@ fn run(process: Process, runner: Runner) -> Result<Counts> {
     Ok(runner.count(output.success, &output.text))
 }
 
+fn has_wasm_unit_tests(path: &Path) -> bool {
+    match std::fs::read_dir(path) {
+        Ok(entries) => entries.flatten().any(|entry| has_wasm_unit_tests(&entry.path())),
+        Err(_) => {
+            path.extension().is_some_and(|extension| extension == "rs")
+                && std::fs::read_to_string(path).is_ok_and(|s| s.contains("wasm_bindgen_test"))
+        }
+    }
+}
+
 fn has_wasm_tests(dir: &Path) -> bool {
     let Ok(entries) = std::fs::read_dir(dir) else {
         return false;
@@ -171,4 +197,15 @@ fn has_wasm_tests(dir: &Path) -> bool {
         name.starts_with(WASM_TEST_PREFIX)
             && (name.ends_with(".rs") || entry.path().join("main.rs").is_file())
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn wasm_unit_tests_are_found_in_nested_rust_files() {
+        assert!(has_wasm_unit_tests(&paths::root().join("tests/wasm_suite")));
+        assert!(!has_wasm_unit_tests(&paths::root().join("tests/conformance")));
+    }
 }

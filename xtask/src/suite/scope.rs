@@ -1,0 +1,23 @@
+//! The choice between sampled and exhaustive tests.
+
+use crate::process::Process;
+
+/// How many of their inputs the slow tests check.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Scope {
+    /// A fixed sample, unless the user has set `LOCKSTEP_WHOLE`.
+    Sample,
+    /// All of them.
+    Full,
+}
+
+impl Scope {
+    /// Passes the scope to a test runner.
+    #[must_use]
+    pub fn configure(self, process: Process) -> Process {
+        match self {
+            Self::Sample => process,
+            Self::Full => process.env("LOCKSTEP_WHOLE", "1"),
+        }
+    }
+}
