@@ -70,8 +70,9 @@ impl Playback {
             let sessions: Vec<_> = runs.iter().map(|run| &run.session).collect();
             let (slice, end_ms) =
                 (Slice::new(real_time::now_ms, FIRST_SLICE_MS), self.stretch_end_ms());
-            let reached_ms =
-                guide.advance_within(&sessions, now_ms, passed_ms, end_ms, &|| slice.is_over());
+            // Built-in lessons are light, and have to play alike on every machine.
+            let is_late = || self.scenario.id.is_empty() && slice.is_over();
+            let reached_ms = guide.advance_within(&sessions, now_ms, passed_ms, end_ms, &is_late);
             drop(runs);
             self.clock.set_now(reached_ms);
         }
@@ -89,7 +90,8 @@ impl Playback {
     pub fn animate_step(&mut self) {
         // The plan no longer starts at the present.
         self.pacing.guide = self.pacing.guide.take().map(|_| Guide::default());
-        for run in self.owners().filter(|_| !self.is_seeking()) {
+        let is_animated = self.animate_pending_seek();
+        for run in self.owners().filter(|_| is_animated) {
             run.write().follow(Pace::Step);
         }
     }

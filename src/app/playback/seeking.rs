@@ -6,6 +6,7 @@ use super::Playback;
 use crate::platform::real_time;
 use crate::state::seek::Seek;
 use crate::state::slice::{Slice, Status, FIRST_SLICE_MS, SLICE_MS};
+use crate::state::trail::Pace;
 
 /// Facts that one unit of work adds to the timeline, the history and the fact index.
 const FACTS_PER_UNIT: usize = 512;
@@ -29,26 +30,55 @@ pub enum SeekKind {
 pub struct PendingSeek {
     seek: Seek,
     kind: SeekKind,
+    /// The first run's event when the seek started.
+    from_event: u32,
+    /// Whether the seek is a step forward, whose movements are queued slice by slice.
+    is_animated: bool,
 }
 
 impl Playback {
     /// Runs the first slice of a seek, which replaces a pending one.
     pub(in crate::app) fn start_seek(&mut self, seek: Seek, kind: SeekKind) {
-        self.pending = Some(PendingSeek { seek, kind });
+        let from_event = self.core.read().session.event();
+        self.pending = Some(PendingSeek { seek, kind, from_event, is_animated: false });
         self.run_seek(FIRST_SLICE_MS);
+    }
+
+    /// Animates the pending seek if it is a step forward. Returns false if it is another seek.
+    pub(super) fn animate_pending_seek(&mut self) -> bool {
+        let event = self.core.read().session.event();
+        self.pending.as_mut().is_none_or(|pending| {
+            let is_step = matches!(pending.kind, SeekKind::Time | SeekKind::Step);
+            pending.is_animated = is_step && event >= pending.from_event;
+            pending.is_animated
+        })
     }
 
     /// Points a pending seek at the clock's time, after a second run has been added or removed.
     /// Returns false if none is pending.
     pub(super) fn redirect_seek(&mut self) -> bool {
-        let redirected = PendingSeek { seek: Seek::to_time(self.now()), kind: SeekKind::Time };
-        self.pending = self.pending.as_ref().map(|_| redirected);
+        let (seek, kind) = (Seek::to_time(self.now()), SeekKind::Time);
+        self.pending =
+            self.pending.take().map(|old| PendingSeek { seek, kind, is_animated: false, ..old });
         self.is_seeking()
     }
 
     /// Runs the next slice of the pending seek, if any.
     pub(in crate::app) fn continue_seek(&mut self) {
+        let is_light = self.owners().all(|run| run.read().trail().flow().is_empty());
+        let is_animated = self.pending.as_mut().is_some_and(|pending| {
+            // A step that has become too heavy for single tokens stays so.
+            pending.is_animated &= is_light;
+            pending.is_animated
+        });
         self.run_seek(SLICE_MS);
+        for run in self.owners() {
+            if is_animated {
+                run.write().follow(Pace::Step);
+            } else if self.is_seeking() {
+                run.write().end_animation();
+            }
+        }
     }
 
     fn run_seek(&mut self, budget_ms: f64) {
@@ -64,7 +94,6 @@ impl Playback {
             }
         });
         if status == Status::Pending {
-            self.owners().for_each(|run| run.write().end_animation());
             // The time spent seeking does not count as playback.
             self.clock.set_playing(self.clock.playing());
             self.pending = Some(pending);
