@@ -1,33 +1,36 @@
 // Presenting with Page Down and Page Up, and the notes window.
 import { expect, openLesson, test, until } from './page.mjs';
+import { sample } from './sampling.mjs';
 import { button, openDialog, openNotes, openTrack, present, slidesOf } from './teaching.mjs';
 
 const atSlide = (page, name) => expect(page.locator('.shell')).toHaveAttribute('data-slide', name);
 
-test('the 90-minute track runs from start to end on Page Down, with the notes window in step', async ({ page }) => {
-  test.slow();
-  await openTrack(page, '90-minutes');
-  await present(page);
-  const notes = await openNotes(page);
-  const slides = await slidesOf('90-minutes');
-  expect(slides.filter((slide) => slide.lesson && slide.name !== 'intro' && !slide.note)).toEqual([]);
-  for (const [index, slide] of slides.entries()) {
-    // The clicker's keys go to whichever window has the focus.
-    if (index > 0) await (index % 3 ? page : notes).keyboard.press('PageDown');
-    await atSlide(page, slide.name);
-    await expect(notes.locator('.notes')).toHaveAttribute('data-slide', slide.name);
-    if (slide.note) await expect(notes.locator('[data-part=notes]')).toContainText(slide.note);
-    if (slide.name === 'intro') await until(page, (now) => now.scenario === slide.lesson);
-    if (slide.answer) {
-      await expect(notes.locator('[data-part=answer] p')).toHaveText(slide.answer);
-      await expect(page.locator('.option.is-chosen .option-text')).toHaveText(slide.name.startsWith('answer') ? [slide.answer] : []);
+for (const track of sample(['20-minutes', '90-minutes'], (id) => id === '20-minutes')) {
+  test(`the ${track} track runs from start to end on Page Down, with the notes window in step`, async ({ page }) => {
+    test.slow();
+    await openTrack(page, track);
+    await present(page);
+    const notes = await openNotes(page);
+    const slides = await slidesOf(track);
+    expect(slides.filter((slide) => slide.lesson && slide.name !== 'intro' && !slide.note)).toEqual([]);
+    for (const [index, slide] of slides.entries()) {
+      // The clicker's keys go to whichever window has the focus.
+      if (index > 0) await (index % 3 ? page : notes).keyboard.press('PageDown');
+      await atSlide(page, slide.name);
+      await expect(notes.locator('.notes')).toHaveAttribute('data-slide', slide.name);
+      if (slide.note) await expect(notes.locator('[data-part=notes]')).toContainText(slide.note);
+      if (slide.name === 'intro') await until(page, (now) => now.scenario === slide.lesson);
+      if (slide.answer) {
+        await expect(notes.locator('[data-part=answer] p')).toHaveText(slide.answer);
+        await expect(page.locator('.option.is-chosen .option-text')).toHaveText(slide.name.startsWith('answer') ? [slide.answer] : []);
+      }
     }
-  }
-  await page.keyboard.press('PageDown');
-  await expect(page.locator('.present-card')).toHaveText('End of the track');
-  await notes.keyboard.press('PageUp');
-  await atSlide(page, 'goals');
-});
+    await page.keyboard.press('PageDown');
+    await expect(page.locator('.present-card')).toHaveText('End of the track');
+    await notes.keyboard.press('PageUp');
+    await atSlide(page, 'goals');
+  });
+}
 
 test('a vote replaces the reveal, Page Up reopens the question, and the last slide leads to the next lesson', async ({ page }) => {
   await openLesson(page, '05-1-poison-message', 4_900);

@@ -1,6 +1,7 @@
 // Every message is drawn at every station of its path, in order. The test looks only at where tokens
 // are on the screen in each animation frame, not at what the page says about them.
 import { arrived, expect, state, test, until } from './page.mjs';
+import { sample, sampleLessons } from './sampling.mjs';
 
 test.use({ pacing: null, viewport: { width: 1440, height: 900 } });
 
@@ -81,26 +82,43 @@ async function openAtStart(page, id) {
   await until(page, (now) => now.scenario === id && !now.playing && Boolean(now.hash));
 }
 
-for (const [control, press] of Object.entries(CONTROLS)) {
-  for (const [id, [endMs, expected]] of Object.entries(LESSONS)) {
-    test(`${control} takes every message of ${id} through its stations`, async ({ page }) => {
-      test.setTimeout(240_000);
-      await openAtStart(page, id);
-      // The first events of a run are at time 0, which a link to that time has already passed.
-      await page.getByRole('button', { name: 'Go to the start' }).click();
-      await page.getByLabel('Stop at').selectOption({ label: control === 'Play' ? 'next lesson step' : 'end of run' });
-      await page.evaluate(watchTokens);
-      for (let now = await state(page); now.time < endMs; now = await state(page)) {
-        const before = now.time;
-        await press(page);
-        await page.waitForFunction((at) => document.body.dataset.playing === 'false' && Number(document.body.dataset.time) > at, before, { timeout: 120_000 });
-        await arrived(page);
-      }
-      const visits = await page.evaluate(() => window.visits);
-      const found = Object.entries(expected).map(([label, stations]) => [label, passed(visits[label], stations)]);
-      expect(Object.fromEntries(found)).toEqual(expected);
-    });
+/** Makes the page's clock jump at every reading, so that long steps take several time slices. */
+function slowDown() {
+  const now = performance.now.bind(performance);
+  let skipped = 0;
+  performance.now = () => now() + (skipped += 6);
+}
+
+async function expectJourneys(page, id, control) {
+  test.setTimeout(240_000);
+  const [endMs, expected] = LESSONS[id];
+  await openAtStart(page, id);
+  // The first events of a run are at time 0, which a link to that time has already passed.
+  await page.getByRole('button', { name: 'Go to the start' }).click();
+  await page.getByLabel('Stop at').selectOption({ label: control === 'Play' ? 'next lesson step' : 'end of run' });
+  await page.evaluate(watchTokens);
+  for (let now = await state(page); now.time < endMs; now = await state(page)) {
+    await CONTROLS[control](page);
+    // The hash is empty while a step is still being computed.
+    const hasStopped = (before) => Boolean(document.body.dataset.hash) && Number(document.body.dataset.time) > before;
+    await page.waitForFunction(hasStopped, now.time, { timeout: 120_000 });
+    await arrived(page);
   }
+  const visits = await page.evaluate(() => window.visits);
+  const found = Object.entries(expected).map(([label, stations]) => [label, passed(visits[label], stations)]);
+  expect(Object.fromEntries(found)).toEqual(expected);
+}
+
+for (const control of Object.keys(CONTROLS)) {
+  // Playing a lesson takes several times as long as stepping through it.
+  for (const id of sample(sampleLessons(Object.keys(LESSONS)), (id) => control === 'Next' || id.startsWith('01-'))) {
+    test(`${control} takes every message of ${id} through its stations`, ({ page }) => expectJourneys(page, id, control));
+  }
+
+  test(`${control} takes every message through its stations on a slow machine`, async ({ page }) => {
+    await page.addInitScript(slowDown);
+    await expectJourneys(page, '07-1-unpaid-order-30m', control);
+  });
 }
 
 test('the stage shows a state only when its token has arrived', async ({ page }) => {

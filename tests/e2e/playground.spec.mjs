@@ -1,5 +1,6 @@
 // The playground: the Setup form, traffic, the selected item's actions, undo and open-ended runs.
 import { expect, open, openLesson, openText, state, test, until } from './page.mjs';
+import { sample } from './sampling.mjs';
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: typeof name === 'string' });
 const setup = (page) => page.getByTestId('setup');
@@ -60,7 +61,7 @@ const WAYS = [
   ['on a phone', { viewport: { width: 390, height: 844 }, hasTouch: true }, pointer((control) => control.tap())],
 ];
 
-for (const [name, options, input] of WAYS) {
+for (const [name, options, input] of sample(WAYS, ([name]) => name === 'with the keyboard')) {
   test.describe(name, () => {
     test.use(options);
 

@@ -1,6 +1,7 @@
 // Everything has its room, at every width: what does not fit is left out whole, never cut, and
 // nothing lies on anything else.
 import { expect, openLesson, test, until } from './page.mjs';
+import { sample } from './sampling.mjs';
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -125,7 +126,7 @@ const overlaps = (page, region) =>
     return found;
   }, region);
 
-for (const [width, height] of [[1440, 900], [1024, 768], [844, 600]]) {
+for (const [width, height] of sample([[1440, 900], [1024, 768], [844, 600]], ([width]) => width === 844)) {
   test(`no two texts of the stage lie on each other, at ${width} x ${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     for (const [lesson, ms] of [

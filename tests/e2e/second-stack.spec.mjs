@@ -2,6 +2,7 @@
 // minimum offsets, several consumer groups and brokers.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, openText as openAt, state, test, until } from './page.mjs';
+import { sample } from './sampling.mjs';
 import { BROKERS, ORDERED, SIMPLE } from './second-stack.mjs';
 
 /** Texts of the stage that lie over each other, and texts and frames that leave their place. */
@@ -136,7 +137,7 @@ for (const [locale, sizes] of [
   ['en-US', [[1440, 900], [1200, 800], [1000, 800], [760, 900], [390, 844]]],
   ['zh-CN', [[1440, 900], [760, 900], [390, 844]]],
 ]) {
-  for (const [width, height] of sizes) {
+  for (const [width, height] of sample(sizes, ([width]) => width === (locale === 'en-US' ? 390 : 1440))) {
     test.describe(`${width} x ${height} ${locale}`, () => {
       test.use({ viewport: { width, height }, locale });
 
