@@ -1,7 +1,7 @@
 // Every message is drawn at every station of its path, in order. The test looks only at where tokens
 // are on the screen in each animation frame, not at what the page says about them.
 import { arrived, expect, state, test, until } from './page.mjs';
-import { sample, sampleLessons } from './sampling.mjs';
+import { sampleLessons } from './sampling.mjs';
 
 test.use({ pacing: null, viewport: { width: 1440, height: 900 } });
 
@@ -110,8 +110,7 @@ async function expectJourneys(page, id, control) {
 }
 
 for (const control of Object.keys(CONTROLS)) {
-  // Playing a lesson takes several times as long as stepping through it.
-  for (const id of sample(sampleLessons(Object.keys(LESSONS)), (id) => control === 'Next' || id.startsWith('01-'))) {
+  for (const id of sampleLessons(Object.keys(LESSONS))) {
     test(`${control} takes every message of ${id} through its stations`, ({ page }) => expectJourneys(page, id, control));
   }
 
