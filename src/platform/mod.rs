@@ -11,4 +11,5 @@ pub mod panic;
 pub mod popup;
 pub mod real_time;
 pub mod storage;
+pub(crate) mod viewport;
 pub mod worker;

@@ -12,6 +12,7 @@ use web_sys::{Document, Element, HtmlElement};
 
 #[doc(hidden)]
 pub use crate::compat::ui::focus::*;
+use crate::platform::viewport;
 
 /// Delay that lets the page re-render after a click, in ms.
 const DRAWN_AFTER_MS: u32 = 60;
@@ -86,10 +87,9 @@ fn document() -> Option<Document> {
 pub fn is_in_view(element: &Element) -> bool {
     // The selector is valid, so this cannot fail.
     let body = element.closest(".panel-body").ok().flatten();
-    let middle = |rect: &web_sys::DomRect| (rect.top() + rect.bottom()) / 2.0;
     let shown = body.is_none_or(|body| {
-        let (body, own) = (body.get_bounding_client_rect(), element.get_bounding_client_rect());
-        (body.top()..=body.bottom()).contains(&middle(&own))
+        let (body, own) = (viewport::client_rect(&body), viewport::client_rect(element));
+        (body.top..=body.bottom()).contains(&(own.top + own.height / 2.0))
     });
     shown && is_seen(element) && is_visible(element)
 }
@@ -103,13 +103,10 @@ fn is_visible(element: &Element) -> bool {
 /// Whether at least one text line's height of an element is inside the viewport.
 fn is_seen(element: &Element) -> bool {
     const LINE_PX: f64 = 20.0;
-    let size = web_sys::window().and_then(|window| {
-        Some((window.inner_width().ok()?.as_f64()?, window.inner_height().ok()?.as_f64()?))
-    });
-    let Some((width, height)) = size else { return false };
-    let rect = element.get_bounding_client_rect();
-    let seen_px = rect.bottom().min(height) - rect.top().max(0.0);
-    seen_px >= LINE_PX && rect.right() > 0.0 && rect.left() < width && rect.width() > 0.0
+    let Some((width, height)) = viewport::size() else { return false };
+    let rect = viewport::client_rect(element);
+    let seen_px = rect.bottom().min(height) - rect.top.max(0.0);
+    seen_px >= LINE_PX && rect.right() > 0.0 && rect.left < width && rect.width > 0.0
 }
 
 /// Whether an element is detached, hidden or disabled.

@@ -13,6 +13,7 @@ use super::panel::breakable;
 use super::token::{size, Hue, Look, Token, TokenState};
 use crate::i18n::glossary::{pieces, GlossaryText, Piece, Shape, Term, TERMS};
 use crate::i18n::Locale;
+use crate::platform::viewport;
 use crate::state::lesson::catalogue::{all, LessonPosition};
 use crate::state::msg::Msg;
 
@@ -161,16 +162,11 @@ fn place(word: &NodeRef, card: &NodeRef) {
     let (Some(word), Some(card)) = (word.cast::<Element>(), card.cast::<HtmlElement>()) else {
         return;
     };
-    let px = |value: Result<wasm_bindgen::JsValue, _>| value.ok()?.as_f64();
-    let size = web_sys::window().and_then(|w| Some((px(w.inner_width())?, px(w.inner_height())?)));
-    let Some((width, height)) = size else { return };
-    // The page is zoomed on wide screens, so convert viewport pixels to page pixels.
-    let body = web_sys::window().and_then(|window| window.document()?.body());
-    let own = body.map_or(width, |body| f64::from(body.client_width()));
-    let scale = (width / own.max(1.0)).max(1.0);
-    let (width, height) = (width / scale, height / scale);
-    let rect = word.get_bounding_client_rect();
-    let (x, upper, lower) = (rect.left() / scale, rect.top() / scale, rect.bottom() / scale);
+    let Some((width, height)) = viewport::size() else { return };
+    let zoom = viewport::zoom(&card);
+    let (width, height) = (width / zoom, height / zoom);
+    let rect = viewport::css_rect(&word, &card);
+    let (x, upper, lower) = (rect.left, rect.top, rect.bottom());
     let left = x.min(width - WIDTH_PX - EDGE_PX).max(EDGE_PX);
     let (top, bottom) = match lower > height * 0.6 {
         true => ("auto".to_owned(), format!("{}px", height - upper + 4.0)),

@@ -4,6 +4,8 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use crate::platform::viewport;
+
 /// Identifies a splitter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Line {
@@ -77,13 +79,9 @@ fn page() -> Option<(f64, f64)> {
 
 /// Returns the region's size for the pointer position, in the page's CSS pixels.
 fn size_at(line: Line, event: &PointerEvent) -> Option<u32> {
-    let window = web_sys::window()?;
-    let all = (window.inner_width().ok()?.as_f64()?, window.inner_height().ok()?.as_f64()?);
     let at = (f64::from(event.client_x()), f64::from(event.client_y()));
-    let body: HtmlElement = window.document()?.body()?;
-    // The whole page is zoomed on wide screens.
-    let scale = all.0 / f64::from(body.client_width()).max(1.0);
-    Some((line.size(at, all) / scale.max(1.0)).round() as u32)
+    let body: HtmlElement = web_sys::window()?.document()?.body()?;
+    Some((line.size(at, viewport::size()?) / viewport::zoom(&body)).round() as u32)
 }
 
 /// Properties of [`Splitter`].

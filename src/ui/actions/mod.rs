@@ -26,6 +26,7 @@ use yew::prelude::*;
 
 use crate::i18n::actions::DeedText;
 use crate::i18n::sentence::Speaker;
+use crate::platform::viewport;
 use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
@@ -101,10 +102,9 @@ fn use_focus_fallback(open: bool) {
 
 /// Returns the classes and style that position the dialog at the pointer, or centre it.
 fn place(action_menu: &ActionMenu) -> (Classes, Option<String>) {
-    let height = web_sys::window().and_then(|window| window.inner_height().ok()?.as_f64());
     let Some((x, y)) = action_menu.at else { return (classes!("hands"), None) };
     // In the lower half of the window, open upwards.
-    let above = height.is_some_and(|height| f64::from(y) > height / 2.0);
+    let above = viewport::size().is_some_and(|(_, height)| f64::from(y) > height / 2.0);
     let class = classes!("hands", "is-at", above.then_some("is-above"));
     (class, Some(format!("--x:{x}px;--y:{y}px")))
 }

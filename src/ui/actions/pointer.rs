@@ -9,6 +9,7 @@ use lockstep_view::compare::Side;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::platform::viewport;
 use crate::state::actions::{ActionMenu, MenuKind};
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
@@ -79,8 +80,8 @@ pub fn by_key(target: Option<&Element>, frame: &Rc<Frame>) -> Option<ActionMenu>
     };
     let found = focused.or_else(selected);
     let at = found.as_ref().and_then(|(_, _, element)| {
-        let rect = element.as_ref()?.get_bounding_client_rect();
-        Some((rect.left() as i32 + 8, rect.bottom() as i32))
+        let rect = viewport::client_rect(element.as_ref()?);
+        Some((rect.left as i32 + 8, rect.bottom() as i32))
     });
     let (what, side) =
         found.map_or((MenuKind::All, Side::First), |(on, side, _)| (MenuKind::To(on), side));

@@ -12,6 +12,7 @@ use super::sign;
 use super::view::Props;
 use crate::i18n::clock;
 use crate::i18n::compare::{CompareText, Contrast};
+use crate::platform::viewport;
 use crate::state::msg::{Msg, Tab};
 use crate::ui::icon::{sized, Icon};
 
@@ -58,10 +59,10 @@ fn show_whole_rows(list: &Element) -> Result<(), wasm_bindgen::JsValue> {
         return Ok(());
     }
     let rows = list.query_selector_all("tbody tr")?;
-    let top = list.get_bounding_client_rect().top() - f64::from(list.scroll_top());
+    let top = viewport::css_rect(list, list).top - f64::from(list.scroll_top());
     let bottoms = (0..rows.length()).filter_map(|index| {
         let row: Element = rows.item(index)?.dyn_into().ok()?;
-        Some(row.get_bounding_client_rect().bottom() - top)
+        Some(viewport::css_rect(&row, list).bottom() - top)
     });
     let whole_px = bottoms.filter(|bottom| *bottom <= f64::from(room_px)).fold(0.0, f64::max);
     match whole_px > 0.0 {

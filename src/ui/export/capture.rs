@@ -4,9 +4,10 @@
 use std::collections::BTreeSet;
 
 use wasm_bindgen::JsCast;
-use web_sys::{CssStyleDeclaration, DomRect, Element, HtmlElement, Node};
+use web_sys::{CssStyleDeclaration, Element, HtmlElement, Node};
 
 use super::svg::{pattern_id, plain_value, Sheet, Theme, Writer};
+use crate::platform::viewport::{client_rect, text_measurer, Rect};
 use crate::ui::stage::svg::num;
 
 /// Properties of shapes and text, with the values that need no attribute.
@@ -86,9 +87,9 @@ impl Capture {
     pub fn stage(&mut self, stage: &Element, sheet: &mut Sheet) {
         for part in [".overview", ".stage-canvas", ".legend"].iter().filter_map(|s| part(stage, s))
         {
-            let (rect, width) = (part.get_bounding_client_rect(), f64::from(part.offset_width()));
-            (self.origin, self.bottom) = ((rect.x(), rect.y()), 0.0);
-            self.zoom = rect.width() / width;
+            let (rect, width) = (client_rect(&part), f64::from(part.offset_width()));
+            (self.origin, self.bottom) = ((rect.left, rect.top), 0.0);
+            self.zoom = rect.width / width;
             let mut content = Writer::default();
             // The parts can be shown at different zooms.
             let scale = (sheet.width / width).min(1.0);
@@ -112,8 +113,8 @@ impl Capture {
     }
 
     /// Converts a viewport rectangle to the part's coordinates: x, y, width and height.
-    fn local(&self, rect: &DomRect) -> [f64; 4] {
-        [rect.x() - self.origin.0, rect.y() - self.origin.1, rect.width(), rect.height()]
+    fn local(&self, rect: Rect) -> [f64; 4] {
+        [rect.left - self.origin.0, rect.top - self.origin.1, rect.width, rect.height]
             .map(|value| value / self.zoom)
     }
 
@@ -129,14 +130,14 @@ impl Capture {
         if is_control || style.get("display") == "none" || style.get("clip-path") != "none" {
             return None;
         }
-        let rect = self.local(&element.get_bounding_client_rect());
+        let rect = self.local(client_rect(element));
         let mut viewport = position(rect).to_vec();
         if element.tag_name() == "svg" {
             viewport.extend(element.get_attribute("viewBox").map(|value| ("viewBox", value)));
             viewport.push(("overflow", "visible".to_owned()));
             out.element("svg", &viewport, |out| {
                 for child in children(element).filter_map(|node| node.dyn_into::<Element>().ok()) {
-                    self.extend_to(self.local(&child.get_bounding_client_rect()));
+                    self.extend_to(self.local(client_rect(&child)));
                     self.svg(&child, out);
                 }
             });
@@ -185,12 +186,13 @@ impl Capture {
     /// Draws a text node line by line. Each line keeps its measured width in any font.
     fn html_text(&mut self, node: &Node, style: &Style, out: &mut Writer) -> Option<()> {
         let range = web_sys::window()?.document()?.create_range().ok()?;
+        let measure = text_measurer(&node.parent_element()?);
         let (mut lines, mut offset) = (Vec::<([f64; 4], String)>::new(), 0);
         for c in node.node_value()?.chars() {
             range.set_start(node, offset).ok()?;
             offset += c.len_utf16() as u32;
             range.set_end(node, offset).ok()?;
-            let rect = self.local(&range.get_bounding_client_rect());
+            let rect = self.local(measure(&range));
             match lines.last_mut() {
                 Some((_, text)) if c.is_whitespace() => text.push(c),
                 None if c.is_whitespace() => {}

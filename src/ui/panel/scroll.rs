@@ -7,6 +7,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::platform::media::{is_narrow, prefers};
+use crate::platform::viewport::css_rect;
 use crate::state::frame::Frame;
 
 /// Scrolls to the top when the lesson changes.
@@ -79,12 +80,12 @@ pub fn use_goals_in_view(reached: bool) {
 
 /// Scrolls by the minimum needed to show `part`. If it is taller than the panel, shows its top.
 fn scroll_into_view(body: &Element, part: &Element) {
-    let (view, rect) = (body.get_bounding_client_rect(), part.get_bounding_client_rect());
-    if rect.height() == 0.0 {
+    let (view, rect) = (css_rect(body, body), css_rect(part, body));
+    if rect.height == 0.0 {
         return;
     }
-    let above_px = (view.top() + EDGE_PX - rect.top()).max(0.0);
-    let below_px = (rect.bottom() - view.bottom() + EDGE_PX).min(rect.top() - view.top() - EDGE_PX);
+    let above_px = (view.top + EDGE_PX - rect.top).max(0.0);
+    let below_px = (rect.bottom() - view.bottom() + EDGE_PX).min(rect.top - view.top - EDGE_PX);
     let by_px = if above_px > 0.0 { -above_px } else { below_px.max(0.0) };
     body.set_scroll_top(body.scroll_top() + by_px.round() as i32);
 }
@@ -115,15 +116,15 @@ pub fn use_question_in_view(frame: &Frame, ask: Option<usize>) {
 /// question.
 fn show_no_half_line(card: &Element) {
     let Ok(Some(body)) = card.closest(".panel-body") else { return };
-    let (edge, question) = (body.get_bounding_client_rect().top(), card.get_bounding_client_rect());
+    let (edge, question) = (css_rect(&body, &body).top, css_rect(card, &body));
     let Ok(lines) = body.query_selector_all("p, h2, h3, .beat > button") else { return };
     let rects = (0..lines.length()).filter_map(|index| {
         let line: Element = lines.item(index)?.dyn_into().ok()?;
-        Some(line.get_bounding_client_rect())
+        Some(css_rect(&line, &body))
     });
-    let cut = rects.filter(|rect| rect.height() > 0.0 && rect.top() < edge && rect.bottom() > edge);
+    let cut = rects.filter(|rect| rect.height > 0.0 && rect.top < edge && rect.bottom() > edge);
     let hidden_px = cut.map(|rect| rect.bottom() - edge).fold(0.0, f64::max).ceil();
-    if hidden_px > 0.0 && hidden_px <= question.top() - edge {
+    if hidden_px > 0.0 && hidden_px <= question.top - edge {
         body.set_scroll_top(body.scroll_top() + hidden_px as i32);
     }
 }

@@ -12,6 +12,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::SharedView;
+use crate::platform::viewport;
 use crate::state::msg::{Msg, Tab};
 use crate::ui::actions;
 use crate::ui::stage::svg::subject_of;
@@ -188,8 +189,8 @@ fn strip_of(event: &PointerEvent) -> Option<Element> {
 impl HandlerState {
     /// Converts a client x coordinate to a fraction of the tracks' width.
     fn share(&self, client_x: i32) -> Option<f64> {
-        let rect = self.tracks.cast::<HtmlElement>()?.get_bounding_client_rect();
-        Some(((f64::from(client_x) - rect.left()) / rect.width().max(1.0)).clamp(0.0, 1.0))
+        let tracks = self.tracks.cast::<Element>()?;
+        Some(viewport::fraction_of_width(&tracks, client_x).clamp(0.0, 1.0))
     }
 
     fn seek(&self, client_x: i32) {
@@ -356,8 +357,7 @@ impl HandlerState {
         else {
             return;
         };
-        let rect = strip.get_bounding_client_rect();
-        let share = (f64::from(event.client_x()) - rect.left()) / rect.width().max(1.0);
+        let share = viewport::fraction_of_width(&strip, event.client_x());
         self.view.borrow_mut().centre(share.clamp(0.0, 1.0) * end_ms);
         self.again.emit(());
     }

@@ -57,7 +57,7 @@ async function withLoader(html, assets, wantsScene) {
   let screen = loaderSource('screen.html').replace(/^\s+/gm, '');
   screen = replace(screen, '<!-- heading -->', () => scene?.heading ?? '');
   screen = replace(screen, '<!-- diagrams -->', () => scene?.diagrams ?? '');
-  const head = `<style>${loaderSource('screen.css')}</style><script>${loaderSource('preferences.js')}</script>`;
+  const head = `<style>${loaderSource('screen.css')}</style><script>${loaderSource('preferences.js')}${loaderSource('zoom.js')}</script>`;
   const module = jsonElement('lockstep-module', { script: `./${script.path}`, wasm: `./${wasm.path}`, bytes: wasm.content.length });
   const body = `<div id="app">${screen}</div>${module}<script type="module">${loaderSource('start.js')}</script>`;
   const withHead = replace(html, TRUNK_SCRIPT, () => head);

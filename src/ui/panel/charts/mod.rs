@@ -14,6 +14,7 @@ use super::throttle::{use_throttled_frame, use_width};
 use super::views::{card, fits_two_columns, table, TableCell};
 use crate::i18n::views::{ChartsText, ViewsText};
 use crate::i18n::{clock, number, Locale};
+use crate::platform::viewport;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::ui::plot::{csv, svg_file, Drawn, Margins};
@@ -201,8 +202,8 @@ fn plot(chart: &Chart, on: &Callback<Msg>, cursor: &UseStateHandle<Option<Ms>>) 
     let at = move |event: &MouseEvent| -> Option<Ms> {
         // Yew delegates events to the root element, so `current_target` is not the chart.
         let target = event.target()?.dyn_into::<Element>().ok()?;
-        let rect = target.closest(".plot-box").ok()??.get_bounding_client_rect();
-        let x = (f64::from(event.client_x()) - rect.left()) / rect.width() * f64::from(width);
+        let plot = target.closest(".plot-box").ok()??;
+        let x = viewport::fraction_of_width(&plot, event.client_x()) * f64::from(width);
         let part = (x - left) / (right - left);
         let ms = from_ms + (part * (end_ms - from_ms) as f64).round() as Ms;
         (part >= 0.0).then(|| ms.min(now_ms))
