@@ -1,13 +1,13 @@
 // Runs one job in a second instance of the page's WebAssembly module. The page sends the module
 // already compiled, so it is not downloaded again.
 
-/** @typedef {{ script: string | Blob, module: WebAssembly.Module, job: string[] }} Start */
+/** @typedef {{ script: string, module: WebAssembly.Module, job: string[] }} Start */
 
 /** @param {MessageEvent<Start>} event */
 async function start({ data: { script, module, job } }) {
   try {
-    // The single-file copy sends the script itself instead of its URL.
-    const { default: init } = await import(script instanceof Blob ? URL.createObjectURL(script) : script);
+    // In the single-file copy, xtask/src/site/single-file.mjs replaces this import.
+    const { default: init } = await import(script);
     // The module's `main` finds the job here and posts its reports.
     Object.assign(globalThis, { lockstepJob: job });
     await init({ module_or_path: module });

@@ -18,23 +18,12 @@ function read(url) {
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip')));
 }
 
-/** @param {string} path */
-const readScript = async (path) => new Blob([await read(path).text()], { type: 'text/javascript' });
-
-// On `file://` Chromium starts only classic workers, and they cannot import a blob URL of the page.
-// worker.js runs as a classic script too, and accepts the bindings as a blob.
+// On `file://` Chromium starts only classic workers, so the packed worker.js is a classic script.
 async function replaceWorker() {
-  const { script } = JSON.parse(document.getElementById('lockstep-module')?.textContent ?? '');
-  const [worker, bindings] = await Promise.all([readScript('worker.js'), readScript(script)]);
-  const url = URL.createObjectURL(worker);
+  const url = URL.createObjectURL(new Blob([await read('worker.js').text()], { type: 'text/javascript' }));
   window.Worker = class extends Worker {
     constructor() {
       super(url);
-    }
-
-    /** @param {object} start */
-    postMessage(start) {
-      super.postMessage({ ...start, script: bindings });
     }
   };
 }

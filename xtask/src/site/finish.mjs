@@ -82,7 +82,7 @@ async function finish(folder) {
   const hosted = withPolicy(replace(html, '<title>', (title) => marker + title), 'hosted');
   write('index.html', hosted);
   write(SERVICE_WORKER, serviceWorker(new Map([['index.html', Buffer.from(hosted)], ...assets])));
-  write(SINGLE_FILE, singleFile(html, assets));
+  write(SINGLE_FILE, singleFile(html, assets, findModule(original, assets).script.content.toString()));
 }
 
 const folder = process.argv[2] ?? process.env.TRUNK_STAGING_DIR;
