@@ -30,7 +30,7 @@
       .join('&');
 
   class LockstepPlayer extends HTMLElement {
-    static observedAttributes = [...Object.keys(LINK), 'lang', 'theme', 'autoplay', 'title'];
+    static observedAttributes = [...Object.keys(LINK), 'lang', 'theme', 'speed', 'autoplay', 'title'];
 
     #root = this.attachShadow({ mode: 'open' });
 
@@ -53,6 +53,7 @@
         ['embed', '1'],
         ['lang', this.closest('[lang]')?.getAttribute('lang')],
         ['theme', this.getAttribute('theme')],
+        ['speed', this.getAttribute('speed')],
         ['autoplay', this.hasAttribute('autoplay') ? '1' : null],
       ]);
       const link = join(Object.entries(LINK).map(([name, key]) => [key, this.getAttribute(name)]));

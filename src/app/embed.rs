@@ -8,10 +8,12 @@ use super::link::Link;
 use super::playback::Playback;
 use super::App;
 use crate::i18n::Locale;
-use crate::platform::embed::{is_embedded, page_url};
+use crate::platform::embed::{is_embedded, option, page_url};
 use crate::platform::paint::Painter;
+use crate::state::clock::SPEEDS;
 use crate::state::frame::Frame;
-use crate::state::msg::StopAt;
+use crate::state::guide::GUIDED;
+use crate::state::msg::{Msg, StopAt};
 use crate::ui::embed::Player;
 use crate::ui::token::Patterns;
 
@@ -39,10 +41,48 @@ impl App {
             <ContextProvider<Locale> context={calm.locale}>
             <ContextProvider<Painter> context={self.painter.clone()}>
                 <Patterns />
+                <SpeedOption {run} on={self.on.clone()} />
                 <Player frame={self.frame.clone()} calm={calm.clone()} {run} {page} on={self.on.clone()} on_second={self.on_second.clone()} />
                 <>{ self.progress_view() }</>
             </ContextProvider<Painter>>
             </ContextProvider<Locale>>
         })
     }
+}
+
+#[derive(PartialEq, Properties)]
+struct SpeedProps {
+    /// The run counter; `None` until the linked scenario has opened.
+    run: Option<u32>,
+    on: Callback<Msg>,
+}
+
+/// Applies the query parameter `speed` to each run, because opening a run resets the pacing.
+#[component]
+fn SpeedOption(props: &SpeedProps) -> Html {
+    let speed = *use_memo((), |()| requested_speed());
+    use_effect_with((props.run, props.on.clone()), move |(run, on)| {
+        if let Some(speed) = run.and(speed) {
+            on.emit(Msg::SetSpeed(speed));
+        }
+    });
+    Html::default()
+}
+
+/// Returns the valid value of the query parameter `speed`. An invalid one is reported on the
+/// console, since only the author of the host page can correct it.
+fn requested_speed() -> Option<f64> {
+    let text = option("speed")?;
+    if text == "guided" {
+        return Some(GUIDED);
+    }
+    let [min, .., max] = SPEEDS;
+    let speed = text.parse().ok().filter(|speed| (min..=max).contains(speed));
+    if speed.is_none() {
+        let warning = format!(
+            "Lockstep ignores speed=\"{text}\". Use a number from {min} to {max}, or \"guided\"."
+        );
+        web_sys::console::warn_1(&warning.into());
+    }
+    speed
 }

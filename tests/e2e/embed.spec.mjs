@@ -145,3 +145,48 @@ test('a host of the same origin reads the playback state as documented', async (
   await page.goto('./host.html');
   await logged;
 });
+
+test.describe('speed', () => {
+  // Nothing happens after the first message, so guided pacing skips ahead.
+  const IDLE = `${SOURCE}at 10m p sends A2\n`;
+
+  /** Plays for two seconds of the page's mocked clock and returns the simulation time that passed. */
+  async function playTwoSeconds(page, frame) {
+    await expect(frame.locator('body')).toHaveAttribute('data-hash', /./, { timeout: 40_000 });
+    await page.clock.pauseAt(await page.evaluate(() => Date.now() + 600_000));
+    const before = await timeOf(frame);
+    await button(frame, 'Play').dispatchEvent('click');
+    await page.clock.runFor(2_000);
+    await button(frame, 'Pause').dispatchEvent('click');
+    await page.clock.resume();
+    await shows(frame, 'playing', false);
+    await expect(frame.locator('body')).toHaveAttribute('data-hash', /./);
+    return (await timeOf(frame)) - before;
+  }
+
+  test.beforeEach(({ page }) => page.clock.install());
+
+  test('the attribute sets a fixed speed, also at a lesson step, and can be changed', async ({ page, host }) => {
+    await host(`<script src="${baseURL}player.js"></script><lockstep-player lesson="05-1-poison-message" step="3" speed="3"></lockstep-player>`);
+    expect((await playTwoSeconds(page, player(page, 0))) / 6_000).toBeCloseTo(1, 1);
+    await page.locator('lockstep-player').evaluate((element) => element.setAttribute('speed', '0.5'));
+    await shows(player(page, 0), 'time', 4_200);
+    expect((await playTwoSeconds(page, player(page, 0))) / 1_000).toBeCloseTo(1, 1);
+  });
+
+  test('guided pacing skips the idle time of a scenario without steps', async ({ page }) => {
+    await page.goto(`./?embed&speed=guided#x=${encodeURIComponent(IDLE)}&t=5000`);
+    expect(await playTwoSeconds(page, page)).toBeGreaterThan(60_000);
+  });
+
+  test('an invalid value is reported and leaves the default', async ({ context }) => {
+    // The `page` fixture fails on any warning.
+    const page = await context.newPage();
+    for (const value of ['', '0', '-2', '1001', 'NaN', '2x']) {
+      const warning = page.waitForEvent('console', (message) => message.type() === 'warning');
+      await page.goto(`./?embed&speed=${value}#x=${encodeURIComponent(IDLE)}&t=5000`);
+      expect((await warning).text()).toBe(`Lockstep ignores speed="${value}". Use a number from 0.1 to 1000, or "guided".`);
+    }
+    expect((await playTwoSeconds(page, page)) / 2_000).toBeCloseTo(1, 1);
+  });
+});
