@@ -62,6 +62,11 @@ pub fn firefox() -> Result<Option<PathBuf>> {
         .or(windows.into_iter().chain([macos]).find(|path| path.is_file())))
 }
 
+/// WebKitGTK's driver, if it is on `PATH` together with the X server that the smoke test uses.
+pub fn webkit_driver() -> Result<Option<PathBuf>> {
+    Ok(paths::which("Xvfb")?.and(paths::which("WebKitWebDriver")?))
+}
+
 /// The driver named by `CHROMEDRIVER`, or the one on `PATH`.
 pub fn chromedriver() -> Result<Option<PathBuf>> {
     match program_from_env("CHROMEDRIVER")? {

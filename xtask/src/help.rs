@@ -31,13 +31,15 @@ Installs whatever is missing:
   - the wasm32 standard library, with rustup
   - trunk and wasm-bindgen: prebuilt with cargo-binstall or, for trunk, from
     conda-forge if micromamba, mamba or conda is installed; otherwise compiled
-  - wasm-opt, Happy DOM, Playwright, Puppeteer, axe, ESLint and TypeScript, with npm
+  - wasm-opt, Happy DOM, Playwright, Puppeteer, Selenium, axe, ESLint and
+    TypeScript, with npm
 
 The tools are installed per user and shared by all clones.
 
 These change the system and need confirmation:
   - Chromium, its headless shell, ChromeDriver and the Noto CJK fonts, with apt
   - Firefox ESR, with apt
+  - WebKitGTK, its driver and Xvfb, with apt; the WebKit tests are skipped without them
   - Debian's Rust compiler, only if rustup cannot add the wasm32 target
 
   --install-system-packages  do not ask; implied for root and when CI=true";

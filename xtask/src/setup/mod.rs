@@ -19,6 +19,7 @@ pub fn all(permission: Permission) -> Result {
     let started = Instant::now();
     system::browser(permission)?;
     system::firefox(permission)?;
+    system::webkit(permission)?;
     let wasm = page_tools(permission)?;
     println!("All tools are installed ({}).", format_duration(started.elapsed()));
     if wasm != WasmToolchain::Native || !cargo_tools::trunk_is_on_user_path()? {
@@ -40,9 +41,11 @@ pub fn for_page() -> Result<WasmToolchain> {
     page_tools(Permission::detect()?)
 }
 
-/// Installs Firefox, which only the complete test suite requires.
-pub fn firefox() -> Result {
-    system::firefox(Permission::detect()?)
+/// Installs Firefox and WebKit, which only the complete test suite uses.
+pub fn smoke_test_browsers() -> Result {
+    let permission = Permission::detect()?;
+    system::firefox(permission)?;
+    system::webkit(permission)
 }
 
 /// Installs Chromium and the tools that build the page.

@@ -18,7 +18,7 @@ const LINK_SCRIPT: &str = "fs.symlinkSync(process.argv[1], process.argv[2], 'jun
 /// Ensures that the tools are installed and linked into this clone.
 pub fn ensure() -> Result {
     let dir = paths::npm_tools()?;
-    let tools = "wasm-opt, Happy DOM, Playwright, Puppeteer, axe, ESLint and TypeScript";
+    let tools = "wasm-opt, Happy DOM, Playwright, Puppeteer, Selenium, axe, ESLint and TypeScript";
     if dir.join(COMPLETE).exists() {
         report_ready(tools);
     } else {

@@ -14,6 +14,9 @@ const BROWSER_PACKAGES: [&str; 3] = ["chromium", "chromium-driver", FONT_PACKAGE
 
 const FIREFOX_PACKAGE: &str = "firefox-esr";
 
+/// WebKitGTK has no headless mode, so it needs a virtual X server.
+const WEBKIT_PACKAGES: [&str; 2] = ["webkit2gtk-driver", "xvfb"];
+
 /// Checks that npm and a recent Node.js are installed. Set-up never installs them.
 pub fn node() -> Result {
     let min = versions::NODE_MAJOR_MIN;
@@ -71,6 +74,18 @@ pub fn firefox(permission: Permission) -> Result {
     })
 }
 
+/// Installs WebKitGTK if apt offers it and the user agrees. Otherwise its smoke test is skipped.
+pub fn webkit(permission: Permission) -> Result {
+    if let Some(driver) = browser::webkit_driver()? {
+        report_ready(&driver.display().to_string());
+    } else if let Some(reason) = apt_obstacle(&WEBKIT_PACKAGES, permission)? {
+        println!("     WebKitGTK or Xvfb is missing, so the WebKit tests are skipped.{reason}");
+    } else {
+        install_with_apt("WebKitGTK and Xvfb", &WEBKIT_PACKAGES)?;
+    }
+    Ok(())
+}
+
 /// Installs a missing browser with apt. `failure` builds the error from the reason that apt
 /// cannot be used.
 fn install_browser(
@@ -79,17 +94,30 @@ fn install_browser(
     permission: Permission,
     failure: impl Fn(&str) -> Error,
 ) -> Result {
+    match apt_obstacle(packages, permission)? {
+        Some(reason) => Err(failure(&reason)),
+        None => install_with_apt(title, packages),
+    }
+}
+
+/// Asks for permission to install packages. If they cannot be installed, returns the reason as
+/// text to append to a sentence; it is empty on a system without apt.
+fn apt_obstacle(packages: &[&str], permission: Permission) -> Result<Option<String>> {
     if !has_apt()? {
-        return Err(failure(""));
+        return Ok(Some(String::new()));
     }
     let names = packages.join(", ");
     if !permission.confirm(&format!("Install {names} with apt?"))? {
         let hint = format!(" `cargo xtask setup {}` installs {names} with apt.", permission::FLAG);
-        return Err(failure(&hint));
+        return Ok(Some(hint));
     }
     if !has_packages(packages)? {
-        return Err(failure(&format!(" apt cannot install {names} on this system.")));
+        return Ok(Some(format!(" apt cannot install {names} on this system.")));
     }
+    Ok(None)
+}
+
+fn install_with_apt(title: &str, packages: &[&str]) -> Result {
     install_step(&format!("{title} with apt"), "about a minute", || {
         install(packages.first().unwrap_or(&title), packages)
     })

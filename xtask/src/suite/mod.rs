@@ -18,7 +18,7 @@ pub fn all() -> Result<ExitCode> {
     let mut wasm = None;
     report.step("set-up", || {
         wasm = Some(setup::for_tests()?);
-        setup::firefox()?;
+        setup::smoke_test_browsers()?;
         Ok(Counts::default())
     });
     let tools = || wasm.ok_or_else(|| Error::from("not run: set-up failed"));

@@ -144,6 +144,7 @@ pub fn browser_tests(profile: Profile, args: &[&str]) -> Result<Counts> {
         .args(args)
         .env("BASE_URL", static_server::start(profile.output_dir())?)
         .env("CHROMIUM", browser::for_specs(args)?.unwrap_or_default())
+        .env("WEBKIT_DRIVER", browser::webkit_driver()?.unwrap_or_default())
         .env("FIREFOX", browser::firefox()?.unwrap_or_default());
     run(process, Runner::Playwright)
 }
