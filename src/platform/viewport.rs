@@ -9,6 +9,8 @@ use web_sys::{window, DomRect, Element, Range};
 /// Root attribute that `www/loader/zoom.js` sets if the browser divides client rectangles by the
 /// element's zoom.
 const UNZOOMED_RECTS: &str = "data-unzoomed-rects";
+/// Like [`UNZOOMED_RECTS`], for the lengths in the computed styles of SVG elements.
+const UNZOOMED_SVG_LENGTHS: &str = "data-unzoomed-svg-lengths";
 
 /// A rectangle, relative to the top left corner of the viewport.
 #[derive(Clone, Copy, Debug)]
@@ -54,8 +56,18 @@ pub(crate) fn zoom(element: &Element) -> f64 {
 
 /// Returns the factor that converts the browser's rectangles for an element to viewport pixels.
 fn correction(element: &Element) -> f64 {
+    zoom_if(UNZOOMED_RECTS, element)
+}
+
+/// Returns the factor that converts the lengths in an SVG element's computed style to user units.
+pub(crate) fn svg_length_correction(element: &Element) -> f64 {
+    zoom_if(UNZOOMED_SVG_LENGTHS, element)
+}
+
+/// Returns an element's zoom if the root has `attribute`, and otherwise 1.
+fn zoom_if(attribute: &str, element: &Element) -> f64 {
     let root = element.owner_document().and_then(|document| document.document_element());
-    if root.is_some_and(|root| root.has_attribute(UNZOOMED_RECTS)) {
+    if root.is_some_and(|root| root.has_attribute(attribute)) {
         zoom(element)
     } else {
         1.0

@@ -30,6 +30,7 @@ export async function withWebKit(driverPath, use) {
     LANG: 'C.UTF-8',
     DISPLAY: display.name,
     // Without a GPU, painting directly is much faster than compositing with emulated OpenGL.
+    // Remove this to take screenshots, which never finish in this mode.
     WEBKIT_DISABLE_COMPOSITING_MODE: '1',
   };
   const port = await findFreePort('127.0.0.1');

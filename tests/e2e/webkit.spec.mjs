@@ -7,6 +7,7 @@ import { expect, test as base } from '@playwright/test';
 import { By, Key, until } from 'selenium-webdriver';
 
 import { baseURL } from './browser.mjs';
+import { download, openDialog } from './teaching.mjs';
 import { setViewport, withWebKit } from './webkit.mjs';
 
 const POISON = '05-1-poison-message';
@@ -23,6 +24,7 @@ test.describe.configure({ mode: 'default', timeout: 120_000 });
 
 const state = (webkit) => webkit.executeScript(() => ({ ...document.body.dataset }));
 const find = (webkit, selector) => webkit.wait(until.elementLocated(By.css(selector)), TIMEOUT_MS);
+// The driver's own click misses a zoomed element; use `clickAt` there.
 const click = async (webkit, selector) => (await find(webkit, selector)).click();
 const clickAt = (webkit, x, y) => webkit.actions().move({ x: Math.round(x), y: Math.round(y), duration: 0 }).click().perform();
 const press = (webkit, key) => webkit.actions().sendKeys(key).perform();
@@ -94,10 +96,35 @@ test.describe('the zoomed workbench in WebKit', () => {
     await expect.poll(() => box(webkit, '.term-card:popover-open')).toMatchObject({ top: about(word.bottom + 4) });
   });
 
-  // The stage has a zoom of its own inside that of the body.
-  test('the menu key opens the menu at the selected item, as in Chromium', async ({ webkit, page: chromium }) => {
+  test('an exported diagram has the font sizes and line widths that Chromium exports', async ({ webkit, page: chromium }) => {
     await chromium.setViewportSize({ width: 1920, height: 1080 });
     await chromium.goto(`./${WORKBENCH}`);
+    await openDialog(chromium, 'Export diagram');
+    const expected = String((await download(chromium, 'Save as SVG')).bytes);
+    // WebDriver has no access to downloads.
+    await webkit.executeScript(() => {
+      const create = URL.createObjectURL;
+      URL.createObjectURL = (blob) => create((window.exported = blob));
+      HTMLAnchorElement.prototype.click = () => {};
+    });
+    const byLabel = (label) => By.xpath(`//button[normalize-space()="${label}"]`);
+    for (const locator of [By.css('.scenario-button'), byLabel('Export diagram'), byLabel('Save as SVG')]) {
+      await webkit.executeScript((button) => button.click(), await webkit.wait(until.elementLocated(locator), TIMEOUT_MS));
+    }
+    const svg = await webkit.wait(() => webkit.executeScript(() => window.exported?.text()), TIMEOUT_MS);
+    const lengths = (text) => new Set([...text.matchAll(/(font-size|stroke-width)="(.*?)"/g)].map(([, name, px]) => `${name} ${Number(px).toFixed(2)}`));
+    expect(lengths(expected)).toContain('font-size 15.00');
+    expect(lengths(svg)).toEqual(lengths(expected));
+  });
+
+  test('the menu key opens the menu at the selected item, as in Chromium', async ({ webkit, page: chromium }) => {
+    // A stage with two queues has a zoom of its own inside that of the body.
+    const link = `#x=${encodeURIComponent('topic t FIFO 2 queues\ngroup g reads t orderly\nconsumer c in g')}&t=1000&view=workbench`;
+    await webkit.executeScript((hash) => (location.hash = hash), link);
+    await expect.poll(() => webkit.executeScript(() => Number(document.querySelector('.stage-canvas')?.style.zoom))).toBeGreaterThan(1);
+    await chromium.setViewportSize({ width: 1920, height: 1080 });
+    await chromium.goto(`./${link}`);
+    await expect.poll(() => chromium.locator('.stage-canvas').evaluate((canvas) => Number(canvas.style.zoom))).toBeGreaterThan(1);
     const lane = await chromium.locator('.stage-svg .lane').first().boundingBox();
     await (await find(webkit, '.stage-scroll')).sendKeys(Key.ARROW_DOWN);
     await find(webkit, '.stage-svg .lane.is-selected');

@@ -4,10 +4,10 @@
 use std::collections::BTreeSet;
 
 use wasm_bindgen::JsCast;
-use web_sys::{CssStyleDeclaration, Element, HtmlElement, Node};
+use web_sys::{CssStyleDeclaration, Element, HtmlElement, Node, SvgElement};
 
 use super::svg::{pattern_id, plain_value, Sheet, Theme, Writer};
-use crate::platform::viewport::{client_rect, text_measurer, Rect};
+use crate::platform::viewport::{client_rect, svg_length_correction, text_measurer, Rect};
 use crate::ui::stage::svg::num;
 
 /// Properties of shapes and text, with the values that need no attribute.
@@ -29,6 +29,9 @@ const FONT: [(&str, &str); 4] = [
     ("writing-mode", "horizontal-tb"),
 ];
 
+/// The properties of [`PAINT`] and [`FONT`] whose values are lists of lengths.
+const LENGTHS: [&str; 3] = ["font-size", "stroke-width", "stroke-dasharray"];
+
 /// Controls that mean nothing in a picture.
 const CONTROLS: &str = ".cl-place:not(.commit-log), .group-new, select";
 
@@ -45,15 +48,32 @@ pub struct Capture {
     bottom: f64,
 }
 
-struct Style(CssStyleDeclaration);
+struct Style {
+    computed: CssStyleDeclaration,
+    /// Factor that corrects the browser's values for [`LENGTHS`].
+    correction: f64,
+}
 
 impl Style {
     fn of(element: &Element) -> Option<Self> {
-        Some(Self(web_sys::window()?.get_computed_style(element).ok()??))
+        let computed = web_sys::window()?.get_computed_style(element).ok()??;
+        let is_svg = element.is_instance_of::<SvgElement>();
+        Some(Self {
+            computed,
+            correction: if is_svg { svg_length_correction(element) } else { 1.0 },
+        })
     }
 
     fn get(&self, property: &str) -> String {
-        self.0.get_property_value(property).unwrap_or_default()
+        let value = self.computed.get_property_value(property).unwrap_or_default();
+        if self.correction == 1.0 || !LENGTHS.contains(&property) {
+            return value;
+        }
+        let corrected = |length: &str| match length.trim_end_matches("px").parse::<f64>() {
+            Ok(px) => format!("{}px", num(px * self.correction)),
+            Err(_) => length.to_owned(),
+        };
+        value.split(", ").map(corrected).collect::<Vec<_>>().join(", ")
     }
 
     fn px(&self, property: &str) -> f64 {
