@@ -57,7 +57,7 @@ async function withLoader(html, assets, wantsScene) {
   let screen = loaderSource('screen.html').replace(/^\s+/gm, '');
   screen = replace(screen, '<!-- heading -->', () => scene?.heading ?? '');
   screen = replace(screen, '<!-- diagrams -->', () => scene?.diagrams ?? '');
-  const head = `<style>${loaderSource('screen.css')}</style><script>${loaderSource('preferences.js')}</script>`;
+  const head = `<style>${loaderSource('screen.css')}</style><script>${loaderSource('preferences.js')}${loaderSource('zoom.js')}</script>`;
   const module = jsonElement('lockstep-module', { script: `./${script.path}`, wasm: `./${wasm.path}`, bytes: wasm.content.length });
   const body = `<div id="app">${screen}</div>${module}<script type="module">${loaderSource('start.js')}</script>`;
   const withHead = replace(html, TRUNK_SCRIPT, () => head);
@@ -82,7 +82,7 @@ async function finish(folder) {
   const hosted = withPolicy(replace(html, '<title>', (title) => marker + title), 'hosted');
   write('index.html', hosted);
   write(SERVICE_WORKER, serviceWorker(new Map([['index.html', Buffer.from(hosted)], ...assets])));
-  write(SINGLE_FILE, singleFile(html, assets));
+  write(SINGLE_FILE, singleFile(html, assets, findModule(original, assets).script.content.toString()));
 }
 
 const folder = process.argv[2] ?? process.env.TRUNK_STAGING_DIR;

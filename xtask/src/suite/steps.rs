@@ -160,6 +160,7 @@ fn playwright(profile: Profile, args: &[&str]) -> Result<Process> {
         .args(args)
         .env("BASE_URL", static_server::start(profile.output_dir())?)
         .env("CHROMIUM", browser::for_specs(args)?.unwrap_or_default())
+        .env("WEBKIT_DRIVER", browser::webkit_driver()?.unwrap_or_default())
         .env("FIREFOX", browser::firefox()?.unwrap_or_default());
     Ok(process)
 }
