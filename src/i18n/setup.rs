@@ -48,6 +48,7 @@ crate::catalogue! {
         wrong_text = "Enter a single line of text.", "请输入单行文本。";
         not_found = "The scenario has no such item.", "场景中不存在该对象。";
         default_limit = "-1 uses RocketMQ's default", "-1 表示使用 RocketMQ 的默认值";
+        no_attempts = "In RocketMQ, -1 dead-letters every message undelivered. The default is 16.", "在 RocketMQ 中，-1 会使所有消息不经投递就成为死信。默认值为 16。";
         default_value = "default", "默认";
         none = "none", "无";
         goal_reached = "Goal achieved.", "目标已达成。";
@@ -73,7 +74,7 @@ crate::catalogue! {
         traffic_from(at: &str) = "Starts at {at}.", "将在 {at} 开始发送。";
         limit(time: &str, most: &str) = "The run ends at {time} or after {most} events.", "运行到 {time} 或事件数达到 {most} 时，模拟结束。";
         ended(time: &str) = "The run ended at {time}.", "运行已在 {time} 结束。";
-        no_delay(topic: &str) = "The proxy rejects delayed messages to {topic}. Change its type to DELAY or MIXED.", "Proxy 会拒绝发往 {topic} 的延迟消息，请将主题类型改为 DELAY 或 MIXED。";
+        no_delay(topic: &str) = "The proxy rejects delayed messages to {topic}. Change its type to DELAY, or to MIXED, which needs enableMixedMessageType=true on a real broker.", "Proxy 会拒绝发往 {topic} 的延迟消息，请将主题类型改为 DELAY 或 MIXED（真实的 Broker 须设置 enableMixedMessageType=true 才支持 MIXED）。";
         fixed_queue(id: &str) = "Always queue {id}", "固定发往队列 {id}";
         first_attempts(count: &str) = "First {count} ‹attempt|attempts›", "前 {count} 次消费";
     }

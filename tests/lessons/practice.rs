@@ -1,21 +1,36 @@
 //! Every lesson says how to apply it, can be found by keywords, and has no warning.
 
-use lockstep_scenario::{annotations, load, parse, play, warnings, Evidence};
+use lockstep_scenario::{annotations, load, parse, play, warnings, Evidence, Lang};
 
 use crate::support;
+
+#[path = "../../xtask/src/real_broker/advice/lesson.rs"]
+mod advice_check;
 
 #[test]
 fn every_lesson_ends_with_advice_and_code() {
     support::each("www/lessons", 30, |name, text| {
         let found = annotations(&parse(text).scenario);
         let is_translated = matches!(&found.practice[..], [one] if one.zh.is_some());
+        let is_comment = |line: &&str| line.starts_with('#') || line.starts_with("//");
+        let statements = found.code.lines().filter(|line| !is_comment(line)).count();
         let faults = [
             ("needs one `practice` line with its `zh`", !is_translated),
-            ("needs 1 to 8 `code` lines", !(1..=8).contains(&found.code.lines().count())),
+            ("needs 1 to 8 `code` lines besides comments", !(1..=8).contains(&statements)),
             ("needs `keywords`", found.keywords.is_empty() && !name.contains("-repaired")),
         ];
         faults.iter().filter(|(_, is)| *is).map(|(fault, _)| format!("{name} {fault}")).collect()
     });
+}
+
+#[test]
+fn the_advice_check_reads_what_the_page_shows() {
+    for (name, text) in support::texts("www/lessons") {
+        let shown = annotations(&parse(&text).scenario);
+        assert_eq!(advice_check::code(&text), shown.code, "{name}");
+        let advice = [Lang::En, Lang::Zh].map(|lang| shown.practice[0].get(lang));
+        assert_eq!(advice_check::advice(&text), advice, "{name}");
+    }
 }
 
 #[test]

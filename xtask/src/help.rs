@@ -16,7 +16,7 @@ Usage: cargo xtask COMMAND
   compat                    check compatibility with the released version
   lint-js                   run ESLint and the TypeScript checker
   soak [--minutes N]        run the exhaustive tests and random simulations
-  real-broker [FILE...]     record scenarios on real RocketMQ clusters
+  real-broker [FILE...]     record scenarios or check advice on real RocketMQ clusters
   bench [OPTION]            run the benchmarks
   animation                 record the README animation from dist/
   env                       print the shell settings for running trunk directly
@@ -129,6 +129,7 @@ failing run is shrunk, printed as a scenario and saved to a file.
 
 const REAL_BROKER: &str = "\
 Usage: cargo xtask real-broker [--release VERSION]... [--runs N] [--out DIR] [FILE...]
+       cargo xtask real-broker --advice [--changed]
 
 Gets RocketMQ through Maven, starts a cluster in a network namespace that has only
 loopback, runs the scenario files with the Java clients and writes their recordings.
@@ -136,7 +137,12 @@ Without files, repeats every existing recording. Needs Linux, JDK 17 and Maven.
 
   --release VERSION  4.9.7, 5.3.3 or 5.5.0; may be repeated (default: all three)
   --runs N           runs of each scenario (default 3)
-  --out DIR          write to DIR/VERSION (default: tests/real_broker/recordings)";
+  --out DIR          write to DIR/VERSION (default: tests/real_broker/recordings)
+
+With --advice, checks the code of the lessons' \"In practice\" blocks against the
+releases that they name, and writes tests/real_broker/advice/checked.txt.
+
+  --changed          only the blocks that are not in that record";
 
 const ENV: &str = "\
 Usage: eval \"$(cargo xtask env)\"

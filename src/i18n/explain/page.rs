@@ -128,7 +128,7 @@ impl Speaker<'_> {
         let rule = page.sourced(self.rule(explanation.rule), explanation.rule.source_in(version));
         lines.push(String::new());
         lines.push(page.labelled(text.heading_rule(), &rule));
-        let constant = |c: &Constant| format!("  {}  {}", c.name, self.amount(c.amount));
+        let constant = |c: &Constant| format!("  {}  {}", c.name, self.constant_value(c));
         lines.extend(explanation.constants.iter().map(constant));
         for also in explanation.other_rules() {
             let rule = page.sourced(self.rule(also.rule), also.rule.source_in(version));

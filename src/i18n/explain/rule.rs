@@ -1,6 +1,6 @@
 //! Texts of the rules, constants and values cited in explanations.
 
-use lockstep_analysis::explain::{Amount, Rule, Value, ValueName};
+use lockstep_analysis::explain::{Amount, Constant, Rule, Value, ValueName};
 
 use crate::deployment::DeploymentText;
 use crate::sentence::Speaker;
@@ -10,6 +10,7 @@ crate::catalogue! {
     /// One-sentence summaries of rules.
     RuleText;
     plain {
+        lockstep_name = " (Lockstep's name, not a RocketMQ setting)", "（Lockstep 自定的名称，不是 RocketMQ 的配置项）";
         send_in_turn = "Each thread sends messages sequentially", "同一线程串行发送消息";
         local_transaction = "A transactional send runs the local transaction before it returns", "发送事务消息时，发送方法要等本地事务执行完毕才返回";
         store_first = "A message can be consumed only after it is stored", "消息存储之后才能被消费";
@@ -213,6 +214,14 @@ impl Speaker<'_> {
             Rule::SerialSends => text.serial_sends(),
             Rule::Refusal => text.refusal(),
         }
+    }
+
+    /// Formats the value of a constant, with a note if RocketMQ does not have its name.
+    pub fn constant_value(&self, constant: &Constant) -> String {
+        let known = lockstep_sim::model::Constant::named(constant.name);
+        let is_own = known.is_some_and(|known| known.has_lockstep_name());
+        let note = if is_own { RuleText(self.locale).lockstep_name() } else { "" };
+        self.amount(constant.amount) + note
     }
 
     /// Formats an amount with its unit.

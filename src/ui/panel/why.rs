@@ -200,7 +200,7 @@ fn rule_card(speaker: &Speaker<'_>, explanation: &Explanation, words: RuleText) 
     let cards = [first].into_iter().chain(others).map(|(rule, constants)| {
         let lines = constants.iter().map(|constant| Line {
             name: constant.name.into(),
-            value: speaker.amount(constant.amount).into(),
+            value: speaker.constant_value(constant).into(),
         });
         html! {
             <div class="rule">

@@ -53,41 +53,65 @@ fn isolated() -> Result<Process> {
 /// The driver, compiled for one release.
 pub struct Driver {
     class_path: OsString,
+    main_class: &'static str,
 }
 
 impl Driver {
-    /// Gets the release through Maven and compiles the driver into `scratch`.
-    pub fn build(release: &str, scratch: &Path) -> Result<Self> {
-        let source = paths::root().join("xtask/src/real_broker/driver");
+    /// Builds the driver that records scenarios.
+    pub fn for_recording(release: &str, scratch: &Path) -> Result<Self> {
         let flavour = if release.starts_with("4.") { "v4" } else { "v5" };
-        let list = scratch.join("class-path.txt");
-        Process::new("mvn")?
-            .current_dir(&source)
-            .args(["--batch-mode", "--activate-profiles", flavour, "dependency:build-classpath"])
-            .args([
-                format!("-Drocketmq.version={release}"),
-                format!("-Dmdep.outputFile={}", list.display()),
-            ])
-            .run_logged(&format!("maven-rocketmq-{release}"), None)?;
-
-        let classes = scratch.join("classes");
-        fs::create_dir_all(&classes)?;
-        let class_path = class_path(&classes, &fs::read_to_string(list)?)?;
-        Process::new("javac")?
-            .env("CLASSPATH", &class_path)
-            .args(["-Xlint:all", "-Werror", "-proc:none", "-d"])
-            .args([classes])
-            .args(entries(&source.join("common"))?)
-            .args(entries(&source.join(flavour))?)
-            .run_logged(&format!("javac-rocketmq-{release}"), None)?;
-        Ok(Self { class_path })
+        let files = [entries(&source().join("common"))?, entries(&source().join(flavour))?];
+        let class_path = build(release, &[format!("-P{flavour}")], &files.concat(), scratch)?;
+        Ok(Self { class_path, main_class: "lockstep.Main" })
     }
 
-    /// Prepares the process of the driver. `Main.java` lists its arguments.
+    /// Builds the driver that checks advice. `maven_options` select further libraries.
+    pub fn for_advice(release: &str, maven_options: &[String], scratch: &Path) -> Result<Self> {
+        let mut files = entries(&source().join("advice"))?;
+        files.extend(["common/Jvm.java", "common/Tasks.java"].map(|file| source().join(file)));
+        let class_path = build(release, maven_options, &files, scratch)?;
+        Ok(Self { class_path, main_class: "lockstep.AdviceMain" })
+    }
+
+    /// Prepares the process of the driver. Its main class lists the arguments.
     pub fn process(&self) -> Result<Process> {
         let java = isolated()?.env("CLASSPATH", &self.class_path).args(["java"]);
-        Ok(java.args(JVM_OPTIONS).args(["lockstep.Main"]))
+        Ok(java.args(JVM_OPTIONS).args([self.main_class]))
     }
+}
+
+fn source() -> PathBuf {
+    paths::root().join("xtask/src/real_broker/driver")
+}
+
+/// Gets the release through Maven, compiles `files` into `scratch` and returns the class path.
+fn build(
+    release: &str,
+    maven_options: &[String],
+    files: &[PathBuf],
+    scratch: &Path,
+) -> Result<OsString> {
+    let list = scratch.join("class-path.txt");
+    Process::new("mvn")?
+        .current_dir(&source())
+        .args(["--batch-mode", "dependency:build-classpath"])
+        .args(maven_options)
+        .args([
+            format!("-Drocketmq.version={release}"),
+            format!("-Dmdep.outputFile={}", list.display()),
+        ])
+        .run_logged(&format!("maven-rocketmq-{release}"), None)?;
+
+    let classes = scratch.join("classes");
+    fs::create_dir_all(&classes)?;
+    let class_path = class_path(&classes, &fs::read_to_string(list)?)?;
+    Process::new("javac")?
+        .env("CLASSPATH", &class_path)
+        .args(["-Xlint:all", "-Werror", "-proc:none", "-d"])
+        .args([classes])
+        .args(files)
+        .run_logged(&format!("javac-rocketmq-{release}"), None)?;
+    Ok(class_path)
 }
 
 /// Puts the gRPC client before `rocketmq-proto`, which has other classes with the same names.

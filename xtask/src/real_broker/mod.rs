@@ -1,6 +1,7 @@
 //! `cargo xtask real-broker`: records scenarios on real RocketMQ clusters. `docs/fidelity.md` is
 //! its manual.
 
+pub mod advice;
 mod java;
 mod options;
 
@@ -48,7 +49,7 @@ fn record_release(release: &str, runs: u32, files: &[PathBuf], out: &Path) -> Re
     if !planned {
         return Err(Error::from("the scenarios could not be compiled"));
     }
-    let driver = java::Driver::build(release, &scratch)?.process()?;
+    let driver = java::Driver::for_recording(release, &scratch)?.process()?;
     let complete = driver
         .args([release, &runs.to_string()])
         .args([&plans, out, &cluster])

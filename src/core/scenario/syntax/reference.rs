@@ -123,7 +123,7 @@ fn constants() -> String {
         "
 ## \\<constant>: model constants
 
-A bare number in `set` has the unit in this table, as in RocketMQ's configuration. A time can also be a duration such as `90s`, and a switch `true` or `false`. `never` stands for -1. Defaults are those of 5.3.3. In every model, gRPC clients follow `rocketmq-client-java` {GRPC_CLIENT}. Values that RocketMQ hard-codes are named after the code that contains them. Quote a name that contains spaces.
+A bare number in `set` has the unit in this table, as in RocketMQ's configuration. A time can also be a duration such as `90s`, and a switch `true` or `false`. `never` stands for -1. Defaults are those of 5.3.3. In every model, gRPC clients follow `rocketmq-client-java` {GRPC_CLIENT}. Values that RocketMQ hard-codes are named after the code that contains them, or are marked as having Lockstep's name; a real deployment cannot set either kind. Quote a name that contains spaces.
 
 `CHANNEL_EXPIRED_TIMEOUT`, the name before 5.1.0, is accepted for `channelExpiredTimeout`. `consumeThreadMax` is accepted but never enlarges the thread pool; a value below `consumeThreadMin`, which RocketMQ rejects, shrinks it.
 
@@ -143,6 +143,9 @@ A bare number in `set` has the unit in this table, as in RocketMQ's configuratio
         if let Some((least, most)) = constant.clamp(model.version) {
             let since = if constant.clamp(Version(4, 9, 8)).is_none() { " from 5.0.0" } else { "" };
             meaning += &format!(" RocketMQ limits it to between {least} and {most}{since}.");
+        }
+        if constant.has_lockstep_name() {
+            meaning += " The name is Lockstep's.";
         }
         let (name, source) = (code(constant.name), constant.source);
         text += &format!("| {name} | {unit} | {default} | {meaning} | {source} |\n");

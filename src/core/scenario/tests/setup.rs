@@ -68,6 +68,20 @@ fn an_edit_changes_only_its_value() {
 }
 
 #[test]
+fn the_default_grpc_retry_limit_is_shown_as_its_number() {
+    let shown = |prefix: &str, option: &str| {
+        let text = format!("{prefix}{}", SOURCE.replace("300ms", &format!("300ms{option}")));
+        let setup = Setup::read(&text).expect(&text);
+        setup.field(&group(), Key::RetryMaxTimes).map(|field| field.value.clone())
+    };
+    for option in ["", ", retry-max-times default", ", retry-max-times -1"] {
+        assert_eq!(shown("", option).as_deref(), Some("16"), "{option}");
+        assert_eq!(shown("set retryMaxTimes 5\n", option).as_deref(), Some("5"), "{option}");
+    }
+    assert_eq!(shown("", ", retry-max-times 3").as_deref(), Some("3"));
+}
+
+#[test]
 fn other_lines_keep_their_spelling_and_line_endings() {
     let text = SOURCE
         .replace("producer p1", "Producer p1")

@@ -2,6 +2,7 @@
 //! [`Model`]. No other module hard-codes a RocketMQ setting.
 
 mod constants;
+mod names;
 mod overrides;
 mod releases;
 

@@ -150,9 +150,8 @@ impl Cards<'_> {
             SetupKey::RunUntil => {
                 Some(text.limit(&span(self.setup.until_ms), &number(i64::from(MAX_EVENTS))))
             }
-            SetupKey::MaxReconsumeTimes | SetupKey::RetryMaxTimes if value == "-1" => {
-                Some(text.default_limit().to_owned())
-            }
+            SetupKey::MaxReconsumeTimes if value == "-1" => Some(text.default_limit().to_owned()),
+            SetupKey::RetryMaxTimes if value == "-1" => Some(text.no_attempts().to_owned()),
             _ => None,
         }
     }

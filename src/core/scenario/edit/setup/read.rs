@@ -27,8 +27,9 @@ impl Setup {
         for field in sections.iter_mut().flat_map(|section| &mut section.fields) {
             let later = field.changes.iter_mut().map(|(_, value)| value);
             for value in later.chain([&mut field.value]) {
-                if field.key == Key::RetryMaxTimes && value == "default" {
-                    field.key.default().clone_into(value);
+                // The language reads -1 as the default, but RocketMQ does not, so show the number.
+                if field.key == Key::RetryMaxTimes && matches!(&**value, "default" | "-1") {
+                    *value = source.program.model.retry_max_times.to_string();
                 }
             }
             let values = field.changes.iter().map(|(_, value)| value).chain([&field.value]);

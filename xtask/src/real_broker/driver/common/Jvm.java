@@ -32,17 +32,18 @@ final class Jvm {
     private final Path home;
     private final Map<String, String> properties;
 
-    private Jvm(Path home) throws IOException {
+    private Jvm(Path home, String nameServer) throws IOException {
         this.home = home;
         Files.createDirectories(home.resolve("conf"));
         String host = Files.readString(Path.of("/proc/sys/kernel/hostname")).trim();
         write("conf/logback_namesrv.xml", LOGBACK.formatted(""));
         write("conf/logback_broker.xml", LOGBACK.formatted(""));
+        write("conf/logback_tools.xml", LOGBACK.formatted(""));
         properties = Map.of(
             "user.home", home.toString(),
             "rocketmq.home.dir", home.toString(),
             // Without an address, RocketMQ asks a public host for one.
-            "rocketmq.namesrv.addr", Cluster.NAME_SERVER,
+            "rocketmq.namesrv.addr", nameServer,
             "jdk.net.hosts.file", write("conf/hosts", "127.0.0.1 localhost " + host + "\n"),
             "rmq.logback.configurationFile", write("conf/logback.xml", LOGBACK.formatted("org.apache.rocketmq.logging.")),
             "logback.configurationFile", write("conf/logback_client.xml", LOGBACK.formatted("")),
@@ -52,9 +53,9 @@ final class Jvm {
     }
 
     /** Prepares the directory, and fails unless loopback is the only usable network interface. */
-    static Jvm isolated(Path home) throws IOException {
+    static Jvm isolated(Path home, String nameServer) throws IOException {
         // The hosts file must be set before the first use of the network classes.
-        Jvm jvm = new Jvm(home);
+        Jvm jvm = new Jvm(home, nameServer);
         for (NetworkInterface network : Collections.list(NetworkInterface.getNetworkInterfaces())) {
             if (!network.isLoopback()) {
                 throw new IllegalStateException("refusing to start: RocketMQ listens on every interface, and "

@@ -44,7 +44,7 @@ public final class Main {
 
     private static boolean record(String release, int runs, Path planDirectory, Path output, Path scratch)
         throws Exception {
-        Jvm jvm = Jvm.isolated(scratch);
+        Jvm jvm = Jvm.isolated(scratch, Cluster.NAME_SERVER);
         List<Plan> plans = new ArrayList<>();
         boolean complete = true;
         for (Plan plan : readPlans(planDirectory)) {

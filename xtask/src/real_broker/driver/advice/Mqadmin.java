@@ -1,0 +1,61 @@
+package lockstep;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.apache.commons.cli.CommandLineParser;
+import org.apache.commons.cli.Options;
+import org.apache.commons.cli.ParseException;
+import org.apache.rocketmq.srvutil.ServerUtil;
+import org.apache.rocketmq.tools.command.MQAdminStartup;
+import org.apache.rocketmq.tools.command.SubCommand;
+
+/** Calls the entry point of the {@code mqadmin} script in this JVM, one command at a time. */
+final class Mqadmin {
+    static {
+        MQAdminStartup.initCommand();
+    }
+
+    private Mqadmin() {}
+
+    /** Returns the output. The tool exits with 0 after most errors, so error output is what fails a command. */
+    static synchronized String run(List<String> words) throws ReflectiveOperationException {
+        checkOptions(words);
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        PrintStream out = System.out;
+        PrintStream err = System.err;
+        System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
+        System.setErr(new PrintStream(errors, true, StandardCharsets.UTF_8));
+        try {
+            MQAdminStartup.main(words.toArray(String[]::new));
+        } finally {
+            System.setOut(out);
+            System.setErr(err);
+        }
+        List<String> causes = errors.toString(StandardCharsets.UTF_8).lines().filter(line -> !line.startsWith("\t")).toList();
+        Job.require(causes.isEmpty(), "%s failed: %s", words.get(0), String.join(" ", causes));
+        String text = output.toString(StandardCharsets.UTF_8);
+        Job.require(!text.contains("usage: mqadmin"), "%s only printed its usage", words.get(0));
+        return text;
+    }
+
+    /** Parses the options in advance, because the tool ends the JVM if they are invalid. */
+    private static void checkOptions(List<String> words) throws ReflectiveOperationException {
+        Method find = MQAdminStartup.class.getDeclaredMethod("findSubCommand", String.class);
+        find.setAccessible(true);
+        SubCommand command = (SubCommand) find.invoke(null, words.get(0));
+        Job.require(command != null, "mqadmin has no command %s", words.get(0));
+        Options options = command.buildCommandlineOptions(ServerUtil.buildCommandlineOptions(new Options()));
+        // Older releases have only this parser, and newer ones deprecate it.
+        Object parser = Class.forName("org.apache.commons.cli.PosixParser").getConstructor().newInstance();
+        try {
+            List<?> rest = ((CommandLineParser) parser).parse(options, words.toArray(String[]::new)).getArgList();
+            Job.require(rest.size() == 1, "stray arguments: %s", rest);
+        } catch (ParseException error) {
+            throw new AssertionError(words.get(0) + " failed: " + error.getMessage(), error);
+        }
+    }
+}
