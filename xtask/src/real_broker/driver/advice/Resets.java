@@ -16,19 +16,25 @@ final class Resets {
     private static final int BEFORE_DATE = 2;
     /** The first message of the backlog, which fails. */
     private static final int BLOCKED_AT = 4;
+    /** Up to 5.1.0, a search by time finds the closest message, which may be the one before that time. */
+    private static final boolean FINDS_CLOSEST = Fixture.VERSION.matches("V4_.*|V5_0_.*|V5_1_0");
 
     enum Kind {
         /** Every queue resumes at the script's date. */
         REPLAYS,
         /** Every queue resumes after its backlog. */
         SKIPS_BACKLOG,
-        /** The same, but the last message of the backlog may still be processed. */
+        /** The same, through a search for the current time. */
         SKIPS_TO_NOW,
         /** Queue 0 of broker-a, blocked at offset 1, resumes at offset 2. No other queue moves. */
         SKIPS_ONE_MESSAGE;
 
         static Kind named(String name) {
             return valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
+        }
+
+        boolean searchesByTime() {
+            return this == REPLAYS || this == SKIPS_TO_NOW;
         }
 
         long blockedAt(MessageQueue queue) {
@@ -80,7 +86,7 @@ final class Resets {
         listener.unblock();
         for (MessageQueue queue : fixture.queues()) {
             long from = kind.resumesAt(queue);
-            requireProcessed(fixture, queue, kind == Kind.SKIPS_TO_NOW ? from - 1 : from, from, MESSAGES);
+            requireProcessed(fixture, queue, kind.searchesByTime() && FINDS_CLOSEST ? from - 1 : from, from, MESSAGES);
         }
     }
 
