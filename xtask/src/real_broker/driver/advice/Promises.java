@@ -25,10 +25,8 @@ final class Promises {
                 case "configures-group" -> Groups.configures(fixture, script, values);
                 case "starts-at-end" -> Groups.startsAtEnd(fixture, script, values);
                 default -> {
-                    Resets.Kind reset = Resets.Kind.named(kind);
-                    Resets.check(fixture, script, reset, false);
                     try (Fixture second = new Fixture(servers, words.get(1), words.get(2))) {
-                        Resets.check(second, script, reset, true);
+                        Resets.check(fixture, second, script, Resets.Kind.named(kind));
                     }
                 }
             }

@@ -1,5 +1,6 @@
 package lockstep;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,8 +57,21 @@ final class Resets {
 
     private Resets() {}
 
+    /** Checks the script with a stopped and with a running consumer, and reports the failures of both. */
+    static void check(Fixture stopped, Fixture running, Script script, Kind kind) throws Exception {
+        List<String> failures = new ArrayList<>();
+        for (Fixture fixture : List.of(stopped, running)) {
+            try {
+                checkOne(fixture, script, kind, fixture == running);
+            } catch (AssertionError error) {
+                failures.add((fixture == running ? "while running, " : "while stopped, ") + error.getMessage());
+            }
+        }
+        Job.require(failures.isEmpty(), "%s", String.join("; ", failures));
+    }
+
     /** Runs the script on a group with a backlog, and checks which messages its consumer processes next. */
-    static void check(Fixture fixture, Script script, Kind kind, boolean running) throws Exception {
+    private static void checkOne(Fixture fixture, Script script, Kind kind, boolean running) throws Exception {
         fixture.createTopic(2);
         fixture.createGroup("");
         fixture.send(BEFORE_DATE);
@@ -80,8 +94,7 @@ final class Resets {
         List<MessageQueue> moved = fixture.queues().stream()
             .filter(queue -> kind.resumesAt(queue) != kind.blockedAt(queue)).toList();
         fixture.send(1);
-        String state = running ? "running" : "stopped";
-        Fixture.await("the reset of a " + state + " consumer had no effect",
+        Fixture.await("the reset had no effect",
             () -> moved.stream().noneMatch(queue -> listener.processed(queue).isEmpty()));
         listener.unblock();
         for (MessageQueue queue : fixture.queues()) {
