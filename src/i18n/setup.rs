@@ -74,7 +74,7 @@ crate::catalogue! {
         traffic_from(at: &str) = "Starts at {at}.", "将在 {at} 开始发送。";
         limit(time: &str, most: &str) = "The run ends at {time} or after {most} events.", "运行到 {time} 或事件数达到 {most} 时，模拟结束。";
         ended(time: &str) = "The run ended at {time}.", "运行已在 {time} 结束。";
-        no_delay(topic: &str) = "The proxy rejects delayed messages to {topic}. Change its type to DELAY, or to MIXED, which needs enableMixedMessageType=true on a real broker.", "Proxy 会拒绝发往 {topic} 的延迟消息，请将主题类型改为 DELAY 或 MIXED（真实的 Broker 须设置 enableMixedMessageType=true 才支持 MIXED）。";
+        no_delay(topic: &str) = "The proxy rejects delayed messages to {topic}. Change its type to DELAY or MIXED (a real broker needs enableMixedMessageType=true for MIXED).", "Proxy 会拒绝发往 {topic} 的延迟消息，请将主题类型改为 DELAY 或 MIXED（真实的 Broker 须设置 enableMixedMessageType=true 才支持 MIXED）。";
         fixed_queue(id: &str) = "Always queue {id}", "固定发往队列 {id}";
         first_attempts(count: &str) = "First {count} ‹attempt|attempts›", "前 {count} 次消费";
     }

@@ -2,6 +2,10 @@
 
 use std::path::PathBuf;
 
+use lockstep_analysis::explain::{Amount, Constant};
+use lockstep_i18n::sentence::Speaker;
+use lockstep_i18n::Locale;
+
 /// Set this variable to regenerate the reference.
 const UPDATE: &str = "LOCKSTEP_UPDATE";
 
@@ -20,4 +24,19 @@ fn language_reference_is_up_to_date() {
          `{UPDATE}=1 cargo test --test scenarios reference` or `lockstep reference > docs/scenario-language.md`",
         differs.map_or(written.lines().count().min(current.lines().count()), |index| index) + 1
     );
+}
+
+#[test]
+fn a_constant_with_a_name_of_our_own_is_marked_here_and_in_explanations() {
+    let reference = lockstep_scenario::reference();
+    let session = lockstep_scenario::play(&lockstep_scenario::load("topic orders").unwrap());
+    for (name, is_own) in [("resetOffsetPause", true), ("pullBatchSize", false)] {
+        let row = reference.lines().find(|row| row.starts_with(&format!("| `{name}` |"))).unwrap();
+        assert_eq!(row.contains("Lockstep"), is_own, "{row}");
+        for locale in Locale::ALL {
+            let speaker = Speaker { world: session.world(), locale };
+            let value = speaker.constant_value(&Constant { name, amount: Amount::Ms(1) });
+            assert_eq!(value.contains("Lockstep"), is_own, "{value}");
+        }
+    }
 }

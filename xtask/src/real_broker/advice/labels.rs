@@ -34,8 +34,7 @@ pub fn faults(sections: &[Section<'_>], advice: [&str; 2]) -> Vec<String> {
         let is_shell = *section.target == SHELL;
         for line in &section.lines[1..] {
             let is_command = is_shell && line.starts_with("# mqadmin ");
-            let is_unlabelled = |text: &str| !text.starts_with("   ") && label(line).is_none();
-            if comment(line).is_some_and(is_unlabelled) && !is_command {
+            if comment(line).is_some() && label(line).is_none() && !is_command {
                 faults.push(format!("start `{line}` with one of {}", LABELS.join(" ")));
             }
         }
@@ -97,7 +96,7 @@ mod tests {
 
     const ADVICE: [&str; 2] =
         ["Destructive: wait. 5.2.0 to 5.5.0", "破坏性操作：等。5.2.0 至 5.5.0"];
-    const VALID: &str = "# Shell, RocketMQ 5.2.0 to 5.5.0\n# DESTRUCTIVE: one\n#   line.\n\
+    const VALID: &str = "# Shell, RocketMQ 5.2.0 to 5.5.0\n# DESTRUCTIVE: one.\n\
         mqadmin updateTopic \\\n  -w 2\n# WAIT: 30 s.\nmqadmin consumerProgress\n\
         # DESTRUCTIVE: two.\n# mqadmin updateTopic -r 2";
 
