@@ -131,7 +131,9 @@ impl SetupKey {
             Self::Seed => number("seed"),
             Self::Queues => number("queues"),
             Self::SenderThreads => number("senders"),
-            Self::MaxReconsumeTimes | Self::RetryMaxTimes => number("limit"),
+            Self::MaxReconsumeTimes => number("limit"),
+            // -1 is accepted for the default but not offered, because RocketMQ reads it literally.
+            Self::RetryMaxTimes => SetupInput::Number(0, i64::from(i32::MAX)),
             Self::Batch => number("batch"),
             Self::Threads => number("threads"),
             Self::Consumers => SetupInput::Number(0, MAX_CONSUMERS),

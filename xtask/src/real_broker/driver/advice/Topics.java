@@ -57,10 +57,13 @@ final class Topics {
             }
         }
         String readOnly = "updateTopic -b %s -t %s -r %d -w %3$d -p " + PermName.PERM_READ;
-        Fixture.mqadmin(readOnly.formatted(Servers.BROKERS.get("broker-b"), fixture.topic, queues));
         for (String nameServer : Servers.NAME_SERVERS) {
             List<String> route = List.of("topicRoute", "-n", nameServer, "-t", fixture.topic);
-            Fixture.await("broker-b is still writable", () -> Mqadmin.run(route).contains("\"perm\":" + PermName.PERM_READ));
+            Fixture.await("broker-b is still writable", () -> {
+                // Repeated, because on a busy machine the update does not always reach the name server.
+                Fixture.mqadmin(readOnly.formatted(Servers.BROKERS.get("broker-b"), fixture.topic, queues));
+                return Mqadmin.run(route).contains("\"perm\":" + PermName.PERM_READ);
+            });
             Job.require(fixture.producer(nameServer).fetchPublishMessageQueues(fixture.topic).equals(fixture.queues()),
                 "the queue list of a name server is not pinned");
         }
