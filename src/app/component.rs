@@ -1,10 +1,11 @@
-//! The root Yew component, [`App`].
+//! The root Yew component, [`Root`].
 
 use super::welcome::is_first_visit;
 use crate::platform::media::prefers_reduced_motion;
 use crate::state::lesson::scenario::lang;
 use crate::state::lesson::welcome::WELCOME_TEXT;
 use crate::ui::welcome::welcome;
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
@@ -14,6 +15,7 @@ use yew::prelude::*;
 use super::build_frame::frame;
 use super::comparison::ComparisonState;
 use super::fetch::LatestRequest;
+use super::focus_view::FocusState;
 use super::lesson_focus::Follower;
 use super::persistence::Persistence;
 use super::playback::Playback;
@@ -29,12 +31,13 @@ use crate::platform::animation_frame::Frames;
 use crate::platform::body_attributes::Published;
 use crate::platform::flush_render;
 use crate::platform::paint::{Instant, Painter};
+use crate::state::focus_view::{self, FocusView};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
 use crate::state::msg::{Msg, Notice, Tab};
-use crate::state::playground::Playground;
+use crate::state::playground::{self, Playground};
 use crate::state::settings::Settings;
-use crate::state::teaching::context::Teaching;
+use crate::state::teaching::context::{self as teaching, Teaching};
 use crate::ui::actions::{ActionsDialog, LastActionNote};
 use crate::ui::bottom_sheet::SheetHandle;
 use crate::ui::comparison::{CompareMenu, ComparisonView};
@@ -55,8 +58,22 @@ use crate::ui::transport::Transport;
 /// Stage size in the reference window, used until the stage is measured.
 const DEFAULT_SIZE: (u32, u32) = (1_064, 612);
 
+/// A message to the root component. [`Msg`] is a released type and cannot gain variants.
+pub(super) enum RootMsg {
+    Public(Msg),
+    Focus(focus_view::Request),
+    Playground(playground::Request),
+    Teaching(teaching::Request),
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    /// Receives the callback for public messages.
+    pub sender: Rc<OnceCell<Callback<Msg>>>,
+}
+
 /// The root component, and the only one that mutates application state.
-pub struct App {
+pub(super) struct Root {
     pub(super) play: Playback,
     pub(super) settings: Settings,
     pub(super) state: ViewState,
@@ -80,6 +97,7 @@ pub struct App {
     pub(super) comparison: Option<ComparisonState>,
     pub(super) persistence: Persistence,
     pub(super) slices: Slices,
+    pub(super) focus: FocusState,
     pub(super) playground: PlaygroundState,
     pub(super) teaching: TeachingState,
     _listeners: Vec<EventListener>,
@@ -118,18 +136,9 @@ pub(super) fn shell(frame: &Frame) -> Classes {
     )
 }
 
-/// Mounts the application in the `#app` element.
-pub fn mount() {
-    crate::platform::panic::watch();
-    let root = window().document().and_then(|document| document.get_element_by_id("app"));
-    if let Some(root) = root {
-        yew::Renderer::<App>::with_root(root).render();
-    }
-}
-
-impl Component for App {
-    type Message = Msg;
-    type Properties = ();
+impl Component for Root {
+    type Message = RootMsg;
+    type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
         let settings = Settings::load();
@@ -140,27 +149,32 @@ impl Component for App {
         let (id, text) = if began_with_welcome { ("", WELCOME_TEXT) } else { (FIRST, FIRST_TEXT) };
         let scenario = Scenario::read(id, text).expect("tests read both scenarios");
         let mut play = Playback::new(Rc::new(scenario));
+        let link = ctx.link().clone();
+        let send = Callback::from(move |msg: RootMsg| {
+            link.send_message(msg);
+            flush_render::soon();
+        });
+        let focus = FocusState::new(send.reform(RootMsg::Focus));
         if began_with_welcome {
             play.start_welcome();
+        } else if focus.shared.is_shown {
+            play.seek_time(0);
         } else if !prefers_reduced_motion() {
             play.begin();
         }
         play.prepare_embedding();
-        let link = ctx.link().clone();
-        let on = Callback::from(move |msg: Msg| {
-            link.send_message(msg);
-            flush_render::soon();
-        });
+        let on = ctx.props().sender.get_or_init(|| send.reform(RootMsg::Public)).clone();
         let tick = on.clone();
         let frames = Frames::new(move |real_ms| tick.emit(Msg::Tick(real_ms)));
-        ctx.link().send_message(Msg::Follow);
+        ctx.link().send_message(RootMsg::Public(Msg::Follow));
         let keeper = FocusKeeper::default();
         keeper.watch();
         let painter = Painter::default();
         let waker = frames.clone();
         painter.set_waker(move || waker.request());
         let frame = frame(&play, &state, settings, 1, None);
-        Self {
+        let mut root = Self {
+            focus,
             calm: Rc::clone(&frame),
             panels_current: true,
             began_with_welcome,
@@ -176,8 +190,8 @@ impl Component for App {
             painter,
             frames,
             _listeners: listeners(&on),
-            playground: PlaygroundState::new(&on),
-            teaching: TeachingState::new(&on),
+            playground: PlaygroundState::new(send.reform(RootMsg::Playground)),
+            teaching: TeachingState::new(send.reform(RootMsg::Teaching)),
             on_second: on.reform(|msg| Msg::InSecond(Box::new(msg))),
             on,
             comparison: None,
@@ -186,24 +200,22 @@ impl Component for App {
             keeper,
             real_ms: 0.0,
             startup: StartupPhase::default(),
-        }
+        };
+        root.update_focus_view(false);
+        root
     }
 
-    fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
-        if let Msg::Tick(real_ms) = msg {
+    fn update(&mut self, _ctx: &Context<Self>, msg: RootMsg) -> bool {
+        if let RootMsg::Public(Msg::Tick(real_ms)) = msg {
             let render = self.tick(real_ms) | self.update_progress();
             self.persist();
             return render;
         }
         self.frames.request();
         self.state.shared = false;
-        let (walks, was_open) = (msg.walks(), self.state.panel_open);
-        let is_animated = matches!(msg.inner(), Msg::StepForward(_) | Msg::NextDue | Msg::Do(_))
-            || matches!(msg, Msg::SeekBeat(beat) if self.play.is_next_beat(beat));
-        let render = self.dispatch_with_teaching(msg);
-        if is_animated {
-            self.play.animate_step();
-        }
+        let walks = matches!(&msg, RootMsg::Public(msg) if msg.walks()) && !self.shows_focus_view();
+        let was_open = self.state.panel_open;
+        let render = self.route(msg);
         self.persist();
         if render {
             self.rebuild_frame();
@@ -224,8 +236,10 @@ impl Component for App {
         let page = self.page(&teaching);
         html! {
             <ContextProvider<Teaching> context={teaching}>
+            <ContextProvider<FocusView> context={self.focus.shared.clone()}>
                 { page }
                 { self.teaching_view(&self.calm) }
+            </ContextProvider<FocusView>>
             </ContextProvider<Teaching>>
         }
     }
@@ -237,11 +251,51 @@ impl Component for App {
     }
 }
 
-impl App {
+impl Root {
+    /// Passes a message to its handler. Returns whether to render.
+    fn route(&mut self, msg: RootMsg) -> bool {
+        let scenario = Rc::clone(&self.play.scenario);
+        let render = match msg {
+            RootMsg::Public(msg) => self.handle_public(msg),
+            RootMsg::Focus(request) => {
+                self.handle_focus(request);
+                true
+            }
+            RootMsg::Playground(request) => {
+                self.handle_playground(request);
+                true
+            }
+            RootMsg::Teaching(request) => {
+                self.handle_teaching(request);
+                return true;
+            }
+        };
+        if !Rc::ptr_eq(&scenario, &self.play.scenario) {
+            self.find_in_course();
+        }
+        self.record_own_lesson();
+        render
+    }
+
+    /// Handles a public message, and animates it if it is a step. Returns whether to render.
+    fn handle_public(&mut self, msg: Msg) -> bool {
+        let is_animated = matches!(msg.inner(), Msg::StepForward(_) | Msg::NextDue | Msg::Do(_))
+            || matches!(msg, Msg::SeekBeat(beat) if self.play.is_next_beat(beat));
+        if let Msg::Answer(ask, option) = msg {
+            self.record_answer(ask, option);
+        }
+        self.follow_message(&msg);
+        let render = self.dispatch(msg);
+        if is_animated {
+            self.play.animate_step();
+        }
+        render
+    }
+
     fn page(&self, teaching: &Teaching) -> Html {
         let (frame, on) = (&self.calm, &self.on);
-        if let Some(player) = self.embed_view(frame) {
-            return player;
+        if let Some(page) = self.embed_view(frame).or_else(|| self.focus_page(frame, teaching)) {
+            return page;
         }
         if self.startup != StartupPhase::Over {
             return self.first_view();
@@ -322,12 +376,14 @@ impl App {
             self.show_question();
         }
         let started = self.advance_startup();
-        let is_new_beat = advances && self.frame.beat != self.play.beat();
+        let beat = self.play.scenario.beat_at(self.play.caption_ms());
+        let is_new_beat = advances && self.frame.beat != beat;
         let turn = match stops || sliced || started || is_new_beat {
             true => RenderScope::All,
             false if moved => RenderScope::Stage,
             false => self.schedule.turn(real_ms, changed),
         };
+        let mut is_calm_due = turn != RenderScope::Stage;
         match turn {
             // Painting the clock would take time from a seek.
             RenderScope::Paint if self.play.is_seeking() => return false,
@@ -339,11 +395,11 @@ impl App {
             RenderScope::Stage | RenderScope::All => {
                 // A wave changes the picture, but not the position that the panels describe.
                 let was_current = self.panels_current && !playing;
-                self.rebuild_frame();
+                is_calm_due |= self.rebuild_frame() && self.focus.shared.is_shown;
                 self.panels_current = was_current;
             }
         }
-        if turn != RenderScope::Stage {
+        if is_calm_due {
             self.refresh_throttled();
             if !playing {
                 // The step may have removed the focused element.
@@ -360,8 +416,9 @@ impl App {
         self.panels_current = true;
     }
 
-    /// Rebuilds the stage's frame from the current state.
-    fn rebuild_frame(&mut self) {
+    /// Rebuilds the stage's frame from the current state. Returns whether the focus view's caption
+    /// has to follow at once.
+    fn rebuild_frame(&mut self) -> bool {
         self.schedule.drawn(self.real_ms);
         self.panels_current = false;
         self.play.publish_pacing();
@@ -374,9 +431,13 @@ impl App {
         if !self.play.is_seeking() {
             self.follow_lesson();
         }
+        let last_beat = self.frame.beat;
         let (revision, comparison) = (self.frame.revision + 1, self.comparison.as_mut());
         self.frame = frame(&self.play, &self.state, self.settings, revision, comparison);
+        self.play.note_caption();
         self.schedule.keep_steady(self.frame.stage.lanes.len() > MAX_LANES);
+        self.record_progress();
+        self.update_focus_view(self.frame.beat != last_beat)
     }
 
     /// Switches to the consumer group that the lesson discusses when the beat or question changes.
@@ -398,7 +459,7 @@ impl App {
         self.play.tell_now();
         self.painter.set_stage_ms(self.play.stage_ms());
         let again = self.painter.paint(&Instant {
-            now_ms: self.play.shown_ms(),
+            now_ms: self.play.displayed_ms(),
             real_ms: self.real_ms,
             playing: self.play.clock.playing(),
             speed: self.play.clock.speed(),

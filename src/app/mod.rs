@@ -19,6 +19,8 @@ mod embed;
 #[cfg(target_arch = "wasm32")]
 mod fetch;
 #[cfg(target_arch = "wasm32")]
+mod focus_view;
+#[cfg(target_arch = "wasm32")]
 pub mod link;
 #[cfg(target_arch = "wasm32")]
 mod persistence;
@@ -26,6 +28,8 @@ mod persistence;
 mod playback;
 #[cfg(target_arch = "wasm32")]
 mod playground;
+#[cfg(target_arch = "wasm32")]
+mod public;
 #[cfg(target_arch = "wasm32")]
 mod share;
 #[cfg(target_arch = "wasm32")]
@@ -44,7 +48,9 @@ mod view_state;
 mod welcome;
 
 #[cfg(target_arch = "wasm32")]
-pub use component::{mount, App};
+use component::Root;
+#[cfg(target_arch = "wasm32")]
+pub use public::{mount, App};
 
 #[doc(hidden)]
 pub use crate::compat::app::*;

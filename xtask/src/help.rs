@@ -10,14 +10,16 @@ Usage: cargo xtask COMMAND
   serve [--port N]          serve the release build on http://127.0.0.1:8080
   build                     build the page into dist/ and print its size
   package [--test]          build the npm package of the JavaScript API, or test it
-  test                      run all checks and tests
+  test                      run all checks and tests, the slowest on a sample
+  test --full               the same without sampling
   test --quick              run only the native checks and tests
   e2e [--dev] [ARGS...]     run browser tests against dist/ or a development build
   compat                    check compatibility with the released version
   lint-js                   run ESLint and the TypeScript checker
   soak [--minutes N]        run the exhaustive tests and random simulations
-  real-broker [FILE...]     record scenarios on real RocketMQ clusters
+  real-broker [FILE...]     record scenarios or check advice on real RocketMQ clusters
   bench [OPTION]            run the benchmarks
+  pictures [NAME...]        save the documentation's screenshots from dist/
   animation                 record the README animation from dist/
   env                       print the shell settings for running trunk directly
 
@@ -29,15 +31,18 @@ Usage: cargo xtask setup [--install-system-packages]
 
 Installs whatever is missing:
   - the wasm32 standard library, with rustup
+  - a native wasm-opt from conda-forge, if a conda client is installed
   - trunk and wasm-bindgen: prebuilt with cargo-binstall or, for trunk, from
     conda-forge if micromamba, mamba or conda is installed; otherwise compiled
-  - wasm-opt, Happy DOM, Playwright, Puppeteer, axe, ESLint and TypeScript, with npm
+  - wasm-opt, Happy DOM, Playwright, Puppeteer, Selenium, axe, ESLint and
+    TypeScript, with npm
 
 The tools are installed per user and shared by all clones.
 
 These change the system and need confirmation:
   - Chromium, its headless shell, ChromeDriver and the Noto CJK fonts, with apt
   - Firefox ESR, with apt
+  - WebKitGTK, its driver and Xvfb, with apt; the WebKit tests are skipped without them
   - Debian's Rust compiler, only if rustup cannot add the wasm32 target
 
   --install-system-packages  do not ask; implied for root and when CI=true";
@@ -66,22 +71,26 @@ target/npm. It publishes nothing.
           temporary folder and test it in Node.js, TypeScript and Chromium";
 
 const TEST: &str = "\
-Usage: cargo xtask test [--quick]
+Usage: cargo xtask test [--quick | --full]
 
 Runs set-up and then, in order: rustfmt, native Clippy, native tests and doctests,
 rustdoc, JavaScript lints, Clippy for wasm32, wasm tests in Chromium, the npm
 package's tests, the release build and the browser tests. A failed step does not stop
 the others. The last line gives the totals; the exit code is 0 only if nothing failed.
 
-  --quick  only rustfmt, native Clippy and native tests, without set-up";
+  --quick  only rustfmt, native Clippy and native tests, without set-up
+  --full   test every lesson, scenario and display variant instead of a sample";
 
 const E2E: &str = "\
-Usage: cargo xtask e2e [--dev] [ARGS...]
+Usage: cargo xtask e2e [--dev] [--full] [ARGS...]
 
 Runs the browser tests in tests/e2e against the existing dist/. ARGS go to
 `playwright test`, for example part of a file name, `-g \"title\"` or `--headed`.
 
-  --dev  make a development build in target/dev-page and test that instead";
+  --dev   make a development build in target/dev-page and test that instead
+  --full  test every lesson and display variant instead of a sample
+
+LOCKSTEP_LESSONS=04-3,09 selects the lessons whose ids begin with these prefixes.";
 
 const COMPAT: &str = "\
 Usage: cargo xtask compat
@@ -109,6 +118,13 @@ the page's size.
   --against COMMIT  benchmark only the native core, alternating with the core of
                     COMMIT, and print the ratio";
 
+const PICTURES: &str = "\
+Usage: cargo xtask pictures [NAME...]
+
+Saves screenshots of the existing dist/ in docs/pictures: all that the documentation
+shows, or the named ones, such as `two-runs`. No test compares them. Commit only those
+that a reader would find outdated, because each version stays in the history.";
+
 const ANIMATION: &str = "\
 Usage: cargo xtask animation
 
@@ -129,6 +145,7 @@ failing run is shrunk, printed as a scenario and saved to a file.
 
 const REAL_BROKER: &str = "\
 Usage: cargo xtask real-broker [--release VERSION]... [--runs N] [--out DIR] [FILE...]
+       cargo xtask real-broker --advice [--changed]
 
 Gets RocketMQ through Maven, starts a cluster in a network namespace that has only
 loopback, runs the scenario files with the Java clients and writes their recordings.
@@ -136,7 +153,12 @@ Without files, repeats every existing recording. Needs Linux, JDK 17 and Maven.
 
   --release VERSION  4.9.7, 5.3.3 or 5.5.0; may be repeated (default: all three)
   --runs N           runs of each scenario (default 3)
-  --out DIR          write to DIR/VERSION (default: tests/real_broker/recordings)";
+  --out DIR          write to DIR/VERSION (default: tests/real_broker/recordings)
+
+With --advice, checks the code of the lessons' \"In practice\" blocks against the
+releases that they name, and writes tests/real_broker/advice/checked.txt.
+
+  --changed          only the blocks that are not in that record";
 
 const ENV: &str = "\
 Usage: eval \"$(cargo xtask env)\"
@@ -158,6 +180,7 @@ pub fn for_command(command: &str) -> Result<&'static str> {
         "compat" => Ok(COMPAT),
         "lint-js" => Ok(LINT_JS),
         "bench" => Ok(BENCH),
+        "pictures" => Ok(PICTURES),
         "animation" => Ok(ANIMATION),
         "soak" => Ok(SOAK),
         "real-broker" => Ok(REAL_BROKER),
