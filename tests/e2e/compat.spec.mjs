@@ -1,10 +1,8 @@
-// Links and browser storage of release 0.1.0 open whole. The files under compat/ were recorded from
-// that release's page and are frozen: when a test here fails, change the page, not the recording.
-import { readFileSync } from 'node:fs';
-import { expect, openLesson, state, test } from './page.mjs';
+// Links and browser storage of the released versions open whole.
+import { expectRun, recorded, restoreTab } from './compat/recordings.mjs';
+import { expect, openLesson, test } from './page.mjs';
 
-const recorded = (name) => JSON.parse(readFileSync(new URL(`compat/${name}.json`, import.meta.url), 'utf8'));
-const links = recorded('links');
+const links = [...recorded('links'), ...recorded('b5a7f928/links')];
 const { local, tabs } = recorded('storage');
 
 const POISON = '05-1-poison-message';
@@ -13,25 +11,10 @@ const PADDING = `# ${'-'.repeat(200)}\n`.repeat(170);
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
-const expectRun = (page, run) => expect.poll(() => state(page)).toMatchObject({ ...run, playing: false });
 const chosenOption = (page) => page.locator('.option[aria-pressed=true]');
 
-/** Reloads a recorded browser tab: its address, history state, and local and session storage. */
-async function restore(page, tab) {
-  const blank = { contentType: 'text/html', body: '<link rel="icon" href="data:,">' };
-  await page.route('**/blank', (route) => route.fulfill(blank));
-  await page.goto('./blank');
-  await page.evaluate(
-    ({ local, session, historyState, fragment }) => {
-      Object.assign(window.localStorage, local);
-      Object.assign(window.sessionStorage, session);
-      window.history.replaceState(historyState, '', `./${fragment}`);
-    },
-    { ...tab, local, historyState: tab.historyState?.replace('{padding}', encodeURIComponent(PADDING)) ?? null },
-  );
-  await page.reload();
-  await expectRun(page, tab.run);
-}
+const restore = (page, tab) =>
+  restoreTab(page, local, { ...tab, historyState: tab.historyState?.replace('{padding}', encodeURIComponent(PADDING)) ?? null });
 
 test('links open the same run at the same time, with the same comparison', async ({ page }) => {
   for (const { fragment, run, divergesAt } of links) {
@@ -100,6 +83,12 @@ test('a run that was playing resumes at the time when the page was left', async 
 
 test('the draft that was being edited reopens in the editor', async ({ page }) => {
   await restore(page, tabs.openDraft);
+  await expect(page.getByTestId('editor')).toHaveValue(`# Draft of ${POISON}\n`);
+});
+
+test('the draft that was being edited in commit b5a7f928 reopens in the editor', async ({ page }) => {
+  const later = recorded('b5a7f928/storage');
+  await restoreTab(page, {}, later.tabs.openDraft);
   await expect(page.getByTestId('editor')).toHaveValue(`# Draft of ${POISON}\n`);
 });
 

@@ -1,0 +1,36 @@
+// Iframes and <lockstep-player> elements written for commit b5a7f928 show the same run.
+import { baseURL } from './browser.mjs';
+import { recorded } from './compat/recordings.mjs';
+import { expect, test } from './page.mjs';
+import { serve } from './serve.mjs';
+
+test.use({ viewport: { width: 1200, height: 600 }, welcomed: false, pacing: null });
+
+/** Opens a page on another origin that contains `html`, and passes its frame to `check`. */
+async function inHost(page, html, check) {
+  const server = await serve(() => `<!doctype html><html lang="en"><script src="${baseURL}player.js" defer></script>${html}`);
+  try {
+    await page.goto(server.url);
+    await check(page.frameLocator('iframe'));
+  } finally {
+    server.close();
+  }
+}
+
+for (const [index, { html, run, lang, theme, runs, title }] of recorded('b5a7f928/embeds').entries()) {
+  test(`embed ${index + 1} keeps its run, language, theme and title`, ({ page }) =>
+    inHost(page, html.replace('{site}', baseURL), async (frame) => {
+      for (const [name, value] of Object.entries({ ...run, playing: false })) {
+        await expect(frame.locator('body')).toHaveAttribute(`data-${name}`, String(value), { timeout: 40_000 });
+      }
+      await expect(frame.locator('body')).toHaveAttribute('data-run', /^\d+$/);
+      await expect(frame.locator('html')).toHaveAttribute('lang', lang);
+      if (theme) await expect(frame.locator('html')).toHaveAttribute('data-theme', theme);
+      await expect(frame.locator('.pair-run')).toHaveCount(runs);
+      expect(await page.locator('iframe').getAttribute('title')).toBe(title);
+    }));
+}
+
+test('a player with autoplay starts by itself', ({ page }) =>
+  inHost(page, '<lockstep-player lesson="05-1-poison-message" autoplay></lockstep-player>', (frame) =>
+    expect(frame.locator('body')).toHaveAttribute('data-time', /^[1-9]/, { timeout: 40_000 })));
