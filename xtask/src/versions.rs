@@ -9,8 +9,14 @@ pub const WASM_BINDGEN: &str = "0.2.130";
 /// Trunk's name for the binaryen release that provides `wasm-opt`.
 pub const WASM_OPT: &str = "version_132";
 
-/// Oldest supported major version of Node.js.
-pub const NODE_MAJOR_MIN: u32 = 20;
+/// Major and minor number of the oldest supported version of Node.js.
+pub const NODE_MIN: (u32, u32) = (20, 19);
+
+/// Whether the output of `node --version` names a supported version; `None` if it names none.
+pub fn is_supported_node(version: &str) -> Option<bool> {
+    let mut numbers = version.strip_prefix('v')?.split('.').map(|number| number.parse().ok());
+    Some((numbers.next()??, numbers.next()??) >= NODE_MIN)
+}
 
 #[cfg(test)]
 mod tests {
@@ -39,6 +45,19 @@ mod tests {
     fn npm_installs_the_wasm_opt_that_trunk_requires() {
         let major = WASM_OPT.trim_start_matches("version_");
         assert!(read("tests/e2e/package.json").contains(&format!("\"binaryen\": \"{major}.0.0\"")));
+    }
+
+    #[test]
+    fn node_is_accepted_from_the_documented_version() {
+        let versions = ["v18.20.8", "v20.0.0", "v20.18.3", "v20.19.0", "v22.0.0"];
+        assert_eq!(versions.map(is_supported_node), [false, false, false, true, true].map(Some));
+        assert_eq!(is_supported_node(""), None);
+        assert!(read("README.md").contains(&format!("Node.js {}.{} ", NODE_MIN.0, NODE_MIN.1)));
+    }
+
+    #[test]
+    fn the_changelog_has_a_section_for_this_version() {
+        assert!(read("CHANGELOG.md").contains(&format!("\n## {}", env!("CARGO_PKG_VERSION"))));
     }
 
     #[test]

@@ -16,22 +16,15 @@ const FIREFOX_PACKAGE: &str = "firefox-esr";
 
 /// Checks that npm and a recent Node.js are installed. Set-up never installs them.
 pub fn node() -> Result {
-    let min = versions::NODE_MAJOR_MIN;
+    let (major, minor) = versions::NODE_MIN;
     let missing = |problem: &str| {
-        Error(format!("{problem}: install Node.js {min} or newer with npm and try again"))
+        Error(format!("{problem}: install Node.js {major}.{minor} or newer with npm and try again"))
     };
     let version = Process::new("node")?.args(["--version"]).capture().text;
-    let major = version
-        .trim_start_matches('v')
-        .split('.')
-        .next()
-        .and_then(|major| major.parse::<u32>().ok());
-    match major {
+    match versions::is_supported_node(&version) {
         None => return Err(missing("Node.js is missing")),
-        Some(major) if major < min => {
-            return Err(missing(&format!("Node.js {version} is too old")))
-        }
-        Some(_) => {}
+        Some(false) => return Err(missing(&format!("Node.js {version} is too old"))),
+        Some(true) => {}
     }
     if paths::which("npm")?.is_none() {
         return Err(missing("npm is missing"));
