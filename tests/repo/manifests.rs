@@ -32,7 +32,7 @@ const PACKAGES: [(&str, &[&str]); 12] = [
     ("src/api", &["src/api"]),
     ("src/js", &["src/js"]),
     ("src/cli", &["src/cli/src", "src/cli/tests"]),
-    ("xtask", &["xtask/src"]),
+    ("xtask", &["xtask/src", "xtask/tests"]),
     ("fuzz", &["fuzz", "tests/fuzz"]),
 ];
 

@@ -13,7 +13,8 @@ Usage: cargo xtask COMMAND
   test                      run all checks and tests
   test --quick              run only the native checks and tests
   e2e [--dev] [ARGS...]     run browser tests against dist/ or a development build
-  compat                    check compatibility with the released version
+  compat [--freeze]         check compatibility with the released versions
+  api                       rewrite the listing of the public Rust API
   lint-js                   run ESLint and the TypeScript checker
   soak [--minutes N]        run the exhaustive tests and random simulations
   real-broker [FILE...]     record scenarios on real RocketMQ clusters
@@ -84,11 +85,21 @@ Runs the browser tests in tests/e2e against the existing dist/. ARGS go to
   --dev  make a development build in target/dev-page and test that instead";
 
 const COMPAT: &str = "\
-Usage: cargo xtask compat
+Usage: cargo xtask compat [--freeze]
 
-Runs only the checks for compatibility with the released version: the `compat`
-tests of the library (also type-checked for wasm32) and of the command line, and
-compat.spec.mjs against a development build. `cargo xtask test` includes them.";
+Runs only the checks for compatibility with the released versions: the public API
+listing, the `compat` tests of the library (also type-checked for wasm32) and of the
+command line, the npm package's tests, and the compat specs against a development
+build. `cargo xtask test` includes them.
+
+  --freeze  for a release: record the current public API and lessons as released";
+
+const API: &str = "\
+Usage: cargo xtask api
+
+Rewrites tests/compat/public-api.txt from the source, without building the crates,
+and fails if a released item has changed. Review the diff: the next release freezes
+every line of it.";
 
 const LINT_JS: &str = "\
 Usage: cargo xtask lint-js
@@ -156,6 +167,7 @@ pub fn for_command(command: &str) -> Result<&'static str> {
         "test" => Ok(TEST),
         "e2e" => Ok(E2E),
         "compat" => Ok(COMPAT),
+        "api" => Ok(API),
         "lint-js" => Ok(LINT_JS),
         "bench" => Ok(BENCH),
         "animation" => Ok(ANIMATION),

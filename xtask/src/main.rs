@@ -4,6 +4,7 @@
 //! `docs/development.md` is its manual.
 #![allow(clippy::print_stdout, clippy::print_stderr, reason = "this is a command-line tool")]
 
+mod baseline;
 mod bench;
 mod browser;
 mod build;
@@ -83,6 +84,8 @@ fn run(args: &[&str]) -> Result<ExitCode> {
         ("test", []) => return suite::all(),
         ("test", ["--quick"]) => return suite::quick(),
         ("compat", []) => return suite::compat(),
+        ("compat", ["--freeze"]) => baseline::freeze()?,
+        ("api", []) => baseline::record_api()?,
         ("lint-js", []) => return suite::lint_js(),
         ("e2e", rest) => return suite::e2e(rest),
         ("bench", []) => bench::bench()?,

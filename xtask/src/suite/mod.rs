@@ -39,13 +39,15 @@ pub fn quick() -> Result<ExitCode> {
     report.finish()
 }
 
-/// Runs the checks for compatibility with the released version.
+/// Runs the checks for compatibility with the released versions.
 pub fn compat() -> Result<ExitCode> {
     let wasm = setup::for_tests()?;
     let mut report = Report::default();
+    report.step("public API listing", steps::public_api);
     report.step("library, native", || steps::compat_native("lockstep"));
     report.step("library, wasm32", || steps::compat_wasm(wasm));
     report.step("command line", || steps::compat_native("lockstep-cli"));
+    report.step("npm package", || steps::package_tests(wasm));
     build_and_test_page(&mut report, Ok(wasm), Profile::Dev, &["compat.spec.mjs"]);
     report.finish()
 }

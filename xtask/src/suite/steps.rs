@@ -108,6 +108,11 @@ pub fn package_tests(wasm: WasmToolchain) -> Result<Counts> {
     Ok(Runner::Playwright.count(output.success, &output.text))
 }
 
+/// Compares the public API with its committed listings.
+pub fn public_api() -> Result<Counts> {
+    cargo(&crate::baseline::API_TEST, Runner::Libtest)
+}
+
 /// Runs the compatibility tests of one package.
 pub fn compat_native(package: &str) -> Result<Counts> {
     cargo(&["test", "--package", package, "--test", "compat"], Runner::Libtest)
