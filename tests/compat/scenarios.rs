@@ -1,4 +1,4 @@
-//! Scenario files written for release 0.1.0. The files and their recorded hashes are frozen.
+//! Scenario files written for the released versions. The files and their recorded hashes are frozen.
 
 use std::fs;
 use std::path::Path;

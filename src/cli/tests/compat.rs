@@ -1,5 +1,5 @@
-//! The command line of release 0.1.0: commands, flags, exit codes and JSON. Wording may change, so
-//! no prose is compared. The recordings under `compat/` are frozen.
+//! The command line of the released versions: commands, flags, exit codes and JSON. Wording may
+//! change, so no prose is compared. The recordings under `compat/` are frozen.
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
 #[path = "../../../tests/compat/corrections.rs"]
@@ -15,32 +15,45 @@ use serde_json::{Map, Value};
 const EXIT_CODES: &str = include_str!("compat/exit_codes.txt");
 /// One line per scenario: name, number of records, digest without and with `--client-log`.
 const JSON_DIGESTS: &str = include_str!("compat/json_digests.txt");
+/// One line per call: its arguments and its JSON report, with [`PROSE`] for each text and with long
+/// lists shortened.
+const JSON_REPORTS: &str = include_str!("compat/json_reports.jsonl");
+const PROSE: &str = "…";
 
 fn scenarios() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compat/scenarios")
 }
 
-/// A folder with copies of some frozen scenarios and with files that the commands reject.
+/// A folder with copies of the frozen scenarios and with files that the commands reject.
 fn workspace(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("compat").join(name);
     let _ = fs::remove_dir_all(&folder);
-    fs::create_dir_all(&folder).unwrap();
-    for file in ["lesson.scn", "classic.scn", "grpc.scn", "reordered.scn"] {
-        fs::copy(scenarios().join(file), folder.join(file)).unwrap();
+    fs::create_dir_all(folder.join("folder/nested")).unwrap();
+    fs::create_dir_all(folder.join("empty")).unwrap();
+    for entry in fs::read_dir(scenarios()).unwrap().map(Result::unwrap) {
+        fs::copy(entry.path(), folder.join(entry.file_name())).unwrap();
     }
     for (file, text) in [
         ("healthy.scn", "topic    orders 1 queue\n"),
         ("unformatted.scn", "topic orders 1 queue\n"),
         ("failing.scn", "topic orders\nproducer p1\nat 1s p1 sends A1\nexpect A1 handled\n"),
         ("invalid.scn", "topik orders\n"),
+        ("warning.scn", "topic orders\nset consumeTimeout 15\n"),
+        ("folder/healthy.scn", "topic    orders 1 queue\n"),
+        ("folder/nested/unformatted.scn", "topic orders 1 queue\n"),
     ] {
         fs::write(folder.join(file), text).unwrap();
     }
     folder
 }
 
+/// Runs the command. The arguments may end in `< FILE`.
 fn lockstep(folder: &Path, arguments: &str) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_lockstep"));
+    let (arguments, input) = arguments.split_once(" < ").unwrap_or((arguments, ""));
+    if !input.is_empty() {
+        command.stdin(fs::File::open(folder.join(input)).unwrap());
+    }
     command.current_dir(folder).args(arguments.split_whitespace()).output().unwrap()
 }
 
@@ -100,6 +113,7 @@ fn flags_take_effect() {
         ("explain grpc.scn A2", "--in manual"),
         ("diagnose lesson.scn", "--guarantees"),
         ("check lesson.scn", "--lang zh"),
+        ("explore lesson.scn --runs 2", "--runs 3"),
     ] {
         let with_flag = stdout(&folder, &format!("{command} {flag}"));
         assert_ne!(with_flag, stdout(&folder, command), "{command} {flag}");
@@ -136,4 +150,41 @@ fn json_traces_match_the_recorded_digests() {
         let ((records, plain), (_, logged)) = (trace("--json"), trace("--json --client-log"));
         assert_eq!(format!("{file} {records} {plain:016x} {logged:016x}"), recorded);
     }
+}
+
+/// Asserts that `current` has every recorded field and item. It may have more.
+fn assert_includes(current: Option<&Value>, recorded: &Value, path: &str) {
+    match (current, recorded) {
+        (Some(Value::Object(current)), Value::Object(recorded)) => {
+            for (name, field) in recorded {
+                assert_includes(current.get(name), field, &format!("{path}.{name}"));
+            }
+        }
+        (Some(Value::Array(current)), Value::Array(recorded)) => {
+            for (index, item) in recorded.iter().enumerate() {
+                assert_includes(current.get(index), item, &format!("{path}[{index}]"));
+            }
+        }
+        (Some(Value::String(text)), _) if recorded == PROSE => assert_ne!(text, "", "{path}"),
+        _ => assert_eq!(current, Some(recorded), "{path}"),
+    }
+}
+
+#[test]
+fn json_reports_keep_their_fields_and_codes() {
+    let folder = workspace("reports");
+    for line in JSON_REPORTS.lines() {
+        let (arguments, recorded): (String, Value) = serde_json::from_str(line).unwrap();
+        let output = lockstep(&folder, &arguments);
+        let current = serde_json::from_slice(&output.stdout).ok();
+        assert_includes(current.as_ref(), &recorded, &format!("lockstep {arguments}: "));
+    }
+}
+
+#[test]
+fn explore_saves_a_scenario_that_passes_its_check() {
+    let folder = workspace("explore");
+    let explore = "explore lesson.scn --guarantee no-duplicates --fault crash --out found.scn";
+    assert_eq!(lockstep(&folder, explore).status.code(), Some(1));
+    assert_eq!(lockstep(&folder, "check found.scn").status.code(), Some(0));
 }
