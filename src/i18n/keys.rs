@@ -23,7 +23,7 @@ crate::catalogue! {
         send = "Send a message", "发送消息";
         fault = "Inject a fault", "注入故障";
         menu = "Open the action menu for the selected item (or right-click it)", "打开所选对象的操作菜单（也可右键单击）";
-        take_back = "Undo the last manual action", "撤销最近一次手动操作";
+        take_back = "Undo the last action or edit", "撤销上一次操作或修改";
         branch = "Preview a fix for the selected item", "预览所选对象的修复方案";
         zoom_to = "Timeline: zoom to the selected item (or double-click it)", "时间线：缩放到所选对象（也可双击）";
         legend = "Show or hide the diagram legend", "显示或隐藏图例";

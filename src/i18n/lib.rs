@@ -1,5 +1,5 @@
-//! All user-facing text, in English and Chinese. Each catalogue entry holds both languages, so a
-//! missing translation does not compile. Texts with parameters are functions.
+//! The text of the page and the command line, in English and Chinese. Each catalogue entry holds
+//! both languages, so a missing translation does not compile. Texts with parameters are functions.
 
 pub mod actions;
 pub mod cli;

@@ -286,7 +286,7 @@ fn example_in_the_authoring_guide_meets_its_expectations() {
         .skip(1)
         .map(|rest| rest.split("```").next().unwrap_or_default())
         .collect();
-    assert_eq!(steps.len(), 4);
+    assert_eq!(steps.len(), 3);
     for text in &steps {
         let program = program("docs/writing-lessons.md", text);
         assert_eq!(
@@ -297,10 +297,5 @@ fn example_in_the_authoring_guide_meets_its_expectations() {
     }
     let whole = program("docs/writing-lessons.md", steps[2]);
     assert_eq!((whole.goals[0].hints.len(), whole.asks.len(), whole.expectations.len()), (3, 1, 3));
-    // The final step has both languages.
-    let english = |text: &str| -> String {
-        text.split_inclusive('\n').filter(|line| !line.starts_with("zh ")).collect()
-    };
-    assert_eq!(english(steps[3]), steps[2]);
-    assert_eq!(missing_translations(&parse(steps[3]).scenario), []);
+    assert_eq!(missing_translations(&parse(steps[2]).scenario), []);
 }
