@@ -9,6 +9,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { serve } from '../serve.mjs';
 import { snippets } from '../snippets.mjs';
+import { program as releasedProgram } from './released/program.mjs';
 
 const inCheckout = (path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 const lesson = (id) => inCheckout(`www/lessons/${id}.scn`);
@@ -65,6 +66,23 @@ test('the documented example prints the documented output and passes tsc --stric
   // Playwright makes its child processes print in colour.
   expect(stripVTControlCharacters(succeed(process.execPath, ['example.mjs']))).toBe(snippets('javascript-api', 'text')[0]);
   typeCheck('example.mts', EXAMPLE);
+});
+
+test('a program written against the released API type-checks and gets the recorded results', () => {
+  const released = (name) => read(new URL(`released/${name}`, import.meta.url));
+  expect(inNode(releasedProgram)).toMatchObject(JSON.parse(released('results.json')));
+
+  const declarations = released('lockstep.d.ts');
+  writeFileSync(join(project, 'released.d.mts'), declarations);
+  const types = [...declarations.matchAll(/^export (?:interface|class) (\w+)/gm)].map(([, name]) => name);
+  typeCheck('compatible.mts', `import * as current from 'lockstep-js';
+    import type * as released from './released.mjs';
+    export const api: typeof released = current;
+    ${types.map((name) => `export const as${name} = (value: current.${name}): released.${name} => value;`).join('\n')}`);
+});
+
+test('the manifest is exported, as bundlers expect', () => {
+  expect(succeed(process.execPath, ['--print', "require('lockstep-js/package.json').name"])).toBe('lockstep-js\n');
 });
 
 test('facts and violations are those of the command line, for a lesson and the compatibility scenarios', () => {
