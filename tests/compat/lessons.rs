@@ -1,14 +1,16 @@
-//! The lessons of release 0.1.0. Links and browser storage refer to a lesson by its id or English
-//! title, and to its beats, questions, options and hints by position. The wording may change and
-//! items may be appended, but released positions keep their meaning.
+//! The released lessons. Links, tracks, progress files and browser storage refer to a lesson by its
+//! id or English title, and to its beats, questions, options and hints by position. The wording may
+//! change and items may be appended, but released positions keep their meaning.
 
-use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
 
-use lockstep::ui::picker::lessons::titled;
-use lockstep_core::scenario::{load, Program};
+use lockstep::ui::picker::lessons::{titled, LESSONS};
+use lockstep_core::hash::StableHasher;
+use lockstep_core::scenario::{load, Ask, Program};
 
-/// Frozen. One line per lesson: `id|beat times|questions|hints per goal|English title`.
+/// One line per released version of a lesson: `id|beat times|questions|hints per goal|English
+/// title`. Lines are only ever appended.
 const RELEASED: &str = include_str!("lessons.txt");
 
 fn released() -> impl Iterator<Item = [&'static str; 5]> {
@@ -17,10 +19,46 @@ fn released() -> impl Iterator<Item = [&'static str; 5]> {
     })
 }
 
+fn in_checkout(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
+}
+
+fn source(id: &str) -> String {
+    fs::read_to_string(in_checkout(&format!("www/lessons/{id}.scn")))
+        .unwrap_or_else(|error| panic!("lesson {id}: {error}"))
+}
+
 fn lesson(id: &str) -> Program {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("www/lessons/{id}.scn"));
-    let text = fs::read_to_string(file).unwrap_or_else(|error| panic!("lesson {id}: {error}"));
-    load(&text).unwrap_or_else(|errors| panic!("lesson {id} does not load: {errors:?}"))
+    load(&source(id)).unwrap_or_else(|errors| panic!("lesson {id} does not load: {errors:?}"))
+}
+
+/// Formats a question. `5000:*--` is one at 5 s with three options, of which the first is right.
+fn question(ask: &Ask) -> String {
+    let options = ask.choices.iter().map(|choice| if choice.right { '*' } else { '-' });
+    format!("{}:{}", ask.at_ms, options.collect::<String>())
+}
+
+/// Adds the current lessons to the lists of released ones.
+fn freeze() {
+    let append = |file: &str, line: String| {
+        let text = fs::read_to_string(in_checkout(file)).expect("the list exists");
+        if !text.lines().any(|known| known == line) {
+            fs::write(in_checkout(file), format!("{text}{line}\n")).expect("the list is writable");
+        }
+    };
+    for (id, title) in LESSONS.iter().map(|lesson| (lesson.id, lesson.title.0)) {
+        let Program { beats, asks, goals, .. } = lesson(id);
+        let columns: [Vec<String>; 3] = [
+            beats.iter().map(|beat| beat.at_ms.to_string()).collect(),
+            asks.iter().map(question).collect(),
+            goals.iter().map(|goal| goal.hints.len().to_string()).collect(),
+        ];
+        let columns = columns.map(|column| column.join(" ")).join("|");
+        let hash = StableHasher::of(&source(id));
+        append("tests/compat/lessons.txt", format!("{id}|{columns}|{title}"));
+        append("src/state/lesson/released.txt", format!("{id} {hash:016x}"));
+        append("src/state/lesson/released_titles.txt", format!("{id} {title}"));
+    }
 }
 
 fn assert_starts_with(id: &str, current: impl Iterator<Item = String>, released: &str) {
@@ -33,18 +71,26 @@ fn every_released_lesson_exists_and_keeps_its_beat_numbers() {
     for [id, beats, ..] in released() {
         assert_starts_with(id, lesson(id).beats.iter().map(|beat| beat.at_ms.to_string()), beats);
     }
+    if env::var_os("LOCKSTEP_FREEZE").is_some() {
+        freeze();
+    }
+}
+
+/// A link counts steps by time, but a track's notes count `beat` statements.
+#[test]
+fn released_beats_keep_their_order_in_the_source() {
+    for [id, beats, ..] in released() {
+        let mut in_source = lesson(id).beats;
+        in_source.sort_by_key(|beat| beat.line);
+        assert_starts_with(id, in_source.iter().map(|beat| beat.at_ms.to_string()), beats);
+    }
 }
 
 #[test]
 fn stored_answers_and_hints_keep_their_positions() {
     for [id, _, questions, hints, _] in released() {
         let lesson = lesson(id);
-        // `5000:*--` is a question at 5 s with three options, of which the first is right.
-        let current = lesson.asks.iter().map(|ask| {
-            let options = ask.choices.iter().map(|choice| if choice.right { '*' } else { '-' });
-            format!("{}:{}", ask.at_ms, options.collect::<String>())
-        });
-        assert_starts_with(id, current, questions);
+        assert_starts_with(id, lesson.asks.iter().map(question), questions);
         for (goal, count) in hints.split_whitespace().enumerate() {
             let current = lesson.goals.get(goal).map(|goal| goal.hints.len());
             assert!(current >= Some(count.parse().unwrap()), "lesson {id}, goal {goal}");

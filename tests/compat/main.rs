@@ -1,8 +1,6 @@
-//! Compatibility with release 0.1.0: programs written against it compile, its scenario files give
-//! the same runs, and what links and browser storage refer to in its lessons is still there.
-//!
-//! The command line is checked in `src/cli/tests/compat.rs`, links and browser storage in
-//! `tests/e2e/compat.spec.mjs`.
+//! Compatibility with the released versions: programs written against them compile, their scenario
+//! files give the same runs, and what links, tracks and storage refer to in their lessons is still
+//! there. `docs/testing.md` lists the other compatibility checks.
 
 mod api;
 #[cfg(not(target_arch = "wasm32"))]

@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     const ID: &str = "03-5-answers-early";
-    /// The key under which release 0.1.0 stores that lesson's draft.
+    /// The key under which the first release stores that lesson's draft.
     const OLD: &str = "lockstep.draft.2701da3bcb602b58";
     const SOURCE: &str = "title A later version\n";
 
@@ -92,6 +92,25 @@ mod tests {
         assert_eq!(store, memory(&[(&new, "mine"), (OPEN, &new)]));
         let store = migrated(memory(&[(OLD, "mine"), (OPEN, "another")]), ID);
         assert_eq!(store, memory(&[(&new, "mine"), (OPEN, "another")]));
+    }
+
+    /// The recordings hold the keys that each release's page wrote for a draft of every lesson.
+    #[test]
+    fn the_draft_of_every_lesson_of_every_release_is_migrated() {
+        for (recording, lessons) in [
+            (include_str!("../../../tests/e2e/compat/storage.json"), 103),
+            (include_str!("../../../tests/e2e/compat/b5a7f928/storage.json"), 112),
+        ] {
+            let recording: serde_json::Value = serde_json::from_str(recording).unwrap();
+            let drafts = recording["tabs"]["drafts"]["session"].as_object().unwrap();
+            assert_eq!(drafts.len(), lessons);
+            for (old, draft) in drafts {
+                let draft = draft.as_str().unwrap();
+                let id = draft.trim_start_matches("# Draft of ").trim_end();
+                let store = migrated(memory(&[(old, draft)]), id);
+                assert_eq!(store, memory(&[(&key(SOURCE), draft)]), "{id}");
+            }
+        }
     }
 
     #[test]

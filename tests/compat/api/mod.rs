@@ -10,6 +10,8 @@
 mod macros;
 
 #[rustfmt::skip]
+mod auto_traits;
+#[rustfmt::skip]
 mod core_analysis;
 #[rustfmt::skip]
 mod core_engine;
