@@ -41,7 +41,7 @@ crate::catalogue! {
         again = "again", "重复";
         in_order = "In order", "顺序正确";
         out_of_order = "Out of order", "乱序";
-        overlapped = "Overlapped", "同时处理";
+        too_early = "Started early", "过早开始";
         stalled = "Stalled", "停滞";
         timer_wheel = "Timer wheel", "时间轮";
     }
@@ -55,6 +55,7 @@ crate::catalogue! {
         blocked_by(label: &str) = "for {label}", "等待 {label}";
         error(code: u32) = "error {code}", "错误 {code}";
         attempt(number: u32) = "Attempt {number}", "第 {number} 次投递";
+        batch(size: usize) = "Batch of {size}", "本批 {size} 条";
         thread(number: usize) = "Thread {number}", "线程 {number}";
         serves(queue: &str) = "Serves {queue}", "消费 {queue}";
         paused(queue: &str) = "{queue} paused", "{queue} 已挂起";
@@ -62,7 +63,7 @@ crate::catalogue! {
         level(level: u32, delay: &str) = "Level {level} · {delay}", "级别 {level} · {delay}";
         finished_before(later: &str, earlier: &str) = "{later} finished before {earlier}", "{later} 先于 {earlier} 完成";
         event_before(later: &str, earlier: &str) = "{later} before {earlier}", "{later} 早于 {earlier}";
-        started_early(later: &str, earlier: &str) = "{later} overlapped {earlier}", "{later} 与 {earlier} 同时处理";
+        started_early(later: &str, earlier: &str) = "{later} did not wait for {earlier}", "{later} 未等待 {earlier}";
         processed_again(label: &str) = "{label} processed again", "{label} 被重复处理";
         duplicates(count: usize) = "{count} ‹duplicate|duplicates›", "{count} 条重复";
         dead_letters(count: usize) = "{count} ‹dead letter|dead letters›", "{count} 条死信";
@@ -102,7 +103,7 @@ crate::catalogue! {
         before = "Before", "修改前";
         after = "After", "修改后";
         goal_reached = "Goal reached.", "目标已达成。";
-        nothing_processed = "nothing processed", "没有处理任何消息";
+        nothing_processed = "not processed", "未处理";
         end = "End of the lesson", "本课结束";
         close = "Close", "关闭";
     }

@@ -69,9 +69,13 @@ impl FocusView {
         self.send.reform(move |_| request)
     }
 
-    /// Returns the stop after the current one.
+    /// Returns the stop after the current one. The outcome of a changed run takes the place of the
+    /// remaining steps.
     pub fn next_stop(&self) -> Option<Stop> {
-        self.stops.iter().copied().skip_while(|stop| *stop != self.stop).nth(1)
+        match self.stops.iter().position(|stop| *stop == self.stop) {
+            Some(index) => self.stops.get(index + 1).copied(),
+            None => self.stops.iter().copied().find(|stop| stop.is_closing()),
+        }
     }
 }
 

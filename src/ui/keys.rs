@@ -150,13 +150,16 @@ fn is_popover_open() -> bool {
     document.is_some_and(|d| matches!(d.query_selector(":popover-open"), Ok(Some(_))))
 }
 
+fn has_steps(frame: &Frame) -> bool {
+    !frame.scenario.program.beats.is_empty() && !frame.is_welcome()
+}
+
 /// Maps a key press to a move between the stops of a lesson in the focus view.
 fn lesson_key(event: &KeyboardEvent, frame: &Frame, view: &FocusView) -> Option<Request> {
     let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key() || event.shift_key());
     let is_covered = frame.picker_open || frame.help_open || frame.compare_open;
-    let has_steps = !frame.scenario.program.beats.is_empty() && !frame.is_welcome();
     match event.key().as_str() {
-        _ if !(view.is_shown && is_plain && has_steps) || is_covered => None,
+        _ if !(view.is_shown && is_plain && has_steps(frame)) || is_covered => None,
         "ArrowRight" | "PageDown" | "]" => Some(Request::Next),
         "ArrowLeft" | "PageUp" | "[" => Some(Request::Back),
         _ => None,
@@ -261,9 +264,15 @@ pub fn Legend(props: &Props) -> Html {
         let on = on.clone();
         Callback::from(move |_: MouseEvent| on.emit(Msg::ToggleHelp))
     };
+    let is_focus_view = use_focus_view().is_shown;
+    let workbench_keys = ["Alt ←", "[", "M", ",", "+", "Z", "L", "F8", "Ctrl Enter"];
+    let is_listed = |(keys, text): &(&[&str], &str)| {
+        let needs_workbench = workbench_keys.contains(&keys[0]) || *text == texts.tabs();
+        frame.help_open && !(is_focus_view && needs_workbench)
+    };
     let rows: [(&[&str], &'static str); 30] = [
         (&["Space"], texts.play()),
-        (&["←", "→"], texts.step()),
+        (&["←", "→"], if is_focus_view && has_steps(frame) { texts.beat() } else { texts.step() }),
         (&["Shift ←", "Shift →"], texts.decision()),
         (&["Alt ←", "Alt →"], texts.beat()),
         (&["Home", "End"], texts.ends()),
@@ -298,7 +307,7 @@ pub fn Legend(props: &Props) -> Html {
             <header><h2>{ texts.title() }</h2><button class="icon-button" aria-label={texts.close()} onclick={close}>{ icon(Icon::Cross) }</button></header>
             <dl>
                 // Render the rows only while the dialog is open.
-                { for rows.into_iter().filter(|_| frame.help_open).map(|(keys, text)| html! {
+                { for rows.into_iter().filter(is_listed).map(|(keys, text)| html! {
                     <div key={text}>
                         <dt>{ for keys.iter().enumerate().map(|(i, key)| html! { <kbd key={i} class="keycap">{ *key }</kbd> }) }</dt>
                         <dd>{ text }</dd>

@@ -98,6 +98,47 @@ test('a selected message shows its state, its reason and its actions', async ({ 
   await expect(details.getByRole('heading')).toContainText('q0');
 });
 
+test('a manual action shows its outcome before the exercise, and Back keeps it', async ({ page }) => {
+  await openAt(page, '01-1-orders-on-four-queues', 't=3600');
+  await diagram(page).locator('.tok', { hasText: 'D1' }).first().click();
+  await page.getByRole('button', { name: 'Send D4' }).click();
+  await expect(caption(page)).toHaveAttribute('data-kind', 'outcome');
+  await skipToNext(page);
+  await expect(diagram(page)).toContainText('4 in order');
+  await expect(next(page)).toHaveText('Try it');
+  await next(page).click();
+  await expect(caption(page)).toHaveAttribute('data-kind', 'exercise');
+  await page.keyboard.press('ArrowLeft');
+  await expect(caption(page)).toHaveAttribute('data-kind', 'outcome');
+  await expect(diagram(page)).toContainText('4 in order');
+});
+
+test('an exercise without a named control states the change once it is made', async ({ page }) => {
+  await openAt(page, '09-3-four-to-eight', 'b=5');
+  await next(page).click();
+  await expect(caption(page)).not.toContainText('replace 4s with 9s');
+  await page.getByTestId('solve').click();
+  await expect(caption(page)).toContainText('replace 4s with 9s');
+});
+
+test('a phone shows the queue that the goal names', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openAt(page, '01-1-orders-on-four-queues', 'b=5');
+  await next(page).click();
+  await page.getByTestId('solve').click();
+  await expect(page.getByTestId('reached')).toBeVisible({ timeout: 50_000 });
+  await expect(diagram(page).getByText('q3', { exact: true })).toBeVisible();
+  await expect(diagram(page).getByText('E1', { exact: true })).toHaveCount(2);
+});
+
+test('the help lists the keys of this screen', async ({ page }) => {
+  await openAt(page, POISON, 'b=1');
+  await page.keyboard.press('?');
+  const help = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
+  await expect(help.locator('dl > div').nth(1)).toHaveText('←→Previous / next lesson step');
+  await expect(help).not.toContainText('Timeline:');
+});
+
 test('a scenario without steps opens in the workbench, and plays in the focus view too', async ({ page }) => {
   await page.goto(`./#x=${encodeURIComponent(NO_STEPS)}&t=0`);
   await page.getByRole('button', { name: 'Focus view' }).click();

@@ -36,11 +36,13 @@ impl Root {
             || play.written.as_ref().is_some_and(|written| written.from_ms <= now_ms)
     }
 
-    /// Whether the focus view shows the exercise with a changed or replayed run.
+    /// Whether the focus view shows the exercise with a changed or replayed run. An edited lesson
+    /// opens there, but a manual action first shows its own outcome.
     pub(in crate::app) fn is_in_exercise(&self) -> bool {
         let has_goal = !self.play.scenario.program.goals.is_empty();
         let is_visited = self.visited() == Some(Stop::Exercise);
-        self.shows_focus_view() && has_goal && (is_visited || self.has_diverged())
+        let is_edited = self.has_diverged() && self.play.written.is_none();
+        self.shows_focus_view() && has_goal && (is_visited || is_edited)
     }
 
     /// Returns the stop of the session's position, which the picture may not have reached yet.
@@ -92,6 +94,11 @@ impl Root {
     pub(super) fn previous_stop(&mut self) {
         let (all, current, now_ms) = (self.stops(), self.current_stop(), self.play.now());
         let index = all.iter().position(|(stop, _)| *stop == current);
+        let first_closing = all.iter().position(|(stop, _)| stop.is_closing());
+        if index.is_some() && index == first_closing && self.play.written.is_some() {
+            // Return to the outcome of the manual actions, which a step would discard.
+            return self.focus.forget_visit();
+        }
         let earlier = match index {
             // Between two stops, the one just passed is the previous one.
             Some(index) if !current.is_closing() && all[index].1 < now_ms => all.get(index),

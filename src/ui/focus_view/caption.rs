@@ -85,7 +85,7 @@ pub fn Caption(Props { frame, on }: &Props) -> Html {
     let live = if kind == "outcome" && frame.playing { "off" } else { "polite" };
     html! {
         <section class="caption" data-kind={kind} aria-label={FocusText(frame.locale).caption()}>
-            <div class="caption-body" aria-live={live} aria-atomic="true" tabindex="0">
+            <div class="caption-body" aria-live={live} aria-atomic="true" tabindex={(!frame.presenting).then_some("0")}>
                 <key={format!("{kind}{}", view.stops.iter().position(|stop| *stop == view.stop).unwrap_or(0))}>{ content }</>
             </div>
             <Navigation frame={frame.clone()} on={on.clone()} />

@@ -70,8 +70,8 @@ pub fn Exercise(Props { frame }: &Props) -> Html {
     </>}
 }
 
-/// Renders the two-way switch. Without words of its own, it names the change by the hint before the
-/// exact edit.
+/// Renders the two-way switch. Without words of its own, it has a hint: the exact edit once that is
+/// made, and until then the one before it.
 fn switch(frame: &Frame, view: &FocusView, is_pressed: [bool; 2]) -> Html {
     let (text, language) = (FocusText(frame.locale), lang(frame.locale));
     let words = |own: &Text| own.get(language).to_owned();
@@ -79,7 +79,7 @@ fn switch(frame: &Frame, view: &FocusView, is_pressed: [bool; 2]) -> Html {
         Some(control) => (words(&control.name), [words(&control.before), words(&control.after)]),
         None => {
             let hints = frame.scenario.program.goals.iter().flat_map(|goal| &goal.hints);
-            let hint = hints.rev().nth(1).map_or(text.scenario().to_owned(), words);
+            let hint = hints.rev().nth(usize::from(!is_pressed[1])).map_or(text.scenario().to_owned(), words);
             (hint, [text.as_written(), text.with_change()].map(str::to_owned))
         }
     };

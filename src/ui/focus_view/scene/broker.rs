@@ -33,9 +33,11 @@ pub fn lanes(source: &Source<'_>, views: &[StageView]) -> Vec<Lane> {
             lanes.push(lane);
         }
     }
-    let topics = &source.world.shared.names.topics;
-    lanes.order_by_key(|lane| {
-        (topics[lane.queue.topic.index()].usage != TopicUse::User, lane.queue)
+    // Clients sort the queues of a topic by the name of their broker.
+    let names = &source.world.shared.names;
+    lanes.order_by_key(|Lane { queue, .. }| {
+        let is_system = names.topics[queue.topic.index()].usage != TopicUse::User;
+        (is_system, queue.topic, names.brokers[queue.broker.index()].as_str(), queue.id)
     });
     lanes
 }

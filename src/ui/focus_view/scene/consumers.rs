@@ -198,7 +198,10 @@ impl Builder<'_> {
 
     fn queue(&self, id: ClientId, lane: &LaneView) -> Option<Task> {
         let (text, stage) = (self.source.text(), self.source.stage_text());
-        let name = stage.lane(lane);
+        // Queues of different brokers have the same numbers.
+        let titled = self.lanes.iter().find(|other| other.queue == lane.queue);
+        let titled = titled.filter(|_| self.views[0].brokers.len() > 1);
+        let name = titled.map_or(stage.lane(lane), |lane| &lane.title);
         let mut task = self.idle(text.serves(name), vec![lane.queue]);
         let mut wait = |note: &str, link| {
             (task.title, task.sign, task.link) = (text.waits_for(name), Sign::Waiting, link);
@@ -284,7 +287,7 @@ impl Builder<'_> {
             if hold.attempt > 1 { text.attempt(hold.attempt) } else { text.received().to_owned() };
         let mut task = self.idle(title, Vec::new());
         task.note = Status::new(Tone::Quiet, [stage.doing(hold.state)]);
-        self.occupy(&mut task, token, held.queue, hold.messages.len() - 1 + hold.more as usize);
+        self.occupy(&mut task, token, held.queue, 0);
         match hold.state {
             _ if held.until_ms <= source.now_ms => {
                 task.note = Status::new(Tone::Alert, [text.handle_expired(), stage.handle_over()]);
@@ -303,6 +306,10 @@ impl Builder<'_> {
             }
             _ if nth > 0 => task.note = Status::new(Tone::Quiet, [text.slot_ready()]),
             _ => {}
+        }
+        let size = hold.messages.len() + hold.more as usize;
+        if size > 1 && hold.attempt <= 1 && task.link == Link::Active {
+            task.title = text.batch(size);
         }
         Some(task)
     }

@@ -119,8 +119,13 @@ impl Cue {
             declared.into_iter().flat_map(|declared: &Focus| focus::subjects(declared, world));
         let named = step.into_iter().flat_map(|(_, text)| words(text.get(Lang::En)));
         let named = named.filter_map(|word| entity(word, world, topic));
+        // The messages of a goal are left out, so that the Processed column shows its anomalies.
+        let goal = program.goals.first().filter(|_| stop == Stop::Exercise);
+        let of_goal = goal.into_iter().flat_map(|goal| words(goal.text.get(Lang::En)));
+        let of_goal = of_goal.filter_map(|word| entity(word, world, topic));
+        let of_goal = of_goal.filter(|subject| matches!(subject, Subject::Queue(_)));
         let mut targets = Vec::from_iter(pointed);
-        for target in shown.chain(named).map(Target::Entity) {
+        for target in shown.chain(named).chain(of_goal).map(Target::Entity) {
             if !targets.contains(&target) {
                 targets.push(target);
             }

@@ -178,7 +178,7 @@ fn status(
         _ if row.out_of_order > 0 => alert(&[text.out_of_order().to_owned()]),
         (_, Some((earlier, later))) => alert(&[
             text.started_early(&label(later), &label(earlier)),
-            text.overlapped().to_owned(),
+            text.too_early().to_owned(),
         ]),
         _ if is_stalled => Status::new(Tone::Waiting, [text.stalled()]),
         _ if len == 0 => Status::default(),
