@@ -1,13 +1,20 @@
 //! The Lockstep web application, a Yew front end for the simulation. Texts, clock and geometry are
 //! independent of the browser and tested natively; everything else builds only for wasm32.
+//!
+//! The modules are the page's internals, so the documentation omits them. `cfg_attr` keeps the
+//! `missing_docs` lint active in them. To use the simulation, depend on `lockstep-core`.
 
+#[cfg_attr(doc, doc(hidden))]
 pub mod app;
 mod compat;
 #[cfg(target_arch = "wasm32")]
+#[cfg_attr(doc, doc(hidden))]
 pub mod measure;
 #[cfg(target_arch = "wasm32")]
 mod platform;
+#[cfg_attr(doc, doc(hidden))]
 pub mod state;
+#[cfg_attr(doc, doc(hidden))]
 pub mod ui;
 
 pub use lockstep_i18n as i18n;

@@ -16,6 +16,7 @@ crate::catalogue! {
         what_to = "Actions", "操作";
         to_what = "Target", "操作对象";
         nothing = "No actions are available for this item right now.", "该对象当前没有可用的操作。";
+        #[deprecated = "unused by Lockstep"]
         mend = "Recover", "恢复";
         faults = "Faults", "故障";
         change = "Changes", "变更";

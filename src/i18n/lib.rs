@@ -101,8 +101,11 @@ impl Locale {
 macro_rules! catalogue {
     (
         $(#[$meta:meta])* $catalogue:ident;
-        plain { $($plain:ident = $plain_en:literal, $plain_zh:literal;)* }
-        with { $($with:ident($($arg:ident: $kind:ty),+) = $with_en:literal, $with_zh:literal;)* }
+        plain { $($(#[$plain_meta:meta])* $plain:ident = $plain_en:literal, $plain_zh:literal;)* }
+        with { $(
+            $(#[$with_meta:meta])*
+            $with:ident($($arg:ident: $kind:ty),+) = $with_en:literal, $with_zh:literal;
+        )* }
     ) => {
         $(#[$meta])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -114,12 +117,14 @@ macro_rules! catalogue {
         impl $catalogue {
             $(
                 #[doc = concat!("In English: `", $plain_en, "`.")]
+                $(#[$plain_meta])*
                 pub fn $plain(self) -> &'static str {
                     self.0.pick($plain_en, $plain_zh)
                 }
             )*
             $(
                 #[doc = concat!("In English: `", $with_en, "`.")]
+                $(#[$with_meta])*
                 pub fn $with(self, $($arg: $kind),+) -> String {
                     match self.0 {
                         $crate::Locale::En => $crate::resolve_plurals(format!($with_en)),
@@ -129,6 +134,7 @@ macro_rules! catalogue {
             )*
             /// Renders every parameterized text with 1 for each number.
             #[cfg(test)]
+            #[allow(deprecated, reason = "deprecated texts are tested too")]
             pub(crate) fn with_one(self) -> Vec<(&'static str, String)> {
                 vec![$((
                     stringify!($with),

@@ -151,6 +151,7 @@ crate::catalogue! {
         invisible_until(clock: &str) = "invisible until {clock}", "{clock} 之前不可见";
         polls(count: u32) = "long polls: {count}", "长轮询 {count}";
         reset(offset: &str) = "reset to {offset}", "重置为 {offset}";
+        #[deprecated = "unused by Lockstep"]
         again_before(label: &str) = "retry {label} in ", "{label} ";
         again(label: &str) = "retry {label}", "重试 {label}";
         stopped_at(percent: u32) = "aborted at {percent}%", "中断于 {percent}%";

@@ -161,6 +161,7 @@ impl Routes<'_> {
     }
 
     /// Returns the path of a new token, from its producer through its port.
+    #[deprecated = "unused by Lockstep"]
     pub fn entry(&self, producer: usize, port: Option<usize>) -> Vec<Point> {
         let mut way = Vec::new();
         if let Some(rect) = self.layout.producers.get(producer) {
@@ -174,6 +175,7 @@ impl Routes<'_> {
     }
 
     /// Returns the waypoints between two locations, excluding both ends.
+    #[deprecated = "unused by Lockstep"]
     pub fn between(&self, from: &TokenLocation, to: &TokenLocation) -> Vec<Point> {
         if self.layout.density == Density::Phone {
             return Vec::new();

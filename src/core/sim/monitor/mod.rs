@@ -2,4 +2,5 @@
 
 pub mod guarantee;
 pub mod invariants;
+#[doc(hidden)]
 pub mod tracker;

@@ -1,5 +1,5 @@
 //! Delay levels and arbitrary-time messages: the level table, the polling schedule of a level's
-//! task, and the timing properties of a message. Pure functions used by [`crate::nodes::broker`].
+//! task, and the timing properties of a message. Pure functions used by the broker.
 
 mod timer;
 
