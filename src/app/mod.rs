@@ -1,7 +1,10 @@
 //! The root component, which owns the session and performs all state changes. Views send it
 //! `crate::state::msg::Msg`s and read `crate::state::frame::Frame`s.
 
-pub mod lesson_focus;
+/// Automatic choice of the consumer group that the diagram shows.
+pub mod lesson_focus {
+    pub use crate::state::lesson::follower::{Follower, Place};
+}
 pub mod render_schedule;
 
 #[cfg(target_arch = "wasm32")]

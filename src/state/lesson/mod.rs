@@ -8,6 +8,7 @@ pub(crate) mod draft_keys;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod focus;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod follower;
 pub mod progress;
 pub mod question;
 #[cfg(any(target_arch = "wasm32", test))]

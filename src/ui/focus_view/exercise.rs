@@ -79,7 +79,10 @@ fn switch(frame: &Frame, view: &FocusView, is_pressed: [bool; 2]) -> Html {
         Some(control) => (words(&control.name), [words(&control.before), words(&control.after)]),
         None => {
             let hints = frame.scenario.program.goals.iter().flat_map(|goal| &goal.hints);
-            let hint = hints.rev().nth(usize::from(!is_pressed[1])).map_or(text.scenario().to_owned(), words);
+            let hint = hints
+                .rev()
+                .nth(usize::from(!is_pressed[1]))
+                .map_or(text.scenario().to_owned(), words);
             (hint, [text.as_written(), text.with_change()].map(str::to_owned))
         }
     };

@@ -56,7 +56,7 @@ impl Player {
             Stop::Question(index) => (1, scenario.beat_at(now_ms), Some(index)),
             _ => (1, None, None),
         };
-        let mut follower = crate::app::lesson_focus::Follower::default();
+        let mut follower = crate::state::lesson::follower::Follower::default();
         let group = follower.follow(place, scenario, session, 0).unwrap_or(0);
         let subscriptions = world.shared.names.groups.get(group).map(|group| &group.subscriptions);
         let topic = subscriptions.and_then(|all| Some(all.first()?.topic));
@@ -167,7 +167,7 @@ fn every_step_of_every_lesson_shows_its_subject_and_nothing_overlaps() {
 #[test]
 fn the_events_that_lessons_are_about_are_drawn() {
     let cases: [(&str, i64, &[&str]); 8] = [
-        ("03-1-demo-concurrent", 31_526, &["Thread 1", "Thread 6", "A5 finished before A0"]),
+        ("03-1-demo-concurrent", 33_000, &["Thread 1", "Thread 6", "A5 finished before A0"]),
         ("04-1-kill-minus-nine", 27_000, &["killed", "held by c1", "Waits for q1", "lock refused"]),
         ("04-1-kill-minus-nine", 83_000, &["A22 processed again"]),
         ("05-1-poison-message", 5_000, &["q1 paused"]),
