@@ -7,8 +7,8 @@ pub mod divergence;
 pub(crate) mod draft_keys;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod focus;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod follower;
+#[cfg(target_arch = "wasm32")]
 pub mod progress;
 pub mod question;
 #[cfg(any(target_arch = "wasm32", test))]

@@ -338,7 +338,8 @@ fn consumers(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
     let mut room = ((column.h + gap - shown.len() as f64 * (height(1) + gap)) / pitch) as usize;
     let mut counts = vec![1; shown.len()];
     for wanted in [|c: &Consumer| c.tasks.len(), |c: &Consumer| c.final_tasks] {
-        for round in 1..=room {
+        let rounds = room;
+        for round in 1..=rounds {
             for (count, index) in counts.iter_mut().zip(&shown) {
                 if room > 0 && *count == round && *count < wanted(&all[*index]) {
                     (*count, room) = (*count + 1, room - 1);

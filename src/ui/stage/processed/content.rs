@@ -153,7 +153,8 @@ impl Words<'_> {
             None if row.out_of_order > 0 => Some(text.out_of_order(row.out_of_order)),
             None => row.first_violation.map(|_| text.overlap().to_owned()),
         };
-        let counts: [(usize, fn(ProcessedText, usize) -> String); 4] = [
+        type Words = fn(ProcessedText, usize) -> String;
+        let counts: [(usize, Words); 4] = [
             (row.missing, ProcessedText::missed),
             (row.dead_lettered, ProcessedText::dead_letters),
             (row.repeated, ProcessedText::repeats),
