@@ -1,7 +1,7 @@
 // The Processed column of the workbench: its content, its two forms, and its place on the stage.
 import AxeBuilder from '@axe-core/playwright';
 
-import { expect, frames, openLesson, openText, test } from './page.mjs';
+import { expect, frames, openText, test, until } from './page.mjs';
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -82,9 +82,10 @@ const faults = (page) =>
     ]);
   });
 
-for (const [lesson, ms] of [['03-1-demo-concurrent', 35_000], ['03-9-broadcasting', 12_000], ['05-1-poison-message', 5_000], ['06-2-invisible-time', 30_000], ['07-1-unpaid-order-30m', 1_803_000]]) {
+for (const lesson of ['03-1-demo-concurrent', '03-9-broadcasting', '05-1-poison-message', '06-2-invisible-time', '07-1-unpaid-order-30m']) {
   test(`in ${lesson} it covers nothing and takes no space from the drawing`, async ({ page }) => {
-    await openLesson(page, lesson, ms);
+    await page.goto(`./#s=${lesson}&b=3`);
+    await until(page, (now) => now.scenario === lesson && !now.playing && Boolean(now.hash));
     for (const [width, height] of [[1920, 1080], [1440, 900], [1280, 720], [390, 844]]) {
       await page.setViewportSize({ width, height });
       await frames(page, 4);
