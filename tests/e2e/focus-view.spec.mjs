@@ -104,13 +104,13 @@ test('a manual action shows its outcome before the exercise, and Back keeps it',
   await page.getByRole('button', { name: 'Send D4' }).click();
   await expect(caption(page)).toHaveAttribute('data-kind', 'outcome');
   await skipToNext(page);
-  await expect(diagram(page)).toContainText('4 in order');
+  await expect(diagram(page)).toContainText('D4 finished before D2');
   await expect(next(page)).toHaveText('Try it');
   await next(page).click();
   await expect(caption(page)).toHaveAttribute('data-kind', 'exercise');
   await page.keyboard.press('ArrowLeft');
   await expect(caption(page)).toHaveAttribute('data-kind', 'outcome');
-  await expect(diagram(page)).toContainText('4 in order');
+  await expect(diagram(page)).toContainText('D4 finished before D2');
 });
 
 test('an exercise without a named control states the change once it is made', async ({ page }) => {

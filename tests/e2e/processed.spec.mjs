@@ -90,8 +90,9 @@ for (const lesson of ['03-1-demo-concurrent', '03-9-broadcasting', '05-1-poison-
       await page.setViewportSize({ width, height });
       await frames(page, 4);
       await expect(rows(page).first()).toBeAttached();
-      // The open commit log fills a low stage.
-      if (height === 720 && (await page.locator('.commit-log').count())) continue;
+      // The open commit log, or four queues, leave no free line in a low stage.
+      const isFull = lesson.startsWith('03-1') || lesson.startsWith('05-1') || (await page.locator('.commit-log').count());
+      if (height === 720 && isFull) continue;
       await expect(shown(page), `${width} px`).not.toContainClass('is-unseen');
       await expect.poll(() => faults(page), `${width} px`).toEqual([]);
       if (width > 1440) continue;

@@ -56,8 +56,7 @@ fn point(picture: &mut Picture, text: &str, subject: Rect, is_alert: bool) {
         let w = lines.iter().map(|line| width(line, px)).fold(0.0, f64::max) + metrics.px * 1.2;
         let size = (w.min(whole.w), lines.len() as f64 * line + metrics.px * 0.6);
         for (order, rect) in candidates(subject, size, whole).into_iter().enumerate() {
-            let hidden: f64 =
-                picture.items.iter().map(|item| weight(item) * extent(item).overlap(&rect)).sum();
+            let hidden: f64 = picture.items.iter().map(|item| cost_of_hiding(item, rect)).sum();
             let cost =
                 hidden + 50.0 * subject.overlap(&rect) + (order + 12 * lines.len()) as f64 * 12.0;
             if best.is_none_or(|(least, ..)| cost < least) {
@@ -85,15 +84,16 @@ fn extent(item: &Item) -> Rect {
     Rect { y: item.rect.y - above, h: item.rect.h + above, ..item.rect }
 }
 
-/// Returns the cost of hiding one unit of an item's area.
-fn weight(item: &Item) -> f64 {
+/// Returns the cost of covering an item with `rect`. Even the edge of a token counts in full.
+fn cost_of_hiding(item: &Item, rect: Rect) -> f64 {
+    let area = extent(item).overlap(&rect);
     match item.shape {
-        Shape::Token(_) | Shape::Ring(_) => 50.0,
+        Shape::Token(_) | Shape::Ring(_) if area > 0.0 => 50.0 * item.rect.w * item.rect.h,
         Shape::Letter(..)
         | Shape::Glyph(..)
-        | Shape::Text(Style::Alert | Style::LargeAlert | Style::Title, ..) => 8.0,
-        Shape::Text(Style::Strong, ..) => 3.0,
-        Shape::Text(..) => 1.0,
+        | Shape::Text(Style::Alert | Style::LargeAlert | Style::Title, ..) => 8.0 * area,
+        Shape::Text(Style::Strong, ..) => 3.0 * area,
+        Shape::Text(..) => area,
         _ => 0.0,
     }
 }
