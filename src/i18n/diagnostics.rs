@@ -52,7 +52,7 @@ crate::catalogue! {
         needs_step(word: &str) = "`{word}` must follow a `beat` or an `ask`: move it below the step or question it belongs to", "`{word}` 必须位于 `beat` 或 `ask` 之后：请将其移到所属步骤或问题的下方";
         needs_goal(word: &str) = "`{word}` must follow a `goal`: move it below the goal it belongs to", "`{word}` 必须位于 `goal` 之后：请将其移到所属目标的下方";
         named_twice(word: &str, line: u32) = "The `{word}` on line {line} already names this: remove one of them", "第 {line} 行的 `{word}` 已为其命名：请只保留一处";
-        too_wide(most: i64) = "The text is too long for its place in the diagram: shorten it to {most} characters, counting a Chinese character as two", "文本过长，图中无法容纳：请缩短至 {most} 个字符以内（一个汉字按两个字符计）";
+        too_wide(most: i64) = "The text is too long for its place in the diagram: shorten it to {most} ‹character|characters›, counting a Chinese character as two", "文本过长，图中无法容纳：请缩短至 {most} 个字符以内（一个汉字按两个字符计）";
         answer_count(expected: usize, found: usize) = "The question has {expected} ‹answer|answers› but its translation has {found}: use the same number in both", "问题有 {expected} 个选项，译文有 {found} 个：两者数量必须一致";
         does_not_apply(word: &str, event: &str) = "`{word}` does not apply to `{event}`: remove it", "`{word}` 不适用于 `{event}`：请删除";
         too_early(name: &str, from: &str) = "`{name}` does not exist until {from}: move this statement to that time or later", "`{name}` 要到 {from} 才会创建：请将此语句的执行时间改为该时刻或更晚";

@@ -82,6 +82,9 @@ impl Feed {
             Fact::WheelGaveUp { msg, .. } => self.on_never_stored(world, record, msg),
             Fact::Pop(fact) => self.observe_pop(world, record, fact),
             _ => {
+                if matches!(record.fact, Fact::OffsetCommitted { .. }) {
+                    self.note_popped(session, event);
+                }
                 self.observe_calls(session, record);
                 self.observe_positions(world, record);
             }
@@ -96,12 +99,18 @@ impl Feed {
             }
             Fact::HandlingEnded { client, msg, outcome, .. } => {
                 self.last_call = Some((client, event));
-                if matches!(outcome, Outcome::Success | Outcome::Commit) {
+                let has_succeeded = matches!(outcome, Outcome::Success | Outcome::Commit);
+                if has_succeeded {
                     self.complete(world, record, client, msg);
                 }
                 // A push consumer retries from its cache; a `SimpleConsumer` needs the store.
-                let is_simple = matches!(grpc_kind(world, client), Some(GrpcKind::Simple(_)));
-                self.end_holds(world, record, is_simple, |hold| hold.is_of(client, msg));
+                let kind = grpc_kind(world, client);
+                let is_simple = matches!(kind, Some(GrpcKind::Simple(_)));
+                let is_fifo = world.shared.group(reader_of(world, client).0).pop.orderly;
+                let keeps_it = !has_succeeded && kind.is_some() && !is_simple && is_fifo;
+                if !keeps_it {
+                    self.end_holds(world, record, is_simple, |hold| hold.is_of(client, msg));
+                }
             }
             Fact::MessageAcknowledged { client, msg, .. } => {
                 self.on_ack_answered(world, record, client, msg);
@@ -120,6 +129,9 @@ impl Feed {
             Fact::DeadLettered { group, msg, .. }
             | Fact::MessageScheduled { msg, dead_for: Some(group), .. } => {
                 self.reader((group, None)).dead_letter(record, msg);
+                let is_own =
+                    |hold: &Hold| hold.msg == msg && reader_of(world, hold.client).0 == group;
+                self.end_holds(world, record, false, is_own);
             }
             Fact::SentNowhere { group, msg } => {
                 let caller = self.last_call.filter(|(_, at)| *at == event);
@@ -183,14 +195,7 @@ impl Feed {
             PopFact::PopOffsetChosen { group, queue, offset } => {
                 self.reader((group, None)).pass(record, queue, offset, Moved::Positioned);
             }
-            PopFact::Popped { group, msg, .. } => {
-                // An unordered POP writes a checkpoint, from which the message is revived.
-                let is_revivable = !world.shared.group(group).pop.orderly;
-                if let Some(progress) = self.reader((group, None)).progress(msg) {
-                    progress.is_delivered = true;
-                    progress.is_retried |= is_revivable;
-                }
-            }
+            PopFact::Popped { group, msg, .. } => self.on_popped(world, group, msg),
             PopFact::Received { client, msg, .. } => self.hold(world, record.event, client, msg),
             PopFact::ActFailed { client, msg, act: ActKind::Ack, next_ms: None, .. } => {
                 self.on_ack_answered(world, record, client, msg);
@@ -207,6 +212,26 @@ impl Feed {
                 self.reader((group, None)).miss(record, msg);
             }
             _ => {}
+        }
+    }
+
+    /// Reads ahead in an event, because a POP commits its offset before it reports its messages.
+    fn note_popped(&mut self, session: &Session, event: u32) {
+        let facts = session.facts();
+        let from_event = &facts[facts.partition_point(|record| record.event < event)..];
+        for record in from_event.iter().take_while(|record| record.event == event) {
+            if let Fact::Pop(PopFact::Popped { group, msg, .. }) = record.fact {
+                self.on_popped(session.world(), group, msg);
+            }
+        }
+    }
+
+    fn on_popped(&mut self, world: &World, group: GroupId, msg: MsgId) {
+        // An unordered POP writes a checkpoint, from which the message is revived.
+        let is_revivable = !world.shared.group(group).pop.orderly;
+        if let Some(progress) = self.reader((group, None)).progress(msg) {
+            progress.is_delivered = true;
+            progress.is_retried |= is_revivable;
         }
     }
 
