@@ -22,7 +22,7 @@ const test = base.extend({
   },
 });
 
-test.use({ welcomed: false, pacing: null, reducedMotion: 'reduce' });
+test.use({ welcomed: false, pacing: null, chosenScreen: null, reducedMotion: 'reduce' });
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: true });
 const player = (page, index) => page.locator('lockstep-player').nth(index).frameLocator('iframe');
@@ -74,13 +74,20 @@ for (const [lang, theme, title] of [['en', 'light', 'Poison message'], ['zh', 'd
     await until(page, (now) => now.time === 11_200 && !now.playing);
     await expect(page.getByRole('heading', { level: 1 })).toContainText(title);
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
-    await expect(page.locator('.lane-frame')).toHaveCount(4);
-    const parts = page.locator('.lane-frame, .narration-text, .embed-header :is(.chip, a), .embed-controls > *').filter({ visible: true });
+    await expect(page.locator('.diagram')).toContainText('q1');
+    const parts = page.locator('.diagram .stage-canvas, .narration-text, .embed-header :is(.chip, a), .embed-controls > *').filter({ visible: true });
     for (const part of await parts.all()) await expect(part).toBeInViewport({ ratio: 0.99 });
     const { violations } = await new AxeBuilder({ page }).analyze();
     expect(violations.filter(({ impact }) => ['serious', 'critical'].includes(impact))).toEqual([]);
   });
 }
+
+test('with view=workbench the player draws all four queues at 600 x 340', async ({ page }) => {
+  await page.setViewportSize({ width: 600, height: 340 });
+  await page.goto('./?embed&view=workbench#s=05-1-poison-message&b=6');
+  await expect(page.locator('.lane-frame')).toHaveCount(4);
+  for (const lane of await page.locator('.lane-frame').all()) await expect(lane).toBeInViewport({ ratio: 0.99 });
+});
 
 test('the controls work, and storage and the URL stay as they were', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('lockstep.locale', 'zh-CN'));

@@ -34,6 +34,8 @@ const pausedIn = (page, scenario) => expect.poll(() => state(page), { timeout: 3
 
 async function diagnoseAndPlayAnotherLesson(page) {
   await pausedIn(page, POISON);
+  expect(await page.$eval('.diagram', (element) => element.textContent)).toContain('Processed');
+  await page.locator('[data-testid="screen"]').click();
   await page.locator('#tab-why').click();
   await page.locator('[aria-label="Analysis tools"] button:nth-child(2)').click();
   const finding = await page.waitForSelector('[data-testid="finding"]');

@@ -163,7 +163,9 @@ impl Context<'_> {
                 }
                 _ => vec![self.state_word(chip).into()],
             };
-            if has_line {
+            // Small tokens have room for an offset, but not for the usual states.
+            let word_w = width(self.text.slot_away(), Style::Note.measuring_px(metrics.px));
+            if has_line && (self.cue.parts.offsets || word_w <= line.w) {
                 picture.text(line, Style::Note, Align::Middle, &words);
             }
         }
