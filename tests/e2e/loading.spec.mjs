@@ -28,11 +28,11 @@ test('the HTML alone shows the scene that the page then starts with', async ({ p
   await page.goto('./', { waitUntil: 'commit' });
   await expect(page.getByRole('heading')).toContainText('Apache RocketMQ');
   await expect(page.getByRole('progressbar', { name: 'Loading Lockstep…' })).toBeVisible();
-  await expect(scene(page).locator('.lane-name')).toHaveText(['q0', 'q1']);
+  await expect(scene(page).getByText(/^q\d$/)).toHaveText(['q0', 'q1']);
   await (await font).continue();
   await page.waitForFunction(() => [...document.fonts][0].status === 'loaded');
   const texts = await scene(page).locator('text').allTextContents();
-  const lane = await scene(page).locator('.lane-frame').first().boundingBox();
+  const lane = await scene(page).locator('.card').first().boundingBox();
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
 
   await page.unrouteAll();
@@ -40,7 +40,7 @@ test('the HTML alone shows the scene that the page then starts with', async ({ p
   await started(page);
   await expect(page.locator('.loading')).toHaveCount(0);
   await expect(page.locator('.stage-canvas > svg text')).toHaveText(texts);
-  const live = await page.locator('.lane-frame').first().boundingBox();
+  const live = await page.locator('.stage-canvas .card').first().boundingBox();
   for (const side of ['x', 'y', 'width']) expect(Math.abs(live[side] - lane[side]), side).toBeLessThan(8);
 });
 
@@ -53,7 +53,7 @@ test('the scene follows the stored language and theme, and the width of the wind
   for (const [width, layout] of [[1440, /is-wide/], [768, /is-narrow/], [360, /is-phone/]]) {
     await page.setViewportSize({ width, height: 800 });
     await expect(scene(page)).toHaveClass(layout);
-    await expect(scene(page)).toContainText('堆积');
+    await expect(scene(page)).toContainText('处理结果');
   }
 });
 

@@ -71,6 +71,8 @@ impl Playback {
             return self.clock.now_ms();
         }
         let Some(mut guide) = self.pacing.guide.take() else { return target_ms };
+        // The guide decides how far the clock moves, so the step is that of the time before.
+        self.clock.set_now(now_ms);
         let beat = self.beat();
         let is_new = std::mem::replace(&mut self.pacing.read_beat, beat) != beat;
         if let Some(beat) = beat.filter(|_| is_new) {
