@@ -17,9 +17,9 @@ const LANGUAGES = ['en', 'zh-CN'];
 
 /** Diagram sizes for the page's three layouts; `www/loader/screen.css` chooses one and scales it. */
 const LAYOUTS = [
-  { name: 'phone', width: 390, height: 420 },
-  { name: 'narrow', width: 768, height: 468 },
-  { name: 'wide', width: 1440, height: 468 },
+  { name: 'phone', width: 390, height: 566 },
+  { name: 'narrow', width: 768, height: 568 },
+  { name: 'wide', width: 1440, height: 600 },
 ];
 
 /** Returns the path of Happy DOM, or `undefined` if set-up has not installed it. */
