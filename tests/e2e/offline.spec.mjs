@@ -152,6 +152,7 @@ test('the single file plays and diagnoses from file:// and requests nothing', as
   page.context().on('request', (sent) => /^(blob|data):/.test(sent.url()) || requests.push(sent.url()));
   await page.goto(`${href}#s=${POISON}&t=1000`);
   await opened(page, POISON);
+  await page.getByRole('button', { name: 'Open workbench' }).click();
   await diagnose(page);
   await playUnvisitedLesson(page);
   expect(await page.evaluate(() => [...document.fonts].map((font) => font.status))).toEqual(['loaded']);
