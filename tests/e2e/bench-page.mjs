@@ -10,7 +10,7 @@ import { baseURL, launchOptions } from './browser.mjs';
 const TRACED_MS = 5_000;
 const large = { width: 2560, height: 1440 };
 /** As wide as twelve lanes need to be for 300 tokens, and as the floor is that they are held against. */
-const wide = { width: 3072, height: 1440 };
+const wide = { width: 3372, height: 1440 };
 
 /** Twelve lanes that fill a wide screen with tokens, all of them on their way through. */
 const tokens300 = `title 300 tokens

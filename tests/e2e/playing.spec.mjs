@@ -116,7 +116,7 @@ at 3s p1 sends 1200 messages over 60 groups, 20 a second
 run until 60s`;
 
 async function playBusy(page) {
-  await page.setViewportSize({ width: 2560, height: 1440 });
+  await page.setViewportSize({ width: 2860, height: 1440 });
   await openText(page, BUSY, 6_000);
   await page.getByTestId('play').click();
   await until(page, (now) => now.time > 7_000);
