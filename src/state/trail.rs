@@ -36,6 +36,10 @@ const MAX_LAG_MS: f64 = 480.0;
 const ARRIVAL_MS: f64 = 32.0;
 /// Most waves that may wait at a fixed speed.
 const MAX_BACKLOG: usize = 40;
+/// Most movements within about [`LOAD_WINDOW_MS`] that travel at a fixed speed. With more, every
+/// wave would last only a frame or two.
+const MAX_LOAD: f64 = 50.0;
+const LOAD_WINDOW_MS: f64 = 1_500.0;
 /// Each hurried wave takes this share of the one before, until the target is reached. The first
 /// repetitions of a pattern stay slow enough to follow.
 const RAMP: f64 = 0.85;
@@ -82,6 +86,8 @@ pub struct Trail {
     queue: VecDeque<(Wave, f64)>,
     /// Real time since the last jump.
     real_ms: f64,
+    /// Recent movements that travelled at a fixed speed; it decays with real time.
+    load: f64,
     travel: Option<Travel>,
     /// Target real time of a wave; None at a fixed speed.
     target_ms: Option<f64>,
@@ -126,13 +132,15 @@ impl Trail {
             Pace::Step | Pace::Guided(_) => self.queue.len() + movements > MAX_STEP_MOVEMENTS,
             Pace::Fixed(speed) => {
                 let waiting = self.queue.len() + movements;
-                speed >= FLOW_SPEED || waiting > MAX_BACKLOG || self.flow.is_dense()
+                self.load += movements as f64;
+                let is_overloaded = waiting > MAX_BACKLOG || self.load > MAX_LOAD;
+                speed >= FLOW_SPEED || is_overloaded || self.flow.is_dense()
             }
             Pace::Flow => true,
         };
         if is_heavy {
             self.queue.clear();
-            self.travel = None;
+            (self.travel, self.load) = (None, 0.0);
             return self.flow.record(new);
         }
         let due_ms = match pace {
@@ -160,6 +168,7 @@ impl Trail {
     pub fn advance(&mut self, session: &Session, passed_ms: f64) -> bool {
         let flow_ended = self.flow.decay(passed_ms);
         self.real_ms += passed_ms;
+        self.load *= (-passed_ms / LOAD_WINDOW_MS).exp();
         // Tokens are painted at their destination for one frame before the state changes.
         let is_over = |travel: &mut Travel| travel.progress >= 1.0 || travel.due_ms < self.real_ms;
         if let Some(arrived) = self.travel.take_if(is_over) {
