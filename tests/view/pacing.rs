@@ -168,3 +168,17 @@ fn at_a_fixed_speed_the_stage_is_at_most_half_a_second_behind() {
         assert!(waves > 0, "{id}");
     }
 }
+
+#[test]
+fn a_sustained_load_becomes_flow_instead_of_hurried_waves() {
+    let source = "topic t FIFO 12 queues\ngroup g reads t orderly, handles in 400ms\n\
+        producer p selects by hash\nconsumer c in g\n\
+        at 2s p sends 200 messages over 60 groups, 20 a second\n";
+    let mut player = Player::new(&program("load", source).unwrap());
+    while player.real_ms < 9_000.0 {
+        player.session.run_until(player.real_ms as i64);
+        player.frame(Pace::Fixed(1.0));
+        let is_flow = player.trail.travel().is_none() && !player.trail.flow().is_empty();
+        assert!(is_flow || player.real_ms < 6_000.0, "at {} ms", player.real_ms);
+    }
+}
