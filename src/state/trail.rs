@@ -36,10 +36,11 @@ const MAX_LAG_MS: f64 = 480.0;
 const ARRIVAL_MS: f64 = 32.0;
 /// Most waves that may wait at a fixed speed.
 const MAX_BACKLOG: usize = 40;
-/// Most movements within about [`LOAD_WINDOW_MS`] that travel at a fixed speed. With more, every
-/// wave would last only a frame or two.
-const MAX_LOAD: f64 = 50.0;
-const LOAD_WINDOW_MS: f64 = 1_500.0;
+/// Most movements within about [`LOAD_WINDOW_MS`] that all travel at a fixed speed. With more, each
+/// wave would last only a frame or two, so only those with [`LOADED_WAVE_MS`] left are shown.
+const MAX_LOAD: f64 = 40.0;
+const LOAD_WINDOW_MS: f64 = 2_000.0;
+const LOADED_WAVE_MS: f64 = 300.0;
 /// Each hurried wave takes this share of the one before, until the target is reached. The first
 /// repetitions of a pattern stay slow enough to follow.
 const RAMP: f64 = 0.85;
@@ -133,8 +134,7 @@ impl Trail {
             Pace::Fixed(speed) => {
                 let waiting = self.queue.len() + movements;
                 self.load += movements as f64;
-                let is_overloaded = waiting > MAX_BACKLOG || self.load > MAX_LOAD;
-                speed >= FLOW_SPEED || is_overloaded || self.flow.is_dense()
+                speed >= FLOW_SPEED || waiting > MAX_BACKLOG || self.flow.is_dense()
             }
             Pace::Flow => true,
         };
@@ -169,16 +169,19 @@ impl Trail {
         let flow_ended = self.flow.decay(passed_ms);
         self.real_ms += passed_ms;
         self.load *= (-passed_ms / LOAD_WINDOW_MS).exp();
+        let is_loaded = self.load > MAX_LOAD;
         // Tokens are painted at their destination for one frame before the state changes.
         let is_over = |travel: &mut Travel| travel.progress >= 1.0 || travel.due_ms < self.real_ms;
         if let Some(arrived) = self.travel.take_if(is_over) {
-            self.queue.retain(|(_, due_ms)| *due_ms >= self.real_ms);
+            let least_ms = if is_loaded { LOADED_WAVE_MS } else { 0.0 };
+            self.queue.retain(|(_, due_ms)| *due_ms >= self.real_ms + least_ms);
             self.start(session, Some(arrived.after));
             return true;
         }
         if let Some(travel) = &mut self.travel {
             // Move fast enough for this wave and for each waiting one to arrive in time.
-            let deadlines = [travel.due_ms].into_iter().chain(self.queue.iter().map(|w| w.1));
+            let waiting = self.queue.iter().filter(|_| !is_loaded).map(|(_, due_ms)| *due_ms);
+            let deadlines = [travel.due_ms].into_iter().chain(waiting);
             let rates = deadlines.zip(0_u32..).map(|(due_ms, ahead)| {
                 let ahead = f64::from(ahead);
                 let left_ms = due_ms - self.real_ms - ARRIVAL_MS * (ahead + 1.0);

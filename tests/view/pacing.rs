@@ -170,15 +170,19 @@ fn at_a_fixed_speed_the_stage_is_at_most_half_a_second_behind() {
 }
 
 #[test]
-fn a_sustained_load_becomes_flow_instead_of_hurried_waves() {
+fn under_a_sustained_load_a_wave_lasts_long_enough_to_be_seen() {
     let source = "topic t FIFO 12 queues\ngroup g reads t orderly, handles in 400ms\n\
         producer p selects by hash\nconsumer c in g\n\
         at 2s p sends 200 messages over 60 groups, 20 a second\n";
     let mut player = Player::new(&program("load", source).unwrap());
+    let mut waves = std::collections::BTreeSet::new();
     while player.real_ms < 9_000.0 {
         player.session.run_until(player.real_ms as i64);
         player.frame(Pace::Fixed(1.0));
-        let is_flow = player.trail.travel().is_none() && !player.trail.flow().is_empty();
-        assert!(is_flow || player.real_ms < 6_000.0, "at {} ms", player.real_ms);
+        if let Some(travel) = player.trail.travel().filter(|_| player.real_ms >= 6_000.0) {
+            assert!(player.real_ms - travel.wave.at_ms as f64 <= 500.0);
+            waves.insert(travel.wave.before_event);
+        }
     }
+    assert!((5..=12).contains(&waves.len()), "{} waves in 3 s", waves.len());
 }

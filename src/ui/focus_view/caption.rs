@@ -75,7 +75,8 @@ pub fn Caption(Props { frame, on }: &Props) -> Html {
             ("intro", say(heading(question), Html::default(), ""))
         }
         _ => {
-            let sentence = drawn_sentence(frame).filter(|_| frame.now_ms > 0 && !frame.is_welcome());
+            let sentence =
+                drawn_sentence(frame).filter(|_| frame.now_ms > 0 && !frame.is_welcome());
             let body = sentence.as_deref().unwrap_or(program.about.get(language));
             let title = frame.scenario.title(frame.locale);
             ("outcome", say(title.into(), Html::default(), body))
