@@ -120,14 +120,14 @@ test.describe('the zoomed workbench in WebKit', () => {
   test('the menu key opens the menu at the selected item, as in Chromium', async ({ webkit, page: chromium }) => {
     // A stage with two queues has a zoom of its own inside that of the body.
     const link = `#x=${encodeURIComponent('topic t FIFO 2 queues\ngroup g reads t orderly\nconsumer c in g')}&t=1000&view=workbench`;
-    // Beside a wider panel the Processed column becomes a band, and leaves the drawing room to zoom.
-    const widenPanel = () => document.documentElement.style.setProperty('--panel-chosen', '480px');
-    await webkit.executeScript(widenPanel);
+    // A narrower panel gives the drawing room to zoom beside the Processed column.
+    const narrowPanel = () => document.documentElement.style.setProperty('--panel-chosen', '250px');
+    await webkit.executeScript(narrowPanel);
     await webkit.executeScript((hash) => (location.hash = hash), link);
     await expect.poll(() => webkit.executeScript(() => Number(document.querySelector('.stage-canvas')?.style.zoom))).toBeGreaterThan(1);
     await chromium.setViewportSize({ width: 1920, height: 1080 });
     await chromium.goto(`./${link}`);
-    await chromium.evaluate(widenPanel);
+    await chromium.evaluate(narrowPanel);
     await expect.poll(() => chromium.locator('.stage-canvas').evaluate((canvas) => Number(canvas.style.zoom))).toBeGreaterThan(1);
     const lane = await chromium.locator('.stage-svg .lane').first().boundingBox();
     await (await find(webkit, '.stage-scroll')).sendKeys(Key.ARROW_DOWN);
