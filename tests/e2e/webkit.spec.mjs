@@ -127,6 +127,7 @@ test.describe('the zoomed workbench in WebKit', () => {
     await expect.poll(() => webkit.executeScript(() => Number(document.querySelector('.stage-canvas')?.style.zoom))).toBeGreaterThan(1);
     await chromium.setViewportSize({ width: 1920, height: 1080 });
     await chromium.goto(`./${link}`);
+    await expect(chromium.locator('body')).toHaveAttribute('data-hash', /./);
     await chromium.evaluate(narrowPanel);
     await expect.poll(() => chromium.locator('.stage-canvas').evaluate((canvas) => Number(canvas.style.zoom))).toBeGreaterThan(1);
     const lane = await chromium.locator('.stage-svg .lane').first().boundingBox();
