@@ -33,7 +33,7 @@ pub struct Job {
 pub struct Check {
     /// The name of the lesson file, without its extension.
     pub lesson: String,
-    /// What the driver does.
+    /// The task that the Java driver runs for this check.
     pub job: Job,
     /// For a faulty block, text that the failure must contain.
     pub rejection: Option<String>,
