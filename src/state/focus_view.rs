@@ -18,14 +18,14 @@ pub(crate) enum Screen {
 
 impl Screen {
     /// Returns the name used in storage and links.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Focus => "focus",
             Self::Workbench => "workbench",
         }
     }
 
-    pub fn of_name(name: &str) -> Option<Self> {
+    pub(crate) fn of_name(name: &str) -> Option<Self> {
         [Self::Focus, Self::Workbench].into_iter().find(|screen| screen.name() == name)
     }
 }
@@ -65,13 +65,13 @@ pub(crate) struct FocusView {
 
 impl FocusView {
     /// Returns an event handler that sends `request`.
-    pub fn on<E: 'static>(&self, request: Request) -> Callback<E> {
+    pub(crate) fn on<E: 'static>(&self, request: Request) -> Callback<E> {
         self.send.reform(move |_| request)
     }
 
     /// Returns the stop after the current one. The outcome of a changed run takes the place of the
     /// remaining steps.
-    pub fn next_stop(&self) -> Option<Stop> {
+    pub(crate) fn next_stop(&self) -> Option<Stop> {
         match self.stops.iter().position(|stop| *stop == self.stop) {
             Some(index) => self.stops.get(index + 1).copied(),
             None => self.stops.iter().copied().find(|stop| stop.is_closing()),

@@ -35,14 +35,14 @@ pub(super) struct FocusState {
 }
 
 impl FocusState {
-    pub fn new(send: Callback<Request>) -> Self {
+    pub(crate) fn new(send: Callback<Request>) -> Self {
         let (screen, slide_screen) = screen::initial();
         let shared = FocusView { is_shown: screen == Screen::Focus, send, ..FocusView::default() };
         Self { shared, screen, slide_screen, visited: None, solved: None, is_chosen: false }
     }
 
     /// Lets the time alone decide the stop, as after a seek.
-    pub fn forget_visit(&mut self) {
+    pub(crate) fn forget_visit(&mut self) {
         self.visited = None;
     }
 }

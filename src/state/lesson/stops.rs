@@ -34,7 +34,7 @@ impl From<SlideKind> for Stop {
 
 impl Stop {
     /// Whether it follows the lesson's steps and does not depend on the time.
-    pub fn is_closing(self) -> bool {
+    pub(crate) fn is_closing(self) -> bool {
         matches!(self, Self::Exercise | Self::Takeaway)
     }
 }

@@ -24,13 +24,13 @@ use crate::ui::panel::question::marks;
 use crate::ui::stage::drawn_sentence;
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     pub frame: Rc<Frame>,
     pub on: Callback<Msg>,
 }
 
 #[component]
-pub fn Caption(Props { frame, on }: &Props) -> Html {
+pub(crate) fn Caption(Props { frame, on }: &Props) -> Html {
     let (view, is_in_track) = (use_focus_view(), use_teaching().course.is_some());
     let (program, language) = (&frame.scenario.program, lang(frame.locale));
     let place = LessonPosition::of_scenario(&frame.scenario);

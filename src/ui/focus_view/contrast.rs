@@ -13,7 +13,7 @@ const SHOWN: usize = 3;
 
 /// One outcome of a message.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Outcome {
+pub(crate) struct Outcome {
     pub label: String,
     pub mark: Mark,
     pub at_ms: Ms,
@@ -28,11 +28,11 @@ impl Outcome {
 
 /// The Processed column of a finished run: the outcomes by consumer group and series.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Outcomes(Vec<(String, Vec<Outcome>)>);
+pub(crate) struct Outcomes(Vec<(String, Vec<Outcome>)>);
 
 impl Outcomes {
     /// Runs a program to its end.
-    pub fn of(program: &Program) -> Self {
+    pub(crate) fn of(program: &Program) -> Self {
         let session = Session::new(program.seed, program.model.clone(), program.journal());
         let mut session = session.with_event_limit(MAX_EVENTS);
         session.run_until(program.until_ms);
@@ -61,7 +61,7 @@ impl Outcomes {
 
 /// The same positions of one row in two runs.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Contrast {
+pub(crate) struct Contrast {
     pub before: Vec<Outcome>,
     pub after: Vec<Outcome>,
     /// The times of the last shown outcomes, if the messages are the same in both.
@@ -71,7 +71,7 @@ pub struct Contrast {
 impl Contrast {
     /// Chooses the part that shows the change best: the row of `series` if it differs, else the
     /// first row whose order differs, else the first whose timing does.
-    pub fn of(before: &Outcomes, after: &Outcomes, series: Option<&str>) -> Self {
+    pub(crate) fn of(before: &Outcomes, after: &Outcomes, series: Option<&str>) -> Self {
         let names = || before.0.iter().chain(&after.0).map(|row| row.0.as_str());
         let is_named =
             |name: &&str| series.is_some_and(|series| name.rsplit(' ').next() == Some(series));

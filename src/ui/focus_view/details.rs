@@ -18,7 +18,7 @@ const WIDTH: f64 = 360.0;
 const MARGIN: f64 = 10.0;
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     pub frame: Rc<Frame>,
     pub subject: Subject,
     /// Left, top, right and bottom edge of the selection in the diagram.
@@ -27,7 +27,7 @@ pub struct Props {
 }
 
 #[component]
-pub fn Details(Props { frame, subject, beside, on }: &Props) -> Html {
+pub(crate) fn Details(Props { frame, subject, beside, on }: &Props) -> Html {
     let [left, top, right, bottom] = *beside;
     let (width, height) = (f64::from(frame.size.0), f64::from(frame.size.1));
     let is_low = top + bottom > height;

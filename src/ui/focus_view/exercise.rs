@@ -20,12 +20,12 @@ use crate::ui::labels;
 use crate::ui::panel::goals_reached;
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     pub frame: Rc<Frame>,
 }
 
 #[component]
-pub fn Exercise(Props { frame }: &Props) -> Html {
+pub(crate) fn Exercise(Props { frame }: &Props) -> Html {
     let (view, text, language) = (use_focus_view(), FocusText(frame.locale), lang(frame.locale));
     let lesson = view.original.clone();
     let solved = use_memo(lesson.clone(), |lesson| solution(lesson.as_ref()?));

@@ -18,13 +18,13 @@ use crate::ui::icon::{icon, logo, Icon};
 use crate::ui::presenter::lesson_count;
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     pub frame: Rc<Frame>,
     pub on: Callback<Msg>,
 }
 
 #[component]
-pub fn Header(Props { frame, on }: &Props) -> Html {
+pub(crate) fn Header(Props { frame, on }: &Props) -> Html {
     let (teaching, locale) = (use_teaching(), frame.locale);
     let position = teaching.position.as_deref().filter(|_| frame.presenting);
     let between = position.filter(|position| position.interlude().is_some());

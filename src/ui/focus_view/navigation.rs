@@ -17,13 +17,13 @@ use crate::ui::icon::{sized, Icon};
 use crate::ui::transport::use_slider;
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     pub frame: Rc<Frame>,
     pub on: Callback<Msg>,
 }
 
 #[component]
-pub fn Navigation(Props { frame, on }: &Props) -> Html {
+pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
     let view = use_focus_view();
     let (text, shell, transport) =
         (FocusText(frame.locale), Shell(frame.locale), TransportText(frame.locale));

@@ -10,7 +10,7 @@ use crate::ui::labels::split;
 use crate::ui::token::Hue;
 
 /// Renders text with its message labels as chips. `with_events` adds their business events.
-pub fn chips(frame: &Frame, text: &str, with_events: bool) -> Html {
+pub(crate) fn chips(frame: &Frame, text: &str, with_events: bool) -> Html {
     // Chinese has no spaces, so only ASCII characters continue a word.
     let in_word = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
     let mut nodes: Vec<Html> = Vec::new();
@@ -28,7 +28,7 @@ pub fn chips(frame: &Frame, text: &str, with_events: bool) -> Html {
 }
 
 /// Renders text in which backticks mark code.
-pub fn with_code(frame: &Frame, text: &str, with_events: bool) -> Html {
+pub(crate) fn with_code(frame: &Frame, text: &str, with_events: bool) -> Html {
     let piece = |(index, piece): (usize, &str)| match index % 2 {
         1 => html! { <code>{ piece }</code> },
         _ => chips(frame, piece, with_events),
@@ -37,7 +37,7 @@ pub fn with_code(frame: &Frame, text: &str, with_events: bool) -> Html {
 }
 
 /// Renders a label as a chip, if the scenario has its series.
-pub fn chip(frame: &Frame, label: &str, with_event: bool) -> Option<Html> {
+pub(crate) fn chip(frame: &Frame, label: &str, with_event: bool) -> Option<Html> {
     let (series, _) = split(label)?;
     let run = frame.core.read();
     let names = &run.session.world().shared.names;

@@ -13,7 +13,7 @@ use crate::ui::stage::{resting, token_state};
 use crate::ui::token::{shape_lettered, Hue, Lettering, Look, TokenState};
 
 /// Draws all items. `selection` gets a ring.
-pub fn draw(picture: &Picture, selection: Option<Subject>) -> Draw {
+pub(crate) fn draw(picture: &Picture, selection: Option<Subject>) -> Draw {
     let mut all = Draw::new();
     for (index, item) in picture.items.iter().enumerate() {
         let mut draw = Draw::new();
@@ -98,7 +98,7 @@ fn style_class(style: Style) -> &'static str {
 }
 
 /// Returns the look and the texts of a token.
-pub fn appearance(chip: &Chip, metrics: Metrics) -> (Look, Lettering) {
+pub(crate) fn appearance(chip: &Chip, metrics: Metrics) -> (Look, Lettering) {
     let state = match chip.face {
         Face::Token(state) => token_state(state),
         Face::Slot(state) => resting(state).unwrap_or(TokenState::Ready),

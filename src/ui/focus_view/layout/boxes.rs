@@ -67,7 +67,7 @@ impl Area for Rect {
 
 /// Returns the indices of the strongest items whose sizes fit `room`, in their own order. The
 /// strongest is always included. If any is left out, `summary` is kept free.
-pub fn choose(items: &[(Rank, f64)], room: f64, summary: f64) -> Vec<usize> {
+pub(crate) fn choose(items: &[(Rank, f64)], room: f64, summary: f64) -> Vec<usize> {
     let is_complete = items.iter().map(|item| item.1).sum::<f64>() <= room;
     let mut room = if is_complete { f64::INFINITY } else { room - summary };
     let mut order: Vec<usize> = (0..items.len()).collect();
@@ -84,13 +84,13 @@ pub fn choose(items: &[(Rank, f64)], room: f64, summary: f64) -> Vec<usize> {
 }
 
 /// Returns the indices of the `count` strongest items, in their own order.
-pub fn strongest(ranks: impl Iterator<Item = Rank>, count: usize) -> Vec<usize> {
+pub(crate) fn strongest(ranks: impl Iterator<Item = Rank>, count: usize) -> Vec<usize> {
     choose(&ranks.map(|rank| (rank, 1.0)).collect::<Vec<_>>(), count as f64, 0.0)
 }
 
 /// Stacks boxes with a least and a greatest height. They grow in proportion to the difference, and
 /// the height that remains is spread around them.
-pub fn stack(area: Rect, heights: &[(f64, f64)], gap: f64) -> Vec<Rect> {
+pub(crate) fn stack(area: Rect, heights: &[(f64, f64)], gap: f64) -> Vec<Rect> {
     let count = heights.len() as f64;
     let spare = area.h + gap - heights.iter().map(|(least, _)| least + gap).sum::<f64>();
     let wanted = heights.iter().map(|(least, most)| most - least).sum::<f64>();

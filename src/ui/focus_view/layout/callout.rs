@@ -14,7 +14,7 @@ use crate::ui::stage::svg::Path;
 const POINTER: f64 = 9.0;
 
 /// Outlines the first target that is in the picture, and points the callout at it.
-pub fn draw(context: &Context<'_>, picture: &mut Picture) {
+pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     let cue = context.cue;
     let mut drawn =
         cue.targets.iter().enumerate().filter_map(|(rank, t)| Some((rank, picture.locate(*t)?)));

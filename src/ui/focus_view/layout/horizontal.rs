@@ -26,7 +26,7 @@ struct Columns {
     rows: Rect,
 }
 
-pub fn place(context: &Context<'_>, picture: &mut Picture) {
+pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let metrics = picture.metrics;
     let margin = if metrics.width >= 960.0 { metrics.px * 1.25 } else { 6.0 };
     let whole = Rect { x: 0.0, y: 0.0, w: metrics.width, h: metrics.height };

@@ -17,27 +17,27 @@ use crate::ui::stage::layout::Rect;
 
 impl Metrics {
     /// Height of a queue's panel, without the line below its tokens.
-    pub fn lane_height(&self, lane: &Lane) -> f64 {
+    pub(crate) fn lane_height(&self, lane: &Lane) -> f64 {
         let tokens = self.token.1 + 2.0 * self.rail();
         self.title() + self.gap() + if lane.strip.final_len > 0 { tokens } else { 0.0 }
     }
 
     /// Height of a panel with a title and tokens.
-    pub fn strip_height(&self) -> f64 {
+    pub(crate) fn strip_height(&self) -> f64 {
         self.title() + self.token.1 + self.gap() + 4.0
     }
 
-    pub fn task_height(&self) -> f64 {
+    pub(crate) fn task_height(&self) -> f64 {
         self.token.1.max(2.0 * self.line()) + self.gap() + 1.0
     }
 
     /// Width of a task whose text is beside its token.
-    pub fn task_width(&self) -> f64 {
+    pub(crate) fn task_width(&self) -> f64 {
         self.token.0 + 3.0 * self.gap() + self.px * 7.2
     }
 
     /// Side of a message group's letter.
-    pub fn letter(&self) -> f64 {
+    pub(crate) fn letter(&self) -> f64 {
         (self.px * 1.9).round()
     }
 }
@@ -71,7 +71,7 @@ impl Context<'_> {
         picture.status(rest, Align::End, status);
     }
 
-    pub fn producer(&self, picture: &mut Picture, producer: &Producer, rect: Rect) {
+    pub(crate) fn producer(&self, picture: &mut Picture, producer: &Producer, rect: Rect) {
         let metrics = picture.metrics;
         self.panel(picture, "card", rect, Some(Subject::Producer(producer.id)), producer.rank);
         picture.anchor(Anchor::Producer(producer.id), rect);
@@ -111,7 +111,7 @@ impl Context<'_> {
     }
 
     /// Draws a message group's letter, with its key and arithmetic if the rectangle is wide.
-    pub fn route(&self, picture: &mut Picture, route: &Route, mut rect: Rect) {
+    pub(crate) fn route(&self, picture: &mut Picture, route: &Route, mut rect: Rect) {
         let metrics = picture.metrics;
         (picture.subject, picture.is_dim) = (None, false);
         picture.anchor(Anchor::Route(route.series.clone()), rect);
@@ -131,7 +131,7 @@ impl Context<'_> {
         }
     }
 
-    pub fn lane(&self, picture: &mut Picture, lane: &Lane, rect: Rect) {
+    pub(crate) fn lane(&self, picture: &mut Picture, lane: &Lane, rect: Rect) {
         let metrics = picture.metrics;
         self.panel(picture, "card", rect, Some(Subject::Queue(lane.queue)), lane.rank);
         picture.anchor(Anchor::Lane(lane.queue), rect);
@@ -199,7 +199,7 @@ impl Context<'_> {
     }
 
     /// Draws a lock as a ring, with its lease and owner in `text`.
-    pub fn lock(
+    pub(crate) fn lock(
         &self,
         picture: &mut Picture,
         (lane, lock): (&Lane, &Lock),
@@ -219,7 +219,7 @@ impl Context<'_> {
         }
     }
 
-    pub fn shelf(&self, picture: &mut Picture, shelf: &Shelf, rect: Rect) {
+    pub(crate) fn shelf(&self, picture: &mut Picture, shelf: &Shelf, rect: Rect) {
         let metrics = picture.metrics;
         let subject = if let ShelfKind::Delay(level) = shelf.kind {
             Some(Subject::Level(level))
@@ -255,7 +255,12 @@ impl Context<'_> {
     }
 
     /// Draws a consumer's card and returns the area for its tasks, unless it has none to show.
-    pub fn consumer(&self, picture: &mut Picture, consumer: &Consumer, rect: Rect) -> Option<Rect> {
+    pub(crate) fn consumer(
+        &self,
+        picture: &mut Picture,
+        consumer: &Consumer,
+        rect: Rect,
+    ) -> Option<Rect> {
         let metrics = picture.metrics;
         let class = match consumer.id {
             None => "zone is-absent",
@@ -278,7 +283,7 @@ impl Context<'_> {
         (!consumer.tasks.is_empty()).then_some(rest)
     }
 
-    pub fn task(
+    pub(crate) fn task(
         &self,
         picture: &mut Picture,
         (id, index): (ClientId, usize),
@@ -335,7 +340,7 @@ impl Context<'_> {
         picture.status(note, align, &task.note);
     }
 
-    pub fn row(&self, picture: &mut Picture, index: usize, row: &Row, rect: Rect) {
+    pub(crate) fn row(&self, picture: &mut Picture, index: usize, row: &Row, rect: Rect) {
         let metrics = picture.metrics;
         self.panel(picture, "card", rect, None, row.rank);
         picture.is_dim &= row.status.tone != Tone::Alert;

@@ -8,7 +8,7 @@ const REFERENCE: (f64, f64) = (1_440.0, 648.0);
 const SMALLEST: (f64, f64) = (560.0, 200.0);
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Metrics {
+pub(crate) struct Metrics {
     /// Size of the drawing, in its own units.
     pub width: f64,
     pub height: f64,
@@ -23,7 +23,12 @@ pub struct Metrics {
 
 impl Metrics {
     /// Chooses the sizes for an area. `is_simple` allows the largest tokens.
-    pub fn new((w, h): (f64, f64), is_slide: bool, is_simple: bool, events: &[String]) -> Self {
+    pub(crate) fn new(
+        (w, h): (f64, f64),
+        is_slide: bool,
+        is_simple: bool,
+        events: &[String],
+    ) -> Self {
         let is_vertical = w < SMALLEST.0 && h >= 300.0;
         let ratio = |(width, height): (f64, f64)| (w / width).min(h / height);
         let scale = match ratio(REFERENCE) {
@@ -48,17 +53,17 @@ impl Metrics {
     }
 
     /// Height of a line of text.
-    pub fn line(&self) -> f64 {
+    pub(crate) fn line(&self) -> f64 {
         (self.px * 1.3).round()
     }
 
     /// Height of a title line.
-    pub fn title(&self) -> f64 {
+    pub(crate) fn title(&self) -> f64 {
         (self.px * 1.5).round()
     }
 
     /// Padding inside a panel.
-    pub fn pad(&self) -> f64 {
+    pub(crate) fn pad(&self) -> f64 {
         if self.px > 13.0 {
             10.0
         } else {
@@ -67,7 +72,7 @@ impl Metrics {
     }
 
     /// Space between tokens and between stacked panels.
-    pub fn gap(&self) -> f64 {
+    pub(crate) fn gap(&self) -> f64 {
         if self.px > 13.0 {
             7.0
         } else {
@@ -76,7 +81,7 @@ impl Metrics {
     }
 
     /// Height of the rails above and below a queue's tokens.
-    pub fn rail(&self) -> f64 {
+    pub(crate) fn rail(&self) -> f64 {
         match self.token.1 {
             _ if self.is_vertical => 4.0,
             44.0.. => 11.0,
@@ -85,18 +90,18 @@ impl Metrics {
     }
 
     /// Width of a panel that holds `count` tokens.
-    pub fn strip_width(&self, count: usize) -> f64 {
+    pub(crate) fn strip_width(&self, count: usize) -> f64 {
         count as f64 * (self.token.0 + self.gap()) - self.gap() + 2.0 * self.inset()
     }
 
     /// Number of tokens that a panel of this width holds; at least one.
-    pub fn capacity(&self, width: f64) -> usize {
+    pub(crate) fn capacity(&self, width: f64) -> usize {
         let room = width - 2.0 * self.inset() + self.gap() + 0.01;
         ((room / (self.token.0 + self.gap())) as usize).max(1)
     }
 
     /// Space between a panel's edge and its tokens, where hidden ones peek out.
-    pub fn inset(&self) -> f64 {
+    pub(crate) fn inset(&self) -> f64 {
         self.pad() + 3.0
     }
 }

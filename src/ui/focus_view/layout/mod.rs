@@ -12,13 +12,13 @@ mod text;
 mod vertical;
 mod wires;
 
-pub use boxes::Area;
-pub use metrics::Metrics;
-pub use paths::leg_path;
+pub(crate) use boxes::Area;
+pub(crate) use metrics::Metrics;
+pub(crate) use paths::leg_path;
 #[cfg(test)]
-pub use picture::Anchor;
-pub use picture::{Align, Glyph, Item, Picture, Shape, Style};
-pub use text::{truncated, width};
+pub(crate) use picture::Anchor;
+pub(crate) use picture::{Align, Glyph, Item, Picture, Shape, Style};
+pub(crate) use text::{truncated, width};
 
 use super::scene::{Cue, Scene, Status};
 use crate::i18n::focus_view::SceneText;
@@ -27,7 +27,7 @@ use crate::i18n::Locale;
 
 /// The area that the diagram gets.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Viewport {
+pub(crate) struct Viewport {
     /// Width and height, in CSS px.
     pub size: (f64, f64),
     /// Whether it is projected, and so needs larger text.
@@ -46,7 +46,7 @@ struct Context<'a> {
 }
 
 impl Picture {
-    pub fn of(scene: &Scene, cue: &Cue, viewport: Viewport, locale: Locale) -> Self {
+    pub(crate) fn of(scene: &Scene, cue: &Cue, viewport: Viewport, locale: Locale) -> Self {
         let is_simple = scene.final_lanes <= 1 && scene.shelves.is_empty();
         let (text, stage) = (SceneText(locale), StageText(locale));
         let context = Context { scene, cue, text, stage, is_simple, no_status: Status::default() };

@@ -15,7 +15,7 @@ const SEGMENTS: u32 = 10;
 /// Returns the points of a leg of a message of `series`, from the picture `before` it to the
 /// picture `after` it. The path is empty if one of its stations is not drawn. An acknowledged
 /// message travels on to the Processed column.
-pub fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Picture) -> Vec<Point> {
+pub(crate) fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Picture) -> Vec<Point> {
     let end = match (leg.to, leg.group) {
         (Station::Acked { .. }, Some(group)) => after.at(&Anchor::Processed(group, leg.msg)),
         _ => station(after, leg.to, leg.msg, series),
@@ -33,7 +33,7 @@ pub fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Picture) -> V
 }
 
 /// Returns where a token rests between its producer and the broker.
-pub fn in_transit(picture: &Picture, series: &str) -> Option<Rect> {
+pub(crate) fn in_transit(picture: &Picture, series: &str) -> Option<Rect> {
     picture.at(&Anchor::Route(series.to_owned())).or_else(|| {
         let from = picture.find(|anchor| matches!(anchor, Anchor::Producer(_)))?;
         let to = picture.find(|anchor| matches!(anchor, Anchor::Lane(_) | Anchor::Shelf(_)))?;

@@ -11,7 +11,7 @@ use crate::ui::stage::layout::Rect;
 
 /// A laid-out scene.
 #[derive(Clone, Debug)]
-pub struct Picture {
+pub(crate) struct Picture {
     pub metrics: Metrics,
     /// From back to front.
     pub items: Vec<Item>,
@@ -22,7 +22,7 @@ pub struct Picture {
 }
 
 #[derive(Clone, Debug)]
-pub struct Item {
+pub(crate) struct Item {
     pub shape: Shape,
     pub rect: Rect,
     /// The entity that a click on it selects.
@@ -31,7 +31,7 @@ pub struct Item {
 }
 
 #[derive(Clone, Debug)]
-pub enum Shape {
+pub(crate) enum Shape {
     /// A rounded rectangle with its CSS class and corner radius.
     Panel(&'static str, f64),
     Text(Style, Align, Words),
@@ -50,7 +50,7 @@ pub enum Shape {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Glyph {
+pub(crate) enum Glyph {
     Producer,
     Locked,
     Unlocked,
@@ -63,7 +63,7 @@ pub enum Glyph {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Style {
+pub(crate) enum Style {
     Title,
     Strong,
     Note,
@@ -74,7 +74,7 @@ pub enum Style {
 
 impl Style {
     /// Returns the font size, given the smallest.
-    pub fn px(self, smallest: f64) -> f64 {
+    pub(crate) fn px(self, smallest: f64) -> f64 {
         match self {
             Self::Title | Self::LargeAlert => (smallest * 1.2).round(),
             Self::Callout => (smallest * 1.1).round(),
@@ -83,7 +83,7 @@ impl Style {
     }
 
     /// Returns the font size at which [`width`] gives the width in this style's weight.
-    pub fn measuring_px(self, smallest: f64) -> f64 {
+    pub(crate) fn measuring_px(self, smallest: f64) -> f64 {
         self.px(smallest) * if self == Self::Note { 0.97 } else { 1.02 }
     }
 }
@@ -99,7 +99,7 @@ impl From<Tone> for Style {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Align {
+pub(crate) enum Align {
     Start,
     Middle,
     End,
@@ -107,7 +107,7 @@ pub enum Align {
 
 /// A named position in the picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Anchor {
+pub(crate) enum Anchor {
     Producer(ProducerId),
     /// The route of a series.
     Route(String),
@@ -183,16 +183,16 @@ impl Picture {
     }
 
     /// Returns the last anchor that `is_it` accepts.
-    pub fn find(&self, is_it: impl Fn(&Anchor) -> bool) -> Option<Rect> {
+    pub(crate) fn find(&self, is_it: impl Fn(&Anchor) -> bool) -> Option<Rect> {
         self.anchors.iter().rfind(|(anchor, _)| is_it(anchor)).map(|(_, rect)| *rect)
     }
 
-    pub fn at(&self, anchor: &Anchor) -> Option<Rect> {
+    pub(crate) fn at(&self, anchor: &Anchor) -> Option<Rect> {
         self.find(|other| other == anchor)
     }
 
     /// Returns where a target is drawn. A message is where it is most active.
-    pub fn locate(&self, target: Target) -> Option<Rect> {
+    pub(crate) fn locate(&self, target: Target) -> Option<Rect> {
         let processed = |msg| self.find(|a| matches!(a, Anchor::Processed(_, own) if *own == msg));
         match target {
             Target::Processed(msg) => processed(msg),

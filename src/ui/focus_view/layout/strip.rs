@@ -11,14 +11,14 @@ use crate::ui::stage::layout::Rect;
 const SLIVER_W: f64 = 4.0;
 
 /// One position of a window.
-pub struct Cell<'a> {
+pub(crate) struct Cell<'a> {
     pub position: usize,
     pub rect: Rect,
     pub chip: Option<&'a Chip>,
 }
 
 /// Returns the positions that fit a band, including those that are still empty.
-pub fn window<'a>(picture: &Picture, strip: &'a Strip, band: Rect) -> Vec<Cell<'a>> {
+pub(crate) fn window<'a>(picture: &Picture, strip: &'a Strip, band: Rect) -> Vec<Cell<'a>> {
     let metrics = picture.metrics;
     let count = metrics.capacity(band.w).min(strip.final_len);
     // One position before the anchor gives it context.
@@ -43,7 +43,7 @@ pub fn window<'a>(picture: &Picture, strip: &'a Strip, band: Rect) -> Vec<Cell<'
 }
 
 /// Draws the tokens of a window, and the edges of those hidden on either side.
-pub fn draw(picture: &mut Picture, cue: &Cue, strip: &Strip, cells: &[Cell<'_>]) {
+pub(crate) fn draw(picture: &mut Picture, cue: &Cue, strip: &Strip, cells: &[Cell<'_>]) {
     let (Some(first), Some(last)) = (cells.first(), cells.last()) else { return };
     let hue = |position: usize| {
         let nearest = position.saturating_sub(strip.first).min(strip.chips.len().saturating_sub(1));
@@ -67,7 +67,7 @@ pub fn draw(picture: &mut Picture, cue: &Cue, strip: &Strip, cells: &[Cell<'_>])
 }
 
 /// Draws a token. One that the caption names is never dimmed.
-pub fn token(picture: &mut Picture, cue: &Cue, chip: &Chip, rect: Rect) {
+pub(crate) fn token(picture: &mut Picture, cue: &Cue, chip: &Chip, rect: Rect) {
     let around = (picture.subject, picture.is_dim);
     picture.subject = Some(Subject::Message(chip.name.msg));
     picture.is_dim &= cue.rank(|target: Target| target.message() == Some(chip.name.msg)).is_none();

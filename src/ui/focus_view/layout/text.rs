@@ -1,7 +1,7 @@
 //! Text measurement without a browser.
 
 /// Estimates the width of a text in Inter of medium weight. The estimate is slightly too large.
-pub fn width(text: &str, px: f64) -> f64 {
+pub(crate) fn width(text: &str, px: f64) -> f64 {
     let advance = |c: char| match c {
         'i' | 'j' | 'l' | 'I' | ' ' | '.' | ',' | ':' | '·' | '\'' => 0.29,
         'f' | 'r' | 't' | '(' | ')' | '/' => 0.39,
@@ -15,7 +15,7 @@ pub fn width(text: &str, px: f64) -> f64 {
 }
 
 /// Truncates a text with an ellipsis to fit `room`. The result is empty if nothing else fits.
-pub fn truncated(text: &str, px: f64, room: f64) -> String {
+pub(crate) fn truncated(text: &str, px: f64, room: f64) -> String {
     if width(text, px) <= room {
         return text.to_owned();
     }
@@ -33,7 +33,7 @@ pub fn truncated(text: &str, px: f64, room: f64) -> String {
 }
 
 /// Splits a text into two lines of similar length, at a space if it has one.
-pub fn halves(text: &str) -> [&str; 2] {
+pub(crate) fn halves(text: &str) -> [&str; 2] {
     let middle = text.len() / 2;
     let spaces = text.match_indices(' ').map(|(at, _)| at);
     let at = spaces

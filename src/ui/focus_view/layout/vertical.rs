@@ -16,7 +16,7 @@ const LOCK_H: f64 = 46.0;
 const WIRE_H: f64 = 18.0;
 
 /// Places everything. If the bands need more height than the area has, the picture grows.
-pub fn place(context: &Context<'_>, picture: &mut Picture) {
+pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let (scene, cue, metrics) = (context.scene, context.cue, picture.metrics);
     let (gap, line) = (metrics.gap(), metrics.line());
     let when = |is_needed: bool, h: f64| if is_needed { h } else { 0.0 };

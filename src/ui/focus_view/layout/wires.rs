@@ -16,7 +16,7 @@ use crate::ui::stage::svg::Path;
 const HEAD: f64 = 7.0;
 
 /// Draws all wires between the items that are in the picture.
-pub fn draw(context: &Context<'_>, picture: &mut Picture) {
+pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     (picture.subject, picture.is_dim) = (None, false);
     let mut wires = Wires { context, picture };
     wires.sends();

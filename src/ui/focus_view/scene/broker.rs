@@ -14,7 +14,7 @@ use super::{
 };
 
 /// Returns the queues of all views. One that several groups read has the states of the first.
-pub fn lanes(source: &Source<'_>, views: &[StageView]) -> Vec<Lane> {
+pub(crate) fn lanes(source: &Source<'_>, views: &[StageView]) -> Vec<Lane> {
     let topic_of = |view: &StageView| view.topic.as_ref().map(|topic| topic.name.clone());
     let has_topics = views.iter().any(|view| topic_of(view) != topic_of(&views[0]));
     let mut lanes: Vec<Lane> = Vec::new();
@@ -157,7 +157,7 @@ fn lock(source: &Source<'_>, lock: &LockView) -> Option<Lock> {
     })
 }
 
-pub fn ruler(source: &Source<'_>, views: &[StageView]) -> Vec<(String, bool)> {
+pub(crate) fn ruler(source: &Source<'_>, views: &[StageView]) -> Vec<(String, bool)> {
     let levels = views.first().into_iter().flat_map(|view| &view.shelf.levels);
     let is_used = |level: &LevelView| source.outline.levels.contains(&level.level);
     let ruler: Vec<_> =
@@ -166,7 +166,7 @@ pub fn ruler(source: &Source<'_>, views: &[StageView]) -> Vec<(String, bool)> {
 }
 
 /// Returns the delay levels that the run uses, and its half messages.
-pub fn shelves(source: &Source<'_>, views: &[StageView]) -> Vec<Shelf> {
+pub(crate) fn shelves(source: &Source<'_>, views: &[StageView]) -> Vec<Shelf> {
     let Some(view) = views.first() else { return Vec::new() };
     let mut levels = source.outline.levels.clone();
     let occupied = view.shelf.levels.iter().filter(|level| level.count > 0).map(|l| l.level);
@@ -202,7 +202,7 @@ fn level(source: &Source<'_>, views: &[StageView], number: u8) -> Shelf {
     shelf
 }
 
-pub fn dead_letters(source: &Source<'_>, views: &[StageView]) -> Option<Shelf> {
+pub(crate) fn dead_letters(source: &Source<'_>, views: &[StageView]) -> Option<Shelf> {
     let view = views.iter().find(|view| view.tray.count > 0).or(views.first())?;
     let is_dead = |at| matches!(at, TokenLocation::Tray { .. });
     let title = source.stage_text().dead_letters().to_owned();

@@ -26,7 +26,7 @@ const MAX_THREADS: usize = 12;
 const MIN_COUNTDOWN_MS: Ms = 200;
 
 /// Returns the consumers of the projected groups, including those that start later.
-pub fn consumers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Consumer> {
+pub(crate) fn consumers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Consumer> {
     let outlined = &source.outline.world;
     let world = if outlined.event() > source.world.event() { outlined } else { source.world };
     let mut all = Vec::new();

@@ -13,14 +13,14 @@ use crate::state::lesson::stops::Stop;
 
 /// Something that a step can point at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Target {
+pub(crate) enum Target {
     Entity(Subject),
     /// A message in the Processed column.
     Processed(MsgId),
 }
 
 impl Target {
-    pub fn message(self) -> Option<MsgId> {
+    pub(crate) fn message(self) -> Option<MsgId> {
         match self {
             Self::Entity(Subject::Message(msg)) | Self::Processed(msg) => Some(msg),
             Self::Entity(_) => None,
@@ -30,7 +30,7 @@ impl Target {
 
 /// The optional parts of the diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Parts {
+pub(crate) struct Parts {
     pub keys: bool,
     pub hash: bool,
     pub locks: bool,
@@ -80,7 +80,7 @@ impl Parts {
 
 /// The instructions of one stop for the diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Cue {
+pub(crate) struct Cue {
     /// The entities that the caption is about, most important first.
     pub targets: Vec<Target>,
     /// The text that points at the first target.
@@ -94,7 +94,7 @@ pub struct Cue {
 
 impl Cue {
     /// Creates the cue of a stop. Queue names refer to `topic` unless the step declares one.
-    pub fn new(
+    pub(crate) fn new(
         scenario: &Scenario,
         outline: &Outline,
         (stop, is_settled): (Stop, bool),
@@ -136,12 +136,12 @@ impl Cue {
     }
 
     /// Returns the position of the first target that `is_it` accepts.
-    pub fn rank(&self, is_it: impl Fn(Target) -> bool) -> Option<u32> {
+    pub(crate) fn rank(&self, is_it: impl Fn(Target) -> bool) -> Option<u32> {
         self.targets.iter().position(|target| is_it(*target)).map(|rank| rank as u32)
     }
 
     /// Returns the messages that the settled picture has to show, most important first.
-    pub fn messages(&self) -> impl Iterator<Item = MsgId> + '_ {
+    pub(crate) fn messages(&self) -> impl Iterator<Item = MsgId> + '_ {
         self.targets.iter().filter(|_| self.is_settled).filter_map(|target| target.message())
     }
 }

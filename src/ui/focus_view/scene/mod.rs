@@ -21,9 +21,9 @@ use lockstep_view::itinerary::Leg;
 use lockstep_view::processed::Processed;
 use lockstep_view::stage::{hue, project, Named, Options, StageView};
 
-pub use cue::{Cue, Target};
-pub use model::*;
-pub use outline::Outline;
+pub(crate) use cue::{Cue, Target};
+pub(crate) use model::*;
+pub(crate) use outline::Outline;
 
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;
@@ -41,7 +41,7 @@ const MAX_EVENTS: u32 = 200;
 
 /// The inputs of a scene.
 #[derive(Clone, Copy)]
-pub struct Source<'a> {
+pub(crate) struct Source<'a> {
     pub scenario: &'a Scenario,
     pub session: &'a Session,
     /// The state to show; at or before the session's.
@@ -60,7 +60,7 @@ pub struct Source<'a> {
 }
 
 impl Scene {
-    pub fn of(source: &Source<'_>) -> Self {
+    pub(crate) fn of(source: &Source<'_>) -> Self {
         let views = source.views();
         let lanes = broker::lanes(source, &views);
         let consumers = consumers::consumers(source, &views, &lanes);
@@ -178,7 +178,7 @@ impl Source<'_> {
 }
 
 /// Returns a message with its label and colour.
-pub fn named(world: &World, msg: MsgId) -> Named {
+pub(crate) fn named(world: &World, msg: MsgId) -> Named {
     let shared = &world.shared;
     let hue = hue(&shared.names, shared.message(msg).series);
     Named { msg, label: shared.label(msg).to_string().into(), hue }

@@ -5,7 +5,7 @@ use lockstep_view::stage::{Named, SlotState, TokenState};
 
 /// Everything that the diagram can show at one instant. The layout omits what does not fit.
 #[derive(Clone, Debug, Default)]
-pub struct Scene {
+pub(crate) struct Scene {
     pub producers: Vec<Producer>,
     /// Empty unless a topic has several queues.
     pub routes: Vec<Route>,
@@ -30,22 +30,22 @@ pub struct Scene {
 }
 
 /// The claim of an item to be shown; lower is stronger. A step's targets have their position.
-pub type Rank = u32;
+pub(crate) type Rank = u32;
 /// Something is wrong with the item.
-pub const TROUBLED: Rank = 100;
-pub const IN_USE: Rank = 200;
-pub const UNUSED: Rank = 300;
+pub(crate) const TROUBLED: Rank = 100;
+pub(crate) const IN_USE: Rank = 200;
+pub(crate) const UNUSED: Rank = 300;
 
 /// A text of one line.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Words {
+pub(crate) struct Words {
     /// For a countdown, its text at the time of the scene.
     pub text: String,
     pub countdown: Option<Countdown>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Countdown {
+pub(crate) struct Countdown {
     pub before: &'static str,
     pub until_ms: Ms,
     pub after: &'static str,
@@ -60,14 +60,14 @@ impl<T: Into<String>> From<T> for Words {
 
 /// A short report on an item.
 #[derive(Clone, Debug, Default)]
-pub struct Status {
+pub(crate) struct Status {
     /// Alternatives, longest first.
     pub words: Vec<Words>,
     pub tone: Tone,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Tone {
+pub(crate) enum Tone {
     #[default]
     Quiet,
     Good,
@@ -76,14 +76,14 @@ pub enum Tone {
 }
 
 impl Status {
-    pub fn new(tone: Tone, words: impl IntoIterator<Item = impl Into<Words>>) -> Self {
+    pub(crate) fn new(tone: Tone, words: impl IntoIterator<Item = impl Into<Words>>) -> Self {
         Self { words: words.into_iter().map(Into::into).collect(), tone }
     }
 }
 
 /// One drawing of a message.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Chip {
+pub(crate) struct Chip {
     pub name: Named,
     pub face: Face,
     /// Its business event.
@@ -94,14 +94,14 @@ pub struct Chip {
 
 /// The state that a chip shows: that of a token, or of a position that the token has left.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Face {
+pub(crate) enum Face {
     Token(TokenState),
     Slot(SlotState),
 }
 
 /// A sequence of messages, of which the layout shows a window.
 #[derive(Clone, Debug, Default)]
-pub struct Strip {
+pub(crate) struct Strip {
     pub chips: Vec<Chip>,
     /// Position of the first chip in the whole sequence.
     pub first: usize,
@@ -113,7 +113,7 @@ pub struct Strip {
 }
 
 #[derive(Clone, Debug)]
-pub struct Producer {
+pub(crate) struct Producer {
     pub id: ProducerId,
     pub name: String,
     pub status: Status,
@@ -124,7 +124,7 @@ pub struct Producer {
 
 /// The way of one message group from its producers to its queue.
 #[derive(Clone, Debug)]
-pub struct Route {
+pub(crate) struct Route {
     pub series: String,
     pub hue: u8,
     pub key: String,
@@ -136,7 +136,7 @@ pub struct Route {
 
 /// A place on the broker where messages wait outside their queue.
 #[derive(Clone, Debug)]
-pub struct Shelf {
+pub(crate) struct Shelf {
     pub kind: ShelfKind,
     pub title: String,
     pub status: Status,
@@ -149,7 +149,7 @@ pub struct Shelf {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ShelfKind {
+pub(crate) enum ShelfKind {
     /// A delay level, from 1; 0 is the timer wheel.
     Delay(u8),
     Half,
@@ -158,7 +158,7 @@ pub enum ShelfKind {
 
 /// A queue.
 #[derive(Clone, Debug)]
-pub struct Lane {
+pub(crate) struct Lane {
     pub queue: MessageQueue,
     pub title: String,
     pub status: Status,
@@ -178,7 +178,7 @@ pub struct Lane {
 
 /// A queue lock, or the order block of POP.
 #[derive(Clone, Debug)]
-pub struct Lock {
+pub(crate) struct Lock {
     /// Start and end of the lease; `None` if the lock is free.
     pub lease: Option<(Ms, Ms)>,
     pub owner: Option<ClientId>,
@@ -188,7 +188,7 @@ pub struct Lock {
 }
 
 #[derive(Clone, Debug)]
-pub struct Consumer {
+pub(crate) struct Consumer {
     /// Its processes, of which there are several after a restart.
     pub ids: Vec<ClientId>,
     /// The process that is shown; `None` before the first starts.
@@ -206,7 +206,7 @@ pub struct Consumer {
 
 /// One activity of a consumer: a thread, a queue that it serves, or messages that it holds.
 #[derive(Clone, Debug, Default)]
-pub struct Task {
+pub(crate) struct Task {
     pub title: String,
     pub note: Status,
     pub sign: Sign,
@@ -217,7 +217,7 @@ pub struct Task {
 }
 
 #[derive(Clone, Debug, Default)]
-pub enum Sign {
+pub(crate) enum Sign {
     /// A free position for a message.
     #[default]
     Vacant,
@@ -230,7 +230,7 @@ pub enum Sign {
 
 /// The state of the connection between a queue and a task.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Link {
+pub(crate) enum Link {
     #[default]
     Idle,
     Active,
@@ -240,7 +240,7 @@ pub enum Link {
 
 /// A row of the Processed column.
 #[derive(Clone, Debug)]
-pub struct Row {
+pub(crate) struct Row {
     pub group: GroupId,
     pub series: String,
     pub hue: u8,
@@ -253,7 +253,7 @@ pub struct Row {
 }
 
 impl Strip {
-    pub fn position(&self, msg: MsgId) -> Option<usize> {
+    pub(crate) fn position(&self, msg: MsgId) -> Option<usize> {
         self.chips.iter().rposition(|chip| chip.name.msg == msg).map(|index| self.first + index)
     }
 }
@@ -261,7 +261,7 @@ impl Strip {
 #[cfg(test)]
 impl Scene {
     /// Whether a target is anywhere in the scene, before the layout chooses what fits.
-    pub fn has(&self, target: super::Target) -> bool {
+    pub(crate) fn has(&self, target: super::Target) -> bool {
         use lockstep_sim::world::subject::Subject;
         let in_rows = |msg| self.rows.iter().any(|row| row.strip.position(msg).is_some());
         match target {

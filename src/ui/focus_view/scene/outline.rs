@@ -12,7 +12,7 @@ const MAX_EVENTS: usize = 12_000;
 const MAX_FACTS: usize = 40_000;
 
 /// The parts and sizes of a whole run.
-pub struct Outline {
+pub(crate) struct Outline {
     /// The furthest state reached. Its ids are valid in every earlier state that has them.
     pub world: World,
     /// Delay levels that hold a message at some time, in ascending order.
@@ -48,7 +48,7 @@ struct Usage {
 
 impl Outline {
     /// Outlines a session from its start to `until_ms`.
-    pub fn of(session: &Session, until_ms: Ms) -> Self {
+    pub(crate) fn of(session: &Session, until_ms: Ms) -> Self {
         let mut outline = Self {
             world: session.world().clone(),
             levels: Vec::new(),
@@ -141,28 +141,28 @@ impl Outline {
     }
 
     /// Returns the number of messages that a queue receives.
-    pub fn depth(&self, queue: MessageQueue) -> usize {
+    pub(crate) fn depth(&self, queue: MessageQueue) -> usize {
         let broker = self.world.brokers.get(queue.broker.index());
         broker.map_or(0, |broker| broker.store.range(queue).1 as usize)
     }
 
     /// Returns the number of messages in the message group of the series with this index.
-    pub fn series_size(&self, series: usize) -> usize {
+    pub(crate) fn series_size(&self, series: usize) -> usize {
         self.series_sizes.get(series).copied().unwrap_or(0)
     }
 
     /// Returns the most messages in one message group.
-    pub fn longest_series(&self) -> usize {
+    pub(crate) fn longest_series(&self) -> usize {
         self.series_sizes.iter().copied().max().unwrap_or(0)
     }
 
     /// Whether a queue receives messages, but none directly from a producer.
-    pub fn is_only_delayed(&self, queue: MessageQueue) -> bool {
+    pub(crate) fn is_only_delayed(&self, queue: MessageQueue) -> bool {
         self.depth(queue) > 0 && !self.written.contains(&queue)
     }
 
     /// Returns the number of queues of the user's topics, and of retry queues in use.
-    pub fn queue_total(&self) -> usize {
+    pub(crate) fn queue_total(&self) -> usize {
         let names = &self.world.shared.names;
         let queues =
             (0..names.topics.len() as u16).map(TopicId).flat_map(|topic| names.read_queues(topic));
@@ -175,24 +175,24 @@ impl Outline {
     }
 
     /// Whether a message has been sent by `event`.
-    pub fn is_sent(&self, msg: MsgId, event: u32) -> bool {
+    pub(crate) fn is_sent(&self, msg: MsgId, event: u32) -> bool {
         self.sent.get(msg.index()).is_some_and(|sent| *sent <= event)
     }
 
     /// Returns the thread of the call that a consumer started for a message at `at_ms`.
-    pub fn thread(&self, client: ClientId, msg: MsgId, at_ms: Ms) -> Option<usize> {
+    pub(crate) fn thread(&self, client: ClientId, msg: MsgId, at_ms: Ms) -> Option<usize> {
         let later = &self.calls[self.calls.partition_point(|call| call.0 < at_ms)..];
         let mut same_time = later.iter().take_while(|call| call.0 == at_ms);
         same_time.find(|call| (call.1, call.2) == (client, msg)).map(|call| call.3)
     }
 
     /// Returns the most messages that a consumer processes at once.
-    pub fn peak_calls(&self, client: ClientId) -> usize {
+    pub(crate) fn peak_calls(&self, client: ClientId) -> usize {
         self.consumers.get(client.index()).map_or(0, |usage| usage.threads.len())
     }
 
     /// Returns the number of queues with messages that a consumer consumes or tries to lock.
-    pub fn queue_count(&self, client: ClientId) -> usize {
+    pub(crate) fn queue_count(&self, client: ClientId) -> usize {
         let queues = self.consumers.get(client.index()).into_iter().flat_map(|usage| &usage.queues);
         queues.filter(|queue| self.depth(**queue) > 0).count()
     }

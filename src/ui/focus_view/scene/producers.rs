@@ -12,7 +12,7 @@ const MAX_COUNTED: usize = 1_000;
 /// Most messages in transit that are drawn.
 const MAX_SENDING: usize = 4;
 
-pub fn producers(source: &Source<'_>, views: &[StageView]) -> Vec<Producer> {
+pub(crate) fn producers(source: &Source<'_>, views: &[StageView]) -> Vec<Producer> {
     let all = views.first().into_iter().flat_map(|view| &view.producers);
     all.map(|view| producer(source, view)).collect()
 }
@@ -47,7 +47,7 @@ fn producer(source: &Source<'_>, view: &ProducerView) -> Producer {
     }
 }
 
-pub fn routes(source: &Source<'_>, views: &[StageView]) -> Vec<Route> {
+pub(crate) fn routes(source: &Source<'_>, views: &[StageView]) -> Vec<Route> {
     let mut routes: Vec<Route> = Vec::new();
     for view in views.iter().filter(|view| view.lanes.iter().filter(|l| !l.retry).count() > 1) {
         for (index, port) in view.ports.iter().enumerate() {
@@ -85,7 +85,7 @@ fn route(source: &Source<'_>, view: &StageView, index: usize, port: &PortView) -
     }
 }
 
-pub fn sending(source: &Source<'_>, views: &[StageView]) -> Vec<(Chip, String)> {
+pub(crate) fn sending(source: &Source<'_>, views: &[StageView]) -> Vec<(Chip, String)> {
     let tokens = views.first().into_iter().flat_map(|view| &view.tokens);
     let on_wire = tokens.filter(|token| matches!(token.place, TokenLocation::Wire { .. }));
     let with_series = |token: &lockstep_view::stage::TokenView| {

@@ -16,7 +16,7 @@ const MAX_ROWS: usize = 12;
 /// Most messages searched for message groups that have sent nothing yet.
 const MAX_LOOK_AHEAD: usize = 400;
 
-pub fn rows(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Row> {
+pub(crate) fn rows(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Row> {
     let mut all = Vec::new();
     let has_groups = by_group(source, views).count() > 1;
     for (group, _) in by_group(source, views) {

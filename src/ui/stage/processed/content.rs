@@ -21,7 +21,7 @@ const CHIP_PADDING_W: f64 = 13.0;
 const NAME_W: f64 = 96.0;
 
 #[derive(PartialEq)]
-pub struct Content {
+pub(crate) struct Content {
     pub lines: Vec<Rc<Line>>,
     /// Number of rows that do not fit.
     pub omitted: usize,
@@ -29,7 +29,7 @@ pub struct Content {
 
 /// One row.
 #[derive(PartialEq)]
-pub struct Line {
+pub(crate) struct Line {
     pub name: String,
     /// Number of entries before the chips.
     pub earlier: usize,
@@ -43,7 +43,7 @@ pub struct Line {
 
 /// One entry.
 #[derive(PartialEq)]
-pub struct Chip {
+pub(crate) struct Chip {
     pub label: String,
     /// The business event after a space, or nothing.
     pub event: String,
@@ -54,7 +54,7 @@ pub struct Chip {
 }
 
 /// The sources of names and texts.
-pub struct Words<'a> {
+pub(crate) struct Words<'a> {
     pub world: &'a World,
     pub presentation: &'a Presentation,
     pub text: ProcessedText,
@@ -62,7 +62,7 @@ pub struct Words<'a> {
 
 impl Words<'_> {
     /// Returns the rows that fit, in their order. Rows with a finding are left out last.
-    pub fn content(&self, rows: &[Row], room: Room) -> Content {
+    pub(crate) fn content(&self, rows: &[Row], room: Room) -> Content {
         let has_finding = |row: &Row| row.first_anomaly.is_some() || row.is_order_broken();
         let findings = rows.iter().filter(|row| has_finding(row)).count().min(room.rows);
         let mut places = [room.rows - findings, findings];

@@ -22,7 +22,7 @@ const COLUMN_ROW_H: f64 = 50.0;
 
 /// The limits within which the rows are written.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Room {
+pub(crate) struct Room {
     pub rows: usize,
     /// Width of a row, in px.
     pub width: f64,
@@ -32,10 +32,10 @@ pub struct Room {
 
 impl Room {
     /// The limits of a band that only screen readers get.
-    pub const UNSEEN: Self = Self { rows: 8, width: 600.0, lines: Some(1) };
+    pub(crate) const UNSEEN: Self = Self { rows: 8, width: 600.0, lines: Some(1) };
 
     /// Returns the limits of a column of this height.
-    pub fn column(height: f64, rows: usize) -> Self {
+    pub(crate) fn column(height: f64, rows: usize) -> Self {
         let free = height - COLUMN_MARGINS_H;
         let most = ((free / (COLUMN_ROW_H + LINE_H)) as usize).max(1);
         let lines = (free / rows.clamp(1, most) as f64 - COLUMN_ROW_H) / LINE_H;
@@ -45,7 +45,7 @@ impl Room {
 
 /// The compact form's place in the drawing.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Band {
+pub(crate) struct Band {
     pub rect: Rect,
     pub columns: usize,
     /// Whether the heading has a line of its own.
@@ -58,7 +58,7 @@ impl Band {
     /// free.
     ///
     /// `viewport_h` is the height of the stage in CSS pixels.
-    pub fn of(log: &CommitLog, viewport_h: f64, rows: usize) -> Option<Self> {
+    pub(crate) fn of(log: &CommitLog, viewport_h: f64, rows: usize) -> Option<Self> {
         let (layout, CommitLog { rect: log, top, is_open, .. }) = (&log.layout, log);
         let lane = layout.lanes.first().filter(|_| layout.density != Density::Strips)?;
         let is_stacked = layout.density == Density::Phone;
@@ -83,7 +83,7 @@ impl Band {
         Some(Self { rect: Rect { x, y, w, h }, columns, is_stacked })
     }
 
-    pub fn room(&self) -> Room {
+    pub(crate) fn room(&self) -> Room {
         let lines = (self.rect.h / LINE_H) as usize - usize::from(self.is_stacked);
         let rows_w = self.rect.w - if self.is_stacked { 0.0 } else { BAND_MARGINS_W };
         let width = (rows_w + BAND_ROW_W.1) / self.columns as f64 - BAND_ROW_W.1;
