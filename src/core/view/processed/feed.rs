@@ -51,12 +51,12 @@ pub(super) struct Feed {
 }
 
 impl Feed {
-    pub fn readers(&self) -> &[Reader] {
+    pub(crate) fn readers(&self) -> &[Reader] {
         &self.readers
     }
 
     /// Reads the next fact. The session's world is that of the fact's event or a later one.
-    pub fn observe(&mut self, session: &Session, record: &FactRecord) {
+    pub(crate) fn observe(&mut self, session: &Session, record: &FactRecord) {
         let (world, event) = (session.world(), record.event);
         match record.fact {
             Fact::CommandApplied { index } => self.on_command(session, event, index),

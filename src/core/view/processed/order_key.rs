@@ -29,12 +29,17 @@ pub(super) struct StreamOrder {
 
 impl StreamOrder {
     /// Returns a key for a message that will never be stored.
-    pub fn unstored(&self, msg: MsgId, message: &Message) -> OrderKey {
+    pub(crate) fn unstored(&self, msg: MsgId, message: &Message) -> OrderKey {
         OrderKey { rank: self.count, number: message.number, msg }
     }
 
     /// Returns the key of a message that is stored for the first time, and whether it is late.
-    pub fn add(&mut self, msg: MsgId, message: &Message, queue: MessageQueue) -> (OrderKey, bool) {
+    pub(crate) fn add(
+        &mut self,
+        msg: MsgId,
+        message: &Message,
+        queue: MessageQueue,
+    ) -> (OrderKey, bool) {
         let known = self.highest.iter().position(|(series, _)| *series == message.series);
         let index = known.unwrap_or_else(|| {
             self.highest.push((message.series, Vec::new()));

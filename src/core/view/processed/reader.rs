@@ -65,7 +65,7 @@ pub(super) struct Reader {
 }
 
 impl Reader {
-    pub fn new(id: ReaderId) -> Self {
+    pub(crate) fn new(id: ReaderId) -> Self {
         Self {
             id,
             started: None,
@@ -77,16 +77,16 @@ impl Reader {
         }
     }
 
-    pub fn logs(&self) -> impl Iterator<Item = &RowLog> {
+    pub(crate) fn logs(&self) -> impl Iterator<Item = &RowLog> {
         self.rows.iter()
     }
 
-    pub fn log(&self, stream: Stream) -> Option<&RowLog> {
+    pub(crate) fn log(&self, stream: Stream) -> Option<&RowLog> {
         self.rows.get(*self.row_of.get(&stream)? as usize)
     }
 
     /// Returns the position of a message's latest entry up to `event`.
-    pub fn position(&self, stream: Stream, msg: MsgId, event: u32) -> Option<usize> {
+    pub(crate) fn position(&self, stream: Stream, msg: MsgId, event: u32) -> Option<usize> {
         let progress = self.get(msg).filter(|progress| progress.known.stream == stream)?;
         let entries = &self.rows[progress.row as usize].entries;
         let mut own = std::iter::successors(progress.latest, |at| entries[*at as usize].previous);
@@ -97,7 +97,7 @@ impl Reader {
         self.progress.get(msg.index())?.as_ref()
     }
 
-    pub fn progress(&mut self, msg: MsgId) -> Option<&mut Progress> {
+    pub(crate) fn progress(&mut self, msg: MsgId) -> Option<&mut Progress> {
         self.progress.get_mut(msg.index())?.as_mut()
     }
 
@@ -108,7 +108,7 @@ impl Reader {
     }
 
     /// Counts a message as waiting unless it already has an entry. Returns true if it was added.
-    pub fn admit(&mut self, event: u32, known: Known) -> bool {
+    pub(crate) fn admit(&mut self, event: u32, known: Known) -> bool {
         let index = known.key.msg.index();
         if self.progress.len() <= index {
             self.progress.resize(index + 1, None);
@@ -142,7 +142,7 @@ impl Reader {
     }
 
     /// Stops counting a message as waiting.
-    pub fn release(&mut self, event: u32, msg: MsgId) {
+    pub(crate) fn release(&mut self, event: u32, msg: MsgId) {
         let Some((progress, row)) = self.with_row(msg) else { return };
         if std::mem::take(&mut progress.is_waiting) {
             row.waiting.remove(progress.known.key);
@@ -152,7 +152,7 @@ impl Reader {
     }
 
     /// Records the location of a copy of an admitted message.
-    pub fn expect(&mut self, queue: MessageQueue, offset: u32, msg: MsgId) {
+    pub(crate) fn expect(&mut self, queue: MessageQueue, offset: u32, msg: MsgId) {
         let index = self.ahead.binary_search_by_key(&queue, |(of, _)| *of).unwrap_or_else(|at| {
             self.ahead.insert(at, (queue, VecDeque::new()));
             at
@@ -162,7 +162,13 @@ impl Reader {
     }
 
     /// Marks the waiting messages before `offset` as missing, unless they can still be processed.
-    pub fn pass(&mut self, record: &FactRecord, queue: MessageQueue, offset: u32, moved: Moved) {
+    pub(crate) fn pass(
+        &mut self,
+        record: &FactRecord,
+        queue: MessageQueue,
+        offset: u32,
+        moved: Moved,
+    ) {
         let Ok(index) = self.ahead.binary_search_by_key(&queue, |(of, _)| *of) else { return };
         let mut undecided = Vec::new();
         while let Some(copy) = self.ahead[index].1.pop_front_if(|(of, _)| *of < offset) {
@@ -179,7 +185,7 @@ impl Reader {
     }
 
     /// Records the start of a listener call.
-    pub fn start(&mut self, client: ClientId, msg: MsgId) {
+    pub(crate) fn start(&mut self, client: ClientId, msg: MsgId) {
         let Some((progress, row)) = self.with_row(msg) else { return };
         (progress.holder, progress.is_delivered, progress.is_dead) = (Some(client), true, false);
         if progress.is_waiting {
@@ -188,7 +194,7 @@ impl Reader {
     }
 
     /// Records an order violation that the start of a call for `msg` revealed.
-    pub fn violate(&mut self, event: u32, msg: MsgId, (earlier, later): (MsgId, MsgId)) {
+    pub(crate) fn violate(&mut self, event: u32, msg: MsgId, (earlier, later): (MsgId, MsgId)) {
         let Some((_, row)) = self.with_row(msg) else { return };
         row.first_violation.get_or_insert((event, (earlier, later)));
         if msg == earlier {
@@ -197,7 +203,7 @@ impl Reader {
     }
 
     /// Marks the entries that should have followed a message which has not been processed.
-    pub fn mark_overtakers(&mut self, event: u32, msg: MsgId) {
+    pub(crate) fn mark_overtakers(&mut self, event: u32, msg: MsgId) {
         let Some((progress, row)) = self.with_row(msg) else { return };
         if progress.known.has_message_group && !progress.is_processed {
             row.mark_overtakers(event, progress.known.key);
@@ -206,7 +212,13 @@ impl Reader {
 
     /// Records that the application has processed a message. If the stored order `is_broken`, the
     /// order verdict already fails, so an earlier message counts even before it is delivered.
-    pub fn complete(&mut self, record: &FactRecord, client: ClientId, msg: MsgId, is_broken: bool) {
+    pub(crate) fn complete(
+        &mut self,
+        record: &FactRecord,
+        client: ClientId,
+        msg: MsgId,
+        is_broken: bool,
+    ) {
         if self.get(msg).is_some_and(|progress| progress.is_waiting) {
             self.mark_overtakers(record.event, msg);
         }
@@ -222,14 +234,14 @@ impl Reader {
         self.add_entry(record, Some(client), msg, mark);
     }
 
-    pub fn dead_letter(&mut self, record: &FactRecord, msg: MsgId) {
+    pub(crate) fn dead_letter(&mut self, record: &FactRecord, msg: MsgId) {
         if self.progress(msg).is_some_and(|of| !std::mem::replace(&mut of.is_dead, true)) {
             self.add_entry(record, None, msg, Mark::DeadLettered);
         }
     }
 
     /// Marks a message as missing if it is waiting.
-    pub fn miss(&mut self, record: &FactRecord, msg: MsgId) {
+    pub(crate) fn miss(&mut self, record: &FactRecord, msg: MsgId) {
         if self.get(msg).is_some_and(|progress| progress.is_waiting) {
             self.add_entry(record, None, msg, Mark::Missing);
         }
@@ -249,7 +261,7 @@ impl Reader {
     }
 
     /// Returns the latest entry that a consumer has made for a message.
-    pub fn entry_by(&mut self, client: ClientId, msg: MsgId) -> Option<&mut Logged> {
+    pub(crate) fn entry_by(&mut self, client: ClientId, msg: MsgId) -> Option<&mut Logged> {
         let (progress, row) = self.with_row(msg)?;
         let entries = &mut row.entries;
         let mut own = std::iter::successors(progress.latest, |at| entries[*at as usize].previous);

@@ -13,20 +13,20 @@ use super::{Entry, Mark, Row};
 pub(super) struct KeySet(VecDeque<OrderKey>);
 
 impl KeySet {
-    pub fn insert(&mut self, key: OrderKey) {
+    pub(crate) fn insert(&mut self, key: OrderKey) {
         if let Err(index) = self.0.binary_search(&key) {
             self.0.insert(index, key);
         }
     }
 
-    pub fn remove(&mut self, key: OrderKey) {
+    pub(crate) fn remove(&mut self, key: OrderKey) {
         if let Ok(index) = self.0.binary_search(&key) {
             self.0.remove(index);
         }
     }
 
     /// Returns the first message of the set if it precedes `key`.
-    pub fn first_before(&self, key: OrderKey) -> Option<MsgId> {
+    pub(crate) fn first_before(&self, key: OrderKey) -> Option<MsgId> {
         self.0.front().filter(|first| **first < key).map(|first| first.msg)
     }
 }
@@ -75,7 +75,7 @@ pub(super) struct RowLog {
 }
 
 impl RowLog {
-    pub fn new(stream: Stream) -> Self {
+    pub(crate) fn new(stream: Stream) -> Self {
         Self {
             stream,
             entries: Vec::new(),
@@ -88,7 +88,7 @@ impl RowLog {
     }
 
     /// Returns the counts from `event` on, which is the latest event.
-    pub fn totals(&mut self, event: u32) -> &mut Totals {
+    pub(crate) fn totals(&mut self, event: u32) -> &mut Totals {
         let last = self.totals.last().copied();
         if last.is_none_or(|last| last.event != event) {
             self.totals.push(Totals { event, ..last.unwrap_or_default() });
@@ -98,7 +98,7 @@ impl RowLog {
     }
 
     /// Appends an entry and returns its position.
-    pub fn push(&mut self, entry: Logged) -> u32 {
+    pub(crate) fn push(&mut self, entry: Logged) -> u32 {
         let position = self.entries.len() as u32;
         if entry.mark == Mark::InOrder {
             let index = self.in_order_after(entry.key);
@@ -110,7 +110,7 @@ impl RowLog {
     }
 
     /// Marks the entries that should have followed the unprocessed message `earlier`.
-    pub fn mark_overtakers(&mut self, event: u32, earlier: OrderKey) {
+    pub(crate) fn mark_overtakers(&mut self, event: u32, earlier: OrderKey) {
         let mark = Mark::OutOfOrder { before: earlier.msg };
         let first = self.in_order_after(earlier);
         for position in self.in_order.split_off(first) {
@@ -141,7 +141,7 @@ impl RowLog {
     }
 
     /// Returns at most `count` entries from position `from` on, as they were after `event`.
-    pub fn window(&self, event: u32, from: usize, count: usize) -> Vec<Entry> {
+    pub(crate) fn window(&self, event: u32, from: usize, count: usize) -> Vec<Entry> {
         let entries = self.entries.get(from..self.len_at(event)).unwrap_or_default();
         let shown = |(index, entry): (usize, &Logged)| Entry {
             msg: entry.key.msg,
@@ -155,7 +155,12 @@ impl RowLog {
     }
 
     /// Returns the row in the state `world`; `None` if it does not exist yet.
-    pub fn row(&self, world: &World, consumer: Option<ClientId>, most: usize) -> Option<Row> {
+    pub(crate) fn row(
+        &self,
+        world: &World,
+        consumer: Option<ClientId>,
+        most: usize,
+    ) -> Option<Row> {
         let event = world.event();
         let totals = self.totals[..self.totals.partition_point(|of| of.event <= event)].last()?;
         let (series_id, topic) = self.stream;

@@ -18,23 +18,23 @@ pub(super) struct Subscriptions {
 }
 
 impl Subscriptions {
-    pub fn set_group(&mut self, names: &Names, group: GroupId, all: &[Subscription]) {
+    pub(crate) fn set_group(&mut self, names: &Names, group: GroupId, all: &[Subscription]) {
         self.groups.push((group, resolve(names, all)));
     }
 
-    pub fn set_consumer(&mut self, names: &Names, consumer: &str, all: &[Subscription]) {
+    pub(crate) fn set_consumer(&mut self, names: &Names, consumer: &str, all: &[Subscription]) {
         self.own.retain(|(name, _)| name != consumer);
         self.own.push((consumer.to_owned(), resolve(names, all)));
     }
 
-    pub fn add_member(&mut self, reader: ReaderId, consumer: &str) {
+    pub(crate) fn add_member(&mut self, reader: ReaderId, consumer: &str) {
         if !self.members.iter().any(|(of, name)| *of == reader && name == consumer) {
             self.members.push((reader, consumer.to_owned()));
         }
     }
 
     /// Returns what any consumer of a reader subscribes to; without consumers, what its group does.
-    pub fn of(&self, reader: ReaderId) -> Vec<Subscribed> {
+    pub(crate) fn of(&self, reader: ReaderId) -> Vec<Subscribed> {
         let of_group = self.groups.iter().find(|(group, _)| *group == reader.0).map(|(_, all)| all);
         let mut members = self.members.iter().filter(|(of, _)| *of == reader).peekable();
         if members.peek().is_none() {
