@@ -436,6 +436,7 @@ impl Root {
         self.frame = frame(&self.play, &self.state, self.settings, revision, comparison);
         self.play.note_caption();
         self.schedule.keep_steady(self.frame.stage.lanes.len() > MAX_LANES);
+        self.schedule.set_travelling(self.play.stage_ms().is_some());
         self.record_progress();
         self.update_focus_view(self.frame.beat != last_beat)
     }

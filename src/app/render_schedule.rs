@@ -44,6 +44,8 @@ pub struct RenderSchedule {
     between: u8,
     /// Whether the stage has no moving tokens.
     steady: bool,
+    /// Whether tokens are travelling, so that the rest of the stage does not change.
+    travelling: bool,
     /// Whether the next frame is reserved for displaying a step's stage render.
     held: bool,
     /// Start of the current series of steps during which only the stage was rendered.
@@ -61,6 +63,7 @@ impl Default for RenderSchedule {
             calm_ms: f64::MIN,
             between: BETWEEN,
             steady: false,
+            travelling: false,
             held: false,
             only_pictures_ms: None,
             late: false,
@@ -80,7 +83,7 @@ impl RenderSchedule {
                 return RenderScope::Paint;
             }
         }
-        if self.late && self.stage_is_due(real_ms) {
+        if self.late && !self.travelling && self.stage_is_due(real_ms) {
             return RenderScope::Stage;
         }
         self.between = self.between.saturating_add(1);
@@ -111,6 +114,13 @@ impl RenderSchedule {
     /// Sets whether the stage has no moving tokens and can render less often.
     pub fn keep_steady(&mut self, steady: bool) {
         self.steady = steady;
+    }
+
+    /// Sets whether tokens are travelling. The stage shows the state that they have left until
+    /// they arrive, so new events do not render it.
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub(crate) fn set_travelling(&mut self, travelling: bool) {
+        self.travelling = travelling;
     }
 
     /// Schedules the rest of the page right after a step: the next frame displays the stage, and
@@ -178,6 +188,16 @@ mod tests {
         schedule.keep_steady(true);
         let of_slow = turns_of(schedule, 60, 6.0);
         assert!(of_slow.iter().all(|turn| *turn == RenderScope::Stage));
+    }
+
+    #[test]
+    fn events_do_not_render_the_stage_while_tokens_travel() {
+        let mut schedule = RenderSchedule::default();
+        schedule.set_travelling(true);
+        assert!(!turns_of(schedule, 60, 6.0).contains(&RenderScope::Stage));
+        assert_eq!(schedule.turn(0.0, true), RenderScope::Paint);
+        schedule.set_travelling(false);
+        assert_eq!(schedule.turn(16.0, false), RenderScope::Stage);
     }
 
     #[test]
