@@ -12,7 +12,6 @@ crate::catalogue! {
         queue_note = "stored in order of arrival", "按到达顺序存储";
         consumer = "Consumer", "消费者";
         consumer_note = "processes messages", "处理消息";
-        processed = "Processed", "处理结果";
         processed_note = "in order of completion", "按完成顺序排列";
         empty = "empty", "空";
         up_to_date = "up to date", "无堆积";
@@ -62,13 +61,9 @@ crate::catalogue! {
         waits_for(queue: &str) = "Waits for {queue}", "等待 {queue}";
         level(level: u32, delay: &str) = "Level {level} · {delay}", "级别 {level} · {delay}";
         finished_before(later: &str, earlier: &str) = "{later} finished before {earlier}", "{later} 先于 {earlier} 完成";
-        event_before(later: &str, earlier: &str) = "{later} before {earlier}", "{later} 早于 {earlier}";
         started_early(later: &str, earlier: &str) = "{later} did not wait for {earlier}", "{later} 未等待 {earlier}";
         processed_again(label: &str) = "{label} processed again", "{label} 被重复处理";
-        duplicates(count: usize) = "{count} ‹duplicate|duplicates›", "{count} 条重复";
-        dead_letters(count: usize) = "{count} ‹dead letter|dead letters›", "{count} 条死信";
         missing(count: usize) = "{count} never processed", "{count} 条未被处理";
-        missing_short(count: usize) = "{count} missing", "缺 {count} 条";
         processed_in_order(count: usize) = "{count} in order", "{count} 条，顺序正确";
         processed_count(count: usize) = "{count} processed", "已处理 {count} 条";
         more_queues(count: usize) = "{count} more ‹queue|queues›", "另有 {count} 个队列";

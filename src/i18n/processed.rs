@@ -1,10 +1,10 @@
-//! Texts of the Processed column.
+//! Texts of the Processed column, in the focus view and the workbench.
 
 crate::catalogue! {
     /// Texts of the Processed column.
     ProcessedText;
     plain {
-        title = "Processed", "已处理";
+        title = "Processed", "处理结果";
         title_hint = "Messages in the order in which the application finished them", "按应用处理完成的先后排列的消息";
         nothing = "nothing yet", "暂无消息";
         overlap = "calls overlapped", "处理时间重叠";
@@ -17,9 +17,9 @@ crate::catalogue! {
         before(later: &str, earlier: &str) = "{later} before {earlier}", "{later} 先于 {earlier}";
         overtook(earlier: &str) = "finished before {earlier}", "先于 {earlier} 处理完成";
         out_of_order(count: usize) = "{count} out of order", "乱序 {count} 条";
-        repeats(count: usize) = "{count} repeated", "重复 {count} 次";
-        dead_letters(count: usize) = "{count} dead-lettered", "死信 {count} 条";
-        missed(count: usize) = "{count} missing", "缺失 {count} 条";
+        duplicates(count: usize) = "{count} ‹duplicate|duplicates›", "{count} 条重复";
+        dead_letters(count: usize) = "{count} ‹dead letter|dead letters›", "{count} 条死信";
+        missed(count: usize) = "{count} missing", "缺 {count} 条";
         waiting(count: usize) = "{count} waiting", "待处理 {count} 条";
         earlier(count: usize) = "{count} earlier", "此前 {count} 条";
         more_rows(count: usize) = "+{count} more", "另有 {count} 组";

@@ -63,7 +63,7 @@ test('of many message groups, the one with a finding is shown and the rest are c
   const source = `topic t FIFO 4 queues\ngroup g reads t orderly, max-reconsume-times 0\nproducer p1\nconsumer c1 in g\nat 1s Z1 fails always\nat 3s p1 sends ${labels}\n`;
   await page.setViewportSize({ width: 1920, height: 1080 });
   await openText(page, source, 9_000);
-  await expect(rows(page).last()).toHaveAccessibleName('Z: Z1 (dead-lettered); 1 dead-lettered');
+  await expect(rows(page).last()).toHaveAccessibleName('Z: Z1 (dead-lettered); 1 dead letter');
   await expect(shown(page).locator('.processed-note')).toHaveText(`+${26 - (await rows(page).count())} more`);
 });
 

@@ -106,13 +106,6 @@ pub struct Entry {
     pub is_discarded: bool,
 }
 
-impl Entry {
-    /// Returns the field of the same name.
-    pub fn is_discarded(&self) -> bool {
-        self.is_discarded
-    }
-}
-
 /// The kind of an outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]

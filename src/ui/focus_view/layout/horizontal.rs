@@ -6,6 +6,7 @@ use super::boxes::{choose, stack, strongest, Area as _};
 use super::picture::{Align, Anchor, Picture, Shape, Style};
 use super::text::width;
 use super::{Context, Metrics};
+use crate::i18n::processed::ProcessedText;
 use crate::ui::focus_view::scene::{Consumer, Lane, UNUSED};
 use crate::ui::stage::layout::Rect;
 use crate::ui::stage::svg::Path;
@@ -120,7 +121,7 @@ fn draw_headings(context: &Context<'_>, picture: &mut Picture, columns: &Columns
             if scene.consumers.len() > 1 { stage.consumers() } else { text.consumer() },
             text.consumer_note(),
         ),
-        (columns.rows, Align::Start, text.processed(), text.processed_note()),
+        (columns.rows, Align::Start, ProcessedText(text.0).title(), text.processed_note()),
     ];
     let first = band.take_top(metrics.title());
     let style = if metrics.width >= 1_400.0 && !has_routes { Style::Title } else { Style::Strong };

@@ -4,6 +4,7 @@
 use super::boxes::{strongest, Area as _};
 use super::picture::{Align, Anchor, Picture, Shape, Style};
 use super::Context;
+use crate::i18n::processed::ProcessedText;
 use crate::ui::focus_view::scene::{Rank, UNUSED};
 use crate::ui::stage::layout::Rect;
 
@@ -75,7 +76,7 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let shown = strongest(scene.rows.iter().map(|row| row.rank), count);
     let hidden =
         Some(scene.rows.len() - shown.len()).filter(|n| *n > 0).map(|n| context.text.more_rows(n));
-    band_heading(picture, heading, context.text.processed(), hidden, shown.len());
+    band_heading(picture, heading, ProcessedText(context.text.0).title(), hidden, shown.len());
     for indices in shown.chunks(COLUMNS) {
         let rects = area.take_top(row_h + extra / 2.0).columns(shown.len().min(COLUMNS), gap);
         area.take_top(gap);

@@ -8,6 +8,7 @@ use lockstep_view::stage::{hue, SlotState, StageView};
 use super::{
     by_group, Chip, Face, Lane, Row, Source, Status, Strip, Tone, IN_USE, TROUBLED, UNUSED,
 };
+use crate::i18n::processed::ProcessedText;
 
 /// Entries projected on each side of a row's anchor.
 const CONTEXT: usize = 8;
@@ -153,7 +154,7 @@ fn status(
     anomaly: Option<Entry>,
     is_stalled: bool,
 ) -> Status {
-    let text = source.text();
+    let (text, findings) = (source.text(), ProcessedText(source.locale));
     let label = |msg| source.name(msg).label;
     let alert = |words: &[String]| Status::new(Tone::Alert, words.iter().cloned());
     let len = row.earlier + row.entries.len();
@@ -162,19 +163,17 @@ fn status(
             let earlier = label(before);
             let events = source.event(&later).zip(source.event(&earlier)).filter(|(a, b)| a != b);
             let first = match events {
-                Some((later, earlier)) => text.event_before(&later, &earlier),
+                Some((later, earlier)) => findings.before(&later, &earlier),
                 None => text.finished_before(&later, &earlier),
             };
-            alert(&[first, text.event_before(&later, &earlier), text.out_of_order().to_owned()])
+            alert(&[first, findings.before(&later, &earlier), text.out_of_order().to_owned()])
         }
         (Some((Mark::Repeated, label)), _) if row.repeated == 1 => {
-            alert(&[text.processed_again(&label), text.duplicates(1)])
+            alert(&[text.processed_again(&label), findings.duplicates(1)])
         }
-        (Some((Mark::Repeated, _)), _) => alert(&[text.duplicates(row.repeated)]),
-        (Some((Mark::DeadLettered, _)), _) => alert(&[text.dead_letters(row.dead_lettered)]),
-        _ if row.missing > 0 => {
-            alert(&[text.missing(row.missing), text.missing_short(row.missing)])
-        }
+        (Some((Mark::Repeated, _)), _) => alert(&[findings.duplicates(row.repeated)]),
+        (Some((Mark::DeadLettered, _)), _) => alert(&[findings.dead_letters(row.dead_lettered)]),
+        _ if row.missing > 0 => alert(&[text.missing(row.missing), findings.missed(row.missing)]),
         _ if row.out_of_order > 0 => alert(&[text.out_of_order().to_owned()]),
         (_, Some((earlier, later))) => alert(&[
             text.started_early(&label(later), &label(earlier)),

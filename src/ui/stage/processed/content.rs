@@ -157,7 +157,7 @@ impl Words<'_> {
         let counts: [(usize, Words); 4] = [
             (row.missing, ProcessedText::missed),
             (row.dead_lettered, ProcessedText::dead_letters),
-            (row.repeated, ProcessedText::repeats),
+            (row.repeated, ProcessedText::duplicates),
             (row.waiting, ProcessedText::waiting),
         ];
         let counts = counts.into_iter().filter(|(count, _)| *count > 0);
