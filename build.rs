@@ -38,6 +38,10 @@ fn search_terms(text: &str, program: &Program) -> (String, String) {
 
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed={LESSONS}");
+    if env::var_os("CARGO_FEATURE_SPLIT").is_some() && env::var("TARGET")?.starts_with("wasm32") {
+        // The splitter finds the references between functions and data in the relocations.
+        println!("cargo::rustc-link-arg-bins=--emit-relocs");
+    }
     let mut files: Vec<_> =
         fs::read_dir(LESSONS)?.map(|e| e.map(|e| e.path())).collect::<Result<_, _>>()?;
     files.retain(|path| path.extension().is_some_and(|e| e == "scn"));

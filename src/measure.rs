@@ -37,14 +37,14 @@ pub fn asked() -> Option<Asked> {
 /// Runs a benchmark.
 pub fn run(asked: Asked) {
     match asked {
-        Asked::Core => core(),
+        Asked::Core => wasm_bindgen_futures::spawn_local(crate::app::chunk::run_benchmark()),
         // Without a document there is nothing to move.
         Asked::Floor(count) => drop(floor(count)),
     }
 }
 
 /// Runs the core benchmarks and stores the report on `window`.
-fn core() {
+pub(crate) fn core() {
     let Some(window) = web_sys::window() else { return };
     let Some(performance) = window.performance() else { return };
     let report = lockstep_core::bench::run(&|| performance.now());

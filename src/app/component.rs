@@ -4,15 +4,14 @@ use super::welcome::is_first_visit;
 use crate::platform::media::prefers_reduced_motion;
 use crate::state::lesson::scenario::lang;
 use crate::state::lesson::welcome::WELCOME_TEXT;
-use crate::ui::welcome::welcome;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
 use gloo_events::EventListener;
-use lockstep_view::compare::Side;
 use yew::prelude::*;
 
 use super::build_frame::frame;
+use super::chunk::{Chunk, Code};
 use super::comparison::ComparisonState;
 use super::fetch::LatestRequest;
 use super::focus_view::FocusState;
@@ -25,8 +24,6 @@ use super::slices::Slices;
 use super::startup::StartupPhase;
 use super::teaching::TeachingState;
 use super::view_state::ViewState;
-use crate::i18n::shell::Shell;
-use crate::i18n::Locale;
 use crate::platform::animation_frame::Frames;
 use crate::platform::body_attributes::Published;
 use crate::platform::flush_render;
@@ -34,26 +31,13 @@ use crate::platform::paint::{Instant, Painter};
 use crate::state::focus_view::{self, FocusView};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
-use crate::state::msg::{Msg, Notice, Tab};
-use crate::state::playground::{self, Playground};
+use crate::state::msg::{Msg, Notice};
+use crate::state::playground;
 use crate::state::settings::Settings;
 use crate::state::teaching::context::{self as teaching, Teaching};
-use crate::ui::actions::{ActionsDialog, LastActionNote};
-use crate::ui::bottom_sheet::SheetHandle;
-use crate::ui::comparison::{CompareMenu, ComparisonView};
 use crate::ui::focus::{self, FocusKeeper};
-use crate::ui::header::{leave_present, Header};
-use crate::ui::keys::{Keys, Legend};
-use crate::ui::notice::notice;
-use crate::ui::panel::Panel;
-use crate::ui::playground::StageTools;
-use crate::ui::presenter::PresenterStage;
-use crate::ui::splitter::{self, Line, Splitter};
+use crate::ui::splitter;
 use crate::ui::stage::layout::MAX_LANES;
-use crate::ui::stage::Stage;
-use crate::ui::timeline::Timeline;
-use crate::ui::token::Patterns;
-use crate::ui::transport::Transport;
 
 /// Stage size in the reference window, used until the stage is measured.
 const DEFAULT_SIZE: (u32, u32) = (1_064, 612);
@@ -64,6 +48,8 @@ pub(super) enum RootMsg {
     Focus(focus_view::Request),
     Playground(playground::Request),
     Teaching(teaching::Request),
+    /// The download of the chunk has ended.
+    Chunk(Option<&'static Code>),
 }
 
 #[derive(PartialEq, Properties)]
@@ -100,6 +86,7 @@ pub(super) struct Root {
     pub(super) focus: FocusState,
     pub(super) playground: PlaygroundState,
     pub(super) teaching: TeachingState,
+    pub(super) chunk: Chunk,
     _listeners: Vec<EventListener>,
     keeper: FocusKeeper,
     real_ms: f64,
@@ -119,21 +106,6 @@ fn listeners(on: &Callback<Msg>) -> Vec<EventListener> {
     };
     let events = [("hashchange", Msg::Follow), ("pagehide", Msg::Leave)].map(listen);
     flush_render::before_acts(&window).chain(events).collect()
-}
-
-/// Returns the CSS classes of the page's root element.
-pub(super) fn shell(frame: &Frame) -> Classes {
-    classes!(
-        "shell",
-        frame.panel_open.then_some("panel-open"),
-        frame.panel_full.then_some("panel-full"),
-        (frame.tab == Tab::Lesson).then_some("shows-lesson"),
-        frame.is_at_question().then_some("at-question"),
-        frame.pair.is_some().then_some("is-pair"),
-        frame.presenting.then_some("is-presenting"),
-        frame.has_step_view().then_some("shows-step-view"),
-        frame.is_welcome().then_some("is-welcome"),
-    )
 }
 
 impl Component for Root {
@@ -192,6 +164,7 @@ impl Component for Root {
             _listeners: listeners(&on),
             playground: PlaygroundState::new(send.reform(RootMsg::Playground)),
             teaching: TeachingState::new(send.reform(RootMsg::Teaching)),
+            chunk: Chunk::request(send.clone()),
             on_second: on.reform(|msg| Msg::InSecond(Box::new(msg))),
             on,
             comparison: None,
@@ -238,7 +211,8 @@ impl Component for Root {
             <ContextProvider<Teaching> context={teaching}>
             <ContextProvider<FocusView> context={self.focus.shared.clone()}>
                 { page }
-                { self.teaching_view(&self.calm) }
+                <>{ self.chunk.code.map(|code| (code.teaching)(self, &self.calm)) }</>
+                { self.chunk_indicator() }
             </ContextProvider<FocusView>>
             </ContextProvider<Teaching>>
         }
@@ -261,13 +235,11 @@ impl Root {
                 self.handle_focus(request);
                 true
             }
-            RootMsg::Playground(request) => {
-                self.handle_playground(request);
+            RootMsg::Playground(_) => self.send_to_chunk(msg),
+            RootMsg::Teaching(_) => return self.send_to_chunk(msg),
+            RootMsg::Chunk(code) => {
+                self.receive_chunk(code);
                 true
-            }
-            RootMsg::Teaching(request) => {
-                self.handle_teaching(request);
-                return true;
             }
         };
         if !Rc::ptr_eq(&scenario, &self.play.scenario) {
@@ -281,9 +253,6 @@ impl Root {
     fn handle_public(&mut self, msg: Msg) -> bool {
         let is_animated = matches!(msg.inner(), Msg::StepForward(_) | Msg::NextDue | Msg::Do(_))
             || matches!(msg, Msg::SeekBeat(beat) if self.play.is_next_beat(beat));
-        if let Msg::Answer(ask, option) = msg {
-            self.record_answer(ask, option);
-        }
         self.follow_message(&msg);
         let render = self.dispatch(msg);
         if is_animated {
@@ -293,61 +262,11 @@ impl Root {
     }
 
     fn page(&self, teaching: &Teaching) -> Html {
-        let (frame, on) = (&self.calm, &self.on);
+        let frame = &self.calm;
         if let Some(page) = self.embed_view(frame).or_else(|| self.focus_page(frame, teaching)) {
             return page;
         }
-        if self.startup != StartupPhase::Over {
-            return self.first_view();
-        }
-        let text = Shell(frame.locale);
-        let focused = frame.focused();
-        let on_focused = match focused.side {
-            Some(Side::Second) => &self.on_second,
-            _ => on,
-        };
-        html! {
-            <ContextProvider<Locale> context={frame.locale}>
-            <ContextProvider<Painter> context={self.painter.clone()}>
-            <ContextProvider<Playground> context={self.playground_context()}>
-                <Patterns />
-                <div class={shell(frame)} data-slide={teaching.position.as_ref().map(|position| position.name())} inert={teaching.handout.is_some()}>
-                    <Header key="header" frame={frame.clone()} on={on.clone()} />
-                    { welcome(frame, on) }
-                    <main key="stage" class="stage-region" id="stage" tabindex="-1">
-                        { match &frame.pair {
-                            None => html! { <Stage key="one" frame={self.frame.clone()} calm={frame.clone()} on={on.clone()} /> },
-                            Some(pair) => html! { <ComparisonView key="two" frame={self.frame.clone()} calm={frame.clone()} pair={pair.clone()} on={on.clone()} on_second={self.on_second.clone()} /> },
-                        } }
-                        { notice(frame, on) }
-                        <StageTools key="tools" frame={frame.clone()} on={on.clone()} />
-                        <LastActionNote key="done" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
-                        <key="presenter">if frame.presenting { <PresenterStage frame={self.frame.clone()} /> }</>
-                    </main>
-                    <section key="timeline" class="timeline-region" aria-label={text.timeline()}>
-                        <Splitter line={Line::Timeline} label={text.drag_timeline()} />
-                        <Transport frame={frame.clone()} on={on.clone()} />
-                        <Timeline frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
-                    </section>
-                    <aside key="panel" class="panel-region" aria-label={text.panel()}>
-                        <Splitter line={Line::Panel} label={text.drag_panel()} />
-                        <SheetHandle open={frame.panel_open} locale={frame.locale} on={on.clone()} />
-                        <Panel frame={focused} on={on_focused.clone()} />
-                    </aside>
-                    // Every sibling needs a key. Otherwise Yew matches them by position and
-                    // recreates the stage of the first frame.
-                    <key="leave">{ leave_present(frame, on) }</>
-                    { self.progress_view() }
-                    { self.share_view() }
-                    <Keys key="keys" frame={self.frame.clone()} on={on.clone()} />
-                    <Legend key="legend" frame={frame.clone()} on={on.clone()} />
-                    <ActionsDialog key="handsdialog" frame={frame.clone()} on={on.clone()} on_second={self.on_second.clone()} />
-                    <CompareMenu key="comparemenu" frame={frame.clone()} on={on.clone()} />
-                </div>
-            </ContextProvider<Playground>>
-            </ContextProvider<Painter>>
-            </ContextProvider<Locale>>
-        }
+        self.chunk.code.map(|code| (code.workbench)(self, frame, teaching)).unwrap_or_default()
     }
 
     /// Handles an animation frame. Returns whether to render.
@@ -357,7 +276,7 @@ impl Root {
         let was_seeking = self.play.is_seeking();
         let sliced = self.run_slice();
         // Playback waits for a seek, and resumes after the frame that shows its result.
-        let advances = !was_seeking && !self.play.is_seeking();
+        let advances = !was_seeking && !self.play.is_seeking() && !self.lacks_workbench();
         let state = &self.state;
         // Questions do not pause a comparison. If another tab is open, the narration announces the
         // pending question.

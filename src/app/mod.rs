@@ -14,6 +14,8 @@ mod bookmarks;
 #[cfg(target_arch = "wasm32")]
 mod build_frame;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod chunk;
+#[cfg(target_arch = "wasm32")]
 pub mod comparison;
 #[cfg(target_arch = "wasm32")]
 mod component;
@@ -49,6 +51,8 @@ mod update;
 mod view_state;
 #[cfg(target_arch = "wasm32")]
 mod welcome;
+#[cfg(target_arch = "wasm32")]
+mod workbench;
 
 #[cfg(target_arch = "wasm32")]
 use component::Root;

@@ -132,7 +132,7 @@ impl Root {
             && self.play.written.is_some()
             && !self.play.is_seeking()
         {
-            self.undo(Side::First);
+            self.act(Msg::TakeBack);
         }
         if self.play.text() != version.text {
             self.reopen(&version);
@@ -163,7 +163,7 @@ impl Root {
         self.playground.opened = Some(Rc::clone(&self.play.scenario));
         self.update_url(if is_lesson { Entry::New } else { Entry::Same }, Some(self.play.now()));
         if let Some(second) = second {
-            self.compare(Against::Text(second));
+            self.act(Msg::Compare(Against::Text(second)));
         }
         self.play.clock.set_playing(was_playing);
     }

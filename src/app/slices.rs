@@ -107,7 +107,9 @@ impl Root {
     pub(super) fn restart_slices(&mut self) {
         self.slices.waiting.clear();
         self.slices.divergence = self.play.scenario.divergence_search();
-        self.search_divergence(FIRST_SLICE_MS);
+        if let Some(code) = self.chunk.code {
+            (code.compare)(self, FIRST_SLICE_MS);
+        }
     }
 
     /// Runs the slice of an animation frame. Returns whether the whole page has to be rendered.
@@ -118,14 +120,7 @@ impl Root {
             // Components look up a frame's ids in the present world, which must not be earlier.
             !self.play.is_seeking() || self.is_frame_ahead()
         } else {
-            let compared = self
-                .comparison
-                .as_mut()
-                .map(|comparison| (comparison.look_ahead(&self.play), comparison.looks()));
-            match compared {
-                Some((has_finished, looks)) if has_finished || looks => has_finished,
-                _ => self.search_divergence(SLICE_MS),
-            }
+            self.chunk.code.is_some_and(|code| (code.compare)(self, SLICE_MS))
         };
         if !self.play.is_seeking() {
             self.slices.waiting.drain(..).for_each(|msg| self.on.emit(msg));
@@ -139,6 +134,7 @@ impl Root {
         let seek = self.play.seek_percent().map(|percent| Progress { task: Task::Seek, percent });
         let compared = self.comparison.as_ref().and_then(|c| c.look_ahead_percent(&self.play));
         let search = compared.or_else(|| self.slices.divergence.as_ref().map(|d| d.percent()));
+        let search = search.filter(|_| self.chunk.code.is_some());
         if seek.is_some() || search.is_some() {
             self.frames.request();
         }
@@ -184,8 +180,15 @@ impl Root {
         self.play.cancel_seek();
     }
 
-    /// Runs a slice of the divergence search. Returns whether it has finished in this slice.
-    fn search_divergence(&mut self, budget_ms: f64) -> bool {
+    /// Runs a slice of the comparison's look-ahead, or else of the divergence search. Returns
+    /// whether that has finished in this slice.
+    pub(super) fn compare_in_slice(&mut self, budget_ms: f64) -> bool {
+        if let Some(comparison) = &mut self.comparison {
+            let has_finished = comparison.look_ahead(&self.play);
+            if has_finished || comparison.looks() {
+                return has_finished;
+            }
+        }
         let slice = Slice::new(real_time::now_ms, budget_ms);
         let search = &mut self.slices.divergence;
         let finished = search.take_if(|search| slice.run(|| search.advance()) == Status::Done);

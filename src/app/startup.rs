@@ -5,7 +5,7 @@ use crate::ui::playground::StageTools;
 use crate::ui::welcome::welcome;
 use yew::prelude::*;
 
-use super::component::shell;
+use super::workbench::shell;
 use super::Root;
 use crate::i18n::Locale;
 use crate::platform::paint::Painter;
@@ -19,7 +19,7 @@ use crate::ui::token::Patterns;
 /// Startup phase.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum StartupPhase {
-    /// No animation frame has run yet.
+    /// No animation frame has run since the chunk arrived.
     #[default]
     Begun,
     /// One frame has shown only the stage.
@@ -62,6 +62,9 @@ impl Root {
 
     /// Advances the startup phase. Returns true when the rest of the page is due.
     pub(super) fn advance_startup(&mut self) -> bool {
+        if self.chunk.is_downloading() {
+            return false;
+        }
         let was = self.startup;
         self.startup = match was {
             StartupPhase::Begun => StartupPhase::Stage,

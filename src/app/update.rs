@@ -9,9 +9,11 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::Side;
 
 use super::comparison::ComparisonState;
+use super::component::RootMsg;
 use super::fetch::{fetch_edited_lesson, fetch_lesson};
 use super::link::{Entry, Link, What};
 use super::persistence::left_at;
+use super::teaching::linked_track;
 use super::Root;
 use crate::i18n::panel::new_scenario;
 use crate::state::lesson::question;
@@ -60,17 +62,15 @@ impl Root {
                 self.follower.chosen();
                 self.state.topic = Some(topic);
             }
-            Msg::Answer(ask, option) => Rc::make_mut(&mut play.given).give(ask, option),
-            Msg::SeeWhy(ask) => return self.see_why(ask),
+            Msg::Answer(ask, option) => {
+                self.record_answer(ask, option);
+                Rc::make_mut(&mut self.play.given).give(ask, option);
+            }
             Msg::MoreHints(goal) => Rc::make_mut(&mut play.given).open_hint(goal),
             Msg::AskAgain(ask) => play.ask_again(ask),
             Msg::SetSpeed(speed) => play.set_speed(speed),
             Msg::SetStop(stop) => play.stop = stop,
-            Msg::Tell(breach) => return self.explain_violation(Side::First, &breach),
-            Msg::Do(commands) => self.run_manual_action(Side::First, &commands),
-            Msg::TakeBack => self.undo(Side::First),
             Msg::Hands(hands) => self.set_action_menu(hands),
-            Msg::Zoom(subject) => self.zoom(Side::First, subject),
             Msg::OpenScenario(id) => {
                 // Choosing a lesson switches to the lesson tab.
                 (self.state.picker_open, self.state.tab) = (false, Tab::Lesson);
@@ -100,45 +100,18 @@ impl Root {
                 }
                 self.arrive_with(at, with);
             }
-            Msg::Compare(against) => self.compare(against),
-            Msg::Beside(against, text) => {
-                let comparison = ComparisonState::open(play, against, &text);
-                self.set_comparison(comparison);
-            }
             Msg::EndCompare => self.end_compare(),
             Msg::ShowRun(side) => {
                 if let Some(comparison) = &mut self.comparison {
                     (comparison.shown, comparison.focus) = (side, side);
                 }
             }
-            Msg::InSecond(msg) => return self.in_second(*msg),
             Msg::Select(subject) => {
                 // A selection replaces the violation shown in the panel.
                 (self.state.selection, self.state.told) = (subject, None);
                 if let Some(comparison) = &mut self.comparison {
                     comparison.selection = comparison.select(Side::First, subject);
                 }
-            }
-            Msg::RunText(text) => {
-                let newer = self.comparison.as_ref().is_some_and(|comparison| comparison.is_newer);
-                let comparison = self.comparison.as_ref().and(self.play.second.as_ref());
-                let comparison = comparison.map(|second| Rc::clone(&second.scenario.text));
-                let runs = self.run_custom(&text);
-                if let Some(text) = comparison.filter(|_| runs) {
-                    self.compare(Against::Text(text));
-                    self.comparison.iter_mut().for_each(|comparison| comparison.is_newer = newer);
-                }
-                return runs;
-            }
-            Msg::New => {
-                (self.state.picker_open, self.state.tab) = (false, Tab::Scenario);
-                self.state.panel_open = true;
-                let text = new_scenario(self.settings.locale);
-                self.run_custom(text);
-            }
-            Msg::RestorePrevious => {
-                let previous = self.state.previous_text.take();
-                return previous.is_some_and(|text| self.run_custom(&text));
             }
             Msg::Follow => return self.follow(),
             Msg::Stood => {
@@ -166,7 +139,59 @@ impl Root {
                 self.settings.theme = theme;
                 self.state.dark = self.settings.apply(true);
             }
+            Msg::SeeWhy(_)
+            | Msg::Tell(_)
+            | Msg::Do(_)
+            | Msg::TakeBack
+            | Msg::Zoom(_)
+            | Msg::Compare(_)
+            | Msg::Beside(..)
+            | Msg::InSecond(_)
+            | Msg::RunText(_)
+            | Msg::New
+            | Msg::RestorePrevious => return self.send_to_chunk(RootMsg::Public(msg)),
             msg => return self.state.act(msg),
+        }
+        true
+    }
+
+    /// Handles the messages that [`Self::act`] passes to the chunk. Returns whether to render.
+    pub(super) fn act_in_chunk(&mut self, msg: Msg) -> bool {
+        match msg {
+            Msg::SeeWhy(ask) => return self.see_why(ask),
+            Msg::Tell(breach) => return self.explain_violation(Side::First, &breach),
+            Msg::Do(commands) => self.run_manual_action(Side::First, &commands),
+            Msg::TakeBack => self.undo(Side::First),
+            Msg::Zoom(subject) => self.zoom(Side::First, subject),
+            Msg::Compare(against) => self.compare(against),
+            Msg::Beside(against, text) => {
+                let comparison = ComparisonState::open(&mut self.play, against, &text);
+                self.set_comparison(comparison);
+            }
+            Msg::InSecond(msg) => return self.in_second(*msg),
+            Msg::RunText(text) => {
+                let newer = self.comparison.as_ref().is_some_and(|comparison| comparison.is_newer);
+                let comparison = self.comparison.as_ref().and(self.play.second.as_ref());
+                let comparison = comparison.map(|second| Rc::clone(&second.scenario.text));
+                let runs = self.run_custom(&text);
+                if let Some(text) = comparison.filter(|_| runs) {
+                    self.compare(Against::Text(text));
+                    self.comparison.iter_mut().for_each(|comparison| comparison.is_newer = newer);
+                }
+                return runs;
+            }
+            Msg::New => {
+                (self.state.picker_open, self.state.tab) = (false, Tab::Scenario);
+                self.state.panel_open = true;
+                let text = new_scenario(self.settings.locale);
+                self.run_custom(text);
+            }
+            Msg::RestorePrevious => {
+                let previous = self.state.previous_text.take();
+                return previous.is_some_and(|text| self.run_custom(&text));
+            }
+            Msg::Follow => self.show_linked_track(),
+            _ => return false,
         }
         true
     }
@@ -259,6 +284,7 @@ impl Root {
     /// Resets the view state and opens a scenario at the given position.
     fn open(&mut self, scenario: Scenario, at: Option<Start>) {
         self.request.forget();
+        self.chunk.forget_waiting();
         self.close_step_view();
         self.state.previous_text = Some(self.play.text());
         self.state.selection = None;
@@ -289,7 +315,10 @@ impl Root {
 
     /// Opens the scenario named in the URL. Returns true if the page changed without a fetch.
     fn follow(&mut self) -> bool {
-        if self.follow_track_link() || self.return_to_welcome() {
+        if linked_track().is_some() {
+            return self.send_to_chunk(RootMsg::Public(Msg::Follow));
+        }
+        if self.return_to_welcome() {
             return true;
         }
         let left = left_at().map(Start::Stood);

@@ -1,14 +1,27 @@
 //! Entry point of the module in a worker.
 
+use super::chunk;
 use crate::platform::worker::{own_job, post};
 use crate::state::job::{Job, Report};
 
 /// Minimum time between two progress messages, in ms.
 const PROGRESS_MS: f64 = 100.0;
 
-/// Runs the job that this worker was started with. Returns false in the page, which has none.
+/// Starts the job that this worker was started with. Returns false in the page, which has none.
 pub fn run_worker_job() -> bool {
-    let Some(job) = own_job().as_deref().and_then(Job::decode) else { return false };
+    let Some(job) = own_job() else { return false };
+    wasm_bindgen_futures::spawn_local(async move {
+        match chunk::load().await {
+            Some(code) => (code.work)(&job),
+            // The page takes a message that is no report for a failure.
+            None => post(&[]),
+        }
+    });
+    true
+}
+
+pub(super) fn work(job: &[String]) {
+    let Some(job) = Job::decode(job) else { return post(&[]) };
     let mut posted_ms = 0.0;
     job.run(&mut |report| {
         if matches!(report, Report::Progress(..)) {
@@ -20,5 +33,4 @@ pub fn run_worker_job() -> bool {
         }
         post(&report.encode());
     });
-    true
 }

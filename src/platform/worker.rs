@@ -6,6 +6,9 @@ use js_sys::{Array, Function, Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{HtmlLinkElement, MessageEvent, WorkerOptions, WorkerType};
 
+/// The global in which `www/loader/chunk.js` keeps the compiled chunk of a split module.
+const CHUNK: &str = "lockstepChunk";
+
 /// A running worker. Dropping it ends the job and frees its memory.
 pub struct Worker {
     worker: web_sys::Worker,
@@ -34,8 +37,12 @@ impl Worker {
         options.set_type(WorkerType::Module);
         let worker = web_sys::Worker::new_with_options("worker.js", &options).ok()?;
         let start = Object::new();
-        let fields =
-            [("script", script.into()), ("module", wasm_bindgen::module()), ("job", to_js(job))];
+        let fields = [
+            ("script", script.into()),
+            ("module", wasm_bindgen::module()),
+            ("chunk", Reflect::get(&js_sys::global(), &CHUNK.into()).ok()?),
+            ("job", to_js(job)),
+        ];
         for (name, value) in fields {
             Reflect::set(&start, &name.into(), &value).ok()?;
         }

@@ -42,6 +42,8 @@ pub mod keys;
 #[cfg(target_arch = "wasm32")]
 pub mod labels;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod lazy;
+#[cfg(target_arch = "wasm32")]
 pub mod notice;
 #[cfg(target_arch = "wasm32")]
 pub mod panel;

@@ -23,7 +23,7 @@ test('the page starts: every file is there and nothing complains', async ({ page
   expect(answer?.status()).toBe(200);
   expect(await page.evaluate(() => window.__started)).toBe(true);
   await expect(page).toHaveTitle(/Lockstep/);
-  expect(wasmTypes).toEqual(['application/wasm']);
+  expect(new Set(wasmTypes)).toEqual(new Set(['application/wasm']));
   await expect.poll(() => page.evaluate(() => [...document.fonts].map((font) => font.status))).toEqual(['loaded']);
   expect(complaints).toEqual([]);
 });

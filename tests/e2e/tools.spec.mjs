@@ -20,10 +20,11 @@ test('the diagnosis names the cause, links to its evidence and applies a fix', a
   const downloads = [];
   page.context().on('request', (request) => request.url().endsWith('.wasm') && downloads.push(request.url()));
   await openLesson(page, '05-1-poison-message', 1000);
+  const ofPage = [...downloads];
   await openTool(page, 'Diagnosis');
   const finding = page.getByTestId('finding').first();
   await expect(finding).toContainText('A2');
-  expect(downloads).toHaveLength(1);
+  expect(downloads).toEqual(ofPage);
   expect((await new AxeBuilder({ page }).include('.panel').analyze()).violations).toEqual([]);
 
   await finding.locator('.tick-link').first().click();

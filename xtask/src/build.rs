@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use crate::process::{Background, Output, Process};
 use crate::setup::permission::Permission;
-use crate::setup::wasm_opt::NativeWasmOpt;
+use crate::setup::{splitter, wasm_opt};
 use crate::toolchain::{WasmToolchain, TARGET};
 use crate::{paths, setup, Error, Result};
 
@@ -15,12 +15,15 @@ const SIZES_SCRIPT: &str = include_str!("sizes.mjs");
 const BINARY: &str = "lockstep-page";
 const CARGO_PROFILE: &str = "page";
 
+/// The arguments with which Cargo or trunk build a module that has to be split.
+const SPLIT_FEATURE: [&str; 2] = ["--features", "split"];
+
 /// Build profile of the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Profile {
     /// Fast to build: no link-time optimization and no wasm-opt.
     Dev,
-    /// Optimized for download size.
+    /// Optimized for download size, and split in two.
     Release,
 }
 
@@ -61,26 +64,36 @@ pub fn prepare_release() -> Result<WasmToolchain> {
 /// or reports the errors.
 pub fn precompile_release(wasm: WasmToolchain) -> Result<Background> {
     let cargo = Process::new("cargo")?.args(["build", "--target", TARGET]);
-    wasm.configure(cargo.args(["--profile", CARGO_PROFILE, "--bin", BINARY])).run_in_background()
+    let cargo = cargo.args(["--profile", CARGO_PROFILE, "--bin", BINARY]).args(SPLIT_FEATURE);
+    wasm.configure(cargo).run_in_background()
 }
 
 /// Builds the page into the profile's output directory. A hook in `Trunk.toml` then runs
 /// `xtask/src/site/finish.mjs` on it.
 pub fn page(wasm: WasmToolchain, profile: Profile) -> Result<Output> {
-    trunk(wasm)?
-        .args(["build"])
-        .args((profile == Profile::Release).then_some("--release"))
-        .args(["--dist".into(), profile.output_dir()])
-        .run_streaming()
+    trunk(wasm, "build", profile)?.args(["--dist".into(), profile.output_dir()]).run_streaming()
 }
 
 /// Prepares a trunk command that uses the given compiler.
-pub fn trunk(wasm: WasmToolchain) -> Result<Process> {
-    let mut trunk = Process::new("trunk")?;
-    if let Some(wasm_opt) = NativeWasmOpt::find()? {
-        trunk = wasm_opt.configure(trunk)?;
+pub fn trunk(wasm: WasmToolchain, command: &str, profile: Profile) -> Result<Process> {
+    let mut trunk = Process::new("trunk")?.args([command]);
+    if profile == Profile::Release {
+        trunk = trunk.args(["--release"]).args(SPLIT_FEATURE).env("LOCKSTEP_SPLIT", split_tools()?);
     }
     Ok(wasm.configure(trunk.env("TRUNK_SKIP_VERSION_CHECK", "true").env("RUST_BACKTRACE", "0")))
+}
+
+/// Returns the module and the tools for `xtask/src/site/split.mjs`, as JSON.
+fn split_tools() -> Result<String> {
+    let module = paths::target().join(TARGET).join(CARGO_PROFILE).join(format!("{BINARY}.wasm"));
+    let wasm_opt = wasm_opt::command()?;
+    let tools = serde_json::json!({
+        "module": module.to_string_lossy(),
+        "splitter": [splitter::program()?.to_string_lossy()],
+        "wasmBindgen": ["wasm-bindgen"],
+        "wasmOpt": wasm_opt.iter().map(|part| part.to_string_lossy()).collect::<Vec<_>>(),
+    });
+    Ok(tools.to_string())
 }
 
 /// Prints the raw and compressed size of the files in `dist/`.

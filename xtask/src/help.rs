@@ -35,6 +35,7 @@ Installs whatever is missing:
   - a native wasm-opt from conda-forge, if a conda client is installed
   - trunk and wasm-bindgen: prebuilt with cargo-binstall or, for trunk, from
     conda-forge if micromamba, mamba or conda is installed; otherwise compiled
+  - wasm-split-cli, compiled
   - wasm-opt, Happy DOM, Playwright, Puppeteer, Selenium, axe, ESLint and
     TypeScript, with npm
 

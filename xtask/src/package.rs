@@ -5,7 +5,7 @@ use std::{env, fs};
 
 use crate::build::Profile;
 use crate::process::{Output, Process};
-use crate::setup::wasm_opt::NativeWasmOpt;
+use crate::setup::wasm_opt;
 use crate::toolchain::{WasmToolchain, TARGET};
 use crate::{browser, paths, setup, Error, Result};
 
@@ -31,7 +31,7 @@ pub fn test(wasm: WasmToolchain) -> Result<Output> {
     let tarball = build(wasm, Profile::Dev)?;
     // `cargo build` would select other features than the tests did, and recompile.
     run(Process::new("cargo")?.args(["test", "--workspace", "--test", "cli", "--no-run"]))?;
-    let cli = target_dir().join("debug").join(format!("lockstep{}", env::consts::EXE_SUFFIX));
+    let cli = paths::target().join("debug").join(format!("lockstep{}", env::consts::EXE_SUFFIX));
     Process::new("node")?
         .args(["tests/e2e/node_modules/@playwright/test/cli.js", "test"])
         .args(["--config", "tests/e2e/package/playwright.config.mjs"])
@@ -50,20 +50,21 @@ fn build(wasm: WasmToolchain, profile: Profile) -> Result<PathBuf> {
     let cargo = Process::new("cargo")?.args(["build", "--package", "lockstep-js"]);
     run(wasm.configure(cargo.args(["--target", TARGET, "--profile", cargo_profile])))?;
 
-    let output = target_dir().join(output);
+    let output = paths::target().join(output);
     if output.exists() {
         fs::remove_dir_all(&output)?;
     }
     let contents = output.join("contents");
     fs::create_dir_all(&contents)?;
-    let module = target_dir().join(TARGET).join(cargo_dir).join("lockstep_js.wasm");
+    let module = paths::target().join(TARGET).join(cargo_dir).join("lockstep_js.wasm");
     run(Process::new("wasm-bindgen")?
         .args(["--target", "web", "--no-typescript", "--out-name", "engine", "--out-dir"])
         .args([&contents, &module]))?;
     if profile == Profile::Release {
         let module = contents.join("engine_bg.wasm");
-        let wasm_opt = NativeWasmOpt::find()?.map_or("wasm-opt".into(), |native| native.path);
-        run(Process::new(wasm_opt)?.args([&module]).args(["-Oz", "--output"]).args([&module]))?;
+        let command = wasm_opt::command()?;
+        let wasm_opt = Process::new(&command[0])?.args(&command[1..]);
+        run(wasm_opt.args([&module]).args(["-Oz", "--output"]).args([&module]))?;
     }
     copy_sources(&contents)?;
     run(Process::new("npm")?
@@ -83,11 +84,6 @@ fn copy_sources(contents: &Path) -> Result {
     fs::copy(root.join("docs/javascript-api.md"), contents.join("README.md"))?;
     let version = format!("version={VERSION}");
     run(Process::new("npm")?.args(["pkg", "set", &version]).current_dir(contents))
-}
-
-/// Cargo's output directory.
-fn target_dir() -> PathBuf {
-    paths::root().join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
 }
 
 fn run(process: Process) -> Result {

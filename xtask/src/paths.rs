@@ -18,6 +18,11 @@ pub fn dist() -> PathBuf {
     root().join("dist")
 }
 
+/// Cargo's output directory.
+pub fn target() -> PathBuf {
+    root().join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
+}
+
 /// Directory of the browser tests and the npm manifest.
 pub fn e2e() -> PathBuf {
     root().join("tests").join("e2e")

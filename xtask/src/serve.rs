@@ -4,7 +4,8 @@ use std::io::ErrorKind;
 use std::net::{Ipv4Addr, TcpListener};
 use std::num::NonZeroU16;
 
-use crate::{build, Error, Result};
+use crate::build::{self, Profile};
+use crate::{Error, Result};
 
 /// Port used without `--port`.
 pub const DEFAULT_PORT: u16 = 8080;
@@ -21,8 +22,8 @@ pub fn serve(port: u16) -> Result {
         "\nLockstep will be available at http://127.0.0.1:{port}/ once it is built; Ctrl-C stops it.\n"
     );
     let port = port.to_string();
-    build::trunk(wasm)?
-        .args(["serve", "--release", "--address", "127.0.0.1", "--port", &port])
+    build::trunk(wasm, "serve", Profile::Release)?
+        .args(["--address", "127.0.0.1", "--port", &port])
         .args(["--dist", OUTPUT_DIR])
         .exec()
 }

@@ -20,15 +20,19 @@ function row(name, sizes) {
 
 const total = [0, 0, 0];
 const lines = [];
+const measure = (bytes) => [bytes.length, gzipSync(bytes, { level: 9 }).length, brotli(bytes).length];
+const files = readdirSync(folder, { recursive: true });
+const chunk = files.find((name) => name.endsWith('_chunk.wasm'));
 for (const kind of kinds) {
   const sum = [0, 0, 0];
-  for (const file of readdirSync(folder, { recursive: true }).filter((name) => extname(name) === kind && name !== 'lockstep-offline.html')) {
-    const bytes = readFileSync(join(folder, file));
-    [bytes.length, gzipSync(bytes, { level: 9 }).length, brotli(bytes).length].forEach((size, at) => {
+  for (const file of files.filter((name) => extname(name) === kind && name !== chunk && name !== 'lockstep-offline.html')) {
+    measure(readFileSync(join(folder, file))).forEach((size, at) => {
       sum[at] += size;
       total[at] += size;
     });
   }
   if (sum[0] > 0) lines.push(row(kind.slice(1), sum));
 }
-console.log(['KiB         raw     gzip   brotli', ...lines, row('all', total)].join('\n'));
+lines.push(row('first', total));
+if (chunk) lines.push(row('chunk', measure(readFileSync(join(folder, chunk)))));
+console.log(['KiB         raw     gzip   brotli', ...lines].join('\n'));

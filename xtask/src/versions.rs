@@ -6,8 +6,8 @@ pub const TRUNK: &str = "0.21.14";
 /// Generates the JavaScript bindings; must equal the version of the crate.
 pub const WASM_BINDGEN: &str = "0.2.130";
 
-/// Trunk's name for the binaryen release that provides `wasm-opt`.
-pub const WASM_OPT: &str = "version_132";
+/// Splits the page's module; must understand the marks of the crate `wasm_split_helpers`.
+pub const WASM_SPLIT: &str = "0.2.4";
 
 /// Oldest binaryen release whose native `wasm-opt` is used instead of the one from npm.
 pub const WASM_OPT_NATIVE_MIN: u32 = 121;
@@ -36,18 +36,11 @@ mod tests {
         let trunk = read("Trunk.toml");
         assert!(trunk.contains(&format!("trunk-version = \"^{TRUNK}\"")));
         assert!(trunk.contains(&format!("wasm_bindgen = \"{WASM_BINDGEN}\"")));
-        assert!(trunk.contains(&format!("wasm_opt = \"{WASM_OPT}\"")));
     }
 
     #[test]
     fn the_wasm_bindgen_crate_and_cli_have_the_same_version() {
         assert!(read("Cargo.toml").contains(&format!("wasm-bindgen = \"={WASM_BINDGEN}\"")));
-    }
-
-    #[test]
-    fn npm_installs_the_wasm_opt_that_trunk_requires() {
-        let major = WASM_OPT.trim_start_matches("version_");
-        assert!(read("tests/e2e/package.json").contains(&format!("\"binaryen\": \"{major}.0.0\"")));
     }
 
     #[test]

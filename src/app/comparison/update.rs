@@ -19,7 +19,7 @@ impl Root {
     /// Starts the comparison that a link requests.
     pub(in crate::app) fn compare_from_link(&mut self, with: Option<With>) {
         match with {
-            Some(With::Run(against)) => self.compare(against),
+            Some(With::Run(against)) => drop(self.act(Msg::Compare(against))),
             Some(With::Damaged) => self.state.notice = Some(Notice::DamagedComparison),
             None => {}
         }

@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::component::RootMsg;
 use super::Root;
 use crate::i18n::Locale;
 use crate::platform::paint::Painter;
@@ -51,7 +52,6 @@ impl Root {
     pub(super) fn handle_focus(&mut self, request: Request) {
         let is_presenting = self.state.presenting;
         match request {
-            Request::Show(screen) => self.choose_screen(screen),
             Request::Next if is_presenting => self.next_slide(),
             Request::Back if is_presenting => self.previous_slide(),
             Request::Next => self.next_stop(),
@@ -59,7 +59,9 @@ impl Root {
             Request::Replay => self.replay(),
             Request::GoTo(stop) => self.go_to(stop),
             Request::Answer(ask, option) => self.answer(ask, option),
-            Request::Solve(is_solved) => self.solve(is_solved),
+            Request::Show(_) | Request::Solve(_) => {
+                self.send_to_chunk(RootMsg::Focus(request));
+            }
         }
     }
 

@@ -155,7 +155,6 @@ impl Root {
     }
 
     pub(super) fn answer(&mut self, ask: usize, option: usize) {
-        self.record_answer(ask, option);
         self.dispatch(Msg::Answer(ask, option));
         if !self.state.presenting {
             self.visit(Stop::Question(ask));
@@ -163,7 +162,7 @@ impl Root {
         }
     }
 
-    pub(super) fn solve(&mut self, is_solved: bool) {
+    pub(in crate::app) fn solve(&mut self, is_solved: bool) {
         if !is_solved {
             self.restore_lesson();
             self.go_to(Stop::Exercise);

@@ -40,15 +40,20 @@ pub(super) fn publish(is_focus_view: bool) {
 }
 
 impl Root {
-    /// Whether the focus view is shown. Only the workbench can show a comparison.
+    /// Whether the focus view is shown. It also stands in for a workbench that failed to download.
     pub(in crate::app) fn shows_focus_view(&self) -> bool {
+        !self.wants_workbench() || self.chunk.has_failed
+    }
+
+    /// Whether the workbench is chosen, or needed for a comparison.
+    pub(in crate::app) fn wants_workbench(&self) -> bool {
         let focus = &self.focus;
         let screen = if self.state.presenting { focus.slide_screen } else { focus.screen };
-        screen == Screen::Focus && self.comparison.is_none()
+        screen == Screen::Workbench || self.comparison.is_some()
     }
 
     /// Switches the screen at the user's request, and remembers the choice.
-    pub(super) fn choose_screen(&mut self, screen: Screen) {
+    pub(in crate::app) fn choose_screen(&mut self, screen: Screen) {
         write(if self.state.presenting { SLIDE_SCREEN } else { LESSON_SCREEN }, screen.name());
         if screen == Screen::Focus {
             self.dispatch(Msg::EndCompare);

@@ -53,7 +53,7 @@ impl TeachingState {
         write_for_tab(COURSE, &format!("{index}\n{timer}\n{track}"));
     }
 
-    pub(super) fn restore(&mut self) -> Option<()> {
+    pub(in crate::app) fn restore(&mut self) -> Option<()> {
         let saved = read_for_tab(COURSE)?;
         let mut parts = saved.splitn(3, '\n');
         let (index, timer) = (parts.next()?.parse().ok()?, Stopwatch::parse(parts.next()?)?);
@@ -101,20 +101,22 @@ fn download(id: &str) -> Promise {
     })
 }
 
+/// Returns the encoded track in the page's URL, if it names one.
+pub(in crate::app) fn linked_track() -> Option<String> {
+    Link::written().strip_prefix("#track=").filter(|_| !is_embedded()).map(str::to_owned)
+}
+
 impl Root {
-    /// Shows the track in the page's URL, if it names one.
-    pub(in crate::app) fn follow_track_link(&mut self) -> bool {
-        let fragment = Link::written();
-        let value = fragment.strip_prefix("#track=").filter(|_| !is_embedded());
-        let Some(value) = value else { return false };
-        let value = js_sys::decode_uri_component(value).ok().and_then(|value| value.as_string());
+    /// Shows the track in the page's URL.
+    pub(in crate::app) fn show_linked_track(&mut self) {
+        let Some(value) = linked_track() else { return };
+        let value = js_sys::decode_uri_component(&value).ok().and_then(|value| value.as_string());
         let track = value.map_or(Err(LinkError::Damaged), |value| link::parse(&value));
         let track = track.map_err(|error| error.message(self.settings.locale));
         self.teaching.shared.dialog = Some(Dialog::Tracks(Some(track)));
         self.play.clock.set_playing(false);
         // The dialog stores the track, so a reload must not bring back its unedited version.
         self.update_url(Entry::Same, Some(self.play.now()));
-        true
     }
 
     pub(super) fn use_course(&mut self, course: Result<Rc<Course>, String>, purpose: Purpose) {

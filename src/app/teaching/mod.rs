@@ -20,6 +20,8 @@ use crate::state::teaching::stopwatch::Stopwatch;
 use crate::ui::presenter::Notes;
 use crate::ui::track::{HandoutPage, TeachingDialog};
 
+pub(super) use loading::linked_track;
+
 pub(super) struct TeachingState {
     /// The context value, without its position.
     shared: Teaching,
@@ -35,15 +37,13 @@ pub(super) struct TeachingState {
 
 impl TeachingState {
     pub fn new(send: Callback<Request>) -> Self {
-        let mut state = Self {
+        Self {
             shared: Teaching { send, ..Teaching::default() },
             visited: None,
             notes: None,
             recorded: None,
             task: Rc::default(),
-        };
-        state.restore();
-        state
+        }
     }
 }
 

@@ -61,7 +61,7 @@ impl Root {
         }
         match (index + 1..count).find(|index| course.scenario(*index).is_some()) {
             Some(index) => self.open_item(index),
-            None => self.handle_teaching(Request::Show(Some(Dialog::Tracks(None)))),
+            None => self.teaching.shared.send.emit(Request::Show(Some(Dialog::Tracks(None)))),
         }
     }
 

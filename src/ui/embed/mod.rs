@@ -15,11 +15,11 @@ use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::{Msg, Notice};
-use crate::ui::comparison::ComparisonView;
 use crate::ui::focus_view::Diagram;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::lazy::{lazy, Part};
 use crate::ui::notice::notice;
-use crate::ui::stage::{Narration, Stage};
+use crate::ui::stage::Narration;
 use crate::ui::verdicts::Verdicts;
 use controls::Controls;
 
@@ -60,8 +60,7 @@ pub(crate) fn Player(props: &Props) -> Html {
                 <Narration frame={calm.clone()} on={on.clone()} />
             </div>
         },
-        None => html! { <Stage key="one" frame={frame.clone()} calm={calm.clone()} on={on.clone()} /> },
-        Some(pair) => html! { <ComparisonView key="two" frame={frame.clone()} calm={calm.clone()} pair={pair.clone()} on={on.clone()} {on_second} /> },
+        _ => lazy(Part::Stage { calm: calm.clone(), on_second }, frame, &on),
     });
     html! {
         <div class={classes!("embed", run.is_none().then_some("is-empty"))}>

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use lockstep_scenario::Ask;
 use yew::prelude::*;
 
-use super::exercise::Exercise;
 use super::navigation::Navigation;
 use super::prose::{chips, with_code};
 use crate::i18n::focus_view::FocusText;
@@ -20,6 +19,7 @@ use crate::state::teaching::context::use_teaching;
 use crate::ui::focus;
 use crate::ui::glossary::Reader;
 use crate::ui::icon::{sized, Icon};
+use crate::ui::lazy::{lazy, Part};
 use crate::ui::panel::question::marks;
 use crate::ui::stage::drawn_sentence;
 
@@ -57,7 +57,7 @@ pub(crate) fn Caption(Props { frame, on }: &Props) -> Html {
         Stop::Question(index) if index < program.asks.len() => {
             ("question", ask(frame, &view, index, &program.asks[index]))
         }
-        Stop::Exercise => ("exercise", html! { <Exercise frame={frame.clone()} /> }),
+        Stop::Exercise => ("exercise", lazy(Part::Exercise, frame, on)),
         Stop::Takeaway => {
             let text = FocusText(frame.locale);
             let next = frame.scenario.lesson_id().and_then(next_of).filter(|_| !is_in_track);

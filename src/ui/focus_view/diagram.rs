@@ -7,7 +7,6 @@ use lockstep_view::itinerary::Leg;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::details::Details;
 use super::layout::{leg_path, Area as _, Picture, Viewport};
 use super::scene::{named, Chip, Cue, Face, Outline, Scene, Source, Target};
 use super::shapes;
@@ -19,6 +18,7 @@ use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
 use crate::state::run::RunData;
 use crate::ui::actions;
+use crate::ui::lazy::{lazy, Part};
 use crate::ui::stage::svg::num;
 use crate::ui::stage::{
     select_by_arrow, skipping, subject_at, travelling_state, use_size, use_travellers,
@@ -81,7 +81,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, on }: &Props) -> Html 
         let whole = crate::ui::stage::layout::Rect { x: 0.0, y: 0.0, w: metrics.width, h: 0.0 };
         let rect = shown.locate(Target::Entity(subject)).unwrap_or(whole.centred(0.0, 0.0));
         let beside = [rect.x, rect.y, rect.right(), rect.bottom()].map(|value| value * scale);
-        html! { <Details frame={calm.clone()} {subject} {beside} on={on.clone()} /> }
+        lazy(Part::Details(subject, beside), calm, on)
     });
     let (width, height) = (num(metrics.width), num(metrics.height));
     let class = classes!("stage", "diagram", travel.is_some().then_some("is-travelling"));

@@ -27,6 +27,11 @@ mod page;
 mod prose;
 #[cfg(target_arch = "wasm32")]
 mod shapes;
+#[cfg(target_arch = "wasm32")]
+mod takeaway;
 
 #[cfg(target_arch = "wasm32")]
-pub(crate) use {diagram::Diagram, header::ScreenButton, page::FocusPage};
+pub(crate) use {
+    details::Details, diagram::Diagram, exercise::Exercise, header::ScreenButton, page::FocusPage,
+    takeaway::takeaway,
+};

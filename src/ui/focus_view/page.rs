@@ -7,19 +7,14 @@ use yew::prelude::*;
 use super::caption::Caption;
 use super::diagram::Diagram;
 use super::header::Header;
-use crate::i18n::panel::PanelText;
 use crate::state::focus_view::use_focus_view;
 use crate::state::frame::Frame;
-use crate::state::lesson::scenario::lang;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
-use crate::ui::actions::{ActionsDialog, LastActionNote};
-use crate::ui::comparison::CompareMenu;
 use crate::ui::header::title;
-use crate::ui::keys::{Keys, Legend};
+use crate::ui::keys::Keys;
+use crate::ui::lazy::{lazy, Part};
 use crate::ui::notice::notice;
-use crate::ui::panel::{practice, prose};
-use crate::ui::presenter::PresenterStage;
 use crate::ui::welcome::welcome;
 
 #[derive(PartialEq, Properties)]
@@ -46,30 +41,14 @@ pub(crate) fn FocusPage(Props { frame, calm, on }: &Props) -> Html {
             <main key="stage" class="stage-region" id="stage" tabindex="-1">
                 <h1 key="title" class="visually-hidden" hidden={calm.is_welcome()}>{ title(calm) }</h1>
                 <Diagram key="diagram" frame={frame.clone()} calm={calm.clone()} stop={view.stop} {heading} on={on.clone()} />
-                <key="advice">if view.stop == Stop::Takeaway { { takeaway(calm) } }</>
+                <key="advice">if view.stop == Stop::Takeaway { { lazy(Part::Takeaway, calm, on) } }</>
                 { notice(calm, on) }
-                <LastActionNote key="done" frame={calm.clone()} on={on.clone()} on_second={on.clone()} />
-                <key="presenter">if calm.presenting { <PresenterStage frame={frame.clone()} /> }</>
+                <key="done">{ lazy(Part::LastAction, calm, on) }</>
+                <key="presenter">if calm.presenting { { lazy(Part::Presenter, frame, on) } }</>
             </main>
             <Caption key="caption" frame={calm.clone()} on={on.clone()} />
             <Keys key="keys" frame={frame.clone()} on={on.clone()} />
-            <Legend key="legend" frame={calm.clone()} on={on.clone()} />
-            <ActionsDialog key="actions" frame={calm.clone()} on={on.clone()} on_second={on.clone()} />
-            <CompareMenu key="compare" frame={calm.clone()} on={on.clone()} />
-        </div>
-    }
-}
-
-/// Renders the lesson's conclusion and its advice, which cover the diagram.
-fn takeaway(frame: &Frame) -> Html {
-    let text = PanelText(frame.locale);
-    html! {
-        <div class="advice" tabindex="0">
-            <section key="takeaway" class="lesson-part">
-                <h2 class="section-label">{ text.in_short() }</h2>
-                <p class="read">{ prose(frame.scenario.program.about.get(lang(frame.locale))) }</p>
-            </section>
-            { practice(frame, text, true) }
+            <key="dialogs">{ lazy(Part::Dialogs, calm, on) }</>
         </div>
     }
 }

@@ -141,18 +141,23 @@ impl Tool {
     }
 
     fn compile(&self, root: &Path) -> Result {
-        Process::new("cargo")?
-            .args(["install", self.package, "--version", self.version, "--force"])
-            .args(self.locked.then_some("--locked"))
-            .args([Path::new("--root"), root])
-            // These tools run for seconds but compile for minutes, so optimize them less.
-            .env("CARGO_PROFILE_RELEASE_LTO", "off")
-            .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1")
-            .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16")
-            .env_remove("RUSTFLAGS")
-            .current_dir(&paths::cache()?)
-            .run_logged(self.package, None)
+        install(self.package, self.version, root, self.locked.then_some("--locked").as_slice())
     }
+}
+
+/// Compiles a package's programs into `root` with `cargo install`.
+pub fn install(package: &str, version: &str, root: &Path, options: &[&str]) -> Result {
+    Process::new("cargo")?
+        .args(["install", package, "--version", version, "--force"])
+        .args(options)
+        .args([Path::new("--root"), root])
+        // These tools run for seconds but compile for minutes, so optimize them less.
+        .env("CARGO_PROFILE_RELEASE_LTO", "off")
+        .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1")
+        .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16")
+        .env_remove("RUSTFLAGS")
+        .current_dir(&paths::cache()?)
+        .run_logged(package, None)
 }
 
 /// Whether `program --version` prints `NAME VERSION` with the given version.

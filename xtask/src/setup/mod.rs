@@ -4,6 +4,7 @@ mod cargo_tools;
 mod conda;
 mod npm_tools;
 pub mod permission;
+pub mod splitter;
 mod system;
 mod trunk_cache;
 pub mod wasm_opt;
@@ -75,6 +76,7 @@ pub fn compiler(permission: Permission) -> Result<WasmToolchain> {
 /// Installs the tools that turn the compiled module into the page.
 pub fn bundling_tools() -> Result {
     cargo_tools::ensure()?;
+    splitter::ensure()?;
     wasm_opt::ensure()?;
     trunk_cache::link_tools()
 }

@@ -1,18 +1,16 @@
-//! Links in trunk's download cache, so that plain `trunk` finds wasm-opt and wasm-bindgen
-//! without a download even when they are not on the user's `PATH`.
+//! A link in trunk's download cache, so that plain `trunk` finds wasm-bindgen without a download
+//! even when it is not on the user's `PATH`.
 
 use std::path::Path;
 
 use crate::{paths, versions, Result};
 
-/// Links the installed tools. Only on Linux; on other systems trunk downloads what it lacks.
+/// Links the installed program. Only on Linux; on other systems trunk downloads what it lacks.
 pub fn link_tools() -> Result {
     if !cfg!(target_os = "linux") {
         return Ok(());
     }
     let cache = paths::user_cache()?.join("trunk");
-    let wasm_opt = paths::npm_tools()?.join("node_modules/binaryen/bin/wasm-opt");
-    link(&wasm_opt, &cache.join(format!("wasm-opt-{}/bin/wasm-opt", versions::WASM_OPT)))?;
     // A copy on the user's PATH needs no link, and may be upgraded to another version later.
     let wasm_bindgen = paths::private_cargo_root()?.join("bin/wasm-bindgen");
     let cached = cache.join(format!("wasm-bindgen-{}/wasm-bindgen", versions::WASM_BINDGEN));

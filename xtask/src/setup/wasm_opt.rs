@@ -1,6 +1,5 @@
 //! A native wasm-opt. The fallback from npm is compiled to JavaScript and several times slower.
 
-use std::env;
 use std::fs::{self, File};
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -14,15 +13,14 @@ const PACKAGE: &str = "binaryen";
 const PROGRAM: &str = "wasm-opt";
 
 /// A native wasm-opt that is recent enough.
-pub struct NativeWasmOpt {
-    /// The executable.
-    pub path: PathBuf,
+struct NativeWasmOpt {
+    path: PathBuf,
     version: u32,
 }
 
 impl NativeWasmOpt {
     /// Looks on the user's `PATH`, then in the environment that set-up creates.
-    pub fn find() -> Result<Option<Self>> {
+    fn find() -> Result<Option<Self>> {
         let on_path = which::which_all(PROGRAM).into_iter().flatten();
         Ok(on_path.chain(conda::program(PACKAGE, PROGRAM)?).find_map(Self::at))
     }
@@ -34,19 +32,14 @@ impl NativeWasmOpt {
         let version = usable_version(&Process::new(&path).ok()?.args(["--version"]).capture().text);
         Some(Self { path, version: version? })
     }
+}
 
-    /// Makes trunk use this program. Trunk takes the first one on `PATH`, if it has exactly the
-    /// configured version.
-    pub fn configure(&self, trunk: Process) -> Result<Process> {
-        // The Cargo tools stay first: the directory may also hold another cargo or wasm-bindgen.
-        let mut dirs =
-            vec![paths::private_cargo_root()?.join("bin"), paths::cargo_home()?.join("bin")];
-        dirs.extend(self.path.parent().map(Path::to_owned));
-        dirs.extend(env::split_paths(&paths::search_path()?));
-        let path =
-            env::join_paths(dirs).map_err(|error| Error(format!("cannot extend PATH: {error}")))?;
-        Ok(trunk.env("PATH", path).env("TRUNK_TOOLS_WASM_OPT", format!("version_{}", self.version)))
-    }
+/// Returns the program and its first arguments: a native wasm-opt, or else the one from npm.
+pub fn command() -> Result<Vec<PathBuf>> {
+    Ok(match NativeWasmOpt::find()? {
+        Some(native) => vec![native.path],
+        None => vec!["node".into(), paths::npm_tools()?.join("node_modules/binaryen/bin/wasm-opt")],
+    })
 }
 
 /// Installs a native wasm-opt if there is none and a conda client is available. A failure is only
@@ -103,6 +96,6 @@ mod tests {
     fn launchers_are_not_native() {
         assert!(is_script(&paths::root().join(".ci/run")));
         assert!(is_script(Path::new("node_modules/.bin/wasm-opt.CMD")));
-        assert!(!is_script(&env::current_exe().unwrap()));
+        assert!(!is_script(&std::env::current_exe().unwrap()));
     }
 }

@@ -1,5 +1,6 @@
-// Turns the output of trunk into the finished site: adds the loading screen and a Content Security
-// Policy to index.html, and writes the service worker and the single-file copy.
+// Turns the output of trunk into the finished site: splits the module if `cargo xtask` asks for it,
+// adds the loading screen and a Content Security Policy to index.html, and writes the service worker
+// and the single-file copy.
 //
 // Usage: node xtask/src/site/finish.mjs [FOLDER]
 // Trunk runs it after every build, on its staging folder; see Trunk.toml.
@@ -10,6 +11,7 @@ import { jsonElement, loaderSource, replace, withPolicy } from './html.mjs';
 import { findDomLibrary, openingScene } from './opening-scene.mjs';
 import { SERVICE_WORKER, serviceWorker } from './service-worker.mjs';
 import { SINGLE_FILE, singleFile } from './single-file.mjs';
+import { split } from './split.mjs';
 
 /** Files that the page never requests, and that some hosts do not serve unchanged. */
 const NOT_NEEDED = /(^|\/)\.|\.(md|py)$/;
@@ -87,6 +89,7 @@ async function finish(folder) {
 
 const folder = process.argv[2] ?? process.env.TRUNK_STAGING_DIR;
 if (folder) {
+  if (process.env.LOCKSTEP_SPLIT) await split(folder, JSON.parse(process.env.LOCKSTEP_SPLIT));
   await finish(folder);
 } else {
   console.error('usage: node xtask/src/site/finish.mjs FOLDER');

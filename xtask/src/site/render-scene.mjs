@@ -8,7 +8,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 const { domLibrary, script, module, language, width, height } = workerData;
 
 /** More than the page needs to measure its diagram and settle. */
-const MAX_FRAMES = 60;
+const FRAMES = 60;
 
 /** @type {typeof import('happy-dom')} */
 const { Window } = createRequire(import.meta.url)(domLibrary);
@@ -40,11 +40,12 @@ for (const name of Object.getOwnPropertyNames(window)) {
 }
 Object.assign(globalThis, { self: window, window, Window, Event: window.Event, EventTarget: window.EventTarget });
 
+// The scene must not depend on the chunk, so its download never ends.
+globalThis.fetch = () => new Promise(() => {});
+
 const { default: init } = await import(`data:text/javascript,${encodeURIComponent(script)}`);
 await init({ module_or_path: module });
-// The page publishes the hash once it has rendered everything.
-for (let frame = 0; !document.body.dataset.hash || nextFrame.length > 0; frame += 1) {
-  if (frame === MAX_FRAMES) break;
+for (let frame = 0; frame < FRAMES; frame += 1) {
   for (const callback of nextFrame.splice(0)) callback(frame * 16);
   await setImmediate();
 }

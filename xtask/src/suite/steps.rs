@@ -30,6 +30,8 @@ pub fn lints_wasm(wasm: WasmToolchain) -> Result<Counts> {
         "lockstep",
         "--package",
         "lockstep-js",
+        "--features",
+        "lockstep/split",
         "--target",
         TARGET,
         "--all-targets",
@@ -163,6 +165,7 @@ fn playwright(profile: Profile, args: &[&str]) -> Result<Process> {
         .args(["test"])
         .args(["--config", "tests/e2e/playwright.config.mjs"])
         .args(args)
+        .env("LOCKSTEP_PROFILE", format!("{profile:?}"))
         .env("BASE_URL", static_server::start(profile.output_dir())?)
         .env("CHROMIUM", browser::for_specs(args)?.unwrap_or_default())
         .env("WEBKIT_DRIVER", browser::webkit_driver()?.unwrap_or_default())

@@ -1,0 +1,142 @@
+//! The chunk: the code that a lesson does not need in order to play. With the `split` feature it is
+//! a second WebAssembly module, which is downloaded after the page has started.
+//!
+//! The splitter moves everything that only [`CODE`] refers to. The first module therefore reaches
+//! the workbench, the tracks and the diagnosis through this table and `crate::ui::lazy` alone.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::component::RootMsg;
+use super::Root;
+use crate::state::focus_view;
+use crate::state::frame::Frame;
+use crate::state::teaching::context::Teaching;
+use crate::ui::lazy::{self, Delay};
+
+/// The entry points of the chunk.
+pub(super) struct Code {
+    /// Runs once in the page, when the chunk has arrived.
+    start: fn(&mut Root),
+    handle: fn(&mut Root, RootMsg) -> bool,
+    pub workbench: fn(&Root, &Rc<Frame>, &Teaching) -> Html,
+    pub teaching: fn(&Root, &Rc<Frame>) -> Html,
+    pub compare: fn(&mut Root, f64) -> bool,
+    /// Runs a worker's job.
+    pub work: fn(&[String]),
+    pub benchmark: fn(),
+}
+
+static CODE: Code = Code {
+    start: |root| {
+        lazy::install();
+        root.teaching.restore();
+    },
+    handle: Root::handle_in_chunk,
+    workbench: Root::workbench,
+    teaching: Root::teaching_view,
+    compare: Root::compare_in_slice,
+    work: super::worker::work,
+    benchmark: crate::measure::core,
+};
+
+/// Downloads the chunk. The loader reports the cause of a failure on the console.
+#[cfg(feature = "split")]
+pub(super) async fn load() -> Option<&'static Code> {
+    use wasm_split_helpers::{wasm_split, SplitLoaderError};
+
+    #[wasm_split(chunk, fallible)]
+    fn code() -> Result<&'static Code, SplitLoaderError> {
+        Ok(&CODE)
+    }
+    code().await.ok()
+}
+
+/// Returns the code of a module that is not split.
+#[cfg(not(feature = "split"))]
+pub(super) async fn load() -> Option<&'static Code> {
+    Some(&CODE)
+}
+
+/// Runs the engine's benchmarks, which only the chunk has.
+pub(crate) async fn run_benchmark() {
+    if let Some(code) = load().await {
+        (code.benchmark)();
+    }
+}
+
+/// The root component's view of the chunk.
+pub(super) struct Chunk {
+    pub code: Option<&'static Code>,
+    pub has_failed: bool,
+    /// Messages for the chunk that were sent before it arrived.
+    waiting: Vec<RootMsg>,
+    send: Callback<RootMsg>,
+}
+
+impl Chunk {
+    /// Starts the download, which ends in [`RootMsg::Chunk`].
+    pub fn request(send: Callback<RootMsg>) -> Self {
+        let arrive = send.reform(RootMsg::Chunk);
+        yew::platform::spawn_local(async move { arrive.emit(load().await) });
+        Self { code: None, has_failed: false, waiting: Vec::new(), send }
+    }
+
+    pub fn is_downloading(&self) -> bool {
+        self.code.is_none() && !self.has_failed
+    }
+
+    /// Drops the waiting messages, which were meant for another scenario.
+    pub fn forget_waiting(&mut self) {
+        self.waiting.clear();
+    }
+}
+
+impl Root {
+    pub(super) fn receive_chunk(&mut self, code: Option<&'static Code>) {
+        (self.chunk.code, self.chunk.has_failed) = (code, code.is_none());
+        if let Some(code) = code {
+            (code.start)(self);
+            self.chunk.waiting.drain(..).for_each(|msg| self.chunk.send.emit(msg));
+        }
+    }
+
+    /// Passes a message to the chunk, or sends it again when that arrives. Returns whether to render.
+    pub(super) fn send_to_chunk(&mut self, msg: RootMsg) -> bool {
+        match self.chunk.code {
+            Some(code) => (code.handle)(self, msg),
+            None => {
+                self.chunk.waiting.push(msg);
+                true
+            }
+        }
+    }
+
+    fn handle_in_chunk(&mut self, msg: RootMsg) -> bool {
+        match msg {
+            RootMsg::Public(msg) => return self.act_in_chunk(msg),
+            RootMsg::Focus(focus_view::Request::Solve(is_solved)) => self.solve(is_solved),
+            RootMsg::Focus(focus_view::Request::Show(screen)) => self.choose_screen(screen),
+            RootMsg::Playground(request) => self.handle_playground(request),
+            RootMsg::Teaching(request) => self.handle_teaching(request),
+            RootMsg::Focus(_) | RootMsg::Chunk(_) => return false,
+        }
+        true
+    }
+
+    /// Whether the screen cannot be drawn yet. Playback waits meanwhile.
+    pub(super) fn lacks_workbench(&self) -> bool {
+        self.chunk.code.is_none() && !self.focus.shared.is_shown
+    }
+
+    /// Renders the state of the download, if the user is waiting for it.
+    pub(super) fn chunk_indicator(&self) -> Html {
+        let is_wanted = self.wants_workbench()
+            || !self.chunk.waiting.is_empty()
+            || lazy::is_wanted(&self.frame, self.focus.shared.stop);
+        let delay = if self.chunk.has_failed { Delay::Failed } else { Delay::Downloading };
+        let delay = Some(delay).filter(|_| is_wanted && self.chunk.code.is_none());
+        lazy::indicator(delay, self.settings.locale)
+    }
+}

@@ -1,0 +1,120 @@
+//! The parts of the focus view and the player whose code is in the chunk: the half of the module
+//! that is downloaded after the page has started. Until then they render nothing.
+//!
+//! The splitter follows references, so one direct use of such a component from the first module
+//! moves the component there.
+
+use std::cell::OnceCell;
+use std::rc::Rc;
+
+use lockstep_sim::world::subject::Subject;
+use yew::prelude::*;
+
+use crate::i18n::offline::OfflineText;
+use crate::i18n::shell::Shell;
+use crate::i18n::Locale;
+use crate::state::frame::Frame;
+use crate::state::lesson::stops::Stop;
+use crate::state::msg::Msg;
+use crate::ui::actions::{ActionsDialog, LastActionNote};
+use crate::ui::comparison::{CompareMenu, ComparisonView};
+use crate::ui::focus_view::{takeaway, Details, Exercise};
+use crate::ui::keys::Legend;
+use crate::ui::picker::Picker;
+use crate::ui::presenter::PresenterStage;
+use crate::ui::stage::Stage;
+
+pub(crate) enum Part {
+    Picker,
+    /// The help, the action menu and the comparison menu.
+    Dialogs,
+    LastAction,
+    /// The card of a selection, beside these edges.
+    Details(Subject, [f64; 4]),
+    Exercise,
+    Takeaway,
+    Presenter,
+    /// The workbench's diagram, or the two of a comparison.
+    Stage {
+        calm: Rc<Frame>,
+        on_second: Callback<Msg>,
+    },
+}
+
+/// Whether the user is waiting for a part.
+pub(crate) fn is_wanted(frame: &Frame, stop: Stop) -> bool {
+    let has_dialog = frame.help_open || frame.compare_open || frame.hands.is_some();
+    let is_closing = matches!(stop, Stop::Exercise | Stop::Takeaway);
+    has_dialog || is_closing || frame.picker_open || frame.selection.is_some()
+}
+
+type Render = fn(Part, &Rc<Frame>, &Callback<Msg>) -> Html;
+
+thread_local! {
+    static RENDER: OnceCell<Render> = const { OnceCell::new() };
+}
+
+/// Renders a part if the chunk has arrived.
+pub(crate) fn lazy(part: Part, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
+    let render = RENDER.with(|render| render.get().copied());
+    render.map(|render| render(part, frame, on)).unwrap_or_default()
+}
+
+/// Makes the parts available. Only the chunk may call this.
+pub(crate) fn install() {
+    RENDER.with(|cell| {
+        // Otherwise the optimizer sees the cell's only value and makes `lazy` call it directly.
+        cell.get_or_init(|| std::hint::black_box(render));
+    });
+}
+
+fn render(part: Part, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
+    let (frame, on) = (frame.clone(), on.clone());
+    match part {
+        Part::Picker => html! { <Picker {frame} {on} /> },
+        Part::Dialogs => html! {<>
+            <Legend frame={frame.clone()} on={on.clone()} />
+            <ActionsDialog frame={frame.clone()} on={on.clone()} on_second={on.clone()} />
+            <CompareMenu {frame} {on} />
+        </>},
+        Part::LastAction => html! { <LastActionNote {frame} on_second={on.clone()} {on} /> },
+        Part::Details(subject, beside) => html! { <Details {frame} {subject} {beside} {on} /> },
+        Part::Exercise => html! { <Exercise {frame} /> },
+        Part::Takeaway => takeaway(&frame),
+        Part::Presenter => html! { <PresenterStage {frame} /> },
+        Part::Stage { calm, on_second } => match calm.pair.clone() {
+            None => html! { <Stage key="one" {frame} {calm} {on} /> },
+            Some(pair) => {
+                html! { <ComparisonView key="two" {frame} {calm} {pair} {on} {on_second} /> }
+            }
+        },
+    }
+}
+
+/// What a user who needs the chunk is told.
+#[derive(Clone, Copy)]
+pub(crate) enum Delay {
+    Downloading,
+    Failed,
+}
+
+/// Renders the indicator. Its live region stays mounted so that screen readers announce it.
+pub(crate) fn indicator(delay: Option<Delay>, locale: Locale) -> Html {
+    let text = OfflineText(locale);
+    // The address restores the run, and a reload also finds the files of a newer build.
+    let reload = |_: MouseEvent| drop(web_sys::window().map(|window| window.location().reload()));
+    let content = delay.map(|delay| match delay {
+        Delay::Downloading => html! {
+            <div class="task" data-testid="chunk-loading">
+                <span>{ text.loading() }</span><progress aria-label={text.loading()} />
+            </div>
+        },
+        Delay::Failed => html! {
+            <div class="notice" data-testid="chunk-failed">
+                <p>{ text.part_not_downloaded() }</p>
+                <button class="button small" onclick={reload}>{ Shell(locale).reload() }</button>
+            </div>
+        },
+    });
+    html! { <div class="task-region is-floating" aria-live="polite">{ content }</div> }
+}

@@ -1,0 +1,99 @@
+// The page before its chunk has arrived, and without it. Some of these tests expect errors on the
+// console, so they do not use the fixture of page.mjs.
+import { brotliCompressSync } from 'node:zlib';
+
+import { expect, test } from '@playwright/test';
+
+/** The most that a first visit may download before a message moves, in KiB with Brotli. */
+const FIRST_DOWNLOAD_KIB = 900;
+
+const CHUNK = '**/*_chunk.wasm';
+const LESSON = '05-1-poison-message';
+
+test.skip(process.env.LOCKSTEP_PROFILE === 'Dev', 'A development build is not split.');
+test.use({ serviceWorkers: 'block', viewport: { width: 1440, height: 900 } });
+
+/** Holds back the chunk. Returns the function that lets it through. */
+async function holdChunk(page) {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route(CHUNK, (route) => released.then(() => route.continue()));
+  return release;
+}
+
+const body = (page) => page.locator('body');
+
+test('the first message moves after a limited download', async ({ page }) => {
+  const responses = [];
+  page.on('response', (response) => responses.push(response.body()));
+  await holdChunk(page);
+  await page.goto('./');
+  await page.locator('.traveller').first().waitFor({ state: 'attached' });
+  const sizes = (await Promise.all(responses)).map((content) => brotliCompressSync(content).length);
+  expect(sizes.length).toBeGreaterThanOrEqual(3);
+  expect(sizes.reduce((sum, size) => sum + size) / 1024).toBeLessThanOrEqual(FIRST_DOWNLOAD_KIB);
+});
+
+test('a lesson plays up to its exercise without the chunk', async ({ page }) => {
+  const release = await holdChunk(page);
+  await page.goto(`./#s=${LESSON}&t=0`);
+  await expect(page.locator('.scenario-title')).toContainText('5.1');
+  const caption = page.locator('.caption');
+  await expect.poll(async () => {
+    if ((await caption.getAttribute('data-kind')) === 'exercise') return true;
+    await page.keyboard.press('ArrowRight');
+    return false;
+  }, { intervals: [50], timeout: 40_000 }).toBe(true);
+  await expect(page.getByTestId('chunk-loading')).toBeVisible();
+  release();
+  await expect(page.getByTestId('solve')).toBeVisible();
+  await expect(page.getByTestId('chunk-loading')).toHaveCount(0);
+});
+
+const REQUESTS = [
+  ['Open workbench', (page) => page.getByTestId('screen').click(), '.shell .timeline-region'],
+  ['the lesson list', (page) => page.locator('.scenario-button').click(), '.picker'],
+  ['the help', (page) => page.keyboard.press('?'), 'dialog[open]'],
+];
+
+for (const [name, request, result] of REQUESTS) {
+  test(`${name} waits for the chunk, and the lesson stays meanwhile`, async ({ page }) => {
+    const release = await holdChunk(page);
+    await page.goto(`./#s=${LESSON}&t=3000`);
+    await expect(page.locator('.scenario-title')).toContainText('5.1');
+    await request(page);
+    await expect(page.getByTestId('chunk-loading')).toBeVisible();
+    await expect(page.locator('.diagram')).toBeVisible();
+    release();
+    await expect(page.locator(result)).toBeVisible();
+    await expect(body(page)).toHaveAttribute('data-time', '3000');
+  });
+}
+
+const LINKS = [
+  ['a comparison', `./#s=${LESSON}&t=3000&c=${LESSON}-repaired`, '.shell.is-pair'],
+  ['a track', './#track=20-minutes', 'dialog[open]'],
+  ['an embedded workbench', `./?embed&view=workbench#s=${LESSON}&t=3000`, '.stage-scroll'],
+];
+
+for (const [name, address, result] of LINKS) {
+  test(`a link to ${name} opens when the chunk arrives`, async ({ page }) => {
+    const release = await holdChunk(page);
+    await page.goto(address);
+    await expect(page.getByTestId('chunk-loading')).toBeVisible();
+    release();
+    await expect(page.locator(result)).toBeVisible();
+  });
+}
+
+test('without the chunk the focus view stands in for the workbench, until a reload succeeds', async ({ page }) => {
+  await page.route(CHUNK, (route) => route.abort());
+  await page.goto(`./#s=${LESSON}&t=3000&view=workbench`);
+  await expect(page.getByTestId('chunk-failed')).toContainText('could not be downloaded');
+  await expect(page.locator('.diagram')).toBeVisible();
+  await expect(body(page)).toHaveAttribute('data-time', '3000');
+  await page.unrouteAll();
+  await page.getByRole('button', { name: 'Reload the page' }).click();
+  await expect(page.locator('.shell .timeline-region')).toBeVisible();
+  await expect(body(page)).toHaveAttribute('data-time', '3000');
+});
