@@ -22,6 +22,10 @@ const STAGE_DEADLINE_MS: f64 = 150.0;
 /// Minimum real time between renders of the rest of the page.
 const REST_MS: f64 = 150.0;
 
+/// Minimum number of frames between them while tokens travel. At 60 fps this is within
+/// [`REST_MS`]; at low frame rates it leaves most frames to the motion.
+const REST_FRAMES: u8 = 8;
+
 /// The work done in one animation frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RenderScope {
@@ -42,6 +46,8 @@ pub struct RenderSchedule {
     calm_ms: f64,
     /// Frames since the last stage render.
     between: u8,
+    /// Frames since the last render of the rest of the page.
+    since_calm: u8,
     /// Whether the stage has no moving tokens.
     steady: bool,
     /// Whether tokens are travelling, so that the rest of the stage does not change.
@@ -62,6 +68,7 @@ impl Default for RenderSchedule {
             stage_ms: f64::MIN,
             calm_ms: f64::MIN,
             between: BETWEEN,
+            since_calm: REST_FRAMES,
             steady: false,
             travelling: false,
             held: false,
@@ -87,7 +94,9 @@ impl RenderSchedule {
             return RenderScope::Stage;
         }
         self.between = self.between.saturating_add(1);
-        if self.behind && real_ms - self.calm_ms >= REST_MS {
+        self.since_calm = self.since_calm.saturating_add(1);
+        let has_room = !self.travelling || self.since_calm >= REST_FRAMES;
+        if self.behind && has_room && real_ms - self.calm_ms >= REST_MS {
             return RenderScope::Calm;
         }
         RenderScope::Paint
@@ -126,7 +135,7 @@ impl RenderSchedule {
     /// Schedules the rest of the page right after a step: the next frame displays the stage, and
     /// the one after it renders the rest.
     pub fn hurry(&mut self) {
-        self.calm_ms = f64::MIN;
+        (self.calm_ms, self.since_calm) = (f64::MIN, REST_FRAMES);
         self.held = true;
     }
 
@@ -137,7 +146,7 @@ impl RenderSchedule {
 
     /// Records that the rest of the page has caught up with the stage.
     pub fn caught_up(&mut self, real_ms: f64) {
-        self.calm_ms = real_ms;
+        (self.calm_ms, self.since_calm) = (real_ms, 0);
         self.only_pictures_ms = None;
         self.behind = false;
     }
@@ -198,6 +207,22 @@ mod tests {
         assert_eq!(schedule.turn(0.0, true), RenderScope::Paint);
         schedule.set_travelling(false);
         assert_eq!(schedule.turn(16.0, false), RenderScope::Stage);
+    }
+
+    #[test]
+    fn travelling_tokens_get_most_of_the_slow_frames() {
+        let mut schedule = RenderSchedule::default();
+        schedule.set_travelling(true);
+        let mut frame = |number: u32| {
+            let real_ms = f64::from(number) * 100.0;
+            schedule.drawn(real_ms);
+            let turn = schedule.turn(real_ms, true);
+            if turn == RenderScope::Calm {
+                schedule.caught_up(real_ms);
+            }
+            turn
+        };
+        assert_eq!((0..80).map(&mut frame).filter(|turn| *turn == RenderScope::Calm).count(), 10);
     }
 
     #[test]

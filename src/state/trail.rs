@@ -40,7 +40,7 @@ const MAX_BACKLOG: usize = 40;
 /// wave would last only a frame or two, so only those with [`LOADED_WAVE_MS`] left are shown.
 const MAX_LOAD: f64 = 40.0;
 const LOAD_WINDOW_MS: f64 = 2_000.0;
-const LOADED_WAVE_MS: f64 = 300.0;
+const LOADED_WAVE_MS: f64 = 400.0;
 /// Each hurried wave takes this share of the one before, until the target is reached. The first
 /// repetitions of a pattern stay slow enough to follow.
 const RAMP: f64 = 0.85;
