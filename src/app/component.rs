@@ -36,6 +36,7 @@ use crate::state::playground;
 use crate::state::settings::Settings;
 use crate::state::teaching::context::{self as teaching, Teaching};
 use crate::ui::focus::{self, FocusKeeper};
+use crate::ui::keys::Keys;
 use crate::ui::splitter;
 use crate::ui::stage::layout::MAX_LANES;
 
@@ -266,7 +267,10 @@ impl Root {
         if let Some(page) = self.embed_view(frame).or_else(|| self.focus_page(frame, teaching)) {
             return page;
         }
-        self.chunk.code.map(|code| (code.workbench)(self, frame, teaching)).unwrap_or_default()
+        match self.chunk.code {
+            Some(code) => (code.workbench)(self, frame, teaching),
+            None => html! { <Keys frame={self.frame.clone()} on={self.on.clone()} /> },
+        }
     }
 
     /// Handles an animation frame. Returns whether to render.
@@ -395,14 +399,16 @@ impl Root {
     }
 
     /// Publishes the playback state as data attributes of the body, for tests and embedding pages.
-    /// The hash is present only while playback is paused, no seek is pending and all components show
-    /// the current frame.
+    /// The hash is present only while playback is paused, no seek or download is pending and all
+    /// components show the current frame.
     fn publish(&mut self) {
         let frame = &self.frame;
-        if !frame.playing && (!self.panels_current || self.startup != StartupPhase::Over) {
+        let is_drawn = self.focus.shared.is_shown || self.startup == StartupPhase::Over;
+        if !is_drawn || (!frame.playing && !self.panels_current) {
             return self.published.withdraw_hash();
         }
-        let is_settled = !frame.playing && !self.play.is_seeking();
+        let is_settled =
+            !frame.playing && !self.play.is_seeking() && self.startup == StartupPhase::Over;
         let hash = is_settled.then(|| format!("{:016x}", self.play.core.read().session.hash()));
         self.published.write([
             frame.event.to_string(),

@@ -37,7 +37,7 @@ test('the first message moves after a limited download', async ({ page }) => {
 test('a lesson plays up to its exercise without the chunk', async ({ page }) => {
   const release = await holdChunk(page);
   await page.goto(`./#s=${LESSON}&t=0`);
-  await expect(page.locator('.scenario-title')).toContainText('5.1');
+  await expect(body(page)).toHaveAttribute('data-scenario', LESSON);
   const caption = page.locator('.caption');
   await expect.poll(async () => {
     if ((await caption.getAttribute('data-kind')) === 'exercise') return true;
@@ -60,7 +60,7 @@ for (const [name, request, result] of REQUESTS) {
   test(`${name} waits for the chunk, and the lesson stays meanwhile`, async ({ page }) => {
     const release = await holdChunk(page);
     await page.goto(`./#s=${LESSON}&t=3000`);
-    await expect(page.locator('.scenario-title')).toContainText('5.1');
+    await expect(body(page)).toHaveAttribute('data-time', '3000');
     await request(page);
     await expect(page.getByTestId('chunk-loading')).toBeVisible();
     await expect(page.locator('.diagram')).toBeVisible();
@@ -85,6 +85,15 @@ for (const [name, address, result] of LINKS) {
     await expect(page.locator(result)).toBeVisible();
   });
 }
+
+test('a key that is pressed before the workbench arrives takes effect', async ({ page }) => {
+  const release = await holdChunk(page);
+  await page.goto(`./#s=${LESSON}&t=3000&view=workbench`);
+  await expect(page.getByTestId('chunk-loading')).toBeVisible();
+  await page.keyboard.press('?');
+  release();
+  await expect(page.locator('dialog[open]')).toBeVisible();
+});
 
 test('without the chunk the focus view stands in for the workbench, until a reload succeeds', async ({ page }) => {
   await page.route(CHUNK, (route) => route.abort());
