@@ -1,20 +1,33 @@
-//! Timeline bookmarks. A lesson's bookmarks are persisted in local storage.
+//! Timeline bookmarks, stored by the id of a lesson or the hash of a custom scenario's source.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use lockstep_sim::base::hash::StableHasher;
 use lockstep_sim::base::ids::Ms;
 
-use crate::platform::storage::{read, write};
+use crate::i18n::clock;
+use crate::state::storage::{self, Area, File, Kind};
 
-/// Maximum number of bookmarks per run; further ones are ignored.
-const MAX_BOOKMARKS: usize = 200;
+pub(super) const PREFIX: &str = "lockstep.bookmarks.";
+
+const BOOKMARKS: Kind = Kind {
+    area: Area::Shared,
+    merge: |ours, theirs| Some(print(&parse(&format!("{ours} {theirs}")))),
+    export: |key, value| File {
+        title: key.to_owned(),
+        extension: "txt",
+        text: parse(value).into_iter().map(|at_ms| clock(at_ms) + "\n").collect(),
+    },
+};
 
 /// Bookmarks of the current run.
 #[derive(Clone, Debug, Default)]
 pub struct Bookmarks {
-    /// Id of the lesson they are persisted for; empty if they are not persisted.
-    lesson: Rc<str>,
+    /// Storage key; `None` until a custom scenario's source is known.
+    key: Option<String>,
+    /// The custom scenario's source that the key is derived from.
+    source: Option<Rc<str>>,
     at_ms: BTreeSet<Ms>,
 }
 
@@ -22,19 +35,48 @@ impl Bookmarks {
     /// Loads a lesson's bookmarks. A custom scenario (empty id) keeps the current ones, because it
     /// is usually an edit of the same scenario.
     pub fn open(&mut self, lesson: &Rc<str>) {
-        self.lesson = Rc::clone(lesson);
-        if !lesson.is_empty() {
-            self.at_ms = parse(&read(&self.name()).unwrap_or_default());
+        (self.key, self.source) = ((!lesson.is_empty()).then(|| lesson_key(lesson)), None);
+        self.reload();
+    }
+
+    /// Loads the bookmarks of a custom scenario from a link. An edited lesson without any has
+    /// those of its `lesson`.
+    pub(super) fn open_linked(&mut self, source: &str, lesson: Option<&str>) {
+        self.at_ms =
+            load(&source_key(source)).or_else(|| load(&lesson_key(lesson?))).unwrap_or_default();
+    }
+
+    /// Carries the bookmarks over to the current source of a custom scenario, if it has changed.
+    pub(super) fn follow_source(&mut self, source: Rc<str>) {
+        if self.source.as_ref().is_some_and(|known| Rc::ptr_eq(known, &source)) {
+            return;
         }
+        let key = source_key(&source);
+        let stored = load(&key).unwrap_or_default();
+        self.at_ms.extend(&stored);
+        if self.at_ms != stored {
+            storage::write_quietly(&BOOKMARKS, &key, &print(&self.at_ms));
+        }
+        (self.key, self.source) = (Some(key), Some(source));
+    }
+
+    /// Reads the bookmarks again, since another tab may have changed them. Returns whether they
+    /// differ.
+    pub(super) fn reload(&mut self) -> bool {
+        let Some(key) = &self.key else { return false };
+        std::mem::replace(&mut self.at_ms, load(key).unwrap_or_default()) != self.at_ms
     }
 
     /// Adds or removes the bookmark at `at_ms`.
     pub fn toggle(&mut self, at_ms: Ms) {
-        if !self.at_ms.remove(&at_ms) && self.at_ms.len() < MAX_BOOKMARKS {
-            self.at_ms.insert(at_ms);
-        }
-        if !self.lesson.is_empty() {
-            write(&self.name(), &print(&self.at_ms));
+        let was_set = self.at_ms.contains(&at_ms);
+        self.reload();
+        match was_set {
+            true => self.at_ms.remove(&at_ms),
+            false => self.at_ms.insert(at_ms),
+        };
+        if let Some(key) = &self.key {
+            storage::write(&BOOKMARKS, key, &print(&self.at_ms));
         }
     }
 
@@ -52,16 +94,24 @@ impl Bookmarks {
     pub fn all(&self) -> Rc<[Ms]> {
         self.at_ms.iter().copied().collect()
     }
+}
 
-    fn name(&self) -> String {
-        format!("lockstep.bookmarks.{}", self.lesson)
-    }
+fn lesson_key(id: &str) -> String {
+    format!("{PREFIX}{id}")
+}
+
+fn source_key(source: &str) -> String {
+    format!("{PREFIX}own-{:016x}", StableHasher::of(&source))
+}
+
+fn load(key: &str) -> Option<BTreeSet<Ms>> {
+    storage::read(Area::Shared, key).map(|text| parse(&text))
 }
 
 /// Parses a list such as `5000 12000`, skipping invalid times.
 fn parse(text: &str) -> BTreeSet<Ms> {
     let instants = text.split_whitespace().filter_map(|word| word.parse().ok());
-    instants.filter(|at_ms| *at_ms >= 0).take(MAX_BOOKMARKS).collect()
+    instants.filter(|at_ms| *at_ms >= 0).collect()
 }
 
 fn print(instants: &BTreeSet<Ms>) -> String {

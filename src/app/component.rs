@@ -51,6 +51,7 @@ use crate::ui::presenter::PresenterStage;
 use crate::ui::splitter::{self, Line, Splitter};
 use crate::ui::stage::layout::MAX_LANES;
 use crate::ui::stage::Stage;
+use crate::ui::storage::PageWarning;
 use crate::ui::timeline::Timeline;
 use crate::ui::token::Patterns;
 use crate::ui::transport::Transport;
@@ -64,6 +65,7 @@ pub(super) enum RootMsg {
     Focus(focus_view::Request),
     Playground(playground::Request),
     Teaching(teaching::Request),
+    BookmarksChanged,
 }
 
 #[derive(PartialEq, Properties)]
@@ -195,7 +197,7 @@ impl Component for Root {
             on_second: on.reform(|msg| Msg::InSecond(Box::new(msg))),
             on,
             comparison: None,
-            persistence: Persistence::default(),
+            persistence: Persistence::new(send.reform(|()| RootMsg::BookmarksChanged)),
             slices: Slices::default(),
             keeper,
             real_ms: 0.0,
@@ -239,6 +241,7 @@ impl Component for Root {
             <ContextProvider<FocusView> context={self.focus.shared.clone()}>
                 { page }
                 { self.teaching_view(&self.calm) }
+                <PageWarning locale={self.calm.locale} is_hidden={self.calm.presenting} />
             </ContextProvider<FocusView>>
             </ContextProvider<Teaching>>
         }
@@ -265,6 +268,7 @@ impl Root {
                 self.handle_playground(request);
                 true
             }
+            RootMsg::BookmarksChanged => return self.play.bookmarks.reload(),
             RootMsg::Teaching(request) => {
                 self.handle_teaching(request);
                 return true;

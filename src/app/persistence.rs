@@ -9,13 +9,15 @@ use lockstep_sim::base::ids::{
     BrokerId, ClientId, MessageGroupId, MessageQueue, Ms, MsgId, ProducerId, TopicId,
 };
 use lockstep_sim::world::subject::Subject;
+use yew::Callback;
 
 use super::link::{Entry, Link};
-use super::Root;
+use super::{bookmarks, Root};
 use crate::platform::storage::{read_for_tab, tab_storage, write_for_tab};
 use crate::state::lesson::answers::Answers;
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Msg, Tab};
+use crate::state::storage::{watch, Watcher};
 
 /// Prefix of the storage keys for lesson state.
 const LESSON: &str = "lockstep.lesson.";
@@ -52,17 +54,33 @@ impl SavedLesson {
 }
 
 /// The last saved state and the last playback position, used to detect changes.
-#[derive(Default)]
 pub(super) struct Persistence {
     of: usize,
     saved: SavedLesson,
     place: Option<(u32, u32, Ms)>,
     follows: Option<Timeout>,
+    _bookmarks: Rc<Watcher>,
+}
+
+impl Persistence {
+    /// `onbookmarks` is called when a tab has changed stored bookmarks.
+    pub fn new(onbookmarks: Callback<()>) -> Self {
+        Self {
+            of: 0,
+            saved: SavedLesson::default(),
+            place: None,
+            follows: None,
+            _bookmarks: watch(bookmarks::PREFIX, onbookmarks),
+        }
+    }
 }
 
 impl Root {
     /// Saves changed lesson state and schedules a URL update when the paused position changes.
     pub(super) fn persist(&mut self) {
+        if self.play.scenario.id.is_empty() {
+            self.play.bookmarks.follow_source(self.play.text());
+        }
         let (given, scenario) = (Rc::clone(&self.play.given), &self.play.scenario);
         let saved = SavedLesson { given, tab: self.state.tab, selection: self.state.selection };
         let of = Rc::as_ptr(scenario) as usize;

@@ -78,6 +78,10 @@ impl Root {
         }
         if is_navigation && !Rc::ptr_eq(&scenario, &self.play.scenario) {
             (self.playground.history, self.playground.shows_setup) = (History::default(), false);
+            let opened = &self.play.scenario;
+            if opened.id.is_empty() {
+                self.play.bookmarks.open_linked(&opened.text, opened.lesson_id());
+            }
         }
         // A link with errors opens in the editor.
         self.playground.shows_setup &= !is_navigation || self.state.offered.is_none();

@@ -38,6 +38,8 @@ pub mod setup;
 pub mod shell;
 mod slots;
 pub mod stage;
+#[doc(hidden)]
+pub mod storage;
 pub mod symptoms;
 pub mod teaching_files;
 pub mod timeline;

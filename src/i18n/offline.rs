@@ -5,6 +5,7 @@ crate::catalogue! {
     /// Texts for failed downloads and writes.
     OfflineText;
     plain {
+        #[deprecated = "unused by Lockstep"]
         draft_not_saved = "This draft cannot be saved because browser storage is full or disabled. Copy or download the source before you reload or leave the page.",
             "浏览器存储已满或被禁用，无法保存草稿。刷新或离开页面前，请先复制或下载场景源码。";
     }

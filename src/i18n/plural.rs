@@ -146,6 +146,7 @@ mod tests {
             crate::timeline::TimelineText,
             crate::tools::ToolsText,
             crate::presenter::PresenterText,
+            crate::storage::StorageText,
             crate::teaching_files::FileText,
             crate::tracks::TrackText,
             crate::tracks::ResultsText,

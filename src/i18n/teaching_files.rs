@@ -8,8 +8,9 @@ crate::catalogue! {
         misplaced_source = "Lines starting with “|” must follow a “scenario” line. Add that line, or add the missing “|” above.", "以 “|” 开头的行必须跟在 “scenario” 行之后。请添加该行，或补上前面缺少的 “|”。";
         empty_scenario = "Write “scenario” on its own line, followed by the scenario source with each line starting with “|”.", "请将 “scenario” 单独写在一行，其后是场景源码，每行以 “|” 开头。";
         damaged_link = "This track link is incomplete or damaged. Copy the whole link again, or ask for the track as a file.", "此学习路线链接不完整或已损坏。请重新复制完整链接，或向对方索取路线文件。";
+        #[deprecated = "unused by Lockstep"]
         not_saved = "Browser storage is full or blocked, so this change was not saved. Save the track as a file to keep it.", "浏览器存储已满或被禁用，此更改未能保存。请将学习路线保存为文件。";
-        not_imported = "Browser storage is full or blocked, so the progress was not imported. Allow site data for this page and try again.", "浏览器存储已满或被禁用，未能导入进度。请允许此页面存储数据后重试。";
+        not_imported = "Browser storage is full or blocked, so the imported progress lasts only until you leave this page.", "浏览器存储已满或被禁用，导入的进度仅保留到离开此页面为止。";
     }
     with {
         at_line(line: usize, what: &str) = "Line {line}: {what}", "第 {line} 行：{what}";

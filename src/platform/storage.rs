@@ -1,22 +1,24 @@
-//! Local storage, and the session storage of this browser tab.
+//! Local storage, and the session storage of this browser tab. Writes here may fail silently, which
+//! suits settings; what a user enters goes through `state::storage`.
 
 use web_sys::{window, Storage};
 
 use super::embed::is_embedded;
 
-fn storage() -> Option<Storage> {
+/// Returns the local storage, unless it is blocked.
+pub(crate) fn shared_storage() -> Option<Storage> {
     window().filter(|_| !is_embedded())?.local_storage().ok()?
 }
 
 /// Reads a value; `None` if it is missing or storage is unavailable.
 pub fn read(key: &str) -> Option<String> {
-    storage()?.get_item(key).ok()?
+    shared_storage()?.get_item(key).ok()?
 }
 
 /// Stores a value.
 pub fn write(key: &str, value: &str) {
     // If storage is full or blocked, the value is simply not persisted.
-    if let Some(storage) = storage() {
+    if let Some(storage) = shared_storage() {
         let _ = storage.set_item(key, value);
     }
 }

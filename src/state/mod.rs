@@ -20,6 +20,9 @@ pub mod lesson;
 pub mod msg;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod playground;
+#[cfg(any(target_arch = "wasm32", test))]
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
+pub(crate) mod recent;
 #[cfg(target_arch = "wasm32")]
 pub mod run;
 pub mod seek;
@@ -28,6 +31,8 @@ pub mod selected_violation;
 #[cfg(target_arch = "wasm32")]
 pub mod settings;
 pub mod slice;
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) mod storage;
 #[cfg(any(target_arch = "wasm32", test))]
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
 pub(crate) mod teaching;

@@ -60,6 +60,8 @@ pub(crate) mod share;
 #[cfg(target_arch = "wasm32")]
 pub mod splitter;
 pub mod stage;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod storage;
 pub mod timeline;
 #[cfg(target_arch = "wasm32")]
 pub mod token;

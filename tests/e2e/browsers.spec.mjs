@@ -75,28 +75,3 @@ test('the Enter that ends IME input in Safari does not open a lesson', async ({ 
   await search.press('Enter');
   await expect.poll(async () => (await state(page)).scenario).toMatch(/^07-/);
 });
-
-test('the editor warns while a draft cannot be saved', async ({ page }) => {
-  await openLesson(page, POISON, 5000);
-  await page.getByRole('tab', { name: 'Scenario' }).click();
-  const [editor, warning] = [page.getByTestId('editor'), page.getByTestId('draft-not-saved')];
-  const source = await editor.inputValue();
-  await page.evaluate(() => {
-    for (let size = 2 ** 22; size >= 1; size /= 2) {
-      try {
-        sessionStorage.setItem('filler', (sessionStorage.getItem('filler') ?? '') + 'x'.repeat(size));
-      } catch {
-        // Full for this size; a smaller one may fit.
-      }
-    }
-  });
-  await editor.fill(`${source}# one\n`);
-  await expect(warning).toContainText('cannot be saved');
-  await page.evaluate(() => sessionStorage.removeItem('filler'));
-  await editor.fill(`${source}# two\n`);
-  await expect(warning).toHaveCount(0);
-
-  await page.evaluate(() => Object.defineProperty(window, 'sessionStorage', { get: () => { throw new DOMException('denied', 'SecurityError'); } }));
-  await editor.fill(`${source}# three\n`);
-  await expect(warning).toBeVisible();
-});

@@ -64,7 +64,7 @@ test('invalid files and full storage are reported', async ({ page }) => {
     };
   });
   await upload(page, 'Add scenario file', 'b.scn', OWN_LESSON);
-  await expect(dialog.getByRole('alert')).toContainText('was not saved');
+  await expect(dialog.locator('.storage-warning').getByRole('alert')).toContainText('cannot be saved');
   await expect(dialog.locator('.track-row').last()).toContainText(MARKUP);
 });
 

@@ -3,17 +3,13 @@
 use lockstep_sim::base::hash::StableHasher;
 
 use super::released;
+use crate::state::storage::{self, Area, File, Kind};
 
 /// Storage key that holds the key of the most recently edited draft.
 pub(crate) const OPEN: &str = "lockstep.draft";
 
-/// A key-value store, such as `sessionStorage`.
-pub(crate) trait Store {
-    fn read(&self, key: &str) -> Option<String>;
-    /// Returns false if the store is full or disabled.
-    fn write(&mut self, key: &str, value: &str) -> bool;
-    fn remove(&mut self, key: &str);
-}
+pub(crate) const DRAFT: Kind =
+    Kind { area: Area::Tab, merge: |_, _| None, export: |_, text| File::titled(text, "scn") };
 
 /// Returns the storage key of the draft of `source`.
 pub(crate) fn key(source: &str) -> String {
@@ -26,26 +22,28 @@ fn key_of_hash(hash: u64) -> String {
 
 /// Moves the draft of a released source of lesson `id` to the key of its current `source`. Never
 /// overwrites a draft.
-pub(crate) fn migrate(store: &mut impl Store, id: &str, source: &str) {
+pub(crate) fn migrate(id: &str, source: &str) {
+    let read = |key: &str| storage::read(Area::Tab, key);
     let current = key(source);
-    if store.read(&current).is_some() {
+    if read(&current).is_some() {
         return;
     }
     let mut keys = released::hashes(id).map(key_of_hash);
-    let Some((draft, old)) = keys.find_map(|old| Some((store.read(&old)?, old))) else { return };
-    if store.write(&current, &draft) {
-        store.remove(&old);
-        if store.read(OPEN) == Some(old) {
-            store.write(OPEN, &current);
+    let Some((draft, old)) = keys.find_map(|old| Some((read(&old)?, old))) else { return };
+    if storage::write(&DRAFT, &current, &draft) {
+        storage::remove(Area::Tab, &old);
+        if read(OPEN) == Some(old) {
+            storage::write_marker(Area::Tab, OPEN, &current);
         }
     }
 }
 
-#[cfg(test)]
+#[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use std::collections::BTreeMap;
 
     use super::*;
+    use crate::state::storage::backend;
 
     const ID: &str = "03-5-answers-early";
     /// The key under which the first release stores that lesson's draft.
@@ -58,31 +56,22 @@ mod tests {
         is_full: bool,
     }
 
-    impl Store for Memory {
-        fn read(&self, key: &str) -> Option<String> {
-            self.items.get(key).cloned()
-        }
-
-        fn write(&mut self, key: &str, value: &str) -> bool {
-            if !self.is_full {
-                self.items.insert(key.to_owned(), value.to_owned());
-            }
-            !self.is_full
-        }
-
-        fn remove(&mut self, key: &str) {
-            self.items.remove(key);
-        }
-    }
-
     fn memory(items: &[(&str, &str)]) -> Memory {
         let items = items.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned()));
         Memory { items: items.collect(), is_full: false }
     }
 
-    fn migrated(mut store: Memory, id: &str) -> Memory {
-        migrate(&mut store, id, SOURCE);
-        store
+    /// Returns the session storage after a migration, and empties it.
+    fn migrated(before: Memory, id: &str) -> Memory {
+        before.items.iter().for_each(|(key, value)| assert!(backend::set(Area::Tab, key, value)));
+        backend::set_full(before.is_full);
+        migrate(id, SOURCE);
+        let take = |key: String| {
+            let value = backend::get(Area::Tab, &key).unwrap();
+            backend::remove(Area::Tab, &key);
+            (key, value)
+        };
+        Memory { items: backend::keys(Area::Tab).into_iter().map(take).collect(), ..before }
     }
 
     #[test]

@@ -8,7 +8,7 @@ pub(crate) mod draft_keys;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod focus;
 pub(crate) mod follower;
-#[cfg(target_arch = "wasm32")]
+#[cfg(any(target_arch = "wasm32", test))]
 pub mod progress;
 pub mod question;
 #[cfg(any(target_arch = "wasm32", test))]

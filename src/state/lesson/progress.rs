@@ -2,9 +2,22 @@
 
 use std::collections::BTreeMap;
 
-use crate::platform::storage::{read, write};
+use crate::state::storage::{self, Area, Kind};
+use crate::state::teaching::store;
 
 const PROGRESS: &str = "lockstep.progress";
+
+const MARKS: Kind = Kind {
+    area: Area::Shared,
+    merge: |ours, theirs| {
+        let mut progress = Progress::parse(ours);
+        for (id, mark) in Progress::parse(theirs).iter() {
+            progress.raise(id, mark);
+        }
+        Some(progress.print())
+    },
+    export: |_, _| store::progress_file(store::results().print()),
+};
 
 /// Completion status of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -20,9 +33,9 @@ pub enum Mark {
 pub struct Progress(BTreeMap<String, Mark>);
 
 impl Progress {
-    /// Loads the progress; empty if storage is unavailable.
+    /// Loads the progress.
     pub fn load() -> Self {
-        Self::parse(&read(PROGRESS).unwrap_or_default())
+        Self::parse(&storage::read(Area::Shared, PROGRESS).unwrap_or_default())
     }
 
     /// Whether no lesson other than the default one has been started.
@@ -43,10 +56,21 @@ impl Progress {
     /// Persists a status. A completed lesson stays completed.
     pub fn remember(id: &str, mark: Mark) {
         let mut progress = Self::load();
-        if progress.of(id) < Some(mark) {
-            progress.0.insert(id.to_owned(), mark);
-            write(PROGRESS, &progress.print());
+        if progress.raise(id, mark) {
+            // Merely opening a lesson is no reason for a warning.
+            let warns = mark == Mark::Done || storage::warns_about(Area::Shared, PROGRESS);
+            let write = if warns { storage::write } else { storage::write_quietly };
+            write(&MARKS, PROGRESS, &progress.print());
         }
+    }
+
+    /// Sets a lesson's status unless it is already as high. Returns whether it changed.
+    fn raise(&mut self, id: &str, mark: Mark) -> bool {
+        let is_higher = self.of(id) < Some(mark);
+        if is_higher {
+            self.0.insert(id.to_owned(), mark);
+        }
+        is_higher
     }
 
     /// Parses `05-1-poison-message=done 05-2-max-reconsume=begun`, skipping invalid entries.

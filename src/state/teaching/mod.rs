@@ -7,6 +7,6 @@ pub mod format;
 pub mod results;
 pub mod slides;
 pub mod stopwatch;
-#[cfg(target_arch = "wasm32")]
 pub mod store;
 pub mod track;
+pub mod track_list;

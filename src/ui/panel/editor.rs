@@ -10,7 +10,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::diagnostics::{problem_card, DiagnosticCallbacks};
-use super::drafts;
+use super::drafts::{self, Change};
 use super::edited_lesson::reached_card;
 use super::editor_bar::{bar, Edited};
 use super::expectations::{verdict_list, Checked};
@@ -74,16 +74,22 @@ pub fn Editor(props: &Props) -> Html {
         let index = index.clone();
         use_effect_with(checked.as_ref().map(|c| c.text.clone()), move |_| index.set(0));
     }
-    let set = {
+    let is_replaced = use_state_eq(|| false);
+    let change = {
         let (draft, running, rejected) = (draft.clone(), running.clone(), rejected.clone());
         let of = offered.clone().unwrap_or_else(|| running.clone());
-        Callback::from(move |text: String| {
+        let is_replaced = is_replaced.setter();
+        Callback::from(move |(change, text): (Change, String)| {
             let text: Rc<str> = text.into();
+            let old = draft.as_ref().map(|draft| &*draft.text);
             rejected.set(None);
+            is_replaced.set(change != Change::Edit && old.is_some_and(|old| *old != *text));
             drafts::keep(&of, Some(&*text).filter(|text| **text != *of));
+            drafts::record(change, old, Some(&*text).filter(|text| **text != *running));
             draft.set((text != running).then_some(Draft { text }));
         })
     };
+    let set = change.reform(|text| (Change::Edit, text));
     // A check result is valid only for the source it was computed from.
     let known = checked.clone().filter(|c| c.text == text);
     let shown = checked;
@@ -93,12 +99,17 @@ pub fn Editor(props: &Props) -> Html {
     let run = {
         let (on, text, field) = (on.clone(), text.clone(), field.clone());
         let of = offered.clone().unwrap_or_else(|| running.clone());
+        let (running, is_replaced) = (running.clone(), is_replaced.setter());
         Callback::from(move |()| {
             // The textarea may be newer than the last render.
             let written = field.cast::<HtmlTextAreaElement>().map(|field| field.value());
             let text = written.map_or_else(|| text.clone(), Rc::from);
             if lockstep_scenario::load(&text).is_ok() {
                 drafts::keep(&of, None);
+                if text != running {
+                    drafts::record_run(&text);
+                }
+                is_replaced.set(false);
                 on.emit(Msg::RunText(text));
             } else {
                 check_now.emit(text);
@@ -179,6 +190,7 @@ pub fn Editor(props: &Props) -> Html {
         readable,
         changed: draft.is_some(),
         before: *before,
+        is_replaced: *is_replaced,
         rejected: &rejected,
     };
     // For an unedited lesson, a reached goal is reported only in the Lesson tab.
@@ -186,8 +198,7 @@ pub fn Editor(props: &Props) -> Html {
     let reached = own && known.as_ref().is_some_and(|checked| checked.reached);
     let judged = shown.as_ref().filter(|c| c.problems.is_empty());
     html! {<>
-        <div key="bar" class="editor-bar">{ bar(&edited, texts, &picker, &set, &run, on) }</div>
-        { drafts::warning(draft.is_some(), locale) }
+        <div key="bar" class="editor-bar">{ bar(&edited, texts, &picker, &change, &run, on) }</div>
         <div key="hint" class="editor-hint small" hidden={hint.is_none()} data-testid="editor-hint">{ hint.as_ref().map(|hint| prose(hint)) }</div>
         <div key="field" class="editor-scroll">{ field_sheet(core, texts, &text, shown.as_ref(), (&field, &completer), &set, &run, &onnext) }</div>
         <div key="problem">{ problem_card(&problems, *index, line.unwrap_or_default(), shown.as_ref().and_then(|c| c.foreign), locale, &callbacks) }</div>

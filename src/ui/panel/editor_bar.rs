@@ -1,6 +1,8 @@
-//! Editor toolbar: run, format, open and save.
+//! Editor toolbar: run, format, open, save and recent scenarios.
 
+use super::drafts::Change;
 use super::lesson_intro::prose;
+use super::recent::Recent;
 use super::reference::Reference;
 use crate::i18n::input;
 use lockstep_scenario::InputError;
@@ -11,6 +13,7 @@ use yew::prelude::*;
 
 use super::files;
 use crate::i18n::panel::{one_problem, EditorText};
+use crate::i18n::storage::StorageText;
 use crate::state::lesson::scenario::is_told;
 use crate::state::msg::{Msg, Notice};
 use crate::ui::icon::{icon, sized, Icon};
@@ -31,6 +34,8 @@ pub struct Edited<'a> {
     pub changed: bool,
     /// Whether there is a previous version to restore.
     pub before: bool,
+    /// Whether the last change replaced a draft as a whole.
+    pub is_replaced: bool,
     /// Name of the file that could not be opened, and the reason.
     pub rejected: &'a UseStateHandle<Option<(String, InputError)>>,
 }
@@ -40,11 +45,12 @@ pub fn bar(
     edited: &Edited<'_>,
     texts: EditorText,
     picker: &NodeRef,
-    set: &Callback<String>,
+    set: &Callback<(Change, String)>,
     run: &Callback<()>,
     on: &Callback<Msg>,
 ) -> Html {
-    let Edited { id, text, running, problems, readable, changed, before, rejected } = *edited;
+    let Edited { id, text, running, problems, readable, changed, before, is_replaced, rejected } =
+        *edited;
     let file = format!("{}.scn", if id.is_empty() { "scenario" } else { id });
     let (run, on) = (run.clone(), on.clone());
     let onrun = Callback::from(move |_: MouseEvent| run.emit(()));
@@ -64,7 +70,7 @@ pub fn bar(
             let name = input.files().and_then(|files| files.item(0)).map(|file| file.name());
             let (set, rejected) = (set.clone(), rejected.clone());
             let done = Callback::from(move |text| match text {
-                Ok(text) => set.emit(text),
+                Ok(text) => set.emit((Change::Open, text)),
                 Err(error) => rejected.set(Some((name.clone().unwrap_or_default(), error))),
             });
             // An unreadable file leaves the editor unchanged; the browser reports the error.
@@ -80,11 +86,13 @@ pub fn bar(
     };
     let onreset = {
         let (set, running) = (set.clone(), running.clone());
-        Callback::from(move |_: MouseEvent| set.emit(running.to_string()))
+        Callback::from(move |_: MouseEvent| set.emit((Change::Reset, running.to_string())))
     };
     let onformat = {
         let (set, text) = (set.clone(), text.clone());
-        Callback::from(move |_: MouseEvent| set.emit(lockstep_scenario::format(&text)))
+        Callback::from(move |_: MouseEvent| {
+            set.emit((Change::Edit, lockstep_scenario::format(&text)))
+        })
     };
     let onnew = on.reform(|_: MouseEvent| Msg::New);
     let onbefore = Callback::from(move |_: MouseEvent| on.emit(Msg::RestorePrevious));
@@ -108,10 +116,11 @@ pub fn bar(
                 <button class="button small" onclick={onnew} title={texts.new_hint()} data-testid="new">{ texts.make_new() }</button>
                 <button class="button small" onclick={onopen} title={texts.open_hint()}>{ texts.open() }</button>
                 <button class="button small" onclick={onsave} title={texts.save_hint()}>{ texts.save() }</button>
+                <Recent current={text.clone()} locale={texts.0} onopen={set.reform(|text| (Change::Open, text))} />
                 <Reference locale={texts.0} />
                 <input ref={picker} type="file" accept=".scn,text/plain" hidden=true onchange={onfile} aria-hidden="true" tabindex="-1" />
             </div>
-            <p key="status" class="small muted" role="status">{ status }</p>
+            <p key="status" class="small muted" role="status">{ status }if is_replaced { { StorageText(texts.0).draft_in_recent() } }</p>
             <div key="rejected" role="alert">
                 if let Some((name, error)) = &**rejected {
                     <p class="small" data-testid="rejected-file">{ sized(Icon::Warn, 14) }{ " " }<b>{ name.clone() }</b>{ " " }{ prose(&input::error(texts.0, *error)) }</p>

@@ -37,6 +37,7 @@ mod log;
 mod lookup;
 mod order;
 pub mod question;
+mod recent;
 mod recorded;
 mod reference;
 mod routing;

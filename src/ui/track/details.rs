@@ -18,6 +18,7 @@ use crate::ui::export::file_stem;
 use crate::ui::focus;
 use crate::ui::icon::{icon, sized, Icon};
 use crate::ui::panel::files::save;
+use crate::ui::storage::use_stored;
 
 /// Length from which a link may not survive being sent, in characters.
 const LONG_LINK: usize = 4_000;
@@ -41,7 +42,12 @@ fn address(track: &Track) -> Option<String> {
 pub fn Details(Props { track, is_built_in, locale, onedit }: &Props) -> Html {
     let (teaching, locale) = (use_teaching(), *locale);
     let (text, picker) = (TrackText(locale), PickerText(locale));
-    let (results, shared) = (use_memo((), |()| store::results()), use_state(|| None::<String>));
+    let (results, shared) = (use_stored("", store::results), use_state(|| None::<String>));
+    {
+        // Another tab may change the track, which outdates its link.
+        let shared = shared.setter();
+        use_effect_with(Rc::clone(track), move |_| shared.set(None));
+    }
     let load = |purpose| {
         let track = Rc::clone(track);
         teaching.send.reform(move |_: MouseEvent| Request::Load((*track).clone(), purpose))

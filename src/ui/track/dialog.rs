@@ -15,6 +15,7 @@ use crate::ui::dialog::use_dialog;
 use crate::ui::export::ExportForm;
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::storage::StorageWarning;
 
 fn title(dialog: &Dialog, locale: Locale) -> &'static str {
     match dialog {
@@ -52,6 +53,7 @@ pub fn TeachingDialog(Props { dialog, frame }: &Props) -> Html {
                 Dialog::Results => html! { <ResultsView {locale} /> },
                 Dialog::Export => html! { <ExportForm frame={frame.clone()} /> },
             } }
+            <StorageWarning {locale} />
         </dialog>
     }
 }

@@ -1,12 +1,13 @@
-//! The editor of a teacher's track. Every change is saved at once.
+//! The editor of a teacher's track. Every change is saved at once, including each keystroke.
 
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::file_button::FileButton;
+use super::typing::{use_typing, Field, Typing};
 use crate::i18n::diagnostics::sentence;
 use crate::i18n::presenter::PresenterText;
 use crate::i18n::teaching_files::FileText;
@@ -18,6 +19,7 @@ use crate::state::teaching::format::whole_number;
 use crate::state::teaching::track::{set_text, Content, Item, NoteTarget, Track, MAX_MINUTES};
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::storage::DeleteButton;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
@@ -55,10 +57,6 @@ impl Props {
     }
 }
 
-fn input_value(event: &Event) -> String {
-    event.target_unchecked_into::<HtmlInputElement>().value()
-}
-
 fn own_lesson(source: &str, locale: Locale) -> Result<Item, String> {
     Content::own(source).map(Item::new).map_err(|diagnostics| {
         let located = |d: &lockstep_scenario::Diagnostic| {
@@ -72,9 +70,12 @@ fn own_lesson(source: &str, locale: Locale) -> Result<Item, String> {
 pub fn Editor(props: &Props) -> Html {
     let (locale, track) = (props.locale, &props.track);
     let text = TrackText(locale);
-    let (select, confirms, notes_of) = (use_node_ref(), use_state(|| false), use_state(|| None));
-    let rename = props
-        .edit(move |track, event: Event| set_text(&mut track.title, &input_value(&event), locale));
+    let (select, notes_of) = (use_node_ref(), use_state(|| None));
+    let typing = use_typing(track, &props.onchange, &props.onerror);
+    let name = typing.bind(Field::Name, track.title.get(lang(locale)), move |track, input| {
+        set_text(&mut track.title, input, locale);
+        Ok(())
+    });
     let add_lesson = {
         let select = select.clone();
         props.edit(move |track, _: MouseEvent| {
@@ -95,19 +96,11 @@ pub fn Editor(props: &Props) -> Html {
     let add_item = props.edit(|track, item| track.items.push(item));
     let add_file =
         move |source: String| own_lesson(&source, locale).map(|item| add_item.emit(item));
-    let delete = {
-        let (confirms, ondelete) = (confirms.clone(), props.ondelete.clone());
-        move |_: MouseEvent| if *confirms { ondelete.emit(()) } else { confirms.set(true) }
-    };
-    let keep = {
-        let confirms = confirms.setter();
-        move |_: FocusEvent| confirms.set(false)
-    };
     let done = props.ondone.reform(|_: MouseEvent| focus::when_drawn(".track-entry[aria-current]"));
     html! {
         <section class="track-details track-editor">
-            <label class="small">{ text.name() }<input class="track-name" value={track.title.get(lang(locale)).to_owned()} onchange={rename} /></label>
-            <ol class="track-items">{ for (0..track.items.len()).map(|index| row(props, index, &notes_of)) }</ol>
+            <label class="small">{ text.name() }<input class="track-name" value={name.value} oninput={name.oninput} onblur={name.onblur} /></label>
+            <ol class="track-items">{ for (0..track.items.len()).map(|index| row(props, index, &notes_of, &typing)) }</ol>
             <div class="teaching-actions">
                 <select ref={select} aria-label={text.lesson_to_add()}>
                     { for catalogue::all().enumerate().map(|(index, position)| html! {
@@ -123,14 +116,19 @@ pub fn Editor(props: &Props) -> Html {
             </div>
             <div class="teaching-actions track-finish">
                 <button class="button primary" onclick={done}>{ text.done() }</button>
-                <button class="button quiet" onclick={delete} onblur={keep}>{ if *confirms { text.confirm_delete() } else { text.delete() } }</button>
+                <DeleteButton label={text.delete()} {locale} ondelete={props.ondelete.clone()} />
             </div>
         </section>
     }
 }
 
 /// Renders an item. `notes_of` is the index of the item whose notes are open.
-fn row(props: &Props, index: usize, notes_of: &UseStateHandle<Option<usize>>) -> Html {
+fn row(
+    props: &Props,
+    index: usize,
+    notes_of: &UseStateHandle<Option<usize>>,
+    typing: &Typing,
+) -> Html {
     let (locale, item) = (props.locale, &props.track.items[index]);
     let (text, title) = (TrackText(locale), item.content.title(locale));
     let move_button = |to: Option<usize>, class: &'static str, label: String| {
@@ -144,9 +142,9 @@ fn row(props: &Props, index: usize, notes_of: &UseStateHandle<Option<usize>>) ->
     };
     let below = Some(index + 1).filter(|to| *to < props.track.items.len());
     let remove = props.edit(move |track, _: MouseEvent| drop(track.items.remove(index)));
-    let set_minutes = props.try_edit(move |track, event: Event| {
-        let minutes =
-            whole_number(input_value(&event).trim()).filter(|m| (1..=MAX_MINUTES).contains(m));
+    let planned = item.planned_minutes().to_string();
+    let minutes = typing.bind(Field::Minutes(index), &planned, move |track, input| {
+        let minutes = whole_number(input.trim()).filter(|m| (1..=MAX_MINUTES).contains(m));
         track.items[index].minutes =
             Some(minutes.ok_or_else(|| FileText(locale).minutes(MAX_MINUTES))?);
         Ok(())
@@ -160,14 +158,14 @@ fn row(props: &Props, index: usize, notes_of: &UseStateHandle<Option<usize>>) ->
         <li class="track-row">
             <span class="track-row-title">{ title.clone() }</span>
             <label class="small muted">
-                <input inputmode="numeric" aria-label={text.minutes_for(&title)} value={item.planned_minutes().to_string()} onchange={set_minutes} />
+                <input inputmode="numeric" aria-label={text.minutes_for(&title)} value={minutes.value} oninput={minutes.oninput} onchange={minutes.onchange} onblur={minutes.onblur} />
                 { text.minutes_unit() }
             </label>
             <button class="icon-button" disabled={!has_notes} aria-label={format!("{}: {title}", text.notes())} title={text.notes()} aria-expanded={is_open.to_string()} onclick={toggle}>{ icon(Icon::Pencil) }</button>
             { move_button(index.checked_sub(1), "track-up", text.move_up(&title)) }
             { move_button(below, "track-down", text.move_down(&title)) }
             <button class="icon-button" aria-label={text.remove(&title)} title={text.remove(&title)} onclick={remove}>{ icon(Icon::Cross) }</button>
-            if is_open && has_notes { <div class="track-notes">{ note_fields(props, index) }</div> }
+            if is_open && has_notes { <div class="track-notes">{ note_fields(props, index, typing) }</div> }
         </li>
     }
 }
@@ -181,8 +179,8 @@ fn follow_item(event: &MouseEvent, to: usize, class: &str) -> Option<bool> {
 }
 
 /// Renders a field for each note of an item, and an empty one for each part without a note.
-fn note_fields(props: &Props, index: usize) -> Html {
-    let (locale, item) = (props.locale, &props.track.items[index]);
+fn note_fields(props: &Props, index: usize, typing: &Typing) -> Html {
+    let (locale, item) = (props.locale, &typing.base.items[index]);
     let field = |target: NoteTarget, nth: usize| {
         let text = PresenterText(locale);
         let label = match target {
@@ -191,11 +189,11 @@ fn note_fields(props: &Props, index: usize) -> Html {
             NoteTarget::Goal => text.exercise().to_owned(),
         };
         let value = item.notes_for(target).nth(nth).map_or("", |note| note.get(lang(locale)));
-        let onchange = props.edit(move |track, event: Event| {
-            let input = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-            track.items[index].set_note((target, nth), &input, locale);
+        let note = typing.bind(Field::Note(index, target, nth), value, move |track, input| {
+            track.items[index].set_note((target, nth), input, locale);
+            Ok(())
         });
-        html! { <label class="small">{ label }<textarea rows="2" value={value.to_owned()} {onchange} /></label> }
+        html! { <label class="small">{ label }<textarea rows="2" value={note.value} oninput={note.oninput} onblur={note.onblur} /></label> }
     };
     let fields = |target| (0..item.notes_for(target).count().max(1)).map(move |nth| (target, nth));
     item.content

@@ -7,89 +7,19 @@ use yew::prelude::*;
 use super::details::Details;
 use super::editor::Editor;
 use super::file_button::FileButton;
-use crate::i18n::teaching_files::FileText;
+use super::unreadable::Unreadable;
+use crate::i18n::storage::StorageText;
 use crate::i18n::tracks::TrackText;
 use crate::i18n::Locale;
+use crate::state::storage::{title_of, File};
 use crate::state::teaching::context::use_teaching;
 use crate::state::teaching::store;
-use crate::state::teaching::track::{built_in, set_text, Track};
+use crate::state::teaching::track::{set_text, Track};
+use crate::state::teaching::track_list::{Action, Entry, Message, TrackList};
 use crate::ui::focus;
+use crate::ui::storage::use_storage_change;
 
-#[derive(Clone, Copy, PartialEq)]
-enum Origin {
-    BuiltIn,
-    /// A teacher's track, with its storage slot if it could be saved.
-    Own(Option<u16>),
-}
-
-#[derive(Clone)]
-struct State {
-    tracks: Vec<(Origin, Rc<Track>)>,
-    selected: usize,
-    is_editing: bool,
-    error: Option<String>,
-    locale: Locale,
-}
-
-enum Action {
-    Select(usize),
-    /// Selects a track, and adds it unless an equal one is listed.
-    Open(Track),
-    /// Adds a track and edits it.
-    Create(Track),
-    Change(Track),
-    Edit(bool),
-    Delete,
-    Fail(String),
-}
-
-impl State {
-    fn load(locale: Locale) -> Self {
-        let own = store::tracks().into_iter().map(|(slot, track)| (Origin::Own(Some(slot)), track));
-        let tracks = built_in().map(|(_, track)| (Origin::BuiltIn, track)).chain(own);
-        let tracks = tracks.map(|(origin, track)| (origin, Rc::new(track))).collect();
-        Self { tracks, selected: 0, is_editing: false, error: None, locale }
-    }
-
-    fn apply(&mut self, action: Action) {
-        self.error = None;
-        match action {
-            Action::Select(index) => (self.selected, self.is_editing) = (index, false),
-            Action::Open(track) => {
-                match self.tracks.iter().position(|(_, known)| **known == track) {
-                    Some(index) => self.selected = index,
-                    None => self.apply(Action::Create(track)),
-                }
-                self.is_editing = false;
-            }
-            Action::Create(track) => {
-                (self.selected, self.is_editing) = (self.tracks.len(), true);
-                self.tracks.push((Origin::Own(None), Rc::default()));
-                self.apply(Action::Change(track));
-            }
-            Action::Change(track) => {
-                let Some((Origin::Own(slot), known)) = self.tracks.get_mut(self.selected) else {
-                    return;
-                };
-                match store::save_track(*slot, &track) {
-                    None => self.error = Some(FileText(self.locale).not_saved().to_owned()),
-                    saved => *slot = saved,
-                }
-                *known = Rc::new(track);
-            }
-            Action::Edit(is_editing) => self.is_editing = is_editing,
-            Action::Delete => {
-                if let (Origin::Own(Some(slot)), _) = self.tracks.remove(self.selected) {
-                    store::delete_track(slot);
-                }
-                self.apply(Action::Select(0));
-            }
-            Action::Fail(error) => self.error = Some(error),
-        }
-    }
-}
-
-impl Reducible for State {
+impl Reducible for TrackList {
     type Action = Action;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
@@ -111,13 +41,13 @@ pub struct Props {
 #[component]
 pub fn Library(props: &Props) -> Html {
     let (teaching, locale) = (use_teaching(), props.locale);
-    let (state, text) = (use_reducer(|| State::load(locale)), TrackText(locale));
+    let (state, text) = (use_reducer(TrackList::load), TrackText(locale));
     let dispatcher = state.dispatcher();
     let act = Callback::from(move |action| dispatcher.dispatch(action));
+    use_storage_change(store::TRACKS, act.reform(|()| Action::Reload));
     {
         let (act, current) = (act.clone(), teaching.course.clone());
-        let listed = |track: &Track| state.tracks.iter().position(|(_, known)| **known == *track);
-        let current = current.and_then(|(course, _)| listed(&course.track));
+        let current = current.and_then(|(course, _)| state.position(&course.track));
         use_effect_with(props.linked.clone(), move |linked| {
             act.emit(match linked.clone() {
                 Some(Ok(track)) => Action::Open(track),
@@ -126,17 +56,19 @@ pub fn Library(props: &Props) -> Html {
             });
         });
     }
-    let Some((origin, track)) = state.tracks.get(state.selected).cloned() else {
-        return Html::default();
-    };
+    let Some(selected) = state.entries.get(state.selected) else { return Html::default() };
     let list = |is_built_in: bool| {
-        let tracks = state.tracks.iter().enumerate();
-        let entries = tracks.filter(|(_, (origin, _))| (*origin == Origin::BuiltIn) == is_built_in);
-        let entry = |(index, (_, track)): (usize, &(Origin, Rc<Track>))| {
+        let entries = state.entries.iter().enumerate();
+        let entries = entries.filter(|(_, entry)| entry.key.is_none() == is_built_in);
+        let entry = |(index, entry): (usize, &Entry)| {
+            let summary = match &entry.track {
+                Ok(track) => text.length(track.lessons().count(), track.total_minutes()),
+                Err(_) => StorageText(locale).unreadable().to_owned(),
+            };
             html! {
                 <button key={index} class="track-entry" aria-current={(index == state.selected).then_some("true")} onclick={act.reform(move |_| Action::Select(index))}>
-                    <b>{ track.title(locale) }</b>
-                    <span class="small muted">{ text.length(track.lessons().count(), track.total_minutes()) }</span>
+                    <b>{ title(entry, locale) }</b>
+                    <span class="small muted">{ summary }</span>
                 </button>
             }
         };
@@ -153,10 +85,11 @@ pub fn Library(props: &Props) -> Html {
         focus::when_drawn(".track-name");
         Action::Create(track)
     };
-    let onedit = {
-        let track = Rc::clone(&track);
+    let is_built_in = selected.key.is_none();
+    let onedit = |track: &Rc<Track>| {
+        let track = Rc::clone(track);
         act.reform(move |()| {
-            if origin != Origin::BuiltIn {
+            if !is_built_in {
                 focus::when_drawn(".track-name");
                 return Action::Edit(true);
             }
@@ -166,10 +99,30 @@ pub fn Library(props: &Props) -> Html {
             create(copy)
         })
     };
-    let error = state
-        .error
-        .clone()
-        .or(teaching.missing_lesson.as_ref().map(|title| text.not_loaded(title)));
+    let error = match &state.message {
+        Some(Message::Error(error)) => Some(error.clone()),
+        Some(Message::Copied) => Some(StorageText(locale).track_copied().to_owned()),
+        None => teaching.missing_lesson.as_ref().map(|title| text.not_loaded(title)),
+    };
+    // An index would change when another tab deletes a track, and the editor would lose the focus.
+    let key = selected.key.clone().unwrap_or_else(|| state.selected.to_string());
+    let key = key.trim_end_matches('+');
+    let ondelete = act.reform(|()| Action::Delete);
+    let content = match &selected.track {
+        Ok(track) if state.is_editing => html! {
+            <Editor {key} track={track.clone()} {locale} source={props.source.clone()} onchange={act.reform(Action::Change)}
+                onerror={act.reform(Action::Fail)} ondone={act.reform(|()| Action::Edit(false))} {ondelete} />
+        },
+        Ok(track) => {
+            html! { <Details {key} track={track.clone()} {locale} {is_built_in} onedit={onedit(track)} /> }
+        }
+        Err(error) => html! {
+            <section {key} class="track-details">
+                <h3>{ title(selected, locale) }</h3>
+                <Unreadable explanation={StorageText(locale).unreadable_track(&error.message(locale))} file={File::titled(&selected.text, "track")} {locale} {ondelete} />
+            </section>
+        },
+    };
     html! {<>
         <p class="teaching-error" role="alert">{ error }</p>
         <div class="track-library">
@@ -183,14 +136,15 @@ pub fn Library(props: &Props) -> Html {
                     <FileButton label={text.open_file()} {locale} ontext={open} onerror={act.reform(Action::Fail)} />
                 </div>
             </nav>
-            <>
-                if state.is_editing {
-                    <Editor key={state.selected} {track} {locale} source={props.source.clone()} onchange={act.reform(Action::Change)}
-                        onerror={act.reform(Action::Fail)} ondone={act.reform(|()| Action::Edit(false))} ondelete={act.reform(|()| Action::Delete)} />
-                } else {
-                    <Details key={state.selected} {track} {locale} is_built_in={origin == Origin::BuiltIn} {onedit} />
-                }
-            </>
+            <>{ content }</>
         </div>
     </>}
+}
+
+fn title(entry: &Entry, locale: Locale) -> &str {
+    match (&entry.track, title_of(&entry.text)) {
+        (Ok(track), _) => track.title(locale),
+        (Err(_), "") => TrackText(locale).untitled(),
+        (Err(_), title) => title,
+    }
 }

@@ -7,6 +7,8 @@ mod file_button;
 mod handout;
 mod library;
 mod results;
+mod typing;
+mod unreadable;
 
 pub use dialog::{PickerLinks, TeachingDialog};
 pub use handout::{diagram_times, HandoutPage};

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::file_button::FileButton;
+use super::unreadable::UnreadableResults;
 use crate::i18n::teaching_files::FileText;
 use crate::i18n::tracks::ResultsText;
 use crate::i18n::Locale;
@@ -11,6 +12,7 @@ use crate::state::teaching::results::{Outcome, Results, Status, Summary};
 use crate::state::teaching::store;
 use crate::state::teaching::track::Content;
 use crate::ui::panel::files::save;
+use crate::ui::storage::use_storage_change;
 
 /// Formats the completed lessons and, if there are any, the answers.
 pub fn summary_line(summary: Summary, locale: Locale) -> String {
@@ -43,6 +45,8 @@ pub struct Props {
 pub fn ResultsView(Props { locale }: &Props) -> Html {
     let (locale, text) = (*locale, ResultsText(*locale));
     let (results, report) = (use_state(store::results), use_state(|| Ok(String::new())));
+    let refresh = results.setter();
+    use_storage_change("", Callback::from(move |()| refresh.set(store::results())));
     let lessons = use_memo(locale, |locale| known_lessons(*locale));
     let export = |_: MouseEvent| {
         // The browser reports a blocked download itself.
@@ -98,5 +102,6 @@ pub fn ResultsView(Props { locale }: &Props) -> Html {
         <p class="teaching-error" role="alert">{ (*report).clone().err() }</p>
         <p role="status">{ (*report).clone().ok() }</p>
         <p class="small muted">{ text.local() }</p>
+        <UnreadableResults {locale} />
     </>}
 }

@@ -1,0 +1,48 @@
+//! Stored tracks and results that this version cannot parse.
+
+use yew::prelude::*;
+
+use crate::i18n::storage::StorageText;
+use crate::i18n::tracks::TrackText;
+use crate::i18n::Locale;
+use crate::state::storage::File;
+use crate::state::teaching::store;
+use crate::ui::storage::{download, use_stored, DeleteButton};
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    /// The error and its remedy.
+    pub explanation: String,
+    pub file: File,
+    pub locale: Locale,
+    pub ondelete: Callback<()>,
+}
+
+#[component]
+pub fn Unreadable(Props { explanation, file, locale, ondelete }: &Props) -> Html {
+    html! {
+        <div class="unreadable">
+            <p>{ explanation }</p>
+            <div class="teaching-actions">
+                <button class="button" onclick={download(file)}>{ TrackText(*locale).save_file() }</button>
+                <DeleteButton label={StorageText(*locale).delete()} locale={*locale} ondelete={ondelete.clone()} />
+            </div>
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct ResultsProps {
+    pub locale: Locale,
+}
+
+#[component]
+pub fn UnreadableResults(&ResultsProps { locale }: &ResultsProps) -> Html {
+    let values = use_stored("", store::unreadable_results);
+    let render = values.iter().cloned().map(|(key, text, error)| {
+        let explanation = StorageText(locale).unreadable_results(&error.message(locale));
+        let file = store::progress_file(text.clone());
+        html! { <Unreadable {explanation} {file} {locale} ondelete={move |()| store::delete(&key, &text)} /> }
+    });
+    render.collect()
+}
