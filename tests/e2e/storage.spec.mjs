@@ -215,7 +215,7 @@ test.describe('drafts', () => {
     await openLesson(page, '05-2-max-reconsume', 0);
     expect(await saved(page, 'my-draft.scn')).toBe(`${DRAFT} 3`);
     await openLesson(page, LESSON, 0);
-    await expect(editor).toHaveValue(`${DRAFT} 3`);
+    await expect(await openEditor(page)).toHaveValue(`${DRAFT} 3`);
   });
 });
 
