@@ -134,7 +134,7 @@ fn remove_oldest() {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
-    use crate::state::storage::backend::{in_other_tab, set, set_full};
+    use crate::state::storage::in_memory::{in_other_tab, set, set_full};
 
     fn listed() -> Vec<(Status, String)> {
         entries().into_iter().map(|(_, entry)| (entry.status, entry.text)).collect()

@@ -215,6 +215,8 @@ test.describe('drafts', () => {
     await openLesson(page, '05-2-max-reconsume', 0);
     expect(await saved(page, 'my-draft.scn')).toBe(`${DRAFT} 3`);
     await openLesson(page, LESSON, 0);
+    // The choice of screen is a setting, which blocked storage forgets.
+    await button(page, 'Open workbench').click();
     await expect(await openEditor(page)).toHaveValue(`${DRAFT} 3`);
   });
 });

@@ -43,7 +43,7 @@ mod tests {
     use std::collections::BTreeMap;
 
     use super::*;
-    use crate::state::storage::backend;
+    use crate::state::storage::in_memory;
 
     const ID: &str = "03-5-answers-early";
     /// The key under which the first release stores that lesson's draft.
@@ -63,15 +63,15 @@ mod tests {
 
     /// Returns the session storage after a migration, and empties it.
     fn migrated(before: Memory, id: &str) -> Memory {
-        before.items.iter().for_each(|(key, value)| assert!(backend::set(Area::Tab, key, value)));
-        backend::set_full(before.is_full);
+        before.items.iter().for_each(|(key, value)| assert!(in_memory::set(Area::Tab, key, value)));
+        in_memory::set_full(before.is_full);
         migrate(id, SOURCE);
         let take = |key: String| {
-            let value = backend::get(Area::Tab, &key).unwrap();
-            backend::remove(Area::Tab, &key);
+            let value = in_memory::get(Area::Tab, &key).unwrap();
+            in_memory::remove(Area::Tab, &key);
             (key, value)
         };
-        Memory { items: backend::keys(Area::Tab).into_iter().map(take).collect(), ..before }
+        Memory { items: in_memory::keys(Area::Tab).into_iter().map(take).collect(), ..before }
     }
 
     #[test]

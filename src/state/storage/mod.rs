@@ -5,18 +5,20 @@
 //! after every later change. A value that another tab has changed is merged, or both are kept.
 
 #[cfg(target_arch = "wasm32")]
-#[path = "browser.rs"]
-mod backend;
+mod browser;
 #[cfg(not(target_arch = "wasm32"))]
-#[path = "in_memory.rs"]
-pub(crate) mod backend;
+pub(crate) mod in_memory;
 #[cfg(not(target_arch = "wasm32"))]
 mod tests;
 
 use std::cell::RefCell;
 
 #[cfg(target_arch = "wasm32")]
-pub(crate) use backend::{watch, Watcher};
+use browser as backend;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use browser::{watch, Watcher};
+#[cfg(not(target_arch = "wasm32"))]
+use in_memory as backend;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Area {

@@ -1,4 +1,4 @@
-use super::backend::{get, in_other_tab, set_full};
+use super::in_memory::{get, in_other_tab, set_full};
 use super::Area::Shared;
 use super::*;
 

@@ -136,7 +136,7 @@ mod tests {
     #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
     use super::*;
-    use crate::state::storage::backend::set_full;
+    use crate::state::storage::in_memory::set_full;
 
     fn track(title: &str) -> Track {
         Track::parse(&format!("track 1\ntitle {title}\n")).unwrap()

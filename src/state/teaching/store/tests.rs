@@ -1,5 +1,5 @@
 use super::*;
-use crate::state::storage::backend::{get, in_other_tab, set, set_full};
+use crate::state::storage::in_memory::{get, in_other_tab, set, set_full};
 
 const LESSON: &str = "05-1-poison-message";
 const OTHER_LESSON: &str = "05-2-max-reconsume";
