@@ -67,7 +67,7 @@ mod tests {
         in_memory::set_full(before.is_full);
         migrate(id, SOURCE);
         let take = |key: String| {
-            let value = in_memory::get(Area::Tab, &key).unwrap();
+            let value = in_memory::get(Area::Tab, &key).expect("the key is listed");
             in_memory::remove(Area::Tab, &key);
             (key, value)
         };
