@@ -120,7 +120,7 @@ impl Root {
             RootMsg::Focus(focus_view::Request::Show(screen)) => self.choose_screen(screen),
             RootMsg::Playground(request) => self.handle_playground(request),
             RootMsg::Teaching(request) => self.handle_teaching(request),
-            RootMsg::Focus(_) | RootMsg::Chunk(_) => return false,
+            _ => return false,
         }
         true
     }

@@ -39,6 +39,7 @@ use crate::ui::focus::{self, FocusKeeper};
 use crate::ui::keys::Keys;
 use crate::ui::splitter;
 use crate::ui::stage::layout::MAX_LANES;
+use crate::ui::storage::PageWarning;
 
 /// Stage size in the reference window, used until the stage is measured.
 const DEFAULT_SIZE: (u32, u32) = (1_064, 612);
@@ -49,6 +50,7 @@ pub(super) enum RootMsg {
     Focus(focus_view::Request),
     Playground(playground::Request),
     Teaching(teaching::Request),
+    BookmarksChanged,
     /// The download of the chunk has ended.
     Chunk(Option<&'static Code>),
 }
@@ -169,7 +171,7 @@ impl Component for Root {
             on_second: on.reform(|msg| Msg::InSecond(Box::new(msg))),
             on,
             comparison: None,
-            persistence: Persistence::default(),
+            persistence: Persistence::new(send.reform(|()| RootMsg::BookmarksChanged)),
             slices: Slices::default(),
             keeper,
             real_ms: 0.0,
@@ -214,6 +216,7 @@ impl Component for Root {
                 { page }
                 <>{ self.chunk.code.map(|code| (code.teaching)(self, &self.calm)) }</>
                 { self.chunk_indicator() }
+                <PageWarning locale={self.calm.locale} is_hidden={self.calm.presenting} />
             </ContextProvider<FocusView>>
             </ContextProvider<Teaching>>
         }
@@ -242,6 +245,7 @@ impl Root {
                 self.receive_chunk(code);
                 true
             }
+            RootMsg::BookmarksChanged => return self.play.bookmarks.reload(),
         };
         if !Rc::ptr_eq(&scenario, &self.play.scenario) {
             self.find_in_course();
