@@ -5,6 +5,7 @@ use lockstep_analysis::explain::Run;
 use lockstep_analysis::guarantee::verdicts_at;
 use lockstep_analysis::index::FactIndex;
 use lockstep_i18n::input;
+use lockstep_scenario::spelling::unify_line_breaks;
 use lockstep_scenario::{load, recognize, Evidence};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
@@ -33,6 +34,7 @@ impl Simulation {
         // The same text as the command line gets from decoding a file.
         let source =
             source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+        let source = unify_line_breaks(&source).into_owned();
         recognize(&source).map_err(|error| {
             vec![Issue::new(error.code(), |text| input::error(text.0, error)).at_line(error.line())]
         })?;

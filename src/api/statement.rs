@@ -2,6 +2,7 @@
 
 use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::{diagnostics, Locale};
+use lockstep_scenario::spelling::is_line_break;
 use lockstep_scenario::{
     extend_run, load, normalize, parse, write_time, Diagnostic, Program, Span, MARGIN_MS,
 };
@@ -20,7 +21,7 @@ pub(crate) struct Added {
 /// Appends `at TIME statement` to a scenario. A run that ends by then is extended.
 pub(crate) fn append(scenario: &Scenario, statement: &str, at_ms: Ms) -> Result<Added, Vec<Issue>> {
     let statement = statement.trim_end();
-    if statement.contains(['\n', '\r']) {
+    if statement.contains(is_line_break) {
         let text = "The statement must be a single line. Apply one statement at a time.";
         return Err(vec![Issue::new("invalid-argument", |_| text.to_owned())]);
     }

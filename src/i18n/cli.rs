@@ -74,6 +74,7 @@ crate::catalogue! {
     }
     with {
         error(what: &str) = "error: {what}", "错误：{what}";
+        notice(what: &str) = "note: {what}", "提示：{what}";
         warning(what: &str) = "warning: {what}", "警告：{what}";
 
         // Usage errors

@@ -75,22 +75,30 @@ crate::catalogue! {
 /// Returns the message of a diagnostic, without its position.
 pub fn sentence(locale: Locale, problem: &Diagnostic) -> String {
     let text = ProblemText(locale);
-    if let Some(what) = problem.not_modelled().and_then(|f| crate::input::not_modelled(locale, f)) {
-        return text.full_stop(what);
-    }
     let fix = problem.fix.as_ref().map(|fix| fix.replacement.as_str());
-    let what = match (&problem.kind, fix) {
-        (DiagnosticKind::Expected { found: Some(word), .. }, Some(fix))
-            if parse_label(fix).is_some() && word.replace('0', "") == fix.replace('0', "") =>
-        {
-            InputText(locale).leading_zero(word)
+    let misspelt = || match (&problem.kind, fix) {
+        (DiagnosticKind::Expected { found: Some(word), .. }, Some(fix)) => {
+            misspelling(InputText(locale), word, fix)
         }
-        (kind, _) => text.kind(kind, fix.is_some()),
+        _ => None,
     };
+    let what = crate::input::not_modelled(locale, problem).or_else(misspelt);
+    let what = what.unwrap_or_else(|| text.kind(&problem.kind, fix.is_some()));
     match fix {
         Some(fix) => text.did_you_mean(&what, fix),
         None => text.full_stop(&what),
     }
+}
+
+/// Describes a word that differs from its fix only by leading zeros or by punctuation around it.
+fn misspelling(text: InputText, word: &str, fix: &str) -> Option<String> {
+    if parse_label(fix).is_some() && word.replace('0', "") == fix.replace('0', "") {
+        return Some(text.leading_zero(word));
+    }
+    let (before, after) = word.split_once(fix)?;
+    let marks = [before, after].concat();
+    let is_punctuation = !marks.is_empty() && !marks.contains(char::is_alphanumeric);
+    is_punctuation.then(|| text.stray_punctuation(&marks, word))
 }
 
 impl ProblemText {
@@ -281,6 +289,15 @@ mod tests {
         ("group fans reads orders concurrent, broadcasting", "expected", "These settings are statements of their own", "这些设置需要写成单独的语句"),
         ("consumer c2 in billing, instanceName app", "expected", "These settings are statements of their own", "这些设置需要写成单独的语句"),
         ("topic chats LITE 1 queue", "expected", "Lite topics are not modelled.", "不支持模拟轻量主题"),
+        ("set flushDiskType SYNC_FLUSH", "expected", "`flushDiskType` is not among the RocketMQ and Spring settings that Lockstep models. Remove it", "`flushDiskType` 不在 Lockstep 支持模拟的"),
+        ("producer p2, compressMsgBodyOverHowmuch=4096", "expected", "`compressMsgBodyOverHowmuch` is not among", "`compressMsgBodyOverHowmuch` 不在"),
+        ("rocketmq.producer.enable-msg-trace=true", "expected", "`rocketmq.producer.enable-msg-trace` is not among", "`rocketmq.producer.enable-msg-trace` 不在"),
+        ("set pullBatchSise 8", "expected", "`pullBatchSise` is not among the RocketMQ and Spring settings that Lockstep models. Did you mean `pullBatchSize`?", "`pullBatchSise` 不在"),
+        ("rocketmq.consumer.pull-batch-size: 8", "expected", "This setting is a model constant: write `set pullBatchSize VALUE`", "该配置是模型常量"),
+        ("at 3s billing pullBatchSize 8", "expected", "This setting is a model constant: write `set pullBatchSize VALUE`", "该配置是模型常量"),
+        ("set maxReconsumeTimes 3", "expected", "This setting is an option: write `maxReconsumeTimes VALUE`", "该配置是一个选项"),
+        ("at 3s p1 sends A3 orderPaid tag x", "expected", "Unexpected `orderPaid`", "此处不能使用 `orderPaid`"),
+        ("run until 5 minutes.", "expected", "Remove the punctuation `.` from `minutes.`. Did you mean `minutes`?", "请删除 `minutes.` 中的标点 `.`。"),
         ("add broker master\nlatency from c1 master 5ms", "expected", "Unexpected `master`", "此处不能使用 `master`"),
         ("seed 1\nseed 2", "twice", "`seed` already appears on line 6: remove one of them.", "`seed` 已出现在第 6 行：请只保留一处。"),
         ("note x", "nothing-above", "`note` must follow a line of text: move it directly below the text it refers to.", "`note` 必须紧跟在一行文本之后：请将其移到对应文本的下一行。"),

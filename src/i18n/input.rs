@@ -1,7 +1,9 @@
 //! Messages about files that cannot be read as scenarios, and warnings about scenario source. The
 //! caller adds the position.
 
-use lockstep_scenario::{write_time, InputError, NotModelled, Warning, WarningKind};
+use lockstep_scenario::{
+    write_time, Diagnostic, DiagnosticKind, InputError, NotModelled, Warning, WarningKind,
+};
 use lockstep_sim::model::{Constant, Unit};
 
 use super::diagnostics::ProblemText;
@@ -34,7 +36,16 @@ crate::catalogue! {
         too_many_labels(most: &str) = "The label ranges in this scenario exceed the limit of {most} ‹message|messages› in total. Use a load instead, such as `p1 sends 10000 messages`", "场景中按编号范围指定的消息总数超过了 {most} 条的上限。请改用批量生成的写法，例如 `p1 sends 10000 messages`";
         leading_zero(label: &str) = "The number in the message label `{label}` cannot have leading zeros", "消息名称 `{label}` 中的编号不能有前导零";
         absorbed(count: usize) = "{count} indented ‹statement is|statements are› treated as a continuation of the preceding text and not executed. Remove the indentation", "有 {count} 条缩进的语句被当作上方文字的续行，不会执行。请去掉缩进";
-        joined_labels(label: &str) = "`{label}` is read as a single message, but it looks like two labels with no space between them", "`{label}` 被解析为一条消息，但它看起来像两个消息名称，中间可能漏了空格";
+        joined_labels(label: &str) = "`{label}` is read as a single message, but it looks like several labels. Separate labels with spaces, write a range with `..`, or put the label in double quotes to keep it", "`{label}` 被解析为一条消息，但它看起来像多个消息名称。请用空格分隔各个名称，或用 `..` 表示范围；如确为一个名称，请加上英文双引号";
+        unusual_value(value: &str, character: char) = "`{value}` is read as a single value that includes `{character}`. If that is intended, put the value in double quotes", "`{value}` 被整体解析为一个值，其中包含 `{character}`。如确认无误，请为该值加上英文双引号";
+        unusual_number(written: &str, reading: &str) = "`{written}` is ambiguous and is read as `{reading}`. Write it without thousands separators, and use `.` for decimals", "`{written}` 有歧义，已解析为 `{reading}`。请不要使用千位分隔符，并用 `.` 作小数点";
+        ignored_line_break(code: &str) = "The line break character {code} is read as a space, because the scenario has errors if it ends the line. Replace it with a space or an ordinary line break", "换行字符 {code} 被当作空格处理，因为若在此处换行，场景将出现错误。请将其替换为空格或普通换行";
+        read_as_gbk(sample: &str) = "This file is not UTF-8 and was read as GBK, which gives `{sample}`. If that is not the intended text, save the original file as UTF-8", "此文件不是 UTF-8 编码，已按 GBK 读取，得到 `{sample}`。如果这不是原本的文字，请将原文件另存为 UTF-8";
+        stray_punctuation(marks: &str, word: &str) = "Remove the punctuation `{marks}` from `{word}`", "请删除 `{word}` 中的标点 `{marks}`";
+        other_setting(name: &str) = "`{name}` is not among the RocketMQ and Spring settings that Lockstep models", "`{name}` 不在 Lockstep 支持模拟的 RocketMQ 和 Spring 配置项之列";
+        remove_setting(what: &str) = "{what}. Remove it, or look for an equivalent in the language reference", "{what}。请删除该配置，或在语言参考中查找对应的写法";
+        misplaced_constant(name: &str) = "This setting is a model constant: write `set {name} VALUE` as a statement of its own", "该配置是模型常量：请写成单独的语句 `set {name} VALUE`";
+        misplaced_option(name: &str) = "This setting is an option: write `{name} VALUE` once, in the statement for the consumer group, consumer, topic or message that it applies to", "该配置是一个选项：请在它所适用的消费组、消费者、主题或消息的语句中写一次 `{name} VALUE`";
         invisible(code: &str) = "This quoted value contains the invisible character {code}, so it does not match values that look identical. Delete the character", "引号中的值含有不可见字符 {code}，因此与外观相同的值不匹配。请删除该字符";
         only_classic(option: &str) = "`{option}` has no effect: it applies to 4.x push consumers, and this consumer group has only gRPC consumers", "`{option}` 不起作用：它只适用于 4.x Push 消费者，而该消费组只有 gRPC 消费者";
         only_grpc(option: &str) = "`{option}` has no effect: it applies to gRPC consumers, and this consumer group has only 4.x push consumers", "`{option}` 不起作用：它只适用于 gRPC 消费者，而该消费组只有 4.x Push 消费者";
@@ -49,7 +60,8 @@ crate::catalogue! {
         after_the_run(until: &str) = "The run ends at {until}, before the time specified in this condition, so the condition cannot be fully checked. Extend the run with `run until TIME`", "模拟于 {until} 结束，此时还未到该条件指定的时间，因此无法完整验证该条件。请用 `run until TIME` 延长运行时间";
         unknown_message(label: &str) = "No message `{label}` is sent in this run. Check the spelling; names are case-sensitive", "本次运行没有发送消息 `{label}`。请检查拼写，名称区分大小写";
         unknown_series(name: &str) = "This run has no message series named `{name}`. Check the spelling; names are case-sensitive", "本次运行中不存在名为 `{name}` 的消息系列。请检查拼写，名称区分大小写";
-        unknown_tag(tag: &str) = "This subscription matches nothing: no message has the tag `{tag}`. Check the spelling, or add `tag {tag}` to a send statement", "此订阅匹配不到任何消息：没有消息带有标签 `{tag}`。请检查拼写，或在发送语句中加上 `tag {tag}`";
+        unused_series(name: &str) = "No message of the series `{name}` is sent, so this declaration has no effect. Check the spelling; names are case-sensitive", "没有发送消息系列 `{name}` 的任何消息，因此该声明不起作用。请检查拼写，名称区分大小写";
+        unknown_tag(tag: &str) = "No message has the subscribed tag `{tag}`. Check the spelling, or add `tag {tag}` to a send statement", "没有消息带有所订阅的标签 `{tag}`。请检查拼写，或在发送语句中加上 `tag {tag}`";
         unfinished_load(sent: u32, count: u32) = "The run ends after sending only {sent} of {count} ‹message|messages›. Extend it with `run until TIME`, or increase the send rate", "计划发送 {count} 条消息，但运行结束时只发送了 {sent} 条。请用 `run until TIME` 延长运行时间，或提高发送速率";
     }
 }
@@ -65,15 +77,25 @@ pub fn error(locale: Locale, error: InputError) -> String {
     })
 }
 
-/// Returns the error message for a feature that is not modelled, without a full stop.
-pub(crate) fn not_modelled(locale: Locale, feature: NotModelled) -> Option<&'static str> {
+/// Returns the message of an error about a feature or setting that is not modelled, without a full
+/// stop, or `None` for any other error.
+pub(crate) fn not_modelled(locale: Locale, problem: &Diagnostic) -> Option<String> {
     let text = InputText(locale);
-    Some(match feature {
-        NotModelled::Replication => text.no_replication(),
-        NotModelled::LitePullConsumer => text.no_lite_pull(),
-        NotModelled::KvPopService => text.no_kv_pop(),
-        NotModelled::OtherConsumerProperty => text.property_statements(),
-        NotModelled::LiteTopics => text.no_lite_topics(),
+    Some(match (problem.not_modelled()?, &problem.kind) {
+        (NotModelled::Replication, _) => text.no_replication().to_owned(),
+        (NotModelled::LitePullConsumer, _) => text.no_lite_pull().to_owned(),
+        (NotModelled::KvPopService, _) => text.no_kv_pop().to_owned(),
+        (NotModelled::OtherConsumerProperty, _) => text.property_statements().to_owned(),
+        (NotModelled::LiteTopics, _) => text.no_lite_topics().to_owned(),
+        (NotModelled::MisplacedConstant(name), _) => text.misplaced_constant(name),
+        (NotModelled::MisplacedOption(name), _) => text.misplaced_option(name),
+        (NotModelled::OtherSetting, DiagnosticKind::Expected { found: Some(name), .. }) => {
+            let what = text.other_setting(name);
+            match problem.fix {
+                Some(_) => what,
+                None => text.remove_setting(&what),
+            }
+        }
         _ => return None,
     })
 }
@@ -85,12 +107,17 @@ pub fn warning(locale: Locale, warning: &Warning) -> String {
         Some(option) => text.use_instead(&what, option),
         None => what,
     };
+    let code_point = |c: char| format!("U+{:04X}", u32::from(c));
     let has_unit = |name: &str, unit| Constant::named(name).map(Constant::unit) == Some(unit);
     let what = match &warning.kind {
         WarningKind::NoStatements => text.no_statements().to_owned(),
         WarningKind::AbsorbedStatements(count) => text.absorbed(*count),
         WarningKind::JoinedLabels(label) => text.joined_labels(label),
-        WarningKind::InvisibleCharacter(c) => text.invisible(&format!("U+{:04X}", u32::from(*c))),
+        WarningKind::InvisibleCharacter(c) => text.invisible(&code_point(*c)),
+        WarningKind::IgnoredLineBreak(c) => text.ignored_line_break(&code_point(*c)),
+        WarningKind::UnusualValue(value, c) => text.unusual_value(value, *c),
+        WarningKind::UnusualNumber(written, reading) => text.unusual_number(written, reading),
+        WarningKind::ReadAsGbk(sample) => text.read_as_gbk(sample),
         WarningKind::ThreadMax => text.thread_max().to_owned(),
         WarningKind::OnlyForClassic(option, other) => instead(text.only_classic(option), *other),
         WarningKind::OnlyForGrpc(option, other) => instead(text.only_grpc(option), *other),
@@ -118,6 +145,7 @@ pub fn warning(locale: Locale, warning: &Warning) -> String {
         WarningKind::NoOrderedMessages => text.no_ordered_messages().to_owned(),
         WarningKind::UnknownMessage(label) => text.unknown_message(label),
         WarningKind::UnknownSeries(name) => text.unknown_series(name),
+        WarningKind::UnusedSeries(name) => text.unused_series(name),
         WarningKind::UnknownTag(tag) => text.unknown_tag(tag),
         WarningKind::UnfinishedLoad(sent, count) => text.unfinished_load(*sent, *count),
         _ => text.suspicious().to_owned(),

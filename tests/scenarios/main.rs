@@ -4,6 +4,7 @@
 
 mod damaged_text;
 mod fuzz;
+mod punctuation;
 mod reference;
 mod regressions;
 mod reports;

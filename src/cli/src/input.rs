@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 
 use lockstep_api::{Issue, Scenario};
 use lockstep_i18n::cli::CliText;
-use lockstep_scenario::{decode, load, recognize, Evidence};
+use lockstep_scenario::spelling::unify_line_breaks;
+use lockstep_scenario::{decode, encoding_notice, load, recognize, Evidence};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::session::Session;
 use walkdir::WalkDir;
@@ -138,7 +139,12 @@ pub(crate) fn read(input: &Input, report: &mut Report, console: &mut Console) ->
     let bytes = input.bytes().map_err(|error| unreadable(&report.file, &error));
     let text = bytes.and_then(|bytes| {
         let text = decode(&bytes).and_then(|text| recognize(&text).map(|()| text));
-        text.map_err(|error| input_error(&report.file, error))
+        let text = text.map_err(|error| input_error(&report.file, error))?;
+        let text = unify_line_breaks(&text).into_owned();
+        if let Some(notice) = encoding_notice(&bytes, &text) {
+            report.notice(Issue::from_warning(&notice), &text, console);
+        }
+        Ok(text)
     });
     text.map_err(|issue| report.error(issue, console)).ok()
 }

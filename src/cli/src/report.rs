@@ -19,13 +19,15 @@ pub(crate) struct Report {
     pub(crate) file: String,
     errors: Vec<Issue>,
     warnings: Vec<Issue>,
+    notices: Vec<Issue>,
     /// The command's own JSON for this input.
     pub(crate) result: Value,
 }
 
 impl Report {
     pub(crate) fn new(input: &Input) -> Self {
-        Self { file: input.name(), errors: Vec::new(), warnings: Vec::new(), result: Value::Null }
+        let (errors, warnings, notices) = Default::default();
+        Self { file: input.name(), errors, warnings, notices, result: Value::Null }
     }
 
     /// Adds an error that has no position in the source.
@@ -56,6 +58,13 @@ impl Report {
         self.warnings.push(issue);
     }
 
+    /// Adds a notice about how `source` was read. Unlike a warning, it never fails a check.
+    pub(crate) fn notice(&mut self, issue: Issue, source: &str, console: &mut Console) {
+        let text = console.text();
+        self.write(&issue, &text.notice(issue.message(text.0)), source, console);
+        self.notices.push(issue);
+    }
+
     pub(crate) fn warning_count(&self) -> usize {
         self.warnings.len()
     }
@@ -72,6 +81,9 @@ impl Report {
             "errors": list(&self.errors),
             "warnings": list(&self.warnings),
         });
+        if !self.notices.is_empty() {
+            entry["notices"] = list(&self.notices);
+        }
         entry["result"] = self.result;
         entry
     }

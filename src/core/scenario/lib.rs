@@ -67,7 +67,15 @@ pub use syntax::reference::reference;
 pub use syntax::slot::{NameKind, SlotRow, SLOTS};
 pub use syntax::span::{Eol, Name, Span, Spanned};
 pub use syntax::value::{label as parse_label, time as parse_time, write_time};
-pub use warning::{warnings, Warning, WarningKind};
+pub use warning::{encoding_notice, warnings, Warning, WarningKind};
+
+/// The rules for lines and words of scenario source, for the readers of related text formats.
+pub mod spelling {
+    pub use crate::input::characters::is_invisible;
+    pub use crate::input::line_breaks::{is_line_break, unify_line_breaks};
+    pub use crate::input::normalize_value;
+    pub use crate::syntax::parse::is_fence;
+}
 
 #[cfg(test)]
 mod tests;

@@ -17,8 +17,30 @@ fn encodings_and_spellings_give_the_same_trace() {
     folder.write("typed.scn", clean.replace("at 3s    p1", "At ３sec p1").replace('\n', "\r"));
     let expected = folder.run("trace --json clean.scn").exits(0);
     for file in ["gbk.scn", "utf16.scn", "typed.scn"] {
-        assert_eq!(folder.run(&format!("trace --json {file}")), expected, "{file}");
+        let call = folder.run(&format!("trace --json {file}")).exits(0);
+        assert_eq!(call.out, expected.out, "{file}");
+        assert_eq!(call.err.is_empty(), file != "gbk.scn", "{call:?}");
     }
+}
+
+#[test]
+fn a_file_that_is_read_as_gbk_gets_a_notice_that_fails_no_check() {
+    let folder = Folder::new(&[]);
+    folder.write("a.scn", [b"# Gr\xf6\xdfe\n", GOOD.as_bytes()].concat());
+    for command in ["check --strict", "diagnose", "fmt --check"] {
+        let call = folder.run(&format!("{command} --json a.scn")).exits(0);
+        assert_contains(&call.err, "a.scn:1:3: note: This file is not UTF-8 and was read as GBK");
+        assert_contains(&call.err, "`Gr鲞e`");
+        assert_eq!(column(&call.json()["files"][0]["notices"], "code"), json!(["read-as-gbk"]));
+    }
+}
+
+#[test]
+fn a_statement_after_a_soft_line_break_is_checked_and_quoted() {
+    let source = format!("{GOOD}# first order\u{2028}expect A1 dead-lettered\n");
+    let call = Folder::new(&[("a.scn", &source)]).run("check a.scn").exits(1);
+    assert!(call.out.starts_with("a.scn:11: "), "{call:?}");
+    assert_contains(&call.out, "A1 dead-lettered");
 }
 
 #[test]

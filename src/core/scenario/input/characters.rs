@@ -7,7 +7,7 @@ use crate::syntax::lex::is_blank;
 const QUOTES: [(&str, &str); 3] = [("“”„＂", "”“＂\""), ("‘’'＇", "’‘'＇"), ("「『", "」』")];
 
 /// Whether a character has no width and no meaning in a statement.
-pub(crate) fn is_invisible(c: char) -> bool {
+pub fn is_invisible(c: char) -> bool {
     matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}' | '\u{2066}'..='\u{2069}')
 }
 
@@ -30,8 +30,20 @@ pub(super) fn is_respelled(c: char) -> bool {
 }
 
 /// Returns a word with all of its characters respelled.
-pub(super) fn folded(word: &str) -> String {
+pub(crate) fn folded(word: &str) -> String {
     word.chars().map(|c| ascii(c).unwrap_or_else(|| c.to_string())).collect()
+}
+
+/// Returns a word without the punctuation around it. `%` and braces are syntax, and a sign or a
+/// point before a digit is part of the number, so they stay.
+pub(crate) fn trim_punctuation(word: &str) -> &str {
+    let is_stray = |c: char| !c.is_alphanumeric() && !"%{}".contains(c);
+    let word = word.trim_end_matches(is_stray);
+    let (marks, rest) = word.split_at(word.len() - word.trim_start_matches(is_stray).len());
+    match rest.starts_with(|c: char| c.is_ascii_digit()) {
+        true => &word[marks.trim_end_matches(['-', '.']).len()..],
+        false => rest,
+    }
 }
 
 /// Respells the characters from byte `from` up to the comment.

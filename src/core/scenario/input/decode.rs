@@ -1,6 +1,7 @@
 //! Detects the encoding of a file and decodes it.
 
-use super::{with_line_feeds, InputError};
+use super::line_breaks::without_lone_returns;
+use super::InputError;
 
 /// An encoding other than UTF-8 that scenario files may have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,8 +60,13 @@ pub fn decode_with(
     };
     match text.contains('\0') {
         true => Err(InputError::Binary),
-        false => Ok(with_line_feeds(text.trim_start_matches('\u{feff}')).into_owned()),
+        false => Ok(without_lone_returns(text.trim_start_matches('\u{feff}')).into_owned()),
     }
+}
+
+/// Whether a file that could be decoded is read as GBK.
+pub(crate) fn is_read_as_gbk(bytes: &[u8]) -> bool {
+    utf16(bytes).is_none() && std::str::from_utf8(bytes).is_err()
 }
 
 /// Detects UTF-16 by its byte order mark, or by the zero bytes of the ASCII keywords.

@@ -46,7 +46,7 @@ fn keywords() -> &'static BTreeMap<String, Vec<&'static str>> {
 }
 
 /// Whether a word is a keyword in its canonical spelling.
-pub(super) fn is_keyword(word: &str) -> bool {
+pub(crate) fn is_keyword(word: &str) -> bool {
     keywords().get(&word.to_lowercase()).is_some_and(|spellings| spellings.contains(&word))
 }
 

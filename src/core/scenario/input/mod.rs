@@ -5,7 +5,9 @@ pub(crate) mod characters;
 mod decode;
 mod keywords;
 mod line;
+pub(crate) mod line_breaks;
 mod options;
+mod phrases;
 mod recognize;
 mod tags;
 mod units;
@@ -14,14 +16,18 @@ use std::borrow::Cow;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use decode::decode;
+pub(crate) use decode::is_read_as_gbk;
 pub use decode::{decode_with, Encoding};
-pub(crate) use keywords::heads;
+pub(crate) use keywords::{heads, is_keyword};
 use line::Respelled;
+pub(crate) use line_breaks::with_line_feeds;
+pub(crate) use options::option_names;
 pub use recognize::recognize;
 
 use crate::compile::load_canonical;
 use crate::diagnostic::Fix;
 use crate::syntax::display::{subject_colon, Keyword};
+use crate::syntax::lex::lex;
 use crate::syntax::names::Declared;
 use crate::syntax::parse::{block, is_fence, too_large};
 use crate::syntax::prose::{first_word, when_start, PROSE};
@@ -72,6 +78,30 @@ pub fn normalize(text: &str) -> String {
     Normalized::of(text).text.into_owned()
 }
 
+/// Returns the canonical spelling of a single keyword, name, number or duration, without quotes:
+/// `5.1` for `“５。１”`, and `10m` for `10 min`. Its case does not change.
+pub fn normalize_value(text: &str) -> String {
+    // Respelling takes quadratic time, and no such value is this long.
+    const MAX_BYTES: usize = 256;
+    if text.len() > MAX_BYTES {
+        return text.to_owned();
+    }
+    let mut line = Respelled::of(SourceLine { text, line: 0, base: 0 });
+    characters::respell(&mut line, 0);
+    units::respell(&mut line, 0, &Declared::default());
+    match &lex(line.text(), false).tokens[..] {
+        [token] => token.text().unwrap_or(token.raw).to_owned(),
+        _ => line.text().to_owned(),
+    }
+}
+
+/// Respells the words of one statement whose characters are canonical.
+pub(crate) fn normalize_statement(text: &str, declared: &Declared) -> String {
+    let mut line = Respelled::of(SourceLine { text, line: 0, base: 0 });
+    respell_words(&mut line, 0, declared);
+    line.text().to_owned()
+}
+
 /// Whether a name keeps its spelling without quotes.
 pub(crate) fn is_canonical(word: &str) -> bool {
     !word.contains(characters::is_respelled) && !word.starts_with('\'')
@@ -79,7 +109,9 @@ pub(crate) fn is_canonical(word: &str) -> bool {
 
 /// Canonical source, with the positions that its bytes have in the original.
 pub(crate) struct Normalized<'a> {
-    original: &'a str,
+    pub original: &'a str,
+    /// The original [with line feeds](with_line_feeds).
+    lines: Cow<'a, str>,
     pub text: Cow<'a, str>,
     /// Original offset of each byte and of the end; empty if the offsets are the same.
     origin: Vec<usize>,
@@ -87,25 +119,27 @@ pub(crate) struct Normalized<'a> {
 
 impl<'a> Normalized<'a> {
     pub fn of(original: &'a str) -> Self {
-        let text = with_line_feeds(original);
-        let (respelled, origin) = respell(&text);
+        let lines = with_line_feeds(original);
+        let (respelled, origin) = respell(&lines);
         // A source that is valid only as written is never broken by respelling it.
-        let is_better = respelled != text
-            && (load_canonical(&respelled).is_ok() || load_canonical(&text).is_err());
+        let is_better = respelled != lines
+            && (load_canonical(&respelled).is_ok() || load_canonical(&lines).is_err());
         match is_better {
-            true => Self { original, text: respelled.into(), origin },
-            false => Self { original, text, origin: Vec::new() },
+            true => Self { original, text: respelled.into(), lines, origin },
+            false => Self { original, text: lines.clone(), lines, origin: Vec::new() },
         }
     }
 
     /// Converts a span of the canonical source to a span of the original.
     pub fn span(&self, span: Span) -> Span {
-        let (Some(&start), Some(&end)) = (self.origin.get(span.start), self.origin.get(span.end))
-        else {
-            return span;
-        };
-        let base = self.original[..start].rfind(['\n', '\r']).map_or(0, |at| at + 1);
-        let line = SourceLine { text: &self.original[base..], line: span.line, base };
+        let offset = |at: usize| self.origin.get(at).copied().unwrap_or(at);
+        let [start, end] =
+            [span.start, span.end].map(|at| self.original.floor_char_boundary(offset(at)));
+        if self.origin.is_empty() {
+            return Span { start, end, ..span };
+        }
+        let base = self.lines[..start].rfind('\n').map_or(0, |at| at + 1);
+        let line = SourceLine { text: &self.lines[base..], line: span.line, base };
         line.span(start - base, end - base)
     }
 
@@ -113,18 +147,6 @@ impl<'a> Normalized<'a> {
     pub fn fix(&self, fix: Option<Fix>) -> Option<Fix> {
         fix.map(|fix| Fix { span: self.span(fix.span), ..fix })
     }
-}
-
-/// Replaces each carriage return that ends a line on its own with a line feed.
-pub(crate) fn with_line_feeds(text: &str) -> Cow<'_, str> {
-    if !text.contains('\r') {
-        return text.into();
-    }
-    let line = |line: &str| {
-        let body = line.strip_suffix('\n').map_or(line, |body| body.trim_end_matches('\r'));
-        body.replace('\r', "\n") + &line[body.len()..]
-    };
-    text.split_inclusive('\n').map(line).collect::<String>().into()
 }
 
 /// The part of a line that is scenario syntax rather than prose.
@@ -213,7 +235,7 @@ fn respell_heads(
 
 /// Finds the `when` of a goal in any case, and returns the offset after it.
 fn condition_start(line: &mut Respelled) -> Option<usize> {
-    let content = &line.text()[..crate::syntax::lex::lex(line.text(), true).content_end];
+    let content = &line.text()[..lex(line.text(), true).content_end];
     let at = when_start(content).or_else(|| when_start(&content.to_ascii_lowercase()))?;
     line.replace(at..at + "when".len(), "when");
     Some(at + "when".len())
@@ -231,7 +253,7 @@ fn respell_subject(line: &mut Respelled) {
 }
 
 fn respell_words(line: &mut Respelled, from: usize, declared: &Declared) {
-    options::respell_statement(line, from);
+    options::respell_statement(line, from, declared);
     if first_word(&line.text()[from..]) == "repaired" {
         return;
     }
@@ -244,4 +266,5 @@ fn respell_words(line: &mut Respelled, from: usize, declared: &Declared) {
         options::respell(line, from, declared);
         tags::respell(line, from, declared);
     }
+    phrases::respell(line, from, declared);
 }

@@ -1,5 +1,6 @@
 //! Respells options that are written with their RocketMQ names, as `name value` or `name=value`.
 
+use super::keywords::is_keyword;
 use super::line::Respelled;
 use crate::syntax::lex::is_blank;
 use crate::syntax::names::Declared;
@@ -62,8 +63,13 @@ impl Value {
     }
 }
 
+/// Returns RocketMQ's names of the options.
+pub(crate) fn option_names() -> impl Iterator<Item = &'static str> {
+    OPTIONS.iter().map(|(name, ..)| *name)
+}
+
 /// Respells `messageDelayLevel = ...`, and removes the `=` after the name of an option or constant.
-pub(super) fn respell_statement(line: &mut Respelled, from: usize) {
+pub(super) fn respell_statement(line: &mut Respelled, from: usize, declared: &Declared) {
     let words = line.words(from);
     let start = if words.first().is_some_and(|word| word.text == "at") { 2 } else { 0 };
     let is_set = words.get(start).is_some_and(|word| word.text.eq_ignore_ascii_case("set"));
@@ -76,7 +82,15 @@ pub(super) fn respell_statement(line: &mut Respelled, from: usize) {
         if is_levels {
             edits.push((words[start].range.start..end, "delay-levels".to_owned()));
         }
-        let is_option = OPTIONS.iter().any(|(option, ..)| option.eq_ignore_ascii_case(name));
+        // A name, a label, a client ID and a free value may themselves contain `=`.
+        let is_syntax = || {
+            !declared.is_name(&word.text)
+                && !declared.is_label(&word.text)
+                && words[index - 1].text != "is"
+                && !words.get(index + 1).is_some_and(|next| next.is_free_value)
+        };
+        let is_option = option_names().any(|option| option.eq_ignore_ascii_case(name))
+            || (index > start && is_keyword(&name.to_ascii_lowercase()) && is_syntax());
         let rest = line.text()[end..].trim_start_matches(is_blank);
         if rest.starts_with('=') && (is_levels || is_option || (is_set && index == start + 1)) {
             let value = line.text().len() - rest[1..].trim_start_matches(is_blank).len();

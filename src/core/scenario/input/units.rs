@@ -1,4 +1,4 @@
-//! Respells numbers with thousands separators and durations with other unit names.
+//! Respells numbers with separators, and durations with other unit names or in several words.
 
 use super::characters::folded;
 use super::line::{Respelled, Word};
@@ -45,12 +45,54 @@ fn duration(word: &str) -> Option<String> {
     time_range(&text).map(|_| text)
 }
 
-/// Respells the time of a `beat` or an `ask`.
+fn is_integer(word: &str) -> bool {
+    word.bytes().all(|b| b.is_ascii_digit())
+}
+
+fn starts_with_digit(word: &Word) -> bool {
+    word.text.starts_with(|c: char| c.is_ascii_digit())
+}
+
+/// Whether three words are a comma between digits, without spaces.
+fn has_inner_comma(words: &[Word]) -> bool {
+    matches!(words, [before, comma, after] if comma.text == ","
+        && after.range.start == before.range.end + 1
+        && is_integer(&before.text)
+        && starts_with_digit(after))
+}
+
+/// Reads the number that starts `words`, with its separators and its unit. Returns its canonical
+/// spelling and the number of words in it. Only words that pass `is_syntax` are numbers or units.
+fn quantity(words: &[Word], is_syntax: &dyn Fn(&Word) -> bool) -> Option<(String, usize)> {
+    let first = words.first().filter(|word| is_syntax(word) && starts_with_digit(word))?;
+    let (mut text, mut count) = (first.text.clone(), 1);
+    while first.text.len() <= 3 && words.get(count - 1..count + 2).is_some_and(has_inner_comma) {
+        let digits = &words[count + 1].text;
+        if digits.bytes().take_while(u8::is_ascii_digit).count() != 3 {
+            break;
+        }
+        text.push_str(digits);
+        count += 2;
+    }
+    // No thousands separator follows a zero.
+    let has_decimal_comma = count > 1 && first.text == "0";
+    let separate = words.get(count).filter(|next| is_syntax(next) && unit(&next.text).is_some());
+    if let Some(name) = separate.filter(|_| text.chars().all(is_numeric)) {
+        text.push_str(&name.text);
+        count += 1;
+    }
+    let decimal = has_decimal_comma.then(|| duration(&format!("0.{}", &text[1..]))).flatten();
+    Some((decimal.or_else(|| duration(&text)).unwrap_or(text), count))
+}
+
+/// Respells the time of a `beat` or an `ask`. A word after it is prose, even if it is a unit.
 pub(super) fn respell_step_time(line: &mut Respelled) {
-    let Some(word) = line.words(0).into_iter().nth(1) else { return };
-    let text = folded(&word.text);
-    if let Some(time) = duration(&text).or_else(|| time_range(&text).map(|_| text)) {
-        line.replace(word.range, &time);
+    let mut words = line.words(0);
+    let Some(word) = words.get_mut(1) else { return };
+    word.text = folded(&word.text);
+    let time = quantity(&words[1..], &starts_with_digit);
+    if let Some((time, count)) = time.filter(|(time, _)| time_range(time).is_some()) {
+        line.replace(words[1].range.start..words[count].range.end, &time);
     }
 }
 
@@ -58,30 +100,26 @@ pub(super) fn respell_step_time(line: &mut Respelled) {
 pub(super) fn respell(line: &mut Respelled, from: usize, declared: &Declared) {
     let words = line.words(from);
     let is_syntax = |word: &Word| !word.is_free_value && !declared.is_name(&word.text);
-    let (mut edits, mut index) = (Vec::new(), 0);
+    let (mut edits, mut index, mut in_list) = (Vec::new(), 0, false);
     while let Some(word) = words.get(index) {
-        index += 1;
-        if !is_syntax(word) || !word.text.starts_with(|c: char| c.is_ascii_digit()) {
+        // The decimals of `1,05s` keep their zero, for the error's suggestion.
+        let is_decimals = index >= 2 && has_inner_comma(&words[index - 2..=index]);
+        let number = quantity(&words[index..], &is_syntax).filter(|_| !is_decimals);
+        let Some((mut text, count)) = number else {
+            in_list = word.text == "customized" || (in_list && word.text == ",");
+            index += 1;
             continue;
-        }
-        let (mut text, mut end) = (word.text.clone(), word.range.end);
-        while let Some([comma, digits]) = words.get(index..index + 2) {
-            let adjacent = comma.text == "," && digits.range.start == end + 1;
-            let group = digits.text.bytes().take_while(u8::is_ascii_digit).count() == 3;
-            let whole = word.text.len() <= 3 && text.bytes().all(|b| b.is_ascii_digit());
-            if !(adjacent && group && whole) {
+        };
+        index += count;
+        // Outside a list of durations, `1m 30s` is one duration.
+        while let Some((more, count)) = quantity(&words[index..], &is_syntax) {
+            let whole = text.clone() + &more;
+            if in_list || text.ends_with(is_numeric) || time_range(&whole).is_none() {
                 break;
             }
-            text.push_str(&digits.text);
-            (end, index) = (digits.range.end, index + 2);
+            (text, index) = (whole, index + count);
         }
-        let separate =
-            words.get(index).filter(|next| is_syntax(next) && unit(&next.text).is_some());
-        if let Some(name) = separate.filter(|_| text.chars().all(is_numeric)) {
-            text.push_str(&name.text);
-            (end, index) = (name.range.end, index + 1);
-        }
-        edits.push((word.range.start..end, duration(&text).unwrap_or(text)));
+        edits.push((word.range.start..words[index - 1].range.end, text));
     }
     line.replace_all(edits);
 }

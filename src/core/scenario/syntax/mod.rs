@@ -21,6 +21,7 @@ pub(crate) mod parse;
 pub(crate) mod parse_values;
 pub(crate) mod prose;
 pub(crate) mod reference;
+mod repair;
 pub(crate) mod show;
 pub(crate) mod slot;
 pub(crate) mod span;

@@ -1,6 +1,9 @@
 //! Recognizes RocketMQ features that are not modelled, so that an error can name them.
 
+use lockstep_sim::model::CONSTANTS;
+
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
+use crate::input::{is_keyword, option_names};
 
 /// A RocketMQ feature that Lockstep does not simulate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,12 +20,33 @@ pub enum NotModelled {
     /// A client ID, allocation strategy or message model in any form but its own statement, such as
     /// an option or another strategy.
     OtherConsumerProperty,
+    /// This model constant in any form but a `set` statement with this name.
+    MisplacedConstant(&'static str),
+    /// This option outside the statement that it belongs to.
+    MisplacedOption(&'static str),
+    /// Any other name that has the form of a RocketMQ or Spring setting.
+    OtherSetting,
+}
+
+/// Whether a word that the parser rejects is the name of a setting. Settings are recognized by
+/// their form, which is camel case or a property key, because RocketMQ has hundreds of them.
+pub(super) fn is_setting(name: &str) -> bool {
+    let mut pairs = name.as_bytes().array_windows();
+    let is_camel_case = pairs.any(|[a, b]| a.is_ascii_lowercase() && b.is_ascii_uppercase());
+    let is_property = name.starts_with("rocketmq.") || name.starts_with("spring.");
+    NotModelled::of_setting(name) != NotModelled::OtherSetting
+        || ((is_camel_case || is_property) && !is_keyword(name))
+}
+
+/// Returns a name without the differences that Spring's relaxed binding ignores.
+fn relaxed(name: &str) -> String {
+    name.replace(['-', '_'], "").to_ascii_lowercase()
 }
 
 impl NotModelled {
     /// Returns the feature that a word names. Case, `-`, `_` and a trailing `=value` are ignored.
     pub(crate) fn named(word: &str) -> Option<Self> {
-        let name = word.split('=').next()?.replace(['-', '_'], "").to_ascii_lowercase();
+        let name = relaxed(word.split('=').next()?);
         Some(match &*name {
             "master"
             | "slave"
@@ -58,6 +82,15 @@ impl NotModelled {
             _ => return None,
         })
     }
+
+    /// Classifies a setting by its name, or by the last part of its property key.
+    fn of_setting(name: &str) -> Self {
+        let (whole, last) = (relaxed(name), relaxed(name.rsplit('.').next().unwrap_or(name)));
+        let is_same = |known: &&str| [&whole, &last].contains(&&relaxed(known));
+        let constant = CONSTANTS.iter().map(|constant| constant.name).find(is_same);
+        let option = || option_names().find(is_same).map(Self::MisplacedOption);
+        constant.map(Self::MisplacedConstant).or_else(option).unwrap_or(Self::OtherSetting)
+    }
 }
 
 impl Diagnostic {
@@ -67,7 +100,8 @@ impl Diagnostic {
             DiagnosticKind::Expected { found: Some(words), expected, .. }
                 if expected.is_empty() =>
             {
-                NotModelled::named(&words.split_whitespace().collect::<String>())
+                let feature = NotModelled::named(&words.split_whitespace().collect::<String>());
+                Some(feature.unwrap_or_else(|| NotModelled::of_setting(words)))
             }
             // As in `at 5s master stops`.
             DiagnosticKind::UnknownName { name, instead: None, .. } if self.fix.is_none() => {

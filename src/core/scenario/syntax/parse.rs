@@ -107,7 +107,7 @@ pub(crate) fn block(lines: &[(SourceLine<'_>, Eol)], index: usize, head: &str) -
 }
 
 /// Whether a line opens or closes a Markdown code block.
-pub(crate) fn is_fence(line: &str) -> bool {
+pub fn is_fence(line: &str) -> bool {
     let line = line.trim_matches(is_blank);
     let is_info = |info: &str| info.trim_start().chars().all(char::is_alphanumeric);
     ["```", "~~~"].iter().any(|fence| line.starts_with(fence))

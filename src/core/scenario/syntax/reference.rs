@@ -120,7 +120,7 @@ Besides the defaults of the constants below, these differences most often change
 | A POP reads a topic's queues in descending order. | 5.5.0 |
 | `selects by hash` behaves like `selects by abs-hash`. | before 4.8.0 |
 
-Master/slave replication (including DLedger and controller mode), `LitePullConsumer`, the KV POP service (`popConsumerKVServiceEnable`) and lite topics are not modelled. A statement that asks for one of them is an error.
+Master/slave replication (including DLedger and controller mode), `LitePullConsumer`, the KV POP service (`popConsumerKVServiceEnable`) and lite topics are not modelled. A statement that asks for one of them is an error, as is any RocketMQ or Spring setting that this page does not list.
 ";
 
 /// Lists every constant with its unit, default and meaning.
@@ -180,15 +180,20 @@ The page, the command line and the library accept these alternatives to the cano
 
 | Input | Example | Read as |
 |---|---|---|
-| File encodings | UTF-8 or UTF-16, with or without a byte order mark; GBK | the same text |
-| Line endings | LF, CRLF, CR | a line break |
+| File encodings | UTF-8 or UTF-16, with or without a byte order mark; GBK | the same text. GBK gets a notice, because files in other encodings can look like it. |
+| Line endings | LF, CRLF, CR; VT, FF, U+0085, U+2028, U+2029 | a line break |
 | Markdown code fences | a line that starts with three backticks | a blank line |
 | Full-width characters and Chinese punctuation | `A1、Ａ2`, `1。5s`, `B1…B3` | `A1, A2`, `1.5s`, `B1..B3` |
 | Typographic dashes and invisible characters | `message–group`; a zero-width space | `message-group`; nothing |
 | Typographic and single quotes | `“order 1”`, `'order 1'`, `「order 1」` | `"order 1"` |
 | Keywords in any case | `Topic t fifo 2 Queues` | `topic t FIFO 2 queues` |
 | Unit names | `30min`, `20 seconds`, `5 分钟`, `1m05s` | `30m`, `20s`, `5m`, `1m5s` |
+| Durations in several words | `1m 30s` | `1m30s`, except in a list of durations |
 | Thousands separators | `10,000` | `10000` |
+| A comma between a zero and three decimals | `0,250s` | `0.250s`, with a warning |
+| Commas between durations and before the listener type | `delay-levels 1s, 5s`; `reads orders, orderly` | `delay-levels 1s 5s`; `reads orders orderly` |
+| Other wordings | `topic t 4 queues FIFO`, `200 per second`, `cut c1 and broker`, `heal c1 from broker` | `topic t FIFO 4 queues`, `200 a second`, `cut c1 from broker`, `heal c1 and broker` |
+| `=` after an option | `max-reconsume-times=3` | `max-reconsume-times 3` |
 | RocketMQ option names, with or without `=` | `maxReconsumeTimes=3`, `autoCommit = false`, `suspendCurrentQueueTimeMillis 2000` | `max-reconsume-times 3`, `autocommit off`, `suspend 2s` |
 | The broker's delay levels | `messageDelayLevel=1s 5s` | `delay-levels 1s 5s` |
 | RocketMQ class names | `MessageListenerOrderly`, `MessageListenerConcurrently`, `SelectMessageQueueByHash` | `orderly`, `concurrent`, `hash` |
@@ -207,7 +212,10 @@ A warning marks source that is valid but probably does not do what its author me
 |---|---|---|
 | `no-statements` | The source has no declarations or actions. | no |
 | `absorbed-statement` | An indented statement is read as a continuation of the prose above it. | no |
-| `joined-labels` | A label such as `A1A2` looks like two labels without a space. | no |
+| `joined-labels` | An unquoted label contains another label, as in `A1A2` or `A1至A3`. | no |
+| `unusual-value` | An unquoted label, name, tag, key, message group or client ID does not have the [usual form](#usual-values), as in `order-1001;`. | no |
+| `unusual-number` | A number does not have the [usual form](#usual-values), as in `1,500s`. The warning gives the reading. | no |
+| `ignored-line-break` | A line break other than LF and CR is read as a space, because the source has errors if it ends the line. | no |
 | `invisible-character` | A quoted value contains an invisible character. | no |
 | `unused-option` | A group option belongs to a client (4.x or gRPC) that none of the group's consumers uses, or `consumeThreadMax` is given without `consumeThreadMin`. | no |
 | `release-not-modelled` | The `model` line names a release that is not modelled. The warning names the one that is simulated. | no |
@@ -216,8 +224,18 @@ A warning marks source that is valid but probably does not do what its author me
 | `empty-range` | A time range in an expectation ends before it starts. | no |
 | `after-the-run` | An expectation holds, but names a time after the end of the run and is not fully tested. | yes |
 | `no-evidence` | An expectation holds only because none of its messages was delivered, or because the delivered messages have no message group. | yes |
-| `unused-name` | A message label, series or subscribed tag matches no message of the run. | yes |
+| `unused-name` | A message label, a declared or expected series, or one of the tags of a subscription matches no message of the run. | yes |
 | `unfinished-load` | The run ends before all messages of a load are sent. | yes |
+
+### Usual values
+
+Any other label, name or value is valid too. Put it in double quotes once to confirm it and remove the warning.
+
+| Kind | Usual form | Examples |
+|---|---|---|
+| Name, tag, key, message group, client ID | An integer, or letters and digits with a single `-`, `_`, `.`, `:`, `/`, `@` or `#` between them. `%RETRY%`, `%DLQ%` and `{n}` are allowed. Chinese, Japanese and Korean letters do not follow a digit and are not mixed with Latin letters. | `order-1001`, `10.0.0.7@app`, `订单1001` |
+| Label | The same, with digits only at the end. | `A1`, `order-7` |
+| Number | Thousands separators only in counts and milliseconds, and not after a leading zero. Decimals only in larger units. | `10,000`, `2,500ms`, `1.5s` |
 ";
 
 /// Escapes `|` for use in a Markdown table cell.

@@ -6,18 +6,20 @@ use winnow::stream::{Stream, TokenSlice};
 
 use super::action::Action;
 use super::ast::Statement;
-use super::captures::Captures;
+use super::captures::{Capture, Captures, Value};
 use super::condition::Condition;
 use super::grammar::{Compiled, Grammar, Make};
 use super::lex::{is_blank, lex, Lexed, Token, TokenKind};
 use super::matcher::{Matcher, Misses, Step, Tokens};
 use super::names::Declared;
 use super::prose::{ask, content, first_word, join, lex_statement, when_start, PROSE};
+use super::repair::repair;
 use super::slot::slot;
 use super::span::{SourceLine, Span, Spanned};
 use super::syntax_error::words_of;
 use super::{syntax_error, value};
 use crate::diagnostic::{Diagnostic, DiagnosticKind, Expected};
+use crate::input::normalize_statement;
 
 /// Parses a statement and its continuation lines.
 pub(crate) fn statement(
@@ -59,12 +61,26 @@ pub(crate) fn statement(
             Ok(statement)
         }
         Err(_) => {
-            let problem = syntax_error::problem(&line.reading, &lexed.tokens);
-            let position = line.reading.misses.position;
-            let earlier = misspelt_before(place, declared, &lexed, position);
-            Err(Box::new(earlier.unwrap_or(problem)))
+            let (reading, tokens) = (&line.reading, &lexed.tokens);
+            let problem = repair(reading, tokens, &|text| parses(text, declared))
+                .or_else(|| misspelt_before(place, declared, &lexed, reading.misses.position));
+            Err(Box::new(problem.unwrap_or_else(|| syntax_error::problem(reading, tokens))))
         }
     }
+}
+
+/// Whether a line is a statement in any spelling.
+fn parses(text: &str, declared: &Declared) -> bool {
+    let text = &normalize_statement(text, declared);
+    captures(SourceLine { text, line: 0, base: 0 }, declared).is_some()
+}
+
+/// Returns the keywords and values of a statement, or `None` if it has a syntax error.
+pub(crate) fn captures(place: SourceLine<'_>, declared: &Declared) -> Option<Vec<Capture>> {
+    let lexed = lex_statement(place.text);
+    let mut line = LineReader::new(place, declared, &lexed);
+    line.read(&mut TokenSlice::new(&lexed.tokens)).ok()?;
+    Some(line.captures)
 }
 
 /// Number of words before the failure position to check for typos.
@@ -123,6 +139,8 @@ enum Read {
 
 struct LineReader<'a> {
     reading: Matcher<'a>,
+    /// The captures of the forms that have matched.
+    captures: Vec<Capture>,
 }
 
 impl<'a> LineReader<'a> {
@@ -135,7 +153,7 @@ impl<'a> LineReader<'a> {
             count: lexed.tokens.len(),
             misses: Misses::default(),
         };
-        Self { reading }
+        Self { reading, captures: Vec::new() }
     }
 
     fn read(&mut self, input: &mut Tokens<'_>) -> Step<Read> {
@@ -185,6 +203,8 @@ impl<'a> LineReader<'a> {
         let time = input.peek_token().and_then(|t| value::time(t.text()?));
         match (time, slot("time")) {
             (Some(ms), _) => {
+                let (value, span) = (Value::Ms(ms), self.reading.next_span(input));
+                self.captures.push(Capture { name: "time", literal: false, value, span });
                 input.next_token();
                 Ok(ms)
             }
@@ -197,15 +217,15 @@ impl<'a> LineReader<'a> {
 
     fn action(&mut self, forms: &'static [Compiled], input: &mut Tokens<'_>) -> Step<Action> {
         let (form, caps) = self.reading.best(forms.iter(), input, |_| false)?;
-        match form.make {
-            Make::Action(make) => make(&caps).ok_or(EmptyError),
-            _ => Err(EmptyError),
-        }
+        let Make::Action(make) = form.make else { return Err(EmptyError) };
+        let action = make(&caps).ok_or(EmptyError);
+        self.captures.extend(caps.list);
+        action
     }
 
     fn head(&mut self, forms: &[&'static Compiled], input: &mut Tokens<'_>) -> Step<Read> {
         let (form, caps) = self.reading.best(forms.iter().copied(), input, |_| false)?;
-        match form.make {
+        let read = match form.make {
             Make::Statement(make) => done(make(&caps)),
             Make::Action(make) => {
                 done(make(&caps).map(|action| Statement::Do(0, Box::new(action))))
@@ -218,7 +238,9 @@ impl<'a> LineReader<'a> {
                 })
             }
             Make::Term(_) | Make::Part => Err(EmptyError),
-        }
+        };
+        self.captures.extend(caps.list);
+        read
     }
 
     /// Parses `a and b or c`; `and` binds tighter than `or`.
@@ -250,6 +272,7 @@ impl<'a> LineReader<'a> {
         let Make::Term(make) = form.make else { return Err(EmptyError) };
         let term = make(&caps).ok_or(EmptyError)?;
         let span = caps.list.last().map_or(start, |cap| start.to(cap.span));
+        self.captures.extend(caps.list);
         let term = Condition::Term(Box::new(Spanned { value: term, span }));
         Ok(if negated { Condition::Not(Box::new(term)) } else { term })
     }
@@ -288,9 +311,11 @@ fn goal(
     lexed.content_end = end;
     let mut line = LineReader::new(last, declared, &lexed);
     let mut input = TokenSlice::new(&lexed.tokens);
-    let condition = line
-        .condition(&mut input)
-        .map_err(|_| Box::new(syntax_error::problem(&line.reading, &lexed.tokens)))?;
+    let condition = line.condition(&mut input).map_err(|_| {
+        let is_condition = |text: &str| parses(&format!("expect {}", &text[from..]), declared);
+        let problem = repair(&line.reading, &lexed.tokens, &is_condition);
+        Box::new(problem.unwrap_or_else(|| syntax_error::problem(&line.reading, &lexed.tokens)))
+    })?;
     let mut words = match rest.split_last() {
         None => place.text.get(text.span.start - place.base..when).unwrap_or_default().to_owned(),
         Some((last, between)) => {

@@ -6,7 +6,7 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use super::lex::{Token, TokenKind};
 use super::matcher::Matcher;
 use super::nearest::nearest;
-use super::not_modelled::NotModelled;
+use super::not_modelled::{is_setting, NotModelled};
 use super::slot::{NameKind, Reader};
 use super::value;
 use crate::diagnostic::{Diagnostic, DiagnosticKind, Expected};
@@ -58,6 +58,32 @@ fn not_modelled(reading: &Matcher<'_>, tokens: &[Token<'_>]) -> Option<Diagnosti
     })
 }
 
+/// Recognizes a RocketMQ or Spring setting at the failure. `near` is a similar keyword.
+fn setting(
+    reading: &Matcher<'_>,
+    tokens: &[Token<'_>],
+    near: Option<String>,
+) -> Option<Diagnostic> {
+    let Matcher { declared, misses, place, .. } = reading;
+    let expects = |kind: &str| {
+        misses.expected.iter().any(|e| matches!(e, Expected::Value(row) if row.kind == kind))
+    };
+    let token = tokens.get(misses.position).filter(|token| !declared.is_name(token.raw))?;
+    let name = token.raw.split(['=', ':']).next()?;
+    let next = tokens.get(misses.position + 1).filter(|next| next.kind != TokenKind::Comma);
+    let has_value = name != token.raw || (next.is_some() && !expects("labels"));
+    let takes_options = misses.position == 0
+        || tokens[misses.position - 1].kind == TokenKind::Comma
+        || misses.expected.contains(&Expected::End)
+        || subject(reading, tokens).is_some();
+    let is_option = has_value && takes_options && near.is_none() && tokens[0].raw != "expect";
+    (is_setting(name) && (is_option || expects("constant"))).then(|| {
+        let found = Some(name.to_owned());
+        let kind = DiagnosticKind::Expected { expected: Vec::new(), found, subject: None };
+        Diagnostic::new(place.span(token.start, token.start + name.len()), kind).with_fix(near)
+    })
+}
+
 /// Builds the diagnostic for the furthest match failure.
 pub(crate) fn problem(reading: &Matcher<'_>, tokens: &[Token<'_>]) -> Diagnostic {
     if let Some(problem) = not_modelled(reading, tokens).or_else(|| verb_first(reading, tokens)) {
@@ -71,6 +97,9 @@ pub(crate) fn problem(reading: &Matcher<'_>, tokens: &[Token<'_>]) -> Diagnostic
     let found = token.map(|t| t.raw.to_owned());
     let mut expected = misses.expected.clone();
     let replacement = found.as_deref().and_then(|word| suggest(word, &expected));
+    if let Some(problem) = setting(reading, tokens, replacement.clone()) {
+        return problem;
+    }
     if let Some(word) = &replacement {
         expected.order_by_key(|e| !words_of(e).contains(&word.as_str()));
     }
@@ -89,7 +118,10 @@ fn subject(reading: &Matcher<'_>, tokens: &[Token<'_>]) -> Option<(NameKind, Str
 
 /// Suggests a replacement for an unexpected word.
 fn suggest(word: &str, expected: &[Expected]) -> Option<String> {
-    let words = expected.iter().flat_map(words_of);
+    let digits = |word: &str| word.replace(|c: char| !c.is_ascii_digit(), "");
+    // A release with other digits is another release, not another spelling.
+    let keeps_number = |other: &&str| digits(other).is_empty() || digits(other) == digits(word);
+    let words = expected.iter().flat_map(words_of).filter(keeps_number);
     if let Some(near) = nearest(word, words) {
         return Some(near.to_owned());
     }
@@ -106,10 +138,7 @@ fn suggest(word: &str, expected: &[Expected]) -> Option<String> {
             return Some(format!("{series}{number}")).filter(|label| label != word);
         }
     }
-    let wants_time = wants(|reader| matches!(reader, Reader::Time | Reader::TimeRange));
-    let digits = word.len() < 10 && word.chars().all(|c| c.is_ascii_digit());
-    let unit = if word.len() > 2 { "ms" } else { "s" };
-    (wants_time && digits).then(|| format!("{word}{unit}"))
+    None
 }
 
 /// Returns the keywords that satisfy an expected token.

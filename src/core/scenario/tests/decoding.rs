@@ -28,6 +28,21 @@ fn other_encodings_are_rejected_instead_of_garbled() {
 }
 
 #[test]
+fn only_a_file_that_is_read_as_gbk_gets_a_notice() {
+    let notice = |bytes: &[u8]| {
+        let notice = encoding_notice(bytes, &decode(bytes).expect("text"))?;
+        Some((notice.span.line, notice.span.column, notice.kind))
+    };
+    let gbk = |sample: &str| WarningKind::ReadAsGbk(sample.to_owned());
+    assert_eq!(notice(&encoding_rs::GBK.encode(TEXT).0), Some((1, 7, gbk("订单顺序"))));
+    let western = encoding_rs::WINDOWS_1252.encode("topic t\nseries A message-group Größe\n").0;
+    assert_eq!(notice(&western), Some((2, 24, gbk("Gr鲞e"))));
+    assert!(notice(&encoding_rs::EUC_KR.encode("title 주문\n").0).is_some());
+    assert_eq!(notice(TEXT.as_bytes()), None);
+    assert_eq!(notice(&TEXT.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>()), None);
+}
+
+#[test]
 fn files_of_other_kinds_are_recognized() {
     let trace = "\tat org.example.Listener.consume(Listener.java:42)\n".repeat(9);
     for (text, line) in [

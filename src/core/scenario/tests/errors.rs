@@ -191,7 +191,7 @@ fn all_errors_are_reported() {
     assert_eq!(lines, [(1, 1), (2, 7), (4, 4), (5, 11)]);
     let fixes: Vec<_> =
         problems.iter().map(|p| p.fix.as_ref().map(|f| f.replacement.as_str())).collect();
-    assert_eq!(fixes, [Some("seed"), Some("5.3"), Some("5s"), Some("handled")]);
+    assert_eq!(fixes, [Some("seed"), None, Some("5s"), Some("handled")]);
 }
 
 #[test]

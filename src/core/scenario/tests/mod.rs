@@ -19,6 +19,8 @@ mod setup_agreement;
 mod show;
 mod spelling;
 mod subjects;
+mod suggestions;
+mod unusual_values;
 mod warnings;
 
 use super::*;

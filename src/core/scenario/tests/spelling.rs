@@ -23,10 +23,74 @@ fn same(before: &str, cases: &[(&str, &str)]) {
 #[test]
 fn any_line_ending_separates_lines() {
     let text = format!("# comment\n{SAMPLE}");
-    for ending in ["\r", "\r\n", "\r\r\n"] {
+    for ending in ["\r", "\r\n", "\r\r\n", "\u{b}", "\u{c}", "\u{85}", "\u{2028}", "\u{2029}"] {
         assert_eq!(run(&text.replace('\n', ending)), run(&text), "{ending:?}");
     }
     assert_eq!(problem("# comment\rtopik orders\r").span.line, 2);
+}
+
+#[test]
+fn a_soft_line_break_ends_a_comment() {
+    for ending in ['\u{2028}', '\u{b}'] {
+        let text = format!("{HEAD}at 5s p1 sends A1 # first{ending}expect A1 dead-lettered\n");
+        assert_eq!(run(&text), run(&text.replace(ending, "\n")));
+        let wrong = format!("topic t{ending}producer p{ending}seed x\n");
+        let span = problem(&wrong).span;
+        assert_eq!((span.line, span.column, &wrong[span.start..span.end]), (3, 6, "x"));
+    }
+    // Valid only if the line break is a space, as it was in the first releases.
+    same("", &[("at 5s p1 sends A1\u{2028}A2 # a\u{b}comment", "at 5s p1 sends A1 A2")]);
+}
+
+#[test]
+fn a_comma_after_a_zero_is_a_decimal_comma() {
+    same(
+        GROUP,
+        &[
+            ("at 0 g handles in 0,250s", "at 0 g handles in 250ms"),
+            ("beat 0,250s Go.", "beat 250ms Go."),
+        ],
+    );
+}
+
+#[test]
+fn natural_word_orders_and_separators_are_accepted() {
+    same(
+        GROUP,
+        &[
+            ("topic t 4 queues FIFO", "topic t FIFO 4 queues"),
+            (
+                "at 1s topic t, 4 read queues, fifo, 2 write queues",
+                "at 1s topic t FIFO 4 read queues 2 write queues",
+            ),
+            ("at 1m 30s p1 sends A1", "at 90s p1 sends A1"),
+            ("at 1 hour 2 min 3 sec p1 sends A1", "at 1h2m3s p1 sends A1"),
+            (
+                "at 1s g max-reconsume-times=3, suspend = 2s",
+                "at 1s g max-reconsume-times 3, suspend 2s",
+            ),
+            (
+                "at 1s p1 sends 900 messages, 200 per second",
+                "at 1s p1 sends 900 messages, 200 a second",
+            ),
+            ("group h reads orders, orderly", "group h reads orders orderly"),
+            (
+                "group h reads orders tagged a, b, concurrent",
+                "group h reads orders tagged a or b concurrent",
+            ),
+            ("delay-levels 1s, 5s，10s", "delay-levels 1s 5s 10s"),
+            ("at 1s g retry-policy customized 1m, 30s", "at 1s g retry-policy customized 60s 30s"),
+            (
+                "at 1s g retry-policy customized 1 min 30s",
+                "at 1s g retry-policy customized 60s 30s",
+            ),
+            ("at 1s cut p1 and broker", "at 1s cut p1 from broker"),
+            ("at 1s heal p1 from broker", "at 1s heal p1 and broker"),
+        ],
+    );
+    let values = "delay-levels \"1s, 5s\"\nat 1s p1 sends A1 tag batch=3 key =\n\
+                  client-id of c1 is threads=4\nbeat 1m 30s later, it stops.\n";
+    assert_eq!(normalize(values), values);
 }
 
 #[test]

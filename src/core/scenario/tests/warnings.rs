@@ -49,7 +49,7 @@ fn statements_that_continue_a_text_are_reported_once_per_text() {
 
 #[test]
 fn labels_without_a_space_are_reported_with_a_fix() {
-    let text = format!("{HEAD}at 2s p1 sends A1 A2B1 v2x1 H2O-1\n");
+    let text = format!("{HEAD}at 2s p1 sends A1 A2B1\n");
     assert_eq!(found(&text), [(W::JoinedLabels("A2B1".into()), "A2B1")]);
     assert_eq!(warnings(&text, None)[0].fix.as_ref().map(|fix| &*fix.replacement), Some("A2 B1"));
 }

@@ -1,13 +1,16 @@
 //! Warnings: source that is valid but probably does not do what its author meant.
 
+mod encoding;
 mod evidence;
 mod names;
 mod options;
 mod settings;
 mod source;
+mod values;
 
 use std::ops::RangeInclusive;
 
+pub use encoding::encoding_notice;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::Version;
@@ -42,7 +45,7 @@ pub enum WarningKind {
     NoStatements,
     /// This many indented lines are valid statements, but continue the text above them.
     AbsorbedStatements(usize),
-    /// A label consists of two labels without a space between them.
+    /// An unquoted label contains another label.
     JoinedLabels(String),
     /// A quoted value contains this invisible character.
     InvisibleCharacter(char),
@@ -78,10 +81,20 @@ pub enum WarningKind {
     UnknownMessage(String),
     /// No message belongs to this series.
     UnknownSeries(String),
-    /// No message has any of the tags of a subscription; this is the first tag.
+    /// No message has this tag of a subscription.
     UnknownTag(String),
     /// The run ends after the first number of messages of a load of the second number.
     UnfinishedLoad(u32, u32),
+    /// This series is declared, but no statement sends a message of it.
+    UnusedSeries(String),
+    /// This unquoted label, name or value contains this character, which is unusual in its place.
+    UnusualValue(String, char),
+    /// This number depends on the convention for `,` and `.`, and is read as the second text.
+    UnusualNumber(String, String),
+    /// This line break is read as a space, because the source has errors otherwise.
+    IgnoredLineBreak(char),
+    /// The file is read as GBK, which gives this text. Only [`encoding_notice`] reports it.
+    ReadAsGbk(String),
 }
 
 impl Warning {
@@ -113,8 +126,13 @@ impl Warning {
             WarningKind::NothingDelivered | WarningKind::NoOrderedMessages => "no-evidence",
             WarningKind::UnknownMessage(_)
             | WarningKind::UnknownSeries(_)
+            | WarningKind::UnusedSeries(_)
             | WarningKind::UnknownTag(_) => "unused-name",
             WarningKind::UnfinishedLoad(..) => "unfinished-load",
+            WarningKind::UnusualValue(..) => "unusual-value",
+            WarningKind::UnusualNumber(..) => "unusual-number",
+            WarningKind::IgnoredLineBreak(_) => "ignored-line-break",
+            WarningKind::ReadAsGbk(_) => "read-as-gbk",
         }
     }
 }
@@ -128,6 +146,7 @@ pub fn warnings(text: &str, run: Option<&Evidence<'_>>) -> Vec<Warning> {
     let Some(program) = program else { return Vec::new() };
     let scenario = &parsed.scenario;
     let mut found = source::check(scenario);
+    found.extend(values::check(scenario, &canonical));
     found.extend(options::check(scenario));
     found.extend(settings::check(scenario, &program.model));
     found.extend(evidence::check(&program, run));

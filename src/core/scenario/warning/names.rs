@@ -15,7 +15,11 @@ use crate::syntax::lex::lex;
 use crate::syntax::span::Spanned;
 
 pub(super) fn check(scenario: &Scenario, program: &Program, run: &Evidence<'_>) -> Vec<Warning> {
-    let mut found = unknown_tags(scenario, run);
+    let mut found = Vec::new();
+    if !run.world.shared.messages.is_empty() {
+        found.extend(unknown_tags(scenario));
+        found.extend(unused_series(scenario));
+    }
     if actions(scenario).any(|(_, _, action)| matches!(action, Action::Load { .. })) {
         found.extend(unknown_messages(scenario, program, run));
         found.extend(unfinished_loads(scenario, run));
@@ -66,10 +70,7 @@ fn unknown_messages(scenario: &Scenario, program: &Program, run: &Evidence<'_>) 
 
 fn unfinished_loads(scenario: &Scenario, run: &Evidence<'_>) -> Vec<Warning> {
     let shared = &run.world.shared;
-    let explicit: BTreeSet<&str> = actions(scenario)
-        .flat_map(|(_, _, action)| action.sent())
-        .map(|label| &*label.value.series)
-        .collect();
+    let explicit = sent_series(scenario);
     let mut generated: BTreeMap<&str, u32> = BTreeMap::new();
     for message in shared.messages.iter() {
         if !explicit.contains(&*shared.names.series[message.series.index()].name) {
@@ -89,7 +90,24 @@ fn unfinished_loads(scenario: &Scenario, run: &Evidence<'_>) -> Vec<Warning> {
     found
 }
 
-fn unknown_tags(scenario: &Scenario, run: &Evidence<'_>) -> Vec<Warning> {
+/// Returns the series of the messages that statements name. A load uses none that is declared.
+fn sent_series(scenario: &Scenario) -> BTreeSet<&str> {
+    let labels = actions(scenario).flat_map(|(_, _, action)| action.sent());
+    labels.map(|label| &*label.value.series).collect()
+}
+
+fn unused_series(scenario: &Scenario) -> Vec<Warning> {
+    let sent = sent_series(scenario);
+    let unused = actions(scenario).filter_map(|(_, _, action)| match action {
+        Action::Series { series, .. } if !sent.contains(&*series.value) => Some(series),
+        _ => None,
+    });
+    unused
+        .map(|name| Warning::new(name.span, WarningKind::UnusedSeries(name.value.clone())))
+        .collect()
+}
+
+fn unknown_tags(scenario: &Scenario) -> Vec<Warning> {
     let mut sent: BTreeSet<&str> = BTreeSet::new();
     let mut subscriptions: Vec<(_, &Reads)> = Vec::new();
     for (line, _, action) in actions(scenario) {
@@ -111,14 +129,15 @@ fn unknown_tags(scenario: &Scenario, run: &Evidence<'_>) -> Vec<Warning> {
         };
         subscriptions.extend(reads.iter().map(|reads| (line, reads)));
     }
-    let unmatched = subscriptions.into_iter().filter(|(_, reads)| {
-        !run.world.shared.messages.is_empty() && reads.tags.iter().all(|tag| !sent.contains(&**tag))
-    });
-    let warnings = unmatched.filter_map(|(line, reads)| {
-        let tag = reads.tags.first()?;
+    let mut found = Vec::new();
+    for (line, reads) in subscriptions {
         let tokens = lex(line.text, false).tokens;
-        let token = tokens.iter().rfind(|token| token.text() == Some(tag))?;
-        Some(Warning::new(line.span(token.start, token.end), WarningKind::UnknownTag(tag.clone())))
-    });
-    warnings.collect()
+        let after_topic = || tokens.iter().filter(|t| line.base + t.start >= reads.topic.span.end);
+        for tag in reads.tags.iter().filter(|tag| !sent.contains(&***tag)) {
+            let token = after_topic().find(|token| token.text() == Some(tag));
+            let span = token.map_or(whole(line), |token| line.span(token.start, token.end));
+            found.push(Warning::new(span, WarningKind::UnknownTag(tag.clone())));
+        }
+    }
+    found
 }

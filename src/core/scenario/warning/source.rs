@@ -2,12 +2,12 @@
 
 use super::{actions, lines, whole, Warning, WarningKind};
 use crate::input::characters::is_invisible;
+use crate::input::line_breaks::is_soft_break;
 use crate::input::normalize;
 use crate::syntax::ast::{LineKind, Scenario, Statement};
 use crate::syntax::lex::{is_blank, lex};
 use crate::syntax::parse::parse;
 use crate::syntax::span::Span;
-use crate::syntax::value::label;
 
 pub(super) fn check(scenario: &Scenario) -> Vec<Warning> {
     let mut found = absorbed(scenario);
@@ -15,24 +15,10 @@ pub(super) fn check(scenario: &Scenario) -> Vec<Warning> {
         let start = Span { line: 1, column: 1, ..Span::default() };
         found.push(Warning::new(start, WarningKind::NoStatements));
     }
-    let sent = || actions(scenario).flat_map(|(_, _, action)| action.sent());
-    let series: std::collections::BTreeSet<&str> = sent().map(|l| &*l.value.series).collect();
-    let mut labels: Vec<_> = sent().collect();
-    labels.dedup_by_key(|label| label.span);
-    for sent in labels {
-        let name = &sent.value.series;
-        let (first, second) =
-            name.split_at(name.rfind(|c: char| c.is_ascii_digit()).map_or(0, |at| at + 1));
-        let is_letter = |name: &str| name.len() == 1 && name.starts_with(char::is_uppercase);
-        let is_series = |name: &str| series.contains(name) || is_letter(name);
-        if label(first).is_some_and(|first| is_series(&first.series)) && is_series(second) {
-            let written = sent.value.to_string();
-            let is_single = written.chars().count() == sent.span.width as usize;
-            let warning = Warning::new(sent.span, WarningKind::JoinedLabels(written));
-            found.push(match is_single {
-                true => warning.with_fix(format!("{first} {second}{}", sent.value.number)),
-                false => warning,
-            });
+    for line in scenario.source_lines() {
+        if let Some((at, c)) = line.text.char_indices().find(|(_, c)| is_soft_break(*c)) {
+            let span = line.span(at, at + c.len_utf8());
+            found.push(Warning::new(span, WarningKind::IgnoredLineBreak(c)));
         }
     }
     for (line, ..) in actions(scenario) {

@@ -207,7 +207,7 @@ impl<'a> Source<'a> {
         let text = with_line_feeds(self.original);
         let lines = split(&text).into_iter().map(|(line, eol)| {
             let end = line.base + line.text.len();
-            (line.base..end, end + eol.text().len())
+            (line.base..self.original.floor_char_boundary(end), end + eol.text().len())
         });
         lines.collect()
     }
