@@ -24,6 +24,7 @@ crate::catalogue! {
         outside_lesson(keyword: &str) = "“{keyword}” belongs to a lesson. Move it below a “lesson” line.", "“{keyword}” 必须属于某节课程。请将其移到 “lesson” 行之后。";
         unknown_lesson(id: &str) = "There is no lesson “{id}”. Use a number from the lesson list, such as 5.1.", "课程 “{id}” 不存在。请使用课程列表中的编号，例如 5.1。";
         misspelt_lesson(id: &str, other: &str) = "There is no lesson “{id}”. Did you mean “{other}”?", "课程 “{id}” 不存在。是否应为 “{other}”？";
+        unmatched(imported: &str, count: usize, ids: &str) = "{imported} {count} ‹lesson is|lessons are› not in the lesson list or in your tracks: {ids}. Check the spelling, or open the track with these lessons. Their results are kept for the next export.", "{imported}有 {count} 节课程不在课程列表或你的学习路线中：{ids}。请检查拼写，或打开包含这些课程的学习路线。它们的结果会保留到下次导出。";
         minutes(limit: u32) = "Give the minutes as a whole number from 1 to {limit}.", "分钟数必须是 1 到 {limit} 之间的整数。";
         no_such_step(count: usize) = "This lesson has {count} ‹step|steps›. Change the note's step number, or remove the note.", "本课共有 {count} 个步骤。请修改备注的步骤编号，或删除该备注。";
         no_such_part(part: &str) = "This lesson has no {part}. Remove the note, or attach it to a step.", "本课没有 {part}。请删除该备注，或将其改为某个步骤的备注。";

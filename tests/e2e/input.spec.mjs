@@ -1,6 +1,7 @@
 // Scenario input in the editor: file encodings, foreign files, warnings and full-width punctuation.
 // Also the "In practice" section of a lesson and keyword search.
 import { expect, openLesson, test, until } from './page.mjs';
+import { openDialog, upload } from './teaching.mjs';
 
 test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
@@ -56,6 +57,7 @@ test.describe('the editor', () => {
     test(`opens a ${encoding} file`, async ({ page }) => {
       await openFile(page, 'orders.scn', bytes);
       await expect(editor(page)).toHaveValue(TEXT);
+      await expect(page.getByTestId('file-notice')).toHaveText(encoding === 'GBK' ? [/read as GBK, which gives 顺序消息/] : []);
       await page.getByTestId('run').click();
       await expect(page.locator('.scenario-title')).toHaveText(TITLE);
     });
@@ -111,12 +113,33 @@ test.describe('the editor', () => {
     await expectStored(page, ['A1', 'A2', 'B1']);
   });
 
+  test('ends a line at a pasted soft line break', async ({ page }) => {
+    await editor(page).fill(`${BODY}# first order\u2028expect A1 handled`);
+    await expect(editor(page)).toHaveValue(`${BODY}# first order\nexpect A1 handled`);
+  });
+
   test('runs a scenario with full-width punctuation', async ({ page }) => {
     await editor(page).fill(`${NODES}consumer c in g\nat\u30001s p sends A1．．A3，every 100ms ＃ 注释\n`);
     await runToEnd(page);
     await expect(page.getByTestId('problem')).toHaveCount(0);
     await expectStored(page, ['A1', 'A2', 'A3']);
   });
+});
+
+test('a track file in GBK opens with a notice', async ({ page }) => {
+  await openLesson(page, POISON, 0);
+  const dialog = await openDialog(page, 'Tracks');
+  await upload(page, 'Open track file', 'team.track', Buffer.concat([Buffer.from('track 1\ntitle '), TITLE_GBK, Buffer.from('\nlesson 5.1\n')]));
+  await expect(dialog.locator('.track-details h3')).toContainText(TITLE);
+  await expect(dialog.getByTestId('file-notice')).toContainText('read as GBK');
+});
+
+test('a progress import shows a lesson given by number and names an unknown one', async ({ page }) => {
+  await openLesson(page, POISON, 0);
+  const dialog = await openDialog(page, 'My progress');
+  await upload(page, 'Import progress', 'progress.txt', 'progress 1\nlesson 1.1 completed\nlesson 05-1-poison-mesage started\n');
+  await expect(dialog.locator('tbody tr', { hasText: '1.1' })).toContainText('Completed');
+  await expect(dialog.getByRole('status')).toContainText(/Imported the results of 1 lesson\..*“05-1-poison-mesage”/);
 });
 
 test('"In practice" and its code appear only at the end of a lesson', async ({ page }) => {

@@ -1,14 +1,19 @@
-//! Lines, version headers and errors of the track and progress file formats.
+//! Lines, version headers and errors of the track and progress file formats. Lines and words have
+//! the same alternative spellings as in a scenario.
 
+use lockstep_scenario::spelling::{is_fence, is_invisible, is_line_break, normalize_value};
 use lockstep_scenario::{nearest, Diagnostic};
 
 use crate::i18n::diagnostics::sentence;
 use crate::i18n::teaching_files::FileText;
 use crate::i18n::Locale;
-use crate::state::lesson::catalogue::LESSONS;
+use crate::state::lesson::catalogue::{self, LessonPosition, LESSONS};
 
 /// The version of both formats that this page reads and writes.
 pub const VERSION: u32 = 1;
+
+/// The characters that start a comment.
+const COMMENT: [char; 2] = ['#', '＃'];
 
 /// An error in a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -76,7 +81,8 @@ impl FormatError {
     }
 }
 
-fn shortened(word: &str) -> String {
+/// Cuts a word that is too long to quote in a message.
+pub fn shortened(word: &str) -> String {
     const MAX_CHARS: usize = 60;
     match word.char_indices().nth(MAX_CHARS) {
         Some((end, _)) => format!("{}…", &word[..end]),
@@ -99,7 +105,7 @@ impl Line<'_> {
     }
 
     pub fn is_comment(self) -> bool {
-        self.text.starts_with('#')
+        self.text.starts_with(COMMENT)
     }
 }
 
@@ -108,37 +114,69 @@ pub fn split_lines(text: &str) -> impl Iterator<Item = &str> {
     text.lines().flat_map(|line| line.split('\r'))
 }
 
-/// Returns the lines that are not blank.
-pub fn lines(text: &str) -> impl Iterator<Item = Line<'_>> {
-    let is_blank = |c: char| c.is_whitespace() || matches!(c, '\u{feff}' | '\u{200b}' | '\u{1a}');
-    split_lines(text)
-        .enumerate()
-        .map(move |(index, text)| Line {
-            number: index + 1,
-            text: text.trim_start_matches(is_blank),
-        })
-        .filter(|line| !line.text.is_empty())
+fn is_blank(c: char) -> bool {
+    c.is_whitespace() || is_invisible(c) || matches!(c, '\u{feff}' | '\u{1a}')
 }
 
-/// Splits off the first word, in lower case, from the trimmed rest.
-pub fn first_word(text: &str) -> (String, &str) {
+/// Parses a file in which every Unicode line break ends a line. As in a scenario, those other than
+/// CR and LF are spaces if the file is valid only that way.
+pub fn read<T>(text: &str, parse: fn(&str) -> Result<T, FormatError>) -> Result<T, FormatError> {
+    let is_source = |line: &str| line.trim_start_matches(is_blank).starts_with('|');
+    let with_soft_breaks_as = |new: &str| {
+        let line = |line: &str| {
+            let has_more_source = line.split(is_line_break).nth(1).is_some_and(is_source);
+            // Results are stored under a hash of a scenario's source, so a line of it is not changed.
+            match is_source(line) && !(has_more_source && new == "\n") {
+                true => line.to_owned(),
+                false => line.replace(is_line_break, new),
+            }
+        };
+        split_lines(text).map(line).collect::<Vec<_>>().join("\n")
+    };
+    parse(&with_soft_breaks_as("\n"))
+        .or_else(|error| parse(&with_soft_breaks_as(" ")).map_err(|_| error))
+}
+
+/// Returns the lines that are neither blank nor a Markdown code fence.
+pub fn lines(text: &str) -> impl Iterator<Item = Line<'_>> {
+    split_lines(text)
+        .enumerate()
+        .map(|(index, text)| Line { number: index + 1, text: text.trim_start_matches(is_blank) })
+        .filter(|line| !line.text.is_empty() && !is_fence(line.text))
+}
+
+/// Splits off the first word from the trimmed rest.
+pub fn split_word(text: &str) -> (&str, &str) {
     let (word, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
-    (word.to_lowercase(), rest.trim())
+    (word, rest.trim())
+}
+
+/// Returns a keyword, name, number or duration in its canonical spelling and in lower case.
+pub fn canonical(value: &str) -> String {
+    normalize_value(value).to_lowercase()
+}
+
+/// Splits off the [`canonical`] first word from the trimmed rest.
+pub fn first_word(text: &str) -> (String, &str) {
+    let (word, rest) = split_word(text);
+    (canonical(word), rest)
 }
 
 /// Splits a statement's arguments from a comment after them.
 pub fn split_comment(text: &str) -> (&str, Option<&str>) {
-    text.find('#').map_or((text, None), |at| (text[..at].trim_end(), Some(&text[at..])))
+    text.find(COMMENT).map_or((text, None), |at| (text[..at].trim_end(), Some(&text[at..])))
 }
 
-/// Parses a whole number, also in the full-width digits that Chinese input methods produce.
+/// Parses a whole number in any spelling.
 pub fn whole_number(word: &str) -> Option<u32> {
-    let digit = |c: char| match c {
-        '０'..='９' => Some(u32::from(c) - u32::from('０')),
-        c => c.to_digit(10),
-    };
-    let value = word.chars().try_fold(0u32, |sum, c| sum.checked_mul(10)?.checked_add(digit(c)?));
-    value.filter(|_| !word.is_empty())
+    Some(canonical(word)).filter(|digits| !digits.starts_with('+'))?.parse().ok()
+}
+
+/// Looks up a built-in lesson by its id, its file name or its number.
+pub fn find_lesson(name: &str) -> Option<LessonPosition> {
+    let id = canonical(name);
+    LessonPosition::of(id.trim_end_matches(".scn"))
+        .or_else(|| catalogue::all().find(|position| position.number_text() == id))
 }
 
 /// Checks that the first statement of a text is `keyword` with a supported version, and returns

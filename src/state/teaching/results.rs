@@ -3,8 +3,12 @@
 use std::collections::BTreeMap;
 
 use super::format::{
-    first_word, header, lines, split_comment, whole_number, ErrorKind, FormatError, VERSION,
+    canonical, find_lesson, first_word, header, lines, read, shortened, split_comment, split_word,
+    whole_number, ErrorKind, FormatError, VERSION,
 };
+use crate::i18n::teaching_files::FileText;
+use crate::i18n::tracks::ResultsText;
+use crate::i18n::Locale;
 
 const KEYWORDS: &[&str] = &["lesson", "answer"];
 
@@ -119,24 +123,44 @@ impl Results {
     /// # Errors
     /// Returns the first error.
     pub fn parse(text: &str) -> Result<Self, FormatError> {
+        read(text, Self::parse_lines)
+    }
+
+    /// Describes the import of these results, and names the lessons that fail `is_known`.
+    pub fn import_report(&self, is_known: impl Fn(&str) -> bool, locale: Locale) -> String {
+        const MAX_LISTED: usize = 20;
+        let unknown: Vec<&str> = self.iter().map(|(id, _)| id).filter(|id| !is_known(id)).collect();
+        let imported = ResultsText(locale).imported(self.0.len() - unknown.len());
+        if unknown.is_empty() {
+            return imported;
+        }
+        let listed = unknown.iter().take(MAX_LISTED).map(|id| format!("“{}”", shortened(id)));
+        let more = (unknown.len() > MAX_LISTED).then(|| "…".to_owned());
+        let ids = listed.chain(more).collect::<Vec<_>>().join(locale.pick(", ", "、"));
+        FileText(locale).unmatched(&imported, unknown.len(), &ids)
+    }
+
+    fn parse_lines(text: &str) -> Result<Self, FormatError> {
         let header_line = header(text, "progress")?;
         let (mut results, mut lesson) = (Self::default(), None);
         for line in lines(text).filter(|line| line.number > header_line && !line.is_comment()) {
             let (keyword, rest) = first_word(line.text);
-            let (name, word) = first_word(split_comment(rest).0);
+            let (name, word) = split_word(split_comment(rest).0);
             let malformed = |example| line.error(ErrorKind::Malformed(example));
             match keyword.as_str() {
                 "lesson" => {
                     // Ids are stored in a list of `id=status` words.
                     let status = value_of(&STATUSES, word).filter(|_| !name.contains('='));
-                    results.reach(&name, status.ok_or(malformed("lesson ID started|completed"))?);
-                    lesson = Some(name);
+                    let id = find_lesson(name)
+                        .map_or_else(|| name.to_lowercase(), |found| found.lesson.id.to_owned());
+                    results.reach(&id, status.ok_or(malformed("lesson ID started|completed"))?);
+                    lesson = Some(id);
                 }
                 "answer" => {
                     let id =
                         lesson.as_ref().ok_or(line.error(ErrorKind::OutsideLesson("answer")))?;
                     let answer =
-                        whole_number(&name).filter(|n| *n > 0).zip(value_of(&OUTCOMES, word));
+                        whole_number(name).filter(|n| *n > 0).zip(value_of(&OUTCOMES, word));
                     let (question, outcome) =
                         answer.ok_or(malformed("answer 1 correct|retried|wrong"))?;
                     results.combine(id, question, outcome);
@@ -153,7 +177,8 @@ fn word_of<T: PartialEq + Copy>(table: &[(T, &'static str)], value: T) -> &'stat
 }
 
 fn value_of<T: Copy>(table: &[(T, &str)], word: &str) -> Option<T> {
-    table.iter().find(|(_, known)| known.eq_ignore_ascii_case(word)).map(|(value, _)| *value)
+    let word = canonical(word);
+    table.iter().find(|(_, known)| *known == word).map(|(value, _)| *value)
 }
 
 #[cfg(test)]
@@ -161,7 +186,6 @@ mod tests {
     #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
     use super::*;
-    use crate::i18n::Locale;
 
     const FILE: &str =
         "progress 1\nlesson a completed\nanswer 1 correct\nanswer 2 wrong\nlesson b started\n";
@@ -196,6 +220,29 @@ mod tests {
     fn a_file_survives_other_line_ends_and_case() {
         let respelt = format!("\u{feff}# Mine\r\n{}", FILE.to_uppercase().replace('\n', " \r\n"));
         assert_eq!(Results::parse(&respelt).unwrap().print(), FILE);
+    }
+
+    #[test]
+    fn a_lesson_has_the_same_spellings_as_in_a_track() {
+        let file = "progress 1\nlesson 05-1-poison-message completed\nanswer 1 correct\n";
+        for name in ["5.1", "５。１", "05-1-poison-message.scn"] {
+            let pasted = format!("```\n{}```", file.replace("05-1-poison-message", name));
+            assert_eq!(Results::parse(&pasted).unwrap().print(), file, "{name}");
+        }
+    }
+
+    #[test]
+    fn an_import_names_the_lessons_that_it_cannot_match() {
+        let report = |file: &str| {
+            Results::parse(file).unwrap().import_report(|id| find_lesson(id).is_some(), Locale::En)
+        };
+        let file = "progress 1\nlesson 5.1 completed\n";
+        assert_eq!(report(file), "Imported the results of 1 lesson.");
+        let misspelt = report(&format!("{file}lesson 05-1-poison-mesage started\n"));
+        let expected =
+            "Imported the results of 1 lesson. 1 lesson is not in the lesson list or in \
+                        your tracks: “05-1-poison-mesage”.";
+        assert!(misspelt.starts_with(expected), "{misspelt}");
     }
 
     #[test]

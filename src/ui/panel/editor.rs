@@ -67,7 +67,7 @@ pub fn Editor(props: &Props) -> Html {
     let picker = use_node_ref();
     let SourceCheck { checked, status, check_now } = use_source_check(&text, scenario, locale);
     let index = use_state_eq(|| 0_usize);
-    let rejected = use_state(|| None);
+    let chosen = use_state(|| None);
     let field = use_node_ref();
     let completer = use_completer(&field);
     {
@@ -75,11 +75,11 @@ pub fn Editor(props: &Props) -> Html {
         use_effect_with(checked.as_ref().map(|c| c.text.clone()), move |_| index.set(0));
     }
     let set = {
-        let (draft, running, rejected) = (draft.clone(), running.clone(), rejected.clone());
+        let (draft, running, chosen) = (draft.clone(), running.clone(), chosen.clone());
         let of = offered.clone().unwrap_or_else(|| running.clone());
         Callback::from(move |text: String| {
             let text: Rc<str> = text.into();
-            rejected.set(None);
+            chosen.set(None);
             drafts::keep(&of, Some(&*text).filter(|text| **text != *of));
             draft.set((text != running).then_some(Draft { text }));
         })
@@ -179,7 +179,7 @@ pub fn Editor(props: &Props) -> Html {
         readable,
         changed: draft.is_some(),
         before: *before,
-        rejected: &rejected,
+        chosen: &chosen,
     };
     // For an unedited lesson, a reached goal is reported only in the Lesson tab.
     let own = scenario.changed.is_some() || draft.is_some() || *running != scenario.text;
@@ -285,7 +285,9 @@ fn field_sheet(
     let oninput = {
         let (set, completer) = (set.clone(), completer.clone());
         Callback::from(move |event: InputEvent| {
-            set.emit(event.target_unchecked_into::<HtmlTextAreaElement>().value());
+            let value = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+            // Pasted text may have line breaks that the textarea and the gutter do not count.
+            set.emit(lockstep_scenario::spelling::unify_line_breaks(&value).into_owned());
             completer.on_input(&event);
         })
     };

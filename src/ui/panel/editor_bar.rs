@@ -3,7 +3,7 @@
 use super::lesson_intro::prose;
 use super::reference::Reference;
 use crate::i18n::input;
-use lockstep_scenario::InputError;
+use lockstep_scenario::{InputError, Warning};
 use std::rc::Rc;
 
 use web_sys::HtmlInputElement;
@@ -31,8 +31,8 @@ pub struct Edited<'a> {
     pub changed: bool,
     /// Whether there is a previous version to restore.
     pub before: bool,
-    /// Name of the file that could not be opened, and the reason.
-    pub rejected: &'a UseStateHandle<Option<(String, InputError)>>,
+    /// Name of the file that was chosen last, with its notice or the reason for rejecting it.
+    pub chosen: &'a UseStateHandle<Option<(String, Result<Warning, InputError>)>>,
 }
 
 /// Renders the toolbar.
@@ -44,7 +44,7 @@ pub fn bar(
     run: &Callback<()>,
     on: &Callback<Msg>,
 ) -> Html {
-    let Edited { id, text, running, problems, readable, changed, before, rejected } = *edited;
+    let Edited { id, text, running, problems, readable, changed, before, chosen } = *edited;
     let file = format!("{}.scn", if id.is_empty() { "scenario" } else { id });
     let (run, on) = (run.clone(), on.clone());
     let onrun = Callback::from(move |_: MouseEvent| run.emit(()));
@@ -57,15 +57,18 @@ pub fn bar(
         })
     };
     let onfile = {
-        let (set, rejected) = (set.clone(), rejected.clone());
+        let (set, chosen) = (set.clone(), chosen.clone());
         let too_large = on.reform(|()| Msg::Notice(Notice::FileTooLarge(files::MAX_BYTES)));
         Callback::from(move |event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
             let name = input.files().and_then(|files| files.item(0)).map(|file| file.name());
-            let (set, rejected) = (set.clone(), rejected.clone());
-            let done = Callback::from(move |text| match text {
-                Ok(text) => set.emit(text),
-                Err(error) => rejected.set(Some((name.clone().unwrap_or_default(), error))),
+            let (set, chosen) = (set.clone(), chosen.clone());
+            let done = Callback::from(move |opened: files::Opened| {
+                let message = opened.map(|(text, notice)| {
+                    set.emit(text);
+                    notice
+                });
+                chosen.set(message.transpose().map(|m| (name.clone().unwrap_or_default(), m)));
             });
             // An unreadable file leaves the editor unchanged; the browser reports the error.
             let _ = files::read(&input, done, &too_large);
@@ -95,6 +98,13 @@ pub fn bar(
         (_, true) => texts.changed(),
         (_, false) => texts.same(),
     };
+    let file_message = chosen.as_ref().map(|(name, message)| {
+        let (id, message) = match message {
+            Ok(notice) => ("file-notice", input::warning(texts.0, notice)),
+            Err(error) => ("rejected-file", input::error(texts.0, *error)),
+        };
+        html! { <p class="small" data-testid={id}>{ sized(Icon::Warn, 14) }{ " " }<b>{ name.clone() }</b>{ " " }{ prose(&message) }</p> }
+    });
     html! {<>
             <div key="name" class="editor-name">
                 <b>{ file }</b>
@@ -112,11 +122,7 @@ pub fn bar(
                 <input ref={picker} type="file" accept=".scn,text/plain" hidden=true onchange={onfile} aria-hidden="true" tabindex="-1" />
             </div>
             <p key="status" class="small muted" role="status">{ status }</p>
-            <div key="rejected" role="alert">
-                if let Some((name, error)) = &**rejected {
-                    <p class="small" data-testid="rejected-file">{ sized(Icon::Warn, 14) }{ " " }<b>{ name.clone() }</b>{ " " }{ prose(&input::error(texts.0, *error)) }</p>
-                }
-            </div>
+            <div key="chosen" role="alert">{ file_message }</div>
             // Most of a lesson's source is prose that does not affect the run.
             <p key="told" class="small muted" hidden={!text.lines().any(is_told)}>{ texts.told_lines() }</p>
     </>}

@@ -2,7 +2,8 @@
 
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array};
-use lockstep_scenario::{decode_with, recognize, Encoding, InputError};
+use lockstep_scenario::spelling::unify_line_breaks;
+use lockstep_scenario::{decode_with, encoding_notice, recognize, Encoding, InputError, Warning};
 use wasm_bindgen::JsCast;
 use web_sys::{
     Blob, BlobPropertyBag, FileReader, HtmlAnchorElement, HtmlInputElement, TextDecoder,
@@ -13,14 +14,19 @@ use yew::prelude::*;
 /// File size limit, far above the size of any lesson. The editor lays out every line.
 pub const MAX_BYTES: u32 = 250_000;
 
-/// Reads the file chosen in `input` and emits its text on `done`, or emits `too_large`.
+/// The text of a file, and a notice if its encoding was guessed.
+pub type Opened = Result<(String, Option<Warning>), InputError>;
+
+/// Reads the scenario file chosen in `input` and emits it on `done`, or emits `too_large`.
 pub fn read(
     input: &HtmlInputElement,
-    done: Callback<Result<String, InputError>>,
+    done: Callback<Opened>,
     too_large: &Callback<()>,
 ) -> Option<()> {
-    let recognized = |text: String| recognize(&text).map(|()| text);
-    let done = done.reform(move |text: Result<String, InputError>| text.and_then(recognized));
+    let done = done.reform(|opened: Opened| {
+        let (text, notice) = opened?;
+        recognize(&text).map(|()| (unify_line_breaks(&text).into_owned(), notice))
+    });
     read_text(input, MAX_BYTES, done, too_large)
 }
 
@@ -28,7 +34,7 @@ pub fn read(
 pub fn read_text(
     input: &HtmlInputElement,
     max_bytes: u32,
-    done: Callback<Result<String, InputError>>,
+    done: Callback<Opened>,
     too_large: &Callback<()>,
 ) -> Option<()> {
     let file = input.files()?.item(0)?;
@@ -42,7 +48,11 @@ pub fn read_text(
     let source = reader.clone();
     EventListener::once(&reader, "load", move |_| {
         if let Ok(buffer) = source.result() {
-            done.emit(decode_with(&Uint8Array::new(&buffer).to_vec(), browser_decoder));
+            let bytes = Uint8Array::new(&buffer).to_vec();
+            done.emit(decode_with(&bytes, browser_decoder).map(|text| {
+                let notice = encoding_notice(&bytes, &text);
+                (text, notice)
+            }));
         }
     })
     .forget();

@@ -5,7 +5,8 @@ use yew::prelude::*;
 
 use crate::i18n::teaching_files::FileText;
 use crate::i18n::{input, Locale};
-use crate::ui::panel::files::read_text;
+use crate::ui::panel::files::{read_text, Opened};
+use crate::ui::panel::prose;
 
 /// File size limit. A track can hold many scenarios.
 const MAX_BYTES: u32 = 2_000_000;
@@ -29,16 +30,21 @@ pub fn FileButton(props: &Props) -> Html {
         }
     };
     let (ontext, onerror) = (props.ontext.clone(), props.onerror.clone());
+    let notice = use_state_eq(|| None);
+    let set_notice = notice.setter();
     let onchange = move |event: Event| {
         let chooser: HtmlInputElement = event.target_unchecked_into();
         let name = chooser.files().and_then(|files| files.item(0)).map(|file| file.name());
         let (name, text, ontext) = (name.unwrap_or_default(), FileText(locale), ontext.clone());
         let fail = onerror.reform(move |what: String| text.in_file(&name, &what));
         let too_large = fail.reform(move |()| text.too_large(MAX_BYTES / 1_000));
-        let done = Callback::from(move |read: Result<String, _>| {
-            let read = read.map_err(|error| input::error(locale, error));
-            if let Err(what) = read.and_then(|text| ontext.emit(text)) {
-                fail.emit(what);
+        let set_notice = set_notice.clone();
+        set_notice.set(None);
+        let done = Callback::from(move |opened: Opened| {
+            let opened = opened.map_err(|error| input::error(locale, error));
+            match opened.and_then(|(text, notice)| ontext.emit(text).map(|()| notice)) {
+                Ok(notice) => set_notice.set(notice),
+                Err(what) => fail.emit(what),
             }
         });
         // The browser reports a file that it cannot read.
@@ -47,5 +53,8 @@ pub fn FileButton(props: &Props) -> Html {
     html! {<>
         <button class="button" {onclick}>{ props.label }</button>
         <input type="file" hidden=true ref={chooser} {onchange} />
+        if let Some(notice) = &*notice {
+            <p class="small" role="alert" data-testid="file-notice">{ prose(&input::warning(locale, notice)) }</p>
+        }
     </>}
 }

@@ -34,6 +34,11 @@ fn known_lessons(locale: Locale) -> Vec<(String, String)> {
     lessons
 }
 
+fn import_report(imported: &Results, locale: Locale) -> String {
+    let lessons = known_lessons(locale);
+    imported.import_report(|id| lessons.iter().any(|(known, _)| known == id), locale)
+}
+
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub locale: Locale,
@@ -53,7 +58,7 @@ pub fn ResultsView(Props { locale }: &Props) -> Html {
         move |file: String| {
             let imported = Results::parse(&file).map_err(|error| error.message(locale))?;
             report.set(match store::import_results(&imported) {
-                true => Ok(text.imported(imported.iter().count())),
+                true => Ok(import_report(&imported, locale)),
                 false => Err(FileText(locale).not_imported().to_owned()),
             });
             results.set(store::results());

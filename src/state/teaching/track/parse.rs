@@ -1,11 +1,12 @@
 //! Parser of track files. `docs/teaching.md` describes the format.
 
-use lockstep_scenario::Text;
+use lockstep_scenario::{parse_time, Text};
 
 use super::{Content, Item, Note, NoteTarget, Track, MAX_MINUTES};
-use crate::state::lesson::catalogue::{self, LessonPosition};
+use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::teaching::format::{
-    first_word, header, lines, split_comment, whole_number, ErrorKind, FormatError, Line,
+    canonical, find_lesson, first_word, header, lines, read, split_comment, whole_number,
+    ErrorKind, FormatError, Line,
 };
 
 const KEYWORDS: &[&str] =
@@ -32,6 +33,10 @@ impl Track {
     /// # Errors
     /// Returns the first error.
     pub fn parse(text: &str) -> Result<Self, FormatError> {
+        read(text, Self::parse_lines)
+    }
+
+    fn parse_lines(text: &str) -> Result<Self, FormatError> {
         let header_line = header(text, "track")?;
         let mut parser = Parser::default();
         let mut lines = lines(text).peekable();
@@ -94,7 +99,8 @@ impl Parser {
             "notes" => {
                 let id = self.arguments(rest);
                 let item = self.lesson("notes")?;
-                let mut items = Track::built_in(id).unwrap_or_default().items.into_iter();
+                let mut items =
+                    Track::built_in(&canonical(id)).unwrap_or_default().items.into_iter();
                 let same = items.find(|other| other.content == item.content);
                 item.notes.extend(same.ok_or_else(|| ErrorKind::NoNotes(id.to_owned()))?.notes);
             }
@@ -131,17 +137,19 @@ fn text(rest: &str, example: &'static str) -> Result<String, ErrorKind> {
     Some(rest.to_owned()).filter(|text| !text.is_empty()).ok_or(ErrorKind::Malformed(example))
 }
 
-fn minutes(word: &str) -> Result<u32, ErrorKind> {
-    let minutes = whole_number(word).filter(|minutes| (1..=MAX_MINUTES).contains(minutes));
-    minutes.ok_or(ErrorKind::Minutes(MAX_MINUTES))
+/// Parses a number of minutes, or a duration of whole minutes.
+fn minutes(value: &str) -> Result<u32, ErrorKind> {
+    const MINUTE_MS: i64 = 60_000;
+    // In an agenda `1:00` is an hour, but in a scenario it is a minute.
+    let ms = Some(canonical(value)).filter(|time| !time.contains(':')).and_then(|t| parse_time(&t));
+    let duration = ms.filter(|ms| ms % MINUTE_MS == 0).map(|ms| (ms / MINUTE_MS) as u32);
+    let minutes = whole_number(value).or(duration);
+    minutes.filter(|n| (1..=MAX_MINUTES).contains(n)).ok_or(ErrorKind::Minutes(MAX_MINUTES))
 }
 
-/// Looks up a lesson by its id, its file name or its number.
 fn lesson(name: &str) -> Result<LessonPosition, ErrorKind> {
-    let id = text(name, "lesson 5.1")?.to_lowercase();
-    LessonPosition::of(id.trim_end_matches(".scn"))
-        .or_else(|| catalogue::all().find(|position| position.number_text() == id))
-        .ok_or_else(|| ErrorKind::UnknownLesson(name.to_owned()))
+    let name = text(name, "lesson 5.1")?;
+    find_lesson(&name).ok_or(ErrorKind::UnknownLesson(name))
 }
 
 fn note_target(word: &str, content: &Content) -> Result<NoteTarget, ErrorKind> {

@@ -81,11 +81,28 @@ fn other_spellings_give_the_same_track() {
         SAMPLE.replace('\n', "\n\n\t"),
         SAMPLE.trim_end().replace("minutes 7", "Minutes\u{3000}７ "),
         SAMPLE.replace("05-1-poison-message", "5.1"),
+        SAMPLE.replace('\n', "\u{2028}"),
+        SAMPLE.replace("Opening\n", "Opening\u{b}").replace("\n|\n", "\u{b}|\u{b}"),
+        format!("```text\n{}```\n", SAMPLE.replace("break 10", "break 10 min")),
+        SAMPLE.replace("minutes 7", "ｍｉｎｕｔｅｓ 7分钟").replace("note 2", "note\u{200b} ２"),
+        SAMPLE.replace("05-1-poison-message", "５．１"),
+        SAMPLE.replace("05-1-poison-message", "5。1"),
+        SAMPLE.replace("05-1-poison-message", "“5.1”"),
+        SAMPLE.replace("05-1-poison-message", "5.1\u{200b}"),
         SAMPLE.replace("# Opening\n", "").replace("-message", "-message.scn  # Opening"),
     ];
     for text in spellings {
         assert_eq!(Track::parse(&text), Track::parse(SAMPLE), "{text:?}");
     }
+}
+
+#[test]
+fn a_soft_line_break_in_a_stored_note_or_scenario_still_opens() {
+    let stored = SAMPLE.replace("Ask first", "Ask\u{2028}first");
+    assert_eq!(Track::parse(&stored), Track::parse(SAMPLE));
+    // Results are stored under a hash of the source, so it must not change.
+    let stored = SAMPLE.replace("Nothing happens.", "Nothing\u{2028}note 1 happens.\u{2029}");
+    assert_eq!(Track::parse(&stored).unwrap().print(), stored);
 }
 
 #[test]
@@ -97,6 +114,8 @@ fn errors_give_the_line_and_a_remedy() {
         ("# Opening", "minutes 3", 5, "Move it below"),
         ("poison-message", "poison-mesage", 6, "Did you mean “05-1-poison-message”?"),
         ("minutes 7", "minutes 7.5", 7, "whole number from 1 to 600"),
+        ("minutes 7", "minutes 90s", 7, "whole number"),
+        ("minutes 7", "minutes 1,5", 7, "whole number"),
         ("minutes 7", "minutes 99999999999", 7, "whole number"),
         ("minutes 7", "minuts 7", 7, "Use one of: title, lesson"),
         ("minutes 7", "zh 七", 7, "directly after"),
