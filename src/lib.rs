@@ -18,6 +18,8 @@ pub mod state;
 pub mod ui;
 
 pub use lockstep_i18n as i18n;
+#[cfg(fuzzing)]
+pub use state::teaching::fuzz;
 
 /// Runs the Rust examples of the embedding guide as doctests.
 #[cfg(doctest)]

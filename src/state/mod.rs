@@ -28,7 +28,7 @@ pub mod selected_violation;
 #[cfg(target_arch = "wasm32")]
 pub mod settings;
 pub mod slice;
-#[cfg(any(target_arch = "wasm32", test))]
+#[cfg(any(target_arch = "wasm32", test, fuzzing))]
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
 pub(crate) mod teaching;
 pub mod trail;

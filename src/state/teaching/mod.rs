@@ -4,6 +4,8 @@
 pub mod context;
 pub mod course;
 pub mod format;
+#[cfg(all(any(test, fuzzing), not(target_arch = "wasm32")))]
+pub mod fuzz;
 pub mod results;
 pub mod slides;
 pub mod stopwatch;
