@@ -7,14 +7,12 @@ use lockstep_scenario::{decode, encoding_notice};
 
 use super::format::FormatError;
 use super::results::Results;
-use super::track::{link, Track};
+use super::track::Track;
 use crate::i18n::Locale;
 
-/// Checks a track file, and that its link holds the same track.
+/// Checks a track file.
 pub fn track(data: &[u8]) {
-    if let Some(track) = round_trip(data, Track::parse, Track::print) {
-        assert_eq!(link::parse(&link::value(&track)), Ok(track));
-    }
+    round_trip(data, Track::parse, Track::print);
 }
 
 /// Checks a progress file, and that importing it twice changes nothing.

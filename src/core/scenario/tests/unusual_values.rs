@@ -49,6 +49,7 @@ fn punctuation_in_a_value_is_reported_unless_quoted() {
         ("at 5s p1 sends A1 key k{n}.", "k{n}.", Some("k{n}")),
         ("at 5s p1 sends A1 tag paid或shipped", "paid或shipped", None),
         ("at 5s p1 sends A1 和A2", "和A2", None),
+        ("delay-levels 1s -5s", "1s -5s", None),
         ("producer p2;\nat 5s p2; sends A1", "p2;", Some("p2")),
         ("client-id of c1 is 10.0.0.7@app.", "10.0.0.7@app.", Some("10.0.0.7@app")),
     ] {

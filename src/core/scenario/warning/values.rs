@@ -37,7 +37,12 @@ pub(super) fn check(scenario: &Scenario, source: &Normalized<'_>) -> Vec<Warning
                 labels.dedup_by_key(|label| label.span);
                 found.extend(labels.iter().flat_map(|l| of_label(&l.value, text(l.span), l.span)));
             }
-            ("text" | "words" | "lesson" | "constant", _) => {}
+            ("text" | "lesson" | "constant", _) => {}
+            ("words", Value::Text(words)) => {
+                let warning = words.split(' ').find_map(|word| of_value(word, "", span));
+                // The span is that of all words, so a fix for one does not apply.
+                found.extend(warning.map(|warning| Warning { fix: None, ..warning }));
+            }
             // `orderTopicConf` is a list.
             ("conf", Value::Text(conf)) => found.extend(of_value(&conf, ";", span)),
             (_, Value::Text(value)) => found.extend(of_value(&value, "", span)),
