@@ -37,9 +37,9 @@ fn search_terms(text: &str, program: &Program) -> (String, String) {
 }
 
 fn main() -> Result<(), Box<dyn Error>> {
-    println!("cargo::rerun-if-changed={LESSONS}");
     // `cargo fuzz` sets it.
     println!("cargo::rustc-check-cfg=cfg(fuzzing)");
+    println!("cargo::rerun-if-changed={LESSONS}");
     let mut files: Vec<_> =
         fs::read_dir(LESSONS)?.map(|e| e.map(|e| e.path())).collect::<Result<_, _>>()?;
     files.retain(|path| path.extension().is_some_and(|e| e == "scn"));
