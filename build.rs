@@ -37,6 +37,8 @@ fn search_terms(text: &str, program: &Program) -> (String, String) {
 }
 
 fn main() -> Result<(), Box<dyn Error>> {
+    // `cargo fuzz` sets it.
+    println!("cargo::rustc-check-cfg=cfg(fuzzing)");
     println!("cargo::rerun-if-changed={LESSONS}");
     if env::var_os("CARGO_FEATURE_SPLIT").is_some() && env::var("TARGET")?.starts_with("wasm32") {
         // The splitter finds the references between functions and data in the relocations.

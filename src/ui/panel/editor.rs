@@ -67,7 +67,7 @@ pub fn Editor(props: &Props) -> Html {
     let picker = use_node_ref();
     let SourceCheck { checked, status, check_now } = use_source_check(&text, scenario, locale);
     let index = use_state_eq(|| 0_usize);
-    let rejected = use_state(|| None);
+    let chosen = use_state(|| None);
     let field = use_node_ref();
     let completer = use_completer(&field);
     {
@@ -76,13 +76,13 @@ pub fn Editor(props: &Props) -> Html {
     }
     let is_replaced = use_state_eq(|| false);
     let change = {
-        let (draft, running, rejected) = (draft.clone(), running.clone(), rejected.clone());
+        let (draft, running, chosen) = (draft.clone(), running.clone(), chosen.clone());
         let of = offered.clone().unwrap_or_else(|| running.clone());
         let is_replaced = is_replaced.setter();
         Callback::from(move |(change, text): (Change, String)| {
             let text: Rc<str> = text.into();
             let old = draft.as_ref().map(|draft| &*draft.text);
-            rejected.set(None);
+            chosen.set(None);
             is_replaced.set(change != Change::Edit && old.is_some_and(|old| *old != *text));
             drafts::keep(&of, Some(&*text).filter(|text| **text != *of));
             drafts::record(change, old, Some(&*text).filter(|text| **text != *running));
@@ -191,7 +191,7 @@ pub fn Editor(props: &Props) -> Html {
         changed: draft.is_some(),
         before: *before,
         is_replaced: *is_replaced,
-        rejected: &rejected,
+        chosen: &chosen,
     };
     // For an unedited lesson, a reached goal is reported only in the Lesson tab.
     let own = scenario.changed.is_some() || draft.is_some() || *running != scenario.text;
@@ -296,7 +296,9 @@ fn field_sheet(
     let oninput = {
         let (set, completer) = (set.clone(), completer.clone());
         Callback::from(move |event: InputEvent| {
-            set.emit(event.target_unchecked_into::<HtmlTextAreaElement>().value());
+            let value = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+            // Pasted text may have line breaks that the textarea and the gutter do not count.
+            set.emit(lockstep_scenario::spelling::unify_line_breaks(&value).into_owned());
             completer.on_input(&event);
         })
     };
