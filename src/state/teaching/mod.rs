@@ -9,6 +9,8 @@ pub mod fuzz;
 pub mod results;
 pub mod slides;
 pub mod stopwatch;
+#[cfg(not(fuzzing))]
 pub mod store;
 pub mod track;
+#[cfg(not(fuzzing))]
 pub mod track_list;
