@@ -117,7 +117,6 @@ impl Root {
         match msg {
             RootMsg::Public(msg) => return self.act_in_chunk(msg),
             RootMsg::Focus(focus_view::Request::Solve(is_solved)) => self.solve(is_solved),
-            RootMsg::Focus(focus_view::Request::Show(screen)) => self.choose_screen(screen),
             RootMsg::Playground(request) => self.handle_playground(request),
             RootMsg::Teaching(request) => self.handle_teaching(request),
             _ => return false,

@@ -92,7 +92,8 @@ pub(super) struct Root {
     pub(super) chunk: Chunk,
     _listeners: Vec<EventListener>,
     keeper: FocusKeeper,
-    real_ms: f64,
+    /// Time of the last animation frame; 0 before the first.
+    pub(super) real_ms: f64,
     pub(super) startup: StartupPhase,
 }
 

@@ -17,7 +17,7 @@ use crate::state::msg::{Msg, Theme};
 use crate::ui::focus;
 use crate::ui::focus_view::ScreenButton;
 use crate::ui::icon::{icon, logo, Icon};
-use crate::ui::lazy::{lazy, Part};
+use crate::ui::picker::Picker;
 use crate::ui::playground::SetupButton;
 use crate::ui::presenter::PresenterBar;
 use crate::ui::verdicts::Verdicts;
@@ -108,7 +108,7 @@ pub(crate) fn scenario_picker(frame: &Rc<Frame>, on: &Callback<Msg>, other: Opti
             <button class="scenario-button" onclick={on.reform(|_| Msg::TogglePicker)} aria-expanded={frame.picker_open.to_string()} aria-haspopup="dialog">
                 <span class="scenario-title">{ other.map_or_else(|| title(frame), str::to_owned) }</span>{ icon(Icon::Chevron) }
             </button>
-            { lazy(Part::Picker, frame, on) }
+            <Picker frame={frame.clone()} on={on.clone()} />
         </div>
     }
 }

@@ -20,6 +20,7 @@ use crate::ui::dialog::{use_cancel, use_dialog};
 use crate::ui::focus;
 use crate::ui::glossary::{self, Reader};
 use crate::ui::icon::{icon, Icon};
+use crate::ui::lazy::cancel_pending_dialog;
 use crate::ui::panel::question::answer_by_key;
 use crate::ui::presenter::slide_key;
 
@@ -49,6 +50,13 @@ pub fn Keys(props: &Props) -> Html {
                 let (frame, teaching, view) = latest.borrow().clone();
                 let is_covered = teaching.dialog.is_some() || teaching.handout.is_some();
                 if event.default_prevented() || is_covered {
+                    return;
+                }
+                if let Some(cancel) = cancel_pending_dialog(&frame) {
+                    // The other keys are meant for the dialog.
+                    if event.key() == "Escape" {
+                        on.emit(cancel);
+                    }
                     return;
                 }
                 if let Some(request) = slide_key(event).filter(|_| turns_slides(event, &frame)) {

@@ -20,12 +20,10 @@ use crate::ui::actions::{ActionsDialog, LastActionNote};
 use crate::ui::comparison::{CompareMenu, ComparisonView};
 use crate::ui::focus_view::{takeaway, Details, Exercise};
 use crate::ui::keys::Legend;
-use crate::ui::picker::Picker;
 use crate::ui::presenter::PresenterStage;
 use crate::ui::stage::Stage;
 
 pub(crate) enum Part {
-    Picker,
     /// The help, the action menu and the comparison menu.
     Dialogs,
     LastAction,
@@ -43,9 +41,18 @@ pub(crate) enum Part {
 
 /// Whether the user is waiting for a part.
 pub(crate) fn is_wanted(frame: &Frame, stop: Stop) -> bool {
-    let has_dialog = frame.help_open || frame.compare_open || frame.hands.is_some();
     let is_closing = matches!(stop, Stop::Exercise | Stop::Takeaway);
-    has_dialog || is_closing || frame.picker_open || frame.selection.is_some()
+    is_closing || frame.selection.is_some() || cancel_pending_dialog(frame).is_some()
+}
+
+/// If a dialog is open but its code has not arrived, returns the message that closes it.
+pub(crate) fn cancel_pending_dialog(frame: &Frame) -> Option<Msg> {
+    match () {
+        () if RENDER.with(|render| render.get().is_some()) => None,
+        () if frame.help_open => Some(Msg::ToggleHelp),
+        () if frame.compare_open => Some(Msg::ToggleCompare),
+        () => frame.hands.map(|_| Msg::Hands(None)),
+    }
 }
 
 type Render = fn(Part, &Rc<Frame>, &Callback<Msg>) -> Html;
@@ -71,7 +78,6 @@ pub(crate) fn install() {
 fn render(part: Part, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
     let (frame, on) = (frame.clone(), on.clone());
     match part {
-        Part::Picker => html! { <Picker {frame} {on} /> },
         Part::Dialogs => html! {<>
             <Legend frame={frame.clone()} on={on.clone()} />
             <ActionsDialog frame={frame.clone()} on={on.clone()} on_second={on.clone()} />

@@ -52,7 +52,6 @@ test('a lesson plays up to its exercise without the chunk', async ({ page }) => 
 
 const REQUESTS = [
   ['Open workbench', (page) => page.getByTestId('screen').click(), '.shell .timeline-region'],
-  ['the lesson list', (page) => page.locator('.scenario-button').click(), '.picker'],
   ['the help', (page) => page.keyboard.press('?'), 'dialog[open]'],
 ];
 
@@ -69,6 +68,32 @@ for (const [name, request, result] of REQUESTS) {
     await expect(body(page)).toHaveAttribute('data-time', '3000');
   });
 }
+
+test('the lesson list works without the chunk, and a new scenario waits for it', async ({ page }) => {
+  const release = await holdChunk(page);
+  await page.goto(`./#s=${LESSON}&t=3000`);
+  await expect(body(page)).toHaveAttribute('data-time', '3000');
+  await page.keyboard.press('/');
+  await expect(page.locator('.picker input')).toBeFocused();
+  await page.getByRole('button', { name: /^New scenario/ }).click();
+  await expect(page.getByTestId('chunk-loading')).toBeVisible();
+  await expect(page.locator('.diagram')).toBeVisible();
+  release();
+  await expect(page.locator('.shell .timeline-region')).toBeVisible();
+  await expect(body(page)).toHaveAttribute('data-scenario', '');
+});
+
+test('keys for a dialog that has not arrived are no shortcuts, and Escape cancels it', async ({ page }) => {
+  await holdChunk(page);
+  await page.goto(`./#s=${LESSON}&t=3000`);
+  await expect(body(page)).toHaveAttribute('data-time', '3000');
+  await page.keyboard.press('s');
+  await expect(page.getByTestId('chunk-loading')).toBeVisible();
+  await page.keyboard.press('p');
+  await page.keyboard.press('Escape');
+  await expect(page.getByTestId('chunk-loading')).toHaveCount(0);
+  await expect(page.locator('.is-slide')).toHaveCount(0);
+});
 
 const LINKS = [
   ['a comparison', `./#s=${LESSON}&t=3000&c=${LESSON}-repaired`, '.shell.is-pair'],

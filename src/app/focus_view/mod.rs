@@ -52,6 +52,7 @@ impl Root {
     pub(super) fn handle_focus(&mut self, request: Request) {
         let is_presenting = self.state.presenting;
         match request {
+            Request::Show(screen) => self.choose_screen(screen),
             Request::Next if is_presenting => self.next_slide(),
             Request::Back if is_presenting => self.previous_slide(),
             Request::Next => self.next_stop(),
@@ -59,9 +60,7 @@ impl Root {
             Request::Replay => self.replay(),
             Request::GoTo(stop) => self.go_to(stop),
             Request::Answer(ask, option) => self.answer(ask, option),
-            Request::Show(_) | Request::Solve(_) => {
-                self.send_to_chunk(RootMsg::Focus(request));
-            }
+            Request::Solve(_) => drop(self.send_to_chunk(RootMsg::Focus(request))),
         }
     }
 

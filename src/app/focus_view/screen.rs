@@ -40,9 +40,12 @@ pub(super) fn publish(is_focus_view: bool) {
 }
 
 impl Root {
-    /// Whether the focus view is shown. It also stands in for a workbench that failed to download.
+    /// Whether the focus view is shown. It also stands in for a workbench that is missing.
     pub(in crate::app) fn shows_focus_view(&self) -> bool {
-        !self.wants_workbench() || self.chunk.has_failed
+        // A link to the workbench does not flash the focus view first.
+        let is_on_screen = self.focus.shared.is_shown && self.real_ms > 0.0;
+        let stands_in = self.chunk.has_failed || (self.chunk.code.is_none() && is_on_screen);
+        !self.wants_workbench() || stands_in
     }
 
     /// Whether the workbench is chosen, or needed for a comparison.
@@ -53,7 +56,7 @@ impl Root {
     }
 
     /// Switches the screen at the user's request, and remembers the choice.
-    pub(in crate::app) fn choose_screen(&mut self, screen: Screen) {
+    pub(super) fn choose_screen(&mut self, screen: Screen) {
         write(if self.state.presenting { SLIDE_SCREEN } else { LESSON_SCREEN }, screen.name());
         if screen == Screen::Focus {
             self.dispatch(Msg::EndCompare);
