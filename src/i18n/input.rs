@@ -45,6 +45,7 @@ crate::catalogue! {
         other_setting(name: &str) = "`{name}` is not among the RocketMQ and Spring settings that Lockstep models", "`{name}` 不在 Lockstep 支持模拟的 RocketMQ 和 Spring 配置项之列";
         remove_setting(what: &str) = "{what}. Remove it, or look for an equivalent in the language reference", "{what}。请删除该配置，或在语言参考中查找对应的写法";
         misplaced_constant(name: &str) = "This setting is a model constant: write `set {name} VALUE` as a statement of its own", "该配置是模型常量：请写成单独的语句 `set {name} VALUE`";
+        renamed_option(options: &str) = "Lockstep models this setting under another name: write `{options}` in the statement for the consumer group", "Lockstep 以其他名称模拟该配置：请在消费组的语句中写 `{options}`";
         misplaced_option(name: &str) = "This setting is an option: write `{name} VALUE` once, in the statement for the consumer group, consumer, topic or message that it applies to", "该配置是一个选项：请在它所适用的消费组、消费者、主题或消息的语句中写一次 `{name} VALUE`";
         invisible(code: &str) = "This quoted value contains the invisible character {code}, so it does not match values that look identical. Delete the character", "引号中的值含有不可见字符 {code}，因此与外观相同的值不匹配。请删除该字符";
         only_classic(option: &str) = "`{option}` has no effect: it applies to 4.x push consumers, and this consumer group has only gRPC consumers", "`{option}` 不起作用：它只适用于 4.x Push 消费者，而该消费组只有 gRPC 消费者";
@@ -61,7 +62,7 @@ crate::catalogue! {
         unknown_message(label: &str) = "No message `{label}` is sent in this run. Check the spelling; names are case-sensitive", "本次运行没有发送消息 `{label}`。请检查拼写，名称区分大小写";
         unknown_series(name: &str) = "This run has no message series named `{name}`. Check the spelling; names are case-sensitive", "本次运行中不存在名为 `{name}` 的消息系列。请检查拼写，名称区分大小写";
         unused_series(name: &str) = "No message of the series `{name}` is sent, so this declaration has no effect. Check the spelling; names are case-sensitive", "没有发送消息系列 `{name}` 的任何消息，因此该声明不起作用。请检查拼写，名称区分大小写";
-        unknown_tag(tag: &str) = "No message has the subscribed tag `{tag}`. Check the spelling, or add `tag {tag}` to a send statement", "没有消息带有所订阅的标签 `{tag}`。请检查拼写，或在发送语句中加上 `tag {tag}`";
+        unknown_tag(tag: &str) = "No message has the subscribed tag `{tag}`. Check its spelling here and in the send statements", "没有消息带有所订阅的标签 `{tag}`。请检查此处和发送语句中的拼写";
         unfinished_load(sent: u32, count: u32) = "The run ends after sending only {sent} of {count} ‹message|messages›. Extend it with `run until TIME`, or increase the send rate", "计划发送 {count} 条消息，但运行结束时只发送了 {sent} 条。请用 `run until TIME` 延长运行时间，或提高发送速率";
     }
 }
@@ -89,6 +90,9 @@ pub(crate) fn not_modelled(locale: Locale, problem: &Diagnostic) -> Option<Strin
         (NotModelled::LiteTopics, _) => text.no_lite_topics().to_owned(),
         (NotModelled::MisplacedConstant(name), _) => text.misplaced_constant(name),
         (NotModelled::MisplacedOption(name), _) => text.misplaced_option(name),
+        (NotModelled::RenamedOption(options), _) => {
+            text.renamed_option(&options.join(locale.pick("` or `", "` 或 `")))
+        }
         (NotModelled::OtherSetting, DiagnosticKind::Expected { found: Some(name), .. }) => {
             let what = text.other_setting(name);
             match problem.fix {

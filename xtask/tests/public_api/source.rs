@@ -51,7 +51,7 @@ fn evaluate(condition: &Meta) -> Targets {
     let text = condition.to_token_stream().to_string();
     let Meta::List(list) = condition else {
         return match text.as_str() {
-            "test" | "doctest" | "fuzzing" => 0,
+            "test" | "doctest" | "fuzzing" | "feature = \"split\"" => 0,
             "target_arch = \"wasm32\"" => WASM,
             _ => panic!("add `cfg({text})` to {}", file!()),
         };

@@ -24,9 +24,18 @@ pub enum NotModelled {
     MisplacedConstant(&'static str),
     /// This option outside the statement that it belongs to.
     MisplacedOption(&'static str),
+    /// A setting that one of these options of a consumer group models.
+    RenamedOption(&'static [&'static str]),
     /// Any other name that has the form of a RocketMQ or Spring setting.
     OtherSetting,
 }
+
+/// Settings of Spring and of the gRPC client, and the options that stand for them.
+const RENAMED: [(&[&str], &[&str]); 3] = [
+    (&["consumeMode", "orderly"], &["orderly", "concurrent"]),
+    (&["consumeThreadNumber", "consumptionThreadCount"], &["threads N"]),
+    (&["selectorExpression"], &["tagged TAG"]),
+];
 
 /// Whether a word that the parser rejects is the name of a setting. Settings are recognized by
 /// their form, which is camel case or a property key, because RocketMQ has hundreds of them.
@@ -34,8 +43,11 @@ pub(super) fn is_setting(name: &str) -> bool {
     let mut pairs = name.as_bytes().array_windows();
     let is_camel_case = pairs.any(|[a, b]| a.is_ascii_lowercase() && b.is_ascii_uppercase());
     let is_property = name.starts_with("rocketmq.") || name.starts_with("spring.");
-    NotModelled::of_setting(name) != NotModelled::OtherSetting
-        || ((is_camel_case || is_property) && !is_keyword(name))
+    let is_known = matches!(
+        NotModelled::of_setting(name),
+        NotModelled::MisplacedConstant(_) | NotModelled::MisplacedOption(_)
+    );
+    is_known || ((is_camel_case || is_property) && !is_keyword(name))
 }
 
 /// Returns a name without the differences that Spring's relaxed binding ignores.
@@ -89,7 +101,13 @@ impl NotModelled {
         let is_same = |known: &&str| [&whole, &last].contains(&&relaxed(known));
         let constant = CONSTANTS.iter().map(|constant| constant.name).find(is_same);
         let option = || option_names().find(is_same).map(Self::MisplacedOption);
-        constant.map(Self::MisplacedConstant).or_else(option).unwrap_or(Self::OtherSetting)
+        let renamed = RENAMED.iter().find(|(names, _)| names.iter().any(is_same));
+        let renamed = renamed.map(|(_, options)| Self::RenamedOption(options));
+        constant
+            .map(Self::MisplacedConstant)
+            .or_else(option)
+            .or(renamed)
+            .unwrap_or(Self::OtherSetting)
     }
 }
 

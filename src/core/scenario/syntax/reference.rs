@@ -192,7 +192,7 @@ The page, the command line and the library accept these alternatives to the cano
 | Thousands separators | `10,000` | `10000` |
 | A comma between a zero and three decimals | `0,250s` | `0.250s`, with a warning |
 | Commas between durations and before the listener type | `delay-levels 1s, 5s`; `reads orders, orderly` | `delay-levels 1s 5s`; `reads orders orderly` |
-| Other wordings | `topic t 4 queues FIFO`, `200 per second`, `cut c1 and broker`, `heal c1 from broker` | `topic t FIFO 4 queues`, `200 a second`, `cut c1 from broker`, `heal c1 and broker` |
+| Other wordings | `topic t 4 queues FIFO`, `sends A1 to A3 and B1`, `200 per second`, `cut c1 and broker`, `heal c1 from broker` | `topic t FIFO 4 queues`, `sends A1..A3 B1`, `200 a second`, `cut c1 from broker`, `heal c1 and broker` |
 | `=` after an option | `max-reconsume-times=3` | `max-reconsume-times 3` |
 | RocketMQ option names, with or without `=` | `maxReconsumeTimes=3`, `autoCommit = false`, `suspendCurrentQueueTimeMillis 2000` | `max-reconsume-times 3`, `autocommit off`, `suspend 2s` |
 | The broker's delay levels | `messageDelayLevel=1s 5s` | `delay-levels 1s 5s` |

@@ -84,6 +84,7 @@ fn natural_word_orders_and_separators_are_accepted() {
                 "at 1s g retry-policy customized 1 min 30s",
                 "at 1s g retry-policy customized 60s 30s",
             ),
+            ("at 1s p1 sends A1 to A3 and B1", "at 1s p1 sends A1..A3 B1"),
             ("at 1s cut p1 and broker", "at 1s cut p1 from broker"),
             ("at 1s heal p1 from broker", "at 1s heal p1 and broker"),
         ],

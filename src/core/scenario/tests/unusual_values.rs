@@ -72,18 +72,17 @@ fn usual_values_have_no_warning() {
 
 #[test]
 fn a_number_with_two_readings_is_reported_with_the_one_that_was_used() {
-    for (written, reading) in [
-        ("0,250s", "0.250s"),
-        ("1,500s", "1500s"),
-        ("1，500 seconds", "1500s"),
-        ("0,250ms", "250ms"),
+    // `1,500s` gets no fix, because one click would confirm a reading that may be 1,000 times off.
+    for (written, reading, is_fixed) in [
+        ("0,250s", "0.250s", true),
+        ("1,500s", "1500s", false),
+        ("1，500 seconds", "1500s", false),
+        ("0,250ms", "250ms", true),
     ] {
-        warns(
-            &format!("at 0 billing handles in {written}"),
-            "unusual-number",
-            written,
-            Some(reading),
-        );
+        let line = format!("at 0 billing handles in {written}");
+        warns(&line, "unusual-number", written, is_fixed.then_some(reading));
+        let kind = WarningKind::UnusualNumber(written.to_owned(), reading.to_owned());
+        assert!(warnings(&format!("{HEAD}{line}"), None).iter().any(|w| w.kind == kind));
     }
     warns("at 0 billing handles in 2.000ms", "unusual-number", "2.000ms", Some("2ms"));
     warns("at 0 billing batch 0,010", "unusual-number", "0,010", Some("10"));
@@ -93,7 +92,8 @@ fn a_number_with_two_readings_is_reported_with_the_one_that_was_used() {
 fn each_tag_and_series_without_a_message_is_reported() {
     let sends = "at 5s p1 sends A1 tag paid\nat 6s p1 sends A2 tag shipped";
     let tags = format!("group g reads orders tagged paid or shiped orderly\n{sends}");
-    warns(&tags, "unused-name", "shiped", None);
+    warns(&tags, "unused-name", "shiped", Some("shipped"));
+    warns(&tags.replace("shiped", "refunded"), "unused-name", "refunded", None);
     warns(&format!("series a message-group order-1001\n{sends}"), "unused-name", "a", None);
     assert_eq!(found("series a message-group order-1001"), [], "nothing is sent yet");
 }

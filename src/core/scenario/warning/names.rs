@@ -12,6 +12,7 @@ use crate::syntax::action::{Action, Reads};
 use crate::syntax::ast::Scenario;
 use crate::syntax::condition::{Term, Who};
 use crate::syntax::lex::lex;
+use crate::syntax::nearest::nearest;
 use crate::syntax::span::Spanned;
 
 pub(super) fn check(scenario: &Scenario, program: &Program, run: &Evidence<'_>) -> Vec<Warning> {
@@ -136,7 +137,10 @@ fn unknown_tags(scenario: &Scenario) -> Vec<Warning> {
         for tag in reads.tags.iter().filter(|tag| !sent.contains(&***tag)) {
             let token = after_topic().find(|token| token.text() == Some(tag));
             let span = token.map_or(whole(line), |token| line.span(token.start, token.end));
-            found.push(Warning::new(span, WarningKind::UnknownTag(tag.clone())));
+            let warning = Warning::new(span, WarningKind::UnknownTag(tag.clone()));
+            let is_plain = |other: &&str| other.chars().all(char::is_alphanumeric);
+            let near = token.and_then(|_| nearest(tag, sent.iter().copied().filter(is_plain)));
+            found.push(near.map(str::to_owned).into_iter().fold(warning, Warning::with_fix));
         }
     }
     found

@@ -153,7 +153,13 @@ fn of_number(source: &Normalized<'_>, span: Span) -> Option<Warning> {
             Err(_) => canonical.replace(".000ms", "ms"),
         };
         let kind = WarningKind::UnusualNumber(number.to_owned(), reading.clone());
-        Warning::new(span, kind)
-            .with_fix([&written[..written.len() - number.len()], &reading].concat())
+        let warning = Warning::new(span, kind);
+        match has_odd_comma && !ascii.starts_with('0') {
+            // Both readings are plausible, so neither is offered.
+            true => warning,
+            false => {
+                warning.with_fix([&written[..written.len() - number.len()], &reading].concat())
+            }
+        }
     })
 }
