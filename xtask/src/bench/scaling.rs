@@ -87,6 +87,8 @@ pub fn scaling() -> Result {
 
 fn scenario((producer, consumer): (&str, &str), case: &str, messages: u32) -> String {
     let seconds = messages / MESSAGES_PER_SECOND;
+    // Only 4.x consumers have this option; for the others it is a warning.
+    let start = if consumer.contains("grpc") { "" } else { ", from first" };
     let fault = match case {
         "poison" => "at 0 A2 fails always".to_owned(),
         "crash" => format!("at {}s c2 crashes", 30 + seconds / 2),
@@ -94,7 +96,7 @@ fn scenario((producer, consumer): (&str, &str), case: &str, messages: u32) -> St
     };
     format!(
         "topic orders FIFO 8 queues
-group billing reads orders fifo, handles in 5ms, from first
+group billing reads orders fifo, handles in 5ms{start}
 producer p1 {producer}
 consumer c1 in billing {consumer}
 consumer c2 in billing {consumer}
