@@ -7,6 +7,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::{Document, Element};
 
+use crate::app::chunk::run_benchmarks;
 use crate::platform::animation_frame::Frames;
 
 /// Name of the `window` property that receives the report.
@@ -37,21 +38,19 @@ pub fn asked() -> Option<Asked> {
 /// Runs a benchmark.
 pub fn run(asked: Asked) {
     match asked {
-        Asked::Core => wasm_bindgen_futures::spawn_local(crate::app::chunk::run_benchmark()),
+        Asked::Core => wasm_bindgen_futures::spawn_local(core()),
         // Without a document there is nothing to move.
         Asked::Floor(count) => drop(floor(count)),
     }
 }
 
 /// Runs the core benchmarks and stores the report on `window`.
-pub(crate) fn core() {
+async fn core() {
     let Some(window) = web_sys::window() else { return };
     let Some(performance) = window.performance() else { return };
-    let report = lockstep_core::bench::run(&|| performance.now());
-    let search = lockstep_core::bench::search::run(&|| performance.now());
-    let text = JsValue::from_str(&format!("{report}\n{search}"));
+    let Some(report) = run_benchmarks(&|| performance.now()).await else { return };
     // The property is the only output channel, so a failure cannot be reported.
-    let _set = js_sys::Reflect::set(&window, &JsValue::from_str(REPORT), &text);
+    let _set = js_sys::Reflect::set(&window, &JsValue::from_str(REPORT), &report.into());
 }
 
 /// Animates token-like groups (a rectangle and a label) with one attribute write each per frame.

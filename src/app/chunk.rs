@@ -6,6 +6,7 @@
 
 use std::rc::Rc;
 
+use lockstep_core::bench;
 use yew::prelude::*;
 
 use super::component::RootMsg;
@@ -25,7 +26,7 @@ pub(super) struct Code {
     pub compare: fn(&mut Root, f64) -> bool,
     /// Runs a worker's job.
     pub work: fn(&[String]),
-    pub benchmark: fn(),
+    benchmark: fn(now_ms: &dyn Fn() -> f64) -> String,
 }
 
 static CODE: Code = Code {
@@ -38,7 +39,7 @@ static CODE: Code = Code {
     teaching: Root::teaching_view,
     compare: Root::compare_in_slice,
     work: super::worker::work,
-    benchmark: crate::measure::core,
+    benchmark: |now_ms| format!("{}\n{}", bench::run(now_ms), bench::search::run(now_ms)),
 };
 
 /// Downloads the chunk. The loader reports the cause of a failure on the console.
@@ -59,11 +60,9 @@ pub(super) async fn load() -> Option<&'static Code> {
     Some(&CODE)
 }
 
-/// Runs the engine's benchmarks, which only the chunk has.
-pub(crate) async fn run_benchmark() {
-    if let Some(code) = load().await {
-        (code.benchmark)();
-    }
+/// Runs the engine's benchmarks, which only the chunk has, and returns their report.
+pub(crate) async fn run_benchmarks(now_ms: &dyn Fn() -> f64) -> Option<String> {
+    Some((load().await?.benchmark)(now_ms))
 }
 
 /// The root component's view of the chunk.
