@@ -11,8 +11,7 @@ use crate::state::lesson::catalogue;
 use crate::state::teaching::results::{Outcome, Results, Status, Summary};
 use crate::state::teaching::store;
 use crate::state::teaching::track::Content;
-use crate::ui::panel::files::save;
-use crate::ui::storage::use_storage_change;
+use crate::ui::storage::{download, use_stored};
 
 /// Formats the completed lessons and, if there are any, the answers.
 pub fn summary_line(summary: Summary, locale: Locale) -> String {
@@ -49,23 +48,17 @@ pub struct Props {
 #[component]
 pub fn ResultsView(Props { locale }: &Props) -> Html {
     let (locale, text) = (*locale, ResultsText(*locale));
-    let (results, report) = (use_state(store::results), use_state(|| Ok(String::new())));
-    let refresh = results.setter();
-    use_storage_change("", Callback::from(move |()| refresh.set(store::results())));
+    let (results, report) = (use_stored("", store::results), use_state(|| Ok(String::new())));
     let lessons = use_memo(locale, |locale| known_lessons(*locale));
-    let export = |_: MouseEvent| {
-        // The browser reports a blocked download itself.
-        let _ = save("lockstep-progress.txt", &store::results().print());
-    };
+    let export = download(&store::progress_file(results.print()));
     let import = {
-        let (results, report) = (results.setter(), report.setter());
+        let report = report.setter();
         move |file: String| {
             let imported = Results::parse(&file).map_err(|error| error.message(locale))?;
             report.set(match store::import_results(&imported) {
                 true => Ok(import_report(&imported, locale)),
                 false => Err(FileText(locale).not_imported().to_owned()),
             });
-            results.set(store::results());
             Ok(())
         }
     };

@@ -2,6 +2,7 @@
 
 use super::characters::folded;
 use super::line::{Respelled, Word};
+use crate::syntax::lex::{is_integer, starts_with_digit};
 use crate::syntax::names::Declared;
 use crate::syntax::value::time_range;
 
@@ -45,26 +46,18 @@ fn duration(word: &str) -> Option<String> {
     time_range(&text).map(|_| text)
 }
 
-fn is_integer(word: &str) -> bool {
-    word.bytes().all(|b| b.is_ascii_digit())
-}
-
-fn starts_with_digit(word: &Word) -> bool {
-    word.text.starts_with(|c: char| c.is_ascii_digit())
-}
-
 /// Whether three words are a comma between digits, without spaces.
 fn has_inner_comma(words: &[Word]) -> bool {
     matches!(words, [before, comma, after] if comma.text == ","
         && after.range.start == before.range.end + 1
         && is_integer(&before.text)
-        && starts_with_digit(after))
+        && starts_with_digit(&after.text))
 }
 
 /// Reads the number that starts `words`, with its separators and its unit. Returns its canonical
 /// spelling and the number of words in it. Only words that pass `is_syntax` are numbers or units.
 fn quantity(words: &[Word], is_syntax: &dyn Fn(&Word) -> bool) -> Option<(String, usize)> {
-    let first = words.first().filter(|word| is_syntax(word) && starts_with_digit(word))?;
+    let first = words.first().filter(|word| is_syntax(word) && starts_with_digit(&word.text))?;
     let (mut text, mut count) = (first.text.clone(), 1);
     while first.text.len() <= 3 && words.get(count - 1..count + 2).is_some_and(has_inner_comma) {
         let digits = &words[count + 1].text;
@@ -90,7 +83,7 @@ pub(super) fn respell_step_time(line: &mut Respelled) {
     let mut words = line.words(0);
     let Some(word) = words.get_mut(1) else { return };
     word.text = folded(&word.text);
-    let time = quantity(&words[1..], &starts_with_digit);
+    let time = quantity(&words[1..], &|word| starts_with_digit(&word.text));
     if let Some((time, count)) = time.filter(|(time, _)| time_range(time).is_some()) {
         line.replace(words[1].range.start..words[count].range.end, &time);
     }

@@ -11,6 +11,15 @@ pub(crate) fn is_blank(c: char) -> bool {
     c.is_whitespace() || c == '\u{feff}'
 }
 
+/// Whether a word consists of ASCII digits.
+pub(crate) fn is_integer(word: &str) -> bool {
+    word.bytes().all(|b| b.is_ascii_digit())
+}
+
+pub(crate) fn starts_with_digit(word: &str) -> bool {
+    word.starts_with(|c: char| c.is_ascii_digit())
+}
+
 /// The kind of a token.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum TokenKind {

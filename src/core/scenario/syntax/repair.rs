@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use super::lex::{Token, TokenKind};
+use super::lex::{is_integer, starts_with_digit, Token, TokenKind};
 use super::matcher::Matcher;
 use super::slot::{slot, Reader};
 use crate::diagnostic::{Diagnostic, DiagnosticKind, Expected};
@@ -35,14 +35,6 @@ pub(super) fn repair(
             Diagnostic::new(place.span(start, end), kind).with_fix(Some(new))
         })
     })
-}
-
-fn is_integer(word: &str) -> bool {
-    word.bytes().all(|b| b.is_ascii_digit())
-}
-
-fn starts_with_digit(word: &str) -> bool {
-    word.starts_with(|c: char| c.is_ascii_digit())
 }
 
 /// Suggests `1.5m` for `1,5m`.
