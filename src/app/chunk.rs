@@ -76,18 +76,18 @@ pub(super) struct Chunk {
 
 impl Chunk {
     /// Starts the download, which ends in [`RootMsg::Chunk`].
-    pub fn request(send: Callback<RootMsg>) -> Self {
+    pub(crate) fn request(send: Callback<RootMsg>) -> Self {
         let arrive = send.reform(RootMsg::Chunk);
         yew::platform::spawn_local(async move { arrive.emit(load().await) });
         Self { code: None, has_failed: false, waiting: Vec::new(), send }
     }
 
-    pub fn is_downloading(&self) -> bool {
+    pub(crate) fn is_downloading(&self) -> bool {
         self.code.is_none() && !self.has_failed
     }
 
     /// Drops the waiting messages, which were meant for another scenario.
-    pub fn forget_waiting(&mut self) {
+    pub(crate) fn forget_waiting(&mut self) {
         self.waiting.clear();
     }
 }

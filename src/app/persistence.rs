@@ -64,7 +64,7 @@ pub(super) struct Persistence {
 
 impl Persistence {
     /// `onbookmarks` is called when a tab has changed stored bookmarks.
-    pub fn new(onbookmarks: Callback<()>) -> Self {
+    pub(crate) fn new(onbookmarks: Callback<()>) -> Self {
         Self {
             of: 0,
             saved: SavedLesson::default(),

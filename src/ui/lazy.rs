@@ -97,7 +97,7 @@ fn render(part: Part, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
     }
 }
 
-/// What a user who needs the chunk is told.
+/// The reason why the chunk is not available.
 #[derive(Clone, Copy)]
 pub(crate) enum Delay {
     Downloading,

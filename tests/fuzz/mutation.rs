@@ -9,7 +9,7 @@ use super::rng::Rng;
 const RUNS: u64 = 1_500;
 
 /// Returns the contents of the files in a repository folder.
-pub fn files(folder: &str) -> Vec<Vec<u8>> {
+pub(crate) fn files(folder: &str) -> Vec<Vec<u8>> {
     let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(folder);
     let mut paths: Vec<PathBuf> =
         std::fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().path()).collect();
@@ -53,7 +53,7 @@ fn call(name: &str, target: fn(&[u8]), data: &[u8]) {
 }
 
 /// Calls a target with each entry of the corpus and with mutations of them.
-pub fn fuzz(name: &str, target: fn(&[u8]), corpus: &[Vec<u8>]) {
+pub(crate) fn fuzz(name: &str, target: fn(&[u8]), corpus: &[Vec<u8>]) {
     corpus.iter().for_each(|data| call(name, target, data));
     let runs = std::env::var("LOCKSTEP_FUZZ_RUNS").ok().and_then(|n| n.parse().ok());
     let mut rng = Rng(42);

@@ -55,8 +55,8 @@ fn insert(line: &str, rng: &mut Rng) -> String {
     format!("{}{inserted}{}", before.join(" "), after.join(" "))
 }
 
-/// Returns everything that decides the run and its verdicts, or `None` if the user is told of a
-/// problem.
+/// Returns everything that decides the run and its verdicts, or `None` if there is an error or a
+/// warning.
 fn silent_run(text: &str) -> Option<String> {
     let program: Program = load(text).ok()?;
     let session = play(&program);

@@ -75,7 +75,7 @@ pub fn page(wasm: WasmToolchain, profile: Profile) -> Result<Output> {
 }
 
 /// Prepares a trunk command that uses the given compiler.
-pub fn trunk(wasm: WasmToolchain, command: &str, profile: Profile) -> Result<Process> {
+pub(crate) fn trunk(wasm: WasmToolchain, command: &str, profile: Profile) -> Result<Process> {
     let mut trunk = Process::new("trunk")?.args([command]);
     if profile == Profile::Release {
         trunk = trunk.args(["--release"]).args(SPLIT_FEATURE).env("LOCKSTEP_SPLIT", split_tools()?);

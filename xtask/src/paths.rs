@@ -19,7 +19,7 @@ pub fn dist() -> PathBuf {
 }
 
 /// Cargo's output directory.
-pub fn target() -> PathBuf {
+pub(crate) fn target() -> PathBuf {
     root().join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
 }
 

@@ -7,7 +7,7 @@ pub const TRUNK: &str = "0.21.14";
 pub const WASM_BINDGEN: &str = "0.2.130";
 
 /// Splits the page's module; must understand the marks of the crate `wasm_split_helpers`.
-pub const WASM_SPLIT: &str = "0.2.4";
+pub(crate) const WASM_SPLIT: &str = "0.2.4";
 
 /// Oldest binaryen release whose native `wasm-opt` is used instead of the one from npm.
 pub const WASM_OPT_NATIVE_MIN: u32 = 121;

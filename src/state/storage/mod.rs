@@ -49,7 +49,7 @@ pub(crate) struct File {
 
 impl File {
     /// Creates a file that is named after the `title` statement of a scenario or track.
-    pub fn titled(text: &str, extension: &'static str) -> Self {
+    pub(crate) fn titled(text: &str, extension: &'static str) -> Self {
         Self { title: title_of(text).to_owned(), extension, text: text.to_owned() }
     }
 }

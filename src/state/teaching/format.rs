@@ -82,7 +82,7 @@ impl FormatError {
 }
 
 /// Cuts a word that is too long to quote in a message.
-pub fn shortened(word: &str) -> String {
+pub(crate) fn shortened(word: &str) -> String {
     const MAX_CHARS: usize = 60;
     match word.char_indices().nth(MAX_CHARS) {
         Some((end, _)) => format!("{}…", &word[..end]),
@@ -120,7 +120,10 @@ fn is_blank(c: char) -> bool {
 
 /// Parses a file in which every Unicode line break ends a line. As in a scenario, those other than
 /// CR and LF are spaces if the file is valid only that way.
-pub fn read<T>(text: &str, parse: fn(&str) -> Result<T, FormatError>) -> Result<T, FormatError> {
+pub(crate) fn read<T>(
+    text: &str,
+    parse: fn(&str) -> Result<T, FormatError>,
+) -> Result<T, FormatError> {
     let is_source = |line: &str| line.trim_start_matches(is_blank).starts_with('|');
     let with_soft_breaks_as = |new: &str| {
         let line = |line: &str| {
@@ -146,18 +149,18 @@ pub fn lines(text: &str) -> impl Iterator<Item = Line<'_>> {
 }
 
 /// Splits off the first word from the trimmed rest.
-pub fn split_word(text: &str) -> (&str, &str) {
+pub(crate) fn split_word(text: &str) -> (&str, &str) {
     let (word, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
     (word, rest.trim())
 }
 
 /// Returns a keyword, name, number or duration in its canonical spelling and in lower case.
-pub fn canonical(value: &str) -> String {
+pub(crate) fn canonical(value: &str) -> String {
     normalize_value(value).to_lowercase()
 }
 
 /// Splits off the [`canonical`] first word from the trimmed rest.
-pub fn first_word(text: &str) -> (String, &str) {
+pub(crate) fn first_word(text: &str) -> (String, &str) {
     let (word, rest) = split_word(text);
     (canonical(word), rest)
 }
@@ -173,7 +176,7 @@ pub fn whole_number(word: &str) -> Option<u32> {
 }
 
 /// Looks up a built-in lesson by its id, its file name or its number.
-pub fn find_lesson(name: &str) -> Option<LessonPosition> {
+pub(crate) fn find_lesson(name: &str) -> Option<LessonPosition> {
     let id = canonical(name);
     LessonPosition::of(id.trim_end_matches(".scn"))
         .or_else(|| catalogue::all().find(|position| position.number_text() == id))

@@ -13,4 +13,4 @@ pub mod stopwatch;
 pub mod store;
 pub mod track;
 #[cfg(not(fuzzing))]
-pub mod track_list;
+pub(crate) mod track_list;

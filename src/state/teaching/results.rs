@@ -127,7 +127,7 @@ impl Results {
     }
 
     /// Describes the import of these results, and names the lessons that fail `is_known`.
-    pub fn import_report(&self, is_known: impl Fn(&str) -> bool, locale: Locale) -> String {
+    pub(crate) fn import_report(&self, is_known: impl Fn(&str) -> bool, locale: Locale) -> String {
         const MAX_LISTED: usize = 20;
         let unknown: Vec<&str> = self.iter().map(|(id, _)| id).filter(|id| !is_known(id)).collect();
         let imported = ResultsText(locale).imported(self.0.len() - unknown.len());

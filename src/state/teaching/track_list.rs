@@ -7,7 +7,7 @@ use super::store;
 use super::track::{built_in, Track};
 
 #[derive(Clone, Debug)]
-pub struct Entry {
+pub(crate) struct Entry {
     /// Storage key; `None` for a built-in track.
     pub key: Option<String>,
     /// The stored text.
@@ -16,21 +16,21 @@ pub struct Entry {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Message {
+pub(crate) enum Message {
     Error(String),
     /// Another tab changed the selected track too, so this tab's version became a separate track.
     Copied,
 }
 
 #[derive(Clone, Debug)]
-pub struct TrackList {
+pub(crate) struct TrackList {
     pub entries: Vec<Entry>,
     pub selected: usize,
     pub is_editing: bool,
     pub message: Option<Message>,
 }
 
-pub enum Action {
+pub(crate) enum Action {
     Select(usize),
     /// Selects a track, and adds it unless an equal one is listed.
     Open(Track),
@@ -45,7 +45,7 @@ pub enum Action {
 }
 
 impl TrackList {
-    pub fn load() -> Self {
+    pub(crate) fn load() -> Self {
         let entry = |(_, track)| Entry { key: None, text: "".into(), track: Ok(Rc::new(track)) };
         let entries = built_in().map(entry).collect();
         let mut list = Self { entries, selected: 0, is_editing: false, message: None };
@@ -54,11 +54,11 @@ impl TrackList {
     }
 
     /// Returns the index of a track that equals `track`.
-    pub fn position(&self, track: &Track) -> Option<usize> {
+    pub(crate) fn position(&self, track: &Track) -> Option<usize> {
         self.entries.iter().position(|entry| entry.track.as_deref() == Ok(track))
     }
 
-    pub fn apply(&mut self, action: Action) {
+    pub(crate) fn apply(&mut self, action: Action) {
         self.message.take_if(|message| match action {
             Action::Reload => false,
             // The next keystroke must not remove this message before it has been read.

@@ -8,7 +8,7 @@ use crate::state::storage::{self, Area};
 
 /// The cause of a change to the editor's text.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Change {
+pub(crate) enum Change {
     Edit,
     /// A file or a recent scenario replaces the text.
     Open,
@@ -40,7 +40,7 @@ pub fn keep(of: &str, draft: Option<&str>) {
 }
 
 /// Records a change from one draft to another among the recent scenarios.
-pub fn record(change: Change, old: Option<&str>, new: Option<&str>) {
+pub(crate) fn record(change: Change, old: Option<&str>, new: Option<&str>) {
     let status = match change {
         Change::Edit => return recent::edit(old, new, now_ms()),
         Change::Open => Status::Draft,
@@ -52,7 +52,7 @@ pub fn record(change: Change, old: Option<&str>, new: Option<&str>) {
     recent::edit(None, new, now_ms());
 }
 
-pub fn record_run(text: &str) {
+pub(crate) fn record_run(text: &str) {
     recent::record(text, Status::Run, now_ms());
 }
 

@@ -15,7 +15,7 @@ use yew::prelude::*;
 pub const MAX_BYTES: u32 = 250_000;
 
 /// The text of a file, and a notice if its encoding was guessed.
-pub type Opened = Result<(String, Option<Warning>), InputError>;
+pub(crate) type Opened = Result<(String, Option<Warning>), InputError>;
 
 /// Reads the scenario file chosen in `input` and emits it on `done`, or emits `too_large`.
 pub fn read(

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::state::teaching::track::{NoteTarget, Track};
 
 #[derive(Clone, Copy, PartialEq)]
-pub enum Field {
+pub(crate) enum Field {
     Name,
     /// The minutes of the item with this index.
     Minutes(usize),
@@ -28,7 +28,7 @@ struct Input {
     error: Option<String>,
 }
 
-pub struct Typing {
+pub(crate) struct Typing {
     /// The track without the input of the focused field.
     pub base: Rc<Track>,
     track: Rc<Track>,
@@ -39,7 +39,7 @@ pub struct Typing {
 }
 
 /// The value and event handlers of an `input` or `textarea`.
-pub struct Binding {
+pub(crate) struct Binding {
     pub value: String,
     pub oninput: Callback<InputEvent>,
     /// Reports invalid text.
@@ -48,7 +48,7 @@ pub struct Binding {
 }
 
 #[hook]
-pub fn use_typing(
+pub(crate) fn use_typing(
     track: &Rc<Track>,
     onchange: &Callback<Track>,
     onerror: &Callback<String>,
@@ -69,7 +69,7 @@ pub fn use_typing(
 impl Typing {
     /// Binds a field whose text in the track is `value`. `apply` changes the track or rejects the
     /// text.
-    pub fn bind(
+    pub(crate) fn bind(
         &self,
         field: Field,
         value: &str,

@@ -10,7 +10,7 @@ use crate::state::teaching::store;
 use crate::ui::storage::{download, use_stored, DeleteButton};
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub(crate) struct Props {
     /// The error and its remedy.
     pub explanation: String,
     pub file: File,
@@ -19,7 +19,7 @@ pub struct Props {
 }
 
 #[component]
-pub fn Unreadable(Props { explanation, file, locale, ondelete }: &Props) -> Html {
+pub(crate) fn Unreadable(Props { explanation, file, locale, ondelete }: &Props) -> Html {
     html! {
         <div class="unreadable">
             <p>{ explanation }</p>
@@ -32,12 +32,12 @@ pub fn Unreadable(Props { explanation, file, locale, ondelete }: &Props) -> Html
 }
 
 #[derive(PartialEq, Properties)]
-pub struct ResultsProps {
+pub(crate) struct ResultsProps {
     pub locale: Locale,
 }
 
 #[component]
-pub fn UnreadableResults(&ResultsProps { locale }: &ResultsProps) -> Html {
+pub(crate) fn UnreadableResults(&ResultsProps { locale }: &ResultsProps) -> Html {
     let values = use_stored("", store::unreadable_results);
     let render = values.iter().cloned().map(|(key, text, error)| {
         let explanation = StorageText(locale).unreadable_results(&error.message(locale));

@@ -146,7 +146,7 @@ impl Tool {
 }
 
 /// Compiles a package's programs into `root` with `cargo install`.
-pub fn install(package: &str, version: &str, root: &Path, options: &[&str]) -> Result {
+pub(crate) fn install(package: &str, version: &str, root: &Path, options: &[&str]) -> Result {
     Process::new("cargo")?
         .args(["install", package, "--version", version, "--force"])
         .args(options)

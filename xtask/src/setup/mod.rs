@@ -4,7 +4,7 @@ mod cargo_tools;
 mod conda;
 mod npm_tools;
 pub mod permission;
-pub mod splitter;
+pub(crate) mod splitter;
 mod system;
 mod trunk_cache;
 pub mod wasm_opt;

@@ -15,19 +15,19 @@ fn root() -> Result<PathBuf> {
 }
 
 /// Returns the path of the executable.
-pub fn program() -> Result<PathBuf> {
+pub(crate) fn program() -> Result<PathBuf> {
     Ok(root()?.join("bin").join(format!("wasm-split-cli{EXE_SUFFIX}")))
 }
 
 /// Compiles the program unless it is installed. There are no prebuilt ones.
-pub fn ensure() -> Result {
+pub(crate) fn ensure() -> Result {
     let title = format!("wasm-split-cli {WASM_SPLIT}");
     if program()?.exists() {
         report_ready(&title);
         return Ok(());
     }
     install_step(&format!("{title} from source"), "1 to 2 minutes", || {
-        // Without optimization it compiles in a third of the time, and still runs in seconds.
+        // Without optimization it compiles faster, and still runs in seconds.
         cargo_tools::install(PACKAGE, WASM_SPLIT, &root()?, &["--features=build-binary", "--debug"])
     })
 }

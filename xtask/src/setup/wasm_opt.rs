@@ -35,7 +35,7 @@ impl NativeWasmOpt {
 }
 
 /// Returns the program and its first arguments: a native wasm-opt, or else the one from npm.
-pub fn command() -> Result<Vec<PathBuf>> {
+pub(crate) fn command() -> Result<Vec<PathBuf>> {
     Ok(match NativeWasmOpt::find()? {
         Some(native) => vec![native.path],
         None => vec!["node".into(), paths::npm_tools()?.join("node_modules/binaryen/bin/wasm-opt")],

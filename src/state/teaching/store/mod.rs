@@ -12,7 +12,7 @@ use crate::state::storage::Area::Shared;
 use crate::state::storage::{self, File, Kind};
 
 /// Prefix of the tracks' keys, which continue with a slot number.
-pub const TRACKS: &str = "lockstep.track.";
+pub(crate) const TRACKS: &str = "lockstep.track.";
 /// Number of track slots that have been used.
 const TRACK_COUNT: &str = "lockstep.tracks";
 /// Key of the results. While its value is unreadable, they are stored with `+` appended.
@@ -32,7 +32,7 @@ const RESULT: Kind = Kind {
 };
 
 /// Returns the keys and texts of the stored tracks, oldest first.
-pub fn track_texts() -> Vec<(String, String)> {
+pub(crate) fn track_texts() -> Vec<(String, String)> {
     let mut texts = texts(TRACKS);
     // A release marks a deleted track with an empty text.
     texts.retain(|(_, text)| !text.is_empty());
@@ -46,13 +46,13 @@ fn texts(prefix: &str) -> Vec<(String, String)> {
 }
 
 /// Returns the readable tracks with their keys.
-pub fn tracks() -> Vec<(String, Track)> {
+pub(crate) fn tracks() -> Vec<(String, Track)> {
     let parse = |(key, text): (String, String)| Some((key, Track::parse(&text).ok()?));
     track_texts().into_iter().filter_map(parse).collect()
 }
 
 /// Stores a new track and returns its key.
-pub fn add_track(text: &str) -> String {
+pub(crate) fn add_track(text: &str) -> String {
     let slot: u32 =
         storage::read(Shared, TRACK_COUNT).and_then(|count| count.parse().ok()).unwrap_or(0);
     let key = storage::free_key(Shared, &format!("{TRACKS}{slot}"));
@@ -62,19 +62,19 @@ pub fn add_track(text: &str) -> String {
 }
 
 /// Replaces the text `base` of a track. If another tab has changed it, both versions are kept.
-pub fn change_track(key: &str, base: &str, text: &str) {
+pub(crate) fn change_track(key: &str, base: &str, text: &str) {
     storage::replace(&TRACK, key, base, text);
 }
 
 /// Deletes a track or unreadable results, unless another tab has changed their `text`.
-pub fn delete(key: &str, text: &str) {
+pub(crate) fn delete(key: &str, text: &str) {
     if storage::read(Shared, key).as_deref() == Some(text) {
         storage::remove(Shared, key);
     }
 }
 
 /// Returns the results, including the lessons' completion marks.
-pub fn results() -> Results {
+pub(crate) fn results() -> Results {
     let mut results = stored_results();
     for (id, mark) in Progress::load().iter() {
         results.reach(id, if mark == Mark::Done { Status::Completed } else { Status::Started });
@@ -91,19 +91,19 @@ fn stored_results() -> Results {
 }
 
 /// Returns the key, text and error of each value with results that does not parse.
-pub fn unreadable_results() -> Vec<(String, String, FormatError)> {
+pub(crate) fn unreadable_results() -> Vec<(String, String, FormatError)> {
     let with_error =
         |(key, text): (String, String)| Results::parse(&text).err().map(|error| (key, text, error));
     texts(RESULTS).into_iter().filter_map(with_error).collect()
 }
 
 /// Returns the download of a progress file.
-pub fn progress_file(text: String) -> File {
+pub(crate) fn progress_file(text: String) -> File {
     File { title: "lockstep-progress".to_owned(), extension: "txt", text }
 }
 
 /// Changes the results. Returns whether browser storage accepted the change.
-pub fn update_results(change: impl FnOnce(&mut Results)) -> bool {
+pub(crate) fn update_results(change: impl FnOnce(&mut Results)) -> bool {
     let mut results = stored_results();
     change(&mut results);
     let mut key = RESULTS.to_owned();
@@ -114,7 +114,7 @@ pub fn update_results(change: impl FnOnce(&mut Results)) -> bool {
 }
 
 /// Merges imported results into the others. Returns whether browser storage accepted them.
-pub fn import_results(imported: &Results) -> bool {
+pub(crate) fn import_results(imported: &Results) -> bool {
     let is_saved = update_results(|results| results.merge(imported));
     for (id, result) in imported.iter() {
         let is_done = result.status == Status::Completed;
