@@ -1,4 +1,5 @@
 // The commit log on the stage, and the path of a delayed message through it.
+import { fixFrameTime } from './frame-clock.mjs';
 import { arrived, expect, openLesson, test } from './page.mjs';
 
 const LEVELS = '07-3-what-level-3-means';
@@ -25,6 +26,8 @@ test('a delayed message has a scheduled record, an index entry and then a second
 });
 
 test('a due message travels through the commit log', async ({ page }) => {
+  // At a fixed speed a slow frame skips a part of the path.
+  await fixFrameTime(page, 16);
   await openLesson(page, LEVELS, 8_990);
   const passes = page.evaluate(() => new Promise((done) => {
     const sample = () => {

@@ -1,5 +1,6 @@
 // Every message is drawn at every station of its path, in order. The test looks only at where tokens
 // are on the screen in each animation frame, not at what the page says about them.
+import { fixFrameTime } from './frame-clock.mjs';
 import { arrived, expect, state, test, until } from './page.mjs';
 import { sampleLessons } from './sampling.mjs';
 
@@ -7,17 +8,7 @@ test.use({ pacing: null, viewport: { width: 1440, height: 900 } });
 
 // Each frame counts as 40 ms, so the page animates as it does at 25 frames a second whatever this
 // machine's speed, and long lessons end sooner.
-test.beforeEach(({ page }) =>
-  page.addInitScript(() => {
-    const request = window.requestAnimationFrame.bind(window);
-    let [frames, last] = [0, -1];
-    window.requestAnimationFrame = (callback) =>
-      request((now) => {
-        if (now !== last) [frames, last] = [frames + 1, now];
-        callback(frames * 40);
-      });
-  }),
-);
+test.beforeEach(({ page }) => fixFrameTime(page, 40));
 
 const SENT = ['producer', 'routing'];
 const DELIVERED = ['queue', 'consumer'];
