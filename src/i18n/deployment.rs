@@ -21,6 +21,7 @@ crate::catalogue! {
     with {
         uses(owner: &str, what: &str) = "{owner} uses {what}", "{owner} 使用{what}";
         uses_id(consumer: &str, id: &str) = "{consumer} uses client ID {id}", "{consumer} 使用客户端 ID {id}";
+        is_idempotent(group: &str) = "The listener of {group} is idempotent", "{group} 的监听器是幂等的";
         uses_clustering(group: &str) = "{group} uses clustering", "{group} 使用集群消费";
         needs_ids(group: &str) = "Give each consumer in {group} its own client ID.", "为 {group} 的每个消费者设置不同的客户端 ID。";
         needs_clustering(group: &str) = "Use clustering mode for {group}, so that failed messages are retried.", "让 {group} 使用集群消费模式，使消费失败的消息能够重试。";
@@ -49,6 +50,7 @@ impl Speaker<'_> {
                 text.uses(owner, text.broadcasting())
             }
             Property::MessageModel { .. } => text.uses_clustering(owner),
+            Property::Idempotent { .. } => text.is_idempotent(owner),
             _ => text.uses(owner, text.average()),
         }
     }

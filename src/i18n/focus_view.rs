@@ -38,6 +38,7 @@ crate::catalogue! {
         expires_before = "expires in ", "";
         expires_after = "", " 后过期";
         again = "again", "重复";
+        ignored = "ignored", "已忽略";
         in_order = "In order", "顺序正确";
         out_of_order = "Out of order", "乱序";
         too_early = "Started early", "过早开始";

@@ -166,6 +166,12 @@ terms! {
     (1 . 1) ["message group"], ["消息组"];
         "A key that identifies messages that must be consumed in the order they were sent, such as all events for one order ID.",
         "用于标识一组需要按发送顺序消费的消息，例如同一订单的所有消息。";
+    (1 . 1) ["producer"], ["生产者"];
+        "An application that sends messages to a topic.",
+        "向主题发送消息的应用。";
+    (1 . 1) ["consumer"], ["消费者"];
+        "An application that receives messages from a topic and processes them.",
+        "从主题接收并处理消息的应用。";
     (1 . 4) ["topic"], ["主题"];
         "A named category that producers send messages to and consumers subscribe to; it consists of one or more queues.",
         "消息的逻辑分类，由一个或多个队列组成；生产者向主题发送消息，消费者订阅主题。";
@@ -208,12 +214,21 @@ terms! {
     (1 . 3) ["consumer offset", "committed offset"], ["消费位点"];
         "The offset of the next message that a consumer group will consume from a queue, as recorded by the broker.",
         "消费组在某个队列中下一条待消费消息的位点，由 Broker 记录。";
+    (1 . 3) ["commit"], ["提交位点", "提交消费位点"];
+        "A consumer commits its offset by reporting it to the broker, and a replacement resumes there; a producer commits a transaction to make its message visible.",
+        "消费者把自己的位点上报给 Broker，接替它的消费者会从这个位点继续消费。";
     (1 . 3) ["lag", "backlog"], ["堆积量", "堆积", "积压"];
         "The number of messages in a queue that a consumer group has yet to consume (max offset minus consumer offset); the diagram uses the consumer's local offset, while the broker's diffTotal is updated a few seconds later.",
         "消费组在某个队列中尚未消费的消息数，即最大位点减去消费位点；拓扑图按消费者的本地位点计算该值，Broker 统计的 diffTotal 则会滞后几秒。";
     (1 . 3) ["pull"], ["拉取"];
         "A 4.x consumer's request for messages from a queue; if there are none, the broker holds the request for up to 20 s (long polling).",
         "4.x 消费者从队列获取消息的请求；没有新消息时，Broker 最多将请求挂起 20 秒（长轮询）。";
+    (1 . 2) ["commit log", "CommitLog"], ["CommitLog", "commit log"];
+        "The files to which the broker appends the messages of all topics; a queue is an index into them.",
+        "Broker 追加写入所有主题消息的文件；队列是指向这些文件的索引。";
+    (1 . 4) ["FIFO"], ["FIFO"];
+        "First in, first out: RocketMQ's name for ordered messages, and the type of a topic that holds them.",
+        "先进先出，即 RocketMQ 的顺序消息，也是存放顺序消息的主题的类型。";
     (1 . 4) ["topic type", "type of a topic"], ["主题类型", "主题的类型"];
         "The type of message that a topic accepts: NORMAL, FIFO, DELAY, TRANSACTION or any (MIXED); it is enforced by the proxy, not the broker.",
         "主题允许的消息类型：NORMAL、FIFO、DELAY、TRANSACTION 或不限（MIXED）；由 Proxy 校验，Broker 不校验。";
@@ -256,10 +271,13 @@ terms! {
     (4 . 5) ["rebalance", "rebalancing"], ["重平衡"];
         "The reassignment of queues among the consumers in a consumer group; each consumer recomputes its assignment every 20 s and whenever a consumer joins or leaves.",
         "在消费组内重新分配队列的过程；各消费者每 20 秒独立计算一次分配结果，有消费者加入或退出时也会重新计算。";
+    (4 . 1) ["idempotent", "idempotence"], ["幂等"];
+        "Processing a message again has no further effect; the application must ensure this, because RocketMQ can deliver a message more than once.",
+        "重复处理同一条消息不会再次生效；RocketMQ 可能多次投递同一条消息，所以需要由应用保证幂等。";
     (5 . 1) ["suspended", "suspend", "SUSPEND_CURRENT_QUEUE_A_MOMENT"], ["暂停", "队列挂起", "挂起队列", "SUSPEND_CURRENT_QUEUE_A_MOMENT"];
         "After a failure, an orderly consumer pauses the queue (1 s by default) and then retries the same message.",
         "消费失败后，顺序消费者暂停消费该队列（默认 1 秒），然后重试同一条消息。";
-    (5 . 2) ["max-reconsume-times", "maxReconsumeTimes"], ["max-reconsume-times", "maxReconsumeTimes", "最大重试次数"];
+    (5 . 2) ["max-reconsume-times", "maxReconsumeTimes", "retry limit"], ["max-reconsume-times", "maxReconsumeTimes", "最大重试次数", "重试上限"];
         "The maximum number of retries for a failed message (maxReconsumeTimes); if it is not set, a 4.x orderly consumer retries indefinitely.",
         "消息消费失败后的最大重试次数（maxReconsumeTimes）；未设置时，4.x 顺序消费者会无限重试。";
     (5 . 2 Dead) ["dead letter", "dead-letter queue", "dead-lettered", "DLQ"], ["死信", "死信队列", "DLQ"];

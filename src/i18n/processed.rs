@@ -9,6 +9,7 @@ crate::catalogue! {
         nothing = "nothing yet", "暂无消息";
         overlap = "calls overlapped", "处理时间重叠";
         repeated = "processed again", "重复处理";
+        deduplicated = "repeat ignored", "重复投递，已忽略";
         dead_lettered = "dead-lettered", "进入死信队列";
         missing = "not processed", "未被处理";
         discarded = "result discarded", "处理结果被丢弃";
@@ -18,6 +19,7 @@ crate::catalogue! {
         overtook(earlier: &str) = "finished before {earlier}", "先于 {earlier} 处理完成";
         out_of_order(count: usize) = "{count} out of order", "乱序 {count} 条";
         duplicates(count: usize) = "{count} ‹duplicate|duplicates›", "{count} 条重复";
+        ignored(count: usize) = "{count} ‹repeat|repeats› ignored", "忽略 {count} 条重复";
         dead_letters(count: usize) = "{count} ‹dead letter|dead letters›", "{count} 条死信";
         missed(count: usize) = "{count} missing", "缺 {count} 条";
         waiting(count: usize) = "{count} waiting", "待处理 {count} 条";

@@ -69,7 +69,7 @@ fn row_faults(world: &World, row: &Row) -> Vec<String> {
         count(|mark| mark == Mark::Repeated),
         count(|mark| mark == Mark::DeadLettered),
         last_entries.filter(|entry| entry.mark == Mark::Missing).count(),
-        row.entries.iter().position(|entry| entry.mark != Mark::InOrder),
+        row.entries.iter().position(|entry| entry.mark.is_anomaly()),
     );
     if counted
         != (row.out_of_order, row.repeated, row.dead_lettered, row.missing, row.first_anomaly)

@@ -117,7 +117,7 @@ fn row(frame: &Frame, name: &'static str, known: Option<(&[Outcome], Option<Ms>)
         Some((outcomes, at_ms)) => html! {<>
             { for outcomes.iter().map(outcome) }
             { at_ms.map(|at_ms| html! { <i>{ span(at_ms) }</i> }) }
-            { outcomes.iter().any(|outcome| outcome.mark != Mark::InOrder).then(|| broken_mark(20)) }
+            { outcomes.iter().any(|outcome| outcome.mark.is_anomaly()).then(|| broken_mark(20)) }
         </>},
     };
     html! { <><dt>{ name }</dt><dd>{ content }</dd></> }

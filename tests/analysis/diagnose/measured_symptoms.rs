@@ -409,3 +409,17 @@ run until 5m
 ";
     assert_mentions(&explained(text, 300_000, "A2"), "A2 is acknowledged");
 }
+
+#[test]
+fn a_repeat_that_an_idempotent_listener_ignores_is_no_duplicate() {
+    let text =
+        "topic orders FIFO 1 queue\ngroup billing reads orders concurrent, handles in 100ms\n\
+                producer p1 selects by hash\nconsumer c1 in billing\nat 3s p1 sends A1\n\
+                at 4s c1 crashes\nat 5s c2 joins billing\n";
+    let is_duplicated = |text: &str| {
+        summary(&issues(text)).iter().any(|(_, kind, _)| *kind == SymptomKind::Duplicated)
+    };
+    assert!(is_duplicated(text));
+    assert!(is_duplicated(&format!("{text}at 9s listener of billing is idempotent\n")));
+    assert!(!is_duplicated(&format!("{text}listener of billing is idempotent\n")));
+}

@@ -1,4 +1,4 @@
-//! Compiles the properties of 4.x consumers.
+//! Compiles the properties of consumers.
 
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::pop::PopCommand;
@@ -19,7 +19,7 @@ impl Commands<'_> {
         span: Span,
     ) {
         let kind = match property {
-            Property::MessageModel { .. } => NameKind::Group,
+            Property::MessageModel { .. } | Property::Idempotent { .. } => NameKind::Group,
             _ => NameKind::Consumer,
         };
         // The owner may start later: that is when the property takes effect.
@@ -30,7 +30,7 @@ impl Commands<'_> {
     }
 }
 
-/// Reports each property whose owner is, or contains, a gRPC consumer.
+/// Reports each property of 4.x consumers whose owner is, or contains, a gRPC consumer.
 pub(super) fn check_client_kinds(
     properties: &[Spanned<Property>],
     planned: &[Planned],
@@ -38,7 +38,9 @@ pub(super) fn check_client_kinds(
 ) {
     for Spanned { value: property, span } in properties {
         let (word, of_group) = match property {
-            Property::MessageModel { broadcasting: false, .. } => continue,
+            Property::MessageModel { broadcasting: false, .. } | Property::Idempotent { .. } => {
+                continue
+            }
             Property::MessageModel { .. } => ("broadcasting", true),
             Property::ClientId { .. } => ("client-id", false),
             _ => ("allocation", false),

@@ -1,6 +1,6 @@
 //! The run data that conditions are evaluated against, and filtered queries over its facts.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party};
 use lockstep_sim::monitor::invariants::Violation;
@@ -69,7 +69,7 @@ impl<'a> Evidence<'a> {
         &self,
         labels: impl Iterator<Item = &'l Label>,
     ) -> BTreeMap<MsgId, Label> {
-        let wanted: std::collections::BTreeSet<&Label> = labels.collect();
+        let wanted: BTreeSet<&Label> = labels.collect();
         let names = &self.world.shared.names.series;
         let mut found = BTreeMap::new();
         for (index, message) in self.world.shared.messages.iter().enumerate() {
@@ -86,7 +86,7 @@ impl<'a> Evidence<'a> {
     pub(super) fn occurrences(&self, event: MessageEvent, filter: &Filter) -> Vec<(usize, MsgId)> {
         let filter = self.resolve(filter);
         let mut attempts: BTreeMap<(ClientId, MsgId), u32> = BTreeMap::new();
-        let mut found = Vec::new();
+        let (mut found, mut processed) = (Vec::new(), BTreeSet::new());
         for (index, record) in self.facts.iter().enumerate() {
             if let Fact::HandlingStarted { client, msg, attempt, .. } = record.fact {
                 attempts.insert((client, msg), attempt);
@@ -94,6 +94,17 @@ impl<'a> Evidence<'a> {
             let Some((what, msg, mut of)) = self.message_event(&record.fact) else { continue };
             if what != event {
                 continue;
+            }
+            if let (MessageEvent::Handled, Some(client), Some(group)) = (what, of.client, of.group)
+            {
+                let names = &self.world.shared.names;
+                let reader = (group, names.broadcasts(client).then(|| names.identity(client)));
+                // Only a group that becomes idempotent needs to be remembered.
+                let is_repeat =
+                    names.is_idempotent(group, Ms::MAX) && !processed.insert((reader, msg));
+                if is_repeat && names.is_idempotent(group, record.at_ms) {
+                    continue;
+                }
             }
             if let (Some(client), None) = (of.client, of.attempt) {
                 of.attempt = attempts.get(&(client, msg)).copied();

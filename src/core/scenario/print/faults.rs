@@ -158,6 +158,7 @@ fn property(property: &Property) -> String {
             ("message-model", "broadcasting".into())
         }
         Property::MessageModel { .. } => ("message-model", "clustering".into()),
+        Property::Idempotent { .. } => ("listener", "idempotent".into()),
         _ => ("allocation", "average".into()),
     };
     format!("{keyword} of {} is {value}", quote(property.owner()))

@@ -1,4 +1,4 @@
-//! Client IDs, allocation strategies and the message model.
+//! Client IDs, allocation strategies, the message model and idempotence.
 
 use lockstep_sim::protocol::property::Property;
 
@@ -15,6 +15,7 @@ fn a_property_is_printed_as_it_was_written() {
         "allocation of c1 is average",
         "message-model of G is broadcasting",
         "message-model of G is clustering",
+        "listener of G is idempotent",
     ] {
         let program = load(&format!("{BASE}{line}\n")).expect(line);
         let mut set = program.commands.iter().filter(|p| Property::of(&p.command).is_some());
@@ -27,6 +28,7 @@ fn a_property_is_printed_as_it_was_written() {
 fn a_property_of_an_unknown_or_grpc_consumer_is_an_error_at_the_name() {
     for (lines, name) in [
         ("client-id of c9 is x", "c9"),
+        ("listener of H is idempotent", "H"),
         ("consumer c2 in G grpc push\nallocation of c2 is circle", "c2"),
         ("consumer c2 in G simple\nmessage-model of G is broadcasting", "G"),
     ] {

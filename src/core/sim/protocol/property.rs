@@ -1,4 +1,4 @@
-//! Properties that an application sets on a classic consumer before `start()`.
+//! Properties that an application gives its consumers.
 //!
 //! [`Command`] is a closed type, so a property travels in [`Command::SetConstant`] under a
 //! qualified name that no model constant has. Only this module knows that spelling.
@@ -16,8 +16,8 @@ pub enum Strategy {
     Circle,
 }
 
-/// A property of a consumer or of all consumers of a group. It applies to the processes that
-/// start afterwards.
+/// A property of a consumer or of all consumers of a group. Unless stated otherwise, it applies to
+/// the classic consumers that start afterwards.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Property {
@@ -42,6 +42,12 @@ pub enum Property {
         /// True for `BROADCASTING`, false for `CLUSTERING`.
         broadcasting: bool,
     },
+    /// From now on, the listeners of all consumers of a group recognise a message that the group
+    /// has processed. They report success without a second effect, so the run is unchanged.
+    Idempotent {
+        /// The consumer group's name.
+        group: String,
+    },
 }
 
 /// Separates the parts of a qualified name. The scenario language cannot express it in a name.
@@ -58,6 +64,7 @@ impl Property {
             Self::MessageModel { group, broadcasting } => {
                 (vec!["messageModel", group], i64::from(*broadcasting))
             }
+            Self::Idempotent { group } => (vec!["idempotent", group], 1),
         };
         Command::SetConstant { name: parts.join(&SEPARATOR.to_string()), value }
     }
@@ -78,6 +85,7 @@ impl Property {
             ("messageModel", 0 | 1) => {
                 Self::MessageModel { group: owner.to_owned(), broadcasting: *value == 1 }
             }
+            ("idempotent", 1) => Self::Idempotent { group: owner.to_owned() },
             _ => return None,
         })
     }
@@ -86,7 +94,7 @@ impl Property {
     pub fn owner(&self) -> &str {
         match self {
             Self::ClientId { consumer, .. } | Self::Strategy { consumer, .. } => consumer,
-            Self::MessageModel { group, .. } => group,
+            Self::MessageModel { group, .. } | Self::Idempotent { group } => group,
         }
     }
 }

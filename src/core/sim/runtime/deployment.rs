@@ -1,10 +1,10 @@
-//! How classic consumers are deployed: their client IDs, allocation strategies and message model.
+//! How consumers are deployed: client IDs, allocation strategies, message model and idempotence.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash, Hasher};
 
 use crate::base::compact_sort::CompactSort as _;
-use crate::base::ids::{ClientId, GroupId, MessageQueue};
+use crate::base::ids::{ClientId, GroupId, MessageQueue, Ms};
 use crate::base::work;
 use crate::protocol::property::{Property, Strategy};
 use crate::rules::allocate::{averagely, by_circle};
@@ -26,6 +26,7 @@ pub(crate) struct Deployment {
     ids: BTreeMap<String, String>,
     strategies: BTreeMap<String, Strategy>,
     broadcasting: BTreeSet<String>,
+    idempotent_since: BTreeMap<String, Ms>,
     started: BTreeMap<ClientId, Started>,
     first_with_id: BTreeMap<(GroupId, String), ClientId>,
 }
@@ -36,13 +37,13 @@ impl Hash for Deployment {
         self.ids.iter().for_each(|entry| entry.hash(state));
         self.strategies.iter().for_each(|entry| entry.hash(state));
         self.broadcasting.iter().for_each(|group| group.hash(state));
+        self.idempotent_since.iter().for_each(|entry| entry.hash(state));
         self.started.iter().for_each(|entry| entry.hash(state));
     }
 }
 
 impl Names {
-    /// Sets a property for the processes that start afterwards.
-    pub(crate) fn set_property(&mut self, property: Property) {
+    pub(crate) fn set_property(&mut self, property: Property, now_ms: Ms) {
         let all = &mut self.deployment;
         match property {
             Property::ClientId { consumer, id } => drop(all.ids.insert(consumer, id)),
@@ -54,6 +55,9 @@ impl Names {
             }
             Property::MessageModel { group, .. } => {
                 all.broadcasting.remove(&group);
+            }
+            Property::Idempotent { group } => {
+                all.idempotent_since.entry(group).or_insert(now_ms);
             }
         }
     }
@@ -100,6 +104,13 @@ impl Names {
     /// Whether the classic consumers of a group that start now consume in broadcasting mode.
     pub fn group_broadcasts(&self, group: GroupId) -> bool {
         self.deployment.broadcasting.contains(&self.groups[group.index()].name)
+    }
+
+    /// Whether a listener call of this group that ends at `at_ms` has no effect if the group has
+    /// already processed its message.
+    pub fn is_idempotent(&self, group: GroupId, at_ms: Ms) -> bool {
+        let since = self.deployment.idempotent_since.get(&self.groups[group.index()].name);
+        since.is_some_and(|since_ms| *since_ms <= at_ms)
     }
 
     /// Sorts the members of a group by client ID, as every client does.

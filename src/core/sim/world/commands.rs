@@ -72,7 +72,8 @@ impl World {
 
     fn try_apply(&mut self, command: &Command) -> Applied {
         if let Some(property) = Property::of(command) {
-            Rc::make_mut(&mut self.shared.names).set_property(property);
+            let now_ms = self.now_ms();
+            Rc::make_mut(&mut self.shared.names).set_property(property, now_ms);
             return Ok(());
         }
         match command {

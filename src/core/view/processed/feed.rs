@@ -15,6 +15,7 @@ use lockstep_sim::world::World;
 use super::order_key::{Stream, StreamOrder};
 use super::reader::{Known, Moved, Reader, ReaderId};
 use super::subscriptions::{matches, Subscriptions};
+use super::Mark;
 
 /// A message that has been stored in its topic.
 #[derive(Clone, Debug)]
@@ -444,7 +445,10 @@ impl Feed {
     fn complete(&mut self, world: &World, record: &FactRecord, client: ClientId, msg: MsgId) {
         let order = self.known(msg).and_then(|known| self.orders.get(&known.stream));
         let is_broken = order.is_some_and(|order| order.is_broken);
-        self.reader(reader_of(world, client)).complete(record, client, msg, is_broken);
+        let id = reader_of(world, client);
+        let is_idempotent = world.shared.names.is_idempotent(id.0, record.at_ms);
+        let repeat = if is_idempotent { Mark::Deduplicated } else { Mark::Repeated };
+        self.reader(id).complete(record, client, msg, is_broken, repeat);
     }
 }
 

@@ -69,12 +69,14 @@ pub struct Row {
     pub out_of_order: usize,
     /// Entries marked [`Mark::Repeated`].
     pub repeated: usize,
+    /// Entries marked [`Mark::Deduplicated`].
+    pub deduplicated: usize,
     /// Entries marked [`Mark::DeadLettered`].
     pub dead_lettered: usize,
     /// Messages whose latest entry is [`Mark::Missing`]. One that is processed after all, following
     /// an offset reset for example, keeps that entry but no longer counts.
     pub missing: usize,
-    /// Position of the first entry that is not [`Mark::InOrder`].
+    /// Position of the first entry whose mark [is an anomaly](Mark::is_anomaly).
     pub first_anomaly: Option<usize>,
     /// The earlier and the later message of the first violation among the row's listener calls: the
     /// later one started before the earlier one had finished.
@@ -119,11 +121,20 @@ pub enum Mark {
     },
     /// Processed again.
     Repeated,
+    /// Delivered again to an idempotent listener, which ignored it.
+    Deduplicated,
     /// Moved to the dead-letter queue.
     DeadLettered,
     /// Not processed: skipped by a reset, a start offset or another consumer's tag filter, deleted
     /// or lost from the store, or dropped after a failure.
     Missing,
+}
+
+impl Mark {
+    /// Whether the outcome differs from processing each message once and in order.
+    pub fn is_anomaly(self) -> bool {
+        !matches!(self, Self::InOrder | Self::Deduplicated)
+    }
 }
 
 impl Processed {

@@ -212,12 +212,14 @@ impl Reader {
 
     /// Records that the application has processed a message. If the stored order `is_broken`, the
     /// order verdict already fails, so an earlier message counts even before it is delivered.
+    /// `repeat` is the mark of a message that was processed before.
     pub(crate) fn complete(
         &mut self,
         record: &FactRecord,
         client: ClientId,
         msg: MsgId,
         is_broken: bool,
+        repeat: Mark,
     ) {
         if self.get(msg).is_some_and(|progress| progress.is_waiting) {
             self.mark_overtakers(record.event, msg);
@@ -226,7 +228,7 @@ impl Reader {
         let unfinished = if is_broken { &row.waiting } else { &row.started };
         let Known { key, has_message_group, .. } = progress.known;
         let mark = match unfinished.first_before(key).filter(|_| has_message_group) {
-            _ if progress.is_processed => Mark::Repeated,
+            _ if progress.is_processed => repeat,
             Some(before) => Mark::OutOfOrder { before },
             None => Mark::InOrder,
         };

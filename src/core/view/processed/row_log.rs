@@ -55,6 +55,7 @@ pub(super) struct Totals {
     pub missing: u32,
     out_of_order: u32,
     repeated: u32,
+    deduplicated: u32,
     dead_lettered: u32,
     first_anomaly: Option<u32>,
 }
@@ -130,10 +131,14 @@ impl RowLog {
             Mark::InOrder => return,
             Mark::OutOfOrder { .. } => totals.out_of_order += 1,
             Mark::Repeated => totals.repeated += 1,
+            Mark::Deduplicated => totals.deduplicated += 1,
             Mark::DeadLettered => totals.dead_lettered += 1,
             Mark::Missing => totals.missing += 1,
         }
-        totals.first_anomaly = Some(totals.first_anomaly.map_or(position, |at| at.min(position)));
+        if mark.is_anomaly() {
+            totals.first_anomaly =
+                Some(totals.first_anomaly.map_or(position, |at| at.min(position)));
+        }
     }
 
     fn len_at(&self, event: u32) -> usize {
@@ -177,6 +182,7 @@ impl RowLog {
             waiting: totals.waiting as usize,
             out_of_order: totals.out_of_order as usize,
             repeated: totals.repeated as usize,
+            deduplicated: totals.deduplicated as usize,
             dead_lettered: totals.dead_lettered as usize,
             missing: totals.missing as usize,
             first_anomaly: totals.first_anomaly.map(|position| position as usize),

@@ -19,14 +19,15 @@ fn fed(session: &Session) -> Processed {
     processed
 }
 
-/// Formats a row: `<` overtook, `*` repeated, `!` dead letter, `?` missing, `~` discarded, and
-/// `+N` waiting.
+/// Formats a row: `<` overtook, `*` repeated, `=` deduplicated, `!` dead letter, `?` missing,
+/// `~` discarded, and `+N` waiting.
 fn text(world: &World, row: &Row) -> String {
     let entries = row.entries.iter().map(|entry| {
         let mark = match entry.mark {
             Mark::InOrder => String::new(),
             Mark::OutOfOrder { before } => format!("<{}", world.shared.label(before)),
             Mark::Repeated => "*".to_owned(),
+            Mark::Deduplicated => "=".to_owned(),
             Mark::DeadLettered => "!".to_owned(),
             Mark::Missing => "?".to_owned(),
         };
@@ -202,4 +203,16 @@ fn a_command_in_the_past_replaces_the_future() {
     processed.feed(&session);
     let row = processed.rows(session.world(), GROUP, 9).remove(0);
     assert_eq!(text(session.world(), &row), "A1 +2");
+}
+
+#[test]
+fn an_idempotent_listener_ignores_repeats_from_the_time_of_its_statement() {
+    let crash = "at 4s c1 crashes\nat 5s c2 joins billing";
+    let with = |at: &str| {
+        scenario("concurrent", "", &format!("{crash}\n{at} listener of billing is idempotent"))
+    };
+    assert_eq!(shown(&with("at 9s"), 10_000), "A1 A2 A3 A1* A2* A3*");
+    assert_eq!(shown(&with("at 5s"), 10_000), "A1 A2 A3 A1= A2= A3=");
+    let row = &rows(&with("at 5s"), 10_000)[0];
+    assert_eq!((row.repeated, row.deduplicated, row.first_anomaly), (0, 3, None));
 }

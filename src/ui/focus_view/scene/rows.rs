@@ -127,8 +127,7 @@ fn fill(
     if let Some(consumer) = found.consumer {
         row.title = joined(source, &world.shared.names.clients[consumer.index()], &row.title);
     }
-    let at_anchor =
-        entries.get(anchor - first).filter(|entry| entry.mark != Mark::InOrder).copied();
+    let at_anchor = entries.get(anchor - first).filter(|entry| entry.mark.is_anomaly()).copied();
     let first_anomaly = || processed.window(world, group, found, found.first_anomaly?, 1).pop();
     let is_stalled = found.waiting > 0 && lanes().any(|lane| lane.is_stalled);
     row.status = status(source, found, at_anchor.or_else(first_anomaly), is_stalled);
@@ -137,12 +136,16 @@ fn fill(
 fn chip(source: &Source<'_>, entry: &Entry) -> Chip {
     let state = match entry.mark {
         Mark::DeadLettered => SlotState::Dead,
-        Mark::Missing => SlotState::Passed,
+        Mark::Missing | Mark::Deduplicated => SlotState::Passed,
         _ => SlotState::Done,
     };
     Chip {
         is_alert: matches!(entry.mark, Mark::OutOfOrder { .. } | Mark::Repeated),
-        badge: (entry.mark == Mark::Repeated).then(|| source.text().again()),
+        badge: match entry.mark {
+            Mark::Repeated => Some(source.text().again()),
+            Mark::Deduplicated => Some(source.text().ignored()),
+            _ => None,
+        },
         ..source.chip(&source.name(entry.msg), Face::Slot(state))
     }
 }
@@ -180,6 +183,7 @@ fn status(
             text.too_early().to_owned(),
         ]),
         _ if is_stalled => Status::new(Tone::Waiting, [text.stalled()]),
+        _ if row.deduplicated > 0 => Status::new(Tone::Good, [findings.ignored(row.deduplicated)]),
         _ if len == 0 => Status::default(),
         _ if row.has_message_group && row.first_anomaly.is_none() => {
             Status::new(Tone::Good, [text.processed_in_order(len), text.in_order().to_owned()])

@@ -124,6 +124,7 @@ impl Words<'_> {
         let (class, remark) = match entry.mark {
             Mark::OutOfOrder { before } => (Some("is-early"), text.overtook(&self.label(before))),
             Mark::Repeated => (Some("is-repeat"), text.repeated().to_owned()),
+            Mark::Deduplicated => (Some("is-ignored"), text.deduplicated().to_owned()),
             Mark::DeadLettered => (Some("is-dead-letter"), text.dead_lettered().to_owned()),
             Mark::Missing => (Some("is-missing"), text.missing().to_owned()),
             _ => (None, String::new()),
@@ -154,10 +155,11 @@ impl Words<'_> {
             None => row.first_violation.map(|_| text.overlap().to_owned()),
         };
         type Words = fn(ProcessedText, usize) -> String;
-        let counts: [(usize, Words); 4] = [
+        let counts: [(usize, Words); 5] = [
             (row.missing, ProcessedText::missed),
             (row.dead_lettered, ProcessedText::dead_letters),
             (row.repeated, ProcessedText::duplicates),
+            (row.deduplicated, ProcessedText::ignored),
             (row.waiting, ProcessedText::waiting),
         ];
         let counts = counts.into_iter().filter(|(count, _)| *count > 0);

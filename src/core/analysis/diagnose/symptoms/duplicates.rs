@@ -1,6 +1,7 @@
-//! Measures duplicates. A retry after a failed or interrupted call is not a duplicate.
+//! Measures duplicates. A retry after a failed or interrupted call is not a duplicate, and neither
+//! is a repeat that an idempotent listener ignores.
 
-use lockstep_sim::base::ids::{ClientId, GroupId};
+use lockstep_sim::base::ids::{ClientId, GroupId, Ms};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
@@ -30,10 +31,16 @@ pub(super) fn duplicated(
             && is_scripted(observer.run.world, a.client)
             && receipts.nth(1).is_none()
     };
+    // The call that ends later is the repeat.
+    let is_ignored = |a: &Call, b: &Call| {
+        let end_ms = a.end.zip(b.end).map_or(Ms::MAX, |(a, b)| observer.at_ms(a.max(b)));
+        observer.run.world.shared.names.is_idempotent(group, end_ms)
+    };
     let repeats = |success: &Call, other: &Call| {
         other.start != success.start
             && is_duplicate(observer, success.client, other.client)
             && !is_one_delivery(success, other)
+            && !is_ignored(success, other)
             && (other.succeeded || Some(other.start) > success.end || observer.is_running(other))
     };
     let calls = history.calls.iter();

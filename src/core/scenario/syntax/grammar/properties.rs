@@ -1,4 +1,4 @@
-//! Grammar of the properties of 4.x consumers.
+//! Grammar of the properties of consumers.
 
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::property::{Property, Strategy};
@@ -11,8 +11,8 @@ use crate::syntax::span::{Name, Spanned};
 /// Declarations, which may also follow `at <time>`.
 pub(super) const PROPERTIES: Section = Section {
     name: "properties",
-    title: "Client IDs, allocation and broadcasting",
-    intro: "These statements configure 4.x consumers. After `at`, they apply to processes that start afterwards.",
+    title: "Client IDs, allocation, broadcasting and idempotence",
+    intro: "The first three statements configure 4.x consumers. After `at`, they apply to processes that start afterwards.",
     forms: &[
         form(
             "client-id of <consumer> is <word:client-id>",
@@ -34,6 +34,13 @@ pub(super) const PROPERTIES: Section = Section {
             "clustering",
             "message-model of billing is broadcasting",
             Make::Action(message_model),
+        ),
+        form(
+            "listener of <group> is idempotent",
+            "The listener recognises a message that the consumer group has already processed. The repeat is delivered and acknowledged, but has no second effect and does not count as `handled`. This is application code, not a RocketMQ setting. It applies at once, also to gRPC consumers.",
+            "every successful call has an effect",
+            "listener of billing is idempotent",
+            Make::Action(idempotent),
         ),
     ],
 };
@@ -60,4 +67,9 @@ fn message_model(c: &Captures) -> Option<Action> {
     let owner = c.name("group")?;
     let broadcasting = c.has("broadcasting");
     set(&owner, &Property::MessageModel { group: owner.value.clone(), broadcasting })
+}
+
+fn idempotent(c: &Captures) -> Option<Action> {
+    let owner = c.name("group")?;
+    set(&owner, &Property::Idempotent { group: owner.value.clone() })
 }
