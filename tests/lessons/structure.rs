@@ -5,11 +5,12 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use lockstep_scenario::{check, missing_translations, parse, play, Evidence, Lang, Program, State};
+use lockstep_scenario::{check, missing_translations, parse, play, solution, Evidence, Lang, Program, State};
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 
+use crate::core_course::is_core;
 use crate::support;
 
 const LESSONS: &str = "www/lessons";
@@ -32,7 +33,7 @@ fn names_sort_by_chapter_and_lesson() {
             && bytes.get(2) == Some(&b'-')
             && digit(3)
             && bytes.get(4) == Some(&b'-');
-        if fits {
+        if fits || is_core(name) {
             Vec::new()
         } else {
             vec![format!("{name}: not `chapter-lesson-name.scn`")]
@@ -72,6 +73,8 @@ fn lessons_have_all_required_parts() {
         let program = program(name, text);
         let framing = &program.framing;
         let whole = !is_repaired(name);
+        // The focus view, for which the core course is written, has no tip and no what-if.
+        let is_library = whole && !is_core(name);
         let last_beat = program.beats.last().map_or(0, |beat| beat.at_ms);
         let addresses = framing.sources.iter().all(|source| source.starts_with("https://"));
         let links_out = framing.see.iter().any(|see| see.contains("https://"));
@@ -86,12 +89,12 @@ fn lessons_have_all_required_parts() {
             ("no question", whole && framing.question.en.is_empty()),
             ("no source or see link", whole && framing.sources.is_empty() && !links_out),
             ("a source that is no address", !addresses),
-            ("no watch", whole && framing.watch.en.is_empty()),
+            ("no watch", is_library && framing.watch.en.is_empty()),
             ("no ask", whole && program.asks.is_empty()),
             ("an ask that nothing answers", program.asks.iter().any(|a| a.at_ms >= last_beat)),
             ("no goal", whole && program.goals.is_empty()),
             ("a goal without three hints", program.goals.iter().any(|g| g.hints.len() != 3)),
-            ("no twist", whole && framing.twists.is_empty()),
+            ("no twist", is_library && framing.twists.is_empty()),
         ];
         wrong
             .iter()
@@ -113,6 +116,11 @@ fn lesson_with_a_violation_has_a_fixed_counterpart() {
         linked.extend(repaired.clone());
         match (&repaired, target) {
             (Some(id), None) => vec![format!("{name}: no lesson {id}")],
+            // A core lesson's fixed version is the run with its exercise solved.
+            (None, _) if is_core(name) => {
+                let fixed = play(&self::program(name, &solution(text).unwrap()));
+                fixed.violations().iter().map(|_| format!("{name}: the fix breaks a guarantee")).collect()
+            }
             (None, _) if breaks => vec![format!("{name}: a guarantee breaks, and no `repaired`")],
             (Some(_), Some((id, text)))
                 if !play(&self::program(id, text)).violations().is_empty() =>

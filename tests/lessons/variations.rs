@@ -6,6 +6,8 @@ use std::path::PathBuf;
 
 use lockstep_scenario::{achieved, check, load, play, Evidence, Program, State};
 
+use crate::core_course::is_core;
+
 /// A section of `tests/lessons/changes.txt`.
 struct Change {
     lesson: String,
@@ -153,8 +155,9 @@ fn every_goal_and_twist_has_an_entry() {
         if path.extension().is_none_or(|e| e != "scn") || name.ends_with("-repaired") {
             continue;
         }
-        let wanted = ["goal", "twist"].map(|kind| format!("{name} {kind}"));
-        missing.extend(wanted.into_iter().filter(|name| !tried.contains(name)));
+        let kinds = if is_core(&name) { &["goal"][..] } else { &["goal", "twist"] };
+        let wanted = kinds.iter().map(|kind| format!("{name} {kind}"));
+        missing.extend(wanted.filter(|name| !tried.contains(name)));
     }
     missing.sort();
     assert!(missing.is_empty(), "not in tests/lessons/changes.txt: {}", missing.join(", "));

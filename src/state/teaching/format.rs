@@ -125,19 +125,22 @@ pub(crate) fn read<T>(
     parse: fn(&str) -> Result<T, FormatError>,
 ) -> Result<T, FormatError> {
     let is_source = |line: &str| line.trim_start_matches(is_blank).starts_with('|');
-    let with_soft_breaks_as = |new: &str| {
+    let parse_with = |soft_break: &str, splits_source: bool| {
         let line = |line: &str| {
             let has_more_source = line.split(is_line_break).nth(1).is_some_and(is_source);
             // Results are stored under a hash of a scenario's source, so a line of it is not changed.
-            match is_source(line) && !(has_more_source && new == "\n") {
+            match is_source(line) {
+                true if has_more_source && splits_source => line.replace(is_line_break, "\n"),
                 true => line.to_owned(),
-                false => line.replace(is_line_break, new),
+                false => line.replace(is_line_break, soft_break),
             }
         };
-        split_lines(text).map(line).collect::<Vec<_>>().join("\n")
+        parse(&split_lines(text).map(line).collect::<Vec<_>>().join("\n"))
     };
-    parse(&with_soft_breaks_as("\n"))
-        .or_else(|error| parse(&with_soft_breaks_as(" ")).map_err(|_| error))
+    // How a source is read must not depend on the other lines, which printing rewrites.
+    parse_with("\n", true).or_else(|error| {
+        parse_with(" ", true).or_else(|_| parse_with(" ", false)).map_err(|_| error)
+    })
 }
 
 /// Returns the lines that are neither blank nor a Markdown code fence.

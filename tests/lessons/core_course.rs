@@ -1,0 +1,134 @@
+//! The core course starts from zero: each lesson is small and has a switch that fixes it, and no
+//! text uses a glossary term before a step has introduced it.
+
+use std::collections::BTreeSet;
+
+use lockstep_i18n::glossary::{pieces, Piece};
+use lockstep_i18n::Locale;
+use lockstep_scenario::{load, play};
+
+use crate::support;
+
+/// The steps that explain glossary terms: lesson, step and the terms' ids.
+const INTRODUCTIONS: &[(usize, usize, &[&str])] = &[
+    (1, 1, &["producer"]),
+    (1, 2, &["broker", "queue"]),
+    (1, 3, &["consumer", "listener"]),
+    (2, 1, &["topic"]),
+    (2, 2, &["message-group", "selector"]),
+    (3, 1, &["initialized"]),
+    (3, 2, &["ready"]),
+    (4, 1, &["in-flight"]),
+    (5, 1, &["acknowledged", "offset"]),
+    (5, 2, &["consumer-offset", "lag"]),
+    (6, 1, &["consumer-group", "lock"]),
+    (6, 2, &["rebalance"]),
+    (7, 1, &["lease"]),
+    (8, 1, &["waiting-for-a-retry", "suspended"]),
+    (8, 2, &["blocked"]),
+    (9, 1, &["max-reconsume-times"]),
+    (9, 2, &["dead-letter"]),
+    (10, 1, &["commit"]),
+    (10, 3, &["idempotent"]),
+    (11, 1, &["gRPC-client", "SimpleConsumer"]),
+    (11, 2, &["invisible-time", "FIFO"]),
+    (12, 2, &["scheduled", "delay-level"]),
+];
+
+/// The position of the texts that follow a lesson's last step.
+const END: usize = usize::MAX;
+
+pub(crate) fn is_core(name: &str) -> bool {
+    name.starts_with("core-")
+}
+
+fn course() -> Vec<(String, String)> {
+    support::texts("www/lessons").into_iter().filter(|(name, _)| is_core(name)).collect()
+}
+
+/// A text that the learner reads, in one language.
+struct Passage<'a> {
+    keyword: &'a str,
+    /// The number of steps that have been shown, including this one.
+    step: usize,
+    locale: Locale,
+    text: &'a str,
+}
+
+fn passages(source: &str) -> Vec<Passage<'_>> {
+    let (mut all, mut steps) = (Vec::<Passage<'_>>::new(), 0);
+    for (keyword, text) in source.lines().filter_map(|line| line.split_once(' ')) {
+        steps += usize::from(keyword == "beat");
+        let (step, text) = match keyword {
+            "zh" => {
+                let Passage { keyword, step, .. } = *all.last().unwrap();
+                all.push(Passage { keyword, step, locale: Locale::Zh, text });
+                continue;
+            }
+            "question" => (0, text),
+            "event" | "label" => (0, text.split_once(':').unwrap().1),
+            "beat" | "ask" => (steps, text),
+            "callout" => (steps, text.split_once(':').unwrap().1),
+            "goal" => (END, text.rsplit_once(" when ").unwrap().0),
+            // A title may announce the terms that its lesson introduces.
+            "title" | "about" | "hint" | "control" | "solved" | "practice" => (END, text),
+            _ => continue,
+        };
+        all.push(Passage { keyword, step, locale: Locale::En, text });
+    }
+    all
+}
+
+fn terms(passage: &Passage<'_>) -> BTreeSet<String> {
+    let id = |piece| match piece {
+        Piece::Term(_, term) => Some(term.id()),
+        _ => None,
+    };
+    pieces(passage.locale, passage.text).into_iter().filter_map(id).collect()
+}
+
+#[test]
+fn no_term_is_used_before_a_step_has_introduced_it() {
+    let mut faults = Vec::new();
+    for (lesson, (name, source)) in (1..).zip(course()) {
+        for passage in passages(&source) {
+            let earlier = INTRODUCTIONS.iter().filter(|of| (of.0, of.1) <= (lesson, passage.step));
+            let known: Vec<&str> = earlier.flat_map(|of| of.2).copied().collect();
+            let early = terms(&passage).into_iter().filter(|id| !known.contains(&id.as_str()));
+            faults.extend(early.map(|id| format!("{name}: {id} in {}", passage.text.trim())));
+        }
+    }
+    assert!(faults.is_empty(), "\n{}", faults.join("\n"));
+}
+
+#[test]
+fn a_step_introduces_at_most_two_terms_and_names_them_in_both_languages() {
+    let course = course();
+    for &(lesson, step, introduced) in INTRODUCTIONS {
+        let (name, source) = &course[lesson - 1];
+        let captions = passages(source).into_iter().filter(|p| p.keyword == "beat");
+        let used: Vec<_> = captions.filter(|p| p.step == step).map(|p| terms(&p)).collect();
+        assert!(introduced.len() <= 2 && used.len() == 2, "{name}, step {step}");
+        for id in introduced {
+            assert!(used.iter().all(|terms| terms.contains(*id)), "{name}, step {step}: {id}");
+        }
+    }
+}
+
+#[test]
+fn each_of_the_twelve_lessons_has_a_few_named_messages_and_a_switch() {
+    let course = course();
+    assert_eq!(course.len(), 12);
+    for (name, source) in course {
+        let session = play(&load(&source).unwrap());
+        let messages = session.world().shared.messages.len();
+        let count = |keyword| {
+            passages(&source).iter().filter(|p| (p.keyword, p.locale) == (keyword, Locale::En)).count()
+        };
+        let events = source.lines().filter_map(|line| line.strip_prefix("event ")?.split_once(':'));
+        let named: usize = events.map(|(labels, _)| labels.split_whitespace().count()).sum();
+        assert!(messages <= 6 && named == messages, "{name}: {named} of {messages} are named");
+        assert_eq!(count("callout"), count("beat"), "{name}: a step marks nothing");
+        assert_eq!([count("control"), count("solved")], [1, 1], "{name}");
+    }
+}
