@@ -115,7 +115,7 @@ crate::catalogue! {
         use_fix(text: &str) = "Use {text}", "改用 {text}";
         add_fix(text: &str) = "Add {text}", "添加 {text}";
         hold(holding: usize, all: usize) = "{holding} of {all} passed", "{holding}/{all} 通过";
-        hold_changed(holding: usize, all: usize, before: usize) = "{holding} of {all} passed; {before} passed before your edit but not after", "{holding}/{all} 通过，{before} 条在修改后不再通过";
+        hold_changed(holding: usize, all: usize, before: usize) = "{holding} of {all} passed; your edit broke {before}", "{holding}/{all} 通过，{before} 条在修改后不再通过";
         line(line: u32) = "line {line}", "第 {line} 行";
         lines(count: usize) = "{count} ‹line|lines›", "{count} 行";
         of(index: usize, count: usize) = "{index} of {count}", "{index}/{count}";

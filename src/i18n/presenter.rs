@@ -10,8 +10,8 @@ crate::catalogue! {
         open_notes = "Open speaker notes in a second window", "在第二个窗口中打开演讲者备注";
         popup_blocked = "The browser blocked the notes window. Allow pop-ups for this page and try again.", "浏览器拦截了备注窗口。请允许此页面弹出窗口后重试。";
         slides_key = "Presentation mode: previous / next slide", "演示模式：上一页 / 下一页";
-        slides = "Slides", "页面列表";
-        intro = "Introduction", "课程引入";
+        slides = "Slides", "幻灯片列表";
+        intro = "Introduction", "课程导入";
         question = "Question", "问题";
         answer = "Answer", "答案";
         outcome = "End of the run", "运行结束";

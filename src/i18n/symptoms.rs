@@ -58,7 +58,7 @@ crate::catalogue! {
         unknown = "Not identified. The evidence shows when the symptom occurred; the explanation of the message and the log have the details.", "未能确定。诊断依据列出了现象发生的时刻，详情请查看该消息的原因分析和日志。";
     }
     with {
-        delay_not_applied(time: &str) = "Its delay of {time} was ignored: timers need a 5.x broker.", "{time} 的延迟被忽略：定时消息需要 5.x Broker。";
+        delay_not_applied(time: &str) = "Its delay of {time} was ignored: arbitrary delays require a 5.x broker.", "{time} 的延迟被忽略：定时消息需要 5.x Broker。";
         shutdown_did_not_wait(client: &str, wait: &str) = "{client} shut down while listener calls were still running: awaitTerminationMillisWhenShutdown, the time that shutdown waits for them, is {wait}. The calls finished after the consumer offset had been committed, so their results were discarded and the messages were delivered again.", "{client} 停止时监听器仍在运行，而停止过程最多只等待 {wait}（awaitTerminationMillisWhenShutdown）。这些调用在消费位点提交之后才结束，消费结果被丢弃，消息因此被重新投递。";
         consumer_crashed(client: &str) = "{client} crashed before its consumer offset or ack reached the broker, so the messages were delivered again. RocketMQ delivers at least once: make the listener idempotent.", "{client} 崩溃时，消费位点或确认（ack）尚未到达 Broker，消息因此被重新投递。RocketMQ 保证至少投递一次，消费逻辑需要做到幂等。";
         queue_reassigned(from: &str, to: &str) = "A rebalance moved the queue from {from} to {to} before {from} had committed its progress, so {to} started from an older consumer offset. RocketMQ delivers at least once: make the listener idempotent.", "重平衡把队列从 {from} 分配给了 {to}，而 {from} 尚未提交消费进度，{to} 因此从较旧的位点开始消费。RocketMQ 保证至少投递一次，消费逻辑需要做到幂等。";

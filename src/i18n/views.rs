@@ -120,8 +120,8 @@ crate::catalogue! {
         messages(count: &str) = "messages: {count}", "消息：{count}";
         attempts(label: &str, count: u32) = "{label} failed {count} ‹time|times›", "{label} 失败 {count} 次";
         repeated(count: u32) = "duplicates: {count}", "重复消费：{count}";
-        earlier(count: &str) = "← {count} earlier", "← 前 {count} 条";
-        later(count: &str) = "{count} later →", "后 {count} 条 →";
+        earlier(count: &str) = "← {count} earlier", "← 前面还有 {count} 条";
+        later(count: &str) = "{count} later →", "后面还有 {count} 条 →";
         hidden(count: &str) = "Message groups not shown: {count}", "未显示的消息组：{count}";
         alt(group: &str, count: &str) = "Order in which the messages of {group} were sent, stored, delivered, processed and acknowledged ({count} in total).", "{group} 的 {count} 条消息在发送、存储、投递、处理和确认各阶段的顺序。";
         nth(count: u32) = "{count}×", "第 {count} 次";

@@ -19,8 +19,8 @@ crate::catalogue! {
         offsets = "offset commit", "位点提交";
         query = "query request", "查询请求";
         query_answer = "query response", "查询响应";
-        send_back = "message send-back request", "消息发回请求";
-        send_back_answer = "message send-back response", "消息发回响应";
+        send_back = "request to return a failed message", "发回失败消息的请求";
+        send_back_answer = "response to a returned message", "对发回消息的响应";
         heartbeat = "heartbeat", "心跳";
         unregister = "unregister request", "注销请求";
         notification = "notification", "通知";
