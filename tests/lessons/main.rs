@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
 mod core_course;
+mod focus_view;
 mod hints;
 mod practice;
 mod structure;
