@@ -257,7 +257,7 @@ mod tests {
         // T1 is still delayed; it was sent to the topic that cancel subscribes to.
         assert_eq!(
             names("07-1-unpaid-order-30m"),
-            ["cancel", "shop", "cancel", "cancel", "cancel"]
+            ["cancel", "shop", "cancel", "cancel", "cancel", "shop"]
         );
     }
 
