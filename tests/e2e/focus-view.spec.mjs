@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 
 import { caption, fixFrameRate, next, openAt, settled, skipToNext } from './focus-view.mjs';
-import { expect, state, test, until } from './page.mjs';
+import { expect, openText, state, test, until } from './page.mjs';
 
 test.use({ pacing: null, chosenScreen: null, viewport: { width: 1440, height: 900 } });
 test.beforeEach(({ page }) => fixFrameRate(page));
@@ -114,8 +114,15 @@ test('a manual action shows its outcome before the exercise, and Back keeps it',
 });
 
 test('an exercise without a named control states the change once it is made', async ({ page }) => {
-  await openAt(page, '09-3-four-to-eight', 'b=5');
+  const lesson = `${NO_STEPS}at 4s p1 sends A3
+beat 3s A1 and A2 are processed.
+goal Send A3 later.  when A3 stored at 9s
+hint In the line \`at 4s\`, replace \`4s\` with \`9s\`.
+run until 10s
+`;
+  await openText(page, lesson, 3_000);
   await next(page).click();
+  await expect(page.getByTestId('solve')).toBeVisible();
   await expect(caption(page)).not.toContainText('replace 4s with 9s');
   await page.getByTestId('solve').click();
   await expect(caption(page)).toContainText('replace 4s with 9s');
