@@ -59,7 +59,7 @@ test('a link to a time opens the Lesson tab', async ({ page }) => {
 test('without a declaration, the topic that the caption names is scrolled into view', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const lesson = readFileSync(new URL('../../www/lessons/01-4-topic-types.scn', import.meta.url), 'utf8');
-  await openText(page, lesson.replace(/^show /gm, '# show '), 7_000);
+  await openText(page, lesson.replace(/^(show .*|callout .*\nzh .*)\n/gm, ''), 7_000);
   await page.getByRole('tab', { name: 'Lesson' }).click();
   await expect(page.locator('.folded', { hasText: 'everything' })).toBeInViewport();
 });
