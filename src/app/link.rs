@@ -254,11 +254,10 @@ fn write(entry: Entry, link: &str) {
 
 /// Parses the `c` parameter: a variant name or a lesson id.
 fn parse_comparison(name: &str) -> With {
+    let is_lesson = name.starts_with(|c: char| c.is_ascii_digit()) || name.starts_with("core-");
     match Variant::of_name(name) {
         Some(variant) => With::Run(Against::Variant(variant)),
-        None if name.starts_with(|c: char| c.is_ascii_digit()) && name.bytes().all(is_id) => {
-            With::Run(Against::Lesson(name.into()))
-        }
+        None if is_lesson && name.bytes().all(is_id) => With::Run(Against::Lesson(name.into())),
         None => With::Damaged,
     }
 }

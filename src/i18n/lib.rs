@@ -6,6 +6,8 @@ pub mod cli;
 pub mod commit_log;
 pub mod compare;
 mod compat;
+#[doc(hidden)]
+pub mod course;
 mod deployment;
 pub mod diagnostics;
 pub mod embed;

@@ -96,6 +96,7 @@ mod tests {
         every![
             crate::cli::CliText,
             crate::welcome::WelcomeText,
+            crate::course::CourseText,
             crate::focus_view::SceneText,
             crate::focus_view::FocusText,
             crate::commit_log::CommitLogText,

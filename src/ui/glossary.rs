@@ -14,7 +14,7 @@ use super::token::{size, Hue, Look, Token, TokenState};
 use crate::i18n::glossary::{pieces, GlossaryText, Piece, Shape, Term, TERMS};
 use crate::i18n::Locale;
 use crate::platform::viewport;
-use crate::state::lesson::catalogue::{all, LessonPosition};
+use crate::state::lesson::catalogue::{listed, LessonPosition};
 use crate::state::msg::Msg;
 
 /// Hover delay before the popover opens, and grace period before it closes, in ms.
@@ -203,7 +203,7 @@ fn lesson_link(term: &Term, reader: &Reader, card: Option<&AttrValue>) -> Html {
     let Reader { locale, lesson, on } = reader;
     let texts = GlossaryText(*locale);
     let is_place = |place: &LessonPosition| (place.chapter_number, place.number) == term.lesson;
-    let Some(place) = all().find(is_place) else { return Html::default() };
+    let Some(place) = listed().find(is_place) else { return Html::default() };
     if *lesson == Some(term.lesson) {
         return html! { <span key="taught" class="small muted">{ texts.here() }</span> };
     }

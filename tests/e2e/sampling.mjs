@@ -2,8 +2,8 @@
 // `cargo xtask test --full` sets LOCKSTEP_WHOLE, which selects everything.
 import { readdirSync } from 'node:fs';
 
-/** Lessons that are always tested. A chapter without one here contributes its first lesson. */
-const ALWAYS = ['06-2-invisible-time', '08-3-reset-while-it-runs'];
+/** Prefixes of the lessons that are always tested. A chapter without one here contributes its first lesson. */
+const ALWAYS = ['06-2-invisible-time', '08-3-reset-while-it-runs', 'core-'];
 
 const isFull = 'LOCKSTEP_WHOLE' in process.env;
 

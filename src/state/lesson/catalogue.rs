@@ -1,9 +1,12 @@
-//! The lesson catalogue: order and numbering. Metadata comes from the lesson files.
+//! The lesson catalogue: the core course and the library, with their order and numbering. Metadata
+//! comes from the lesson files.
 
 use std::sync::OnceLock;
 
+use lockstep_scenario::Program;
 use lockstep_sim::base::ids::Ms;
 
+use crate::i18n::course::CourseText;
 use crate::i18n::picker::{Chapter, PickerText};
 use crate::i18n::Locale;
 use crate::state::lesson::released;
@@ -52,15 +55,19 @@ impl Lesson {
 }
 
 /// All lessons, sorted by their ids. An id begins with the numbers of its chapter and of the
-/// lesson in it: `05-1-poison-message`. A repaired version has the number of its lesson.
+/// lesson in it: `05-1-poison-message`. A repaired version has the number of its lesson. The ids of
+/// the core course have `core` in place of a chapter: `core-07-consumer-crash`.
 pub const LESSONS: &[Lesson] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
+
+/// The chapter number of the core course, which is no chapter of the library.
+const CORE: usize = 0;
 
 /// A lesson's position in the catalogue.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct LessonPosition {
-    /// Its chapter.
+    /// Its chapter; [`Chapter::More`] in the core course.
     pub chapter: Chapter,
-    /// Number of the chapter.
+    /// Number of the chapter; 0 in the core course.
     pub chapter_number: usize,
     /// Lesson number within the chapter, taken from the id.
     pub number: usize,
@@ -92,16 +99,31 @@ impl LessonPosition {
             true => texts.repaired().to_owned(),
             false => texts.minutes(self.lesson.minutes),
         };
-        format!("{} · {lesson} · {last}", self.chapter.name(locale))
+        format!("{} · {lesson} · {last}", self.section_name(locale))
     }
 
-    /// Formats the lesson number, as in `5.1`.
+    /// Formats the lesson number: `5.1` in the library, `C7` in the core course.
     pub fn number_text(&self) -> String {
-        format!("{}.{}", self.chapter_number, self.number)
+        match self.is_core() {
+            true => format!("C{}", self.number),
+            false => format!("{}.{}", self.chapter_number, self.number),
+        }
+    }
+
+    pub(crate) fn is_core(&self) -> bool {
+        self.chapter_number == CORE
+    }
+
+    /// Returns the name of the lesson's chapter, or of the core course.
+    pub(crate) fn section_name(&self, locale: Locale) -> &'static str {
+        match self.is_core() {
+            true => CourseText(locale).core_course(),
+            false => self.chapter.name(locale),
+        }
     }
 }
 
-/// Parses the chapter and lesson numbers of an id; a missing number is 0.
+/// Parses the chapter and lesson numbers of an id; a missing number, as in `core-07`, is 0.
 fn numbers(id: &str) -> (usize, usize) {
     let mut parts = id.split('-').map(|part| part.parse().unwrap_or(0));
     (parts.next().unwrap_or(0), parts.next().unwrap_or(0))
@@ -125,9 +147,20 @@ fn positions() -> &'static [LessonPosition] {
     })
 }
 
-/// Returns all lessons in order, except repaired versions, which their lessons link to.
+/// Returns the lessons of the library in order, except repaired versions, which their lessons link
+/// to.
 pub fn all() -> impl Iterator<Item = LessonPosition> {
-    positions().iter().filter(|place| !place.lesson.is_repaired()).copied()
+    positions().iter().filter(|place| !place.is_core() && !place.lesson.is_repaired()).copied()
+}
+
+/// Returns the lessons of the core course in order.
+pub(crate) fn core_course() -> impl Iterator<Item = LessonPosition> {
+    positions().iter().filter(|place| place.is_core()).copied()
+}
+
+/// Returns the lessons of the core course, and then those of the library.
+pub(crate) fn listed() -> impl Iterator<Item = LessonPosition> {
+    core_course().chain(all())
 }
 
 /// Returns the id of the lesson that has the given English title, or had it in a release.
@@ -136,10 +169,21 @@ pub fn titled(title: &str) -> Option<&'static str> {
     released::titled(title).or_else(current)
 }
 
-/// Returns the lesson that follows a lesson or its repaired version; `None` after the last.
+/// Returns the id of the lesson that a scenario has the title of. A core lesson may share its title
+/// with a lesson of the library; its question tells them apart.
+pub(crate) fn lesson_of(program: &Program) -> Option<&'static str> {
+    let (title, question) = (&*program.title.en, &*program.framing.question.en);
+    let mut core = core_course().map(|place| place.lesson);
+    let same = core.find(|lesson| (lesson.title.0, lesson.question.0) == (title, question));
+    same.map(|lesson| lesson.id).or_else(|| titled(title))
+}
+
+/// Returns the lesson that follows a lesson or its repaired version; `None` after the last of the
+/// core course and after the last of the library.
 pub fn next_of(id: &str) -> Option<LessonPosition> {
     let here = numbers(id);
-    all().skip_while(|place| (place.chapter_number, place.number) != here).nth(1)
+    let next = listed().skip_while(|place| (place.chapter_number, place.number) != here).nth(1);
+    next.filter(|next| next.is_core() == (here.0 == CORE))
 }
 
 #[cfg(test)]
@@ -148,7 +192,7 @@ mod tests {
 
     #[test]
     fn every_lesson_is_numbered_once() {
-        let mut numbers: Vec<String> = all().map(|place| place.number_text()).collect();
+        let mut numbers: Vec<String> = listed().map(|place| place.number_text()).collect();
         let count = LESSONS.iter().filter(|lesson| !lesson.is_repaired()).count();
         assert_eq!(numbers.len(), count);
         numbers.sort();
@@ -157,11 +201,44 @@ mod tests {
     }
 
     #[test]
-    fn a_title_is_the_title_of_one_lesson() {
-        for lesson in LESSONS {
+    fn a_title_is_the_title_of_one_library_lesson() {
+        for lesson in positions().iter().filter(|place| !place.is_core()).map(|place| place.lesson) {
             assert_eq!(titled(lesson.title.0), Some(lesson.id));
         }
         assert_eq!(titled(""), None);
+    }
+
+    #[test]
+    fn every_lesson_is_recognized_by_its_source() {
+        const SOURCES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
+        for (id, source) in SOURCES {
+            let program = lockstep_scenario::load(source).ok();
+            assert_eq!(program.as_ref().and_then(lesson_of), Some(*id));
+        }
+    }
+
+    #[test]
+    fn the_core_course_is_a_sequence_apart_from_the_library() {
+        let first = core_course().next();
+        let sequence = std::iter::successors(first, |place| next_of(place.lesson.id));
+        let numbers: Vec<String> = sequence.map(|place| place.number_text()).collect();
+        assert_eq!(numbers, (1..=12).map(|number| format!("C{number}")).collect::<Vec<_>>());
+        assert!(all().all(|place| place.chapter != Chapter::More));
+        let seventh = LessonPosition::of("core-07-consumer-crash").map(|p| p.text(Locale::En));
+        assert!(seventh.is_some_and(|text| text.starts_with("Core course · lesson 7 of 12 · ")));
+    }
+
+    #[test]
+    fn the_core_course_takes_about_45_minutes() {
+        let minutes: usize = core_course().map(|place| place.lesson.minutes).sum();
+        assert!((40..=50).contains(&minutes), "{minutes} minutes");
+    }
+
+    #[test]
+    fn every_core_lesson_has_a_subtitle() {
+        for place in core_course() {
+            assert!(CourseText(Locale::En).subtitle(place.lesson.id).is_some(), "{place:?}");
+        }
     }
 
     #[test]
@@ -191,7 +268,7 @@ mod tests {
 
     #[test]
     fn a_lesson_takes_three_to_six_minutes() {
-        for place in all() {
+        for place in listed() {
             let minutes = place.lesson.minutes;
             assert!((3..=6).contains(&minutes), "{}: {minutes} minutes", place.lesson.id);
         }

@@ -15,7 +15,7 @@ pub mod question;
 pub(crate) mod recorded;
 mod released;
 pub mod scenario;
-mod search;
+pub(crate) mod search;
 #[cfg(any(target_arch = "wasm32", test))]
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
 pub(crate) mod stops;

@@ -2,6 +2,8 @@
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 
+#[cfg(any(target_arch = "wasm32", test))]
+use super::catalogue::listed;
 use super::catalogue::{all, LessonPosition, LESSONS};
 use crate::i18n::Locale;
 
@@ -20,18 +22,17 @@ enum Match {
 
 impl LessonPosition {
     /// Whether every search word matches the lesson's text in either language, its keywords, its
-    /// code, or a prefix of its number (`5.1`, `05-1`, `5-1`, `5.`, or the chapter number `5`).
+    /// code, or a prefix of its number (`5.1`, `05-1`, `5-1`, `5.`, the chapter number `5`, or `C7`).
     pub fn is_found(&self, locale: Locale, words: &str) -> bool {
         self.matches(locale, words).is_some()
     }
 
     fn matches(&self, locale: Locale, query: &str) -> Option<Match> {
         let lesson = self.lesson;
-        let index = LESSONS.iter().position(|other| other.id == lesson.id);
-        let (keywords, code) = index.map_or(("", ""), |index| TERMS[index]);
+        let (keywords, code) = self.terms();
         let headline = [lesson.title.0, lesson.title.1, keywords].join(" ").to_lowercase();
         let (question, about) = (lesson.question, lesson.about);
-        let chapter = self.chapter.name(locale);
+        let chapter = self.section_name(locale);
         let text = [question.0, question.1, about.0, about.1, lesson.id, chapter, code, &headline];
         let text = text.join(" ").to_lowercase();
         let query = query.to_lowercase();
@@ -48,8 +49,16 @@ impl LessonPosition {
         })
     }
 
+    fn terms(&self) -> (&'static str, &'static str) {
+        let index = LESSONS.iter().position(|other| other.id == self.lesson.id);
+        index.map_or(("", ""), |index| TERMS[index])
+    }
+
     /// Whether a word is the lesson's number or its chapter prefix.
     fn is_number(&self, word: &str) -> bool {
+        if self.is_core() {
+            return word.strip_prefix('c').is_some_and(|number| number.parse() == Ok(self.number));
+        }
         let mut parts = word.splitn(2, ['.', '-', '．', '。']);
         let chapter = parts.next().and_then(|part| part.parse().ok());
         chapter == Some(self.chapter_number)
@@ -57,24 +66,34 @@ impl LessonPosition {
     }
 }
 
-/// Searches the lessons. Matches by number come first, then those by keyword and title.
+/// Searches the library. Matches by number come first, then those by keyword and title.
 pub fn find(locale: Locale, words: &str) -> Vec<LessonPosition> {
+    find_among(&all().collect::<Vec<_>>(), locale, words)
+}
+
+/// Like [`find`], and includes the core course.
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) fn find_listed(locale: Locale, words: &str) -> Vec<LessonPosition> {
+    find_among(&listed().collect::<Vec<_>>(), locale, words)
+}
+
+fn find_among(lessons: &[LessonPosition], locale: Locale, words: &str) -> Vec<LessonPosition> {
     let mut found: Vec<_> =
-        all().filter_map(|place| Some((place.matches(locale, words)?, place))).collect();
+        lessons.iter().filter_map(|place| Some((place.matches(locale, words)?, *place))).collect();
     found.order_by_key(|(quality, _)| *quality);
     match found.is_empty() {
-        true => find_partly(locale, words),
+        true => find_partly(lessons, locale, words),
         false => found.into_iter().map(|(_, place)| place).collect(),
     }
 }
 
 /// Finds the lessons that match at least half of the words, those with the most first.
-fn find_partly(locale: Locale, words: &str) -> Vec<LessonPosition> {
+fn find_partly(lessons: &[LessonPosition], locale: Locale, words: &str) -> Vec<LessonPosition> {
     // Shorter words, such as "my" and "up", occur inside many others.
     let words: Vec<&str> = words.split_whitespace().filter(|word| word.len() > 2).collect();
     let missed =
         |place: &LessonPosition| words.iter().filter(|w| !place.is_found(locale, w)).count();
-    let mut found: Vec<_> = all().map(|place| (missed(&place), place)).collect();
+    let mut found: Vec<_> = lessons.iter().map(|place| (missed(place), *place)).collect();
     found.retain(|(missed, _)| !words.is_empty() && missed * 2 <= words.len());
     found.order_by_key(|(missed, _)| *missed);
     found.into_iter().map(|(_, place)| place).collect()
@@ -99,6 +118,15 @@ mod tests {
         let fifth = |number: &&String| number.starts_with("5.");
         assert!(found("5.").iter().take_while(fifth).count() > 4);
         assert!(found("5.99").is_empty());
+    }
+
+    #[test]
+    fn a_core_lesson_is_found_by_its_number_and_its_title() {
+        for place in listed().filter(LessonPosition::is_core) {
+            assert_eq!(find_listed(Locale::En, &place.number_text()).first(), Some(&place));
+            assert!(find_listed(Locale::Zh, place.lesson.title.1).contains(&place));
+            assert!(!find(Locale::En, place.lesson.title.0).contains(&place));
+        }
     }
 
     #[test]

@@ -179,7 +179,7 @@ pub fn whole_number(word: &str) -> Option<u32> {
 pub(crate) fn find_lesson(name: &str) -> Option<LessonPosition> {
     let id = canonical(name);
     LessonPosition::of(id.trim_end_matches(".scn"))
-        .or_else(|| catalogue::all().find(|position| position.number_text() == id))
+        .or_else(|| catalogue::listed().find(|place| place.number_text().eq_ignore_ascii_case(&id)))
 }
 
 /// Checks that the first statement of a text is `keyword` with a supported version, and returns

@@ -232,6 +232,12 @@ mod tests {
     }
 
     #[test]
+    fn a_core_lesson_can_be_named_by_its_number() {
+        let results = Results::parse("progress 1\nlesson C7 completed\n").unwrap();
+        assert!(results.of("core-07-consumer-crash").is_some());
+    }
+
+    #[test]
     fn an_import_names_the_lessons_that_it_cannot_match() {
         let report = |file: &str| {
             Results::parse(file).unwrap().import_report(|id| find_lesson(id).is_some(), Locale::En)

@@ -135,7 +135,7 @@ pub fn last_hint(frame: &Frame) -> Option<String> {
 }
 
 /// ID of the introductory lesson.
-const INTRO_LESSON: &str = "01-1-orders-on-four-queues";
+const INTRO_LESSON: &str = "core-01-why-order-matters";
 
 /// Renders a link to the introductory lesson for first-time users on the default lesson.
 fn begin(frame: &Frame, is_new: bool, texts: PanelText, on: &Callback<Msg>) -> Html {

@@ -10,8 +10,9 @@ use yew::prelude::*;
 use crate::i18n::picker::PickerText;
 use crate::i18n::Locale;
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue::{all, find, LessonPosition};
+use crate::state::lesson::catalogue::{listed, LessonPosition};
 use crate::state::lesson::progress::{Mark, Progress};
+use crate::state::lesson::search::find_listed;
 use crate::state::msg::{Msg, Tab};
 use crate::ui::focus;
 use crate::ui::icon::{icon, sized, Icon};
@@ -109,7 +110,7 @@ fn List(props: &ListProps) -> Html {
             words.set(event.target_unchecked_into::<HtmlInputElement>().value());
         })
     };
-    let shown = find(locale, &words);
+    let shown = find_listed(locale, &words);
     // Enter opens the best match, but only if there is a query.
     let best = shown.first().filter(|_| !words.trim().is_empty()).map(|place| place.lesson.id);
     let onenter = {
@@ -137,7 +138,7 @@ fn List(props: &ListProps) -> Html {
         })
     };
     let progress = use_memo((), |()| Progress::load());
-    let lessons: Vec<LessonPosition> = all().collect();
+    let lessons: Vec<LessonPosition> = listed().collect();
     let done = |chapter: Option<usize>| {
         let of = lessons.iter().filter(|p| chapter.is_none_or(|number| p.chapter_number == number));
         let done = of.clone().filter(|p| progress.of(p.lesson.id) == Some(Mark::Done)).count();
@@ -172,7 +173,7 @@ fn List(props: &ListProps) -> Html {
                     html! {
                         <div key={place.lesson.id}>
                             <h3 class="picker-chapter" hidden={!first}>
-                                <span>{ place.chapter_number }{ " " }{ place.chapter.name(locale) }</span>
+                                <span>{ (!place.is_core()).then(|| format!("{} ", place.chapter_number)) }{ place.section_name(locale) }</span>
                                 <span class="picker-done">{ if first { let (done, count) = done(Some(place.chapter_number)); texts.done_of(done, count) } else { String::new() } }</span>
                             </h3>
                             { item(place, best == Some(place.lesson.id), locale, *playing == *place.lesson.id, progress.of(place.lesson.id), &on) }

@@ -103,7 +103,7 @@ pub fn Editor(props: &Props) -> Html {
             <ol class="track-items">{ for (0..track.items.len()).map(|index| row(props, index, &notes_of, &typing)) }</ol>
             <div class="teaching-actions">
                 <select ref={select} aria-label={text.lesson_to_add()}>
-                    { for catalogue::all().enumerate().map(|(index, position)| html! {
+                    { for catalogue::listed().enumerate().map(|(index, position)| html! {
                         <option value={position.lesson.id} selected={index == 0}>{ Content::Lesson(position).title(locale) }</option>
                     }) }
                 </select>

@@ -28,7 +28,7 @@ fn known_lessons(locale: Locale) -> Vec<(String, String)> {
     let stored = store::tracks().into_iter().flat_map(|(_, track)| track.items);
     let own = stored.map(|item| item.content).filter(|content| matches!(content, Content::Own(_)));
     let mut lessons: Vec<(String, String)> = Vec::new();
-    for content in catalogue::all().map(Content::Lesson).chain(own) {
+    for content in catalogue::listed().map(Content::Lesson).chain(own) {
         let id = content.result_id().filter(|id| lessons.iter().all(|(known, _)| known != id));
         lessons.extend(id.map(|id| (id, content.title(locale))));
     }

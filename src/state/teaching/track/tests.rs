@@ -56,7 +56,7 @@ fn the_first_two_tracks_have_notes_for_every_step_in_both_languages() {
 
 #[test]
 fn every_catalogue_lesson_has_a_question_and_a_goal() {
-    for position in catalogue::all() {
+    for position in catalogue::listed() {
         let program = program(position.lesson.id);
         assert!(!program.asks.is_empty() && !program.goals.is_empty(), "{}", position.lesson.id);
     }
