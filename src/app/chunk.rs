@@ -86,6 +86,10 @@ impl Chunk {
         self.code.is_none() && !self.has_failed
     }
 
+    pub(crate) fn has_waiting(&self) -> bool {
+        !self.waiting.is_empty()
+    }
+
     /// Drops the waiting messages, which were meant for another scenario.
     pub(crate) fn forget_waiting(&mut self) {
         self.waiting.clear();
@@ -131,7 +135,7 @@ impl Root {
     /// Renders the state of the download, if the user is waiting for it.
     pub(super) fn chunk_indicator(&self) -> Html {
         let is_wanted = self.wants_workbench()
-            || !self.chunk.waiting.is_empty()
+            || self.chunk.has_waiting()
             || lazy::is_wanted(&self.frame, self.focus.shared.stop);
         let delay = if self.chunk.has_failed { Delay::Failed } else { Delay::Downloading };
         let delay = Some(delay).filter(|_| is_wanted && self.chunk.code.is_none());

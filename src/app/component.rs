@@ -13,9 +13,11 @@ use yew::prelude::*;
 use super::build_frame::frame;
 use super::chunk::{Chunk, Code};
 use super::comparison::ComparisonState;
+use super::course::{CourseState, Resumed};
 use super::fetch::LatestRequest;
 use super::focus_view::FocusState;
 use super::lesson_focus::Follower;
+use super::link::Link;
 use super::persistence::Persistence;
 use super::playback::Playback;
 use super::playground::PlaygroundState;
@@ -50,6 +52,7 @@ pub(super) enum RootMsg {
     Focus(focus_view::Request),
     Playground(playground::Request),
     Teaching(teaching::Request),
+    Resume(Box<Resumed>),
     BookmarksChanged,
     /// The download of the chunk has ended.
     Chunk(Option<&'static Code>),
@@ -87,6 +90,7 @@ pub(super) struct Root {
     pub(super) persistence: Persistence,
     pub(super) slices: Slices,
     pub(super) focus: FocusState,
+    pub(super) course: CourseState,
     pub(super) playground: PlaygroundState,
     pub(super) teaching: TeachingState,
     pub(super) chunk: Chunk,
@@ -122,7 +126,8 @@ impl Component for Root {
             ViewState { dark: settings.apply(false), size: DEFAULT_SIZE, ..ViewState::default() };
         splitter::restore();
         let began_with_welcome = is_first_visit();
-        let (id, text) = if began_with_welcome { ("", WELCOME_TEXT) } else { (FIRST, FIRST_TEXT) };
+        let is_home = Link::names_course();
+        let (id, text) = if is_home { ("", WELCOME_TEXT) } else { (FIRST, FIRST_TEXT) };
         let scenario = Scenario::read(id, text).expect("tests read both scenarios");
         let mut play = Playback::new(Rc::new(scenario));
         let link = ctx.link().clone();
@@ -133,7 +138,7 @@ impl Component for Root {
         let focus = FocusState::new(send.reform(RootMsg::Focus));
         if began_with_welcome {
             play.start_welcome();
-        } else if focus.shared.is_shown {
+        } else if is_home || focus.shared.is_shown {
             play.seek_time(0);
         } else if !prefers_reduced_motion() {
             play.begin();
@@ -166,6 +171,7 @@ impl Component for Root {
             painter,
             frames,
             _listeners: listeners(&on),
+            course: CourseState::new(is_home && !began_with_welcome, send.clone()),
             playground: PlaygroundState::new(send.reform(RootMsg::Playground)),
             teaching: TeachingState::new(send.reform(RootMsg::Teaching)),
             chunk: Chunk::request(send.clone()),
@@ -240,6 +246,10 @@ impl Root {
                 self.handle_focus(request);
                 true
             }
+            RootMsg::Resume(resumed) => {
+                self.resume(*resumed);
+                true
+            }
             RootMsg::Playground(_) => self.send_to_chunk(msg),
             RootMsg::Teaching(_) => return self.send_to_chunk(msg),
             RootMsg::Chunk(code) => {
@@ -269,7 +279,8 @@ impl Root {
 
     fn page(&self, teaching: &Teaching) -> Html {
         let frame = &self.calm;
-        if let Some(page) = self.embed_view(frame).or_else(|| self.focus_page(frame, teaching)) {
+        let page = self.embed_view(frame).or_else(|| self.course_page(frame, teaching));
+        if let Some(page) = page.or_else(|| self.focus_page(frame, teaching)) {
             return page;
         }
         match self.chunk.code {
@@ -365,8 +376,12 @@ impl Root {
         self.play.note_caption();
         self.schedule.keep_steady(self.frame.stage.lanes.len() > MAX_LANES);
         self.schedule.set_travelling(self.play.stage_ms().is_some());
-        self.record_progress();
-        self.update_focus_view(self.frame.beat != last_beat)
+        if !self.course.is_open {
+            self.record_progress();
+        }
+        let has_changed = self.update_focus_view(self.frame.beat != last_beat);
+        self.record_position();
+        has_changed
     }
 
     /// Switches to the consumer group that the lesson discusses when the beat or question changes.

@@ -7,6 +7,7 @@
 //! - `#n=412&x=…` gives the total size of `x` and `y`, decoded, in bytes. It comes first, so that a
 //!   truncated link still has it. A link without `n` is not checked.
 //! - `#k=…` replaces a link that is too long for a URL and is stored in the history entry's state.
+//! - `#course` names the course page.
 
 use std::rc::Rc;
 
@@ -41,7 +42,7 @@ pub enum What {
     Damaged,
     /// A source stored in the history of another browser tab.
     Elsewhere,
-    /// No scenario; the page opens with its default lesson.
+    /// No scenario; the page shows the welcome scene or the course page.
     Nothing,
 }
 
@@ -60,6 +61,8 @@ const MAX_FRAGMENT_LEN: usize = 32 * 1024;
 
 /// History state that marks a URL whose time this page wrote. External links have no state.
 const STOOD: &str = "stood";
+
+const COURSE: &str = "course";
 
 impl Link {
     const DAMAGED: Self = Self { what: What::Damaged, at: None, with: None };
@@ -105,6 +108,16 @@ impl Link {
     /// Whether the link names no scenario.
     pub fn is_nothing(&self) -> bool {
         self.what == What::Nothing
+    }
+
+    /// Whether the page's URL names the course page, or has no fragment.
+    pub(super) fn names_course() -> bool {
+        !is_embedded() && matches!(Self::written().trim_start_matches('#'), "" | COURSE)
+    }
+
+    /// Writes the course page's link to the URL.
+    pub(super) fn show_course(entry: Entry) {
+        write(entry, COURSE);
     }
 
     /// Whether both links name the same scenario and comparison, ignoring the time.

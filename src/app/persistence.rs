@@ -114,7 +114,8 @@ impl Root {
     pub(super) fn save_position(&self) {
         let link = self.link(Some(self.play.now()));
         let of_page = Link::of_page().filter(|page| page.is_nothing() || page.is_beside(&link));
-        if of_page.is_some() && !self.is_welcoming() && self.state.offered.is_none() {
+        let is_shown = !self.course.is_open && self.state.offered.is_none();
+        if of_page.is_some() && !self.is_welcoming() && is_shown {
             link.keep(Entry::Same);
         }
     }

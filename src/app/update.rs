@@ -16,9 +16,10 @@ use super::persistence::left_at;
 use super::teaching::linked_track;
 use super::Root;
 use crate::i18n::panel::new_scenario;
+use crate::platform::embed::is_embedded;
 use crate::state::lesson::question;
 use crate::state::lesson::question::Relevance;
-use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
+use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Against, Msg, Notice, Start, Tab, With};
 use crate::state::settings;
 
@@ -113,6 +114,10 @@ impl Root {
                     comparison.selection = comparison.select(Side::First, subject);
                 }
             }
+            // The course page takes the place of the lesson list, except on a slide.
+            Msg::TogglePicker if self.shows_focus_view() && !self.has_picker() => {
+                self.go_to_course(true);
+            }
             Msg::Follow => return self.follow(),
             Msg::Stood => {
                 self.save_position();
@@ -129,6 +134,7 @@ impl Root {
             }
             Msg::Present(on) => {
                 (self.state.presenting, self.state.panel_open) = (on, false);
+                self.state.picker_open &= !self.shows_focus_view();
                 settings::present(on);
             }
             Msg::ToggleLegend => {
@@ -286,6 +292,7 @@ impl Root {
         self.request.forget();
         self.chunk.forget_waiting();
         self.close_step_view();
+        self.course.is_open = false;
         self.state.previous_text = Some(self.play.text());
         self.state.selection = None;
         self.state.told = None;
@@ -321,6 +328,10 @@ impl Root {
         if self.return_to_welcome() {
             return true;
         }
+        if Link::names_course() {
+            self.show_course();
+            return true;
+        }
         let left = left_at().map(Start::Stood);
         let of_page = Link::of_page().map(|page| Link { at: left.or(page.at), ..page });
         match of_page {
@@ -332,6 +343,7 @@ impl Root {
                 if self.run("", &text, at) {
                     self.arrive_with(at, with);
                 } else {
+                    self.course.is_open = false;
                     self.require_workbench();
                     self.state.notice = Some(Notice::LinkWithMistakes);
                     self.state.offered = Some(text);
@@ -351,25 +363,21 @@ impl Root {
                 self.state.notice = Some(Notice::TextElsewhere);
                 true
             }
-            // An empty fragment means the default lesson; reopen it when the user navigates back.
-            Some(Link { what: What::Nothing, at, .. }) if at.is_some() || !self.is_first() => {
-                self.run(FIRST, FIRST_TEXT, at);
-                self.arrive(at);
-                true
-            }
             Some(Link { what: What::Nothing, .. }) | None => false,
         }
     }
 
-    /// Whether the default lesson is open, unmodified and without a comparison.
-    fn is_first(&self) -> bool {
-        let is_changed = self.play.written.is_some() || self.comparison.is_some();
-        *self.play.scenario.id == *FIRST && !is_changed
+    /// Whether the focus view has a lesson list of its own.
+    fn has_picker(&self) -> bool {
+        self.state.presenting || self.state.picker_open || is_embedded()
     }
 
     /// Writes the current link to the URL, so that the run survives a reload.
     pub(super) fn update_url(&self, entry: Entry, at: Option<Ms>) {
-        self.link(at).keep(entry);
+        match self.course.is_open {
+            true => Link::show_course(entry),
+            false => self.link(at).keep(entry),
+        }
     }
 
     /// Returns the link to the current run.

@@ -38,7 +38,8 @@ impl Root {
     /// whether it is shown.
     pub(super) fn return_to_welcome(&mut self) -> bool {
         let applies = self.began_with_welcome && Link::of_page().is_some_and(|l| l.is_nothing());
-        if applies && !self.is_welcoming() && self.run("", WELCOME_TEXT, None) {
+        let is_shown = self.is_welcoming() && !self.course.is_open;
+        if applies && !is_shown && self.run("", WELCOME_TEXT, None) {
             self.state.panel_open = false;
             self.play.start_welcome();
         }

@@ -43,7 +43,9 @@ impl CourseText {
             "core-01-why-order-matters" => ("Shipped before it was paid", "还没付款就发货了"),
             "core-02-message-groups" => ("One order, one queue", "同一订单，同一队列"),
             "core-03-sending-in-order" => ("One send at a time", "上一条成功，再发下一条"),
-            "core-04-one-queue-or-many" => ("Global order costs throughput", "全局顺序会牺牲吞吐量"),
+            "core-04-one-queue-or-many" => {
+                ("Global order costs throughput", "全局顺序会牺牲吞吐量")
+            }
             "core-05-consumer-offsets" => ("Where a consumer resumes", "消费者从哪里继续"),
             "core-06-queue-ownership" => ("Rebalancing and queue locks", "重平衡与队列锁"),
             "core-07-consumer-crash" => ("A minute without messages", "一分钟收不到消息"),

@@ -35,7 +35,7 @@ crate::catalogue! {
         why_hint = "This panel explains why the selected item is in its current state.", "此面板会解释所选对象处于当前状态的原因。";
         asked_in = "Question source", "问题出处";
         watch = "Tip:", "观察重点：";
-        begin = "New here? Start with lesson 1.1", "初次使用？从第 1.1 课开始";
+        begin = "New here? Start the core course", "初次使用？从核心课程开始";
         in_short = "Takeaway", "要点";
         based_on = "Based on", "参考资料";
         practice = "In practice", "实际应用";

@@ -12,7 +12,7 @@ crate::catalogue! {
         playground = "Playground", "实验";
         playground_note = "Run your own scenario", "运行自己的场景";
         teach = "Teach", "授课";
-        teach_note = "Present the first lesson", "演示第一课";
+        teach_note = "Slides, notes and handouts", "幻灯片、备注和讲义";
     }
     with {}
 }

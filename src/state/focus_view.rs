@@ -45,6 +45,10 @@ pub(crate) enum Request {
     Answer(usize, usize),
     /// Runs the lesson with (`true`) or without the edit that solves its exercise.
     Solve(bool),
+    /// Opens the course page.
+    Course,
+    /// Opens the lesson that the course page suggests, where the learner stopped.
+    Resume,
 }
 
 /// The context value.

@@ -92,13 +92,16 @@ pub fn Header(props: &Props) -> Html {
 pub(crate) fn title(frame: &Frame) -> String {
     let number =
         LessonPosition::of_scenario(&frame.scenario).map(|place| place.number_text() + " ");
+    number.unwrap_or_default() + &unnumbered_title(frame)
+}
+
+pub(crate) fn unnumbered_title(frame: &Frame) -> String {
     let title = frame.scenario.title(frame.locale);
-    number.unwrap_or_default()
-        + &match frame.changed() {
-            Some(_) => PanelText(frame.locale).changed(title),
-            None if title.is_empty() => PanelText(frame.locale).own_text().to_owned(),
-            None => title.to_owned(),
-        }
+    match frame.changed() {
+        Some(_) => PanelText(frame.locale).changed(title),
+        None if title.is_empty() => PanelText(frame.locale).own_text().to_owned(),
+        None => title.to_owned(),
+    }
 }
 
 /// Renders the title as a button that opens the lesson list. `other` replaces the scenario's title.

@@ -140,6 +140,12 @@ pub(crate) fn is_typing(event: &KeyboardEvent) -> bool {
     }
 }
 
+/// Whether the key is Enter, and does not confirm an IME composition.
+pub(crate) fn is_enter(event: &KeyboardEvent) -> bool {
+    // Safari marks a composition only by key code 229.
+    event.key() == "Enter" && !event.is_composing() && event.key_code() != 229
+}
+
 /// Whether the key would activate a focused button or link.
 fn presses(event: &KeyboardEvent) -> bool {
     let target = event.target().and_then(|t| t.dyn_into::<Element>().ok());

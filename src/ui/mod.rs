@@ -10,6 +10,8 @@ pub mod comparison;
 #[cfg(target_arch = "wasm32")]
 mod copy;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod course;
+#[cfg(target_arch = "wasm32")]
 mod deferred;
 #[cfg(target_arch = "wasm32")]
 mod dialog;

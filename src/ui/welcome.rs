@@ -6,6 +6,7 @@ use crate::i18n::welcome::WelcomeText;
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue;
 use crate::state::msg::Msg;
+use crate::ui::course::TeachButton;
 
 /// Renders the banner, or an empty placeholder outside the welcome scene.
 pub fn welcome(frame: &Frame, on: &Callback<Msg>) -> Html {
@@ -13,23 +14,19 @@ pub fn welcome(frame: &Frame, on: &Callback<Msg>) -> Html {
         return html! { <section key="welcome" hidden=true></section> };
     }
     let text = WelcomeText(frame.locale);
-    let first = catalogue::all().next().map(|first| Msg::OpenScenario(first.lesson.id.into()));
-    let way = |name: &'static str, note: &'static str, is_primary: bool, messages: Vec<Msg>| {
-        let on = on.clone();
-        let onclick = move |_: MouseEvent| messages.iter().cloned().for_each(|msg| on.emit(msg));
-        html! {
-            <button class={classes!("button", "welcome-way", is_primary.then_some("primary"))} {onclick}>
-                <b>{ name }</b>{ " " }<span>{ note }</span>
-            </button>
-        }
+    let first =
+        catalogue::core_course().next().map(|first| Msg::OpenScenario(first.lesson.id.into()));
+    let learn = on.filter_reform(move |_: MouseEvent| first.clone());
+    let label = |name: &'static str, note: &'static str| {
+        html! { <><b>{ name }</b>{ " " }<span>{ note }</span></> }
     };
     html! {
         <section key="welcome" class="welcome" aria-label={text.label()}>
             <h1>{ text.what() }</h1>
             <div class="welcome-ways">
-                { way(text.learn(), text.learn_note(), true, first.iter().cloned().collect()) }
-                { way(text.playground(), text.playground_note(), false, vec![Msg::New]) }
-                { way(text.teach(), text.teach_note(), false, first.into_iter().chain([Msg::Present(true)]).collect()) }
+                <button class="button welcome-way primary" onclick={learn}>{ label(text.learn(), text.learn_note()) }</button>
+                <button class="button welcome-way" onclick={on.reform(|_| Msg::New)}>{ label(text.playground(), text.playground_note()) }</button>
+                <TeachButton class="button welcome-way">{ label(text.teach(), text.teach_note()) }</TeachButton>
             </div>
         </section>
     }

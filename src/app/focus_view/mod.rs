@@ -60,6 +60,8 @@ impl Root {
             Request::Replay => self.replay(),
             Request::GoTo(stop) => self.go_to(stop),
             Request::Answer(ask, option) => self.answer(ask, option),
+            Request::Course => self.go_to_course(false),
+            Request::Resume => self.fetch_suggested(false),
             Request::Solve(_) => drop(self.send_to_chunk(RootMsg::Focus(request))),
         }
     }

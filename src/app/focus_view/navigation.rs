@@ -9,6 +9,7 @@ use lockstep_view::compare::Side;
 use crate::app::link::Entry;
 use crate::app::Root;
 use crate::state::lesson::catalogue::next_of;
+use crate::state::lesson::resume::ResumePoint;
 use crate::state::lesson::stops::{locate, stops, Stop};
 use crate::state::msg::{Msg, Start};
 
@@ -85,10 +86,10 @@ impl Root {
         if self.is_in_track() {
             return self.next_in_track();
         }
-        let next = self.play.scenario.lesson_id().and_then(next_of);
-        self.dispatch(
-            next.map_or(Msg::TogglePicker, |next| Msg::OpenScenario(next.lesson.id.into())),
-        );
+        match self.play.scenario.lesson_id().and_then(next_of) {
+            Some(next) => drop(self.dispatch(Msg::OpenScenario(next.lesson.id.into()))),
+            None => self.go_to_course(false),
+        }
     }
 
     pub(super) fn previous_stop(&mut self) {
@@ -111,7 +112,7 @@ impl Root {
     }
 
     /// Goes to a stop without animation. Steps and questions belong to the unchanged lesson.
-    pub(super) fn go_to(&mut self, stop: Stop) {
+    pub(in crate::app) fn go_to(&mut self, stop: Stop) {
         if !stop.is_closing() && self.current_stop().is_closing() {
             self.restore_lesson();
         }
@@ -127,6 +128,20 @@ impl Root {
             self.jump_to(at_ms);
         }
         self.visit(stop);
+    }
+
+    /// Returns to the exercise or the takeaway after a reload. The address holds only a time, which
+    /// they share with the last step.
+    pub(super) fn restore_closing_stop(&mut self) {
+        let id = self.play.scenario.lesson_id();
+        let point = ResumePoint::load().filter(|point| Some(point.place.lesson.id) == id);
+        let is_there = |stop: &Stop| {
+            self.play.scenario.changed.is_some() || self.stops().contains(&(*stop, self.play.now()))
+        };
+        let stop = point.map(|point| point.stop).filter(|stop| stop.is_closing() && is_there(stop));
+        if let Some(stop) = stop.filter(|_| self.shows_focus_view()) {
+            self.visit(stop);
+        }
     }
 
     fn jump_to(&mut self, at_ms: Ms) {
@@ -178,11 +193,15 @@ impl Root {
         self.play.play_to(self.play.until_ms());
     }
 
+    /// Whether the open source is the one that the exercise's switch made.
+    pub(in crate::app) fn runs_solution(&self) -> bool {
+        self.focus.solved.as_ref().is_some_and(|solved| solved.0 == self.play.scenario.text)
+    }
+
     /// Returns the source of the lesson before any change. A user's own lesson is not in the
     /// catalogue, so only its exercise knows that.
     pub(super) fn original(&self) -> Option<Rc<str>> {
-        let solved =
-            self.focus.solved.as_ref().filter(|solved| solved.0 == self.play.scenario.text);
+        let solved = self.focus.solved.as_ref().filter(|_| self.runs_solution());
         solved.map(|solved| Rc::clone(&solved.1)).or_else(|| self.play.scenario.lesson_text())
     }
 

@@ -52,13 +52,14 @@ impl Root {
     pub(in crate::app) fn wants_workbench(&self) -> bool {
         let focus = &self.focus;
         let screen = if self.state.presenting { focus.slide_screen } else { focus.screen };
-        screen == Screen::Workbench || self.comparison.is_some()
+        (screen == Screen::Workbench || self.comparison.is_some()) && !self.shows_course()
     }
 
     /// Switches the screen at the user's request, and remembers the choice.
     pub(super) fn choose_screen(&mut self, screen: Screen) {
         write(if self.state.presenting { SLIDE_SCREEN } else { LESSON_SCREEN }, screen.name());
         if screen == Screen::Focus {
+            self.state.picker_open = false;
             self.dispatch(Msg::EndCompare);
         }
         if self.play.destination_ms().is_some() {
@@ -115,6 +116,9 @@ impl Root {
             && self.shows_focus_view()
         {
             self.play.seek_time(0);
+        }
+        if is_reload {
+            self.restore_closing_stop();
         }
     }
 }

@@ -202,7 +202,8 @@ mod tests {
 
     #[test]
     fn a_title_is_the_title_of_one_library_lesson() {
-        for lesson in positions().iter().filter(|place| !place.is_core()).map(|place| place.lesson) {
+        for lesson in positions().iter().filter(|place| !place.is_core()).map(|place| place.lesson)
+        {
             assert_eq!(titled(lesson.title.0), Some(lesson.id));
         }
         assert_eq!(titled(""), None);

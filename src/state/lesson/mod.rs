@@ -14,9 +14,17 @@ pub mod question;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod recorded;
 mod released;
+#[cfg(any(target_arch = "wasm32", test))]
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
+pub(crate) mod resume;
 pub mod scenario;
 pub(crate) mod search;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod solved;
 #[cfg(any(target_arch = "wasm32", test))]
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
 pub(crate) mod stops;
+#[cfg(any(target_arch = "wasm32", test))]
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "used in the page, tested here"))]
+pub(crate) mod symptom;
 pub mod welcome;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::state::storage::{self, Area, Kind};
+use crate::state::storage::{self, Area, File, Kind};
 use crate::state::teaching::store;
 
 const PROGRESS: &str = "lockstep.progress";
@@ -16,15 +16,20 @@ const MARKS: Kind = Kind {
         }
         Some(progress.print())
     },
-    export: |_, _| store::progress_file(store::results().print()),
+    export,
 };
+
+/// Returns the download that is offered for unsaved progress.
+pub(super) fn export(_key: &str, _value: &str) -> File {
+    store::progress_file(store::results().print())
+}
 
 /// Completion status of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mark {
     /// At least one beat was seen.
     Begun,
-    /// The last beat was seen and all questions are answered.
+    /// The last beat was seen and all questions are answered, or the takeaway was reached.
     Done,
 }
 
@@ -46,6 +51,10 @@ impl Progress {
     /// Returns a lesson's status; `None` if it was never started.
     pub fn of(&self, id: &str) -> Option<Mark> {
         self.0.get(id).copied()
+    }
+
+    pub(crate) fn is_done(&self, id: &str) -> bool {
+        self.of(id) == Some(Mark::Done)
     }
 
     /// Returns the status of every started lesson.

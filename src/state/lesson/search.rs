@@ -40,13 +40,18 @@ impl LessonPosition {
         if !words().all(|word| self.is_number(word) || text.contains(word)) {
             return None;
         }
-        let keyword = keywords.lines().position(|keyword| keyword.split_whitespace().eq(words()));
+        let keyword = self.keywords().position(|keyword| keyword.split_whitespace().eq(words()));
         Some(match keyword {
             _ if words().any(|word| self.is_number(word)) => Match::Number,
             Some(position) => Match::Keyword(position),
             None if words().all(|word| headline.contains(word)) => Match::TitleOrKeywords,
             None => Match::Text,
         })
+    }
+
+    /// Returns the lesson's keywords in lower case.
+    pub(super) fn keywords(&self) -> impl Iterator<Item = &'static str> {
+        self.terms().0.lines()
     }
 
     fn terms(&self) -> (&'static str, &'static str) {

@@ -18,6 +18,7 @@ use crate::state::lesson::scenario::lang;
 use crate::ui::icon::{broken_mark, sized, Icon};
 use crate::ui::labels;
 use crate::ui::panel::goals_reached;
+use crate::ui::storage::use_record_solved;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -40,9 +41,11 @@ pub(crate) fn Exercise(Props { frame }: &Props) -> Html {
         let series = words.find_map(|(word, _)| Some(labels::split(word)?.0));
         Some(Contrast::of(&outcomes(lesson)?, &outcomes(other)?, series))
     });
-    let Some(goal) = goal else { return html! { <p></p> } };
     let is_at_rest = is_changed && !view.is_moving;
-    let heading = if is_at_rest && goals_reached(frame) {
+    let is_reached = is_at_rest && goals_reached(frame);
+    use_record_solved(frame, is_reached);
+    let Some(goal) = goal else { return html! { <p></p> } };
+    let heading = if is_reached {
         let is_solution = solved.as_deref() == Some(&**frame.text());
         let caption =
             frame.scenario.presentation().solved().filter(|_| is_solution).unwrap_or(&goal.text);

@@ -4,16 +4,19 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::i18n::course::CourseText;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::presenter::PresenterText;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
 use crate::state::focus_view::{use_focus_view, Request, Screen};
 use crate::state::frame::Frame;
+use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::msg::Msg;
 use crate::state::teaching::context::{self as teaching, use_teaching};
+use crate::ui::course::CourseLink;
 use crate::ui::focus;
-use crate::ui::header::{preferences, present_button, scenario_picker};
+use crate::ui::header::{preferences, present_button, scenario_picker, title, unnumbered_title};
 use crate::ui::icon::{icon, logo, Icon};
 use crate::ui::presenter::lesson_count;
 
@@ -43,7 +46,7 @@ pub(crate) fn Header(Props { frame, on }: &Props) -> Html {
         <header class="focus-header">
             <span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span>
             <span class="header-rule"></span>
-            { scenario_picker(frame, on, track) }
+            if frame.presenting { { scenario_picker(frame, on, track) } } else { { course_link(frame) } }
             <div class="header-actions">
                 if frame.presenting {
                     <span class="muted">{ position.and_then(|position| lesson_count(position, locale)) }</span>
@@ -57,6 +60,28 @@ pub(crate) fn Header(Props { frame, on }: &Props) -> Html {
                 }
             </div>
         </header>
+    }
+}
+
+/// Renders the scenario's title as the link to the course page.
+fn course_link(frame: &Frame) -> Html {
+    let core = LessonPosition::of_scenario(&frame.scenario).filter(LessonPosition::is_core);
+    let number = core.map(|LessonPosition { nth, count, .. }| {
+        html! {<>
+            <span class="focus-number">{ CourseText(frame.locale).lesson_of(nth, count) }{ " " }</span>
+            <span class="focus-number is-short">{ format!("{nth}/{count} ") }</span>
+        </>}
+    });
+    let title = match core {
+        _ if frame.is_welcome() => FocusText(frame.locale).all_lessons().to_owned(),
+        Some(_) => unnumbered_title(frame),
+        None => title(frame),
+    };
+    html! {
+        <CourseLink class="scenario-button">
+            if !frame.is_welcome() { { icon(Icon::Left) } }
+            { number }<span class="scenario-title">{ title }</span>
+        </CourseLink>
     }
 }
 

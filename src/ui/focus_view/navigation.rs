@@ -5,12 +5,14 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::i18n::course::CourseText;
 use crate::i18n::focus_view::FocusText;
 use crate::i18n::shell::Shell;
 use crate::i18n::timeline::TransportText;
 use crate::platform::paint::Timed;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
+use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::{Msg, StepSize};
 use crate::ui::icon::{sized, Icon};
@@ -84,6 +86,7 @@ fn replay_icon() -> Html {
 fn onward(frame: &Frame, view: &FocusView) -> &'static str {
     let (text, next) = (FocusText(frame.locale), Shell(frame.locale).next_beat());
     let is_unfinished = frame.told_before(frame.now_ms) && frame.now_ms < frame.until_ms;
+    let is_core = || LessonPosition::of_scenario(&frame.scenario).is_some_and(|p| p.is_core());
     match (view.stop, view.next_stop()) {
         (Stop::Question(ask), _) if frame.given.answer(ask).is_none() && !view.is_moving => {
             text.show_answer()
@@ -95,6 +98,7 @@ fn onward(frame: &Frame, view: &FocusView) -> &'static str {
         (_, Some(Stop::Takeaway)) => text.to_takeaway(),
         (_, Some(_)) => next,
         (_, None) if view.has_sequel => text.next_lesson(),
+        (_, None) if is_core() => CourseText(frame.locale).finish(),
         (_, None) => text.all_lessons(),
     }
 }

@@ -27,6 +27,7 @@ use crate::state::msg::{Msg, Tab};
 use crate::ui::glossary::Reader;
 use crate::ui::icon::{sized, Icon};
 use crate::ui::playground::SetupButton;
+use crate::ui::storage::use_record_solved;
 use crate::ui::{focus, labels};
 
 /// Properties of [`Lesson`].
@@ -70,7 +71,9 @@ pub fn Lesson(props: &Props) -> Html {
     use_beat_in_view(frame, over);
     use_question_in_view(frame, ask);
     use_reason_in_view(ask.and_then(|index| Some((index, given.answer(index)?))));
-    use_goals_in_view(changed && states.iter().all(|state| *state == GoalState::Reached));
+    let is_solved = changed && states.iter().all(|state| *state == GoalState::Reached);
+    use_goals_in_view(is_solved);
+    use_record_solved(frame, is_solved);
     html! {<>
         <header key="head" class="lesson-head">
             <p class="small muted">{ place }{ begin(frame, *is_new, texts, on) }{ again(frame, texts, on) }</p>

@@ -7,6 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, Node};
 use yew::prelude::*;
 
+use crate::i18n::course::CourseText;
 use crate::i18n::picker::PickerText;
 use crate::i18n::Locale;
 use crate::state::frame::Frame;
@@ -14,8 +15,10 @@ use crate::state::lesson::catalogue::{listed, LessonPosition};
 use crate::state::lesson::progress::{Mark, Progress};
 use crate::state::lesson::search::find_listed;
 use crate::state::msg::{Msg, Tab};
+use crate::ui::course::CourseLink;
 use crate::ui::focus;
 use crate::ui::icon::{icon, sized, Icon};
+use crate::ui::keys::is_enter;
 use crate::ui::track::PickerLinks;
 
 /// Properties of [`Picker`].
@@ -116,9 +119,7 @@ fn List(props: &ListProps) -> Html {
     let onenter = {
         let on = on.clone();
         Callback::from(move |event: KeyboardEvent| {
-            // Ignore an Enter that confirms IME composition. Safari marks it only by key code 229.
-            let is_composing = event.is_composing() || event.key_code() == 229;
-            if let Some(id) = best.filter(|_| event.key() == "Enter" && !is_composing) {
+            if let Some(id) = best.filter(|_| is_enter(&event)) {
                 event.prevent_default();
                 focus::panel();
                 on.emit(Msg::OpenScenario(id.into()));
@@ -141,7 +142,7 @@ fn List(props: &ListProps) -> Html {
     let lessons: Vec<LessonPosition> = listed().collect();
     let done = |chapter: Option<usize>| {
         let of = lessons.iter().filter(|p| chapter.is_none_or(|number| p.chapter_number == number));
-        let done = of.clone().filter(|p| progress.of(p.lesson.id) == Some(Mark::Done)).count();
+        let done = of.clone().filter(|p| progress.is_done(p.lesson.id)).count();
         (done, of.count())
     };
     let (all_done, all_count) = done(None);
@@ -182,7 +183,9 @@ fn List(props: &ListProps) -> Html {
                 }) }
                 <p key="nothing" class="muted picker-nothing" hidden={!shown.is_empty()}>{ texts.nothing() }</p>
             </div>
-            <p key="progress" class="small muted picker-progress">{ texts.lessons_done(all_done, all_count) }</p>
+            <p key="progress" class="small muted picker-progress">
+                { texts.lessons_done(all_done, all_count) }{ " · " }<CourseLink class="link">{ CourseText(locale).page() }</CourseLink>
+            </p>
             <div key="own" class="picker-own">
                 <button key="new" class="picker-item picker-new" onclick={new}>
                     { icon(Icon::Plus) }

@@ -7,6 +7,8 @@ use yew::prelude::*;
 
 use super::export::file_stem;
 use super::panel::files::save;
+use crate::state::frame::Frame;
+use crate::state::lesson::solved::SolvedExercises;
 use crate::state::storage::{watch, File};
 pub(crate) use delete_button::DeleteButton;
 pub(crate) use warning::{PageWarning, StorageWarning};
@@ -27,6 +29,14 @@ where
     let setter = value.setter();
     use_storage_change(prefix, Callback::from(move |()| setter.set(load())));
     value
+}
+
+/// Records that the learner has solved the lesson's exercise. A presenter's solution does not count.
+#[hook]
+pub(crate) fn use_record_solved(frame: &Frame, is_reached: bool) {
+    let counts = is_reached && !frame.presenting && !frame.scenario.program.goals.is_empty();
+    let id = frame.scenario.lesson_id().filter(|_| counts).map(str::to_owned);
+    use_effect_with(id, |id| id.iter().for_each(|id| SolvedExercises::remember(id)));
 }
 
 fn file_name(file: &File) -> String {

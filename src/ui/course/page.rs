@@ -1,0 +1,120 @@
+//! The layout of the course page.
+
+use std::rc::Rc;
+
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::continue_card::ContinueCard;
+use super::lessons::{Lessons, Record};
+use super::library::{focus_search, Library};
+use super::links::TeachButton;
+use crate::i18n::course::CourseText;
+use crate::i18n::tracks::ResultsText;
+use crate::i18n::welcome::WelcomeText;
+use crate::state::focus_view::{use_focus_view, Request};
+use crate::state::frame::Frame;
+use crate::state::lesson::catalogue::core_course;
+use crate::state::msg::Msg;
+use crate::state::teaching::context::{self as teaching, use_teaching, Dialog};
+use crate::ui::focus;
+use crate::ui::header::preferences;
+use crate::ui::icon::{logo, sized, Icon};
+use crate::ui::keys::is_typing;
+use crate::ui::notice::notice;
+use crate::ui::storage::use_stored;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    pub frame: Rc<Frame>,
+    pub focuses_search: bool,
+    pub on: Callback<Msg>,
+}
+
+#[component]
+pub(crate) fn CoursePage(Props { frame, focuses_search, on }: &Props) -> Html {
+    let (locale, teaching, view) = (frame.locale, use_teaching(), use_focus_view());
+    let (text, ways) = (CourseText(locale), WelcomeText(locale));
+    let record = use_stored("", || Rc::new(Record::load()));
+    let main = use_node_ref();
+    use_effect_with((main.clone(), *focuses_search), |(main, focuses_search)| {
+        match main.cast::<Element>() {
+            Some(main) if !focuses_search => drop(focus::focus(&main)),
+            _ => focus_search(),
+        }
+    });
+    let onkeydown = |event: KeyboardEvent| {
+        if event.key() == "/" && !is_typing(&event) {
+            event.prevent_default();
+            focus_search();
+        }
+    };
+    let open = use_callback(
+        (on.clone(), teaching.course.is_some(), teaching.send.clone()),
+        |id: &'static str, (on, is_in_track, send)| {
+            // Next must lead through the course or the chapter, not back into a track.
+            if *is_in_track {
+                send.emit(teaching::Request::LeaveTrack);
+            }
+            on.emit(Msg::OpenScenario(id.into()));
+        },
+    );
+    let resume = view.on(Request::Resume);
+    let lessons = Lessons { locale, record: Rc::clone(&record), open, resume };
+    let core: Vec<_> = core_course().collect();
+    let playground = on.reform(|_: MouseEvent| Msg::New);
+    let results = teaching.on(teaching::Request::Show(Some(Dialog::Results)));
+    html! {
+        <div class="course" {onkeydown}>
+            <header class="focus-header course-header">
+                <span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span>
+                <span class="header-rule"></span>
+                <nav class="course-tabs">
+                    <span class="course-tab" aria-current="page">{ ways.learn() }</span>
+                    <button class="course-tab" onclick={playground.clone()}>{ ways.playground() }</button>
+                    <TeachButton class="course-tab">{ ways.teach() }</TeachButton>
+                </nav>
+                <div class="header-actions">{ preferences(frame, on) }</div>
+            </header>
+            <main class="course-main" id="stage" tabindex="-1" ref={main}>
+                <div class="course-top">
+                    <ContinueCard frame={frame.clone()} lessons={lessons.clone()} on={on.clone()} />
+                    <button class="course-card course-entry" onclick={playground}>
+                        { entry(sliders(), ways.playground(), text.playground_note()) }
+                    </button>
+                    <TeachButton class="course-card course-entry">
+                        { entry(sized(Icon::Present, 22), ways.teach(), ways.teach_note()) }
+                    </TeachButton>
+                </div>
+                <section aria-labelledby="core-course">
+                    <div class="course-heading">
+                        <h2 id="core-course">{ text.core_course() }</h2>
+                        <p>{ text.core_note() }</p>
+                        <button class="course-progress" title={ResultsText(locale).title()} aria-haspopup="dialog" onclick={results}>
+                            { lessons.bar(&core) }<b>{ text.done_of(lessons.count_done(&core), core.len()) }</b>
+                        </button>
+                    </div>
+                    <ol class="course-core">{ for core.iter().map(|place| lessons.card(place)) }</ol>
+                </section>
+                <Library {lessons} />
+            </main>
+            <div class="course-notice">{ notice(frame, on) }</div>
+        </div>
+    }
+}
+
+fn entry(icon: Html, name: &'static str, note: &'static str) -> Html {
+    html! {<>
+        <span class="course-icon">{ icon }</span>
+        <span class="course-text"><b>{ name }</b>{ " " }<span>{ note }</span></span>
+        { sized(Icon::Right, 18) }
+    </>}
+}
+
+fn sliders() -> Html {
+    html! {
+        <svg class="icon" width="22" height="22" viewBox="0 0 16 16" aria-hidden="true" focusable="false">
+            <path class="icon-line" d="M2 5h12M2 11h12M6 3v4M10.5 9v4" />
+        </svg>
+    }
+}
