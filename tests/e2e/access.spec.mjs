@@ -89,7 +89,7 @@ test.describe('without motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
   test('the page stands still until it is asked, and steps show everything', async ({ page }) => {
-    await page.goto('./');
+    await page.goto('./#s=05-1-poison-message&t=0');
     await expect(page.getByTestId('play')).toBeVisible();
     await page.waitForTimeout(300);
     expect(await page.evaluate(() => document.body.dataset.playing)).toBe('false');

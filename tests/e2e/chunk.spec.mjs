@@ -69,15 +69,15 @@ for (const [name, request, result] of REQUESTS) {
   });
 }
 
-test('the lesson list works without the chunk, and a new scenario waits for it', async ({ page }) => {
+test('the course page works without the chunk, and a new scenario waits for it', async ({ page }) => {
   const release = await holdChunk(page);
   await page.goto(`./#s=${LESSON}&t=3000`);
   await expect(body(page)).toHaveAttribute('data-time', '3000');
   await page.keyboard.press('/');
-  await expect(page.locator('.picker input')).toBeFocused();
-  await page.getByRole('button', { name: /^New scenario/ }).click();
+  await expect(page.getByRole('searchbox')).toBeFocused();
+  await page.getByRole('button', { name: 'Playground', exact: true }).click();
   await expect(page.getByTestId('chunk-loading')).toBeVisible();
-  await expect(page.locator('.diagram')).toBeVisible();
+  await expect(page.locator('.course')).toBeVisible();
   release();
   await expect(page.locator('.shell .timeline-region')).toBeVisible();
   await expect(body(page)).toHaveAttribute('data-scenario', '');

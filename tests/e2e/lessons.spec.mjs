@@ -445,7 +445,7 @@ for (const goal of goals.filter(({ id }) => goalLessons.includes(id))) {
 test('a lesson that is opened is read from beat to beat, at the speed of the clock, from its top', async ({ page }) => {
   await open(page);
   await page.getByTestId('begin').click();
-  await until(page, (now) => now.scenario === '01-1-orders-on-four-queues' && !now.playing && now.event > 0);
+  await until(page, (now) => now.scenario === 'core-01-why-order-matters' && !now.playing && now.event > 0);
   await expect(page.locator('.beat.is-now')).toHaveCount(1);
   const first = await state(page);
   await page.getByTestId('play').click();

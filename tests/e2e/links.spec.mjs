@@ -106,7 +106,6 @@ test('a text that was run is there after a reload, and back leads to what was op
   await expect(title(page)).toHaveText('Second');
   await page.goBack();
   await expect(title(page)).toHaveText('Mine');
-  // The page had opened without anything in its address.
   await page.goBack();
   await expect(title(page)).toContainText('Poison message');
   await page.goForward();

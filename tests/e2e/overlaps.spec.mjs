@@ -32,8 +32,9 @@ for (const locale of ['en-US', 'zh-CN']) {
       test.use({ locale });
 
       test('nothing lies on anything else, and the stage stands still', async ({ page }) => {
-        test.setTimeout(180_000);
-        for (const { id, beats } of lessons.filter((lesson) => chapterOf(lesson.id) === chapter)) {
+        const ofChapter = lessons.filter((lesson) => chapterOf(lesson.id) === chapter);
+        test.setTimeout(120_000 + 60_000 * ofChapter.length);
+        for (const { id, beats } of ofChapter) {
           const heights = {};
           for (let beat = 1; beat <= beats; beat += 1) {
             // On a tablet a step may open the drawer, which would stay open at the other sizes.

@@ -20,9 +20,11 @@ export const frames = (page, count) =>
     next(count);
   }), count);
 
-/** Opens the page and waits until it has begun to play. */
+/** Opens lesson 5.1 in the workbench, and plays it without pausing at its steps. */
 export async function open(page) {
-  await page.goto('./');
+  await openLesson(page, '05-1-poison-message', 0);
+  // Unlike a click, this leaves the focus and the pointer where they are.
+  await page.getByTestId('play').dispatchEvent('click');
   await until(page, (now) => now.event > 0);
 }
 
@@ -110,7 +112,7 @@ export const test = base.extend({
   systemType: [false, { option: true }],
   /** The pacing that the tab has chosen; `null` is the default, guided in lessons. */
   pacing: ['fixed', { option: true }],
-  /** Whether this browser has been past the welcome scene, so that a bare address opens a lesson. */
+  /** Whether this browser has been past the welcome scene, so that a bare address opens the course page. */
   welcomed: [true, { option: true }],
   /** The screen that this browser has chosen for lessons and slides; `null` is the default, the focus view. */
   chosenScreen: ['workbench', { option: true }],

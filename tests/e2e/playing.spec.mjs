@@ -1,8 +1,8 @@
 import { expect, open, openText, pause, runUntil, state, stopAfter, test, until } from './page.mjs';
 
-test('the poison message plays without a click', async ({ page }) => {
-  await page.goto('./');
-  const started = await page.waitForFunction(() => Number(document.body.dataset.event) > 0 && { ...document.body.dataset });
+test('a linked lesson plays without a click', async ({ page }) => {
+  await page.goto('./#s=05-1-poison-message');
+  const started = await page.waitForFunction(() => document.body.dataset.run === '2' && Number(document.body.dataset.event) > 0 && { ...document.body.dataset });
   const first = await started.jsonValue();
   expect(first.scenario).toMatch(/poison-message/);
   expect(first.playing).toBe('true');
@@ -272,7 +272,7 @@ test('the first frame of the page has the stage, and the next one everything els
     };
     requestAnimationFrame(look);
   });
-  await page.goto('./');
+  await page.goto('./#s=05-1-poison-message');
   await expect(page.locator('.tl-body')).toBeVisible();
   await expect(page.locator('#panel-body')).toBeAttached();
   expect(await page.evaluate(() => window.__first)).toEqual({ timeline: false, panel: false });

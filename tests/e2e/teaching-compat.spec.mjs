@@ -74,6 +74,6 @@ test.describe('browser storage', () => {
   test('the welcome scene stays dismissed', async ({ page }) => {
     await page.addInitScript((value) => localStorage.setItem('lockstep.welcomed', value), local['lockstep.welcomed']);
     await page.goto('./');
-    await expect(page.locator('body')).toHaveAttribute('data-scenario', /^\d/);
+    await expect(page.getByRole('heading', { name: 'Core course' })).toBeVisible();
   });
 });

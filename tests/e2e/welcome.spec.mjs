@@ -20,16 +20,16 @@ test('a first visit explains Lockstep over a playing scene, without a dialog', a
   await expect(banner(page)).toBeVisible();
 });
 
-test('Learn opens the first lesson, Back returns, and a later visit skips the welcome', async ({ page }) => {
+test('Learn opens the first lesson, Back returns, and a later visit opens the course page', async ({ page }) => {
   await page.goto('./');
   await banner(page).getByRole('button', { name: /^Learn/ }).click();
-  await until(page, (now) => now.scenario === '01-1-orders-on-four-queues');
+  await until(page, (now) => now.scenario === 'core-01-why-order-matters');
   await expect(banner(page)).toHaveCount(0);
   await page.goBack();
   await expect(banner(page)).toBeVisible();
   const later = await page.context().newPage();
   await later.goto('./');
-  await until(later, (now) => now.scenario === '05-1-poison-message');
+  await expect(later.locator('.course h1')).toHaveText('Why order matters');
 });
 
 test('Playground opens the Setup form', async ({ page }) => {
@@ -39,11 +39,18 @@ test('Playground opens the Setup form', async ({ page }) => {
   await expect(banner(page)).toHaveCount(0);
 });
 
-test('Teach presents the first lesson', async ({ page }) => {
+test('Teach opens the tracks', async ({ page }) => {
   await page.goto('./');
   await banner(page).getByRole('button', { name: /^Teach/ }).click();
-  await until(page, (now) => now.scenario === '01-1-orders-on-four-queues');
-  await expect(page.locator('.focus-view')).toHaveClass(/is-slide/);
+  await expect(page.getByRole('dialog', { name: 'Tracks' })).toBeVisible();
+});
+
+test('the header opens the course page, and Back returns', async ({ page }) => {
+  await page.goto('./');
+  await page.getByRole('link', { name: 'All lessons' }).click();
+  await expect(page.getByRole('heading', { name: 'Core course' })).toBeVisible();
+  await page.goBack();
+  await expect(banner(page)).toBeVisible();
 });
 
 test('a link opens directly on a first visit', async ({ page }) => {
