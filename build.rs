@@ -13,12 +13,14 @@ const LESSONS: &str = "www/lessons";
 /// Base time for a lesson and additional time per beat, question and goal, in seconds.
 const BASE_S: usize = 30;
 const BEAT_S: usize = 20;
+/// A beat of the core course also introduces terms.
+const CORE_BEAT_S: usize = 25;
 const ASK_S: usize = 30;
 const GOAL_S: usize = 60;
 
 /// Estimates the time to complete a lesson, in minutes.
-fn minutes(program: &Program) -> usize {
-    let beats = program.beats.len() * BEAT_S;
+fn minutes(id: &str, program: &Program) -> usize {
+    let beats = program.beats.len() * if id.starts_with("core-") { CORE_BEAT_S } else { BEAT_S };
     let seconds = BASE_S + beats + program.asks.len() * ASK_S + program.goals.len() * GOAL_S;
     (seconds + 30) / 60
 }
@@ -69,7 +71,7 @@ fn main() -> Result<(), Box<dyn Error>> {
                     both(&program.framing.question),
                     program.until_ms,
                     program.beats.len(),
-                    minutes(&program),
+                    minutes(id, &program),
                 )?;
                 writeln!(terms, "{:?},", search_terms(&text, &program))?;
             }
