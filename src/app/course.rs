@@ -76,12 +76,14 @@ impl Root {
     pub(super) fn fetch_suggested(&mut self, is_preview: bool) {
         let Some(point) = ResumePoint::suggested(&Progress::load()) else { return };
         let id = point.place.lesson.id;
-        let done = self.course.send.filter_reform(move |msg| match msg {
+        let send = self.course.send.clone();
+        let done = Callback::from(move |msg| match msg {
             Msg::Opened { text: source, .. } => {
                 let resumed = Resumed { point: point.clone(), source, is_preview };
-                Some(RootMsg::Resume(Box::new(resumed)))
+                send.emit(RootMsg::Resume(Box::new(resumed)));
             }
-            failure => (!is_preview).then_some(RootMsg::Public(failure)),
+            _ if is_preview => {}
+            failure => send.emit(RootMsg::Public(failure)),
         });
         fetch_lesson(&self.request, &done, id.into(), None, None);
     }

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::i18n::welcome::WelcomeText;
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue;
+use crate::state::lesson::catalogue::FIRST_CORE_LESSON;
 use crate::state::msg::Msg;
 use crate::ui::course::TeachButton;
 
@@ -14,9 +14,7 @@ pub fn welcome(frame: &Frame, on: &Callback<Msg>) -> Html {
         return html! { <section key="welcome" hidden=true></section> };
     }
     let text = WelcomeText(frame.locale);
-    let first =
-        catalogue::core_course().next().map(|first| Msg::OpenScenario(first.lesson.id.into()));
-    let learn = on.filter_reform(move |_: MouseEvent| first.clone());
+    let learn = on.reform(|_: MouseEvent| Msg::OpenScenario(FIRST_CORE_LESSON.into()));
     let label = |name: &'static str, note: &'static str| {
         html! { <><b>{ name }</b>{ " " }<span>{ note }</span></> }
     };

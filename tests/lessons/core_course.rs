@@ -123,7 +123,10 @@ fn each_of_the_twelve_lessons_has_a_few_named_messages_and_a_switch() {
         let session = play(&load(&source).unwrap());
         let messages = session.world().shared.messages.len();
         let count = |keyword| {
-            passages(&source).iter().filter(|p| (p.keyword, p.locale) == (keyword, Locale::En)).count()
+            passages(&source)
+                .iter()
+                .filter(|p| (p.keyword, p.locale) == (keyword, Locale::En))
+                .count()
         };
         let events = source.lines().filter_map(|line| line.strip_prefix("event ")?.split_once(':'));
         let named: usize = events.map(|(labels, _)| labels.split_whitespace().count()).sum();

@@ -5,7 +5,9 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use lockstep_scenario::{check, missing_translations, parse, play, solution, Evidence, Lang, Program, State};
+use lockstep_scenario::{
+    check, missing_translations, parse, play, solution, Evidence, Lang, Program, State,
+};
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
@@ -119,7 +121,11 @@ fn lesson_with_a_violation_has_a_fixed_counterpart() {
             // A core lesson's fixed version is the run with its exercise solved.
             (None, _) if is_core(name) => {
                 let fixed = play(&self::program(name, &solution(text).unwrap()));
-                fixed.violations().iter().map(|_| format!("{name}: the fix breaks a guarantee")).collect()
+                fixed
+                    .violations()
+                    .iter()
+                    .map(|_| format!("{name}: the fix breaks a guarantee"))
+                    .collect()
             }
             (None, _) if breaks => vec![format!("{name}: a guarantee breaks, and no `repaired`")],
             (Some(_), Some((id, text)))

@@ -3,7 +3,6 @@
 
 use std::sync::OnceLock;
 
-use lockstep_scenario::Program;
 use lockstep_sim::base::ids::Ms;
 
 use crate::i18n::course::CourseText;
@@ -61,6 +60,10 @@ pub const LESSONS: &[Lesson] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"))
 
 /// The chapter number of the core course, which is no chapter of the library.
 const CORE: usize = 0;
+
+/// Id of the lesson with which a new user starts.
+#[cfg(any(target_arch = "wasm32", test))]
+pub(crate) const FIRST_CORE_LESSON: &str = "core-01-why-order-matters";
 
 /// A lesson's position in the catalogue.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -169,15 +172,6 @@ pub fn titled(title: &str) -> Option<&'static str> {
     released::titled(title).or_else(current)
 }
 
-/// Returns the id of the lesson that a scenario has the title of. A core lesson may share its title
-/// with a lesson of the library; its question tells them apart.
-pub(crate) fn lesson_of(program: &Program) -> Option<&'static str> {
-    let (title, question) = (&*program.title.en, &*program.framing.question.en);
-    let mut core = core_course().map(|place| place.lesson);
-    let same = core.find(|lesson| (lesson.title.0, lesson.question.0) == (title, question));
-    same.map(|lesson| lesson.id).or_else(|| titled(title))
-}
-
 /// Returns the lesson that follows a lesson or its repaired version; `None` after the last of the
 /// core course and after the last of the library.
 pub fn next_of(id: &str) -> Option<LessonPosition> {
@@ -201,26 +195,16 @@ mod tests {
     }
 
     #[test]
-    fn a_title_is_the_title_of_one_library_lesson() {
-        for lesson in positions().iter().filter(|place| !place.is_core()).map(|place| place.lesson)
-        {
+    fn a_title_is_the_title_of_one_lesson() {
+        for lesson in LESSONS {
             assert_eq!(titled(lesson.title.0), Some(lesson.id));
         }
         assert_eq!(titled(""), None);
     }
 
     #[test]
-    fn every_lesson_is_recognized_by_its_source() {
-        const SOURCES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
-        for (id, source) in SOURCES {
-            let program = lockstep_scenario::load(source).ok();
-            assert_eq!(program.as_ref().and_then(lesson_of), Some(*id));
-        }
-    }
-
-    #[test]
     fn the_core_course_is_a_sequence_apart_from_the_library() {
-        let first = core_course().next();
+        let first = LessonPosition::of(FIRST_CORE_LESSON);
         let sequence = std::iter::successors(first, |place| next_of(place.lesson.id));
         let numbers: Vec<String> = sequence.map(|place| place.number_text()).collect();
         assert_eq!(numbers, (1..=12).map(|number| format!("C{number}")).collect::<Vec<_>>());

@@ -8,7 +8,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 
 use crate::i18n::Locale;
-use crate::state::lesson::catalogue::lesson_of;
+use crate::state::lesson::catalogue::titled;
 use crate::state::lesson::divergence::DivergenceSearch;
 use crate::state::lesson::released::is_released;
 use crate::state::slice::Status;
@@ -140,7 +140,7 @@ impl Scenario {
     /// See [`Self::read`].
     pub fn of_own_deferred(text: &str, open: &Self) -> Result<Self, Vec<Diagnostic>> {
         let own = Self { previous_lesson: open.last_lesson(), ..Self::read("", text)? };
-        let Some(id) = lesson_of(&own.program) else { return Ok(own) };
+        let Some(id) = titled(own.program.title.get(Lang::En)) else { return Ok(own) };
         let lesson =
             own.previous_lesson.clone().filter(|(last, _)| **last == *id).map(|(_, text)| text);
         if lesson.as_deref() == Some(text) || is_released(id, text) {
@@ -192,9 +192,9 @@ impl Scenario {
 
     /// Returns the id of the lesson that `text` is an edit of, unless that is the last open lesson.
     pub fn lesson_behind(&self, text: &str) -> Option<&'static str> {
-        let program = lockstep_scenario::load(text).ok()?;
+        let title = lockstep_scenario::load(text).ok()?.title;
         let known = self.last_lesson().map(|(id, _)| id);
-        lesson_of(&program).filter(|id| known.as_deref() != Some(id))
+        titled(title.get(Lang::En)).filter(|id| known.as_deref() != Some(id))
     }
 
     /// Returns the id and source of the current or last open lesson.

@@ -1,5 +1,6 @@
 //! The library on the course page: the search, the symptoms and the chapters.
 
+use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -56,7 +57,7 @@ pub(super) fn focus_search() {
         scroll_to_library().and_then(|library| library.query_selector("input").ok()?)
     {
         focus::focus(&input);
-        wasm_bindgen::JsCast::unchecked_ref::<HtmlInputElement>(&input).select();
+        input.unchecked_ref::<HtmlInputElement>().select();
     }
 }
 
@@ -79,7 +80,11 @@ pub(super) fn Library(Props { lessons }: &Props) -> Html {
     let is_chosen = use_mut_ref(|| false);
     use_effect({
         let is_chosen = is_chosen.clone();
-        move || drop(is_chosen.take().then(reveal_list))
+        move || {
+            if is_chosen.take() {
+                reveal_list();
+            }
+        }
     });
     let choose = {
         let filter = filter.setter();
@@ -105,7 +110,13 @@ pub(super) fn Library(Props { lessons }: &Props) -> Html {
         Filter::Words(event.target_unchecked_into::<HtmlInputElement>().value())
     });
     let best = found.iter().flatten().next().map(|place| place.lesson.id);
-    let onkeydown = lessons.open.filter_reform(move |event| best.filter(|_| is_enter(&event)));
+    let open = lessons.open.clone();
+    let onkeydown = move |event: KeyboardEvent| {
+        if let Some(id) = best.filter(|_| is_enter(&event)) {
+            event.prevent_default();
+            open.emit(id);
+        }
+    };
     let symptom = |(index, symptom): (usize, &Symptom)| {
         let (is_on, onclick) = toggle(Filter::Symptom(index));
         html! { <button aria-pressed={is_on.to_string()} {onclick}>{ symptom.name(locale) }</button> }

@@ -19,7 +19,7 @@ use crate::i18n::panel::PanelText;
 use crate::i18n::setup::SetupText;
 use crate::i18n::timeline::TransportText;
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue::LessonPosition;
+use crate::state::lesson::catalogue::{LessonPosition, FIRST_CORE_LESSON};
 use crate::state::lesson::focus::subjects;
 use crate::state::lesson::progress::Progress;
 use crate::state::lesson::scenario::{lang, FIRST};
@@ -137,17 +137,14 @@ pub fn last_hint(frame: &Frame) -> Option<String> {
     })
 }
 
-/// ID of the introductory lesson.
-const INTRO_LESSON: &str = "core-01-why-order-matters";
-
-/// Renders a link to the introductory lesson for first-time users on the default lesson.
+/// Renders a link to the core course for first-time users on the default lesson.
 fn begin(frame: &Frame, is_new: bool, texts: PanelText, on: &Callback<Msg>) -> Html {
     if !is_new || *frame.scenario.id != *FIRST {
         return Html::default();
     }
     let on = on.clone();
     let onclick =
-        Callback::from(move |_: MouseEvent| on.emit(Msg::OpenScenario(INTRO_LESSON.into())));
+        Callback::from(move |_: MouseEvent| on.emit(Msg::OpenScenario(FIRST_CORE_LESSON.into())));
     html! {<>{ " · " }<button class="link" {onclick} data-testid="begin">{ texts.begin() }</button></>}
 }
 
