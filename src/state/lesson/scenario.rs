@@ -13,7 +13,8 @@ use crate::state::lesson::divergence::DivergenceSearch;
 use crate::state::lesson::released::is_released;
 use crate::state::slice::Status;
 
-/// Id of the default lesson. Its source is embedded, so startup needs no fetch.
+/// Id of the lesson that is open until a link's scenario has loaded, and if that fails. Its source
+/// is embedded.
 pub const FIRST: &str = "05-1-poison-message";
 
 /// The source of [`FIRST`].

@@ -19,7 +19,7 @@ use crate::i18n::panel::PanelText;
 use crate::i18n::setup::SetupText;
 use crate::i18n::timeline::TransportText;
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue::LessonPosition;
+use crate::state::lesson::catalogue::{LessonPosition, FIRST_CORE_LESSON};
 use crate::state::lesson::focus::subjects;
 use crate::state::lesson::progress::Progress;
 use crate::state::lesson::scenario::{lang, FIRST};
@@ -27,6 +27,7 @@ use crate::state::msg::{Msg, Tab};
 use crate::ui::glossary::Reader;
 use crate::ui::icon::{sized, Icon};
 use crate::ui::playground::SetupButton;
+use crate::ui::storage::use_record_solved;
 use crate::ui::{focus, labels};
 
 /// Properties of [`Lesson`].
@@ -70,7 +71,9 @@ pub fn Lesson(props: &Props) -> Html {
     use_beat_in_view(frame, over);
     use_question_in_view(frame, ask);
     use_reason_in_view(ask.and_then(|index| Some((index, given.answer(index)?))));
-    use_goals_in_view(changed && states.iter().all(|state| *state == GoalState::Reached));
+    let is_solved = changed && states.iter().all(|state| *state == GoalState::Reached);
+    use_goals_in_view(is_solved);
+    use_record_solved(frame, is_solved);
     html! {<>
         <header key="head" class="lesson-head">
             <p class="small muted">{ place }{ begin(frame, *is_new, texts, on) }{ again(frame, texts, on) }</p>
@@ -134,17 +137,14 @@ pub fn last_hint(frame: &Frame) -> Option<String> {
     })
 }
 
-/// ID of the introductory lesson.
-const INTRO_LESSON: &str = "01-1-orders-on-four-queues";
-
-/// Renders a link to the introductory lesson for first-time users on the default lesson.
+/// Renders a link to the core course for first-time users on the default lesson.
 fn begin(frame: &Frame, is_new: bool, texts: PanelText, on: &Callback<Msg>) -> Html {
     if !is_new || *frame.scenario.id != *FIRST {
         return Html::default();
     }
     let on = on.clone();
     let onclick =
-        Callback::from(move |_: MouseEvent| on.emit(Msg::OpenScenario(INTRO_LESSON.into())));
+        Callback::from(move |_: MouseEvent| on.emit(Msg::OpenScenario(FIRST_CORE_LESSON.into())));
     html! {<>{ " · " }<button class="link" {onclick} data-testid="begin">{ texts.begin() }</button></>}
 }
 

@@ -7,14 +7,18 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, Node};
 use yew::prelude::*;
 
+use crate::i18n::course::CourseText;
 use crate::i18n::picker::PickerText;
 use crate::i18n::Locale;
 use crate::state::frame::Frame;
-use crate::state::lesson::catalogue::{all, find, LessonPosition};
+use crate::state::lesson::catalogue::{listed, LessonPosition};
 use crate::state::lesson::progress::{Mark, Progress};
+use crate::state::lesson::search::find_listed;
 use crate::state::msg::{Msg, Tab};
+use crate::ui::course::CourseLink;
 use crate::ui::focus;
 use crate::ui::icon::{icon, sized, Icon};
+use crate::ui::keys::is_enter;
 use crate::ui::track::PickerLinks;
 
 /// Properties of [`Picker`].
@@ -109,15 +113,13 @@ fn List(props: &ListProps) -> Html {
             words.set(event.target_unchecked_into::<HtmlInputElement>().value());
         })
     };
-    let shown = find(locale, &words);
+    let shown = find_listed(locale, &words);
     // Enter opens the best match, but only if there is a query.
     let best = shown.first().filter(|_| !words.trim().is_empty()).map(|place| place.lesson.id);
     let onenter = {
         let on = on.clone();
         Callback::from(move |event: KeyboardEvent| {
-            // Ignore an Enter that confirms IME composition. Safari marks it only by key code 229.
-            let is_composing = event.is_composing() || event.key_code() == 229;
-            if let Some(id) = best.filter(|_| event.key() == "Enter" && !is_composing) {
+            if let Some(id) = best.filter(|_| is_enter(&event)) {
                 event.prevent_default();
                 focus::panel();
                 on.emit(Msg::OpenScenario(id.into()));
@@ -137,10 +139,10 @@ fn List(props: &ListProps) -> Html {
         })
     };
     let progress = use_memo((), |()| Progress::load());
-    let lessons: Vec<LessonPosition> = all().collect();
+    let lessons: Vec<LessonPosition> = listed().collect();
     let done = |chapter: Option<usize>| {
         let of = lessons.iter().filter(|p| chapter.is_none_or(|number| p.chapter_number == number));
-        let done = of.clone().filter(|p| progress.of(p.lesson.id) == Some(Mark::Done)).count();
+        let done = of.clone().filter(|p| progress.is_done(p.lesson.id)).count();
         (done, of.count())
     };
     let (all_done, all_count) = done(None);
@@ -172,7 +174,7 @@ fn List(props: &ListProps) -> Html {
                     html! {
                         <div key={place.lesson.id}>
                             <h3 class="picker-chapter" hidden={!first}>
-                                <span>{ place.chapter_number }{ " " }{ place.chapter.name(locale) }</span>
+                                <span>{ (!place.is_core()).then(|| format!("{} ", place.chapter_number)) }{ place.section_name(locale) }</span>
                                 <span class="picker-done">{ if first { let (done, count) = done(Some(place.chapter_number)); texts.done_of(done, count) } else { String::new() } }</span>
                             </h3>
                             { item(place, best == Some(place.lesson.id), locale, *playing == *place.lesson.id, progress.of(place.lesson.id), &on) }
@@ -181,7 +183,9 @@ fn List(props: &ListProps) -> Html {
                 }) }
                 <p key="nothing" class="muted picker-nothing" hidden={!shown.is_empty()}>{ texts.nothing() }</p>
             </div>
-            <p key="progress" class="small muted picker-progress">{ texts.lessons_done(all_done, all_count) }</p>
+            <p key="progress" class="small muted picker-progress">
+                { texts.lessons_done(all_done, all_count) }{ " · " }<CourseLink class="link">{ CourseText(locale).page() }</CourseLink>
+            </p>
             <div key="own" class="picker-own">
                 <button key="new" class="picker-item picker-new" onclick={new}>
                     { icon(Icon::Plus) }
