@@ -151,6 +151,7 @@ mod tests {
             crate::tracks::TrackText,
             crate::tracks::ResultsText,
             crate::tracks::HandoutText,
+            crate::tracks::AddStepText,
             crate::tracks::ExportText,
             crate::views::ViewsText,
             crate::views::ChartsText,

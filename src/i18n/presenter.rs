@@ -16,10 +16,15 @@ crate::catalogue! {
         answer = "Answer", "答案";
         outcome = "End of the run", "运行结束";
         exercise = "Exercise", "练习";
-        exercise_how = "Open this lesson in Lockstep, choose Edit the scenario, change it and run it.", "请在 Lockstep 中打开本课程，选择“编辑场景”，修改后运行。";
+        exercise_how = "Open this lesson in Lockstep and go to its exercise.", "请在 Lockstep 中打开本课程并进入练习。";
         solution = "Solution", "参考解法";
+        fix = "Fixed run", "修复后的运行";
+        takeaway = "Takeaway", "要点";
+        address = "Address", "访问地址";
+        local_address = "Only this computer can open this copy of Lockstep. Edit a copy of the track and give this slide a public address.", "此 Lockstep 只能在本机打开。请编辑路线副本，为本页填写公开地址。";
         end = "End of the track", "学习路线已结束";
         on_screen = "On screen", "当前画面";
+        #[deprecated = "unused by Lockstep"]
         up_next = "Up next", "接下来";
         no_notes = "This slide has no speaker notes.", "本页没有演讲者备注。";
         last_slide = "This is the last slide.", "这是最后一页。";
@@ -32,6 +37,7 @@ crate::catalogue! {
         step(number: usize) = "Step {number}", "步骤 {number}";
         lesson_of(number: usize, count: usize) = "Lesson {number} of {count}", "第 {number}/{count} 课";
         pause(minutes: u32) = "{minutes}-minute break", "休息 {minutes} 分钟";
+        switched(name: &str, value: &str) = "Set “{name}” to “{value}”.", "将“{name}”设为“{value}”。";
         then(title: &str) = "Up next: {title}", "接下来：{title}";
         left_of(left: &str, total: &str) = "{left} left of {total}", "剩余 {left}，共 {total}";
         overrun(time: &str) = "{time} over the planned time", "已超时 {time}";

@@ -4,9 +4,11 @@ crate::catalogue! {
     /// Errors in track files, track links and progress files.
     FileText;
     plain {
-        nothing_to_translate = "A “zh” line must come directly after the “title” or “note” line that it translates.", "“zh” 行必须紧跟在它所翻译的 “title” 或 “note” 行之后。";
+        nothing_to_translate = "A “zh” line must come directly after the “title”, “slide”, “text” or “note” line that it translates.", "“zh” 行必须紧跟在它所翻译的 “title”、“slide”、“text” 或 “note” 行之后。";
         misplaced_source = "Lines starting with “|” must follow a “scenario” line. Add that line, or add the missing “|” above.", "以 “|” 开头的行必须跟在 “scenario” 行之后。请添加该行，或补上前面缺少的 “|”。";
         empty_scenario = "Write “scenario” on its own line, followed by the scenario source with each line starting with “|”.", "请将 “scenario” 单独写在一行，其后是场景源码，每行以 “|” 开头。";
+        no_fix = "This lesson has no goal whose last hint gives the edit that solves it. Add one, or remove “fix”.", "本课没有在最后一条提示中给出修改方法的目标。请添加这样的目标，或删除 “fix”。";
+        no_takeaway = "This lesson has no “about” line to show as its takeaway. Add one, or remove “takeaway”.", "本课没有可作为要点的 “about” 行。请添加该行，或删除 “takeaway”。";
         damaged_link = "This track link is incomplete or damaged. Copy the whole link again, or ask for the track as a file.", "此学习路线链接不完整或已损坏。请重新复制完整链接，或向对方索取路线文件。";
         #[deprecated = "unused by Lockstep"]
         not_saved = "Browser storage is full or blocked, so this change was not saved. Save the track as a file to keep it.", "浏览器存储已满或被禁用，此更改未能保存。请将学习路线保存为文件。";
@@ -23,6 +25,7 @@ crate::catalogue! {
         malformed(example: &str) = "Write this line as “{example}”.", "请按 “{example}” 的格式书写此行。";
         repeated(keyword: &str) = "“{keyword}” appears twice. Remove one of the lines.", "“{keyword}” 出现了两次。请删除其中一行。";
         outside_lesson(keyword: &str) = "“{keyword}” belongs to a lesson. Move it below a “lesson” line.", "“{keyword}” 必须属于某节课程。请将其移到 “lesson” 行之后。";
+        outside_slide(keyword: &str) = "“{keyword}” belongs to a text slide. Move it below a “slide” line.", "“{keyword}” 必须属于某个文字页。请将其移到 “slide” 行之后。";
         unknown_lesson(id: &str) = "There is no lesson “{id}”. Use a number from the lesson list, such as 5.1.", "课程 “{id}” 不存在。请使用课程列表中的编号，例如 5.1。";
         misspelt_lesson(id: &str, other: &str) = "There is no lesson “{id}”. Did you mean “{other}”?", "课程 “{id}” 不存在。是否应为 “{other}”？";
         unmatched(imported: &str, count: usize, ids: &str) = "{imported} {count} ‹lesson is|lessons are› not in the lesson list or in your tracks: {ids}. Check the spelling, or open the track with these lessons. Their results are kept for the next export.", "{imported}有 {count} 节课程不在课程列表或你的学习路线中：{ids}。请检查拼写，或打开包含这些课程的学习路线。它们的结果会保留到下次导出。";

@@ -10,6 +10,7 @@ crate::catalogue! {
         own = "Your tracks", "我的路线";
         untitled = "Untitled track", "未命名路线";
         untitled_lesson = "Untitled lesson", "未命名课程";
+        untitled_slide = "Untitled slide", "未命名文字页";
         pause = "Break", "休息";
         create = "New track", "新建路线";
         open_file = "Open track file", "打开路线文件";
@@ -29,15 +30,25 @@ crate::catalogue! {
         empty = "This track has no lessons yet.", "此路线还没有课程。";
         lesson_to_add = "Lesson to add", "要添加的课程";
         add_lesson = "Add lesson", "添加课程";
+        add_slide = "Add text slide", "添加文字页";
         add_break = "Add break", "添加休息";
         add_open = "Add the open scenario", "添加当前场景";
         add_file = "Add scenario file", "添加场景文件";
         minutes_unit = "min", "分钟";
         notes = "Speaker notes", "演讲者备注";
+        slides_and_notes = "Slides and notes", "页面与备注";
+        edit_slide = "Edit slide", "编辑文字页";
+        heading = "Heading", "标题";
+        show_address = "Show an address and its QR code", "显示访问地址及其二维码";
+        address = "Address (empty for this page's own)", "访问地址（留空则使用本页面的地址）";
+        invalid_address = "Write the address without spaces, as in https://example.com/lockstep.", "地址中不能有空格，例如 https://example.com/lockstep。";
+        ending = "Slides after the last step", "最后一个步骤之后的页面";
         loading = "Loading lessons…", "正在加载课程…";
     }
     with {
         length(lessons: usize, minutes: u32) = "{lessons} ‹lesson|lessons› · {minutes} min", "{lessons} 课 · {minutes} 分钟";
+        line(number: usize) = "Line {number}", "第 {number} 行";
+        note_on(slide: &str) = "Note: {slide}", "备注：{slide}";
         copy_of(title: &str) = "{title} (copy)", "{title}（副本）";
         move_up(title: &str) = "Move up: {title}", "上移：{title}";
         move_down(title: &str) = "Move down: {title}", "下移：{title}";
@@ -88,7 +99,30 @@ crate::catalogue! {
         practice = "In practice", "实践建议";
     }
     with {
+        online(address: &str) = "The lessons are at {address}", "课程地址：{address}";
+        try_at(address: &str) = "Try it at {address}", "练习地址：{address}";
         diagram_at(time: &str) = "The system at {time}", "{time} 时的系统状态";
+    }
+}
+
+crate::catalogue! {
+    /// Texts of the dialog that adds a lesson step.
+    #[doc(hidden)]
+    AddStepText;
+    plain {
+        title = "Add a step here", "在此添加步骤";
+        caption = "Caption (its first sentence is the heading)", "字幕（第一句话用作标题）";
+        note = "Speaker note (optional)", "演讲者备注（可选）";
+        lesson_title = "Lesson title (optional)", "课程标题（可选）";
+        add = "Add step", "添加步骤";
+        no_caption = "Type a caption for the step.", "请输入步骤的字幕。";
+        occupied = "There is already a step at this time. Close this dialog and go to another time.", "此时刻已有步骤。请关闭对话框，然后跳转到其他时刻。";
+        title_taken = "A built-in lesson has this title. Type another lesson title.", "已有内置课程使用此标题。请输入其他课程标题。";
+        comment = "A “#” on its own would hide the rest of the text. Remove it, or join it to the next word, as in “#7”.", "单独的 “#” 会使其后的文字被忽略。请删除它，或与后面的词连写，例如 “#7”。";
+        too_long = "The text is too long for this scenario. Shorten it.", "文字过长，场景无法容纳。请缩短后重试。";
+    }
+    with {
+        about(time: &str) = "The step shows the run at {time}. To show your steps, choose Present, or add the open scenario to a track.", "此步骤展示 {time} 时的运行状态。要展示这些步骤，请选择“演示”，或将当前场景添加到学习路线。";
     }
 }
 

@@ -336,12 +336,16 @@ fn collect(before: Vec<Timer>) -> Vec<Timer> {
     list
 }
 
-/// Paints the timed elements below `root` for a time of their own, until the next animation frame.
+/// Paints the timed elements below `root` for a time of their own, and stops them from following the
+/// clock.
 pub(crate) fn paint_still(root: &Element, now_ms: Ms) {
-    for Timer { element, cadence, value, .. } in collect(Vec::new()) {
-        if root.contains(Some(&element)) {
-            let last = String::new();
-            Timer { cadence, element, is_on_stage: true, text: None, value, last }
+    while let Ok(Some(element)) = root.query_selector("[data-timed]") {
+        let value = element.get_attribute(Timed::ATTRIBUTE).unwrap_or_default();
+        if element.remove_attribute(Timed::ATTRIBUTE).is_err() {
+            return;
+        }
+        if let Some(cadence) = Timed::of(&value).map(Timed::cadence) {
+            Timer { cadence, element, is_on_stage: true, text: None, value, last: String::new() }
                 .paint(now_ms as f64);
         }
     }

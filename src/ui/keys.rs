@@ -111,12 +111,12 @@ pub fn Keys(props: &Props) -> Html {
     html! { <span hidden=true></span> }
 }
 
-/// Whether Page Down and Page Up change the slide instead of scrolling. A clicker cannot move the
-/// focus, so only the editor and open dialogs keep these keys.
+/// Whether a slide key changes the slide instead of scrolling or stepping. A clicker cannot move the
+/// focus, so only the editor and open dialogs keep these keys. Form controls also keep the arrow keys.
 fn turns_slides(event: &KeyboardEvent, frame: &Frame) -> bool {
     let target = event.target().and_then(|t| t.dyn_into::<Element>().ok());
     let owner = target.and_then(|t| t.closest("textarea, dialog[open], .picker").ok().flatten());
-    frame.presenting && owner.is_none()
+    frame.presenting && owner.is_none() && !(event.key().starts_with("Arrow") && is_typing(event))
 }
 
 /// Whether the focused form control should handle the key.
@@ -303,7 +303,7 @@ pub fn Legend(props: &Props) -> Html {
         (&["L"], texts.legend()),
         (&["C"], texts.compare()),
         (&["P"], texts.present()),
-        (&["PgUp", "PgDn"], PresenterText(frame.locale).slides_key()),
+        (&["PgUp", "PgDn", "←", "→"], PresenterText(frame.locale).slides_key()),
         (&["/"], texts.search()),
         (&["F8"], texts.next_problem()),
         (&["Ctrl Enter"], texts.run_text()),

@@ -5,7 +5,7 @@ import { button, openDialog, openNotes, openTrack, present, slidesOf } from './t
 
 const atSlide = (page, name) => expect(page.locator('.shell')).toHaveAttribute('data-slide', name);
 
-for (const track of sample(['20-minutes', '90-minutes'], (id) => id === '20-minutes')) {
+for (const track of sample(['20-minutes', '90-minute-workshop'], (id) => id === '20-minutes')) {
   test(`the ${track} track runs from start to end on Page Down, with the notes window in step`, async ({ page }) => {
     test.slow();
     await openTrack(page, track);
@@ -26,9 +26,9 @@ for (const track of sample(['20-minutes', '90-minutes'], (id) => id === '20-minu
       }
     }
     await page.keyboard.press('PageDown');
-    await expect(page.locator('.present-card')).toHaveText('End of the track');
+    await expect(page.locator('.present-card h1')).toHaveText(slides.at(-1).heading ?? 'End of the track');
     await notes.keyboard.press('PageUp');
-    await atSlide(page, 'goals');
+    await atSlide(page, slides.at(-2).name);
   });
 }
 
@@ -77,6 +77,21 @@ test("the notes window has the lesson's own notes, the next slide, a timer and w
   const again = await openNotes(page);
   await button(again, 'Next slide').click();
   await atSlide(page, 'step-5');
+});
+
+test('the arrow keys move by slide in the workbench, also with a selection, and from the notes window', async ({ page }) => {
+  await openLesson(page, '05-1-poison-message', 4_200);
+  await page.keyboard.press('p');
+  await page.locator('.stage-svg .token').first().click();
+  await page.keyboard.press('ArrowRight');
+  await atSlide(page, 'step-4');
+  const notes = await openNotes(page);
+  await notes.keyboard.press('ArrowRight');
+  await atSlide(page, 'question-1');
+  await notes.keyboard.press('ArrowLeft');
+  await atSlide(page, 'step-4');
+  await page.keyboard.press('ArrowLeft');
+  await atSlide(page, 'step-3');
 });
 
 test('a blocked notes window is reported', async ({ page }) => {

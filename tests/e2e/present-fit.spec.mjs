@@ -1,4 +1,4 @@
-// Every slide of the built-in tracks fits a projector, with its title and verdict.
+// In the workbench, every slide of the tracks made of library lessons fits a projector, with its title and verdict.
 import { expect, test, until } from './page.mjs';
 import { sampleLessons } from './sampling.mjs';
 import { slidesOf } from './teaching.mjs';

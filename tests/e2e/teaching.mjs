@@ -48,7 +48,7 @@ export async function openTrack(page, id) {
 /** Presents the selected track. */
 export async function present(page) {
   await page.locator('.track-details .primary').click();
-  await expect(page.locator('.shell.is-presenting')).toHaveAttribute('data-slide', 'intro');
+  await expect(page.locator('#app > [data-slide]')).toHaveAttribute('data-slide', /^(intro|text)$/);
   await until(page, (now) => now.time === 0 && !now.playing);
 }
 
@@ -78,28 +78,35 @@ const milliseconds = (time) => [...time.matchAll(/([\d.]+)([a-z]+)/g)].reduce((s
 /** Lists the slides that a built-in track must have, from its file and those of its lessons. */
 export async function slidesOf(id) {
   const slides = [];
-  for (const item of (await read(`tracks/${id}.track`)).split(/^(?=lesson |break )/m).slice(1)) {
+  const items = async (track) => (await read(`tracks/${track}.track`)).split(/^(?=lesson |break |slide )/m).slice(1);
+  for (let item of await items(id)) {
+    const note = (target, nth = 0) => [...item.matchAll(new RegExp(`^note ${target}(.*)`, 'gm'))][nth]?.[1].replaceAll('`', '');
     const lesson = /^lesson (\S+)/.exec(item)?.[1];
     if (!lesson) {
-      slides.push({ name: 'break' });
+      const heading = /^slide (.*)/.exec(item)?.[1];
+      slides.push(heading ? { name: 'text', heading, note: note('') } : { name: 'break' });
       continue;
     }
-    const note = (target, nth = 0) => [...item.matchAll(new RegExp(`^note ${target} (.*)`, 'gm'))][nth]?.[1].replaceAll('`', '');
+    const borrowed = /^notes (\S+)/m.exec(item)?.[1];
+    if (borrowed) item += (await items(borrowed)).find((other) => other.startsWith(`lesson ${lesson}\n`));
     let [steps, questions] = [0, 0];
-    slides.push({ lesson, name: 'intro' });
+    slides.push({ lesson, name: 'intro', note: note('intro ') });
     const statements = [...(await read(`lessons/${lesson}.scn`)).matchAll(/^(beat|ask) +(\S+) +(.*)/gm)];
     statements.sort((a, b) => milliseconds(a[2]) - milliseconds(b[2]) || a[1].localeCompare(b[1]));
     for (const [, keyword, , rest] of statements) {
       if (keyword !== 'ask') {
         steps += 1;
-        slides.push({ lesson, name: `step-${steps}`, note: note(steps) });
+        slides.push({ lesson, name: `step-${steps}`, note: note(`${steps} `) });
         continue;
       }
       questions += 1;
       const answer = rest.split(/ {2,}| \| /).find((choice) => choice.endsWith(' *')).slice(0, -2);
-      for (const kind of ['question', 'answer']) slides.push({ lesson, name: `${kind}-${questions}`, note: note('question', questions - 1), answer });
+      for (const kind of ['question', 'answer']) slides.push({ lesson, name: `${kind}-${questions}`, note: note('question ', questions - 1), answer });
     }
-    slides.push({ lesson, name: 'goals', note: note('goal') });
+    for (const word of /^ending (.*)/m.exec(item)?.[1].split(' ') ?? ['exercise']) {
+      const solved = word === 'fix' && /^solved +(.*)/m.exec(await read(`lessons/${lesson}.scn`))[1].replaceAll('`', '');
+      slides.push(word === 'exercise' ? { lesson, name: 'goals', note: note('goal ') } : { lesson, name: word, note: note(`${word} `), solved });
+    }
   }
-  return [...slides, { name: 'end' }];
+  return slides.at(-1).name === 'text' ? slides : [...slides, { name: 'end' }];
 }

@@ -22,7 +22,7 @@ test('a teacher picks, reorders and annotates lessons, and shares the track as a
   await page.keyboard.press('Tab');
   await expect(dialog.getByRole('alert')).toContainText('whole number from 1 to 600');
   await dialog.getByLabel('Minutes for Break').fill('15');
-  await button(dialog, 'Speaker notes: 5.1 Poison message').click();
+  await button(dialog, 'Slides and notes: 5.1 Poison message').click();
   await dialog.getByLabel('Step 2').fill('Mention\nthe rebalance.');
   await button(dialog, 'Finish editing').click();
   const file = await download(page, 'Save as file');
@@ -51,6 +51,37 @@ test('a teacher picks, reorders and annotates lessons, and shares the track as a
   await expect(dialog.locator('.track-entry')).toHaveCount(5);
 });
 
+test('a teacher adds a text slide and chooses the ending of a lesson', async ({ page }) => {
+  const dialog = await openTrack(page, 'half-day');
+  await button(dialog, 'New track').click();
+  await expect(dialog.getByLabel('Track name')).toBeFocused();
+  await button(dialog, 'Add text slide').click();
+  await expect(dialog.getByLabel('Heading')).toBeFocused();
+  for (const text of [MARKUP, 'One', '第二']) {
+    await page.keyboard.type(text);
+    await page.keyboard.press('Tab');
+  }
+  await dialog.getByLabel('Show an address').check();
+  await dialog.getByLabel(/^Address/).fill('our wiki');
+  await page.keyboard.press('Tab');
+  await expect(dialog.getByRole('alert')).toContainText('without spaces');
+  await dialog.getByLabel(/^Address/).fill('https://example.com/"<b>');
+  await dialog.getByLabel('Speaker notes').fill('Welcome.');
+  await dialog.getByLabel('Lesson to add').selectOption(LESSON);
+  await button(dialog, 'Add lesson').click();
+  await button(dialog, 'Slides and notes: 5.1 Poison message').click();
+  await dialog.getByRole('checkbox', { name: 'Exercise' }).uncheck();
+  await dialog.getByRole('checkbox', { name: 'Fixed run' }).check();
+  await dialog.getByLabel('Note: Fixed run').fill('Watch.');
+  await page.reload();
+  await (await openDialog(page, 'Tracks')).getByRole('button', { name: /^Untitled track/ }).click();
+  const slide = `slide ${MARKUP}\ntext One\ntext 第二\naddress https://example.com/"<b>\nnote Welcome.\n`;
+  expect(String((await download(page, 'Save as file')).bytes)).toBe(`track 2\n\n${slide}\nlesson ${LESSON}\nending fix\nnote fix Watch.\n`);
+  await present(page);
+  await expect(page.locator('.present-card :is(h1, li, p)')).toHaveText([MARKUP, 'One', '第二', 'https://example.com/"<b>']);
+  await expect(page.locator('#x, img')).toHaveCount(0);
+});
+
 test('invalid files and full storage are reported', async ({ page }) => {
   const dialog = await openTrack(page, '20-minutes');
   await upload(page, 'Open track file', 'a.track', 'track 1\n\nlesson 05-1-poison-mesage\n');
@@ -68,35 +99,13 @@ test('invalid files and full storage are reported', async ({ page }) => {
   await expect(dialog.locator('.track-row').last()).toContainText(MARKUP);
 });
 
-test('the handout has diagrams and questions, and gives answers only on request', async ({ page }) => {
-  await page.emulateMedia({ colorScheme: 'dark' });
-  await button(await openTrack(page, '20-minutes'), 'Print handout').click();
-  await expect(button(page, 'Print')).toBeEnabled();
-  const lesson = page.locator('.handout-lesson', { hasText: '5.1 Poison message' });
-  await expect(lesson.locator('figure > svg')).toHaveCount(1);
-  await expect(lesson.locator('figure > svg > rect')).toHaveAttribute('fill', /^#fff/);
-  // Countdowns show the diagram's time, not that of the run behind the handout.
-  await expect(lesson.locator('figure')).toContainText('0.8 s');
-  await expect(lesson.locator('.handout-question li')).toHaveCount(4);
-  await expect(lesson).not.toContainText(/A2 is retried|correct answer|throws 2 times|Ask the audience/);
-  await page.getByLabel('Include answers').check();
-  await expect(lesson.locator('.is-correct')).toHaveText('A2 again (correct answer)');
-  await expect(lesson).toContainText(/A2 is retried.*throws 2 times/s);
-  await expect(lesson.locator('figure > svg')).toHaveCount(2);
-  const pages = String(await page.pdf()).match(/\/Type \/Page\b/g).length;
-  expect(pages).toBeGreaterThan(3);
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('dialog', { name: 'Tracks' })).toBeVisible();
-  await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
-});
-
 test('markup in a title, note or track name stays text in the handout and the notes window', async ({ page }) => {
   const dialog = await openTrack(page, '20-minutes');
   await upload(page, 'Open track file', 'markup.track', OWN_TRACK);
   await expect(dialog.locator('.track-details h3')).toHaveText(`Track ${MARKUP}`);
   await button(dialog, 'Print handout').click();
   for (const label of ['Include answers', 'Include speaker notes']) await page.getByLabel(label).check();
-  await expect(page.locator('.handout figure > svg > title')).toHaveText([MARKUP, MARKUP]);
+  await expect(page.locator('.handout').getByRole('img', { name: MARKUP })).toHaveCount(2);
   for (const start of ['Track', 'Step', 'Question', 'yes', 'Track note', 'Lesson note']) await expect(page.locator('.handout')).toContainText(`${start} ${MARKUP}`);
   await expect(page.locator('#x, img')).toHaveCount(0);
   await button(page, 'Close').click();

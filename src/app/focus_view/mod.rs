@@ -16,7 +16,7 @@ use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::next_of;
 use crate::state::lesson::stops::Stop;
 use crate::state::playground::Playground;
-use crate::state::teaching::context::Teaching;
+use crate::state::teaching::context::{self as teaching, Teaching};
 use crate::ui::focus_view::FocusPage;
 use crate::ui::token::Patterns;
 
@@ -53,8 +53,12 @@ impl Root {
         let is_presenting = self.state.presenting;
         match request {
             Request::Show(screen) => self.choose_screen(screen),
-            Request::Next if is_presenting => self.next_slide(),
-            Request::Back if is_presenting => self.previous_slide(),
+            Request::Next if is_presenting => {
+                drop(self.send_to_chunk(RootMsg::Teaching(teaching::Request::Next)))
+            }
+            Request::Back if is_presenting => {
+                drop(self.send_to_chunk(RootMsg::Teaching(teaching::Request::Previous)))
+            }
             Request::Next => self.next_stop(),
             Request::Back => self.previous_stop(),
             Request::Replay => self.replay(),

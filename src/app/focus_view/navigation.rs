@@ -187,14 +187,14 @@ impl Root {
     }
 
     /// Reopens the unchanged lesson, if it has been changed.
-    fn restore_lesson(&mut self) {
+    pub(in crate::app) fn restore_lesson(&mut self) {
         if let Some(text) = self.original().filter(|text| *text != self.play.text()) {
             self.rerun(&text);
         }
     }
 
     /// Opens another version of the source at its start. Back and Undo return to the current one.
-    fn rerun(&mut self, source: &str) {
+    pub(in crate::app) fn rerun(&mut self, source: &str) {
         self.save_position();
         let replaced = self.version();
         if self.run("", source, Some(Start::Instant(0))) {

@@ -69,7 +69,7 @@ async fn load_course(track: Track) -> Result<Rc<Course>, String> {
     let start = |content: &Content| match content {
         Content::Lesson(position) => Some((position.lesson.id, download(position.lesson.id))),
         Content::Own(own) => Some(("", Promise::resolve(&JsValue::from_str(&own.source)))),
-        Content::Break => None,
+        Content::Slide(_) | Content::Break => None,
     };
     let downloads: Vec<_> = track.items.iter().map(|item| start(&item.content)).collect();
     let mut scenarios = Vec::new();
@@ -83,7 +83,7 @@ async fn load_course(track: Track) -> Result<Rc<Course>, String> {
         let missing = || item.content.title(Settings::load().locale);
         scenarios.push(Some(Rc::new(scenario.ok_or_else(missing)?)));
     }
-    Ok(Rc::new(Course { track, scenarios }))
+    Ok(Rc::new(Course::new(track, scenarios)))
 }
 
 /// Starts a download. The promise resolves to the lesson's source, or to null on failure.
@@ -142,10 +142,16 @@ impl Root {
                 0
             }
         };
+        let first_lesson =
+            course.track.lessons().map(|(index, _)| index).find(|index| *index >= first);
         (shared.course, shared.dialog) = (Some((course, first)), None);
         self.state.picker_open = false;
         if purpose == Purpose::Present {
             self.dispatch(Msg::Present(true));
+        }
+        // The first lesson waits behind an opening text slide, in place of whatever was open.
+        if let Some(index) = first_lesson.filter(|index| *index != first) {
+            self.open_item(index);
         }
         self.open_item(first);
         focus::when_drawn("#stage");

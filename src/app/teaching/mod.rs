@@ -1,5 +1,6 @@
 //! Handling of teaching [`Request`]s: presentation, tracks, the notes window and handouts.
 
+mod drawing;
 mod handout;
 mod loading;
 mod results;
@@ -13,6 +14,7 @@ use yew::prelude::*;
 use super::Root;
 use crate::platform::popup::Popup;
 use crate::state::frame::Frame;
+use crate::state::playground;
 use crate::state::teaching::context::{Request, Teaching};
 use crate::state::teaching::results::Status;
 use crate::state::teaching::slides::Slide;
@@ -33,6 +35,8 @@ pub(super) struct TeachingState {
     /// Kept alive by the state and watched by the task that loads a track or draws a handout.
     /// Replacing it cancels that task.
     task: Rc<()>,
+    /// Like `task`, for the preview in the notes window.
+    preview_task: Rc<()>,
 }
 
 impl TeachingState {
@@ -43,6 +47,7 @@ impl TeachingState {
             notes: None,
             recorded: None,
             task: Rc::default(),
+            preview_task: Rc::default(),
         }
     }
 }
@@ -80,7 +85,7 @@ impl Root {
             Request::Previous => self.previous_slide(),
             Request::GoTo(index) => {
                 self.find_in_course();
-                self.show_slide(index, false);
+                self.turn_to(index, false);
             }
             Request::ToggleTimer => shared.timer = shared.timer.toggled(Date::now()),
             Request::ResetTimer => shared.timer = Stopwatch::started(Date::now()),
@@ -100,6 +105,12 @@ impl Root {
                 if let Some(handout) = &mut shared.handout {
                     handout.diagrams = Some(diagrams);
                 }
+            }
+            Request::Preview(scenario, slide, done) => self.preview(scenario, slide, done),
+            Request::AddStep(source, at_ms) => {
+                shared.dialog = None;
+                self.play.seek_time(at_ms);
+                self.handle_playground(playground::Request::Continue(source));
             }
             Request::CloseHandout => self.close_handout(),
             Request::LeaveTrack => shared.course = None,

@@ -9,27 +9,47 @@ use crate::app::link::{Entry, Link};
 use crate::app::step_view::StepViews;
 use crate::app::Root;
 use crate::state::lesson::catalogue::next_of;
+use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Msg, Start, Tab};
-use crate::state::teaching::context::{Dialog, Position, Request};
-use crate::state::teaching::slides::{locate, slides, SlideKind};
+use crate::state::teaching::context::{Dialog, Request};
+use crate::state::teaching::position::Position;
+use crate::state::teaching::slides::{locate, slides_with, Ending, Slide, SlideKind};
 
 impl Root {
     pub(in crate::app) fn position(&self) -> Position {
-        let play = &self.play;
-        let slides = slides(&play.scenario.program, play.asks_questions());
+        let (play, course) = (&self.play, self.teaching.shared.course.clone());
+        let in_track =
+            course.as_ref().filter(|(c, index)| c.item_of(*index, &play.scenario).is_some());
+        let ending = in_track.map_or(Ending::USUAL, |(course, index)| course.ending(*index));
+        let solved = self.solved_lesson();
+        let scenario = Rc::clone(solved.unwrap_or(&play.scenario));
+        let slides =
+            slides_with(&scenario.program, solved.is_some() || play.asks_questions(), ending);
         let visited = self.teaching.visited.filter(|(run, _)| *run == play.run);
-        let slide = match self.is_in_exercise() {
-            true => slides.len() - 1,
-            false => locate(&slides, play.now(), &play.given, visited.map(|(_, slide)| slide)),
+        let visited = visited.map(|(_, slide)| slide);
+        let find = |kind| slides.iter().position(|slide| slide.kind == kind);
+        let closing = match visited {
+            Some(Slide { kind: SlideKind::Takeaway, at_ms }) if at_ms == play.now() => {
+                find(SlideKind::Takeaway)
+            }
+            _ if solved.is_some() => find(SlideKind::Fix),
+            _ if self.is_in_exercise() => find(SlideKind::Goals).or(find(SlideKind::Fix)),
+            _ => None,
         };
-        let course = self.teaching.shared.course.clone();
-        Position { scenario: Rc::clone(&play.scenario), slides, slide, course }
+        let slide = closing.unwrap_or_else(|| locate(&slides, play.now(), &play.given, visited));
+        Position { scenario, slides, slide, course }
     }
 
-    pub(in crate::app) fn next_slide(&mut self) {
+    /// Returns the track's current lesson if the run of its fix slide is open.
+    fn solved_lesson(&self) -> Option<&Rc<Scenario>> {
+        let (course, index) = self.teaching.shared.course.as_ref()?;
+        course.scenario(*index).filter(|_| course.is_fix(*index, &self.play.scenario))
+    }
+
+    pub(super) fn next_slide(&mut self) {
         let position = self.position();
         if position.interlude().is_none() && position.slide + 1 < position.slides.len() {
-            return self.show_slide(position.slide + 1, true);
+            return self.turn_to(position.slide + 1, true);
         }
         if self.is_in_track() {
             return self.next_in_track();
@@ -51,13 +71,13 @@ impl Root {
         self.teaching.shared.course.is_some()
     }
 
-    /// Opens the next item of the track. A learner skips breaks, and returns to the list of tracks
-    /// after the last lesson.
+    /// Opens the next item of the track. A learner skips text slides and breaks, and returns to the
+    /// list of tracks after the last lesson.
     pub(in crate::app) fn next_in_track(&mut self) {
         let Some((course, index)) = &self.teaching.shared.course else { return };
         let count = course.track.items.len();
         if self.state.presenting || self.teaching.notes.is_some() {
-            return self.open_item((index + 1).min(count));
+            return self.open_item((index + 1).min(course.track.end()));
         }
         match (index + 1..count).find(|index| course.scenario(*index).is_some()) {
             Some(index) => self.open_item(index),
@@ -65,13 +85,14 @@ impl Root {
         }
     }
 
-    pub(in crate::app) fn previous_slide(&mut self) {
+    pub(super) fn previous_slide(&mut self) {
         let position = self.position();
         // Between two slides, the one just passed is the previous one.
-        let is_past = self.play.now() > position.slides[position.slide].at_ms;
+        let Slide { kind, at_ms } = position.slides[position.slide];
+        let is_past = self.play.now() > at_ms && !kind.is_closing();
         let within = position.slide.checked_sub(usize::from(!is_past));
         if let Some(index) = within.filter(|_| position.interlude().is_none()) {
-            return self.show_slide(index, false);
+            return self.turn_to(index, false);
         }
         let Some((_, index)) = position.course else { return };
         let is_detour = position.interlude().is_none() && position.item().is_none();
@@ -79,12 +100,40 @@ impl Root {
             self.open_item(index);
             let position = self.position();
             if position.interlude().is_none() {
-                self.show_slide(position.slides.len() - 1, false);
+                self.turn_to(position.slides.len() - 1, false);
             }
         }
     }
 
-    /// Goes to a slide of the open lesson.
+    /// Goes to a slide of the open lesson, and opens the run that it shows: the solved one for the
+    /// fix, and the unchanged one when leaving the exercise or the fix backwards.
+    pub(super) fn turn_to(&mut self, index: usize, is_animated: bool) {
+        let position = self.position();
+        let Some(kind) = position.slides.get(index).map(|slide| slide.kind) else { return };
+        if kind == SlideKind::Takeaway {
+            self.play.clock.set_playing(false);
+            self.state.panel_open = false;
+            self.teaching.visited = Some((self.play.run, Slide { kind, at_ms: self.play.now() }));
+            return;
+        }
+        match self.solved_lesson().map(|lesson| Rc::clone(&lesson.text)) {
+            Some(source) => self.rerun(&source),
+            None if self.is_in_exercise() => self.restore_lesson(),
+            None => {}
+        }
+        // An edited lesson has no questions, so the index may have changed.
+        let index = self.position().slides.iter().position(|slide| slide.kind == kind);
+        self.show_slide(index.unwrap_or(0), is_animated && kind != SlideKind::Fix);
+        if kind == SlideKind::Fix {
+            self.solve(true);
+            if !is_animated {
+                self.play.seek_time(self.play.until_ms());
+                self.play.core_of(Side::First).write().end_animation();
+            }
+        }
+    }
+
+    /// Goes to a slide of the open run.
     pub(in crate::app) fn show_slide(&mut self, index: usize, is_animated: bool) {
         let position = self.position();
         let Some(slide) = position.slides.get(index).copied() else { return };
@@ -111,8 +160,10 @@ impl Root {
         } else {
             self.play.core_of(Side::First).write().end_animation();
         }
-        let uses_panel =
-            matches!(slide.kind, SlideKind::Question(_) | SlideKind::Answer(_) | SlideKind::Goals);
+        let uses_panel = matches!(
+            slide.kind,
+            SlideKind::Question(_) | SlideKind::Answer(_) | SlideKind::Goals | SlideKind::Fix
+        );
         (self.state.tab, self.state.panel_open) = (Tab::Lesson, uses_panel);
         if uses_panel {
             self.keep_panel();

@@ -27,7 +27,8 @@ impl From<SlideKind> for Stop {
             SlideKind::Step(index) => Self::Step(index),
             SlideKind::Question(index) | SlideKind::Answer(index) => Self::Question(index),
             SlideKind::Outcome => Self::Outcome,
-            SlideKind::Goals => Self::Exercise,
+            SlideKind::Goals | SlideKind::Fix => Self::Exercise,
+            SlideKind::Takeaway => Self::Takeaway,
         }
     }
 }

@@ -7,9 +7,10 @@ use lockstep_sim::base::ids::Ms;
 use yew::prelude::*;
 
 use super::course::Course;
-use super::slides::{Slide, SlideKind};
+use super::position::Position;
+use super::slides::Slide;
 use super::stopwatch::Stopwatch;
-use super::track::{Content, Item, Track};
+use super::track::Track;
 use crate::state::lesson::scenario::Scenario;
 
 /// A request to the app.
@@ -30,6 +31,10 @@ pub enum Request {
     /// The result of [`Self::Load`]: the course, or the title of a lesson that failed to load.
     Loaded(Result<Rc<Course>, String>, Purpose),
     Drawn(Rc<Diagrams>),
+    /// Draws a slide for the notes window, and cancels the previous such request.
+    Preview(Rc<Scenario>, Slide, Callback<Drawing>),
+    /// Continues with a source that has a new step at this time.
+    AddStep(Rc<str>, Ms),
     CloseHandout,
     LeaveTrack,
 }
@@ -50,72 +55,19 @@ pub enum Dialog {
     Tracks(Option<Result<Track, String>>),
     Results,
     Export,
+    AddStep,
 }
 
-/// The position in a presentation.
+/// A diagram that does not follow the open run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Position {
-    pub scenario: Rc<Scenario>,
-    pub slides: Vec<Slide>,
-    /// Index of the current slide.
-    pub slide: usize,
-    /// The track and the index of its current item, which is past the last one at the end.
-    pub course: Option<(Rc<Course>, usize)>,
+pub struct Drawing {
+    pub svg: Html,
+    /// The time that its countdowns show.
+    pub at_ms: Ms,
 }
 
-/// A screen that covers the diagram.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Interlude {
-    /// A break, with its length in minutes.
-    Break(u32),
-    End,
-}
-
-impl Position {
-    pub fn kind(&self) -> SlideKind {
-        self.slides[self.slide].kind
-    }
-
-    pub fn interlude(&self) -> Option<Interlude> {
-        let (course, index) = self.course.as_ref()?;
-        match course.track.items.get(*index) {
-            Some(item) if item.content == Content::Break => {
-                Some(Interlude::Break(item.planned_minutes()))
-            }
-            Some(_) => None,
-            None => Some(Interlude::End),
-        }
-    }
-
-    /// Returns the track's item for the open lesson, unless that lesson is a detour.
-    pub fn item(&self) -> Option<&Item> {
-        let (course, index) = self.course.as_ref()?;
-        course.item_of(*index, &self.scenario)
-    }
-
-    /// Returns the item that follows the current one.
-    pub fn next_item(&self) -> Option<&Item> {
-        let (course, index) = self.course.as_ref()?;
-        course.track.items.get(index + 1)
-    }
-
-    /// Names the position for style sheets and tests: `step-2`, `question-1`, `break`.
-    pub fn name(&self) -> String {
-        match (self.interlude(), self.kind()) {
-            (Some(Interlude::Break(_)), _) => "break".to_owned(),
-            (Some(Interlude::End), _) => "end".to_owned(),
-            (None, SlideKind::Intro) => "intro".to_owned(),
-            (None, SlideKind::Step(index)) => format!("step-{}", index + 1),
-            (None, SlideKind::Question(index)) => format!("question-{}", index + 1),
-            (None, SlideKind::Answer(index)) => format!("answer-{}", index + 1),
-            (None, SlideKind::Outcome) => "outcome".to_owned(),
-            (None, SlideKind::Goals) => "goals".to_owned(),
-        }
-    }
-}
-
-/// SVG documents by the index of a track's item and the time that they show.
-pub type Diagrams = BTreeMap<(usize, Ms), AttrValue>;
+/// Drawings by the index of a track's item and their time.
+pub type Diagrams = BTreeMap<(usize, Ms), Drawing>;
 
 /// The open handout.
 #[derive(Clone, Debug, PartialEq)]

@@ -9,11 +9,11 @@ use crate::i18n::teaching_files::FileText;
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::{self, LessonPosition, LESSONS};
 
-/// The version of both formats that this page reads and writes.
+/// The version of progress files, and the first version of track files.
 pub const VERSION: u32 = 1;
 
 /// The characters that start a comment.
-const COMMENT: [char; 2] = ['#', '＃'];
+pub(crate) const COMMENT: [char; 2] = ['#', '＃'];
 
 /// An error in a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,6 +35,8 @@ pub enum ErrorKind {
     Repeated(&'static str),
     /// A statement that belongs to a lesson but does not follow one.
     OutsideLesson(&'static str),
+    /// A statement that belongs to a text slide but does not follow one.
+    OutsideSlide(&'static str),
     NothingToTranslate,
     UnknownLesson(String),
     /// Minutes that are not a whole number from 1 to this limit.
@@ -43,6 +45,9 @@ pub enum ErrorKind {
     NoSuchStep(usize),
     /// A note for a question or goal that the lesson does not have.
     NoSuchPart(&'static str),
+    /// An `ending` with a fix or takeaway that the lesson does not have.
+    NoFix,
+    NoTakeaway,
     NoNotes(String),
     MisplacedSource,
     EmptyScenario,
@@ -64,6 +69,9 @@ impl FormatError {
             ErrorKind::Malformed(example) => text.malformed(example),
             ErrorKind::Repeated(keyword) => text.repeated(keyword),
             ErrorKind::OutsideLesson(keyword) => text.outside_lesson(keyword),
+            ErrorKind::OutsideSlide(keyword) => text.outside_slide(keyword),
+            ErrorKind::NoFix => text.no_fix().to_owned(),
+            ErrorKind::NoTakeaway => text.no_takeaway().to_owned(),
             ErrorKind::NothingToTranslate => text.nothing_to_translate().to_owned(),
             ErrorKind::UnknownLesson(id) => match nearest(id, LESSONS.iter().map(|l| l.id)) {
                 Some(other) => text.misspelt_lesson(&shortened(id), other),
@@ -182,14 +190,14 @@ pub(crate) fn find_lesson(name: &str) -> Option<LessonPosition> {
         .or_else(|| catalogue::all().find(|position| position.number_text() == id))
 }
 
-/// Checks that the first statement of a text is `keyword` with a supported version, and returns
-/// its line number.
-pub fn header(text: &str, keyword: &'static str) -> Result<usize, FormatError> {
+/// Checks that the first statement of a text is `keyword` with a version up to `newest`, and
+/// returns its line number.
+pub fn header(text: &str, keyword: &'static str, newest: u32) -> Result<usize, FormatError> {
     let line = lines(text).find(|line| !line.is_comment()).unwrap_or(Line { number: 1, text: "" });
     let (word, rest) = first_word(line.text);
     match whole_number(split_comment(rest).0).filter(|_| word == keyword) {
-        Some(VERSION) => Ok(line.number),
-        Some(newer) if newer > VERSION => Err(line.error(ErrorKind::NewerVersion(newer))),
+        Some(version) if (VERSION..=newest).contains(&version) => Ok(line.number),
+        Some(newer) if newer > newest => Err(line.error(ErrorKind::NewerVersion(newer))),
         _ => Err(line.error(ErrorKind::MissingHeader(keyword))),
     }
 }

@@ -1,11 +1,14 @@
 //! Teaching: tracks, the slides of a lesson, the presenter's timer and a learner's results.
 
+#[cfg(not(fuzzing))]
+pub(crate) mod add_step;
 #[cfg(target_arch = "wasm32")]
 pub mod context;
 pub mod course;
 pub mod format;
 #[cfg(all(any(test, fuzzing), not(target_arch = "wasm32")))]
 pub mod fuzz;
+pub(crate) mod position;
 pub mod results;
 pub mod slides;
 pub mod stopwatch;

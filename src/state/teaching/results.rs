@@ -141,7 +141,7 @@ impl Results {
     }
 
     fn parse_lines(text: &str) -> Result<Self, FormatError> {
-        let header_line = header(text, "progress")?;
+        let header_line = header(text, "progress", VERSION)?;
         let (mut results, mut lesson) = (Self::default(), None);
         for line in lines(text).filter(|line| line.number > header_line && !line.is_comment()) {
             let (keyword, rest) = first_word(line.text);

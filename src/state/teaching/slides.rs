@@ -19,6 +19,38 @@ pub enum SlideKind {
     /// The end of a run that has no steps.
     Outcome,
     Goals,
+    /// The run with the edit that solves the exercise.
+    Fix,
+    /// The lesson's conclusion and code.
+    Takeaway,
+}
+
+/// The slides after a lesson's last step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Ending {
+    pub exercise: bool,
+    pub fix: bool,
+    pub takeaway: bool,
+}
+
+impl Ending {
+    /// The ending unless a track chooses another.
+    pub(crate) const USUAL: Self = Self { exercise: true, fix: false, takeaway: false };
+    pub(crate) const ALL: Self = Self { exercise: true, fix: true, takeaway: true };
+    /// The names in a track file, in the order of the slides.
+    pub(crate) const WORDS: [&'static str; 3] = ["exercise", "fix", "takeaway"];
+
+    /// Returns the fields in the order of [`Self::WORDS`].
+    pub(crate) fn flags(self) -> [bool; 3] {
+        [self.exercise, self.fix, self.takeaway]
+    }
+}
+
+impl SlideKind {
+    /// Whether it follows the lesson's steps, so that playback alone does not reach it.
+    pub(crate) fn is_closing(self) -> bool {
+        matches!(self, Self::Goals | Self::Fix | Self::Takeaway)
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,6 +61,11 @@ pub struct Slide {
 
 /// Returns the slides in order; there is at least one. Questions are left out unless `asks` is set.
 pub fn slides(program: &Program, asks: bool) -> Vec<Slide> {
+    slides_with(program, asks, Ending::USUAL)
+}
+
+/// Like [`slides`], with a track's ending. Its slides have the time of the last step.
+pub(crate) fn slides_with(program: &Program, asks: bool, ending: Ending) -> Vec<Slide> {
     let slide = |kind, at_ms: Ms| Slide { kind, at_ms: at_ms.min(program.until_ms) };
     let questions = program.asks.iter().enumerate().filter(|_| asks).flat_map(|(index, ask)| {
         [SlideKind::Question(index), SlideKind::Answer(index)].map(|kind| slide(kind, ask.at_ms))
@@ -45,16 +82,22 @@ pub fn slides(program: &Program, asks: bool) -> Vec<Slide> {
     if program.beats.is_empty() {
         all.push(slide(SlideKind::Outcome, program.until_ms));
     }
-    if !program.goals.is_empty() {
-        all.push(slide(SlideKind::Goals, all.last().map_or(0, |last| last.at_ms)));
-    }
+    let end_ms = all.last().map_or(0, |last| last.at_ms);
+    let closing = [
+        (ending.exercise && !program.goals.is_empty(), SlideKind::Goals),
+        (ending.fix, SlideKind::Fix),
+        (ending.takeaway, SlideKind::Takeaway),
+    ];
+    all.extend(
+        closing.iter().filter(|(is_shown, _)| *is_shown).map(|(_, kind)| slide(*kind, end_ms)),
+    );
     all
 }
 
 /// Returns the index of the slide that playback is at or has last passed. Several slides can share
 /// a time; `visited`, the slide that the presenter last moved to, decides between them.
 pub fn locate(slides: &[Slide], now_ms: Ms, given: &Answers, visited: Option<Slide>) -> usize {
-    let reached = |slide: &Slide| slide.at_ms <= now_ms && slide.kind != SlideKind::Goals;
+    let reached = |slide: &Slide| slide.at_ms <= now_ms && !slide.kind.is_closing();
     let is_open = |slide: &Slide| {
         slide.at_ms == now_ms
             && matches!(slide.kind, SlideKind::Question(ask) if given.answer(ask).is_none())
@@ -93,8 +136,13 @@ pub fn notes<'a>(kind: SlideKind, program: &'a Program, item: Option<&'a Item>) 
             of_track(NoteTarget::Goal).chain(own).collect()
         }
         SlideKind::Intro => {
-            [&program.framing.watch].into_iter().filter(|t| !t.en.is_empty()).collect()
+            let own: Vec<_> = of_track(NoteTarget::Intro).collect();
+            // This advice is addressed to a learner, so it only stands in for a missing note.
+            let watch = Some(&program.framing.watch).filter(|t| !t.en.is_empty() && own.is_empty());
+            own.into_iter().chain(watch).collect()
         }
+        SlideKind::Fix => of_track(NoteTarget::Fix).collect(),
+        SlideKind::Takeaway => of_track(NoteTarget::Takeaway).collect(),
         SlideKind::Outcome => Vec::new(),
     }
 }

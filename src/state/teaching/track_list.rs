@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::format::FormatError;
 use super::store;
-use super::track::{built_in, Track};
+use super::track::{built_in, Track, UNLISTED};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Entry {
@@ -13,6 +13,8 @@ pub(crate) struct Entry {
     /// The stored text.
     pub text: Rc<str>,
     pub track: Result<Rc<Track>, FormatError>,
+    /// Whether the list shows it while another track is selected.
+    pub is_listed: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,7 +48,12 @@ pub(crate) enum Action {
 
 impl TrackList {
     pub(crate) fn load() -> Self {
-        let entry = |(_, track)| Entry { key: None, text: "".into(), track: Ok(Rc::new(track)) };
+        let entry = |(id, track)| Entry {
+            key: None,
+            text: "".into(),
+            track: Ok(Rc::new(track)),
+            is_listed: !UNLISTED.contains(&id),
+        };
         let entries = built_in().map(entry).collect();
         let mut list = Self { entries, selected: 0, is_editing: false, message: None };
         list.reload();
@@ -78,10 +85,10 @@ impl TrackList {
                 let text: Rc<str> = track.print().into();
                 let key = Some(store::add_track(&text));
                 (self.selected, self.is_editing) = (self.entries.len(), true);
-                self.entries.push(Entry { key, text, track: Ok(Rc::new(track)) });
+                self.entries.push(Entry { key, text, track: Ok(Rc::new(track)), is_listed: true });
             }
             Action::Change(track) => {
-                if let Some(Entry { key: Some(key), text, track: known }) =
+                if let Some(Entry { key: Some(key), text, track: known, .. }) =
                     self.entries.get_mut(self.selected)
                 {
                     let base = std::mem::replace(text, track.print().into());
@@ -110,7 +117,7 @@ impl TrackList {
         for (key, text) in store::track_texts() {
             let known = old.iter().find(|entry| *entry.text == text);
             let track = known.map_or_else(|| Track::parse(&text).map(Rc::new), |e| e.track.clone());
-            self.entries.push(Entry { key: Some(key), text: text.into(), track });
+            self.entries.push(Entry { key: Some(key), text: text.into(), track, is_listed: true });
         }
         let Some(selected) = old.get(self.selected).filter(|entry| entry.key.is_some()) else {
             return;

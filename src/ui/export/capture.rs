@@ -37,8 +37,6 @@ const CONTROLS: &str = ".cl-place:not(.commit-log), .group-new, select";
 
 /// Converter of the stages of one document.
 pub struct Capture {
-    /// Prefix of pattern ids, which keeps them unique if several documents share a page.
-    prefix: String,
     patterns: BTreeSet<String>,
     font_family: String,
     /// Viewport position of the current part, and the zoom at which it is shown.
@@ -91,15 +89,19 @@ fn part(stage: &Element, selector: &str) -> Option<HtmlElement> {
 }
 
 impl Capture {
-    /// Starts a document as wide as `stage`. `background` names a CSS variable.
-    pub fn begin(stage: &Element, prefix: &str, background: &str) -> Option<(Self, Sheet)> {
+    /// Starts a document as wide as `stage`.
+    pub fn begin(stage: &Element) -> Option<(Self, Sheet)> {
         let (style, canvas) = (Style::of(stage)?, part(stage, ".stage-canvas")?);
         let font_family = style.get("font-family");
-        let (background, ink) = (style.get(background), style.get("--ink"));
+        let (background, ink) = (style.get("--stage"), style.get("--ink"));
         let theme = Theme { background, ink, font_family: font_family.clone() };
-        let (prefix, patterns) = (prefix.to_owned(), BTreeSet::new());
-        let capture =
-            Self { prefix, patterns, font_family, origin: (0.0, 0.0), zoom: 1.0, bottom: 0.0 };
+        let capture = Self {
+            patterns: BTreeSet::new(),
+            font_family,
+            origin: (0.0, 0.0),
+            zoom: 1.0,
+            bottom: 0.0,
+        };
         Some((capture, Sheet::new(f64::from(canvas.offset_width()), theme)))
     }
 
@@ -256,7 +258,7 @@ impl Capture {
         let plain = |(name, value, _): (_, String, _)| match pattern_id(&value) {
             Some(id) => {
                 self.patterns.insert(id.to_owned());
-                (name, format!("url(#{}{id})", self.prefix))
+                (name, format!("url(#{id})"))
             }
             None => (name, plain_value(&value)),
         };
@@ -280,8 +282,7 @@ impl Capture {
             let own = element.get_attribute("transform").unwrap_or_default();
             computed.push(("transform", format!("scale({scale}) {own}")));
         }
-        computed
-            .extend(element.get_attribute("id").map(|id| ("id", format!("{}{id}", self.prefix))));
+        computed.extend(element.get_attribute("id").map(|id| ("id", id)));
         let mut attributes: Vec<(String, String)> =
             computed.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
         for name in element.get_attribute_names().iter().filter_map(|name| name.as_string()) {

@@ -63,7 +63,7 @@ fn document(frame: &Frame) -> Option<String> {
     let mut names = elements(&page, "#stage .pair-head h2").filter_map(|name| name.text_content());
     let stages = elements(&page, "#stage .stage").map(|stage| (stage, names.next()));
     let stages: Vec<_> = stages.filter(|(stage, _)| stage.client_width() > 0).collect();
-    let (mut capture, mut sheet) = Capture::begin(&stages.first()?.0, "", "--stage")?;
+    let (mut capture, mut sheet) = Capture::begin(&stages.first()?.0)?;
     sheet.paragraph(&heading(frame), 18.0, 650);
     for (stage, name) in &stages {
         if let Some(name) = name {

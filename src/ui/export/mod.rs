@@ -5,14 +5,10 @@ mod capture;
 #[cfg(target_arch = "wasm32")]
 mod dialog;
 #[cfg(target_arch = "wasm32")]
-mod off_screen;
-#[cfg(target_arch = "wasm32")]
 mod png;
 mod svg;
 
 #[cfg(target_arch = "wasm32")]
 pub use dialog::ExportForm;
-#[cfg(target_arch = "wasm32")]
-pub use off_screen::{draw_off_screen, next_task, paper_size};
 #[cfg(target_arch = "wasm32")]
 pub use svg::file_stem;

@@ -108,6 +108,21 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, on }: &Props) -> Html 
     }
 }
 
+/// Draws a frame at rest at a stop, as an `svg` element without interaction.
+pub(crate) fn still(frame: &Frame, stop: Stop) -> Html {
+    let run = frame.core.read();
+    let outline = Outline::of(&run.session, frame.until_ms);
+    let topic = frame.stage.lanes.first().map(|lane| lane.queue.topic);
+    let cue = Cue::new(&frame.scenario, &outline, (stop, true), topic, frame.locale);
+    let shown = picture(frame, &run, (&outline, &cue), run.shown_world(), &[]);
+    let view_box = format!("0 0 {} {}", num(shown.metrics.width), num(shown.metrics.height));
+    html! {
+        <svg viewBox={view_box} role="img" aria-label={frame.scenario.title(frame.locale).to_owned()}>
+            <g class="scene" style={format!("font-size:{}px", num(shown.metrics.px))}>{ shapes::draw(&shown, None).finish() }</g>
+        </svg>
+    }
+}
+
 /// Whether the run is at the instant that a stop describes.
 fn is_at(frame: &Frame, stop: Stop) -> bool {
     let program = &frame.scenario.program;

@@ -32,6 +32,6 @@ mod takeaway;
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {
-    details::Details, diagram::Diagram, exercise::Exercise, header::ScreenButton, page::FocusPage,
-    takeaway::takeaway,
+    details::Details, diagram::still, diagram::Diagram, exercise::Exercise, header::ScreenButton,
+    page::FocusPage, takeaway::takeaway,
 };

@@ -1,9 +1,12 @@
 //! Names of slides and of positions in a track.
 
+use lockstep_scenario::Control;
+
 use crate::i18n::presenter::PresenterText;
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::{next_of, LessonPosition};
-use crate::state::teaching::context::{Interlude, Position};
+use crate::state::lesson::scenario::lang;
+use crate::state::teaching::position::{Interlude, Position};
 use crate::state::teaching::slides::SlideKind;
 use crate::state::teaching::track::Content;
 
@@ -16,14 +19,22 @@ pub fn slide_name(kind: SlideKind, locale: Locale) -> String {
         SlideKind::Answer(_) => text.answer().to_owned(),
         SlideKind::Outcome => text.outcome().to_owned(),
         SlideKind::Goals => text.exercise().to_owned(),
+        SlideKind::Fix => text.fix().to_owned(),
+        SlideKind::Takeaway => text.takeaway().to_owned(),
     }
 }
 
-pub fn interlude_name(interlude: Interlude, locale: Locale) -> String {
+pub fn interlude_name(interlude: Interlude<'_>, locale: Locale) -> String {
     match interlude {
+        Interlude::Text(slide) => Content::Slide(slide.clone()).title(locale),
         Interlude::Break(minutes) => PresenterText(locale).pause(minutes),
         Interlude::End => PresenterText(locale).end().to_owned(),
     }
+}
+
+/// Describes the position of an exercise's switch that solves it.
+pub(crate) fn switched(control: &Control, locale: Locale) -> String {
+    PresenterText(locale).switched(control.name.get(lang(locale)), control.after.get(lang(locale)))
 }
 
 /// Returns the title of the open lesson, with its number.
@@ -39,7 +50,7 @@ pub fn lesson_count(position: &Position, locale: Locale) -> Option<String> {
     Some(PresenterText(locale).lesson_of(number, course.track.lessons().count()))
 }
 
-/// Returns the name of what follows the open lesson or break; `None` if nothing does.
+/// Returns the name of what follows the open lesson, text slide or break; `None` if nothing does.
 pub fn following(position: &Position, locale: Locale) -> Option<String> {
     if position.course.is_none() {
         let next = next_of(position.scenario.lesson_id()?)?;
@@ -47,7 +58,7 @@ pub fn following(position: &Position, locale: Locale) -> Option<String> {
     }
     match position.next_item() {
         Some(item) => Some(item.content.title(locale)),
-        None if position.interlude() == Some(Interlude::End) => None,
+        None if matches!(position.interlude(), Some(Interlude::End | Interlude::Text(_))) => None,
         None => Some(interlude_name(Interlude::End, locale)),
     }
 }

@@ -1,27 +1,35 @@
-//! Presentation mode: its title bar, the screens between lessons, and the notes window.
+//! Presentation mode: its title bar, the slides of text, and the notes window.
 
+mod address;
 mod bar;
+mod card;
 mod fit;
 mod labels;
 mod notes;
+mod preview;
 mod stage;
+mod still;
 mod timer;
 
 use web_sys::KeyboardEvent;
 
+pub(crate) use address::{page_address, slide_address};
 pub use bar::PresenterBar;
 pub use labels::lesson_count;
+pub(crate) use labels::switched;
 pub use notes::Notes;
 pub use stage::PresenterStage;
+pub(crate) use still::Still;
 
 use crate::state::teaching::context::Request;
 
-/// Returns the request for a key that a presentation clicker sends.
+/// Returns the request for a key that changes the slide.
 pub fn slide_key(event: &KeyboardEvent) -> Option<Request> {
     match event.key().as_str() {
         _ if event.ctrl_key() || event.meta_key() || event.alt_key() => None,
-        "PageDown" => Some(Request::Next),
-        "PageUp" => Some(Request::Previous),
+        "ArrowRight" | "ArrowLeft" if event.shift_key() => None,
+        "PageDown" | "ArrowRight" => Some(Request::Next),
+        "PageUp" | "ArrowLeft" => Some(Request::Previous),
         _ => None,
     }
 }

@@ -1,19 +1,26 @@
 //! The notes window: the lesson's slides, the speaker notes, the answer and the next slide.
 
+use std::rc::Rc;
+
 use gloo_events::{EventListener, EventListenerOptions};
 use lockstep_scenario::{Program, Text};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::labels::{following, interlude_name, lesson_count, lesson_title, slide_name};
+use super::address::is_page_local;
+use super::card::Content;
+use super::labels::{following, interlude_name, lesson_count, lesson_title, slide_name, switched};
+use super::preview::{caption, Preview};
 use super::slide_key;
 use super::timer::Timer;
 use crate::i18n::presenter::PresenterText;
+use crate::i18n::tracks::HandoutText;
 use crate::i18n::Locale;
 use crate::state::lesson::scenario::lang;
-use crate::state::teaching::context::{use_teaching, Position, Request};
-use crate::state::teaching::slides::{notes, Slide, SlideKind};
+use crate::state::teaching::context::{use_teaching, Request};
+use crate::state::teaching::position::{Interlude, Position};
+use crate::state::teaching::slides::SlideKind;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::panel::prose;
 
@@ -63,15 +70,13 @@ pub fn Notes(props: &Props) -> Html {
             <Timer {locale} />
             // Keyed, so that each slide starts scrolled to the top.
             <>
-                <main key={title + &position.name()} tabindex="0">
-                    if interlude.is_none() { { current(position, locale) } }
-                    { upcoming(position, locale) }
-                </main>
+                <main key={title + &position.name()} tabindex="0">{ current(position, locale) }</main>
             </>
+            { upcoming(position, locale) }
             <footer>
                 <button class="button" data-action="previous">{ icon(Icon::Left) }{ text.previous() }</button>
                 <button class="button primary" data-action="next">{ text.next() }{ icon(Icon::Right) }</button>
-                <span class="muted"><kbd class="keycap">{ "PgUp" }</kbd>{ " " }<kbd class="keycap">{ "PgDn" }</kbd></span>
+                <span class="muted">{ for ["←", "→", "PgUp", "PgDn"].map(|key| html! { <kbd class="keycap">{ key }</kbd> }) }</span>
             </footer>
         </div>
     }
@@ -138,56 +143,56 @@ fn localized<'a>(texts: impl IntoIterator<Item = &'a Text>, locale: Locale) -> V
     texts.into_iter().map(|text| text.get(lang(locale))).collect()
 }
 
-/// Returns the text that the audience sees on a slide.
-fn caption(kind: SlideKind, program: &Program) -> Vec<&Text> {
-    match kind {
-        SlideKind::Intro => vec![&program.framing.question],
-        SlideKind::Step(index) => vec![&program.beats[index].text],
-        SlideKind::Question(index) | SlideKind::Answer(index) => {
-            vec![&program.asks[index].question]
-        }
-        SlideKind::Goals => program.goals.iter().map(|goal| &goal.text).collect(),
-        SlideKind::Outcome => Vec::new(),
-    }
-}
-
 fn current(position: &Position, locale: Locale) -> Html {
-    let (text, kind, program) =
-        (PresenterText(locale), position.kind(), &position.scenario.program);
-    let notes = localized(notes(kind, program, position.item()), locale);
-    let (label, solution): (_, Vec<&Text>) = match kind {
-        SlideKind::Question(index) | SlideKind::Answer(index) => {
+    let (text, scenario) = (PresenterText(locale), &position.scenario);
+    let (notes, program) = (localized(position.notes(), locale), &scenario.program);
+    let card = Content::of(position, locale);
+    let screen = card.as_ref().map_or_else(
+        || localized(caption(position), locale),
+        |card| card.lines.iter().chain(&card.address).map(String::as_str).collect(),
+    );
+    let solution = || localized(program.goals.iter().filter_map(|goal| goal.hints.last()), locale);
+    let extra = match (position.interlude(), position.kind()) {
+        (Some(Interlude::Text(slide)), _)
+            if slide.address.as_deref() == Some("") && is_page_local() =>
+        {
+            section("answer", text.address(), &[text.local_address()])
+        }
+        (Some(_), _) => Html::default(),
+        (None, SlideKind::Question(index) | SlideKind::Answer(index)) => {
             let correct = program.asks[index].choices.iter().filter(|choice| choice.right);
-            (text.answer(), correct.map(|choice| &choice.text).collect())
+            section("answer", text.answer(), &localized(correct.map(|choice| &choice.text), locale))
         }
-        SlideKind::Goals => {
-            (text.solution(), program.goals.iter().filter_map(|goal| goal.hints.last()).collect())
+        (None, SlideKind::Goals | SlideKind::Fix) => match scenario.presentation().control() {
+            Some(control) => section("answer", text.solution(), &[&switched(control, locale)]),
+            None => section("answer", text.solution(), &solution()),
+        },
+        (None, SlideKind::Takeaway) => {
+            let practice = localized(&scenario.annotations().practice, locale);
+            section("practice", HandoutText(locale).practice(), &practice)
         }
-        _ => ("", Vec::new()),
+        (None, _) => Html::default(),
     };
     html! {<>
         { match notes.is_empty() {
             true => section("no-notes", text.notes(), &[text.no_notes()]),
             false => section("notes", text.notes(), &notes),
         } }
-        { section("screen", text.on_screen(), &localized(caption(kind, program), locale)) }
-        { section("answer", label, &localized(solution, locale)) }
+        { section("screen", text.on_screen(), &screen) }
+        { extra }
     </>}
 }
 
 fn upcoming(position: &Position, locale: Locale) -> Html {
-    let text = PresenterText(locale);
-    match position.slides.get(position.slide + 1).filter(|_| position.interlude().is_none()) {
-        Some(Slide { kind: kind @ (SlideKind::Answer(_) | SlideKind::Outcome), .. }) => {
-            section("next", text.up_next(), &[&slide_name(*kind, locale)])
-        }
-        Some(Slide { kind, .. }) => {
-            let caption = localized(caption(*kind, &position.scenario.program), locale);
-            section("next", &text.then(&slide_name(*kind, locale)), &caption)
-        }
-        None => {
-            let next = following(position, locale);
-            section("next", text.up_next(), &[next.as_deref().unwrap_or(text.last_slide())])
-        }
+    let (text, next) = (PresenterText(locale), position.next().map(Rc::new));
+    let name = match &next {
+        Some(next) if next.slide > 0 => Some(slide_name(next.kind(), locale)),
+        _ => following(position, locale),
+    };
+    html! {
+        <aside data-part="next">
+            <h2>{ name.map_or_else(|| text.last_slide().to_owned(), |name| text.then(&name)) }</h2>
+            if let Some(position) = next { <Preview {position} {locale} /> }
+        </aside>
     }
 }

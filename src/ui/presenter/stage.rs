@@ -4,12 +4,11 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::card::{Card, Content};
 use super::fit::use_fit;
-use super::labels::{following, interlude_name, lesson_title};
 use crate::i18n::presenter::PresenterText;
 use crate::state::frame::Frame;
-use crate::state::lesson::scenario::lang;
-use crate::state::teaching::context::{use_teaching, Position};
+use crate::state::teaching::context::use_teaching;
 use crate::state::teaching::slides::SlideKind;
 
 #[derive(PartialEq, Properties)]
@@ -17,17 +16,20 @@ pub struct Props {
     pub frame: Rc<Frame>,
 }
 
-/// Shows the title slide of a lesson, a break or the end of the track, and fits the stage.
+/// Covers the stage with a slide of text, and fits the stage.
 #[component]
 pub fn PresenterStage(Props { frame }: &Props) -> Html {
     use_fit(frame);
     let teaching = use_teaching();
-    let card = teaching.position.as_ref().and_then(|position| card(position, frame));
+    // A lesson's title gives way as soon as its run plays.
+    let is_at_start = frame.now_ms == 0 && !frame.playing && frame.pair.is_none();
+    let position = teaching.position.as_ref().filter(|position| {
+        is_at_start || position.kind() != SlideKind::Intro || position.interlude().is_some()
+    });
+    let card = position.and_then(|position| Content::of(position, frame.locale));
     html! {<>
         <div key="card" role="status">
-            if let Some((heading, detail)) = card {
-                <div class="present-card"><h1>{ heading }</h1><p>{ detail }</p></div>
-            }
+            if let Some(card) = card { <Card ..card /> }
         </div>
         <div key="blocked" class="notice-region" role="alert">
             if teaching.is_popup_blocked {
@@ -35,17 +37,4 @@ pub fn PresenterStage(Props { frame }: &Props) -> Html {
             }
         </div>
     </>}
-}
-
-/// Returns the heading and the text of the screen that covers the stage.
-fn card(position: &Position, frame: &Frame) -> Option<(String, String)> {
-    let locale = frame.locale;
-    if let Some(interlude) = position.interlude() {
-        let next = following(position, locale).map(|next| PresenterText(locale).then(&next));
-        return Some((interlude_name(interlude, locale), next.unwrap_or_default()));
-    }
-    let question = position.scenario.program.framing.question.get(lang(locale));
-    let is_at_start = position.kind() == SlideKind::Intro && frame.now_ms == 0 && !frame.playing;
-    (is_at_start && !question.is_empty() && frame.pair.is_none())
-        .then(|| (lesson_title(position, locale), question.replace('`', "")))
 }

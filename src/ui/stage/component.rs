@@ -190,7 +190,8 @@ fn Drawing(props: &DrawingProps) -> Html {
 /// Moves the selection if the event is an arrow key without a modifier.
 pub(crate) fn select_by_arrow(event: &KeyboardEvent, frame: &Frame, on: &Callback<Msg>) {
     let is_plain = !(event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key());
-    if let Some(arrow) = Arrow::of_key(&event.key()).filter(|_| is_plain) {
+    let turns_slide = frame.presenting && matches!(&*event.key(), "ArrowLeft" | "ArrowRight");
+    if let Some(arrow) = Arrow::of_key(&event.key()).filter(|_| is_plain && !turns_slide) {
         // Keep the global arrow-key shortcuts from stepping through the run.
         event.prevent_default();
         if let Some(subject) = moved(&frame.stage, frame.selection, arrow) {

@@ -93,6 +93,7 @@ pub fn Details(Props { track, is_built_in, locale, onedit }: &Props) -> Html {
         }
     };
     let ids: Vec<String> = track.items.iter().filter_map(|item| item.content.result_id()).collect();
+    let is_empty = ids.is_empty() && track.items.iter().all(|item| item.text_slide().is_none());
     let status = match () {
         () if teaching.is_loading => text.loading().to_owned(),
         () if ids.is_empty() => text.empty().to_owned(),
@@ -103,8 +104,8 @@ pub fn Details(Props { track, is_built_in, locale, onedit }: &Props) -> Html {
             <h3>{ track.title(locale) }</h3>
             <p class="small muted" role="status">{ status }</p>
             <div class="teaching-actions">
-                <button class="button primary" disabled={ids.is_empty()} onclick={load(Purpose::Present)}>{ icon(Icon::Present) }{ text.present() }</button>
-                <button class="button" disabled={ids.is_empty()} onclick={load(Purpose::Handout)}>{ text.handout() }</button>
+                <button class="button primary" disabled={is_empty} onclick={load(Purpose::Present)}>{ icon(Icon::Present) }{ text.present() }</button>
+                <button class="button" disabled={is_empty} onclick={load(Purpose::Handout)}>{ text.handout() }</button>
                 <button class="button" onclick={share}>{ text.share() }</button>
                 <button class="button" onclick={download}>{ text.save_file() }</button>
                 <button class="button" onclick={onedit.reform(|_| ())}>{ if *is_built_in { text.duplicate() } else { text.edit() } }</button>

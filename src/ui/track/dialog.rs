@@ -1,13 +1,14 @@
-//! The dialog that holds the tracks, the results or the export, and the buttons that open it.
+//! The dialog that holds the tracks, the results, the export or a new step, and its buttons.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::add_step::AddStepForm;
 use super::library::Library;
 use super::results::ResultsView;
 use crate::i18n::presenter::PresenterText;
-use crate::i18n::tracks::{ExportText, ResultsText, TrackText};
+use crate::i18n::tracks::{AddStepText, ExportText, ResultsText, TrackText};
 use crate::i18n::Locale;
 use crate::state::frame::Frame;
 use crate::state::teaching::context::{use_teaching, Dialog, Purpose, Request};
@@ -22,6 +23,7 @@ fn title(dialog: &Dialog, locale: Locale) -> &'static str {
         Dialog::Tracks(_) => TrackText(locale).tracks(),
         Dialog::Results => ResultsText(locale).title(),
         Dialog::Export => ExportText(locale).title(),
+        Dialog::AddStep => AddStepText(locale).title(),
     }
 }
 
@@ -34,8 +36,9 @@ pub struct Props {
 #[component]
 pub fn TeachingDialog(Props { dialog, frame }: &Props) -> Html {
     let (send, locale, element) = (use_teaching().send, frame.locale, use_dialog(true));
-    let close = send.reform(|()| {
-        focus::when_drawn(".scenario-button");
+    let opener = if *dialog == Dialog::AddStep { ".add-step" } else { ".scenario-button" };
+    let close = send.reform(move |()| {
+        focus::when_drawn(opener);
         Request::Show(None)
     });
     // A file input also fires `cancel`, when its chooser is dismissed; only `close` is the dialog's.
@@ -52,6 +55,7 @@ pub fn TeachingDialog(Props { dialog, frame }: &Props) -> Html {
                 Dialog::Tracks(linked) => html! { <Library linked={linked.clone()} source={frame.text().clone()} {locale} /> },
                 Dialog::Results => html! { <ResultsView {locale} /> },
                 Dialog::Export => html! { <ExportForm frame={frame.clone()} /> },
+                Dialog::AddStep => html! { <AddStepForm frame={frame.clone()} /> },
             } }
             <StorageWarning {locale} />
         </dialog>

@@ -7,16 +7,16 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::file_button::FileButton;
+use super::item_form::item_form;
 use super::typing::{use_typing, Field, Typing};
 use crate::i18n::diagnostics::sentence;
-use crate::i18n::presenter::PresenterText;
 use crate::i18n::teaching_files::FileText;
 use crate::i18n::tracks::TrackText;
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::{self, LessonPosition};
 use crate::state::lesson::scenario::lang;
 use crate::state::teaching::format::whole_number;
-use crate::state::teaching::track::{set_text, Content, Item, NoteTarget, Track, MAX_MINUTES};
+use crate::state::teaching::track::{set_text, Content, Item, TextSlide, Track, MAX_MINUTES};
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::storage::DeleteButton;
@@ -49,7 +49,7 @@ impl Props {
         })
     }
 
-    fn edit<E: 'static>(&self, change: impl Fn(&mut Track, E) + 'static) -> Callback<E> {
+    pub(super) fn edit<E: 'static>(&self, change: impl Fn(&mut Track, E) + 'static) -> Callback<E> {
         self.try_edit(move |track, event| {
             change(track, event);
             Ok(())
@@ -70,7 +70,7 @@ fn own_lesson(source: &str, locale: Locale) -> Result<Item, String> {
 pub fn Editor(props: &Props) -> Html {
     let (locale, track) = (props.locale, &props.track);
     let text = TrackText(locale);
-    let (select, notes_of) = (use_node_ref(), use_state(|| None));
+    let (select, open) = (use_node_ref(), use_state(|| None));
     let typing = use_typing(track, &props.onchange, &props.onerror);
     let name = typing.bind(Field::Name, track.title.get(lang(locale)), move |track, input| {
         set_text(&mut track.title, input, locale);
@@ -87,6 +87,14 @@ pub fn Editor(props: &Props) -> Html {
     let add_break = props.edit(|track, _: MouseEvent| {
         track.items.push(Item { minutes: Some(10), ..Item::new(Content::Break) });
     });
+    let add_slide = {
+        let open = open.setter();
+        props.edit(move |track, _: MouseEvent| {
+            open.set(Some(track.items.len()));
+            focus::when_drawn(".track-row:last-child .track-notes input");
+            track.items.push(Item::new(Content::Slide(TextSlide::default())));
+        })
+    };
     let add_open = {
         let source = Rc::clone(&props.source);
         props.try_edit(move |track, _: MouseEvent| {
@@ -100,7 +108,7 @@ pub fn Editor(props: &Props) -> Html {
     html! {
         <section class="track-details track-editor">
             <label class="small">{ text.name() }<input class="track-name" value={name.value} oninput={name.oninput} onblur={name.onblur} /></label>
-            <ol class="track-items">{ for (0..track.items.len()).map(|index| row(props, index, &notes_of, &typing)) }</ol>
+            <ol class="track-items">{ for (0..track.items.len()).map(|index| row(props, index, &open, &typing)) }</ol>
             <div class="teaching-actions">
                 <select ref={select} aria-label={text.lesson_to_add()}>
                     { for catalogue::all().enumerate().map(|(index, position)| html! {
@@ -110,6 +118,7 @@ pub fn Editor(props: &Props) -> Html {
                 <button class="button" onclick={add_lesson}>{ icon(Icon::Plus) }{ text.add_lesson() }</button>
             </div>
             <div class="teaching-actions">
+                <button class="button" onclick={add_slide}>{ text.add_slide() }</button>
                 <button class="button" onclick={add_break}>{ text.add_break() }</button>
                 <button class="button" onclick={add_open}>{ text.add_open() }</button>
                 <FileButton label={text.add_file()} {locale} ontext={add_file} onerror={props.onerror.clone()} />
@@ -122,13 +131,8 @@ pub fn Editor(props: &Props) -> Html {
     }
 }
 
-/// Renders an item. `notes_of` is the index of the item whose notes are open.
-fn row(
-    props: &Props,
-    index: usize,
-    notes_of: &UseStateHandle<Option<usize>>,
-    typing: &Typing,
-) -> Html {
+/// Renders an item. `open` is the index of the item whose form is open.
+fn row(props: &Props, index: usize, open: &UseStateHandle<Option<usize>>, typing: &Typing) -> Html {
     let (locale, item) = (props.locale, &props.track.items[index]);
     let (text, title) = (TrackText(locale), item.content.title(locale));
     let move_button = |to: Option<usize>, class: &'static str, label: String| {
@@ -149,10 +153,12 @@ fn row(
             Some(minutes.ok_or_else(|| FileText(locale).minutes(MAX_MINUTES))?);
         Ok(())
     });
-    let (has_notes, is_open) = (!item.content.note_targets().is_empty(), **notes_of == Some(index));
+    let is_open = **open == Some(index);
+    let form =
+        if item.text_slide().is_some() { text.edit_slide() } else { text.slides_and_notes() };
     let toggle = {
-        let notes_of = notes_of.setter();
-        move |_: MouseEvent| notes_of.set((!is_open).then_some(index))
+        let open = open.setter();
+        move |_: MouseEvent| open.set((!is_open).then_some(index))
     };
     html! {
         <li class="track-row">
@@ -161,11 +167,15 @@ fn row(
                 <input inputmode="numeric" aria-label={text.minutes_for(&title)} value={minutes.value} oninput={minutes.oninput} onchange={minutes.onchange} onblur={minutes.onblur} />
                 { text.minutes_unit() }
             </label>
-            <button class="icon-button" disabled={!has_notes} aria-label={format!("{}: {title}", text.notes())} title={text.notes()} aria-expanded={is_open.to_string()} onclick={toggle}>{ icon(Icon::Pencil) }</button>
+            if item.content == Content::Break {
+                <span class="icon-button"></span>
+            } else {
+                <button class="icon-button" aria-label={format!("{form}: {title}")} title={form} aria-expanded={is_open.to_string()} onclick={toggle}>{ icon(Icon::Pencil) }</button>
+            }
             { move_button(index.checked_sub(1), "track-up", text.move_up(&title)) }
             { move_button(below, "track-down", text.move_down(&title)) }
             <button class="icon-button" aria-label={text.remove(&title)} title={text.remove(&title)} onclick={remove}>{ icon(Icon::Cross) }</button>
-            if is_open && has_notes { <div class="track-notes">{ note_fields(props, index, typing) }</div> }
+            if is_open && item.content != Content::Break { <div class="track-notes">{ item_form(props, index, typing) }</div> }
         </li>
     }
 }
@@ -176,30 +186,4 @@ fn follow_item(event: &MouseEvent, to: usize, class: &str) -> Option<bool> {
     let list = event.target()?.unchecked_ref::<web_sys::Element>().closest("ol").ok()??;
     let button = list.children().item(to as u32)?.query_selector(&format!(".{class}")).ok()??;
     Some(focus::focus(&button))
-}
-
-/// Renders a field for each note of an item, and an empty one for each part without a note.
-fn note_fields(props: &Props, index: usize, typing: &Typing) -> Html {
-    let (locale, item) = (props.locale, &typing.base.items[index]);
-    let field = |target: NoteTarget, nth: usize| {
-        let text = PresenterText(locale);
-        let label = match target {
-            NoteTarget::Step(number) => text.step(number),
-            NoteTarget::Question => text.question().to_owned(),
-            NoteTarget::Goal => text.exercise().to_owned(),
-        };
-        let value = item.notes_for(target).nth(nth).map_or("", |note| note.get(lang(locale)));
-        let note = typing.bind(Field::Note(index, target, nth), value, move |track, input| {
-            track.items[index].set_note((target, nth), input, locale);
-            Ok(())
-        });
-        html! { <label class="small">{ label }<textarea rows="2" value={note.value} oninput={note.oninput} onblur={note.onblur} /></label> }
-    };
-    let fields = |target| (0..item.notes_for(target).count().max(1)).map(move |nth| (target, nth));
-    item.content
-        .note_targets()
-        .into_iter()
-        .flat_map(fields)
-        .map(|(target, nth)| field(target, nth))
-        .collect()
 }

@@ -59,7 +59,9 @@ pub fn Library(props: &Props) -> Html {
     let Some(selected) = state.entries.get(state.selected) else { return Html::default() };
     let list = |is_built_in: bool| {
         let entries = state.entries.iter().enumerate();
-        let entries = entries.filter(|(_, entry)| entry.key.is_none() == is_built_in);
+        let entries = entries.filter(|(index, entry)| {
+            entry.key.is_none() == is_built_in && (entry.is_listed || *index == state.selected)
+        });
         let entry = |(index, entry): (usize, &Entry)| {
             let summary = match &entry.track {
                 Ok(track) => text.length(track.lessons().count(), track.total_minutes()),

@@ -17,6 +17,11 @@ pub(crate) enum Field {
     Minutes(usize),
     /// The index of an item, a part of it, and the index among that part's notes.
     Note(usize, NoteTarget, usize),
+    /// The heading of the text slide with this index.
+    Heading(usize),
+    /// The index of a text slide and of one of its lines.
+    Line(usize, usize),
+    Address(usize),
 }
 
 struct Input {

@@ -1,4 +1,4 @@
-//! Track links: `#track=90-minutes` for a built-in track, and `#track=CHECKSUM.FILE` for any other.
+//! Track links: `#track=half-day` for a built-in track, and `#track=CHECKSUM.FILE` for any other.
 //! The checksum comes first, so that a truncated link is recognized. This module handles the
 //! parameter's value after percent-decoding.
 

@@ -1,17 +1,24 @@
-//! Tracks: ordered lists of lessons and breaks, with planned times and speaker notes.
+//! Tracks: ordered lists of lessons, text slides and breaks, with planned times and speaker notes.
 
+#[cfg(test)]
+mod built_in_tests;
 pub mod link;
 mod parse;
 mod print;
 #[cfg(test)]
 mod tests;
+mod text_slide;
+#[cfg(test)]
+mod text_slide_tests;
 
 use std::rc::Rc;
 
-use lockstep_scenario::{Diagnostic, Text};
+use lockstep_scenario::{solution, Diagnostic, Text};
 use lockstep_sim::base::hash::StableHasher;
 
+pub(crate) use self::text_slide::{is_address, TextSlide};
 use super::format::split_lines;
+use super::slides::Ending;
 use crate::i18n::tracks::TrackText;
 use crate::i18n::Locale;
 use crate::state::lesson::catalogue::LessonPosition;
@@ -21,13 +28,23 @@ use crate::state::lesson::scenario::{lang, Scenario};
 pub const MAX_MINUTES: u32 = 600;
 /// Planned time of a teacher's own lesson unless the track gives one, in minutes.
 const OWN_MINUTES: u32 = 5;
+/// Planned time of a text slide unless the track gives one, in minutes.
+const SLIDE_MINUTES: u32 = 1;
+/// The version of track files that has text slides and endings.
+const SLIDES_VERSION: u32 = 2;
 
 /// Ids and sources of the built-in tracks.
-const BUILT_IN: [(&str, &str); 3] = [
+const BUILT_IN: [(&str, &str); 5] = [
+    ("20-minute-talk", include_str!("../../../../www/tracks/20-minute-talk.track")),
+    ("90-minute-workshop", include_str!("../../../../www/tracks/90-minute-workshop.track")),
+    ("half-day", include_str!("../../../../www/tracks/half-day.track")),
     ("20-minutes", include_str!("../../../../www/tracks/20-minutes.track")),
     ("90-minutes", include_str!("../../../../www/tracks/90-minutes.track")),
-    ("half-day", include_str!("../../../../www/tracks/half-day.track")),
 ];
+
+/// Built-in tracks that are listed only while selected. Released links open them, and released
+/// files refer to their notes.
+pub(crate) const UNLISTED: [&str; 2] = ["20-minutes", "90-minutes"];
 
 /// Returns the built-in tracks with their ids.
 pub fn built_in() -> impl Iterator<Item = (&'static str, Track)> {
@@ -42,12 +59,14 @@ pub struct Track {
     pub comments: Vec<String>,
 }
 
-/// A lesson or a break.
+/// A lesson, a text slide or a break.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Item {
     pub content: Content,
     /// Planned time, if it is not the lesson's own estimate.
     pub minutes: Option<u32>,
+    /// The slides after a lesson's last step.
+    pub ending: Ending,
     pub notes: Vec<Note>,
     /// Comment lines before and within the item, each with its `#`.
     pub comments: Vec<String>,
@@ -57,6 +76,7 @@ pub struct Item {
 pub enum Content {
     Lesson(LessonPosition),
     Own(Rc<OwnLesson>),
+    Slide(TextSlide),
     Break,
 }
 
@@ -68,8 +88,16 @@ impl Eq for Content {}
 pub struct OwnLesson {
     pub source: Rc<str>,
     title: Text,
-    /// Numbers of steps, questions and goals.
-    counts: [usize; 3],
+    parts: Parts,
+}
+
+/// The parts that a lesson has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Parts {
+    pub steps: usize,
+    has_question: bool,
+    /// The slides that can follow the last step.
+    pub ending: Ending,
 }
 
 /// A speaker note.
@@ -79,13 +107,30 @@ pub struct Note {
     pub text: Text,
 }
 
-/// The part of a lesson that a note belongs to.
+/// The part of an item that a note belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoteTarget {
+    /// The title slide of a lesson.
+    Intro,
     /// The nth `beat` statement of the source, from 1.
     Step(usize),
     Question,
     Goal,
+    Fix,
+    Takeaway,
+    /// A text slide.
+    Slide,
+}
+
+impl NoteTarget {
+    /// The targets that a `note` statement names with a word.
+    const WORDS: [(Self, &'static str); 5] = [
+        (Self::Intro, "intro"),
+        (Self::Question, "question"),
+        (Self::Goal, "goal"),
+        (Self::Fix, "fix"),
+        (Self::Takeaway, "takeaway"),
+    ];
 }
 
 impl Content {
@@ -96,26 +141,51 @@ impl Content {
     pub fn own(source: &str) -> Result<Self, Vec<Diagnostic>> {
         let source: String = split_lines(source).flat_map(|line| [line, "\n"]).collect();
         let program = lockstep_scenario::load(&source)?;
-        let counts = [program.beats.len(), program.asks.len(), program.goals.len()];
-        Ok(Self::Own(Rc::new(OwnLesson { source: source.into(), title: program.title, counts })))
+        let exercise = !program.goals.is_empty();
+        let fix = exercise && solution(&source).is_some();
+        let parts = Parts {
+            steps: program.beats.len(),
+            has_question: !program.asks.is_empty(),
+            ending: Ending { exercise, fix, takeaway: !program.about.en.is_empty() },
+        };
+        Ok(Self::Own(Rc::new(OwnLesson { source: source.into(), title: program.title, parts })))
     }
 
-    /// Returns the numbers of steps, questions and goals. The catalogue does not list the last two;
-    /// each of its lessons has both.
-    fn counts(&self) -> [usize; 3] {
+    pub(crate) fn is_lesson(&self) -> bool {
+        matches!(self, Self::Lesson(_) | Self::Own(_))
+    }
+
+    /// Returns the parts of a lesson. The catalogue lists only the steps; each of its lessons has
+    /// all other parts.
+    pub(crate) fn parts(&self) -> Option<Parts> {
         match self {
-            Self::Lesson(position) => [position.lesson.beats, 1, 1],
-            Self::Own(own) => own.counts,
-            Self::Break => [0; 3],
+            Self::Lesson(position) => Some(Parts {
+                steps: position.lesson.beats,
+                has_question: true,
+                ending: Ending::ALL,
+            }),
+            Self::Own(own) => Some(own.parts),
+            Self::Slide(_) | Self::Break => None,
         }
     }
 
-    /// Returns the parts that can have notes.
-    pub fn note_targets(&self) -> Vec<NoteTarget> {
-        let [steps, questions, goals] = self.counts();
-        let rest = [(questions, NoteTarget::Question), (goals, NoteTarget::Goal)];
-        let rest = rest.into_iter().filter(|(count, _)| *count > 0).map(|(_, target)| target);
-        (1..=steps).map(NoteTarget::Step).chain(rest).collect()
+    /// Returns the parts that can have notes, if a lesson has this ending.
+    pub fn note_targets(&self, ending: Ending) -> Vec<NoteTarget> {
+        let Some(parts) = self.parts() else {
+            return matches!(self, Self::Slide(_))
+                .then_some(NoteTarget::Slide)
+                .into_iter()
+                .collect();
+        };
+        let rest = [
+            (parts.has_question, NoteTarget::Question),
+            (parts.ending.exercise && ending.exercise, NoteTarget::Goal),
+            (parts.ending.fix && ending.fix, NoteTarget::Fix),
+            (parts.ending.takeaway && ending.takeaway, NoteTarget::Takeaway),
+        ];
+        let rest = rest.into_iter().filter_map(|(exists, target)| exists.then_some(target));
+        let steps = (1..=parts.steps).map(NoteTarget::Step);
+        [NoteTarget::Intro].into_iter().chain(steps).chain(rest).collect()
     }
 
     /// Whether `scenario` is this lesson. An edit of a catalogue lesson still counts as it.
@@ -123,7 +193,7 @@ impl Content {
         match self {
             Self::Lesson(position) => scenario.lesson_id() == Some(position.lesson.id),
             Self::Own(own) => own.source == scenario.text,
-            Self::Break => false,
+            Self::Slide(_) | Self::Break => false,
         }
     }
 
@@ -132,7 +202,7 @@ impl Content {
         match self {
             Self::Lesson(position) => Some(position.lesson.id.to_owned()),
             Self::Own(own) => Some(format!("own-{:016x}", StableHasher::of(&own.source))),
-            Self::Break => None,
+            Self::Slide(_) | Self::Break => None,
         }
     }
 
@@ -144,6 +214,10 @@ impl Content {
             }
             Self::Own(own) if own.title.en.is_empty() => TrackText(locale).untitled_lesson().into(),
             Self::Own(own) => own.title.get(lang(locale)).to_owned(),
+            Self::Slide(slide) => match slide.heading.get(lang(locale)) {
+                "" => TrackText(locale).untitled_slide().to_owned(),
+                heading => heading.replace('`', ""),
+            },
             Self::Break => TrackText(locale).pause().to_owned(),
         }
     }
@@ -151,18 +225,39 @@ impl Content {
 
 impl Item {
     pub fn new(content: Content) -> Self {
-        Self { content, minutes: None, notes: Vec::new(), comments: Vec::new() }
+        Self {
+            content,
+            minutes: None,
+            ending: Ending::USUAL,
+            notes: Vec::new(),
+            comments: Vec::new(),
+        }
+    }
+
+    pub(crate) fn text_slide(&self) -> Option<&TextSlide> {
+        match &self.content {
+            Content::Slide(slide) => Some(slide),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn text_slide_mut(&mut self) -> Option<&mut TextSlide> {
+        match &mut self.content {
+            Content::Slide(slide) => Some(slide),
+            _ => None,
+        }
     }
 
     /// Returns the planned time.
     pub fn planned_minutes(&self) -> u32 {
         self.minutes.unwrap_or(match &self.content {
             Content::Lesson(position) => position.lesson.minutes as u32,
+            Content::Slide(_) => SLIDE_MINUTES,
             _ => OWN_MINUTES,
         })
     }
 
-    /// Returns the notes for one part of the lesson.
+    /// Returns the notes for one part of the item.
     pub fn notes_for(&self, target: NoteTarget) -> impl Iterator<Item = &Text> {
         self.notes.iter().filter(move |note| note.target == target).map(|note| &note.text)
     }
@@ -214,8 +309,21 @@ impl Track {
         self.start_minutes(self.items.len())
     }
 
-    /// Returns the items other than breaks, with their indices.
+    /// Returns the lessons, with their indices.
     pub fn lessons(&self) -> impl Iterator<Item = (usize, &Item)> {
-        self.items.iter().enumerate().filter(|(_, item)| item.content != Content::Break)
+        self.items.iter().enumerate().filter(|(_, item)| item.content.is_lesson())
+    }
+
+    /// Returns the index at which a presentation stops: a final text slide, or else the screen
+    /// after the last item.
+    pub(crate) fn end(&self) -> usize {
+        let has_own_end = self.items.last().is_some_and(|item| item.text_slide().is_some());
+        self.items.len() - usize::from(has_own_end)
+    }
+
+    /// Returns the first address that a text slide spells out.
+    pub(crate) fn address(&self) -> Option<&str> {
+        let mut all = self.items.iter().filter_map(|item| item.text_slide()?.address.as_deref());
+        all.find(|address| !address.is_empty())
     }
 }

@@ -2,22 +2,30 @@
 
 use lockstep_scenario::{parse_time, Text};
 
-use super::{Content, Item, Note, NoteTarget, Track, MAX_MINUTES};
+use super::{
+    is_address, Content, Item, Note, NoteTarget, TextSlide, Track, MAX_MINUTES, SLIDES_VERSION,
+};
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::teaching::format::{
-    canonical, find_lesson, first_word, header, lines, read, split_comment, whole_number,
-    ErrorKind, FormatError, Line,
+    canonical, find_lesson, first_word, header, lines, read, split_comment, split_word,
+    whole_number, ErrorKind, FormatError, Line,
 };
+use crate::state::teaching::slides::Ending;
 
-const KEYWORDS: &[&str] =
-    &["title", "lesson", "scenario", "minutes", "note", "notes", "zh", "break"];
-const NOTE_EXAMPLE: &str = "note 1|question|goal TEXT";
+const KEYWORDS: &[&str] = &[
+    "title", "lesson", "scenario", "minutes", "ending", "note", "notes", "zh", "break", "slide",
+    "text", "address",
+];
+const NOTE_EXAMPLE: &str = "note 1|intro|question|goal|fix|takeaway TEXT";
+const ENDING_EXAMPLE: &str = "ending [exercise] [fix] [takeaway]";
 
 /// The text that a `zh` line would translate.
 #[derive(Clone, Copy)]
 enum Translatable {
     Title,
     Note,
+    Heading,
+    Line,
 }
 
 #[derive(Default)]
@@ -25,6 +33,8 @@ struct Parser {
     /// The track so far. Its comments move to the next item.
     track: Track,
     translatable: Option<Translatable>,
+    /// Whether the last item has an `ending` statement.
+    has_ending: bool,
 }
 
 impl Track {
@@ -37,7 +47,7 @@ impl Track {
     }
 
     fn parse_lines(text: &str) -> Result<Self, FormatError> {
-        let header_line = header(text, "track")?;
+        let header_line = header(text, "track", SLIDES_VERSION)?;
         let mut parser = Parser::default();
         let mut lines = lines(text).peekable();
         while let Some(line) = lines.next() {
@@ -70,7 +80,9 @@ impl Parser {
             "zh" => {
                 let original = match translatable.ok_or(ErrorKind::NothingToTranslate)? {
                     Translatable::Title => Some(&mut self.track.title),
-                    Translatable::Note => self.lesson("zh")?.notes.last_mut().map(|n| &mut n.text),
+                    Translatable::Note => self.item("zh")?.notes.last_mut().map(|n| &mut n.text),
+                    Translatable::Heading => Some(&mut self.slide("zh")?.heading),
+                    Translatable::Line => self.slide("zh")?.lines.last_mut(),
                 };
                 original.ok_or(ErrorKind::NothingToTranslate)?.zh = Some(text(rest, "zh TEXT")?);
             }
@@ -82,23 +94,57 @@ impl Parser {
                 let minutes = minutes(self.arguments(rest))?;
                 self.push(Content::Break, Some(minutes));
             }
+            "slide" => {
+                let heading = Text { en: rest.to_owned(), zh: None };
+                self.push(Content::Slide(TextSlide { heading, ..TextSlide::default() }), None);
+                self.translatable = (!rest.is_empty()).then_some(Translatable::Heading);
+            }
+            "text" => {
+                self.slide("text")?.lines.push(Text { en: text(rest, "text TEXT")?, zh: None });
+                self.translatable = Some(Translatable::Line);
+            }
+            "address" => {
+                // A `#` within the first word starts the address's fragment.
+                let (address, rest) = Some(split_word(rest))
+                    .filter(|(word, _)| is_address(word))
+                    .unwrap_or(("", rest));
+                if !self.arguments(rest).is_empty() {
+                    return Err(ErrorKind::Malformed("address https://example.com/lockstep"));
+                }
+                if self.slide("address")?.address.replace(address.to_owned()).is_some() {
+                    return Err(ErrorKind::Repeated("address"));
+                }
+            }
+            "ending" => {
+                let words = self.arguments(rest);
+                let item = self.item("ending")?;
+                let parts = item.content.parts().ok_or(ErrorKind::OutsideLesson("ending"))?;
+                item.ending = ending(words, parts.ending)?;
+                if std::mem::replace(&mut self.has_ending, true) {
+                    return Err(ErrorKind::Repeated("ending"));
+                }
+            }
             "minutes" => {
                 let minutes = minutes(self.arguments(rest))?;
-                if self.lesson("minutes")?.minutes.replace(minutes).is_some() {
+                if self.item("minutes")?.minutes.replace(minutes).is_some() {
                     return Err(ErrorKind::Repeated("minutes"));
                 }
             }
             "note" => {
-                let item = self.lesson("note")?;
-                let (target, rest) = first_word(rest);
-                let target = note_target(&target, &item.content)?;
-                let text = Text { en: text(rest, NOTE_EXAMPLE)?, zh: None };
-                item.notes.push(Note { target, text });
+                let item = self.item("note")?;
+                let (target, en) = if item.content.is_lesson() {
+                    let (target, rest) = first_word(rest);
+                    (note_target(&target, &item.content)?, text(rest, NOTE_EXAMPLE)?)
+                } else {
+                    (NoteTarget::Slide, text(rest, "note TEXT")?)
+                };
+                item.notes.push(Note { target, text: Text { en, zh: None } });
                 self.translatable = Some(Translatable::Note);
             }
             "notes" => {
                 let id = self.arguments(rest);
-                let item = self.lesson("notes")?;
+                let item = Some(self.item("notes")?).filter(|item| item.content.is_lesson());
+                let item = item.ok_or(ErrorKind::OutsideLesson("notes"))?;
                 let mut items =
                     Track::built_in(&canonical(id)).unwrap_or_default().items.into_iter();
                 let same = items.find(|other| other.content == item.content);
@@ -121,15 +167,23 @@ impl Parser {
     fn push(&mut self, content: Content, minutes: Option<u32>) {
         let comments = std::mem::take(&mut self.track.comments);
         self.track.items.push(Item { minutes, comments, ..Item::new(content) });
-        self.translatable = None;
+        (self.translatable, self.has_ending) = (None, false);
     }
 
-    /// Returns the lesson that the statement `keyword` belongs to.
-    fn lesson(&mut self, keyword: &'static str) -> Result<&mut Item, ErrorKind> {
+    /// Returns the lesson or text slide that the statement `keyword` belongs to.
+    fn item(&mut self, keyword: &'static str) -> Result<&mut Item, ErrorKind> {
         let item = self.track.items.last_mut().filter(|item| item.content != Content::Break);
         let item = item.ok_or(ErrorKind::OutsideLesson(keyword))?;
         item.comments.append(&mut self.track.comments);
         Ok(item)
+    }
+
+    /// Returns the text slide that the statement `keyword` belongs to.
+    fn slide(&mut self, keyword: &'static str) -> Result<&mut TextSlide, ErrorKind> {
+        self.item(keyword)
+            .ok()
+            .and_then(Item::text_slide_mut)
+            .ok_or(ErrorKind::OutsideSlide(keyword))
     }
 }
 
@@ -152,16 +206,31 @@ fn lesson(name: &str) -> Result<LessonPosition, ErrorKind> {
     find_lesson(&name).ok_or(ErrorKind::UnknownLesson(name))
 }
 
+/// Parses the words of an `ending` statement, which must be in the order of their slides.
+fn ending(words: &str, available: Ending) -> Result<Ending, ErrorKind> {
+    let words = words.split(|c: char| c.is_whitespace() || ",，、".contains(c)).map(canonical);
+    let mut words = words.filter(|word| !word.is_empty()).peekable();
+    let [exercise, fix, takeaway] =
+        Ending::WORDS.map(|name| words.next_if(|word| word == name).is_some());
+    match words.next() {
+        Some(_) => Err(ErrorKind::Malformed(ENDING_EXAMPLE)),
+        None if fix && !available.fix => Err(ErrorKind::NoFix),
+        None if takeaway && !available.takeaway => Err(ErrorKind::NoTakeaway),
+        None => Ok(Ending { exercise, fix, takeaway }),
+    }
+}
+
+/// Parses the target of a lesson's note. It may be a slide that the ending leaves out.
 fn note_target(word: &str, content: &Content) -> Result<NoteTarget, ErrorKind> {
-    let (target, missing) = match word {
-        "question" => (NoteTarget::Question, ErrorKind::NoSuchPart("question")),
-        "goal" => (NoteTarget::Goal, ErrorKind::NoSuchPart("goal")),
-        number => {
-            let step = whole_number(number).ok_or(ErrorKind::Malformed(NOTE_EXAMPLE))?;
-            (NoteTarget::Step(step as usize), ErrorKind::NoSuchStep(content.counts()[0]))
+    let (target, missing) = match NoteTarget::WORDS.iter().find(|(_, name)| *name == word) {
+        Some(&(target, name)) => (target, ErrorKind::NoSuchPart(name)),
+        None => {
+            let step = whole_number(word).ok_or(ErrorKind::Malformed(NOTE_EXAMPLE))?;
+            let steps = content.parts().map_or(0, |parts| parts.steps);
+            (NoteTarget::Step(step as usize), ErrorKind::NoSuchStep(steps))
         }
     };
-    Some(target).filter(|target| content.note_targets().contains(target)).ok_or(missing)
+    Some(target).filter(|target| content.note_targets(Ending::ALL).contains(target)).ok_or(missing)
 }
 
 /// Parses the `|` lines after a `scenario` statement. Errors have the line of the track file.

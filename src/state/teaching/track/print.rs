@@ -2,8 +2,9 @@
 
 use lockstep_scenario::Text;
 
-use super::{built_in, Content, Item, NoteTarget, Track};
+use super::{built_in, Content, Item, NoteTarget, Track, SLIDES_VERSION};
 use crate::state::teaching::format::VERSION;
+use crate::state::teaching::slides::Ending;
 
 impl Track {
     /// Returns the track file.
@@ -17,7 +18,10 @@ impl Track {
     }
 
     fn print_with(&self, known: &[(&str, Self)]) -> String {
-        let mut lines = vec![format!("track {VERSION}")];
+        // The lowest version that can hold the track, so that earlier releases open it if they can.
+        let version =
+            if self.items.iter().all(is_first_version) { VERSION } else { SLIDES_VERSION };
+        let mut lines = vec![format!("track {version}")];
         if !self.title.en.is_empty() {
             push_text(&mut lines, "title", &self.title);
         }
@@ -28,6 +32,14 @@ impl Track {
         lines.extend_from_slice(&self.comments);
         lines.join("\n") + "\n"
     }
+}
+
+fn is_first_version(item: &Item) -> bool {
+    let is_known =
+        |target| matches!(target, NoteTarget::Step(_) | NoteTarget::Question | NoteTarget::Goal);
+    item.text_slide().is_none()
+        && item.ending == Ending::USUAL
+        && item.notes.iter().all(|note| is_known(note.target))
 }
 
 fn push_item(lines: &mut Vec<String>, item: &Item, known: &[(&str, Track)]) {
@@ -41,26 +53,43 @@ fn push_item(lines: &mut Vec<String>, item: &Item, known: &[(&str, Track)]) {
                 |line: &str| if line.is_empty() { "|".into() } else { format!("| {line}") };
             lines.extend(own.source.lines().map(marked));
         }
+        Content::Slide(slide) => {
+            push_text(lines, "slide", &slide.heading);
+            slide.lines.iter().for_each(|line| push_text(lines, "text", line));
+            lines.extend(slide.address.as_ref().map(|address| statement("address", address)));
+        }
     }
     lines.extend(item.minutes.map(|minutes| format!("minutes {minutes}")));
+    if item.ending != Ending::USUAL {
+        let words = Ending::WORDS.into_iter().zip(item.ending.flags());
+        let words: Vec<_> = words.filter_map(|(word, is_shown)| is_shown.then_some(word)).collect();
+        lines.push(statement("ending", &words.join(" ")));
+    }
+    // A text slide has no id by which a later release could find its notes.
     let has_same_notes = |track: &Track| {
         let same = track.items.iter().find(|other| other.content == item.content);
-        !item.notes.is_empty() && same.is_some_and(|same| same.notes == item.notes)
+        item.content.is_lesson()
+            && !item.notes.is_empty()
+            && same.is_some_and(|same| same.notes == item.notes)
     };
     if let Some((id, _)) = known.iter().find(|(_, track)| has_same_notes(track)) {
         return lines.push(format!("notes {id}"));
     }
     for note in &item.notes {
-        let statement = match note.target {
+        let word = NoteTarget::WORDS.iter().find(|(target, _)| *target == note.target);
+        let keyword = match note.target {
             NoteTarget::Step(number) => format!("note {number}"),
-            NoteTarget::Question => "note question".to_owned(),
-            NoteTarget::Goal => "note goal".to_owned(),
+            _ => statement("note", word.map_or("", |(_, word)| word)),
         };
-        push_text(lines, &statement, &note.text);
+        push_text(lines, &keyword, &note.text);
     }
 }
 
-fn push_text(lines: &mut Vec<String>, statement: &str, text: &Text) {
-    lines.push(format!("{statement} {}", text.en));
+fn statement(keyword: &str, rest: &str) -> String {
+    format!("{keyword} {rest}").trim_end().to_owned()
+}
+
+fn push_text(lines: &mut Vec<String>, keyword: &str, text: &Text) {
+    lines.push(statement(keyword, &text.en));
     lines.extend(text.zh.as_ref().map(|zh| format!("zh {zh}")));
 }

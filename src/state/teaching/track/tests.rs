@@ -27,38 +27,18 @@ note 1 Wait.
 # The end
 ";
 
-fn program(id: &str) -> lockstep_scenario::Program {
+pub(super) fn program(id: &str) -> lockstep_scenario::Program {
     lockstep_scenario::load(&std::fs::read_to_string(format!("www/lessons/{id}.scn")).unwrap())
         .unwrap()
 }
 
 #[test]
-fn built_in_tracks_take_their_stated_time() {
-    let minutes = BUILT_IN.map(|(_, source)| Track::parse(source).unwrap().total_minutes());
-    assert_eq!(minutes[..2], [20, 90]);
-    assert!((180..=240).contains(&minutes[2]), "{minutes:?}");
-}
-
-#[test]
-fn the_first_two_tracks_have_notes_for_every_step_in_both_languages() {
-    for id in ["20-minutes", "90-minutes"] {
-        let track = Track::built_in(id).unwrap();
-        assert!(track.title.zh.is_some() && track.lessons().count() > 2);
-        for (_, item) in track.lessons() {
-            for target in item.content.note_targets() {
-                let notes: Vec<_> = item.notes_for(target).collect();
-                let is_complete = !notes.is_empty() && notes.iter().all(|note| note.zh.is_some());
-                assert!(is_complete, "{id}: {} {target:?}", item.content.title(Locale::En));
-            }
-        }
-    }
-}
-
-#[test]
-fn every_catalogue_lesson_has_a_question_and_a_goal() {
+fn every_catalogue_lesson_has_a_question_a_goal_and_a_takeaway() {
     for position in catalogue::all() {
         let program = program(position.lesson.id);
-        assert!(!program.asks.is_empty() && !program.goals.is_empty(), "{}", position.lesson.id);
+        let lacks =
+            [program.asks.is_empty(), program.goals.is_empty(), program.about.en.is_empty()];
+        assert_eq!(lacks, [false; 3], "{}", position.lesson.id);
     }
 }
 
@@ -109,7 +89,7 @@ fn a_soft_line_break_in_a_stored_note_or_scenario_still_opens() {
 fn errors_give_the_line_and_a_remedy() {
     let cases = [
         ("track 1", "topic t", 1, "must begin with “track 1”"),
-        ("track 1", "track 2", 1, "newer version"),
+        ("track 1", "track 3", 1, "newer version"),
         ("# Opening", "title Again", 5, "Remove one"),
         ("# Opening", "minutes 3", 5, "Move it below"),
         ("poison-message", "poison-mesage", 6, "Did you mean “05-1-poison-message”?"),
@@ -122,7 +102,7 @@ fn errors_give_the_line_and_a_remedy() {
         ("minutes 7", "notes 5-minutes", 7, "no built-in track"),
         ("note 2", "note 8", 8, "has 7 steps"),
         ("note 2", "note 0", 8, "has 7 steps"),
-        ("note 2", "note", 8, "note 1|question|goal TEXT"),
+        ("note 2", "note", 8, "note 1|intro|question|goal|fix|takeaway TEXT"),
         ("break 10", "| topic t", 12, "must follow"),
         ("break 10", "scenario\nbreak 1", 12, "starting with “|”"),
         ("| topic t", "| topc t", 17, "topic"),

@@ -1,0 +1,172 @@
+//! The position in a presentation, and the slide after it.
+
+use std::rc::Rc;
+
+use lockstep_scenario::Text;
+
+use super::course::Course;
+use super::slides::{notes, slides_with, Slide, SlideKind};
+use super::track::{Content, Item, NoteTarget, TextSlide};
+use crate::state::lesson::scenario::Scenario;
+
+/// The position in a presentation.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Position {
+    /// The open scenario or, at a fix slide, the lesson that it solves.
+    pub scenario: Rc<Scenario>,
+    pub slides: Vec<Slide>,
+    /// Index of the current slide.
+    pub slide: usize,
+    /// The track and the index of its current item, which is past the last one at the end.
+    pub course: Option<(Rc<Course>, usize)>,
+}
+
+/// A slide that belongs to no lesson.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Interlude<'a> {
+    Text(&'a TextSlide),
+    /// A break, with its length in minutes.
+    Break(u32),
+    End,
+}
+
+impl Position {
+    /// Returns the first slide of a track's item. `open` stays the scenario unless that is a lesson.
+    fn first_of(course: &Rc<Course>, index: usize, open: &Rc<Scenario>) -> Self {
+        let scenario = Rc::clone(course.scenario(index).unwrap_or(open));
+        let slides = slides_with(&scenario.program, true, course.ending(index));
+        Self { scenario, slides, slide: 0, course: Some((Rc::clone(course), index)) }
+    }
+
+    /// Returns the next slide of the lesson or the track.
+    pub(crate) fn next(&self) -> Option<Self> {
+        if self.interlude().is_none() && self.slide + 1 < self.slides.len() {
+            return Some(Self { slide: self.slide + 1, ..self.clone() });
+        }
+        let (course, index) = self.course.as_ref()?;
+        (*index < course.track.end()).then(|| Self::first_of(course, index + 1, &self.scenario))
+    }
+
+    /// Returns the scenario and the instant that the slide's diagram comes to rest at.
+    pub(crate) fn drawn(&self) -> (Rc<Scenario>, Slide) {
+        let slide = self.slides[self.slide];
+        let fix = self.course.as_ref().and_then(|(course, index)| course.fix(*index));
+        match fix.filter(|_| slide.kind == SlideKind::Fix) {
+            Some(fix) => (Rc::clone(fix), Slide { at_ms: fix.program.until_ms, ..slide }),
+            None => (Rc::clone(&self.scenario), slide),
+        }
+    }
+
+    /// Returns the speaker notes of the slide.
+    pub(crate) fn notes(&self) -> Vec<&Text> {
+        if self.interlude().is_none() {
+            return notes(self.kind(), &self.scenario.program, self.item());
+        }
+        let item = self.course.as_ref().and_then(|(course, index)| course.track.items.get(*index));
+        item.into_iter().flat_map(|item| item.notes_for(NoteTarget::Slide)).collect()
+    }
+
+    pub fn kind(&self) -> SlideKind {
+        self.slides[self.slide].kind
+    }
+
+    pub fn interlude(&self) -> Option<Interlude<'_>> {
+        let (course, index) = self.course.as_ref()?;
+        match course.track.items.get(*index) {
+            Some(item) if item.content == Content::Break => {
+                Some(Interlude::Break(item.planned_minutes()))
+            }
+            Some(item) => item.text_slide().map(Interlude::Text),
+            None => Some(Interlude::End),
+        }
+    }
+
+    /// Returns the track's item for the open lesson, unless that lesson is a detour.
+    pub fn item(&self) -> Option<&Item> {
+        let (course, index) = self.course.as_ref()?;
+        course.item_of(*index, &self.scenario)
+    }
+
+    /// Returns the item that follows the current one.
+    pub fn next_item(&self) -> Option<&Item> {
+        let (course, index) = self.course.as_ref()?;
+        course.track.items.get(index + 1)
+    }
+
+    /// Names the position for style sheets and tests: `step-2`, `question-1`, `break`.
+    pub fn name(&self) -> String {
+        match (self.interlude(), self.kind()) {
+            (Some(Interlude::Break(_)), _) => "break".to_owned(),
+            (Some(Interlude::Text(_)), _) => "text".to_owned(),
+            (Some(Interlude::End), _) => "end".to_owned(),
+            (None, SlideKind::Intro) => "intro".to_owned(),
+            (None, SlideKind::Step(index)) => format!("step-{}", index + 1),
+            (None, SlideKind::Question(index)) => format!("question-{}", index + 1),
+            (None, SlideKind::Answer(index)) => format!("answer-{}", index + 1),
+            (None, SlideKind::Outcome) => "outcome".to_owned(),
+            (None, SlideKind::Goals) => "goals".to_owned(),
+            (None, SlideKind::Fix) => "fix".to_owned(),
+            (None, SlideKind::Takeaway) => "takeaway".to_owned(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
+
+    use super::*;
+    use crate::state::lesson::scenario::{FIRST, FIRST_TEXT};
+    use crate::state::teaching::track::Track;
+
+    /// Returns every position of a track whose lessons are all the default one.
+    fn walk(items: &str) -> Vec<Position> {
+        let track = Track::parse(&format!("track 2\n{items}")).unwrap();
+        let lesson = Rc::new(Scenario::read(FIRST, FIRST_TEXT).unwrap());
+        let scenarios =
+            track.items.iter().map(|item| item.content.is_lesson().then(|| Rc::clone(&lesson)));
+        let course = Rc::new(Course::new(track.clone(), scenarios.collect()));
+        std::iter::successors(Some(Position::first_of(&course, 0, &lesson)), Position::next)
+            .collect()
+    }
+
+    fn names(items: &str) -> Vec<String> {
+        let names = walk(items).into_iter().map(|position| position.name());
+        names.filter(|name| !name.contains('-')).collect()
+    }
+
+    #[test]
+    fn a_track_chooses_the_ending_of_each_lesson() {
+        let items =
+            "slide A\nlesson 5.1\nending fix takeaway\nbreak 5\nlesson 5.1\nlesson 5.1\nending";
+        let expected =
+            ["text", "intro", "fix", "takeaway", "break", "intro", "goals", "intro", "end"];
+        assert_eq!(names(items), expected);
+    }
+
+    #[test]
+    fn a_final_text_slide_replaces_the_end_screen() {
+        assert_eq!(names("lesson 5.1\nslide Thanks"), ["intro", "goals", "text"]);
+    }
+
+    #[test]
+    fn the_fix_slide_draws_the_end_of_the_solved_run() {
+        let last = walk("lesson 5.1\nending fix").into_iter().find(|p| p.kind() == SlideKind::Fix);
+        let (scenario, slide) = last.unwrap().drawn();
+        assert_eq!(Some(&*scenario.text), lockstep_scenario::solution(FIRST_TEXT).as_deref());
+        assert_eq!(slide.at_ms, scenario.program.until_ms);
+    }
+
+    #[test]
+    fn each_new_slide_has_its_own_notes() {
+        let items = "slide A\nnote 1 minute.\nlesson 5.1\nending fix takeaway\n\
+            note takeaway Last.\nnote fix Fixed.\nnote intro First.";
+        let all = walk(items);
+        let notes = |name: &str| -> Vec<&str> {
+            let position = all.iter().find(|position| position.name() == name).unwrap();
+            position.notes().into_iter().map(|note| &*note.en).collect()
+        };
+        let expected = [["1 minute."], ["First."], ["Fixed."], ["Last."]];
+        assert_eq!(["text", "intro", "fix", "takeaway"].map(notes), expected);
+    }
+}

@@ -1,0 +1,112 @@
+//! The content of the built-in tracks.
+
+#![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
+
+use super::tests::program;
+use super::*;
+use crate::state::teaching::slides::{notes, slides_with, SlideKind};
+
+const TALKS: [&str; 2] = ["20-minute-talk", "90-minute-workshop"];
+
+#[test]
+fn built_in_tracks_take_their_stated_time() {
+    let minutes = BUILT_IN.map(|(_, source)| Track::parse(source).unwrap().total_minutes());
+    assert_eq!(minutes, [20, 90, 210, 20, 90]);
+}
+
+#[test]
+fn the_talk_and_the_workshop_have_a_note_for_exactly_their_slides_in_both_languages() {
+    for id in TALKS {
+        for item in Track::built_in(id).unwrap().items {
+            let (title, shown) =
+                (item.content.title(Locale::En), item.content.note_targets(item.ending));
+            for target in &shown {
+                assert_eq!(item.notes_for(*target).count(), 1, "{id}: {title} {target:?}");
+            }
+            assert_eq!(item.notes.len(), shown.len(), "{id}: {title}");
+            let slide =
+                item.text_slide().into_iter().flat_map(|s| s.lines.iter().chain([&s.heading]));
+            let mut texts = slide.chain(item.notes.iter().map(|note| &note.text));
+            assert!(texts.all(|text| text.zh.is_some()), "{id}: {title}");
+        }
+    }
+}
+
+#[test]
+fn the_talk_and_the_workshop_open_with_text_and_end_with_an_address() {
+    for id in TALKS {
+        let track = Track::built_in(id).unwrap();
+        assert!(track.items[0].text_slide().is_some());
+        assert_eq!(track.items[track.end()].text_slide().unwrap().address.as_deref(), Some(""));
+        let ending = Ending { exercise: id.ends_with("workshop"), ..Ending::ALL };
+        assert!(track.lessons().all(|(_, item)| item.ending == ending), "{id}");
+    }
+}
+
+/// A note that points at a message or consumer would be wrong if the lesson lost it.
+#[test]
+fn notes_name_only_messages_and_consumers_of_their_lesson() {
+    for (_, item) in Track::built_in(TALKS[1]).unwrap().lessons() {
+        let id = item.content.result_id().unwrap();
+        let source = std::fs::read_to_string(format!("www/lessons/{id}.scn")).unwrap();
+        let texts = item.notes.iter().flat_map(|note| note.text.zh.iter().chain([&note.text.en]));
+        for word in texts.flat_map(|text| text.split(|c: char| !c.is_ascii_alphanumeric())) {
+            let is_name = matches!(word.as_bytes(), [b'A'..=b'Z' | b'c', b'0'..=b'9']);
+            assert!(!is_name || source.contains(word), "{id}: {word}");
+        }
+    }
+}
+
+/// The estimate of `docs/teaching.md`: the English text and notes at 130 words a minute, and fixed
+/// times for the animations, the votes and the exercises.
+#[test]
+fn the_planned_time_of_each_lesson_covers_its_slides() {
+    for id in TALKS {
+        for (_, item) in Track::built_in(id).unwrap().lessons() {
+            let program = program(&item.content.result_id().unwrap());
+            let seconds = |kind: SlideKind| {
+                let (text, other_seconds) = match kind {
+                    SlideKind::Intro => (&program.framing.question, 0),
+                    SlideKind::Step(index) => (&program.beats[index].text, 5),
+                    SlideKind::Question(index) => (&program.asks[index].question, 20),
+                    SlideKind::Answer(_) | SlideKind::Outcome => return 5,
+                    SlideKind::Goals => (&program.goals[0].text, 90),
+                    SlideKind::Fix => (&program.goals[0].text, 15),
+                    SlideKind::Takeaway => (&program.about, 0),
+                };
+                let spoken = notes(kind, &program, Some(item)).into_iter().chain([text]);
+                let words: usize = spoken.map(|text| text.en.split_whitespace().count()).sum();
+                words as u32 * 60 / 130 + other_seconds
+            };
+            let all = slides_with(&program, true, item.ending);
+            let needed: u32 = all.iter().map(|slide| seconds(slide.kind)).sum();
+            let planned = item.planned_minutes() * 60;
+            assert!(
+                (planned * 2 / 3..=planned).contains(&needed),
+                "{id}: {} needs {needed} s",
+                program.title.en
+            );
+        }
+    }
+}
+
+/// Links of commit b5a7f928 name these tracks, and its files and links refer to their notes.
+#[test]
+fn the_released_addresses_open_the_released_lessons_with_their_notes() {
+    let released = [
+        ("20-minutes", "1.1 2.3 3.1 5.1"),
+        ("90-minutes", "1.1 2.3 2.1 3.1 3.2 4.1 4.2 5.1 5.2 3.3 6.1 7.3 9.3"),
+    ];
+    for (id, numbers) in released {
+        let track = link::parse(id).unwrap();
+        assert_eq!(track.lessons().count(), numbers.split(' ').count());
+        for (number, (_, item)) in numbers.split(' ').zip(track.lessons()) {
+            let file = Track::parse(&format!("track 1\nlesson {number}\nnotes {id}")).unwrap();
+            assert_eq!(
+                (&file.items[0].content, &file.items[0].notes),
+                (&item.content, &item.notes)
+            );
+            assert!(item.notes.len() > 3 && item.ending == Ending::USUAL);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! Slides without a diagram: a track's text, a lesson's title and takeaway, a break and the end.
+
+use yew::prelude::*;
+
+use super::address::{qr_code, slide_address};
+use super::labels::{following, interlude_name, lesson_title};
+use crate::i18n::presenter::PresenterText;
+use crate::i18n::Locale;
+use crate::state::lesson::scenario::lang;
+use crate::state::teaching::position::{Interlude, Position};
+use crate::state::teaching::slides::SlideKind;
+use crate::ui::panel::prose;
+
+#[derive(Clone, Default, PartialEq, Properties)]
+pub(super) struct Content {
+    pub heading: String,
+    pub lines: Vec<String>,
+    pub code: String,
+    pub address: Option<String>,
+}
+
+impl Content {
+    /// Returns the content of a slide, unless it shows the diagram.
+    pub(super) fn of(position: &Position, locale: Locale) -> Option<Self> {
+        let (text, scenario, language) = (PresenterText(locale), &position.scenario, lang(locale));
+        let card = |heading: String, line: &str| Self {
+            heading,
+            lines: Some(line.to_owned()).filter(|line| !line.is_empty()).into_iter().collect(),
+            ..Self::default()
+        };
+        Some(match (position.interlude(), position.kind()) {
+            (Some(Interlude::Text(slide)), _) => Self {
+                heading: slide.heading.get(language).to_owned(),
+                lines: slide.lines.iter().map(|line| line.get(language).to_owned()).collect(),
+                code: String::new(),
+                address: slide_address(slide),
+            },
+            (Some(interlude), _) => {
+                let next = following(position, locale).map(|next| text.then(&next));
+                card(interlude_name(interlude, locale), &next.unwrap_or_default())
+            }
+            (None, SlideKind::Intro) => {
+                let question = scenario.program.framing.question.get(language);
+                let is_lesson = !scenario.program.beats.is_empty();
+                let has_card =
+                    !question.is_empty() || is_lesson && !scenario.title(locale).is_empty();
+                has_card.then(|| card(lesson_title(position, locale), question))?
+            }
+            (None, SlideKind::Takeaway) => Self {
+                code: scenario.annotations().code.clone(),
+                ..card(text.takeaway().to_owned(), scenario.program.about.get(language))
+            },
+            (None, _) => return None,
+        })
+    }
+}
+
+/// A slide of text. All its sizes follow its font size, so that it also serves as a preview.
+#[component]
+pub(super) fn Card(Content { heading, lines, code, address }: &Content) -> Html {
+    let qr_code = use_memo(address.clone(), |address| qr_code(address.as_ref()?));
+    html! {
+        <div class={classes!("present-card", (!code.is_empty()).then_some("has-code"))}>
+            <div>
+                if !heading.is_empty() { <h1>{ prose(heading) }</h1> }
+                { match &lines[..] {
+                    [] => Html::default(),
+                    [line] => html! { <p>{ prose(line) }</p> },
+                    _ => html! { <ul>{ for lines.iter().map(|line| html! { <li>{ prose(line) }</li> }) }</ul> },
+                } }
+                if !code.is_empty() { <pre>{ code }</pre> }
+                if let Some(address) = address { <p class="present-address">{ address }</p> }
+            </div>
+            { (*qr_code).clone() }
+        </div>
+    }
+}
