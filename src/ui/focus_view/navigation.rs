@@ -5,14 +5,19 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::i18n::course::CourseText;
 use crate::i18n::focus_view::FocusText;
+use crate::i18n::presenter::PresenterText;
 use crate::i18n::shell::Shell;
 use crate::i18n::timeline::TransportText;
 use crate::platform::paint::Timed;
 use crate::state::focus_view::{use_focus_view, FocusView, Request};
 use crate::state::frame::Frame;
+use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::{Msg, StepSize};
+use crate::state::teaching::context::use_teaching;
+use crate::state::teaching::slides::SlideKind;
 use crate::ui::icon::{sized, Icon};
 use crate::ui::transport::use_slider;
 
@@ -55,12 +60,15 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
             (sized(play_icon, 18), play, emit(Msg::Toggle)),
         ),
     };
+    // A track's fix slide uses the exercise's stop.
+    let is_fix = use_teaching().position.is_some_and(|position| position.kind() == SlideKind::Fix);
+    let slide = is_fix.then(|| PresenterText(frame.locale).fix().to_owned());
     let is_first = frame.now_ms == 0 && view.stops.first() == Some(&view.stop) && !frame.presenting;
     html! {
         <nav class="caption-nav" aria-label={shell.beats()}>
             <div class="caption-place">
                 if has_steps { { dots(frame, &view) } } else { <Scrubber frame={frame.clone()} on={on.clone()} /> }
-                <span class="caption-count">{ has_steps.then(|| name(frame, view.stop)) }</span>
+                <span class="caption-count">{ has_steps.then(|| slide.unwrap_or_else(|| name(frame, view.stop))) }</span>
                 <span class="clock" data-timed={Timed::Clock.value()}></span>
             </div>
             <button class="button caption-back" aria-label={back.0} title={back.0} aria-disabled={is_first.to_string()} onclick={back.1}>{ sized(Icon::Left, 18) }</button>
@@ -84,6 +92,7 @@ fn replay_icon() -> Html {
 fn onward(frame: &Frame, view: &FocusView) -> &'static str {
     let (text, next) = (FocusText(frame.locale), Shell(frame.locale).next_beat());
     let is_unfinished = frame.told_before(frame.now_ms) && frame.now_ms < frame.until_ms;
+    let is_core = || LessonPosition::of_scenario(&frame.scenario).is_some_and(|p| p.is_core());
     match (view.stop, view.next_stop()) {
         (Stop::Question(ask), _) if frame.given.answer(ask).is_none() && !view.is_moving => {
             text.show_answer()
@@ -95,6 +104,7 @@ fn onward(frame: &Frame, view: &FocusView) -> &'static str {
         (_, Some(Stop::Takeaway)) => text.to_takeaway(),
         (_, Some(_)) => next,
         (_, None) if view.has_sequel => text.next_lesson(),
+        (_, None) if is_core() => CourseText(frame.locale).finish(),
         (_, None) => text.all_lessons(),
     }
 }

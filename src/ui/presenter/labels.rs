@@ -37,10 +37,21 @@ pub(crate) fn switched(control: &Control, locale: Locale) -> String {
     PresenterText(locale).switched(control.name.get(lang(locale)), control.after.get(lang(locale)))
 }
 
-/// Returns the title of the open lesson, with its number.
+/// Returns the title of the open lesson, with its number. A track numbers its core lessons itself.
 pub fn lesson_title(position: &Position, locale: Locale) -> String {
-    let number = LessonPosition::of_scenario(&position.scenario).map(|p| p.number_text() + " ");
-    number.unwrap_or_default() + position.scenario.title(locale)
+    let place = LessonPosition::of_scenario(&position.scenario);
+    let place = place.filter(|place| !(place.is_core() && position.item().is_some()));
+    place.map(|place| place.number_text() + " ").unwrap_or_default()
+        + position.scenario.title(locale)
+}
+
+/// Returns the title above a track's slide; `None` for a detour or an edit of the presenter's.
+pub(crate) fn track_heading(position: &Position, locale: Locale) -> Option<String> {
+    if position.interlude().is_some() {
+        return Some(position.course.as_ref()?.0.track.title(locale).to_owned());
+    }
+    let is_planned = position.item().is_some() && position.scenario.changed.is_none();
+    is_planned.then(|| lesson_title(position, locale)).filter(|title| !title.is_empty())
 }
 
 /// Returns `Lesson 2 of 5` for a lesson of the current track.
@@ -57,7 +68,10 @@ pub fn following(position: &Position, locale: Locale) -> Option<String> {
         return Some(Content::Lesson(next).title(locale));
     }
     match position.next_item() {
-        Some(item) => Some(item.content.title(locale)),
+        Some(item) => Some(match &item.content {
+            Content::Lesson(place) if place.is_core() => place.lesson.title(locale).to_owned(),
+            content => content.title(locale),
+        }),
         None if matches!(position.interlude(), Some(Interlude::End | Interlude::Text(_))) => None,
         None => Some(interlude_name(Interlude::End, locale)),
     }

@@ -16,7 +16,7 @@ use web_sys::KeyboardEvent;
 pub(crate) use address::{page_address, slide_address};
 pub use bar::PresenterBar;
 pub use labels::lesson_count;
-pub(crate) use labels::switched;
+pub(crate) use labels::{switched, track_heading};
 pub use notes::Notes;
 pub use stage::PresenterStage;
 pub(crate) use still::Still;

@@ -34,7 +34,7 @@ pub(super) fn program(id: &str) -> lockstep_scenario::Program {
 
 #[test]
 fn every_catalogue_lesson_has_a_question_a_goal_and_a_takeaway() {
-    for position in catalogue::all() {
+    for position in catalogue::listed() {
         let program = program(position.lesson.id);
         let lacks =
             [program.asks.is_empty(), program.goals.is_empty(), program.about.en.is_empty()];
