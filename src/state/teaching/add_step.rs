@@ -101,7 +101,8 @@ fn remove(lines: &mut Vec<Line>, is_wanted: fn(&Statement) -> bool) {
     let mut is_removed = false;
     lines.retain(|line| {
         match &line.kind {
-            LineKind::Statement(Statement::Chinese(_)) | LineKind::Continuation => {}
+            LineKind::Continuation => {}
+            LineKind::Statement(statement) if matches!(**statement, Statement::Chinese(_)) => {}
             LineKind::Statement(statement) => is_removed = is_wanted(statement),
             _ => return true,
         }
