@@ -54,10 +54,10 @@ impl Root {
         match request {
             Request::Show(screen) => self.choose_screen(screen),
             Request::Next if is_presenting => {
-                drop(self.send_to_chunk(RootMsg::Teaching(teaching::Request::Next)))
+                self.send_to_chunk(RootMsg::Teaching(teaching::Request::Next));
             }
             Request::Back if is_presenting => {
-                drop(self.send_to_chunk(RootMsg::Teaching(teaching::Request::Previous)))
+                self.send_to_chunk(RootMsg::Teaching(teaching::Request::Previous));
             }
             Request::Next => self.next_stop(),
             Request::Back => self.previous_stop(),
