@@ -37,7 +37,7 @@ crate::catalogue! {
         step(number: usize) = "Step {number}", "步骤 {number}";
         lesson_of(number: usize, count: usize) = "Lesson {number} of {count}", "第 {number}/{count} 课";
         pause(minutes: u32) = "{minutes}-minute break", "休息 {minutes} 分钟";
-        switched(name: &str, value: &str) = "Set “{name}” to “{value}”.", "将“{name}”设为“{value}”。";
+        switched(name: &str, value: &str) = "{name}: {value}", "{name}：{value}";
         then(title: &str) = "Up next: {title}", "接下来：{title}";
         left_of(left: &str, total: &str) = "{left} left of {total}", "剩余 {left}，共 {total}";
         overrun(time: &str) = "{time} over the planned time", "已超时 {time}";
