@@ -18,7 +18,7 @@ use crate::ui::course::CourseLink;
 use crate::ui::focus;
 use crate::ui::header::{preferences, present_button, scenario_picker, title, unnumbered_title};
 use crate::ui::icon::{icon, logo, Icon};
-use crate::ui::presenter::lesson_count;
+use crate::ui::presenter::{lesson_count, track_heading};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -30,8 +30,7 @@ pub(crate) struct Props {
 pub(crate) fn Header(Props { frame, on }: &Props) -> Html {
     let (teaching, locale) = (use_teaching(), frame.locale);
     let position = teaching.position.as_deref().filter(|_| frame.presenting);
-    let between = position.filter(|position| position.interlude().is_some());
-    let track = between.and_then(|position| Some(position.course.as_ref()?.0.track.title(locale)));
+    let heading = position.and_then(|position| track_heading(position, locale));
     // Space must keep playing and pausing instead of pressing one of these buttons again.
     let open_notes = teaching.send.reform(|_: MouseEvent| {
         focus::first_seen(&["#stage"]);
@@ -46,7 +45,7 @@ pub(crate) fn Header(Props { frame, on }: &Props) -> Html {
         <header class="focus-header">
             <span class="brand">{ logo() }<span class="brand-name">{ "Lockstep" }</span></span>
             <span class="header-rule"></span>
-            if frame.presenting { { scenario_picker(frame, on, track) } } else { { course_link(frame) } }
+            if frame.presenting { { scenario_picker(frame, on, heading.as_deref()) } } else { { course_link(frame) } }
             <div class="header-actions">
                 if frame.presenting {
                     <span class="muted">{ position.and_then(|position| lesson_count(position, locale)) }</span>

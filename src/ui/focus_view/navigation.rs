@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::i18n::course::CourseText;
 use crate::i18n::focus_view::FocusText;
+use crate::i18n::presenter::PresenterText;
 use crate::i18n::shell::Shell;
 use crate::i18n::timeline::TransportText;
 use crate::platform::paint::Timed;
@@ -15,6 +16,8 @@ use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::LessonPosition;
 use crate::state::lesson::stops::Stop;
 use crate::state::msg::{Msg, StepSize};
+use crate::state::teaching::context::use_teaching;
+use crate::state::teaching::slides::SlideKind;
 use crate::ui::icon::{sized, Icon};
 use crate::ui::transport::use_slider;
 
@@ -57,12 +60,15 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
             (sized(play_icon, 18), play, emit(Msg::Toggle)),
         ),
     };
+    // A track's fix slide uses the exercise's stop.
+    let is_fix = use_teaching().position.is_some_and(|position| position.kind() == SlideKind::Fix);
+    let slide = is_fix.then(|| PresenterText(frame.locale).fix().to_owned());
     let is_first = frame.now_ms == 0 && view.stops.first() == Some(&view.stop) && !frame.presenting;
     html! {
         <nav class="caption-nav" aria-label={shell.beats()}>
             <div class="caption-place">
                 if has_steps { { dots(frame, &view) } } else { <Scrubber frame={frame.clone()} on={on.clone()} /> }
-                <span class="caption-count">{ has_steps.then(|| name(frame, view.stop)) }</span>
+                <span class="caption-count">{ has_steps.then(|| slide.unwrap_or_else(|| name(frame, view.stop))) }</span>
                 <span class="clock" data-timed={Timed::Clock.value()}></span>
             </div>
             <button class="button caption-back" aria-label={back.0} title={back.0} aria-disabled={is_first.to_string()} onclick={back.1}>{ sized(Icon::Left, 18) }</button>

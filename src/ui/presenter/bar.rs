@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::labels::{following, lesson_count};
+use super::labels::{following, lesson_count, track_heading};
 use crate::i18n::presenter::PresenterText;
 use crate::state::frame::Frame;
 use crate::state::msg::Msg;
@@ -30,8 +30,8 @@ pub fn PresenterBar(Props { frame, on, title }: &Props) -> Html {
     let text = PresenterText(locale);
     let position = teaching.position.as_deref();
     let between = position.filter(|position| position.interlude().is_some());
-    let track = between.and_then(|position| position.course.as_ref());
-    let title = track.map_or(title.as_str(), |(course, _)| course.track.title(locale));
+    let heading = position.and_then(|position| track_heading(position, locale));
+    let title = heading.unwrap_or_else(|| title.to_string());
     let is_last = position.is_some_and(|position| {
         let ends = between.is_some() || position.slide + 1 == position.slides.len();
         ends && following(position, locale).is_none()
