@@ -1,15 +1,23 @@
-// The sizes and the control limit of the focus view, measured at every stop of seven lessons.
+// The sizes and the control limit of the focus view, measured at every stop of the core course
+// and of two library lessons with dense scenes.
 import { caption, openAt, settled, skipToNext } from './focus-view.mjs';
 import { expect, test } from './page.mjs';
 
 const LESSONS = [
-  '01-1-orders-on-four-queues',
+  'core-01-why-order-matters',
+  'core-02-message-groups',
+  'core-03-sending-in-order',
+  'core-04-one-queue-or-many',
+  'core-05-consumer-offsets',
+  'core-06-queue-ownership',
+  'core-07-consumer-crash',
+  'core-08-poison-message',
+  'core-09-dead-letters',
+  'core-10-idempotence',
+  'core-11-invisible-time',
+  'core-12-delay-levels',
   '03-1-demo-concurrent',
   '04-1-kill-minus-nine',
-  '05-1-poison-message',
-  '06-2-invisible-time',
-  '07-1-unpaid-order-30m',
-  '08-3-reset-while-it-runs',
 ];
 
 /** Least sizes in CSS px, except that the caption area has exactly this height. */
@@ -59,7 +67,7 @@ for (const [name, wanted] of Object.entries(WINDOWS)) {
     test.describe(`${name} ${locale}`, () => {
       test.use({ viewport: wanted.viewport, locale, chosenScreen: null, pacing: null });
 
-      test('every stop of the seven lessons meets the sizes', async ({ page }) => {
+      test('every stop of the lessons meets the sizes', async ({ page }) => {
         test.slow();
         const found = [];
         for (const id of LESSONS) {

@@ -1,7 +1,7 @@
 //! The processed order of a lesson before and after a change, around their first difference.
 
 use lockstep_scenario::Program;
-use lockstep_sim::base::ids::{GroupId, Ms};
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::session::Session;
 use lockstep_view::processed::{Mark, Processed};
 
@@ -10,6 +10,8 @@ const MAX_EVENTS: u32 = 30_000;
 /// Most entries of a row that are compared, and the number that is shown.
 const MAX_ENTRIES: usize = 500;
 const SHOWN: usize = 3;
+/// A smaller change in timing is a side effect, and is not shown.
+const MIN_SHIFT_MS: u64 = 100;
 
 /// One outcome of a message.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,7 +28,8 @@ impl Outcome {
     }
 }
 
-/// The Processed column of a finished run: the outcomes by consumer group and series.
+/// The Processed column of a finished run: the outcomes by consumer group and series. A series
+/// that sends no message has no row.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Outcomes(Vec<(String, Vec<Outcome>)>);
 
@@ -39,9 +42,16 @@ impl Outcomes {
         let mut processed = Processed::default();
         processed.feed(&session);
         let (world, mut rows) = (session.world(), Vec::new());
-        for (index, group) in world.shared.names.groups.iter().enumerate() {
+        let names = &world.shared.names;
+        let mut has_sent = vec![false; names.series.len()];
+        for msg in (0..world.shared.messages.len() as u32).map(MsgId) {
+            has_sent[names.order_of(world.shared.message(msg).series).index()] = true;
+        }
+        for (index, group) in names.groups.iter().enumerate() {
             let id = GroupId(index as u16);
+            let mut is_unstored = has_sent.clone();
             for row in processed.rows(world, id, 0) {
+                is_unstored[row.series_id.index()] = false;
                 let entries = processed.window(world, id, &row, 0, MAX_ENTRIES).into_iter();
                 let outcomes = entries.map(|entry| Outcome {
                     label: world.shared.label(entry.msg).to_string(),
@@ -50,55 +60,67 @@ impl Outcomes {
                 });
                 rows.push((format!("{} {}", group.name, row.series), outcomes.collect()));
             }
+            let unstored =
+                names.series.iter().zip(is_unstored).filter(|(_, is_unstored)| *is_unstored);
+            rows.extend(
+                unstored.map(|(series, _)| (format!("{} {}", group.name, series.name), Vec::new())),
+            );
         }
         Self(rows)
     }
 
-    fn row(&self, name: &str) -> &[Outcome] {
-        self.0.iter().find(|row| row.0 == name).map_or(&[], |row| &row.1)
+    fn row(&self, name: &str) -> Option<&[Outcome]> {
+        self.0.iter().find(|row| row.0 == name).map(|row| &row.1[..])
     }
 }
 
 /// The same positions of one row in two runs.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Contrast {
     pub before: Vec<Outcome>,
     pub after: Vec<Outcome>,
+    /// Whether the shown outcomes follow earlier ones.
+    pub is_excerpt: bool,
     /// The times of the last shown outcomes, if the messages are the same in both.
     pub times: Option<[Ms; 2]>,
 }
 
 impl Contrast {
     /// Chooses the part that shows the change best: the row of `series` if it differs, else the
-    /// first row whose order differs, else the first whose timing does.
-    pub(crate) fn of(before: &Outcomes, after: &Outcomes, series: Option<&str>) -> Self {
-        let names = || before.0.iter().chain(&after.0).map(|row| row.0.as_str());
-        let is_named =
-            |name: &&str| series.is_some_and(|series| name.rsplit(' ').next() == Some(series));
+    /// first row whose order differs, else the first whose timing does. Returns `None` if no row that
+    /// both runs have differs.
+    pub(crate) fn of(before: &Outcomes, after: &Outcomes, series: Option<&str>) -> Option<Self> {
         let difference = |name: &str, by_time: bool| {
-            let (a, b) = (before.row(name), after.row(name));
+            let (a, b) = (before.row(name)?, after.row(name)?);
             let differs = |at: &usize| match (a.get(*at), b.get(*at)) {
-                (Some(a), Some(b)) => a.key() != b.key() || by_time && a.at_ms != b.at_ms,
+                (Some(a), Some(b)) => a.key() != b.key() || by_time && is_retimed(a, b),
                 _ => true,
             };
-            (0..a.len().max(b.len())).find(differs).map(|at| (name.to_owned(), at))
+            Some((a, b, (0..a.len().max(b.len())).find(differs)?))
         };
+        let names = || before.0.iter().map(|row| row.0.as_str());
+        let is_named =
+            |name: &&str| series.is_some_and(|series| name.rsplit(' ').next() == Some(series));
         let first = |by_time| names().find_map(|name| difference(name, by_time));
         let named = |by_time| names().filter(is_named).find_map(|name| difference(name, by_time));
-        let found =
-            named(false).or_else(|| named(true)).or_else(|| first(false)).or_else(|| first(true));
-        let Some((name, at)) = found.or_else(|| Some((names().next()?.to_owned(), 0))) else {
-            return Self::default();
-        };
-        let longest = before.row(&name).len().max(after.row(&name).len());
-        let from = at.saturating_sub(1).min(longest.saturating_sub(SHOWN));
-        let part = |run: &Outcomes| {
-            run.row(&name).iter().skip(from).take(SHOWN).cloned().collect::<Vec<_>>()
-        };
-        let (before, after) = (part(before), part(after));
+        let (a, b, at) = named(false)
+            .or_else(|| named(true))
+            .or_else(|| first(false))
+            .or_else(|| first(true))?;
+        let from = at.saturating_sub(1).min(a.len().max(b.len()).saturating_sub(SHOWN));
+        let [mut before, mut after] =
+            [a, b].map(|row| row.iter().skip(from).take(SHOWN).cloned().collect::<Vec<_>>());
         let is_same = before.iter().map(Outcome::key).eq(after.iter().map(Outcome::key));
-        let times =
-            before.last().zip(after.last()).map(|(a, b)| [a.at_ms, b.at_ms]).filter(|_| is_same);
-        Self { before, after, times }
+        let retimed = before.iter().zip(&after).rposition(|(a, b)| is_retimed(a, b));
+        let times = retimed.filter(|_| is_same).map(|last| {
+            before.truncate(last + 1);
+            after.truncate(last + 1);
+            [before[last].at_ms, after[last].at_ms]
+        });
+        Some(Self { before, after, is_excerpt: from > 0, times })
     }
+}
+
+fn is_retimed(before: &Outcome, after: &Outcome) -> bool {
+    before.at_ms.abs_diff(after.at_ms) >= MIN_SHIFT_MS
 }

@@ -38,7 +38,7 @@ pub(crate) fn Exercise(Props { frame }: &Props) -> Html {
         let outcomes = |source: &Option<Rc<str>>| Some(Outcomes::of(&load(source.as_ref()?).ok()?));
         let mut words = labels::pieces(goal?.text.get(Lang::En));
         let series = words.find_map(|(word, _)| Some(labels::split(word)?.0));
-        Some(Contrast::of(&outcomes(lesson)?, &outcomes(other)?, series))
+        Contrast::of(&outcomes(lesson)?, &outcomes(other)?, series)
     });
     let Some(goal) = goal else { return html! { <p></p> } };
     let is_at_rest = is_changed && !view.is_moving;
@@ -57,8 +57,8 @@ pub(crate) fn Exercise(Props { frame }: &Props) -> Html {
     let rows = contrast.as_ref().as_ref().map(|contrast| {
         let time = |index: usize| contrast.times.map(|times| times[index]);
         html! {<>
-            { row(frame, text.before(), Some((&contrast.before, time(0)))) }
-            { row(frame, text.after(), has_ended.then(|| (&contrast.after[..], time(1)))) }
+            { row(frame, text.before(), contrast.is_excerpt, Some((&contrast.before, time(0)))) }
+            { row(frame, text.after(), contrast.is_excerpt, has_ended.then(|| (&contrast.after[..], time(1)))) }
         </>}
     });
     html! {<>
@@ -102,7 +102,12 @@ fn switch(frame: &Frame, view: &FocusView, is_pressed: [bool; 2]) -> Html {
 }
 
 /// Renders the outcomes of one run, or a placeholder while they are unknown.
-fn row(frame: &Frame, name: &'static str, known: Option<(&[Outcome], Option<Ms>)>) -> Html {
+fn row(
+    frame: &Frame,
+    name: &'static str,
+    is_excerpt: bool,
+    known: Option<(&[Outcome], Option<Ms>)>,
+) -> Html {
     let outcome = |outcome: &Outcome| {
         let class = match outcome.mark {
             Mark::InOrder => "",
@@ -115,6 +120,7 @@ fn row(frame: &Frame, name: &'static str, known: Option<(&[Outcome], Option<Ms>)
         None => html! { <span class="exercise-unknown">{ "?" }</span> },
         Some(([], _)) => html! { <i>{ FocusText(frame.locale).nothing_processed() }</i> },
         Some((outcomes, at_ms)) => html! {<>
+            { is_excerpt.then(|| html! { <i>{ "…" }</i> }) }
             { for outcomes.iter().map(outcome) }
             { at_ms.map(|at_ms| html! { <i>{ span(at_ms) }</i> }) }
             { outcomes.iter().any(|outcome| outcome.mark.is_anomaly()).then(|| broken_mark(20)) }

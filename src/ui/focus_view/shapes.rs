@@ -23,7 +23,7 @@ pub(crate) fn draw(picture: &Picture, selection: Option<Subject>) -> Draw {
         let subject = item.subject.filter(|_| is_selectable);
         if subject.is_some()
             && subject == selection
-            && !matches!(item.shape, Shape::Panel("vacancy", _))
+            && !matches!(item.shape, Shape::Panel("vacancy" | "deleted", _))
         {
             draw.rect("ring", "ring", item.rect.grown(3.0), picture.metrics.px);
         }
@@ -102,6 +102,7 @@ pub(crate) fn appearance(chip: &Chip, metrics: Metrics) -> (Look, Lettering) {
     let state = match chip.face {
         Face::Token(state) => token_state(state),
         Face::Slot(state) => resting(state).unwrap_or(TokenState::Ready),
+        Face::Failed => TokenState::Passed,
     };
     let (w, h) = metrics.token;
     let label = &chip.name.label;

@@ -1,6 +1,5 @@
 //! Drawing of the delay levels (the "shelf"), collapsed topics and the dead-letter tray.
 
-use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{FoldedView, LevelView, ShelfView, StageView};
 
@@ -287,7 +286,7 @@ fn fold_note_in(topic: &FoldedView, room: f64, text: StageText) -> String {
 const NOTE_W: f64 = 6.8;
 
 fn fold_parts(topic: &FoldedView, text: StageText) -> Vec<String> {
-    let kind = kind_name(topic.kind);
+    let kind = super::type_name(topic.kind);
     let queues = text.queues(topic.queues);
     let number = |count: u32| crate::i18n::number(i64::from(count));
     let state = match (topic.stored, topic.waiting) {
@@ -301,17 +300,6 @@ fn fold_parts(topic: &FoldedView, text: StageText) -> Vec<String> {
     let halves = (topic.halves > 0).then(|| text.half(topic.halves));
     let parts = [Some(kind.to_owned()), Some(queues), state, scheduled, halves];
     parts.into_iter().flatten().collect()
-}
-
-/// Returns RocketMQ's name for a topic type.
-pub fn kind_name(kind: TopicType) -> &'static str {
-    match kind {
-        TopicType::Normal => "NORMAL",
-        TopicType::Fifo => "FIFO",
-        TopicType::Delay => "DELAY",
-        TopicType::Transaction => "TRANSACTION",
-        TopicType::Mixed => "MIXED",
-    }
 }
 
 /// Draws the dead-letter tray. Its tokens are drawn with all other tokens.

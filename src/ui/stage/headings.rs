@@ -3,7 +3,6 @@
 use lockstep_sim::base::ids::GroupId;
 use lockstep_view::stage::{GroupView, LockView, StageView};
 
-use super::delay_shelf;
 use super::layout::{Layout, GUTTER};
 use crate::i18n::sentence::Speaker;
 use crate::i18n::stage::StageText;
@@ -72,7 +71,7 @@ fn deployment(frame: &Frame, group: &GroupView) -> Option<&'static str> {
 /// Describes the shown topic, and the shown consumer group if there are several.
 fn topic(view: &StageView, layout: &Layout, lane_x: f64, text: StageText) -> Option<String> {
     let topic = view.topic.as_ref()?;
-    let kind = delay_shelf::kind_name(topic.kind);
+    let kind = super::type_name(topic.kind);
     let label = format!("{} · {kind} · {}", topic.name, text.queues(topic.write_queues));
     let group = view.group.as_ref().filter(|_| !view.other_groups.is_empty());
     let with_group = group.map(|group| text.joined(&label, &text.of_group(&group.name)));

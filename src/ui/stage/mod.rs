@@ -15,6 +15,9 @@ pub mod layout;
 pub mod route;
 pub mod svg;
 
+mod topic_type;
+pub(crate) use topic_type::type_name;
+
 #[cfg(target_arch = "wasm32")]
 mod accessible_list;
 #[cfg(target_arch = "wasm32")]

@@ -24,7 +24,7 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     let is_alert = shapes().any(|shape| matches!(shape, Shape::Token(chip) if chip.is_alert));
     let radius = shapes().find_map(|shape| match shape {
         Shape::Panel(_, radius) => Some((*radius, 0.0)),
-        Shape::Token(_) => Some((subject.h * 0.17, 2.5)),
+        Shape::Token(_) | Shape::Sending(_) => Some((subject.h * 0.17, 2.5)),
         _ => None,
     });
     (picture.subject, picture.is_dim) = (None, false);
@@ -88,7 +88,9 @@ fn extent(item: &Item) -> Rect {
 fn cost_of_hiding(item: &Item, rect: Rect) -> f64 {
     let area = extent(item).overlap(&rect);
     match item.shape {
-        Shape::Token(_) | Shape::Ring(_) if area > 0.0 => 50.0 * item.rect.w * item.rect.h,
+        Shape::Token(_) | Shape::Sending(_) | Shape::Ring(_) if area > 0.0 => {
+            50.0 * item.rect.w * item.rect.h
+        }
         Shape::Letter(..)
         | Shape::Glyph(..)
         | Shape::Text(Style::Alert | Style::LargeAlert | Style::Title, ..) => 8.0 * area,

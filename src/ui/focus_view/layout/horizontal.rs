@@ -5,16 +5,15 @@
 use super::boxes::{choose, stack, strongest, Area as _};
 use super::picture::{Align, Anchor, Picture, Shape, Style};
 use super::text::width;
-use super::{Context, Metrics};
+use super::{ruler, Context, Metrics};
 use crate::i18n::processed::ProcessedText;
-use crate::ui::focus_view::scene::{Consumer, Lane, UNUSED};
+use crate::ui::focus_view::scene::{Consumer, Lane, Words, TROUBLED, UNUSED};
 use crate::ui::stage::layout::Rect;
-use crate::ui::stage::svg::Path;
 
 /// Most tokens of a queue and of a row for which a column asks.
 const LANE_TOKENS: usize = 8;
 const ROW_TOKENS: usize = 5;
-/// More queues than this that stay empty are only counted.
+/// More queues than this that stay empty are only counted, unless all have room.
 const MAX_UNUSED: usize = 2;
 
 struct Columns {
@@ -41,6 +40,7 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     draw_headings(context, picture, &columns, headings);
     broker(context, picture, &columns);
     producers(context, picture, columns.producers);
+    picture.anchor(Anchor::Transit, columns.routing);
     routes(context, picture, columns.routing);
     consumers(context, picture, columns.consumers);
     rows(context, picture, columns.rows);
@@ -61,19 +61,25 @@ fn columns(context: &Context<'_>, metrics: Metrics, mut area: Rect) -> Columns {
         } else {
             5.6
         };
+    let name_px = Style::Strong.measuring_px(px);
+    let names = scene.producer_names.iter().filter(|_| !is_tight);
+    let name_w = names.map(|name| width(name, name_px)).fold(0.0, f64::max);
+    let producer_w = producer_w.max((name_w + px).min(px * 8.0));
+    let transit_w = if scene.shows_transit { metrics.token.0 + 2.0 * metrics.gap() } else { 0.0 };
     let routing_w = match scene.routes.is_empty() {
         true => gap.max(px * 2.0),
         false if reserved.keys && metrics.width >= 1_180.0 => px * 12.8,
         false => px * if is_tight { 4.4 } else { 5.8 },
-    };
+    }
+    .max(transit_w);
     let has_locks = reserved.locks && scene.can_lock;
     let lock_w = if has_locks { px * if is_tight { 4.2 } else { 6.0 } } else { 0.0 };
     let consumer_w = metrics.task_width() + 2.0 * metrics.gap();
     let fixed = producer_w + routing_w + lock_w + consumer_w + 2.0 * gap + 2.0 * metrics.gap();
-    let longest =
-        |lens: &mut dyn Iterator<Item = usize>, most| lens.max().unwrap_or(0).clamp(3, most);
-    let mut lane = longest(&mut scene.lanes.iter().map(|lane| lane.strip.final_len), LANE_TOKENS);
-    let mut row = longest(&mut [scene.longest_row].into_iter(), ROW_TOKENS);
+    let longest = scene.lanes.iter().map(|lane| lane.strip.final_len).max();
+    let mut lane = longest.unwrap_or(0).clamp(3, LANE_TOKENS);
+    // Several delay levels need the width more than the rows do.
+    let mut row = if scene.shelves.len() > 2 { 3 } else { scene.longest_row.clamp(3, ROW_TOKENS) };
     let spare = |lane, row| area.w - fixed - metrics.strip_width(lane) - metrics.strip_width(row);
     while spare(lane, row) < 0.0 && lane + row > 2 {
         *(if row > 3 || row >= lane { &mut row } else { &mut lane }) -= 1;
@@ -94,39 +100,39 @@ fn columns(context: &Context<'_>, metrics: Metrics, mut area: Rect) -> Columns {
 fn draw_headings(context: &Context<'_>, picture: &mut Picture, columns: &Columns, mut band: Rect) {
     let (scene, text, stage, metrics) =
         (context.scene, context.text, context.stage, picture.metrics);
-    let mut locks = columns.broker;
-    let queues = locks.take_left(locks.w - columns.lock_w);
-    let queue_heading = match (scene.shelves.is_empty(), scene.lanes.len()) {
-        (false, _) => stage.broker(),
-        (_, 1) => text.queue(),
-        _ => text.queues(),
+    let lock = scene.lanes.iter().find_map(|lane| lane.lock.as_ref());
+    let (lock_heading, overhang) = match lock {
+        Some(lock) if lock.is_order_block => (text.invisible_time(), metrics.px * 1.25),
+        Some(_) => (stage.lock(), 0.0),
+        None => ("", 0.0),
     };
-    let shows_locks = scene.lanes.iter().any(|lane| lane.lock.is_some());
-    let is_pop =
-        scene.lanes.iter().any(|lane| lane.lock.as_ref().is_some_and(|l| l.is_order_block));
-    let lock_heading = if is_pop { stage.block() } else { stage.lock() };
+    let mut locks = Rect { w: columns.broker.w + overhang, ..columns.broker };
+    let queues = locks.take_left(columns.broker.w - columns.lock_w - overhang);
+    let one = |heading: &str| vec![Words::from(heading)];
+    let queue_headings =
+        if scene.shelves.is_empty() { scene.queue_headings.clone() } else { one(stage.broker()) };
     let has_routes = !scene.routes.is_empty();
     let producers = Rect {
         w: columns.producers.w + if has_routes { 0.0 } else { columns.routing.w },
         ..columns.producers
     };
     let all = [
-        (producers, Align::Start, text.producer(), text.producer_note()),
-        (columns.routing, Align::Middle, if has_routes { stage.routing() } else { "" }, ""),
-        (queues, Align::Start, queue_heading, text.queue_note()),
-        (locks, Align::Middle, if shows_locks { lock_heading } else { "" }, ""),
+        (producers, Align::Start, one(text.producer()), text.producer_note()),
+        (columns.routing, Align::Middle, one(if has_routes { stage.routing() } else { "" }), ""),
+        (queues, Align::Start, queue_headings, text.queue_note()),
+        (locks, Align::Middle, one(lock_heading), ""),
         (
             columns.consumers,
             Align::Start,
-            if scene.consumers.len() > 1 { stage.consumers() } else { text.consumer() },
+            one(if scene.consumers.len() > 1 { stage.consumers() } else { text.consumer() }),
             text.consumer_note(),
         ),
-        (columns.rows, Align::Start, ProcessedText(text.0).title(), text.processed_note()),
+        (columns.rows, Align::Start, one(ProcessedText(text.0).title()), text.processed_note()),
     ];
     let first = band.take_top(metrics.title());
     let style = if metrics.width >= 1_400.0 && !has_routes { Style::Title } else { Style::Strong };
     for (column, align, heading, note) in all {
-        picture.label(Rect { x: column.x, w: column.w, ..first }, style, align, heading);
+        picture.text(Rect { x: column.x, w: column.w, ..first }, style, align, &heading);
         if band.h >= metrics.line() && width(note, metrics.px) <= column.w {
             picture.label(
                 Rect { x: column.x, w: column.w, h: metrics.line(), ..band },
@@ -222,7 +228,9 @@ fn broker(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
     best_lane.iter().filter(|_| is_roomy).for_each(|index| items[*index].0 = 0);
     items.iter_mut().filter(|item| item.1 == 0.0).for_each(|item| item.0 = u32::MAX);
     let unused = scene.lanes.iter().filter(|lane| lane.rank >= UNUSED).count();
-    let omits_unused = unused > MAX_UNUSED && unused < scene.lanes.len();
+    let used_count = scene.lanes.iter().filter(|lane| lane.strip.final_len > 0).count();
+    let needed = items.iter().map(|item| item.1).sum::<f64>() + used_count as f64 * metrics.line();
+    let omits_unused = unused > MAX_UNUSED && needed > area.h && used_count > 0;
     let is_omitted = |index: usize| {
         omits_unused && scene.lanes.get(index).is_some_and(|lane| lane.rank >= UNUSED)
     };
@@ -232,14 +240,23 @@ fn broker(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
     let mut shown = choose(&items, area.h + gap, metrics.line());
     let has_dead = shown.pop_if(|index| *index == scene.lanes.len() + 1).and(dead_rank).is_some();
     let has_shelves = shown.pop_if(|index| *index == scene.lanes.len()).and(shelf_rank).is_some();
-    summary(picture, &mut area, scene.lanes.len() - shown.len(), |n| context.text.more_queues(n));
+    let is_empty = |index: &usize| scene.lanes[*index].strip.final_len == 0;
+    let hides_messages = (0..scene.lanes.len()).any(|i| !shown.contains(&i) && !is_empty(&i));
+    if hides_messages {
+        shown.retain(|index| !is_empty(index) || scene.lanes[*index].rank <= TROUBLED);
+    }
+    summary(picture, &mut area, scene.lanes.len() - shown.len(), |count| match hides_messages {
+        true => context.text.more_queues(count),
+        false => context.text.empty_queues(count),
+    });
     let used = |index: &usize| items[*index].1;
     let spare = area.h + gap
         - shown.iter().map(used).sum::<f64>()
         - if has_dead { used(&(items.len() - 1)) } else { 0.0 };
     if has_shelves {
-        let band =
-            area.take_top(spare.min(metrics.strip_height() + 2.0 * metrics.title() + 5.0 * gap));
+        let ruler_w = area.w + columns.lock_w - 2.0 * metrics.pad();
+        let above = metrics.title() + ruler::height(metrics, &scene.ruler, ruler_w);
+        let band = area.take_top(spare.min(above + metrics.strip_height() + 4.5 * gap));
         shelves(context, picture, Rect { w: band.w + columns.lock_w, ..band });
     }
     if let Some(shelf) = scene.dead_letters.as_ref().filter(|_| has_dead) {
@@ -293,54 +310,29 @@ fn shelves(context: &Context<'_>, picture: &mut Picture, mut band: Rect) {
     let heading = context.stage.joined(context.stage.delay_levels(), "SCHEDULE_TOPIC_XXXX");
     let words = [heading.into(), context.stage.delay_levels().into()];
     picture.text(band.take_top(metrics.title().min(band.h)), Style::Strong, Align::Start, &words);
-    if band.h >= metrics.line() + metrics.gap() {
-        ruler(context, picture, band.take_top(metrics.line() + metrics.gap()));
-    }
-}
-
-/// Draws a tick for every delay level, and the delays that fit. Those in use come first.
-fn ruler(context: &Context<'_>, picture: &mut Picture, mut band: Rect) {
-    let (levels, px) = (&context.scene.ruler, picture.metrics.px);
-    let labels = band.take_top(picture.metrics.line());
-    let cells = labels.inner(px / 2.0, 0.0).columns(levels.len(), 0.0);
-    let line = Path::at(band.x, band.bottom()).h(band.right());
-    let ticks = cells
-        .iter()
-        .fold(line, |path, cell| path.m(cell.centre().0, band.y + 2.0).v(band.bottom()));
-    picture.add(Shape::Path("wire", ticks.done()), band);
-    let mut taken: Vec<Rect> = Vec::new();
-    for is_first_pass in [true, false] {
-        for ((text, is_used), cell) in
-            levels.iter().zip(&cells).filter(|(l, _)| l.1 == is_first_pass)
-        {
-            let rect = cell.centred(width(text, px) + px * 0.4, cell.h);
-            if taken.iter().all(|other| other.overlap(&rect) == 0.0) {
-                taken.push(rect);
-                picture.label(
-                    rect,
-                    if *is_used { Style::Strong } else { Style::Note },
-                    Align::Middle,
-                    text,
-                );
-            }
-        }
-    }
+    ruler::draw(picture, &scene.ruler, band);
 }
 
 fn consumers(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
     let (all, metrics) = (&context.scene.consumers, picture.metrics);
     let gap = metrics.gap();
     let pitch = metrics.task_height() + gap / 2.0;
-    let height = |tasks: usize| metrics.title() + 1.5 * gap + tasks as f64 * pitch;
-    let items: Vec<_> = all.iter().map(|consumer| (consumer.rank, height(1) + gap)).collect();
+    // A consumer that has not started or has no queue gets room for a task only if some is left.
+    let least = |consumer: &Consumer| usize::from(consumer.id.is_some() && !consumer.has_no_queue);
+    let height = |consumer: &Consumer, tasks: usize| {
+        let note_h = if consumer.has_no_queue { metrics.line() + gap } else { 0.0 };
+        metrics.title() + 1.5 * gap + note_h.max(tasks as f64 * pitch)
+    };
+    let items: Vec<_> = all.iter().map(|c| (c.rank, height(c, least(c)) + gap)).collect();
     let shown = choose(&items, column.h + gap, metrics.line());
     summary(picture, &mut column, all.len() - shown.len(), |n| context.text.more_consumers(n));
     // Hand out the remaining room one task at a time.
-    let mut room = ((column.h + gap - shown.len() as f64 * (height(1) + gap)) / pitch) as usize;
-    let mut counts = vec![1; shown.len()];
+    let used: f64 = shown.iter().map(|index| items[*index].1).sum();
+    let mut room = ((column.h + gap - used) / pitch) as usize;
+    let mut counts: Vec<usize> = shown.iter().map(|index| least(&all[*index])).collect();
     for wanted in [|c: &Consumer| c.tasks.len(), |c: &Consumer| c.final_tasks] {
         let rounds = room;
-        for round in 1..=rounds {
+        for round in 0..=rounds {
             for (count, index) in counts.iter_mut().zip(&shown) {
                 if room > 0 && *count == round && *count < wanted(&all[*index]) {
                     (*count, room) = (*count + 1, room - 1);
@@ -348,10 +340,16 @@ fn consumers(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
             }
         }
     }
-    let heights: Vec<_> = counts.iter().map(|n| (height(*n), height(*n) * 20.0)).collect();
+    let heights: Vec<_> = shown
+        .iter()
+        .zip(&counts)
+        .map(|(i, n)| height(&all[*i], *n))
+        .map(|h| (h, h * 20.0))
+        .collect();
     for ((index, count), rect) in shown.into_iter().zip(counts).zip(stack(column, &heights, gap)) {
         let consumer = &all[index];
-        let Some((area, id)) = context.consumer(picture, consumer, rect).zip(consumer.id) else {
+        let Some((area, id)) = context.consumer(picture, consumer, rect, count).zip(consumer.id)
+        else {
             continue;
         };
         let tasks = strongest(consumer.tasks.iter().map(|task| task.rank), count);

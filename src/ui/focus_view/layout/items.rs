@@ -10,10 +10,13 @@ use super::strip::{self, Cell};
 use super::text::width;
 use super::{Context, Metrics};
 use crate::ui::focus_view::scene::{
-    Chip, Consumer, Face, Lane, Lock, Producer, Route, Row, Shelf, ShelfKind, Sign, Status, Task,
-    Tone, Words, TROUBLED,
+    Chip, Consumer, Face, Lane, Lock, Producer, Route, Row, SendState, Shelf, ShelfKind, Sign,
+    Status, Task, Tone, Words, TROUBLED,
 };
 use crate::ui::stage::layout::Rect;
+
+/// Most lines onto which a row of the Processed column wraps.
+const MAX_ROW_LINES: usize = 3;
 
 impl Metrics {
     /// Height of a queue's panel, without the line below its tokens.
@@ -90,23 +93,32 @@ impl Context<'_> {
             let band = inner.take_top(icon + metrics.gap());
             picture.add(Shape::Glyph(Glyph::Producer, Tone::Quiet), band.centred(icon, icon));
         }
-        picture.label(inner.take_top(metrics.title()), Style::Title, Align::Middle, &producer.name);
+        let name = inner.take_top(metrics.title()).inner(-metrics.gap() / 2.0, 0.0);
+        let is_large = width(&producer.name, Style::Title.measuring_px(metrics.px)) <= name.w;
+        picture.label(
+            name,
+            if is_large { Style::Title } else { Style::Strong },
+            Align::Middle,
+            &producer.name,
+        );
         picture.status(inner.take_bottom(metrics.line()), Align::Middle, &producer.status);
         let pitch = (inner.h / producer.messages.len().max(1) as f64).min(metrics.px * 3.4);
         let mut list =
             inner.centred(inner.w - metrics.pad(), pitch * producer.messages.len() as f64);
-        for (text, is_sent) in producer.messages.iter().filter(|_| has_list) {
+        for (text, state) in producer.messages.iter().filter(|_| has_list) {
             let mut line = list.take_top(pitch);
             let mark = line.take_left(metrics.px * 1.6).centred(metrics.px, metrics.px);
-            if *is_sent {
-                picture.add(Shape::Glyph(Glyph::Check, Tone::Quiet), mark);
+            let (glyph, style) = match state {
+                SendState::Unsent => (None, Style::Note),
+                SendState::Started => {
+                    (Some(Shape::Glyph(Glyph::Check, Tone::Quiet)), Style::Strong)
+                }
+                SendState::Failed => (Some(Shape::Glyph(Glyph::Alert, Tone::Alert)), Style::Alert),
+            };
+            if let Some(glyph) = glyph {
+                picture.add(glyph, mark);
             }
-            picture.label(
-                line,
-                if *is_sent { Style::Strong } else { Style::Note },
-                Align::Start,
-                text,
-            );
+            picture.label(line, style, Align::Start, text);
         }
     }
 
@@ -114,7 +126,7 @@ impl Context<'_> {
     pub(crate) fn route(&self, picture: &mut Picture, route: &Route, mut rect: Rect) {
         let metrics = picture.metrics;
         (picture.subject, picture.is_dim) = (None, false);
-        picture.anchor(Anchor::Route(route.series.clone()), rect);
+        picture.anchor(Anchor::Route(route.series.clone(), route.queue), rect);
         if rect.w <= rect.h * 2.0 {
             return picture.add(Shape::Letter(route.series.clone(), route.hue), rect);
         }
@@ -148,20 +160,32 @@ impl Context<'_> {
             &lane.status,
         );
         let below = rest.take_bottom(if has_line { metrics.line() } else { 0.0 });
-        let cells = strip::window(picture, &lane.strip, rest);
+        let cells = strip::window(picture, &lane.strip, rest, strip::ONE_LINE);
+        let mut deleted = cells.iter().filter(|cell| cell.position < lane.strip.deleted);
+        if let Some(first) = deleted.next() {
+            let last = deleted.next_back().unwrap_or(first);
+            let stretch = Rect { w: last.rect.right() - first.rect.x, ..first.rect };
+            picture.add(Shape::Panel("deleted", stretch.h * 0.17), stretch);
+            let words = [self.text.slot_deleted().into(), "×".into()];
+            picture.text(stretch, Style::Note, Align::Middle, &words);
+        }
         strip::draw(picture, self.cue, &lane.strip, &cells);
         for Cell { position, rect, chip } in &cells {
             picture.anchor(Anchor::Slot(lane.queue, *position), *rect);
-            let Some(chip) = chip else { continue };
-            picture.anchor(Anchor::Stored(chip.name.msg), *rect);
+            if let Some(chip) = chip {
+                picture.anchor(Anchor::Stored(chip.name.msg), *rect);
+            }
             let line =
                 Rect { x: rect.x, w: rect.w, ..below }.inner(-metrics.gap() / 2.0 + 1.0, 0.0);
-            let words = match (self.cue.parts.offsets, chip.face) {
-                (true, _) => vec![position.to_string().into()],
-                (_, Face::Slot(SlotState::Done)) => {
+            let words = match chip {
+                _ if self.cue.parts.offsets && *position < lane.strip.len => {
+                    vec![position.to_string().into()]
+                }
+                Some(Chip { face: Face::Slot(SlotState::Done), .. }) => {
                     vec![self.text.slot_done().into(), self.text.slot_done_short().into()]
                 }
-                _ => vec![self.state_word(chip).into()],
+                Some(chip) => vec![self.state_word(chip).into()],
+                None => continue,
             };
             // Small tokens have room for an offset, but not for the usual states.
             let word_w = width(self.text.slot_away(), Style::Note.measuring_px(metrics.px));
@@ -191,7 +215,7 @@ impl Context<'_> {
             Face::Slot(SlotState::Dead) => self.text.slot_dead(),
             Face::Slot(SlotState::Passed) => self.stage.passed_over(),
             Face::Slot(_) => self.text.slot_away(),
-            Face::Token(TokenState::Retry(_)) => self.text.slot_retry(),
+            Face::Token(TokenState::Retry(_)) | Face::Failed => self.text.slot_retry(),
             Face::Token(TokenState::Blocked) => self.stage.blocked(),
             Face::Token(TokenState::Invisible { .. }) => self.stage.invisible(),
             Face::Token(_) => self.text.slot_ready(),
@@ -209,7 +233,11 @@ impl Context<'_> {
     ) {
         picture.subject = Some(Subject::Lock(lane.queue));
         picture.anchor(Anchor::Lock(lane.queue), ring);
-        let glyph = if lock.lease.is_some() { Glyph::Locked } else { Glyph::Unlocked };
+        let glyph = match lock.lease {
+            _ if lock.is_order_block => Glyph::Clock,
+            Some(_) => Glyph::Locked,
+            None => Glyph::Unlocked,
+        };
         ringed(picture, ring, lock.lease, glyph);
         let line = picture.metrics.line();
         for status in [&lock.left, &lock.note] {
@@ -233,12 +261,15 @@ impl Context<'_> {
         rest.take_bottom(metrics.gap() / 2.0);
         let wait_w = metrics.token.1 * 0.7 + metrics.gap() + metrics.px * 7.5;
         let has_wait = shelf.wait.is_some() && rest.w >= metrics.strip_width(1) + wait_w;
-        Self::title(
-            picture,
-            title,
-            &shelf.title,
-            if has_wait { &self.no_status } else { &shelf.status },
-        );
+        // The title has priority over any status but a countdown.
+        let fits = |text: &str, status: &Status| {
+            let status_w = picture.least_width(status) + metrics.px * 0.6;
+            width(text, Style::Strong.measuring_px(metrics.px)) + status_w <= title.w
+        };
+        let is_crowded = shelf.wait.is_none() && !fits(&shelf.titles[0], &shelf.status);
+        let status = if has_wait || is_crowded { &self.no_status } else { &shelf.status };
+        let text = shelf.titles.iter().find(|text| fits(text, status)).or(shelf.titles.last());
+        Self::title(picture, title, text.map_or("", String::as_str), status);
         if has_wait {
             let count = metrics.capacity(rest.w - wait_w).min(shelf.strip.final_len);
             let mut wait = rest;
@@ -247,19 +278,23 @@ impl Context<'_> {
             ringed(picture, wait.take_left(side).centred(side, side), shelf.wait, Glyph::Clock);
             picture.status(wait.inner(metrics.gap(), 0.0), Align::Start, &shelf.status);
         }
-        let cells = strip::window(picture, &shelf.strip, rest);
+        let cells = strip::window(picture, &shelf.strip, rest, strip::ONE_LINE);
         strip::draw(picture, self.cue, &shelf.strip, &cells);
         for (chip, rect) in cells.iter().filter_map(|cell| Some((cell.chip?, cell.rect))) {
-            picture.anchor(Anchor::Shelved(chip.name.msg), rect);
+            // The queues come later, and their anchors replace those of another group's shelf.
+            let anchor = if shelf.is_of_other_group { Anchor::Stored } else { Anchor::Shelved };
+            picture.anchor(anchor(chip.name.msg), rect);
         }
     }
 
     /// Draws a consumer's card and returns the area for its tasks, unless it has none to show.
+    /// `shown` is the number of tasks that get room; the others are counted.
     pub(crate) fn consumer(
         &self,
         picture: &mut Picture,
         consumer: &Consumer,
         rect: Rect,
+        shown: usize,
     ) -> Option<Rect> {
         let metrics = picture.metrics;
         let class = match consumer.id {
@@ -274,13 +309,30 @@ impl Context<'_> {
         let needed = (consumer.final_tasks + 1) as f64 * (metrics.task_height() + metrics.gap());
         rest.take_top(if rect.h >= needed && !metrics.is_vertical { metrics.pad() } else { 0.0 });
         let title = rest.take_top(metrics.title() + metrics.gap()).inner(metrics.gap(), 0.0);
-        Self::title(picture, title, &consumer.name, &consumer.status);
+        let status = self.with_hidden(&consumer.status, consumer.tasks.len().saturating_sub(shown));
+        Self::title(picture, title, &consumer.name, &status);
         rest.take_bottom(metrics.gap());
+        if consumer.has_no_queue {
+            picture.label(rest, Style::Note, Align::Middle, self.text.no_queue());
+        }
         if consumer.has_crashed && consumer.tasks.is_empty() {
             let side = rest.h.min(rest.w).min(metrics.token.1 * 1.6);
             picture.add(Shape::Glyph(Glyph::Cross, Tone::Waiting), rest.centred(side, side));
         }
         (!consumer.tasks.is_empty()).then_some(rest)
+    }
+
+    /// Adds the number of hidden tasks to a consumer's usual status.
+    fn with_hidden(&self, status: &Status, hidden: usize) -> Status {
+        if hidden == 0 || status.tone != Tone::Quiet {
+            return status.clone();
+        }
+        let counts = [self.text.more_tasks(hidden), format!("+{hidden}")];
+        let joined = status
+            .words
+            .iter()
+            .flat_map(|words| counts.iter().map(|count| self.stage.joined(&words.text, count)));
+        Status::new(Tone::Quiet, joined.chain(counts.clone()))
     }
 
     pub(crate) fn task(
@@ -361,11 +413,17 @@ impl Context<'_> {
             let line = rest.take_bottom(metrics.line()).inner(metrics.inset(), 0.0);
             verdict(picture, line, &row.status, rect.h >= 2.0 * metrics.strip_height());
         } else if matches!(row.status.tone, Tone::Alert | Tone::Waiting) {
+            let reader = Rect { w: title.w * 0.42, ..title };
+            let used = picture.label(reader, Style::Strong, Align::Start, &row.reader);
+            title.take_left(if used > 0.0 { used + metrics.gap() } else { 0.0 });
             verdict(picture, title, &row.status, false);
         } else {
             picture.label(title, Style::Strong, Align::Start, &row.title);
         }
-        let cells = strip::window(picture, &row.strip, rest);
+        // Each line has its ordinals below it, and room for a badge above.
+        let pitch = metrics.token.1 + metrics.line() + 3.0 * metrics.gap();
+        let lines = (((rest.h - 2.0 * metrics.line()) / pitch) as usize).clamp(1, MAX_ROW_LINES);
+        let cells = strip::window(picture, &row.strip, rest, (lines, pitch));
         for cell in &cells {
             if rest.h >= metrics.token.1 + 3.0 * metrics.line() {
                 let line =

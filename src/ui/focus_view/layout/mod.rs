@@ -7,8 +7,10 @@ mod items;
 mod metrics;
 mod paths;
 mod picture;
+mod ruler;
 mod strip;
 mod text;
+mod transit;
 mod vertical;
 mod wires;
 
@@ -58,16 +60,7 @@ impl Picture {
             false => horizontal::place(&context, &mut picture),
         }
         wires::draw(&context, &mut picture);
-        let (w, h) = picture.metrics.token;
-        for (chip, series) in &scene.sending {
-            if let Some(rect) = paths::in_transit(&picture, series) {
-                let rect = rect.centred(w, h);
-                picture.remove_below(rect, |shape| {
-                    matches!(shape, Shape::Letter(..) | Shape::Text(..) | Shape::Sending(_))
-                });
-                picture.add(Shape::Sending(chip.clone()), rect);
-            }
-        }
+        transit::draw(&context, &mut picture);
         callout::draw(&context, &mut picture);
         picture
     }

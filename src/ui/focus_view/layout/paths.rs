@@ -5,6 +5,7 @@ use lockstep_view::itinerary::{Leg, Station};
 
 use super::boxes::Area as _;
 use super::picture::{Anchor, Picture};
+use super::transit;
 use crate::ui::focus_view::scene::ShelfKind;
 use crate::ui::stage::layout::Rect;
 use crate::ui::stage::route::Point;
@@ -32,18 +33,6 @@ pub(crate) fn leg_path(leg: &Leg, series: &str, before: &Picture, after: &Pictur
     stops.windows(2).flat_map(|pair| curve(pair[0], pair[1], before.metrics.is_vertical)).collect()
 }
 
-/// Returns where a token rests between its producer and the broker.
-pub(crate) fn in_transit(picture: &Picture, series: &str) -> Option<Rect> {
-    picture.at(&Anchor::Route(series.to_owned())).or_else(|| {
-        let from = picture.find(|anchor| matches!(anchor, Anchor::Producer(_)))?;
-        let to = picture.find(|anchor| matches!(anchor, Anchor::Lane(_) | Anchor::Shelf(_)))?;
-        Some(match picture.metrics.is_vertical {
-            true => Rect { y: from.bottom(), h: picture.metrics.line(), ..from },
-            false => Rect { x: from.right(), w: to.x - from.right(), ..from },
-        })
-    })
-}
-
 fn station(picture: &Picture, station: Station, msg: MsgId, series: &str) -> Option<Rect> {
     let shelf = |kind| {
         let shelf = picture.at(&Anchor::Shelf(kind))?;
@@ -61,7 +50,9 @@ fn station(picture: &Picture, station: Station, msg: MsgId, series: &str) -> Opt
     };
     match station {
         Station::Producer(id) => picture.at(&Anchor::Producer(id)),
-        Station::Routing(_) => in_transit(picture, series),
+        Station::Routing(_) => {
+            picture.at(&Anchor::Sending(msg)).or_else(|| transit::area(picture, series))
+        }
         Station::Half(_) => shelf(ShelfKind::Half),
         Station::Delay(level) => shelf(ShelfKind::Delay(level)),
         Station::DeadLetter => shelf(ShelfKind::Dead),

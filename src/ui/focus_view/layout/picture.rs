@@ -109,8 +109,10 @@ pub(crate) enum Align {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Anchor {
     Producer(ProducerId),
-    /// The route of a series.
-    Route(String),
+    /// The route of a series to a queue; `None` for round robin.
+    Route(String, Option<MessageQueue>),
+    /// The gap between the producers and the broker.
+    Transit,
     Shelf(ShelfKind),
     Lane(MessageQueue),
     /// A position in a queue, by offset.
@@ -122,6 +124,7 @@ pub(crate) enum Anchor {
     /// A row of the Processed column, by its index in the scene.
     Row(usize),
     /// The tokens of a message.
+    Sending(MsgId),
     Held(ClientId, MsgId),
     Shelved(MsgId),
     Stored(MsgId),
@@ -198,6 +201,7 @@ impl Picture {
             Target::Processed(msg) => processed(msg),
             Target::Entity(Subject::Message(msg)) => self
                 .find(|anchor| matches!(anchor, Anchor::Held(_, own) if *own == msg))
+                .or_else(|| self.at(&Anchor::Sending(msg)))
                 .or_else(|| self.at(&Anchor::Shelved(msg)))
                 .or_else(|| self.at(&Anchor::Stored(msg)))
                 .or_else(|| processed(msg)),

@@ -10,6 +10,9 @@ use crate::ui::stage::layout::Rect;
 /// Width of the edge of a hidden token.
 const SLIVER_W: f64 = 4.0;
 
+/// The lines of a window that does not wrap.
+pub(crate) const ONE_LINE: (usize, f64) = (1, 0.0);
+
 /// One position of a window.
 pub(crate) struct Cell<'a> {
     pub position: usize,
@@ -17,21 +20,35 @@ pub(crate) struct Cell<'a> {
     pub chip: Option<&'a Chip>,
 }
 
-/// Returns the positions that fit a band, including those that are still empty.
-pub(crate) fn window<'a>(picture: &Picture, strip: &'a Strip, band: Rect) -> Vec<Cell<'a>> {
+/// Returns the positions that fit a band, including those that are still empty. They wrap onto at
+/// most `max_lines` lines, which are `pitch` apart.
+pub(crate) fn window<'a>(
+    picture: &Picture,
+    strip: &'a Strip,
+    band: Rect,
+    (max_lines, pitch): (usize, f64),
+) -> Vec<Cell<'a>> {
     let metrics = picture.metrics;
-    let count = metrics.capacity(band.w).min(strip.final_len);
-    // One position before the anchor gives it context.
-    let context = usize::from(count > 2);
+    let per_line = metrics.capacity(band.w);
+    let count = (per_line * max_lines).min(strip.final_len);
+    let lines = count.div_ceil(per_line);
+    // Positions before the anchor give it context.
+    let context = if lines > 1 { count / 2 } else { usize::from(count > 2) };
     let latest = (strip.first + strip.chips.len()).saturating_sub(count);
-    let first = strip.anchor.saturating_sub(context).min(latest).max(strip.first.min(latest));
-    let is_short = strip.final_len < metrics.capacity(band.w) && !metrics.is_vertical;
-    let used = metrics.strip_width(count);
+    let shown_deleted = if strip.first <= strip.deleted { count / 2 } else { 0 };
+    let earliest = strip.first.saturating_sub(shown_deleted);
+    let first = strip.anchor.saturating_sub(context).max(earliest).min(latest);
+    let is_short = strip.final_len < per_line && !metrics.is_vertical;
+    let used = metrics.strip_width(count.min(per_line));
     let band =
         if is_short && band.w - used > metrics.token.0 { band } else { band.centred(used, band.h) };
     let cell = |index: usize| {
-        let x = band.x + metrics.inset() + index as f64 * (metrics.token.0 + metrics.gap());
-        let rect = Rect { x, w: metrics.token.0, ..band }.centred(metrics.token.0, metrics.token.1);
+        let x = band.x
+            + metrics.inset()
+            + (index % per_line) as f64 * (metrics.token.0 + metrics.gap());
+        let y = band.y + ((index / per_line) as f64 - (lines - 1) as f64 / 2.0) * pitch;
+        let rect =
+            Rect { x, y, w: metrics.token.0, ..band }.centred(metrics.token.0, metrics.token.1);
         let position = first + index;
         Cell {
             position,
@@ -50,7 +67,7 @@ pub(crate) fn draw(picture: &mut Picture, cue: &Cue, strip: &Strip, cells: &[Cel
         strip.chips.get(nearest).map_or(u8::MAX, |chip| chip.name.hue)
     };
     let sliver = |x, rect: Rect| Rect { x, w: SLIVER_W, ..rect }.inner(0.0, rect.h * 0.14);
-    if first.position > 0 {
+    if first.position > strip.deleted {
         let rect = sliver(first.rect.x - SLIVER_W - 2.0, first.rect);
         picture.add(Shape::Sliver(hue(first.position - 1)), rect);
     }

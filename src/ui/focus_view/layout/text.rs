@@ -32,13 +32,15 @@ pub(crate) fn truncated(text: &str, px: f64, room: f64) -> String {
     }
 }
 
-/// Splits a text into two lines of similar length, at a space if it has one.
+/// Splits a text into two lines of similar length, at a space or between two Chinese characters. The
+/// second line is empty if there is no such place.
 pub(crate) fn halves(text: &str) -> [&str; 2] {
-    let middle = text.len() / 2;
-    let spaces = text.match_indices(' ').map(|(at, _)| at);
-    let at = spaces
-        .min_by_key(|at| at.abs_diff(middle))
-        .filter(|at| at.abs_diff(middle) < middle * 2 / 3);
-    let at = at.unwrap_or_else(|| text.floor_char_boundary(middle));
+    let is_ideograph = |c: char| ('\u{4e00}'..='\u{9fff}').contains(&c);
+    let places = text.chars().zip(text.char_indices().skip(1));
+    let breaks =
+        places.filter(|(before, (_, c))| *c == ' ' || !before.is_ascii() && is_ideograph(*c));
+    let imbalance =
+        |at: &usize| ((width(&text[..*at], 10.0) - width(&text[*at..], 10.0)).abs()) as u32;
+    let at = breaks.map(|(_, (at, _))| at).min_by_key(imbalance).unwrap_or(text.len());
     [text[..at].trim_end(), text[at..].trim_start()]
 }

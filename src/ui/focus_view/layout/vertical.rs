@@ -3,9 +3,9 @@
 
 use super::boxes::{strongest, Area as _};
 use super::picture::{Align, Anchor, Picture, Shape, Style};
-use super::Context;
+use super::{ruler, Context};
 use crate::i18n::processed::ProcessedText;
-use crate::ui::focus_view::scene::{Rank, UNUSED};
+use crate::ui::focus_view::scene::{Rank, Words, IN_USE};
 use crate::ui::stage::layout::Rect;
 
 const COLUMNS: usize = 2;
@@ -46,6 +46,13 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
         + WIRE_H
         + line
         + row_h;
+    // Messages in transit and the table of delay levels get their room only if it is free.
+    let wanted = when(scene.shows_transit, metrics.token.1 + 2.0 * gap - routing_h);
+    let transit_h = wanted.min(metrics.height - least).max(0.0);
+    let wanted = ruler::height(metrics, &scene.ruler, metrics.width - 2.0 * (MARGIN + gap));
+    let has_ruler = scene.sends_delayed && !scene.ruler.is_empty();
+    let ruler_h = when(has_ruler && least + transit_h + wanted <= metrics.height, wanted);
+    let least = least + transit_h + ruler_h;
     let has_two_lines = scene.rows.len() > COLUMNS && least + row_h + gap <= metrics.height;
     let needed = least + when(has_two_lines, row_h + gap);
     let extra = ((metrics.height - needed) / 6.0).clamp(0.0, 26.0);
@@ -56,11 +63,13 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     for (index, rect) in cells(scene.producers.iter().map(|p| p.rank), band, gap) {
         context.producer(picture, &scene.producers[index], rect);
     }
-    let routing = area.take_top(routing_h + extra);
-    let mut broker = area.take_top(broker_h + extra / 2.0);
+    let routing = area.take_top(routing_h + transit_h + extra);
+    picture.anchor(Anchor::Transit, routing);
+    let mut broker = area.take_top(broker_h + ruler_h + extra / 2.0);
     (picture.subject, picture.is_dim) = (None, false);
     picture.add(Shape::Panel("zone", metrics.px), broker);
     broker = broker.inner(gap, gap);
+    ruler::draw(picture, &scene.ruler, broker.take_top(ruler_h));
     let band = Rect { h: metrics.strip_height(), ..broker.take_top(shelf_h) };
     for (index, rect) in cells(shelves.iter().map(|shelf| shelf.rank), band, gap) {
         context.shelf(picture, shelves[index], rect);
@@ -76,7 +85,8 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let shown = strongest(scene.rows.iter().map(|row| row.rank), count);
     let hidden =
         Some(scene.rows.len() - shown.len()).filter(|n| *n > 0).map(|n| context.text.more_rows(n));
-    band_heading(picture, heading, ProcessedText(context.text.0).title(), hidden, shown.len());
+    let title = [ProcessedText(context.text.0).title().into()];
+    band_heading(picture, heading, &title, hidden, shown.len());
     for indices in shown.chunks(COLUMNS) {
         let rects = area.take_top(row_h + extra / 2.0).columns(shown.len().min(COLUMNS), gap);
         area.take_top(gap);
@@ -105,13 +115,14 @@ fn cells(ranks: impl Iterator<Item = Rank>, band: Rect, gap: f64) -> Vec<(usize,
 fn band_heading(
     picture: &mut Picture,
     line: Rect,
-    name: &str,
+    names: &[Words],
     hidden: Option<String>,
     columns: usize,
 ) {
     (picture.subject, picture.is_dim) = (None, false);
     let line = line.inner(picture.metrics.gap(), 0.0);
-    picture.label(Rect { w: line.w / 4.0, ..line }, Style::Strong, Align::Start, name);
+    let w = if columns == 1 { line.w / 2.0 - MARGIN } else { line.w / 4.0 - MARGIN / 2.0 };
+    picture.text(Rect { w, ..line }, Style::Strong, Align::Start, names);
     let (area, align) = match columns {
         1 => (Rect { x: line.centre().0 + MARGIN, w: line.w / 2.0 - MARGIN, ..line }, Align::End),
         _ => (line.centred(line.w / 2.0 - MARGIN, line.h), Align::Middle),
@@ -123,14 +134,13 @@ fn lanes(context: &Context<'_>, picture: &mut Picture, [heading, band, locks]: [
     let (all, metrics) = (&context.scene.lanes, picture.metrics);
     // A queue that stays empty gets a column only if the step names it.
     let mut shown = strongest(all.iter().map(|lane| lane.rank), COLUMNS);
-    if shown.iter().any(|index| all[*index].rank < UNUSED) {
-        shown.retain(|index| all[*index].rank < UNUSED);
+    if shown.iter().any(|index| all[*index].rank <= IN_USE) {
+        shown.retain(|index| all[*index].rank <= IN_USE);
     }
     let rects = band.columns(shown.len(), metrics.gap());
     let hidden =
         Some(all.len() - shown.len()).filter(|n| *n > 0).map(|n| context.text.more_queues(n));
-    let name = if all.len() == 1 { context.text.queue() } else { context.text.queues() };
-    band_heading(picture, heading, name, hidden, shown.len());
+    band_heading(picture, heading, &context.scene.queue_headings, hidden, shown.len());
     for (lane, rect) in shown.into_iter().map(|index| &all[index]).zip(rects) {
         context.lane(picture, lane, rect);
         if let Some(lock) = lane.lock.as_ref().filter(|_| locks.h >= LOCK_H) {
@@ -170,13 +180,15 @@ fn consumers(context: &Context<'_>, picture: &mut Picture, band: Rect) {
     let (all, metrics) = (&context.scene.consumers, picture.metrics);
     for (index, rect) in cells(all.iter().map(|consumer| consumer.rank), band, metrics.gap()) {
         let consumer = &all[index];
-        let Some((area, id)) = context.consumer(picture, consumer, rect).zip(consumer.id) else {
-            continue;
-        };
-        let is_low = area.h < metrics.token.1 + 2.0 * metrics.line();
+        let (gap, tasks_h) = (metrics.gap(), rect.h - metrics.title() - 2.0 * metrics.gap());
+        let is_low = tasks_h < metrics.token.1 + 2.0 * metrics.line();
         let least_w =
             if is_low { metrics.task_width() } else { metrics.token.0.max(metrics.px * 6.3) };
-        let count = ((area.w + metrics.gap()) / (least_w + metrics.gap())) as usize;
+        let count = (((rect.w - gap) / (least_w + gap)) as usize).max(1);
+        let Some((area, id)) = context.consumer(picture, consumer, rect, count).zip(consumer.id)
+        else {
+            continue;
+        };
         let tasks = strongest(consumer.tasks.iter().map(|task| task.rank), count);
         let rects = area.columns(tasks.len(), metrics.gap());
         for (task, rect) in tasks.into_iter().zip(rects) {

@@ -122,14 +122,17 @@ impl Wires<'_> {
             Some(if wires.is_vertical() { straight } else { wires.exit(rect) })
         };
         for route in &scene.routes {
-            let Some(rect) = self.picture.at(&Anchor::Route(route.series.clone())) else {
+            let Some(rect) = self.picture.at(&Anchor::Route(route.series.clone(), route.queue))
+            else {
                 continue;
             };
             let to = self.entry(rect);
             let sources = route.producers.iter().filter_map(|id| source(self, *id, to));
             connections.extend(sources.map(|from| (from, to, End::Plain)));
-            let is_target =
-                |lane: &&Lane| route.queue.map_or(lane.strip.final_len > 0, |q| q == lane.queue);
+            let is_target = |lane: &&Lane| match route.queue {
+                Some(queue) => queue == lane.queue,
+                None => lane.queue.topic == route.topic && lane.strip.final_len > 0,
+            };
             let targets = scene.lanes.iter().filter(is_target).filter_map(|lane| entry(self, lane));
             connections.extend(targets.map(|to| (self.exit(rect), to, end)));
         }
@@ -217,6 +220,12 @@ impl Wires<'_> {
                 ends.extend(self.picture.at(&Anchor::Consumer(id)).map(|rect| (rect, link, id)));
             }
         }
+        let lock = self.picture.at(&Anchor::Lock(lane.queue));
+        let is_foreign = |end: &mut (Rect, Link, ClientId)| {
+            let mut consumers = self.context.scene.consumers.iter();
+            lock.is_some() && consumers.any(|c| c.id == Some(end.2) && Some(c.group) != lane.group)
+        };
+        let foreign: Vec<_> = ends.extract_if(.., is_foreign).collect();
         let is_active = ends.iter().any(|end| end.1 == Link::Active);
         let link = if is_active {
             Link::Active
@@ -225,7 +234,6 @@ impl Wires<'_> {
         } else {
             Link::Idle
         };
-        let lock = self.picture.at(&Anchor::Lock(lane.queue));
         let mut from = self.read_rail(lane, rect, lock, class(link));
         if let Some(lock) = lock {
             self.curve(class(link), from, self.entry(lock), End::Plain);
@@ -236,6 +244,25 @@ impl Wires<'_> {
                 self.curve(class(link), std::mem::replace(&mut from, beyond), beyond, End::Plain);
             }
         }
+        self.fan_out(from, ends);
+        // The lock belongs to one consumer group. The wires of the others pass beside it.
+        if let Some(lock) = lock.filter(|_| !foreign.is_empty()) {
+            let (start, beyond) = match self.is_vertical() {
+                true => {
+                    ((rect.x + 3.0 * HEAD, rect.bottom()), (rect.x + 3.0 * HEAD, lock.bottom()))
+                }
+                false => {
+                    let y = rect.bottom() - HEAD / 2.0;
+                    ((rect.right() - HEAD / 2.0, y), (lock.right() + lock.x - rect.right(), y))
+                }
+            };
+            self.curve("wire", start, beyond, End::Plain);
+            self.fan_out(beyond, foreign);
+        }
+    }
+
+    /// Connects a point with tasks or cards of consumers.
+    fn fan_out(&mut self, from: Point, ends: Vec<(Rect, Link, ClientId)>) {
         for (rect, link, id) in ends {
             let mut to = self.entry(rect);
             if self.is_vertical() {

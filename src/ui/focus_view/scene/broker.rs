@@ -1,34 +1,39 @@
-//! The broker's side of a scene: queues, locks, delay levels, half messages and dead letters.
+//! The broker's side of a scene: queues and their locks.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::ProducerId;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::subject::Subject;
-use lockstep_view::stage::{
-    LaneView, LevelView, LockView, SlotState, SlotView, StageView, TokenLocation, TokenState,
-};
+use lockstep_view::stage::{LaneView, LockView, SlotState, SlotView, StageView, TokenState};
 
 use super::{
-    Face, Lane, Lock, Rank, Shelf, ShelfKind, Source, Status, Strip, Target, Tone, IN_USE,
-    TROUBLED, UNUSED,
+    group_of, Face, Lane, Lock, Source, Status, Strip, Target, Tone, Words, IN_USE, TROUBLED,
+    UNUSED,
 };
+use crate::ui::stage::type_name;
 
 /// Returns the queues of all views. One that several groups read has the states of the first.
 pub(crate) fn lanes(source: &Source<'_>, views: &[StageView]) -> Vec<Lane> {
     let topic_of = |view: &StageView| view.topic.as_ref().map(|topic| topic.name.clone());
     let has_topics = views.iter().any(|view| topic_of(view) != topic_of(&views[0]));
+    let type_of = |view: &StageView| view.topic.as_ref().map(|topic| topic.kind);
+    let has_types = views.iter().any(|view| type_of(view) != type_of(&views[0]));
     let mut lanes: Vec<Lane> = Vec::new();
     for (index, view) in views.iter().enumerate() {
         let is_new_topic = views[..index].iter().all(|other| topic_of(other) != topic_of(view));
         let is_new = |lane: &&LaneView| is_new_topic || lane.retry;
-        for lane_view in view.lanes.iter().filter(is_new) {
+        let exists = |lane: &&LaneView| lane.readable || lane.writable || lane.max > 0;
+        for lane_view in view.lanes.iter().filter(is_new).filter(exists) {
             let mut lane = lane(source, view, lane_view);
             let names = &source.world.shared.names;
             if view.brokers.len() > 1 {
                 lane.title = format!("{} {}", names.brokers[lane.queue.broker.index()], lane.title);
             }
-            if let Some(topic) = topic_of(view).filter(|_| has_topics && !lane_view.retry) {
-                lane.title = format!("{topic} {}", lane.title);
+            if let Some(topic) = view.topic.as_ref().filter(|_| has_topics && !lane_view.retry) {
+                lane.title = match has_types {
+                    true => format!("{} {} ({})", topic.name, lane.title, type_name(topic.kind)),
+                    false => format!("{} {}", topic.name, lane.title),
+                };
             }
             lanes.push(lane);
         }
@@ -39,7 +44,37 @@ pub(crate) fn lanes(source: &Source<'_>, views: &[StageView]) -> Vec<Lane> {
         let is_system = names.topics[queue.topic.index()].usage != TopicUse::User;
         (is_system, queue.topic, names.brokers[queue.broker.index()].as_str(), queue.id)
     });
+    // A topic or broker whose queues all stay empty is represented by the first of them.
+    let place = |lane: &Lane| (lane.queue.topic, lane.queue.broker);
+    for siblings in lanes.chunk_by_mut(|a, b| place(a) == place(b)) {
+        if siblings.iter().all(|lane| lane.rank == UNUSED) {
+            siblings[0].rank = UNUSED - 1;
+        }
+    }
     lanes
+}
+
+/// Names the queues' column: their topic if they have one, and the consumer group whose states they
+/// show if several read them.
+pub(crate) fn headings(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Words> {
+    let text = source.text();
+    let plain = if lanes.len() == 1 { text.queue() } else { text.queues() };
+    let topic = views.first().and_then(|view| view.topic.as_ref());
+    let readers = views.iter().filter(|view| view.topic.as_ref() == topic).count();
+    let mut names = Vec::new();
+    if let Some(topic) = topic.filter(|_| lanes.len() > 1 && readers == views.len()) {
+        names.extend([text.queues_of(&topic.name), text.topic(&topic.name)]);
+    }
+    names.push(plain.to_owned());
+    let Some(group) = views.first().and_then(|view| view.group.as_ref()).filter(|_| readers > 1)
+    else {
+        return names.into_iter().map(Words::from).collect();
+    };
+    let group = source.display_name(&group.name);
+    let seen = names.iter().map(|name| text.seen_by(name, &group));
+    seen.chain([source.stage_text().joined(plain, &group), plain.to_owned()])
+        .map(Words::from)
+        .collect()
 }
 
 fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
@@ -47,11 +82,18 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
     // The last slot lies beyond a gap if some are hidden.
     let slots =
         &lane.slots[..lane.slots.len() - usize::from(lane.hidden > 0).min(lane.slots.len())];
-    let chips = slots.iter().map(|slot| source.chip(&slot.name, face(slot))).collect();
+    let (group, event) = (group_of(view), source.world.event());
+    let chip = |slot: &SlotView| {
+        let has_failed =
+            |group| source.outline.has_failed((group, queue, slot.offset as u32), event);
+        let is_left_behind = slot.state == SlotState::Passed && group.is_some_and(has_failed);
+        source.chip(&slot.name, if is_left_behind { Face::Failed } else { face(slot) })
+    };
+    let chips = slots.iter().map(chip).collect();
     let first = slots.first().map_or(lane.max, |slot| slot.offset) as usize;
     let len = lane.max as usize;
     let final_len = source.outline.depth(queue).max(len);
-    let mut strip = Strip { chips, first, len, final_len, anchor: 0 };
+    let mut strip = Strip { chips, first, deleted: lane.min as usize, len, final_len, anchor: 0 };
     let (next, reset) = (lane.next as usize, lane.reset.map(|offset| offset as usize));
     let named = source.cue.messages().find_map(|msg| strip.position(msg));
     strip.anchor = named.or(reset).unwrap_or(next);
@@ -68,6 +110,7 @@ fn lane(source: &Source<'_>, view: &StageView, lane: &LaneView) -> Lane {
     let producers: Vec<ProducerId> = view.producers.iter().filter(writes).map(|p| p.id).collect();
     Lane {
         queue,
+        group,
         title: source.stage_text().lane(lane).to_owned(),
         status: status(source, lane, view.group.is_some()),
         strip,
@@ -98,7 +141,7 @@ fn status(source: &Source<'_>, lane: &LaneView, is_read: bool) -> Status {
     let is_taken = |slot: &&SlotView| slot.state == SlotState::Away || slot.state.is_over();
     let taken = lane.slots.iter().filter(|slot| slot.offset >= lane.next).filter(is_taken).count();
     let is_busy = lane.slots.iter().any(|slot| slot.state == SlotState::Away);
-    let waiting = (lane.lag() as usize).saturating_sub(taken);
+    let waiting = ((lane.max - lane.next.max(lane.min)) as usize).saturating_sub(taken);
     let (tone, words) = match (lane.up, lane.reset, waiting) {
         (false, ..) => return Status::new(Tone::Alert, [stage.down()]),
         (_, Some(offset), _) => {
@@ -115,7 +158,8 @@ fn status(source: &Source<'_>, lane: &LaneView, is_read: bool) -> Status {
     };
     let offset =
         (source.cue.parts.offsets && lane.max > 0).then(|| text.offset(&lane.next.to_string()));
-    let Some(note) = stage.limits(lane).map(str::to_owned).or(offset) else {
+    let removed = (!lane.readable && !lane.writable).then(|| text.not_in_route());
+    let Some(note) = removed.or(stage.limits(lane)).map(str::to_owned).or(offset) else {
         return Status::new(tone, words);
     };
     let joined = words.iter().map(|words| stage.joined(&note, words));
@@ -128,7 +172,7 @@ fn lock(source: &Source<'_>, lock: &LockView) -> Option<Lock> {
     let (lease, owner, note) = match lock {
         LockView::None => return None,
         LockView::Free | LockView::Open => {
-            let left = Status::new(Tone::Quiet, [text.lock_free()]);
+            let left = Status::new(Tone::Quiet, (!is_order_block).then(|| text.lock_free()));
             return Some(Lock {
                 lease: None,
                 owner: None,
@@ -141,7 +185,7 @@ fn lock(source: &Source<'_>, lock: &LockView) -> Option<Lock> {
             ((*from_ms, *until_ms), Some(*owner), [text.held_by(name), name.to_string()])
         }
         LockView::Block { name, from_ms, until_ms } => {
-            ((*from_ms, *until_ms), None, [text.blocked_by(&name.label), name.label.to_string()])
+            ((*from_ms, *until_ms), None, [text.invisible(&name.label), name.label.to_string()])
         }
     };
     let left = match lease.1 < source.now_ms {
@@ -155,85 +199,4 @@ fn lock(source: &Source<'_>, lock: &LockView) -> Option<Lock> {
         left,
         note: Status::new(Tone::Quiet, note),
     })
-}
-
-pub(crate) fn ruler(source: &Source<'_>, views: &[StageView]) -> Vec<(String, bool)> {
-    let levels = views.first().into_iter().flat_map(|view| &view.shelf.levels);
-    let is_used = |level: &LevelView| source.outline.levels.contains(&level.level);
-    let ruler: Vec<_> =
-        levels.filter(|level| level.level > 0).map(|l| (l.text.to_string(), is_used(l))).collect();
-    Some(ruler).filter(|ruler| ruler.iter().any(|level| level.1)).unwrap_or_default()
-}
-
-/// Returns the delay levels that the run uses, and its half messages.
-pub(crate) fn shelves(source: &Source<'_>, views: &[StageView]) -> Vec<Shelf> {
-    let Some(view) = views.first() else { return Vec::new() };
-    let mut levels = source.outline.levels.clone();
-    let occupied = view.shelf.levels.iter().filter(|level| level.count > 0).map(|l| l.level);
-    levels.extend(occupied.filter(|level| !source.outline.levels.contains(level)));
-    levels.retain(|_| source.cue.reserved.delay_levels);
-    let mut shelves: Vec<Shelf> = levels.into_iter().map(|l| level(source, views, l)).collect();
-    if source.outline.has_half_messages || view.halves > 0 {
-        let view = views.iter().find(|view| view.halves > 0).unwrap_or(view);
-        let is_half = |at| matches!(at, TokenLocation::Half { .. });
-        let title = source.stage_text().half_messages().to_owned();
-        shelves.push(shelf(source, view, (ShelfKind::Half, title), view.halves, &is_half));
-    }
-    shelves
-}
-
-fn level(source: &Source<'_>, views: &[StageView], number: u8) -> Shelf {
-    let view = &views[0];
-    let level = view.shelf.levels.iter().find(|level| level.level == number);
-    let title = match number {
-        0 => source.text().timer_wheel().to_owned(),
-        _ => source.text().level(number.into(), level.map_or("", |level| &level.text)),
-    };
-    let is_here = |at| matches!(at, TokenLocation::Shelf { level, .. } if level == number);
-    let count = level.map_or(0, |level| level.count);
-    let mut shelf = shelf(source, view, (ShelfKind::Delay(number), title), count, &is_here);
-    if let Some((level, due_ms)) = level.and_then(|level| Some((level, level.due_ms?))) {
-        shelf.wait = Some((due_ms - level.delay_ms, due_ms));
-        shelf.status = source.time_left(Tone::Waiting, due_ms);
-        let is_next = view.shelf.next.as_ref().is_some_and(|next| next.1 == due_ms);
-        let destination = |view: &StageView| Some(view.lanes[view.shelf.lane?].queue);
-        shelf.destination = views.iter().find_map(destination).filter(|_| is_next);
-    }
-    shelf
-}
-
-pub(crate) fn dead_letters(source: &Source<'_>, views: &[StageView]) -> Option<Shelf> {
-    let view = views.iter().find(|view| view.tray.count > 0).or(views.first())?;
-    let is_dead = |at| matches!(at, TokenLocation::Tray { .. });
-    let title = source.stage_text().dead_letters().to_owned();
-    let shelf = || shelf(source, view, (ShelfKind::Dead, title), view.tray.count, &is_dead);
-    source.cue.reserved.dead_letters.then(shelf)
-}
-
-fn shelf(
-    source: &Source<'_>,
-    view: &StageView,
-    (kind, title): (ShelfKind, String),
-    count: u32,
-    is_here: &dyn Fn(TokenLocation) -> bool,
-) -> Shelf {
-    let tokens = view.tokens.iter().filter(|token| is_here(token.place));
-    let chips = tokens.map(|token| source.chip(&token.name, Face::Token(token.state))).collect();
-    let len = count as usize;
-    let mut strip = Strip { chips, first: 0, len, final_len: len.max(1), anchor: 0 };
-    strip.anchor = source.cue.messages().find_map(|msg| strip.position(msg)).unwrap_or(0);
-    let named =
-        source.cue.rank(|target| target.message().and_then(|m| strip.position(m)).is_some());
-    let usual: Rank = if len > 0 { IN_USE } else { UNUSED };
-    let status = if len == 0 { source.text().empty().to_owned() } else { len.to_string() };
-    let status = Status::new(Tone::Quiet, [status]);
-    Shelf {
-        kind,
-        title,
-        status,
-        wait: None,
-        destination: None,
-        strip,
-        rank: named.unwrap_or(usual),
-    }
 }

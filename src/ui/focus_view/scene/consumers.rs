@@ -9,8 +9,8 @@ use lockstep_sim::protocol::pop::{ActKind, PopFact};
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::pool::pools;
 use lockstep_view::stage::{
-    HoldState, HoldView, Idle, LaneView, LockView, RowState, SlotState, StageView, TokenLocation,
-    TokenState, TokenView,
+    ConsumerKind, HeldView, HoldState, HoldView, Idle, LaneView, LockView, RowState, SlotState,
+    StageView, TokenLocation, TokenState, TokenView,
 };
 
 use super::{
@@ -84,14 +84,16 @@ impl Builder<'_> {
             |target| matches!(target, Target::Entity(Subject::Client(id)) if ids.contains(&id)),
         );
         let has_crashed = has_ended && status != Some(ProcessStatus::Ended(StopKind::Clean));
+        let has_no_queue = status == Some(ProcessStatus::Running) && tasks.is_empty();
         let usual = if has_crashed { TROUBLED + 1 } else { UNUSED };
         Consumer {
             id,
             group: self.group,
-            name: source.label(name).unwrap_or_else(|| name.to_owned()),
+            name: source.display_name(name),
             status: self.status(id, status),
             has_ended,
             has_crashed,
+            has_no_queue,
             final_tasks: ids.iter().map(peak).chain([tasks.len(), 1]).max().unwrap_or(1),
             rank: tasks.iter().map(|task| task.rank).chain(named).fold(usual, u32::min),
             tasks,
@@ -112,8 +114,17 @@ impl Builder<'_> {
             Some(ProcessStatus::Running) if is_partitioned => (Tone::Alert, stage.cut_off()),
             Some(ProcessStatus::Running) => {
                 let Some(group) = &view.group else { return Status::default() };
-                let kind = stage.group_kind(group).to_owned();
-                let name = source.label(&group.name).unwrap_or_else(|| group.name.to_string());
+                let client = view.consumers.iter().find(|c| Some(c.id) == id).map(|c| c.kind);
+                let kind = match client {
+                    Some(ConsumerKind::Simple | ConsumerKind::Push) if !group.pop_orderly => {
+                        text.unordered()
+                    }
+                    Some(ConsumerKind::Simple) => "SimpleConsumer",
+                    Some(ConsumerKind::Push) => "PushConsumer",
+                    _ => stage.group_kind(group),
+                }
+                .to_owned();
+                let name = source.display_name(&group.name);
                 let with_name = [stage.joined(&name, &kind), name];
                 let with_name = with_name.into_iter().filter(|_| view.groups.len() > 1);
                 return Status::new(Tone::Quiet, with_name.chain([kind.clone()]));
@@ -193,16 +204,28 @@ impl Builder<'_> {
     }
 
     fn queues(&self, id: ClientId) -> Vec<Task> {
-        self.used_lanes().filter_map(|(_, lane)| self.queue(id, lane)).collect()
+        let tasks: Vec<Task> =
+            self.used_lanes().filter_map(|(_, lane)| self.queue(id, lane)).collect();
+        if !tasks.is_empty() {
+            return tasks;
+        }
+        // A queue that stays empty is shown only if the consumer has nothing else.
+        let mut lanes = self.views.iter().flat_map(|view| &view.lanes);
+        Vec::from_iter(lanes.find_map(|lane| self.queue(id, lane)))
     }
 
     fn queue(&self, id: ClientId, lane: &LaneView) -> Option<Task> {
         let (text, stage) = (self.source.text(), self.source.stage_text());
+        let name = stage.lane(lane);
         // Queues of different brokers have the same numbers.
-        let titled = self.lanes.iter().find(|other| other.queue == lane.queue);
-        let titled = titled.filter(|_| self.views[0].brokers.len() > 1);
-        let name = titled.map_or(stage.lane(lane), |lane| &lane.title);
-        let mut task = self.idle(text.serves(name), vec![lane.queue]);
+        let title = match self.views[0].brokers.len() {
+            ..=1 => text.serves(name),
+            _ => format!(
+                "{} {name}",
+                self.source.world.shared.names.brokers[lane.queue.broker.index()]
+            ),
+        };
+        let mut task = self.idle(title, vec![lane.queue]);
         let mut wait = |note: &str, link| {
             (task.title, task.sign, task.link) = (text.waits_for(name), Sign::Waiting, link);
             task.note = Status::new(Tone::Waiting, [note]);
@@ -277,23 +300,38 @@ impl Builder<'_> {
     fn hold(&self, id: ClientId, index: usize, hold: &HoldView) -> Option<Task> {
         let source = self.source;
         let (text, stage) = (source.text(), source.stage_text());
+        // A consumer keeps the expired handle of a message that became a dead letter.
+        let is_live = |held: &HeldView| {
+            hold.state != HoldState::InHand
+                || held.until_ms > source.now_ms
+                || !source.history.is_dead(self.group, held.name.msg, source.now_ms)
+        };
         // Show the message that the step names, or else the first.
-        let named = |msg| hold.messages.iter().position(|held| held.name.msg == msg);
-        let nth = source.cue.messages().find_map(named).unwrap_or(0);
+        let named =
+            |msg| hold.messages.iter().position(|held| held.name.msg == msg && is_live(held));
+        let nth = source
+            .cue
+            .messages()
+            .find_map(named)
+            .or_else(|| hold.messages.iter().position(is_live))?;
         let place = TokenLocation::Hold { client: id, hold: index, nth: nth as u32 };
         let token = self.views[0].tokens.iter().find(|token| token.place == place)?;
         let held = &hold.messages[nth];
-        let title =
-            if hold.attempt > 1 { text.attempt(hold.attempt) } else { text.received().to_owned() };
+        let attempt = if nth == 0 { hold.attempt } else { self.attempt(id, held) };
+        let title = if attempt > 1 { text.attempt(attempt) } else { text.received().to_owned() };
         let mut task = self.idle(title, Vec::new());
         task.note = Status::new(Tone::Quiet, [stage.doing(hold.state)]);
         self.occupy(&mut task, token, held.queue, 0);
         match hold.state {
             _ if held.until_ms <= source.now_ms => {
-                task.note = Status::new(Tone::Alert, [text.handle_expired(), stage.handle_over()]);
+                task.title = text.invisible_time().to_owned();
+                task.note = Status::new(Tone::Alert, [text.is_over()]);
+                return Some(task);
             }
-            HoldState::Handling { .. } if nth == 0 && hold.attempt <= 1 => {
-                task.title = text.running().to_owned()
+            // The note of a short call already says that it is running.
+            HoldState::Handling { from_ms, until_ms } if nth == 0 && attempt <= 1 => {
+                let is_short = until_ms - from_ms < MIN_COUNTDOWN_MS;
+                task.title = if is_short { "" } else { text.running() }.to_owned();
             }
             HoldState::BackOff { until_ms, .. } if nth == 0 => {
                 (task.title, task.link) = (text.failed().to_owned(), Link::Stopped);
@@ -304,14 +342,23 @@ impl Builder<'_> {
                 let words = [text.expires_before(), text.expires_after()];
                 task.note = source.countdown(Tone::Quiet, words, held.until_ms);
             }
-            _ if nth > 0 => task.note = Status::new(Tone::Quiet, [text.slot_ready()]),
+            _ if nth > 0 => task.note = Status::new(Tone::Quiet, [text.queued()]),
             _ => {}
         }
-        let size = hold.messages.len() + hold.more as usize;
-        if size > 1 && hold.attempt <= 1 && task.link == Link::Active {
+        let size = hold.messages.iter().filter(|held| is_live(held)).count() + hold.more as usize;
+        if size > 1 && attempt <= 1 && task.link == Link::Active {
             task.title = text.batch(size);
         }
         Some(task)
+    }
+
+    /// Returns the delivery attempt with which a consumer received a message.
+    fn attempt(&self, id: ClientId, held: &HeldView) -> u32 {
+        let client = self.source.world.clients[id.index()].grpc().into_iter();
+        let mut all =
+            client.flat_map(|c| c.lanes.iter().flat_map(|lane| &lane.messages).chain(&c.held));
+        all.find(|delivery| delivery.handle.msg == held.name.msg)
+            .map_or(1, |delivery| delivery.attempt())
     }
 
     /// Returns the work that continues after its message was acknowledged.

@@ -43,19 +43,20 @@ pub(crate) struct Parts {
 
 impl Parts {
     /// Returns the parts of a step: those that it declares, that the run uses or that it mentions.
-    fn of(scenario: &Scenario, outline: &Outline, step: Option<(u32, &Text)>) -> Self {
+    fn of(scenario: &Scenario, outline: &Outline, step: Option<(u32, &[&Text])>) -> Self {
         let declared = |part| scenario.presentation().part(step?.0, part);
         let mentions = |wanted: &[&str]| {
-            step.is_some_and(|(_, text)| {
-                words(text.get(Lang::En)).any(|word| wanted.contains(&word))
-            })
+            let texts = step.into_iter().flat_map(|(_, texts)| texts);
+            let mut words = texts.flat_map(|text| words(text.get(Lang::En)));
+            words.any(|word| wanted.iter().any(|wanted| word.eq_ignore_ascii_case(wanted)))
         };
         let hash = declared(Part::Hash).unwrap_or_else(|| mentions(&["hash", "hashes"]));
         Self {
             keys: declared(Part::RoutingKeys).unwrap_or(hash),
             hash,
             locks: declared(Part::Locks).unwrap_or_else(|| {
-                outline.has_lock_conflict || mentions(&["lock", "locks", "locked", "lease"])
+                outline.has_lock_conflict
+                    || mentions(&["lock", "locks", "locked", "lease", "invisible"])
             }),
             offsets: declared(Part::Offsets)
                 .unwrap_or_else(|| outline.has_offset_jump || mentions(&["offset", "offsets"])),
@@ -109,9 +110,19 @@ impl Cue {
             Stop::Question(index) => (asks.clone().nth(index), scenario.focus(None, Some(index))),
             _ => (None, None),
         };
-        let parts = Parts::of(scenario, outline, step);
-        let of_steps = beats.chain(asks).map(|step| Parts::of(scenario, outline, Some(step)));
-        let reserved = of_steps.fold(parts, Parts::or);
+        let of_step =
+            |(line, text): (u32, &Text)| Parts::of(scenario, outline, Some((line, &[text][..])));
+        let usual = Parts::of(scenario, outline, None);
+        // The exercise keeps the parts of the last step, and adds those that its control names.
+        let of_exercise = beats.clone().next_back().map_or(usual, |(line, text)| {
+            let control = scenario.presentation().control().map_or(text, |control| &control.name);
+            Parts::of(scenario, outline, Some((line, &[text, control][..])))
+        });
+        let parts = match stop {
+            Stop::Exercise | Stop::Takeaway => of_exercise,
+            _ => step.map_or(usual, of_step),
+        };
+        let reserved = beats.chain(asks).map(of_step).fold(parts.or(of_exercise), Parts::or);
         let topic = declared.and_then(|declared| focus::topic(declared, world)).or(topic);
         let callout = step.and_then(|(line, _)| scenario.presentation().callout(line));
         let pointed = callout.and_then(|callout| resolve(&callout.subject, world, topic));

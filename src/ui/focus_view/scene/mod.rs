@@ -10,32 +10,28 @@ mod model;
 mod outline;
 mod producers;
 mod rows;
+mod shelves;
+mod views;
 
-use lockstep_sim::base::ids::{GroupId, Ms, MsgId, TopicId};
+use lockstep_sim::base::ids::{Ms, MsgId, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
-use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use lockstep_view::history::History;
 use lockstep_view::itinerary::Leg;
 use lockstep_view::processed::Processed;
-use lockstep_view::stage::{hue, project, Named, Options, StageView};
+use lockstep_view::stage::{hue, Named};
 
 pub(crate) use cue::{Cue, Target};
 pub(crate) use model::*;
 pub(crate) use outline::Outline;
+use views::{by_group, group_of};
 
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;
 use crate::i18n::{left, left_seconds, Locale};
 use crate::state::lesson::scenario::{lang, Scenario};
 
-/// Most pairs of a topic and a consumer group that are projected.
-const MAX_VIEWS: usize = 4;
-/// Slots projected over all queues of a topic: normally, and when a step names a message, which may
-/// be far from the consumer offset.
-const SLOTS: usize = 96;
-const SLOTS_FOR_SEARCH: usize = 1_024;
 /// Most messages whose business events are measured.
 const MAX_EVENTS: u32 = 200;
 
@@ -67,12 +63,19 @@ impl Scene {
         let routes = producers::routes(source, &views);
         let ids = (0..source.outline.world.shared.messages.len() as u32).take(MAX_EVENTS as usize);
         let label = |id| source.outline.world.shared.label(MsgId(id)).to_string();
+        let program = &source.scenario.program;
+        let beats = program.beats.iter().map(|beat| beat.at_ms);
+        let mut steps = beats.chain(program.asks.iter().map(|ask| ask.at_ms));
+        let producer_names = source.outline.world.shared.names.producers.iter();
         Self {
+            shows_transit: steps.any(|at_ms| source.outline.has_transit_at(at_ms)),
+            queue_headings: broker::headings(source, &views, &lanes),
+            producer_names: producer_names.map(|name| source.display_name(name)).collect(),
             producers: producers::producers(source, &views),
             sending: producers::sending(source, &views),
-            ruler: broker::ruler(source, &views),
-            shelves: broker::shelves(source, &views),
-            dead_letters: broker::dead_letters(source, &views),
+            ruler: shelves::ruler(source, &views),
+            shelves: shelves::shelves(source, &views),
+            dead_letters: shelves::dead_letters(source, &views),
             rows: rows::rows(source, &views, &lanes),
             sends_delayed: source.outline.sends_delayed,
             can_lock: source
@@ -84,7 +87,7 @@ impl Scene {
                 .iter()
                 .any(|group| group.listener == ListenerKind::Orderly || group.pop.orderly),
             final_lanes: source.outline.queue_total().max(lanes.len()),
-            longest_row: source.outline.longest_series(),
+            longest_row: source.outline.streams().map(|stream| stream.size).max().unwrap_or(0),
             events: ids.filter_map(|id| source.event(&label(id))).collect(),
             routes,
             lanes,
@@ -94,45 +97,6 @@ impl Scene {
 }
 
 impl Source<'_> {
-    /// Projects the chosen group and topic, and then the other subscriptions and unread topics.
-    fn views(&self) -> Vec<StageView> {
-        let names = &self.world.shared.names;
-        let is_user = |topic: &TopicId| names.topics[topic.index()].usage == TopicUse::User;
-        let mut pairs: Vec<(usize, TopicId)> = Vec::new();
-        for (index, group) in names.groups.iter().enumerate() {
-            let topics = group.subscriptions.iter().map(|subscription| subscription.topic);
-            pairs.extend(topics.filter(is_user).map(|topic| (index, topic)));
-        }
-        for topic in (0..names.topics.len() as u16).map(TopicId).filter(is_user) {
-            if pairs.iter().all(|pair| pair.1 != topic) {
-                pairs.push((usize::MAX, topic));
-            }
-        }
-        let exact =
-            pairs.iter().position(|pair| (pair.0, Some(pair.1)) == (self.group, self.topic));
-        let of_topic = || pairs.iter().position(|pair| Some(pair.1) == self.topic);
-        let of_group = || pairs.iter().position(|pair| pair.0 == self.group);
-        if let Some(chosen) = exact.or_else(of_topic).or_else(of_group) {
-            pairs[..=chosen].rotate_right(1);
-        }
-        let slots = if self.cue.messages().next().is_some() { SLOTS_FOR_SEARCH } else { SLOTS };
-        let columns = |lanes: usize| (slots / lanes.max(1)).max(12);
-        let view = |(group, topic)| {
-            let options = Options {
-                group,
-                topic: Some(topic),
-                journal: self.session.journal(),
-                columns: &columns,
-                most_lanes: usize::MAX,
-                clock_ms: self.now_ms,
-                opened: None,
-                history: self.history,
-            };
-            project(self.world, &options).without_departures(self.legs)
-        };
-        pairs.into_iter().take(MAX_VIEWS).map(view).collect()
-    }
-
     fn text(&self) -> SceneText {
         SceneText(self.locale)
     }
@@ -144,6 +108,10 @@ impl Source<'_> {
     /// Returns the display name that the scenario gives to a node or series.
     fn label(&self, name: &str) -> Option<String> {
         Some(self.scenario.presentation().label(name)?.get(lang(self.locale)).to_owned())
+    }
+
+    fn display_name(&self, name: &str) -> String {
+        self.label(name).unwrap_or_else(|| name.to_owned())
     }
 
     fn event(&self, label: &str) -> Option<String> {
@@ -182,17 +150,4 @@ pub(crate) fn named(world: &World, msg: MsgId) -> Named {
     let shared = &world.shared;
     let hue = hue(&shared.names, shared.message(msg).series);
     Named { msg, label: shared.label(msg).to_string().into(), hue }
-}
-
-fn group_of(view: &StageView) -> Option<GroupId> {
-    view.group.as_ref().map(|group| GroupId(group.index as u16))
-}
-
-/// Returns the first view of each consumer group, in the order of the groups.
-fn by_group<'a>(
-    source: &Source<'_>,
-    views: &'a [StageView],
-) -> impl Iterator<Item = (GroupId, &'a StageView)> + use<'a> {
-    let groups = (0..source.world.shared.names.groups.len() as u16).map(GroupId);
-    groups.filter_map(|id| Some((id, views.iter().find(|view| group_of(view) == Some(id))?)))
 }

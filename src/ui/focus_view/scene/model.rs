@@ -1,6 +1,6 @@
 //! The content of the diagram, in words and states and without positions.
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, ProducerId, TopicId};
 use lockstep_view::stage::{Named, SlotState, TokenState};
 
 /// Everything that the diagram can show at one instant. The layout omits what does not fit.
@@ -11,6 +11,10 @@ pub(crate) struct Scene {
     pub routes: Vec<Route>,
     /// Messages between a producer and the broker, each with its series.
     pub sending: Vec<(Chip, String)>,
+    /// Whether a step shows a message in transit, which then needs room.
+    pub shows_transit: bool,
+    /// The names of the queues' column, longest first.
+    pub queue_headings: Vec<Words>,
     /// The delay of every level, and whether the run uses it.
     pub ruler: Vec<(String, bool)>,
     pub shelves: Vec<Shelf>,
@@ -27,6 +31,8 @@ pub(crate) struct Scene {
     pub longest_row: usize,
     /// The business events of the whole run, which decide the width of a token.
     pub events: Vec<String>,
+    /// The producers' names in the whole run, which decide the width of their column.
+    pub producer_names: Vec<String>,
 }
 
 /// The claim of an item to be shown; lower is stronger. A step's targets have their position.
@@ -97,6 +103,8 @@ pub(crate) struct Chip {
 pub(crate) enum Face {
     Token(TokenState),
     Slot(SlotState),
+    /// A position that the consumer has left behind after a failure.
+    Failed,
 }
 
 /// A sequence of messages, of which the layout shows a window.
@@ -105,6 +113,8 @@ pub(crate) struct Strip {
     pub chips: Vec<Chip>,
     /// Position of the first chip in the whole sequence.
     pub first: usize,
+    /// Number of positions at the start whose messages are deleted.
+    pub deleted: usize,
     /// Length of the whole sequence, now and at the end of the run.
     pub len: usize,
     pub final_len: usize,
@@ -117,9 +127,16 @@ pub(crate) struct Producer {
     pub id: ProducerId,
     pub name: String,
     pub status: Status,
-    /// All its messages, if they are few: the label, the event and whether it has been sent.
-    pub messages: Vec<(String, bool)>,
+    /// All its messages, if they are few: the label with the event, and the state of the send.
+    pub messages: Vec<(String, SendState)>,
     pub rank: Rank,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SendState {
+    Unsent,
+    Started,
+    Failed,
 }
 
 /// The way of one message group from its producers to its queue.
@@ -129,6 +146,7 @@ pub(crate) struct Route {
     pub hue: u8,
     pub key: String,
     pub arithmetic: Option<String>,
+    pub topic: TopicId,
     /// `None` for round robin.
     pub queue: Option<MessageQueue>,
     pub producers: Vec<ProducerId>,
@@ -138,9 +156,12 @@ pub(crate) struct Route {
 #[derive(Clone, Debug)]
 pub(crate) struct Shelf {
     pub kind: ShelfKind,
-    pub title: String,
+    /// Alternatives, longest first.
+    pub titles: Vec<String>,
     pub status: Status,
-    /// Start and end of the first message's wait.
+    /// Whether it belongs to a consumer group other than the one that the queues show.
+    pub is_of_other_group: bool,
+    /// Start and end of the wait of the message that the step names, or else of the first.
     pub wait: Option<(Ms, Ms)>,
     /// The queue into which the first message is released.
     pub destination: Option<MessageQueue>,
@@ -160,6 +181,8 @@ pub(crate) enum ShelfKind {
 #[derive(Clone, Debug)]
 pub(crate) struct Lane {
     pub queue: MessageQueue,
+    /// The consumer group whose offset, states and lock it shows.
+    pub group: Option<GroupId>,
     pub title: String,
     pub status: Status,
     /// Positions are offsets.
@@ -198,6 +221,8 @@ pub(crate) struct Consumer {
     pub status: Status,
     pub has_ended: bool,
     pub has_crashed: bool,
+    /// Whether it is running, but no queue is assigned to it.
+    pub has_no_queue: bool,
     pub tasks: Vec<Task>,
     /// The most tasks that it has at any time.
     pub final_tasks: usize,
@@ -244,6 +269,8 @@ pub(crate) struct Row {
     pub group: GroupId,
     pub series: String,
     pub hue: u8,
+    /// Its consumer group or broadcasting consumer, if there are several.
+    pub reader: String,
     pub title: String,
     pub status: Status,
     pub strip: Strip,
@@ -270,7 +297,8 @@ impl Scene {
                 let shelves =
                     self.shelves.iter().chain(&self.dead_letters).map(|shelf| &shelf.strip);
                 let mut strips = self.lanes.iter().map(|lane| &lane.strip).chain(shelves);
-                strips.any(|strip| strip.position(msg).is_some()) || in_rows(msg)
+                let is_in_transit = self.sending.iter().any(|(chip, _)| chip.name.msg == msg);
+                strips.any(|strip| strip.position(msg).is_some()) || in_rows(msg) || is_in_transit
             }
             super::Target::Entity(Subject::Queue(queue) | Subject::Lock(queue)) => {
                 self.lanes.iter().any(|lane| lane.queue == queue)

@@ -1,10 +1,16 @@
 //! The outline of a run: everything that it will need room for, found by running a copy ahead.
 
-use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, MsgId, TopicId};
+use lockstep_sim::base::ids::{
+    ClientId, GroupId, MessageGroupId, MessageQueue, Ms, MsgId, TopicId,
+};
+use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Fact, GrantKind, StoredKind};
+use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
+
+use super::SendState;
 
 /// Most events that the copy runs ahead, and most past facts that are read. Whatever a longer run
 /// uses later is drawn when it appears.
@@ -19,22 +25,51 @@ pub(crate) struct Outline {
     pub levels: Vec<u8>,
     pub has_half_messages: bool,
     pub has_dead_letters: bool,
-    /// Whether a lock is refused or taken over.
+    /// Whether a lock is refused or taken over, or ordered POP delivers a message again.
     pub has_lock_conflict: bool,
     /// Whether an offset is reset or corrected.
     pub has_offset_jump: bool,
     /// Whether a producer sends delayed or transactional messages.
     pub sends_delayed: bool,
+    /// Whether a tag filter skips a message.
+    pub has_filtering: bool,
     /// The queues that a producer writes to without a delay.
     written: Vec<MessageQueue>,
-    /// By message: the event in which it is first sent.
-    sent: Vec<u32>,
-    /// By series: the number of messages.
-    series_sizes: Vec<usize>,
+    /// By message.
+    sends: Vec<SendLog>,
+    /// By message group.
+    streams: Vec<Vec<Stream>>,
+    /// The event in which each consumer group first takes each queue.
+    first_reads: Vec<(GroupId, MessageQueue, u32)>,
+    /// Sorted: the events from which a group's last attempt at a record has failed, or has not.
+    failures: Vec<(Record, u32, bool)>,
     /// Listener calls in order of their start, each with the thread that it is drawn on.
     calls: Vec<(Ms, ClientId, MsgId, usize)>,
     /// By consumer.
     consumers: Vec<Usage>,
+}
+
+/// A consumer group's view of one offset of a queue.
+type Record = (GroupId, MessageQueue, u32);
+
+/// The messages of one message group in one topic: a row of the Processed column.
+#[derive(Clone, Copy)]
+pub(crate) struct Stream {
+    pub message_group: MessageGroupId,
+    pub topic: TopicId,
+    /// The series of its first message.
+    pub series: MessageGroupId,
+    pub size: usize,
+}
+
+#[derive(Clone, Default)]
+struct SendLog {
+    /// The event and time of the first attempt.
+    start: Option<(u32, Ms)>,
+    /// The time at which it reached the broker or failed.
+    end_ms: Option<Ms>,
+    /// The event in which it failed, unless it is sent again.
+    failure: Option<u32>,
 }
 
 #[derive(Clone, Default)]
@@ -58,8 +93,11 @@ impl Outline {
             has_offset_jump: false,
             sends_delayed: false,
             written: Vec::new(),
-            sent: Vec::new(),
-            series_sizes: Vec::new(),
+            has_filtering: false,
+            sends: Vec::new(),
+            streams: Vec::new(),
+            first_reads: Vec::new(),
+            failures: Vec::new(),
             calls: Vec::new(),
             consumers: Vec::new(),
         };
@@ -79,10 +117,16 @@ impl Outline {
             }
         }
         let shared = &outline.world.shared;
-        outline.series_sizes = vec![0; shared.names.series.len()];
+        outline.streams = vec![Vec::new(); shared.names.series.len()];
         for index in 0..shared.messages.len() as u32 {
             let message = shared.message(MsgId(index));
-            outline.series_sizes[shared.names.order_of(message.series).index()] += 1;
+            let (series, topic) = (message.series, message.topic);
+            let message_group = shared.names.order_of(series);
+            let streams = &mut outline.streams[message_group.index()];
+            match streams.iter_mut().find(|stream| stream.topic == topic) {
+                Some(stream) => stream.size += 1,
+                None => streams.push(Stream { message_group, topic, series, size: 1 }),
+            }
             outline.sends_delayed |=
                 message.delay_level > 0 || message.timer_delay_ms > 0 || message.transaction;
         }
@@ -90,11 +134,9 @@ impl Outline {
     }
 
     fn read(&mut self, fact: Fact, at_ms: Ms, event: u32) {
+        self.read_send(fact, at_ms, event);
+        self.read_result(fact, event);
         match fact {
-            Fact::SendStarted { msg, .. } => {
-                let sent = entry(&mut self.sent, msg.index(), u32::MAX);
-                *sent = event.min(*sent);
-            }
             Fact::MessageScheduled { level, .. } => {
                 if let Err(index) = self.levels.binary_search(&level) {
                     self.levels.insert(index, level);
@@ -114,7 +156,17 @@ impl Outline {
                 self.has_lock_conflict |= topic.usage == TopicUse::User;
                 self.note_queue(client, queue);
             }
-            Fact::QueueAdded { client, queue, .. } => self.note_queue(client, queue),
+            Fact::Pop(PopFact::Received { client, attempt: 2.., .. }) => {
+                self.has_lock_conflict |= self.world.shared.group(self.group(client)).pop.orderly;
+            }
+            Fact::MessagesFiltered { .. } => self.has_filtering = true,
+            Fact::QueueAdded { client, queue, .. } => {
+                let group = self.group(client);
+                if self.first_read(group, queue).is_none() {
+                    self.first_reads.push((group, queue, event));
+                }
+                self.note_queue(client, queue);
+            }
             Fact::HandlingStarted { client, msg, .. } => {
                 let threads = &mut self.usage(client).threads;
                 let thread = threads.iter().position(Option::is_none).unwrap_or(threads.len());
@@ -127,6 +179,50 @@ impl Outline {
             }
             _ => {}
         }
+    }
+
+    fn read_send(&mut self, fact: Fact, at_ms: Ms, event: u32) {
+        let sends = &mut self.sends;
+        match fact {
+            Fact::SendStarted { msg, .. } | Fact::Pop(PopFact::EndpointChosen { msg, .. }) => {
+                let send = entry(sends, msg.index(), SendLog::default());
+                send.start.get_or_insert((event, at_ms));
+                if send.failure.take().is_some() {
+                    send.end_ms = None;
+                }
+            }
+            Fact::SendFailed { msg, .. } => {
+                let send = entry(sends, msg.index(), SendLog::default());
+                (send.end_ms, send.failure) = (send.end_ms.or(Some(at_ms)), Some(event));
+            }
+            Fact::MessageStored { msg, .. }
+            | Fact::MessageScheduled { msg, .. }
+            | Fact::TransactionPrepared { msg, .. } => {
+                entry(sends, msg.index(), SendLog::default()).end_ms.get_or_insert(at_ms);
+            }
+            _ => {}
+        }
+    }
+
+    fn read_result(&mut self, fact: Fact, event: u32) {
+        let (record, has_failed) = match fact {
+            Fact::HandlingEnded { client, queue, offset, outcome, .. } => {
+                let has_succeeded = matches!(outcome, Outcome::Success | Outcome::Commit);
+                ((self.group(client), queue, offset), !has_succeeded)
+            }
+            Fact::Pop(PopFact::Revived { group, queue, offset, .. }) => {
+                ((group, queue, offset), true)
+            }
+            _ => return,
+        };
+        if self.has_failed(record, event) != has_failed {
+            let index = self.failures.partition_point(|other| other.0 <= record);
+            self.failures.insert(index, (record, event, has_failed));
+        }
+    }
+
+    fn group(&self, client: ClientId) -> GroupId {
+        self.world.clients.get(client.index()).map_or(GroupId(0), |process| process.group())
     }
 
     fn usage(&mut self, client: ClientId) -> &mut Usage {
@@ -146,14 +242,28 @@ impl Outline {
         broker.map_or(0, |broker| broker.store.range(queue).1 as usize)
     }
 
-    /// Returns the number of messages in the message group of the series with this index.
-    pub(crate) fn series_size(&self, series: usize) -> usize {
-        self.series_sizes.get(series).copied().unwrap_or(0)
+    /// Returns all streams, in the order of their message groups.
+    pub(crate) fn streams(&self) -> impl Iterator<Item = &Stream> {
+        self.streams.iter().flatten()
     }
 
-    /// Returns the most messages in one message group.
-    pub(crate) fn longest_series(&self) -> usize {
-        self.series_sizes.iter().copied().max().unwrap_or(0)
+    pub(crate) fn stream(&self, message_group: MessageGroupId, topic: TopicId) -> Option<Stream> {
+        self.streams
+            .get(message_group.index())?
+            .iter()
+            .find(|stream| stream.topic == topic)
+            .copied()
+    }
+
+    /// Returns the event in which a consumer group first takes a queue.
+    pub(crate) fn first_read(&self, group: GroupId, queue: MessageQueue) -> Option<u32> {
+        self.first_reads.iter().find(|read| (read.0, read.1) == (group, queue)).map(|read| read.2)
+    }
+
+    /// Whether the last attempt at a record, up to `event`, has failed.
+    pub(crate) fn has_failed(&self, record: Record, event: u32) -> bool {
+        let end = self.failures.partition_point(|other| (other.0, other.1) <= (record, event));
+        self.failures[..end].last().is_some_and(|last| last.0 == record && last.2)
     }
 
     /// Whether a queue receives messages, but none directly from a producer.
@@ -174,9 +284,21 @@ impl Outline {
         queues.filter(is_drawn).count()
     }
 
-    /// Whether a message has been sent by `event`.
-    pub(crate) fn is_sent(&self, msg: MsgId, event: u32) -> bool {
-        self.sent.get(msg.index()).is_some_and(|sent| *sent <= event)
+    /// Returns the state of a message's send at `event`.
+    pub(crate) fn send_state(&self, msg: MsgId, event: u32) -> SendState {
+        match self.sends.get(msg.index()) {
+            Some(SendLog { failure: Some(failure), .. }) if *failure <= event => SendState::Failed,
+            Some(SendLog { start: Some((start, _)), .. }) if *start <= event => SendState::Started,
+            _ => SendState::Unsent,
+        }
+    }
+
+    /// Whether a message is between its producer and the broker at a time.
+    pub(crate) fn has_transit_at(&self, at_ms: Ms) -> bool {
+        self.sends.iter().any(|send| {
+            send.start.is_some_and(|(_, start_ms)| start_ms <= at_ms)
+                && send.end_ms.is_none_or(|end_ms| at_ms < end_ms)
+        })
     }
 
     /// Returns the thread of the call that a consumer started for a message at `at_ms`.

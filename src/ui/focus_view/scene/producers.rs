@@ -4,7 +4,9 @@ use lockstep_sim::base::ids::MsgId;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{PortView, ProducerView, Rule, StageView, TokenLocation};
 
-use super::{Chip, Face, Producer, Route, Source, Status, Target, Tone, IN_USE, TROUBLED};
+use super::{
+    Chip, Face, Producer, Route, SendState, Source, Status, Target, Tone, IN_USE, TROUBLED,
+};
 
 /// Most messages that a producer lists, and most that are counted for its total.
 const MAX_LISTED: usize = 8;
@@ -26,21 +28,30 @@ fn producer(source: &Source<'_>, view: &ProducerView) -> Producer {
     let line = |msg: &MsgId| {
         let label = shared.label(*msg).to_string();
         let text = source.event(&label).map_or_else(|| label.clone(), |e| format!("{label} {e}"));
-        (text, outline.is_sent(*msg, event))
+        (text, outline.send_state(*msg, event))
     };
-    let sent = view.sent as usize;
+    let in_state = |state| own.iter().filter(move |msg| outline.send_state(**msg, event) == state);
+    // The projection counts responses, which come later.
+    let sent = in_state(SendState::Started).count().max(view.sent as usize);
     let total = (own.len() >= sent.max(1)).then(|| source.text().sent_of(sent, own.len()));
     let status = match view.failed {
         0 => {
             let short = [source.stage_text().sent(&sent.to_string()), sent.to_string()];
             Status::new(Tone::Quiet, total.into_iter().chain(short))
         }
-        failed => Status::new(Tone::Alert, [source.stage_text().failed(&failed.to_string())]),
+        failed => {
+            let label = |msg: &MsgId| shared.label(*msg).to_string();
+            let labels: Vec<_> = in_state(SendState::Failed).take(MAX_LISTED).map(label).collect();
+            let named = (labels.len() == failed as usize).then(|| labels.join(" "));
+            let named = named.map(|labels| source.text().failed_sends(&labels));
+            let counted = source.stage_text().failed(&failed.to_string());
+            Status::new(Tone::Alert, named.into_iter().chain([counted]))
+        }
     };
     let named = source.cue.rank(|target| target == Target::Entity(Subject::Producer(view.id)));
     Producer {
         id: view.id,
-        name: source.label(&view.name).unwrap_or_else(|| view.name.to_string()),
+        name: source.display_name(&view.name),
         status,
         messages: own.iter().filter(|_| own.len() <= MAX_LISTED).map(line).collect(),
         rank: named.unwrap_or(if view.failed > 0 { TROUBLED } else { IN_USE }),
@@ -52,10 +63,11 @@ pub(crate) fn routes(source: &Source<'_>, views: &[StageView]) -> Vec<Route> {
     for view in views.iter().filter(|view| view.lanes.iter().filter(|l| !l.retry).count() > 1) {
         for (index, port) in view.ports.iter().enumerate() {
             let route = route(source, view, index, port);
-            if !routes
-                .iter()
-                .any(|other| (&other.series, other.queue) == (&route.series, route.queue))
-            {
+            let is_same = |other: &Route| {
+                (&other.series, other.topic, other.queue)
+                    == (&route.series, route.topic, route.queue)
+            };
+            if !routes.iter().any(is_same) {
                 routes.push(route);
             }
         }
@@ -80,6 +92,7 @@ fn route(source: &Source<'_>, view: &StageView, index: usize, port: &PortView) -
         hue: port.hue,
         key: port.key.to_string(),
         arithmetic: arithmetic.filter(|_| source.cue.parts.hash),
+        topic: view.lanes.iter().find(|lane| !lane.retry).unwrap_or(&view.lanes[0]).queue.topic,
         queue: port.lane.map(|lane| view.lanes[lane].queue),
         producers: senders.map(|producer| producer.id).collect(),
     }

@@ -1,12 +1,14 @@
 //! The Processed column of a scene.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{GroupId, MessageGroupId, MsgId};
+use lockstep_sim::base::ids::{ClientId, GroupId};
 use lockstep_view::processed::{self, Entry, Mark};
-use lockstep_view::stage::{hue, SlotState, StageView};
+use lockstep_view::stage::{hue, LaneView, SlotState, StageView};
 
+use super::outline::Stream;
 use super::{
-    by_group, Chip, Face, Lane, Row, Source, Status, Strip, Tone, IN_USE, TROUBLED, UNUSED,
+    by_group, group_of, Chip, Face, Lane, Row, Source, Status, Strip, Tone, IN_USE, TROUBLED,
+    UNUSED,
 };
 use crate::i18n::processed::ProcessedText;
 
@@ -14,32 +16,41 @@ use crate::i18n::processed::ProcessedText;
 const CONTEXT: usize = 8;
 /// Most rows of a consumer group that get their entries; no layout shows more.
 const MAX_ROWS: usize = 12;
-/// Most messages searched for message groups that have sent nothing yet.
-const MAX_LOOK_AHEAD: usize = 400;
+/// Most message groups that get a row before they have sent anything.
+const MAX_UPCOMING: usize = 400;
 
 pub(crate) fn rows(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> Vec<Row> {
     let mut all = Vec::new();
     let has_groups = by_group(source, views).count() > 1;
     for (group, _) in by_group(source, views) {
+        let own_views = views.iter().filter(|view| group_of(view) == Some(group));
+        let queues: Vec<&LaneView> = own_views.flat_map(|view| &view.lanes).collect();
         let found = source.processed.rows(source.world, group, 1);
-        let mut rows: Vec<(MessageGroupId, Row)> = Vec::new();
+        let mut rows = Vec::new();
         for (index, row) in found.iter().enumerate() {
-            let mut built = vacant(source, group, row.series_id);
-            fill(source, &mut built, row, lanes, index < MAX_ROWS);
-            rows.push((row.series_id, built));
+            let (series, topic) = (row.series_id, row.topic);
+            let unknown = Stream { message_group: series, topic, series, size: 0 };
+            let mut built =
+                vacant(source, group, source.outline.stream(series, topic).unwrap_or(unknown));
+            fill(source, &mut built, row, (lanes, &queues), index < MAX_ROWS);
+            rows.push(((series, topic), built));
         }
-        for series in upcoming(source, group) {
-            if rows.iter().all(|(other, _)| *other != series) {
-                rows.push((series, vacant(source, group, series)));
+        let config = source.world.shared.group(group);
+        let is_read =
+            |stream: &&Stream| config.subscriptions.iter().any(|s| s.topic == stream.topic);
+        for stream in source.outline.streams().filter(is_read).take(MAX_UPCOMING) {
+            let key = (stream.message_group, stream.topic);
+            if rows.iter().all(|(other, _)| *other != key) {
+                rows.push((key, vacant(source, group, *stream)));
             }
         }
-        rows.order_by_key(|(series, _)| *series);
+        rows.order_by_key(|(key, _)| *key);
         for (_, mut row) in rows {
             if has_groups {
-                let name = &source.world.shared.group(group).name;
-                let name = source.label(name).unwrap_or_else(|| name.clone());
-                row.title = joined(source, &name, &row.title);
+                row.reader = joined(source, &source.display_name(&config.name), &row.reader);
             }
+            row.title = joined(source, &row.reader, &row.title);
+            row.rank += u32::from(group.index() != source.group);
             all.push(row);
         }
     }
@@ -47,63 +58,53 @@ pub(crate) fn rows(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> 
 }
 
 fn joined(source: &Source<'_>, first: &str, second: &str) -> String {
-    match second {
-        "" => first.to_owned(),
+    match (first, second) {
+        ("", only) | (only, "") => only.to_owned(),
         _ => source.stage_text().joined(first, second),
     }
 }
 
-/// Returns the message groups that are sent to a consumer group's topics at any time.
-fn upcoming(source: &Source<'_>, group: GroupId) -> Vec<MessageGroupId> {
-    let (shared, subscriptions) =
-        (&source.outline.world.shared, &source.world.shared.group(group).subscriptions);
-    let messages =
-        (0..shared.messages.len().min(MAX_LOOK_AHEAD) as u32).map(|id| shared.message(MsgId(id)));
-    let read = messages.filter(|message| subscriptions.iter().any(|s| s.topic == message.topic));
-    let mut series: Vec<_> = read.map(|message| shared.names.order_of(message.series)).collect();
-    series.order();
-    series.dedup();
-    series
-}
-
-fn vacant(source: &Source<'_>, group: GroupId, series: MessageGroupId) -> Row {
-    let known = [source.world, &source.outline.world].map(|world| &world.shared.names);
-    let names = if series.index() < known[1].series.len() { known[1] } else { known[0] };
+fn vacant(source: &Source<'_>, group: GroupId, stream: Stream) -> Row {
+    let (shared, series) = (&source.outline.world.shared, stream.series);
+    let is_outlined = series.index() < shared.names.series.len();
+    let names = if is_outlined { &shared.names } else { &source.world.shared.names };
     let named = &names.series[series.index()];
     let key = named.key.clone().filter(|key| *key != named.name);
+    let rank = source.cue.rank(|target| {
+        target.message().map(|msg| shared.message(msg)).is_some_and(|message| {
+            (shared.names.order_of(message.series), message.topic)
+                == (stream.message_group, stream.topic)
+        })
+    });
     Row {
         group,
         series: named.name.clone(),
         hue: hue(names, series),
+        reader: String::new(),
         title: source.label(&named.name).or(key).unwrap_or_default(),
         status: Status::default(),
-        strip: Strip { final_len: source.outline.series_size(series.index()), ..Strip::default() },
+        strip: Strip { final_len: stream.size, ..Strip::default() },
         consumer: None,
-        rank: source
-            .cue
-            .rank(|target| {
-                target.message().is_some_and(|msg| {
-                    let shared = &source.outline.world.shared;
-                    shared.names.order_of(shared.message(msg).series) == series
-                })
-            })
-            .map_or(UNUSED, |rank| rank + u32::from(group.index() != source.group)),
+        rank: rank.unwrap_or(UNUSED),
     }
 }
 
+/// Adds a row's entries and status. `queues` have the states of the row's own consumer group.
 fn fill(
     source: &Source<'_>,
     row: &mut Row,
     found: &processed::Row,
-    lanes: &[Lane],
+    (lanes, queues): (&[Lane], &[&LaneView]),
     is_likely: bool,
 ) {
     let (world, processed, group) = (source.world, source.processed, row.group);
     let len = found.earlier + found.entries.len();
-    let is_own = |chip: &Chip| {
-        world.shared.names.order_of(world.shared.message(chip.name.msg).series) == found.series_id
+    let is_own = |msg| {
+        let message = world.shared.message(msg);
+        (world.shared.names.order_of(message.series), message.topic)
+            == (found.series_id, found.topic)
     };
-    let lanes = || lanes.iter().filter(|lane| lane.strip.chips.iter().any(is_own));
+    let lanes = || lanes.iter().filter(|lane| lane.strip.chips.iter().any(|c| is_own(c.name.msg)));
     let is_troubled = found.first_anomaly.is_some() || found.is_order_broken();
     let usual = if is_troubled { TROUBLED } else { IN_USE };
     row.rank = lanes().map(|lane| lane.rank + 2).chain([row.rank]).fold(usual + 2, u32::min);
@@ -119,18 +120,56 @@ fn fill(
     row.strip = Strip {
         chips,
         first,
+        deleted: 0,
         len,
         final_len: row.strip.final_len.max(len + found.waiting),
         anchor,
     };
     row.consumer = found.entries.last().and_then(|entry| entry.client);
-    if let Some(consumer) = found.consumer {
-        row.title = joined(source, &world.shared.names.clients[consumer.index()], &row.title);
-    }
-    let at_anchor = entries.get(anchor - first).filter(|entry| entry.mark.is_anomaly()).copied();
+    row.reader = found.consumer.map(|id| reader(source, id)).unwrap_or_default();
+
+    let at_anchor = entries.get(anchor - first);
+    let overtaker = || {
+        let mark = Mark::OutOfOrder { before: at_anchor?.msg };
+        entries.iter().find(|entry| entry.mark == mark)
+    };
     let first_anomaly = || processed.window(world, group, found, found.first_anomaly?, 1).pop();
-    let is_stalled = found.waiting > 0 && lanes().any(|lane| lane.is_stalled);
-    row.status = status(source, found, at_anchor.or_else(first_anomaly), is_stalled);
+    let anomaly = at_anchor.filter(|entry| entry.mark.is_anomaly()).or_else(overtaker).copied();
+    let mut unfinished = queues.iter().filter(|_| found.waiting > 0).flat_map(|lane| {
+        let open = lane.slots.iter().filter(|slot| is_own(slot.name.msg));
+        let open =
+            open.filter(|slot| processed.position(world, group, found, slot.name.msg).is_none());
+        open.map(move |slot| (*lane, slot))
+    });
+    // A consumer works through its cache while the broker is down.
+    let is_busy = |lane: &LaneView| lane.slots.iter().any(|slot| slot.state == SlotState::Away);
+    let is_stalled =
+        unfinished.clone().any(|(lane, _)| lane.stands.is_some() || !lane.up && !is_busy(lane));
+    let latest = found.entries.last().map(|entry| world.shared.message(entry.msg));
+    let overtaken = unfinished.find(|(_, slot)| {
+        let message = world.shared.message(slot.name.msg);
+        latest
+            .is_some_and(|latest| latest.series == message.series && latest.number > message.number)
+    });
+    let text = source.text();
+    let pending = match overtaken.filter(|_| found.has_message_group) {
+        Some((_, slot)) => {
+            vec![text.unfinished(&slot.name.label), text.unfinished_short(&slot.name.label)]
+        }
+        None if is_stalled => vec![text.stalled().to_owned()],
+        None => Vec::new(),
+    };
+    row.status = status(source, found, anomaly.or_else(first_anomaly), pending);
+}
+
+/// Names a broadcasting consumer. One that restarts with another client ID has rows of its own.
+fn reader(source: &Source<'_>, id: ClientId) -> String {
+    let names = &source.world.shared.names.clients;
+    let name = source.display_name(&names[id.index()]);
+    match names[..id.index()].contains(&names[id.index()]) {
+        true => source.stage_text().joined(&name, source.text().restarted()),
+        false => name,
+    }
 }
 
 fn chip(source: &Source<'_>, entry: &Entry) -> Chip {
@@ -150,12 +189,13 @@ fn chip(source: &Source<'_>, entry: &Entry) -> Chip {
     }
 }
 
-/// Says what a row amounts to. `anomaly` is the entry that it should explain.
+/// Says what a row amounts to. `anomaly` is the entry that it should explain, and `pending`
+/// says what holds the row up, if anything does.
 fn status(
     source: &Source<'_>,
     row: &processed::Row,
     anomaly: Option<Entry>,
-    is_stalled: bool,
+    pending: Vec<String>,
 ) -> Status {
     let (text, findings) = (source.text(), ProcessedText(source.locale));
     let label = |msg| source.name(msg).label;
@@ -182,7 +222,7 @@ fn status(
             text.started_early(&label(later), &label(earlier)),
             text.too_early().to_owned(),
         ]),
-        _ if is_stalled => Status::new(Tone::Waiting, [text.stalled()]),
+        _ if !pending.is_empty() => Status::new(Tone::Waiting, pending),
         _ if row.deduplicated > 0 => Status::new(Tone::Good, [findings.ignored(row.deduplicated)]),
         _ if len == 0 => Status::default(),
         _ if row.has_message_group && row.first_anomaly.is_none() => {

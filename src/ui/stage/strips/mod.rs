@@ -87,7 +87,7 @@ pub fn timed(draw: &mut Draw, view: &StageView, now_ms: Ms, layout: &Layout, tex
 fn heading(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
     let Some(topic) = &view.topic else { return };
     let stored: i64 = view.lanes.iter().map(|lane| lane.max - lane.min).sum();
-    let kind = super::delay_shelf::kind_name(topic.kind);
+    let kind = super::type_name(topic.kind);
     let short = format!("{} · {kind} · {}", topic.name, text.queues(topic.write_queues));
     let whole = format!("{short} · {}", text.messages(&crate::i18n::number(stored)));
     let right = layout.width - GUTTER - if view.other_groups.is_empty() { 0.0 } else { CHOICE_W };

@@ -1,0 +1,48 @@
+//! Messages between their producer and the broker.
+
+use super::boxes::Area as _;
+use super::picture::{Anchor, Picture, Shape};
+use super::Context;
+use crate::ui::stage::layout::Rect;
+
+/// Draws the messages in transit. Those on the same way are lined up across the flow.
+pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
+    let (all, metrics) = (&context.scene.sending, picture.metrics);
+    let ((w, h), gap) = (metrics.token, metrics.gap());
+    let areas: Vec<_> = all.iter().map(|(_, series)| area(picture, series)).collect();
+    let mut taken: Vec<Rect> = Vec::new();
+    for (index, (chip, _)) in all.iter().enumerate() {
+        let Some(area) = areas[index] else { continue };
+        let count =
+            |areas: &[Option<Rect>]| areas.iter().filter(|a| **a == Some(area)).count() as f64;
+        let position = count(&areas[..index]) - (count(&areas) - 1.0) / 2.0;
+        let at = |position: f64| {
+            let rect = area.centred(w, h);
+            match metrics.is_vertical {
+                true => Rect { x: rect.x + position * (w + gap), ..rect },
+                false => Rect { y: rect.y + position * (h + gap), ..rect },
+            }
+        };
+        let is_free = |rect: &Rect| {
+            let is_inside = rect.x >= 0.0
+                && rect.right() <= metrics.width
+                && rect.y >= 0.0
+                && rect.bottom() <= metrics.height;
+            is_inside && taken.iter().all(|other| other.overlap(rect) == 0.0)
+        };
+        let mut nearby =
+            [0.0, 1.0, -1.0, 2.0, -2.0, 3.0, -3.0].into_iter().map(|step| at(position + step));
+        let Some(rect) = nearby.find(is_free) else { continue };
+        taken.push(rect);
+        picture.remove_below(rect, |shape| matches!(shape, Shape::Letter(..) | Shape::Text(..)));
+        picture.add(Shape::Sending(chip.clone()), rect);
+        picture.anchor(Anchor::Sending(chip.name.msg), rect);
+    }
+}
+
+/// Returns the area in which the tokens of a series rest: its route, or the gap before the broker.
+pub(crate) fn area(picture: &Picture, series: &str) -> Option<Rect> {
+    picture
+        .find(|anchor| matches!(anchor, Anchor::Route(own, _) if own == series))
+        .or_else(|| picture.at(&Anchor::Transit))
+}

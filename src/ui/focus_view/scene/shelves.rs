@@ -1,0 +1,139 @@
+//! The places on the broker where messages wait outside their queue: delay levels, half messages and
+//! dead letters.
+
+use lockstep_sim::base::compact_sort::CompactSort as _;
+use lockstep_sim::base::ids::{Ms, MsgId};
+use lockstep_view::itinerary::Station;
+use lockstep_view::stage::{LevelView, StageView, TokenLocation, TokenState};
+
+use super::{Chip, Face, Rank, Shelf, ShelfKind, Source, Status, Strip, Tone, IN_USE, UNUSED};
+
+/// Most messages of a delay level that are projected.
+const MAX_DELAYED: usize = 32;
+
+pub(crate) fn ruler(source: &Source<'_>, views: &[StageView]) -> Vec<(String, bool)> {
+    let levels = views.first().into_iter().flat_map(|view| &view.shelf.levels);
+    let is_used = |level: &LevelView| source.outline.levels.contains(&level.level);
+    let ruler: Vec<_> =
+        levels.filter(|level| level.level > 0).map(|l| (l.text.to_string(), is_used(l))).collect();
+    Some(ruler).filter(|ruler| ruler.iter().any(|level| level.1)).unwrap_or_default()
+}
+
+/// Returns the delay levels that the run uses, and its half messages.
+pub(crate) fn shelves(source: &Source<'_>, views: &[StageView]) -> Vec<Shelf> {
+    let Some(view) = views.first() else { return Vec::new() };
+    let mut levels = source.outline.levels.clone();
+    let occupied = view.shelf.levels.iter().filter(|level| level.count > 0).map(|l| l.level);
+    levels.extend(occupied.filter(|level| !source.outline.levels.contains(level)));
+    levels.retain(|_| source.cue.reserved.delay_levels);
+    let mut shelves: Vec<Shelf> = levels.into_iter().map(|l| level(source, views, l)).collect();
+    if source.outline.has_half_messages || view.halves > 0 {
+        let view = views.iter().find(|view| view.halves > 0).unwrap_or(view);
+        let is_half = |at| matches!(at, TokenLocation::Half { .. });
+        let title = source.stage_text().half_messages().to_owned();
+        shelves.push(shelf(
+            source,
+            ShelfKind::Half,
+            vec![title],
+            view.halves,
+            chips(source, view, &is_half),
+        ));
+    }
+    shelves
+}
+
+fn level(source: &Source<'_>, views: &[StageView], number: u8) -> Shelf {
+    let view = &views[0];
+    let level = view.shelf.levels.iter().find(|level| level.level == number);
+    let titles = match (number, level) {
+        (0, _) => vec![source.text().timer_wheel().to_owned()],
+        (_, None) => vec![source.text().level_number(number.into())],
+        (_, Some(level)) => vec![
+            source.text().level(number.into(), &level.text),
+            source.text().level_number(number.into()),
+            level.text.to_string(),
+        ],
+    };
+    let delayed = delayed(source, number);
+    let chips = match number {
+        0 => chips(source, view, &|at| matches!(at, TokenLocation::Shelf { level: 0, .. })),
+        _ => {
+            let face = Face::Token(TokenState::Scheduled);
+            delayed.iter().map(|(msg, _)| source.chip(&source.name(*msg), face)).collect()
+        }
+    };
+    let count = level.map_or(0, |level| level.count);
+    let mut shelf = shelf(source, ShelfKind::Delay(number), titles, count, chips);
+    if let Some((level, due_ms)) = level.and_then(|level| Some((level, level.due_ms?))) {
+        let until_ms = delayed.get(shelf.strip.anchor).map_or(due_ms, |(_, due_ms)| *due_ms);
+        shelf.wait = Some((until_ms - level.delay_ms, until_ms));
+        shelf.status = source.time_left(Tone::Waiting, until_ms);
+        let is_next = view.shelf.next.as_ref().is_some_and(|next| next.1 == due_ms);
+        let destination = |view: &StageView| Some(view.lanes[view.shelf.lane?].queue);
+        shelf.destination = views.iter().find_map(destination).filter(|_| is_next);
+    }
+    shelf
+}
+
+/// Returns the first messages of a delay level on all brokers, with their due times.
+fn delayed(source: &Source<'_>, level: u8) -> Vec<(MsgId, Ms)> {
+    let is_leaving =
+        |msg| source.legs.iter().any(|leg| leg.msg == msg && matches!(leg.from, Station::Delay(_)));
+    let brokers = source.world.brokers.iter().filter(|_| level > 0);
+    let all = brokers.flat_map(|broker| broker.waiting_under(level).take(MAX_DELAYED));
+    let mut all: Vec<_> = all.map(|(record, due_ms)| (record.msg, due_ms)).collect();
+    all.retain(|(msg, _)| !is_leaving(*msg));
+    all.order_by_key(|(_, due_ms)| *due_ms);
+    all
+}
+
+pub(crate) fn dead_letters(source: &Source<'_>, views: &[StageView]) -> Option<Shelf> {
+    let view = views.iter().find(|view| view.tray.count > 0).or(views.first())?;
+    if !source.cue.reserved.dead_letters {
+        return None;
+    }
+    let title = source.stage_text().dead_letters();
+    let owner = view.group.as_ref().filter(|_| view.groups.len() > 1 && view.tray.count > 0);
+    let owned =
+        owner.map(|group| source.stage_text().joined(title, &source.display_name(&group.name)));
+    let titles = owned.into_iter().chain([title.to_owned()]).collect();
+    let chips = chips(source, view, &|at| matches!(at, TokenLocation::Tray { .. }));
+    let shelf = shelf(source, ShelfKind::Dead, titles, view.tray.count, chips);
+    Some(Shelf { is_of_other_group: view.group != views[0].group, ..shelf })
+}
+
+fn chips(
+    source: &Source<'_>,
+    view: &StageView,
+    is_here: &dyn Fn(TokenLocation) -> bool,
+) -> Vec<Chip> {
+    let tokens = view.tokens.iter().filter(|token| is_here(token.place));
+    tokens.map(|token| source.chip(&token.name, Face::Token(token.state))).collect()
+}
+
+fn shelf(
+    source: &Source<'_>,
+    kind: ShelfKind,
+    titles: Vec<String>,
+    count: u32,
+    chips: Vec<Chip>,
+) -> Shelf {
+    let len = count as usize;
+    let mut strip = Strip { chips, len, final_len: len.max(1), ..Strip::default() };
+    strip.anchor = source.cue.messages().find_map(|msg| strip.position(msg)).unwrap_or(0);
+    let named =
+        source.cue.rank(|target| target.message().and_then(|m| strip.position(m)).is_some());
+    let usual: Rank = if len > 0 { IN_USE } else { UNUSED };
+    let status = if len == 0 { source.text().empty().to_owned() } else { len.to_string() };
+    let status = Status::new(Tone::Quiet, [status]);
+    Shelf {
+        kind,
+        titles,
+        status,
+        is_of_other_group: false,
+        wait: None,
+        destination: None,
+        strip,
+        rank: named.unwrap_or(usual),
+    }
+}

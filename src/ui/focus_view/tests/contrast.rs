@@ -1,0 +1,45 @@
+//! The exercise's rows before and after a change.
+
+use lockstep_view::processed::Mark;
+
+use super::super::contrast::{Contrast, Outcomes};
+use super::Player;
+
+const ORDERS: &str = "topic t FIFO 1 queue\ngroup g reads t orderly\nproducer p1\nconsumer c1 in g\nat 3s p1 sends A1\n";
+
+fn between(before: &str, after: &str) -> Option<Contrast> {
+    let outcomes = |text| Outcomes::of(&lockstep_scenario::load(text).unwrap());
+    Contrast::of(&outcomes(before), &outcomes(after), None)
+}
+
+#[test]
+fn the_exercise_contrasts_the_first_difference() {
+    let contrast = |id: &str| {
+        let text = Player::lesson(id).scenario.text;
+        between(&text, &lockstep_scenario::solution(&text).unwrap()).unwrap()
+    };
+    let order = contrast("03-1-demo-concurrent");
+    assert!(matches!(order.before[0].mark, Mark::OutOfOrder { .. }));
+    assert_eq!(order.after.iter().map(|o| &*o.label).collect::<Vec<_>>(), ["A0", "A1", "A2"]);
+    assert_eq!(order.times, None);
+    assert_eq!(
+        contrast("07-1-unpaid-order-30m").times.map(|ms| ms.map(|ms| ms / 60_000)),
+        Some([31, 21])
+    );
+}
+
+#[test]
+fn equal_rows_and_rows_that_one_run_lacks_are_not_contrasted() {
+    assert_eq!(between(ORDERS, ORDERS), None);
+    let second_group = format!("{ORDERS}group h reads t orderly\nconsumer c2 in h\n");
+    assert_eq!(between(&second_group, ORDERS), None);
+    assert_eq!(between(&format!("{ORDERS}at 4s p1 sends B1\n"), ORDERS), None);
+}
+
+#[test]
+fn a_message_that_was_rejected_before_the_change_is_contrasted() {
+    let rejected = format!("series A without message-group\n{ORDERS}")
+        .replace("producer p1", "producer p1 to t, type-check off");
+    let contrast = between(&rejected, ORDERS).unwrap();
+    assert_eq!((contrast.before.len(), contrast.after.len()), (0, 1));
+}

@@ -1,0 +1,131 @@
+//! Tests of the diagram, and the player that they share.
+
+#![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
+
+mod contrast;
+mod geometry;
+mod states;
+mod subjects;
+
+use lockstep_sim::session::Session;
+use lockstep_view::history::History;
+use lockstep_view::processed::Processed;
+
+use super::layout::{Picture, Shape, Viewport};
+use super::scene::{Cue, Outline, Scene, Source};
+use crate::i18n::Locale;
+use crate::state::lesson::scenario::Scenario;
+use crate::state::lesson::stops::Stop;
+
+const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
+
+/// The diagram areas of a desktop, a slide and a phone, and then of a laptop and an embed.
+const VIEWPORTS: [Viewport; 5] = [
+    Viewport { size: (1_440.0, 648.0), is_slide: false },
+    Viewport { size: (1_280.0, 480.0), is_slide: true },
+    Viewport { size: (390.0, 612.0), is_slide: false },
+    Viewport { size: (1_024.0, 450.0), is_slide: false },
+    Viewport { size: (600.0, 230.0), is_slide: false },
+];
+
+/// A lesson that is moved from stop to stop.
+struct Player {
+    scenario: Scenario,
+    session: Session,
+    outline: Outline,
+}
+
+impl Player {
+    fn new(text: &str) -> Self {
+        let scenario = Scenario::read("", text).unwrap();
+        let program = &scenario.program;
+        let session = Session::new(program.seed, program.model.clone(), program.journal());
+        Self { outline: Outline::of(&session, program.until_ms), scenario, session }
+    }
+
+    fn lesson(id: &str) -> Self {
+        Self::new(LESSONS.iter().find(|lesson| lesson.0 == id).unwrap().1)
+    }
+
+    fn scene(&mut self, (stop, now_ms): (Stop, i64), locale: Locale) -> (Scene, Cue) {
+        self.session.seek_time(now_ms);
+        let (scenario, session, outline) = (&self.scenario, &self.session, &self.outline);
+        let (world, mut history, mut processed) =
+            (session.world(), History::default(), Processed::default());
+        history.update(session.facts(), 0, &|id| world.clients.get(id.index()).map(|c| c.group()));
+        processed.feed(session);
+        let place = match stop {
+            Stop::Step(index) => (1, Some(index), None),
+            Stop::Question(index) => (1, scenario.beat_at(now_ms), Some(index)),
+            _ => (1, None, None),
+        };
+        let mut follower = crate::state::lesson::follower::Follower::default();
+        let group = follower.follow(place, scenario, session, 0).unwrap_or(0);
+        let subscriptions = world.shared.names.groups.get(group).map(|group| &group.subscriptions);
+        let topic = subscriptions.and_then(|all| Some(all.first()?.topic));
+        let cue = Cue::new(scenario, outline, (stop, true), topic, locale);
+        let (history, processed, legs) = (&history, &processed, &[]);
+        let source = Source {
+            scenario,
+            session,
+            world,
+            now_ms,
+            history,
+            processed,
+            outline,
+            cue: &cue,
+            group,
+            topic,
+            legs,
+            locale,
+        };
+        (Scene::of(&source), cue)
+    }
+
+    /// Returns the desktop picture of a stop.
+    fn picture(&mut self, stop: Stop, now_ms: i64) -> Picture {
+        let (scene, cue) = self.scene((stop, now_ms), Locale::En);
+        Picture::of(&scene, &cue, VIEWPORTS[0], Locale::En)
+    }
+
+    /// Returns the desktop picture of a step, counted from 0.
+    fn step(&mut self, index: usize) -> Picture {
+        self.picture(Stop::Step(index), self.scenario.program.beats[index].at_ms)
+    }
+
+    /// Returns the texts of the desktop picture at a time.
+    fn texts(&mut self, now_ms: i64) -> Vec<String> {
+        texts(&self.picture(Stop::Outcome, now_ms))
+    }
+}
+
+/// Starts a scenario with one queue, an orderly consumer group `g` and a producer `p1`.
+fn one_queue(rest: &str) -> Player {
+    Player::new(&format!(
+        "topic t FIFO 1 queue\ngroup g reads t orderly, from first\nproducer p1\n{rest}"
+    ))
+}
+
+/// Like [`one_queue`], for ordered POP with a scripted `SimpleConsumer` `c1`.
+fn simple_consumer(rest: &str) -> Player {
+    Player::new(&format!("topic t FIFO 1 queue\ngroup g reads t fifo, retry-max-times 2\nproducer p1\nconsumer c1 in g simple\n{rest}"))
+}
+
+fn texts(picture: &Picture) -> Vec<String> {
+    let text = |shape: &Shape| match shape {
+        Shape::Text(_, _, words) => Some(words.text.clone()),
+        _ => None,
+    };
+    picture.items.iter().filter_map(|item| text(&item.shape)).collect()
+}
+
+/// Asserts that each of `present` is one of the texts, and that none of `absent` is part of one.
+#[track_caller]
+fn assert_texts(texts: &[String], present: &[&str], absent: &[&str]) {
+    for wanted in present {
+        assert!(texts.iter().any(|text| text == wanted), "no {wanted:?} in {texts:?}");
+    }
+    for unwanted in absent {
+        assert!(!texts.iter().any(|text| text.contains(unwanted)), "{unwanted:?} in {texts:?}");
+    }
+}

@@ -1,0 +1,80 @@
+//! The words for the states of messages, queues and rows agree with the run.
+
+use super::{assert_texts, one_queue, simple_consumer, texts, Player};
+use crate::i18n::Locale;
+use crate::state::lesson::stops::Stop;
+
+const RECEIVES: &str = "c1 receives max-message-num 10, invisible-duration 10s, await-duration 5s";
+
+#[test]
+fn a_queue_is_stalled_only_after_it_has_had_a_consumer() {
+    let mut player =
+        one_queue("at 1s p1 sends A1\nat 5s c1 joins g\nat 10s c1 stops\nat 11s p1 sends A2\n");
+    assert_texts(&player.texts(2_000), &["1 waiting", "ready"], &["talled"]);
+    assert_texts(&player.texts(12_000), &["stalled, 1 waiting", "Stalled"], &[]);
+}
+
+#[test]
+fn a_simple_consumer_that_holds_a_message_is_not_stalled() {
+    let mut player =
+        simple_consumer(&format!("at 0s p1 sends A1\nat 1s {RECEIVES}\nat 3s c1 crashes\n"));
+    assert_texts(&player.texts(2_000), &["Received"], &["talled"]);
+    assert_texts(&player.texts(4_000), &["Stalled"], &[]);
+}
+
+#[test]
+fn a_row_is_stalled_by_the_queues_of_its_own_consumer_group() {
+    for (failing, wanted) in [("g", ["Stalled", "1 in order"]), ("h", ["1 in order", "Stalled"])] {
+        let mut player = one_queue(&format!(
+            "group h reads t orderly\nconsumer c1 in g\nconsumer c2 in h\nat 0s A2 takes 20s, in {}\n\
+             at 0s A2 fails always, in {failing}\nat 3s p1 sends A1 A2 A3\n",
+            if failing == "g" { "h" } else { "g" }
+        ));
+        let (scene, _) = player.scene((Stop::Outcome, 5_500), Locale::En);
+        let statuses: Vec<_> = scene.rows.iter().map(|row| &row.status.words[0].text).collect();
+        assert_eq!(statuses, wanted);
+        assert_texts(&player.texts(5_500), &["Queue, seen by g"], &[]);
+    }
+}
+
+#[test]
+fn a_row_that_has_passed_over_a_message_gets_no_tick() {
+    let mut player = simple_consumer(&format!(
+        "at 0s p1 sends A1 A2 A3\nat 1s {RECEIVES}\nat 2s c1 acks A1\nat 3s c1 acks A3\n"
+    ));
+    assert_texts(&player.texts(4_000), &["A2 not processed yet"], &["2 in order"]);
+}
+
+#[test]
+fn a_held_message_has_its_own_attempt_and_leaves_as_a_dead_letter() {
+    let receives = [1, 11, 21, 31].map(|at| format!("at {at}s {RECEIVES}\n")).concat();
+    let mut player = simple_consumer(&format!(
+        "at 0s p1 sends A1\nat 2s p1 sends A2\n{receives}run until 40s\nbeat 22s A2 again.\n"
+    ));
+    assert_texts(&texts(&player.step(0)), &["Attempt 2"], &["Attempt 3"]);
+    assert_texts(&player.texts(32_000), &["dead", "Attempt 3"], &["is over", "expired"]);
+}
+
+#[test]
+fn a_message_that_was_sent_back_is_not_processed() {
+    let mut player = Player::new(
+        "topic t NORMAL 1 queue\ngroup g reads t concurrent\nproducer p1\nconsumer c1 in g\n\
+         at 0s A1 fails always\nat 3s p1 sends A1\n",
+    );
+    assert_texts(&player.texts(5_000), &["failed"], &["processed"]);
+}
+
+#[test]
+fn a_message_that_a_filter_discarded_is_not_waiting() {
+    let mut player = one_queue("consumer c1 in g reads t tagged a\nat 3s p1 sends A1, tag b\n");
+    assert_texts(&player.texts(3_200), &["skipped"], &["waiting", "ready"]);
+}
+
+#[test]
+fn a_row_explains_the_named_message_that_was_overtaken() {
+    let mut player = Player::new(
+        "topic t FIFO 1 queue\ngroup g reads t concurrent, handles in 1s\nproducer p1\nconsumer c1 in g\n\
+         at 0s A1 A3 takes 2s\nat 3s p1 sends A1 A2\nat 6s p1 sends A3 A4\nbeat 9s A3 is late.\n",
+    );
+    assert_texts(&texts(&player.step(0)), &["A4 finished before A3"], &[]);
+}

@@ -1,0 +1,127 @@
+//! The things that a lesson is about are drawn, and the others are not.
+
+use lockstep_sim::base::ids::MsgId;
+
+use super::super::layout::{Anchor, Shape};
+use super::{assert_texts, one_queue, texts, Player};
+use crate::state::lesson::stops::Stop;
+
+#[test]
+fn the_events_that_lessons_are_about_are_drawn() {
+    let cases: [(&str, i64, &[&str]); 8] = [
+        ("03-1-demo-concurrent", 33_000, &["Thread 1", "Thread 6", "A5 finished before A0"]),
+        ("04-1-kill-minus-nine", 27_000, &["killed", "held by c1", "Waits for q1", "lock refused"]),
+        ("04-1-kill-minus-nine", 83_000, &["A22 processed again"]),
+        ("05-1-poison-message", 5_000, &["q1 paused"]),
+        ("06-2-invisible-time", 15_000, &["Ack rejected", "error 40013"]),
+        ("07-1-unpaid-order-30m", 300_000, &["Level 16 · 30m", "25 m 3 s left"]),
+        ("08-3-reset-while-it-runs", 15_000, &["reset to 4"]),
+        ("08-3-reset-while-it-runs", 57_000, &["Discarded"]),
+    ];
+    for (id, at_ms, wanted) in cases {
+        let texts = Player::lesson(id).texts(at_ms);
+        for text in wanted {
+            assert!(
+                texts.iter().any(|drawn| drawn == text),
+                "{id} at {at_ms}: no {text:?} in {texts:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_scenario_gets_only_the_parts_that_its_run_uses() {
+    let simple = "topic t FIFO 1 queue\ngroup g reads t orderly\nproducer p1\nconsumer c1 in g\nat 2s p1 sends A1\n";
+    let texts = Player::new(simple).texts(3_000);
+    for part in ["Routing", "Lock", "Broker", "Dead letters", "Thread 1"] {
+        assert!(!texts.iter().any(|text| text == part), "{part} in {texts:?}");
+    }
+    let texts = Player::new(&simple.replace("1 queue", "64 queues")).texts(3_000);
+    assert!(texts.iter().any(|text| text == "Routing"));
+    assert!(texts.iter().any(|text| text.ends_with("more queues")), "{texts:?}");
+}
+
+#[test]
+fn a_queue_that_left_the_route_is_drawn_while_it_holds_messages() {
+    let mut player = Player::new(
+        "topic t FIFO 4 queues\nseries C message-group 2\ngroup g reads t orderly, from first\n\
+         producer p1 selects by modulo\nat 1s p1 sends C1 C2\nat 2s t 2 queues\nat 3s c1 joins g\n",
+    );
+    let texts = player.texts(6_000);
+    assert_texts(&texts, &["q2"], &["q3"]);
+    assert!(texts.iter().any(|text| text.starts_with("not in the route")), "{texts:?}");
+}
+
+#[test]
+fn a_delay_level_shows_the_named_message_with_its_own_countdown() {
+    let picture = one_queue(
+        "at 1s p1 sends A1 A2, delay level 3\nat 4s p1 sends A3, delay level 3\nbeat 5s A3 waits.\n",
+    )
+    .step(0);
+    assert!(picture.at(&Anchor::Shelved(MsgId(2))).is_some());
+    assert_texts(&texts(&picture), &["9 s left"], &[]);
+}
+
+#[test]
+fn deleted_messages_are_marked_and_do_not_count_as_waiting() {
+    let texts = Player::lesson("core-05-consumer-offsets").texts(61_000);
+    assert_texts(&texts, &["deleted"], &["2 waiting"]);
+}
+
+#[test]
+fn empty_queues_and_idle_consumers_are_drawn_if_they_fit() {
+    let consumers: String = (1..=5).map(|n| format!("consumer c{n} in g\n")).collect();
+    let mut player = Player::new(&format!(
+        "topic t FIFO 4 queues\ngroup g reads t orderly\nproducer p1 selects queue 0\n{consumers}at 3s p1 sends A1\n"
+    ));
+    let wanted = ["Queues of topic t", "q3", "Serves q3", "c5", "no queue"];
+    assert_texts(&player.texts(5_000), &wanted, &["more"]);
+}
+
+#[test]
+fn hidden_tasks_are_counted() {
+    let mut player = Player::new(
+        "topic t NORMAL 1 queue\ngroup g reads t concurrent, handles in 5s\nproducer p1\nconsumer c1 in g\nat 3s p1 sends A1..A10\n",
+    );
+    let texts = player.texts(4_000);
+    let shown = texts.iter().filter(|text| text.starts_with("Thread")).count();
+    assert_texts(&texts, &[&format!("concurrent · +{}", 10 - shown)], &[]);
+}
+
+#[test]
+fn the_exercise_keeps_the_parts_of_the_last_step() {
+    let picture = Player::lesson("core-06-queue-ownership").picture(Stop::Exercise, 19_000);
+    assert_texts(&texts(&picture), &["Lock", "held by c2"], &[]);
+}
+
+#[test]
+fn the_invisible_time_is_a_countdown_and_not_a_lock() {
+    let mut player = Player::lesson("core-11-invisible-time");
+    let wanted = ["SimpleConsumer", "Invisible time", "A1 invisible", "7 s left"];
+    assert_texts(&player.texts(6_100), &wanted, &["POP", "Lock"]);
+    assert_texts(&player.texts(14_300), &["is over"], &["handle"]);
+}
+
+#[test]
+fn a_rejected_message_and_the_types_of_topics_are_named() {
+    let mut player = Player::new(
+        "topic t FIFO 1 queue\ntopic n NORMAL 1 queue\nseries P without message-group\n\
+         producer p1 to t, type-check off\nat 1s p1 sends P1\n",
+    );
+    assert_texts(&player.texts(3_000), &["P1 failed", "t q0 (FIFO)", "n q0 (NORMAL)"], &[]);
+}
+
+#[test]
+fn a_row_has_the_letter_of_its_own_topic() {
+    let mut player = Player::new(
+        "topic t FIFO 1 queue\ntopic u FIFO 1 queue\nseries A message-group 0\nseries W message-group 0\n\
+         group g reads t orderly\ngroup h reads u orderly\nproducer p1 to t\nproducer p2 to u\n\
+         at 1s p1 sends A1\nat 1s p2 sends W1\n",
+    );
+    let items = player.picture(Stop::Outcome, 2_000).items.into_iter();
+    let letters = items.filter_map(|item| match item.shape {
+        Shape::Letter(series, _) => Some(series),
+        _ => None,
+    });
+    assert_eq!(letters.collect::<Vec<_>>(), ["A", "W"]);
+}
