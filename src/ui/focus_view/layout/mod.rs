@@ -53,8 +53,10 @@ impl Picture {
         let (text, stage) = (SceneText(locale), StageText(locale));
         let context = Context { scene, cue, text, stage, is_simple, no_status: Status::default() };
         let is_short = is_simple && scene.lanes.iter().all(|lane| lane.strip.final_len <= 3);
-        let mut picture =
-            Self::new(Metrics::new(viewport.size, viewport.is_slide, is_short, &scene.events));
+        let mut picture = Self::new(
+            Metrics::new(viewport.size, viewport.is_slide, is_short, &scene.events),
+            scene.group,
+        );
         match picture.metrics.is_vertical {
             true => vertical::place(&context, &mut picture),
             false => horizontal::place(&context, &mut picture),

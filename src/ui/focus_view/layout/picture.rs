@@ -16,6 +16,8 @@ pub(crate) struct Picture {
     /// From back to front.
     pub items: Vec<Item>,
     anchors: Vec<(Anchor, Rect)>,
+    /// The consumer group whose rows are preferred as targets.
+    group: Option<GroupId>,
     /// The entity and emphasis of the items that are added next.
     pub(super) subject: Option<Subject>,
     pub(super) is_dim: bool,
@@ -132,8 +134,15 @@ pub(crate) enum Anchor {
 }
 
 impl Picture {
-    pub(super) fn new(metrics: Metrics) -> Self {
-        Self { metrics, items: Vec::new(), anchors: Vec::new(), subject: None, is_dim: false }
+    pub(super) fn new(metrics: Metrics, group: Option<GroupId>) -> Self {
+        Self {
+            metrics,
+            items: Vec::new(),
+            anchors: Vec::new(),
+            group,
+            subject: None,
+            is_dim: false,
+        }
     }
 
     pub(super) fn add(&mut self, shape: Shape, rect: Rect) {
@@ -196,7 +205,11 @@ impl Picture {
 
     /// Returns where a target is drawn. A message is where it is most active.
     pub(crate) fn locate(&self, target: Target) -> Option<Rect> {
-        let processed = |msg| self.find(|a| matches!(a, Anchor::Processed(_, own) if *own == msg));
+        let processed = |msg| {
+            let preferred = self.group.and_then(|group| self.at(&Anchor::Processed(group, msg)));
+            preferred
+                .or_else(|| self.find(|a| matches!(a, Anchor::Processed(_, own) if *own == msg)))
+        };
         match target {
             Target::Processed(msg) => processed(msg),
             Target::Entity(Subject::Message(msg)) => self

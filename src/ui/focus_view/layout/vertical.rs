@@ -79,7 +79,9 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     lanes(context, picture, [note, broker, locks]);
     routes(context, picture, routing);
     consumers(context, picture, area.take_top(consumer_h + extra / 2.0));
-    area.take_top(WIRE_H + extra / 2.0);
+    let below = area.take_top(WIRE_H + extra / 2.0);
+    let hidden = scene.consumers.len().checked_sub(COLUMNS).filter(|count| *count > 0);
+    band_heading(picture, below, &[], hidden.map(|n| context.text.more_consumers(n)), COLUMNS);
     let heading = area.take_top(line);
     let count = if has_two_lines { 2 * COLUMNS } else { COLUMNS };
     let shown = strongest(scene.rows.iter().map(|row| row.rank), count);

@@ -85,7 +85,14 @@ impl Builder<'_> {
         );
         let has_crashed = has_ended && status != Some(ProcessStatus::Ended(StopKind::Clean));
         let has_no_queue = status == Some(ProcessStatus::Running) && tasks.is_empty();
-        let usual = if has_crashed { TROUBLED + 1 } else { UNUSED };
+        let mut locks = self.used_lanes().map(|(_, lane)| &lane.lock);
+        let has_lock =
+            locks.any(|lock| matches!(lock, LockView::Held { owner, .. } if Some(*owner) == id));
+        let usual = match (has_crashed, has_lock) {
+            (true, true) => TROUBLED + 1,
+            (true, false) => IN_USE + 3,
+            (false, _) => UNUSED,
+        };
         Consumer {
             id,
             group: self.group,

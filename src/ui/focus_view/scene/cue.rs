@@ -135,8 +135,23 @@ impl Cue {
         let of_goal = goal.into_iter().flat_map(|goal| words(goal.text.get(Lang::En)));
         let of_goal = of_goal.filter_map(|word| entity(word, world, topic));
         let of_goal = of_goal.filter(|subject| matches!(subject, Subject::Queue(_)));
-        let mut targets = Vec::from_iter(pointed);
-        for target in shown.chain(named).chain(of_goal).map(Target::Entity) {
+        let at_ms = match stop {
+            Stop::Step(index) => program.beats.get(index).map(|beat| beat.at_ms),
+            Stop::Question(index) => program.asks.get(index).map(|ask| ask.at_ms),
+            _ => None,
+        };
+        let latest = |msg| at_ms.map_or(msg, |at_ms| outline.latest_send(msg, at_ms));
+        let mut targets = Vec::new();
+        for target in
+            pointed.into_iter().chain(shown.chain(named).chain(of_goal).map(Target::Entity))
+        {
+            let target = match target {
+                Target::Entity(Subject::Message(msg)) => {
+                    Target::Entity(Subject::Message(latest(msg)))
+                }
+                Target::Processed(msg) => Target::Processed(latest(msg)),
+                Target::Entity(_) => target,
+            };
             if !targets.contains(&target) {
                 targets.push(target);
             }

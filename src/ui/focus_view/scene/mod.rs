@@ -68,6 +68,7 @@ impl Scene {
         let mut steps = beats.chain(program.asks.iter().map(|ask| ask.at_ms));
         let producer_names = source.outline.world.shared.names.producers.iter();
         Self {
+            group: views.first().and_then(group_of),
             shows_transit: steps.any(|at_ms| source.outline.has_transit_at(at_ms)),
             queue_headings: broker::headings(source, &views, &lanes),
             producer_names: producer_names.map(|name| source.display_name(name)).collect(),

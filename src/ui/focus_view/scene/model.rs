@@ -6,6 +6,8 @@ use lockstep_view::stage::{Named, SlotState, TokenState};
 /// Everything that the diagram can show at one instant. The layout omits what does not fit.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Scene {
+    /// The consumer group that the step is about.
+    pub group: Option<GroupId>,
     pub producers: Vec<Producer>,
     /// Empty unless a topic has several queues.
     pub routes: Vec<Route>,

@@ -293,6 +293,20 @@ impl Outline {
         }
     }
 
+    /// Returns the message that a label means at a time: the last one with the label of `msg` that
+    /// has been sent, or else `msg`.
+    pub(crate) fn latest_send(&self, msg: MsgId, at_ms: Ms) -> MsgId {
+        let label = |msg| {
+            let message = self.world.shared.message(msg);
+            (message.series, message.number)
+        };
+        let is_sent = |other: &MsgId| {
+            self.sends[other.index()].start.is_some_and(|(_, start_ms)| start_ms <= at_ms)
+        };
+        let sent = (0..self.sends.len() as u32).map(MsgId).filter(is_sent);
+        sent.rev().find(|other| label(*other) == label(msg)).unwrap_or(msg)
+    }
+
     /// Whether a message is between its producer and the broker at a time.
     pub(crate) fn has_transit_at(&self, at_ms: Ms) -> bool {
         self.sends.iter().any(|send| {

@@ -1,9 +1,11 @@
 //! The things that a lesson is about are drawn, and the others are not.
 
-use lockstep_sim::base::ids::MsgId;
+use lockstep_sim::base::ids::{GroupId, MsgId};
 
-use super::super::layout::{Anchor, Shape};
-use super::{assert_texts, one_queue, texts, Player};
+use super::super::layout::{Anchor, Picture, Shape};
+use super::super::scene::Target;
+use super::{assert_texts, one_queue, texts, Player, VIEWPORTS};
+use crate::i18n::Locale;
 use crate::state::lesson::stops::Stop;
 
 #[test]
@@ -124,4 +126,34 @@ fn a_row_has_the_letter_of_its_own_topic() {
         _ => None,
     });
     assert_eq!(letters.collect::<Vec<_>>(), ["A", "W"]);
+}
+
+#[test]
+fn a_label_that_is_sent_twice_means_the_latest_message() {
+    let mut player = one_queue(
+        "consumer c1 in g\nat 3s p1 sends A1\nat 5s p1 sends A1\nbeat 4s A1 once.\nbeat 6s A1 twice.\n",
+    );
+    for (step, at_ms) in [(0, 4_000), (1, 6_000)] {
+        let (_, cue) = player.scene((Stop::Step(step), at_ms), Locale::En);
+        assert_eq!(cue.targets[0].message(), Some(MsgId(step as u32)));
+    }
+}
+
+#[test]
+fn a_processed_message_is_marked_in_the_row_of_the_shown_group() {
+    let picture = one_queue(
+        "group h reads t orderly\nconsumer c1 in g\nconsumer c2 in h\nat 3s p1 sends A1\nbeat 5s Done.\nshow group g\n",
+    )
+    .step(0);
+    let [own, other] = [0, 1].map(|group| picture.at(&Anchor::Processed(GroupId(group), MsgId(0))));
+    assert!(own.is_some() && other.is_some());
+    assert_eq!(picture.locate(Target::Processed(MsgId(0))), own);
+}
+
+#[test]
+fn a_phone_counts_the_consumers_that_it_leaves_out() {
+    let consumers: String = (1..=4).map(|n| format!("consumer c{n} in g\n")).collect();
+    let (scene, cue) = one_queue(&consumers).scene((Stop::Outcome, 3_000), Locale::En);
+    let picture = Picture::of(&scene, &cue, VIEWPORTS[2], Locale::En);
+    assert_texts(&texts(&picture), &["2 more consumers"], &[]);
 }
