@@ -115,6 +115,8 @@ pub(crate) enum Anchor {
     Route(String, Option<MessageQueue>),
     /// The gap between the producers and the broker.
     Transit,
+    /// The table of delay levels.
+    Ruler,
     Shelf(ShelfKind),
     Lane(MessageQueue),
     /// A position in a queue, by offset.

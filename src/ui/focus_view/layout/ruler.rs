@@ -1,7 +1,7 @@
 //! The table of delay levels.
 
 use super::boxes::Area as _;
-use super::picture::{Align, Picture, Shape, Style};
+use super::picture::{Align, Anchor, Picture, Shape, Style};
 use super::text::width;
 use super::Metrics;
 use crate::ui::stage::layout::Rect;
@@ -29,6 +29,7 @@ pub(crate) fn draw(picture: &mut Picture, levels: &[Level], mut band: Rect) {
     if lines == 0 {
         return;
     }
+    picture.anchor(Anchor::Ruler, band);
     let mut axis = Path::at(band.x, band.y + h).h(band.right());
     for chunk in levels.chunks(levels.len().div_ceil(lines).max(1)) {
         let mut line = band.take_top(metrics.line());

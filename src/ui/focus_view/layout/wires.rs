@@ -107,8 +107,8 @@ impl Wires<'_> {
     fn sends(&mut self) {
         let scene = self.context.scene;
         // On a phone, the delay levels lie between the producer and the queues.
-        let top =
-            self.picture.find(|a| matches!(a, Anchor::Shelf(_))).filter(|_| self.is_vertical());
+        let shelf = || self.picture.find(|a| matches!(a, Anchor::Shelf(_)));
+        let top = self.picture.at(&Anchor::Ruler).or_else(shelf).filter(|_| self.is_vertical());
         let entry = |wires: &Self, lane: &Lane| {
             let (x, y) = wires.write_point(lane)?;
             Some((x, top.map_or(y, |shelf| shelf.y - wires.picture.metrics.gap())))

@@ -225,12 +225,10 @@ impl Builder<'_> {
         let (text, stage) = (self.source.text(), self.source.stage_text());
         let name = stage.lane(lane);
         // Queues of different brokers have the same numbers.
+        let broker = &self.source.world.shared.names.brokers[lane.queue.broker.index()];
         let title = match self.views[0].brokers.len() {
             ..=1 => text.serves(name),
-            _ => format!(
-                "{} {name}",
-                self.source.world.shared.names.brokers[lane.queue.broker.index()]
-            ),
+            _ => stage.joined(name, broker),
         };
         let mut task = self.idle(title, vec![lane.queue]);
         let mut wait = |note: &str, link| {
