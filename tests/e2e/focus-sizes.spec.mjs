@@ -75,7 +75,8 @@ for (const [name, wanted] of Object.entries(WINDOWS)) {
           if (name === 'slide' && id === LESSONS[0]) await page.keyboard.press('p');
           const dots = page.locator('.caption-dots > i');
           const count = await dots.count();
-          expect(count).toBeGreaterThan(6);
+          // The shortest lessons have three steps, and slides have no takeaway.
+          expect(count).toBeGreaterThan(name === 'slide' ? 5 : 6);
           for (let stop = 0; stop < count; stop += 1) {
             await (name === 'slide' || stop === 0 ? dots.nth(stop).click() : skipToNext(page));
             await settled(page);
