@@ -65,7 +65,7 @@ fn point(picture: &mut Picture, text: &str, subject: Rect, is_alert: bool) {
         }
     }
     let Some((_, rect, lines)) = best else { return };
-    picture.remove_below(rect, |shape| matches!(shape, Shape::Text(..)));
+    picture.remove_below(rect, |shape| matches!(shape, Shape::Text(..) | Shape::Letter(..)));
     let class = if is_alert { "callout is-alert" } else { "callout" };
     picture.add(Shape::Panel(class, metrics.px * 0.55), rect);
     picture.add(Shape::Path(class, pointer(rect, subject).z()), Rect::default());

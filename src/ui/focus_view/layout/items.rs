@@ -420,8 +420,8 @@ impl Context<'_> {
         } else {
             picture.label(title, Style::Strong, Align::Start, &row.title);
         }
-        // Each line has its ordinals below it, and room for a badge above.
-        let pitch = metrics.token.1 + metrics.line() + 3.0 * metrics.gap();
+        // Between the lines is room for the ordinals, or for a callout and a badge.
+        let pitch = metrics.token.1 + 2.0 * (metrics.line() + metrics.gap());
         let lines = (((rest.h - 2.0 * metrics.line()) / pitch) as usize).clamp(1, MAX_ROW_LINES);
         let cells = strip::window(picture, &row.strip, rest, (lines, pitch));
         for cell in &cells {

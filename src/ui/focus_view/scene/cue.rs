@@ -112,7 +112,9 @@ impl Cue {
         };
         let of_step =
             |(line, text): (u32, &Text)| Parts::of(scenario, outline, Some((line, &[text][..])));
-        let usual = Parts::of(scenario, outline, None);
+        // Where no step describes the run, the first step's declarations apply.
+        let first = beats.clone().next().map(|(line, _)| (line, &[][..]));
+        let usual = Parts::of(scenario, outline, first);
         // The exercise keeps the parts of the last step, and adds those that its control names.
         let of_exercise = beats.clone().next_back().map_or(usual, |(line, text)| {
             let control = scenario.presentation().control().map_or(text, |control| &control.name);

@@ -102,7 +102,7 @@ impl Player {
 /// Starts a scenario with one queue, an orderly consumer group `g` and a producer `p1`.
 fn one_queue(rest: &str) -> Player {
     Player::new(&format!(
-        "topic t FIFO 1 queue\ngroup g reads t orderly, from first\nproducer p1\n{rest}"
+        "topic t FIFO 1 queue\ngroup g reads t orderly, from first\nproducer p1 selects by hash\n{rest}"
     ))
 }
 

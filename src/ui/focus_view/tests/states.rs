@@ -58,7 +58,7 @@ fn a_held_message_has_its_own_attempt_and_leaves_as_a_dead_letter() {
 #[test]
 fn a_message_that_was_sent_back_is_not_processed() {
     let mut player = Player::new(
-        "topic t NORMAL 1 queue\ngroup g reads t concurrent\nproducer p1\nconsumer c1 in g\n\
+        "topic t FIFO 1 queue\ngroup g reads t concurrent\nproducer p1\nconsumer c1 in g\n\
          at 0s A1 fails always\nat 3s p1 sends A1\n",
     );
     assert_texts(&player.texts(5_000), &["failed"], &["processed"]);
@@ -66,8 +66,8 @@ fn a_message_that_was_sent_back_is_not_processed() {
 
 #[test]
 fn a_message_that_a_filter_discarded_is_not_waiting() {
-    let mut player = one_queue("consumer c1 in g reads t tagged a\nat 3s p1 sends A1, tag b\n");
-    assert_texts(&player.texts(3_200), &["skipped"], &["waiting", "ready"]);
+    let mut player = one_queue("consumer c1 in g reads t tagged a\nat 2s c2 joins g reads t tagged b\nat 5s p1 sends A1, tag b\n");
+    assert_texts(&player.texts(5_200), &["skipped"], &["waiting", "ready"]);
 }
 
 #[test]

@@ -40,7 +40,7 @@ fn a_scenario_gets_only_the_parts_that_its_run_uses() {
     }
     let texts = Player::new(&simple.replace("1 queue", "64 queues")).texts(3_000);
     assert!(texts.iter().any(|text| text == "Routing"));
-    assert!(texts.iter().any(|text| text.ends_with("more queues")), "{texts:?}");
+    assert_texts(&texts, &["63 empty queues"], &[]);
 }
 
 #[test]
@@ -83,11 +83,12 @@ fn empty_queues_and_idle_consumers_are_drawn_if_they_fit() {
 #[test]
 fn hidden_tasks_are_counted() {
     let mut player = Player::new(
-        "topic t NORMAL 1 queue\ngroup g reads t concurrent, handles in 5s\nproducer p1\nconsumer c1 in g\nat 3s p1 sends A1..A10\n",
+        "topic t FIFO 1 queue\ngroup g reads t concurrent, handles in 5s\nproducer p1\nconsumer c1 in g\nat 3s p1 sends A1..A10\n",
     );
     let texts = player.texts(4_000);
     let shown = texts.iter().filter(|text| text.starts_with("Thread")).count();
-    assert_texts(&texts, &[&format!("concurrent · +{}", 10 - shown)], &[]);
+    let count = format!("concurrent · +{}", 10 - shown);
+    assert!(texts.iter().any(|text| text.starts_with(&count)), "{texts:?}");
 }
 
 #[test]
