@@ -7,8 +7,10 @@ mod items;
 mod metrics;
 mod paths;
 mod picture;
+mod ruler;
 mod strip;
 mod text;
+mod transit;
 mod vertical;
 mod wires;
 
@@ -51,23 +53,16 @@ impl Picture {
         let (text, stage) = (SceneText(locale), StageText(locale));
         let context = Context { scene, cue, text, stage, is_simple, no_status: Status::default() };
         let is_short = is_simple && scene.lanes.iter().all(|lane| lane.strip.final_len <= 3);
-        let mut picture =
-            Self::new(Metrics::new(viewport.size, viewport.is_slide, is_short, &scene.events));
+        let mut picture = Self::new(
+            Metrics::new(viewport.size, viewport.is_slide, is_short, &scene.events),
+            scene.group,
+        );
         match picture.metrics.is_vertical {
             true => vertical::place(&context, &mut picture),
             false => horizontal::place(&context, &mut picture),
         }
         wires::draw(&context, &mut picture);
-        let (w, h) = picture.metrics.token;
-        for (chip, series) in &scene.sending {
-            if let Some(rect) = paths::in_transit(&picture, series) {
-                let rect = rect.centred(w, h);
-                picture.remove_below(rect, |shape| {
-                    matches!(shape, Shape::Letter(..) | Shape::Text(..) | Shape::Sending(_))
-                });
-                picture.add(Shape::Sending(chip.clone()), rect);
-            }
-        }
+        transit::draw(&context, &mut picture);
         callout::draw(&context, &mut picture);
         picture
     }
