@@ -31,15 +31,3 @@ export async function skipToNext(page) {
   });
   await settled(page);
 }
-
-/** Makes each animation frame count as 40 ms, so that pacing does not depend on the machine. */
-export const fixFrameRate = (page) =>
-  page.addInitScript(() => {
-    const request = window.requestAnimationFrame.bind(window);
-    let [frames, last] = [0, -1];
-    window.requestAnimationFrame = (callback) =>
-      request((now) => {
-        if (now !== last) [frames, last] = [frames + 1, now];
-        callback(frames * 40);
-      });
-  });

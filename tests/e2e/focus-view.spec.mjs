@@ -3,11 +3,12 @@ import { readFileSync } from 'node:fs';
 
 import AxeBuilder from '@axe-core/playwright';
 
-import { caption, fixFrameRate, next, openAt, settled, skipToNext } from './focus-view.mjs';
+import { caption, next, openAt, settled, skipToNext } from './focus-view.mjs';
+import { fixFrameTime } from './frame-clock.mjs';
 import { expect, openText, state, test, until } from './page.mjs';
 
 test.use({ pacing: null, chosenScreen: null, viewport: { width: 1440, height: 900 } });
-test.beforeEach(({ page }) => fixFrameRate(page));
+test.beforeEach(({ page }) => fixFrameTime(page, 40));
 
 const POISON = '05-1-poison-message';
 const NO_STEPS = 'topic t FIFO 2 queues\ngroup g reads t orderly\nproducer p1\nconsumer c1 in g\nat 2s p1 sends A1 A2\n';

@@ -1,5 +1,6 @@
 // No caption appears before its event is drawn. Every animation frame is checked, on both screens.
-import { fixFrameRate, openAt, settled } from './focus-view.mjs';
+import { openAt, settled } from './focus-view.mjs';
+import { fixFrameTime } from './frame-clock.mjs';
 import { expect, test } from './page.mjs';
 
 test.use({ pacing: null, viewport: { width: 1440, height: 900 } });
@@ -34,7 +35,7 @@ for (const [screen, next] of Object.entries(NEXT)) {
       test.use({ chosenScreen: screen });
 
       test('"c1 is killed" and its time appear with the picture of the crash', async ({ page }) => {
-        await fixFrameRate(page);
+        await fixFrameTime(page, 40);
         await openAt(page, '04-1-kill-minus-nine', 'b=1');
         if (isSlide) await page.keyboard.press('p');
         await page.evaluate(watchFrames);
