@@ -58,7 +58,7 @@ async function openStoredTrack(page, text = TRACK) {
   return editTrack(page);
 }
 
-const openNotes = (dialog) => button(dialog, 'Speaker notes: 5.1 Poison message').click();
+const openNotes = (dialog) => button(dialog, 'Slides and notes: 5.1 Poison message').click();
 
 async function openEditor(page) {
   await page.locator('#tab-scenario').click();
