@@ -16,6 +16,8 @@ pub(crate) struct Picture {
     /// From back to front.
     pub items: Vec<Item>,
     anchors: Vec<(Anchor, Rect)>,
+    /// The consumer group whose rows are preferred as targets.
+    group: Option<GroupId>,
     /// The entity and emphasis of the items that are added next.
     pub(super) subject: Option<Subject>,
     pub(super) is_dim: bool,
@@ -109,8 +111,12 @@ pub(crate) enum Align {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Anchor {
     Producer(ProducerId),
-    /// The route of a series.
-    Route(String),
+    /// The route of a series to a queue; `None` for round robin.
+    Route(String, Option<MessageQueue>),
+    /// The gap between the producers and the broker.
+    Transit,
+    /// The table of delay levels.
+    Ruler,
     Shelf(ShelfKind),
     Lane(MessageQueue),
     /// A position in a queue, by offset.
@@ -122,6 +128,7 @@ pub(crate) enum Anchor {
     /// A row of the Processed column, by its index in the scene.
     Row(usize),
     /// The tokens of a message.
+    Sending(MsgId),
     Held(ClientId, MsgId),
     Shelved(MsgId),
     Stored(MsgId),
@@ -129,8 +136,15 @@ pub(crate) enum Anchor {
 }
 
 impl Picture {
-    pub(super) fn new(metrics: Metrics) -> Self {
-        Self { metrics, items: Vec::new(), anchors: Vec::new(), subject: None, is_dim: false }
+    pub(super) fn new(metrics: Metrics, group: Option<GroupId>) -> Self {
+        Self {
+            metrics,
+            items: Vec::new(),
+            anchors: Vec::new(),
+            group,
+            subject: None,
+            is_dim: false,
+        }
     }
 
     pub(super) fn add(&mut self, shape: Shape, rect: Rect) {
@@ -193,11 +207,16 @@ impl Picture {
 
     /// Returns where a target is drawn. A message is where it is most active.
     pub(crate) fn locate(&self, target: Target) -> Option<Rect> {
-        let processed = |msg| self.find(|a| matches!(a, Anchor::Processed(_, own) if *own == msg));
+        let processed = |msg| {
+            let preferred = self.group.and_then(|group| self.at(&Anchor::Processed(group, msg)));
+            preferred
+                .or_else(|| self.find(|a| matches!(a, Anchor::Processed(_, own) if *own == msg)))
+        };
         match target {
             Target::Processed(msg) => processed(msg),
             Target::Entity(Subject::Message(msg)) => self
                 .find(|anchor| matches!(anchor, Anchor::Held(_, own) if *own == msg))
+                .or_else(|| self.at(&Anchor::Sending(msg)))
                 .or_else(|| self.at(&Anchor::Shelved(msg)))
                 .or_else(|| self.at(&Anchor::Stored(msg)))
                 .or_else(|| processed(msg)),
