@@ -46,7 +46,8 @@ fn slide_fields(props: &Props, index: usize, typing: &Typing) -> Option<Html> {
             change(track, &|slide| slide.set_line(nth, input, locale));
             Ok(())
         });
-        input(&text.line(nth + 1), field)
+        // Without a key, the focused field would become the new empty one.
+        html! { <key={nth}>{ input(&text.line(nth + 1), field) }</> }
     };
     let toggle = props.edit(move |track, _: Event| {
         change(track, &|slide| slide.address = slide.address.is_none().then(String::new));
