@@ -32,15 +32,15 @@ pub(crate) enum StepError {
     TooLong,
 }
 
-/// Returns the title and summary that a new scenario starts with.
-fn placeholders() -> (Text, Text) {
-    let template = load(new_scenario(Locale::En));
-    template.map(|program| (program.title, program.about)).unwrap_or_default()
+/// Whether a text of `program` is still that of a new scenario, in either language.
+fn is_placeholder(program: &Program, text: fn(&Program) -> &Text) -> bool {
+    let mut templates = Locale::ALL.into_iter().flat_map(|locale| load(new_scenario(locale)));
+    templates.any(|template| text(&template) == text(program))
 }
 
 /// Whether a scenario has no title, or only that of a new scenario.
 pub(crate) fn needs_title(program: &Program) -> bool {
-    program.title.en.is_empty() || program.title == placeholders().0
+    program.title.en.is_empty() || is_placeholder(program, |program| &program.title)
 }
 
 /// Returns the source with a step at `now_ms`, and the step's time. That is 1 ms later if the source
@@ -70,7 +70,7 @@ pub(crate) fn add_step(
         () => {}
     }
     let mut lines = parse(&normalize(source)).scenario.lines;
-    if program.about == placeholders().1 {
+    if is_placeholder(&program, |program| &program.about) {
         remove(&mut lines, |statement| matches!(statement, Statement::About(_)));
     }
     if needs_title(&program) {
