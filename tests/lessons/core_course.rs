@@ -28,7 +28,7 @@ const INTRODUCTIONS: &[(usize, usize, &[&str])] = &[
     (8, 2, &["blocked"]),
     (9, 1, &["max-reconsume-times"]),
     (9, 2, &["dead-letter"]),
-    (10, 1, &["commit"]),
+    (10, 2, &["commit"]),
     (10, 3, &["idempotent"]),
     (11, 1, &["gRPC-client", "SimpleConsumer"]),
     (11, 2, &["invisible-time", "FIFO"]),

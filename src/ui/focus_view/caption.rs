@@ -61,8 +61,11 @@ pub(crate) fn Caption(Props { frame, on }: &Props) -> Html {
         Stop::Takeaway => {
             let text = FocusText(frame.locale);
             let next = frame.scenario.lesson_id().and_then(next_of).filter(|_| !is_in_track);
-            let next = next
-                .map(|next| text.following(&next.number_text(), next.lesson.title(frame.locale)));
+            let next = next.map(|next| {
+                // `C2` would read like the name of a message.
+                let number = if next.is_core() { String::new() } else { next.number_text() };
+                text.following(&number, next.lesson.title(frame.locale))
+            });
             // The takeaway itself covers the diagram, and is announced from here.
             let announced =
                 html! { <span class="visually-hidden">{ program.about.get(language) }</span> };

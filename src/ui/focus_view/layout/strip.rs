@@ -88,10 +88,12 @@ pub(crate) fn token(picture: &mut Picture, cue: &Cue, chip: &Chip, rect: Rect) {
     let around = (picture.subject, picture.is_dim);
     picture.subject = Some(Subject::Message(chip.name.msg));
     picture.is_dim &= cue.rank(|target: Target| target.message() == Some(chip.name.msg)).is_none();
-    picture.add(Shape::Token(chip.clone()), rect);
+    // Behind the token, whose badge reaches beyond it.
     if chip.is_alert {
-        picture.is_dim = false;
+        let is_dim = std::mem::take(&mut picture.is_dim);
         picture.add(Shape::Panel("outline is-alert", rect.h * 0.17 + 2.0), rect.grown(2.0));
+        picture.is_dim = is_dim;
     }
+    picture.add(Shape::Token(chip.clone()), rect);
     (picture.subject, picture.is_dim) = around;
 }

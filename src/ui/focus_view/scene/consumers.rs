@@ -84,7 +84,9 @@ impl Builder<'_> {
             |target| matches!(target, Target::Entity(Subject::Client(id)) if ids.contains(&id)),
         );
         let has_crashed = has_ended && status != Some(ProcessStatus::Ended(StopKind::Clean));
-        let has_no_queue = status == Some(ProcessStatus::Running) && tasks.is_empty();
+        // Before the run starts, no queue has been assigned to anybody.
+        let has_no_queue =
+            status == Some(ProcessStatus::Running) && tasks.is_empty() && source.now_ms > 0;
         let mut locks = self.used_lanes().map(|(_, lane)| &lane.lock);
         let has_lock =
             locks.any(|lock| matches!(lock, LockView::Held { owner, .. } if Some(*owner) == id));
