@@ -136,7 +136,8 @@ impl Cue {
         let goal = program.goals.first().filter(|_| stop == Stop::Exercise);
         let of_goal = goal.into_iter().flat_map(|goal| words(goal.text.get(Lang::En)));
         let of_goal = of_goal.filter_map(|word| entity(word, world, topic));
-        let of_goal = of_goal.filter(|subject| matches!(subject, Subject::Queue(_)));
+        let of_goal =
+            of_goal.filter(|subject| matches!(subject, Subject::Queue(_) | Subject::Client(_)));
         let at_ms = match stop {
             Stop::Step(index) => program.beats.get(index).map(|beat| beat.at_ms),
             Stop::Question(index) => program.asks.get(index).map(|ask| ask.at_ms),
