@@ -73,5 +73,5 @@ test('the Enter that ends IME input in Safari does not open a lesson', async ({ 
   await expect(search).toBeVisible();
   expect(page.url()).toContain(POISON);
   await search.press('Enter');
-  await expect.poll(async () => (await state(page)).scenario).toMatch(/^07-/);
+  await expect.poll(async () => (await state(page)).scenario).toBe('core-12-delay-levels');
 });
