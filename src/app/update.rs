@@ -19,7 +19,7 @@ use crate::i18n::panel::new_scenario;
 use crate::platform::embed::is_embedded;
 use crate::state::lesson::question;
 use crate::state::lesson::question::Relevance;
-use crate::state::lesson::scenario::Scenario;
+use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
 use crate::state::msg::{Against, Msg, Notice, Start, Tab, With};
 use crate::state::settings;
 
@@ -363,7 +363,13 @@ impl Root {
                 self.state.notice = Some(Notice::TextElsewhere);
                 true
             }
-            Some(Link { what: What::Nothing, .. }) | None => false,
+            // An embed without a fragment shows the default lesson.
+            Some(Link { what: What::Nothing, at, .. }) => {
+                self.run(FIRST, FIRST_TEXT, at);
+                self.arrive(at);
+                true
+            }
+            None => false,
         }
     }
 
