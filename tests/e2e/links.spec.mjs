@@ -114,7 +114,8 @@ test('a text that was run is there after a reload, and back leads to what was op
 
 test('a text that is too long for an address is there after a reload too', async ({ page }) => {
   await open(page);
-  const long = `${TEXT}${'# nothing but words\n'.repeat(1_200)}`;
+  // Few lines, because filling the editor takes time for each.
+  const long = TEXT + `#${' nothing but words'.repeat(50)}\n`.repeat(27);
   await runText(page, long);
   expect(page.url().length).toBeLessThan(1_000);
   await runText(page, long.replace('Mine', 'Longer'));

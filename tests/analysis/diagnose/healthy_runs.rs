@@ -66,6 +66,17 @@ const UNHEALTHY: &[(&str, &[&str])] = &[
     ("10-3-sessions", &["SentBack"]),
     ("10-4-failed-send", &["SentLate"]),
     ("10-5-active-consumer-stops", &["TwoOwners"]),
+    ("core-01-why-order-matters", &["ConcurrentListener"]),
+    ("core-02-message-groups", &["RoundRobin"]),
+    ("core-03-sending-in-order", &["SeveralThreads"]),
+    ("core-04-one-queue-or-many", &["OneQueue"]),
+    ("core-05-consumer-offsets", &["Lost"]),
+    ("core-07-consumer-crash", &["DeadOwner"]),
+    ("core-08-poison-message", &["Poison"]),
+    ("core-09-dead-letters", &["GivenUp"]),
+    ("core-10-idempotence", &["DeadOwner"]),
+    ("core-11-invisible-time", &["TwoOwners", "InvisibleTooShort"]),
+    ("core-12-delay-levels", &["Delays"]),
 ];
 
 #[test]
