@@ -227,7 +227,10 @@ test.describe('bookmarks', () => {
   test('two tabs add to the same list', async ({ page, context }) => {
     await openLesson(page, LESSON, 1_000);
     const tab = await newTab(context, 3_000);
-    for (const each of [page, tab]) await each.keyboard.press('m');
+    await page.keyboard.press('m');
+    // The browser needs a few milliseconds to pass a write on, less than a user needs to change tabs.
+    await expect.poll(() => stored(tab, `lockstep.bookmarks.${LESSON}`)).toBe('1000');
+    await tab.keyboard.press('m');
     for (const each of [page, tab]) await expect.poll(() => times(each)).toEqual(['1000', '3000']);
   });
 

@@ -113,6 +113,8 @@ for (const [name, lesson, solved] of [['a built-in lesson', 'lesson core-01-why-
     await settled(page);
     expect((await labels(page)).sort()).toEqual(previewed.sort());
 
+    // The page writes its time to the address shortly after it has stopped.
+    await expect(page).toHaveURL(new RegExp(`&t=${(await state(page)).time}$`));
     await page.reload();
     await settled(page);
     await page.keyboard.press('p');
