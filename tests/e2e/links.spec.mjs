@@ -115,7 +115,7 @@ test('a text that was run is there after a reload, and back leads to what was op
 test('a text that is too long for an address is there after a reload too', async ({ page }) => {
   await open(page);
   // Few lines, because filling the editor takes time for each.
-  const long = TEXT + `#${' nothing but words'.repeat(50)}\n`.repeat(27);
+  const long = TEXT + `#${' nothing but words'.repeat(50)}\n`.repeat(40);
   await runText(page, long);
   expect(page.url().length).toBeLessThan(1_000);
   await runText(page, long.replace('Mine', 'Longer'));
