@@ -60,14 +60,14 @@ pub enum Dialog {
 
 /// A diagram that does not follow the open run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Drawing {
+pub(crate) struct Drawing {
     pub svg: Html,
     /// The time that its countdowns show.
     pub at_ms: Ms,
 }
 
 /// Drawings by the index of a track's item and their time.
-pub type Diagrams = BTreeMap<(usize, Ms), Drawing>;
+pub(crate) type Diagrams = BTreeMap<(usize, Ms), Drawing>;
 
 /// The open handout.
 #[derive(Clone, Debug, PartialEq)]

@@ -11,7 +11,7 @@ use crate::state::lesson::scenario::Scenario;
 
 /// The position in a presentation.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Position {
+pub(crate) struct Position {
     /// The open scenario or, at a fix slide, the lesson that it solves.
     pub scenario: Rc<Scenario>,
     pub slides: Vec<Slide>,
@@ -23,7 +23,7 @@ pub struct Position {
 
 /// A slide that belongs to no lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Interlude<'a> {
+pub(crate) enum Interlude<'a> {
     Text(&'a TextSlide),
     /// A break, with its length in minutes.
     Break(u32),
@@ -66,11 +66,11 @@ impl Position {
         item.into_iter().flat_map(|item| item.notes_for(NoteTarget::Slide)).collect()
     }
 
-    pub fn kind(&self) -> SlideKind {
+    pub(crate) fn kind(&self) -> SlideKind {
         self.slides[self.slide].kind
     }
 
-    pub fn interlude(&self) -> Option<Interlude<'_>> {
+    pub(crate) fn interlude(&self) -> Option<Interlude<'_>> {
         let (course, index) = self.course.as_ref()?;
         match course.track.items.get(*index) {
             Some(item) if item.content == Content::Break => {
@@ -82,19 +82,19 @@ impl Position {
     }
 
     /// Returns the track's item for the open lesson, unless that lesson is a detour.
-    pub fn item(&self) -> Option<&Item> {
+    pub(crate) fn item(&self) -> Option<&Item> {
         let (course, index) = self.course.as_ref()?;
         course.item_of(*index, &self.scenario)
     }
 
     /// Returns the item that follows the current one.
-    pub fn next_item(&self) -> Option<&Item> {
+    pub(crate) fn next_item(&self) -> Option<&Item> {
         let (course, index) = self.course.as_ref()?;
         course.track.items.get(index + 1)
     }
 
     /// Names the position for style sheets and tests: `step-2`, `question-1`, `break`.
-    pub fn name(&self) -> String {
+    pub(crate) fn name(&self) -> String {
         match (self.interlude(), self.kind()) {
             (Some(Interlude::Break(_)), _) => "break".to_owned(),
             (Some(Interlude::Text(_)), _) => "text".to_owned(),

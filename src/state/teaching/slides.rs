@@ -27,7 +27,7 @@ pub enum SlideKind {
 
 /// The slides after a lesson's last step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Ending {
+pub(crate) struct Ending {
     pub exercise: bool,
     pub fix: bool,
     pub takeaway: bool,

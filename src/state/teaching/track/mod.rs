@@ -170,7 +170,7 @@ impl Content {
     }
 
     /// Returns the parts that can have notes, if a lesson has this ending.
-    pub fn note_targets(&self, ending: Ending) -> Vec<NoteTarget> {
+    pub(crate) fn note_targets(&self, ending: Ending) -> Vec<NoteTarget> {
         let Some(parts) = self.parts() else {
             return matches!(self, Self::Slide(_))
                 .then_some(NoteTarget::Slide)

@@ -7,7 +7,7 @@ use crate::i18n::Locale;
 use crate::state::teaching::format::COMMENT;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct TextSlide {
+pub(crate) struct TextSlide {
     pub heading: Text,
     /// One line is shown as a subtitle, and several as a list.
     pub lines: Vec<Text>,
