@@ -15,21 +15,54 @@ struct Direction {
     /// The smaller size.
     size: u32,
     scenario: fn(u32) -> String,
+    limited: Limited,
+}
+
+/// The CPU time to which [`MAX_GROWTH`] applies.
+#[derive(Clone, Copy)]
+enum Limited {
+    Total,
+    /// For a quantity that makes each event of the simulation itself more expensive.
+    PerEvent,
 }
 
 const DIRECTIONS: [Direction; 4] = [
-    Direction { name: "dead letters", command: "diagnose", size: 300, scenario: dead_letters },
-    Direction { name: "crashes", command: "diagnose", size: 20, scenario: crashes },
-    Direction { name: "consumer groups", command: "diagnose", size: 10, scenario: consumer_groups },
-    Direction { name: "expectations", command: "check", size: 900, scenario: expectations },
+    Direction {
+        name: "dead letters",
+        command: "diagnose",
+        size: 300,
+        scenario: dead_letters,
+        limited: Limited::Total,
+    },
+    Direction {
+        name: "crashes",
+        command: "diagnose",
+        size: 20,
+        scenario: crashes,
+        limited: Limited::Total,
+    },
+    Direction {
+        name: "consumer groups",
+        command: "diagnose",
+        size: 10,
+        scenario: consumer_groups,
+        limited: Limited::PerEvent,
+    },
+    Direction {
+        name: "expectations",
+        command: "check",
+        size: 900,
+        scenario: expectations,
+        limited: Limited::Total,
+    },
 ];
 
-/// Measures every direction, and describes those whose CPU time per event grows too fast.
+/// Measures every direction, and describes those whose CPU time grows too fast.
 pub(super) fn measure_all(program: &Path, dir: &Path) -> Result<Vec<String>> {
     println!("\nUser CPU time, in total and per event of the run");
     println!("{:<26}{:>29}{:>29}{:>8}{:>11}", "", "small", "ten times", "ratio", "per event");
     let mut missed = Vec::new();
-    for Direction { name, command, size, scenario } in DIRECTIONS {
+    for Direction { name, command, size, scenario, limited } in DIRECTIONS {
         let at = |size: u32, repeats: u32| -> Result<_> {
             let file = dir.join(format!("{}-{size}.scn", name.replace(' ', "-")));
             fs::write(&file, scenario(size))?;
@@ -40,10 +73,12 @@ pub(super) fn measure_all(program: &Path, dir: &Path) -> Result<Vec<String>> {
         let (small, large) = (at(size, REPEATS[0])?, at(10 * size, REPEATS[1])?);
         let (ratio, per_event) = (growth([small.0, large.0]), large.1 / small.1);
         println!("{name:<17}{command:<9}{}{}{ratio:>8.1}{per_event:>11.1}", small.2, large.2);
-        if per_event > MAX_GROWTH {
-            missed.push(format!(
-                "{name}: {per_event:.1} times the CPU per event, above {MAX_GROWTH}"
-            ));
+        let (growth, unit) = match limited {
+            Limited::Total => (ratio, "CPU"),
+            Limited::PerEvent => (per_event, "CPU per event"),
+        };
+        if growth > MAX_GROWTH {
+            missed.push(format!("{name}: {growth:.1} times the {unit}, above {MAX_GROWTH}"));
         }
     }
     Ok(missed)
