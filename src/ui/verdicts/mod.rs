@@ -62,11 +62,12 @@ pub fn Verdicts(props: &Props) -> Html {
     });
     let row = use_node_ref();
     fit::use_fit(&row, line(frame.locale, &broken, &status));
-    let stalled = frame.stage.lanes.iter().any(|lane| lane.stands.is_some());
+    let lanes = frame.stage.lanes.iter().filter(|lane| lane.stands.is_some());
+    let stalled: Vec<_> = lanes.map(|lane| (&*lane.name, lane.since_ms)).collect();
     let class = classes!(
         "verdicts",
         (!broken.is_empty()).then_some("has-broken"),
-        stalled.then_some("has-stall")
+        (!stalled.is_empty()).then_some("has-stall")
     );
     html! {
         <div {class} key="verdicts" role="group" aria-label={text.guarantees()}>
@@ -83,7 +84,7 @@ pub fn Verdicts(props: &Props) -> Html {
             </div>
             <button class="chip verdicts-all" key="all" popovertarget={LIST} aria-label={text.all_guarantees()} title={text.all_guarantees()}>{ icon(Icon::More) }</button>
             <button class="chip verdicts-short" key="short" popovertarget={LIST}>{ icon(Icon::Check) }<span>{ text.hold(holding) }</span>{ icon(Icon::Chevron) }</button>
-            <span class="verdict-waits" key="waits">{ waits(frame, text) }</span>
+            <span class="verdict-waits" key="waits">{ waits(&stalled, text) }</span>
             <span class="verdict-beat" key="beat">{ frame.beat.map(|beat| text.beat_of(beat + 1, frame.scenario.program.beats.len())) }</span>
             <list::List key="list" {verdicts} core={frame.core.clone()} locale={frame.locale} on={on.clone()} />
         </div>
@@ -231,15 +232,8 @@ impl Chip {
 }
 
 /// Renders the stalled queue with its stall time, or the number of stalled queues.
-fn waits(frame: &Frame, text: Shell) -> Html {
-    let stalled: Vec<(&str, Option<Ms>)> = frame
-        .stage
-        .lanes
-        .iter()
-        .filter(|l| l.stands.is_some())
-        .map(|l| (&*l.name, l.since_ms))
-        .collect();
-    match stalled.as_slice() {
+fn waits(stalled: &[(&str, Option<Ms>)], text: Shell) -> Html {
+    match stalled {
         [] => Html::default(),
         [(name, since)] => html! {
             <span class="chip waiting">{ icon(Icon::Hourglass) }

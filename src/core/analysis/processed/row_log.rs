@@ -130,12 +130,7 @@ impl RowLog {
     }
 
     fn in_order_after(&self, key: OrderKey) -> usize {
-        let precedes = |position: &u32| self.entries[*position as usize].key <= key;
-        // Most keys follow all others, and a search of a long row misses the cache.
-        match self.in_order.last().is_none_or(precedes) {
-            true => self.in_order.len(),
-            false => self.in_order.partition_point(precedes),
-        }
+        self.in_order.partition_point(|position| self.entries[*position as usize].key <= key)
     }
 
     fn count(&mut self, event: u32, position: u32, mark: Mark) {
