@@ -2,7 +2,7 @@
 // and of two library lessons with dense scenes.
 import { caption, openAt, settled, skipToNext } from './focus-view.mjs';
 import { expect, test } from './page.mjs';
-import { dealt } from './sampling.mjs';
+import { half } from './sampling.mjs';
 
 const LESSONS = [
   'core-01-why-order-matters',
@@ -65,7 +65,7 @@ function faults(wanted) {
 
 for (const [name, wanted] of Object.entries(WINDOWS)) {
   for (const [position, locale] of ['en-US', 'zh-CN'].entries()) {
-    const lessons = dealt(LESSONS, position, 2);
+    const lessons = half(LESSONS, position);
     test.describe(`${name} ${locale}`, () => {
       test.use({ viewport: wanted.viewport, locale, chosenScreen: null, pacing: null });
 

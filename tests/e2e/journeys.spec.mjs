@@ -2,7 +2,7 @@
 // are on the screen in each animation frame, not at what the page says about them.
 import { fixFrameTime } from './frame-clock.mjs';
 import { arrived, expect, state, test, until } from './page.mjs';
-import { dealt, sampleLessons } from './sampling.mjs';
+import { half, sampleLessons } from './sampling.mjs';
 
 test.use({ pacing: null, viewport: { width: 1440, height: 900 } });
 
@@ -101,7 +101,7 @@ async function expectJourneys(page, id, control) {
 }
 
 for (const [position, control] of Object.keys(CONTROLS).entries()) {
-  for (const id of dealt(sampleLessons(Object.keys(LESSONS)), position, 2)) {
+  for (const id of half(sampleLessons(Object.keys(LESSONS)), position)) {
     test(`${control} takes every message of ${id} through its stations`, ({ page }) => expectJourneys(page, id, control));
   }
 

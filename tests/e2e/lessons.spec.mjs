@@ -1,7 +1,7 @@
 // Lessons, as people go through them: beats, questions, goals with their hints, progress.
 import { readFileSync } from 'node:fs';
 import { expect, frames, open, runUntil, state, test, until } from './page.mjs';
-import { dealt, lessonIds, sampleLessons } from './sampling.mjs';
+import { lessonIds, sampleLessons } from './sampling.mjs';
 
 const folder = new URL('../../www/lessons/', import.meta.url);
 const ids = lessonIds.filter((id) => !id.endsWith('-repaired'));
@@ -354,7 +354,7 @@ test('what is done is remembered in the browser, and shown in the list', { tag: 
   await expect(list.locator('[data-lesson]').first()).toHaveAttribute('data-lesson', /^04-/);
 });
 
-for (const id of dealt(sampleLessons(ids), 0, 2)) {
+for (const id of sampleLessons(ids)) {
   test(`${id} is played by keyboard, its question answered wrongly and rightly`, { tag: '@slow' }, async ({ page }) => {
     const { title, beats, asks } = lesson(id);
     for (const rightly of [false, true]) {
@@ -414,7 +414,7 @@ function followed(text, { id, out, put }) {
   return [...lines, ...put, ''].join('\n');
 }
 
-const goalLessons = dealt(sampleLessons([...new Set(goals.map((goal) => goal.id))].sort()), 1, 2);
+const goalLessons = sampleLessons([...new Set(goals.map((goal) => goal.id))].sort());
 
 for (const goal of goals.filter(({ id }) => goalLessons.includes(id))) {
   test(`the goal of ${goal.id} is reached by keyboard, by following its hints in the editor`, { tag: '@slow' }, async ({ page }) => {

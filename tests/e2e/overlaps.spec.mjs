@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 
 import { expect, test, until } from './page.mjs';
 import { overlaps } from './overlaps.mjs';
-import { chapterOf, dealt, lessonIds, sampleLessons } from './sampling.mjs';
+import { chapterOf, half, lessonIds, sampleLessons } from './sampling.mjs';
 
 const folder = new URL('../../www/lessons/', import.meta.url);
 const lessons = sampleLessons(lessonIds)
@@ -27,7 +27,7 @@ const frames = (page) => page.evaluate(() => new Promise((done) => requestAnimat
 test.use({ reducedMotion: 'reduce', systemType: true });
 
 for (const [position, locale] of ['en-US', 'zh-CN'].entries()) {
-  for (const chapter of dealt(chapters, position, 2)) {
+  for (const chapter of half(chapters, position)) {
     test.describe(`chapter ${chapter} in ${locale}`, () => {
       test.use({ locale });
 

@@ -1,6 +1,6 @@
 // In the workbench, every slide of the tracks made of library lessons fits a projector, with its title and verdict.
 import { expect, test, until } from './page.mjs';
-import { dealt, sampleLessons } from './sampling.mjs';
+import { half, sampleLessons } from './sampling.mjs';
 import { slidesOf } from './teaching.mjs';
 
 /** Lists what is cut off or needs scrolling, once the diagram has had some frames to adapt. */
@@ -38,7 +38,7 @@ const slideNames = (lesson) => [...new Set(all.filter((slide) => slide.lesson ==
 const LESSONS_PER_TEST = 7;
 
 for (const [position, [width, height, locale]] of [[1280, 720, 'en-US'], [1920, 1080, 'zh-CN']].entries()) {
-  const lessons = dealt(sampled, position, 2);
+  const lessons = half(sampled, position);
   test.describe(`at ${width} x ${height} in ${locale}`, () => {
     test.use({ viewport: { width, height }, locale });
 

@@ -41,10 +41,10 @@ export function sampleLessons(ids) {
 export const sample = (cases, isDefault) => (isFull ? cases : cases.filter(isDefault));
 
 /**
- * Returns the cases that are at `position` when they are dealt out to `hands` variants of a test, or
- * all of them in a full run. Every case is then tested once instead of once for each variant.
+ * Returns the half of the cases that variant `position` of a test takes, 0 or 1, so that each case is
+ * tested once instead of twice. A full run and a run of named lessons get all of them.
  */
-export const dealt = (cases, position, hands) => (isFull || requested ? cases : cases.filter((_, index) => index % hands === position));
+export const half = (cases, position) => (requested ? cases : sample(cases, (_, index) => index % 2 === position));
 
 /**
  * Combines two viewports, the wide one first, with both colour schemes and both languages. The

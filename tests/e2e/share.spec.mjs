@@ -54,13 +54,9 @@ test('a shared link that is cut anywhere in its sources is reported as invalid',
   const { hash } = await state(page);
   await page.goto(`./#x=${encodeURIComponent(SOURCE)}&t=1500&y=${encodeURIComponent(SOURCE.replace('orderly', 'concurrent'))}`);
   await expect(page.locator('.pair')).toBeVisible();
-  // The button's confirmation is brief, so a busy page can miss it. The clipboard keeps the link.
-  const copied = () => page.evaluate(() => navigator.clipboard.readText());
-  await expect(async () => {
-    await button(page, 'Share').click({ timeout: 5_000 });
-    await expect.poll(copied, { timeout: 5_000 }).toContain('&y=');
-  }).toPass({ timeout: 60_000 });
-  const link = await copied();
+  await button(page, 'Share').click();
+  await expect(page.locator('.share-card')).toContainText('Link copied');
+  const link = await page.evaluate(() => navigator.clipboard.readText());
   const notice = page.locator('.notice');
   // What is left of each source after the first three cuts is a valid scenario.
   for (const end of [link.indexOf('at%202s'), link.lastIndexOf('at%202s'), link.indexOf('&y='), link.length - 1, link.indexOf('&x=')]) {
