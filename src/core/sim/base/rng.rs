@@ -2,6 +2,8 @@
 
 use std::hash::{Hash, Hasher};
 
+use super::hash::StableHasher;
+
 /// The purpose of a random number. Each purpose has its own stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stream {
@@ -36,7 +38,7 @@ const SALTS: [u64; 8] = [
 
 /// All streams of a run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Streams([fastrand::Rng; 8]);
+pub struct Streams([fastrand::Rng; 8], u64);
 
 impl Streams {
     /// The streams of a seed.
@@ -45,6 +47,7 @@ impl Streams {
             SALTS.map(|salt| {
                 fastrand::Rng::with_seed(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ salt)
             }),
+            seed,
         )
     }
 
@@ -54,6 +57,11 @@ impl Streams {
             return low;
         }
         self.0[stream as usize].i64(low..=high)
+    }
+
+    /// Returns a number below `bound` that depends only on the seed and on `key`.
+    pub(crate) fn keyed(&self, key: impl Hash, bound: i64) -> i64 {
+        fastrand::Rng::with_seed(StableHasher::of(&(self.1, key))).i64(0..bound)
     }
 }
 

@@ -197,7 +197,7 @@ pub struct Load {
     pub groups: u32,
     /// Messages per second of virtual time.
     pub per_second: u32,
-    /// Skew: with 0 all groups are equally likely; with s the k-th group is k^-s as likely (in hundredths).
+    /// The [`Distribution`](super::distribution::Distribution) over the groups; 0 is uniform.
     pub skew_percent: u32,
     /// Sorted series names used elsewhere in the run. The load avoids them, and all series that
     /// exist when it starts, so that labels are unique.

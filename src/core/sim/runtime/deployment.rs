@@ -1,4 +1,4 @@
-//! How consumers are deployed: client IDs, allocation strategies, message model and idempotence.
+//! The properties of consumers: how they are deployed and how their listeners behave.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash, Hasher};
@@ -6,7 +6,7 @@ use std::hash::{Hash, Hasher};
 use crate::base::compact_sort::CompactSort as _;
 use crate::base::ids::{ClientId, GroupId, MessageQueue, Ms};
 use crate::base::work;
-use crate::protocol::property::{Property, Strategy};
+use crate::protocol::property::{ListenerOptions, Property, Strategy};
 use crate::rules::allocate::{averagely, by_circle};
 use crate::runtime::names::Names;
 
@@ -27,6 +27,7 @@ pub(crate) struct Deployment {
     strategies: BTreeMap<String, Strategy>,
     broadcasting: BTreeSet<String>,
     idempotent_since: BTreeMap<String, Ms>,
+    listeners: BTreeMap<String, ListenerOptions>,
     started: BTreeMap<ClientId, Started>,
     first_with_id: BTreeMap<(GroupId, String), ClientId>,
 }
@@ -38,6 +39,7 @@ impl Hash for Deployment {
         self.strategies.iter().for_each(|entry| entry.hash(state));
         self.broadcasting.iter().for_each(|group| group.hash(state));
         self.idempotent_since.iter().for_each(|entry| entry.hash(state));
+        self.listeners.iter().for_each(|entry| entry.hash(state));
         self.started.iter().for_each(|entry| entry.hash(state));
     }
 }
@@ -59,7 +61,22 @@ impl Names {
             Property::Idempotent { group } => {
                 all.idempotent_since.entry(group).or_insert(now_ms);
             }
+            Property::FailureRate { group, share } => {
+                all.listeners.entry(group).or_default().failure_rate = share;
+            }
+            Property::MaxAttempts { group, attempts } => {
+                all.listeners.entry(group).or_default().max_attempts = attempts.max(1);
+            }
+            Property::NextDelayLevel { group, level } => {
+                all.listeners.entry(group).or_default().next_delay_level = level;
+            }
         }
+    }
+
+    /// Returns the current options of a group's listeners.
+    pub fn listener_options(&self, group: GroupId) -> ListenerOptions {
+        let options = self.deployment.listeners.get(&self.groups[group.index()].name);
+        options.copied().unwrap_or_default()
     }
 
     /// Fixes the properties of a process that starts now.

@@ -13,6 +13,7 @@ use crate::protocol::command::{Attempts, HandlerRule, Label, Refusal};
 use crate::protocol::event::{Event, Packet, Rpc, Subscribed};
 use crate::protocol::fact::{Fact, RequestKind};
 use crate::protocol::message::Message;
+use crate::protocol::property::WHOLE_SHARE;
 use crate::rules::message_type::{message_type, Properties, TopicType};
 use crate::runtime::agenda::Agenda;
 use crate::runtime::name_server::NameServer;
@@ -213,6 +214,38 @@ impl Shared {
         let handle_ms =
             handle_ms.unwrap_or_else(|| self.streams.between(Stream::Handling, low, high));
         (outcome.unwrap_or(Outcome::Success), handle_ms)
+    }
+
+    /// Whether the group's failure rate makes a call fail that starts with this message. A rule
+    /// that names the message and sets its result takes precedence.
+    ///
+    /// The draw depends on the message and the attempt rather than on a stream, so that the same
+    /// calls fail when a scenario is replayed with a change. `copy` tells apart the copies of a
+    /// message that repeat an attempt number, and is 0 otherwise.
+    pub fn fails_at_random(&self, group: GroupId, msg: MsgId, attempt: u32, copy: i64) -> bool {
+        let share = i64::from(self.names.listener_options(group).failure_rate);
+        if share == 0 || self.streams.keyed((group, msg, attempt, copy), WHOLE_SHARE) >= share {
+            return false;
+        }
+        let (label, name) = (Some(self.label(msg)), &self.group(group).name);
+        !self.rules.iter().any(|rule| {
+            rule.label == label
+                && rule.outcome.is_some()
+                && rule.group.as_ref().is_none_or(|own| own == name)
+        })
+    }
+
+    /// Returns the result of a call after the group's failure rate has been applied.
+    pub(crate) fn with_random_failure(
+        &self,
+        outcome: Outcome,
+        (group, msg, attempt, copy): (GroupId, MsgId, u32, i64),
+    ) -> Outcome {
+        let succeeds = matches!(outcome, Outcome::Success | Outcome::Commit);
+        match succeeds && self.fails_at_random(group, msg, attempt, copy) {
+            true => Outcome::Later,
+            false => outcome,
+        }
     }
 }
 

@@ -14,6 +14,7 @@ use crate::model::Model;
 use crate::monitor::invariants::{Checks, Violation};
 use crate::monitor::tracker::{GuaranteeMonitor, MonitorView};
 use crate::protocol::command::Command;
+use crate::protocol::event::Event;
 use crate::protocol::fact::FactRecord;
 use crate::world::World;
 
@@ -295,6 +296,23 @@ impl Session {
         }
         self.events.push((at_ms, self.facts.len() as u32));
         self.snapshots.offer(&self.world);
+    }
+
+    /// Steps a separate world of this run, without recording anything, and returns the event that it
+    /// has run. A world at the start of the run is [`Self::first_world`].
+    #[doc(hidden)]
+    pub fn step_apart(&self, world: &mut World) -> Option<Event> {
+        let event = match injection_due(&self.injected, world.event()) {
+            Some(index) => Event::Command(index),
+            None => world.shared.agenda.peek()?.1.clone(),
+        };
+        step(world, &self.journal, &self.injected).then_some(event)
+    }
+
+    /// Returns the state before the first event.
+    #[doc(hidden)]
+    pub fn first_world(&self) -> World {
+        self.snapshots.latest_at(0).clone()
     }
 
     /// Steps one event back. Returns false at the beginning.

@@ -15,6 +15,7 @@ use load::pick_group;
 pub use route::{selected_index, PublishInfo};
 pub use transaction::Transaction;
 
+use crate::base::derived::Derived;
 use crate::base::ids::{
     MessageGroupId, MessageQueue, Ms, MsgId, Party, ProducerId, ProxyId, TopicId,
 };
@@ -80,6 +81,7 @@ struct RunningLoad {
     since_ms: Ms,
     first_series: u16,
     numbers: Vec<u32>,
+    shares: Derived<Rc<[f64]>>,
 }
 
 /// A producer process.
@@ -203,7 +205,17 @@ impl Producer {
     ) {
         let numbers = vec![0; load.groups.max(1) as usize];
         let since_ms = shared.now_ms;
-        self.loads.push(RunningLoad { topic, load, made: 0, since_ms, first_series, numbers });
+        let mut shares = Derived::default();
+        *shares = load::cumulative_shares(&load);
+        self.loads.push(RunningLoad {
+            topic,
+            load,
+            made: 0,
+            since_ms,
+            first_series,
+            numbers,
+            shares,
+        });
         let load = (self.loads.len() - 1) as u32;
         shared.after(0, self.timer(ProducerTimer::Load { load }));
     }
@@ -286,7 +298,7 @@ impl Producer {
         let rate = i64::from(running.load.per_second.max(1));
         let due_ms = |made: u32| running.since_ms + i64::from(made) * 1_000 / rate;
         let (made, groups) = (running.made, running.load.groups);
-        let group = pick_group(shared, groups, running.load.skew_percent);
+        let group = pick_group(shared, &running.load, &running.shares);
         running.numbers[group as usize] += 1;
         running.made += 1;
         let next_ms = due_ms(running.made);

@@ -93,13 +93,14 @@ impl Client {
         let at = (queue, message.offset);
         let group = self.group;
         let max = shared.group(group).effective_max_reconsume_times(&shared.model);
+        let delay_level = shared.names.listener_options(group).next_delay_level;
         let limit_ms = shared.model.consumer_send_message_back_timeout_ms;
         self.send_request(
             shared,
             queue.broker,
             limit_ms,
             Pending::ConcurrentBack { call: number, normal: None },
-            |rpc| Packet::SendBack { rpc, group, msg: message.msg, at, delay_level: 0, max },
+            |rpc| Packet::SendBack { rpc, group, msg: message.msg, at, delay_level, max },
         );
     }
 
@@ -157,7 +158,12 @@ impl Client {
         taken: Option<u16>,
     ) {
         let next = if taken.is_some() { None } else { self.next_normal_send(shared, normal) };
-        let Some(tried) = next else { return self.on_back_settled(shared, number, taken) };
+        let Some(tried) = next else {
+            // The fallback send ignores the level that the listener has requested.
+            let requested = shared.names.listener_options(self.group).next_delay_level;
+            let level = (normal.is_none() && requested != 0).then_some(requested.max(0) as u8);
+            return self.on_back_settled(shared, number, taken, level);
+        };
         let Some((call, at, _)) = self.back_calls.iter().find(|(c, ..)| c.number == number) else {
             return;
         };
@@ -167,7 +173,13 @@ impl Client {
         self.send_normal(shared, (call.queue, message), tried, what);
     }
 
-    fn on_back_settled(&mut self, shared: &mut Shared, number: u32, taken: Option<u16>) {
+    fn on_back_settled(
+        &mut self,
+        shared: &mut Shared,
+        number: u32,
+        taken: Option<u16>,
+        level: Option<u8>,
+    ) {
         let Some(index) = self.back_calls.iter().position(|(c, ..)| c.number == number) else {
             return;
         };
@@ -176,7 +188,7 @@ impl Client {
         if let Some(message) = call.batch.get(*at).copied() {
             let (msg, times) = (message.msg, message.reconsume_times);
             if let Some(reconsume_times) = taken {
-                let level = normal_level(u32::from(reconsume_times.saturating_sub(1)));
+                let level = level.unwrap_or(normal_level(reconsume_times.saturating_sub(1).into()));
                 shared.fact(Fact::SentBack { client, msg, level, reconsume_times });
             } else {
                 failed.push(Cached { reconsume_times: times + 1, ..message });

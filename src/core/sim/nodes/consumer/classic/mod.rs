@@ -7,6 +7,7 @@ mod connect;
 mod consume_timeout;
 mod group_blocking;
 mod lifecycle;
+mod listener_retry;
 mod lock;
 mod orderly;
 mod process_queue;
@@ -174,6 +175,7 @@ pub struct Client {
     pub renew_at_ms: Ms,
     frozen: Vec<Event>,
     offset_file: broadcasting::OffsetFile,
+    retries: listener_retry::ListenerRetries,
 }
 
 impl Client {
@@ -222,6 +224,7 @@ impl Client {
             renew_at_ms: 0,
             frozen: Vec::new(),
             offset_file: broadcasting::OffsetFile::new(shared.names.broadcasts(id)),
+            retries: Default::default(),
         }
     }
 

@@ -101,16 +101,23 @@ impl Client {
         let Some(index) = self.calls.iter().position(|c| c.number == number) else { return };
         let (queue, serial) = (self.calls[index].queue, self.calls[index].serial);
         let alive = self.entry(queue, serial).is_some_and(|e| !e.dropped);
-        if !alive || self.status == Status::Hanging {
+        let failures = self.retries.failures(number);
+        if failures == 0 && (!alive || self.status == Status::Hanging) {
             self.calls.remove(index);
             self.release_thread(shared);
             return self.wake_mutex(shared, queue);
         }
+        let max_attempts = u32::from(shared.names.listener_options(self.group).max_attempts);
+        let attempt_of = |message: &Cached| {
+            message.reconsume_times.saturating_mul(max_attempts).saturating_add(failures + 1)
+        };
+        // An orderly message that returns from the retry topic may repeat its attempt number.
+        let is_copy = self.orderly() && queue.topic == shared.group(self.group).retry_topic;
         let call = &mut self.calls[index];
         let mut handle_ms = 0;
         let mut outcome = Outcome::Success;
         for message in &call.batch {
-            let attempt = message.reconsume_times + 1;
+            let attempt = attempt_of(message);
             let (one, ms) = shared.listener_result(self.group, self.id, message.msg, attempt);
             handle_ms += ms;
             if outcome == Outcome::Success {
@@ -124,8 +131,14 @@ impl Client {
                 attempt,
             });
         }
-        call.running = true;
-        (call.since_ms, call.seen_ms) = (shared.now_ms, shared.now_ms);
+        if let Some(first) = call.batch.first() {
+            let copy = if is_copy { first.offset + 1 } else { 0 };
+            let key = (self.group, first.msg, attempt_of(first), copy);
+            outcome = shared.with_random_failure(outcome, key);
+        }
+        if !std::mem::replace(&mut call.running, true) {
+            (call.since_ms, call.seen_ms) = (shared.now_ms, shared.now_ms);
+        }
         call.until_ms = shared.now_ms + handle_ms;
         call.outcome = outcome;
         shared.after(handle_ms, self.timer(ClientTimer::ListenerEnd { call: number }));
@@ -133,7 +146,7 @@ impl Client {
 
     pub(super) fn on_listener_end(&mut self, shared: &mut Shared, number: u32) {
         let Some(index) = self.calls.iter().position(|c| c.number == number) else { return };
-        let call = self.calls.remove(index);
+        let call = &self.calls[index];
         for message in &call.batch {
             shared.facts.push(Fact::HandlingEnded {
                 client: self.id,
@@ -143,6 +156,10 @@ impl Client {
                 outcome: call.outcome,
             });
         }
+        if self.retry_in_listener(shared, index) {
+            return;
+        }
+        let call = self.calls.remove(index);
         let queue = call.queue;
         self.wake_release(shared, queue, call.serial);
         if matches!(self.status, Status::Ended(_)) {

@@ -172,6 +172,7 @@ impl GrpcClient {
         let Handle { queue, offset, msg, .. } = call.delivery.handle;
         let attempt = call.attempt;
         let (outcome, handle_ms) = shared.listener_result(group, client, msg, attempt);
+        let outcome = shared.with_random_failure(outcome, (group, msg, attempt, 0));
         call.running = true;
         call.since_ms = shared.now_ms;
         call.until_ms = shared.now_ms + handle_ms;

@@ -1,0 +1,53 @@
+//! Retries inside one listener call, as Spring Cloud Stream's `RetryTemplate` makes them. The thread
+//! and the queue's consume lock are held throughout, and RocketMQ sees only the last result.
+
+use std::collections::BTreeMap;
+use std::hash::{Hash, Hasher};
+
+use super::Client;
+use crate::base::ids::Ms;
+use crate::base::listener::Outcome;
+use crate::protocol::event::ClientTimer;
+use crate::runtime::shared::Shared;
+
+/// The back-off doubles between these bounds. Source: Spring Cloud Stream's `ConsumerProperties`.
+const BACK_OFF_INITIAL_MS: Ms = 1_000;
+const BACK_OFF_MAX_MS: Ms = 10_000;
+
+/// The number of failed attempts within each call that is being retried.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ListenerRetries(BTreeMap<u32, u32>);
+
+/// Adds nothing to the state digest of a run without such retries.
+impl Hash for ListenerRetries {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.0.iter().for_each(|entry| entry.hash(state));
+    }
+}
+
+impl ListenerRetries {
+    pub(super) fn failures(&self, call: u32) -> u32 {
+        self.0.get(&call).copied().unwrap_or(0)
+    }
+}
+
+impl Client {
+    /// Schedules another attempt of the call at `index`, whose attempt has just ended. Returns false
+    /// if the call returns instead.
+    pub(super) fn retry_in_listener(&mut self, shared: &mut Shared, index: usize) -> bool {
+        let call = &mut self.calls[index];
+        let failures = self.retries.0.remove(&call.number).unwrap_or(0) + 1;
+        let has_failed =
+            matches!(call.outcome, Outcome::Later | Outcome::Null | Outcome::Exception);
+        if !has_failed || failures >= shared.names.listener_options(self.group).max_attempts.into()
+        {
+            return false;
+        }
+        let back_off_ms = (BACK_OFF_INITIAL_MS << (failures - 1).min(4)).min(BACK_OFF_MAX_MS);
+        call.until_ms = shared.now_ms + back_off_ms;
+        let call = call.number;
+        self.retries.0.insert(call, failures);
+        shared.after(back_off_ms, self.timer(ClientTimer::ListenerStart { call }));
+        true
+    }
+}

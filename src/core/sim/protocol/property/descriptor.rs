@@ -1,0 +1,169 @@
+//! The table of properties. The parser, the printer, the Setup form and the importer all read it.
+
+/// The kind of entity that has a property.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Owner {
+    /// A consumer.
+    Consumer,
+    /// A consumer group.
+    Group,
+}
+
+/// The values of a property.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Values {
+    /// Any text.
+    Word,
+    /// One of these words, held as its index. An empty word cannot be written.
+    Choice(&'static [&'static str]),
+    /// An integer within inclusive bounds.
+    Number(i64, i64),
+    /// A percentage, held in hundredths of a percent.
+    Share,
+}
+
+/// The number that stands for 100% in a [`Values::Share`].
+pub const WHOLE_SHARE: i64 = 10_000;
+
+/// A property without its owner and value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "the variants are those of `Property`")]
+pub enum PropertyKind {
+    ClientId,
+    Strategy,
+    MessageModel,
+    Idempotent,
+    FailureRate,
+    MaxAttempts,
+    NextDelayLevel,
+}
+
+/// The declaration of a property.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Descriptor {
+    /// Its word in the scenario language.
+    pub keyword: &'static str,
+    /// Its name in RocketMQ or Spring; empty if it is application code.
+    pub name: &'static str,
+    /// The entity that has it.
+    pub owner: Owner,
+    /// Its values.
+    pub values: Values,
+    /// The number that applies unless it is set.
+    pub default: i64,
+    /// Whether it is an option of a consumer group, which applies at once. Otherwise it has the
+    /// statement `KEYWORD of OWNER is VALUE`.
+    pub is_option: bool,
+    /// Whether gRPC consumers lack it.
+    pub is_classic_only: bool,
+}
+
+impl PropertyKind {
+    /// All properties.
+    pub const ALL: &'static [Self] = &[
+        Self::ClientId,
+        Self::Strategy,
+        Self::MessageModel,
+        Self::Idempotent,
+        Self::FailureRate,
+        Self::MaxAttempts,
+        Self::NextDelayLevel,
+    ];
+
+    /// Returns the declaration.
+    pub fn descriptor(self) -> &'static Descriptor {
+        const STATEMENT: Descriptor = Descriptor {
+            keyword: "",
+            name: "",
+            owner: Owner::Group,
+            values: Values::Word,
+            default: 0,
+            is_option: false,
+            is_classic_only: true,
+        };
+        const OPTION: Descriptor = Descriptor { is_option: true, ..STATEMENT };
+        match self {
+            Self::ClientId => &Descriptor {
+                keyword: "client-id",
+                name: "clientId",
+                owner: Owner::Consumer,
+                ..STATEMENT
+            },
+            Self::Strategy => &Descriptor {
+                keyword: "allocation",
+                name: "allocateMessageQueueStrategy",
+                owner: Owner::Consumer,
+                values: Values::Choice(&["average", "circle"]),
+                ..STATEMENT
+            },
+            Self::MessageModel => &Descriptor {
+                keyword: "message-model",
+                name: "messageModel",
+                values: Values::Choice(&["clustering", "broadcasting"]),
+                ..STATEMENT
+            },
+            Self::Idempotent => &Descriptor {
+                keyword: "listener",
+                values: Values::Choice(&["", "idempotent"]),
+                is_classic_only: false,
+                ..STATEMENT
+            },
+            Self::FailureRate => &Descriptor {
+                keyword: "fails",
+                values: Values::Share,
+                is_classic_only: false,
+                ..OPTION
+            },
+            Self::MaxAttempts => &Descriptor {
+                keyword: "max-attempts",
+                name: "maxAttempts",
+                values: Values::Number(1, 100),
+                default: 1,
+                ..OPTION
+            },
+            Self::NextDelayLevel => &Descriptor {
+                keyword: "delay-level-when-next-consume",
+                name: "delayLevelWhenNextConsume",
+                values: Values::Number(-1, 127),
+                ..OPTION
+            },
+        }
+    }
+}
+
+impl Descriptor {
+    /// Returns the name under which the property travels in a command.
+    pub(super) fn command_name(&self) -> &'static str {
+        match (self.name, self.values) {
+            ("", Values::Choice([.., last])) => last,
+            ("", _) => self.keyword,
+            (name, _) => name,
+        }
+    }
+
+    pub(super) fn accepts(&self, number: i64) -> bool {
+        match self.values {
+            Values::Word => number == 0,
+            Values::Choice(_) => !self.write(number).is_empty(),
+            Values::Number(least, most) => (least..=most).contains(&number),
+            Values::Share => (0..=WHOLE_SHARE).contains(&number),
+        }
+    }
+
+    /// Returns the value that a number stands for, as the scenario language writes it.
+    pub fn write(&self, number: i64) -> String {
+        match self.values {
+            Values::Word => String::new(),
+            Values::Choice(words) => {
+                let word = usize::try_from(number).ok().and_then(|index| words.get(index));
+                word.copied().unwrap_or_default().to_owned()
+            }
+            Values::Number(..) => number.to_string(),
+            Values::Share => format!("{}%", crate::protocol::distribution::decimal(number)),
+        }
+    }
+}

@@ -1,0 +1,186 @@
+//! Properties that an application gives its consumers.
+//!
+//! [`Command`] is a closed type, so a property travels in [`Command::SetConstant`] under a
+//! qualified name that no model constant has. Only this module knows that spelling.
+
+mod descriptor;
+
+pub use descriptor::{Descriptor, Owner, PropertyKind, Values, WHOLE_SHARE};
+
+use crate::protocol::command::Command;
+
+/// An `AllocateMessageQueueStrategy`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum Strategy {
+    /// `AllocateMessageQueueAveragely`: a contiguous range for each member.
+    #[default]
+    Average,
+    /// `AllocateMessageQueueAveragelyByCircle`: the queues are dealt out in turn.
+    Circle,
+}
+
+/// A property of a consumer or of all consumers of a group. Unless stated otherwise, it applies to
+/// the classic consumers that start afterwards.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Property {
+    /// The client ID, `clientIP@instanceName`.
+    ClientId {
+        /// The consumer's name.
+        consumer: String,
+        /// The ID.
+        id: String,
+    },
+    /// `allocateMessageQueueStrategy`.
+    Strategy {
+        /// The consumer's name.
+        consumer: String,
+        /// The strategy.
+        strategy: Strategy,
+    },
+    /// `messageModel`.
+    MessageModel {
+        /// The consumer group's name.
+        group: String,
+        /// True for `BROADCASTING`, false for `CLUSTERING`.
+        broadcasting: bool,
+    },
+    /// From now on, the listeners of all consumers of a group recognise a message that the group
+    /// has processed. They report success without a second effect, so the run is unchanged.
+    Idempotent {
+        /// The consumer group's name.
+        group: String,
+    },
+    /// From now on, this share of a group's listener calls fails at random.
+    FailureRate {
+        /// The consumer group's name.
+        group: String,
+        /// The share, in hundredths of a percent.
+        share: u16,
+    },
+    /// Spring Cloud Stream's `maxAttempts`. From now on, the listener itself repeats a failed
+    /// call, and reports only the last result.
+    MaxAttempts {
+        /// The consumer group's name.
+        group: String,
+        /// The number of calls for each delivery.
+        attempts: u8,
+    },
+    /// `delayLevelWhenNextConsume`, which a concurrent listener requests from now on.
+    NextDelayLevel {
+        /// The consumer group's name.
+        group: String,
+        /// The delay level of each retry. With 0 the broker chooses, and -1 allows no retry.
+        level: i8,
+    },
+}
+
+/// The options of a consumer group that apply at once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub struct ListenerOptions {
+    /// The share of calls that fail at random, in hundredths of a percent.
+    pub failure_rate: u16,
+    /// The number of calls for each delivery to a classic consumer.
+    pub max_attempts: u8,
+    /// `delayLevelWhenNextConsume`.
+    pub next_delay_level: i8,
+}
+
+impl Default for ListenerOptions {
+    fn default() -> Self {
+        Self { failure_rate: 0, max_attempts: 1, next_delay_level: 0 }
+    }
+}
+
+/// Separates the parts of a qualified name. The scenario language cannot express it in a name.
+const SEPARATOR: char = '\n';
+
+impl Property {
+    /// Creates a property. `word` is the value of one that takes text, and `number` that of any
+    /// other. Returns `None` if the property does not have this value.
+    pub fn new(kind: PropertyKind, owner: &str, number: i64, word: &str) -> Option<Self> {
+        let owner = owner.to_owned();
+        kind.descriptor().accepts(number).then(|| match kind {
+            PropertyKind::ClientId => Self::ClientId { consumer: owner, id: word.to_owned() },
+            PropertyKind::Strategy => {
+                let strategy = if number == 0 { Strategy::Average } else { Strategy::Circle };
+                Self::Strategy { consumer: owner, strategy }
+            }
+            PropertyKind::MessageModel => {
+                Self::MessageModel { group: owner, broadcasting: number == 1 }
+            }
+            PropertyKind::Idempotent => Self::Idempotent { group: owner },
+            PropertyKind::FailureRate => Self::FailureRate { group: owner, share: number as u16 },
+            PropertyKind::MaxAttempts => Self::MaxAttempts { group: owner, attempts: number as u8 },
+            PropertyKind::NextDelayLevel => {
+                Self::NextDelayLevel { group: owner, level: number as i8 }
+            }
+        })
+    }
+
+    /// Returns the arguments of [`Self::new`].
+    fn parts(&self) -> (PropertyKind, &str, i64, Option<&str>) {
+        use PropertyKind as Kind;
+        let (kind, owner, number) = match self {
+            Self::ClientId { consumer, id } => return (Kind::ClientId, consumer, 0, Some(id)),
+            Self::Strategy { consumer, strategy } => (Kind::Strategy, consumer, *strategy as i64),
+            Self::MessageModel { group, broadcasting } => {
+                (Kind::MessageModel, group, i64::from(*broadcasting))
+            }
+            Self::Idempotent { group } => (Kind::Idempotent, group, 1),
+            Self::FailureRate { group, share } => (Kind::FailureRate, group, i64::from(*share)),
+            Self::MaxAttempts { group, attempts } => {
+                (Kind::MaxAttempts, group, i64::from(*attempts))
+            }
+            Self::NextDelayLevel { group, level } => {
+                (Kind::NextDelayLevel, group, i64::from(*level))
+            }
+        };
+        (kind, owner, number, None)
+    }
+
+    /// Returns the command that sets this property.
+    pub fn command(&self) -> Command {
+        let (kind, owner, value, word) = self.parts();
+        let parts: Vec<&str> =
+            [kind.descriptor().command_name(), owner].into_iter().chain(word).collect();
+        Command::SetConstant { name: parts.join(&SEPARATOR.to_string()), value }
+    }
+
+    /// Returns the property that a command sets, if it sets one.
+    pub fn of(command: &Command) -> Option<Self> {
+        let Command::SetConstant { name, value } = command else { return None };
+        let (name, rest) = name.split_once(SEPARATOR)?;
+        let kind =
+            PropertyKind::ALL.iter().find(|kind| kind.descriptor().command_name() == name)?;
+        let (owner, word) = match kind.descriptor().values {
+            Values::Word => rest.split_once(SEPARATOR)?,
+            _ => (rest, ""),
+        };
+        Self::new(*kind, owner, *value, word)
+    }
+
+    /// Returns which property this is.
+    pub fn kind(&self) -> PropertyKind {
+        self.parts().0
+    }
+
+    /// Returns the name of the consumer or consumer group that has this property.
+    pub fn owner(&self) -> &str {
+        self.parts().1
+    }
+
+    /// Returns the value as the scenario language writes it, without quotes.
+    pub fn value(&self) -> String {
+        let (kind, _, number, word) = self.parts();
+        word.map_or_else(|| kind.descriptor().write(number), str::to_owned)
+    }
+
+    /// Whether the value is the one that applies unless the property is set.
+    pub fn is_default(&self) -> bool {
+        let (kind, _, number, word) = self.parts();
+        word.is_none() && number == kind.descriptor().default
+    }
+}
