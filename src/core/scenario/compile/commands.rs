@@ -5,18 +5,23 @@ use std::collections::BTreeMap;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::{Model, Version};
-use lockstep_sim::protocol::command::{Command, GroupSetting, HandlerRule, Subscription};
+use lockstep_sim::protocol::command::{
+    Command, GroupSetting, HandlerRule, Subscription, MAX_TIME_MS,
+};
 use lockstep_sim::protocol::pop::{PopCommand, ProducerSetting};
 use lockstep_sim::protocol::property::Property;
+use lockstep_sim::world::capacity::Capacity;
 
 use super::properties::check_client_kinds;
 use super::queues::{resolve_queue_counts, Deferred, Entry};
+use super::restart::PlannedRestart;
 use super::scope::{Scope, DEFAULT_QUEUES};
 use crate::diagnostic::Diagnostic;
 use crate::program::Planned;
 use crate::syntax::action::{Action, ProducerOptions, Reads};
+use crate::syntax::extension::Extension;
 use crate::syntax::slot::NameKind;
-use crate::syntax::span::{Name, Spanned};
+use crate::syntax::span::{Name, SourceLine, Spanned};
 
 /// Sort rank of statements with `at`. Declarations without `at` have lower ranks, so they take
 /// effect first, in dependency order.
@@ -30,6 +35,7 @@ pub(super) struct Commands<'a> {
     pub(super) consumers: BTreeMap<String, Command>,
     /// The consumer properties, each with the span of its owner.
     pub(super) properties: Vec<Spanned<Property>>,
+    restarts: Vec<PlannedRestart>,
     pub(super) last_ms: Ms,
 }
 
@@ -54,13 +60,28 @@ impl<'a> Commands<'a> {
             planned: Vec::new(),
             consumers: BTreeMap::new(),
             properties: Vec::new(),
+            restarts: Vec::new(),
             last_ms: 0,
         }
     }
 
     /// Returns the commands in execution order, and the latest time that they reach.
     pub fn finish(mut self, problems: &mut Vec<Diagnostic>) -> (Vec<Planned>, Ms) {
-        self.planned.order_by_key(|e| (e.planned.at_ms, e.rank, e.planned.line));
+        let order = |e: &Entry| (e.planned.at_ms, e.rank, e.planned.line);
+        self.planned.order_by_key(order);
+        self.restarts.order_by_key(|restart| restart.at_ms);
+        let unexpanded = self.planned.len();
+        for restart in &self.restarts {
+            // The run already has more consumer processes than it can start.
+            if self.planned.len() - unexpanded > 2 * Capacity::Consumers.max() {
+                break;
+            }
+            for planned in restart.expand(self.planned.iter().map(|entry| &entry.planned)) {
+                self.last_ms = self.last_ms.max(planned.at_ms.min(MAX_TIME_MS));
+                self.planned.push(Entry { rank: RANK_TIMED, planned, open: Deferred::Nothing });
+            }
+            self.planned.order_by_key(order);
+        }
         resolve_queue_counts(&mut self.planned, problems);
         let planned: Vec<Planned> = self.planned.into_iter().map(|entry| entry.planned).collect();
         check_client_kinds(&self.properties, &planned, problems);
@@ -103,13 +124,13 @@ impl<'a> Commands<'a> {
     /// Adds the commands for one statement.
     pub fn action(
         &mut self,
-        line: u32,
+        source: SourceLine<'_>,
         at_ms: Ms,
         timed: bool,
         action: &Action,
         problems: &mut Vec<Diagnostic>,
     ) {
-        let s = &mut StatementContext { line, at_ms, timed, problems };
+        let s = &mut StatementContext { line: source.line, at_ms, timed, problems };
         match action {
             Action::Topic { .. }
             | Action::Series { .. }
@@ -133,11 +154,11 @@ impl<'a> Commands<'a> {
                         listener: *listener,
                     },
                 );
-                self.settings(s, &name.value, settings);
+                self.settings(s, source, &name.value, settings);
             }
             Action::Settings { group, settings } => {
                 let group = self.needs(s, NameKind::Group, group);
-                self.settings(s, &group, settings);
+                self.settings(s, source, &group, settings);
             }
             Action::Pause { group } => {
                 let group = self.needs(s, NameKind::Group, group);
@@ -292,6 +313,7 @@ impl<'a> Commands<'a> {
     fn settings(
         &mut self,
         s: &StatementContext<'_>,
+        source: SourceLine<'_>,
         group: &str,
         settings: &[Spanned<GroupSetting>],
     ) {
@@ -300,5 +322,11 @@ impl<'a> Commands<'a> {
                 Command::SetGroup { group: group.to_owned(), setting: setting.value.clone() };
             self.push(s, 3, command);
         }
+        let Extension { properties, restart } = Extension::of(source, group);
+        for property in properties {
+            self.push(s, 3, property.value.command());
+        }
+        let (line, at_ms, group) = (s.line, s.at_ms, group.to_owned());
+        self.restarts.extend(restart.map(|restart| PlannedRestart { line, at_ms, group, restart }));
     }
 }

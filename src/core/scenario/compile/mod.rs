@@ -10,6 +10,7 @@ mod lesson;
 mod presentation;
 mod properties;
 mod queues;
+mod restart;
 mod scope;
 mod sends;
 
@@ -26,7 +27,7 @@ use scope::Scope;
 
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::program::Program;
-use crate::syntax::ast::{Scenario, Statement};
+use crate::syntax::ast::{LineKind, Scenario, Statement};
 use crate::syntax::names::Declared;
 use crate::syntax::parse::parse;
 use crate::syntax::prose::first_word;
@@ -98,14 +99,15 @@ pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Diagnostic>> {
     report_duplicates(scenario, &mut problems);
     let (seed, model, until) = settings(scenario, &mut problems);
     let mut commands = Commands::new(&scope);
-    for (line, statement) in scenario.statements() {
-        if let Statement::Do(at_ms, action) = statement {
+    for (line, source) in scenario.lines.iter().zip(scenario.source_lines()) {
+        let LineKind::Statement(statement) = &line.kind else { continue };
+        if let Statement::Do(at_ms, action) = &**statement {
             if let Some(until_ms) = until.filter(|until| at_ms > until) {
                 let span = head_span(scenario, line.number, "at");
                 problems.push(Diagnostic::new(span, DiagnosticKind::AfterTheRun { until_ms }));
             }
             let timed = first_word(&line.text) == "at";
-            commands.action(line.number, *at_ms, timed, action, &mut problems);
+            commands.action(source, *at_ms, timed, action, &mut problems);
         }
     }
     let mut lesson = lesson::collect(scenario, &scope, &mut problems);

@@ -2,7 +2,7 @@
 
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::pop::PopCommand;
-use lockstep_sim::protocol::property::Property;
+use lockstep_sim::protocol::property::{Owner, Property};
 
 use super::commands::{Commands, StatementContext};
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
@@ -18,8 +18,8 @@ impl Commands<'_> {
         property: Property,
         span: Span,
     ) {
-        let kind = match property {
-            Property::MessageModel { .. } | Property::Idempotent { .. } => NameKind::Group,
+        let kind = match property.kind().descriptor().owner {
+            Owner::Group => NameKind::Group,
             _ => NameKind::Consumer,
         };
         // The owner may start later: that is when the property takes effect.
@@ -37,13 +37,12 @@ pub(super) fn check_client_kinds(
     problems: &mut Vec<Diagnostic>,
 ) {
     for Spanned { value: property, span } in properties {
+        let descriptor = property.kind().descriptor();
         let (word, of_group) = match property {
-            Property::MessageModel { broadcasting: false, .. } | Property::Idempotent { .. } => {
-                continue
-            }
+            Property::MessageModel { broadcasting: false, .. } => continue,
             Property::MessageModel { .. } => ("broadcasting", true),
-            Property::ClientId { .. } => ("client-id", false),
-            _ => ("allocation", false),
+            _ if !descriptor.is_classic_only => continue,
+            _ => (descriptor.keyword, descriptor.owner == Owner::Group),
         };
         let is_grpc = |planned: &Planned| match &planned.command {
             Command::Pop(PopCommand::Start { name, group, .. }) => {

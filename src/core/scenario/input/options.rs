@@ -1,5 +1,7 @@
 //! Respells options that are written with their RocketMQ names, as `name value` or `name=value`.
 
+use lockstep_sim::protocol::property::{Descriptor, PropertyKind};
+
 use super::keywords::is_keyword;
 use super::line::Respelled;
 use crate::syntax::lex::is_blank;
@@ -65,7 +67,13 @@ impl Value {
 
 /// Returns RocketMQ's names of the options.
 pub(crate) fn option_names() -> impl Iterator<Item = &'static str> {
-    OPTIONS.iter().map(|(name, ..)| *name)
+    OPTIONS.iter().map(|(name, ..)| *name).chain(properties().map(|property| property.name))
+}
+
+/// Iterates over the options that are properties and have a name in RocketMQ or Spring.
+fn properties() -> impl Iterator<Item = &'static Descriptor> {
+    let all = PropertyKind::ALL.iter().map(|kind| kind.descriptor());
+    all.filter(|property| property.is_option && !property.name.is_empty())
 }
 
 /// Respells `messageDelayLevel = ...`, and removes the `=` after the name of an option or constant.
@@ -112,8 +120,9 @@ pub(super) fn respell(line: &mut Respelled, from: usize, declared: &Declared) {
             continue;
         }
         let is = |name: &str| name.eq_ignore_ascii_case(&word.text);
-        if let Some((_, keyword)) = CLASSES.iter().find(|(class, _)| is(class)) {
-            edits.push((word.range.clone(), (*keyword).to_owned()));
+        let mut renamed = CLASSES.into_iter().chain(properties().map(|p| (p.name, p.keyword)));
+        if let Some((_, keyword)) = renamed.find(|(name, _)| is(name)) {
+            edits.push((word.range.clone(), keyword.to_owned()));
         }
         let option = OPTIONS.iter().find(|(name, ..)| is(name));
         let Some(((name, form, kind), value)) = option.zip(words.get(index)) else { continue };

@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{Command, ResetTarget};
 use lockstep_sim::protocol::fact::BrokerStop;
 use lockstep_sim::protocol::pop::{PopCommand, ProducerSetting};
-use lockstep_sim::protocol::property::{Property, Strategy};
+use lockstep_sim::protocol::property::Property;
 
 use crate::syntax::keywords::{word_of, PACKETS, REQUESTS, SDKS};
 use crate::syntax::lex::quote;
@@ -151,15 +151,15 @@ fn table_words(table: &str) -> String {
 }
 
 fn property(property: &Property) -> String {
-    let (keyword, value) = match property {
-        Property::ClientId { id, .. } => ("client-id", quote(id)),
-        Property::Strategy { strategy: Strategy::Circle, .. } => ("allocation", "circle".into()),
-        Property::MessageModel { broadcasting: true, .. } => {
-            ("message-model", "broadcasting".into())
-        }
-        Property::MessageModel { .. } => ("message-model", "clustering".into()),
-        Property::Idempotent { .. } => ("listener", "idempotent".into()),
-        _ => ("allocation", "average".into()),
-    };
-    format!("{keyword} of {} is {value}", quote(property.owner()))
+    let (keyword, owner) = (property.kind().descriptor().keyword, quote(property.owner()));
+    match option(property) {
+        Some(option) => format!("{owner} {option}"),
+        None => format!("{keyword} of {owner} is {}", quote(&property.value())),
+    }
+}
+
+/// Prints a property as an option of its consumer group, if it is one.
+pub(super) fn option(property: &Property) -> Option<String> {
+    let descriptor = property.kind().descriptor();
+    descriptor.is_option.then(|| format!("{} {}", descriptor.keyword, property.value()))
 }

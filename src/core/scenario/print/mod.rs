@@ -10,6 +10,7 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Attempts, Command, GroupSetting, HandlerRule, Label};
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::{PopCommand, PopSetting};
+use lockstep_sim::protocol::property::Property;
 
 use crate::syntax::lex::quote;
 use crate::syntax::value::write_time;
@@ -58,7 +59,7 @@ pub fn print_setting(command: &Command) -> Option<String> {
         Command::Pop(PopCommand::SetProducer { setting, .. }) => {
             Some(faults::producer_setting(*setting))
         }
-        _ => None,
+        _ => faults::option(&Property::of(command)?),
     }
 }
 
@@ -143,12 +144,6 @@ fn pop_setting(setting: &PopSetting) -> String {
         }
         PopSetting::Accelerator(on) => format!("accelerator {}", switch(*on)),
     }
-}
-
-/// Formats a number given in hundredths, without trailing zeros.
-fn hundredths(number: u32) -> String {
-    let text = format!("{}.{:02}", number / 100, number % 100);
-    text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
 fn stop_word(how: StopKind) -> &'static str {

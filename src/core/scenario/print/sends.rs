@@ -2,6 +2,7 @@
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{Command, Label, Load, MessageSpec, TransactionScript};
+use lockstep_sim::protocol::distribution::Distribution;
 use lockstep_sim::protocol::fact::Decision;
 
 use crate::syntax::lex::quote;
@@ -162,7 +163,8 @@ fn send_load(producer: &str, topic: Option<&str>, load: &Load) -> String {
         load.per_second
     );
     if load.skew_percent > 0 {
-        text += &format!(", skew {}", super::hundredths(load.skew_percent));
+        let (keyword, number) = Distribution::of(load.skew_percent).words();
+        text += &format!(", {keyword} {number}");
     }
     if let Some(topic) = topic {
         text += &format!(", to {}", quote(topic));

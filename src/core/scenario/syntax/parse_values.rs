@@ -2,6 +2,8 @@
 
 use lockstep_sim::model::Model;
 use lockstep_sim::protocol::command::Label;
+use lockstep_sim::protocol::distribution::MAX_EXPONENT;
+use lockstep_sim::protocol::property::WHOLE_SHARE;
 use winnow::stream::Stream;
 
 use super::captures::{Captures, Value};
@@ -53,6 +55,13 @@ impl Matcher<'_> {
                 Value::Number(integer(word).filter(|n| (min..=max).contains(n))?)
             }
             Reader::Decimal => Value::Number(i64::from(value::hundredths(word)?)),
+            Reader::Exponent => {
+                Value::Number(value::hundredths(word).filter(|n| *n <= MAX_EXPONENT)?.into())
+            }
+            Reader::Share => {
+                let share = i64::from(value::hundredths(word.strip_suffix('%')?)?);
+                Value::Number(Some(share).filter(|share| *share <= WHOLE_SHARE)?)
+            }
             Reader::Percent => {
                 let digits = word.strip_suffix('%')?;
                 Value::Number(integer(digits).filter(|n| (0..=100).contains(n))?)

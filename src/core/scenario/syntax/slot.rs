@@ -52,10 +52,14 @@ pub(crate) enum Reader {
     Number(i64, i64),
     /// A number with up to two decimals, in hundredths.
     Decimal,
+    /// A decimal of at most 9.
+    Exponent,
     /// A number, a duration or `never`.
     Value,
     /// An integer percentage: `92%`.
     Percent,
+    /// A percentage with up to two decimals, in hundredths: `0.5%`.
+    Share,
     /// A gRPC status code by name or number, or any other numeric code.
     Code,
     /// A gRPC status code by name or number.
@@ -133,6 +137,15 @@ pub const SLOTS: &[SlotRow] = &[
         "200",
     ),
     row("percent", Reader::Percent, "a percentage from 0% to 100%", "92%"),
+    row(
+        "share",
+        Reader::Share,
+        "a percentage from 0% to 100%, with up to two decimal places",
+        "0.5%",
+    ),
+    row("attempts", Reader::Number(1, 100), "an attempt count from 1 to 100", "3"),
+    row("next-level", Reader::Number(-1, 127), "an integer from -1 to 127", "2"),
+    row("exponent", Reader::Exponent, "a number from 0 to 9, with up to two decimal places", "1.3"),
     row("code", Reader::Code, "a status code, as a number or a gRPC status name", "40014"),
     row(
         "grpc-code",

@@ -60,6 +60,8 @@ pub enum WarningKind {
     /// The group's listener is concurrent, and only an orderly one uses this option. The second
     /// value is the counterpart for concurrent listeners, if there is one.
     OnlyForOrderly(&'static str, Option<&'static str>),
+    /// The group's listener is orderly, and only a concurrent one uses this option.
+    OnlyForConcurrent(&'static str),
     /// `retry-max-times -1` selects the default, whereas -1 allows no attempt in RocketMQ.
     RetryMaxTimesMinusOne,
     /// This release is not modelled; [`Version::simulated`] runs in its place.
@@ -119,6 +121,7 @@ impl Warning {
             WarningKind::ThreadMax
             | WarningKind::OnlyForClassic(..)
             | WarningKind::OnlyForOrderly(..)
+            | WarningKind::OnlyForConcurrent(_)
             | WarningKind::OnlyForGrpc(..) => "unused-option",
             WarningKind::ReleaseNotModelled(_) => "release-not-modelled",
             WarningKind::NotMilliseconds(..) | WarningKind::NotADuration(..) => "constant-unit",

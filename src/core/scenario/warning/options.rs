@@ -5,12 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::command::GroupSetting;
 use lockstep_sim::protocol::pop::PopSetting;
+use lockstep_sim::protocol::property::PropertyKind;
 
 use super::{actions, Warning, WarningKind};
 use crate::input::with_line_feeds;
 use crate::syntax::action::{Action, ConsumerKind};
 use crate::syntax::ast::Scenario;
-use crate::syntax::span::split;
+use crate::syntax::extension::Extension;
+use crate::syntax::span::{split, Spanned};
 
 /// Reports group options that belong to a client stack which none of the group's consumers uses
 /// or to another kind of listener, and `retry-max-times -1`.
@@ -39,6 +41,19 @@ pub(super) fn check(scenario: &Scenario) -> Vec<Warning> {
             continue;
         };
         let is_concurrent = concurrent.contains(&*group.value);
+        for Spanned { value: property, span } in Extension::of(line, &group.value).properties {
+            let descriptor = property.kind().descriptor();
+            let kind = match stacks.get(&*group.value) {
+                Some((false, true)) if descriptor.is_classic_only => {
+                    WarningKind::OnlyForClassic(descriptor.keyword, None)
+                }
+                _ if property.kind() == PropertyKind::NextDelayLevel && !is_concurrent => {
+                    WarningKind::OnlyForConcurrent(descriptor.keyword)
+                }
+                _ => continue,
+            };
+            found.extend((!property.is_default()).then(|| Warning::new(span, kind)));
+        }
         for setting in settings {
             let (option, kind) = match (stacks.get(&*group.value), stack_of(&setting.value)) {
                 (Some((true, false)), Some(WarningKind::OnlyForGrpc(option, Some("suspend"))))

@@ -5,7 +5,7 @@ use super::key::NEVER;
 use super::read::{client, members};
 use super::source::{name, replace, Entry, LineEdit, Source};
 use super::traffic::end_edits;
-use super::{Setup, SetupEdit, SetupError, SetupItem, SetupKey as Key};
+use super::{restart, Setup, SetupEdit, SetupError, SetupItem, SetupKey as Key};
 use crate::syntax::action::Action;
 use crate::syntax::lex::quote;
 use crate::syntax::value::time;
@@ -49,10 +49,11 @@ impl SetupEdit {
     }
 }
 
-fn set(source: &Source<'_>, item: &SetupItem, key: Key, value: &str) -> Edits {
+pub(super) fn set(source: &Source<'_>, item: &SetupItem, key: Key, value: &str) -> Edits {
     if *item == SetupItem::Run {
         return match (key, time(value)) {
             (Key::RunUntil, Some(until_ms)) => end_edits(source, until_ms),
+            (Key::Brokers, _) => Ok(set_brokers(source, value.parse().unwrap_or(1))),
             _ => Ok(vec![set_run(source, key, value)?]),
         };
     }
@@ -61,6 +62,12 @@ fn set(source: &Source<'_>, item: &SetupItem, key: Key, value: &str) -> Edits {
     Ok(match (key, item) {
         (Key::Consumers, _) => set_consumers(source, name, value.parse().unwrap_or(0)),
         (Key::Failures, _) => set_failures(source, name, value),
+        (Key::RollingRestart | Key::RestartAt | Key::RestartEvery | Key::RestartDown, _) => {
+            restart::set(source, name, key, value)?
+        }
+        _ if key.descriptor().is_some_and(|descriptor| !descriptor.is_option) => {
+            set_property(source, name, key, value)
+        }
         (Key::Client, SetupItem::Group(_)) => {
             source.consumers(name).into_iter().filter_map(|c| set_client(c, value)).collect()
         }
@@ -91,6 +98,32 @@ pub(super) fn set_run(source: &Source<'_>, key: Key, value: &str) -> Result<Line
     Ok(LineEdit::Insert(above, source.aligned(keyword, rest)))
 }
 
+fn set_brokers(source: &Source<'_>, count: usize) -> Vec<LineEdit> {
+    let added = source.added_brokers();
+    let removed = added.iter().skip(count - 1).map(|entry| LineEdit::Delete(entry.line.number));
+    // The first broker has no number.
+    let names = source.free_names("broker-").filter(|name| name != "broker-1");
+    let new = names.take((count - 1).saturating_sub(added.len()));
+    removed.chain(new.map(|name| source.declare("add", &format!("broker {name}")))).collect()
+}
+
+/// Iterates over the statements that set properties of a consumer or consumer group.
+fn properties_of<'a>(source: &'a Source<'_>, owner: &'a str) -> impl Iterator<Item = Entry<'a>> {
+    source.entries().filter(move |entry| entry.property().is_some_and(|p| p.owner() == owner))
+}
+
+/// Replaces the statement of a property. The default needs none.
+fn set_property(source: &Source<'_>, owner: &str, key: Key, value: &str) -> Vec<LineEdit> {
+    let is_old = |entry: &Entry<'_>| {
+        entry.at_ms == 0 && entry.property().map(|p| p.kind()) == key.property()
+    };
+    let old = properties_of(source, owner).filter(is_old);
+    let new = key.descriptor().filter(|_| value != key.default()).map(|descriptor| {
+        source.declare(descriptor.keyword, &format!("of {} is {}", quote(owner), quote(value)))
+    });
+    old.map(|entry| LineEdit::Delete(entry.line.number)).chain(new).collect()
+}
+
 /// Returns the words that give a further consumer the client type of the group's last one.
 pub(super) fn client_suffix(source: &Source<'_>, group: &str) -> String {
     let kind = source.consumers(group).pop().and_then(client).filter(|kind| *kind != "push");
@@ -104,7 +137,8 @@ fn set_consumers(source: &Source<'_>, group: &str, count: usize) -> Vec<LineEdit
     let surplus = running.get(count..).unwrap_or_default();
     let is_surplus =
         |entry: &Entry<'_>| surplus.iter().any(|other| name(entry.action) == Some(other));
-    let removed = source.consumers(group).into_iter().filter(is_surplus);
+    let properties = surplus.iter().flat_map(|name| properties_of(source, name));
+    let removed = source.consumers(group).into_iter().filter(is_surplus).chain(properties);
     let rest = format!("in {}{}", quote(group), client_suffix(source, group));
     let added = source.free_names("c").take(count.saturating_sub(running.len()));
     let added = added.map(|name| source.declare("consumer", &format!("{name} {rest}")));
@@ -153,10 +187,16 @@ fn add_topic(source: &Source<'_>, new: &str) -> Edits {
 }
 
 fn remove(source: &Source<'_>, item: &SetupItem) -> Edits {
-    let mut entries = vec![source.declaration(item)?];
+    let (mut entries, mut edits) = (vec![source.declaration(item)?], Vec::new());
     if let SetupItem::Group(group) = item {
         entries.extend(source.consumers(group));
         entries.extend(source.entries().filter(|entry| entry.is_rule_of(group)));
+        edits = restart::set(source, group, Key::RollingRestart, NEVER)?;
     }
-    Ok(entries.into_iter().map(|entry| LineEdit::Delete(entry.line.number)).collect())
+    let owners: Vec<&str> = entries.iter().filter_map(|entry| name(entry.action)).collect();
+    if matches!(item, SetupItem::Group(_) | SetupItem::Consumer(_)) {
+        entries.extend(owners.into_iter().flat_map(|owner| properties_of(source, owner)));
+    }
+    edits.extend(entries.into_iter().map(|entry| LineEdit::Delete(entry.line.number)));
+    Ok(edits)
 }

@@ -22,7 +22,7 @@ pub(super) enum Place {
     Subscriptions,
     /// An option that starts with these words.
     After(&'static str),
-    /// An option that ends with this plural noun or its singular.
+    /// An option that ends with these words, whose plural may be singular.
     Before(&'static str),
     /// An option that is a single word.
     Flag,
@@ -132,7 +132,8 @@ impl<'a> Declaration<'a> {
             Place::Before(noun) => {
                 let (number, last) =
                     (text.split_whitespace().next()?, text.split_whitespace().next_back()?);
-                let is_it = last.trim_end_matches('s') == noun.trim_end_matches('s');
+                let is_it =
+                    noun.rsplit(' ').next()?.trim_end_matches('s') == last.trim_end_matches('s');
                 (is_it && number.parse::<u32>().is_ok()).then_some(number)
             }
             Place::Flag => (!text.contains(char::is_whitespace)).then_some(text),
@@ -150,14 +151,17 @@ fn shape(tokens: &[Token<'_>]) -> Option<(usize, &'static [&'static str])> {
     let skipped = if tokens.first()?.raw == "at" { 2 } else { 0 };
     let words: Vec<&str> = tokens.iter().skip(skipped).map(|token| token.raw).collect();
     // The first word is the subject, even if a consumer group is named like a verb.
-    let verb = (1..words.len()).find(|index| matches!(words[*index], "fails" | "throws"));
+    let is_rate = |index: usize| words.get(index + 1).is_some_and(|next| next.ends_with('%'));
+    let verb = (1..words.len())
+        .find(|index| matches!(words[*index], "fails" | "throws") && !is_rate(*index));
     let (fixed, sets): (usize, &[&str]) = match (&words[..], verb) {
         (["topic", ..], _) => (2, &["queue-counts"]),
         (["group", ..], _) => (3, &["group"]),
         (["producer", ..], _) => (2, &["producer", "sdk"]),
         (["consumer", ..], _) => (4, &["consumer"]),
         (["series" | "run", ..], _) => (2, &[]),
-        (["model" | "seed" | "blocking" | "delay-levels", ..], _) => (1, &[]),
+        (["model" | "seed" | "blocking" | "delay-levels" | "latency", ..], _) => (1, &[]),
+        (["rolling-restart", "of", ..], _) => (3, &["restart"]),
         ([_, "joins", ..], _) => (3, &["consumer"]),
         ([_, "sends", ..], _) => (2, &["load"]),
         (_, Some(verb)) => (verb + 1, &["rule"]),

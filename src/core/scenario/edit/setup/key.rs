@@ -5,7 +5,9 @@ use super::SetupError;
 use crate::input::normalize;
 use crate::syntax::parse::parse;
 use crate::syntax::slot::{slot, Reader, MODELS, TOPIC_TYPES};
+use lockstep_sim::protocol::property::{Descriptor, PropertyKind, Values};
 use lockstep_sim::rules::delay::DelayTable;
+use lockstep_sim::world::capacity::Capacity;
 
 /// The most consumers that a form gives one consumer group.
 const MAX_CONSUMERS: i64 = 64;
@@ -13,7 +15,8 @@ const MAX_CONSUMERS: i64 = 64;
 /// RocketMQ's default `messageDelayLevel`.
 const DELAY_LEVELS: &str = "1s 5s 10s 30s 1m 2m 3m 4m 5m 6m 7m 8m 9m 10m 20m 30m 1h 2h";
 
-/// The value of [`SetupKey::Failures`] for a listener that succeeds.
+/// The value of [`SetupKey::Failures`] for a listener that succeeds, and of
+/// [`SetupKey::RollingRestart`] without one.
 pub(super) const NEVER: &str = "never";
 
 /// A setting.
@@ -78,7 +81,45 @@ pub enum SetupKey {
     MessageGroup,
     /// How often the messages of a rule fail.
     Attempts,
+    /// The number of brokers at the start.
+    Brokers,
+    /// The one-way latency between all nodes.
+    Latency,
+    /// The share of listener calls that fail at random.
+    FailureRate,
+    /// Spring Cloud Stream's `maxAttempts`.
+    MaxAttempts,
+    /// `delayLevelWhenNextConsume`.
+    NextDelayLevel,
+    /// `messageModel`.
+    MessageModel,
+    /// Whether the listener is idempotent.
+    Idempotent,
+    /// A consumer's client ID; empty for the default.
+    ClientId,
+    /// `allocateMessageQueueStrategy`.
+    Allocation,
+    /// Whether and how a consumer group's consumers are restarted in turn.
+    RollingRestart,
+    /// The start of a rolling restart.
+    RestartAt,
+    /// The interval of a rolling restart; empty for the default.
+    RestartEvery,
+    /// The time for which a rolling restart stops each consumer; empty for the default.
+    RestartDown,
 }
+
+/// The settings that are properties, in the order of the form. Their syntax, values and defaults
+/// come from their descriptors.
+pub(super) const PROPERTIES: [(SetupKey, PropertyKind); 7] = [
+    (SetupKey::FailureRate, PropertyKind::FailureRate),
+    (SetupKey::MaxAttempts, PropertyKind::MaxAttempts),
+    (SetupKey::NextDelayLevel, PropertyKind::NextDelayLevel),
+    (SetupKey::MessageModel, PropertyKind::MessageModel),
+    (SetupKey::Idempotent, PropertyKind::Idempotent),
+    (SetupKey::ClientId, PropertyKind::ClientId),
+    (SetupKey::Allocation, PropertyKind::Strategy),
+];
 
 /// The kind of value that a setting takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -98,12 +139,24 @@ pub enum SetupInput {
     RetryPolicy,
     /// Any text on one line.
     Text,
+    /// A percentage.
+    Share,
 }
 
 const GROUP: &str = "group g reads nothing orderly";
 const RULE: &str = "at 0 every message fails";
+const RESTART: &str = "at 0 rolling-restart of g";
 
 impl SetupKey {
+    /// Returns the property that this setting is, if any.
+    pub fn property(self) -> Option<PropertyKind> {
+        PROPERTIES.iter().find(|(key, _)| *key == self).map(|(_, kind)| *kind)
+    }
+
+    pub(super) fn descriptor(self) -> Option<&'static Descriptor> {
+        self.property().map(PropertyKind::descriptor)
+    }
+
     /// Whether RocketMQ applies a new value without a restart.
     pub fn is_live(self) -> bool {
         matches!(
@@ -118,7 +171,7 @@ impl SetupKey {
                 | Self::Suspend
                 | Self::Batch
                 | Self::RetryPolicy
-        )
+        ) || self.descriptor().is_some_and(|descriptor| descriptor.is_option)
     }
 
     /// Returns the kind of value that the setting takes.
@@ -127,7 +180,19 @@ impl SetupKey {
             Some(Reader::Number(least, most)) => SetupInput::Number(least, most),
             _ => SetupInput::Text,
         };
+        if let Some(descriptor) = self.descriptor() {
+            return match descriptor.values {
+                Values::Choice(_) => SetupInput::Choice,
+                Values::Number(least, most) => SetupInput::Number(least, most),
+                Values::Share => SetupInput::Share,
+                _ => SetupInput::Text,
+            };
+        }
         match self {
+            Self::Brokers => SetupInput::Number(1, max_brokers()),
+            Self::Latency | Self::RestartAt | Self::RestartEvery | Self::RestartDown => {
+                SetupInput::Duration
+            }
             Self::Seed => number("seed"),
             Self::Queues => number("queues"),
             Self::SenderThreads => number("senders"),
@@ -170,7 +235,11 @@ impl SetupKey {
             Self::Attempts => &["once", "twice", "3 times", "always"],
             Self::ConsumeOrderly | Self::Accelerator => &["off", "on"],
             Self::From => &["last", "first", "timestamp"],
-            _ => &[],
+            Self::RollingRestart => &[NEVER, "graceful", "kill"],
+            _ => match self.descriptor().map(|descriptor| descriptor.values) {
+                Some(Values::Choice(words)) => words,
+                _ => &[],
+            },
         }
     }
 
@@ -183,19 +252,22 @@ impl SetupKey {
     }
 
     /// Returns the value that applies when the source does not give one.
-    pub(super) fn default(self) -> &'static str {
-        match self {
+    pub(super) fn default(self) -> String {
+        if let Some(descriptor) = self.descriptor() {
+            return descriptor.write(descriptor.default);
+        }
+        String::from(match self {
             Self::DelayLevels => DELAY_LEVELS,
             Self::Seed | Self::SenderThreads | Self::Batch => "1",
             Self::Queues => "4",
-            Self::HandlingTime | Self::AwaitTermination => "0",
+            Self::HandlingTime | Self::AwaitTermination | Self::Latency => "0",
             Self::MaxReconsumeTimes => "-1",
             Self::RetryMaxTimes => "default",
             Self::Suspend => "1s",
             Self::Threads => "20",
             Self::Attempts => "always",
             _ => self.choices().first().copied().unwrap_or_default(),
-        }
+        })
     }
 
     /// Returns the shortest statement that can hold the setting, and its place in the statement.
@@ -228,6 +300,20 @@ impl SetupKey {
             Self::Accelerator => (GROUP, Place::After("accelerator")),
             Self::MessageGroup => ("series A", Place::Head),
             Self::Failures | Self::Attempts => (RULE, Place::Head),
+            Self::Brokers => ("add broker", Place::Head),
+            Self::Latency => ("latency", Place::Head),
+            Self::RollingRestart => (RESTART, Place::Flag),
+            Self::RestartAt | Self::RestartEvery => (RESTART, Place::After("every")),
+            Self::RestartDown => (RESTART, Place::After("down")),
+            Self::FailureRate
+            | Self::MaxAttempts
+            | Self::NextDelayLevel
+            | Self::MessageModel
+            | Self::Idempotent
+            | Self::ClientId
+            | Self::Allocation => {
+                (GROUP, Place::After(self.descriptor().map_or("", |property| property.keyword)))
+            }
         }
     }
 
@@ -238,9 +324,16 @@ impl SetupKey {
             return Err(invalid);
         }
         let value = match self {
-            Self::MessageGroup => Some(typed.to_owned()),
+            Self::MessageGroup | Self::ClientId => Some(typed.to_owned()),
+            Self::Brokers => integer(typed, 1, max_brokers()).map(|count| count.to_string()),
+            Self::RestartEvery | Self::RestartDown if typed.is_empty() => Some(String::new()),
+            _ if self.choices().contains(&typed) => Some(typed.to_owned()),
+            _ if self.input() == SetupInput::Share => {
+                self.parsed(&format!("{}%", typed.trim_end_matches(['%', '％']).trim_end()))
+            }
+            // `latency` also takes a source and a destination.
+            Self::Latency => Self::RunUntil.parsed(typed),
             Self::Consumers => integer(typed, 0, MAX_CONSUMERS).map(|count| count.to_string()),
-            Self::Failures if typed == NEVER => Some(NEVER.to_owned()),
             Self::RetryPolicy if typed.is_empty() => Some(String::new()),
             Self::DelayLevels => {
                 let table = typed.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -260,6 +353,10 @@ impl SetupKey {
         let alone = Declaration::of(statement)?.with(place, value);
         alone.split_whitespace().eq(line.split_whitespace()).then(|| value.to_owned())
     }
+}
+
+fn max_brokers() -> i64 {
+    Capacity::Brokers.max() as i64
 }
 
 /// Parses an integer within inclusive bounds, in any spelling that the language accepts.

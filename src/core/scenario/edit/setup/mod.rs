@@ -5,14 +5,19 @@ mod apply;
 mod declaration;
 mod key;
 mod live;
+mod parameter;
 mod read;
+mod restart;
 mod source;
+mod title;
 mod traffic;
 
 use lockstep_sim::base::ids::Ms;
 
 pub use key::{SetupInput, SetupKey};
 pub use live::live_commands;
+pub use parameter::{Parameter, Varied};
+pub use title::with_title;
 pub use traffic::{
     extend_run, set_traffic, traffic_from_start, Traffic, MAX_TRAFFIC_RATE, RUN_EXTENSION_MS,
 };

@@ -4,11 +4,12 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::protocol::fact::StopKind;
+use lockstep_sim::protocol::property::Owner;
 
 use super::declaration::{Declaration, Place};
-use super::key::NEVER;
+use super::key::{NEVER, PROPERTIES};
 use super::source::{declared, name, Entry, Source};
-use super::{traffic, Setup, SetupField, SetupItem, SetupKey as Key, SetupSection};
+use super::{restart, traffic, Setup, SetupField, SetupItem, SetupKey as Key, SetupSection};
 use crate::syntax::action::{Action, ConsumerKind};
 use crate::syntax::lex::quote;
 use crate::syntax::value::write_time;
@@ -43,8 +44,8 @@ impl Setup {
     }
 }
 
-fn field(key: Key, value: Option<&str>, is_common: bool) -> SetupField {
-    let value = value.unwrap_or(key.default()).to_owned();
+pub(super) fn field(key: Key, value: Option<&str>, is_common: bool) -> SetupField {
+    let value = value.map_or_else(|| key.default(), str::to_owned);
     let choices = key.choices().iter().map(|choice| (*choice).to_owned()).collect();
     SetupField { key, value, changes: Vec::new(), choices, is_common }
 }
@@ -73,12 +74,31 @@ fn section(source: &Source<'_>, entry: Entry<'_>) -> Option<SetupSection> {
         Action::Group { .. } => consumer_group(source, entry, name),
         Action::Consumer { group: of, .. } => {
             group = Some(of.value.clone());
-            vec![field(Key::Client, client(entry), false)]
+            let mut fields = vec![field(Key::Client, client(entry), false)];
+            if client(entry) == Some("push") {
+                fields.extend(properties(Owner::Consumer).map(|key| stated(source, name, key)));
+            }
+            fields
         }
         Action::Series { key, .. } => vec![field(Key::MessageGroup, key.as_deref(), false)],
         _ => return None,
     };
     Some(SetupSection { item, name: name.to_owned(), group, fields })
+}
+
+fn properties(owner: Owner) -> impl Iterator<Item = Key> {
+    let own = PROPERTIES.into_iter().filter(move |(_, kind)| kind.descriptor().owner == owner);
+    own.map(|(key, _)| key)
+}
+
+/// Reads a property that has its own statement.
+fn stated(source: &Source<'_>, owner: &str, key: Key) -> SetupField {
+    let values = changes(source, |entry| {
+        let property = entry.property()?;
+        (Some(property.kind()) == key.property() && property.owner() == owner)
+            .then(|| property.value())
+    });
+    timed(field(key, None, false), values)
 }
 
 fn producer(source: &Source<'_>, entry: Entry<'_>) -> Vec<SetupField> {
@@ -129,7 +149,7 @@ fn consumer_group(source: &Source<'_>, entry: Entry<'_>, name: &str) -> Vec<Setu
         timed(field(Key::Consumers, Some("0"), true), counts.collect()),
         given(entry, Key::Listener, true),
         option(Key::HandlingTime, true),
-        timed(field(Key::Failures, None, true), failures),
+        option(Key::FailureRate, true),
         option(Key::MaxReconsumeTimes, has_classic),
         option(Key::RetryMaxTimes, has_grpc),
         orderly,
@@ -148,7 +168,15 @@ fn consumer_group(source: &Source<'_>, entry: Entry<'_>, name: &str) -> Vec<Setu
         Key::RetryPolicy,
         Key::Accelerator,
     ];
+    fields.extend(restart::fields(source, name));
+    fields.push(timed(field(Key::Failures, None, false), failures));
     fields.extend(rest.map(|key| option(key, false)));
+    for key in properties(Owner::Group).filter(|key| *key != Key::FailureRate) {
+        match key.descriptor() {
+            Some(descriptor) if descriptor.is_option => fields.push(option(key, false)),
+            _ => fields.push(stated(source, name, key)),
+        }
+    }
     fields
 }
 
@@ -212,6 +240,8 @@ fn run(source: &Source<'_>) -> SetupSection {
     let fields = vec![
         field(Key::Version, written(Key::Version), true),
         field(Key::RunUntil, written(Key::RunUntil).or(Some(&until)), true),
+        field(Key::Brokers, Some(&(1 + source.added_brokers().len()).to_string()), true),
+        field(Key::Latency, written(Key::Latency), false),
         field(Key::DelayLevels, levels, false),
         field(Key::Blocking, Some(blocking), false),
         field(Key::Seed, written(Key::Seed), false),

@@ -4,6 +4,8 @@ use std::ops::Range;
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::property::Property;
 
 use super::declaration::{Declaration, Place};
 use super::{SetupError, SetupItem, SetupKey};
@@ -29,6 +31,12 @@ pub(super) struct Entry<'a> {
 impl<'a> Entry<'a> {
     pub fn get(&self, place: Place) -> Option<&'a str> {
         Declaration::of(&self.line.text)?.get(place)
+    }
+
+    /// Returns the property that this statement sets, unless it does so as an option.
+    pub fn property(&self) -> Option<Property> {
+        let Action::Set { constant, value } = self.action else { return None };
+        Property::of(&Command::SetConstant { name: constant.value.clone(), value: value.value })
     }
 
     /// Whether this rule makes every message fail, or succeed, for exactly this consumer group.
@@ -110,9 +118,11 @@ impl<'a> Source<'a> {
             Statement::Seed(_) => key == SetupKey::Seed,
             Statement::Blocking(_) => key == SetupKey::Blocking,
             Statement::RunUntil(_) => key == SetupKey::RunUntil,
-            Statement::Do(0, action) => {
-                key == SetupKey::DelayLevels && matches!(**action, Action::DelayLevels { .. })
-            }
+            Statement::Do(0, action) => match **action {
+                Action::DelayLevels { .. } => key == SetupKey::DelayLevels,
+                Action::Latency { from: None, to: None, .. } => key == SetupKey::Latency,
+                _ => false,
+            },
             _ => false,
         };
         self.tree.statements().filter(|(_, s)| holds(s)).map(|(line, _)| line).last()
@@ -123,6 +133,13 @@ impl<'a> Source<'a> {
         let topic = |entry: Entry<'_>| matches!(entry.action, Action::Topic { .. });
         let topics = self.entries().filter(|entry| topic(*entry));
         topics.filter_map(|entry| name(entry.action)).collect()
+    }
+
+    /// Returns the statements that add a broker at the start.
+    pub fn added_brokers(&self) -> Vec<Entry<'_>> {
+        self.entries()
+            .filter(|e| e.at_ms == 0 && matches!(e.action, Action::AddBroker { .. }))
+            .collect()
     }
 
     /// Returns the declarations of a consumer group's consumers.
@@ -166,6 +183,12 @@ impl<'a> Source<'a> {
 
     /// Returns the source with the edits made, if it is still valid.
     pub fn edited(&self, edits: &[LineEdit]) -> Result<String, SetupError> {
+        let text = self.unchecked(edits);
+        checked(&text).map(|_| text)
+    }
+
+    /// Returns the source with the edits made.
+    pub fn unchecked(&self, edits: &[LineEdit]) -> String {
         let eol = if self.original.contains("\r\n") { "\r\n" } else { "\n" };
         let mut text = String::new();
         let insert = |text: &mut String, below: u32| {
@@ -198,7 +221,7 @@ impl<'a> Source<'a> {
             }
             insert(&mut text, number);
         }
-        checked(&text).map(|_| text)
+        text
     }
 
     /// Returns the byte range of each original line, and the end of its line ending.

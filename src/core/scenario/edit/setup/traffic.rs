@@ -2,9 +2,10 @@
 //! off cuts its count to the messages already sent.
 
 use lockstep_sim::base::ids::Ms;
+use lockstep_sim::protocol::distribution::Distribution;
 
 use super::apply::set_run;
-use super::declaration::Place;
+use super::declaration::{Declaration, Place};
 use super::source::{replace, LineEdit, Source};
 use super::{Setup, SetupError, SetupKey};
 use crate::syntax::action::Action;
@@ -36,7 +37,7 @@ pub struct Traffic {
     pub per_second: u32,
     /// The number of message groups; with 0, the messages have none.
     pub groups: u32,
-    /// The skew exponent, in hundredths.
+    /// The [`Distribution`] over the message groups, as a load holds it.
     pub skew_percent: u32,
 }
 
@@ -46,10 +47,9 @@ impl Traffic {
         Self { producer: producer.to_owned(), per_second, groups, skew_percent }
     }
 
-    /// Returns the skew exponent as a decimal number.
+    /// Returns the number of the distribution as a decimal.
     pub fn skew(&self) -> String {
-        let text = format!("{}.{:02}", self.skew_percent / 100, self.skew_percent % 100);
-        text.trim_end_matches('0').trim_end_matches('.').to_owned()
+        Distribution::of(self.skew_percent).words().1
     }
 
     /// Returns the number of messages due within `elapsed_ms` of the start, inclusive.
@@ -87,6 +87,25 @@ impl LoadLine {
             _ => replace(line, Place::Head, &format!("{count} messages")),
         }
     }
+}
+
+/// Returns the edits that give every load another rate for the same duration.
+pub(super) fn rate_edits(source: &Source<'_>, rate: u32) -> Result<Vec<LineEdit>, SetupError> {
+    let edit = |load: &LoadLine| {
+        let count = load.count * i64::from(rate) / i64::from(load.traffic.per_second);
+        let line = source.tree.lines.get(load.line as usize - 1).ok_or(SetupError::NotFound)?;
+        let count = format!("{} messages", count.clamp(1, MAX_COUNT));
+        let line =
+            Declaration::of(&line.text).ok_or(SetupError::NotFound)?.with(Place::Head, &count);
+        let line = Declaration::of(&line).ok_or(SetupError::NotFound)?;
+        Ok(LineEdit::Replace(load.line, line.with(Place::Before("a second"), &rate.to_string())))
+    };
+    loads(source).iter().map(edit).collect()
+}
+
+/// Returns the rate of the first load.
+pub(super) fn first_rate(source: &Source<'_>) -> Option<u32> {
+    loads(source).first().map(|load| load.traffic.per_second)
 }
 
 /// Returns the loads in time order.
@@ -177,7 +196,8 @@ pub fn set_traffic(text: &str, at_ms: Ms, traffic: Option<&Traffic>) -> Result<S
         };
         line += &format!(", {} a second", traffic.per_second);
         if traffic.skew_percent > 0 && traffic.groups > 0 {
-            line += &format!(", skew {}", traffic.skew());
+            let (keyword, number) = Distribution::of(traffic.skew_percent).words();
+            line += &format!(", {keyword} {number}");
         }
         let replaced = running.iter().find(|load| load.traffic.producer == traffic.producer);
         if let Some(topic) = replaced.and_then(|load| load.topic.as_ref()) {

@@ -11,6 +11,7 @@ mod heads;
 mod options;
 mod properties;
 mod qualifiers;
+mod restart;
 mod sends;
 
 use std::sync::OnceLock;
@@ -79,6 +80,7 @@ pub const GRAMMAR: &[Section] = &[
     actions::ACTIONS,
     sends::SENDS,
     consumers::CONSUMERS,
+    restart::ROLLING_RESTART,
     properties::PROPERTIES,
     faults::FAULTS,
     heads::EXPECTATIONS,
@@ -90,6 +92,7 @@ pub const GRAMMAR: &[Section] = &[
     options::SDK,
     consumers::CONSUMER,
     consumers::RECEIVE,
+    restart::RESTART,
     sends::PACE,
     sends::MESSAGE,
     sends::SEND,
@@ -162,6 +165,7 @@ impl Grammar {
                     &actions::ACTIONS,
                     &sends::SENDS,
                     &consumers::CONSUMERS,
+                    &restart::ROLLING_RESTART,
                     &properties::PROPERTIES,
                     &faults::FAULTS,
                     &declarations::DECLARATIONS,

@@ -63,6 +63,10 @@ pub(super) const GROUP: Section = Section {
         part("retry-max-times (<limit:retries> | default)", "retryMaxTimes: the maximum number of retries for gRPC consumers. Here -1 means `default`; use `set retryMaxTimes -1` for the effect of -1 in RocketMQ.", "default: 16", "retry-max-times 3"),
         part("retry-policy (customized <duration:wait> [<duration:wait>]* | exponential [initial <duration:initial-wait>] [max <duration:max-wait>] [multiplier <factor:multiplier>])", "groupRetryPolicy: how long gRPC consumers wait before the next attempt.", "customized 1s 5s 10s 30s 1m 2m ...; exponential: initial 5s, max 2h, multiplier 2", "retry-policy customized 1s 5s 10s"),
         part("accelerator (on | off)", "enableFifoConsumeAccelerator for gRPC push consumers started afterwards: different message groups are consumed in parallel.", "off", "accelerator on"),
+        // Each of these is a property, and captures its value under its keyword.
+        part("fails <share:fails>", "The share of listener calls that fail at random, as with `fails`. The seed decides which. A rule that names a message and sets its result takes precedence.", "0%", "fails 5%"),
+        part("max-attempts <attempts:max-attempts>", "Spring Cloud Stream's maxAttempts (3 by default there): the listener of a 4.x consumer repeats a failed call on the same thread after 1s, 2s, 4s, 8s and then every 10s. RocketMQ sees only the last result. Each call counts as an attempt.", "1", "max-attempts 3"),
+        part("delay-level-when-next-consume <next-level:delay-level-when-next-consume>", "delayLevelWhenNextConsume: the delay level of every retry of a concurrent 4.x listener. With 0, the broker starts at level 3 and adds one each time. With -1, a failed message goes straight to the dead-letter queue.", "0", "delay-level-when-next-consume -1"),
     ],
 };
 

@@ -1,12 +1,12 @@
 //! Grammar of the properties of consumers.
 
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::property::{Property, Strategy};
+use lockstep_sim::protocol::property::{Owner, Property, PropertyKind, Values};
 
 use super::{form, Make, Section};
 use crate::syntax::action::Action;
 use crate::syntax::captures::Captures;
-use crate::syntax::span::{Name, Spanned};
+use crate::syntax::span::Spanned;
 
 /// Declarations, which may also follow `at <time>`.
 pub(super) const PROPERTIES: Section = Section {
@@ -19,57 +19,43 @@ pub(super) const PROPERTIES: Section = Section {
             "The client ID, clientIP@instanceName. The broker cannot tell consumers with the same ID apart, and a broadcasting consumer finds its offset file by its ID.",
             "unique to each process; the consumer's name when broadcasting",
             "client-id of c1 is 10.0.0.7@app",
-            Make::Action(client_id),
+            Make::Action(property),
         ),
         form(
             "allocation of <consumer> is (average | circle)",
             "allocateMessageQueueStrategy. `average`: a contiguous range of queues for each member. `circle`: the queues are dealt out in turn. The consistent-hash, configured and machine-room strategies are not modelled.",
             "average",
             "allocation of c1 is circle",
-            Make::Action(strategy),
+            Make::Action(property),
         ),
         form(
             "message-model of <group> is (broadcasting | clustering)",
             "messageModel. In broadcasting mode, every consumer reads every queue without a lock and keeps its offsets in a local file. A failed concurrent call is not retried.",
             "clustering",
             "message-model of billing is broadcasting",
-            Make::Action(message_model),
+            Make::Action(property),
         ),
         form(
             "listener of <group> is idempotent",
             "The listener recognises a message that the consumer group has already processed. The repeat is delivered and acknowledged, but has no second effect and does not count as `handled`. This is application code, not a RocketMQ setting. It applies at once, also to gRPC consumers.",
             "every successful call has an effect",
             "listener of billing is idempotent",
-            Make::Action(idempotent),
+            Make::Action(property),
         ),
     ],
 };
 
-/// Returns the action for a property, with the span of its owner's name.
-fn set(owner: &Name, property: &Property) -> Option<Action> {
-    let Command::SetConstant { name, value } = property.command() else { return None };
-    let span = owner.span;
+/// Returns the action for the property that a statement sets, with the span of its owner's name.
+fn property(c: &Captures) -> Option<Action> {
+    let kind = *PropertyKind::ALL.iter().find(|kind| c.has(kind.descriptor().keyword))?;
+    let descriptor = kind.descriptor();
+    let owner = c.name(if descriptor.owner == Owner::Group { "group" } else { "consumer" })?;
+    let number = match descriptor.values {
+        Values::Choice(words) => words.iter().position(|word| c.has(word))? as i64,
+        _ => c.number(descriptor.keyword).unwrap_or(0),
+    };
+    let word = c.text(descriptor.keyword).unwrap_or_default();
+    let command = Property::new(kind, &owner.value, number, &word)?.command();
+    let (Command::SetConstant { name, value }, span) = (command, owner.span) else { return None };
     Some(Action::Set { constant: Spanned { value: name, span }, value: Spanned { value, span } })
-}
-
-fn client_id(c: &Captures) -> Option<Action> {
-    let owner = c.name("consumer")?;
-    set(&owner, &Property::ClientId { consumer: owner.value.clone(), id: c.text("client-id")? })
-}
-
-fn strategy(c: &Captures) -> Option<Action> {
-    let owner = c.name("consumer")?;
-    let strategy = if c.has("circle") { Strategy::Circle } else { Strategy::Average };
-    set(&owner, &Property::Strategy { consumer: owner.value.clone(), strategy })
-}
-
-fn message_model(c: &Captures) -> Option<Action> {
-    let owner = c.name("group")?;
-    let broadcasting = c.has("broadcasting");
-    set(&owner, &Property::MessageModel { group: owner.value.clone(), broadcasting })
-}
-
-fn idempotent(c: &Captures) -> Option<Action> {
-    let owner = c.name("group")?;
-    set(&owner, &Property::Idempotent { group: owner.value.clone() })
 }

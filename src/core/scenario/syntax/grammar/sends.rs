@@ -1,6 +1,7 @@
 //! Grammar of `sends` statements and their options.
 
 use lockstep_sim::protocol::command::TransactionScript;
+use lockstep_sim::protocol::distribution::Distribution;
 use lockstep_sim::protocol::fact::Decision;
 
 use super::options::part;
@@ -142,24 +143,25 @@ pub(super) const LOAD: Section = Section {
         ),
         part("without message-group", "Sends the messages without a message group.", "no message group", "without message-group"),
         part("<rate> a second", "The send rate in messages per second.", "100", "200 a second"),
-        part(
-            "skew <decimal:skew>",
-            "The skew exponent: the share of the k-th message group is proportional to k^-skew.",
-            "0 (uniform)",
-            "skew 1.2",
-        ),
+        part("zipf <exponent:zipf>", "Hot keys: the share of the k-th message group is proportional to k^-exponent.", "0 (uniform)", "zipf 1.3"),
+        part("skew <decimal:skew>", "A milder preference for the first message groups: the first k of n groups together get the share (k/n)^(1/(1+skew)). The later of `zipf` and `skew` applies.", "0 (uniform)", "skew 1.2"),
         part("to <topic>", "The target topic.", "the producer's topic", "to orders"),
     ],
 };
 
 fn load(c: &Captures) -> Option<Action> {
+    let distribution = c.list.iter().rev().find_map(|cap| match (cap.name, &cap.value) {
+        ("zipf", Value::Number(n)) => Some(Distribution::Zipf(u32::try_from(*n).ok()?)),
+        ("skew", Value::Number(n)) => Some(Distribution::Skew(u32::try_from(*n).ok()?)),
+        _ => None,
+    });
     Some(Action::Load {
         producer: c.name("producer")?,
         topic: c.name("topic"),
         count: c.number("total")?,
         groups: c.number("groups").unwrap_or(0),
         per_second: c.number("rate").unwrap_or(100),
-        skew_percent: c.number("skew").unwrap_or(0),
+        skew_percent: distribution.map_or(0, Distribution::skew_percent),
     })
 }
 
