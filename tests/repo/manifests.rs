@@ -29,6 +29,7 @@ const PACKAGES: [(&str, &[&str]); 12] = [
     ("src/core/analysis", &["src/core/analysis"]),
     ("src/core/view", &["src/core/view"]),
     ("src/i18n", &["src/i18n"]),
+    ("src/import", &["src/import"]),
     ("src/api", &["src/api"]),
     ("src/js", &["src/js"]),
     ("src/cli", &["src/cli/src", "src/cli/tests"]),

@@ -1,0 +1,164 @@
+//! `broker.conf`, read as the broker reads it: a value that cannot be parsed leaves the default.
+
+use std::collections::BTreeMap;
+
+use lockstep_scenario::load;
+use lockstep_sim::model::{Constant, Unit};
+
+use crate::properties::{pairs, Pair};
+use crate::reader::{excerpt, Reader};
+use crate::system::Owner;
+use crate::Status;
+
+/// The broker's keys that are constants of the model, with the same names and units.
+const CONSTANTS: [&str; 30] = [
+    "fileReservedTime",
+    "deleteWhen",
+    "diskMaxUsedSpaceRatio",
+    "diskSpaceCleanForciblyRatio",
+    "diskSpaceWarningLevelRatio",
+    "mappedFileSizeCommitLog",
+    "timerMaxDelaySec",
+    "timerPrecisionMs",
+    "timerFlushIntervalMs",
+    "channelExpiredTimeout",
+    "registerNameServerPeriod",
+    "useServerSideResetOffset",
+    "enableNotifyAfterPopOrderLockRelease",
+    "initPopOffsetByCheckMsgInMem",
+    "flushConsumerOffsetInterval",
+    "flushDelayOffsetInterval",
+    "transactionCheckInterval",
+    "transactionTimeOut",
+    "transactionCheckMax",
+    "accessMessageInMemoryMaxRatio",
+    "flushIntervalCommitLog",
+    "flushCommitLogLeastPages",
+    "flushCommitLogThoroughInterval",
+    "cleanResourceInterval",
+    "popPollingSize",
+    "popFromRetryProbability",
+    "maxTransferBytesOnMessageInMemory",
+    "maxTransferCountOnMessageInMemory",
+    "maxTransferBytesOnMessageInDisk",
+    "maxTransferCountOnMessageInDisk",
+];
+
+/// Other keys that identify the file.
+const KEYS: [&str; 6] = [
+    "brokerClusterName",
+    "brokerName",
+    "brokerRole",
+    "flushDiskType",
+    "messageDelayLevel",
+    "defaultTopicQueueNums",
+];
+
+pub(crate) fn read(input: usize, text: &str, reader: &mut Reader<'_>) {
+    let mut all = pairs(input, text);
+    // Statements of Java and members of a dump are not properties.
+    all.retain(|pair| {
+        !pair.value.trim_end().ends_with([';', ','])
+            && pair.key.starts_with(|c: char| c.is_ascii_alphabetic())
+    });
+    let is_known = |pair: &&Pair| KEYS.contains(&&*pair.key) || CONSTANTS.contains(&&*pair.key);
+    let Some(first) = all.iter().find(is_known) else { return };
+    let last: BTreeMap<&str, &Pair> = all.iter().map(|pair| (&*pair.key, pair)).collect();
+    let is_slave =
+        last.get("brokerId").is_some_and(|id| id.value.parse::<u64>().is_ok_and(|id| id > 0))
+            || last.get("brokerRole").is_some_and(|role| role.value.trim() == "SLAVE");
+    let mut others = 0;
+    for pair in last.values() {
+        let Pair { key, value, at } = pair;
+        if value.contains(" #") {
+            let text = match &**key {
+                "brokerName" => reader.text.comment_in_name().to_owned(),
+                _ => reader.text.trailing_comment(&excerpt(key)),
+            };
+            reader.note(Status::Ignored, Some(*at), text);
+        }
+        if let Some(lost) =
+            KEYS.iter().chain(&CONSTANTS).find(|other| value.contains(&format!(" {other}=")))
+        {
+            reader.note(Status::Ignored, Some(*at), reader.text.joined_lines(lost, &excerpt(key)));
+        }
+        match &**key {
+            "brokerName" if is_slave => {
+                reader.system.brokers.insert(value.trim().to_owned());
+                reader.left_out(*at, reader.text.slave(&excerpt(value)));
+            }
+            "brokerName" => reader.broker(value.trim(), *at),
+            _ if value.contains(" #") => {}
+            _ => others += usize::from(!setting(pair, reader)),
+        }
+    }
+    reader.left_out(first.at, reader.text.key_count(last.len(), others));
+}
+
+/// Reads one key. Returns whether it is known.
+fn setting(Pair { key, value, at }: &Pair, reader: &mut Reader<'_>) -> bool {
+    let text = reader.text;
+    let mut ignored = |text: String| reader.note(Status::Ignored, Some(*at), text);
+    match (&**key, value.trim()) {
+        ("brokerRole", "ASYNC_MASTER" | "SLAVE")
+        | ("flushDiskType", "ASYNC_FLUSH")
+        | ("brokerId", _) => {}
+        ("brokerRole" | "flushDiskType", value)
+        | (
+            "enableControllerMode" | "enableDLegerCommitLog" | "popConsumerKVServiceEnable",
+            value @ "true",
+        ) => {
+            reader.left_out(*at, text.value_not_modelled(key, &excerpt(value)));
+        }
+        ("mapedFileSizeCommitLog" | "mapedFileSizeConsumeQueue", _) => {
+            ignored(text.old_spelling(key))
+        }
+        (key, _) if key.starts_with("rocketmq.broker.") => {
+            ignored(text.jvm_property(&excerpt(key)))
+        }
+        ("messageDelayLevel", levels) => {
+            let is_level = |level: &str| {
+                level.strip_suffix(['s', 'm', 'h', 'd']).is_some_and(|n| n.parse::<u32>().is_ok())
+            };
+            let words = format!("delay-levels {levels}");
+            match levels.split(' ').all(is_level)
+                && levels.split(' ').count() <= 255
+                && load(&words).is_ok()
+            {
+                true => reader.set(Owner::Run, key, words, Some(*at)),
+                false => reader.note(Status::Missing, Some(*at), text.invalid_levels().into()),
+            }
+        }
+        ("defaultTopicQueueNums", _) => match value.parse() {
+            Ok(count @ 1..) => {
+                reader.system.default_queues = Some(count);
+                reader.report(Owner::Run, &format!("{key} {count}"), Some(*at));
+            }
+            _ => ignored(text.not_a_number(key)),
+        },
+        ("deleteWhen", hours) if hours.contains(';') => {
+            reader.constant(key, hours.split(';').next().unwrap_or_default(), Some(*at));
+            reader.left_out(*at, text.several_hours());
+        }
+        ("deleteWhen", hour) => reader.constant(key, hour, Some(*at)),
+        (key, _) if CONSTANTS.contains(&key) => {
+            reader.system.has_5x |= key.starts_with("timer") || key.contains("Pop");
+            match (Constant::named(key).map(Constant::unit), value.parse::<i64>()) {
+                (Some(Unit::Switch), _) => {
+                    reader.constant(
+                        key,
+                        &value.eq_ignore_ascii_case("true").to_string(),
+                        Some(*at),
+                    );
+                }
+                (Some(Unit::Seconds), Ok(seconds)) => {
+                    reader.constant(key, &format!("{seconds}s"), Some(*at))
+                }
+                (_, Ok(number)) => reader.constant(key, &number.to_string(), Some(*at)),
+                (_, Err(_)) => reader.note(Status::Ignored, Some(*at), text.not_a_number(key)),
+            }
+        }
+        _ => return false,
+    }
+    true
+}
