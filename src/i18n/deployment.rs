@@ -22,6 +22,8 @@ crate::catalogue! {
         uses(owner: &str, what: &str) = "{owner} uses {what}", "{owner} 使用{what}";
         uses_id(consumer: &str, id: &str) = "{consumer} uses client ID {id}", "{consumer} 使用客户端 ID {id}";
         is_idempotent(group: &str) = "The listener of {group} is idempotent", "{group} 的监听器是幂等的";
+        fails_at_random(group: &str, share: &str) = "{share} of the listener calls of {group} fail at random", "{group} 的监听器调用有 {share} 随机失败";
+        sets(owner: &str, name: &str, value: &str) = "{owner} sets {name} to {value}", "{owner} 将 {name} 设为 {value}";
         uses_clustering(group: &str) = "{group} uses clustering", "{group} 使用集群消费";
         needs_ids(group: &str) = "Give each consumer in {group} its own client ID.", "为 {group} 的每个消费者设置不同的客户端 ID。";
         needs_clustering(group: &str) = "Use clustering mode for {group}, so that failed messages are retried.", "让 {group} 使用集群消费模式，使消费失败的消息能够重试。";
@@ -50,8 +52,16 @@ impl Speaker<'_> {
                 text.uses(owner, text.broadcasting())
             }
             Property::MessageModel { .. } => text.uses_clustering(owner),
+            Property::Strategy { strategy: Strategy::Average, .. } => {
+                text.uses(owner, text.average())
+            }
             Property::Idempotent { .. } => text.is_idempotent(owner),
-            _ => text.uses(owner, text.average()),
+            Property::FailureRate { .. } => text.fails_at_random(owner, &property.value()),
+            _ => {
+                let descriptor = property.kind().descriptor();
+                let name = Some(descriptor.name).filter(|name| !name.is_empty());
+                text.sets(owner, name.unwrap_or(descriptor.keyword), &property.value())
+            }
         }
     }
 

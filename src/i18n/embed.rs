@@ -6,6 +6,9 @@ crate::catalogue! {
     plain {
         share_title = "Share this run", "分享本次运行";
         link = "Link", "链接";
+        title = "Title", "标题";
+        title_hint = "What does this run show?", "这次运行说明了什么？";
+        copy_with_title = "Copy link with this title", "复制带此标题的链接";
         embed_code = "Embed code", "嵌入代码";
         copy_embed_code = "Copy embed code", "复制嵌入代码";
         embed_code_copied = "Embed code copied", "嵌入代码已复制";

@@ -50,6 +50,7 @@ crate::catalogue! {
         invisible(code: &str) = "This quoted value contains the invisible character {code}, so it does not match values that look identical. Delete the character", "引号中的值含有不可见字符 {code}，因此与外观相同的值不匹配。请删除该字符";
         only_classic(option: &str) = "`{option}` has no effect: it applies to 4.x push consumers, and this consumer group has only gRPC consumers", "`{option}` 不起作用：它只适用于 4.x Push 消费者，而该消费组只有 gRPC 消费者";
         only_grpc(option: &str) = "`{option}` has no effect: it applies to gRPC consumers, and this consumer group has only 4.x push consumers", "`{option}` 不起作用：它只适用于 gRPC 消费者，而该消费组只有 4.x Push 消费者";
+        only_concurrent(option: &str) = "`{option}` has no effect: it applies to concurrent listeners, and this consumer group has an orderly one", "`{option}` 不起作用：它只适用于并发监听器，而该消费组使用顺序监听器";
         only_orderly(option: &str) = "`{option}` has no effect: it applies to orderly listeners, and this consumer group has a concurrent one", "`{option}` 不起作用：它只适用于顺序监听器，而该消费组使用并发监听器";
         use_instead(what: &str, option: &str) = "{what}. Use `{option}` instead", "{what}。请改用 `{option}`";
         release_not_modelled(written: &str, simulated: &str) = "RocketMQ {written} is not modelled, so this run simulates {simulated}. The modelled releases are 4.4.0 to 5.3.3 and 5.5.0", "不支持模拟 RocketMQ {written}，本次运行按 {simulated} 模拟。支持的版本为 4.4.0 至 5.3.3，以及 5.5.0";
@@ -127,6 +128,7 @@ pub fn warning(locale: Locale, warning: &Warning) -> String {
         WarningKind::OnlyForClassic(option, other) => instead(text.only_classic(option), *other),
         WarningKind::OnlyForGrpc(option, other) => instead(text.only_grpc(option), *other),
         WarningKind::OnlyForOrderly(option, other) => instead(text.only_orderly(option), *other),
+        WarningKind::OnlyForConcurrent(option) => text.only_concurrent(option),
         WarningKind::RetryMaxTimesMinusOne => text.retry_minus_one().to_owned(),
         WarningKind::ReleaseNotModelled(version) => {
             text.release_not_modelled(&version.to_string(), &version.simulated().to_string())

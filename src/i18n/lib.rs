@@ -17,6 +17,7 @@ pub mod explore;
 #[doc(hidden)]
 pub mod focus_view;
 pub mod glossary;
+pub mod import;
 pub mod input;
 pub mod issues;
 pub mod keys;
@@ -37,6 +38,7 @@ pub mod progress;
 pub mod recorded;
 pub mod reference;
 pub mod sentence;
+pub mod sequence;
 pub mod setup;
 pub mod shell;
 mod slots;
@@ -44,6 +46,7 @@ pub mod stage;
 #[doc(hidden)]
 pub mod storage;
 pub mod summary;
+pub mod sweep;
 pub mod symptoms;
 pub mod teaching_files;
 pub mod timeline;

@@ -37,7 +37,14 @@ crate::catalogue! {
         producer = "Producer", "生产者";
         rate = "Messages/s", "每秒消息数";
         groups = "Message groups", "消息组数量";
+        #[deprecated = "unused by Lockstep"]
         skew = "Skew (0 = even)", "倾斜度（0 表示均匀）";
+        zipf = "Hot keys (Zipf)", "热点键（Zipf）";
+        reset_to = "Reset offsets to time", "按时间重置位点";
+        reset_now = "Reset now", "立即重置";
+        wrong_reset = "Enter a time of the run, such as 5s or 1m30s.", "请输入运行中的时刻，例如 5s 或 1m30s。";
+        wrong_share = "Enter a percentage from 0% to 100%, such as 5% or 0.5%.", "请输入 0% 到 100% 之间的百分比，例如 5% 或 0.5%。";
+        unique = "unique", "各进程不同";
         apply_traffic = "Send at this rate now", "立即按此设置发送";
         wrong_skew = "Enter a number from 0 to 9, such as 1.5.", "请输入 0 到 9 之间的数，例如 1.5。";
         wrong_choice = "Choose a value from the list.", "请从列表中选择。";
@@ -75,6 +82,8 @@ crate::catalogue! {
         limit(time: &str, most: &str) = "The run ends at {time} or after {most} events.", "运行到 {time} 或事件数达到 {most} 时，模拟结束。";
         ended(time: &str) = "The run ended at {time}.", "运行已在 {time} 结束。";
         no_delay(topic: &str) = "The proxy rejects delayed messages to {topic}. Change its type to DELAY or MIXED (a real broker needs enableMixedMessageType=true for MIXED).", "Proxy 会拒绝发往 {topic} 的延迟消息，请将主题类型改为 DELAY 或 MIXED（真实的 Broker 须设置 enableMixedMessageType=true 才支持 MIXED）。";
+        hottest(share: &str) = "Hottest group: {share}", "最热消息组占 {share}";
+        setting_of(setting: &str, name: &str) = "{setting} of {name}", "{name} 的{setting}";
         fixed_queue(id: &str) = "Always queue {id}", "固定发往队列 {id}";
         first_attempts(count: &str) = "First {count} ‹attempt|attempts›", "前 {count} 次消费";
     }
@@ -133,8 +142,23 @@ impl SetupText {
             Key::Accelerator => {
                 ("Parallel message groups", "消息组并行消费", "enableFifoConsumeAccelerator")
             }
-            _ => ("Message group", "消息组", "messageGroup"),
+            Key::MessageGroup => ("Message group", "消息组", "messageGroup"),
+            Key::Brokers => ("Brokers", "Broker 数量", ""),
+            Key::Latency => ("Network latency", "网络延迟", ""),
+            Key::FailureRate => ("Failure rate", "失败率", ""),
+            Key::MaxAttempts => ("Attempts in the listener", "监听器内的尝试次数", ""),
+            Key::NextDelayLevel => ("Retry delay level", "重试的延迟级别", ""),
+            Key::MessageModel => ("Message model", "消费模式", ""),
+            Key::Idempotent => ("Idempotent listener", "幂等监听器", ""),
+            Key::ClientId => ("Client ID", "客户端 ID", ""),
+            Key::Allocation => ("Allocation strategy", "分配策略", ""),
+            Key::RollingRestart => ("Rolling restart", "滚动重启", ""),
+            Key::RestartAt => ("Restart begins at", "重启开始时刻", ""),
+            Key::RestartEvery => ("Restart interval", "重启间隔", ""),
+            Key::RestartDown => ("Time down", "停机时长", ""),
+            _ => ("", "", ""),
         };
+        let name = key.property().map_or(name, |kind| kind.descriptor().name);
         (self.0.pick(en, zh), name)
     }
 
@@ -171,6 +195,15 @@ impl SetupText {
                         .map_or(value.to_owned(), |count| self.first_attempts(count))
                 }
             },
+            (Key::RollingRestart, "never") => ("None", "不重启"),
+            (Key::RollingRestart, "graceful") => ("Graceful", "正常停止"),
+            (Key::RollingRestart, "kill") => ("Kill", "强制终止"),
+            (Key::MessageModel, "clustering") => ("Clustering", "集群消费"),
+            (Key::MessageModel, "broadcasting") => ("Broadcasting", "广播消费"),
+            (Key::Allocation, "average") => ("Average", "平均分配"),
+            (Key::Allocation, "circle") => ("By circle", "环形分配"),
+            (Key::Idempotent, "") => ("No", "否"),
+            (Key::Idempotent, _) => ("Yes", "是"),
             (Key::From, "last") => ("Latest offset", "最新位点"),
             (Key::From, "first") => ("Earliest offset", "最早位点"),
             (Key::From, "timestamp") => ("By timestamp", "按时间戳"),
@@ -199,6 +232,7 @@ impl SetupText {
             SetupError::Value(SetupInput::DurationRange) => self.wrong_range(),
             SetupError::Value(SetupInput::DelayLevels) => self.wrong_levels(),
             SetupError::Value(SetupInput::RetryPolicy) => self.wrong_policy(),
+            SetupError::Value(SetupInput::Share) => self.wrong_share(),
             SetupError::Value(_) => self.wrong_text(),
             SetupError::NeedsRestart => self.restart_only(),
             _ => self.not_found(),
@@ -230,6 +264,18 @@ mod tests {
     use lockstep_sim::session::Session;
 
     use super::*;
+
+    #[test]
+    fn every_property_has_a_field_and_every_field_a_label() {
+        let text = "topic t\ngroup g reads t orderly\nconsumer c in g\nproducer p\n\
+            series A message-group a\nat 1s rolling-restart of g\n";
+        let setup = Setup::read(text).expect("a scenario");
+        let keys = || setup.sections.iter().flat_map(|s| &s.fields).map(|field| field.key);
+        for kind in lockstep_sim::protocol::property::PropertyKind::ALL {
+            assert!(keys().any(|key| key.property() == Some(*kind)), "{kind:?}");
+        }
+        keys().for_each(|key| assert_ne!(SetupText(Locale::Zh).label(key).0, "", "{key:?}"));
+    }
 
     #[test]
     fn every_preset_runs_and_only_the_concurrent_one_breaks_the_order() {

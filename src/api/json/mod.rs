@@ -9,6 +9,7 @@ mod pop;
 pub(crate) mod state;
 mod store;
 pub mod summary;
+pub mod sweep;
 mod symptoms;
 
 use lockstep_i18n::sentence::Speaker;

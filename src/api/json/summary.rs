@@ -10,9 +10,12 @@ use serde_json::{json, Value};
 
 /// Measures a session that has run up to `until_ms`, and serializes its summary.
 pub fn summary_json(session: &Session, until_ms: Ms) -> Value {
-    let summary = Summary::of(session, &FactIndex::of(session.facts()), until_ms);
+    serialize(&Summary::of(session, &FactIndex::of(session.facts()), until_ms))
+}
+
+pub(super) fn serialize(summary: &Summary) -> Value {
     json!({
-        "text": verdict(&summary, Locale::En),
+        "text": verdict(summary, Locale::En),
         "until_ms": summary.until_ms,
         "sent": summary.sent,
         "failed_sends": summary.failed_sends,

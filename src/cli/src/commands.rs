@@ -5,7 +5,9 @@ use clap_complete::Shell;
 use lockstep_i18n::cli::CliText;
 
 use crate::console::Console;
-use crate::{check, compare, diagnose, explain, explore, fmt, summary, trace, usage, Outcome};
+use crate::{
+    check, compare, diagnose, explain, explore, fmt, import, summary, sweep, trace, usage, Outcome,
+};
 
 /// Result of a command. `Err` is the message of a usage error.
 pub(crate) type CommandResult = Result<Outcome, String>;
@@ -24,6 +26,8 @@ const COMMANDS: &[(&str, Define, Run)] = &[
     ("diagnose", diagnose::define, diagnose::run),
     ("compare", compare::define, compare::run),
     ("explore", explore::define, explore::run),
+    ("sweep", sweep::define, sweep::run),
+    ("import", import::define, import::run),
     ("fmt", fmt::define, fmt::run),
     ("reference", define_reference, reference),
     ("completions", define_completions, completions),

@@ -6,6 +6,8 @@ use std::path::{Path, PathBuf};
 
 use lockstep_api::{Issue, Scenario};
 use lockstep_i18n::cli::CliText;
+use lockstep_i18n::import::ImportText;
+use lockstep_i18n::number;
 use lockstep_scenario::spelling::unify_line_breaks;
 use lockstep_scenario::{decode, encoding_notice, load, recognize, Evidence};
 use lockstep_sim::base::ids::Ms;
@@ -44,15 +46,15 @@ impl Input {
         matches!(self, Self::Path(path) if path.is_dir())
     }
 
-    fn bytes(&self) -> io::Result<Vec<u8>> {
-        let Self::Path(path) = self else {
-            let mut bytes = Vec::new();
-            return io::stdin().read_to_end(&mut bytes).map(|_| bytes);
+    /// Reads at most `limit` bytes.
+    fn bytes(&self, limit: u64) -> io::Result<Vec<u8>> {
+        let source: Box<dyn Read> = match self {
+            Self::Stdin => Box::new(io::stdin()),
+            Self::Path(path) if path.is_dir() => return Err(io::ErrorKind::IsADirectory.into()),
+            Self::Path(path) => Box::new(std::fs::File::open(path)?),
         };
-        if path.is_dir() {
-            return Err(io::ErrorKind::IsADirectory.into());
-        }
-        std::fs::read(path)
+        let mut bytes = Vec::new();
+        source.take(limit).read_to_end(&mut bytes).map(|_| bytes)
     }
 }
 
@@ -136,7 +138,7 @@ pub(crate) fn open(input: &Input, report: &mut Report, console: &mut Console) ->
 
 /// Reads an input as text. On failure, reports the error and returns `None`.
 pub(crate) fn read(input: &Input, report: &mut Report, console: &mut Console) -> Option<String> {
-    let bytes = input.bytes().map_err(|error| unreadable(&report.file, &error));
+    let bytes = input.bytes(u64::MAX).map_err(|error| unreadable(&report.file, &error));
     let text = bytes.and_then(|bytes| {
         let text = decode(&bytes).and_then(|text| recognize(&text).map(|()| text));
         let text = text.map_err(|error| input_error(&report.file, error))?;
@@ -145,6 +147,24 @@ pub(crate) fn read(input: &Input, report: &mut Report, console: &mut Console) ->
             report.notice(Issue::from_warning(&notice), &text, console);
         }
         Ok(text)
+    });
+    text.map_err(|issue| report.error(issue, console)).ok()
+}
+
+/// Like [`read`], for text of any kind and of at most `max_bytes`.
+pub(crate) fn read_any(
+    input: &Input,
+    max_bytes: usize,
+    report: &mut Report,
+    console: &mut Console,
+) -> Option<String> {
+    let bytes = input.bytes(max_bytes as u64 + 1).map_err(|error| unreadable(&report.file, &error));
+    let text = bytes.and_then(|bytes| match bytes.len() > max_bytes {
+        true => Err(Issue::new("too-large", |text| {
+            ImportText(text.0).too_large(&number(max_bytes as i64))
+        })
+        .prefixed(&report.file)),
+        false => decode(&bytes).map_err(|error| input_error(&report.file, error)),
     });
     text.map_err(|issue| report.error(issue, console)).ok()
 }

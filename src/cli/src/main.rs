@@ -12,11 +12,15 @@ mod escape;
 mod explain;
 mod explore;
 mod fmt;
+mod import;
 mod input;
 mod options;
 mod progress;
 mod report;
+mod sequence;
 mod summary;
+mod sweep;
+mod threads;
 mod trace;
 mod usage;
 

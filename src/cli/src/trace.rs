@@ -4,6 +4,7 @@ use clap::{ArgMatches, Command};
 use lockstep_api::{json, Scenario};
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::sentence::Speaker;
+use lockstep_i18n::sequence::SequenceText;
 use lockstep_i18n::{clock, expectations};
 use lockstep_sim::monitor::invariants::Violation;
 use lockstep_sim::protocol::fact::Fact;
@@ -15,12 +16,15 @@ use crate::commands::CommandResult;
 use crate::console::Console;
 use crate::input::{self, Simulate};
 use crate::report::Report;
-use crate::{options, Outcome};
+use crate::{options, sequence, Outcome};
 
 pub(crate) fn define(command: Command, text: CliText) -> Command {
     command.about(text.about_trace()).after_help(text.details_trace()).args([
         options::file(text),
         options::flag("client-log", text.option_client_log()),
+        options::flag("mermaid", SequenceText(text.0).option_mermaid()),
+        options::valued("of", "SUBJECT", SequenceText(text.0).option_of()),
+        options::valued("in", "GROUP", SequenceText(text.0).option_in()),
         options::json(text),
     ])
 }
@@ -28,14 +32,27 @@ pub(crate) fn define(command: Command, text: CliText) -> Command {
 /// Runs a file and writes one line for each fact.
 pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult {
     let input = options::input(matches, console.text())?;
+    let (json, client_log) = (options::is_json(matches), matches.get_flag("client-log"));
+    let subject = (options::value(matches, "of"), options::value(matches, "in"));
+    let (is_mermaid, text) = (matches.get_flag("mermaid"), SequenceText(console.locale));
+    match is_mermaid {
+        true if json || client_log => return Err(text.mermaid_alone().to_owned()),
+        false if subject != (None, None) => return Err(text.needs_mermaid().to_owned()),
+        _ => {}
+    }
     let report = &mut Report::new(&input);
     let Some(scenario) = input::open(&input, report, console) else { return Ok(Outcome::Unable) };
-    let (session, outcome) = match scenario.simulate(scenario.program.until_ms, report, console) {
+    let (mut session, outcome) = match scenario.simulate(scenario.program.until_ms, report, console)
+    {
         Ok(session) => (session, Outcome::Good),
         Err(incomplete) => (*incomplete, Outcome::Unable),
     };
-    let (json, client_log) = (options::is_json(matches), matches.get_flag("client-log"));
-    write_facts(&scenario, &session, json, client_log, console);
+    if !is_mermaid {
+        write_facts(&scenario, &session, json, client_log, console);
+    } else if let Err(issue) = sequence::write(&scenario, &mut session, subject, console) {
+        report.error(issue, console);
+        return Ok(Outcome::Unable);
+    }
     Ok(outcome)
 }
 

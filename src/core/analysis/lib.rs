@@ -15,5 +15,6 @@ mod problem;
 pub mod processed;
 mod status;
 pub mod summary;
+pub mod sweep;
 pub mod violation;
 mod work;

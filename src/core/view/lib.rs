@@ -18,6 +18,7 @@ pub mod order;
 pub mod overview;
 pub mod pool;
 pub mod routing;
+pub mod sequence;
 pub mod stage;
 #[cfg(test)]
 mod test_runs;

@@ -30,7 +30,7 @@ crate::catalogue! {
 }
 
 /// The cell of a figure that a run does not have.
-const NO_VALUE: &str = "\u{2013}";
+pub(crate) const NO_VALUE: &str = "\u{2013}";
 
 /// The figures of a consumer group, or of one broadcasting consumer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -59,7 +59,7 @@ pub struct FigureRow {
 }
 
 /// Formats a measured duration: `20 ms`, `52.4 s` or `1 m 30 s`.
-pub(super) fn duration(ms: Ms) -> String {
+pub(crate) fn duration(ms: Ms) -> String {
     match ms {
         0 => "0 s".to_owned(),
         ms if ms < 1_000 => format!("{ms} ms"),

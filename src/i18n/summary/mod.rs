@@ -9,12 +9,13 @@ mod report;
 mod tests;
 mod verdict;
 
+pub(crate) use figures::{duration, FigureText, NO_VALUE};
 pub use figures::{FigureRow, GroupReport};
 pub use findings::{FindingReport, Moment, RemedyReport};
 pub use report::{Reporter, RunReport};
 pub use verdict::verdict;
 #[cfg(test)]
-pub(crate) use {figures::FigureText, verdict::VerdictText};
+pub(crate) use verdict::VerdictText;
 
 crate::catalogue! {
     /// Headings and labels of a run's summary and of the Results view.

@@ -4,7 +4,7 @@ mod all;
 mod parallel;
 
 use std::path::{Path, PathBuf};
-use std::{fs, io, thread};
+use std::{fs, io};
 
 use clap::{value_parser, ArgAction, ArgMatches, Command, ValueHint};
 use lockstep_analysis::explore::{Counterexample, FaultKind, Goal, Options, Search};
@@ -110,7 +110,7 @@ fn explore(
         .map_err(|errors| report.source_errors(source, &errors, console))
         .ok()?;
     let runs = if search.has_activity() && search.has_goals() { request.runs } else { 1 };
-    let threads = thread::available_parallelism().map_or(1, usize::from);
+    let threads = crate::threads::available();
     if request.all {
         return Some(all::explore(&search, source, request, (runs, threads), report, console));
     }

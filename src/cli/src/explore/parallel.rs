@@ -2,9 +2,10 @@
 
 use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, Ordering::Relaxed};
 use std::sync::mpsc;
-use std::thread;
 
 use lockstep_analysis::explore::{Attributed, Options, Search};
+
+use crate::threads::on_threads;
 
 /// The result of a search, which does not depend on the number of threads.
 #[derive(Debug, PartialEq, Eq)]
@@ -66,16 +67,6 @@ pub(super) fn scan_all(
     let mut all: Vec<Attributed> = receiver.try_iter().collect();
     all.sort_by_key(Attributed::index);
     (all, cut_short.into_inner())
-}
-
-fn on_threads(threads: usize, work: &(dyn Fn() + Sync)) {
-    thread::scope(|scope| {
-        for _ in 1..threads {
-            // If a thread cannot be started, the others do its share.
-            let _ = thread::Builder::new().spawn_scoped(scope, work);
-        }
-        work();
-    });
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ use lockstep_scenario::Quote;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::pop::{PopCommand, PopSetting};
+use lockstep_sim::protocol::property::Property;
 
 /// Lookup of a command's scenario source line by journal index.
 pub type Quoted<'a> = &'a dyn Fn(u32) -> Option<Quote>;
@@ -166,6 +167,9 @@ fn is_setting_of(setting: &Command, made: &Command) -> bool {
             Command::Pop(PopCommand::SetProducer { producer, .. }),
             Command::CreateProducer { name, .. },
         ) => producer == name,
+        (_, Command::CreateGroup { name, .. }) => Property::of(setting).is_some_and(|property| {
+            property.kind().descriptor().is_option && property.owner() == name
+        }),
         _ => false,
     }
 }

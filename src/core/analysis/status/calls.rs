@@ -179,6 +179,7 @@ pub(crate) fn succeeds_at(run: &Run<'_>, msg: MsgId, group: GroupId, attempts: u
     let good = |attempt: &u32| {
         let scripted = run.world.shared.scripted(group, client, msg, *attempt).0;
         matches!(scripted, None | Some(Outcome::Success | Outcome::Commit))
+            && !run.world.shared.fails_at_random(group, msg, *attempt, 0)
     };
     (attempts + 1..=attempts + MAX_LOOKAHEAD).find(good)
 }

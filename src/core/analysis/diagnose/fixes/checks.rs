@@ -5,6 +5,7 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::StopKind;
 use lockstep_sim::protocol::pop::PopCommand;
+use lockstep_sim::protocol::property::Property;
 
 use super::Scope;
 use crate::counterfactual::edit::without;
@@ -75,13 +76,14 @@ impl Scope<'_> {
         }
     }
 
-    /// Removes the listener rules that fail messages, or the restriction of a consumer to a key.
+    /// Removes the rules and failure rates that fail messages, or the restriction of a consumer to a key.
     fn without_failures(&self) -> Vec<Change> {
         let key =
             self.example.and_then(|one| counterfactual::other_key(self.run, one.msg, one.group?));
         let fails = |command: &Command| {
             matches!(command, Command::Handle(rule) if !matches!(rule.outcome, None | Some(Outcome::Success | Outcome::Commit))
                 && rule.group.as_ref().is_none_or(|group| self.has_group(group)))
+                || matches!(Property::of(command), Some(Property::FailureRate { group, .. }) if self.has_group(&group))
         };
         key.into_iter().chain(without(self.run, fails)).collect()
     }

@@ -1,7 +1,7 @@
 //! Causes in the results of listener calls: failures, rollbacks and missing commits.
 
 use lockstep_sim::base::ids::{GroupId, MsgId};
-use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
 use lockstep_sim::protocol::fact::{Fact, StoredKind};
 use lockstep_sim::protocol::pop::{ActKind, PopFact};
 use lockstep_sim::rules::retry::{limit_makes_dead_letters, max_attempts};
@@ -67,7 +67,14 @@ impl Case<'_> {
                 max_attempts(i32::try_from(model.retry_max_times).unwrap_or(i32::MAX - 1))
             }
             true => max_attempts(of.pop.retry_max_times),
-            false => of.effective_max_reconsume_times(&model).checked_add(1)?,
+            false => {
+                let options = run.world.shared.names.listener_options(group);
+                let deliveries = match (of.listener, options.next_delay_level) {
+                    (ListenerKind::Concurrent, ..0) => 1,
+                    _ => of.effective_max_reconsume_times(&model).checked_add(1)?,
+                };
+                deliveries.checked_mul(options.max_attempts.into())?
+            }
         };
         u32::try_from(limit).ok()
     }

@@ -5,6 +5,7 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
+use lockstep_sim::protocol::property::{Property, PropertyKind};
 
 use super::Chain;
 use crate::status::{faults, message, rollback, Doing, Reason, Run};
@@ -53,7 +54,7 @@ impl Chain<'_, '_> {
         }
         let label = run.world.shared.label(msg);
         let name = group.map(|g| run.world.shared.group(g).name.clone());
-        self.last_command(|c| match c {
+        let rule = self.last_command(|c| match c {
             Command::Handle(rule) => {
                 rule.outcome.is_some_and(|o| !matches!(o, Outcome::Success | Outcome::Commit))
                     && rule.label.as_ref().is_none_or(|l| *l == label)
@@ -61,6 +62,20 @@ impl Chain<'_, '_> {
                     && (rule.client.is_none() || consumer.is_none() || rule.client == consumer)
             }
             _ => false,
+        });
+        if rule.is_none() && failed.is_some() {
+            self.property(PropertyKind::FailureRate, group);
+        }
+    }
+
+    /// Adds the last command that gave a consumer group's property a value other than its default.
+    fn property(&mut self, kind: PropertyKind, group: Option<GroupId>) {
+        let name = group.map(|group| self.run.world.shared.group(group).name.clone());
+        self.last_command(|c| {
+            Property::of(c).is_some_and(|property| {
+                (property.kind(), Some(property.owner())) == (kind, name.as_deref())
+                    && !property.is_default()
+            })
         });
     }
 
@@ -197,6 +212,7 @@ impl Chain<'_, '_> {
             Fact::Pop(PopFact::DeadOnReceive { group: of, .. }) => Some(*of) == group,
             _ => false,
         });
+        self.property(PropertyKind::NextDelayLevel, group);
         self.failure(msg, group);
     }
 }

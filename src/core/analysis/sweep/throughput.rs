@@ -1,0 +1,175 @@
+//! The resource that limits a consumer group's throughput, from the measured work per message and
+//! the measured spread of the messages.
+
+use std::collections::BTreeMap;
+
+use lockstep_sim::base::ids::{ClientId, GroupId, Ms};
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::model::Blocking;
+use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::nodes::consumer::status::Status;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::rules::allocate::averagely;
+
+use crate::measure::{thread_count, Measurement};
+use crate::processed::Mark;
+use crate::status::config_history;
+
+/// The least traffic that has a meaningful rate.
+const MIN_TRAFFIC_MS: Ms = 5_000;
+const MIN_MESSAGES: usize = 20;
+/// The share of the busiest queue's messages from which one message group is what limits it.
+const DOMINANT: f64 = 0.8;
+
+/// A resource that limits throughput.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Bottleneck {
+    /// The busiest queue, which is processed one call at a time.
+    Queues,
+    /// The threads of the busiest consumer.
+    Threads,
+    /// This message group, which is processed one call at a time however many queues there are.
+    MessageGroup(String),
+}
+
+/// The traffic of a consumer group and the most that it can sustain.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Throughput {
+    /// The messages stored per second while there was traffic.
+    pub rate: f64,
+    /// The rate at which the bottleneck is always busy.
+    pub capacity: f64,
+    /// The resource that is saturated first.
+    pub bottleneck: Bottleneck,
+    /// The share of the messages that goes through the bottleneck, from 0 to 1.
+    pub share: f64,
+    /// The mean time for which a message occupies it, in ms. For a queue or a message group, this
+    /// includes the pauses after failures.
+    pub service_ms: f64,
+}
+
+impl Throughput {
+    pub(super) fn of(measurement: &Measurement<'_>, group: GroupId) -> Option<Self> {
+        let Measurement { observer, scan, .. } = measurement;
+        let (run, shared) = (&observer.run, &observer.run.world.shared);
+        // Each broadcasting consumer does all the work, so the first stands for the group.
+        let tally = measurement.tallies.iter().find(|tally| tally.group == group)?;
+        let finished =
+            tally.entries.iter().filter(|e| !matches!(e.mark, Mark::Repeated | Mark::Deduplicated));
+        let messages =
+            finished.clone().map(|e| e.msg).chain(tally.waiting.iter().map(|(msg, _)| *msg));
+        let (mut queues, mut keys) = (BTreeMap::<_, f64>::new(), BTreeMap::<_, f64>::new());
+        let mut times = Vec::new();
+        for (msg, (stored, queue)) in messages.filter_map(|msg| Some((msg, scan.stored(msg)?))) {
+            *queues.entry(queue).or_insert(0.0) += 1.0;
+            if let Some(key) = shared.message_group(msg) {
+                *keys.entry(key).or_insert(0.0) += 1.0;
+            }
+            times.push(observer.at_ms(stored));
+        }
+        let period_ms = times.iter().max()? - times.iter().min()?;
+        let members = run.world.clients.iter().filter(|process| {
+            process.group() == group && observer.broadcast_consumer(process.id()) == tally.consumer
+        });
+        let busy_ms: Ms = members.clone().map(|p| scan.work[p.id().index()].busy_ms).sum();
+        let (count, finished) = (times.len() as f64, finished.count() as f64);
+        if period_ms < MIN_TRAFFIC_MS
+            || times.len() < MIN_MESSAGES
+            || busy_ms == 0
+            || finished == 0.0
+        {
+            return None;
+        }
+        let (waits_ms, back_off_ms) =
+            pauses_ms(measurement, group, |p| members.clone().any(|m| m.id() == p));
+        let call_ms = (busy_ms + back_off_ms) as f64 / finished;
+        let serial_ms = call_ms + waits_ms as f64 / finished;
+        let limit = |bottleneck, messages: f64, service_ms: f64, servers: f64| Self {
+            rate: (count - 1.0) * 1_000.0 / period_ms as f64,
+            capacity: servers * 1_000.0 / (service_ms * messages / count),
+            bottleneck,
+            share: messages / count,
+            service_ms,
+        };
+
+        // The consumers that run at the end or, if none does, the last process of each.
+        let latest = |p: &&Process| shared.names.client(observer.name(p.id())) == Some(p.id());
+        let mut members: Vec<&Process> = members.clone().filter(latest).collect();
+        let is_live = |process: &&Process| !matches!(process.status(), Status::Ended(_));
+        if members.iter().any(is_live) {
+            members.retain(is_live);
+        }
+        let threads = members.iter().map(|process| thread_count(process)).sum::<Ms>().max(1) as f64;
+        let by_threads = match members.iter().all(|process| process.classic().is_some()) {
+            // A classic consumer has only its own queues.
+            true => {
+                let mut loads = vec![0.0; members.len().max(1)];
+                for topic in shared.group(group).subscriptions.iter().map(|one| one.topic) {
+                    let all = shared.names.read_queues(topic);
+                    let members = loads.len();
+                    for (index, load) in loads.iter_mut().enumerate() {
+                        let own = averagely(&all, members, index).iter();
+                        *load += own.filter_map(|queue| queues.get(queue)).sum::<f64>();
+                    }
+                }
+                let busiest = loads.iter().copied().fold(1.0, f64::max);
+                limit(Bottleneck::Threads, busiest, call_ms, threads / loads.len() as f64)
+            }
+            false => limit(Bottleneck::Threads, count, call_ms, threads),
+        };
+        if !config_history::is_ordered_at(run, group, run.facts.len()) {
+            return Some(by_threads);
+        }
+        let is_serial =
+            shared.model.blocking == Blocking::Queue && !shared.group(group).pop.accelerator;
+        let busiest = queues.into_values().fold(1.0, f64::max);
+        let by_queue = is_serial.then(|| limit(Bottleneck::Queues, busiest, serial_ms, 1.0));
+        let hottest = keys.into_iter().max_by(|a, b| a.1.total_cmp(&b.1));
+        // A message group that is spread over several queues is not processed serially.
+        let by_key = hottest.filter(|(_, messages)| *messages <= busiest).map(|(key, messages)| {
+            let name = shared.names.series[key.index()].name.clone();
+            limit(Bottleneck::MessageGroup(name), messages, serial_ms, 1.0)
+        });
+        let serial = match (by_queue, by_key) {
+            (Some(queue), Some(key))
+                if key.share >= DOMINANT * queue.share || key.rate > key.capacity =>
+            {
+                Some(Self { capacity: queue.capacity, ..key })
+            }
+            (queue, key) => queue.or(key),
+        };
+        Some(serial.filter(|serial| serial.capacity <= by_threads.capacity).unwrap_or(by_threads))
+    }
+}
+
+/// Returns the time for which a group's ordered messages waited for their next attempt, and the time
+/// for which its listeners waited between their own retries, in ms.
+fn pauses_ms(
+    Measurement { observer, .. }: &Measurement<'_>,
+    group: GroupId,
+    is_member: impl Fn(ClientId) -> bool,
+) -> (Ms, Ms) {
+    let max_attempts =
+        u32::from(observer.run.world.shared.names.listener_options(group).max_attempts);
+    let (mut failed, mut waits_ms, mut back_off_ms) = (BTreeMap::new(), 0, 0);
+    for record in observer.run.facts {
+        match record.fact {
+            Fact::HandlingEnded { client, msg, outcome, .. }
+                if !matches!(outcome, Outcome::Success | Outcome::Commit) && is_member(client) =>
+            {
+                failed.insert(msg, record.at_ms);
+            }
+            Fact::HandlingStarted { client, msg, attempt, .. }
+                if failed.contains_key(&msg) && is_member(client) =>
+            {
+                let pause_ms = failed.remove(&msg).map_or(0, |at_ms| record.at_ms - at_ms);
+                let is_own_retry = attempt.saturating_sub(1) % max_attempts != 0;
+                *if is_own_retry { &mut back_off_ms } else { &mut waits_ms } += pause_ms;
+            }
+            _ => {}
+        }
+    }
+    (waits_ms, back_off_ms)
+}

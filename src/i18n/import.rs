@@ -1,0 +1,129 @@
+//! Texts of the importer.
+
+crate::catalogue! {
+    /// Texts of the importer. Text between backticks is code.
+    ImportText;
+    plain {
+        // The dialog
+        open = "Import your setup…", "导入现有配置…";
+        heading = "Import your setup", "导入现有配置";
+        intro = "Paste Java code, Spring YAML or properties, mqadmin commands and their output, the broker's JSON tables or broker.conf, or drop files here. Nothing is uploaded. Logs are not read.", "粘贴 Java 代码、Spring YAML 或 properties、mqadmin 命令及其输出、Broker 的 JSON 配置表或 broker.conf，也可以把文件拖到这里。内容不会上传，日志不在读取范围内。";
+        pasted = "Pasted text", "粘贴的文本";
+        add_files = "Add files", "添加文件";
+        run = "Run this scenario", "运行此场景";
+        scenario = "Scenario", "场景";
+        questions = "Questions", "待确认的问题";
+        unanswered = "Assumed until you choose", "未选择时按此假设";
+        title = "Imported setup", "导入的配置";
+        traffic_comment = "Example traffic. Replace it with your own.", "示例流量，请换成实际流量。";
+
+        // The command
+        about = "Make a scenario from Java code, configuration files or mqadmin output", "根据 Java 代码、配置文件或 mqadmin 输出生成场景";
+        details = "The scenario goes to standard output. The questions, and each value as read, assumed or not\nmodelled, go to standard error. Addresses and secrets are not copied. Logs are not read.\n\nExample:\n  lockstep import Listener.java topics.json --answer version=5.5 > my.scn\n\nExit codes:\n  0  All inputs were read\n  2  Invalid arguments, or an input could not be read", "场景写入标准输出；待确认的问题以及各项取值（已读取、假设或未建模）写入标准错误。\n地址和密钥不会被复制，日志不在读取范围内。\n\n示例:\n  lockstep import Listener.java topics.json --answer version=5.5 > my.scn\n\n退出码:\n  0  全部输入均已读取\n  2  参数无效，或有输入无法读取";
+        argument = "Files to read and merge, or - for standard input", "要读取并合并的文件；- 表示标准输入";
+        option_answer = "Answer a question of an earlier import, such as version=5.5; may be repeated", "回答上一次导入时提出的问题，例如 version=5.5；可重复指定";
+
+        // Headings
+        errors = "Not read", "无法读取";
+        missing = "Missing", "缺少的信息";
+        ignored = "Without effect", "不起作用的配置";
+        not_modelled = "Not modelled", "未建模";
+        assumed = "Assumed", "假设";
+        read = "Read", "已读取";
+
+        // Errors
+        unrecognised = "No RocketMQ settings were found. Give the code that creates the consumer or producer, Spring configuration, mqadmin commands or output, topics.json, subscriptionGroup.json or broker.conf.", "没有找到 RocketMQ 配置。请提供创建消费者或生产者的代码、Spring 配置、mqadmin 命令或输出、topics.json、subscriptionGroup.json 或 broker.conf。";
+        is_scenario = "This is already a scenario. Open it instead of importing it.", "这已经是一个场景，请直接打开，无需导入。";
+        logs = "This is a log, and logs are not read. Give the client's code or configuration instead.", "这是日志，日志不在读取范围内。请改为提供客户端的代码或配置。";
+        too_deep = "The YAML is nested too deeply, so the rest was not read. Give only the `spring` and `rocketmq` blocks.", "YAML 嵌套过深，其余部分未读取。请只提供 `spring` 和 `rocketmq` 部分。";
+
+        // Missing
+        no_topic = "The inputs have no topic of an application. Add topics.json, the output of `mqadmin topicRoute` or the client's code.", "输入中没有业务主题。请补充 topics.json、`mqadmin topicRoute` 的输出或客户端代码。";
+        no_group = "The inputs have no consumer group. Add the consumer's code or configuration.", "输入中没有消费组。请补充消费者的代码或配置。";
+        cut_off = "This object is cut off. Only its complete fields were read.", "该对象不完整，只读取了其中完整的字段。";
+        yaml_alias = "A YAML alias is not followed. Write its value in place.", "不会展开 YAML 别名，请直接写出对应的值。";
+        invalid_levels = "The broker cannot parse `messageDelayLevel`. Write integers with s, m, h or d, separated by single spaces.", "Broker 无法解析 `messageDelayLevel`。请使用带 s、m、h 或 d 的整数，并以单个空格分隔。";
+        more_entries = "There are more values than can be listed. Import fewer files at a time.", "取值太多，无法全部列出。请减少一次导入的文件。";
+
+        // Without effect
+        thread_max = "`consumeThreadMax` has no effect: the pool never grows beyond `consumeThreadMin`.", "`consumeThreadMax` 不起作用：线程池不会超过 `consumeThreadMin`。";
+        binder_retry_limit = "The binder does not pass `maxReconsumeTimes` to the consumer (checked up to March 2024).", "Binder 不会把 `maxReconsumeTimes` 传给消费者（核对至 2024 年 3 月的版本）。";
+        comment_in_name = "The comment after `brokerName` becomes part of the broker's name. Put it on its own line.", "`brokerName` 后面的注释会成为 Broker 名称的一部分，请把注释单独写成一行。";
+
+        // Not modelled
+        private = "Addresses and credentials are not copied.", "地址和凭据不会被复制。";
+        log_lines = "Log lines are not read.", "日志行不在读取范围内。";
+        filter = "This filter is not a short list of plain tags, so it is left out. SQL filters are not modelled.", "该过滤条件不是简短的普通标签列表，已略去。SQL 过滤未建模。";
+        instance_name = "`instanceName` is left out. If several processes have the same one and the same IP address, give them the same client ID in Setup.", "`instanceName` 已略去。如果多个进程的 instanceName 和 IP 地址都相同，请在“配置”中为它们设置相同的客户端 ID。";
+        order_flag = "A topic's `order` flag makes no consumer orderly. Its order conf is left out, because it applies only with `orderMessageEnable=true`.", "主题的 `order` 标记不会让消费者变为顺序消费。其顺序配置仅在 `orderMessageEnable=true` 时生效，因此已略去。";
+        several_hours = "Only the first hour of `deleteWhen` is modelled.", "`deleteWhen` 只模拟第一个小时。";
+
+        // Assumed and read
+        own_selector = "The selector's function is unknown. The scenario selects by the hash of a key.", "无法得知选择器的具体逻辑，场景按键的哈希值选择队列。";
+        one_broker = "One broker", "一个 Broker";
+        traffic = "Example traffic: 10 messages a second over 20 message groups, or one a second for each tag, unless a loop gives the count.", "示例流量：每秒 10 条消息，分属 20 个消息组；带标签时每个标签每秒 1 条；循环给出了条数时以其为准。";
+        no_attempts = "With `retryMaxTimes` -1, gRPC consumers receive nothing. The scenario applies it to all consumer groups without their own limit.", "`retryMaxTimes` 为 -1 时，gRPC 消费者收不到任何消息。场景会把它应用于所有未单独设置上限的消费组。";
+
+        // Questions
+        ask_version = "Which RocketMQ release does the broker run?", "Broker 使用哪个 RocketMQ 版本？";
+        ask_profile = "Which Spring profile is active?", "启用的是哪个 Spring profile？";
+        ask_binder = "Which version of the Spring Cloud Alibaba binder is it? Keys such as `consumer.orderly` have no effect from 2.2.7 and 2021.0.1.0 on.", "Spring Cloud Alibaba Binder 是哪个版本？从 2.2.7 和 2021.0.1.0 起，`consumer.orderly` 等配置项不再生效。";
+    }
+    with {
+        position(input: &str, line: u32) = "{input}, line {line}", "{input} 第 {line} 行";
+        remove(name: &str) = "Remove {name}", "移除 {name}";
+        how_to_answer(id: &str, choices: &str, answer: &str) = "--answer {id}={choices} (assumed: {answer})", "--answer {id}={choices}（当前假设：{answer}）";
+        wrong_answer(word: &str) = "`--answer {word}` fits no question of this import; use a name and a value from the list of questions", "`--answer {word}` 与本次导入的问题都不匹配，请使用问题列表中的名称和取值";
+        too_large(bytes: &str) = "The inputs are larger than {bytes} bytes. Give only the parts that concern RocketMQ.", "输入超过 {bytes} 字节，请只提供与 RocketMQ 相关的部分。";
+        invalid_yaml(error: &str) = "The YAML is invalid ({error}), so the rest was not read. Check the indentation and the quotes.", "YAML 格式有误（{error}），其余部分未读取。请检查缩进和引号。";
+
+        topic(name: &str) = "Topic `{name}`", "主题 `{name}`";
+        group(name: &str) = "Consumer group `{name}`", "消费组 `{name}`";
+        broker(name: &str) = "Broker `{name}`, renamed in the scenario", "Broker `{name}`（在场景中已改名）";
+        setting(owner: &str, words: &str) = "{owner}: `{words}`", "{owner}：`{words}`";
+        client(group: &str, client: &str) = "{group}: client `{client}`", "{group}：客户端类型 `{client}`";
+        producer(words: &str) = "Producer: `{words}`", "生产者：`{words}`";
+        consumers(group: &str, count: usize) = "{group}: {count} ‹consumer|consumers›", "{group}：{count} 个消费者";
+
+        no_value(code: &str) = "The inputs do not give the value of `{code}`.", "输入中没有给出 `{code}` 的值。";
+        placeholder(name: &str) = "The placeholder `{name}` has no value. Add the file that defines it.", "占位符 `{name}` 没有取值，请补充定义它的文件。";
+        no_group_name(name: &str) = "The consumer group's name is not given. The scenario calls it `{name}`.", "没有给出消费组名称，场景中称为 `{name}`。";
+        no_topic_name(name: &str) = "The topic's name is not given. The scenario calls it `{name}`.", "没有给出主题名称，场景中称为 `{name}`。";
+        no_destination(key: &str) = "The binding of `{key}` has no `destination`, so it is left out.", "`{key}` 所属的绑定没有 `destination`，已略去。";
+        illegal_name(name: &str) = "`{name}` is not a name that RocketMQ accepts, so it is left out. Use letters, digits, - and _.", "`{name}` 不是 RocketMQ 允许的名称，已略去。请使用字母、数字、- 和 _。";
+        unusable(name: &str, value: &str) = "`{value}` is not a value of `{name}` that can be simulated, so the default applies.", "`{value}` 不是 `{name}` 可模拟的取值，因此使用默认值。";
+        rows_missing(sum: i64, total: i64) = "The rows' lags add up to {sum}, but the total is {total}, so some rows are missing.", "各行堆积量之和为 {sum}，而总数为 {total}，说明缺少部分行。";
+
+        replaced(entry: &str) = "{entry} is replaced by a later value.", "{entry} 已被后面的取值覆盖。";
+        inactive_profile(name: &str) = "The profile `{name}` is not active.", "profile `{name}` 未启用。";
+        other_binder(key: &str) = "This version of the binder does not have `{key}`.", "该版本的 Binder 没有 `{key}` 配置项。";
+        trailing_comment(key: &str) = "The comment after `{key}` becomes part of its value, so the broker does not use the intended one. Put the comment on its own line.", "`{key}` 后面的注释会成为取值的一部分，Broker 不会使用预期的值。请把注释单独写成一行。";
+        joined_lines(key: &str, other: &str) = "`{key}` is not set, because it is on the line of `{other}`. Put it on its own line.", "`{key}` 与 `{other}` 写在同一行，因此没有生效。请把它单独写成一行。";
+        not_a_number(key: &str) = "The broker cannot parse `{key}` and keeps the default. Write only digits, without a unit or a trailing space.", "Broker 无法解析 `{key}`，会保留默认值。请只写数字，不要带单位或末尾空格。";
+        old_spelling(key: &str) = "Brokers from 4.5.2 on ignore `{key}`. Its name now starts with `mapped`.", "4.5.2 及之后的 Broker 会忽略 `{key}`，现在的名称以 `mapped` 开头。";
+        jvm_property(key: &str) = "`{key}` is a JVM property and has no effect in this file.", "`{key}` 是 JVM 属性，写在该文件中不起作用。";
+
+        unknown_key(key: &str) = "`{key}` is left out.", "`{key}` 已略去。";
+        own_key(key: &str) = "`{key}` is the application's own key, so it is left out.", "`{key}` 是应用自定义的配置项，已略去。";
+        value_not_modelled(key: &str, value: &str) = "`{key}` {value} is not modelled.", "`{key}` 为 {value} 的情况未建模。";
+        key_count(count: usize, others: usize) = "{count} ‹key|keys› in all; {others} ‹is|are› not simulated and not copied.", "共 {count} 个配置项，其中 {others} 个不参与模拟，未被复制。";
+        slave(name: &str) = "This is a slave of `{name}`, not another broker. Replication is not modelled.", "这是 `{name}` 的从节点，不是另一个 Broker。主从复制未建模。";
+        system_topic(name: &str) = "`{name}` is one of RocketMQ's own topics, so it is left out.", "`{name}` 是 RocketMQ 的内部主题，已略去。";
+        system_entries(count: usize) = "{count} ‹entry|entries› for RocketMQ's own topics and groups", "{count} 个 RocketMQ 内部主题或消费组的条目";
+        too_many(most: usize) = "A scenario gets at most {most} of each kind of item, so the rest is left out. Import only those that matter.", "场景中每类对象最多 {most} 个，其余已略去。请只导入需要的部分。";
+        too_many_consumers(most: usize) = "The consumer group's listeners after the first {most} are left out.", "该消费组第 {most} 个之后的监听器已略去。";
+        pull_consumer(class: &str) = "`{class}` is not modelled.", "`{class}` 未建模。";
+        grpc_broadcasting(group: &str) = "{group} has gRPC consumers, which cannot broadcast, so the scenario uses clustering.", "{group} 含有不支持广播的 gRPC 消费者，因此场景使用集群消费。";
+        by_hand(call: &str) = "`{call}` is left out. Add the delay or transaction to the scenario's sends.", "`{call}` 已略去。请在场景的发送语句中补上延迟或事务。";
+        other_command(name: &str) = "`mqadmin {name}` is not read.", "`mqadmin {name}` 不在读取范围内。";
+        offsets(group: &str, topic: &str, offsets: &str) = "Offsets of {group} in {topic}: {offsets}. The lag is unknown, and the scenario's queues start empty.", "{group} 在 {topic} 上的位点：{offsets}。堆积量未知，场景中的队列从空开始。";
+        lag(topic: &str, lag: i64, count: usize) = "{topic} has a lag of {lag} in {count} ‹queue|queues›. A snapshot does not show why, so the scenario's queues start empty.", "{topic} 的 {count} 个队列共堆积 {lag} 条消息。快照无法说明原因，场景中的队列从空开始。";
+        dead_letters(group: &str, total: i64, count: usize) = "{group} has {total} dead ‹letter|letters› in {count} ‹queue|queues›. The scenario starts without them.", "{group} 有 {total} 条死信，分布在 {count} 个队列中。场景开始时不包含这些死信。";
+
+        ask_client(group: &str) = "Which client do the consumers of {group} use? `push` is the 4.x push consumer.", "{group} 的消费者使用哪种客户端？`push` 指 4.x Push 消费者。";
+        ask_listener(group: &str) = "Is the listener of {group} concurrent or orderly?", "{group} 的监听器是并发（concurrent）还是顺序（orderly）？";
+        ask_ordered(group: &str) = "Is {group} ordered on the broker (`consumeMessageOrderly`)? Without that, gRPC consumers get no order.", "{group} 在 Broker 上是否为顺序消费组（`consumeMessageOrderly`）？如果不是，gRPC 消费者无法保证顺序。";
+        ask_topic(group: &str) = "Which topic does {group} read?", "{group} 订阅哪个主题？";
+        ask_own_keys(prefix: &str, group: &str, topic: &str) = "`{prefix}` is the application's own prefix. Does it describe a consumer in {group} that reads {topic}?", "`{prefix}` 是应用自定义的前缀。它是否表示 {group} 中一个订阅 {topic} 的消费者？";
+    }
+}

@@ -1,0 +1,248 @@
+//! The result of a sweep in words, as a [`SweepReport`] that the page draws and the command line
+//! prints.
+
+use lockstep_analysis::summary::Figures;
+use lockstep_analysis::sweep::{
+    Bottleneck, Point, Sweep, SweepError, Throughput, Trial, MAX_VALUES,
+};
+use lockstep_scenario::{Parameter, SetupError};
+use serde::{Deserialize, Serialize};
+
+use crate::setup::SetupText;
+use crate::summary::{duration, FigureText, NO_VALUE};
+use crate::{number, Locale};
+
+crate::catalogue! {
+    /// Texts of sizing.
+    SweepText;
+    plain {
+        sizing = "Sizing", "容量评估";
+        question = "Rerun the scenario with other values of one setting.", "换用某项配置的其他取值，重新运行场景。";
+        vary = "Vary", "调整项";
+        values = "Values", "取值";
+        group = "Consumer group", "消费组";
+        run = "Compare values", "对比各取值";
+        running = "Running each value…", "正在运行各个取值…";
+        keeps_up = "Keeps up", "能否跟上";
+        yes = "yes", "能";
+        no = "no", "不能";
+        capacity = "Capacity/s", "每秒上限";
+        limited_by = "Limited by", "瓶颈";
+        queues = "queues", "队列";
+        threads = "threads", "线程";
+        no_load = "The scenario has no load whose rate could be varied. Turn on continuous traffic, or add a line such as `at 1s p1 sends 6000 messages over 50 groups, 100 a second`.", "场景中没有可调整速率的负载。请开启持续流量，或添加类似 `at 1s p1 sends 6000 messages over 50 groups, 100 a second` 的语句。";
+        nothing_to_vary = "The consumer group has no such setting, because it has no consumer or reads no topic.", "该消费组没有消费者或未订阅主题，因此没有这项配置。";
+        no_group = "The scenario has no consumer group. Add one.", "场景中没有消费组，请先添加。";
+        invalid = "The scenario has errors.", "场景中存在错误。";
+        no_throughput = "Capacity is not estimated: that needs a processing time, and at least 20 messages over 5 s or more.", "未估算吞吐上限：需要设置处理耗时，并在至少 5 秒内发送 20 条以上的消息。";
+        about = "Compare the figures of a run for several values of one setting", "对比某项配置取不同值时的运行指标";
+        details = "Settings:\n  consumers, queues (per broker), threads, rate, processing-time, retry-limit\n\nExample:\n  lockstep sweep my.scn --vary consumers=2,4,8\n\nExit codes:\n  0  All runs completed\n  2  Invalid arguments or input, or the event limit was reached", "配置项:\n  consumers、queues（每个 Broker）、threads、rate、processing-time、retry-limit\n\n示例:\n  lockstep sweep my.scn --vary consumers=2,4,8\n\n退出码:\n  0  全部运行完成\n  2  参数或输入无效，或达到事件数上限";
+        option_vary = "The setting and its values, such as consumers=2,4,8", "配置项及其取值，例如 consumers=2,4,8";
+        option_in = "The consumer group to size (default: the first)", "要评估的消费组（默认为第一个）";
+        option_seeds = "Number of runs of each value (default: 3)", "每个取值的运行次数（默认为 3）";
+    }
+    with {
+        wrong_vary(word: &str, all: &str) = "invalid value `{word}` for `--vary`; write SETTING=VALUE,VALUE with one of: {all}", "`--vary` 的值 `{word}` 无效，请写成 SETTING=VALUE,VALUE，配置项可选：{all}";
+        unknown_group(all: &str) = "There is no such consumer group. Choose one of: {all}.", "该消费组不存在，可选：{all}。";
+        value_count(most: usize) = "Enter up to {most} ‹value|values›, separated by commas.", "请输入最多 {most} 个取值，以逗号分隔。";
+        wrong_value(value: &str, error: &str) = "`{value}` cannot be used. {error}", "无法使用 `{value}`。{error}";
+        message_group(name: &str) = "message group {name}", "消息组 {name}";
+        all_keep_up(group: &str) = "{group} keeps up with every value.", "所有取值下 {group} 都能跟上。";
+        none_keeps_up(group: &str) = "{group} keeps up with none of these values.", "这些取值下 {group} 都跟不上。";
+        some_keep_up(group: &str, setting: &str, good: &str, bad: &str) = "{setting}: {group} keeps up with {good}, and falls behind with {bad}.", "{setting}为 {good} 时 {group} 能跟上，为 {bad} 时跟不上。";
+        limit(value: &str, capacity: &str, rate: &str, why: &str) = "With {value}, the limit is about {capacity}/s, and {rate}/s arrive. {why}", "取值为 {value} 时，吞吐上限约为每秒 {capacity} 条，实际每秒到达 {rate} 条。{why}";
+        by_queues(share: &str, time: &str) = "The queues set it: the busiest gets {share} of the messages and takes {time} for each. More consumers or threads cannot raise it.", "瓶颈在队列：最繁忙的队列承担 {share} 的消息，每条耗时 {time}。增加消费者或线程无法提高上限。";
+        by_threads(time: &str) = "The consumers' threads set it, at {time} for each message.", "瓶颈在消费线程：每条消息耗时 {time}。";
+        by_message_group(name: &str, share: &str, time: &str) = "Message group {name} sets it: it has {share} of the messages, which take {time} each and must be processed one at a time. More queues, consumers or threads cannot speed it up.", "瓶颈在消息组 {name}：它占 {share} 的消息，每条耗时 {time}，且只能逐条处理。增加队列、消费者或线程都无法加快它。";
+        medians(seeds: u32) = "Each figure is the median over {seeds} ‹seed|seeds›; the capacity is the lowest.", "各项指标为 {seeds} 个随机种子下的中位数，吞吐上限取最小值。";
+        dropped(value: &str, count: usize, first: &str) = "With {value}, {count} ‹statement was|statements were› left out for naming a consumer or queue that is gone, starting with `{first}`.", "取值为 {value} 时，有 {count} 条语句因涉及已不存在的消费者或队列而被略去，第一条是 `{first}`。";
+        cut_short(value: &str) = "With {value}, the simulation reached its event limit, so the figures cover only a part of the run. Send fewer messages or end the run earlier.", "取值为 {value} 时，模拟达到事件数上限，指标只涵盖部分运行过程。请减少消息数量，或提前结束运行。";
+    }
+}
+
+/// The result of a sweep.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct SweepReport {
+    /// The values with which the consumer group keeps up, and what limits it.
+    pub verdict: Vec<String>,
+    /// The headings of the table, starting with the setting.
+    pub columns: Vec<String>,
+    /// One row for each value.
+    pub rows: Vec<SweepRow>,
+    /// The name of the figure in [`SweepRow::peak_lag`].
+    pub chart: String,
+    /// The method, and anything that was left out.
+    pub notes: Vec<String>,
+}
+
+/// The figures of one value.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct SweepRow {
+    /// The cells, starting with the value.
+    pub cells: Vec<String>,
+    /// Whether the consumer group keeps up with every seed.
+    pub keeps_up: bool,
+    /// The median peak lag.
+    pub peak_lag: i64,
+}
+
+type Figure = fn(&Figures) -> Option<i64>;
+
+const PEAK_LAG: Figure = |figures| Some(figures.peak_lag.into());
+
+impl SweepText {
+    /// Returns the name of a parameter.
+    pub fn parameter(self, parameter: Parameter) -> &'static str {
+        let (en, zh) = match parameter {
+            Parameter::Consumers => ("Consumers", "消费者数量"),
+            Parameter::Queues => ("Queues", "队列数"),
+            Parameter::Threads => ("Threads", "线程数"),
+            Parameter::Rate => ("Messages/s", "每秒消息数"),
+            Parameter::ProcessingTime => ("Processing time", "处理耗时"),
+            Parameter::RetryLimit => ("Retry limit", "最大重试次数"),
+            other => (other.name(), other.name()),
+        };
+        self.0.pick(en, zh)
+    }
+
+    /// Describes why a parameter cannot be swept.
+    pub fn error(self, parameter: Parameter, error: &SweepError) -> String {
+        match error {
+            SweepError::Group(all) if all.is_empty() => self.no_group().to_owned(),
+            SweepError::Group(all) => self.unknown_group(&all.join(", ")),
+            SweepError::ValueCount => self.value_count(MAX_VALUES),
+            SweepError::Value(_, SetupError::NotFound) if parameter == Parameter::Rate => {
+                self.no_load().to_owned()
+            }
+            SweepError::Value(_, SetupError::NotFound) => self.nothing_to_vary().to_owned(),
+            SweepError::Value(value, error) => {
+                self.wrong_value(value, &SetupText(self.0).error(error))
+            }
+            _ => self.invalid().to_owned(),
+        }
+    }
+
+    fn bottleneck(self, bottleneck: &Bottleneck) -> String {
+        match bottleneck {
+            Bottleneck::Queues => self.queues().to_owned(),
+            Bottleneck::MessageGroup(name) => self.message_group(name),
+            _ => self.threads().to_owned(),
+        }
+    }
+
+    fn explain(self, value: &str, limit: &Throughput) -> String {
+        let (share, time) =
+            (percent(limit.share), duration(limit.service_ms.round().max(1.0) as i64));
+        let why = match &limit.bottleneck {
+            Bottleneck::Queues => self.by_queues(&share, &time),
+            Bottleneck::MessageGroup(name) => self.by_message_group(name, &share, &time),
+            _ => self.by_threads(&time),
+        };
+        self.limit(value, &rate(limit.capacity), &rate(limit.rate), &why)
+    }
+
+    fn verdict(self, sweep: &Sweep, points: &[Point<'_>]) -> Vec<String> {
+        let values = |keeps_up: bool| {
+            let chosen = points.iter().filter(|point| point.keeps_up() == keeps_up);
+            chosen
+                .map(|point| &*point.variant.value)
+                .collect::<Vec<_>>()
+                .join(self.0.pick(", ", "、"))
+        };
+        let outcome = match (&*values(true), &*values(false)) {
+            (_, "") => self.all_keep_up(sweep.group()),
+            ("", _) => self.none_keeps_up(sweep.group()),
+            (good, bad) => {
+                self.some_keep_up(sweep.group(), self.parameter(sweep.parameter()), good, bad)
+            }
+        };
+        // The value that comes closest to keeping up or, if all do, to falling behind.
+        let limits = points.iter().filter_map(|point| Some((point, point.throughput()?)));
+        let load = |limit: &Throughput| limit.rate / limit.capacity;
+        let behind = limits.clone().filter(|(point, _)| !point.keeps_up()).rev();
+        let closest = behind.min_by(|a, b| load(a.1).total_cmp(&load(b.1)));
+        let closest = closest.or(limits.rev().max_by(|a, b| load(a.1).total_cmp(&load(b.1))));
+        let limit = closest.map(|(point, limit)| self.explain(&point.variant.value, limit));
+        vec![outcome, limit.unwrap_or_else(|| self.no_throughput().to_owned())]
+    }
+}
+
+/// Formats a share from 0 to 1 with two significant digits or more.
+pub fn percent(share: f64) -> String {
+    format!("{}%", rate(100.0 * share))
+}
+
+/// Formats a number with one decimal place below 10, and two below 1.
+fn rate(value: f64) -> String {
+    let hundredths = (100.0 * value).round() as i64;
+    match hundredths {
+        ..100 => format!("0.{hundredths:02}"),
+        100..995 => format!("{}.{}", (hundredths + 5) / 100, (hundredths + 5) / 10 % 10),
+        _ => number(value.round() as i64),
+    }
+}
+
+impl SweepReport {
+    /// Describes the values whose runs are all among `trials`.
+    pub fn of(sweep: &Sweep, trials: &[Trial], locale: Locale) -> Self {
+        let (text, names, points) = (SweepText(locale), FigureText(locale), sweep.points(trials));
+        let mut columns: Vec<(String, Vec<Option<String>>)> = Vec::new();
+        let mut add = |name: &str, cell: &dyn Fn(&Point<'_>) -> Option<String>| {
+            let cells: Vec<_> = points.iter().map(cell).collect();
+            columns.extend(cells.iter().any(Option::is_some).then(|| (name.to_owned(), cells)));
+        };
+        add(text.parameter(sweep.parameter()), &|point| Some(point.variant.value.clone()));
+        add(text.keeps_up(), &|point| {
+            Some(if point.keeps_up() { text.yes() } else { text.no() }.into())
+        });
+        add(text.capacity(), &|point| Some(rate(point.throughput()?.capacity)));
+        add(text.limited_by(), &|point| Some(text.bottleneck(&point.throughput()?.bottleneck)));
+        let utilisation: fn(i64) -> String = |value| format!("{value}%");
+        let figures: [(&str, Figure, fn(i64) -> String); 9] = [
+            (names.processed(), |f| Some(f.processed.into()), number),
+            (names.peak_lag(), PEAK_LAG, number),
+            (&names.latency("p99"), |f| Some(f.latency?.p99_ms), duration),
+            (names.longest_stall(), |f| Some(f.longest_stall_ms), duration),
+            (names.utilisation(), |f| f.utilisation_percent.map(Into::into), utilisation),
+            (names.out_of_order(), |f| Some(f.out_of_order.into()), number),
+            (names.duplicates(), |f| Some(f.duplicates.into()), number),
+            (names.lost(), |f| Some(f.lost.into()), number),
+            (names.dead_letters(), |f| Some(f.dead_letters.into()), number),
+        ];
+        for (name, figure, format) in figures {
+            if points.iter().any(|point| point.median(figure).is_some_and(|value| value > 0)) {
+                add(name, &|point| point.median(figure).map(format));
+            }
+        }
+        let row = |(index, point): (usize, &Point<'_>)| SweepRow {
+            cells: columns
+                .iter()
+                .map(|(_, cells)| cells[index].as_deref().unwrap_or(NO_VALUE).into())
+                .collect(),
+            keeps_up: point.keeps_up(),
+            peak_lag: point.median(PEAK_LAG).unwrap_or(0),
+        };
+        let mut notes = vec![text.medians(sweep.seeds())];
+        for Point { variant, trials, .. } in &points {
+            let dropped = variant.dropped.first();
+            notes.extend(
+                dropped.map(|first| text.dropped(&variant.value, variant.dropped.len(), first)),
+            );
+            notes.extend(
+                trials
+                    .iter()
+                    .any(|trial| trial.is_cut_short)
+                    .then(|| text.cut_short(&variant.value)),
+            );
+        }
+        Self {
+            verdict: text.verdict(sweep, &points),
+            rows: points.iter().enumerate().map(row).collect(),
+            columns: columns.into_iter().map(|(name, _)| name).collect(),
+            chart: names.peak_lag().to_owned(),
+            notes,
+        }
+    }
+}
