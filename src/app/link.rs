@@ -7,6 +7,7 @@
 //! - `#n=412&x=…` gives the total size of `x` and `y`, decoded, in bytes. It comes first, so that a
 //!   truncated link still has it. A link without `n` is not checked.
 //! - `#k=…` replaces a link that is too long for a URL and is stored in the history entry's state.
+//! - `&view=results`, `&tab=why`, `&select=q.4.0.1` and `&group=2` give what was on the screen.
 //! - `#course` names the course page.
 
 use std::rc::Rc;

@@ -29,6 +29,7 @@ mod fetch;
 mod focus_view;
 #[cfg(target_arch = "wasm32")]
 pub mod link;
+mod linked_panel;
 #[cfg(target_arch = "wasm32")]
 mod persistence;
 #[cfg(target_arch = "wasm32")]

@@ -157,7 +157,7 @@ fn name(scenario: &Scenario) -> String {
 }
 
 /// Serializes a subject as its kind and ids, which are the same in every replay.
-fn word(subject: Subject) -> String {
+pub(super) fn word(subject: Subject) -> String {
     let queue = |kind, of: MessageQueue| format!("{kind} {} {} {}", of.topic.0, of.broker.0, of.id);
     match subject {
         Subject::Message(MsgId(id)) => format!("m {id}"),
@@ -171,7 +171,7 @@ fn word(subject: Subject) -> String {
 }
 
 /// Parses a serialized subject. One that does not exist in the run selects nothing.
-fn subject(word: &str) -> Option<Subject> {
+pub(super) fn subject(word: &str) -> Option<Subject> {
     let mut parts = word.split(' ');
     let kind = parts.next()?;
     let mut number = || parts.next()?.parse::<u32>().ok();

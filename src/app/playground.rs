@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use lockstep_scenario::{load, with_title};
 use lockstep_sim::base::ids::Ms;
 use lockstep_view::compare::Side;
 use yew::Callback;
@@ -9,15 +10,22 @@ use yew::Callback;
 use super::link::Entry;
 use super::playback::SecondRun;
 use super::Root;
+use crate::i18n::panel::new_scenario;
+use crate::i18n::Locale;
 use crate::state::actions::LastAction;
 use crate::state::history::{History, Version};
 use crate::state::lesson::scenario::Scenario;
 use crate::state::msg::{Against, Msg, Start, Tab};
 use crate::state::playground::{Playground, Request};
+use crate::state::recent;
+use crate::state::storage::title_of;
 
 pub(super) struct PlaygroundState {
     history: History,
-    shows_setup: bool,
+    pub(super) shows_setup: bool,
+    pub(super) shows_requests: bool,
+    /// The source that was last added to the recent scenarios from here.
+    recorded: Option<Rc<str>>,
     /// The last scenario that a request or an undo opened.
     opened: Option<Rc<Scenario>>,
     send: Callback<Request>,
@@ -25,7 +33,14 @@ pub(super) struct PlaygroundState {
 
 impl PlaygroundState {
     pub fn new(send: Callback<Request>) -> Self {
-        Self { history: History::default(), shows_setup: false, opened: None, send }
+        Self {
+            history: History::default(),
+            shows_setup: false,
+            shows_requests: false,
+            recorded: None,
+            opened: None,
+            send,
+        }
     }
 }
 
@@ -36,6 +51,7 @@ impl Root {
         Playground {
             shows_setup: state.shows_setup,
             shows_results: self.state.shows_results,
+            shows_requests: state.shows_requests,
             can_undo: state.history.can_undo(),
             can_redo: state.history.can_redo(),
             keeps_input: state.opened.as_ref().is_some_and(|s| Rc::ptr_eq(s, &self.play.scenario)),
@@ -67,7 +83,7 @@ impl Root {
             Msg::Opened { .. } | Msg::Changed { .. } | Msg::Follow => is_navigation = true,
             _ => {}
         }
-        let is_share = matches!(msg, Msg::Share);
+        let (is_share, is_action) = (matches!(msg, Msg::Share), matches!(msg, Msg::Do(_)));
         let render = self.act(msg);
         if is_share && self.play.written.is_some() && self.comparison.is_none() {
             // The run's hash counts scheduled commands, so an injected command and its source line
@@ -75,6 +91,9 @@ impl Root {
             self.reopen(&Version { text: self.play.text(), at_ms: None });
         }
         if let Some(replaced) = replaced {
+            if is_action {
+                self.add_to_recent(Some(&replaced.text));
+            }
             self.record(replaced);
         }
         if is_navigation && !Rc::ptr_eq(&scenario, &self.play.scenario) {
@@ -83,6 +102,7 @@ impl Root {
             if opened.id.is_empty() {
                 self.play.bookmarks.open_linked(&opened.text, opened.lesson_id());
             }
+            self.show_linked_panel();
         }
         // A link with errors opens in the editor.
         self.playground.shows_setup &= !is_navigation || self.state.offered.is_none();
@@ -100,13 +120,32 @@ impl Root {
                 self.state.act(Msg::OpenTab(Tab::Scenario));
             }
             Request::ShowResults(is_shown) => self.show_results(is_shown),
-            Request::Restart(new) => {
-                self.act(Msg::RunText(new));
+            Request::ShowRequests(is_shown) => self.playground.shows_requests = is_shown,
+            Request::Open(new) if load(&new).is_err() => {
+                (self.state.offered, self.playground.shows_setup) = (Some(new), false);
+            }
+            Request::Open(ref new) | Request::Restart(ref new) => {
+                self.act(Msg::RunText(Rc::clone(new)));
                 self.playground.opened = Some(Rc::clone(&self.play.scenario));
+                // A preset is not a version of the scenario that it replaces.
+                let is_version =
+                    matches!(request, Request::Restart(_)) && title_of(new) == title_of(&text);
+                self.add_to_recent(Some(&text).filter(|_| is_version));
                 self.record(Version { text, at_ms: Some(now_ms) });
+            }
+            Request::Retitle(title) => {
+                let is_placeholder = |about: &str| new_scenario(Locale::En).contains(about);
+                // After `#` and a space, the rest of the line would be a comment.
+                let retitled = |title: &str| with_title(&text, title, is_placeholder);
+                if let Ok(new) = retitled(&title).or_else(|_| retitled(&title.replace('#', "＃")))
+                {
+                    self.handle_playground(Request::Continue(new.into()));
+                }
+                self.share();
             }
             Request::Continue(new) => {
                 self.reopen(&Version { text: new, at_ms: None });
+                self.add_to_recent(Some(&text));
                 self.record(Version { text, at_ms: None });
             }
             Request::Redo => {
@@ -116,6 +155,18 @@ impl Root {
             }
         }
         self.play.catch_up();
+    }
+
+    /// Adds the user's own scenario to the recent ones, in place of its `earlier` version if that was
+    /// added in the same way.
+    fn add_to_recent(&mut self, earlier: Option<&Rc<str>>) {
+        let text = self.play.text();
+        if self.play.scenario.lesson_id().is_some() || earlier == Some(&text) {
+            return;
+        }
+        let recorded = self.playground.recorded.replace(Rc::clone(&text));
+        let earlier = recorded.filter(|recorded| Some(recorded) == earlier);
+        recent::record_version(earlier.as_deref(), &text, js_sys::Date::now() as u64);
     }
 
     /// Returns the current source and time.

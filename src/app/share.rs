@@ -6,9 +6,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::{results, Root};
+use crate::i18n::panel::new_scenario;
+use crate::i18n::Locale;
 use crate::platform::clipboard::copy_then;
 use crate::platform::embed::page_url;
 use crate::state::msg::Msg;
+use crate::state::storage::title_of;
 use crate::ui::share::{ShareCard, Shared};
 
 /// State of sharing.
@@ -38,11 +41,20 @@ impl Root {
         if self.state.shows_results {
             link.extend(["&", results::LINK_PARAMETER]);
         }
-        let link = AttrValue::from(link);
+        link.push_str(&self.panel_parameters());
+        let (link, title) = (AttrValue::from(link), self.own_title());
         copy_then(&link.clone(), move |is_copied| {
-            arrived.set(Some(Shared { link, embed_code, is_copied }));
+            arrived.set(Some(Shared { link, embed_code, title, is_copied }));
             on.emit(Msg::Share);
         });
+    }
+
+    /// Returns the title of the user's own scenario, which is empty if it is the starter's.
+    fn own_title(&self) -> Option<AttrValue> {
+        let scenario = &self.play.scenario;
+        let is_starter = scenario.title(Locale::En) == title_of(new_scenario(Locale::En));
+        let title = if is_starter { "" } else { scenario.title(self.settings.locale) };
+        (scenario.lesson_id().is_none() && !self.is_welcoming()).then(|| title.to_owned().into())
     }
 
     /// Renders the card of the last result.

@@ -11,6 +11,12 @@ pub(crate) enum Request {
     ShowSetup,
     /// Shows the Results view, or the diagram.
     ShowResults(bool),
+    /// Shows the sequence diagram in the Log tab, or the log.
+    ShowRequests(bool),
+    /// Opens an unrelated source, in the editor if it has errors.
+    Open(Rc<str>),
+    /// Gives the scenario a title, and shares it again.
+    Retitle(String),
     /// Runs a source from its start.
     Restart(Rc<str>),
     /// Replaces the source with one that has the same past, and keeps the clock.
@@ -26,6 +32,8 @@ pub(crate) struct Playground {
     pub shows_setup: bool,
     /// Whether the Results view takes the place of the diagram and the timeline.
     pub shows_results: bool,
+    /// Whether the Log tab shows the sequence diagram.
+    pub shows_requests: bool,
     pub can_undo: bool,
     pub can_redo: bool,
     /// Whether the open scenario came from a [`Request`] or an undo, which keep unapplied input.

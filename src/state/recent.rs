@@ -1,4 +1,5 @@
-//! Recent scenarios: the texts that were in the editor, in any tab. Each has its own storage key,
+//! Recent scenarios: the texts that were in the editor or made in the playground, in any tab.
+//! Each has its own storage key,
 //! the hash of its text, so tabs do not overwrite each other's entries.
 
 use std::cmp::Reverse;
@@ -120,6 +121,16 @@ pub(crate) fn edit(old: Option<&str>, new: Option<&str>, now_ms: u64) {
     }
 }
 
+/// Records a scenario that the playground has run. It replaces `earlier`, a version that was recorded
+/// in the same way.
+pub(crate) fn record_version(earlier: Option<&str>, text: &str, now_ms: u64) {
+    record(text, Status::Run, now_ms);
+    let is_saved = storage::is_saved(Area::Shared, &key(text)) && status_of(text).is_some();
+    if let Some(earlier) = earlier.filter(|earlier| *earlier != text && is_saved) {
+        storage::remove(Area::Shared, &key(earlier));
+    }
+}
+
 fn remove_oldest() {
     let mut bytes = 0;
     let others = entries().into_iter().filter(|(_, entry)| entry.status != Status::Draft);
@@ -158,6 +169,16 @@ mod tests {
         edit(Some("a"), Some("ab"), 3);
         edit(Some("ab"), Some(""), 4);
         assert_eq!(listed(), [(Status::Discarded, "ab".into()), (Status::Run, "a".into())]);
+    }
+
+    #[test]
+    fn a_version_replaces_the_earlier_one_only_once_it_is_saved() {
+        record_version(None, "a", 1);
+        record_version(Some("a"), "b", 2);
+        assert_eq!(listed(), [(Status::Run, "b".into())]);
+        set_full(true);
+        record_version(Some("b"), "c", 3);
+        assert_eq!(in_other_tab(listed), [(Status::Run, "b".into())]);
     }
 
     #[test]

@@ -7,6 +7,7 @@ use lockstep_sim::base::ids::Ms;
 use yew::prelude::*;
 
 use crate::i18n::summary::RunReport;
+use crate::i18n::sweep::SweepReport;
 use crate::i18n::tools::ToolsText;
 use crate::platform::real_time;
 use crate::platform::worker::Worker;
@@ -41,6 +42,7 @@ enum Phase {
 pub(super) struct JobState {
     pub job: Option<Rc<Job>>,
     pub results: Option<Rc<RunReport>>,
+    pub sweep: Option<Rc<SweepReport>>,
     pub findings: Vec<Finding>,
     phase: Phase,
     /// Wall-clock time at which the first step began, in ms.
@@ -80,6 +82,7 @@ impl Reducible for JobState {
             (Event::Reported(Report::Clear), _) => state.findings.clear(),
             (Event::Reported(Report::Done(summary)), _) => state.phase = Phase::Done(summary),
             (Event::Reported(Report::Results(results)), _) => state.results = Some(results.into()),
+            (Event::Reported(Report::Sweep(sweep)), _) => state.sweep = Some(sweep.into()),
             (Event::Reported(Report::Finding(heading, text)), _) => {
                 state.findings.push(Finding { heading, text, ..Finding::default() });
             }

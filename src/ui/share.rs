@@ -1,15 +1,16 @@
-//! The card that opens after Share: the result of copying the link, and the embed code.
+//! The card that opens after Share: the result of copying the link, the title and the embed code.
 
 use std::rc::Rc;
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, Node};
+use web_sys::{HtmlElement, HtmlInputElement, Node};
 use yew::prelude::*;
 
 use crate::i18n::embed::EmbedText;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
+use crate::state::playground::{use_playground, Request};
 use crate::ui::copy::{CopyButton, ManualCopy};
 use crate::ui::focus;
 use crate::ui::icon::{icon, Icon};
@@ -19,6 +20,8 @@ use crate::ui::icon::{icon, Icon};
 pub(crate) struct Shared {
     pub link: AttrValue,
     pub embed_code: AttrValue,
+    /// The title, if the user may change it.
+    pub title: Option<AttrValue>,
     /// Whether the link is in the clipboard.
     pub is_copied: bool,
 }
@@ -38,6 +41,22 @@ pub(crate) fn ShareCard(props: &Props) -> Html {
         let listener = card.cast::<HtmlElement>().map(open);
         move || drop(listener)
     });
+    let send = use_playground().send;
+    let typed = use_state_eq(|| shared.title.clone().unwrap_or_default());
+    let oninput = {
+        let typed = typed.setter();
+        move |event: InputEvent| {
+            typed.set(event.target_unchecked_into::<HtmlInputElement>().value().into())
+        }
+    };
+    let is_changed = !typed.trim().is_empty() && Some(&*typed) != shared.title.as_ref();
+    let onsubmit = {
+        let title = typed.to_string();
+        send.reform(move |event: SubmitEvent| {
+            event.prevent_default();
+            Request::Retitle(title.clone())
+        })
+    };
     html! {
         <div ref={card} id="share-card" class="share-card" popover="auto" role="dialog" tabindex="-1" aria-label={texts.share_title()}>
             <header>
@@ -52,6 +71,13 @@ pub(crate) fn ShareCard(props: &Props) -> Html {
             </header>
             if !shared.is_copied {
                 <ManualCopy text={shared.link.clone()} name={texts.link()} />
+            }
+            if shared.title.is_some() {
+                <form class="share-title setup-control" {onsubmit}>
+                    <label for="share-title">{ texts.title() }</label>
+                    <input id="share-title" value={(*typed).clone()} {oninput} maxlength="120" autocomplete="off" placeholder={texts.title_hint()} />
+                    <button class="button small primary" hidden={!is_changed}>{ texts.copy_with_title() }</button>
+                </form>
             }
             if shared.link.starts_with("file:") {
                 <p>{ texts.local_file() }</p>

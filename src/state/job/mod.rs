@@ -3,11 +3,14 @@
 
 mod results;
 mod search;
+mod sweep;
 
 use lockstep_analysis::explore::{FaultKind, Goal};
+use lockstep_scenario::Parameter;
 use lockstep_sim::base::ids::Ms;
 
 use crate::i18n::summary::RunReport;
+use crate::i18n::sweep::SweepReport;
 use crate::i18n::Locale;
 
 /// A computation on a scenario.
@@ -24,6 +27,8 @@ pub(crate) enum Task {
     Results { until_ms: Ms, second: Option<String> },
     /// Searches fault schedules.
     Search(SearchSettings),
+    /// Runs the scenario with each of some values, which commas separate.
+    Sweep { group: String, parameter: Parameter, values: String },
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -44,6 +49,8 @@ pub(crate) enum Report {
     Clear,
     /// The results of a run, which replace any earlier ones.
     Results(Box<RunReport>),
+    /// The values of a sweep that are done, which replace any earlier ones.
+    Sweep(Box<SweepReport>),
     /// Starts a finding, with its heading and description.
     Finding(String, String),
     /// A fact that supports the last finding: its time, its event and its description.
@@ -64,6 +71,9 @@ impl Job {
                 results::run(self, *until_ms, second.as_deref(), report)
             }
             Task::Search(settings) => search::run(self, settings, report),
+            Task::Sweep { group, parameter, values } => {
+                sweep::run(self, group, *parameter, values, report)
+            }
         };
         report(Report::Done(summary));
     }
@@ -80,6 +90,9 @@ impl Job {
                 seed.to_string(),
                 runs.to_string(),
             ]),
+            Task::Sweep { group, parameter, values } => {
+                fields.extend([group.clone(), parameter.name().to_owned(), values.clone()]);
+            }
         }
         fields
     }
@@ -90,6 +103,11 @@ impl Job {
             [until_ms] | [until_ms, _] => {
                 Task::Results { until_ms: until_ms.parse().ok()?, second: task.get(1).cloned() }
             }
+            [group, parameter, values] => Task::Sweep {
+                group: group.clone(),
+                parameter: Parameter::of_name(parameter)?,
+                values: values.clone(),
+            },
             [goals, faults, seed, runs] => Task::Search(SearchSettings {
                 goals: goals.split(' ').filter_map(Goal::of_name).collect(),
                 faults: faults.split(' ').filter_map(FaultKind::of_name).collect(),
@@ -110,6 +128,9 @@ impl Report {
             Self::Results(results) => {
                 vec!["results".into(), serde_json::to_string(&results).unwrap_or_default()]
             }
+            Self::Sweep(sweep) => {
+                vec!["sweep".into(), serde_json::to_string(&sweep).unwrap_or_default()]
+            }
             Self::Finding(heading, text) => vec!["finding".into(), heading, text],
             Self::Evidence(at_ms, event, text) => {
                 vec!["evidence".into(), at_ms.to_string(), event.to_string(), text]
@@ -126,6 +147,7 @@ impl Report {
             ("progress", [done, of]) => Self::Progress(done.parse().ok()?, of.parse().ok()?),
             ("clear", []) => Self::Clear,
             ("results", [json]) => Self::Results(serde_json::from_str(json).ok()?),
+            ("sweep", [json]) => Self::Sweep(serde_json::from_str(json).ok()?),
             ("finding", [heading, text]) => Self::Finding(heading.clone(), text.clone()),
             ("evidence", [at_ms, event, text]) => {
                 Self::Evidence(at_ms.parse().ok()?, event.parse().ok()?, text.clone())
@@ -187,6 +209,17 @@ mod tests {
 
     const ORDERLY: &str = "topic t FIFO 2 queues\ngroup g reads t orderly, handles in 2s\n\
         producer p1 selects by hash\nconsumer c1 in g\nat 3s p1 sends A1..A40 B1..B40, every 1s\n";
+
+    #[test]
+    fn a_sweep_reports_each_value_when_it_is_done() {
+        let (group, values) = ("g".to_owned(), "1,2".to_owned());
+        let found =
+            reports(ORDERLY, Task::Sweep { group, parameter: Parameter::Consumers, values });
+        let [Report::Sweep(first), Report::Sweep(both), Report::Done(_)] = &found[..] else {
+            panic!("{found:?}")
+        };
+        assert_eq!((first.rows.len(), both.rows.len()), (1, 2));
+    }
 
     fn search(source: &str, fault: FaultKind) -> Vec<Report> {
         let (goals, faults) = (vec![Goal::Order], vec![fault]);

@@ -6,6 +6,8 @@ mod capture;
 mod dialog;
 #[cfg(target_arch = "wasm32")]
 mod png;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod sequence;
 mod svg;
 
 #[cfg(target_arch = "wasm32")]

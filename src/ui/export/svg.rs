@@ -43,6 +43,11 @@ impl Writer {
     pub fn append(&mut self, other: &Self) {
         self.0 += &other.0;
     }
+
+    #[cfg(target_arch = "wasm32")]
+    pub fn into_markup(self) -> String {
+        self.0
+    }
 }
 
 /// The colours and font of a document.

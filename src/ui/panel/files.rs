@@ -6,7 +6,7 @@ use lockstep_scenario::spelling::unify_line_breaks;
 use lockstep_scenario::{decode_with, encoding_notice, recognize, Encoding, InputError, Warning};
 use wasm_bindgen::JsCast;
 use web_sys::{
-    Blob, BlobPropertyBag, FileReader, HtmlAnchorElement, HtmlInputElement, TextDecoder,
+    Blob, BlobPropertyBag, File, FileReader, HtmlAnchorElement, HtmlInputElement, TextDecoder,
     TextDecoderOptions, Url,
 };
 use yew::prelude::*;
@@ -40,6 +40,16 @@ pub fn read_text(
     let file = input.files()?.item(0)?;
     // Reset the input so that choosing the same file again fires `change`.
     input.set_value("");
+    read_file(&file, max_bytes, done, too_large)
+}
+
+/// Like [`read_text`], for a file from any source.
+pub(crate) fn read_file(
+    file: &File,
+    max_bytes: u32,
+    done: Callback<Opened>,
+    too_large: &Callback<()>,
+) -> Option<()> {
     if file.size() > f64::from(max_bytes) {
         too_large.emit(());
         return None;
@@ -56,7 +66,7 @@ pub fn read_text(
         }
     })
     .forget();
-    reader.read_as_array_buffer(&file).ok()
+    reader.read_as_array_buffer(file).ok()
 }
 
 fn browser_decoder(encoding: Encoding, bytes: &[u8]) -> Option<String> {

@@ -42,6 +42,7 @@ mod recorded;
 mod reference;
 mod routing;
 mod scroll;
+mod sequence;
 mod setup;
 mod source_check;
 mod step_view;
@@ -57,7 +58,7 @@ pub use editor::Draft;
 pub use lesson_intro::{breakable, prose};
 pub use log::Filter;
 pub use routing::Bench;
-pub(crate) use {expectations::goals_reached, lesson_intro::practice, why::summary};
+pub(crate) use {expectations::goals_reached, lesson_intro::practice, setup::Field, why::summary};
 
 #[doc(hidden)]
 pub use crate::compat::ui::panel::*;
@@ -105,6 +106,7 @@ pub fn Panel(props: &Props) -> Html {
     // A view that a step opens starts narrow, so that the stage keeps its size.
     let (own_wide, step_wide) = (use_state(|| true), use_state(|| false));
     let wide = if view.is_some() { step_wide } else { own_wide };
+    let is_step_view = view.is_some();
     let filter = step_view::use_log_filter(view);
     let tools = tools::use_tools(frame, on);
     let range = use_state(charts::Range::default);
@@ -141,7 +143,9 @@ pub fn Panel(props: &Props) -> Html {
         });
     }
     let tab = frame.tab;
-    use_panel_width(tab, *wide && button(tab) == Tab::Charts);
+    // A step that opens the log refers to its lines.
+    let shows_requests = use_playground().shows_requests && !is_step_view;
+    use_panel_width(tab, *wide && button(tab) == Tab::Charts, shows_requests);
     html! {
         <div class="panel" data-tab={tab.word()}>
             { tabs(tab, texts, &list, &on_tab) }
@@ -152,7 +156,10 @@ pub fn Panel(props: &Props) -> Html {
                         Tab::Lesson => html! { <lesson::Lesson frame={frame.clone()} on={on.clone()} {edit} /> },
                         Tab::Why => tools.render(frame, on),
                         Tab::Inspect => inspect::inspect(frame, on, &mut seen.borrow_mut()),
-                        Tab::Log => html! { <log::LogTab frame={frame.clone()} on={on.clone()} {filter} /> },
+                        Tab::Log => html! {<>
+                            <sequence::LogSwitch locale={frame.locale} {shows_requests} />
+                            if shows_requests { <sequence::Requests frame={frame.clone()} on={on.clone()} /> } else { <log::LogTab frame={frame.clone()} on={on.clone()} {filter} /> }
+                        </>},
                         Tab::Charts => html! { <charts::ChartsTab frame={frame.clone()} on={on.clone()} range={*range} /> },
                         Tab::Order => html! { <order::OrderTab frame={frame.clone()} on={on.clone()} /> },
                         Tab::Routing => html! { <routing::RoutingTab frame={frame.clone()} on={on.clone()} {bench} /> },
@@ -205,10 +212,11 @@ fn use_draft(frame: &Rc<Frame>, on: &Callback<Msg>, draft: &UseStateHandle<Optio
 /// Sets `data-panel` on the root element so that CSS can widen the panel for some tabs. A `:has`
 /// rule would be re-evaluated on every DOM change.
 #[hook]
-fn use_panel_width(tab: Tab, wide: bool) {
+fn use_panel_width(tab: Tab, wide: bool, shows_requests: bool) {
     let last = use_mut_ref(|| "");
     let room = match tab {
         Tab::Scenario => "scenario",
+        Tab::Log if shows_requests => "scenario",
         // A click in the diagram opens these tabs, and must not move it under the pointer.
         Tab::Why | Tab::Inspect if *last.borrow() == "scenario" => "scenario",
         _ if wide => "wide",

@@ -1,4 +1,4 @@
-//! The editor's list of recent scenarios: a button and its dialog.
+//! The list of recent scenarios: a button and its dialog.
 
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ use crate::ui::storage::{use_storage_change, DeleteButton};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
-    /// The editor's text, which is not listed.
+    /// The text that is open, which is not listed.
     pub current: Rc<str>,
     pub locale: Locale,
     pub onopen: Callback<String>,

@@ -3,6 +3,7 @@
 mod chart;
 mod figures;
 mod finding;
+mod sizing;
 mod switch;
 mod view;
 mod whole_run;

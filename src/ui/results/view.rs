@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::figures::Figures;
 use super::finding::finding;
+use super::sizing::{Sizing, SizingInput};
 use super::{use_results, Results};
 use crate::i18n::compare::CompareText;
 use crate::i18n::explain::PageText;
@@ -19,6 +20,7 @@ use crate::state::playground::use_playground;
 use crate::ui::comparison::sign;
 use crate::ui::export::file_stem;
 use crate::ui::icon::{icon, Icon};
+use crate::ui::job::use_job;
 use crate::ui::notice::notice;
 use crate::ui::panel::{files, prose};
 
@@ -34,6 +36,7 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
     let Props { frame, on } = props;
     let is_shown = use_playground().shows_results;
     let results = use_results(frame, is_shown);
+    let (job, input) = (use_job(), use_state_eq(SizingInput::default));
     if !is_shown {
         return Html::default();
     }
@@ -56,6 +59,7 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
                 <key="figures">{ report.map(|report| html! { <Figures report={report.clone()} locale={frame.locale} /> }) }</>
                 <div key="status" class="results-status">{ status(&results, frame.locale) }</div>
                 <key="findings">{ report.map(|report| findings(report, frame, on)) }</>
+                <key="sizing">if report.is_some() && frame.pair.is_none() { <Sizing source={frame.text().clone()} locale={frame.locale} {input} {job} /> }</>
                 <key="notes">{ for report.iter().flat_map(|report| &report.notes).map(|note| html! { <p class="muted">{ note.clone() }</p> }) }</>
             </div>
         </main>

@@ -79,7 +79,7 @@ mod strips;
     not(target_arch = "wasm32"),
     allow(dead_code, reason = "drawn in the page, tested here")
 )]
-mod text_width;
+pub(crate) mod text_width;
 #[cfg(target_arch = "wasm32")]
 mod tokens;
 #[cfg(target_arch = "wasm32")]

@@ -7,7 +7,7 @@ use crate::ui::icon::{icon, sized, Icon};
 use crate::ui::panel::prose;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
-pub(super) struct Props {
+pub(crate) struct Props {
     pub id: AttrValue,
     pub label: AttrValue,
     /// The setting's name in RocketMQ.
@@ -31,7 +31,7 @@ pub(super) struct Props {
 }
 
 #[component]
-pub(super) fn Field(props: &Props) -> Html {
+pub(crate) fn Field(props: &Props) -> Html {
     let Props {
         id,
         label,

@@ -3,7 +3,8 @@
 use lockstep_scenario::{live_commands, traffic_from_start, SetupEdit, SetupError};
 use yew::prelude::*;
 
-use super::pending::Preview;
+use super::import::ImportDialog;
+use super::pending::{Input, Preview};
 use super::section::Cards;
 use super::traffic::TrafficCard;
 use super::{submit, Props};
@@ -16,6 +17,7 @@ use crate::ui::icon::{sized, Icon};
 use crate::ui::panel::expectations::{goal_states, GoalState};
 use crate::ui::panel::lesson::last_hint;
 use crate::ui::panel::prose;
+use crate::ui::panel::recent::Recent;
 use crate::ui::panel::throttle::use_throttled_frame;
 
 /// Id of the form element, for the buttons outside it.
@@ -48,6 +50,17 @@ pub(super) fn SetupForm(props: &Props) -> Html {
             input.set(input.without_edits());
             rejected.set(None);
         })
+    };
+    let onopen = {
+        let (frame, on, send, clear) = (frame.clone(), on.clone(), send.clone(), clear.clone());
+        Callback::from(move |source: String| {
+            clear.emit(());
+            submit(&frame, &on, &send, Request::Open(source.into()));
+        })
+    };
+    let onimport = {
+        let input = input.clone();
+        Callback::from(move |import| input.set(Input { import, ..(*input).clone() }))
     };
     let restart = {
         let (frame, on, clear) = (frame.clone(), on.clone(), clear.clone());
@@ -105,6 +118,10 @@ pub(super) fn SetupForm(props: &Props) -> Html {
             <div class="setup-banner small" hidden={hint.is_none()}>
                 { hint.as_deref().map(prose) }
                 <p role="status" data-testid="setup-goal">if is_reached { <b>{ sized(Icon::Check, 14) }{ " " }{ text.goal_reached() }</b> }</p>
+            </div>
+            <div class="setup-buttons setup-start">
+                <ImportDialog locale={frame.locale} given={input.import.clone()} onchange={onimport} onopen={onopen.clone()} />
+                <Recent current={frame.text().clone()} locale={frame.locale} {onopen} />
             </div>
             <TrafficCard frame={frame.clone()} on={on.clone()} input={input.clone()} has_draft={*has_draft} />
             <form id={FORM} {onsubmit} novalidate=true>

@@ -2,7 +2,9 @@
 
 mod field;
 mod form;
+mod import;
 mod pending;
+mod reset;
 mod section;
 mod traffic;
 
@@ -15,6 +17,7 @@ use crate::i18n::setup::SetupText;
 use crate::state::frame::Frame;
 use crate::state::msg::{Msg, Tab};
 use crate::state::playground::{use_playground, Request};
+pub(crate) use field::Field;
 pub(super) use pending::{use_input, Input};
 
 #[derive(Clone, PartialEq, Properties)]
@@ -76,9 +79,10 @@ pub(super) fn use_tab_callback(on: &Callback<Msg>) -> Callback<Msg> {
 /// Sends a request for a new source to the run that the panel shows.
 fn submit(frame: &Frame, on: &Callback<Msg>, send: &Callback<Request>, request: Request) {
     match (frame.side, request) {
-        (Some(Side::Second), Request::Restart(text) | Request::Continue(text)) => {
-            on.emit(Msg::RunText(text))
-        }
+        (
+            Some(Side::Second),
+            Request::Restart(text) | Request::Continue(text) | Request::Open(text),
+        ) => on.emit(Msg::RunText(text)),
         (_, request) => send.emit(request),
     }
 }

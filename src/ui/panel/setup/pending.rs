@@ -5,6 +5,7 @@ use std::rc::Rc;
 use lockstep_scenario::{Setup, SetupEdit, SetupError, SetupItem, SetupKey};
 use yew::prelude::*;
 
+use super::import::ImportInput;
 use super::traffic::TrafficInput;
 use crate::state::frame::Frame;
 use crate::state::playground::use_playground;
@@ -14,6 +15,7 @@ use crate::state::playground::use_playground;
 pub(in crate::ui::panel) struct Input {
     pub(super) edits: Vec<SetupEdit>,
     pub(super) traffic: TrafficInput,
+    pub(super) import: ImportInput,
 }
 
 /// Keeps the input while other tabs are open, until another scenario opens.
@@ -44,7 +46,7 @@ impl Input {
             Some(index) => edits[index] = edit,
             None => edits.push(edit),
         }
-        Self { edits, traffic: self.traffic.clone() }
+        Self { edits, ..self.clone() }
     }
 
     /// Returns the index of a setting's edit, and the value entered.
@@ -58,7 +60,7 @@ impl Input {
     }
 
     pub(super) fn without_edits(&self) -> Self {
-        Self { edits: Vec::new(), traffic: self.traffic.clone() }
+        Self { edits: Vec::new(), ..self.clone() }
     }
 }
 

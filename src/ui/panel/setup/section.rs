@@ -1,5 +1,7 @@
 //! The cards of the Setup form: one per topic, producer and consumer group, and one for the run.
 
+use std::rc::Rc;
+
 use lockstep_scenario::{
     Setup, SetupEdit, SetupField, SetupInput, SetupItem, SetupKey, SetupSection,
 };
@@ -9,6 +11,7 @@ use yew::prelude::*;
 
 use super::field::Field;
 use super::pending::{Input, Preview};
+use super::reset::ResetOffsets;
 use crate::i18n::setup::SetupText;
 use crate::i18n::{clock, number, span};
 use crate::state::frame::Frame;
@@ -16,7 +19,7 @@ use crate::state::msg::Msg;
 
 /// What every card needs.
 pub(super) struct Cards<'a> {
-    pub frame: &'a Frame,
+    pub frame: &'a Rc<Frame>,
     pub on: &'a Callback<Msg>,
     pub input: &'a Input,
     pub preview: &'a Preview,
@@ -74,6 +77,9 @@ impl Cards<'_> {
                 if !more.is_empty() || !removable.is_empty() {
                     <details>
                         <summary>{ text.more() }</summary>
+                        if let SetupItem::Group(group) = &section.item {
+                            <ResetOffsets frame={self.frame.clone()} on={self.on.clone()} group={group.clone()} />
+                        }
                         <div>{ for more }</div>
                         <div class="setup-buttons">
                             { for removable.into_iter().map(|section| {
@@ -117,6 +123,9 @@ impl Cards<'_> {
         let value = typed.map_or(field.value_at(self.frame.now_ms), |(_, value)| value);
         let (label, name) = text.label(key);
         let label = match section.item {
+            SetupItem::Consumer(_) if key != SetupKey::Client => {
+                text.setting_of(label, &section.name)
+            }
             SetupItem::Consumer(_) | SetupItem::Series(_) => {
                 text.heading(&section.item, &section.name)
             }
@@ -124,7 +133,10 @@ impl Cards<'_> {
         };
         let choices = field.choices.iter().map(|choice| (choice.clone(), text.choice(key, choice)));
         let placeholder = match key {
-            SetupKey::RetryPolicy => text.default_value(),
+            SetupKey::RetryPolicy | SetupKey::RestartEvery | SetupKey::RestartDown => {
+                text.default_value()
+            }
+            SetupKey::ClientId => text.unique(),
             SetupKey::MessageGroup => text.none(),
             _ => "",
         };

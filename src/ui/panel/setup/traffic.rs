@@ -1,9 +1,10 @@
-//! The traffic switch with its rate, message groups and skew. It acts on the running scenario at
+//! The traffic switch with its rate, message groups and hot keys. It acts on the running scenario at
 //! the current time.
 
 use lockstep_scenario::{
     set_traffic, Setup, SetupError, SetupItem, SetupKey, Traffic, MAX_TRAFFIC_RATE,
 };
+use lockstep_sim::protocol::distribution::{Distribution, MAX_EXPONENT};
 use yew::prelude::*;
 
 use super::field::Field;
@@ -11,6 +12,7 @@ use super::pending::Input;
 use super::{submit, Props};
 use crate::i18n::clock;
 use crate::i18n::setup::SetupText;
+use crate::i18n::sweep::percent;
 use crate::state::msg::Msg;
 use crate::state::playground::{use_playground, Request};
 use crate::ui::focus;
@@ -19,8 +21,6 @@ use crate::ui::panel::prose;
 const DEFAULT_RATE: u32 = 2;
 const DEFAULT_GROUPS: u32 = 8;
 const MAX_GROUPS: u32 = 10_000;
-/// Higher exponents have no further effect.
-const MAX_SKEW: f64 = 9.0;
 
 /// The values that the user has entered. The others follow the running traffic.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -28,7 +28,7 @@ pub(super) struct TrafficInput {
     producer: Option<String>,
     rate: Option<String>,
     groups: Option<String>,
-    skew: Option<String>,
+    zipf: Option<String>,
 }
 
 /// Returns the traffic that suits a producer: a NORMAL topic takes no message groups over gRPC.
@@ -47,6 +47,8 @@ pub(super) fn TrafficCard(props: &Props) -> Html {
     let (text, send) = (SetupText(frame.locale), use_playground().send);
     let setup = use_memo(frame.text().clone(), |running| Setup::read(running));
     let rejected = use_state_eq(|| None::<SetupError>);
+    // The last share, because the card renders during playback and a share sums over all groups.
+    let shares = use_mut_ref(|| None::<((u32, Distribution), f64)>);
     let Some(setup) = &*setup else { return Html::default() };
     let producers =
         setup.sections.iter().filter(|section| matches!(section.item, SetupItem::Producer(_)));
@@ -65,14 +67,29 @@ pub(super) fn TrafficCard(props: &Props) -> Html {
         running.map_or_else(|| default_traffic(setup, &producer), |(_, traffic)| traffic.clone());
     let rate = typed.rate.clone().unwrap_or_else(|| base.per_second.to_string());
     let groups = typed.groups.clone().unwrap_or_else(|| base.groups.to_string());
-    let skew = typed.skew.clone().unwrap_or_else(|| base.skew());
+    // A load with `skew` keeps it until an exponent is entered.
+    let kept = Distribution::of(base.skew_percent);
+    let has_skew = matches!(kept, Distribution::Skew(1..));
+    let zipf =
+        typed.zipf.clone().unwrap_or_else(|| if has_skew { String::new() } else { base.skew() });
     // A load in the source may be faster than the form allows.
     let max_rate = MAX_TRAFFIC_RATE.max(base.per_second);
     let per_second = rate.trim().parse::<u32>().ok().filter(|rate| (1..=max_rate).contains(rate));
     let group_count = groups.trim().parse::<u32>().ok().filter(|count| *count <= MAX_GROUPS);
-    let exponent = skew.trim().parse::<f64>().ok().filter(|skew| (0.0..=MAX_SKEW).contains(skew));
-    let wanted = per_second.zip(group_count).zip(exponent).map(|((rate, groups), skew)| {
-        Traffic::new(&producer, rate, groups, (skew * 100.0).round() as u32)
+    let hundredths = zipf.trim().parse::<f64>().ok().map(|exponent| (exponent * 100.0).round());
+    let hundredths = hundredths.filter(|number| (0.0..=f64::from(MAX_EXPONENT)).contains(number));
+    let distribution = hundredths.map(|number| Distribution::Zipf(number as u32));
+    let distribution = distribution.or(Some(kept).filter(|_| has_skew && zipf.is_empty()));
+    let wanted =
+        per_second.zip(group_count).zip(distribution).map(|((rate, groups), distribution)| {
+            Traffic::new(&producer, rate, groups, distribution.skew_percent())
+        });
+    let hottest = group_count.filter(|groups| *groups > 0).zip(distribution);
+    let hottest = hottest.map(|(groups, distribution)| {
+        let known = shares.borrow().filter(|(of, _)| *of == (groups, distribution));
+        let share = known.map_or_else(|| distribution.hottest_share(groups), |(_, share)| share);
+        shares.replace(Some(((groups, distribution), share)));
+        text.hottest(&percent(share))
     });
     let switch = {
         let (frame, on, wanted, rejected) =
@@ -128,9 +145,10 @@ pub(super) fn TrafficCard(props: &Props) -> Html {
                     error={per_second.is_none().then(|| text.wrong_number(1, max_rate.into()))} />
                 <Field id="traffic-groups" label={text.groups()} value={groups} is_numeric=true onchange={set(|typed| &mut typed.groups)}
                     error={group_count.is_none().then(|| text.wrong_number(0, MAX_GROUPS.into()))} />
-                <Field id="traffic-skew" label={text.skew()} value={skew} onchange={set(|typed| &mut typed.skew)}
-                    error={exponent.is_none().then(|| text.wrong_skew().to_owned())} />
+                <Field id="traffic-zipf" label={text.zipf()} value={zipf} onchange={set(|typed| &mut typed.zipf)}
+                    error={distribution.is_none().then(|| text.wrong_skew().to_owned())} />
             </div>
+            <p class="setup-note" data-testid="hottest">{ hottest }</p>
             <button class="button small" hidden={!can_apply}>{ text.apply_traffic() }</button>
         </form>
     }

@@ -1,0 +1,64 @@
+//! The link parameters for what the sender was looking at: `tab`, `select` and `group`.
+
+use super::link::Link;
+use super::persistence::{subject, word};
+use super::Root;
+use crate::platform::embed::is_embedded;
+use crate::state::msg::{Msg, Tab};
+
+/// The views of a tab that have a name of their own.
+const SETUP: &str = "setup";
+const REQUESTS: &str = "requests";
+
+impl Root {
+    /// Returns the parameters, each after an `&`.
+    pub(super) fn panel_parameters(&self) -> String {
+        let tab = match self.state.tab {
+            _ if self.shows_focus_view() || self.state.shows_results => None,
+            Tab::Lesson => None,
+            Tab::Scenario if self.playground.shows_setup => Some(SETUP),
+            Tab::Log if self.playground.shows_requests => Some(REQUESTS),
+            tab => Some(tab.word()),
+        };
+        let parameters = [
+            tab.map(|tab| format!("&tab={tab}")),
+            self.state
+                .selection
+                .map(|subject| format!("&select={}", word(subject).replace(' ', "."))),
+            (self.state.group > 0).then(|| format!("&group={}", self.state.group + 1)),
+        ];
+        parameters.into_iter().flatten().collect()
+    }
+
+    /// Applies the parameters of the link that has just been opened.
+    pub(super) fn show_linked_panel(&mut self) {
+        let link = Link::written();
+        let parameter =
+            |name: &str| link.split(['#', '&']).find_map(|part| part.strip_prefix(name));
+        if is_embedded() {
+            return;
+        }
+        if let Some(group) =
+            parameter("group=").and_then(|number| number.parse::<u16>().ok()?.checked_sub(1))
+        {
+            self.act(Msg::ChooseGroup(group.into()));
+        }
+        if let Some(selected) =
+            parameter("select=").and_then(|word| subject(&word.replace('.', " ")))
+        {
+            self.act(Msg::Select(Some(selected)));
+        }
+        let name = parameter("tab=");
+        let tab = match name {
+            Some(SETUP) => Some(Tab::Scenario),
+            Some(REQUESTS) => Some(Tab::Log),
+            name => name.and_then(Tab::of_word),
+        };
+        if let Some(tab) = tab {
+            (self.playground.shows_setup, self.playground.shows_requests) =
+                (name == Some(SETUP), name == Some(REQUESTS));
+            self.require_workbench();
+            self.state.act(Msg::OpenTab(tab));
+        }
+    }
+}
