@@ -29,6 +29,7 @@ mod fetch;
 mod focus_view;
 #[cfg(target_arch = "wasm32")]
 pub mod link;
+#[cfg(target_arch = "wasm32")]
 mod linked_panel;
 #[cfg(target_arch = "wasm32")]
 mod persistence;

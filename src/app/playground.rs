@@ -125,6 +125,10 @@ impl Root {
                 (self.state.offered, self.playground.shows_setup) = (Some(new), false);
             }
             Request::Open(ref new) | Request::Restart(ref new) => {
+                let is_template = Locale::ALL.iter().any(|locale| *text == *new_scenario(*locale));
+                if matches!(request, Request::Open(_)) && !is_template {
+                    self.add_to_recent(None);
+                }
                 self.act(Msg::RunText(Rc::clone(new)));
                 self.playground.opened = Some(Rc::clone(&self.play.scenario));
                 // A preset is not a version of the scenario that it replaces.

@@ -13,13 +13,15 @@ crate::catalogue! {
         run = "Run this scenario", "运行此场景";
         scenario = "Scenario", "场景";
         questions = "Questions", "待确认的问题";
+        yes = "yes", "是";
+        no = "no", "否";
         unanswered = "Assumed until you choose", "未选择时按此假设";
         title = "Imported setup", "导入的配置";
         traffic_comment = "Example traffic. Replace it with your own.", "示例流量，请换成实际流量。";
 
         // The command
         about = "Make a scenario from Java code, configuration files or mqadmin output", "根据 Java 代码、配置文件或 mqadmin 输出生成场景";
-        details = "The scenario goes to standard output. The questions, and each value as read, assumed or not\nmodelled, go to standard error. Addresses and secrets are not copied. Logs are not read.\n\nExample:\n  lockstep import Listener.java topics.json --answer version=5.5 > my.scn\n\nExit codes:\n  0  All inputs were read\n  2  Invalid arguments, or an input could not be read", "场景写入标准输出；待确认的问题以及各项取值（已读取、假设或未建模）写入标准错误。\n地址和密钥不会被复制，日志不在读取范围内。\n\n示例:\n  lockstep import Listener.java topics.json --answer version=5.5 > my.scn\n\n退出码:\n  0  全部输入均已读取\n  2  参数无效，或有输入无法读取";
+        details = "The scenario goes to standard output. The questions, and each value as read, assumed or not\nmodelled, go to standard error. Addresses and secrets are not copied. Logs are not read.\n\nExample:\n  lockstep import Listener.java topics.json --answer version=5.5 > my.scn\n\nExit codes:\n  0  All inputs were read\n  2  Invalid arguments, or an input could not be read", "场景写入标准输出；待确认的问题以及各项取值（已读取、假设或未建模）写入标准错误。\n地址和密钥不会被复制，日志不在读取范围内。\n\n示例：lockstep import Listener.java topics.json --answer version=5.5 > my.scn\n\n退出码:\n  0  全部输入均已读取\n  2  参数无效，或有输入无法读取";
         argument = "Files to read and merge, or - for standard input", "要读取并合并的文件；- 表示标准输入";
         option_answer = "Answer a question of an earlier import, such as version=5.5; may be repeated", "回答上一次导入时提出的问题，例如 version=5.5；可重复指定";
 
@@ -82,6 +84,7 @@ crate::catalogue! {
         broker(name: &str) = "Broker `{name}`, renamed in the scenario", "Broker `{name}`（在场景中已改名）";
         setting(owner: &str, words: &str) = "{owner}: `{words}`", "{owner}：`{words}`";
         client(group: &str, client: &str) = "{group}: client `{client}`", "{group}：客户端类型 `{client}`";
+        keeps_default(key: &str, value: &str) = "`{key}` keeps its default, {value}", "`{key}` 保持默认值 {value}";
         producer(words: &str) = "Producer: `{words}`", "生产者：`{words}`";
         consumers(group: &str, count: usize) = "{group}: {count} ‹consumer|consumers›", "{group}：{count} 个消费者";
 
@@ -111,13 +114,13 @@ crate::catalogue! {
         system_topic(name: &str) = "`{name}` is one of RocketMQ's own topics, so it is left out.", "`{name}` 是 RocketMQ 的内部主题，已略去。";
         system_entries(count: usize) = "{count} ‹entry|entries› for RocketMQ's own topics and groups", "{count} 个 RocketMQ 内部主题或消费组的条目";
         too_many(most: usize) = "A scenario gets at most {most} of each kind of item, so the rest is left out. Import only those that matter.", "场景中每类对象最多 {most} 个，其余已略去。请只导入需要的部分。";
-        too_many_consumers(most: usize) = "The consumer group's listeners after the first {most} are left out.", "该消费组第 {most} 个之后的监听器已略去。";
+        too_many_consumers(most: usize) = "A consumer group gets at most {most} ‹listener|listeners›, so the rest is left out.", "该消费组第 {most} 个之后的监听器已略去。";
         pull_consumer(class: &str) = "`{class}` is not modelled.", "`{class}` 未建模。";
         grpc_broadcasting(group: &str) = "{group} has gRPC consumers, which cannot broadcast, so the scenario uses clustering.", "{group} 含有不支持广播的 gRPC 消费者，因此场景使用集群消费。";
         by_hand(call: &str) = "`{call}` is left out. Add the delay or transaction to the scenario's sends.", "`{call}` 已略去。请在场景的发送语句中补上延迟或事务。";
         other_command(name: &str) = "`mqadmin {name}` is not read.", "`mqadmin {name}` 不在读取范围内。";
         offsets(group: &str, topic: &str, offsets: &str) = "Offsets of {group} in {topic}: {offsets}. The lag is unknown, and the scenario's queues start empty.", "{group} 在 {topic} 上的位点：{offsets}。堆积量未知，场景中的队列从空开始。";
-        lag(topic: &str, lag: i64, count: usize) = "{topic} has a lag of {lag} in {count} ‹queue|queues›. A snapshot does not show why, so the scenario's queues start empty.", "{topic} 的 {count} 个队列共堆积 {lag} 条消息。快照无法说明原因，场景中的队列从空开始。";
+        lag(topic: &str, lag: i64, count: usize) = "{topic} has a lag of {lag} in {count} ‹queue|queues›. The scenario's queues start empty, and its lag comes from its own traffic.", "{topic} 的 {count} 个队列共堆积 {lag} 条消息。场景中的队列从空开始，堆积由场景自身的流量产生。";
         dead_letters(group: &str, total: i64, count: usize) = "{group} has {total} dead ‹letter|letters› in {count} ‹queue|queues›. The scenario starts without them.", "{group} 有 {total} 条死信，分布在 {count} 个队列中。场景开始时不包含这些死信。";
 
         ask_client(group: &str) = "Which client do the consumers of {group} use? `push` is the 4.x push consumer.", "{group} 的消费者使用哪种客户端？`push` 指 4.x Push 消费者。";

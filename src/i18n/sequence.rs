@@ -180,6 +180,7 @@ fn text(row: &Row, omits_request: bool, text: SequenceText) -> String {
 fn detail(row: &Row, speaker: &Speaker<'_>) -> String {
     let text = SequenceText(speaker.locale);
     match (row.count, row.msg, row.offset) {
+        (2.., ..) if row.last_ms == row.at_ms => format!("×{}", number(row.count.into())),
         (2.., ..) => text.repeats(&number(row.count.into()), &clock(row.last_ms)),
         (_, Some(msg), _) => speaker.msg(msg),
         (.., Some(offset)) => text.offset(offset),

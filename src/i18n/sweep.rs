@@ -36,7 +36,7 @@ crate::catalogue! {
         invalid = "The scenario has errors.", "场景中存在错误。";
         no_throughput = "Capacity is not estimated: that needs a processing time, and at least 20 messages over 5 s or more.", "未估算吞吐上限：需要设置处理耗时，并在至少 5 秒内发送 20 条以上的消息。";
         about = "Compare the figures of a run for several values of one setting", "对比某项配置取不同值时的运行指标";
-        details = "Settings:\n  consumers, queues (per broker), threads, rate, processing-time, retry-limit\n\nExample:\n  lockstep sweep my.scn --vary consumers=2,4,8\n\nExit codes:\n  0  All runs completed\n  2  Invalid arguments or input, or the event limit was reached", "配置项:\n  consumers、queues（每个 Broker）、threads、rate、processing-time、retry-limit\n\n示例:\n  lockstep sweep my.scn --vary consumers=2,4,8\n\n退出码:\n  0  全部运行完成\n  2  参数或输入无效，或达到事件数上限";
+        details = "Settings:\n  consumers, queues (per broker), threads, rate, processing-time, retry-limit\n\nExample:\n  lockstep sweep my.scn --vary consumers=2,4,8\n\nExit codes:\n  0  All runs completed\n  2  Invalid arguments or input, or the event limit was reached", "配置项:\n  consumers、queues（每个 Broker）、threads、rate、processing-time、retry-limit\n\n示例：lockstep sweep my.scn --vary consumers=2,4,8\n\n退出码:\n  0  全部运行完成\n  2  参数或输入无效，或达到事件数上限";
         option_vary = "The setting and its values, such as consumers=2,4,8", "配置项及其取值，例如 consumers=2,4,8";
         option_in = "The consumer group to size (default: the first)", "要评估的消费组（默认为第一个）";
         option_seeds = "Number of runs of each value (default: 3)", "每个取值的运行次数（默认为 3）";
@@ -50,13 +50,14 @@ crate::catalogue! {
         all_keep_up(group: &str) = "{group} keeps up with every value.", "所有取值下 {group} 都能跟上。";
         none_keeps_up(group: &str) = "{group} keeps up with none of these values.", "这些取值下 {group} 都跟不上。";
         some_keep_up(group: &str, setting: &str, good: &str, bad: &str) = "{setting}: {group} keeps up with {good}, and falls behind with {bad}.", "{setting}为 {good} 时 {group} 能跟上，为 {bad} 时跟不上。";
-        limit(value: &str, capacity: &str, rate: &str, why: &str) = "With {value}, the limit is about {capacity}/s, and {rate}/s arrive. {why}", "取值为 {value} 时，吞吐上限约为每秒 {capacity} 条，实际每秒到达 {rate} 条。{why}";
+        limit(value: &str, capacity: &str, rate: &str, why: &str) = "With {value}, the limit is about {capacity} messages a second, and {rate} arrive. {why}", "{value} 时，吞吐上限约为每秒 {capacity} 条，实际每秒到达 {rate} 条。{why}";
+        still_stalls(value: &str, time: &str) = "Keeping up does not rule out stalls: with {value}, a queue still stalls for {time}.", "能跟上并不代表没有阻塞：{value} 时，仍有队列阻塞 {time}。";
         by_queues(share: &str, time: &str) = "The queues set it: the busiest gets {share} of the messages and takes {time} for each. More consumers or threads cannot raise it.", "瓶颈在队列：最繁忙的队列承担 {share} 的消息，每条耗时 {time}。增加消费者或线程无法提高上限。";
         by_threads(time: &str) = "The consumers' threads set it, at {time} for each message.", "瓶颈在消费线程：每条消息耗时 {time}。";
         by_message_group(name: &str, share: &str, time: &str) = "Message group {name} sets it: it has {share} of the messages, which take {time} each and must be processed one at a time. More queues, consumers or threads cannot speed it up.", "瓶颈在消息组 {name}：它占 {share} 的消息，每条耗时 {time}，且只能逐条处理。增加队列、消费者或线程都无法加快它。";
         medians(seeds: u32) = "Each figure is the median over {seeds} ‹seed|seeds›; the capacity is the lowest.", "各项指标为 {seeds} 个随机种子下的中位数，吞吐上限取最小值。";
-        dropped(value: &str, count: usize, first: &str) = "With {value}, {count} ‹statement was|statements were› left out for naming a consumer or queue that is gone, starting with `{first}`.", "取值为 {value} 时，有 {count} 条语句因涉及已不存在的消费者或队列而被略去，第一条是 `{first}`。";
-        cut_short(value: &str) = "With {value}, the simulation reached its event limit, so the figures cover only a part of the run. Send fewer messages or end the run earlier.", "取值为 {value} 时，模拟达到事件数上限，指标只涵盖部分运行过程。请减少消息数量，或提前结束运行。";
+        dropped(value: &str, count: usize, first: &str) = "With {value}, {count} ‹statement was|statements were› left out for naming a consumer or queue that is gone, starting with `{first}`.", "{value} 时，有 {count} 条语句因涉及已不存在的消费者或队列而被略去，第一条是 `{first}`。";
+        cut_short(value: &str) = "With {value}, the simulation reached its event limit, so the figures cover only a part of the run. Send fewer messages or end the run earlier.", "{value} 时，模拟达到事件数上限，指标只涵盖部分运行过程。请减少消息数量，或提前结束运行。";
     }
 }
 
@@ -132,6 +133,12 @@ impl SweepText {
         }
     }
 
+    /// Names a value together with its parameter.
+    fn setting(self, sweep: &Sweep, point: &Point<'_>) -> String {
+        let name = self.parameter(sweep.parameter()).to_lowercase();
+        format!("{name}{}{}", self.0.pick(" = ", "为 "), point.variant.value)
+    }
+
     fn explain(self, value: &str, limit: &Throughput) -> String {
         let (share, time) =
             (percent(limit.share), duration(limit.service_ms.round().max(1.0) as i64));
@@ -149,7 +156,7 @@ impl SweepText {
             chosen
                 .map(|point| &*point.variant.value)
                 .collect::<Vec<_>>()
-                .join(self.0.pick(", ", "、"))
+                .join(self.0.pick(" or ", " 或 "))
         };
         let outcome = match (&*values(true), &*values(false)) {
             (_, "") => self.all_keep_up(sweep.group()),
@@ -164,8 +171,15 @@ impl SweepText {
         let behind = limits.clone().filter(|(point, _)| !point.keeps_up()).rev();
         let closest = behind.min_by(|a, b| load(a.1).total_cmp(&load(b.1)));
         let closest = closest.or(limits.rev().max_by(|a, b| load(a.1).total_cmp(&load(b.1))));
-        let limit = closest.map(|(point, limit)| self.explain(&point.variant.value, limit));
-        vec![outcome, limit.unwrap_or_else(|| self.no_throughput().to_owned())]
+        let limit = closest.map(|(point, limit)| self.explain(&self.setting(sweep, point), limit));
+        let stall = points.iter().filter(|point| point.keeps_up()).find_map(|point| {
+            let stall_ms =
+                point.median(|f| Some(if f.is_stalled { f.longest_stall_ms } else { 0 }));
+            let stall_ms = stall_ms.filter(|ms| *ms > 0)?;
+            Some(self.still_stalls(&self.setting(sweep, point), &duration(stall_ms)))
+        });
+        let limit = limit.unwrap_or_else(|| self.no_throughput().to_owned());
+        [outcome, limit].into_iter().chain(stall).collect()
     }
 }
 
@@ -225,17 +239,11 @@ impl SweepReport {
             peak_lag: point.median(PEAK_LAG).unwrap_or(0),
         };
         let mut notes = vec![text.medians(sweep.seeds())];
-        for Point { variant, trials, .. } in &points {
-            let dropped = variant.dropped.first();
-            notes.extend(
-                dropped.map(|first| text.dropped(&variant.value, variant.dropped.len(), first)),
-            );
-            notes.extend(
-                trials
-                    .iter()
-                    .any(|trial| trial.is_cut_short)
-                    .then(|| text.cut_short(&variant.value)),
-            );
+        for point in &points {
+            let (value, dropped) = (text.setting(sweep, point), &point.variant.dropped);
+            notes.extend(dropped.first().map(|first| text.dropped(&value, dropped.len(), first)));
+            let is_cut_short = point.trials.iter().any(|trial| trial.is_cut_short);
+            notes.extend(is_cut_short.then(|| text.cut_short(&value)));
         }
         Self {
             verdict: text.verdict(sweep, &points),

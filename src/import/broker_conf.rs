@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use lockstep_scenario::load;
-use lockstep_sim::model::{Constant, Unit};
+use lockstep_scenario::{load, write_constant};
+use lockstep_sim::model::{Constant, Model, Unit};
 
 use crate::properties::{pairs, Pair};
 use crate::reader::{excerpt, Reader};
@@ -88,21 +88,35 @@ pub(crate) fn read(input: usize, text: &str, reader: &mut Reader<'_>) {
                 reader.left_out(*at, reader.text.slave(&excerpt(value)));
             }
             "brokerName" => reader.broker(value.trim(), *at),
-            _ if value.contains(" #") => {}
+            _ if value.contains(" #") => keeps_default(pair, reader),
             _ => others += usize::from(!setting(pair, reader)),
         }
     }
     reader.left_out(first.at, reader.text.key_count(last.len(), others));
 }
 
+/// Reports the number that applies instead of one that the broker cannot parse.
+fn keeps_default(Pair { key, at, .. }: &Pair, reader: &mut Reader<'_>) {
+    // `deleteWhen` is a string, so the broker takes it with the comment.
+    let is_number = CONSTANTS.contains(&&**key)
+        && key != "deleteWhen"
+        && Constant::named(key).is_some_and(|constant| constant.unit() != Unit::Switch);
+    let default = Model::named("5.3").and_then(|model| model.constant(key)).filter(|_| is_number);
+    if let Some(value) = default {
+        let text = reader.text.keeps_default(key, &write_constant(key, value));
+        reader.note(Status::Assumed, Some(*at), text);
+    }
+}
+
 /// Reads one key. Returns whether it is known.
-fn setting(Pair { key, value, at }: &Pair, reader: &mut Reader<'_>) -> bool {
-    let text = reader.text;
+fn setting(pair: &Pair, reader: &mut Reader<'_>) -> bool {
+    let (Pair { key, value, at }, text) = (pair, reader.text);
     let mut ignored = |text: String| reader.note(Status::Ignored, Some(*at), text);
     match (&**key, value.trim()) {
-        ("brokerRole", "ASYNC_MASTER" | "SLAVE")
-        | ("flushDiskType", "ASYNC_FLUSH")
-        | ("brokerId", _) => {}
+        ("brokerRole", "SLAVE") | ("brokerId", _) => {}
+        ("brokerRole", value @ "ASYNC_MASTER") | ("flushDiskType", value @ "ASYNC_FLUSH") => {
+            reader.report(Owner::Run, &format!("{key} {value}"), Some(*at));
+        }
         ("brokerRole" | "flushDiskType", value)
         | (
             "enableControllerMode" | "enableDLegerCommitLog" | "popConsumerKVServiceEnable",
@@ -155,7 +169,10 @@ fn setting(Pair { key, value, at }: &Pair, reader: &mut Reader<'_>) -> bool {
                     reader.constant(key, &format!("{seconds}s"), Some(*at))
                 }
                 (_, Ok(number)) => reader.constant(key, &number.to_string(), Some(*at)),
-                (_, Err(_)) => reader.note(Status::Ignored, Some(*at), text.not_a_number(key)),
+                (_, Err(_)) => {
+                    reader.note(Status::Ignored, Some(*at), text.not_a_number(key));
+                    keeps_default(pair, reader);
+                }
             }
         }
         _ => return false,

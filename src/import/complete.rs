@@ -93,6 +93,9 @@ fn group(index: usize, reader: &mut Reader<'_>) {
     {
         reader.note(Status::NotModelled, None, reader.text.grpc_broadcasting(&name));
     }
+    if members.iter().any(|member| member.client != SIMPLE) {
+        reader.set(owner, "threads", "threads 20".into(), None);
+    }
     reader.set(owner, "handles", "handles in 50ms".into(), None);
     let count = reader.system.groups[index].processes.unwrap_or(1).clamp(members.len(), 64);
     reader.note(Status::Assumed, None, reader.text.consumers(&name, count));

@@ -430,7 +430,7 @@ impl<'a> Reader<'a> {
     /// Adds a producer, unless the same one is known.
     pub fn produce(&mut self, producer: Producer, at: Option<At>) {
         self.system.has_5x |= at.is_some() && producer.selector == "message-group";
-        let words = crate::write::producer_options(&self.system, &producer);
+        let words = crate::write::producer_summary(&self.system, &producer);
         self.note(status_of(at), at, self.text.producer(&words));
         if !self.system.producers.contains(&producer)
             && self.has_room(self.system.producers.len(), at)

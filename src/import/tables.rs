@@ -106,10 +106,11 @@ pub(crate) fn topic_type(topic: usize, kind: &str, at: At, reader: &mut Reader<'
     }
 }
 
-/// Reports a permission other than reading and writing.
+/// Reports a permission. Only reading and writing together are modelled.
 pub(crate) fn permission(perm: &str, at: At, reader: &mut Reader<'_>) {
-    if !["6", "7", "RW-", "RWX"].contains(&perm) {
-        reader.left_out(at, reader.text.value_not_modelled("perm", &excerpt(perm)));
+    match ["6", "7", "RW-", "RWX"].contains(&perm) {
+        true => reader.report(Owner::Run, &format!("perm {perm}"), Some(at)),
+        false => reader.left_out(at, reader.text.value_not_modelled("perm", &excerpt(perm))),
     }
 }
 
@@ -211,7 +212,11 @@ fn group(object: &Object, all: &[Object], reader: &mut Reader<'_>) -> bool {
         }
         _ => {
             let next = child(policy, "customizedRetryPolicy").and_then(|own| child(own, "next"));
-            let Some(next) = next.filter(|next| !next.fields.is_empty()) else { return true };
+            let Some(next) = next.filter(|next| !next.fields.is_empty()) else {
+                // Without its own waits, this is the default policy.
+                reader.report(Owner::Group(group), "retry-policy customized", Some(policy.at));
+                return true;
+            };
             let waits = next.fields.iter().filter_map(number).take(64).map(|ms| format!(" {ms}ms"));
             format!("customized{}", waits.collect::<String>())
         }

@@ -41,7 +41,19 @@ pub(crate) fn reads(system: &System, subscriptions: &[Subscription]) -> String {
     format!("reads {}", subscriptions.iter().map(one).collect::<Vec<_>>().join(" and "))
 }
 
-pub(crate) fn producer_options(system: &System, producer: &Producer) -> String {
+/// Returns a producer's options, followed by what is known about its messages.
+pub(crate) fn producer_summary(system: &System, producer: &Producer) -> String {
+    let parts = [
+        Some(producer_options(system, producer)),
+        producer.count.filter(|count| *count > 1).map(|count| format!("{count} messages")),
+        (producer.keys == Keys::One).then(|| "over 1 group".to_owned()),
+        producer.tag.as_ref().map(|tag| format!("tag {}", name(tag))),
+        producer.delay_level.map(|level| format!("delay level {level}")),
+    ];
+    Vec::from_iter(parts.into_iter().flatten()).join(", ")
+}
+
+fn producer_options(system: &System, producer: &Producer) -> String {
     let mode = if producer.is_async { "async" } else { "sync" };
     format!("to {}, selects by {}, {mode}", name(&system.topics[producer.topic]), producer.selector)
 }
@@ -79,7 +91,9 @@ pub(crate) fn scenario(reader: &mut Reader<'_>) -> String {
             .map(|((_, key), setting)| (&**key, &*setting.words))
     };
     let mut lines = vec![format!("title {}", reader.text.title()), "run until 2m".to_owned()];
-    lines.extend(of(Owner::Run).map(|(_, words)| words.to_owned()));
+    lines.extend(system.get(Owner::Run, "model").map(str::to_owned));
+    let constants = of(Owner::Run).filter(|(key, _)| *key != "model");
+    lines.extend(constants.map(|(_, words)| words.to_owned()));
     lines.push(String::new());
     let brokers = system.brokers.len().min(Capacity::Brokers.max());
     lines.extend((1..brokers).map(|_| format!("add broker {}", names.node("broker-", 2))));

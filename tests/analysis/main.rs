@@ -13,5 +13,6 @@ mod explain;
 mod explore;
 mod guarantee;
 mod helpers;
+mod sizing;
 #[path = "../support/mod.rs"]
 mod support;

@@ -1,6 +1,8 @@
 //! Fuzz targets, called by the fuzzer (`fuzz/`) and by `tests/scenarios/fuzz.rs`. They panic on
 //! failure.
 
+use lockstep_i18n::Locale;
+use lockstep_import::Question;
 use lockstep_scenario::{
     annotations, compile, completions, decode, format, load, marks, parse, presentation, recognize,
     warnings,
@@ -49,5 +51,25 @@ pub fn session(data: &[u8]) {
         replay.seek_event(event);
         assert_eq!(replay.event(), event, "the replay ends early");
         assert_eq!((replay.hash(), replay.world().digest()), expected, "at event {event}");
+    }
+}
+
+/// Checks an import of the inputs between zero bytes: nothing panics, every position is in its input,
+/// and the scenario loads, with the first and with the last answer to each question.
+pub fn import(data: &[u8]) {
+    let text = String::from_utf8_lossy(data);
+    let inputs: Vec<&str> = text.split('\0').collect();
+    let mut answers = Vec::new();
+    for locale in [Locale::En, Locale::Zh] {
+        let result = lockstep_import::import(&inputs, &answers, locale);
+        for entry in &result.entries {
+            let size = entry.input.map_or(0, |index| inputs[index].len());
+            assert!(entry.line.is_none_or(|line| line as usize <= size + 1), "{entry:?}");
+        }
+        if let Some(source) = &result.scenario {
+            assert!(load(source).is_ok(), "{source}{:?}", load(source).err());
+        }
+        let last = |question: Question| Some((question.id, question.choices.last()?.clone()));
+        answers = result.questions.into_iter().filter_map(last).collect();
     }
 }

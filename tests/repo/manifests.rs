@@ -8,7 +8,7 @@ use crate::support::files_below;
 const REASONS: &str = "docs/dependencies.md";
 
 /// The folder of each package and the paths of its sources.
-const PACKAGES: [(&str, &[&str]); 12] = [
+const PACKAGES: [(&str, &[&str]); 13] = [
     (
         "",
         &[

@@ -1,5 +1,5 @@
-//! Runs the fuzz targets on the corpus (`tests/fuzz/scenario`, `tests/fuzz/session` and the
-//! lessons) and on a fixed number of mutations. No input makes the parser or a session panic,
+//! Runs the fuzz targets on the corpus (the folders of `tests/fuzz` and the lessons) and on a
+//! fixed number of mutations. No input makes the parser, the importer or a session panic,
 //! printing a parsed text returns that text, and a session's replay has the same hash and state.
 //!
 //! `LOCKSTEP_FUZZ_RUNS` sets the number of mutations per target. The coverage-guided fuzzer is in
@@ -28,4 +28,11 @@ fn scenario_target_survives_corpus_and_mutations() {
 #[test]
 fn session_target_survives_corpus_and_mutations() {
     fuzz("session", targets::session, &files("tests/fuzz/session"));
+}
+
+#[test]
+fn import_target_survives_corpus_and_mutations() {
+    let mut corpus = files("tests/fuzz/import");
+    corpus.push(corpus.join(&0));
+    fuzz("import", targets::import, &corpus);
 }

@@ -11,13 +11,22 @@ use wasm_bindgen_test::wasm_bindgen_test as test;
 const LESSONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_texts.rs"));
 const GOLDEN: &str = include_str!("../golden/hashes.txt");
 
-/// One line for each lesson and for the benchmark load: name, event count, hash.
+/// A scenario with the features that draw random numbers or use floating point.
+const RANDOM: (&str, &str) = (
+    "failure rate and Zipf load",
+    "topic orders FIFO 8 queues\ngroup billing reads orders orderly, fails 5%, max-attempts 2\n\
+     producer p1\nconsumer c1 in billing\nconsumer c2 in billing\n\
+     at 1s p1 sends 600 messages over 3000 groups, 20 a second, zipf 1.37\n\
+     at 10s rolling-restart of billing\n",
+);
+
+/// One line for each scenario and for the benchmark load: name, event count, hash.
 fn hashes() -> String {
     let mut lines = String::new();
     let mut line = |name: &str, session: &Session| {
         lines += &format!("{name} {} {:016x}\n", session.event(), session.hash());
     };
-    for (name, text) in LESSONS {
+    for (name, text) in LESSONS.iter().chain([&RANDOM]) {
         let program = lockstep_scenario::load(text).unwrap();
         let mut session = Session::new(program.seed, program.model.clone(), program.journal());
         session.run_until(program.until_ms);

@@ -6,6 +6,7 @@ use gloo_timers::callback::Timeout;
 use lockstep_sim::base::ids::GroupId;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::sequence::{Recording, Scope};
+use lockstep_view::stage::LockView;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -56,7 +57,8 @@ pub(super) struct Props {
 }
 
 /// Returns the selected queue or message and the queues on the stage, and the one to show. Without a
-/// selection, that is a queue which is stalled when the view opens, or else the first.
+/// selection, that is a queue of the selected consumer, one that is stalled when the view opens, or
+/// else the first.
 fn subjects(frame: &Frame, last: Option<Subject>) -> (Vec<Subject>, Option<Subject>) {
     let core = frame.core.read();
     let selected = frame.selection.filter(|subject| subject.is_in(core.session.world()));
@@ -68,10 +70,12 @@ fn subjects(frame: &Frame, last: Option<Subject>) -> (Vec<Subject>, Option<Subje
     let lanes = &frame.stage.lanes;
     let mut all: Vec<Subject> = lanes.iter().map(|lane| Subject::Queue(lane.queue)).collect();
     let stalled = lanes.iter().position(|lane| lane.stands.is_some());
+    let is_owned = |lock: &LockView| matches!(lock, LockView::Held { owner, .. } if frame.selection == Some(Subject::Client(*owner)));
+    let owned = lanes.iter().position(|lane| is_owned(&lane.lock));
     let busy = || lanes.iter().position(|lane| lane.max > 0);
     let usual = last
         .filter(|last| all.contains(last))
-        .or(all.get(stalled.or_else(busy).unwrap_or(0)).copied());
+        .or(all.get(owned.or(stalled).or_else(busy).unwrap_or(0)).copied());
     all.extend(selected.filter(|subject| !all.contains(subject)));
     (all, selected.or(usual))
 }

@@ -100,8 +100,8 @@ pub(super) fn Sizing(Props { source, locale, input, job }: &Props) -> Html {
         job.state.job.as_ref().is_some_and(|job| job.source == **source && job.locale == locale);
     html! {
         <section class="results-card sizing" aria-labelledby="sizing" data-testid="sizing" data-complete={(is_current && job.is_done()).to_string()}>
-            <header><h2 id="sizing">{ text.sizing() }</h2><span class="muted">{ text.question() }</span></header>
             <form {onsubmit} novalidate=true>
+                <header><h2 id="sizing">{ text.sizing() }</h2><span class="muted">{ text.question() }</span></header>
                 if groups.len() > 1 {
                     <Field id="sizing-group" label={text.group()} value={group} choices={Vec::from_iter(groups.iter().map(|name| (name.clone(), name.clone())))}
                         onchange={set(|input, name| input.group = Some(name))} />

@@ -57,9 +57,9 @@ pub(crate) fn ResultsView(props: &Props) -> Html {
                     { report.filter(|_| is_complete).map(|report| export_button(report, frame.locale)) }
                 </header>
                 <key="figures">{ report.map(|report| html! { <Figures report={report.clone()} locale={frame.locale} /> }) }</>
+                <key="sizing">if report.is_some() && frame.pair.is_none() { <Sizing source={frame.text().clone()} locale={frame.locale} {input} {job} /> }</>
                 <div key="status" class="results-status">{ status(&results, frame.locale) }</div>
                 <key="findings">{ report.map(|report| findings(report, frame, on)) }</>
-                <key="sizing">if report.is_some() && frame.pair.is_none() { <Sizing source={frame.text().clone()} locale={frame.locale} {input} {job} /> }</>
                 <key="notes">{ for report.iter().flat_map(|report| &report.notes).map(|note| html! { <p class="muted">{ note.clone() }</p> }) }</>
             </div>
         </main>

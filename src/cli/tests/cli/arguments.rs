@@ -69,7 +69,10 @@ pub const USAGE_ERRORS: &[(&str, &str)] = &[
     ("--json trace a.scn", "`--json` must come after `trace`"),
     ("check a.scn --strict=yes", "`--strict` does not take a value"),
     ("check - -", "standard input (`-`) can be given only once"),
-    ("trace --jsn a.scn", "available options: `--client-log`, `--json`"),
+    (
+        "trace --jsn a.scn",
+        "available options: `--client-log`, `--mermaid`, `--of`, `--in`, `--json`",
+    ),
     ("trace a.scn b.scn", "`trace` accepts only one file"),
     ("reference a.scn", "`reference` does not accept a file"),
     ("explain", "`explain` requires a file and a subject"),

@@ -58,7 +58,11 @@ fn every_json_field_is_documented() {
     let page = page();
     let folder = example(&page);
     folder.write("bad.scn", crate::common::failing());
+    folder.write("load.scn", crate::sweep::LOAD);
+    folder.write("setup.txt", crate::import::COMMANDS);
     for command in [
+        "sweep load.scn --vary queues=2 --seeds 1",
+        "import setup.txt",
         "check bad.scn none.scn",
         "explain my.scn --at 12s B1",
         "summary my.scn",

@@ -70,3 +70,16 @@ fn client_log_adds_the_lines_that_clients_would_write() {
     let json = folder.run("trace --json --client-log a.scn").out;
     assert_contains(&json, "\"client_log\":\"c1: INFO RebalanceImpl");
 }
+
+#[test]
+fn mermaid_diagram_has_the_requests_of_one_subject() {
+    let folder = Folder::new(&[("a.scn", crate::common::POISON)]);
+    let queue = folder.run("trace --mermaid a.scn").exits(0).out;
+    assert!(queue.starts_with("sequenceDiagram\n"), "{queue}");
+    assert!(["LOCK_BATCH_MQ", "PULL_MESSAGE"].iter().all(|name| queue.contains(name)), "{queue}");
+    let message = folder.run("trace --mermaid --of A2 a.scn").exits(0).out;
+    assert!(message.contains("listener fails ×") && !message.contains("A1"), "{message}");
+    for arguments in ["--mermaid --of c1", "--mermaid --of Z9", "--mermaid --json", "--of q0"] {
+        folder.run(&format!("trace a.scn {arguments}")).exits(2);
+    }
+}

@@ -160,6 +160,7 @@ fn every_grammar_example_parses() {
                     format!("at 1s p9 sends C1 in a transaction that stays open {example}")
                 }
                 "pace" | "send" => format!("at 1s p9 sends C1 {example}"),
+                "restart" => format!("at 1s rolling-restart of billing {example}"),
                 "load" => format!("at 1s p9 sends 5 messages {example}"),
                 "rule" | "where-rule" => format!("at 1s A1 fails always, {example}"),
                 "times" | "when" | "place" => format!("expect {} {example}", subject(example)),

@@ -16,7 +16,7 @@ fn the_settings_of_a_group_are_offered_for_a_group() {
         assert!(words.iter().any(|w| w == word), "{word} in {words:?}");
     }
     assert!(!words.iter().any(|w| w == "crashes"), "{words:?}");
-    assert_eq!(suggested("at 3s billing max"), ["max-reconsume-times"]);
+    assert_eq!(suggested("at 3s billing max"), ["max-reconsume-times", "max-attempts"]);
 }
 
 #[test]
@@ -53,8 +53,8 @@ fn grpc_and_pop_keywords_are_suggested() {
 fn completion_replaces_the_partial_word() {
     let text = format!("{PRELUDE}at 3s billing max 3");
     let found = completions(&text, 5, 18);
-    assert_eq!(found.len(), 1);
-    assert_eq!(&text[found[0].replaces.start..found[0].replaces.end], "max");
+    let replaced = found.iter().map(|one| &text[one.replaces.start..one.replaces.end]);
+    assert_eq!(Vec::from_iter(replaced), ["max", "max"]);
 }
 
 #[test]

@@ -14,6 +14,7 @@ mod pop_and_faults;
 mod presentation;
 mod print;
 mod print_pop;
+mod production;
 mod properties;
 mod setup;
 mod setup_agreement;

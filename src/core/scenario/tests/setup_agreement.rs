@@ -45,6 +45,7 @@ fn value(field: &SetupField, rng: &mut Rng) -> String {
         SetupInput::DurationRange => format!("{}ms..2s", rng.u16(1..999)),
         SetupInput::DelayLevels => format!("1s {}s 2h", rng.u8(2..60)),
         SetupInput::RetryPolicy => format!("customized 1s {}s", rng.u8(2..60)),
+        SetupInput::Share => format!("{}%", rng.u8(1..50)),
         SetupInput::Text => rng.choice(["", "order 7", "a#b", "订单"]).expect("a name").to_owned(),
     }
 }
@@ -76,6 +77,8 @@ fn is_coupled(edited: Key, other: Key) -> bool {
     matches!(
         (edited, other),
         (Key::Client | Key::Consumers, Key::Client)
+            | (Key::Consumers | Key::Client, Key::ClientId | Key::Allocation)
+            | (Key::RollingRestart, Key::RestartAt | Key::RestartEvery | Key::RestartDown)
             | (Key::Version, Key::Blocking)
             | (Key::Listener, Key::ConsumeOrderly)
     )
@@ -132,7 +135,13 @@ fn form_edits_and_source_agree() {
 
 /// Checks that all comments remain, and all lines that a form has no reason to change.
 fn assert_lines_kept(before: &str, after: &str, is_live: bool, context: &str) {
-    const EDITABLE: [&str; 10] = [
+    const EDITABLE: [&str; 16] = [
+        "add broker",
+        "latency",
+        "client-id",
+        "allocation",
+        "message-model",
+        "listener",
         "topic",
         "group",
         "producer",
@@ -149,7 +158,7 @@ fn assert_lines_kept(before: &str, after: &str, is_live: bool, context: &str) {
         let lower = line.to_lowercase();
         let is_editable = EDITABLE.iter().any(|word| lower.starts_with(word))
             || line.starts_with("at ")
-                && [" fails", " throws", " joins", " consumer", " messages"]
+                && [" fails", " throws", " joins", " consumer", " messages", " rolling-restart"]
                     .iter()
                     .any(|word| line.contains(word));
         if is_live || !is_editable {

@@ -37,8 +37,8 @@ fn a_takeover_shows_refused_locks_and_then_a_granted_one() {
     let [refused, granted] = locks[..] else { panic!("{rows:#?}") };
     assert_eq!((refused.label, granted.label), (Some(Label::Lock(false)), Some(Label::Lock(true))));
     assert!(refused.count > 1 && refused.last_ms < granted.at_ms && granted.at_ms > 60_000);
-    let taken_over: Vec<Row> =
-        after.iter().copied().filter(|row| row.at_ms >= granted.at_ms).collect();
+    let of_new_owner = |row: &Row| row.at_ms >= granted.at_ms && row.from == granted.to;
+    let taken_over: Vec<Row> = after.iter().copied().filter(of_new_owner).collect();
     assert_eq!(
         requests(&taken_over)[..3],
         ["LOCK_BATCH_MQ", "QUERY_CONSUMER_OFFSET", "PULL_MESSAGE"]

@@ -138,8 +138,13 @@ pub(super) fn ImportDialog(Props { locale, given, onchange, onopen }: &Props) ->
                 given.answers.push((id.clone(), answer.clone()));
             });
         });
+        let label = |choice: &str| match choice {
+            "yes" => text.yes().to_owned(),
+            "no" => text.no().to_owned(),
+            name => name.to_owned(),
+        };
         let choices: Vec<_> =
-            question.choices.iter().map(|choice| (choice.clone(), choice.clone())).collect();
+            question.choices.iter().map(|choice| (choice.clone(), label(choice))).collect();
         html! {
             <Field key={question.id.clone()} id={format!("import-question-{index}")} label={question.text.replace('`', "")} value={question.answer.clone()}
                 {choices} note={(!question.is_answered).then(|| text.unanswered().to_owned())} {onchange} />
