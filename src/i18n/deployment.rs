@@ -1,6 +1,7 @@
 //! Texts about client IDs, allocation strategies and broadcasting.
 
 use lockstep_sim::base::ids::{ClientId, GroupId};
+use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::protocol::property::{Property, Strategy};
 
 use crate::sentence::Speaker;
@@ -16,6 +17,7 @@ crate::catalogue! {
         average = "average allocation", "平均分配";
         unallocated = "No consumer takes this queue, because the members of the consumer group compute their shares inconsistently.", "没有消费者认领该队列，因为消费组各成员计算出的分配结果不一致。";
         dropped = "The listener failed, and the consumer dropped the message: broadcasting mode has no retries.", "监听器消费失败，消费者丢弃了这条消息：广播消费模式不会重试。";
+        dead = "The message was moved to the dead-letter queue. It no longer blocks other messages.", "消息已进入死信队列，不再阻塞其他消息。";
         dropped_rule = "In broadcasting mode, a concurrent listener's failed message is dropped", "在广播消费模式下，并发监听器消费失败的消息会被丢弃";
     }
     with {
@@ -24,6 +26,7 @@ crate::catalogue! {
         is_idempotent(group: &str) = "The listener of {group} is idempotent", "{group} 的监听器是幂等的";
         fails_at_random(group: &str, share: &str) = "{share} of the listener calls of {group} fail at random", "{group} 的监听器调用有 {share} 随机失败";
         sets(owner: &str, name: &str, value: &str) = "{owner} sets {name} to {value}", "{owner} 将 {name} 设为 {value}";
+        skips_retries(group: &str) = "{group} sets delayLevelWhenNextConsume to -1, so the broker does not retry its failed messages.", "{group} 将 delayLevelWhenNextConsume 设为 -1，因此 Broker 不会重试其消费失败的消息。";
         uses_clustering(group: &str) = "{group} uses clustering", "{group} 使用集群消费";
         needs_ids(group: &str) = "Give each consumer in {group} its own client ID.", "为 {group} 的每个消费者设置不同的客户端 ID。";
         needs_clustering(group: &str) = "Use clustering mode for {group}, so that failed messages are retried.", "让 {group} 使用集群消费模式，使消费失败的消息能够重试。";
@@ -81,6 +84,22 @@ impl Speaker<'_> {
         let names = &self.world.shared.names;
         names.groups.iter().all(|group| group.retry_queue_nums > 0)
             && self.world.clients.iter().any(|process| names.broadcasts(process.id()))
+    }
+
+    /// Returns the sentence that a consumer group skips the broker's retries, if it does.
+    pub(crate) fn skipped_retries(&self, group: GroupId) -> Option<String> {
+        let shared = &self.world.shared;
+        let is_concurrent = shared.group(group).listener == ListenerKind::Concurrent
+            && self.world.clients.iter().any(|p| p.group() == group && p.classic().is_some());
+        (is_concurrent && shared.names.listener_options(group).next_delay_level < 0)
+            .then(|| DeploymentText(self.locale).skips_retries(self.group(group)))
+    }
+
+    /// Describes a dead letter if a consumer group skips the broker's retries.
+    pub(crate) fn dead_without_retries(&self) -> Option<String> {
+        let mut groups = (0..self.world.shared.names.groups.len()).map(|at| GroupId(at as u16));
+        let cause = groups.find_map(|group| self.skipped_retries(group))?;
+        Some(self.two(DeploymentText(self.locale).dead().to_owned(), cause))
     }
 
     /// Names what is unusual about a consumer group's deployment, for the diagram.

@@ -58,10 +58,12 @@ crate::catalogue! {
         filter = "This filter is not a short list of plain tags, so it is left out. SQL filters are not modelled.", "该过滤条件不是简短的普通标签列表，已略去。SQL 过滤未建模。";
         instance_name = "`instanceName` is left out. If several processes have the same one and the same IP address, give them the same client ID in Setup.", "`instanceName` 已略去。如果多个进程的 instanceName 和 IP 地址都相同，请在“配置”中为它们设置相同的客户端 ID。";
         order_flag = "A topic's `order` flag makes no consumer orderly. Its order conf is left out, because it applies only with `orderMessageEnable=true`.", "主题的 `order` 标记不会让消费者变为顺序消费。其顺序配置仅在 `orderMessageEnable=true` 时生效，因此已略去。";
+        sleep_after_failure = "A `sleep` in a `catch` block is left out, because only failed calls take that time.", "`catch` 块中的 `sleep` 已略去，因为只有失败的调用才会耗费这段时间。";
         several_hours = "Only the first hour of `deleteWhen` is modelled.", "`deleteWhen` 只模拟第一个小时。";
 
         // Assumed and read
         own_selector = "The selector's function is unknown. The scenario selects by the hash of a key.", "无法得知选择器的具体逻辑，场景按键的哈希值选择队列。";
+        random_selector = "Random queue selection is not modelled. The scenario uses round robin, which also ignores the key.", "随机选择队列未建模，场景改用同样不考虑键的轮询。";
         one_broker = "One broker", "一个 Broker";
         traffic = "Example traffic: 10 messages a second over 20 message groups, or one a second for each tag, unless a loop gives the count.", "示例流量：每秒 10 条消息，分属 20 个消息组；带标签时每个标签每秒 1 条；循环给出了条数时以其为准。";
         no_attempts = "With `retryMaxTimes` -1, gRPC consumers receive nothing. The scenario applies it to all consumer groups without their own limit.", "`retryMaxTimes` 为 -1 时，gRPC 消费者收不到任何消息。场景会把它应用于所有未单独设置上限的消费组。";
@@ -97,7 +99,7 @@ crate::catalogue! {
         unusable(name: &str, value: &str) = "`{value}` is not a value of `{name}` that can be simulated, so the default applies.", "`{value}` 不是 `{name}` 可模拟的取值，因此使用默认值。";
         rows_missing(sum: i64, total: i64) = "The rows' lags add up to {sum}, but the total is {total}, so some rows are missing.", "各行堆积量之和为 {sum}，而总数为 {total}，说明缺少部分行。";
 
-        replaced(entry: &str) = "{entry} is replaced by a later value.", "{entry} 已被后面的取值覆盖。";
+        replaced(entry: &str) = "{entry} is replaced by a later value. Conditions are not evaluated, so remove the one that does not apply.", "{entry} 已被后面的取值覆盖。导入时不判断条件，请删除不适用的那一个。";
         inactive_profile(name: &str) = "The profile `{name}` is not active.", "profile `{name}` 未启用。";
         other_binder(key: &str) = "This version of the binder does not have `{key}`.", "该版本的 Binder 没有 `{key}` 配置项。";
         trailing_comment(key: &str) = "The comment after `{key}` becomes part of its value, so the broker does not use the intended one. Put the comment on its own line.", "`{key}` 后面的注释会成为取值的一部分，Broker 不会使用预期的值。请把注释单独写成一行。";

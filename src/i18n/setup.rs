@@ -44,6 +44,7 @@ crate::catalogue! {
         reset_now = "Reset now", "立即重置";
         wrong_reset = "Enter a time of the run, such as 5s or 1m30s.", "请输入运行中的时刻，例如 5s 或 1m30s。";
         wrong_share = "Enter a percentage from 0% to 100%, such as 5% or 0.5%.", "请输入 0% 到 100% 之间的百分比，例如 5% 或 0.5%。";
+        grpc_order = "gRPC consumers are ordered only with “Ordered delivery (gRPC)”.", "gRPC 消费者只有开启“顺序投递（gRPC）”才会顺序消费。";
         unique = "unique", "各进程不同";
         apply_traffic = "Send at this rate now", "立即按此设置发送";
         wrong_skew = "Enter a number from 0 to 9, such as 1.5.", "请输入 0 到 9 之间的数，例如 1.5。";

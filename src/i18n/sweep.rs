@@ -29,6 +29,7 @@ crate::catalogue! {
         capacity = "Capacity/s", "每秒上限";
         limited_by = "Limited by", "瓶颈";
         queues = "queues", "队列";
+        unread_queues = "unread queues", "未被消费的队列";
         threads = "threads", "线程";
         no_load = "The scenario has no load whose rate could be varied. Turn on continuous traffic, or add a line such as `at 1s p1 sends 6000 messages over 50 groups, 100 a second`.", "场景中没有可调整速率的负载。请开启持续流量，或添加类似 `at 1s p1 sends 6000 messages over 50 groups, 100 a second` 的语句。";
         nothing_to_vary = "The consumer group has no such setting, because it has no consumer or reads no topic.", "该消费组没有消费者或未订阅主题，因此没有这项配置。";
@@ -53,8 +54,10 @@ crate::catalogue! {
         limit(value: &str, capacity: &str, rate: &str, why: &str) = "With {value}, the limit is about {capacity} messages a second, and {rate} arrive. {why}", "{value} 时，吞吐上限约为每秒 {capacity} 条，实际每秒到达 {rate} 条。{why}";
         still_stalls(value: &str, time: &str) = "Keeping up does not rule out stalls: with {value}, a queue still stalls for {time}.", "能跟上并不代表没有阻塞：{value} 时，仍有队列阻塞 {time}。";
         by_queues(share: &str, time: &str) = "The queues set it: the busiest gets {share} of the messages and takes {time} for each. More consumers or threads cannot raise it.", "瓶颈在队列：最繁忙的队列承担 {share} 的消息，每条耗时 {time}。增加消费者或线程无法提高上限。";
-        by_threads(time: &str) = "The consumers' threads set it, at {time} for each message.", "瓶颈在消费线程：每条消息耗时 {time}。";
-        by_message_group(name: &str, share: &str, time: &str) = "Message group {name} sets it: it has {share} of the messages, which take {time} each and must be processed one at a time. More queues, consumers or threads cannot speed it up.", "瓶颈在消息组 {name}：它占 {share} 的消息，每条耗时 {time}，且只能逐条处理。增加队列、消费者或线程都无法加快它。";
+        by_threads(share: &str, time: &str) = "The threads set it: one consumer, or one pool of gRPC consumers, gets {share} of the messages and takes {time} for each.", "瓶颈在消费线程：单个消费者（或全部 gRPC 消费者）承担 {share} 的消息，每条耗时 {time}。";
+        by_message_group(name: &str, share: &str, time: &str, most: &str) = "Message group {name} sets it: it has {share} of the messages, which take {time} each and must be processed one at a time. No number of queues, consumers or threads raises the limit above {most}.", "瓶颈在消息组 {name}：它占 {share} 的消息，每条耗时 {time}，且只能逐条处理。无论增加多少队列、消费者或线程，上限都不会超过每秒 {most} 条。";
+        unread(value: &str, count: u32) = "With {value}, nothing was processed from {count} ‹queue|queues› with messages. The findings of that scenario give the cause.", "{value} 时，有 {count} 个队列中的消息完全没有被处理，原因见该场景的诊断结果。";
+        idle(value: &str, count: u32) = "With {value}, {count} ‹consumer gets|consumers get› no queue.", "{value} 时，有 {count} 个消费者分不到队列。";
         medians(seeds: u32) = "Each figure is the median over {seeds} ‹seed|seeds›; the capacity is the lowest.", "各项指标为 {seeds} 个随机种子下的中位数，吞吐上限取最小值。";
         dropped(value: &str, count: usize, first: &str) = "With {value}, {count} ‹statement was|statements were› left out for naming a consumer or queue that is gone, starting with `{first}`.", "{value} 时，有 {count} 条语句因涉及已不存在的消费者或队列而被略去，第一条是 `{first}`。";
         cut_short(value: &str) = "With {value}, the simulation reached its event limit, so the figures cover only a part of the run. Send fewer messages or end the run earlier.", "{value} 时，模拟达到事件数上限，指标只涵盖部分运行过程。请减少消息数量，或提前结束运行。";
@@ -129,6 +132,7 @@ impl SweepText {
         match bottleneck {
             Bottleneck::Queues => self.queues().to_owned(),
             Bottleneck::MessageGroup(name) => self.message_group(name),
+            Bottleneck::UnreadQueues(_) => self.unread_queues().to_owned(),
             _ => self.threads().to_owned(),
         }
     }
@@ -144,8 +148,12 @@ impl SweepText {
             (percent(limit.share), duration(limit.service_ms.round().max(1.0) as i64));
         let why = match &limit.bottleneck {
             Bottleneck::Queues => self.by_queues(&share, &time),
-            Bottleneck::MessageGroup(name) => self.by_message_group(name, &share, &time),
-            _ => self.by_threads(&time),
+            Bottleneck::MessageGroup(name) => {
+                let most = rate(1_000.0 / (limit.service_ms * limit.share));
+                self.by_message_group(name, &share, &time, &most)
+            }
+            Bottleneck::UnreadQueues(count) => return self.unread(value, *count),
+            _ => self.by_threads(&share, &time),
         };
         self.limit(value, &rate(limit.capacity), &rate(limit.rate), &why)
     }
@@ -242,6 +250,8 @@ impl SweepReport {
         for point in &points {
             let (value, dropped) = (text.setting(sweep, point), &point.variant.dropped);
             notes.extend(dropped.first().map(|first| text.dropped(&value, dropped.len(), first)));
+            let idle = point.throughput().map_or(0, |limit| limit.idle_consumers);
+            notes.extend((idle > 0).then(|| text.idle(&value, idle)));
             let is_cut_short = point.trials.iter().any(|trial| trial.is_cut_short);
             notes.extend(is_cut_short.then(|| text.cut_short(&value)));
         }

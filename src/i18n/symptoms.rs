@@ -164,7 +164,9 @@ impl Speaker<'_> {
             }
             Cause::CommittedAfterRollback { msg } => text.committed_after_rollback(&self.msg(msg)),
             Cause::RetriesExhausted { group, msg, attempts } => {
-                text.retries_exhausted(&self.msg(msg), self.group(group), attempts)
+                self.skipped_retries(group).unwrap_or_else(|| {
+                    text.retries_exhausted(&self.msg(msg), self.group(group), attempts)
+                })
             }
             Cause::ResetLeftRetries { group, msg } => {
                 text.reset_left_retries(self.group(group), &self.msg(msg))

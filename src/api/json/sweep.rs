@@ -40,6 +40,7 @@ fn throughput_json(limit: &Throughput) -> Value {
     let (code, message_group) = match &limit.bottleneck {
         Bottleneck::Queues => ("queues", None),
         Bottleneck::MessageGroup(name) => ("message-group", Some(name)),
+        Bottleneck::UnreadQueues(_) => ("unread-queues", None),
         _ => ("threads", None),
     };
     let rounded = |value: f64| (value * 1_000.0).round() / 1_000.0;
@@ -48,6 +49,7 @@ fn throughput_json(limit: &Throughput) -> Value {
         "capacity": rounded(limit.capacity),
         "limited_by": code,
         "message_group": message_group,
+        "idle_consumers": limit.idle_consumers,
         "share": rounded(limit.share),
         "service_ms": rounded(limit.service_ms),
     })

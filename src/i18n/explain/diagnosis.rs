@@ -228,7 +228,7 @@ impl Speaker<'_> {
                     _ => text.given_up_with(&msg(m), with, &group(g), attempts),
                 };
                 match above {
-                    None => said,
+                    None => self.skipped_retries(g).into_iter().fold(said, |a, b| self.two(a, b)),
                     Some(Above::NotTaken { times, limit }) => {
                         self.two(said, text.dead_not_taken(limit, times))
                     }

@@ -170,7 +170,7 @@ impl Speaker<'_> {
             },
             Reason::Done => text.done(),
             Reason::DoneLost => text.done_lost(),
-            Reason::Dead => text.dead(),
+            Reason::Dead => return self.dead_without_retries().or(Some(text.dead().to_owned())),
             Reason::SentNowhere if self.drops_by_broadcasting() => {
                 DeploymentText(self.locale).dropped()
             }

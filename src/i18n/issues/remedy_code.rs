@@ -112,6 +112,7 @@ pub(super) fn code(world: &World, remedy: &Remedy) -> Option<(&'static str, Stri
         (Kind::RetryLimit | Kind::OrderedGroup | Kind::RetryQueue, _) => Some(("mqadmin", update_group(world, group?, remedy))),
         (Kind::DeadLetterHandling, _) => admin("topicStatus", format!("-t {}", word(&format!("%DLQ%{}", world.shared.group(group?).name)))),
         (Kind::SingleMessageBatches, _) => java("consumer.setConsumeMessageBatchMaxSize(1);"),
+        (Kind::BrokerRetries, _) => java("context.setDelayLevelWhenNextConsume(0);"),
         (Kind::AutoCommit, _) => java("context.setAutoCommit(true);"),
         (Kind::ConsumeTimeout, _) => java(&format!("consumer.setConsumeTimeout({}); // minutes", value / 60_000)),
         (Kind::Threads, None) => java(&format!("consumer.setConsumeThreadMin({value});\nconsumer.setConsumeThreadMax({value});")),

@@ -37,6 +37,12 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
         Kind::RetryLimit => (
             ("Set the retry limit of {group} to {value}.", "把 {group} 的重试上限设为 {value}。"),
             ("Later messages wait during the retries, and overtake a message that is dead-lettered.", "重试期间后续消息须等待；消息进入死信队列后，后续消息会先被处理。")),
+        Kind::BrokerRetries => (
+            ("Leave `delayLevelWhenNextConsume` at 0 in {group}, so that the broker retries a failed message.", "在 {group} 中保持 `delayLevelWhenNextConsume` 为 0，让 Broker 重试失败的消息。"),
+            ("A failed message is delivered again after later ones.", "失败的消息会晚于后续消息重新投递。")),
+        Kind::ListenerRetries => (
+            ("Retry inside the listener of {group}, for up to {value} attempts. In Spring Cloud Stream, this is `maxAttempts`.", "在 {group} 的监听器内部重试，最多尝试 {value} 次。在 Spring Cloud Stream 中对应 `maxAttempts`。"),
+            ("The thread is occupied between attempts, and a message that fails them all is still dropped.", "两次尝试之间线程仍被占用；所有尝试都失败的消息仍会被丢弃。")),
         Kind::DeadLetterHandling => (
             ("Monitor the dead-letter queue of {group}. Fix the message or the listener, then send the message again.", "监控 {group} 的死信队列。修正消息或监听器后，重新发送该消息。"),
             ("The message then arrives after later ones of its message group.", "重新发送的消息会晚于同一消息组的后续消息到达。")),

@@ -38,13 +38,15 @@ pub(super) struct Consumers<'a> {
     all: Vec<Consumer<'a>>,
     /// The number of tokens that remain in the current listener.
     listener_tokens: usize,
+    /// The number of tokens that remain in the current `catch` block.
+    catch_tokens: usize,
     /// Whether the current input has mentioned a consumer.
     is_in_consumer: bool,
 }
 
 impl<'a> Consumers<'a> {
     pub fn start_input(&mut self) {
-        (self.listener_tokens, self.is_in_consumer) = (0, false);
+        (self.listener_tokens, self.catch_tokens, self.is_in_consumer) = (0, 0, false);
     }
 
     /// Returns the consumer that a variable names, or else the last one.
@@ -77,6 +79,7 @@ impl<'a> Consumers<'a> {
 
     pub fn word(&mut self, token: &Token<'a>) {
         self.listener_tokens = self.listener_tokens.saturating_sub(1);
+        self.catch_tokens = self.catch_tokens.saturating_sub(1);
         let is = |names: [&str; 3]| names.iter().any(|name| token.is(name));
         let listener =
             if is(["MessageListenerOrderly", "ConsumeOrderlyStatus", "ConsumeOrderlyContext"]) {
@@ -152,6 +155,14 @@ impl<'a> Consumers<'a> {
                     .position(|token| token.is("{"));
                 let end = body.map(|body| call.after[0].length + 2 + body + rest[body].length);
                 self.listener_tokens = self.listener_tokens.max(end.unwrap_or(0));
+            }
+            ("catch", _) => {
+                let head = call.after[0].length + 2;
+                let body = call.after.get(head).filter(|token| token.is("{"));
+                self.catch_tokens = self.catch_tokens.max(head + body.map_or(0, |b| b.length));
+            }
+            ("sleep", _) if self.listener_tokens > 0 && self.catch_tokens > 0 => {
+                scope.reader.left_out(at, scope.reader.text.sleep_after_failure());
             }
             ("sleep", [time]) if self.listener_tokens > 0 => {
                 let unit = if variable == Some("SECONDS") { "s" } else { "ms" };

@@ -17,6 +17,7 @@ struct Found {
     producer: Producer,
     /// Whether a selector's function has not been recognised.
     has_own_selector: bool,
+    is_random: bool,
 }
 
 #[derive(Default)]
@@ -26,6 +27,27 @@ pub(super) struct Producers<'a> {
     variables: Vec<&'a str>,
     /// The count of the enclosing loop, and the number of tokens that remain in it.
     repeats: Option<(i64, usize)>,
+    /// A call whose message is created in its own arguments, and so comes later.
+    pending: Option<Send>,
+}
+
+/// What a call of `send` says about its message.
+#[derive(Clone, Copy)]
+struct Send {
+    is_async: bool,
+    has_selector: bool,
+    is_random: bool,
+}
+
+impl Found {
+    fn apply(&mut self, send: Send) {
+        self.producer.is_async = send.is_async;
+        self.is_random = send.has_selector && send.is_random;
+        if send.has_selector && !send.is_random && self.producer.selector == "round-robin" {
+            (self.producer.selector, self.producer.keys, self.has_own_selector) =
+                ("hash", Keys::Many, true);
+        }
+    }
 }
 
 impl<'a> Producers<'a> {
@@ -36,7 +58,10 @@ impl<'a> Producers<'a> {
             ..Producer::default()
         };
         self.all.truncate(MAX_PRODUCERS);
-        self.all.push(Found { at, topic: None, producer, has_own_selector: false });
+        let mut found =
+            Found { at, topic: None, producer, has_own_selector: false, is_random: false };
+        self.pending.take().into_iter().for_each(|send| found.apply(send));
+        self.all.push(found);
         let last = self.all.len() - 1;
         &mut self.all[last]
     }
@@ -128,16 +153,26 @@ impl<'a> Producers<'a> {
             ) => {
                 scope.reader.left_out(at, text.by_hand(call.name));
             }
-            ("send" | "sendOneway" | "sendAsync", all @ [_, ..], Some(last)) => {
-                let has = |word: &str| {
+            ("send" | "sendOneway" | "sendAsync", [message, rest @ ..], last) => {
+                let has = |word: &str, depth| {
                     let mut words =
-                        all.iter().flat_map(|one| scope.variables.follow(one).iter().take(3));
+                        rest.iter().flat_map(|one| scope.variables.follow(one).iter().take(depth));
                     words.any(|token| token.text.to_ascii_lowercase().contains(word))
                 };
-                last.producer.is_async = call.name != "send" || has("callback");
-                if has("selector") && last.producer.selector == "round-robin" {
-                    (last.producer.selector, last.producer.keys, last.has_own_selector) =
-                        ("hash", Keys::Many, true);
+                // Of the interfaces that `send` takes, only a selector can be a lambda.
+                let is_arrow = |[dash, head]: &[Token<'_>; 2]| dash.is("-") && head.is(">");
+                let is_lambda = rest.len() > 1 && rest[0].array_windows().take(16).any(is_arrow);
+                let send = Send {
+                    is_async: call.name != "send" || has("callback", 3),
+                    has_selector: has("select", 3) || is_lambda,
+                    is_random: has("random", 100),
+                };
+                match (message, last) {
+                    ([new, class, ..], _) if new.is("new") && class.is("Message") => {
+                        self.pending = Some(send);
+                    }
+                    (_, Some(last)) => last.apply(send),
+                    _ => return false,
                 }
             }
             ("setKeys" | "setBody" | "setTopics", ..) => {}
@@ -154,7 +189,7 @@ impl<'a> Producers<'a> {
     }
 
     pub fn finish(self, scope: &mut Scope<'_, '_, 'a, '_>) {
-        for Found { at, topic, producer, has_own_selector } in self.all {
+        for Found { at, topic, producer, has_own_selector, is_random } in self.all {
             let (name, named_at) =
                 topic.as_ref().map_or((None, at), |(name, at)| (Some(&**name), *at));
             let Some(topic) = scope.topic(name, named_at) else { continue };
@@ -166,7 +201,12 @@ impl<'a> Producers<'a> {
                     scope.reader.text.own_selector().into(),
                 );
             }
-            scope.reader.produce(Producer { topic, tag, ..producer }, Some(at));
+            if is_random {
+                let text = scope.reader.text.random_selector().into();
+                scope.reader.note(Status::Assumed, Some(at), text);
+            }
+            let at = Some(at).filter(|_| !is_random);
+            scope.reader.produce(Producer { topic, tag, ..producer }, at);
         }
     }
 }

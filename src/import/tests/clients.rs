@@ -82,3 +82,30 @@ fn invalid_yaml_is_an_error_at_its_line() {
     let text = "rocketmq:\n  consumer:\n    group: ledger\n   topic: payments\n";
     read(&[text]).has_entry(Status::Error, Some(4), "YAML");
 }
+
+#[test]
+fn sleep_after_a_failure_is_not_the_processing_time() {
+    let guarded = "try { Thread.sleep(120); } catch (Exception e) { Thread.sleep(5000); }";
+    read(&[&CLASSIC.replace("Thread.sleep(120);", guarded)])
+        .has_line(&["handles in 120ms"])
+        .has_entry(Status::NotModelled, Some(15), "`catch`");
+}
+
+#[test]
+fn selector_is_read_from_a_class_or_a_lambda_and_an_unknown_one_is_assumed() {
+    for (selector, expected, assumption) in [
+        ("new SelectMessageQueueByRandom()", "round-robin", Some("Random")),
+        ("(all, m, id) -> all.get(random.nextInt(all.size()))", "round-robin", Some("Random")),
+        ("(all, m, id) -> all.get((int) id % all.size())", "modulo", None),
+        ("(all, m, id) -> router.route(id)", "hash", Some("unknown")),
+    ] {
+        for text in [
+            format!("Message m = new Message(\"payments\", body); p.send(m, {selector}, id);"),
+            format!("p.send(new Message(\"payments\", body), {selector}, id);"),
+        ] {
+            let result = read(&[&text]);
+            result.has_line(&[&format!("selects by {expected}")]);
+            assumption.map(|part| result.has_entry(Status::Assumed, Some(1), part));
+        }
+    }
+}

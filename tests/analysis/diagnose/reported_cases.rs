@@ -268,3 +268,23 @@ fn retry_limit_is_not_recommended_if_every_message_fails() {
         "{report}"
     );
 }
+
+#[test]
+fn dead_letter_without_retries_names_the_setting_and_offers_its_removal() {
+    let text = ONE_QUEUE.replace("concurrent", "concurrent, delay-level-when-next-consume -1")
+        + "at 0 A1 fails once\nat 3s p sends A1\nrun until 1m\n";
+    let (diagnosis, report) = diagnosed(&text);
+    assert_eq!(kinds(&diagnosis.issues[0])[0], BrokerRetries, "{report}");
+    assert!(report.contains("Cause: g sets delayLevelWhenNextConsume to -1"), "{report}");
+    assert_eq!(diagnosis.after.unwrap().total().dead_letters, 0);
+}
+
+#[test]
+fn broadcasting_loss_is_fixed_by_retries_in_the_listener() {
+    let text = format!(
+        "{ONE_QUEUE}message-model of g is broadcasting\nat 0 A1 fails twice\nat 3s p sends A1\n"
+    );
+    let (diagnosis, report) = diagnosed(&text);
+    assert_eq!(kinds(&diagnosis.issues[0])[0], ListenerRetries, "{report}");
+    assert_eq!(diagnosis.after.unwrap().total().lost, 0);
+}

@@ -102,3 +102,21 @@ fn invalid_group_or_value_is_named() {
     let wrong = error(None, "4, many");
     assert!(matches!(wrong, SweepError::Value(value, SetupError::Value(_)) if value == "many"));
 }
+
+#[test]
+fn queues_that_nobody_reads_mean_that_the_group_does_not_keep_up() {
+    let same_id = "consumer c2 in billing\nclient-id of c1 is app\nclient-id of c2 is app\n";
+    let unreadable = scenario(20, 8).replace("8 queues", "4 read queues, 8 write queues");
+    for source in [scenario(20, 8) + same_id, unreadable] {
+        let trial = trials(&source, Parameter::Threads, "20").remove(0);
+        assert!(!trial.keeps_up(), "{source}");
+        assert_eq!(trial.throughput.unwrap().bottleneck, Bottleneck::UnreadQueues(4));
+    }
+}
+
+#[test]
+fn consumers_beyond_the_queue_count_are_idle() {
+    let runs = trials(&scenario(20, 8), Parameter::Consumers, "8, 11");
+    let idle = runs.into_iter().map(|run| run.throughput.unwrap().idle_consumers);
+    assert_eq!(Vec::from_iter(idle), [0, 3]);
+}

@@ -80,6 +80,8 @@ kinds! {
     OrderlyListener "orderly-listener" "Use `MessageListenerOrderly`.",
     OrderedGroup "ordered-group" "Enable `consumeMessageOrderly` for the consumer group.",
     RetryLimit "retry-limit" "Set `maxReconsumeTimes` or `retryMaxTimes`.",
+    BrokerRetries "broker-retries" "Leave `delayLevelWhenNextConsume` at 0.",
+    ListenerRetries "listener-retries" "Retry inside the listener.",
     DeadLetterHandling "dead-letter-handling" "Monitor the dead-letter queue and resend its messages.",
     SingleMessageBatches "single-message-batches" "Set `consumeMessageBatchMaxSize` to 1.",
     AutoCommit "auto-commit" "Leave `autoCommit` on.",

@@ -1,9 +1,9 @@
 //! The resource that limits a consumer group's throughput, from the measured work per message and
 //! the measured spread of the messages.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use lockstep_sim::base::ids::{ClientId, GroupId, Ms};
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms};
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::nodes::consumer::process::Process;
@@ -18,6 +18,8 @@ use crate::status::config_history;
 /// The least traffic that has a meaningful rate.
 const MIN_TRAFFIC_MS: Ms = 5_000;
 const MIN_MESSAGES: usize = 20;
+/// A wait that is longer than a rebalance interval.
+const UNREAD_MS: Ms = 25_000;
 /// The share of the busiest queue's messages from which one message group is what limits it.
 const DOMINANT: f64 = 0.8;
 
@@ -31,6 +33,8 @@ pub enum Bottleneck {
     Threads,
     /// This message group, which is processed one call at a time however many queues there are.
     MessageGroup(String),
+    /// This many queues have messages, of which none was finished. The capacity is 0.
+    UnreadQueues(u32),
 }
 
 /// The traffic of a consumer group and the most that it can sustain.
@@ -48,10 +52,25 @@ pub struct Throughput {
     /// The mean time for which a message occupies it, in ms. For a queue or a message group, this
     /// includes the pauses after failures.
     pub service_ms: f64,
+    /// The 4.x consumers that get no queue.
+    pub idle_consumers: u32,
 }
 
 impl Throughput {
     pub(super) fn of(measurement: &Measurement<'_>, group: GroupId) -> Option<Self> {
+        let limit = Self::of_resources(measurement, group)?;
+        let unread = unread_queues(measurement, group);
+        let names = &measurement.observer.run.world.shared.names;
+        let is_readable = |queue: &MessageQueue| names.read_queues(queue.topic).contains(queue);
+        // Busy threads also leave queues unread.
+        if unread.is_empty() || limit.rate > limit.capacity && unread.iter().all(is_readable) {
+            return Some(limit);
+        }
+        let bottleneck = Bottleneck::UnreadQueues(unread.len() as u32);
+        Some(Self { capacity: 0.0, bottleneck, share: 0.0, service_ms: 0.0, ..limit })
+    }
+
+    fn of_resources(measurement: &Measurement<'_>, group: GroupId) -> Option<Self> {
         let Measurement { observer, scan, .. } = measurement;
         let (run, shared) = (&observer.run, &observer.run.world.shared);
         // Each broadcasting consumer does all the work, so the first stands for the group.
@@ -92,6 +111,7 @@ impl Throughput {
             bottleneck,
             share: messages / count,
             service_ms,
+            idle_consumers: 0,
         };
 
         // The consumers that run at the end or, if none does, the last process of each.
@@ -106,16 +126,21 @@ impl Throughput {
             // A classic consumer has only its own queues.
             true => {
                 let mut loads = vec![0.0; members.len().max(1)];
+                let mut most_queues = 0;
                 for topic in shared.group(group).subscriptions.iter().map(|one| one.topic) {
                     let all = shared.names.read_queues(topic);
                     let members = loads.len();
+                    most_queues = most_queues.max(all.len());
                     for (index, load) in loads.iter_mut().enumerate() {
                         let own = averagely(&all, members, index).iter();
                         *load += own.filter_map(|queue| queues.get(queue)).sum::<f64>();
                     }
                 }
                 let busiest = loads.iter().copied().fold(1.0, f64::max);
-                limit(Bottleneck::Threads, busiest, call_ms, threads / loads.len() as f64)
+                Self {
+                    idle_consumers: loads.len().saturating_sub(most_queues) as u32,
+                    ..limit(Bottleneck::Threads, busiest, call_ms, threads / loads.len() as f64)
+                }
             }
             false => limit(Bottleneck::Threads, count, call_ms, threads),
         };
@@ -140,8 +165,25 @@ impl Throughput {
             }
             (queue, key) => queue.or(key),
         };
-        Some(serial.filter(|serial| serial.capacity <= by_threads.capacity).unwrap_or(by_threads))
+        let serial = serial.filter(|serial| serial.capacity <= by_threads.capacity);
+        Some(Self { idle_consumers: by_threads.idle_consumers, ..serial.unwrap_or(by_threads) })
     }
+}
+
+/// Returns the queues in which a message has waited long, and none was finished.
+fn unread_queues(measurement: &Measurement<'_>, group: GroupId) -> BTreeSet<MessageQueue> {
+    let Measurement { observer, scan, tallies, .. } = measurement;
+    let mut unread = BTreeSet::new();
+    for tally in tallies.iter().filter(|tally| tally.group == group) {
+        let finished = tally.entries.iter().filter_map(|entry| scan.stored(entry.msg));
+        let read: BTreeSet<MessageQueue> = finished.map(|(_, queue)| queue).collect();
+        let waiting = tally.waiting.iter().filter_map(|(msg, _)| scan.stored(*msg));
+        unread.extend(waiting.filter_map(|(stored, queue)| {
+            let is_old = observer.until_ms - observer.at_ms(stored) >= UNREAD_MS;
+            (is_old && !read.contains(&queue)).then_some(queue)
+        }));
+    }
+    unread
 }
 
 /// Returns the time for which a group's ordered messages waited for their next attempt, and the time

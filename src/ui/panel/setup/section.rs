@@ -146,23 +146,34 @@ impl Cards<'_> {
         html! {
             <Field key={format!("{:?}{key:?}", section.item)} id={format!("setup-{}-{key:?}", position.unwrap_or(0))} {label} {name} value={value.to_owned()}
                 choices={choices.collect::<Vec<_>>()} is_numeric={matches!(key.input(), SetupInput::Number(0.., _))} {placeholder} is_edited={typed.is_some()}
-                note={self.note(field, value)} error={error.map(|error| text.error(error))} {onchange} />
+                note={self.note(section, field, value)} error={error.map(|error| text.error(error))} {onchange} />
         }
     }
 
     /// Says how timed statements change a setting, or else what its value means.
-    fn note(&self, field: &SetupField, value: &str) -> Option<String> {
+    fn note(&self, section: &SetupSection, field: &SetupField, value: &str) -> Option<String> {
         let (text, now_ms) = (self.text(), self.frame.now_ms);
         let shown = |value: &str| text.choice(field.key, value);
         if let Some((at_ms, next)) = field.changes.iter().find(|(at_ms, _)| *at_ms > now_ms) {
             return Some(text.changes_at(&shown(next), &clock(*at_ms)));
         }
+        let other = |key| {
+            let declared = || Some(self.setup.field(&section.item, key)?.value_at(now_ms));
+            self.input.typed(&section.item, key).map(|(_, value)| value).or_else(declared)
+        };
         match field.key {
             _ if field.value_at(now_ms) != field.value => Some(text.at_start(&shown(&field.value))),
             SetupKey::RunUntil => {
                 Some(text.limit(&span(self.setup.until_ms), &number(i64::from(MAX_EVENTS))))
             }
             SetupKey::MaxReconsumeTimes if value == "-1" => Some(text.default_limit().to_owned()),
+            SetupKey::Listener
+                if value == "orderly"
+                    && other(SetupKey::Client) != Some("push")
+                    && other(SetupKey::ConsumeOrderly) == Some("off") =>
+            {
+                Some(text.grpc_order().to_owned())
+            }
             SetupKey::RetryMaxTimes if value == "-1" => Some(text.no_attempts().to_owned()),
             _ => None,
         }

@@ -24,6 +24,8 @@ const SHORT_CALL_MS: Ms = 1_000;
 const AWAIT_MS: [Ms; 3] = [10_000, 60_000, 600_000];
 /// Suggested retry limit for a message that always fails.
 const RETRY_LIMIT: u32 = 3;
+/// Suggested numbers of attempts inside a listener.
+const LISTENER_ATTEMPTS: [u8; 2] = [3, 10];
 /// RocketMQ's default `retryMaxTimes`.
 const DEFAULT_RETRIES: u32 = 16;
 /// A release with a timer wheel that its proxy uses.
@@ -155,6 +157,16 @@ impl Scope<'_> {
                 ]
             }
             Cause::AckMissed { .. } => vec![self.longer_invisible()],
+            Cause::BroadcastNotRetried { .. } => {
+                let attempts = |attempts: u8| {
+                    let property = |group| Property::MaxAttempts { group, attempts }.command();
+                    (attempts.into(), self.for_groups(property))
+                };
+                vec![
+                    Kind::ListenerRetries.with(LISTENER_ATTEMPTS.map(attempts)),
+                    Kind::OrderlyListener.by([self.orderly_listeners()]),
+                ]
+            }
             Cause::NoAttempts { .. } => vec![self.retry_limit(DEFAULT_RETRIES)],
             Cause::RetriesExhausted { msg, attempts, .. } => self.for_dead_letter(msg, attempts),
             Cause::RetriesBlockQueue { .. } => vec![self.retry_limit(1)],
@@ -398,7 +410,9 @@ impl Scope<'_> {
             .by([self.set(GroupSetting::BatchMax(1)).filter(|_| is_batched)]);
         let higher =
             self.retries_until_success(msg, attempts).map(|retries| self.retry_limit(retries));
-        higher.into_iter().chain([single, Kind::DeadLetterHandling.as_advice()]).collect()
+        let skips_retries = |command: &Command| matches!(Property::of(command), Some(Property::NextDelayLevel { group, level: ..0 }) if self.has_group(&group));
+        let retried = Kind::BrokerRetries.by([without(self.run, skips_retries)]);
+        higher.into_iter().chain([retried, single, Kind::DeadLetterHandling.as_advice()]).collect()
     }
 
     /// `arriving` and `processed` are messages per minute.
