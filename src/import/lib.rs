@@ -156,9 +156,21 @@ pub fn import(inputs: &[&str], answers: &[(String, String)], locale: Locale) -> 
 }
 
 fn with_line_feeds(input: &str) -> String {
-    let input = unify_line_breaks(input.trim_start_matches('\u{feff}'));
+    let input = without_colours(input.trim_start_matches('\u{feff}'));
+    let input = unify_line_breaks(&input);
     // A page's code blocks are often indented with no-break spaces.
     input.replace("\r\n", "\n").replace('\r', "\n").replace('\u{a0}', " ")
+}
+
+/// Removes the escape sequences that colour a terminal's output.
+fn without_colours(input: &str) -> String {
+    let mut parts = input.split("\u{1b}[");
+    let first = parts.next();
+    let rest = parts.map(|part| {
+        let text = part.trim_start_matches(|c: char| c.is_ascii_digit() || c == ';');
+        text.strip_prefix(['m', 'K']).unwrap_or(part)
+    });
+    first.into_iter().chain(rest).collect()
 }
 
 /// Whether a line has a time of day and is not a row of an `mqadmin` table or a comment.
