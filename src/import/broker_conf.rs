@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use lockstep_scenario::{load, write_constant};
 use lockstep_sim::model::{Constant, Model, Unit};
+use lockstep_sim::protocol::property::PropertyKind;
 
 use crate::properties::{pairs, Pair};
 use crate::reader::{excerpt, Reader};
@@ -114,10 +115,13 @@ fn setting(pair: &Pair, reader: &mut Reader<'_>) -> bool {
     let mut ignored = |text: String| reader.note(Status::Ignored, Some(*at), text);
     match (&**key, value.trim()) {
         ("brokerRole", "SLAVE") | ("brokerId", _) => {}
-        ("brokerRole", value @ "ASYNC_MASTER") | ("flushDiskType", value @ "ASYNC_FLUSH") => {
+        (key, value) if PropertyKind::of_broker_setting(key).is_some() => {
+            reader.constant(key, value, Some(*at));
+        }
+        ("brokerRole", value @ "ASYNC_MASTER") => {
             reader.report(Owner::Run, &format!("{key} {value}"), Some(*at));
         }
-        ("brokerRole" | "flushDiskType", value)
+        ("brokerRole", value)
         | (
             "enableControllerMode" | "enableDLegerCommitLog" | "popConsumerKVServiceEnable",
             value @ "true",

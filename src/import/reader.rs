@@ -279,8 +279,8 @@ impl<'a> Reader<'a> {
         at: At,
     ) -> bool {
         let is = |known: &str| relaxed(known) == relaxed(name);
-        let mut stated =
-            PropertyKind::ALL.iter().map(|kind| kind.descriptor()).filter(|p| !p.is_option);
+        let all = PropertyKind::ALL.iter().map(|kind| kind.descriptor());
+        let mut stated = all.filter(|p| !p.is_option && p.owner != property::Owner::Brokers);
         if let Some(property) =
             stated.find(|property| !property.name.is_empty() && is(property.name))
         {

@@ -154,6 +154,9 @@ impl Run<'_> {
         let (at_ms, event) = (self.world.now_ms(), self.world.event());
         for fact in self.world.facts().to_vec() {
             self.note(&fact);
+            if self.plan.sync_flush && matches!(fact, Fact::MessageLost { .. }) {
+                return Err(format!("{fact:?} under SYNC_FLUSH"));
+            }
             let Self { world, shadow, owners, plan, .. } = self;
             let group = |client: ClientId| world.clients[client.index()].group();
             let series = |msg: MsgId| world.shared.message(msg).series;

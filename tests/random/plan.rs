@@ -110,6 +110,7 @@ pub struct Plan {
     pub by_proxy: bool,
     pub latency_ms: Ms,
     pub small_segments: bool,
+    pub sync_flush: bool,
     pub teams: Vec<Team>,
     pub sends: Vec<Send>,
     /// Series, number in it, and how many attempts at the message fail.
@@ -312,6 +313,7 @@ pub fn plan(stacks: &'static [Stack]) -> impl Strategy<Value = Plan> {
                     by_proxy: shape.2 && model != "4.9",
                     latency_ms: shape.3,
                     small_segments: shape.4,
+                    sync_flush: seed % 4 == 0,
                     teams,
                     sends,
                     failures,

@@ -45,6 +45,7 @@ fn broker_conf_is_read_as_the_broker_reads_it() {
     let result = read(&[BROKER_CONF]);
     result
         .has_line(&["set deleteWhen 03"])
+        .has_line(&["set flushDiskType SYNC_FLUSH"])
         .has_line(&["delay-levels 2s 4s 6s 8s"])
         .has_entry(Status::Ignored, Some(5), "comment")
         .has_entry(Status::Assumed, Some(5), "`fileReservedTime` keeps its default, 72");

@@ -30,7 +30,11 @@ fn every_scenario_runs_without_a_rejected_statement() {
 fn line_endings_colours_and_a_byte_order_mark_change_nothing() {
     for input in ALL {
         let expected = read(&[input]);
-        for variant in [input.replace('\n', "\r\n"), format!("\u{feff}{input}"), input.replace('\n', "\u{1b}[0m\n\u{1b}[1;32m")] {
+        for variant in [
+            input.replace('\n', "\r\n"),
+            format!("\u{feff}{input}"),
+            input.replace('\n', "\u{1b}[0m\n\u{1b}[1;32m"),
+        ] {
             assert_eq!(read(&[&variant]), expected);
         }
     }

@@ -22,11 +22,13 @@ pub use lesson::missing_translations;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::{Model, NotSet};
+use lockstep_sim::protocol::property::PropertyKind;
 pub use presentation::presentation;
 use scope::Scope;
 
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::program::Program;
+use crate::syntax::action::Action;
 use crate::syntax::ast::{LineKind, Scenario, Statement};
 use crate::syntax::names::Declared;
 use crate::syntax::parse::parse;
@@ -101,7 +103,13 @@ pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Diagnostic>> {
     let mut commands = Commands::new(&scope);
     for (line, source) in scenario.lines.iter().zip(scenario.source_lines()) {
         let LineKind::Statement(statement) = &line.kind else { continue };
-        if let Statement::Do(at_ms, action) = &**statement {
+        if let Statement::Set(constant, value) = &**statement {
+            // The model has no field for a property, so it is set by a command.
+            if PropertyKind::of_broker_setting(&constant.value).is_some() {
+                let action = Action::Set { constant: constant.clone(), value: value.clone() };
+                commands.action(source, 0, false, &action, &mut problems);
+            }
+        } else if let Statement::Do(at_ms, action) = &**statement {
             if let Some(until_ms) = until.filter(|until| at_ms > until) {
                 let span = head_span(scenario, line.number, "at");
                 problems.push(Diagnostic::new(span, DiagnosticKind::AfterTheRun { until_ms }));

@@ -1,4 +1,4 @@
-//! Compiles the properties of consumers.
+//! Compiles the properties of consumers and brokers.
 
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::pop::PopCommand;
@@ -19,6 +19,7 @@ impl Commands<'_> {
         span: Span,
     ) {
         let kind = match property.kind().descriptor().owner {
+            Owner::Brokers => return self.push(s, 0, property.command()),
             Owner::Group => NameKind::Group,
             _ => NameKind::Consumer,
         };

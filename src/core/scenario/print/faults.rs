@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{Command, ResetTarget};
 use lockstep_sim::protocol::fact::BrokerStop;
 use lockstep_sim::protocol::pop::{PopCommand, ProducerSetting};
-use lockstep_sim::protocol::property::Property;
+use lockstep_sim::protocol::property::{Owner, Property};
 
 use crate::syntax::keywords::{word_of, PACKETS, REQUESTS, SDKS};
 use crate::syntax::lex::quote;
@@ -154,6 +154,9 @@ fn property(property: &Property) -> String {
     let (keyword, owner) = (property.kind().descriptor().keyword, quote(property.owner()));
     match option(property) {
         Some(option) => format!("{owner} {option}"),
+        None if property.kind().descriptor().owner == Owner::Brokers => {
+            format!("set {keyword} {}", property.value())
+        }
         None => format!("{keyword} of {owner} is {}", quote(&property.value())),
     }
 }

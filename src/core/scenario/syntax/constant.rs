@@ -1,7 +1,8 @@
 //! The value of a `set` statement. It is written as in RocketMQ's configuration or as a duration,
 //! and held in the unit of the model's field.
 
-use lockstep_sim::model::{Constant, Unit, CONSTANT_MAX, NEVER};
+use lockstep_sim::model::{Constant, Unit, CONSTANTS, CONSTANT_MAX, NEVER};
+use lockstep_sim::protocol::property::{PropertyKind, Values};
 
 use super::parse_values::integer;
 use super::value::{time, write_time};
@@ -9,8 +10,25 @@ use super::value::{time, write_time};
 const HOUR_MS: i64 = 3_600_000;
 const MIB: i64 = 1024 * 1024;
 
+/// Iterates over the names that `set` takes: the model's constants and the properties of brokers.
+pub(crate) fn names() -> impl Iterator<Item = &'static str> {
+    let of_brokers = PropertyKind::of_brokers().map(|kind| kind.descriptor().name);
+    CONSTANTS.iter().map(|constant| constant.name).chain(of_brokers)
+}
+
+/// Returns the values of a setting that takes a word.
+pub(crate) fn choices(name: &str) -> Option<&'static [&'static str]> {
+    match PropertyKind::of_broker_setting(name)?.descriptor().values {
+        Values::Choice(words) => Some(words),
+        _ => None,
+    }
+}
+
 /// Reads the value of a constant. The range is checked later, by the model.
 pub(crate) fn read(name: &str, word: &str) -> Option<i64> {
+    if let Some(choices) = choices(name) {
+        return (0..).zip(choices).find_map(|(n, own)| own.eq_ignore_ascii_case(word).then_some(n));
+    }
     let unit = Constant::named(name)?.unit();
     match (&*word.to_ascii_lowercase(), unit) {
         ("never", _) => return Some(NEVER),
@@ -44,6 +62,9 @@ pub(crate) fn is_rounded(unit: Unit, word: &str) -> bool {
 
 /// Writes the value of a model's constant as a `set` statement takes it.
 pub fn write_constant(name: &str, value: i64) -> String {
+    if let Some(kind) = PropertyKind::of_broker_setting(name) {
+        return kind.descriptor().write(value);
+    }
     match Constant::named(name).map(Constant::unit) {
         // Here -1 does not disable anything.
         _ if name == "retryMaxTimes" => value.to_string(),
@@ -56,7 +77,7 @@ pub fn write_constant(name: &str, value: i64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use lockstep_sim::model::{Model, CONSTANTS};
+    use lockstep_sim::model::Model;
 
     use super::*;
 

@@ -1,7 +1,5 @@
 //! Recognizes RocketMQ features that are not modelled, so that an error can name them.
 
-use lockstep_sim::model::CONSTANTS;
-
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::input::{is_keyword, option_names};
 
@@ -99,7 +97,7 @@ impl NotModelled {
     fn of_setting(name: &str) -> Self {
         let (whole, last) = (relaxed(name), relaxed(name.rsplit('.').next().unwrap_or(name)));
         let is_same = |known: &&str| [&whole, &last].contains(&&relaxed(known));
-        let constant = CONSTANTS.iter().map(|constant| constant.name).find(is_same);
+        let constant = super::constant::names().find(is_same);
         let option = || option_names().find(is_same).map(Self::MisplacedOption);
         let renamed = RENAMED.iter().find(|(names, _)| names.iter().any(is_same));
         let renamed = renamed.map(|(_, options)| Self::RenamedOption(options));

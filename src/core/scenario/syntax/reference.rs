@@ -118,6 +118,9 @@ Besides the defaults of the constants below, these differences most often change
 | The proxy does not renew the invisible time of a gRPC push consumer's messages. | 5.1.4 to 5.3.3 |
 | The proxy rounds a delivery time up to a delay level, at most two hours. | 5.0.0 and 5.1.0 |
 | A POP reads a topic's queues in descending order. | 5.5.0 |
+| An orderly broadcasting consumer needs a queue's lock to start, so a second one waits for the first one's lease to end. | 4.9.5 to 5.3.1 |
+| An orderly broadcasting consumer receives nothing. | before 4.9.5 |
+| A concurrent listener's dead letter first waits at its last delay level. A dead-letter topic cannot be read until its queue count is set. After a power loss, a delay level can skip new messages. | before 4.9.2 |
 | `selects by hash` behaves like `selects by abs-hash`. | before 4.8.0 |
 
 Master/slave replication (including DLedger and controller mode), `LitePullConsumer`, the KV POP service (`popConsumerKVServiceEnable`) and lite topics are not modelled. A statement that asks for one of them is an error, as is any RocketMQ or Spring setting that this page does not list.
@@ -132,6 +135,8 @@ fn constants() -> String {
 A bare number in `set` has the unit in this table, as in RocketMQ's configuration. A time can also be a duration such as `90s`, and a switch `true` or `false`. `never` stands for -1. Defaults are those of 5.3.3. In every model, gRPC clients follow `rocketmq-client-java` {GRPC_CLIENT}. Values that RocketMQ hard-codes are named after the code that contains them, or are marked as having Lockstep's name; a real deployment cannot set either kind. Quote a name that contains spaces.
 
 `CHANNEL_EXPIRED_TIMEOUT`, the name before 5.1.0, is accepted for `channelExpiredTimeout`. `consumeThreadMax` is accepted but never enlarges the thread pool; a value below `consumeThreadMin`, which RocketMQ rejects, shrinks it.
+
+`flushDiskType` is `ASYNC_FLUSH` (the default) or `SYNC_FLUSH`. After `at`, it applies from a broker's next start. With `SYNC_FLUSH`, a power loss loses no message, but still the latest consumer offsets; the flush takes no time.
 
 | Name | Unit | Default | Meaning | Source |
 |---|---|---|---|---|

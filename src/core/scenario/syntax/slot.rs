@@ -1,6 +1,6 @@
 //! Value slots of grammar forms: their kinds, ranges and allowed keywords.
 
-use lockstep_sim::model::{ALIASES, CONSTANTS};
+use lockstep_sim::model::ALIASES;
 
 use super::events::{
     EventRow, CLIENT_EVENTS, MESSAGE_EVENTS, PARTY_EVENTS, QUEUE_EVENTS, REASONS, REFUSALS,
@@ -160,7 +160,7 @@ pub const SLOTS: &[SlotRow] = &[
     row(
         "value",
         Reader::Value,
-        "a number, a duration, never, or true or false for a switch",
+        "a number, a duration, never, true or false for a switch, or a flush mode such as SYNC_FLUSH",
         "30s",
     ),
     row("topic", Reader::Name(NameKind::Topic), "a topic name", "orders"),
@@ -271,7 +271,8 @@ fn topic_types() -> Vec<&'static str> {
 }
 
 fn constants() -> Vec<&'static str> {
-    CONSTANTS.iter().map(|c| c.name).chain(ALIASES.iter().map(|(alias, _)| *alias)).collect()
+    let aliases = ALIASES.iter().map(|(alias, _)| *alias);
+    super::constant::names().chain(aliases).collect()
 }
 
 fn event_words<T>(rows: &[EventRow<T>]) -> Vec<&'static str> {

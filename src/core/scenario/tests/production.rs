@@ -27,6 +27,7 @@ fn printed_statement_compiles_to_the_same_command() {
         "at 1s G fails 5%",
         "at 1s G fails 0.25%",
         "at 1s G max-attempts 3",
+        "at 1s set flushDiskType SYNC_FLUSH",
         "at 1s G delay-level-when-next-consume -1",
         "at 1s p1 sends 9 messages over 3 groups, 5 a second, zipf 1.3",
         "at 1s p1 sends 9 messages over 3 groups, 5 a second, skew 1.3",
@@ -45,6 +46,7 @@ fn value_outside_its_range_is_an_error_at_the_value() {
     for (line, value) in [
         ("at 1s G fails 101%", "101%"),
         ("at 1s G max-attempts 0", "0"),
+        ("set flushDiskType SOON", "SOON"),
         ("at 1s G delay-level-when-next-consume -2", "-2"),
         ("at 1s p1 sends 9 messages over 3 groups, zipf 10", "10"),
         ("at 1s rolling-restart of H", "H"),
@@ -72,6 +74,13 @@ fn form_edit_writes_its_statement_and_the_default_undoes_it() {
     for (item, key, value, written, default) in [
         (&SetupItem::Run, Key::Brokers, "2", "add broker broker-2", "1"),
         (&SetupItem::Run, Key::Latency, "5ms", "latency 5ms", "0"),
+        (
+            &SetupItem::Run,
+            Key::FlushDiskType,
+            "SYNC_FLUSH",
+            "set flushDiskType SYNC",
+            "ASYNC_FLUSH",
+        ),
         (&group, Key::FailureRate, "5", "concurrent, fails 5%", "0%"),
         (&group, Key::MessageModel, "broadcasting", "of G is broadcasting", "clustering"),
         (&group, Key::RollingRestart, "kill", "at 10s rolling-restart of G kill", "never"),

@@ -135,8 +135,9 @@ fn form_edits_and_source_agree() {
 
 /// Checks that all comments remain, and all lines that a form has no reason to change.
 fn assert_lines_kept(before: &str, after: &str, is_live: bool, context: &str) {
-    const EDITABLE: [&str; 16] = [
-        "add broker",
+    const EDITABLE: [&str; 17] = [
+        "set ",
+        "add ",
         "latency",
         "client-id",
         "allocation",

@@ -337,7 +337,11 @@ impl World {
         let id = GroupId(self.shared.names.groups.len() as u16);
         let kind = TopicType::Normal;
         let retry = self.add_topic(&format!("%RETRY%{name}"), kind, 1, 1, TopicUse::Retry(id))?;
-        let dead = self.add_topic(&format!("%DLQ%{name}"), kind, 1, 1, TopicUse::DeadLetter(id))?;
+        // Before 4.9.2 the topic is created with `PERM_WRITE` only, so no route lists a read queue
+        // until `updateTopic` sets the permission. Source: `SendMessageProcessor`.
+        let read = u16::from(self.shared.model.version >= Version(4, 9, 2));
+        let dead =
+            self.add_topic(&format!("%DLQ%{name}"), kind, read, 1, TopicUse::DeadLetter(id))?;
         resolved.push(Subscribed { topic: retry, tags: Vec::new() });
         let group = Group::created((name.to_owned(), listener), resolved, retry, dead);
         Rc::make_mut(&mut self.shared.names).groups.push(group);

@@ -54,6 +54,7 @@ pub(super) fn set(source: &Source<'_>, item: &SetupItem, key: Key, value: &str) 
         return match (key, time(value)) {
             (Key::RunUntil, Some(until_ms)) => end_edits(source, until_ms),
             (Key::Brokers, _) => Ok(set_brokers(source, value.parse().unwrap_or(1))),
+            _ if key.property().is_some() => Ok(set_broker_property(source, key, value)),
             _ => Ok(vec![set_run(source, key, value)?]),
         };
     }
@@ -96,6 +97,16 @@ pub(super) fn set_run(source: &Source<'_>, key: Key, value: &str) -> Result<Line
     let statement = format!("{} {value}", key.syntax().0);
     let (keyword, rest) = statement.split_once(' ').unwrap_or_default();
     Ok(LineEdit::Insert(above, source.aligned(keyword, rest)))
+}
+
+/// Replaces the `set` statement of a property of brokers.
+fn set_broker_property(source: &Source<'_>, key: Key, value: &str) -> Vec<LineEdit> {
+    let old = source.run_setting(key).map(|line| line.number);
+    let first = source.entries().next().map_or(source.last_entry(), |first| first.line.number - 1);
+    let name = key.descriptor().map_or("", |descriptor| descriptor.name);
+    let new =
+        LineEdit::Insert(old.unwrap_or(first), source.aligned("set", &format!("{name} {value}")));
+    old.map(LineEdit::Delete).into_iter().chain([new]).collect()
 }
 
 fn set_brokers(source: &Source<'_>, count: usize) -> Vec<LineEdit> {

@@ -107,11 +107,13 @@ pub enum SetupKey {
     RestartEvery,
     /// The time for which a rolling restart stops each consumer; empty for the default.
     RestartDown,
+    /// `flushDiskType`.
+    FlushDiskType,
 }
 
 /// The settings that are properties, in the order of the form. Their syntax, values and defaults
 /// come from their descriptors.
-pub(super) const PROPERTIES: [(SetupKey, PropertyKind); 7] = [
+pub(super) const PROPERTIES: [(SetupKey, PropertyKind); 8] = [
     (SetupKey::FailureRate, PropertyKind::FailureRate),
     (SetupKey::MaxAttempts, PropertyKind::MaxAttempts),
     (SetupKey::NextDelayLevel, PropertyKind::NextDelayLevel),
@@ -119,6 +121,7 @@ pub(super) const PROPERTIES: [(SetupKey, PropertyKind); 7] = [
     (SetupKey::Idempotent, PropertyKind::Idempotent),
     (SetupKey::ClientId, PropertyKind::ClientId),
     (SetupKey::Allocation, PropertyKind::Strategy),
+    (SetupKey::FlushDiskType, PropertyKind::FlushDiskType),
 ];
 
 /// The kind of value that a setting takes.
@@ -301,6 +304,7 @@ impl SetupKey {
             Self::MessageGroup => ("series A", Place::Head),
             Self::Failures | Self::Attempts => (RULE, Place::Head),
             Self::Brokers => ("add broker", Place::Head),
+            Self::FlushDiskType => ("set flushDiskType", Place::Head),
             Self::Latency => ("latency", Place::Head),
             Self::RollingRestart => (RESTART, Place::Flag),
             Self::RestartAt | Self::RestartEvery => (RESTART, Place::After("every")),
@@ -328,6 +332,7 @@ impl SetupKey {
             Self::Brokers => integer(typed, 1, max_brokers()).map(|count| count.to_string()),
             Self::RestartEvery | Self::RestartDown if typed.is_empty() => Some(String::new()),
             _ if self.choices().contains(&typed) => Some(typed.to_owned()),
+            Self::FlushDiskType => None,
             _ if self.input() == SetupInput::Share => {
                 self.parsed(&format!("{}%", typed.trim_end_matches(['%', '％']).trim_end()))
             }

@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::protocol::fact::StopKind;
-use lockstep_sim::protocol::property::Owner;
+use lockstep_sim::protocol::property::{Owner, Property};
 
 use super::declaration::{Declaration, Place};
 use super::key::{NEVER, PROPERTIES};
@@ -237,7 +237,13 @@ fn run(source: &Source<'_>) -> SetupSection {
         Blocking::MessageGroup => "message-group",
     };
     let until = write_time(source.program.until_ms);
-    let fields = vec![
+    let of_brokers = properties(Owner::Brokers).map(|key| {
+        let at_start = source.program.commands.iter().filter(|planned| planned.at_ms == 0);
+        let mut set = at_start.filter_map(|planned| Property::of(&planned.command));
+        let own = set.rfind(|property| Some(property.kind()) == key.property());
+        field(key, own.map(|property| property.value()).as_deref(), false)
+    });
+    let mut fields = vec![
         field(Key::Version, written(Key::Version), true),
         field(Key::RunUntil, written(Key::RunUntil).or(Some(&until)), true),
         field(Key::Brokers, Some(&(1 + source.added_brokers().len()).to_string()), true),
@@ -246,5 +252,6 @@ fn run(source: &Source<'_>) -> SetupSection {
         field(Key::Blocking, Some(blocking), false),
         field(Key::Seed, written(Key::Seed), false),
     ];
+    fields.extend(of_brokers);
     SetupSection { item: SetupItem::Run, name: String::new(), group: None, fields }
 }

@@ -18,6 +18,7 @@ use crate::syntax::lex::lex;
 use crate::syntax::parse::parse;
 use crate::syntax::prose::first_word;
 use crate::syntax::span::split;
+use crate::syntax::span::Name;
 
 /// A declaration or timed statement.
 #[derive(Clone, Copy)]
@@ -113,12 +114,15 @@ impl<'a> Source<'a> {
 
     /// Returns the line that holds a setting of the run.
     pub fn run_setting(&self, key: SetupKey) -> Option<&Line> {
+        let is_key = |name: &Name| key.descriptor().is_some_and(|own| own.name == name.value);
         let holds = |statement: &Statement| match statement {
             Statement::Model(_) => key == SetupKey::Version,
             Statement::Seed(_) => key == SetupKey::Seed,
             Statement::Blocking(_) => key == SetupKey::Blocking,
             Statement::RunUntil(_) => key == SetupKey::RunUntil,
+            Statement::Set(name, _) => is_key(name),
             Statement::Do(0, action) => match **action {
+                Action::Set { ref constant, .. } => is_key(constant),
                 Action::DelayLevels { .. } => key == SetupKey::DelayLevels,
                 Action::Latency { from: None, to: None, .. } => key == SetupKey::Latency,
                 _ => false,

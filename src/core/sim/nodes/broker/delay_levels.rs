@@ -84,6 +84,22 @@ impl Broker {
         })
     }
 
+    /// Iterates over the delayed messages that no task will read, because they were stored below their
+    /// level's progress. Before 4.9.2, a power loss can leave the progress beyond the queue's end.
+    pub fn skipped_delays(&self) -> impl Iterator<Item = &Record> {
+        let all = self.skipped_delays.iter();
+        all.filter_map(|(level, offset)| self.store.at(level_queue(self, *level), *offset))
+    }
+
+    /// Forgets the skipped messages that a restart has lost or put ahead of the progress again.
+    pub(super) fn review_skipped_delays(&mut self) {
+        let mut skipped = std::mem::take(&mut self.skipped_delays);
+        skipped.retain(|(level, offset)| {
+            *offset < self.delay_cursor(*level).min(self.store.range(level_queue(self, *level)).1)
+        });
+        self.skipped_delays = skipped;
+    }
+
     /// Stores a record in the queue of a delay level, clamping the level to the table.
     pub(super) fn schedule_level(&mut self, shared: &mut Shared, record: Record, level: u8) {
         let level = self.delay.table.clamp(i32::from(level)).unwrap_or(1).max(1) as u8;
@@ -95,7 +111,10 @@ impl Broker {
             delay_level: level,
             ..record
         };
-        self.store.append(waiting, due_ms);
+        let (_, offset) = self.store.append(waiting, due_ms);
+        if offset < self.delay_cursor(level) {
+            self.skipped_delays.push((level, offset));
+        }
         let due_ms = due_ms - self.clock_ahead_ms;
         let dead_for = shared.names.dead_letters_of(record.topic);
         shared.fact(Fact::MessageScheduled { msg: record.msg, level, due_ms, dead_for });

@@ -35,6 +35,7 @@ use crate::base::derived::Derived;
 use crate::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party, TopicId};
 use crate::base::time::next_tick;
 use crate::base::MAP_ENTRY_BYTES;
+use crate::model::Version;
 use crate::protocol::event::{BrokerTimer, Event, Packet, Rpc};
 use crate::protocol::fact::{BrokerStop, Fact, RequestKind};
 use crate::rules::delay::DelayTable;
@@ -89,6 +90,8 @@ pub struct Broker {
     pub pop: pop::PopState,
     /// The delay service.
     pub delay: DelayService,
+    /// The levels and offsets of the delayed messages that were stored below their level's cursor.
+    skipped_delays: Derived<Vec<(u8, i64)>>,
     /// The table that the next start will use.
     pub configured_table: DelayTable,
     flush_at_ms: Option<Ms>,
@@ -127,6 +130,7 @@ impl Broker {
             hold_checks: BTreeSet::new(),
             pop: pop::PopState::default(),
             delay: DelayService::new(DelayTable::default()),
+            skipped_delays: Derived::default(),
             configured_table: DelayTable::default(),
             flush_at_ms: None,
             flush_delay_at_ms: None,
@@ -356,7 +360,11 @@ impl Broker {
         let persisted = std::mem::take(&mut self.delay.persisted);
         for (level, cursor) in &persisted {
             let (min, max) = self.store.range(level_queue(self, *level));
-            let cursor = crate::rules::delay::correct_delay_offset(*cursor, min, max);
+            // `ScheduleMessageService.correctDelayOffset` came in 4.9.2.
+            let cursor = match shared.model.version >= Version(4, 9, 2) {
+                true => crate::rules::delay::correct_delay_offset(*cursor, min, max),
+                false => *cursor,
+            };
             self.delay.cursors.insert(*level, cursor);
         }
         let unwritten: Vec<u8> =
@@ -365,6 +373,7 @@ impl Broker {
             self.delay.cursors.insert(level, 0);
         }
         self.delay.persisted = persisted;
+        self.review_skipped_delays();
         shared.fact(Fact::BrokerStarted { broker: self.id });
         for level in 1..=self.delay.table.delays_ms().len().min(255) as u8 {
             self.arm_level(shared, level);

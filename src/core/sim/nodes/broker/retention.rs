@@ -122,9 +122,13 @@ impl Broker {
         shared.now_ms = now_ms;
     }
 
-    /// Returns the number of records on disk now. The flush runs every 500 ms and needs four dirty
-    /// pages, except every 10 s. Source: `CommitLog.FlushRealTimeService`.
+    /// Returns the number of records on disk now. The asynchronous flush runs every 500 ms and needs
+    /// four dirty pages, except every 10 s. The synchronous one takes no time here. Source:
+    /// `CommitLog.FlushRealTimeService`, `GroupCommitService`.
     pub fn flushed_records(&self, shared: &Shared) -> u32 {
+        if shared.names.syncs_flush(self.started_ms) {
+            return self.store.record_count() as u32;
+        }
         let model = &shared.model;
         let period = model.flush_interval_commit_log_ms.max(1);
         // Deleted records count as flushed.

@@ -8,7 +8,9 @@ use crate::protocol::event::{Packet, Refused, Rpc};
 use crate::protocol::fact::{Fact, RequestKind, StoredKind};
 use crate::protocol::message::Record;
 use crate::rules::delay::{DelayTable, Timing};
-use crate::rules::retry::{retry_topic_landing, send_back, Landing, RetrySend, SendBack};
+use crate::rules::retry::{
+    dead_letter_level, retry_topic_landing, send_back, Landing, RetrySend, SendBack,
+};
 use crate::runtime::shared::Shared;
 
 impl Broker {
@@ -168,12 +170,18 @@ impl Broker {
             None if queues == 0 => 0,
             None => return None,
         };
-        let landing = send_back(SendBack {
+        let request = SendBack {
             reconsume_times: i32::from(reconsume_times),
             delay_level: i32::from(delay_level),
             max_reconsume_times: max,
             retry_queue_nums: i32::from(queues),
-        });
+        };
+        let mut landing = send_back(request);
+        if let Landing::DeadLetter { level, .. } = &mut landing {
+            let message = shared.message(msg);
+            let own_level = if message.transaction { 0 } else { message.delay_level };
+            *level = dead_letter_level(shared.model.version, request, own_level.into());
+        }
         self.land(shared, group, (msg, queues), landing)
     }
 

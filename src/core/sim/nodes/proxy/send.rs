@@ -7,6 +7,7 @@ use crate::base::ids::{BrokerId, MessageQueue, MsgId, Party, TopicId};
 use crate::protocol::event::{Packet, Refused, Rpc};
 use crate::protocol::fact::{Fact, RequestKind};
 use crate::protocol::pop_packet::{GrpcCode, PopPacket, SendRefusal};
+use crate::rules::delay::batch_refuses;
 use crate::rules::routing::consistent_hash;
 use crate::runtime::names::TopicUse;
 use crate::runtime::shared::{type_of, Shared};
@@ -103,8 +104,18 @@ impl Proxy {
                 validate::check_delivery_time(&shared.model, deliver_ms - now_ms)?;
             }
         }
-        let topic = shared.message(first).topic;
-        self.check_type(shared, topic, first)
+        self.check_type(shared, shared.message(first).topic, first)?;
+        // `MessageBatch.generateFromList` throws on the level that stands for a delivery time.
+        let is_delayed =
+            |msg: &MsgId| shared.names.delivery_timestamp_ms(shared.message(*msg)).is_some();
+        let has_level = |msg: &MsgId| match is_delayed(msg) {
+            true => shared.model.proxy_uses_delay_levels(),
+            false => batch_refuses(shared.message(*msg).delay_level.into()).is_some(),
+        };
+        match msgs.len() > 1 && msgs.iter().any(has_level) {
+            true => refuse(GrpcCode::InternalServerError),
+            false => Ok(()),
+        }
     }
 
     fn check_type(

@@ -8,6 +8,8 @@ pub enum Owner {
     Consumer,
     /// A consumer group.
     Group,
+    /// All brokers. The property has no owner's name, and the statement `set NAME VALUE`.
+    Brokers,
 }
 
 /// The values of a property.
@@ -39,6 +41,7 @@ pub enum PropertyKind {
     FailureRate,
     MaxAttempts,
     NextDelayLevel,
+    FlushDiskType,
 }
 
 /// The declaration of a property.
@@ -55,8 +58,8 @@ pub struct Descriptor {
     pub values: Values,
     /// The number that applies unless it is set.
     pub default: i64,
-    /// Whether it is an option of a consumer group, which applies at once. Otherwise it has the
-    /// statement `KEYWORD of OWNER is VALUE`.
+    /// Whether it is an option of a consumer group, which applies at once. Otherwise, a property
+    /// of a consumer or a consumer group has the statement `KEYWORD of OWNER is VALUE`.
     pub is_option: bool,
     /// Whether gRPC consumers lack it.
     pub is_classic_only: bool,
@@ -72,7 +75,18 @@ impl PropertyKind {
         Self::FailureRate,
         Self::MaxAttempts,
         Self::NextDelayLevel,
+        Self::FlushDiskType,
     ];
+
+    /// Iterates over the properties of brokers.
+    pub fn of_brokers() -> impl Iterator<Item = Self> {
+        Self::ALL.iter().copied().filter(|kind| kind.descriptor().owner == Owner::Brokers)
+    }
+
+    /// Looks up a property of brokers by its name.
+    pub fn of_broker_setting(name: &str) -> Option<Self> {
+        Self::of_brokers().find(|kind| kind.descriptor().name == name)
+    }
 
     /// Returns the declaration.
     pub fn descriptor(self) -> &'static Descriptor {
@@ -130,6 +144,14 @@ impl PropertyKind {
                 name: "delayLevelWhenNextConsume",
                 values: Values::Number(-1, 127),
                 ..OPTION
+            },
+            Self::FlushDiskType => &Descriptor {
+                keyword: "flushDiskType",
+                name: "flushDiskType",
+                owner: Owner::Brokers,
+                values: Values::Choice(&["ASYNC_FLUSH", "SYNC_FLUSH"]),
+                is_classic_only: false,
+                ..STATEMENT
             },
         }
     }

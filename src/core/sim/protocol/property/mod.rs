@@ -1,4 +1,5 @@
-//! Properties that an application gives its consumers.
+//! Properties that an application gives its consumers, and settings of brokers that the released
+//! model has no field for.
 //!
 //! [`Command`] is a closed type, so a property travels in [`Command::SetConstant`] under a
 //! qualified name that no model constant has. Only this module knows that spelling.
@@ -20,7 +21,7 @@ pub enum Strategy {
     Circle,
 }
 
-/// A property of a consumer or of all consumers of a group. Unless stated otherwise, it applies to
+/// A property of a consumer, a consumer group or the brokers. Unless stated otherwise, it applies to
 /// the classic consumers that start afterwards.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -74,6 +75,11 @@ pub enum Property {
         /// The delay level of each retry. With 0 the broker chooses, and -1 allows no retry.
         level: i8,
     },
+    /// `flushDiskType` of the brokers that start from now on.
+    FlushDiskType {
+        /// True for `SYNC_FLUSH`, false for `ASYNC_FLUSH`.
+        is_sync: bool,
+    },
 }
 
 /// The options of a consumer group that apply at once.
@@ -117,6 +123,7 @@ impl Property {
             PropertyKind::NextDelayLevel => {
                 Self::NextDelayLevel { group: owner, level: number as i8 }
             }
+            PropertyKind::FlushDiskType => Self::FlushDiskType { is_sync: number == 1 },
         })
     }
 
@@ -125,6 +132,9 @@ impl Property {
         use PropertyKind as Kind;
         let (kind, owner, number) = match self {
             Self::ClientId { consumer, id } => return (Kind::ClientId, consumer, 0, Some(id)),
+            Self::FlushDiskType { is_sync } => {
+                return (Kind::FlushDiskType, "", i64::from(*is_sync), None)
+            }
             Self::Strategy { consumer, strategy } => (Kind::Strategy, consumer, *strategy as i64),
             Self::MessageModel { group, broadcasting } => {
                 (Kind::MessageModel, group, i64::from(*broadcasting))
@@ -144,15 +154,18 @@ impl Property {
     /// Returns the command that sets this property.
     pub fn command(&self) -> Command {
         let (kind, owner, value, word) = self.parts();
+        let owner = Some(owner).filter(|_| kind.descriptor().owner != Owner::Brokers);
         let parts: Vec<&str> =
-            [kind.descriptor().command_name(), owner].into_iter().chain(word).collect();
+            [kind.descriptor().command_name()].into_iter().chain(owner).chain(word).collect();
         Command::SetConstant { name: parts.join(&SEPARATOR.to_string()), value }
     }
 
     /// Returns the property that a command sets, if it sets one.
     pub fn of(command: &Command) -> Option<Self> {
         let Command::SetConstant { name, value } = command else { return None };
-        let (name, rest) = name.split_once(SEPARATOR)?;
+        let Some((name, rest)) = name.split_once(SEPARATOR) else {
+            return Self::new(PropertyKind::of_broker_setting(name)?, "", *value, "");
+        };
         let kind =
             PropertyKind::ALL.iter().find(|kind| kind.descriptor().command_name() == name)?;
         let (owner, word) = match kind.descriptor().values {
@@ -167,7 +180,7 @@ impl Property {
         self.parts().0
     }
 
-    /// Returns the name of the consumer or consumer group that has this property.
+    /// Returns the name of the consumer or consumer group that has this property; empty for brokers.
     pub fn owner(&self) -> &str {
         self.parts().1
     }

@@ -7,6 +7,7 @@ mod send_back;
 pub use policy::{
     CustomizedRetryPolicy, ExponentialRetryPolicy, GroupRetryPolicy, PolicyKind, RetryPolicy,
 };
+pub(crate) use send_back::dead_letter_level;
 pub use send_back::{
     limit_makes_dead_letters, orderly_header, retry_topic_landing, send_back, Landing, RetrySend,
     SendBack,

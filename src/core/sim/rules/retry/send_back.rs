@@ -56,6 +56,18 @@ pub fn send_back(request: SendBack) -> Landing {
     Landing::Retry { level, reconsume_times: next }
 }
 
+/// Returns the delay level under which the dead letter of a send-back waits. Before 4.9.2 it keeps
+/// the level of the stored copy: `own_level` for the original, and otherwise that of the last retry.
+/// Source: `SendMessageProcessor.asyncConsumerSendMsgBack`.
+pub(crate) fn dead_letter_level(broker: Version, request: SendBack, own_level: i32) -> i32 {
+    match (request.reconsume_times, request.delay_level) {
+        _ if broker >= Version(4, 9, 2) => 0,
+        (0, _) => own_level,
+        (_, level @ 1..) => level,
+        (times, _) => FIRST_RETRY_LEVEL + times - 1,
+    }
+}
+
 /// Returns the retry count that an orderly client writes into an exhausted message that it sends to
 /// the retry topic: `reconsume_times`, plus one since 5.1.1. Source:
 /// `ConsumeMessageOrderlyService.sendMessageBack`.

@@ -6,6 +6,7 @@ use std::hash::{Hash, Hasher};
 
 use super::{Call, Client};
 use crate::base::ids::MessageQueue;
+use crate::model::{Model, Version};
 use crate::protocol::fact::Fact;
 use crate::runtime::shared::Shared;
 
@@ -30,6 +31,20 @@ impl Client {
     /// Whether it consumes in broadcasting mode.
     pub fn broadcasts(&self) -> bool {
         self.offset_file.0.is_some()
+    }
+
+    /// Whether it needs a queue's lock to take the queue. Before 5.3.2 that includes orderly
+    /// broadcasting consumers, which neither renew nor release it. Source:
+    /// `RebalanceImpl.rebalanceByTopic`.
+    pub(super) fn locks_to_start(&self, model: &Model) -> bool {
+        self.locks_queues() || self.orderly() && model.version < Version(5, 3, 2)
+    }
+
+    /// Whether it never pulls. Before 4.9.5 only a lock renewal lets an orderly consumer pull.
+    /// Source: `RebalanceImpl.updateProcessQueueTableInRebalance`,
+    /// `DefaultMQPushConsumerImpl.pullMessage`.
+    pub(super) fn never_pulls(&self, model: &Model) -> bool {
+        self.broadcasts() && self.orderly() && model.version < Version(4, 9, 5)
     }
 
     /// Loads the file of an earlier process. The file's path contains the client ID and the

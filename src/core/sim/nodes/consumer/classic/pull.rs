@@ -32,6 +32,7 @@ impl Client {
         let (now_ms, orderly, client) = (shared.now_ms, self.orderly(), self.id);
         let model = Rc::clone(&shared.model);
         let (paused, locks) = (self.suspended, self.locks_queues());
+        let never_pulls = self.never_pulls(&model);
         if self.leaving {
             return;
         }
@@ -47,7 +48,7 @@ impl Client {
             Some((PullPause::CachedSize, soon_ms))
         } else if !orderly && entry.span() > model.consume_concurrently_max_span {
             Some((PullPause::Span, soon_ms))
-        } else if locks && !entry.locked {
+        } else if locks && !entry.locked || never_pulls {
             Some((PullPause::NotLocked, late_ms))
         } else {
             None
@@ -291,9 +292,12 @@ impl Client {
         queue: MessageQueue,
         serial: Option<u32>,
     ) {
+        if serial.is_some() {
+            self.block_thread(Thread::Pull);
+        }
         if self.broadcasts() {
-            // The local file has no offset, and the broker's is not consulted.
-            return self.on_offset(shared, queue, serial, None);
+            // The broker's offset is not consulted.
+            return self.on_offset(shared, queue, serial, self.saved_offset(queue));
         }
         let group = self.group;
         let limit_ms = shared.model.query_offset_timeout_ms;
@@ -304,9 +308,6 @@ impl Client {
             Pending::Offset { queue, serial },
             |rpc| Packet::QueryOffset { rpc, group, queue },
         );
-        if serial.is_some() {
-            self.block_thread(Thread::Pull);
-        }
     }
 
     pub(super) fn on_offset(

@@ -346,12 +346,12 @@ impl Client {
         if self.queues.contains_key(&queue) {
             return true;
         }
-        if let Some(offset) = self.saved_offset(queue) {
-            self.offsets.insert(queue, offset);
-            self.add_queue(shared, queue, offset);
-            return true;
-        }
-        if !self.locks_queues() {
+        if !self.locks_to_start(&shared.model) {
+            if let Some(offset) = self.saved_offset(queue) {
+                self.offsets.insert(queue, offset);
+                self.add_queue(shared, queue, offset);
+                return true;
+            }
             self.offsets.remove(&queue);
             self.ask_start_offset(shared, queue, None);
             return false;
@@ -397,7 +397,6 @@ impl Client {
         let mut entry = ProcessQueue::new(self.serials, offset, shared.now_ms);
         // Before 4.9.5 the round does not record the lock that it took; the next renewal does.
         entry.locked = self.locks_queues() && shared.model.version >= Version(4, 9, 5);
-        entry.offset_confirmed |= self.broadcasts();
         self.queues.insert(queue, Rc::new(entry));
         self.round.added.push((queue, self.serials));
         self.round.changed = true;
