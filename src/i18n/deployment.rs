@@ -18,6 +18,7 @@ crate::catalogue! {
         unallocated = "No consumer takes this queue, because the members of the consumer group compute their shares inconsistently.", "没有消费者认领该队列，因为消费组各成员计算出的分配结果不一致。";
         dropped = "The listener failed, and the consumer dropped the message: broadcasting mode has no retries.", "监听器消费失败，消费者丢弃了这条消息：广播消费模式不会重试。";
         dead = "The message was moved to the dead-letter queue. It no longer blocks other messages.", "消息已进入死信队列，不再阻塞其他消息。";
+        cause_never_locked = "Before 4.9.5, an orderly consumer pulls only after it has renewed the queue's lock. A broadcasting consumer renews no locks, so it never pulls.", "4.9.5 之前，顺序消费者要在续约队列锁之后才会拉取消息。广播消费者从不续约，因此永远不会拉取。";
         dropped_rule = "In broadcasting mode, a concurrent listener's failed message is dropped", "在广播消费模式下，并发监听器消费失败的消息会被丢弃";
     }
     with {
@@ -27,6 +28,8 @@ crate::catalogue! {
         fails_at_random(group: &str, share: &str) = "{share} of the listener calls of {group} fail at random", "{group} 的监听器调用有 {share} 随机失败";
         sets(owner: &str, name: &str, value: &str) = "{owner} sets {name} to {value}", "{owner} 将 {name} 设为 {value}";
         skips_retries(group: &str) = "{group} sets delayLevelWhenNextConsume to -1, so the broker does not retry its failed messages.", "{group} 将 delayLevelWhenNextConsume 设为 -1，因此 Broker 不会重试其消费失败的消息。";
+        brokers_use(name: &str, value: &str) = "Brokers that start from now on use {name}={value}", "此后启动的 Broker 使用 {name}={value}";
+        cause_lock_refused(client: &str) = "Before 5.3.2, an orderly consumer needs the queue's lock to start, also in broadcasting mode. {client} was refused until another consumer's lease had ended.", "5.3.2 之前，顺序消费者即使在广播消费模式下也要先获得队列锁才能开始消费。{client} 的加锁请求被拒绝，只能等待其他消费者的租约到期。";
         uses_clustering(group: &str) = "{group} uses clustering", "{group} 使用集群消费";
         needs_ids(group: &str) = "Give each consumer in {group} its own client ID.", "为 {group} 的每个消费者设置不同的客户端 ID。";
         needs_clustering(group: &str) = "Use clustering mode for {group}, so that failed messages are retried.", "让 {group} 使用集群消费模式，使消费失败的消息能够重试。";
@@ -57,6 +60,9 @@ impl Speaker<'_> {
             Property::MessageModel { .. } => text.uses_clustering(owner),
             Property::Strategy { strategy: Strategy::Average, .. } => {
                 text.uses(owner, text.average())
+            }
+            Property::FlushDiskType { .. } => {
+                text.brokers_use(property.kind().descriptor().name, &property.value())
             }
             Property::Idempotent { .. } => text.is_idempotent(owner),
             Property::FailureRate { .. } => text.fails_at_random(owner, &property.value()),

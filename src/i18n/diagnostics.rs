@@ -289,7 +289,7 @@ mod tests {
         ("group fans reads orders concurrent, broadcasting", "expected", "These settings are statements of their own", "这些设置需要写成单独的语句"),
         ("consumer c2 in billing, instanceName app", "expected", "These settings are statements of their own", "这些设置需要写成单独的语句"),
         ("topic chats LITE 1 queue", "expected", "Lite topics are not modelled.", "不支持模拟轻量主题"),
-        ("set flushDiskType SYNC_FLUSH", "expected", "`flushDiskType` is not among the RocketMQ and Spring settings that Lockstep models. Remove it", "`flushDiskType` 不在 Lockstep 支持模拟的"),
+        ("set syncFlushTimeout 5000", "expected", "`syncFlushTimeout` is not among the RocketMQ and Spring settings that Lockstep models. Remove it", "`syncFlushTimeout` 不在 Lockstep 支持模拟的"),
         ("producer p2, compressMsgBodyOverHowmuch=4096", "expected", "`compressMsgBodyOverHowmuch` is not among", "`compressMsgBodyOverHowmuch` 不在"),
         ("rocketmq.producer.enable-msg-trace=true", "expected", "`rocketmq.producer.enable-msg-trace` is not among", "`rocketmq.producer.enable-msg-trace` 不在"),
         ("set pullBatchSise 8", "expected", "`pullBatchSise` is not among the RocketMQ and Spring settings that Lockstep models. Did you mean `pullBatchSize`?", "`pullBatchSise` 不在"),

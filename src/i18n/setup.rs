@@ -145,6 +145,7 @@ impl SetupText {
             }
             Key::MessageGroup => ("Message group", "消息组", "messageGroup"),
             Key::Brokers => ("Brokers", "Broker 数量", ""),
+            Key::FlushDiskType => ("Flush to disk", "刷盘方式", ""),
             Key::Latency => ("Network latency", "网络延迟", ""),
             Key::FailureRate => ("Failure rate", "失败率", ""),
             Key::MaxAttempts => ("Attempts in the listener", "监听器内的尝试次数", ""),
@@ -201,6 +202,8 @@ impl SetupText {
             (Key::RollingRestart, "kill") => ("Kill", "强制终止"),
             (Key::MessageModel, "clustering") => ("Clustering", "集群消费"),
             (Key::MessageModel, "broadcasting") => ("Broadcasting", "广播消费"),
+            (Key::FlushDiskType, "ASYNC_FLUSH") => ("Asynchronous", "异步刷盘"),
+            (Key::FlushDiskType, "SYNC_FLUSH") => ("Synchronous", "同步刷盘"),
             (Key::Allocation, "average") => ("Average", "平均分配"),
             (Key::Allocation, "circle") => ("By circle", "环形分配"),
             (Key::Idempotent, "") => ("No", "否"),

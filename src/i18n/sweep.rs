@@ -93,6 +93,7 @@ pub struct SweepRow {
 }
 
 type Figure = fn(&Figures) -> Option<i64>;
+type Format = fn(i64) -> String;
 
 const PEAK_LAG: Figure = |figures| Some(figures.peak_lag.into());
 
@@ -221,8 +222,8 @@ impl SweepReport {
         });
         add(text.capacity(), &|point| Some(rate(point.throughput()?.capacity)));
         add(text.limited_by(), &|point| Some(text.bottleneck(&point.throughput()?.bottleneck)));
-        let utilisation: fn(i64) -> String = |value| format!("{value}%");
-        let figures: [(&str, Figure, fn(i64) -> String); 9] = [
+        let utilisation: Format = |value| format!("{value}%");
+        let figures: [(&str, Figure, Format); 9] = [
             (names.processed(), |f| Some(f.processed.into()), number),
             (names.peak_lag(), PEAK_LAG, number),
             (&names.latency("p99"), |f| Some(f.latency?.p99_ms), duration),

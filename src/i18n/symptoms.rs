@@ -6,6 +6,7 @@ use lockstep_sim::base::ids::{MsgId, Party};
 use lockstep_sim::model::Version;
 
 use crate::deployment::DeploymentText;
+use crate::explain::reason_text::ReasonText;
 use crate::limits::LimitsText;
 use crate::sentence::Speaker;
 use crate::{clock, number, span};
@@ -48,6 +49,7 @@ crate::catalogue! {
     CauseText;
     plain {
         delay_ignored = "The broker ignored the delay: arbitrary delivery times need a 5.x broker (HookUtils.transformTimerMessage). RocketMQ 4.x supports only fixed delay levels and stores such a message immediately, without an error.", "Broker 忽略了延迟时间：任意时间的定时消息需要 5.x Broker（HookUtils.transformTimerMessage）。RocketMQ 4.x 只支持固定的延迟级别，会立即写入这类消息，且不报错。";
+        delay_in_batch = "A batch cannot hold a message with a delay level, so the proxy refused the whole request.", "批量消息不支持延迟级别，因此 Proxy 拒绝了整个请求。";
         delay_in_transaction = "Transactional messages do not support delays. The delay is ignored, and the message becomes available when the transaction commits.", "事务消息不支持延迟投递。延迟设置会被忽略，事务提交后消息立即可见。";
         delay_rounded = "The proxy replaced the requested delay with a fixed delay level (useDelayLevel, enabled by default before RocketMQ 5.1.1). A delay is rounded up to the next level and cannot exceed the highest level.", "Proxy 把请求的延迟时间换成了固定的延迟级别（useDelayLevel，RocketMQ 5.1.1 之前默认开启）。延迟时间会向上取到下一个级别，且不超过最高级别。";
         committed_twice = "The transaction was committed twice: the broker checked it before it had recorded the producer's own commit, and the check was answered with a commit too. The broker stores the message once for each commit.", "事务被提交了两次：Broker 尚未记录生产者的提交就发起了事务回查，回查结果也是提交。每次提交都会写入一份消息。";
@@ -220,6 +222,7 @@ impl Speaker<'_> {
             Cause::CallBlocksQueue { client } => text.call_blocks_queue(self.client(client)),
             Cause::RetriesBlockQueue { group } => text.retries_block_queue(self.group(group)),
             Cause::DelayIgnored => text.delay_ignored().to_owned(),
+            Cause::DelayInBatch => text.delay_in_batch().to_owned(),
             Cause::DelayInTransaction => text.delay_in_transaction().to_owned(),
             Cause::DelayRounded => text.delay_rounded().to_owned(),
             Cause::ClockSkew { party } => text.clock_skew(self.party(party)),
@@ -238,6 +241,11 @@ impl Speaker<'_> {
                 deployment.cause_mixed(self.client(first), self.client(second))
             }
             Cause::BroadcastConsumerStuck { client } => deployment.cause_stuck(self.client(client)),
+            Cause::BroadcastLockRefused { client } => {
+                deployment.cause_lock_refused(self.client(client))
+            }
+            Cause::BroadcastNeverLocked => deployment.cause_never_locked().to_owned(),
+            Cause::DelayProgressAhead { level } => ReasonText(self.locale).below_progress(level),
             Cause::NoOffsetFile { client } => deployment.cause_no_file(self.client(client)),
             Cause::BroadcastNotRetried { client } => deployment.cause_dropped(self.client(client)),
             Cause::CommittedTwice => text.committed_twice().to_owned(),

@@ -124,6 +124,7 @@ impl Speaker<'_> {
             Reason::Scheduled { level, due_ms, before, head_due_ms, .. } => {
                 text.scheduled(level, before, &clock(due_ms), &clock(head_due_ms))
             }
+            Reason::Stranded { level, levels, .. } if level <= levels => text.below_progress(level),
             Reason::Stranded { level, levels, .. } => text.stranded(level, levels),
             Reason::Wheel { due_ms } => text.wheel(&clock(due_ms)),
             Reason::NoRoom { broker, due_ms } => {

@@ -2,7 +2,9 @@
 //! others.
 
 use lockstep_analysis::counterfactual::Change;
+use lockstep_analysis::diagnose::Diagnosis;
 use lockstep_analysis::diagnose::Problem;
+use lockstep_analysis::index::FactIndex;
 use lockstep_sim::protocol::command::{Command, Refusal};
 use lockstep_sim::protocol::fact::Fact;
 
@@ -72,18 +74,20 @@ fn no_fix_leaves_a_start_without_its_stop() {
 
 #[test]
 fn power_loss_is_removed_with_its_restart() {
+    // The flush prevents a loss, but nothing prevents the outage.
     let text = "\
+set flushDiskType SYNC_FLUSH
 series A message-group order-1
 group billing reads orders orderly, handles in 100ms
 at 3s p1 sends A1 A2
 at 3.1s broker loses power
-at 5s broker starts
 at 9s c1 joins billing
-run until 60s
+at 90s broker starts
+run until 3m
 ";
-    let one = find(text, |f| matches!(f.problem, Problem::Lost { .. }));
     let session = played(text);
-    let gone = left_out(&session, &one.repair[0]);
+    let diagnosis = Diagnosis::of(&session, &FactIndex::of(session.facts()), 180_000);
+    let gone = left_out(&session, &diagnosis.issues[0].checks[0]);
     assert!(
         matches!(gone[..], [Command::StopBroker { .. }, Command::StartBroker { .. }]),
         "{gone:?}"

@@ -45,7 +45,11 @@ run until 2m
 ";
     assert_eq!(issues(text), []);
     let failing = format!("{text}at 1s A1 fails once, at c2\n");
-    assert_only_issue(&failing, ("broadcast-not-retried", Lost, 1), &["check"]);
+    assert_only_issue(
+        &failing,
+        ("broadcast-not-retried", Lost, 1),
+        &["listener-retries", "orderly-listener"],
+    );
 }
 
 const TWO_ORDERLY: &str = "topic T 1 queue

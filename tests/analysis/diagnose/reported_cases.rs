@@ -288,3 +288,30 @@ fn broadcasting_loss_is_fixed_by_retries_in_the_listener() {
     assert_eq!(kinds(&diagnosis.issues[0])[0], ListenerRetries, "{report}");
     assert_eq!(diagnosis.after.unwrap().total().lost, 0);
 }
+
+#[test]
+fn outcomes_of_older_releases_have_their_own_cause_and_a_fix() {
+    for (file, code, remedy) in [
+        ("delay/progress-beyond-the-queue", "delay-progress-ahead", Upgrade),
+        ("delay/batch-with-a-delay-level", "delay-in-batch", SingleMessageSends),
+        ("deployments/broadcasting-lock", "broadcast-lock-refused", Upgrade),
+        ("deployments/broadcasting-never-locked", "broadcast-never-locked", Upgrade),
+        ("deployments/broadcasting-first-pull", "initial-offset-skips-messages", ConsumeFromFirst),
+    ] {
+        let (diagnosis, report) =
+            diagnosed(&scenario(&format!("tests/scenarios/regressions/{file}.scn")));
+        assert_eq!(codes(&diagnosis), [code], "{report}");
+        assert_eq!(kinds(&diagnosis.issues[0]).first(), Some(&remedy), "{report}");
+    }
+}
+
+#[test]
+fn power_loss_is_fixed_by_a_synchronous_flush_that_is_measured() {
+    let text = format!("{ONE_QUEUE}at 0 c stops\nat 3s p sends A1\nat 4s broker loses power\nat 6s broker starts\n");
+    let (diagnosis, report) = diagnosed(&text);
+    let remedy =
+        diagnosis.issues.iter().flat_map(|issue| &issue.remedies).find(|r| r.kind == SyncFlush);
+    assert!(remedy.is_some() && report.contains("Measured: lost 1 → 0"), "{report}");
+    let (fixed, report) = diagnosed(&format!("set flushDiskType SYNC_FLUSH\n{text}"));
+    assert!(fixed.summary.total().lost == 0 && !report.contains("FLUSH"), "{report}");
+}

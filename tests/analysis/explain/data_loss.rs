@@ -1,15 +1,16 @@
 //! Messages skipped because the log lost its tail and reused offsets, or because of retention.
 
+use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{Finding, Problem};
 use lockstep_analysis::explain::{Reason, Rule, SkippedBy};
 use lockstep_analysis::guarantee::Missing;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::property::Property;
 
 use crate::helpers::{
-    at, commands, find, findings, handled_at, has_cause, left_out, now, offered, played, reason_at,
-    with,
+    at, commands, find, findings, handled_at, has_cause, now, offered, played, reason_at, with,
 };
 
 /// At the power loss the consumer offset after A3 is on disk but A2 and A3 are not. A4 and A5 reuse
@@ -54,9 +55,8 @@ fn skip_after_a_loss_is_not_diagnosed_as_a_late_start() {
     let late = |f: &Finding| matches!(f.problem, Problem::BeginsBehind { .. });
     assert!(!findings(POWER).iter().any(late));
     let [change] = &one.repair[..] else { panic!("{:?}", one.repair) };
-    let gone = left_out(&played(POWER), change);
-    let both = matches!(gone[..], [Command::StopBroker { .. }, Command::StartBroker { .. }]);
-    assert!(both, "{gone:?}");
+    let commands = vec![Property::FlushDiskType { is_sync: true }.command()];
+    assert_eq!(*change, Change::From { at_ms: 0, commands });
     assert!(handled_at(&with(POWER, change), "A4").is_some());
     assert!(handled_at(&played(POWER), "A4").is_none());
 }

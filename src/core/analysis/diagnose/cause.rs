@@ -83,10 +83,14 @@ pub enum Cause {
     DelayIgnored,
     /// The delay of a transactional message was ignored.
     DelayInTransaction,
+    /// The proxy refused a batch with a delay level.
+    DelayInBatch,
     /// The proxy replaced an arbitrary delay with a delay level.
     DelayRounded,
     /// A broker restarted with other delay levels.
     DelayLevelsChanged,
+    /// A message was stored below the saved progress of its delay level.
+    DelayProgressAhead { level: u8 },
     /// The clock of a node was changed.
     ClockSkew { party: Party },
     /// A delay exceeds the limit of the proxy or, if `by_proxy` is false, of the broker.
@@ -100,6 +104,10 @@ pub enum Cause {
     NoOffsetFile { client: ClientId },
     /// A broadcasting consumer dropped a message after a failed concurrent call.
     BroadcastNotRetried { client: ClientId },
+    /// An orderly broadcasting consumer was refused a queue's lock.
+    BroadcastLockRefused { client: ClientId },
+    /// Orderly broadcasting consumers never pull in this release.
+    BroadcastNeverLocked,
     /// One broadcasting consumer makes no progress, although another does.
     BroadcastConsumerStuck { client: ClientId },
 
@@ -146,9 +154,13 @@ impl Cause {
             Self::CallBlocksQueue { .. } => "call-blocks-queue",
             Self::RetriesBlockQueue { .. } => "retries-block-queue",
             Self::DelayIgnored => "delay-ignored",
+            Self::DelayInBatch => "delay-in-batch",
             Self::DelayInTransaction => "delay-in-transaction",
             Self::DelayRounded => "delay-rounded-to-level",
             Self::DelayLevelsChanged => "delay-levels-changed",
+            Self::DelayProgressAhead { .. } => "delay-progress-ahead",
+            Self::BroadcastLockRefused { .. } => "broadcast-lock-refused",
+            Self::BroadcastNeverLocked => "broadcast-never-locked",
             Self::ClockSkew { .. } => "clock-skew",
             Self::DelayAboveLimit { .. } => "delay-above-limit",
             Self::SameClientId { .. } => "same-client-id",

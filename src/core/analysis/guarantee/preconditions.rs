@@ -8,7 +8,7 @@ use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::{Blocking, Version};
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::protocol::command::{Command, GroupSetting, Selector, SendMode};
-use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
+use lockstep_sim::protocol::fact::{BrokerStop, Fact, StopKind};
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
@@ -300,7 +300,10 @@ fn stops(session: &Session, group: GroupId) -> Option<Missing> {
 fn losses(session: &Session, group: GroupId) -> Option<Missing> {
     let world = session.world();
     let power = |c: &Command| matches!(c, Command::StopBroker { how: BrokerStop::PowerLoss, .. });
-    if past(session).any(power) {
+    // The setting applies from a broker's start.
+    let starts = session.facts().iter().filter(|r| matches!(r.fact, Fact::BrokerStarted { .. }));
+    let mut starts = [0].into_iter().chain(starts.map(|record| record.at_ms));
+    if past(session).any(power) && !starts.all(|at_ms| world.shared.names.syncs_flush(at_ms)) {
         return Some(Missing::SyncFlush);
     }
     if past(session).any(|c| matches!(c, Command::SetDisk { .. })) {

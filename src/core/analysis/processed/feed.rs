@@ -182,6 +182,21 @@ impl Feed {
     }
 
     fn observe_positions(&mut self, world: &World, record: &FactRecord) {
+        // The first pull can move the start, and no commit shows that for a broadcasting consumer.
+        if let Fact::MessagesPulled { client, queue, offset, .. }
+        | Fact::PullHeld { client, queue, offset } = record.fact
+        {
+            if world.shared.names.broadcasts(client)
+                && !self.pulled.iter().any(|of| (of.0, of.1) == (client, queue))
+            {
+                self.reader(reader_of(world, client)).pass(
+                    record,
+                    queue,
+                    offset,
+                    Moved::Positioned,
+                );
+            }
+        }
         match record.fact {
             Fact::QueueAdded { client, queue, offset }
             | Fact::OffsetCorrected { client, queue, corrected: offset, .. } => {

@@ -197,16 +197,22 @@ fn aside(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Option<CopyLocati
     let is_it = |r: &Record| r.msg == msg && belongs(run, msg, group, r.real.0);
     for broker in &run.world.brokers {
         let levels = timers::levels(broker);
+        let bound_of =
+            |record: &Record| match run.world.shared.names.topics[record.real.0.index()].usage {
+                TopicUse::User => Bound::Queue,
+                TopicUse::DeadLetter(_) => Bound::DeadLetters,
+                _ => Bound::Retry,
+            };
+        if let Some(record) = broker.skipped_delays().find(|record| is_it(record)) {
+            let (level, bound) = (record.delay_level, bound_of(record));
+            return Some(CopyLocation::Stranded { broker: broker.id, level, levels, bound });
+        }
         for level in 1..=u8::MAX {
             let mut waiting = broker.waiting_under(level).enumerate();
             let Some((before, (record, due_ms))) = waiting.find(|(_, (r, _))| is_it(r)) else {
                 continue;
             };
-            let bound = match run.world.shared.names.topics[record.real.0.index()].usage {
-                TopicUse::User => Bound::Queue,
-                TopicUse::DeadLetter(_) => Bound::DeadLetters,
-                _ => Bound::Retry,
-            };
+            let bound = bound_of(record);
             if level > levels {
                 return Some(CopyLocation::Stranded { broker: broker.id, level, levels, bound });
             }

@@ -91,6 +91,7 @@ pub(crate) fn rule_of(run: &Run<'_>, reason: &Reason, group: Option<GroupId>) ->
         Reason::HalfOpen { .. } | Reason::NeverVisible { .. } => Rule::HalfMessage,
         Reason::Scheduled { bound: Bound::Round, .. } => Rule::LimitGoesRound,
         Reason::Scheduled { .. } => Rule::DelayLevel,
+        Reason::Stranded { level, levels, .. } if level <= levels => Rule::DelayLevel,
         Reason::Stranded { .. } => Rule::LevelTable,
         Reason::Wheel { .. } => Rule::TimerWheel,
         Reason::NoRoom { .. } | Reason::NotTaken { .. } => Rule::DiskFull,

@@ -28,6 +28,10 @@ const RETRY_LIMIT: u32 = 3;
 const LISTENER_ATTEMPTS: [u8; 2] = [3, 10];
 /// RocketMQ's default `retryMaxTimes`.
 const DEFAULT_RETRIES: u32 = 16;
+/// A release whose broadcasting consumers need no queue lock.
+const WITH_ORDERLY_BROADCASTING: Version = Version(5, 3, 3);
+/// A release that corrects the progress of delay levels at startup.
+const WITH_DELAY_CORRECTION: Version = Version(4, 9, 7);
 /// A release with a timer wheel that its proxy uses.
 const WITH_TIMERS: Version = Version(5, 3, 3);
 
@@ -43,6 +47,11 @@ fn constants(values: &[(&str, i64)]) -> Option<Change> {
 
 fn constant(kind: Kind, name: &str, value: i64) -> Candidate {
     kind.with([(value, constants(&[(name, value)]))])
+}
+
+fn sync_flush() -> Candidate {
+    let commands = vec![Property::FlushDiskType { is_sync: true }.command()];
+    Kind::SyncFlush.by([Some(Change::From { at_ms: 0, commands })])
 }
 
 fn upgrade(version: Version) -> Candidate {
@@ -111,7 +120,7 @@ impl Scope<'_> {
             Missing::FixedQueues(_) => Kind::DrainBeforeResize.as_advice(),
             Missing::FinerGroup(series) => Kind::FinerMessageGroups.by([self.finer_groups(series)]),
             Missing::NoDelay(_) => Kind::NoDelay.by([self.no_delays()]),
-            Missing::SyncFlush => Kind::SyncFlush.as_advice(),
+            Missing::SyncFlush => sync_flush(),
             Missing::Retention => {
                 let hours = 2 * self
                     .run
@@ -167,6 +176,10 @@ impl Scope<'_> {
                     Kind::OrderlyListener.by([self.orderly_listeners()]),
                 ]
             }
+            Cause::BroadcastLockRefused { .. } | Cause::BroadcastNeverLocked => {
+                vec![upgrade(WITH_ORDERLY_BROADCASTING)]
+            }
+            Cause::DelayProgressAhead { .. } => vec![upgrade(WITH_DELAY_CORRECTION), sync_flush()],
             Cause::NoAttempts { .. } => vec![self.retry_limit(DEFAULT_RETRIES)],
             Cause::RetriesExhausted { msg, attempts, .. } => self.for_dead_letter(msg, attempts),
             Cause::RetriesBlockQueue { .. } => vec![self.retry_limit(1)],
@@ -205,6 +218,7 @@ impl Scope<'_> {
             Cause::DelayIgnored => {
                 vec![Kind::DelayLevels.by([self.delay_levels()]), upgrade(WITH_TIMERS)]
             }
+            Cause::DelayInBatch => vec![Kind::SingleMessageSends.by([self.single_message_sends()])],
             Cause::DelayRounded => vec![upgrade(WITH_TIMERS)],
             Cause::DelayAboveLimit { by_proxy, limit_ms } => {
                 let delay_ms = self

@@ -3,13 +3,14 @@
 use lockstep_sim::base::ids::Party;
 use lockstep_sim::model::Version;
 use lockstep_sim::protocol::command::Command;
-use lockstep_sim::protocol::fact::{Fact, SendFailure};
+use lockstep_sim::protocol::fact::{BrokerStop, Fact, SendFailure};
+use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
 use super::{Attribution, Case, Cause, Problem, Symptom};
 use crate::measure::{Detail, SymptomKind, MIN_STALL_MS};
 use crate::problem::Held;
-use crate::status::ownership;
+use crate::status::{ownership, Reason};
 
 /// Source: proxy `SendMessageActivity.validateDelayTime`, `HookUtils.transformTimerMessage`.
 pub(super) fn above_limit(case: &Case<'_>) -> Option<Attribution> {
@@ -121,4 +122,36 @@ pub(super) fn broker_unavailable(case: &Case<'_>) -> Option<Attribution> {
     (waited_ms >= MIN_STALL_MS.min((time.1 - time.0) / 2)).then(|| {
         Attribution::problem(Symptom::StandsStill, problem, [period.fact]).ranked(waited_ms)
     })
+}
+
+/// The message was stored below the progress of its delay level, which a power loss had left ahead.
+pub(super) fn below_progress(case: &Case<'_>) -> Option<Attribution> {
+    let (Detail::Waiting(reason) | Detail::Unprocessed(reason)) = case.one.detail else {
+        return None;
+    };
+    let Reason::Stranded { broker, level, levels, .. } = reason else { return None };
+    let mut facts = case.history.facts.iter().rev();
+    let (scheduled, _) = facts.find(|(_, fact)| matches!(fact, Fact::MessageScheduled { .. }))?;
+    let lost = Fact::BrokerStopped { broker, how: BrokerStop::PowerLoss };
+    let (stop, _) = case.observer.incidents(0, *scheduled).rfind(|(_, fact)| *fact == lost)?;
+    (level <= levels)
+        .then(|| Attribution::of(Cause::DelayProgressAhead { level }, [stop, *scheduled]))
+}
+
+/// The proxy refused the message's batch without forwarding it, which it does only for a delay level.
+/// Source: `MessageBatch.generateFromList`.
+pub(super) fn in_batch(case: &Case<'_>) -> Option<Attribution> {
+    let Detail::Refused(SendFailure::Grpc(GrpcCode::InternalServerError)) = case.one.detail else {
+        return None;
+    };
+    let run = &case.observer.run;
+    let (label, message) =
+        (run.world.shared.label(case.one.msg), run.world.shared.message(case.one.msg));
+    let is_batched = run.journal.iter().any(|(_, command)| {
+        matches!(command, Command::Pop(PopCommand::SendTogether { messages, .. })
+            if messages.len() > 1 && messages.iter().any(|one| one.label == label))
+    });
+    let is_forwarded = case.history.find(|fact| matches!(fact, Fact::SendStarted { .. })).is_some();
+    let is_delayed = message.delay_level > 0 || message.timer_delay_ms > 0;
+    (is_batched && is_delayed && !is_forwarded).then(|| Attribution::of(Cause::DelayInBatch, []))
 }

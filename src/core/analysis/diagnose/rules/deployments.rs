@@ -2,7 +2,9 @@
 //! subscriptions and broadcasting.
 
 use lockstep_sim::base::ids::{ClientId, GroupId};
-use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::base::listener::ListenerKind;
+use lockstep_sim::model::Version;
+use lockstep_sim::protocol::fact::{Fact, PullPause};
 
 use super::{Attribution, Case, Cause, Problem, Symptom};
 use crate::guarantee::Missing;
@@ -69,6 +71,49 @@ pub(super) fn mixed_client_types(case: &Case<'_>) -> Option<Attribution> {
     Some(Attribution::problem(Symptom::TwoOwners, problem, [first.start, second.start]))
 }
 
+/// Before 5.3.2, orderly consumers depend on queue locks also in broadcasting mode.
+pub(super) fn broadcasting_lock(case: &Case<'_>) -> Option<Attribution> {
+    let (observer, group) = (case.observer, case.one.group?);
+    let shared = &observer.run.world.shared;
+    let is_affected = shared.model.version < Version(5, 3, 2)
+        && shared.names.group_broadcasts(group)
+        && shared.group(group).listener == ListenerKind::Orderly;
+    let (stored, queue, _) = case.history.first_copy().filter(|_| is_affected)?;
+    let is_own = |client: ClientId| {
+        let consumer = observer.broadcast_consumer(client);
+        consumer.is_some() && case.one.consumer.is_none_or(|own| consumer == Some(own))
+    };
+    if case.history.calls.iter().any(|call| is_own(call.client)) {
+        return None;
+    }
+    let facts = || observer.facts(0, u32::MAX);
+    if shared.model.version < Version(4, 9, 5) {
+        let (paused, _) = facts().find(|(_, fact)| {
+            matches!(*fact, Fact::PullPostponed { client, queue: of, reason: PullPause::NotLocked } if of == queue && observer.group_of(client) == group)
+        })?;
+        return Some(Attribution::of(Cause::BroadcastNeverLocked, [paused]));
+    }
+    // The consumer's last refusal before the message, unless it got the lock after that.
+    let mut refused = None;
+    for (index, fact) in facts().take_while(|(index, _)| *index < stored) {
+        match fact {
+            Fact::LockRefused { group: by, client, queue: of, .. }
+                if (by, of) == (group, queue) && is_own(client) =>
+            {
+                refused = Some((index, client))
+            }
+            Fact::LockGranted { group: by, client, queue: of, .. }
+                if (by, of) == (group, queue) && is_own(client) =>
+            {
+                refused = None
+            }
+            _ => {}
+        }
+    }
+    let (index, client) = refused?;
+    Some(Attribution::of(Cause::BroadcastLockRefused { client }, [index]))
+}
+
 pub(super) fn broadcasting(case: &Case<'_>) -> Option<Attribution> {
     let (observer, consumer) = (case.observer, case.one.consumer?);
     let is_own = |client: ClientId| observer.broadcast_consumer(client) == Some(consumer);
@@ -92,13 +137,12 @@ pub(super) fn broadcasting(case: &Case<'_>) -> Option<Attribution> {
     let (stored, queue, offset) = case.history.first_copy()?;
     let positions =
         observer.run.ledger.newest_in(Category::Position(queue), observer.run.facts.len());
-    let skips = positions.take_while(|index| *index > stored).filter_map(|index| {
-        match observer.fact(index) {
-            Fact::QueueAdded { client, offset: from, .. } if is_own(client) && from > offset => {
-                Some((index, client))
-            }
-            _ => None,
+    let skips = positions.filter_map(|index| match observer.fact(index) {
+        Fact::QueueAdded { client, .. } if is_own(client) => {
+            let (read, from) = skipped::first_read(&observer.run, index)?;
+            (read > stored && from > offset.into()).then_some((index, client))
         }
+        _ => None,
     });
     let (added, client) = skips.last()?;
     Some(match client == consumer {
