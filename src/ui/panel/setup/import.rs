@@ -24,6 +24,9 @@ pub(super) struct ImportInput {
     answers: Vec<(String, String)>,
 }
 
+/// Applies an edit to the input.
+type Change = Rc<dyn Fn(&dyn Fn(&mut ImportInput))>;
+
 impl ImportInput {
     /// Iterates over the texts with their names.
     fn texts(&self, locale: Locale) -> impl Iterator<Item = (&str, &str)> {
@@ -55,7 +58,7 @@ pub(super) fn ImportDialog(Props { locale, given, onchange, onopen }: &Props) ->
     // Several files finish loading between two renders.
     let latest = use_mut_ref(ImportInput::default);
     latest.replace(given.clone());
-    let change: Rc<dyn Fn(&dyn Fn(&mut ImportInput))> = {
+    let change: Change = {
         let onchange = onchange.clone();
         Rc::new(move |edit| {
             edit(&mut latest.borrow_mut());
