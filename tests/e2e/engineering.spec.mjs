@@ -126,6 +126,7 @@ task('7: two consumers share a client ID, and then broadcast', async (page, user
   await user.traffic();
   await user.results();
   await expect(page.getByTestId('finding').filter({ hasText: 'host@app' }).first()).toContainText(/client ID/i);
+  await user.press(button(page.locator('.header'), 'Setup'));
   await user.choose('Message model', 'broadcasting');
   await user.apply();
   await expect(page.getByTestId('results').getByRole('button', { name: /billing.*c[12]|c[12].*billing/ })).toHaveCount(2);

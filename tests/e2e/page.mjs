@@ -52,6 +52,8 @@ export const runUntil = (page, wanted) =>
         if (wanted(now)) return true;
         const run = page.locator('.question-foot button');
         if (now.playing) return false;
+        // The caption follows the stop by a frame.
+        await frames(page, 2);
         // Where the panel is closed, playing on passes the question over.
         if (await page.getByTestId('to-question').isVisible()) await page.getByTestId('play').click();
         else if ((await run.count()) > 0) await run.click();
