@@ -281,6 +281,9 @@ test('what is shared of a changed lesson is that lesson, changed', { tag: '@slow
   await page.goto('about:blank');
   await page.goto(link);
   await expect(page.locator('.scenario-title')).toHaveText('5.5 Two message groups sharing a queue (edited)');
+  // The link keeps the tab in which the change was made.
+  await expect(page.locator('#tab-scenario')).toHaveAttribute('aria-selected', 'true');
+  await page.locator('#tab-lesson').click();
   await page.getByTestId('back-to-lesson').click();
   await until(page, (now) => now.scenario === '05-5-neighbour-pays');
 });

@@ -315,3 +315,10 @@ fn power_loss_is_fixed_by_a_synchronous_flush_that_is_measured() {
     let (fixed, report) = diagnosed(&format!("set flushDiskType SYNC_FLUSH\n{text}"));
     assert!(fixed.summary.total().lost == 0 && !report.contains("FLUSH"), "{report}");
 }
+
+#[test]
+fn wait_behind_a_failing_message_is_not_blamed_on_the_missing_renewal() {
+    let (diagnosis, report) = diagnosed(&case("behind-a-failure-in-the-batch"));
+    assert!(!codes(&diagnosis).contains(&"invisible-time-not-renewed"), "{report}");
+    assert!(report.contains("An earlier message, A2, failed"), "{report}");
+}

@@ -106,8 +106,9 @@ impl Case<'_> {
             _ => None,
         });
         let is_running = |call: &Call| {
+            // A call that starts at that time belongs to the next delivery.
             call.client == client
-                && (observer.at_ms(call.start)..=observer.end_ms(call.end)).contains(&at_ms)
+                && (observer.at_ms(call.start) + 1..=observer.end_ms(call.end)).contains(&at_ms)
         };
         batch.any(|msg| observer.history(msg, history.group).calls.iter().any(is_running))
             || self.context.saturation(client, (at_ms - 1, at_ms)).0 > 0
