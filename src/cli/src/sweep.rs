@@ -76,13 +76,18 @@ pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult 
 /// Makes all runs, on all cores, and calls `done` after each one.
 fn trials(sweep: &Sweep, done: &(dyn Fn() + Sync)) -> Vec<Trial> {
     let (next, (sender, receiver)) = (AtomicU32::new(0), mpsc::channel());
-    threads::on_threads(threads::available().min(sweep.trial_count() as usize), &|| loop {
+    let run_next = || {
         let number = next.fetch_add(1, Relaxed);
-        let Some(trial) = sweep.trial(number) else { return };
+        let trial = sweep.trial(number)?;
+        let is_cut_short = trial.is_cut_short;
         // The receiver outlives the threads.
         let _ = sender.send((number, trial));
         done();
-    });
+        Some(is_cut_short)
+    };
+    // A run that reaches a limit needs over a gigabyte, so the others then run one at a time.
+    let cores = if run_next() == Some(true) { 1 } else { threads::available() };
+    threads::on_threads(cores.min(sweep.trial_count() as usize), &|| while run_next().is_some() {});
     let mut trials: Vec<_> = receiver.try_iter().collect();
     trials.sort_by_key(|(number, _)| *number);
     trials.into_iter().map(|(_, trial)| trial).collect()
