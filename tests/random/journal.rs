@@ -8,7 +8,7 @@ use lockstep_sim::protocol::command::{
 };
 use lockstep_sim::protocol::fact::{Decision, StopKind};
 use lockstep_sim::protocol::pop::{Backoff, GrpcKind, PopCommand, PopSetting, SimpleMode};
-use lockstep_sim::protocol::property::Property;
+use lockstep_sim::protocol::property::{Property, PropertyKind};
 use lockstep_sim::rules::message_type::TopicType;
 
 use super::plan::{counts_batches, Fault, Hand, Kind, Plan, Stack, Team, FAULTS_END_MS, SERIES};
@@ -85,7 +85,9 @@ fn declare(plan: &Plan) -> Vec<Command> {
         list.push(Command::AddBroker { name: own(BROKERS[1]) });
     }
     if plan.sync_flush {
-        list.push(Property::FlushDiskType { is_sync: true }.command());
+        list.push(
+            Property::BrokerSetting { kind: PropertyKind::FlushDiskType, value: 1 }.command(),
+        );
     }
     if plan.small_segments {
         list.push(Command::SetConstant { name: own("mappedFileSizeCommitLog"), value: 2_048 });

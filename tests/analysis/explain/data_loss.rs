@@ -7,7 +7,7 @@ use lockstep_analysis::guarantee::Missing;
 use lockstep_sim::monitor::guarantee::Guarantee;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
-use lockstep_sim::protocol::property::Property;
+use lockstep_sim::protocol::property::{Property, PropertyKind};
 
 use crate::helpers::{
     at, commands, find, findings, handled_at, has_cause, now, offered, played, reason_at, with,
@@ -55,7 +55,8 @@ fn skip_after_a_loss_is_not_diagnosed_as_a_late_start() {
     let late = |f: &Finding| matches!(f.problem, Problem::BeginsBehind { .. });
     assert!(!findings(POWER).iter().any(late));
     let [change] = &one.repair[..] else { panic!("{:?}", one.repair) };
-    let commands = vec![Property::FlushDiskType { is_sync: true }.command()];
+    let commands =
+        vec![Property::BrokerSetting { kind: PropertyKind::FlushDiskType, value: 1 }.command()];
     assert_eq!(*change, Change::From { at_ms: 0, commands });
     assert!(handled_at(&with(POWER, change), "A4").is_some());
     assert!(handled_at(&played(POWER), "A4").is_none());

@@ -10,6 +10,7 @@ pub mod ids;
 pub mod listener;
 #[doc(hidden)]
 pub mod rng;
+pub(crate) mod sparse;
 pub(crate) mod time;
 pub(crate) mod token_table;
 pub(crate) mod work;

@@ -5,6 +5,7 @@ mod constants;
 mod names;
 mod overrides;
 mod releases;
+pub(crate) mod replication;
 
 pub use constants::{Model, CONSTANTS};
 pub use overrides::{Constant, NotSet, Unit, ALIASES, CONSTANT_MAX, THREAD_MAX};

@@ -162,6 +162,27 @@ impl Model {
         self.version < Version(4, 8, 0)
     }
 
+    /// Whether a starting broker limits each delay level's progress to the end of its queue
+    /// (`ScheduleMessageService.correctDelayOffset`).
+    pub(crate) fn corrects_delay_offsets(&self) -> bool {
+        self.version >= Version(4, 9, 2)
+    }
+
+    /// Whether a dead-letter topic is created with read permission (`SendMessageProcessor`).
+    pub(crate) fn creates_readable_dead_letter_topics(&self) -> bool {
+        self.version >= Version(4, 9, 2)
+    }
+
+    /// Whether a rebalance records the lock that it took. Otherwise only the next renewal does.
+    pub fn rebalance_records_locks(&self) -> bool {
+        self.version >= Version(4, 9, 5)
+    }
+
+    /// Whether an orderly consumer needs a queue's lock to start in broadcasting mode too.
+    pub fn locks_when_broadcasting(&self) -> bool {
+        self.version < Version(5, 3, 2)
+    }
+
     /// Whether a task separate from the cleaner checks for a full disk
     /// (`DefaultMessageStore.addScheduleTask`).
     pub(crate) fn has_disk_check_task(&self) -> bool {

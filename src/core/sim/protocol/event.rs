@@ -372,6 +372,15 @@ impl Packet {
         }
     }
 
+    /// For a send to a broker, returns its header, its messages and their queue.
+    pub(crate) fn sent_messages(&self) -> Option<(Rpc, &[MsgId], MessageQueue)> {
+        match self {
+            Self::Send { rpc, msg, queue } => Some((*rpc, std::slice::from_ref(msg), *queue)),
+            Self::Pop(PopPacket::SendBatch { rpc, msgs, queue }) => Some((*rpc, msgs, *queue)),
+            _ => None,
+        }
+    }
+
     /// For a response, returns the id and kind of its request.
     pub fn answered(&self) -> Option<(u32, RequestKind)> {
         match self {

@@ -1,6 +1,7 @@
 //! Data exchanged in a run: commands, packets, timers and facts.
 
 pub mod command;
+pub mod detail;
 pub mod distribution;
 #[doc(hidden)]
 pub mod event;

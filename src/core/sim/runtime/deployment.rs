@@ -1,4 +1,4 @@
-//! The properties of consumers and brokers: how they are deployed and how listeners behave.
+//! The properties of consumers: how they are deployed and how listeners behave.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash, Hasher};
@@ -28,8 +28,6 @@ pub(crate) struct Deployment {
     broadcasting: BTreeSet<String>,
     idempotent_since: BTreeMap<String, Ms>,
     listeners: BTreeMap<String, ListenerOptions>,
-    /// Whether `flushDiskType` is `SYNC_FLUSH`, by the time at which it was set.
-    sync_flush: BTreeMap<Ms, bool>,
     started: BTreeMap<ClientId, Started>,
     first_with_id: BTreeMap<(GroupId, String), ClientId>,
 }
@@ -42,7 +40,6 @@ impl Hash for Deployment {
         self.broadcasting.iter().for_each(|group| group.hash(state));
         self.idempotent_since.iter().for_each(|entry| entry.hash(state));
         self.listeners.iter().for_each(|entry| entry.hash(state));
-        self.sync_flush.iter().for_each(|entry| entry.hash(state));
         self.started.iter().for_each(|entry| entry.hash(state));
     }
 }
@@ -73,13 +70,10 @@ impl Names {
             Property::NextDelayLevel { group, level } => {
                 all.listeners.entry(group).or_default().next_delay_level = level;
             }
-            Property::FlushDiskType { is_sync } => drop(all.sync_flush.insert(now_ms, is_sync)),
+            Property::BrokerSetting { kind, value } => self.set_broker_setting(kind, value, now_ms),
+            // These change a node, not a name table.
+            Property::Slave { .. } | Property::DiskLost { .. } => {}
         }
-    }
-
-    /// Whether a broker that starts at this time has `flushDiskType=SYNC_FLUSH`.
-    pub fn syncs_flush(&self, started_ms: Ms) -> bool {
-        self.deployment.sync_flush.range(..=started_ms).next_back().is_some_and(|(_, sync)| *sync)
     }
 
     /// Returns the current options of a group's listeners.

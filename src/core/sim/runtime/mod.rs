@@ -10,4 +10,5 @@ pub mod name_server;
 pub mod names;
 #[doc(hidden)]
 pub mod net;
+pub mod replicas;
 pub mod shared;

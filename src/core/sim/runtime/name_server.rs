@@ -31,7 +31,7 @@ pub type OrderConf = Rc<[(BrokerId, u16)]>;
 /// A route as a client reads it (`TopicRouteData`). A difference in any field counts as a change.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Route {
-    /// Brokers in it, by name.
+    /// Masters in it, by name.
     pub brokers: Vec<BrokerId>,
     /// `readQueueNums` of each broker.
     pub read_queues: u16,
@@ -101,6 +101,25 @@ impl NameServer {
         self.brokers.get(broker.index()).is_some_and(|known| known.listed)
     }
 
+    /// Returns the time at which a broker entered the routes.
+    pub(crate) fn since_ms(&self, broker: BrokerId) -> Ms {
+        self.brokers.get(broker.index()).map_or(0, |known| known.since_ms)
+    }
+
+    /// Whether any master or slave is in the routes.
+    pub(crate) fn lists_any(&self) -> bool {
+        self.brokers.iter().any(|known| known.listed)
+    }
+
+    /// Returns the queues that a classic consumer finds in a topic's route. A slave keeps its
+    /// master's queues in it.
+    pub(crate) fn read_list(&self, names: &Names, topic: TopicId) -> Vec<MessageQueue> {
+        let mut brokers = names.brokers_by_name();
+        brokers.retain(|master| names.replicas_of(*master).any(|replica| self.lists(replica)));
+        let read_queues = names.topics[topic.index()].read_queues;
+        Route { brokers, read_queues, write_queues: 0, order: None }.read_list(topic)
+    }
+
     /// Returns the time of the scan that removes a broker which stops registering now: the first
     /// scan more than the expiry time after its last registration. Source:
     /// `RouteInfoManager.scanNotActiveBroker`.
@@ -137,7 +156,7 @@ impl NameServer {
         let mut brokers = names.brokers_by_name();
         brokers.retain(|broker| self.lists(*broker));
         let of = &names.topics[topic.index()];
-        let conf = self.order_confs.get(&topic).filter(|_| !brokers.is_empty());
+        let conf = self.order_confs.get(&topic).filter(|_| self.lists_any());
         let order = conf.cloned();
         Route { brokers, read_queues: of.read_queues, write_queues: of.write_queues, order }
     }
@@ -151,7 +170,7 @@ pub fn parse_order_conf(names: &Names, text: &str) -> Result<OrderConf, String> 
     let part = |part: &str| {
         let (name, count) = part.split_once(':')?;
         let count = count.trim().parse::<u16>().ok().filter(|n| *n <= 1_024)?;
-        Some((names.broker(name.trim())?, count))
+        Some((names.broker(name.trim()).filter(|broker| !names.is_slave(*broker))?, count))
     };
     text.split(';').filter(|p| !p.is_empty()).map(|p| part(p).ok_or_else(|| p.to_owned())).collect()
 }

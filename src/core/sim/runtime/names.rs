@@ -10,6 +10,7 @@ use crate::base::ids::{
     TopicId,
 };
 use crate::base::listener::{ListenerKind, Outcome};
+use crate::base::sparse::Sparse;
 use crate::base::work;
 use crate::model::Model;
 use crate::protocol::command::{FromWhere, GroupSetting};
@@ -19,6 +20,7 @@ use crate::protocol::pop::{PopAttributes, PopSetting};
 use crate::rules::message_type::TopicType;
 use crate::rules::routing::java_hash;
 use crate::runtime::deployment::Deployment;
+use crate::runtime::replicas::Replicas;
 
 /// The purpose of a topic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -194,7 +196,7 @@ pub struct Names {
     pub own_keys: BTreeMap<String, (u16, Outcome)>,
     /// Keys; number 0 is "none".
     pub keys: Vec<String>,
-    /// Broker names.
+    /// Broker names, those of slaves included.
     pub brokers: Vec<String>,
     /// Proxy names.
     pub proxies: Vec<String>,
@@ -204,6 +206,7 @@ pub struct Names {
     pub clients: Vec<String>,
     /// Client IDs, allocation strategies and message models.
     pub(super) deployment: Deployment,
+    pub(super) replicas: Sparse<Replicas>,
 }
 
 /// The schedule topic's id.
@@ -253,6 +256,7 @@ impl Default for Names {
             producers: Vec::new(),
             clients: Vec::new(),
             deployment: Deployment::default(),
+            replicas: Sparse::default(),
         }
     }
 }
@@ -298,9 +302,9 @@ impl Names {
         self.brokers.iter().position(|b| b == name).map(|i| BrokerId(i as u8))
     }
 
-    /// All brokers, in the order in which routes list them.
+    /// All masters, in the order in which routes list them.
     pub fn brokers_by_name(&self) -> Vec<BrokerId> {
-        let mut brokers: Vec<BrokerId> = (0..self.brokers.len() as u8).map(BrokerId).collect();
+        let mut brokers: Vec<BrokerId> = self.masters().collect();
         brokers.order_by_key(|broker| &self.brokers[broker.index()]);
         brokers
     }
@@ -456,17 +460,14 @@ impl Names {
 
     /// Number of queues that may be written, over all brokers.
     pub fn write_queue_count(&self, topic: TopicId) -> usize {
-        usize::from(self.topics[topic.index()].write_queues) * self.brokers.len()
+        usize::from(self.topics[topic.index()].write_queues) * self.master_count()
     }
 
     /// Queues of a topic that may be read, sorted.
     pub fn read_queues(&self, topic: TopicId) -> Vec<MessageQueue> {
         let ids = 0..self.topics[topic.index()].read_queues;
-        (0..self.brokers.len() as u8)
-            .flat_map(|b| {
-                ids.clone().map(move |id| MessageQueue { topic, broker: BrokerId(b), id })
-            })
-            .collect()
+        let of = |broker| ids.clone().map(move |id| MessageQueue { topic, broker, id });
+        self.masters().flat_map(of).collect()
     }
 }
 

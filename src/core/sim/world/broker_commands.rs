@@ -5,6 +5,8 @@ use std::rc::Rc;
 use super::commands::{in_range, unknown, Applied};
 use super::World;
 use crate::base::ids::{BrokerId, Ms, Party, ProxyId};
+use crate::base::time::next_tick;
+use crate::model::replication::NOT_ACTIVE_MS;
 use crate::nodes::broker::Broker;
 use crate::nodes::consumer::process::Process;
 use crate::protocol::command::{Command, Refusal, Unfit};
@@ -20,7 +22,7 @@ pub const MAX_BROKERS: usize = 16;
 impl World {
     pub(super) fn apply_broker(&mut self, command: &Command) -> Applied {
         match command {
-            Command::AddBroker { name } => self.add_broker(name),
+            Command::AddBroker { name } => self.add_broker(name, None).map(drop),
             Command::StopBroker { broker, how } => self.stop_broker(broker.as_deref(), *how),
             Command::StartBroker { broker } => self.start_broker(broker.as_deref()),
             Command::SetOrderConf { topic, conf } => {
@@ -33,9 +35,10 @@ impl World {
             }
             Command::SetDisk { broker, used_percent } => {
                 in_range("disk use", i64::from(*used_percent), 0, 100)?;
-                let only = broker.as_deref().map(|name| self.broker(Some(name))).transpose()?;
+                let only = broker.as_deref().map(|name| self.master(Some(name))).transpose()?;
                 for broker in &mut self.brokers {
-                    if only.is_none_or(|only| only == broker.id) {
+                    let is_master = !self.shared.names.is_slave(broker.id);
+                    if is_master && only.is_none_or(|only| only == broker.id) {
                         let broker = Rc::make_mut(broker);
                         broker.disk_used_percent = *used_percent;
                         broker.schedule_clean(&mut self.shared);
@@ -54,13 +57,22 @@ impl World {
         self.shared.names.broker(name).ok_or_else(|| unknown("broker", name))
     }
 
-    fn add_broker(&mut self, name: &str) -> Applied {
+    /// Adds a master, or a slave of one.
+    pub(super) fn add_broker(
+        &mut self,
+        name: &str,
+        master: Option<BrokerId>,
+    ) -> Result<BrokerId, Refusal> {
         self.check_party_name_free(name)?;
         if self.brokers.len() >= MAX_BROKERS {
             return Err(Refusal::LimitReached { limit: "MAX_BROKERS" });
         }
         let id = BrokerId(self.brokers.len() as u8);
-        Rc::make_mut(&mut self.shared.names).brokers.push(name.to_owned());
+        let names = Rc::make_mut(&mut self.shared.names);
+        names.brokers.push(name.to_owned());
+        if let Some(master) = master {
+            names.add_slave(id, master);
+        }
         let mut broker = Broker::new(id, self.shared.now_ms);
         if let Some(first) = self.brokers.first() {
             broker.configured_table = first.configured_table.clone();
@@ -70,19 +82,19 @@ impl World {
         self.brokers.push(Rc::new(broker));
         self.shared.fact(Fact::BrokerStarted { broker: id });
         self.list(id);
-        Ok(())
+        Ok(id)
     }
 
-    fn stop_broker(&mut self, name: Option<&str>, how: BrokerStop) -> Applied {
+    pub(super) fn stop_broker(&mut self, name: Option<&str>, how: BrokerStop) -> Applied {
         let id = self.broker(name)?;
-        let broker = &mut self.brokers[id.index()];
-        if !broker.up {
+        if !self.brokers[id.index()].up {
             return Err(Refusal::WrongState {
                 name: self.shared.names.brokers[id.index()].clone(),
                 is: Unfit::Down,
             });
         }
-        Rc::make_mut(broker).stop(&mut self.shared, how);
+        let kept = self.prepare_stop(id, how);
+        Rc::make_mut(&mut self.brokers[id.index()]).stop(&mut self.shared, how, kept);
         self.break_connections(id, how);
         if let Some(proxy) = self.local_proxy(id).filter(|proxy| self.proxies[proxy.index()].up) {
             self.stop_proxy(proxy, how != BrokerStop::PowerLoss);
@@ -91,30 +103,43 @@ impl World {
             BrokerStop::Clean => self.unlist(id, RouteLoss::Unregistered),
             BrokerStop::Crash => self.unlist(id, RouteLoss::ConnectionClosed),
             BrokerStop::PowerLoss => {
-                let Self { shared, brokers, .. } = self;
-                let at_ms = shared.name_server.expiry_ms(&shared.model, id, shared.now_ms);
-                Rc::make_mut(&mut brokers[id.index()]).route_expiry_ms = Some(at_ms);
-                shared.at(at_ms, Event::Broker(id, BrokerTimer::RouteExpiry));
+                let at_ms = self.route_expiry_ms(id);
+                Rc::make_mut(&mut self.brokers[id.index()]).route_expiry_ms = Some(at_ms);
+                self.shared.at(at_ms, Event::Broker(id, BrokerTimer::RouteExpiry));
             }
         }
         Ok(())
     }
 
+    /// Returns the time at which the name server removes a broker that falls silent now. With
+    /// `enableSlaveActingMaster`, brokers send a heartbeat every second.
+    fn route_expiry_ms(&self, id: BrokerId) -> Ms {
+        let (shared, model) = (&self.shared, &self.shared.model);
+        if !self.brokers[id.index()].replica_config(shared).slave_acts_as_master {
+            return shared.name_server.expiry_ms(model, id, shared.now_ms);
+        }
+        let (first_ms, period_ms) =
+            (model.scan_not_active_broker_initial_ms, model.scan_not_active_broker_interval_ms);
+        next_tick(first_ms, period_ms, shared.now_ms + NOT_ACTIVE_MS)
+    }
+
     fn start_broker(&mut self, name: Option<&str>) -> Applied {
         let id = self.broker(name)?;
-        let broker = &mut self.brokers[id.index()];
-        if broker.up {
+        if self.brokers[id.index()].up {
             return Err(Refusal::WrongState {
                 name: self.shared.names.brokers[id.index()].clone(),
                 is: Unfit::Up,
             });
         }
-        Rc::make_mut(broker).start(&mut self.shared);
+        self.prepare_start(id);
+        Rc::make_mut(&mut self.brokers[id.index()]).start(&mut self.shared);
+        self.rejoin(id);
         self.shared.net.set_gone(Party::Broker(id), None);
         if let Some(proxy) = self.local_proxy(id).filter(|proxy| !self.proxies[proxy.index()].up) {
             self.start_proxy(proxy);
         }
         self.list(id);
+        self.end_acting(id);
         let now_ms = self.shared.now_ms;
         for producer in self.producers.iter_mut().filter(|p| p.connections.is_half_open(id)) {
             Rc::make_mut(producer).connections.back(id, now_ms);
@@ -143,10 +168,11 @@ impl World {
         }
     }
 
-    /// In local mode the n-th proxy runs inside the n-th broker, and dies and starts with it.
+    /// In local mode the n-th proxy runs inside the n-th master, and dies and starts with it.
     fn local_proxy(&self, broker: BrokerId) -> Option<ProxyId> {
-        let id = ProxyId(broker.0);
-        (self.shared.model.proxy_local == 1 && id.index() < self.proxies.len()).then_some(id)
+        let place = self.shared.names.masters().position(|master| master == broker)?;
+        (self.shared.model.proxy_local == 1 && place < self.proxies.len())
+            .then_some(ProxyId(place as u8))
     }
 
     /// Removes a broker whose registration has expired, unless it has restarted.

@@ -72,9 +72,7 @@ impl World {
 
     fn try_apply(&mut self, command: &Command) -> Applied {
         if let Some(property) = Property::of(command) {
-            let now_ms = self.now_ms();
-            Rc::make_mut(&mut self.shared.names).set_property(property, now_ms);
-            return Ok(());
+            return self.set_property(property);
         }
         match command {
             Command::CreateTopic { name, kind, read_queues, write_queues } => {
@@ -338,8 +336,8 @@ impl World {
         let kind = TopicType::Normal;
         let retry = self.add_topic(&format!("%RETRY%{name}"), kind, 1, 1, TopicUse::Retry(id))?;
         // Before 4.9.2 the topic is created with `PERM_WRITE` only, so no route lists a read queue
-        // until `updateTopic` sets the permission. Source: `SendMessageProcessor`.
-        let read = u16::from(self.shared.model.version >= Version(4, 9, 2));
+        // until `updateTopic` sets the permission.
+        let read = u16::from(self.shared.model.creates_readable_dead_letter_topics());
         let dead =
             self.add_topic(&format!("%DLQ%{name}"), kind, read, 1, TopicUse::DeadLetter(id))?;
         resolved.push(Subscribed { topic: retry, tags: Vec::new() });

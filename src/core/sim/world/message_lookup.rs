@@ -16,7 +16,7 @@ impl World {
             return Vec::new();
         };
         let mut found = Vec::new();
-        for broker in self.brokers.iter().filter(|broker| broker.up) {
+        for broker in self.masters().filter(|broker| broker.up) {
             for (_, record) in broker.store.records().filter(|(_, r)| r.topic == topic) {
                 if usize::from(self.shared.message(record.msg).key) == key {
                     let queue = MessageQueue { topic, broker: broker.id, id: record.queue };

@@ -8,6 +8,7 @@ mod members;
 mod message_lookup;
 mod offset_reset;
 mod pop_commands;
+mod replication;
 pub mod subject;
 
 use std::hash::{Hash, Hasher};
@@ -15,6 +16,7 @@ use std::rc::Rc;
 
 use crate::base::hash::StableHasher;
 use crate::base::ids::{BrokerId, ClientId, Ms, Party, ProxyId};
+use crate::base::sparse::Sparse;
 use crate::base::MAP_ENTRY_BYTES;
 use crate::model::Model;
 use crate::nodes::broker::Broker;
@@ -32,7 +34,7 @@ use crate::runtime::shared::Shared;
 pub struct World {
     /// Clock, agenda, network, names.
     pub shared: Shared,
-    /// Brokers by id.
+    /// Brokers by id, slaves included; see [`World::masters`].
     pub brokers: Vec<Rc<Broker>>,
     /// Consumer processes by id, ended ones included.
     pub clients: Vec<Process>,
@@ -40,6 +42,7 @@ pub struct World {
     pub proxies: Vec<Rc<Proxy>>,
     /// Producer processes by id.
     pub producers: Vec<Rc<Producer>>,
+    replication: Sparse<replication::Replication>,
     events: u32,
     /// Time of the last event.
     event_ms: Ms,
@@ -59,6 +62,7 @@ impl World {
             clients: Vec::new(),
             proxies: vec![Rc::new(Proxy::new(ProxyId(0), 0))],
             producers: Vec::new(),
+            replication: Sparse::default(),
             events: 0,
             event_ms: 0,
             chain: StableHasher::of(&seed),
@@ -109,6 +113,7 @@ impl World {
         let name_count = names.series.len() + names.keys.len() + names.clients.len();
         self.shared.agenda.clone_bytes()
             + self.shared.messages.clone_bytes()
+            + self.replication.clone_bytes()
             + name_count * MAP_ENTRY_BYTES
             + self.brokers.iter().map(|broker| broker.clone_bytes()).sum::<usize>()
             + self.proxies.iter().map(|proxy| proxy.clone_bytes()).sum::<usize>()
@@ -131,7 +136,13 @@ impl World {
     pub fn step(&mut self, journal: &[(Ms, Command)]) -> bool {
         let Some(entry) = self.shared.agenda.pop() else { return false };
         self.begin_event(entry.at_ms);
-        self.dispatch(entry.event, journal);
+        if self.replication.is_used {
+            let detail = self.detail_of(&entry.event);
+            self.dispatch(entry.event, journal);
+            self.record_detail(detail);
+        } else {
+            self.dispatch(entry.event, journal);
+        }
         self.end_event();
         true
     }
@@ -172,6 +183,9 @@ impl World {
     }
 
     fn end_event(&mut self) {
+        if self.replication.is_used {
+            self.replicate();
+        }
         let mut hasher = StableHasher::from(self.chain);
         self.shared.now_ms.hash(&mut hasher);
         for fact in &self.shared.facts {
@@ -279,7 +293,9 @@ impl World {
         match to {
             Party::Broker(id) => {
                 let Some(broker) = self.brokers.get_mut(id.index()) else { return };
-                if broker.up {
+                if broker.up && self.replication.is_used {
+                    self.arrive_at_replica(id, from, packet);
+                } else if broker.up {
                     Rc::make_mut(broker).on_packet(&mut self.shared, from, packet);
                 } else if !matches!(packet, Packet::Closed { .. }) {
                     self.lose(from, to, &packet);

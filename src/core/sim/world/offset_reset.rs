@@ -47,8 +47,8 @@ impl World {
             return Err(Refusal::OutOfRange { what, value: i64::from(id), min: 0, max });
         }
         let brokers: Vec<BrokerId> = match (broker.as_deref(), queue) {
-            (None, None) => self.brokers.iter().filter(|b| b.up).map(|b| b.id).collect(),
-            (name, _) => vec![self.broker(name)?],
+            (None, None) => self.masters().filter(|b| b.up).map(|b| b.id).collect(),
+            (name, _) => vec![self.master(name)?],
         };
         let down = brokers.iter().find(|id| !self.brokers[id.index()].up);
         if let Some(down) = down.or(brokers.is_empty().then_some(&BrokerId(0))) {

@@ -124,7 +124,7 @@ impl Broker {
     /// Schedules the run of a level's task that will find its head due.
     pub(super) fn arm_level(&mut self, shared: &mut Shared, level: u8) {
         let Some(head_due_ms) = self.head_due_ms(level) else { return };
-        if self.delay.table.delay_ms(i32::from(level)).is_none() {
+        if self.delay.table.delay_ms(i32::from(level)).is_none() || shared.names.is_slave(self.id) {
             return;
         }
         let (now_ms, wall_ms) = (shared.now_ms, self.wall_ms(shared));

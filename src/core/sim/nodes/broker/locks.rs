@@ -3,9 +3,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::ids::{ClientId, GroupId, MessageQueue, Ms};
-use crate::protocol::fact::GrantKind;
+use super::Broker;
+use crate::base::ids::{ClientId, GroupId, MessageQueue, Ms, Party};
+use crate::protocol::event::{Packet, Rpc};
+use crate::protocol::fact::{Fact, GrantKind, RequestKind};
 use crate::runtime::names::Names;
+use crate::runtime::shared::Shared;
 
 /// A queue lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -118,5 +121,56 @@ impl LockTable {
     /// Removes all locks, as a restart does.
     pub fn clear(&mut self) {
         self.0.clear();
+    }
+}
+
+impl Broker {
+    pub(crate) fn try_lock(
+        &mut self,
+        shared: &Shared,
+        group: GroupId,
+        queue: MessageQueue,
+        client: ClientId,
+    ) -> LockAnswer {
+        let live_ms = shared.model.rebalance_lock_max_live_time_ms;
+        self.locks.pass_to_same_id(&shared.names, group, queue, client);
+        self.locks.try_lock(group, queue, client, shared.now_ms, live_ms)
+    }
+
+    /// Releases a lock. Returns true if the client held it.
+    pub(crate) fn unlock(
+        &mut self,
+        shared: &Shared,
+        group: GroupId,
+        queue: MessageQueue,
+        client: ClientId,
+    ) -> bool {
+        self.locks.pass_to_same_id(&shared.names, group, queue, client);
+        self.locks.unlock(group, queue, client)
+    }
+
+    /// Records the results of a lock request and responds with the granted queues.
+    pub(crate) fn answer_lock(
+        &self,
+        shared: &mut Shared,
+        (client, rpc): (ClientId, Rpc),
+        group: GroupId,
+        answers: Vec<(MessageQueue, LockAnswer)>,
+    ) {
+        let mut granted = Vec::with_capacity(answers.len());
+        for (queue, answer) in answers {
+            match answer {
+                LockAnswer::Granted(how) => {
+                    granted.push(queue);
+                    shared.fact(Fact::LockGranted { group, client, queue, how });
+                }
+                LockAnswer::Refused { owner, left_ms } => {
+                    let left_ms = left_ms.max(0) as u32;
+                    shared.fact(Fact::LockRefused { group, client, queue, owner, left_ms });
+                }
+            }
+        }
+        let answer = Packet::Locked { token: rpc.token, granted: granted.into() };
+        shared.answer(self.party(), Party::Client(client), (rpc, RequestKind::Lock), answer);
     }
 }

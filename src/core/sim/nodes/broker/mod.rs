@@ -9,6 +9,7 @@ pub mod offsets;
 pub mod pop;
 mod pull;
 pub mod read;
+mod replica;
 mod retention;
 mod send;
 mod store;
@@ -32,11 +33,12 @@ pub use subscriptions::TableEntry;
 pub use transaction::Half;
 
 use crate::base::derived::Derived;
-use crate::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party, TopicId};
+use crate::base::ids::{
+    BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, Party, RecordId, TopicId,
+};
 use crate::base::time::next_tick;
 use crate::base::MAP_ENTRY_BYTES;
-use crate::model::Version;
-use crate::protocol::event::{BrokerTimer, Event, Packet, Rpc};
+use crate::protocol::event::{BrokerTimer, Event, Packet};
 use crate::protocol::fact::{BrokerStop, Fact, RequestKind};
 use crate::rules::delay::DelayTable;
 use crate::runtime::shared::Shared;
@@ -60,6 +62,8 @@ pub struct Broker {
     pub offsets: BTreeMap<(GroupId, MessageQueue), i64>,
     /// Consumer offsets as they are on disk.
     pub persisted_offsets: Rc<BTreeMap<(GroupId, MessageQueue), i64>>,
+    /// The number of times that the offsets have changed.
+    pub(crate) offset_changes: Derived<u32>,
     /// Offset resets that the next pull or POP of the queue will apply; in memory only.
     pub pending_resets: BTreeMap<(GroupId, MessageQueue), i64>,
     /// Subscription tables by consumer group, from the latest heartbeats.
@@ -114,6 +118,7 @@ impl Broker {
             store: Store::default(),
             offsets: BTreeMap::new(),
             persisted_offsets: Rc::default(),
+            offset_changes: Derived::default(),
             pending_resets: BTreeMap::new(),
             subscriptions: BTreeMap::new(),
             halves: BTreeMap::new(),
@@ -183,12 +188,13 @@ impl Broker {
                 shared.answer(self.party(), from, (rpc, RequestKind::SendBack), answer);
             }
             Packet::Lock { rpc, group, queues } => {
-                self.on_lock(shared, client, rpc, group, &queues)
+                let ask = |&queue| (queue, self.try_lock(shared, group, queue, client));
+                let answers = queues.iter().map(ask).collect();
+                self.answer_lock(shared, (client, rpc), group, answers);
             }
             Packet::Unlock { rpc, group, queues } => {
-                for queue in queues.iter().filter(|q| q.broker == self.id) {
-                    self.locks.pass_to_same_id(&shared.names, group, *queue, client);
-                    if self.locks.unlock(group, *queue, client) {
+                for queue in queues.iter() {
+                    if self.unlock(shared, group, *queue, client) {
                         shared.fact(Fact::LockReleased { group, client, queue: *queue });
                     }
                 }
@@ -243,33 +249,6 @@ impl Broker {
         }
     }
 
-    fn on_lock(
-        &mut self,
-        shared: &mut Shared,
-        client: ClientId,
-        rpc: Rpc,
-        group: GroupId,
-        queues: &[MessageQueue],
-    ) {
-        let (now_ms, live_ms) = (shared.now_ms, shared.model.rebalance_lock_max_live_time_ms);
-        let mut granted = Vec::with_capacity(queues.len());
-        for &queue in queues.iter().filter(|q| q.broker == self.id) {
-            self.locks.pass_to_same_id(&shared.names, group, queue, client);
-            match self.locks.try_lock(group, queue, client, now_ms, live_ms) {
-                LockAnswer::Granted(how) => {
-                    granted.push(queue);
-                    shared.fact(Fact::LockGranted { group, client, queue, how });
-                }
-                LockAnswer::Refused { owner, left_ms } => {
-                    let left_ms = left_ms.max(0) as u32;
-                    shared.fact(Fact::LockRefused { group, client, queue, owner, left_ms });
-                }
-            }
-        }
-        let answer = Packet::Locked { token: rpc.token, granted: granted.into() };
-        shared.answer(self.party(), Party::Client(client), (rpc, RequestKind::Lock), answer);
-    }
-
     fn write_offsets(&mut self) {
         self.persisted_offsets = Rc::new(self.offsets.clone());
         self.check_scan.persisted = self.check_scan.offset;
@@ -313,7 +292,8 @@ impl Broker {
     }
 
     /// Stops the broker and discards its in-memory state. A graceful stop persists its files first.
-    pub(crate) fn stop(&mut self, shared: &mut Shared, how: BrokerStop) {
+    /// A power loss leaves the first `kept` records.
+    pub(crate) fn stop(&mut self, shared: &mut Shared, how: BrokerStop, kept: u32) {
         if how == BrokerStop::Clean {
             self.write_offsets();
             self.delay.persisted = self.delay.cursors.clone();
@@ -333,9 +313,10 @@ impl Broker {
         self.stop_wheel(shared, how);
         self.stop_pop(shared, how);
         if how == BrokerStop::PowerLoss {
-            self.lose_unflushed(shared);
+            self.discard_from(shared, RecordId(kept));
+        } else {
+            self.recover_halves(shared);
         }
-        self.recover_halves();
         self.up = false;
         self.locks.clear();
         self.groups.clear();
@@ -356,12 +337,12 @@ impl Broker {
         self.started_ms = shared.now_ms;
         self.durable_records = self.store.record_count() as u32;
         self.offsets = (*self.persisted_offsets).clone();
+        *self.offset_changes += 1;
         self.delay.table = self.configured_table.clone();
         let persisted = std::mem::take(&mut self.delay.persisted);
         for (level, cursor) in &persisted {
             let (min, max) = self.store.range(level_queue(self, *level));
-            // `ScheduleMessageService.correctDelayOffset` came in 4.9.2.
-            let cursor = match shared.model.version >= Version(4, 9, 2) {
+            let cursor = match shared.model.corrects_delay_offsets() {
                 true => crate::rules::delay::correct_delay_offset(*cursor, min, max),
                 false => *cursor,
             };

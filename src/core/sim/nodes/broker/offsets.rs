@@ -135,6 +135,7 @@ impl Broker {
         if self.offsets.insert((group, queue), offset) == Some(offset) {
             return;
         }
+        *self.offset_changes += 1;
         self.pop.idle.forget(group, queue);
         shared.fact(Fact::OffsetCommitted { group, queue, offset: offset as u32 });
         self.mark_offsets_dirty(shared);

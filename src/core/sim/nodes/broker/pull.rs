@@ -6,6 +6,7 @@ use std::rc::Rc;
 use super::read::{GetStatus, Read};
 use super::{Broker, Members};
 use crate::base::ids::{ClientId, GroupId, MessageQueue, Ms, Party};
+use crate::model::Version;
 use crate::protocol::event::{BrokerTimer, Event, Packet, PullStatus, Rpc};
 use crate::protocol::fact::{Fact, FilterSide, PullRefusal, RequestKind};
 use crate::runtime::shared::Shared;
@@ -49,6 +50,9 @@ impl Broker {
     /// offset follows later. Source: `PullMessageProcessor.processRequest`: validation, then
     /// `queryThenEraseResetOffset`, then `tryCommitOffset`.
     pub(super) fn on_pull(&mut self, shared: &mut Shared, pull: Pull, commit: i64) {
+        if self.rejects_pull(shared, &pull) {
+            return;
+        }
         let Some(tags) = self.validate_pull(shared, &pull) else { return };
         let reset = self.take_reset(shared, pull.group, pull.queue);
         if commit > 0 {
@@ -102,6 +106,9 @@ impl Broker {
     fn read_for(&self, shared: &mut Shared, pull: &Pull, tags: &[u16], may_hold: bool) -> bool {
         let max = shared.model.pull_batch_size as usize;
         let read = self.read(shared, pull.queue, pull.offset, max, tags);
+        if self.bounces_pull(shared, pull, &read) {
+            return true;
+        }
         if read.status == PullStatus::NotFound && may_hold {
             return false;
         }
@@ -133,7 +140,7 @@ impl Broker {
         self.answer_pull(shared, pull, Read { status, ..nothing });
     }
 
-    fn answer_pull(&self, shared: &mut Shared, pull: &Pull, read: Read) {
+    pub(super) fn answer_pull(&self, shared: &mut Shared, pull: &Pull, read: Read) {
         if pull.gone {
             return;
         }
@@ -179,6 +186,20 @@ impl Broker {
                 i += 1;
             }
         }
+    }
+
+    /// Re-executes a slave's held pulls. In 4.x, they wait for the next check. Source:
+    /// `DefaultMessageStore.ReputMessageService`.
+    pub(crate) fn review_holds(&mut self, shared: &mut Shared) {
+        if self.holds.is_empty() {
+            return;
+        }
+        if shared.model.version < Version(5, 0, 0) {
+            return self.schedule_hold_check(shared, self.hold_tick(shared, shared.now_ms));
+        }
+        let mut holds = std::mem::take(&mut self.holds);
+        holds.retain(|HeldPull { pull, .. }| !self.evaluate(shared, pull, true));
+        self.holds = holds;
     }
 
     /// First tick of the hold service at or after an instant.

@@ -60,7 +60,7 @@ impl Broker {
     /// Schedules the first run of the cleaner that will delete a segment.
     pub(crate) fn schedule_clean(&mut self, shared: &mut Shared) {
         self.clean_at_ms = None;
-        if !self.up || self.store.segments().len() < 2 {
+        if !self.up || self.store.segments().len() < 2 || shared.names.is_slave(self.id) {
             return;
         }
         let Some(oldest) = self.store.segments().next().copied() else { return };
@@ -132,8 +132,7 @@ impl Broker {
         let model = &shared.model;
         let period = model.flush_interval_commit_log_ms.max(1);
         // Deleted records count as flushed.
-        let kept = self.store.segments().next().map_or(0, |segment| segment.first.0);
-        let durable = self.durable_records.max(kept);
+        let durable = self.durable_records.max(self.store.first_record());
         let (mut written, mut flushed) = (durable, durable);
         let begin = |id: u32| self.store.record(RecordId(id)).map(|r| r.position);
         let mut written_bytes = begin(written).unwrap_or(self.store.end_position());
@@ -161,10 +160,10 @@ impl Broker {
         flushed
     }
 
-    /// Discards the unflushed records after a power loss.
-    pub(super) fn lose_unflushed(&mut self, shared: &mut Shared) {
-        let keep = RecordId(self.flushed_records(shared));
-        for record in self.store.truncate(keep).into_iter().filter(|record| !is_op(record)) {
+    /// Discards the records from `keep` on, which a failure has destroyed. A slave only loses copies.
+    pub(crate) fn discard_from(&mut self, shared: &mut Shared, keep: RecordId) {
+        let is_master = !shared.names.is_slave(self.id);
+        for record in self.store.truncate(keep).iter().filter(|r| is_master && !is_op(r)) {
             let queue = MessageQueue { topic: record.topic, broker: self.id, id: record.queue };
             let offset = record.offset as u32;
             shared.fact(Fact::MessageLost { msg: record.msg, queue, offset });
@@ -174,6 +173,7 @@ impl Broker {
             ids.retain(|id| *id < keep);
             !ids.is_empty()
         });
+        self.recover_halves(shared);
     }
 }
 

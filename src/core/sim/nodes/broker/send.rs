@@ -28,6 +28,17 @@ impl Broker {
         shared.answer(self.party(), sender, (rpc, RequestKind::Send), answer);
     }
 
+    /// Stores the messages of one request until one is refused. Returns the result of the last.
+    pub(crate) fn accept_all(
+        &mut self,
+        shared: &mut Shared,
+        sender: Party,
+        msgs: &[MsgId],
+        queue: MessageQueue,
+    ) -> Result<i64, Refused> {
+        msgs.iter().try_fold(0, |_, msg| self.accept(shared, sender, *msg, queue))
+    }
+
     /// Stores a message that was sent to a queue. Returns its queue offset, or 0 for a delayed
     /// message.
     pub(super) fn accept(
@@ -211,7 +222,7 @@ impl Broker {
             shared.fact(Fact::SentNowhere { group, msg });
             return Some(0);
         }
-        if self.refuses_writes() {
+        if self.refuses_writes() || shared.names.is_slave(self.id) {
             return None;
         }
         let of_group = shared.group(group);

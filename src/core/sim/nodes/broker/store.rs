@@ -165,6 +165,11 @@ impl Store {
         self.log.len()
     }
 
+    /// Returns the first record that retention has not deleted.
+    pub(crate) fn first_record(&self) -> u32 {
+        self.first_record
+    }
+
     /// Physical offset of the next record, in bytes.
     pub fn end_position(&self) -> i64 {
         self.end_position

@@ -93,7 +93,10 @@ impl Broker {
     /// Rebuilds the undecided half messages from the files: those from the persisted offset on
     /// without an op message. Decisions and checks that were not on disk are lost. Source:
     /// `TransactionalMessageServiceImpl.check`.
-    pub(super) fn recover_halves(&mut self) {
+    pub(super) fn recover_halves(&mut self, shared: &Shared) {
+        if shared.names.is_slave(self.id) {
+            return;
+        }
         let (halves, ops) = (half_queue(self.id), op_queue(self.id));
         let store = &self.store;
         let entries = |queue| {

@@ -102,15 +102,20 @@ impl Producer {
         (self.route_poll_ms != Some(at_ms)).then_some(at_ms)
     }
 
-    /// Applies changed routes, restarting their round robin. A topic without any broker keeps its
-    /// previous list.
     pub(super) fn on_route_poll(&mut self, shared: &mut Shared) {
         self.route_poll_ms = None;
+        self.read_routes(shared);
+    }
+
+    /// Applies changed routes, restarting their round robin. A topic without any broker keeps its
+    /// previous list. With only slaves, a classic producer's list is empty.
+    fn read_routes(&mut self, shared: &mut Shared) {
         let threads = self.threads.len();
+        let sees_slaves = !self.is_grpc(shared) && shared.name_server.lists_any();
         for place in 0..self.routes.len() {
             let topic = self.routes[place].topic;
             let route = self.read_route(shared, topic);
-            if route.brokers.is_empty() || *self.routes[place].route == route {
+            if route.brokers.is_empty() && !sees_slaves || *self.routes[place].route == route {
                 continue;
             }
             let info = PublishInfo::read(shared, topic, route, threads);
@@ -135,6 +140,10 @@ impl Producer {
         let message = shared.message(msg);
         let (topic, series, transaction) = (message.topic, message.series, message.transaction);
         let selector = self.selector;
+        // A send without a queue reads the route at once (`tryToFindTopicPublishInfo`).
+        if shared.names.has_slaves() && self.info(shared, topic).queues.is_empty() {
+            self.read_routes(shared);
+        }
         let info = self.info(shared, topic);
         let Some(first) = info.queues.first().copied() else {
             return Err(SendFailure::NoWritableQueue);

@@ -1,5 +1,7 @@
 //! The table of properties. The parser, the printer, the Setup form and the importer all read it.
 
+use crate::model::Version;
+
 /// The kind of entity that has a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -10,6 +12,8 @@ pub enum Owner {
     Group,
     /// All brokers. The property has no owner's name, and the statement `set NAME VALUE`.
     Brokers,
+    /// One broker. Each such property has a statement of its own.
+    Broker,
 }
 
 /// The values of a property.
@@ -24,6 +28,8 @@ pub enum Values {
     Number(i64, i64),
     /// A percentage, held in hundredths of a percent.
     Share,
+    /// The name of a master, with the replication lag in ms as the number.
+    Master,
 }
 
 /// The number that stands for 100% in a [`Values::Share`].
@@ -32,7 +38,7 @@ pub const WHOLE_SHARE: i64 = 10_000;
 /// A property without its owner and value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
-#[allow(missing_docs, reason = "the variants are those of `Property`")]
+#[allow(missing_docs, reason = "each is a variant of `Property`, or a setting of brokers")]
 pub enum PropertyKind {
     ClientId,
     Strategy,
@@ -42,6 +48,14 @@ pub enum PropertyKind {
     MaxAttempts,
     NextDelayLevel,
     FlushDiskType,
+    BrokerRole,
+    SlaveReadEnable,
+    InSyncReplicas,
+    TotalReplicas,
+    ActingMaster,
+    LockInStrictMode,
+    Slave,
+    DiskLost,
 }
 
 /// The declaration of a property.
@@ -63,6 +77,8 @@ pub struct Descriptor {
     pub is_option: bool,
     /// Whether gRPC consumers lack it.
     pub is_classic_only: bool,
+    /// The first release that has it. Older ones ignore it.
+    pub since: Version,
 }
 
 impl PropertyKind {
@@ -76,6 +92,14 @@ impl PropertyKind {
         Self::MaxAttempts,
         Self::NextDelayLevel,
         Self::FlushDiskType,
+        Self::BrokerRole,
+        Self::SlaveReadEnable,
+        Self::InSyncReplicas,
+        Self::TotalReplicas,
+        Self::ActingMaster,
+        Self::LockInStrictMode,
+        Self::Slave,
+        Self::DiskLost,
     ];
 
     /// Iterates over the properties of brokers.
@@ -98,7 +122,18 @@ impl PropertyKind {
             default: 0,
             is_option: false,
             is_classic_only: true,
+            since: Version(4, 0, 0),
         };
+        const SETTING: Descriptor = Descriptor {
+            keyword: "set",
+            owner: Owner::Brokers,
+            values: Values::Choice(&["false", "true"]),
+            is_classic_only: false,
+            ..STATEMENT
+        };
+        const SETTING_OF_5: Descriptor = Descriptor { since: Version(5, 0, 0), ..SETTING };
+        const REPLICAS: Descriptor =
+            Descriptor { values: Values::Number(1, 16), default: 1, ..SETTING_OF_5 };
         const OPTION: Descriptor = Descriptor { is_option: true, ..STATEMENT };
         match self {
             Self::ClientId => &Descriptor {
@@ -146,12 +181,31 @@ impl PropertyKind {
                 ..OPTION
             },
             Self::FlushDiskType => &Descriptor {
-                keyword: "flushDiskType",
                 name: "flushDiskType",
-                owner: Owner::Brokers,
                 values: Values::Choice(&["ASYNC_FLUSH", "SYNC_FLUSH"]),
-                is_classic_only: false,
-                ..STATEMENT
+                ..SETTING
+            },
+            Self::BrokerRole => &Descriptor {
+                name: "brokerRole",
+                values: Values::Choice(&["ASYNC_MASTER", "SYNC_MASTER"]),
+                ..SETTING
+            },
+            Self::SlaveReadEnable => &Descriptor { name: "slaveReadEnable", ..SETTING },
+            Self::InSyncReplicas => &Descriptor { name: "inSyncReplicas", ..REPLICAS },
+            Self::TotalReplicas => &Descriptor { name: "totalReplicas", ..REPLICAS },
+            Self::ActingMaster => &Descriptor { name: "enableSlaveActingMaster", ..SETTING_OF_5 },
+            Self::LockInStrictMode => &Descriptor { name: "lockInStrictMode", ..SETTING_OF_5 },
+            Self::Slave => &Descriptor {
+                keyword: "slave",
+                owner: Owner::Broker,
+                values: Values::Master,
+                ..SETTING
+            },
+            Self::DiskLost => &Descriptor {
+                keyword: "disk",
+                owner: Owner::Broker,
+                values: Values::Choice(&["", "lost"]),
+                ..SETTING
             },
         }
     }
@@ -173,13 +227,14 @@ impl Descriptor {
             Values::Choice(_) => !self.write(number).is_empty(),
             Values::Number(least, most) => (least..=most).contains(&number),
             Values::Share => (0..=WHOLE_SHARE).contains(&number),
+            Values::Master => (0..=crate::protocol::command::MAX_TIME_MS).contains(&number),
         }
     }
 
     /// Returns the value that a number stands for, as the scenario language writes it.
     pub fn write(&self, number: i64) -> String {
         match self.values {
-            Values::Word => String::new(),
+            Values::Word | Values::Master => String::new(),
             Values::Choice(words) => {
                 let word = usize::try_from(number).ok().and_then(|index| words.get(index));
                 word.copied().unwrap_or_default().to_owned()

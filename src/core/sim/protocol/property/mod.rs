@@ -1,5 +1,5 @@
-//! Properties that an application gives its consumers, and settings of brokers that the released
-//! model has no field for.
+//! Properties that an application gives its consumers, and those of brokers that the released model
+//! and commands cannot express.
 //!
 //! [`Command`] is a closed type, so a property travels in [`Command::SetConstant`] under a
 //! qualified name that no model constant has. Only this module knows that spelling.
@@ -8,6 +8,7 @@ mod descriptor;
 
 pub use descriptor::{Descriptor, Owner, PropertyKind, Values, WHOLE_SHARE};
 
+use crate::base::ids::Ms;
 use crate::protocol::command::Command;
 
 /// An `AllocateMessageQueueStrategy`.
@@ -21,7 +22,7 @@ pub enum Strategy {
     Circle,
 }
 
-/// A property of a consumer, a consumer group or the brokers. Unless stated otherwise, it applies to
+/// A property of a consumer, a consumer group or brokers. Unless stated otherwise, it applies to
 /// the classic consumers that start afterwards.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -75,10 +76,26 @@ pub enum Property {
         /// The delay level of each retry. With 0 the broker chooses, and -1 allows no retry.
         level: i8,
     },
-    /// `flushDiskType` of the brokers that start from now on.
-    FlushDiskType {
-        /// True for `SYNC_FLUSH`, false for `ASYNC_FLUSH`.
-        is_sync: bool,
+    /// A setting of the brokers that start from now on.
+    BrokerSetting {
+        /// One of [`PropertyKind::of_brokers`].
+        kind: PropertyKind,
+        /// The number, or the index of the word.
+        value: u8,
+    },
+    /// A new broker is the slave of a master.
+    Slave {
+        /// The slave's name.
+        name: String,
+        /// The master's name.
+        master: String,
+        /// The time from storing a message to transferring it.
+        lag_ms: Ms,
+    },
+    /// A broker's host fails, and its files are lost.
+    DiskLost {
+        /// The broker's name.
+        broker: String,
     },
 }
 
@@ -123,7 +140,17 @@ impl Property {
             PropertyKind::NextDelayLevel => {
                 Self::NextDelayLevel { group: owner, level: number as i8 }
             }
-            PropertyKind::FlushDiskType => Self::FlushDiskType { is_sync: number == 1 },
+            PropertyKind::FlushDiskType
+            | PropertyKind::BrokerRole
+            | PropertyKind::SlaveReadEnable
+            | PropertyKind::InSyncReplicas
+            | PropertyKind::TotalReplicas
+            | PropertyKind::ActingMaster
+            | PropertyKind::LockInStrictMode => Self::BrokerSetting { kind, value: number as u8 },
+            PropertyKind::Slave => {
+                Self::Slave { name: owner, master: word.to_owned(), lag_ms: number }
+            }
+            PropertyKind::DiskLost => Self::DiskLost { broker: owner },
         })
     }
 
@@ -132,9 +159,11 @@ impl Property {
         use PropertyKind as Kind;
         let (kind, owner, number) = match self {
             Self::ClientId { consumer, id } => return (Kind::ClientId, consumer, 0, Some(id)),
-            Self::FlushDiskType { is_sync } => {
-                return (Kind::FlushDiskType, "", i64::from(*is_sync), None)
+            Self::BrokerSetting { kind, value } => return (*kind, "", i64::from(*value), None),
+            Self::Slave { name, master, lag_ms } => {
+                return (Kind::Slave, name, *lag_ms, Some(master))
             }
+            Self::DiskLost { broker } => (Kind::DiskLost, broker, 1),
             Self::Strategy { consumer, strategy } => (Kind::Strategy, consumer, *strategy as i64),
             Self::MessageModel { group, broadcasting } => {
                 (Kind::MessageModel, group, i64::from(*broadcasting))
@@ -169,7 +198,7 @@ impl Property {
         let kind =
             PropertyKind::ALL.iter().find(|kind| kind.descriptor().command_name() == name)?;
         let (owner, word) = match kind.descriptor().values {
-            Values::Word => rest.split_once(SEPARATOR)?,
+            Values::Word | Values::Master => rest.split_once(SEPARATOR)?,
             _ => (rest, ""),
         };
         Self::new(*kind, owner, *value, word)
@@ -180,7 +209,7 @@ impl Property {
         self.parts().0
     }
 
-    /// Returns the name of the consumer or consumer group that has this property; empty for brokers.
+    /// Returns the name of the entity that has this property; empty for a setting of brokers.
     pub fn owner(&self) -> &str {
         self.parts().1
     }

@@ -84,13 +84,7 @@ impl Broker {
                 shared.answer(self.party(), from, (rpc, RequestKind::Ack), answer);
             }
             PopPacket::SendBatch { rpc, msgs, queue } => {
-                let mut result = Ok(0);
-                for msg in msgs.iter() {
-                    result = self.accept(shared, from, *msg, queue);
-                    if result.is_err() {
-                        break;
-                    }
-                }
+                let result = self.accept_all(shared, from, &msgs, queue);
                 let answer = Packet::Sent { token: rpc.token, result };
                 shared.answer(self.party(), from, (rpc, RequestKind::Send), answer);
             }

@@ -6,7 +6,7 @@ use std::hash::{Hash, Hasher};
 
 use super::{Call, Client};
 use crate::base::ids::MessageQueue;
-use crate::model::{Model, Version};
+use crate::model::Model;
 use crate::protocol::fact::Fact;
 use crate::runtime::shared::Shared;
 
@@ -37,14 +37,14 @@ impl Client {
     /// broadcasting consumers, which neither renew nor release it. Source:
     /// `RebalanceImpl.rebalanceByTopic`.
     pub(super) fn locks_to_start(&self, model: &Model) -> bool {
-        self.locks_queues() || self.orderly() && model.version < Version(5, 3, 2)
+        self.locks_queues() || self.orderly() && model.locks_when_broadcasting()
     }
 
     /// Whether it never pulls. Before 4.9.5 only a lock renewal lets an orderly consumer pull.
     /// Source: `RebalanceImpl.updateProcessQueueTableInRebalance`,
     /// `DefaultMQPushConsumerImpl.pullMessage`.
     pub(super) fn never_pulls(&self, model: &Model) -> bool {
-        self.broadcasts() && self.orderly() && model.version < Version(4, 9, 5)
+        self.broadcasts() && self.orderly() && !model.rebalance_records_locks()
     }
 
     /// Loads the file of an earlier process. The file's path contains the client ID and the

@@ -1,7 +1,9 @@
 //! The consumer's remoting layer: requests, one-way packets, and handling of closed connections.
 
 use std::collections::VecDeque;
+use std::rc::Rc;
 
+use super::addresses::Target;
 use super::{AfterHeartbeat, Client, OpenRequest, Pending};
 use crate::base::ids::{BrokerId, Ms, Party};
 use crate::model::Version;
@@ -10,6 +12,9 @@ use crate::protocol::event::{Event, Packet, Rpc};
 use crate::protocol::fact::{CloseCause, Fact, RequestKind};
 use crate::runtime::connection::Reached;
 use crate::runtime::shared::Shared;
+
+/// The connection number of a request that fails because no replica may receive it.
+const NO_ADDRESS: u32 = u32::MAX;
 
 impl Client {
     /// Sends a request and records its purpose. An unreachable broker fails after the connect
@@ -24,7 +29,13 @@ impl Client {
     ) {
         self.tokens += 1;
         let token = self.tokens;
-        let reached = self.connections.reach(&shared.net, self.party(), broker);
+        let target = if self.addresses.is_empty() { None } else { Target::of(shared, &what) };
+        let address = target.map_or(Some(broker), |target| self.address(shared, broker, target));
+        let broker = address.unwrap_or(broker);
+        let reached = match address {
+            Some(_) => self.connections.reach(&shared.net, self.party(), broker),
+            None => Reached::Over(NO_ADDRESS),
+        };
         let limit_ms = match reached {
             Reached::Silence => shared.model.connect_timeout_ms,
             _ => limit_ms,
@@ -33,6 +44,9 @@ impl Client {
         let packet = packet(Rpc { token, deadline_ms, connection });
         let request = packet.request().map_or(RequestKind::Send, |(_, request)| request);
         self.open.push(OpenRequest { token, deadline_ms, request, what, broker, connection });
+        if address.is_none() {
+            return shared.after(0, Event::TimedOut { party: self.party(), token, request });
+        }
         if reached == Reached::Silence {
             let (from, to) = (self.party(), Party::Broker(broker));
             shared.fact(Fact::PacketLost { from, to });
@@ -45,8 +59,13 @@ impl Client {
         self.on_reached(shared, broker, reached);
     }
 
-    /// Sends a one-way packet.
-    pub(super) fn send_one_way(&mut self, shared: &mut Shared, broker: BrokerId, packet: Packet) {
+    /// Sends offsets or an unlock request, one-way, to a master or one of its slaves.
+    pub(super) fn send_one_way(&mut self, shared: &mut Shared, master: BrokerId, packet: Packet) {
+        let target = match packet {
+            Packet::PushOffsets { .. } => Target::any(shared.model.reads_route_to_commit()),
+            _ => Target::MASTER,
+        };
+        let Some(broker) = self.address(shared, master, target) else { return };
         let reached = self.connections.reach(&shared.net, self.party(), broker);
         let (from, to) = (self.party(), Party::Broker(broker));
         if reached == Reached::Silence {
@@ -133,7 +152,8 @@ impl Client {
 
     /// Closes all connections as the process ends, which the brokers observe.
     pub(super) fn hang_up(&mut self, shared: &mut Shared) {
-        for broker in self.brokers() {
+        let names = Rc::clone(&shared.names);
+        for broker in self.brokers().flat_map(|master| names.replicas_of(master)) {
             if let Some(connection) = self.connections.close(broker) {
                 shared.send(self.party(), Party::Broker(broker), Packet::Closed { connection });
             }

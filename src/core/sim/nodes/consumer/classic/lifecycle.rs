@@ -29,7 +29,7 @@ impl Client {
         shared.after(model.route_poll_initial_delay_ms, self.timer(ClientTimer::RoutePoll));
     }
 
-    /// Brokers that the routes of its topics name, in order.
+    /// Masters that the routes of its topics name, in order.
     pub(super) fn brokers(&self) -> impl Iterator<Item = BrokerId> {
         let mut all: Vec<BrokerId> =
             self.routes.values().flat_map(|queues| queues.iter().map(|q| q.broker)).collect();
@@ -42,7 +42,7 @@ impl Client {
     /// if another thread is already sending (`sendHeartbeatToAllBrokerWithLock`).
     pub(super) fn send_heartbeats(&mut self, shared: &mut Shared, then: AfterHeartbeat) {
         let busy = self.open.iter().any(|open| matches!(open.what, Pending::Beat { .. }));
-        let left = if busy { VecDeque::new() } else { self.brokers().collect() };
+        let left = if busy { VecDeque::new() } else { self.replicas().collect() };
         self.send_next_heartbeat(shared, left, then);
     }
 
@@ -90,10 +90,13 @@ impl Client {
     }
 
     /// Reads the routes; a topic that no broker registers keeps the one it had.
-    fn read_routes(&mut self, shared: &mut Shared) {
+    pub(super) fn read_routes(&mut self, shared: &mut Shared) {
+        if shared.names.has_slaves() {
+            self.read_addresses(shared);
+        }
         for subscription in Rc::clone(&self.subscriptions).iter() {
             let topic = subscription.topic;
-            let queues = shared.name_server.route(&shared.names, topic).read_list(topic);
+            let queues = shared.name_server.read_list(&shared.names, topic);
             let known = self.routes.get(&topic);
             if queues.is_empty() && known.is_some() || known.is_some_and(|k| **k == *queues) {
                 continue;

@@ -1,6 +1,7 @@
 //! The classic consumer (`DefaultMQPushConsumer`): rebalance, locks, pull loop, consume services
 //! and offsets. It relies only on packets from brokers and on its own clock.
 
+mod addresses;
 mod broadcasting;
 mod concurrent;
 mod connect;
@@ -30,6 +31,7 @@ pub use thread_pool::{Call, PoolTask};
 
 use crate::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, Party, TopicId};
 use crate::base::listener::ListenerKind;
+use crate::base::sparse::Sparse;
 use crate::base::token_table::{HasToken, TokenTable};
 use crate::nodes::consumer::status::Status;
 use crate::protocol::event::{Cached, ClientTimer, Event, Packet, Subscribed};
@@ -148,6 +150,7 @@ pub struct Client {
     pub offsets: BTreeMap<MessageQueue, i64>,
     /// Read queues of each subscribed topic, as the last route poll saw them.
     pub routes: BTreeMap<TopicId, Rc<[MessageQueue]>>,
+    addresses: Sparse<addresses::Addresses>,
     /// The rebalance thread.
     pub round: Round,
     /// Listener calls that run or are about to begin.
@@ -206,6 +209,7 @@ impl Client {
             queues: BTreeMap::new(),
             offsets: BTreeMap::new(),
             routes: BTreeMap::new(),
+            addresses: Sparse::default(),
             round: Round::new(shared.now_ms),
             calls: Vec::new(),
             pool_waiting: VecDeque::new(),

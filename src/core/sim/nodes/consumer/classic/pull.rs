@@ -72,7 +72,9 @@ impl Client {
         let Some(version_ms) = self.sub_version_ms(queue.topic) else {
             return self.pull_again(shared, queue, serial, PullPause::NotSubscribed);
         };
-        let commit = self.offsets.get(&queue).filter(|_| !self.broadcasts()).copied().unwrap_or(0);
+        // Only a pull from a master carries the offset (`PullAPIWrapper.pullKernelImpl`).
+        let commits = !self.broadcasts() && self.locks_at(queue.broker).is_some();
+        let commit = self.offsets.get(&queue).filter(|_| commits).copied().unwrap_or(0);
         let Some(entry) = self.entry(queue, serial) else { return };
         entry.pulling = true;
         let offset = entry.next_offset;

@@ -395,8 +395,7 @@ impl Client {
     fn add_queue(&mut self, shared: &mut Shared, queue: MessageQueue, offset: i64) {
         self.serials += 1;
         let mut entry = ProcessQueue::new(self.serials, offset, shared.now_ms);
-        // Before 4.9.5 the round does not record the lock that it took; the next renewal does.
-        entry.locked = self.locks_queues() && shared.model.version >= Version(4, 9, 5);
+        entry.locked = self.locks_queues() && shared.model.rebalance_records_locks();
         self.queues.insert(queue, Rc::new(entry));
         self.round.added.push((queue, self.serials));
         self.round.changed = true;

@@ -88,7 +88,7 @@ impl Client {
         let broker = held.clone().map(|(queue, _)| queue.broker).min();
         let Some(broker) = broker.filter(|_| self.locks_queues()) else {
             self.push_all_offsets(shared);
-            return self.unregister_next(shared, known.into());
+            return self.unregister_next(shared, self.replicas().collect());
         };
         let queues: Rc<[MessageQueue]> =
             held.by_ref().map(|(queue, _)| *queue).filter(|q| q.broker == broker).collect();

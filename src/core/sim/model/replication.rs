@@ -1,0 +1,51 @@
+//! The constants of master/slave replication, and their differences between releases. The released
+//! [`Model`] has no fields for them, so a scenario cannot change them.
+
+use super::{Model, Version};
+use crate::base::ids::Ms;
+
+/// The pause before a slave connects to its master again. Source: `DefaultHAClient.run`.
+pub(crate) const RECONNECT_MS: Ms = 5_000;
+/// `haHousekeepingInterval`: the silence after which both ends close a replication connection.
+pub(crate) const HOUSEKEEPING_MS: Ms = 20_000;
+/// `brokerNotActiveTimeoutMillis`: the silence after which the name server removes a broker whose
+/// slaves may act as master.
+pub(crate) const NOT_ACTIVE_MS: Ms = 10_000;
+/// The interval of the pulls that a slave answers with `PULL_RETRY_IMMEDIATELY`. A real consumer
+/// repeats them without a pause.
+pub(crate) const REPEATED_PULL_MS: Ms = 500;
+
+impl Model {
+    /// Returns how long a `SYNC_MASTER` waits for its slaves: `slaveTimeout`, or before 4.9.3
+    /// `syncFlushTimeout`.
+    pub(crate) fn slave_timeout_ms(&self) -> Ms {
+        if self.version >= Version(4, 9, 3) {
+            3_000
+        } else {
+            5_000
+        }
+    }
+
+    /// Returns the initial delay and the period with which a slave copies its master's consumer
+    /// offsets. In 5.x, a task that runs every 3 s does so if more than 60 s have passed. Source:
+    /// `BrokerController`, `SlaveSynchronize.syncAll`.
+    pub(crate) fn slave_sync_ms(&self) -> (Ms, Ms) {
+        match self.version {
+            Version(5.., ..) => (10_000, 63_000),
+            Version(4, 5.., _) => (3_000, 10_000),
+            _ => (10_000, 60_000),
+        }
+    }
+
+    /// Whether a consumer without a master's address reads the route before it commits an offset.
+    /// Source: `RemoteBrokerOffsetStore.updateConsumeOffsetToBroker`.
+    pub(crate) fn reads_route_to_commit(&self) -> bool {
+        self.reads_route_to_query() && self.version < Version(5, 0, 0)
+    }
+
+    /// Whether it does so before it queries an offset. Source:
+    /// `RemoteBrokerOffsetStore.fetchConsumeOffsetFromBroker`.
+    pub(crate) fn reads_route_to_query(&self) -> bool {
+        self.version >= Version(4, 9, 3)
+    }
+}
