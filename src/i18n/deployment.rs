@@ -29,6 +29,9 @@ crate::catalogue! {
         sets(owner: &str, name: &str, value: &str) = "{owner} sets {name} to {value}", "{owner} 将 {name} 设为 {value}";
         skips_retries(group: &str) = "{group} sets delayLevelWhenNextConsume to -1, so the broker does not retry its failed messages.", "{group} 将 delayLevelWhenNextConsume 设为 -1，因此 Broker 不会重试其消费失败的消息。";
         brokers_use(name: &str, value: &str) = "Brokers that start from now on use {name}={value}", "此后启动的 Broker 使用 {name}={value}";
+        slave_added(slave: &str, master: &str) = "{slave} is a slave of {master}", "{slave} 是 {master} 的从节点";
+        lagging_slave_added(slave: &str, master: &str, lag: &str) = "{slave} is a slave of {master}, {lag} behind", "{slave} 是 {master} 的从节点，复制延迟 {lag}";
+        loses_disk(broker: &str) = "{broker} loses its disk", "{broker} 的磁盘损坏";
         cause_lock_refused(client: &str) = "Before 5.3.2, an orderly consumer needs the queue's lock to start, also in broadcasting mode. {client} was refused until another consumer's lease had ended.", "5.3.2 之前，顺序消费者即使在广播消费模式下也要先获得队列锁才能开始消费。{client} 的加锁请求被拒绝，只能等待其他消费者的租约到期。";
         uses_clustering(group: &str) = "{group} uses clustering", "{group} 使用集群消费";
         needs_ids(group: &str) = "Give each consumer in {group} its own client ID.", "为 {group} 的每个消费者设置不同的客户端 ID。";
@@ -61,7 +64,12 @@ impl Speaker<'_> {
             Property::Strategy { strategy: Strategy::Average, .. } => {
                 text.uses(owner, text.average())
             }
-            Property::FlushDiskType { .. } => {
+            Property::Slave { master, lag_ms: 0, .. } => text.slave_added(owner, master),
+            Property::Slave { master, lag_ms, .. } => {
+                text.lagging_slave_added(owner, master, &lockstep_scenario::write_time(*lag_ms))
+            }
+            Property::DiskLost { .. } => text.loses_disk(owner),
+            Property::BrokerSetting { .. } => {
                 text.brokers_use(property.kind().descriptor().name, &property.value())
             }
             Property::Idempotent { .. } => text.is_idempotent(owner),

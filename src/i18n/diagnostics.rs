@@ -168,6 +168,9 @@ impl ProblemText {
             DiagnosticKind::Twice { word, line } => self.twice(word, line),
             DiagnosticKind::NothingAbove { word } => self.nothing_above(word),
             DiagnosticKind::AnswerCount { expected, found } => self.answer_count(expected, found),
+            DiagnosticKind::DoesNotApply { word: "master", event: "slave" } => {
+                InputText(self.0).needs_master().to_owned()
+            }
             DiagnosticKind::DoesNotApply { word, event } => self.does_not_apply(word, event),
             DiagnosticKind::TooEarly { ref name, from_ms } => {
                 self.too_early(name, &write_time(from_ms))
@@ -280,9 +283,11 @@ mod tests {
         ("at 3s reset billing in q9 to offset 0", "queue-never-was", "`orders` has not had a queue q9 up to this point: its queues are q0 to q1.", "截至该时刻，`orders` 中从未创建过 q9：队列范围为 q0 至 q1。"),
         ("topic more\nexpect q0 locked", "which-one", "More than one topic is declared (2 in total): specify which one, as in `TOPIC q0`.", "存在 2 个主题：请指定其中一个，例如 `TOPIC q0`。"),
         ("at 3s reset billing to offset 0", "offset-of-no-queue", "Resetting to an offset requires a queue: specify one, as in `reset GROUP in q0 to offset 5`. Did you mean `billing in q0`?", "按位点重置时必须指定队列，例如 `reset GROUP in q0 to offset 5`。是否应为 `billing in q0`？"),
-        ("add broker b2 slave of broker", "expected", "Master/slave replication is not modelled", "不支持模拟主从复制"),
-        ("set brokerRole=SYNC_MASTER", "expected", "Master/slave replication is not modelled", "不支持模拟主从复制"),
-        ("at 3s slave stops", "unknown-name", "Master/slave replication is not modelled", "不支持模拟主从复制"),
+        ("add broker b2 slave of broker", "expected", "Write `add slave s1 of broker`", "添加从节点"),
+        ("set enableControllerMode true", "expected", "DLedger and controller mode are not modelled", "不支持模拟 DLedger"),
+        ("add slave s1 of broker\nadd slave s2 of s1", "does-not-apply", "Name its master", "主节点的名称"),
+        ("set inSyncReplicas 0", "out-of-range", "16", "16"),
+        ("at 3s slave stops", "unknown-name", "refer to brokers by name", "用名称指代"),
         ("consumer c2 in billing lite pull", "expected", "LitePullConsumer is not modelled.", "不支持模拟 LitePullConsumer。"),
         ("consumer c2 in billing DefaultLitePullConsumer", "expected", "LitePullConsumer is not modelled.", "不支持模拟 LitePullConsumer。"),
         ("set popConsumerKVServiceEnable true", "expected", "The KV POP service (popConsumerKVServiceEnable) is not modelled", "不支持模拟基于 KV 存储的 POP 服务"),

@@ -20,7 +20,10 @@ crate::catalogue! {
         no_statements = "The scenario has no declarations or actions, so nothing runs. Start with a line such as `topic orders FIFO 4 queues`", "场景中没有任何声明或操作，没有可运行的内容。请先添加一条语句，例如 `topic orders FIFO 4 queues`";
         thread_max = "`consumeThreadMax` does not enlarge the thread pool. RocketMQ starts only `consumeThreadMin` threads (20 by default) and rejects a lower maximum", "`consumeThreadMax` 不会扩大线程池。RocketMQ 只启动 `consumeThreadMin` 个线程（默认 20 个），且不允许最大值低于该值";
         retry_minus_one = "Here `retry-max-times -1` selects the default limit, but in RocketMQ, `retryMaxTimes` -1 dead-letters every message without delivering it. Write `retry-max-times default`, or simulate RocketMQ's behaviour with `set retryMaxTimes -1`", "此处的 `retry-max-times -1` 表示使用默认上限；但在 RocketMQ 中，`retryMaxTimes` 为 -1 时，所有消息都不经投递直接进入死信队列。请改为 `retry-max-times default`，或用 `set retryMaxTimes -1` 模拟 RocketMQ 的行为";
-        no_replication = "Master/slave replication is not modelled, nor are DLedger and controller mode: every broker is a master without slaves. To simulate an outage, use `broker crashes`", "不支持模拟主从复制、DLedger 和 Controller 模式：每个 Broker 都是没有从节点的主节点。如需模拟宕机，请使用 `broker crashes`";
+        no_replication = "DLedger and controller mode are not modelled, so no slave is ever elected master. For a master with fixed slaves, write `add slave s1 of broker`", "不支持模拟 DLedger 和 Controller 模式，因此从节点不会被选举为主节点。如需固定的主从结构，请写 `add slave s1 of broker`";
+        slave_statement = "Write `add slave s1 of broker` to add a slave, and then refer to brokers by name. The first master is named `broker`", "请用 `add slave s1 of broker` 添加从节点，之后用名称指代各个 Broker。第一个主节点名为 `broker`";
+        needs_master = "This is a slave, which has no queues, slaves or disk usage of its own. Name its master", "这是从节点，它没有自己的队列、从节点或磁盘使用率。请改用其主节点的名称";
+        acting_master_with_grpc = "The simulated proxy reads only from masters, so gRPC consumers wait for the master even if a slave acts as master. Use `push` consumers to see the effect of this setting", "模拟中的 Proxy 只从主节点读取消息，因此即使从节点代理主节点，gRPC 消费者仍会等待主节点恢复。请使用 `push` 消费者来观察该配置的效果";
         no_lite_pull = "LitePullConsumer is not modelled. Use `push`, `grpc push` or `simple` as the consumer type", "不支持模拟 LitePullConsumer。消费者类型请使用 `push`、`grpc push` 或 `simple`";
         no_kv_pop = "The KV POP service (popConsumerKVServiceEnable) is not modelled: POP always uses the broker's default implementation. Remove this setting", "不支持模拟基于 KV 存储的 POP 服务（popConsumerKVServiceEnable）：POP 始终使用 Broker 的默认实现。请删除该配置";
         no_lite_topics = "Lite topics are not modelled. For ordering by key, use a FIFO topic with message groups", "不支持模拟轻量主题（LiteTopic）。如需按键保序，请使用 FIFO 主题和消息组";
@@ -48,6 +51,7 @@ crate::catalogue! {
         renamed_option(options: &str) = "Lockstep models this setting under another name: write `{options}` in the statement for the consumer group", "Lockstep 以其他名称模拟该配置：请在消费组的语句中写 `{options}`";
         misplaced_option(name: &str) = "This setting is an option: write `{name} VALUE` once, in the statement for the consumer group, consumer, topic or message that it applies to", "该配置是一个选项：请在它所适用的消费组、消费者、主题或消息的语句中写一次 `{name} VALUE`";
         invisible(code: &str) = "This quoted value contains the invisible character {code}, so it does not match values that look identical. Delete the character", "引号中的值含有不可见字符 {code}，因此与外观相同的值不匹配。请删除该字符";
+        newer_setting(name: &str, since: &str) = "`{name}` has no effect: RocketMQ has it from {since}. Remove it, or choose a newer `model`", "`{name}` 不起作用：RocketMQ 从 {since} 起才有该配置。请删除它，或选择更新的 `model`";
         only_classic(option: &str) = "`{option}` has no effect: it applies to 4.x push consumers, and this consumer group has only gRPC consumers", "`{option}` 不起作用：它只适用于 4.x Push 消费者，而该消费组只有 gRPC 消费者";
         only_grpc(option: &str) = "`{option}` has no effect: it applies to gRPC consumers, and this consumer group has only 4.x push consumers", "`{option}` 不起作用：它只适用于 gRPC 消费者，而该消费组只有 4.x Push 消费者";
         only_concurrent(option: &str) = "`{option}` has no effect: it applies to concurrent listeners, and this consumer group has an orderly one", "`{option}` 不起作用：它只适用于并发监听器，而该消费组使用顺序监听器";
@@ -86,6 +90,7 @@ pub(crate) fn not_modelled(locale: Locale, problem: &Diagnostic) -> Option<Strin
     let text = InputText(locale);
     Some(match (problem.not_modelled()?, &problem.kind) {
         (NotModelled::Replication, _) => text.no_replication().to_owned(),
+        (NotModelled::MisplacedSlave, _) => text.slave_statement().to_owned(),
         (NotModelled::LitePullConsumer, _) => text.no_lite_pull().to_owned(),
         (NotModelled::KvPopService, _) => text.no_kv_pop().to_owned(),
         (NotModelled::OtherConsumerProperty, _) => text.property_statements().to_owned(),
@@ -149,6 +154,8 @@ pub fn warning(locale: Locale, warning: &Warning) -> String {
         WarningKind::RoundedUp(name, value) => text.whole_mebibytes(name, *value),
         WarningKind::EmptyRange => text.empty_range().to_owned(),
         WarningKind::AfterTheRun(until_ms) => text.after_the_run(&write_time(*until_ms)),
+        WarningKind::NewerSetting(name, since) => text.newer_setting(name, &since.to_string()),
+        WarningKind::ActingMasterWithGrpc => text.acting_master_with_grpc().to_owned(),
         WarningKind::NothingDelivered => text.nothing_delivered().to_owned(),
         WarningKind::NoOrderedMessages => text.no_ordered_messages().to_owned(),
         WarningKind::UnknownMessage(label) => text.unknown_message(label),

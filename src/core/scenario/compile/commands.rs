@@ -292,7 +292,7 @@ impl<'a> Commands<'a> {
                 let command =
                     Command::SetConstant { name: constant.value.clone(), value: value.value };
                 if let Some(property) = Property::of(&command) {
-                    return self.property(s, property, constant.span);
+                    return self.property(s, property, (constant.span, value.span));
                 }
                 // The bounds are the same in every release, so any model can validate the value.
                 let mut model = Model::of(Version(5, 3, 3));

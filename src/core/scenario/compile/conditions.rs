@@ -166,6 +166,7 @@ impl Resolver<'_> {
             },
         };
         self.name(NameKind::Broker, queue.broker.as_ref());
+        self.problems.extend(queue.broker.as_ref().and_then(|name| self.scope.misused_slave(name)));
         if let Some(queues) =
             self.scope.queues_of(&topic).filter(|queues| queue.id.value >= *queues)
         {

@@ -65,7 +65,7 @@ impl Commands<'_> {
                 self.push(s, 0, Command::StartBroker { broker });
             }
             Action::Disk { broker, used_percent } => {
-                let broker = broker.as_ref().map(|name| self.needs(s, NameKind::Broker, name));
+                let broker = broker.as_ref().map(|name| self.master(s, name));
                 let used_percent = *used_percent;
                 self.push(s, 0, Command::SetDisk { broker, used_percent });
             }
@@ -96,6 +96,12 @@ impl Commands<'_> {
             _ => return,
         };
         self.push(s, 0, Command::Pop(command));
+    }
+
+    /// Returns the name of a broker that must not be a slave.
+    pub(super) fn master(&self, s: &mut StatementContext<'_>, broker: &Name) -> String {
+        s.problems.extend(self.scope.misused_slave(broker));
+        self.needs(s, NameKind::Broker, broker)
     }
 
     /// Returns the broker name as commands expect it: `None` for the first broker.
@@ -131,7 +137,7 @@ impl Commands<'_> {
         }
         let broker = scope.queue.as_ref().and_then(|q| q.broker.as_ref());
         let broker = broker.or(scope.broker.as_ref());
-        let broker = broker.map(|name| self.needs(s, NameKind::Broker, name));
+        let broker = broker.map(|name| self.master(s, name));
         let queue = scope.queue.as_ref().map(|q| q.id.value);
         let open = scope.queue.as_ref().map_or(Deferred::Nothing, |q| Deferred::ResetOf(q.id.span));
         let command = Command::ResetOffset { group, topic, broker, queue, target, force };

@@ -22,7 +22,8 @@ pub use lesson::missing_translations;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::model::{Model, NotSet};
-use lockstep_sim::protocol::property::PropertyKind;
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::property::{Descriptor, Property, PropertyKind, Values};
 pub use presentation::presentation;
 use scope::Scope;
 
@@ -105,7 +106,8 @@ pub fn compile(scenario: &Scenario) -> Result<Program, Vec<Diagnostic>> {
         let LineKind::Statement(statement) = &line.kind else { continue };
         if let Statement::Set(constant, value) = &**statement {
             // The model has no field for a property, so it is set by a command.
-            if PropertyKind::of_broker_setting(&constant.value).is_some() {
+            let command = Command::SetConstant { name: constant.value.clone(), value: value.value };
+            if Property::of(&command).is_some() {
                 let action = Action::Set { constant: constant.clone(), value: value.clone() };
                 commands.action(source, 0, false, &action, &mut problems);
             }
@@ -180,6 +182,11 @@ fn set(
     name: &Name,
     value: &crate::syntax::span::Spanned<i64>,
 ) -> Option<Diagnostic> {
+    let setting = PropertyKind::of_broker_setting(&name.value).map(PropertyKind::descriptor);
+    if let Some(&Descriptor { name, values: Values::Number(least, most), .. }) = setting {
+        let problem = Diagnostic::new(value.span, DiagnosticKind::OutOfRange { name, least, most });
+        return Some(problem).filter(|_| !(least..=most).contains(&value.value));
+    }
     match model.set_constant(&name.value, value.value) {
         // The grammar accepts only known constant names.
         Ok(()) | Err(NotSet::Unknown) => None,

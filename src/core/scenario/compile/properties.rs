@@ -11,15 +11,24 @@ use crate::syntax::slot::NameKind;
 use crate::syntax::span::{Span, Spanned};
 
 impl Commands<'_> {
-    /// Adds the command for a property whose owner is named at `span`.
+    /// Adds the command for a property whose owner is named at `span`, and its value at `of_value`.
     pub(super) fn property(
         &mut self,
         s: &mut StatementContext<'_>,
         property: Property,
-        span: Span,
+        (span, of_value): (Span, Span),
     ) {
+        match &property {
+            Property::Slave { master, .. } => {
+                self.master(s, &Spanned { value: master.clone(), span: of_value });
+            }
+            Property::DiskLost { broker } => {
+                self.needs(s, NameKind::Broker, &Spanned { value: broker.clone(), span });
+            }
+            _ => {}
+        }
         let kind = match property.kind().descriptor().owner {
-            Owner::Brokers => return self.push(s, 0, property.command()),
+            Owner::Brokers | Owner::Broker => return self.push(s, 0, property.command()),
             Owner::Group => NameKind::Group,
             _ => NameKind::Consumer,
         };

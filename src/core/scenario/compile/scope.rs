@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Label;
+use lockstep_sim::protocol::property::Property;
 
 use crate::diagnostic::{Diagnostic, DiagnosticKind};
 use crate::syntax::action::{Action, QueueCounts};
@@ -36,6 +37,8 @@ pub(super) struct Scope {
     groups: BTreeMap<String, String>,
     /// Default topic of each producer that declares one.
     topics: BTreeMap<String, String>,
+    /// Master of each slave.
+    masters: BTreeMap<String, String>,
     sent: BTreeSet<Label>,
     /// Whether the scenario has a generated load, whose labels do not appear in the source.
     loads: bool,
@@ -55,6 +58,7 @@ impl Scope {
             queues: BTreeMap::new(),
             groups: BTreeMap::new(),
             topics: BTreeMap::new(),
+            masters: BTreeMap::new(),
             sent: BTreeSet::new(),
             loads: false,
         };
@@ -79,6 +83,12 @@ impl Scope {
             Action::Queues { topic, queues } => self.count_queues(&topic.value, *queues),
             Action::Group { name, .. } => declare(NameKind::Group, name),
             Action::AddBroker { name } => declare(NameKind::Broker, name),
+            Action::Set { constant, .. }
+                if let Some(Property::Slave { name, master, .. }) = action.property() =>
+            {
+                declare(NameKind::Broker, &Spanned { value: name.clone(), span: constant.span });
+                self.masters.insert(name, master);
+            }
             Action::AddProxy { name } => declare(NameKind::Proxy, name),
             Action::Producer { name, options } => {
                 declare(NameKind::Producer, name);
@@ -177,6 +187,14 @@ impl Scope {
                 DiagnosticKind::TooEarly { name: name.value.clone(), from_ms: entry.since.0 };
             problems.push(Diagnostic::new(name.span, problem));
         }
+    }
+
+    /// Reports a slave in a place that needs a master.
+    pub fn misused_slave(&self, broker: &Name) -> Option<Diagnostic> {
+        let master = self.masters.get(&broker.value)?;
+        let fix = (!self.masters.contains_key(master)).then(|| crate::syntax::lex::quote(master));
+        let kind = DiagnosticKind::DoesNotApply { word: "master", event: "slave" };
+        Some(Diagnostic::new(broker.span, kind).with_fix(fix))
     }
 
     /// Returns all names of a kind, in declaration order.

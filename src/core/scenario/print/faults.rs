@@ -4,7 +4,7 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::{Command, ResetTarget};
 use lockstep_sim::protocol::fact::BrokerStop;
 use lockstep_sim::protocol::pop::{PopCommand, ProducerSetting};
-use lockstep_sim::protocol::property::{Owner, Property};
+use lockstep_sim::protocol::property::Property;
 
 use crate::syntax::keywords::{word_of, PACKETS, REQUESTS, SDKS};
 use crate::syntax::lex::quote;
@@ -151,13 +151,18 @@ fn table_words(table: &str) -> String {
 }
 
 fn property(property: &Property) -> String {
-    let (keyword, owner) = (property.kind().descriptor().keyword, quote(property.owner()));
-    match option(property) {
-        Some(option) => format!("{owner} {option}"),
-        None if property.kind().descriptor().owner == Owner::Brokers => {
-            format!("set {keyword} {}", property.value())
+    let (descriptor, owner) = (property.kind().descriptor(), quote(property.owner()));
+    match property {
+        _ if let Some(option) = option(property) => format!("{owner} {option}"),
+        Property::BrokerSetting { .. } => format!("set {} {}", descriptor.name, property.value()),
+        Property::Slave { master, lag_ms: 0, .. } => {
+            format!("add slave {owner} of {}", quote(master))
         }
-        None => format!("{keyword} of {owner} is {}", quote(&property.value())),
+        Property::Slave { master, lag_ms, .. } => {
+            format!("add slave {owner} of {}, lag {}", quote(master), write_time(*lag_ms))
+        }
+        Property::DiskLost { .. } => format!("{owner} loses its disk"),
+        _ => format!("{} of {owner} is {}", descriptor.keyword, quote(&property.value())),
     }
 }
 

@@ -2,6 +2,7 @@
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::command::{
     Attempts, GroupSetting, Label, ResetTarget, Selector, SendMode, TransactionScript,
 };
@@ -9,6 +10,7 @@ use lockstep_sim::protocol::event::PacketKind;
 use lockstep_sim::protocol::fact::{BrokerStop, RequestKind, StopKind};
 use lockstep_sim::protocol::pop::ProducerSetting;
 use lockstep_sim::protocol::pop_packet::GrpcCode;
+use lockstep_sim::protocol::property::Property;
 use lockstep_sim::rules::message_type::TopicType;
 
 use super::condition::QueueName;
@@ -267,5 +269,13 @@ impl Action {
             Action::Transaction { label, .. } => vec![label],
             _ => Vec::new(),
         }
+    }
+}
+
+impl Action {
+    /// Returns the property that it sets, if it sets one.
+    pub(crate) fn property(&self) -> Option<Property> {
+        let Self::Set { constant, value } = self else { return None };
+        Property::of(&Command::SetConstant { name: constant.value.clone(), value: value.value })
     }
 }

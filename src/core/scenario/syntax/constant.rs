@@ -16,18 +16,21 @@ pub(crate) fn names() -> impl Iterator<Item = &'static str> {
     CONSTANTS.iter().map(|constant| constant.name).chain(of_brokers)
 }
 
-/// Returns the values of a setting that takes a word.
-pub(crate) fn choices(name: &str) -> Option<&'static [&'static str]> {
-    match PropertyKind::of_broker_setting(name)?.descriptor().values {
-        Values::Choice(words) => Some(words),
-        _ => None,
-    }
+/// Reads the value of a setting of brokers.
+fn read_setting(values: Values, word: &str) -> Option<i64> {
+    let Values::Choice(choices) = values else { return integer(word) };
+    let word = match &*word.to_ascii_lowercase() {
+        "on" => "true",
+        "off" => "false",
+        _ => word,
+    };
+    (0..).zip(choices).find_map(|(n, own)| own.eq_ignore_ascii_case(word).then_some(n))
 }
 
-/// Reads the value of a constant. The range is checked later, by the model.
+/// Reads the value of a constant. The range is checked later, by the compiler.
 pub(crate) fn read(name: &str, word: &str) -> Option<i64> {
-    if let Some(choices) = choices(name) {
-        return (0..).zip(choices).find_map(|(n, own)| own.eq_ignore_ascii_case(word).then_some(n));
+    if let Some(kind) = PropertyKind::of_broker_setting(name) {
+        return read_setting(kind.descriptor().values, word);
     }
     let unit = Constant::named(name)?.unit();
     match (&*word.to_ascii_lowercase(), unit) {

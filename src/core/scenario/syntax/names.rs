@@ -24,8 +24,9 @@ pub(crate) const BUILT_IN_NODES: [(&str, NameKind); 2] =
 pub(crate) const BROKER: &str = "broker";
 
 /// The keywords by which declarations are recognized.
-const DECLARING: [&str; 10] = [
-    "topic", "group", "add", "broker", "proxy", "producer", "consumer", "joins", "series", "sends",
+const DECLARING: [&str; 11] = [
+    "topic", "group", "add", "broker", "slave", "proxy", "producer", "consumer", "joins", "series",
+    "sends",
 ];
 
 impl Declared {
@@ -57,7 +58,7 @@ impl Declared {
             match (keyword(first), keyword(second), rest) {
                 ("topic", ..) => declared.add(second, NameKind::Topic),
                 ("group", ..) => declared.add(second, NameKind::Group),
-                ("add", "broker", [name, ..]) => declared.add(name, NameKind::Broker),
+                ("add", "broker" | "slave", [name, ..]) => declared.add(name, NameKind::Broker),
                 ("add", "proxy", [name, ..]) => declared.add(name, NameKind::Proxy),
                 // A node may be called `Producer` or `Consumer`.
                 _ if keyword(first) != *first && declared.kind(first).is_some() => {}

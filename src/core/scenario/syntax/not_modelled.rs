@@ -7,8 +7,10 @@ use crate::input::{is_keyword, option_names};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum NotModelled {
-    /// Master/slave replication, including DLedger and controller mode.
+    /// The election of a master, by DLedger or a controller.
     Replication,
+    /// A master or slave in any form but `add slave`.
+    MisplacedSlave,
     /// `DefaultLitePullConsumer`.
     LitePullConsumer,
     /// `PopConsumerService`, which keeps POP state in RocksDB.
@@ -58,18 +60,11 @@ impl NotModelled {
     pub(crate) fn named(word: &str) -> Option<Self> {
         let name = relaxed(word.split('=').next()?);
         Some(match &*name {
-            "master"
-            | "slave"
-            | "slaves"
-            | "master/slave"
-            | "masterslave"
-            | "replica"
-            | "replicas"
-            | "brokerrole"
-            | "syncmaster"
-            | "asyncmaster"
-            | "slavereadenable"
-            | "dledger"
+            "master" | "slave" | "slaves" | "master/slave" | "masterslave" | "replica"
+            | "replicas" | "brokerid" => Self::MisplacedSlave,
+            "dledger"
+            | "raft"
+            | "controller"
             | "enabledlegercommitlog"
             | "enablecontrollermode" => Self::Replication,
             "litepull" | "litepullconsumer" | "defaultlitepullconsumer" => Self::LitePullConsumer,
@@ -121,7 +116,9 @@ impl Diagnostic {
             }
             // As in `at 5s master stops`.
             DiagnosticKind::UnknownName { name, instead: None, .. } if self.fix.is_none() => {
-                NotModelled::named(name).filter(|feature| *feature == NotModelled::Replication)
+                use NotModelled::{MisplacedSlave, Replication};
+                NotModelled::named(name)
+                    .filter(|named| matches!(named, Replication | MisplacedSlave))
             }
             _ => None,
         }

@@ -123,7 +123,7 @@ Besides the defaults of the constants below, these differences most often change
 | A concurrent listener's dead letter first waits at its last delay level. A dead-letter topic cannot be read until its queue count is set. After a power loss, a delay level can skip new messages. | before 4.9.2 |
 | `selects by hash` behaves like `selects by abs-hash`. | before 4.8.0 |
 
-Master/slave replication (including DLedger and controller mode), `LitePullConsumer`, the KV POP service (`popConsumerKVServiceEnable`) and lite topics are not modelled. A statement that asks for one of them is an error, as is any RocketMQ or Spring setting that this page does not list.
+DLedger and controller mode, `LitePullConsumer`, the KV POP service (`popConsumerKVServiceEnable`) and lite topics are not modelled. A statement that asks for one of them is an error, as is any RocketMQ or Spring setting that this page does not list.
 ";
 
 /// Lists every constant with its unit, default and meaning.
@@ -136,7 +136,17 @@ A bare number in `set` has the unit in this table, as in RocketMQ's configuratio
 
 `CHANNEL_EXPIRED_TIMEOUT`, the name before 5.1.0, is accepted for `channelExpiredTimeout`. `consumeThreadMax` is accepted but never enlarges the thread pool; a value below `consumeThreadMin`, which RocketMQ rejects, shrinks it.
 
-`flushDiskType` is `ASYNC_FLUSH` (the default) or `SYNC_FLUSH`. After `at`, it applies from a broker's next start. With `SYNC_FLUSH`, a power loss loses no message, but still the latest consumer offsets; the flush takes no time.
+`set` also takes these settings of brokers. They apply to masters and slaves alike; after `at`, from a broker's next start.
+
+| Name | Values, the default first | Effect |
+|---|---|---|
+| `flushDiskType` | `ASYNC_FLUSH`, `SYNC_FLUSH` | With `SYNC_FLUSH`, a power loss loses no message, but still the latest consumer offsets. The flush takes no time. |
+| `brokerRole` | `ASYNC_MASTER`, `SYNC_MASTER` | The role of every master. A `SYNC_MASTER` stores a message and then waits up to 3 s for a slave (5 s before 4.9.3). In 5.x it waits only if `inSyncReplicas` is above 1. |
+| `inSyncReplicas` | 1 to 16 | 5.x: the number of replicas, the master included, that must have a message before a `SYNC_MASTER` confirms it. |
+| `slaveReadEnable` | `false`, `true` | Whether a 5.x slave serves pulls. A 4.x slave always serves them while its master is down. |
+| `enableSlaveActingMaster` | `false`, `true` | 5.x: while the master is down, the routes name its first slave in its place, so that orderly consumers can lock queues there. Sends still fail. The simulation assumes `supportActingMaster=true` on the name server. |
+| `totalReplicas` | 1 to 16 | 5.x: above 1 and with `enableSlaveActingMaster`, a returning master first takes its slaves' consumer offsets. |
+| `lockInStrictMode` | `false`, `true` | 5.x: a queue lock needs a majority of `totalReplicas`. |
 
 | Name | Unit | Default | Meaning | Source |
 |---|---|---|---|---|

@@ -160,7 +160,7 @@ pub const SLOTS: &[SlotRow] = &[
     row(
         "value",
         Reader::Value,
-        "a number, a duration, never, true or false for a switch, or a flush mode such as SYNC_FLUSH",
+        "a number, a duration, never, true or false for a switch, or a mode such as SYNC_FLUSH or SYNC_MASTER",
         "30s",
     ),
     row("topic", Reader::Name(NameKind::Topic), "a topic name", "orders"),

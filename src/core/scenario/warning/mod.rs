@@ -100,6 +100,10 @@ pub enum WarningKind {
     IgnoredLineBreak(char),
     /// The file is read as GBK, which gives this text. Only [`encoding_notice`] reports it.
     ReadAsGbk(String),
+    /// The modelled release ignores this setting, which this release introduced.
+    NewerSetting(&'static str, Version),
+    /// A slave may act as master, which the simulated proxy does not make use of.
+    ActingMasterWithGrpc,
 }
 
 impl Warning {
@@ -119,6 +123,8 @@ impl Warning {
             WarningKind::JoinedLabels(_) => "joined-labels",
             WarningKind::InvisibleCharacter(_) => "invisible-character",
             WarningKind::ThreadMax
+            | WarningKind::NewerSetting(..)
+            | WarningKind::ActingMasterWithGrpc
             | WarningKind::OnlyForClassic(..)
             | WarningKind::OnlyForOrderly(..)
             | WarningKind::OnlyForConcurrent(_)
@@ -155,7 +161,7 @@ pub fn warnings(text: &str, run: Option<&Evidence<'_>>) -> Vec<Warning> {
     let mut found = source::check(scenario);
     found.extend(values::check(scenario, &canonical));
     found.extend(options::check(scenario));
-    found.extend(settings::check(scenario, &program.model));
+    found.extend(settings::check(scenario, &program));
     found.extend(evidence::check(&program, run));
     if let Some(run) = run {
         found.extend(names::check(scenario, &program, run));

@@ -1,8 +1,12 @@
 //! Warnings about `model` and `set` statements whose effect differs from what they seem to say.
 
 use lockstep_sim::model::{Constant, Model, Unit, THREAD_MAX};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::pop::PopCommand;
+use lockstep_sim::protocol::property::PropertyKind;
 
 use super::{lines, Warning, WarningKind};
+use crate::program::{Planned, Program};
 use crate::syntax::action::Action;
 use crate::syntax::ast::{LineKind, Scenario, Statement};
 use crate::syntax::constant::{is_rounded, write_constant};
@@ -11,7 +15,8 @@ use crate::syntax::prose::lex_statement;
 use crate::syntax::span::{Name, Spanned};
 use crate::syntax::value::time;
 
-pub(super) fn check(scenario: &Scenario, model: &Model) -> Vec<Warning> {
+pub(super) fn check(scenario: &Scenario, program: &Program) -> Vec<Warning> {
+    let model = &program.model;
     let is_min = |(name, _): (&Name, _)| name.value == "consumeThreadMin";
     let sets_min =
         scenario.statements().any(|(_, statement)| as_set(statement).is_some_and(is_min));
@@ -33,6 +38,12 @@ pub(super) fn check(scenario: &Scenario, model: &Model) -> Vec<Warning> {
                 let warning = Warning::new(name.span, WarningKind::ThreadMax);
                 Some(warning.with_fix("consumeThreadMin".to_owned()))
             }
+            Some((name, value))
+                if let Some(kind) = PropertyKind::of_broker_setting(&name.value) =>
+            {
+                of_broker_setting(program, kind, value.value)
+                    .map(|kind| Warning::new(name.span, kind))
+            }
             Some((name, value)) => {
                 let kind =
                     last.text().and_then(|word| of_value(model, &name.value, word, value.value));
@@ -52,6 +63,20 @@ fn as_set(statement: &Statement) -> Option<(&Name, &Spanned<i64>)> {
             _ => None,
         },
         _ => None,
+    }
+}
+
+fn of_broker_setting(program: &Program, kind: PropertyKind, value: i64) -> Option<WarningKind> {
+    let setting = kind.descriptor();
+    let is_grpc =
+        |planned: &Planned| matches!(planned.command, Command::Pop(PopCommand::Start { .. }));
+    if value == setting.default {
+        None
+    } else if program.model.version < setting.since {
+        Some(WarningKind::NewerSetting(setting.name, setting.since))
+    } else {
+        (kind == PropertyKind::ActingMaster && program.commands.iter().any(is_grpc))
+            .then_some(WarningKind::ActingMasterWithGrpc)
     }
 }
 

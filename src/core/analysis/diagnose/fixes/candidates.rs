@@ -5,7 +5,7 @@ use lockstep_sim::model::Version;
 use lockstep_sim::protocol::command::{Command, FromWhere, GroupSetting};
 use lockstep_sim::protocol::fact::{Decision, DeleteReason, Fact, SendFailure};
 use lockstep_sim::protocol::pop::PopSetting;
-use lockstep_sim::protocol::property::Property;
+use lockstep_sim::protocol::property::{Property, PropertyKind};
 use lockstep_sim::rules::retry::limit_makes_dead_letters;
 
 use super::{Candidate, Scope};
@@ -50,7 +50,8 @@ fn constant(kind: Kind, name: &str, value: i64) -> Candidate {
 }
 
 fn sync_flush() -> Candidate {
-    let commands = vec![Property::FlushDiskType { is_sync: true }.command()];
+    let commands =
+        vec![Property::BrokerSetting { kind: PropertyKind::FlushDiskType, value: 1 }.command()];
     Kind::SyncFlush.by([Some(Change::From { at_ms: 0, commands })])
 }
 

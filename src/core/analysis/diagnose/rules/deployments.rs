@@ -3,7 +3,6 @@
 
 use lockstep_sim::base::ids::{ClientId, GroupId};
 use lockstep_sim::base::listener::ListenerKind;
-use lockstep_sim::model::Version;
 use lockstep_sim::protocol::fact::{Fact, PullPause};
 
 use super::{Attribution, Case, Cause, Problem, Symptom};
@@ -75,7 +74,7 @@ pub(super) fn mixed_client_types(case: &Case<'_>) -> Option<Attribution> {
 pub(super) fn broadcasting_lock(case: &Case<'_>) -> Option<Attribution> {
     let (observer, group) = (case.observer, case.one.group?);
     let shared = &observer.run.world.shared;
-    let is_affected = shared.model.version < Version(5, 3, 2)
+    let is_affected = shared.model.locks_when_broadcasting()
         && shared.names.group_broadcasts(group)
         && shared.group(group).listener == ListenerKind::Orderly;
     let (stored, queue, _) = case.history.first_copy().filter(|_| is_affected)?;
@@ -87,7 +86,7 @@ pub(super) fn broadcasting_lock(case: &Case<'_>) -> Option<Attribution> {
         return None;
     }
     let facts = || observer.facts(0, u32::MAX);
-    if shared.model.version < Version(4, 9, 5) {
+    if !shared.model.rebalance_records_locks() {
         let (paused, _) = facts().find(|(_, fact)| {
             matches!(*fact, Fact::PullPostponed { client, queue: of, reason: PullPause::NotLocked } if of == queue && observer.group_of(client) == group)
         })?;

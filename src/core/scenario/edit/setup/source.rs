@@ -4,7 +4,6 @@ use std::ops::Range;
 
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
-use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::property::Property;
 
 use super::declaration::{Declaration, Place};
@@ -36,8 +35,7 @@ impl<'a> Entry<'a> {
 
     /// Returns the property that this statement sets, unless it does so as an option.
     pub fn property(&self) -> Option<Property> {
-        let Action::Set { constant, value } = self.action else { return None };
-        Property::of(&Command::SetConstant { name: constant.value.clone(), value: value.value })
+        self.action.property()
     }
 
     /// Whether this rule makes every message fail, or succeed, for exactly this consumer group.

@@ -54,6 +54,13 @@ pub(super) const DECLARATIONS: Section = Section {
             Make::Action(consumer),
         ),
         form("add broker <new-broker>", "Adds a broker that hosts all topics. The first broker is named `broker`. Routes list brokers in name order.", "", "add broker b2", Make::Action(|c| Some(Action::AddBroker { name: c.name("new-broker")? }))),
+        form(
+            "add slave <new-broker> of <broker> [[,] lag <duration>]",
+            "Adds a slave, which copies its master's messages and consumer offsets. It has a name of its own here, but its master's brokerName in RocketMQ. `lag`: the time until a stored message is transferred. The settings for replication are listed with the model constants.",
+            "no lag",
+            "add slave s1 of broker, lag 2s",
+            Make::Action(super::properties::slave),
+        ),
         form("add proxy <new-proxy>", "Adds a proxy. The first proxy is named `proxy`.", "", "add proxy proxy-2", Make::Action(|c| Some(Action::AddProxy { name: c.name("new-proxy")? }))),
         form(
             "order-conf of <topic> (is <word:conf> | removed)",

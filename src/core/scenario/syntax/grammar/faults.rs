@@ -22,6 +22,13 @@ pub(super) const FAULTS: Section = Section {
             "at 5s broker crashes",
             Make::Action(broker),
         ),
+        form(
+            "<broker> loses its disk",
+            "The host fails as with `loses power`, and all its files are lost. When the broker starts, it has its topics, but no messages and no consumer offsets. A slave's copy can be read until then; it is not copied back.",
+            "",
+            "at 5s broker loses its disk",
+            Make::Action(super::properties::lost_disk),
+        ),
         form("<proxy> (stops | starts)", "Stops or restarts a proxy.", "", "at 5s proxy stops", Make::Action(|c| Some(Action::RunProxy { proxy: c.name("proxy")?, up: c.has("starts") }))),
         form("<proxy> answers <request> with <grpc-code>", "Makes the proxy reject requests of this type with a status code.", "", "at 5s proxy answers receive with TOO_MANY_REQUESTS", Make::Action(fail)),
         form("<proxy> serves <request>", "Makes the proxy accept requests of this type again.", "", "at 9s proxy serves receive", Make::Action(fail)),

@@ -1,4 +1,4 @@
-//! Grammar of the properties of consumers.
+//! Grammar of the properties of consumers and brokers.
 
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::property::{Owner, Property, PropertyKind, Values};
@@ -6,7 +6,7 @@ use lockstep_sim::protocol::property::{Owner, Property, PropertyKind, Values};
 use super::{form, Make, Section};
 use crate::syntax::action::Action;
 use crate::syntax::captures::Captures;
-use crate::syntax::span::Spanned;
+use crate::syntax::span::{Span, Spanned};
 
 /// Declarations, which may also follow `at <time>`.
 pub(super) const PROPERTIES: Section = Section {
@@ -55,7 +55,24 @@ fn property(c: &Captures) -> Option<Action> {
         _ => c.number(descriptor.keyword).unwrap_or(0),
     };
     let word = c.text(descriptor.keyword).unwrap_or_default();
-    let command = Property::new(kind, &owner.value, number, &word)?.command();
-    let (Command::SetConstant { name, value }, span) = (command, owner.span) else { return None };
-    Some(Action::Set { constant: Spanned { value: name, span }, value: Spanned { value, span } })
+    action(&Property::new(kind, &owner.value, number, &word)?, owner.span, owner.span)
+}
+
+pub(super) fn slave(c: &Captures) -> Option<Action> {
+    let (slave, master) = (c.name("new-broker")?, c.name("broker")?);
+    let lag_ms = c.ms("duration").unwrap_or(0);
+    let property = Property::Slave { name: slave.value, master: master.value, lag_ms };
+    action(&property, slave.span, master.span)
+}
+
+pub(super) fn lost_disk(c: &Captures) -> Option<Action> {
+    let broker = c.name("broker")?;
+    action(&Property::DiskLost { broker: broker.value }, broker.span, broker.span)
+}
+
+/// Returns the action that carries a property, with the spans of its owner and its value.
+fn action(property: &Property, of_owner: Span, of_value: Span) -> Option<Action> {
+    let Command::SetConstant { name, value } = property.command() else { return None };
+    let constant = Spanned { value: name, span: of_owner };
+    Some(Action::Set { constant, value: Spanned { value, span: of_value } })
 }
