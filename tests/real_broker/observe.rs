@@ -7,6 +7,7 @@ use lockstep_sim::base::ids::{ClientId, MessageQueue, Ms, MsgId, TopicId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::command::{Command, Refusal};
+use lockstep_sim::protocol::detail::Detail;
 use lockstep_sim::protocol::fact::{Fact, SendFailure, TypeCheck};
 use lockstep_sim::protocol::pop::{ActKind, GrpcKind, PopCommand, PopFact, SimpleMode};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
@@ -41,7 +42,7 @@ pub fn observe(program: &Program, until_ms: Ms) -> Streams {
     };
     for record in session.facts() {
         observer.now_ms = record.at_ms;
-        observer.fact(record.fact);
+        observer.fact(record.fact, session.world().detail(record.event));
     }
     for events in observer.streams.values_mut() {
         events.sort_by_key(|event| event.rank);
@@ -60,7 +61,7 @@ struct Observer<'a> {
 }
 
 impl Observer<'_> {
-    fn fact(&mut self, fact: Fact) {
+    fn fact(&mut self, fact: Fact, detail: Option<Detail>) {
         let shared = &self.world.shared;
         let names = &shared.names;
         match fact {
@@ -82,6 +83,17 @@ impl Observer<'_> {
                 if self.is_scripted(client) =>
             {
                 self.delivered(client, queue, offset, msg, attempt.into());
+            }
+            // The driver reads the store when the run has ended.
+            Fact::MessageLost { queue, .. } if self.is_user_queue(queue) => {
+                let stream = format!("stored in {}", self.queue_name(queue));
+                self.streams.entry(stream).or_default().pop();
+            }
+            Fact::SendCompleted { producer, msg, .. } | Fact::SendFailed { producer, msg, .. }
+                if let Some(Detail::SendStatus(status)) = detail =>
+            {
+                let text = format!("send {}: {}", shared.label(msg), status.name());
+                self.failed(&names.producers[producer.index()], text);
             }
             Fact::SendFailed { producer, msg, reason } => {
                 let text = format!("send {}: {}", shared.label(msg), self.send_code(reason));
@@ -126,8 +138,9 @@ impl Observer<'_> {
             false => "its retry topic".to_owned(),
         };
         let (label, consumer) = (shared.label(msg), &shared.names.clients[client.index()]);
+        let receiver = if self.plan.separates_consumers() { consumer } else { &group.name };
         self.push(
-            format!("delivered to {} from {source}", group.name),
+            format!("delivered to {receiver} from {source}"),
             format!("{label} offset {offset} attempt {attempt} by {consumer}"),
             if group.listener == ListenerKind::Orderly { 0 } else { offset },
         );
@@ -156,6 +169,7 @@ impl Observer<'_> {
     fn send_code(&self, reason: SendFailure) -> String {
         match reason {
             SendFailure::SelectorThrew => "selector".to_owned(),
+            SendFailure::NoWritableQueue => "no route".to_owned(),
             SendFailure::TimedOut => "timeout".to_owned(),
             SendFailure::ConnectionFailed => "connection".to_owned(),
             SendFailure::GroupWithDelay | SendFailure::TypeConflict { by: TypeCheck::Sdk, .. } => {

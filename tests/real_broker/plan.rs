@@ -20,6 +20,7 @@ use lockstep_sim::protocol::fact::{BrokerStop, Decision, StopKind};
 use lockstep_sim::protocol::pop::{
     Backoff, GrpcKind, PopCommand, PopSetting, ProducerSetting, SimpleMode,
 };
+use lockstep_sim::protocol::property::Property;
 use lockstep_sim::rules::message_type::TopicType;
 
 /// The steps of a scenario.
@@ -92,6 +93,14 @@ impl Plan {
     /// queues are numbered from the queue of their first message.
     pub fn round_robin_topics(&self) -> impl Iterator<Item = &str> {
         self.round_robin.iter().filter(|(_, all)| **all).map(|(topic, _)| topic.as_str())
+    }
+
+    /// Whether two consumers of a group may read one queue at the same time. Their deliveries then
+    /// have no defined order, so each consumer has its own streams.
+    #[allow(dead_code, reason = "the example that writes plans does not observe runs")]
+    pub fn separates_consumers(&self) -> bool {
+        let mut verbs = self.steps.iter().filter_map(|step| step.split('\t').nth(1));
+        verbs.any(|verb| ["client-id", "allocation", "message-model", "slave"].contains(&verb))
     }
 
     fn push(&mut self, at_ms: Ms, step: Step) {
@@ -239,12 +248,19 @@ fn step(command: &Command) -> Step {
                 .with("noticed", noticed)
         }
         Command::SetDelayLevels { table } => Step::new("delay-levels").with("table", table),
-        Command::StopBroker { how, .. } => Step::new(match how {
+        Command::StopBroker { how, broker } => Step::new(match how {
             BrokerStop::Clean => "stop-broker",
             BrokerStop::Crash => "crash-broker",
             BrokerStop::PowerLoss => "power-loss",
-        }),
-        Command::StartBroker { .. } => Step::new("start-broker"),
+        })
+        .maybe("broker", broker.as_ref()),
+        Command::StartBroker { broker } => {
+            Step::new("start-broker").maybe("broker", broker.as_ref())
+        }
+        _ if let Some(property) = Property::of(command) => property_step(&property),
+        Command::SetConstant { name, value } => {
+            Step::new("constant").with("name", name).with("value", value)
+        }
         Command::ResetOffset { group, topic, queue, target, force, .. } => {
             let step = Step::new("reset").with("group", group).with("topic", topic);
             let step = step.maybe("queue", *queue).with("force", force);
@@ -256,6 +272,24 @@ fn step(command: &Command) -> Step {
         }
         Command::Pop(command) => grpc_step(command),
         _ => unsupported_variant(command),
+    }
+}
+
+fn property_step(property: &Property) -> Step {
+    let of =
+        |verb, owner| Step::new(verb).with(owner, property.owner()).with("value", property.value());
+    match property {
+        Property::ClientId { .. } => of("client-id", "consumer"),
+        Property::Strategy { .. } => of("allocation", "consumer"),
+        Property::MessageModel { .. } => of("message-model", "group"),
+        Property::BrokerSetting { kind, .. } => Step::new("broker-setting")
+            .with("name", kind.descriptor().name)
+            .with("value", property.value()),
+        Property::Slave { name, lag_ms, .. } => {
+            Step::new("slave").with("broker", name).with("lag", lag_ms)
+        }
+        Property::DiskLost { broker } => Step::new("lose-disk").with("broker", broker),
+        _ => unsupported_variant(property),
     }
 }
 

@@ -42,7 +42,9 @@ final class Admin {
     }
 
     void updateGroup(String group) throws Exception {
-        Release.updateGroup(tool, run.broker().address(), run.unique(group), run.application().group(group));
+        for (Broker broker : run.replicas().all()) {
+            Release.updateGroup(tool, broker.address(), run.unique(group), run.application().group(group));
+        }
     }
 
     /** Does what {@code mqadmin resetOffsetByTime} does. */
@@ -123,7 +125,10 @@ final class Admin {
         if (type != null) {
             Release.setType(config, type);
         }
-        tool.createAndUpdateTopicConfig(run.broker().address(), config);
+        // A slave would copy the topic within a minute.
+        for (Broker broker : run.replicas().all()) {
+            tool.createAndUpdateTopicConfig(broker.address(), config);
+        }
         Tasks.retry("no route for " + name, TIMEOUT_MS, () -> tool.examineTopicRouteInfo(name));
     }
 }

@@ -3,28 +3,35 @@ package lockstep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Map;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A broker process and its store. */
 final class Broker {
     private final Jvm jvm;
     private final int number;
+    /** The number of its master, or its own. */
+    private final int masterNumber;
     private final String config;
     private final boolean restarts;
     private volatile Process process;
     /** The process for the next start. It is launched early, because a JVM starts slowly. */
     private volatile Process next;
 
-    Broker(Jvm jvm, int number, String delayLevels, boolean restarts) throws Exception {
+    /** Starts a slave of {@code master}, or a master if that is null. */
+    Broker(Jvm jvm, int number, Broker master, Map<String, String> settings, boolean restarts) throws Exception {
         this.jvm = jvm;
         this.number = number;
         this.restarts = restarts;
-        Path store = jvm.home().resolve(name());
+        masterNumber = master == null ? number : master.number;
+        Path store = store();
         // Apart from addresses and file sizes, three settings differ from the defaults: MIXED topics
         // are allowed, a busy machine does not make the broker reject requests, and the timer wheel
-        // is rarely flushed, because that takes much CPU time. Only the shared broker has a timer
-        // wheel, which is slow to load.
-        config = jvm.write("conf/" + name() + ".conf", """
+        // is rarely flushed, because that takes much CPU time.
+        config = jvm.write("conf/" + instance() + ".conf", """
             brokerClusterName=%s
             brokerName=%s
             namesrvAddr=%s
@@ -40,10 +47,9 @@ final class Broker {
             enableMixedMessageType=true
             brokerFastFailureEnable=false
             timerFlushIntervalMs=3600000
-            timerWheelEnable=%b
             %s
             """.formatted(cluster(), name(), Cluster.NAME_SERVER, port(), store, store.resolve("commitlog"),
-                number == 0, delayLevels == null ? "" : "messageDelayLevel=" + delayLevels));
+                settings.entrySet().stream().map(Object::toString).collect(Collectors.joining("\n"))));
         process = launch();
         advance(process);
         advance(process);
@@ -57,11 +63,20 @@ final class Broker {
     }
 
     String name() {
+        return "broker-" + masterNumber;
+    }
+
+    /** Returns the name of its files. */
+    private String instance() {
         return "broker-" + number;
     }
 
+    private Path store() {
+        return jvm.home().resolve(instance());
+    }
+
     String cluster() {
-        return "cluster-" + number;
+        return "cluster-" + masterNumber;
     }
 
     int port() {
@@ -75,11 +90,28 @@ final class Broker {
     /** Sends SIGKILL, or SIGTERM for a graceful stop. */
     void stop(boolean crash) throws IOException, InterruptedException {
         (crash ? process.destroyForcibly() : terminate(process)).waitFor();
+    }
+
+    /** Lets the next process load the store, if the broker will start again. */
+    void load() throws IOException {
         if (restarts) {
             if (next == null) {
                 next = launch();
             }
             advance(next);
+        }
+    }
+
+    /** Deletes the files of a stopped broker, apart from its topics and consumer groups. */
+    void loseDisk() throws IOException {
+        try (Stream<Path> files = Files.walk(store())) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                boolean kept = file.equals(store()) || file.endsWith("config")
+                    || file.endsWith("topics.json") || file.endsWith("subscriptionGroup.json");
+                if (!kept) {
+                    Files.delete(file);
+                }
+            }
         }
     }
 
@@ -104,11 +136,11 @@ final class Broker {
     }
 
     private Path readyFile() {
-        return jvm.home().resolve(name() + ".ready");
+        return jvm.home().resolve(instance() + ".ready");
     }
 
     private Process launch() throws IOException {
-        return jvm.start(name(), BrokerLauncher.class.getName(), config, readyFile().toString(),
+        return jvm.start(instance(), BrokerLauncher.class.getName(), config, readyFile().toString(),
             String.valueOf(process != null));
     }
 

@@ -9,6 +9,8 @@ import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyContext;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
+import org.apache.rocketmq.client.consumer.rebalance.AllocateMessageQueueAveragelyByCircle;
+import org.apache.rocketmq.client.impl.MQClientManager;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.MessageExt;
@@ -25,7 +27,17 @@ final class ClassicConsumer extends Consumer {
 
     @Override
     void start() throws Exception {
-        relay = Remoting.connect(run, name, client, Cluster.NAME_SERVER);
+        Plan plan = run.plan();
+        boolean broadcasts = "broadcasting".equals(plan.value("message-model", "group", group));
+        String id = plan.value("client-id", "consumer", name);
+        relays.addAll(Remoting.connect(run, name, id == null && broadcasts ? name : id, client, Cluster.NAME_SERVER));
+        if (broadcasts) {
+            client.setMessageModel(Release.BROADCASTING);
+        }
+        if ("circle".equals(plan.value("allocation", "consumer", name))) {
+            client.setAllocateMessageQueueStrategy(new AllocateMessageQueueAveragelyByCircle());
+        }
+        run.constant("pullThresholdForQueue").ifPresent(client::setPullThresholdForQueue);
         Step settings = settings();
         if (threads() > 0) {
             client.setConsumeThreadMin(threads());
@@ -50,6 +62,8 @@ final class ClassicConsumer extends Consumer {
             client.registerMessageListener((MessageListenerConcurrently) this::consumeConcurrently);
         }
         client.start();
+        // Another consumer with this client ID then gets its own instance, as another process would.
+        MQClientManager.getInstance().removeClientFactory(client.buildMQClientId());
     }
 
     @Override

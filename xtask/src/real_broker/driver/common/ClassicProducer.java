@@ -7,6 +7,7 @@ import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.MessageQueueSelector;
 import org.apache.rocketmq.client.producer.SendCallback;
 import org.apache.rocketmq.client.producer.SendResult;
+import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.client.producer.selector.SelectMessageQueueByHash;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageAccessor;
@@ -25,7 +26,7 @@ final class ClassicProducer extends Producer {
     @Override
     void start() throws Exception {
         boolean proxied = run.plan().all("use-proxy").anyMatch(step -> step.text("party").equals(name));
-        Remoting.connect(run, name, client, proxied ? Cluster.PROXY_REMOTING : Cluster.NAME_SERVER);
+        Remoting.connect(run, name, null, client, proxied ? Cluster.PROXY_REMOTING : Cluster.NAME_SERVER);
         Release.start(client);
     }
 
@@ -40,13 +41,10 @@ final class ClassicProducer extends Producer {
         Message message = build(step);
         String key = step.text("message-group");
         MessageQueueSelector selector = selector(key);
+        run.constant("sendMsgTimeout").ifPresent(client::setSendMsgTimeout);
         try {
             if (!declaration.flag("async")) {
-                if (selector == null) {
-                    client.send(message);
-                } else {
-                    client.send(message, selector, key);
-                }
+                completed(step, selector == null ? client.send(message) : client.send(message, selector, key));
             } else if (selector == null) {
                 client.send(message, callback(step));
             } else {
@@ -54,6 +52,12 @@ final class ClassicProducer extends Producer {
             }
         } catch (MQClientException | MQBrokerException | RemotingException error) {
             failed(step, Remoting.code(error));
+        }
+    }
+
+    private void completed(Step step, SendResult result) {
+        if (result.getSendStatus() != SendStatus.SEND_OK) {
+            failed(step, result.getSendStatus().name());
         }
     }
 
@@ -106,7 +110,9 @@ final class ClassicProducer extends Producer {
     private SendCallback callback(Step step) {
         return new SendCallback() {
             @Override
-            public void onSuccess(SendResult result) {}
+            public void onSuccess(SendResult result) {
+                completed(step, result);
+            }
 
             @Override
             public void onException(Throwable error) {

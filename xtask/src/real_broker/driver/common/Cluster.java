@@ -2,6 +2,7 @@ package lockstep;
 
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.rocketmq.common.message.MessageQueue;
@@ -26,13 +27,15 @@ final class Cluster {
 
     Cluster(Jvm jvm, boolean proxy) throws Exception {
         this.jvm = jvm;
-        jvm.start("namesrv", "org.apache.rocketmq.namesrv.NamesrvStartup");
+        // The setting only concerns brokers that have enableSlaveActingMaster.
+        String config = jvm.write("conf/namesrv.conf", "supportActingMaster=true\n");
+        jvm.start("namesrv", "org.apache.rocketmq.namesrv.NamesrvStartup", "-c", config);
         awaitPort(NAME_SERVER_PORT);
         admin = new DefaultMQAdminExt(20_000);
         admin.setNamesrvAddr(NAME_SERVER);
         admin.start();
         reader = new StoreReader();
-        shared = startBroker(null, false);
+        shared = startBroker(null, Map.of(), false);
         if (proxy) {
             startProxy();
         }
@@ -61,10 +64,15 @@ final class Cluster {
         return shared;
     }
 
-    /** Starts another broker, in a cluster of its own. Null selects the default delay levels. */
-    Broker startBroker(String delayLevels, boolean restarts) throws Exception {
-        Broker broker = new Broker(jvm, brokers.getAndIncrement(), delayLevels, restarts);
-        Tasks.retry("the broker did not register", START_TIMEOUT_MS, () -> admin.examineTopicRouteInfo(broker.name()));
+    /** Starts a slave of {@code master}, or if that is null a master in a cluster of its own. */
+    Broker startBroker(Broker master, Map<String, String> settings, boolean restarts) throws Exception {
+        Broker broker = new Broker(jvm, brokers.getAndIncrement(), master, settings, restarts);
+        Tasks.retry("the broker did not register", START_TIMEOUT_MS, () -> {
+            if (!admin.examineTopicRouteInfo(broker.name()).getBrokerDatas().get(0).getBrokerAddrs()
+                .containsValue(broker.address())) {
+                throw new IllegalStateException(broker.address() + " is not in the route");
+            }
+        });
         return broker;
     }
 

@@ -2,6 +2,7 @@ package lockstep;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** One process of a consumer, from its start until it stops or crashes. */
 abstract class Consumer {
@@ -9,7 +10,7 @@ abstract class Consumer {
     final Step start;
     final String name;
     final String group;
-    volatile Relay relay;
+    final List<Relay> relays = new CopyOnWriteArrayList<>();
     private volatile boolean crashed;
 
     Consumer(Run run, Step start) {
@@ -35,7 +36,9 @@ abstract class Consumer {
     /** Closes the connections first, so that the server learns nothing of the shutdown. */
     final void crash() throws IOException {
         crashed = true;
-        relay.close();
+        for (Relay relay : relays) {
+            relay.close();
+        }
         Tasks.run(this::stop);
     }
 
@@ -55,7 +58,8 @@ abstract class Consumer {
 
     final void observe(Delivery message) {
         if (isAlive()) {
-            run.observations().delivered(run.now(), group, settings().flag("orderly"), name, message);
+            run.observations().delivered(run.now(), run.plan().separatesConsumers() ? name : group,
+                settings().flag("orderly"), name, message);
         }
     }
 

@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
@@ -18,9 +20,11 @@ import java.util.stream.Stream;
 public final class Main {
     /** Maximum number of runs that share the cluster. */
     private static final int PARALLEL_RUNS = 60;
+    /** Maximum number of runs with brokers of their own, which use the processor even when idle. */
+    private static final int PARALLEL_CLUSTERS = 6;
     private static final int TRIES = 6;
     /** Interval between runs that restart their broker, so that the restarts do not coincide. */
-    private static final long RESTART_INTERVAL_MS = 12_000;
+    private static final long RESTART_INTERVAL_MS = 5_000;
 
     private final Semaphore places = new Semaphore(PARALLEL_RUNS, true);
     private final Cluster cluster;
@@ -66,28 +70,52 @@ public final class Main {
 
         Files.createDirectories(output);
         List<CompletableFuture<Boolean>> results = new ArrayList<>();
-        for (Plan plan : plans) {
-            if (plan.needsOwnBroker()) {
+        for (List<Plan> batch : batches(plans, runs)) {
+            if (batch.get(0).needsOwnBroker()) {
                 // Starting a broker loads the machine and would delay the runs in progress.
                 results.forEach(CompletableFuture::join);
             }
-            List<Run> prepared = new ArrayList<>();
-            while (prepared.size() < runs) {
-                prepared.add(new Run(main.cluster, plan));
+            Map<Plan, List<Run>> prepared = new LinkedHashMap<>();
+            for (Plan plan : batch) {
+                prepared.put(plan, main.prepare(plan, runs));
             }
-            List<CompletableFuture<Observations>> started = new ArrayList<>();
-            for (Run run : prepared) {
-                started.add(main.start(run));
-                if (plan.has("start-broker")) {
-                    Thread.sleep(RESTART_INTERVAL_MS);
+            for (Plan plan : batch) {
+                List<CompletableFuture<Observations>> started = new ArrayList<>();
+                for (Run run : prepared.get(plan)) {
+                    started.add(main.start(run));
+                    if (plan.has("start-broker")) {
+                        Thread.sleep(RESTART_INTERVAL_MS);
+                    }
                 }
+                results.add(Tasks.supply(() -> write(plan, release, started, output)));
             }
-            results.add(Tasks.supply(() -> write(plan, release, started, output)));
         }
         for (CompletableFuture<Boolean> result : results) {
             complete &= result.join();
         }
         return complete;
+    }
+
+    /** Groups the plans whose brokers are started together. */
+    private static List<List<Plan>> batches(List<Plan> plans, int runs) {
+        List<List<Plan>> batches = new ArrayList<>();
+        List<Plan> last = List.of();
+        for (Plan plan : plans) {
+            if (last.isEmpty() || !last.get(0).needsOwnBroker() || (last.size() + 1) * runs > PARALLEL_CLUSTERS) {
+                last = new ArrayList<>();
+                batches.add(last);
+            }
+            last.add(plan);
+        }
+        return batches;
+    }
+
+    private List<Run> prepare(Plan plan, int runs) throws Exception {
+        List<Run> prepared = new ArrayList<>();
+        while (prepared.size() < runs) {
+            prepared.add(new Run(cluster, plan));
+        }
+        return prepared;
     }
 
     /** Reads all plans, the longest first and those with a broker of their own last. */

@@ -9,6 +9,9 @@ import java.util.Map;
 final class Network {
     static final String BROKER = "broker";
 
+    /** A slave makes consumers repeat their pulls at once, which would occupy a core. */
+    private static final long SLAVE_LATENCY_MS = 25;
+
     private final List<Step> latencies = new ArrayList<>();
     private final List<Step> partitions = new ArrayList<>();
     private final List<Step> losses = new ArrayList<>();
@@ -43,12 +46,17 @@ final class Network {
             .mapToLong(step -> step.millis("ms")).findFirst().orElse(0);
     }
 
-    synchronized boolean isCut(String client) {
-        return partitions.stream().anyMatch(cut -> separates(cut, client, BROKER));
+    /** Returns the latency of a broker's responses. */
+    long responseLatency(String broker, String client) {
+        return Math.max(latency(broker, client), broker.equals(BROKER) ? 0 : SLAVE_LATENCY_MS);
     }
 
-    synchronized void awaitHealed(String client) throws InterruptedException {
-        while (isCut(client)) {
+    synchronized boolean isCut(String client, String broker) {
+        return partitions.stream().anyMatch(cut -> separates(cut, client, broker));
+    }
+
+    synchronized void awaitHealed(String client, String broker) throws InterruptedException {
+        while (isCut(client, broker)) {
             wait();
         }
     }

@@ -25,9 +25,9 @@ final class Observations {
     }
 
     /** Concurrent listener calls start in no defined order, so they are sorted by offset. */
-    synchronized void delivered(long at, String group, boolean orderly, String consumer, Delivery message) {
+    synchronized void delivered(long at, String receiver, boolean orderly, String consumer, Delivery message) {
         String text = "%s offset %d attempt %d by %s".formatted(message.label(), message.offset(), message.attempt(), consumer);
-        String stream = "delivered to " + group + (message.topic() == null ? " from its retry topic" : " from");
+        String stream = "delivered to " + receiver + (message.topic() == null ? " from its retry topic" : " from");
         entries.add(new Entry(stream, message.topic(), message.queue(), orderly ? 0 : message.offset(), new Event(text, at)));
     }
 

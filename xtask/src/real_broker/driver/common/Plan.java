@@ -41,7 +41,18 @@ record Plan(String name, Step header, List<Step> steps) {
 
     /** Whether the scenario configures or stops its broker, and so cannot share it. */
     boolean needsOwnBroker() {
-        return has("delay-levels", "stop-broker", "crash-broker");
+        return has("delay-levels", "stop-broker", "crash-broker", "slave", "broker-setting");
+    }
+
+    /** Whether two consumers of a group may read one queue at the same time. */
+    boolean separatesConsumers() {
+        return has("client-id", "allocation", "message-model", "slave");
+    }
+
+    /** Returns the value that the last step with this verb gives an owner, or null. */
+    String value(String verb, String field, String owner) {
+        return all(verb).filter(step -> step.text(field).equals(owner))
+            .map(step -> step.text("value")).reduce((a, b) -> b).orElse(null);
     }
 
     /** Whether a client's connections must pass through a {@link Relay}. */

@@ -35,20 +35,32 @@ final class Refusals {
         return switch (step.verb()) {
             case "unsupported" -> step.text("what");
             case "send" -> ofSend(plan, step);
-            case "delay-levels", "type-check" -> step.at() == 0 ? null : step.verb() + " during the run";
+            case "constant" -> step.text("name").equals("sendMsgTimeout")
+                || step.text("name").equals("pullThresholdForQueue") && step.at() == 0 ? null : "a changed constant";
+            case "message-model" -> plan.has("crash") ? "a crash in broadcasting mode" : atStart(step);
+            case "lose-disk" -> plan.all("stop-broker", "crash-broker").count() == 1
+                && plan.all("stop-broker", "crash-broker")
+                    .anyMatch(stop -> stop.at() < step.at() && Replicas.name(stop).equals(Replicas.name(step)))
+                    ? null : "the loss of a disk, unless it follows the only stop of a broker";
+            case "delay-levels", "type-check", "slave", "broker-setting", "client-id", "allocation" -> atStart(step);
             case "use-proxy" -> step.at() == 0 ? null : "a change of proxy during the run";
             case "subscribe" -> startedBefore(plan, step, "consumer") ? "a change of subscription" : null;
             case "client-setting" ->
                 startedBefore(plan, step, "group") && !LIVE_SETTINGS.containsAll(step.fields().keySet())
                     ? "a change of a setting that consumers read when they start" : null;
             case "cut", "heal", "latency", "lose-send" ->
-                step.allows("from", Network.BROKER) || step.allows("to", Network.BROKER)
-                    ? null : "a network fault that does not involve the broker";
+                (step.allows("from", Network.BROKER) || step.allows("to", Network.BROKER))
+                    && plan.all("slave").noneMatch(slave -> step.fields().containsValue(slave.text("broker")))
+                    ? null : "a network fault that is not between a client and the master";
             case "start-broker" -> plan.all("stop-broker", "crash-broker")
                 .anyMatch(stop -> stop.at() <= step.at() && step.at() - stop.at() < SHORTEST_RESTART_MS)
                     ? "a broker restart within 3 seconds" : null;
             default -> PLAIN_VERBS.contains(step.verb()) ? null : step.verb();
         };
+    }
+
+    private static String atStart(Step step) {
+        return step.at() == 0 ? null : step.verb() + " during the run";
     }
 
     private static String ofSend(Plan plan, Step send) {

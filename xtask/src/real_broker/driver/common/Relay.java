@@ -25,24 +25,29 @@ final class Relay implements Closeable {
     private static final Pattern SEND_REQUEST = Pattern.compile("\\{\"code\":(10|310),");
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
+    /** The protocol of a connection. Delayed replication data counts as not yet sent. */
+    enum Protocol { REMOTING, GRPC, REPLICATION }
+
     /** Data on its way; null data marks the end of the stream. */
     private record Chunk(long dueAt, byte[] data) {}
 
     private final Network network;
     private final String client;
+    private final String server;
     private final int serverPort;
-    private final boolean remoting;
+    private final Protocol protocol;
     private final List<Closeable> sockets = new ArrayList<>();
     private final ServerSocket listener;
     /** A port whose accept queue is full, so that connection attempts time out. */
     private final ServerSocket unreachable;
     private boolean closed;
 
-    Relay(Network network, String client, int serverPort, boolean remoting) throws IOException {
+    Relay(Network network, String client, String server, int serverPort, Protocol protocol) throws IOException {
         this.network = network;
         this.client = client;
         this.serverPort = serverPort;
-        this.remoting = remoting;
+        this.server = server;
+        this.protocol = protocol;
         listener = new ServerSocket(0, 50, LOOPBACK);
         unreachable = own(new ServerSocket(0, 1, LOOPBACK));
         // Linux queues one connection more than the backlog.
@@ -54,7 +59,7 @@ final class Relay implements Closeable {
 
     /** The address for a new connection. */
     InetSocketAddress address() {
-        return new InetSocketAddress(LOOPBACK, (network.isCut(client) ? unreachable : listener).getLocalPort());
+        return new InetSocketAddress(LOOPBACK, (network.isCut(client, server) ? unreachable : listener).getLocalPort());
     }
 
     @Override
@@ -94,6 +99,9 @@ final class Relay implements Closeable {
                 read(from, fromClient, chunks);
             } finally {
                 chunks.add(new Chunk(0, null));
+                if (protocol == Protocol.REPLICATION) {
+                    to.close();
+                }
             }
         });
         Tasks.run(() -> {
@@ -105,6 +113,7 @@ final class Relay implements Closeable {
 
     private void read(Socket from, boolean fromClient, BlockingQueue<Chunk> chunks) throws IOException {
         DataInputStream input = new DataInputStream(from.getInputStream());
+        boolean remoting = protocol == Protocol.REMOTING;
         byte[] buffer = new byte[16_384];
         while (true) {
             byte[] data;
@@ -120,8 +129,7 @@ final class Relay implements Closeable {
             }
             Step loss = remoting && fromClient && isSend(data) ? network.takeLoss(client) : null;
             if (loss == null) {
-                long latency = fromClient
-                    ? network.latency(client, Network.BROKER) : network.latency(Network.BROKER, client);
+                long latency = fromClient ? network.latency(client, server) : network.responseLatency(server, client);
                 chunks.add(new Chunk(System.currentTimeMillis() + latency, data));
             } else if (loss.flag("noticed")) {
                 return;
@@ -133,7 +141,7 @@ final class Relay implements Closeable {
         while (true) {
             Chunk chunk = chunks.take();
             Tasks.sleep(Math.max(0, chunk.dueAt() - System.currentTimeMillis()));
-            network.awaitHealed(client);
+            network.awaitHealed(client, server);
             if (chunk.data() == null) {
                 return;
             }

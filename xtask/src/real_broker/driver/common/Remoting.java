@@ -8,7 +8,10 @@ import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Promise;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.rocketmq.client.ClientConfig;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
@@ -21,26 +24,35 @@ import org.apache.rocketmq.remoting.exception.RemotingTimeoutException;
 final class Remoting {
     private Remoting() {}
 
-    /** Gives a client its own client instance. Returns its relay to the broker, or null. */
-    static Relay connect(Run run, String name, ClientConfig client, String nameServer) throws Exception {
+    /**
+     * Gives a client its own client instance, with this instance name or else a unique one. Returns its
+     * relays to the brokers.
+     */
+    static Collection<Relay> connect(Run run, String name, String instance, ClientConfig client, String nameServer)
+        throws Exception {
         client.setNamesrvAddr(nameServer);
         client.setClientIP("127.0.0.1");
         // Queues are allocated in the order of client ids, which must be the order of the names.
-        client.setInstanceName(run.unique(name) + "#" + run.nextNumber());
-        if (!run.plan().needsRelay(name)) {
-            return null;
+        client.setInstanceName(instance == null ? run.unique(name) + "#" + run.nextNumber() : run.unique(instance));
+        Map<Integer, Relay> relays = new HashMap<>();
+        for (Map.Entry<String, Broker> broker : run.replicas().byName().entrySet()) {
+            if (run.plan().needsRelay(name) || !broker.getKey().equals(Network.BROKER)) {
+                int port = broker.getValue().port();
+                relays.put(port, run.relay(name, broker.getKey(), port, Relay.Protocol.REMOTING));
+            }
         }
-        int port = run.broker().port();
-        Relay relay = run.relay(name, port, true);
+        if (relays.isEmpty()) {
+            return List.of();
+        }
         Object remoting = MQClientManager.getInstance().getOrCreateMQClientInstance(client)
             .getMQClientAPIImpl().getRemotingClient();
         ((Bootstrap) Fields.get(remoting, "bootstrap")).resolver(new AddressResolverGroup<InetSocketAddress>() {
             @Override
             protected AddressResolver<InetSocketAddress> newResolver(EventExecutor executor) {
-                return new Redirect(executor, port, relay);
+                return new Redirect(executor, relays);
             }
         });
-        return relay;
+        return relays.values();
     }
 
     /** Returns the response code of a failure, or a word for a failure without a response. */
@@ -54,6 +66,8 @@ final class Remoting {
                 return "connection";
             } else if (String.valueOf(error.getMessage()).startsWith("select message queue")) {
                 return "selector";
+            } else if (String.valueOf(error.getMessage()).startsWith("No route info")) {
+                return "no route";
             } else if (error instanceof MQClientException client && error.getCause() == null) {
                 return String.valueOf(client.getResponseCode());
             }
@@ -61,15 +75,13 @@ final class Remoting {
         return failure.getClass().getSimpleName();
     }
 
-    /** Resolves the broker's address to that of a relay. */
+    /** Resolves the address of a broker to that of its relay. */
     private static final class Redirect extends AbstractAddressResolver<InetSocketAddress> {
-        private final int port;
-        private final Relay relay;
+        private final Map<Integer, Relay> relays;
 
-        Redirect(EventExecutor executor, int port, Relay relay) {
+        Redirect(EventExecutor executor, Map<Integer, Relay> relays) {
             super(executor, InetSocketAddress.class);
-            this.port = port;
-            this.relay = relay;
+            this.relays = relays;
         }
 
         @Override
@@ -88,7 +100,8 @@ final class Remoting {
         }
 
         private InetSocketAddress redirect(InetSocketAddress address) {
-            return address.getPort() == port
+            Relay relay = relays.get(address.getPort());
+            return relay != null
                 ? relay.address() : new InetSocketAddress(InetAddress.getLoopbackAddress(), address.getPort());
         }
     }

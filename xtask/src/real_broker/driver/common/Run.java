@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -31,21 +32,21 @@ final class Run {
     private final List<Relay> relays = new CopyOnWriteArrayList<>();
     private final List<Step> request = new ArrayList<>();
     private final Admin admin;
-    private final Broker broker;
+    private final Replicas replicas;
+    private final Map<String, Integer> constants = new ConcurrentHashMap<>();
     private volatile long epoch;
     private volatile boolean ended;
     private volatile String defect;
 
     Run(Cluster cluster, Plan plan) throws Exception {
         this.plan = plan;
-        String delayLevels = plan.all("delay-levels").map(step -> step.text("table")).reduce((a, b) -> b).orElse(null);
-        broker = plan.needsOwnBroker()
-            ? cluster.startBroker(delayLevels, plan.has("start-broker")) : cluster.sharedBroker();
+        replicas = new Replicas(cluster, plan);
         admin = new Admin(this, cluster);
     }
 
     Observations perform() throws Exception {
         try {
+            replicas.awaitConnected();
             List<Step> timed = prepare();
             epoch = System.currentTimeMillis();
             long end = plan.until() + Plan.MARGIN_MS;
@@ -86,8 +87,10 @@ final class Run {
                 }
                 case "group-setting", "client-setting", "subscribe", "own-key", "rule" -> application.apply(step);
                 case "latency" -> network.apply(step);
+                case "constant" -> perform(step);
                 // These are looked up in the plan where they are needed.
-                case "use-proxy", "type-check", "delay-levels", "round-robin" -> { }
+                case "use-proxy", "type-check", "delay-levels", "round-robin", "slave", "broker-setting",
+                    "client-id", "allocation", "message-model" -> { }
                 default -> timed.add(step);
             }
         }
@@ -133,8 +136,16 @@ final class Run {
                 on("consumer " + consumer, () -> target.perform(step));
             }
             case "cut", "heal", "latency", "lose-send" -> network.apply(step);
-            case "stop-broker", "crash-broker" -> on("broker", () -> broker.stop(step.is("crash-broker")));
-            case "start-broker" -> on("broker", this::startBroker);
+            case "constant" -> constants.put(step.text("name"), step.number("value"));
+            case "stop-broker", "crash-broker" -> on("broker", () -> stopBroker(step));
+            case "lose-disk" -> on("broker", () -> {
+                replicas.of(step).loseDisk();
+                replicas.of(step).load();
+            });
+            case "start-broker" -> on("broker", () -> {
+                replicas.of(step).start();
+                observations.brokerStarted(now());
+            });
             default -> throw new UnsupportedOperationException(step.verb());
         }
     }
@@ -166,9 +177,11 @@ final class Run {
         on("consumer " + consumer.name, () -> timed("the start of " + consumer.name, 0, consumer::start));
     }
 
-    private void startBroker() throws Exception {
-        broker.start();
-        observations.brokerStarted(now());
+    private void stopBroker(Step step) throws Exception {
+        replicas.of(step).stop(step.is("crash-broker"));
+        if (!plan.has("lose-disk")) {
+            replicas.of(step).load();
+        }
     }
 
     /** Runs a client call that only a fault or an overloaded machine can make slow. */
@@ -177,7 +190,7 @@ final class Run {
         call.run();
         long took = now() - began;
         if (took > expectedMillis + MAX_CALL_MS && !ended
-            && !plan.has("latency", "cut", "lose-send", "stop-broker", "crash-broker")) {
+            && !plan.has("latency", "cut", "lose-send", "stop-broker", "crash-broker", "slave")) {
             defect = what + " took " + took + " ms";
         }
     }
@@ -219,14 +232,12 @@ final class Run {
             for (Relay relay : relays) {
                 relay.close();
             }
-            if (plan.needsOwnBroker()) {
-                broker.kill();
-            }
+            replicas.close();
         });
     }
 
-    Relay relay(String client, int port, boolean remoting) throws IOException {
-        Relay relay = new Relay(network, client, port, remoting);
+    Relay relay(String client, String server, int port, Relay.Protocol protocol) throws IOException {
+        Relay relay = new Relay(network, client, server, port, protocol);
         relays.add(relay);
         return relay;
     }
@@ -272,7 +283,16 @@ final class Run {
     }
 
     Broker broker() {
-        return broker;
+        return replicas.master();
+    }
+
+    Replicas replicas() {
+        return replicas;
+    }
+
+    /** Returns the value that the scenario has given a constant of the clients. */
+    Optional<Integer> constant(String name) {
+        return Optional.ofNullable(constants.get(name));
     }
 
     Application application() {

@@ -4,12 +4,14 @@ import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.common.protocol.heartbeat.MessageModel;
 import org.apache.rocketmq.common.subscription.SubscriptionGroupConfig;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 
 /** The calls that are specific to RocketMQ 4.x. */
 final class Release {
     static final boolean HAS_PROXY = false;
+    static final MessageModel BROADCASTING = MessageModel.BROADCASTING;
 
     private Release() {}
 

@@ -28,8 +28,9 @@ final class Grpc {
         if (!consumer.run.plan().needsRelay(consumer.name)) {
             return configuration(Cluster.GRPC_PORT);
         }
-        consumer.relay = consumer.run.relay(consumer.name, Cluster.GRPC_PORT, false);
-        return configuration(consumer.relay.address().getPort());
+        Relay relay = consumer.run.relay(consumer.name, Network.BROKER, Cluster.GRPC_PORT, Relay.Protocol.GRPC);
+        consumer.relays.add(relay);
+        return configuration(relay.address().getPort());
     }
 
     static Map<String, FilterExpression> subscriptions(Consumer consumer) {

@@ -7,6 +7,7 @@ import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.remoting.protocol.heartbeat.MessageModel;
 import org.apache.rocketmq.remoting.protocol.subscription.CustomizedRetryPolicy;
 import org.apache.rocketmq.remoting.protocol.subscription.SubscriptionGroupConfig;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
@@ -14,6 +15,7 @@ import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 /** The calls that are specific to RocketMQ 5.x. */
 final class Release {
     static final boolean HAS_PROXY = true;
+    static final MessageModel BROADCASTING = MessageModel.BROADCASTING;
 
     private Release() {}
 
