@@ -6,6 +6,7 @@ use lockstep_scenario::{extend_run, load, with_injected_commands};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::participants::participants;
+use lockstep_sim::protocol::property::Property;
 use lockstep_sim::session::Session;
 use lockstep_sim::world::subject::Subject;
 use lockstep_view::compare::Side;
@@ -35,7 +36,7 @@ fn last_fault_ms(session: &Session) -> Option<Ms> {
         matches!(
             command,
             Command::StopConsumer { .. } | Command::StopBroker { .. } | Command::Cut { .. }
-        )
+        ) || matches!(Property::of(command), Some(Property::DiskLost { .. }))
     });
     fault.map(|(at_ms, _)| *at_ms)
 }

@@ -109,11 +109,10 @@ impl Speaker<'_> {
             .then(|| DeploymentText(self.locale).skips_retries(self.group(group)))
     }
 
-    /// Describes a dead letter if a consumer group skips the broker's retries.
-    pub(crate) fn dead_without_retries(&self) -> Option<String> {
+    /// Whether a dead letter of this run may have had no retries.
+    pub(crate) fn may_skip_retries(&self) -> bool {
         let mut groups = (0..self.world.shared.names.groups.len()).map(|at| GroupId(at as u16));
-        let cause = groups.find_map(|group| self.skipped_retries(group))?;
-        Some(self.two(DeploymentText(self.locale).dead().to_owned(), cause))
+        groups.any(|group| self.skipped_retries(group).is_some())
     }
 
     /// Names what is unusual about a consumer group's deployment, for the diagram.

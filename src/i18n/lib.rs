@@ -37,6 +37,7 @@ pub mod processed;
 pub mod progress;
 pub mod recorded;
 pub mod reference;
+pub mod replication;
 pub mod sentence;
 pub mod sequence;
 pub mod setup;

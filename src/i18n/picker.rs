@@ -58,6 +58,14 @@ macro_rules! chapters {
     };
 }
 
+/// Returns the title of a chapter. [`Chapter`] is a closed type that ends with chapter 10.
+pub fn chapter_title(number: usize, locale: Locale) -> &'static str {
+    match number {
+        11 => locale.pick("Broker failures and transactions", "Broker 故障与事务"),
+        _ => Chapter::of(number).name(locale),
+    }
+}
+
 chapters! {
     /// Groups, queues, states.
     1 Basics = "The basics", "基础";

@@ -137,6 +137,7 @@ mod tests {
             crate::panel::EditorText,
             crate::picker::PickerText,
             crate::deployment::DeploymentText,
+            crate::replication::ReplicationText,
             crate::progress::ProgressText,
             crate::recorded::RecordedText,
             crate::diagnostics::ProblemText,

@@ -146,6 +146,14 @@ impl SetupText {
             Key::MessageGroup => ("Message group", "消息组", "messageGroup"),
             Key::Brokers => ("Brokers", "Broker 数量", ""),
             Key::FlushDiskType => ("Flush to disk", "刷盘方式", ""),
+            Key::Slaves => ("Slaves per broker", "每个 Broker 的从节点数", ""),
+            Key::ReplicationLag => ("Replication lag", "复制延迟", ""),
+            Key::BrokerRole => ("Replication", "复制方式", ""),
+            Key::SlaveReadEnable => ("Reads from slaves", "从节点可读", ""),
+            Key::InSyncReplicas => ("Replicas per send", "每次发送需写入的副本数", ""),
+            Key::TotalReplicas => ("Configured replicas", "配置的副本总数", ""),
+            Key::ActingMaster => ("Slave acts as master", "从节点代理主节点", ""),
+            Key::LockInStrictMode => ("Locks need a majority", "加锁须过半副本同意", ""),
             Key::Latency => ("Network latency", "网络延迟", ""),
             Key::FailureRate => ("Failure rate", "失败率", ""),
             Key::MaxAttempts => ("Attempts in the listener", "监听器内的尝试次数", ""),
@@ -204,6 +212,14 @@ impl SetupText {
             (Key::MessageModel, "broadcasting") => ("Broadcasting", "广播消费"),
             (Key::FlushDiskType, "ASYNC_FLUSH") => ("Asynchronous", "异步刷盘"),
             (Key::FlushDiskType, "SYNC_FLUSH") => ("Synchronous", "同步刷盘"),
+            (Key::BrokerRole, "ASYNC_MASTER") => ("Asynchronous", "异步复制"),
+            (Key::BrokerRole, "SYNC_MASTER") => ("Synchronous", "同步复制"),
+            (Key::SlaveReadEnable | Key::ActingMaster | Key::LockInStrictMode, "false") => {
+                ("No", "否")
+            }
+            (Key::SlaveReadEnable | Key::ActingMaster | Key::LockInStrictMode, "true") => {
+                ("Yes", "是")
+            }
             (Key::Allocation, "average") => ("Average", "平均分配"),
             (Key::Allocation, "circle") => ("By circle", "环形分配"),
             (Key::Idempotent, "") => ("No", "否"),
@@ -272,10 +288,17 @@ mod tests {
     #[test]
     fn every_property_has_a_field_and_every_field_a_label() {
         let text = "topic t\ngroup g reads t orderly\nconsumer c in g\nproducer p\n\
-            series A message-group a\nat 1s rolling-restart of g\n";
+            series A message-group a\nat 1s rolling-restart of g\nadd slave s1 of broker\n";
         let setup = Setup::read(text).expect("a scenario");
         let keys = || setup.sections.iter().flat_map(|s| &s.fields).map(|field| field.key);
-        for kind in lockstep_sim::protocol::property::PropertyKind::ALL {
+        // A slave has two fields, and the loss of a disk is a fault.
+        assert!(
+            keys().any(|key| key == Key::Slaves) && keys().any(|key| key == Key::ReplicationLag)
+        );
+        let all = lockstep_sim::protocol::property::PropertyKind::ALL.iter();
+        for kind in all.filter(|kind| {
+            kind.descriptor().owner != lockstep_sim::protocol::property::Owner::Broker
+        }) {
             assert!(keys().any(|key| key.property() == Some(*kind)), "{kind:?}");
         }
         keys().for_each(|key| assert_ne!(SetupText(Locale::Zh).label(key).0, "", "{key:?}"));

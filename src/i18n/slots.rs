@@ -28,7 +28,7 @@ pub(super) fn chinese(kind: &str) -> &'static str {
         "queue-id" => "队列 ID，从 0 开始",
         "factor" => "1 至 100 的整数",
         "decimal" => "最多两位小数的数字",
-        "value" => "数字、时长、never、开关值 true、false，或 SYNC_FLUSH 这样的刷盘方式",
+        "value" => "数字、时长、never、开关值 true、false，或 SYNC_FLUSH、SYNC_MASTER 这样的模式",
         "topic" => "主题名称",
         "group" => "消费组名称",
         "producer" => "生产者名称",

@@ -8,6 +8,7 @@ use lockstep_sim::model::Version;
 use crate::deployment::DeploymentText;
 use crate::explain::reason_text::ReasonText;
 use crate::limits::LimitsText;
+use crate::replication::ReplicationText;
 use crate::sentence::Speaker;
 use crate::{clock, number, span};
 
@@ -151,7 +152,8 @@ impl Speaker<'_> {
     /// Describes a cause.
     pub fn cause(&self, cause: &Cause) -> String {
         let (text, model) = (CauseText(self.locale), &self.world.shared.model);
-        let deployment = DeploymentText(self.locale);
+        let (deployment, replication) = (DeploymentText(self.locale), ReplicationText(self.locale));
+        let broker = |id| self.party(Party::Broker(id));
         match *cause {
             Cause::Problem { ref problem, .. } => self.problem(problem),
             Cause::RejectedPolls(ref polls) => {
@@ -248,6 +250,21 @@ impl Speaker<'_> {
             Cause::DelayProgressAhead { level } => ReasonText(self.locale).below_progress(level),
             Cause::NoOffsetFile { client } => deployment.cause_no_file(self.client(client)),
             Cause::BroadcastNotRetried { client } => deployment.cause_dropped(self.client(client)),
+            Cause::NoFailover { master, slave, obstacle } => {
+                replication.no_failover(broker(master), &self.failover_obstacle(slave, obstacle))
+            }
+            Cause::MasterHasOldOffsets { master, slave } => {
+                replication.master_has_old_offsets(broker(master), broker(slave))
+            }
+            Cause::SlaveHasOldOffsets { slave } => replication.slave_has_old_offsets(broker(slave)),
+            Cause::LocksNotShared { first, second } => replication.locks_not_shared(
+                self.client(first.0),
+                broker(first.1),
+                self.client(second.0),
+                broker(second.1),
+            ),
+            Cause::DiskLost { broker } => self.disk_lost(broker),
+            Cause::TooFewReplicas => replication.too_few_replicas().to_owned(),
             Cause::CommittedTwice => text.committed_twice().to_owned(),
             Cause::DelayLevelsChanged => text.delay_levels_changed().to_owned(),
             Cause::InjectedFault => text.injected_fault().to_owned(),

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use lockstep_scenario::{load, write_constant};
-use lockstep_sim::model::{Constant, Model, Unit};
+use lockstep_sim::model::{Constant, Model, Unit, Version};
 use lockstep_sim::protocol::property::PropertyKind;
 
 use crate::properties::{pairs, Pair};
@@ -86,7 +86,9 @@ pub(crate) fn read(input: usize, text: &str, reader: &mut Reader<'_>) {
         match &**key {
             "brokerName" if is_slave => {
                 reader.system.brokers.insert(value.trim().to_owned());
-                reader.left_out(*at, reader.text.slave(&excerpt(value)));
+                let id = last.get("brokerId").map_or("", |id| id.value.trim());
+                reader.system.slaves.insert((value.trim().to_owned(), id.to_owned()));
+                reader.note(Status::Read, Some(*at), reader.text.slave(&excerpt(value)));
             }
             "brokerName" => reader.broker(value.trim(), *at),
             _ if value.contains(" #") => keeps_default(pair, reader),
@@ -116,13 +118,11 @@ fn setting(pair: &Pair, reader: &mut Reader<'_>) -> bool {
     match (&**key, value.trim()) {
         ("brokerRole", "SLAVE") | ("brokerId", _) => {}
         (key, value) if PropertyKind::of_broker_setting(key).is_some() => {
+            let since = PropertyKind::of_broker_setting(key).map(|kind| kind.descriptor().since);
+            reader.system.has_5x |= since >= Some(Version(5, 0, 0));
             reader.constant(key, value, Some(*at));
         }
-        ("brokerRole", value @ "ASYNC_MASTER") => {
-            reader.report(Owner::Run, &format!("{key} {value}"), Some(*at));
-        }
-        ("brokerRole", value)
-        | (
+        (
             "enableControllerMode" | "enableDLegerCommitLog" | "popConsumerKVServiceEnable",
             value @ "true",
         ) => {

@@ -29,7 +29,7 @@ use reader::{At, Reader};
 /// The maximum size of all inputs together, in bytes.
 pub const MAX_BYTES: usize = 1_000_000;
 
-/// What has become of a value.
+/// The way in which a value was handled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Status {
@@ -78,7 +78,7 @@ impl Status {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Entry {
-    /// What has become of it.
+    /// The way in which it was handled.
     pub status: Status,
     /// The index of its input.
     pub input: Option<usize>,

@@ -27,7 +27,7 @@ pub(crate) struct Object {
 
 impl Object {
     /// Looks up a field in any case, as fastjson does.
-    pub fn get(&self, key: &str) -> Option<&Field> {
+    pub(crate) fn get(&self, key: &str) -> Option<&Field> {
         self.fields
             .iter()
             .rfind(|field| field.key.trim_start_matches('+').eq_ignore_ascii_case(key))

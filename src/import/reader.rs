@@ -55,11 +55,11 @@ pub(crate) struct At {
 
 impl At {
     /// `index` counts lines from 0.
-    pub fn new(input: usize, index: usize) -> Self {
+    pub(crate) fn new(input: usize, index: usize) -> Self {
         Self { input, line: Some(index as u32 + 1) }
     }
 
-    pub fn whole(input: usize) -> Self {
+    pub(crate) fn whole(input: usize) -> Self {
         Self { input, line: None }
     }
 }
@@ -94,12 +94,12 @@ pub(crate) struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    pub fn new(answers: &'a [(String, String)], locale: Locale) -> Self {
+    pub(crate) fn new(answers: &'a [(String, String)], locale: Locale) -> Self {
         let (system, entries, questions) = Default::default();
         Self { text: ImportText(locale), system, entries, questions, answers }
     }
 
-    pub fn finish(mut self, scenario: Option<String>) -> Import {
+    pub(crate) fn finish(mut self, scenario: Option<String>) -> Import {
         if self.entries.len() >= MAX_ENTRIES {
             let text = self.text.more_entries().to_owned();
             self.entries.push(Entry { status: Status::Missing, input: None, line: None, text });
@@ -110,7 +110,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Adds an entry, unless it repeats one of the same input.
-    pub fn note(&mut self, status: Status, at: Option<At>, text: String) {
+    pub(crate) fn note(&mut self, status: Status, at: Option<At>, text: String) {
         let (input, line) = (at.map(|at| at.input), at.and_then(|at| at.line));
         let is_known =
             |entry: &Entry| (entry.status, entry.input, &entry.text) == (status, input, &text);
@@ -121,12 +121,12 @@ impl<'a> Reader<'a> {
         }
     }
 
-    pub fn left_out(&mut self, at: At, text: impl Into<String>) {
+    pub(crate) fn left_out(&mut self, at: At, text: impl Into<String>) {
         self.note(Status::NotModelled, Some(at), text.into());
     }
 
     /// Returns the answer to a question. The first choice is the default.
-    pub fn ask(&mut self, id: String, text: String, choices: &[&str]) -> String {
+    pub(crate) fn ask(&mut self, id: String, text: String, choices: &[&str]) -> String {
         if let Some(known) = self.questions.iter().find(|question| question.id == id) {
             return known.answer.clone();
         }
@@ -162,7 +162,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Returns the index of a topic, which is added if it is new. Without a position it is assumed.
-    pub fn topic(&mut self, name: &str, at: Option<At>) -> Option<usize> {
+    pub(crate) fn topic(&mut self, name: &str, at: Option<At>) -> Option<usize> {
         if [
             "%RETRY%",
             "%DLQ%",
@@ -188,7 +188,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Like [`Self::topic`], for a consumer group.
-    pub fn group(&mut self, name: &str, at: Option<At>) -> Option<usize> {
+    pub(crate) fn group(&mut self, name: &str, at: Option<At>) -> Option<usize> {
         let known = self.system.groups.iter().position(|group| group.name == name);
         if known.is_none() {
             (self.check_name(name, at) && self.has_room(self.system.groups.len(), at))
@@ -200,7 +200,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Adds a broker. Its name does not reach the scenario.
-    pub fn broker(&mut self, name: &str, at: At) {
+    pub(crate) fn broker(&mut self, name: &str, at: At) {
         self.system.brokers.insert(name.to_owned());
         self.note(Status::Read, Some(at), self.text.broker(&excerpt(name)));
     }
@@ -214,7 +214,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Reports words of the scenario language that belong to an owner.
-    pub fn report(&mut self, owner: Owner, words: &str, at: Option<At>) {
+    pub(crate) fn report(&mut self, owner: Owner, words: &str, at: Option<At>) {
         let text = match self.name(owner) {
             "" => format!("`{words}`"),
             name => self.text.setting(name, words),
@@ -224,7 +224,7 @@ impl<'a> Reader<'a> {
 
     /// Stores a setting. One that was read replaces an earlier one; one without a position is an
     /// assumption and only fills a gap.
-    pub fn set(&mut self, owner: Owner, key: &str, words: String, at: Option<At>) {
+    pub(crate) fn set(&mut self, owner: Owner, key: &str, words: String, at: Option<At>) {
         let key = (owner, key.to_owned());
         let old = self.system.settings.get(&key);
         if old.is_some_and(|old| at.is_none() || old.words == words && old.entry.is_some()) {
@@ -240,16 +240,16 @@ impl<'a> Reader<'a> {
     }
 
     /// Stores a setting that a question has already reported.
-    pub fn answer(&mut self, owner: Owner, key: &str, words: String) {
+    pub(crate) fn answer(&mut self, owner: Owner, key: &str, words: String) {
         self.system.settings.insert((owner, key.to_owned()), Setting { words, entry: None });
     }
 
-    pub fn unusable(&mut self, name: &str, value: &str, at: At) {
+    pub(crate) fn unusable(&mut self, name: &str, value: &str, at: At) {
         self.note(Status::Missing, Some(at), self.text.unusable(&excerpt(name), &excerpt(value)));
     }
 
     /// Stores a constant of the model. A bare number has RocketMQ's unit.
-    pub fn constant(&mut self, name: &str, value: &str, at: Option<At>) {
+    pub(crate) fn constant(&mut self, name: &str, value: &str, at: Option<At>) {
         let words = format!("set {} {value}", quote(name));
         match (is_plain(value) && load(&words).is_ok(), at) {
             (true, _) => self.set(Owner::Run, name, words, at),
@@ -259,7 +259,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Stores a client's setting if it is a constant of the model. Returns whether it is one.
-    pub fn client_constant(&mut self, name: &str, value: &str, at: At) -> bool {
+    pub(crate) fn client_constant(&mut self, name: &str, value: &str, at: At) -> bool {
         let constant = CLIENT_CONSTANTS.into_iter().find(|known| relaxed(known) == relaxed(name));
         constant
             .map(|name| match name {
@@ -271,7 +271,7 @@ impl<'a> Reader<'a> {
 
     /// Stores a consumer's setting, given by its name in RocketMQ or Spring. Returns whether the name
     /// is known.
-    pub fn consumer_setting(
+    pub(crate) fn consumer_setting(
         &mut self,
         group: usize,
         member: &mut Member,
@@ -280,7 +280,9 @@ impl<'a> Reader<'a> {
     ) -> bool {
         let is = |known: &str| relaxed(known) == relaxed(name);
         let all = PropertyKind::ALL.iter().map(|kind| kind.descriptor());
-        let mut stated = all.filter(|p| !p.is_option && p.owner != property::Owner::Brokers);
+        let mut stated = all.filter(|p| {
+            !p.is_option && matches!(p.owner, property::Owner::Group | property::Owner::Consumer)
+        });
         if let Some(property) =
             stated.find(|property| !property.name.is_empty() && is(property.name))
         {
@@ -323,7 +325,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Stores an option of a consumer group. Returns whether the scenario language knows the name.
-    pub fn group_option(&mut self, group: usize, name: &str, value: &str, at: At) -> bool {
+    pub(crate) fn group_option(&mut self, group: usize, name: &str, value: &str, at: At) -> bool {
         let synonym = SYNONYMS.into_iter().find(|(known, _)| relaxed(known) == relaxed(name));
         let spelled = synonym.map_or(relaxed(name), |(_, word)| word.to_owned());
         let value = match (&*spelled, value) {
@@ -357,7 +359,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Stores an option that is already written in the scenario language.
-    pub fn option(&mut self, group: usize, words: String, at: At) {
+    pub(crate) fn option(&mut self, group: usize, words: String, at: At) {
         let (keyword, value) = words.split_once(' ').unwrap_or_default();
         match load(&format!("{GROUP}{words}")).is_ok() {
             true => self.set(Owner::Group(group), keyword, words.clone(), Some(at)),
@@ -366,7 +368,13 @@ impl<'a> Reader<'a> {
     }
 
     /// Stores an option of a SimpleConsumer.
-    pub fn receive_option(&mut self, group: usize, member: &mut Member, words: String, at: At) {
+    pub(crate) fn receive_option(
+        &mut self,
+        group: usize,
+        member: &mut Member,
+        words: String,
+        at: At,
+    ) {
         let (keyword, value) = words.split_once(' ').unwrap_or_default();
         if load(&format!("{GROUP}batch 1\nconsumer c in g simple in a loop, {words}")).is_err() {
             return self.unusable(keyword, value, at);
@@ -377,7 +385,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads a tag expression such as `TagA || TagB`. No tags stand for all.
-    pub fn tags(&mut self, expression: &str, at: At) -> Vec<String> {
+    pub(crate) fn tags(&mut self, expression: &str, at: At) -> Vec<String> {
         let tags: Vec<&str> =
             expression.split("||").map(str::trim).filter(|tag| !tag.is_empty()).collect();
         let is_tag = |tag: &&str| {
@@ -394,7 +402,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Adds a subscription to a consumer.
-    pub fn subscribe(
+    pub(crate) fn subscribe(
         &mut self,
         group: usize,
         member: &mut Member,
@@ -408,27 +416,27 @@ impl<'a> Reader<'a> {
     }
 
     /// Adds a consumer group with a stand-in for the name that the code at `at` does not give.
-    pub fn unnamed_group(&mut self, at: At) -> Option<usize> {
+    pub(crate) fn unnamed_group(&mut self, at: At) -> Option<usize> {
         let name = format!("group-{}", self.system.groups.len() + 1);
         self.note(Status::Missing, Some(at), self.text.no_group_name(&name));
         self.group(&name, None)
     }
 
     /// Adds a topic with a stand-in for the name that the input does not give at `at`.
-    pub fn unnamed_topic(&mut self, at: At, name: &str) -> Option<usize> {
+    pub(crate) fn unnamed_topic(&mut self, at: At, name: &str) -> Option<usize> {
         self.note(Status::Missing, Some(at), self.text.no_topic_name(name));
         self.topic(name, None)
     }
 
     /// Records that the broker has a group's offsets for a topic.
-    pub fn consumes(&mut self, group: usize, topic: usize, at: At) {
+    pub(crate) fn consumes(&mut self, group: usize, topic: usize, at: At) {
         self.system.groups[group].topics.insert(topic);
         let words = crate::write::reads(&self.system, &[(topic, Vec::new())]);
         self.report(Owner::Group(group), &words, Some(at));
     }
 
     /// Adds a producer, unless the same one is known.
-    pub fn produce(&mut self, producer: Producer, at: Option<At>) {
+    pub(crate) fn produce(&mut self, producer: Producer, at: Option<At>) {
         self.system.has_5x |= at.is_some() && producer.selector == "message-group";
         let words = crate::write::producer_summary(&self.system, &producer);
         self.note(status_of(at), at, self.text.producer(&words));
@@ -440,7 +448,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Adds a consumer to its group.
-    pub fn join(&mut self, group: usize, member: Member, at: Option<At>) {
+    pub(crate) fn join(&mut self, group: usize, member: Member, at: Option<At>) {
         self.system.has_5x |= member.client != crate::system::CLASSIC;
         let name = &self.system.groups[group].name;
         self.note(status_of(at), at, self.text.client(name, member.client));

@@ -74,6 +74,8 @@ pub(crate) struct System {
     pub producers: Vec<Producer>,
     /// The names of the masters. They are only counted, because they are often host names.
     pub brokers: BTreeSet<String>,
+    /// The `brokerName` and `brokerId` of each slave.
+    pub slaves: BTreeSet<(String, String)>,
     /// The settings, each by its keyword or constant.
     pub settings: BTreeMap<(Owner, String), Setting>,
     /// `defaultTopicQueueNums`.
@@ -85,7 +87,7 @@ pub(crate) struct System {
 }
 
 impl System {
-    pub fn get(&self, owner: Owner, key: &str) -> Option<&str> {
+    pub(crate) fn get(&self, owner: Owner, key: &str) -> Option<&str> {
         self.settings.get(&(owner, key.to_owned())).map(|setting| &*setting.words)
     }
 }

@@ -96,7 +96,14 @@ pub(crate) fn scenario(reader: &mut Reader<'_>) -> String {
     lines.extend(constants.map(|(_, words)| words.to_owned()));
     lines.push(String::new());
     let brokers = system.brokers.len().min(Capacity::Brokers.max());
-    lines.extend((1..brokers).map(|_| format!("add broker {}", names.node("broker-", 2))));
+    let mut masters = vec!["broker".to_owned()];
+    masters.extend((1..brokers).map(|_| names.node("broker-", 2)));
+    lines.extend(masters[1..].iter().map(|master| format!("add broker {master}")));
+    let slaves = system.brokers.iter().zip(&masters).flat_map(|(name, master)| {
+        system.slaves.iter().filter(move |(of, _)| of == name).map(move |_| master)
+    });
+    let slaves = slaves.take(Capacity::Brokers.max() - masters.len());
+    lines.extend(slaves.map(|master| format!("add slave {} of {master}", names.node("s", 1))));
     for (index, topic) in system.topics.iter().enumerate() {
         let [kind, read, write] = ["type", "read", "write"]
             .map(|key| system.get(Owner::Topic(index), key).unwrap_or_default());

@@ -8,6 +8,7 @@ use lockstep_sim::protocol::command::{
     Selector, SendMode, Subscription, TransactionScript,
 };
 use lockstep_sim::protocol::event::PacketKind;
+use lockstep_sim::protocol::property::{Property, PropertyKind};
 use lockstep_sim::protocol::fact::{BrokerStop, Decision, StopKind};
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, PopSetting, SimpleMode};
 use lockstep_sim::rules::message_type::TopicType;
@@ -163,7 +164,8 @@ fn trouble(bytes: &mut Bytes<'_>) -> Command {
             Command::StopBroker { broker, how }
         }
         3 => Command::StartBroker { broker },
-        4 => Command::AddBroker { name: bytes.name(BROKERS) },
+        4 if bytes.flag() => Command::AddBroker { name: bytes.name(BROKERS) },
+        4 => replication(bytes).command(),
         5 => Command::SetClock { party: bytes.name(PARTIES), ahead_ms: bytes.ms() },
         6 => Command::SetDisk { broker, used_percent: bytes.byte() },
         7 => {
@@ -181,6 +183,18 @@ fn trouble(bytes: &mut Bytes<'_>) -> Command {
             let (count, noticed) = (u32::from(bytes.small()), bytes.flag());
             Command::DropNext { from: None, to: None, kind, count, noticed }
         }
+    }
+}
+
+fn replication(bytes: &mut Bytes<'_>) -> Property {
+    let name = bytes.name(BROKERS);
+    match bytes.byte() % 4 {
+        0 => Property::DiskLost { broker: name },
+        1 => {
+            let kinds: Vec<_> = PropertyKind::of_brokers().collect();
+            Property::BrokerSetting { kind: bytes.pick(&kinds), value: bytes.byte() % 4 }
+        }
+        _ => Property::Slave { name, master: bytes.name(BROKERS), lag_ms: bytes.ms() },
     }
 }
 

@@ -79,6 +79,24 @@ fn declare_team(team: &Team, group: &str) -> Vec<Command> {
     std::iter::once(create).chain(settings.into_iter().map(set)).collect()
 }
 
+fn declare_slaves(of: super::plan::Replication) -> impl Iterator<Item = Command> {
+    let settings = [
+        (PropertyKind::BrokerRole, u8::from(of.is_synchronous)),
+        (PropertyKind::InSyncReplicas, 1 + u8::from(of.is_synchronous)),
+        (PropertyKind::TotalReplicas, 1 + of.slaves),
+        (PropertyKind::SlaveReadEnable, of.slave_reads.into()),
+        (PropertyKind::ActingMaster, of.acting_master.into()),
+        (PropertyKind::LockInStrictMode, of.strict_locks.into()),
+    ];
+    let settings = settings.map(|(kind, value)| Property::BrokerSetting { kind, value });
+    let slaves = (1..=of.slaves).map(move |number| Property::Slave {
+        name: format!("s{number}"),
+        master: own(BROKERS[0]),
+        lag_ms: of.lag_ms,
+    });
+    settings.into_iter().chain(slaves).map(|property| property.command())
+}
+
 fn declare(plan: &Plan) -> Vec<Command> {
     let mut list = vec![Command::SetLatency { from: None, to: None, ms: plan.latency_ms }];
     if plan.two_brokers {
@@ -89,6 +107,7 @@ fn declare(plan: &Plan) -> Vec<Command> {
             Property::BrokerSetting { kind: PropertyKind::FlushDiskType, value: 1 }.command(),
         );
     }
+    list.extend(plan.replication.into_iter().flat_map(declare_slaves));
     if plan.small_segments {
         list.push(Command::SetConstant { name: own("mappedFileSizeCommitLog"), value: 2_048 });
     }
@@ -206,6 +225,11 @@ fn happen(plan: &Plan, at_ms: Ms, fault: &Fault) -> Vec<(Ms, Command)> {
         }
         Fault::Cut(t, c, ms) => cut(name(t, c), own(BROKERS[0]), ms),
         Fault::CutProxy(ms) => cut(own("proxy"), own(BROKERS[0]), ms),
+        // Every third outage is a slave's, if there is one.
+        Fault::Broker(_, how, ms) if plan.replication.is_some() && at_ms % 3 == 0 => vec![
+            (at_ms, Command::StopBroker { broker: Some(own("s1")), how: *how }),
+            (at_ms + ms, Command::StartBroker { broker: Some(own("s1")) }),
+        ],
         Fault::Broker(b, how, ms) => vec![
             (at_ms, Command::StopBroker { broker: other(b), how: *how }),
             (at_ms + ms, Command::StartBroker { broker: other(b) }),

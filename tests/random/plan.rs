@@ -111,11 +111,39 @@ pub struct Plan {
     pub latency_ms: Ms,
     pub small_segments: bool,
     pub sync_flush: bool,
+    /// The first broker's slaves; `None` if it has none.
+    pub replication: Option<Replication>,
     pub teams: Vec<Team>,
     pub sends: Vec<Send>,
     /// Series, number in it, and how many attempts at the message fail.
     pub failures: Vec<(usize, u32, u32)>,
     pub faults: Vec<(Ms, Fault)>,
+}
+
+/// The slaves of a broker, and the settings of replication.
+#[derive(Clone, Copy, Debug)]
+pub struct Replication {
+    pub slaves: u8,
+    pub lag_ms: Ms,
+    pub is_synchronous: bool,
+    pub slave_reads: bool,
+    pub acting_master: bool,
+    pub strict_locks: bool,
+}
+
+impl Replication {
+    /// Derives the settings from the bits of a number. One number in three gives slaves.
+    fn of(number: u64) -> Option<Self> {
+        let bit = |index: u32| (number / 3) >> index & 1 == 1;
+        number.is_multiple_of(3).then(|| Self {
+            slaves: 1 + u8::from(bit(0)),
+            lag_ms: if bit(1) { 1_500 } else { 0 },
+            is_synchronous: bit(2),
+            slave_reads: bit(3),
+            acting_master: bit(4),
+            strict_locks: bit(4) && bit(5),
+        })
+    }
 }
 
 /// Message groups.
@@ -314,6 +342,7 @@ pub fn plan(stacks: &'static [Stack]) -> impl Strategy<Value = Plan> {
                     latency_ms: shape.3,
                     small_segments: shape.4,
                     sync_flush: seed % 4 == 0,
+                    replication: Replication::of(seed / 4),
                     teams,
                     sends,
                     failures,

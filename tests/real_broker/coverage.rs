@@ -22,3 +22,27 @@ fn every_recording_has_three_runs_with_events() {
         assert!(runs >= 3, "{} on {} has {runs} runs", recording.name(), recording.release);
     }
 }
+
+#[test]
+fn failover_is_recorded_on_the_releases_that_have_its_settings() {
+    let releases = |name: &str| {
+        let own = RECORDINGS.iter().filter(|recording| recording.name() == name);
+        own.map(|recording| &*recording.release).collect::<BTreeSet<_>>()
+    };
+    for name in ["outage", "pulls", "old-offsets", "send-in-flight", "slave-dies", "lost-disk"] {
+        assert_eq!(releases(&format!("failover-{name}")), ["4.9.7", "5.3.3"].into(), "{name}");
+    }
+    for name in [
+        "slave-read",
+        "in-sync-replicas",
+        "acting-master",
+        "acting-master-read",
+        "acting-master-offsets",
+        "two-replicas-offsets",
+        "two-lock-holders",
+        "strict-locks",
+        "strict-locks-two-replicas",
+    ] {
+        assert!(releases(&format!("failover-{name}")).contains("5.3.3"), "{name}");
+    }
+}

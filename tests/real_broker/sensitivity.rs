@@ -47,3 +47,12 @@ fn a_wrong_hash_is_detected() {
         });
     }
 }
+
+/// The scenario leaves `slaveReadEnable` unset, so setting it has the effect of another default.
+#[test]
+fn a_wrong_default_of_slave_reads_is_detected() {
+    let set = lockstep_scenario::load("set slaveReadEnable true").unwrap();
+    assert_detected("failover-pulls", |program| {
+        program.commands.splice(0..0, set.commands.iter().cloned());
+    });
+}

@@ -72,6 +72,6 @@ pub fn happened(verdict: &Verdict, evidence: &Evidence<'_>, locale: Locale) -> S
     let count = finding.facts.len();
     let instead = expectations::instead(&speaker, &finding.instead, count, evidence.violations);
     let facts = finding.facts.iter().filter_map(|index| evidence.facts.get(*index));
-    let facts = facts.map(|r| format!("{} {}", clock(r.at_ms), speaker.fact(&r.fact, None)));
+    let facts = facts.map(|r| format!("{} {}", clock(r.at_ms), speaker.record(r, None)));
     instead.into_iter().chain(facts).collect::<Vec<_>>().join(" ")
 }

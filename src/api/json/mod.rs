@@ -17,6 +17,7 @@ use lockstep_i18n::{expectations, Locale};
 use lockstep_scenario::Program;
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId, Party, ProducerId};
 use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
+use lockstep_sim::protocol::detail::Detail;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
@@ -88,7 +89,19 @@ pub fn json(record: &FactRecord, session: &Session, program: &Program) -> Value 
         .set("at_ms", record.at_ms)
         .set("event", record.event)
         .set("fact", kind)
-        .set("text", english(world).fact(&record.fact, command));
+        .set("text", english(world).record(record, command));
+    match world.detail(record.event) {
+        Some(Detail::AtSlave(slave)) => {
+            fields.set("slave", world.shared.names.brokers[slave.index()].clone());
+        }
+        Some(Detail::SendStatus(status)) => {
+            fields.set("send_status", status.name());
+        }
+        Some(Detail::DiskLost(_)) => {
+            fields.set("disk_lost", true);
+        }
+        _ => {}
+    }
     let f = &mut fields;
     let fact = &record.fact;
     if let Fact::Pop(fact) = fact {

@@ -34,6 +34,7 @@ fn queues(world: &World) -> impl Iterator<Item = MessageQueue> + '_ {
 fn queue_json(world: &World, queue: MessageQueue, now_ms: Ms) -> Value {
     let (names, broker) = (&world.shared.names, &world.brokers[queue.broker.index()]);
     let (min, max) = broker.store.range(queue);
+    let broker = world.serving(queue).unwrap_or(broker);
     let lease_ms = world.shared.model.rebalance_lock_max_live_time_ms;
     let subscribers = (0..)
         .map(GroupId)
@@ -63,5 +64,8 @@ fn consumer_json(world: &World, process: &Process) -> Value {
     };
     let mut fields = Fields { world, map: Map::new() };
     fields.client(process.id()).set("status", status);
+    if let Some(lag) = lockstep_analysis::explain::own_lag(world, process.id()) {
+        fields.set("lag", lag);
+    }
     Value::Object(fields.map)
 }

@@ -7,7 +7,7 @@ use lockstep_i18n::sentence::Speaker;
 use lockstep_i18n::sequence::SequenceText;
 use lockstep_i18n::{clock, expectations};
 use lockstep_sim::monitor::invariants::Violation;
-use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::fact::{Fact, FactRecord};
 use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 use lockstep_view::client_log::{self, ClientLine};
@@ -85,7 +85,7 @@ fn write_facts(
         }
         let number = if event == record.event { String::new() } else { record.event.to_string() };
         event = record.event;
-        let description = describe(&record.fact, scenario, world, console.text());
+        let description = describe(record, scenario, world, console.text());
         console.out(&format!("{} {number:>7}  {description}", clock(record.at_ms)));
         if let Some(log) = log {
             console.out(&format!("                   | {log}"));
@@ -97,14 +97,14 @@ fn write_facts(
 }
 
 /// Describes a fact. A command is shown as its source line.
-fn describe(fact: &Fact, scenario: &Scenario, world: &World, text: CliText) -> String {
+fn describe(record: &FactRecord, scenario: &Scenario, world: &World, text: CliText) -> String {
     let speaker = Speaker { world, locale: text.0 };
     let statement = |index| {
         let line = scenario.program.line_of(index)?;
         let words: Vec<&str> = scenario.line(line).split_whitespace().collect();
         Some(text.line(line, &words.join(" ")))
     };
-    let command = match *fact {
+    let command = match record.fact {
         Fact::CommandApplied { index } => statement(index),
         Fact::CommandRefused { index } => statement(index).map(|statement| {
             let why = world.refusal(index).map(|refusal| speaker.refusal(refusal));
@@ -112,7 +112,7 @@ fn describe(fact: &Fact, scenario: &Scenario, world: &World, text: CliText) -> S
         }),
         _ => None,
     };
-    command.unwrap_or_else(|| speaker.fact(fact, None))
+    command.unwrap_or_else(|| speaker.record(record, None))
 }
 
 /// Formats a client log line, prefixed with the client's name.

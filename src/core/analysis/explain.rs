@@ -16,15 +16,15 @@ use lockstep_sim::monitor::invariants::{Violation, ViolationKind};
 use lockstep_sim::nodes::consumer::status::Status;
 
 use crate::status::{
-    blocked_messages, causes, classic, handover, ownership, refinement, secondary_reasons, subject,
-    values,
+    blocked_messages, broadcasting, causes, classic, handover, ownership, refinement,
+    secondary_reasons, subject, values,
 };
 pub use crate::status::{
-    lies_at, lies_in, reason, resolve_later_subject, resolve_subject, waiting, About, Amount,
-    Bound, Cause, Collateral, Constant, Counted, DiscardReason, Doing, Explanation, GroupState,
-    Headline, LevelState, LockState, Longer, Part, QueueState, Reason, Refinement, Refusing,
-    ResolveError, Rule, Run, SecondaryReason, SkippedBy, TimerState, Undone, Value, ValueName,
-    Wanted, WhyNot, WorkState, MAX_BEHIND,
+    lies_at, lies_in, own_lag, reason, resolve_later_subject, resolve_subject, waiting, About,
+    Amount, Bound, Cause, Collateral, Constant, Counted, DiscardReason, Doing, Explanation,
+    FailoverObstacle, GroupState, Headline, LevelState, LockState, Longer, Part, QueueState,
+    Reason, Refinement, Refusing, ResolveError, Rule, Run, SecondaryReason, SkippedBy, TimerState,
+    Undone, Value, ValueName, Wanted, WhyNot, WorkState, MAX_BEHIND,
 };
 
 /// Explains a subject. Returns `None` if it does not exist in the run.
@@ -55,6 +55,14 @@ pub fn refinements(
     let mut found = Vec::new();
     if let Some((_, Some((msg, group)))) = subject::state(run, about) {
         found.extend(refinement::of(run, msg, group).into_iter().map(|(one, _)| (msg, one)));
+        let own = match (about, group) {
+            (About::Message { .. }, Some(group)) => broadcasting::of_message(run, msg, group),
+            (About::Consumer(client), _) => Vec::from_iter(
+                own_lag(run.world, client).map(|lag| Refinement::OwnLag { client, lag }),
+            ),
+            _ => Vec::new(),
+        };
+        found.extend(own.into_iter().map(|one| (msg, one)));
     }
     let names = &run.world.shared.names;
     found.extend(violations.iter().find_map(|violation| {

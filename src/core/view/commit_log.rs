@@ -85,7 +85,7 @@ pub fn sends_delayed(journal: &[(Ms, Command)]) -> bool {
 
 /// Whether any broker has stored a message under a delay level, such as a concurrent retry.
 pub fn has_scheduled(world: &World) -> bool {
-    world.brokers.iter().any(|broker| level_queues(broker).next().is_some())
+    world.masters().any(|broker| level_queues(broker).next().is_some())
 }
 
 /// Returns the broker that appended a record last. Brokers with delay level queues take priority.
@@ -96,7 +96,7 @@ pub fn active_broker(world: &World) -> Option<BrokerId> {
         let stored_ms = record.map(|record| record.store_ms - broker.clock_ahead_ms);
         (level_queues(broker).next().is_some(), stored_ms)
     };
-    world.brokers.iter().rev().max_by_key(|broker| activity(broker)).map(|broker| broker.id)
+    world.masters().rev().max_by_key(|broker| activity(broker)).map(|broker| broker.id)
 }
 
 /// Projects the last `count` records of a broker, and its delay level queues.
@@ -148,7 +148,7 @@ pub fn scheduled_record(
                 _ => true,
             }
     };
-    world.brokers.iter().find_map(|broker| {
+    world.masters().find_map(|broker| {
         let in_levels = level_queues(broker).flat_map(|(level, _)| broker.waiting_under(level));
         let on_wheel = broker.delay.wheel.iter().flat_map(|(due_ms, ids)| {
             ids.iter().filter_map(|id| Some((broker.store.record(*id)?, *due_ms)))

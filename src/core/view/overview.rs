@@ -249,7 +249,7 @@ fn lag(world: &World, (topic, group): Subscription) -> i64 {
     let clients: Vec<_> =
         clients.filter(|c| c.group == group && !matches!(c.status, Status::Ended(_))).collect();
     let mut lag = 0;
-    for broker in &world.brokers {
+    for broker in world.masters() {
         for id in 0..config.read_queues.max(config.write_queues) {
             let queue = MessageQueue { topic, broker: broker.id, id };
             let (min, max) = broker.store.range(queue);

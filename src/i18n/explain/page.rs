@@ -78,7 +78,7 @@ impl Speaker<'_> {
             }
             _ => None,
         };
-        self.fact(&record.fact, command)
+        self.record(record, command)
     }
 
     /// Formats a complete explanation. `session` has been run up to the explained time, and `run`

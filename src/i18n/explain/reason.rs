@@ -9,6 +9,7 @@ use lockstep_sim::protocol::pop::GrpcKind;
 use super::reason_text::ReasonText;
 use super::refinement::RefinementText;
 use crate::deployment::DeploymentText;
+use crate::replication::ReplicationText;
 use crate::sentence::Speaker;
 use crate::{clock, number};
 
@@ -124,7 +125,9 @@ impl Speaker<'_> {
             Reason::Scheduled { level, due_ms, before, head_due_ms, .. } => {
                 text.scheduled(level, before, &clock(due_ms), &clock(head_due_ms))
             }
-            Reason::Stranded { level, levels, .. } if level <= levels => text.below_progress(level),
+            Reason::Stranded { level, .. } if reason.is_below_progress() => {
+                text.below_progress(level)
+            }
             Reason::Stranded { level, levels, .. } => text.stranded(level, levels),
             Reason::Wheel { due_ms } => text.wheel(&clock(due_ms)),
             Reason::NoRoom { broker, due_ms } => {
@@ -157,6 +160,14 @@ impl Speaker<'_> {
     fn over(&self, reason: &Reason) -> Option<String> {
         let text = ReasonText(self.locale);
         let plain = match *reason {
+            // The notes say which loss it was.
+            Reason::Lost if self.world.has_lost_disk() => ReplicationText(self.locale).lost(),
+            Reason::DoneLost if self.world.has_lost_disk() => {
+                ReplicationText(self.locale).done_lost()
+            }
+            Reason::Passed { by: SkippedBy::PowerLoss } if self.world.has_lost_disk() => {
+                ReplicationText(self.locale).passed()
+            }
             Reason::Lost => text.lost(),
             Reason::WheelGaveUp => text.wheel_gave_up(),
             Reason::Deleted => text.deleted(),
@@ -171,7 +182,8 @@ impl Speaker<'_> {
             },
             Reason::Done => text.done(),
             Reason::DoneLost => text.done_lost(),
-            Reason::Dead => return self.dead_without_retries().or(Some(text.dead().to_owned())),
+            Reason::Dead if self.may_skip_retries() => DeploymentText(self.locale).dead(),
+            Reason::Dead => text.dead(),
             Reason::SentNowhere if self.drops_by_broadcasting() => {
                 DeploymentText(self.locale).dropped()
             }
@@ -222,6 +234,11 @@ impl Speaker<'_> {
             Reason::AllocatedTo { client } => text.allocated_to(self.client(client)),
             Reason::Hangs { client } => text.hangs(self.client(client)),
             Reason::CutOff { client, from } => text.cut_off(self.client(client), self.party(from)),
+            Reason::BrokerDown { broker, due_ms: None }
+                if self.world.shared.names.slaves_of(broker).next().is_some() =>
+            {
+                ReplicationText(self.locale).master_down(self.party(Party::Broker(broker)))
+            }
             Reason::BrokerDown { broker, due_ms } => {
                 let broker = self.party(Party::Broker(broker));
                 match due_ms {

@@ -1,16 +1,19 @@
 //! Notes that qualify the state of a message.
 
-use lockstep_analysis::explain::{refinements, Explanation, Refinement, Run};
+use lockstep_analysis::explain::{refinements, Explanation, Reason, Refinement, Run, SkippedBy};
 use lockstep_sim::base::ids::{MsgId, Party};
 use lockstep_sim::session::Session;
 
-use crate::clock;
+use crate::replication::ReplicationText;
 use crate::sentence::Speaker;
+use crate::{clock, span};
 
 crate::catalogue! {
     /// Sentences that qualify the state of a message.
     RefinementText;
     plain {
+        processed = "It has processed the message.", "已处理完该消息。";
+        skipped = "It started at a later offset, so it will not receive the message.", "它从更靠后的位点开始消费，不会收到该消息。";
         still_checked = "The broker keeps checking the newer copy.", "Broker 会继续回查较新的副本。";
         copy_discarded = "The newer copy was discarded after its last check.", "较新的副本在最后一次回查后被丢弃。";
         sends_back_again = "The call will fail, and this release then sends the message back a second time.", "这次调用将会失败，该版本随后会再次发回这条消息。";
@@ -25,6 +28,8 @@ crate::catalogue! {
         commit_pending(at: &str, msg: &str) = "The rollback was the answer to a status check. The local transaction runs until {at} and then commits. If that commit reaches the broker, {msg} is delivered despite the rollback.", "这次回滚是对回查的答复。本地事务将运行至 {at}，随后提交。只要提交请求到达 Broker，{msg} 仍会被投递。";
         committed_after_rollback(msg: &str, rolled_back: &str, committed: &str) = "{msg} was rolled back at {rolled_back}, but the commit at {committed} stored it. The broker does not look for an earlier decision.", "{msg} 已于 {rolled_back} 回滚，但 {committed} 的提交仍将其写入了队列。Broker 不会检查此前是否已有事务结果。";
         older_copy(at: &str) = "Each status check makes a new copy of the half message, and the decision at {at} applied to an older copy.", "每次回查都会生成半消息的新副本，而 {at} 的事务结果针对的是较早的副本。";
+        for_consumer(client: &str, status: &str) = "For {client}: {status}", "对 {client} 而言：{status}";
+        own_lag(client: &str, lag: u32) = "{client} has its own offsets, and its lag is {lag} ‹message|messages›.", "{client} 单独维护消费位点，目前堆积 {lag} 条消息。";
         out_of_order(later: &str, earlier: &str) = "Order was violated: {later} started before {earlier} had finished.", "出现乱序：{earlier} 尚未处理完成，{later} 就已开始处理。";
     }
 }
@@ -40,11 +45,18 @@ impl Speaker<'_> {
     ) -> Vec<String> {
         let all = refinements(run, session.violations(), explanation.about).into_iter();
         let notes = all.filter_map(|(msg, refinement)| self.refinement(msg, refinement));
-        notes.chain(self.symptom_notes(run, explanation)).collect()
+        let mut notes: Vec<String> = notes.collect();
+        let symptoms = self.symptom_notes(run, explanation);
+        // A symptom's cause may repeat a refinement.
+        notes.retain(|note| symptoms.iter().all(|symptom| !symptom.ends_with(note.as_str())));
+        notes.extend(symptoms);
+        notes
     }
 
     fn refinement(&self, msg: MsgId, refinement: Refinement) -> Option<String> {
-        let (text, msg) = (RefinementText(self.locale), &self.msg(msg));
+        let (text, id, msg) = (RefinementText(self.locale), msg, &self.msg(msg));
+        let (replication, broker) =
+            (ReplicationText(self.locale), |id| self.party(Party::Broker(id)));
         Some(match refinement {
             Refinement::ReceiveOnOtherBroker { client, held_on, stored_on, until_ms, .. } => {
                 let [held_on, stored_on] =
@@ -75,6 +87,32 @@ impl Speaker<'_> {
                 self.two(text.older_copy(&clock(at_ms)), fate.to_owned())
             }
             Refinement::OutOfOrder { earlier, .. } => text.out_of_order(msg, &self.msg(earlier)),
+            Refinement::RetriesSkipped { group, .. } => self.skipped_retries(group)?,
+            Refinement::ForConsumer { client, reason, .. } => {
+                let status = match reason {
+                    Reason::Done => text.processed().to_owned(),
+                    Reason::Passed { by: SkippedBy::Start } => text.skipped().to_owned(),
+                    _ => self.reason(Some(id), &reason),
+                };
+                text.for_consumer(self.client(client), &status)
+            }
+            Refinement::OwnLag { client, lag, .. } => text.own_lag(self.client(client), lag),
+            Refinement::StoredDespiteFailure { at_ms, .. } => {
+                replication.stored_despite_failure(msg, &clock(at_ms))
+            }
+            Refinement::AwaitsSlaves => replication.awaits_slaves().to_owned(),
+            Refinement::SendStatus { status, .. } => self.send_status(status),
+            Refinement::DiskLost { broker, .. } => self.disk_lost(broker),
+            Refinement::NoFailover { slave, obstacle, .. } => {
+                self.failover_obstacle(slave, obstacle)
+            }
+            Refinement::UsesSlave { client, slave, .. } => {
+                replication.uses_slave(self.client(client), broker(slave))
+            }
+            Refinement::OutdatedRoute { client, uses, .. } => {
+                let interval = span(self.world.shared.model.poll_name_server_interval_ms);
+                replication.outdated_route(self.client(client), broker(uses), &interval)
+            }
             _ => return None,
         })
     }

@@ -178,6 +178,15 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
         Kind::SyncFlush => (
             ("Set `flushDiskType=SYNC_FLUSH`, so that the broker responds only after writing to disk.", "设置 `flushDiskType=SYNC_FLUSH`，使 Broker 刷盘后再返回响应。"),
             ("Every send waits for the disk.", "每次发送都要等待刷盘。")),
+        Kind::SlaveReads => (
+            ("Set `slaveReadEnable=true` on the slaves, so that consumers can pull from them.", "在从节点上设置 `slaveReadEnable=true`，使消费者可以从从节点拉取消息。"),
+            ("A slave's consumer offsets can be out of date, so messages may be delivered again. Sends still need the master.", "从节点上的消费位点可能过时，消息可能重复投递。发送仍然依赖主节点。")),
+        Kind::ActingMaster => (
+            ("Let a slave act as master. Change the master and its slaves, and set `supportActingMaster=true` on the name servers.", "让从节点代理主节点。主从节点都需要修改配置，并在 NameServer 上设置 `supportActingMaster=true`。"),
+            ("When the master returns, two consumers can hold the lock of one queue. Sends still need the master.", "主节点恢复时，两个消费者可能同时持有同一个队列的锁。发送仍然依赖主节点。")),
+        Kind::StrictLocks => (
+            ("Run {value} replicas, and set `lockInStrictMode=true` on each, so that a lock needs a majority.", "部署 {value} 个副本，并在每个副本上设置 `lockInStrictMode=true`，使加锁须经过半副本同意。"),
+            ("Orderly consumers stop without a majority, and can stall for a minute after the master returns.", "副本不过半时顺序消费会停止；主节点恢复后，消费也可能停顿一分钟。")),
         Kind::Retention => (
             ("Raise `fileReservedTime` to {value} hours.", "把 `fileReservedTime` 调大到 {value} 小时。"),
             ("This needs more disk space. A broker with a nearly full disk deletes files regardless.", "需要更多磁盘空间。磁盘接近写满时，Broker 仍会删除文件。")),

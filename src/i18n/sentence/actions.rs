@@ -4,9 +4,11 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::command::{Command, GroupSetting, ResetTarget};
 use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 use lockstep_sim::protocol::pop::PopCommand;
+use lockstep_sim::protocol::property::Property;
 
 use super::Speaker;
 use crate::actions::DeedText;
+use crate::replication::ReplicationText;
 use crate::{number, span};
 
 impl Speaker<'_> {
@@ -87,7 +89,12 @@ impl Speaker<'_> {
                 }
             }
             Command::Pop(command) => self.pop_action(command),
-            _ => self.command(command),
+            _ => match Property::of(command) {
+                Some(Property::DiskLost { broker }) => {
+                    ReplicationText(self.locale).destroy_disk(&broker)
+                }
+                _ => self.command(command),
+            },
         }
     }
 

@@ -91,7 +91,7 @@ pub fn queue_name(shared: &Shared, queue: MessageQueue) -> String {
         name.push_str(&topic.name);
         name.push(' ');
     }
-    if names.brokers.len() > 1 {
+    if names.master_count() > 1 {
         name.push_str(&names.brokers[queue.broker.index()]);
         name.push(' ');
     }

@@ -9,6 +9,7 @@ use lockstep_scenario::{changed_statements, Lang, Program};
 use lockstep_sim::base::ids::Ms;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::protocol::property::Property;
 use lockstep_sim::session::Session;
 use serde::{Deserialize, Serialize};
 
@@ -156,12 +157,16 @@ impl<'a> Reporter<'a> {
         let first_broker = self.session.world().shared.names.brokers.first();
         let stops = self.session.facts().iter().filter_map(|record| {
             let Fact::CommandApplied { index } = record.fact else { return None };
-            let name = match &self.session.journal().get(index as usize)?.1 {
-                Command::StopConsumer { name, .. } => name,
-                Command::StopBroker { broker, .. } => broker.as_ref().or(first_broker)?,
+            let command = &self.session.journal().get(index as usize)?.1;
+            let name = match (command, Property::of(command)) {
+                (Command::StopConsumer { name, .. }, _) => name.clone(),
+                (Command::StopBroker { broker, .. }, _) => {
+                    broker.as_ref().or(first_broker)?.clone()
+                }
+                (_, Some(Property::DiskLost { broker })) => broker,
                 _ => return None,
             };
-            Some((record.at_ms, name.clone()))
+            Some((record.at_ms, name))
         });
         stops.collect()
     }

@@ -45,7 +45,7 @@ pub(super) struct Consumers<'a> {
 }
 
 impl<'a> Consumers<'a> {
-    pub fn start_input(&mut self) {
+    pub(crate) fn start_input(&mut self) {
         (self.listener_tokens, self.catch_tokens, self.is_in_consumer) = (0, 0, false);
     }
 
@@ -77,7 +77,7 @@ impl<'a> Consumers<'a> {
         consumer
     }
 
-    pub fn word(&mut self, token: &Token<'a>) {
+    pub(crate) fn word(&mut self, token: &Token<'a>) {
         self.listener_tokens = self.listener_tokens.saturating_sub(1);
         self.catch_tokens = self.catch_tokens.saturating_sub(1);
         let is = |names: [&str; 3]| names.iter().any(|name| token.is(name));
@@ -96,7 +96,7 @@ impl<'a> Consumers<'a> {
         self.current(None, token.at).listener.get_or_insert((listener, token.at));
     }
 
-    pub fn call<'t>(&mut self, call: &Call<'t, 'a>, scope: &mut Scope<'_, 't, 'a, '_>) {
+    pub(crate) fn call<'t>(&mut self, call: &Call<'t, 'a>, scope: &mut Scope<'_, 't, 'a, '_>) {
         let (at, variable) = (call.at, call.variable());
         match (call.name, &call.arguments[..]) {
             ("DefaultMQPushConsumer", all) if call.is_constructor() => {
@@ -276,7 +276,7 @@ impl<'a> Consumers<'a> {
         self.current(None, call.at).reads.push((topic, filter, read_at));
     }
 
-    pub fn finish(self, scope: &mut Scope<'_, '_, 'a, '_>) {
+    pub(crate) fn finish(self, scope: &mut Scope<'_, '_, 'a, '_>) {
         for consumer in self.all.into_iter().filter(|consumer| consumer.client != Some("")) {
             consumer.finish(scope);
         }

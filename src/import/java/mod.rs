@@ -39,7 +39,7 @@ impl<'a> Call<'_, 'a> {
     }
 }
 
-/// What is needed to evaluate an expression and report on it.
+/// The context for evaluating an expression and reporting on it.
 struct Scope<'s, 't, 'a, 'r> {
     variables: Variables<'t, 'a>,
     spring: &'s Properties,

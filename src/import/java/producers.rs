@@ -31,7 +31,7 @@ pub(super) struct Producers<'a> {
     pending: Option<Send>,
 }
 
-/// What a call of `send` says about its message.
+/// The details of a message that a call of `send` gives.
 #[derive(Clone, Copy)]
 struct Send {
     is_async: bool,
@@ -66,7 +66,7 @@ impl<'a> Producers<'a> {
         &mut self.all[last]
     }
 
-    pub fn word<'t>(
+    pub(crate) fn word<'t>(
         &mut self,
         token: &Token<'a>,
         before: Expression<'t, 'a>,
@@ -101,7 +101,11 @@ impl<'a> Producers<'a> {
     }
 
     /// Reads a call. Returns whether it belongs to a producer.
-    pub fn call<'t>(&mut self, call: &Call<'t, 'a>, scope: &mut Scope<'_, 't, 'a, '_>) -> bool {
+    pub(crate) fn call<'t>(
+        &mut self,
+        call: &Call<'t, 'a>,
+        scope: &mut Scope<'_, 't, 'a, '_>,
+    ) -> bool {
         let (at, text) = (call.at, scope.reader.text);
         let is_template =
             call.variable().is_some_and(|name| name.to_ascii_lowercase().contains("mqtemplate"));
@@ -188,7 +192,7 @@ impl<'a> Producers<'a> {
         true
     }
 
-    pub fn finish(self, scope: &mut Scope<'_, '_, 'a, '_>) {
+    pub(crate) fn finish(self, scope: &mut Scope<'_, '_, 'a, '_>) {
         for Found { at, topic, producer, has_own_selector, is_random } in self.all {
             let (name, named_at) =
                 topic.as_ref().map_or((None, at), |(name, at)| (Some(&**name), *at));

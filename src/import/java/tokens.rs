@@ -20,7 +20,7 @@ pub(super) struct Token<'a> {
 }
 
 impl Token<'_> {
-    pub fn is(&self, text: &str) -> bool {
+    pub(crate) fn is(&self, text: &str) -> bool {
         self.kind != Kind::Text && self.text == text
     }
 }

@@ -35,12 +35,12 @@ pub(super) fn assignment<'t, 'a>(
 }
 
 impl<'t, 'a> Variables<'t, 'a> {
-    pub fn assign(&mut self, name: &'a str, value: Expression<'t, 'a>) {
+    pub(crate) fn assign(&mut self, name: &'a str, value: Expression<'t, 'a>) {
         self.0.insert(name, value);
     }
 
     /// Replaces a variable, which may be qualified, with its value.
-    pub fn follow(&self, mut expression: Expression<'t, 'a>) -> Expression<'t, 'a> {
+    pub(crate) fn follow(&self, mut expression: Expression<'t, 'a>) -> Expression<'t, 'a> {
         for _ in 0..MAX_DEPTH {
             let is_path = expression.len() <= MAX_TOKENS
                 && expression.iter().all(|token| token.kind == Kind::Word || token.is("."));
@@ -53,7 +53,7 @@ impl<'t, 'a> Variables<'t, 'a> {
     }
 
     /// Returns the value of a string constant.
-    pub fn text(&self, expression: Expression<'t, 'a>) -> Option<String> {
+    pub(crate) fn text(&self, expression: Expression<'t, 'a>) -> Option<String> {
         let expression =
             Some(self.follow(expression)).filter(|expression| expression.len() <= MAX_TOKENS)?;
         let parts = expression.split(|token| token.is("+")).map(|part| match self.follow(part) {
@@ -65,7 +65,7 @@ impl<'t, 'a> Variables<'t, 'a> {
 
     /// Returns a value as a configuration file would have it: a number, a string, a boolean, the
     /// name of an enum constant, or the class of a new object.
-    pub fn setting(&self, expression: Expression<'t, 'a>) -> Option<String> {
+    pub(crate) fn setting(&self, expression: Expression<'t, 'a>) -> Option<String> {
         let number = self.number(expression).map(|number| number.to_string());
         number.or_else(|| self.text(expression)).or_else(|| match self.follow(expression) {
             [new, class, ..] if new.is("new") => Some(class.text.to_owned()),
@@ -80,12 +80,12 @@ impl<'t, 'a> Variables<'t, 'a> {
     }
 
     /// Returns the value of an integer constant. A `Duration` is in ms.
-    pub fn number(&self, expression: Expression<'t, 'a>) -> Option<i64> {
+    pub(crate) fn number(&self, expression: Expression<'t, 'a>) -> Option<i64> {
         self.range(expression).filter(|(low, high)| low == high).map(|(low, _)| low)
     }
 
     /// Returns the bounds of an integer that may be random.
-    pub fn range(&self, expression: Expression<'t, 'a>) -> Option<(i64, i64)> {
+    pub(crate) fn range(&self, expression: Expression<'t, 'a>) -> Option<(i64, i64)> {
         self.evaluate(expression, MAX_DEPTH, &mut 200)
     }
 

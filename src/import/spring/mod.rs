@@ -23,7 +23,7 @@ const PRIVATE: [&str; 6] = ["nameserver", "namesrv", "endpoint", "key", "secret"
 pub(crate) struct Properties(BTreeMap<String, Pair>);
 
 impl Properties {
-    pub fn collect(inputs: &[String], reader: &mut Reader<'_>) -> Self {
+    pub(crate) fn collect(inputs: &[String], reader: &mut Reader<'_>) -> Self {
         let mut documents = Vec::new();
         for (index, input) in inputs.iter().enumerate() {
             let mut own = pairs(index, input);
@@ -77,7 +77,7 @@ impl Properties {
     }
 
     /// Replaces each `${name}` and `${name:default}`. Reports a name without a value.
-    pub fn resolve(&self, value: &str, at: At, reader: &mut Reader<'_>) -> Option<String> {
+    pub(crate) fn resolve(&self, value: &str, at: At, reader: &mut Reader<'_>) -> Option<String> {
         let mut value = value.trim().to_owned();
         for _ in 0..=MAX_PLACEHOLDERS {
             let Some(start) = value.rfind("${") else { return Some(value) };
@@ -114,7 +114,7 @@ impl Properties {
         Some((self.resolve(&pair.value, pair.at, reader)?, pair.at))
     }
 
-    pub fn read(&self, reader: &mut Reader<'_>) {
+    pub(crate) fn read(&self, reader: &mut Reader<'_>) {
         stream::read(self, reader);
         starter::read(self, reader);
     }

@@ -1,4 +1,4 @@
-//! What holds for every input: privacy, spelling, size and refusal.
+//! Properties of every input: privacy, spelling, size and refusal.
 
 use super::*;
 use crate::MAX_BYTES;

@@ -59,6 +59,12 @@ export interface Fact {
   /** The kind, such as `MessageStored`. */
   fact: string;
   text: string;
+  /** The slave that took part in the event. */
+  slave?: string;
+  /** The result of the event's send, unless it is `SEND_OK`. */
+  send_status?: string;
+  /** Whether the event is due to a lost disk. */
+  disk_lost?: boolean;
   /** A message label, such as `A2`. */
   message?: string;
   topic?: string;
@@ -104,6 +110,8 @@ export interface Consumer {
   consumer_id: number;
   group: string;
   status: 'running' | 'stopping' | 'hung' | 'stopped';
+  /** The lag of a broadcasting consumer, which has its own offsets. */
+  lag?: number;
 }
 
 export interface Violation {

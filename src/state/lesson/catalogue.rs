@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 use lockstep_sim::base::ids::Ms;
 
 use crate::i18n::course::CourseText;
-use crate::i18n::picker::{Chapter, PickerText};
+use crate::i18n::picker::{chapter_title, Chapter, PickerText};
 use crate::i18n::Locale;
 use crate::state::lesson::released;
 use crate::state::lesson::scenario::Scenario;
@@ -68,7 +68,7 @@ pub(crate) const FIRST_CORE_LESSON: &str = "core-01-why-order-matters";
 /// A lesson's position in the catalogue.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct LessonPosition {
-    /// Its chapter; [`Chapter::More`] in the core course.
+    /// Its chapter; [`Chapter::More`] in the core course and after chapter 10.
     pub chapter: Chapter,
     /// Number of the chapter; 0 in the core course.
     pub chapter_number: usize,
@@ -121,7 +121,7 @@ impl LessonPosition {
     pub(crate) fn section_name(&self, locale: Locale) -> &'static str {
         match self.is_core() {
             true => CourseText(locale).core_course(),
-            false => self.chapter.name(locale),
+            false => chapter_title(self.chapter_number, locale),
         }
     }
 }
@@ -208,7 +208,7 @@ mod tests {
         let sequence = std::iter::successors(first, |place| next_of(place.lesson.id));
         let numbers: Vec<String> = sequence.map(|place| place.number_text()).collect();
         assert_eq!(numbers, (1..=12).map(|number| format!("C{number}")).collect::<Vec<_>>());
-        assert!(all().all(|place| place.chapter != Chapter::More));
+        assert!(all().all(|place| place.section_name(Locale::En) != Chapter::More.name(Locale::En)));
         let seventh = LessonPosition::of("core-07-consumer-crash").map(|p| p.text(Locale::En));
         assert!(seventh.is_some_and(|text| text.starts_with("Core course · lesson 7 of 12 · ")));
     }

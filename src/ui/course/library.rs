@@ -177,7 +177,7 @@ fn chapter(
     };
     html! {<>
         <button class="course-card course-chapter" aria-expanded={is_open.to_string()} {onclick}>
-            <span><span>{ first.chapter_number }</span>{ " " }<b>{ first.chapter.name(lessons.locale) }</b></span>{ " " }
+            <span><span>{ first.chapter_number }</span>{ " " }<b>{ first.section_name(lessons.locale) }</b></span>{ " " }
             <span><span>{ count }</span>{ lessons.bar(places) }</span>
         </button>
         if is_open { { list(lessons, places) } }

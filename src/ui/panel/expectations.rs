@@ -103,7 +103,7 @@ pub fn verdict_views(
                 finding.facts.len(),
                 session.violations(),
             ),
-            facts: facts.map(|r| (r.at_ms, speaker.fact(&r.fact, None))).take(MAX_FACTS).collect(),
+            facts: facts.map(|r| (r.at_ms, speaker.record(r, None))).take(MAX_FACTS).collect(),
         }
     });
     views.collect()

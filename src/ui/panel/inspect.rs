@@ -139,7 +139,7 @@ pub fn recent_events(
         let (on, event) = (on.clone(), record.event);
         list.push(html! {
             <li key={index}>
-                <span>{ speaker.fact(&record.fact, None) }</span>
+                <span>{ speaker.record(record, None) }</span>
                 <button class="link tick-link" onclick={Callback::from(move |_: MouseEvent| on.emit(Msg::SeekEvent(event)))}>{ clock(record.at_ms) }</button>
             </li>
         });

@@ -160,7 +160,15 @@ fn queue_fields(frame: &Frame, core: &RunData, queue: MessageQueue) -> Vec<Line>
         lines.push(Line::new("nextOffset", number(lane.next)));
     }
     lines.extend(inspect_pop::queue(world, broker, group, queue));
-    if let Some(lock) = broker.locks.get(group, queue) {
+    for id in names.slaves_of(queue.broker) {
+        let slave = &world.brokers[id.index()];
+        let offset =
+            slave.offsets.get(&(group, queue)).map_or("\u{2212}1".to_owned(), |at| number(*at));
+        lines.push(Line::new("slave", names.brokers[id.index()].clone()));
+        lines.push(Line::new("slaveMaxOffset", number(slave.store.range(queue).1)));
+        lines.push(Line::new("slaveConsumerOffset", offset));
+    }
+    if let Some(lock) = world.serving(queue).and_then(|broker| broker.locks.get(group, queue)) {
         let lease_ms = world.shared.model.rebalance_lock_max_live_time_ms;
         lines.push(Line::new("lockOwner", names.clients[lock.owner.index()].clone()));
         lines.push(Line::new("lastUpdateTimestamp", clock(lock.last_update_ms)));
@@ -217,6 +225,8 @@ fn client_fields(core: &RunData, id: ClientId) -> Vec<Line> {
     lines.extend(names.fixed_client_id(client.id).map(|id| Line::new("clientId", id.to_owned())));
     let mode = if client.broadcasts() { "BROADCASTING" } else { "CLUSTERING" };
     lines.push(Line::new("messageModel", mode.to_owned()));
+    let lag = lockstep_analysis::explain::own_lag(world, client.id);
+    lines.extend(lag.map(|lag| Line::new("diffTotal", number(lag.into()))));
     if !client.broadcasts() {
         let name =
             if names.strategy(client.id) == Strategy::Circle { "AVG_BY_CIRCLE" } else { "AVG" };

@@ -211,7 +211,7 @@ fn sentence(core: &RunData, speaker: &Speaker<'_>, record: &FactRecord) -> Strin
         Fact::CommandApplied { index } => command_of(core, index),
         _ => None,
     };
-    speaker.fact(&record.fact, command)
+    speaker.record(record, command)
 }
 
 fn search(core: &RunData, key: &SearchKey, [facts, lines]: &mut [Hits; 2]) -> bool {

@@ -170,7 +170,7 @@ fn List(props: &ListProps) -> Html {
             </label>
             <div key="list" class="picker-list" ref={list}>
                 { for shown.iter().enumerate().map(|(index, place)| {
-                    let first = index == 0 || shown[index - 1].chapter != place.chapter;
+                    let first = index == 0 || shown[index - 1].chapter_number != place.chapter_number;
                     html! {
                         <div key={place.lesson.id}>
                             <h3 class="picker-chapter" hidden={!first}>

@@ -13,7 +13,7 @@ use crate::state::job::{Job, Task};
 use crate::ui::job::JobHandle;
 use crate::ui::panel::{prose, Field};
 
-/// What the user has chosen. It outlives the card, like the job.
+/// The user's choice. It outlives the card, like the job.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct SizingInput {
     group: Option<String>,

@@ -4,6 +4,7 @@ use lockstep_sim::base::ids::GroupId;
 use lockstep_view::stage::{GroupView, LockView, StageView};
 
 use super::layout::{Layout, GUTTER};
+use crate::i18n::replication::ReplicationText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
@@ -79,13 +80,24 @@ fn topic(view: &StageView, layout: &Layout, lane_x: f64, text: StageText) -> Opt
     Some(with_group.filter(|label| wide(label) <= room).unwrap_or(label))
 }
 
-/// Draws each broker's name above its lanes.
-pub fn brokers(draw: &mut Draw, view: &StageView, layout: &Layout, text: StageText) {
-    for (id, (broker, at)) in view.brokers.iter().zip(&layout.broker_names).enumerate() {
-        let note = if broker.up { "" } else { text.down() };
+/// Draws each broker's name above its lanes, and each slave's with its state.
+pub fn brokers(draw: &mut Draw, frame: &Frame, layout: &Layout, text: StageText) {
+    let core = frame.core.read();
+    let speaker = Speaker { world: core.session.world(), locale: frame.locale };
+    let names = &speaker.world.shared.names;
+    for (broker, at) in frame.stage.brokers.iter().zip(&layout.broker_names) {
+        let Some(id) = names.broker(&broker.name) else { continue };
+        let note = match (names.is_slave(id), broker.up) {
+            (true, _) => {
+                let master = &names.brokers[names.master_of(id).index()];
+                let role = ReplicationText(frame.locale).slave_of(master);
+                text.joined(&role, &speaker.slave_state(id))
+            }
+            (false, true) => String::new(),
+            (false, false) => text.down().to_owned(),
+        };
         let mut inner = Draw::new();
-        let note = ("heading-note", note.to_owned());
-        inner.text_with_note("name", "heading", *at, &broker.name, note);
-        draw.machine(broker.first_lane, "broker-name", ('b', id), inner);
+        inner.text_with_note("name", "heading", *at, &broker.name, ("heading-note", note));
+        draw.machine(id.index(), "broker-name", ('b', id.index()), inner);
     }
 }

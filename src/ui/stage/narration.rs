@@ -213,7 +213,7 @@ fn sentence_at(frame: &Frame, event: u32) -> Option<String> {
                 .queue
                 .is_some_and(|queue| is_idle_retry(&core.session, queue))
     };
-    recent.into_iter().find(worth).map(|record| speaker.fact(&record.fact, None))
+    recent.into_iter().find(worth).map(|record| speaker.record(record, None))
 }
 
 /// Whether a queue belongs to a retry topic and has never been written to. Every consumer group is

@@ -288,7 +288,7 @@ fn label(frame: &Frame, shared: &Shared, key: RowKey) -> Label {
             (Subject::Client(client), name.clone().into(), name, None)
         }
     };
-    let several = frame.stage.brokers.len() > 1;
+    let several = shared.names.master_count() > 1;
     let broker = match key {
         RowKey::Queue(queue) if several => shared.names.brokers.get(queue.broker.index()),
         _ => None,

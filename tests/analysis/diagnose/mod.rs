@@ -14,6 +14,7 @@ mod pop_consumers;
 mod queue_counts;
 mod queue_selection;
 mod remedies;
+mod replication;
 mod reported_cases;
 mod resets;
 mod resumed_consumers;

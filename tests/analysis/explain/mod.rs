@@ -1,6 +1,7 @@
 //! Explanations: the reason, rule and causes reported for a message, queue or consumer.
 
 mod blocking;
+mod broadcasting;
 mod cached_messages;
 mod causes;
 mod clocks;
@@ -22,6 +23,7 @@ mod pop_receives;
 mod refinements;
 mod refused_requests;
 mod renewal;
+mod replication;
 mod retries;
 mod root_causes;
 mod rules;

@@ -17,7 +17,7 @@ fn concurrent(lines: &str) -> String {
 }
 
 /// Returns the English explanation of a subject, as the command line prints it.
-fn page(text: &str, at_ms: Ms, subject: &str) -> String {
+pub(super) fn page(text: &str, at_ms: Ms, subject: &str) -> String {
     let (session, index) = run_to(text, at_ms);
     let mut world = session.world().clone();
     world.wait_until(at_ms);
@@ -29,7 +29,7 @@ fn page(text: &str, at_ms: Ms, subject: &str) -> String {
 }
 
 #[track_caller]
-fn assert_states(page: &str, present: &[&str], absent: &[&str]) {
+pub(super) fn assert_states(page: &str, present: &[&str], absent: &[&str]) {
     for words in present {
         assert!(page.contains(words), "`{words}` is missing from\n{page}");
     }

@@ -105,3 +105,15 @@ fn names_identify_goals_and_faults() {
     assert!(FaultKind::ALL.iter().all(|kind| FaultKind::of_name(kind.name()) == Some(*kind)));
     assert_eq!((Goal::of_name("crash"), FaultKind::of_name("order")), (None, None));
 }
+
+#[test]
+fn scenario_with_a_slave_also_gets_faults_of_replication() {
+    let faults = |source: &str| {
+        let search = Search::new(source, all_goals()).unwrap();
+        let found = (0..300).filter_map(|index| search.try_schedule(index));
+        let lost = found.filter(|found| found.goal() == Goal::NoLoss);
+        lost.map(|found| search.shrink(&found).source("")).collect::<String>()
+    };
+    assert!(faults(&format!("{ORDERLY}add slave s1 of broker\n")).contains("loses its disk"));
+    assert!(!faults(ORDERLY).contains("loses its disk"));
+}

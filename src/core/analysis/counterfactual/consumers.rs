@@ -49,9 +49,8 @@ impl CandidateBuilder<'_, '_> {
         };
         let Some(broker) = broker else { return };
         let run = self.run;
-        let stops = |fault: &Fault| match fault.begin(run) {
-            Some(Command::StopBroker { broker: of, .. }) => faults::is_of_broker(run, of, broker),
-            _ => false,
+        let stops = |fault: &Fault| {
+            fault.begin(run).and_then(|c| faults::stopped(run.world, c)) == Some(broker)
         };
         self.leave_out(faults::faults(run).into_iter().filter(stops).collect());
     }

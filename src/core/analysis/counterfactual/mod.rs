@@ -203,7 +203,7 @@ impl CandidateBuilder<'_, '_> {
                 self.succeeds(msg, group);
                 self.less_delay(msg, Some(group));
             }
-            (Reason::Stranded { broker, level, levels, .. }, _) if level > levels => self.level_again(broker, level),
+            (Reason::Stranded { broker, level, .. }, _) if !reason.is_below_progress() => self.level_again(broker, level),
             (Reason::NotReadable { queue, .. }, _) => self.readable(queue),
             (Reason::Suspended { .. }, Some(group)) => self.failing(msg, group),
             (Reason::BackOff { .. } | Reason::LocalRetry { .. } | Reason::SendingBack { .. }, Some(group)) => {

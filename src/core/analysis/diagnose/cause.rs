@@ -8,7 +8,7 @@ use lockstep_sim::world::World;
 
 use crate::limits::RejectedPolls;
 use crate::problem::{Held, Problem, RootCause, Symptom};
-use crate::status::{ownership, Reason};
+use crate::status::{ownership, FailoverObstacle, Reason};
 
 /// The cause of a symptom. Of the symptoms with one kind of cause, an issue describes one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -111,6 +111,19 @@ pub enum Cause {
     /// One broadcasting consumer makes no progress, although another does.
     BroadcastConsumerStuck { client: ClientId },
 
+    /// While `master` was down, `obstacle` kept the consumer group from using `slave`.
+    NoFailover { master: BrokerId, slave: BrokerId, obstacle: FailoverObstacle },
+    /// A master returned without the consumer offsets that were committed to its slave.
+    MasterHasOldOffsets { master: BrokerId, slave: BrokerId },
+    /// A consumer started at a slave's outdated copy of the consumer offset.
+    SlaveHasOldOffsets { slave: BrokerId },
+    /// Two consumers held the lock of one queue, each at another replica.
+    LocksNotShared { first: (ClientId, BrokerId), second: (ClientId, BrokerId) },
+    /// A broker lost its disk.
+    DiskLost { broker: BrokerId },
+    /// A master refused sends because fewer than `inSyncReplicas` replicas were alive.
+    TooFewReplicas,
+
     /// No rule applies, but the status of `msg` at `at_ms` describes the obstacle.
     Status { msg: MsgId, at_ms: Ms, reason: Reason },
     /// No rule applies, but the symptom disappears without an injected fault.
@@ -168,6 +181,12 @@ impl Cause {
             Self::NoOffsetFile { .. } => "no-offset-file",
             Self::BroadcastNotRetried { .. } => "broadcast-not-retried",
             Self::BroadcastConsumerStuck { .. } => "broadcast-consumer-stuck",
+            Self::NoFailover { .. } => "no-failover",
+            Self::MasterHasOldOffsets { .. } => "master-has-old-offsets",
+            Self::SlaveHasOldOffsets { .. } => "slave-has-old-offsets",
+            Self::LocksNotShared { .. } => "locks-not-shared",
+            Self::DiskLost { .. } => "disk-lost",
+            Self::TooFewReplicas => "too-few-replicas",
             Self::Status { .. } => "message-status",
             Self::InjectedFault => "injected-fault",
             Self::Unknown => "unknown",
@@ -214,6 +233,9 @@ impl Key {
             Cause::Problem { problem, .. } => return Self::of_problem(&problem),
             Cause::ProgressNotReported { by: Some(by), .. } => {
                 return Self::Held(discriminant(&by))
+            }
+            Cause::NoFailover { obstacle, .. } => {
+                return Self::Numbered(cause.name(), obstacle as i64)
             }
             Cause::Status { reason, .. } => return Self::of_status(&reason),
             Cause::DelayAboveLimit { limit_ms, .. } => {

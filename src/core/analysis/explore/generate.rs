@@ -9,6 +9,7 @@ use lockstep_sim::protocol::command::{Attempts, Command, HandlerRule};
 use lockstep_sim::protocol::event::PacketKind;
 use lockstep_sim::protocol::fact::{BrokerStop, StopKind};
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, SimpleMode};
+use lockstep_sim::protocol::property::Property;
 
 use super::fault::Fault;
 use super::targets::{Moment, Targets};
@@ -115,6 +116,13 @@ impl Generator<'_> {
         }
     }
 
+    /// Returns a slave of the moment's broker. Draws nothing if it has none.
+    fn slave(&mut self, moment: Moment) -> Option<Party> {
+        let slaves = self.targets.world.shared.names.slaves_of(moment.queue.broker);
+        let slaves: Vec<Party> = slaves.map(Party::Broker).collect();
+        slaves.first().and_then(|_| self.pick(&slaves))
+    }
+
     fn on(&self, party: Party, at_ms: Ms, command: Command) -> Fault {
         Fault::new(at_ms, self.targets.since_ms(party), command)
     }
@@ -135,10 +143,15 @@ impl Generator<'_> {
                 |up| Command::Pop(PopCommand::RunProxy { proxy: self.targets.name(party), up });
             return Some(self.on(party, at_ms, run(false)).recovering(outage_ms, run(true)));
         }
-        let party = Party::Broker(moment.queue.broker);
+        let slave = self.slave(moment);
+        let party = slave.filter(|_| self.chance(35)).unwrap_or(Party::Broker(moment.queue.broker));
         let broker = Some(self.targets.name(party));
         let how = self.pick(&[BrokerStop::Clean, BrokerStop::Crash, BrokerStop::PowerLoss])?;
-        let stop = Command::StopBroker { broker: broker.clone(), how };
+        // Only a deployment with slaves is meant to survive the loss of a disk.
+        let stop = match slave.is_some() && self.chance(15) {
+            true => Property::DiskLost { broker: self.targets.name(party) }.command(),
+            false => Command::StopBroker { broker: broker.clone(), how },
+        };
         Some(self.on(party, at_ms, stop).recovering(outage_ms, Command::StartBroker { broker }))
     }
 
@@ -166,7 +179,10 @@ impl Generator<'_> {
     }
 
     fn partition(&mut self, moment: Moment, at_ms: Ms) -> Option<Fault> {
-        let (client, server) = self.hop(moment);
+        let (client, server) = match self.slave(moment).filter(|_| self.chance(35)) {
+            Some(slave) => (slave, Party::Broker(moment.queue.broker)),
+            None => self.hop(moment),
+        };
         let earliest_ms = self.targets.since_ms(client).max(self.targets.since_ms(server));
         let (a, b) = (self.targets.name(client), self.targets.name(server));
         let cut = Fault::new(at_ms, earliest_ms, Command::Cut { a: a.clone(), b: b.clone() });

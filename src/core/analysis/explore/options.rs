@@ -43,7 +43,8 @@ impl Goal {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum FaultKind {
-    /// A consumer, broker or proxy shuts down, crashes or loses its host, and may restart.
+    /// A consumer, broker or proxy shuts down, crashes or loses its host, and may restart. In a
+    /// scenario with slaves, a master or slave may also lose its disk.
     Crash,
     /// A consumer process hangs, or one listener call takes a long time.
     Pause,

@@ -8,6 +8,7 @@ use lockstep_sim::model::Model;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, FactRecord, StopKind};
 use lockstep_sim::protocol::pop::{PopCommand, PopFact};
+use lockstep_sim::protocol::property::Property;
 use lockstep_sim::world::World;
 
 /// Longer timeouts of the model, including disabled ones, count as this long.
@@ -129,7 +130,11 @@ impl Recorder {
                 Command::CreateTopic { name, .. } | Command::UpdateTopic { name, .. } => {
                     resized.push((name.clone(), planned.at_ms));
                 }
-                _ => {}
+                command => {
+                    if let Some(Property::Slave { name, .. }) = Property::of(command) {
+                        declared.extend(names.party(&name).map(|party| (party, planned.at_ms)));
+                    }
+                }
             }
         }
         Targets {

@@ -14,6 +14,7 @@ use lockstep_sim::session::Session;
 use lockstep_sim::world::World;
 
 use super::config_history::{ever_differed, worked_with};
+use crate::status::faults;
 
 /// Whether the configuration provides a guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -188,9 +189,9 @@ fn routing(session: &Session) -> Option<Missing> {
             }
             // A broker added before the first message does not change any routing.
             Command::AddBroker { .. } if !sent_before(world, at_ms) => {}
-            Command::AddBroker { .. } | Command::StopBroker { .. } => {
+            _ if matches!(command, Command::AddBroker { .. }) || stops_master(world, command) => {
                 let keyed = world.shared.messages.iter().next().map(|m| m.topic);
-                if let (Some(topic), true) = (keyed, world.brokers.len() > 1) {
+                if let (Some(topic), true) = (keyed, world.shared.names.master_count() > 1) {
                     return Some(Missing::FixedQueues(topic));
                 }
             }
@@ -204,6 +205,10 @@ fn routing(session: &Session) -> Option<Missing> {
     };
     let found = session.watch().kinds(&world.shared).find(unkeyed);
     found.map(|m| Missing::KeyedSelector(m.producer))
+}
+
+fn stops_master(world: &World, command: &Command) -> bool {
+    faults::stopped(world, command).is_some_and(|broker| !world.shared.names.is_slave(broker))
 }
 
 /// Returns the missing precondition if the way of sending leaves storage order undefined.
@@ -299,7 +304,10 @@ fn stops(session: &Session, group: GroupId) -> Option<Missing> {
 
 fn losses(session: &Session, group: GroupId) -> Option<Missing> {
     let world = session.world();
-    let power = |c: &Command| matches!(c, Command::StopBroker { how: BrokerStop::PowerLoss, .. });
+    let power = |c: &Command| {
+        matches!(c, Command::StopBroker { how: BrokerStop::PowerLoss, .. })
+            && stops_master(world, c)
+    };
     // The setting applies from a broker's start.
     let starts = session.facts().iter().filter(|r| matches!(r.fact, Fact::BrokerStarted { .. }));
     let mut starts = [0].into_iter().chain(starts.map(|record| record.at_ms));

@@ -59,7 +59,7 @@ pub(super) fn in_world(world: &World, only: Option<GroupId>) -> Option<RejectedP
         if client.loops.is_empty() {
             let subscriptions = client.reads(&world.shared);
             let topics = &subscriptions[..subscriptions.len().saturating_sub(1)];
-            let targets = topics.len() * world.brokers.len();
+            let targets = topics.len() * world.shared.names.master_count();
             let Some(first) = topics.first().filter(|_| client.is_running()) else { continue };
             *polls.entry((client.group, first.topic, BrokerId(0))).or_default() +=
                 (simple_loops(client.kind) / targets) as u32;

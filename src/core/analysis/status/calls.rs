@@ -61,7 +61,7 @@ fn of_classic<'a>(
     let own = client.calls.iter().filter(move |call| call.batch.iter().any(|m| m.msg == msg));
     own.filter(move |call| call.running && !is_timed_out(client, call, msg)).map(move |call| {
         let (counts, since_ms) = counts(client, call, msg);
-        let broker = world.brokers.get(call.queue.broker.index());
+        let broker = world.serving(call.queue);
         let lock = broker.and_then(|b| b.locks.get(client.group, call.queue));
         let owned = client.listener == ListenerKind::Concurrent
             || lock.is_none_or(|lock| lock.owner == client.id);

@@ -10,8 +10,8 @@ use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::runtime::names::TopicUse;
 
 use super::{
-    classic, clocks, grpc, handover, message, ownership, resets, GroupState, LockState, QueueState,
-    Reason, Run, WorkState,
+    broadcasting, classic, clocks, grpc, handover, message, ownership, replicas, resets,
+    GroupState, LockState, QueueState, Reason, Run, WorkState,
 };
 
 /// Returns a consumer group's first unfinished message in a queue, with its reason.
@@ -28,7 +28,7 @@ fn unfinished(
 ) -> Option<(MsgId, i64, Reason)> {
     let broker = run.world.brokers.get(queue.broker.index())?;
     let (min, max) = broker.store.range(queue);
-    let recorded = broker.offsets.get(&(group, queue)).copied();
+    let recorded = replicas::consumer_offset(run.world, group, queue);
     let next = ownership::next_offset(run.world, group, queue).or(recorded).unwrap_or(min);
     // Unordered POP and resets can move the consumer offset past messages still in flight.
     let open = grpc::lowest_open(run.world, group, queue).into_iter();
@@ -83,7 +83,7 @@ pub(crate) fn queue(run: &Run<'_>, queue: MessageQueue, group: GroupId) -> Queue
 
 pub(crate) fn lock(run: &Run<'_>, queue: MessageQueue, group: GroupId) -> Option<LockState> {
     let world = run.world;
-    let broker = world.brokers.get(queue.broker.index())?;
+    let broker = world.serving(queue)?;
     if ownership::is_grpc(world, group) {
         let blocked = grpc::blocked(run, group, queue);
         return Some(blocked.map_or(LockState::Unused { pop: true }, |(head, until_ms)| {
@@ -93,7 +93,7 @@ pub(crate) fn lock(run: &Run<'_>, queue: MessageQueue, group: GroupId) -> Option
     if world.shared.group(group).listener == ListenerKind::Concurrent {
         return Some(LockState::Unused { pop: false });
     }
-    if !broker.up {
+    if !broker.up || broker.id != queue.broker && !broker.acts_as_master(&world.shared) {
         return Some(LockState::Down { broker: queue.broker });
     }
     let Some(lock) = broker.locks.get(group, queue) else { return Some(LockState::Free) };
@@ -101,7 +101,7 @@ pub(crate) fn lock(run: &Run<'_>, queue: MessageQueue, group: GroupId) -> Option
     let until_ms = lock.last_update_ms + world.shared.model.rebalance_lock_max_live_time_ms;
     let status = world.clients.get(owner.index()).map(|p| p.status());
     let gone = status.is_none_or(|s| matches!(s, Status::Ended(_)));
-    Some(match clocks::over_since(run, Party::Broker(queue.broker), until_ms) {
+    Some(match clocks::over_since(run, Party::Broker(broker.id), until_ms) {
         Some(since_ms) => LockState::Expired { owner, since_ms },
         None => {
             let holder = ownership::holder(world, group, queue);
@@ -192,6 +192,7 @@ fn not_handling(run: &Run<'_>, process: &Process) -> WorkState {
     let missing = allocated_to(run, process).into_iter().filter(|q| !queues.contains(q));
     let head = |queue: MessageQueue| {
         match process {
+        Process::Classic(client) if client.broadcasts() => broadcasting::head(run, client, queue),
         Process::Classic(client) => head(run, queue, group).filter(|(_, reason)| {
             let of_another = |of: ClientId| of != client.id && client.queues.contains_key(&queue);
             !matches!(*reason, Reason::Handled { client: of, .. } | Reason::Behind { client: of, .. } if of_another(of))
@@ -217,10 +218,10 @@ fn without_queues(run: &Run<'_>, process: &Process) -> WorkState {
     let user = topics.iter().map(|s| s.topic).filter(|t| of_user(*t));
     let queues: Vec<MessageQueue> = user.flat_map(|t| names.read_queues(t)).collect();
     let unknown = queues.iter().find_map(|queue| {
-        let broker = run.world.brokers.get(queue.broker.index())?;
+        let broker = run.world.serving(*queue)?;
         let members = broker.members(process.group());
         let known = members.is_some_and(|m| m.0.iter().any(|m| m.client == process.id()));
-        (!known).then_some(WorkState::NotMember { broker: queue.broker, down: !broker.up })
+        (!known).then_some(WorkState::NotMember { broker: broker.id, down: !broker.up })
     });
     if let Some(state) = unknown.filter(|_| process.classic().is_some()) {
         return state;

@@ -7,6 +7,8 @@ use lockstep_sim::base::ids::{BrokerId, Ms, MsgId, Party};
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{Fact, RequestKind, StopKind};
 use lockstep_sim::protocol::pop::{PopCommand, PopFact};
+use lockstep_sim::protocol::property::Property;
+use lockstep_sim::world::World;
 
 use super::Run;
 use crate::command_index::CommandKey;
@@ -46,7 +48,7 @@ fn matching(run: &Run<'_>, is_wanted: impl Fn(&Command) -> bool) -> Vec<Fault> {
     let command = |index: u32| &run.journal[index as usize].1;
     let at_ms = |fact: u32| run.facts[fact as usize].at_ms;
     let faults = all.iter().enumerate().filter_map(|(position, &(fact, index))| {
-        let begin = Some(command(index)).filter(|c| begins(run, c) && is_wanted(c))?;
+        let begin = Some(command(index)).filter(|c| begins(run, c, fact) && is_wanted(c))?;
         let is_endless = matches!(begin, Command::DropNext { .. } | Command::SetLatency { .. });
         let later = if is_endless { &[] } else { &all[position + 1..] };
         let end = later.iter().find(|(_, index)| ends(run, begin, command(*index)));
@@ -61,8 +63,15 @@ pub(crate) fn is_too_full(run: &Run<'_>, used_percent: u8) -> bool {
     i64::from(used_percent) > run.world.shared.model.disk_space_warning_level_ratio_percent
 }
 
-fn begins(run: &Run<'_>, command: &Command) -> bool {
+fn begins(run: &Run<'_>, command: &Command, fact: u32) -> bool {
     match command {
+        // A disk that is lost during an outage starts no new one.
+        Command::SetConstant { .. } => {
+            let event = run.facts[fact as usize].event;
+            let before = run.facts[..fact as usize].iter().rev();
+            let mut effects = before.take_while(|record| record.event == event);
+            effects.any(|record| matches!(record.fact, Fact::BrokerStopped { .. }))
+        }
         Command::SetDisk { used_percent, .. } => is_too_full(run, *used_percent),
         Command::StopConsumer { how, .. } => *how == StopKind::Hang,
         Command::Cut { .. }
@@ -83,8 +92,8 @@ fn ends(run: &Run<'_>, begin: &Command, end: &Command) -> bool {
             (a, b) == (x, y) || (a, b) == (y, x)
         }
         (Command::StopConsumer { name, .. }, Command::ResumeConsumer { name: of }) => name == of,
-        (Command::StopBroker { broker, .. }, Command::StartBroker { broker: of }) => {
-            named(run, broker) == named(run, of)
+        (_, Command::StartBroker { broker }) => {
+            stopped(run.world, begin).is_some_and(|stopped| is_of_broker(run, broker, stopped))
         }
         (Command::SetDisk { broker, .. }, Command::SetDisk { broker: of, used_percent }) => {
             !is_too_full(run, *used_percent) && (of.is_none() || of == broker)
@@ -112,6 +121,17 @@ pub(crate) fn is_of_broker(run: &Run<'_>, of: &Option<String>, broker: BrokerId)
     named(run, of) == run.world.shared.names.brokers.get(broker.index()).map(String::as_str)
 }
 
+/// Returns the broker that a command stops, or whose disk it destroys.
+pub(crate) fn stopped(world: &World, command: &Command) -> Option<BrokerId> {
+    let names = &world.shared.names;
+    match (command, Property::of(command)) {
+        (Command::StopBroker { broker: None, .. }, _) => Some(BrokerId(0)),
+        (Command::StopBroker { broker: Some(broker), .. }, _) => names.broker(broker),
+        (_, Some(Property::DiskLost { broker })) => names.broker(&broker),
+        _ => None,
+    }
+}
+
 /// Whether the fault started by a command affects this kind of request on a network path.
 pub(crate) fn disturbs(
     run: &Run<'_>,
@@ -127,13 +147,14 @@ pub(crate) fn disturbs(
         Command::DropNext { from, to, .. } | Command::SetLatency { from, to, .. } => {
             any(from) && any(to)
         }
-        Command::StopBroker { broker, .. } => named(run, broker).is_some_and(on_path),
         Command::SetDisk { broker, .. } => any(broker),
         Command::Pop(PopCommand::RunProxy { proxy, .. }) => on_path(proxy),
         Command::Pop(PopCommand::FailRequests { proxy, request, .. }) => {
             on_path(proxy) && *request == kind
         }
-        _ => false,
+        _ => {
+            stopped(run.world, command).is_some_and(|broker| path.contains(&Party::Broker(broker)))
+        }
     }
 }
 
@@ -169,7 +190,7 @@ pub(crate) fn send_path_of(run: &Run<'_>, msg: MsgId) -> Vec<Party> {
     brokers.order();
     brokers.dedup();
     if brokers.is_empty() {
-        brokers = run.world.brokers.iter().map(|broker| Party::Broker(broker.id)).collect();
+        brokers = run.world.masters().map(|broker| Party::Broker(broker.id)).collect();
     }
     way.extend(brokers);
     way

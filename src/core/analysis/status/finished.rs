@@ -6,7 +6,7 @@ use lockstep_sim::nodes::consumer::process::Process;
 use lockstep_sim::protocol::fact::{Fact, FactRecord};
 
 use super::skipped::{passed_by, started_past};
-use super::{grpc, ownership, resets, Reason, Run, SkippedBy};
+use super::{grpc, ownership, replicas, resets, Reason, Run, SkippedBy};
 use crate::index::Category;
 
 /// Returns the reason if a consumer group has finished a message or will never receive it.
@@ -238,9 +238,8 @@ fn forgotten(
     (queue, offset): (MessageQueue, i64),
     acknowledged: u32,
 ) -> bool {
-    let Some(broker) = run.world.brokers.get(queue.broker.index()) else { return false };
     let crashed = crashed_since(run, queue.broker, acknowledged);
-    let recorded = broker.offsets.get(&(group, queue)).copied();
+    let recorded = replicas::consumer_offset(run.world, group, queue);
     let behind = crashed && recorded.is_some_and(|recorded| recorded <= offset);
     match ownership::is_grpc(run.world, group) {
         true if run.world.shared.group(group).pop.orderly => {

@@ -11,7 +11,9 @@ use lockstep_sim::rules::retry::limit_makes_dead_letters;
 use lockstep_sim::runtime::names::{TopicUse, SCHEDULE_TOPIC};
 use lockstep_sim::world::World;
 
-use super::{calls, classic, disk, finished, grpc, ownership, sending, timers, Bound, Reason, Run};
+use super::{
+    calls, classic, disk, finished, grpc, ownership, replicas, sending, timers, Bound, Reason, Run,
+};
 
 /// The location of the copy of a message that is relevant to a consumer group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -195,7 +197,7 @@ pub(crate) fn place(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> CopyLo
 /// topics.
 fn aside(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Option<CopyLocation> {
     let is_it = |r: &Record| r.msg == msg && belongs(run, msg, group, r.real.0);
-    for broker in &run.world.brokers {
+    for broker in run.world.masters() {
         let levels = timers::levels(broker);
         let bound_of =
             |record: &Record| match run.world.shared.names.topics[record.real.0.index()].usage {
@@ -258,7 +260,10 @@ fn in_queue(
         return Reason::Lost;
     };
     // A classic consumer keeps processing its cache while the broker is down.
-    if !broker.up && held_by.and_then(Process::classic).is_none() {
+    if !broker.up
+        && held_by.and_then(Process::classic).is_none()
+        && !replicas::reads_from_slave(run.world, group, (msg, queue, offset))
+    {
         return Reason::BrokerDown { broker: queue.broker, due_ms: None };
     }
     let reason = match ownership::is_grpc(run.world, group) {

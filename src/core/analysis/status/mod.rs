@@ -2,6 +2,7 @@
 //! [`crate::explain`] publishes it.
 
 pub(crate) mod blocked_messages;
+pub(crate) mod broadcasting;
 pub(crate) mod calls;
 pub(crate) mod causes;
 pub(crate) mod classic;
@@ -21,6 +22,7 @@ pub(crate) mod ownership;
 pub(crate) mod parked_receives;
 pub(crate) mod reason;
 pub(crate) mod refinement;
+pub(crate) mod replicas;
 pub(crate) mod resets;
 pub(crate) mod resolve;
 pub(crate) mod rollback;
@@ -36,6 +38,7 @@ pub(crate) mod transactions;
 pub(crate) mod values;
 
 pub use blocked_messages::{Collateral, MAX_BEHIND};
+pub use broadcasting::own_lag;
 pub use causes::Cause;
 pub use detail::{DiscardReason, Doing, Longer, Refusing, SkippedBy};
 use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
@@ -48,6 +51,7 @@ pub use message::{lies_at, lies_in, reason, waiting};
 pub(crate) use ownership::first_unfinished;
 pub use reason::{Bound, Reason};
 pub use refinement::Refinement;
+pub use replicas::FailoverObstacle;
 pub use resolve::{resolve_later_subject, resolve_subject, Counted, ResolveError};
 pub use rule::{Constant, Rule};
 pub use secondary_reasons::SecondaryReason;

@@ -15,7 +15,7 @@ use lockstep_sim::rules::allocate::averagely;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::World;
 
-use super::Run;
+use super::{replicas, Run};
 
 /// Returns the consumer groups that subscribe to a topic, directly or through a member.
 pub(crate) fn readers(world: &World, topic: TopicId) -> Vec<GroupId> {
@@ -78,7 +78,7 @@ pub(crate) fn holder(
     group: GroupId,
     queue: MessageQueue,
 ) -> Option<(&Client, &ProcessQueue)> {
-    let locks = world.brokers.get(queue.broker.index()).map(|broker| &broker.locks);
+    let locks = world.serving(queue).map(|broker| &broker.locks);
     let lock = locks.and_then(|locks| locks.get(group, queue)).map(|lock| lock.owner);
     processes(world, group)
         .filter_map(Process::classic)
@@ -98,8 +98,7 @@ pub(crate) fn next_offset(world: &World, group: GroupId, queue: MessageQueue) ->
         let own = |client: &Client| client.offsets.get(&queue).copied();
         return processes(world, group).filter_map(Process::classic).filter_map(own).min();
     }
-    let recorded =
-        || world.brokers.get(queue.broker.index())?.offsets.get(&(group, queue)).copied();
+    let recorded = || replicas::consumer_offset(world, group, queue);
     holder(world, group, queue)
         .filter(|(_, entry)| !entry.dropped)
         .and_then(|(client, entry)| {
@@ -231,7 +230,7 @@ fn allocation_input(
     group: GroupId,
     queue: MessageQueue,
 ) -> Option<(Vec<ClientId>, Vec<MessageQueue>)> {
-    let broker = world.brokers.get(queue.broker.index())?;
+    let broker = replicas::in_use(world, group, queue)?;
     let names = &world.shared.names;
     let mut members: Vec<ClientId> =
         broker.members(group)?.0.iter().map(|member| member.client).collect();

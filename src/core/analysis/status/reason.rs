@@ -204,6 +204,11 @@ pub enum Reason {
 }
 
 impl Reason {
+    /// Whether a [`Reason::Stranded`] message is in a level that exists, but below its progress.
+    pub fn is_below_progress(&self) -> bool {
+        matches!(self, Self::Stranded { level, levels, .. } if level <= levels)
+    }
+
     /// Whether the status is final for this consumer group.
     pub fn is_over(&self) -> bool {
         matches!(

@@ -1,15 +1,19 @@
 //! Circumstances of a message that its [`Reason`] cannot express.
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, MsgId, TopicId};
-use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
 use lockstep_sim::model::Version;
 use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::protocol::detail::SendStatus;
 use lockstep_sim::protocol::fact::{Decision, Fact, FactRecord};
 use lockstep_sim::protocol::pop::PopFact;
 use lockstep_sim::runtime::names::TopicUse;
 
 use super::parked_receives::parked_elsewhere;
-use super::{calls, finished, message, ownership, resets, transactions, Reason, Run};
+use super::{
+    calls, finished, message, ownership, replicas, resets, transactions, FailoverObstacle, Reason,
+    Run,
+};
 use crate::index::Category;
 
 /// A circumstance that qualifies the [`Reason`] of a message.
@@ -49,15 +53,47 @@ pub enum Refinement {
     /// `later` started before `earlier`, which precedes it in their message group, was finished.
     #[non_exhaustive]
     OutOfOrder { earlier: MsgId, later: MsgId },
+    /// The listener of `group` asked for no retry, so the first failure dead-lettered the message.
+    #[non_exhaustive]
+    RetriesSkipped { group: GroupId },
+    /// The status of the message for one consumer of a broadcasting group.
+    #[non_exhaustive]
+    ForConsumer { client: ClientId, reason: Reason },
+    /// The broadcasting consumer `client` is `lag` messages behind.
+    #[non_exhaustive]
+    OwnLag { client: ClientId, lag: u32 },
+    /// The send failed at `at_ms`, although the broker stored the message.
+    #[non_exhaustive]
+    StoredDespiteFailure { at_ms: Ms },
+    /// The master has stored the message, and its response waits for the slaves.
+    AwaitsSlaves,
+    /// The send ended with `status` instead of `SEND_OK`.
+    #[non_exhaustive]
+    SendStatus { status: SendStatus },
+    /// The message was lost with the disk of `broker`.
+    #[non_exhaustive]
+    DiskLost { broker: BrokerId },
+    /// The master is down, and `obstacle` keeps the consumer group from using `slave`.
+    #[non_exhaustive]
+    NoFailover { slave: BrokerId, obstacle: FailoverObstacle },
+    /// The master is down, and `client` reads from `slave`.
+    #[non_exhaustive]
+    UsesSlave { client: ClientId, slave: BrokerId },
+    /// The route of `client` predates the master's stop or return, so it still `uses` this replica.
+    #[non_exhaustive]
+    OutdatedRoute { client: ClientId, uses: BrokerId },
 }
 
 /// A refinement with the fact that the reason's own causal chain lacks, if there is one.
 pub(crate) type Refined = (Refinement, Option<u32>);
 
-/// Returns the refinements of a message's current status, except [`Refinement::OutOfOrder`].
+/// Returns the refinements of a message's current status for its consumer group as a whole.
 pub(crate) fn of(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Vec<Refined> {
     let mut found = of_transaction(run, msg);
+    found.extend(replicas::of_storage(run, msg));
     if let Some(group) = group {
+        let failover = replicas::of_failover(run, msg, group).into_iter().flatten();
+        found.extend(failover.chain(retries_skipped(run, msg, group)).map(|one| (one, None)));
         found.extend(timed_out(run, msg, group));
         found.extend(receive_elsewhere(run, msg, group).map(|one| (one, None)));
         found.extend(offset_held(run, msg, group).map(|one| (one, None)));
@@ -67,12 +103,21 @@ pub(crate) fn of(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Vec<Refin
 }
 
 /// Returns the facts about a message with their indices, newest first.
-fn history<'a>(
+pub(super) fn history<'a>(
     run: &Run<'a>,
     msg: MsgId,
 ) -> impl Iterator<Item = (u32, &'a FactRecord)> + Clone + use<'a> {
     let facts = run.facts;
     run.ledger.newest_of(msg, facts.len()).map(move |index| (index, &facts[index as usize]))
+}
+
+fn retries_skipped(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Refinement> {
+    let shared = &run.world.shared;
+    let skips = shared.names.listener_options(group).next_delay_level < 0
+        && shared.group(group).listener == ListenerKind::Concurrent
+        && !ownership::is_grpc(run.world, group);
+    (skips && message::place(run, msg, Some(group)) == message::CopyLocation::Dead)
+        .then_some(Refinement::RetriesSkipped { group })
 }
 
 fn receive_elsewhere(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Refinement> {
@@ -117,7 +162,7 @@ fn offset_held(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Refinement> 
         Some((_, entry)) if !entry.dropped => entry.waiting().next().map(|m| (m.msg, m.offset))?,
         _ => {
             let broker = world.brokers.get(queue.broker.index())?;
-            let offset = *broker.offsets.get(&(group, queue))?;
+            let offset = replicas::consumer_offset(world, group, queue)?;
             let head = broker.store.at(queue, offset)?.msg;
             let (_, last) = finished::last_touch(run, head, group, (queue, offset))?;
             matches!(last.fact, Fact::HandlingStarted { .. }).then_some((head, offset))?

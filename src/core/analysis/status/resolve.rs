@@ -172,7 +172,7 @@ fn level(run: &Run<'_>, number: u32) -> Result<u8, ResolveError> {
     if wanted > 0 && timers::level(run, wanted).is_some() {
         return Ok(wanted);
     }
-    let most = run.world.brokers.iter().map(|b| timers::levels(b)).max().unwrap_or(0);
+    let most = run.world.masters().map(|b| timers::levels(b)).max().unwrap_or(0);
     Err(ResolveError::Beyond { counted: Counted::Level, number, most: most.into() })
 }
 
@@ -201,7 +201,7 @@ fn queue(
     let names = &run.world.shared.names;
     let (words, broker) = match words {
         [rest @ .., "on", name] => match names.brokers.iter().position(|b| b == name) {
-            Some(place) => (rest, Some(place)),
+            Some(place) => (rest, Some(names.master_of(BrokerId(place as u8)))),
             None => return Err(nothing(run, name)),
         },
         _ => (words, None),
@@ -231,11 +231,11 @@ fn queue(
             TopicUse::Retry(group) | TopicUse::PopRetry(group, _) => vec![group],
             _ => ownership::readers(run.world, topic),
         };
-        for place in 0..names.brokers.len() {
-            let queue = MessageQueue { topic, broker: BrokerId(place as u8), id };
+        for master in run.world.masters() {
+            let queue = MessageQueue { topic, broker: master.id, id };
             // A topic that was shrunk can have removed queues that still hold messages.
-            let exists = is_of_topic || run.world.brokers[place].store.range(queue).1 > 0;
-            if !exists || broker.is_some_and(|wanted| wanted != place) {
+            let exists = is_of_topic || master.store.range(queue).1 > 0;
+            if !exists || broker.is_some_and(|wanted| wanted != master.id) {
                 continue;
             }
             let wanted = readers.iter().filter(|g| group.is_none_or(|w| w == **g));

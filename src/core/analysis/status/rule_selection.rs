@@ -91,12 +91,16 @@ pub(crate) fn rule_of(run: &Run<'_>, reason: &Reason, group: Option<GroupId>) ->
         Reason::HalfOpen { .. } | Reason::NeverVisible { .. } => Rule::HalfMessage,
         Reason::Scheduled { bound: Bound::Round, .. } => Rule::LimitGoesRound,
         Reason::Scheduled { .. } => Rule::DelayLevel,
-        Reason::Stranded { level, levels, .. } if level <= levels => Rule::DelayLevel,
+        Reason::Stranded { .. } if reason.is_below_progress() => Rule::DelayLevel,
         Reason::Stranded { .. } => Rule::LevelTable,
         Reason::Wheel { .. } => Rule::TimerWheel,
         Reason::NoRoom { .. } | Reason::NotTaken { .. } => Rule::DiskFull,
         Reason::Lost | Reason::DoneLost | Reason::Passed { by: SkippedBy::PowerLoss } => {
-            Rule::Flush
+            if run.world.has_lost_disk() {
+                Rule::BrokerRuns
+            } else {
+                Rule::Flush
+            }
         }
         Reason::WheelGaveUp => Rule::TimerWheel,
         Reason::Deleted => Rule::Retention,

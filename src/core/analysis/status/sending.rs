@@ -13,7 +13,7 @@ use super::{faults, transactions, Reason, Run};
 /// Returns the reason for a message that is not stored in any queue.
 pub(crate) fn nowhere(run: &Run<'_>, msg: MsgId, group: Option<GroupId>) -> Reason {
     let producer = run.world.shared.message(msg).producer;
-    let halves = run.world.brokers.iter().find_map(|b| Some((b, b.half_of(msg)?)));
+    let halves = run.world.masters().find_map(|b| Some((b, b.half_of(msg)?)));
     if let Some((broker, half)) = halves {
         return match broker.up {
             true => Reason::HalfOpen {

@@ -15,8 +15,7 @@ pub(crate) fn levels(broker: &Broker) -> u8 {
 }
 
 pub(crate) fn level(run: &Run<'_>, level: u8) -> Option<LevelState> {
-    let brokers = &run.world.brokers;
-    let known = || brokers.iter().filter(|b| level <= levels(b));
+    let known = || run.world.masters().filter(|b| level <= levels(b));
     let waiting = |b: &Rc<Broker>| b.waiting_under(level).count() as u32;
     let heads = known().filter_map(|broker| {
         let (record, due_ms) = broker.waiting_under(level).next()?;
@@ -30,7 +29,7 @@ pub(crate) fn level(run: &Run<'_>, level: u8) -> Option<LevelState> {
             _ => LevelState::NotDue { head, due_ms, waiting },
         });
     }
-    let mut others = brokers.iter().filter(|b| level > levels(b));
+    let mut others = run.world.masters().filter(|b| level > levels(b));
     let gone = others.find_map(|broker| {
         let (record, _) = broker.waiting_under(level).next()?;
         let (waiting, levels) = (waiting(broker), levels(broker));
@@ -45,8 +44,7 @@ pub(crate) fn timer(run: &Run<'_>, part: Part) -> TimerState {
     let model = &world.shared.model;
     let until = match part {
         Part::Lease { queue, group } => {
-            let lock = world.brokers.get(queue.broker.index());
-            let lock = lock.and_then(|b| b.locks.get(group, queue));
+            let lock = world.serving(queue).and_then(|b| b.locks.get(group, queue));
             lock.map(|l| l.last_update_ms + model.rebalance_lock_max_live_time_ms)
         }
         Part::ClientLock { queue, group } => {

@@ -114,9 +114,9 @@ pub(crate) fn of(run: &Run<'_>, about: About, core: Core) -> Vec<Value> {
             vec![value(ValueName::Members, Amount::Count(members))]
         }
         About::Level(level) => {
-            let brokers = &run.world.brokers;
-            let count: usize = brokers.iter().map(|b| b.waiting_under(level).count()).sum();
-            let due = brokers.iter().filter_map(|b| Some(b.head_due_ms(level)? - b.clock_ahead_ms));
+            let brokers = run.world.masters();
+            let count: usize = brokers.clone().map(|b| b.waiting_under(level).count()).sum();
+            let due = brokers.filter_map(|b| Some(b.head_due_ms(level)? - b.clock_ahead_ms));
             vec![
                 value(ValueName::WaitingUnderLevel, Amount::Count(count as i64)),
                 value(ValueName::HeadDue, due.min().map_or(Amount::Nothing, Amount::Instant)),
@@ -152,7 +152,7 @@ fn of_queue(run: &Run<'_>, group: Option<GroupId>, queue: MessageQueue) -> Vec<V
         value(ValueName::MaxOffset, Amount::Offset(max)),
     ];
     let Some(group) = group else { return values };
-    let recorded = broker.offsets.get(&(group, queue)).copied();
+    let recorded = super::replicas::consumer_offset(world, group, queue);
     let consumer = recorded.map_or(Amount::Nothing, Amount::Offset);
     values.push(value(ValueName::ConsumerOffset, consumer));
     if ownership::is_grpc(world, group) {
@@ -160,7 +160,7 @@ fn of_queue(run: &Run<'_>, group: Option<GroupId>, queue: MessageQueue) -> Vec<V
             .push(value(ValueName::Ordered, Amount::Switch(world.shared.group(group).pop.orderly)));
         return values;
     }
-    if let Some(lock) = broker.locks.get(group, queue) {
+    if let Some(lock) = world.serving(queue).and_then(|broker| broker.locks.get(group, queue)) {
         let live_ms = world.shared.model.rebalance_lock_max_live_time_ms;
         let left_ms = lock.last_update_ms + live_ms - world.now_ms();
         // An expired lock has no owner.

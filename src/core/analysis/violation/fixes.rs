@@ -136,10 +136,8 @@ fn senders<'a>(run: &Run<'a>, series: MessageGroupId) -> Vec<&'a str> {
 /// Returns a change that removes a broker's stops and starts, or else its addition.
 fn always_there(run: &Run<'_>, broker: BrokerId) -> Option<Change> {
     let stops = without(run, |c| match c {
-        Command::StopBroker { broker: of, .. } | Command::StartBroker { broker: of } => {
-            faults::is_of_broker(run, of, broker)
-        }
-        _ => false,
+        Command::StartBroker { broker: of } => faults::is_of_broker(run, of, broker),
+        _ => faults::stopped(run.world, c) == Some(broker),
     });
     let of = &run.world.shared.names.brokers[broker.index()];
     stops.or_else(|| without(run, |c| matches!(c, Command::AddBroker { name } if name == of)))

@@ -248,12 +248,8 @@ fn with_root(run: &Run<'_>, causes: Vec<Cause>, guilt: &RootCause) -> Vec<Cause>
         }
         RootCause::BrokersChanged { .. } => {
             chain.last_command(|c| {
-                matches!(
-                    c,
-                    Command::StopBroker { .. }
-                        | Command::StartBroker { .. }
-                        | Command::AddBroker { .. }
-                )
+                matches!(c, Command::StartBroker { .. } | Command::AddBroker { .. })
+                    || crate::status::faults::stopped(run.world, c).is_some()
             });
         }
         RootCause::Reset { group } => {

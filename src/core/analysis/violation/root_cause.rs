@@ -228,10 +228,11 @@ pub(crate) fn scattered(
     let name = &shared.names.topics[topic.index()].name;
     // An order conf fixes the queue list, whichever brokers are up.
     let follows_brokers =
-        run.world.brokers.len() > 1 && !has_order_conf(run, name, stores.0.min(stores.1));
+        shared.names.master_count() > 1 && !has_order_conf(run, name, stores.0.min(stores.1));
     let brokers_changed = |broker: Option<&str>| {
         let broker = broker.map_or(Some(BrokerId(0)), |name| shared.names.broker(name))?;
-        follows_brokers.then_some(RootCause::BrokersChanged { broker })
+        (follows_brokers && !shared.names.is_slave(broker))
+            .then_some(RootCause::BrokersChanged { broker })
     };
     let before = Run { facts: &run.facts[..end as usize], ..*run };
     let changed = before.applied(&CommandKey::QueueLists).rev().find_map(|(fact, command)| {
@@ -239,11 +240,12 @@ pub(crate) fn scattered(
             Command::UpdateTopic { name: of, .. } if of == name => {
                 RootCause::QueuesChanged { topic }
             }
-            Command::StopBroker { broker, .. } | Command::StartBroker { broker } => {
-                brokers_changed(broker.as_deref())?
-            }
+            Command::StartBroker { broker } => brokers_changed(broker.as_deref())?,
             Command::AddBroker { name } => brokers_changed(Some(name))?,
-            _ => return None,
+            _ => {
+                let stopped = crate::status::faults::stopped(run.world, command)?;
+                brokers_changed(Some(&shared.names.brokers[stopped.index()]))?
+            }
         };
         changes_choice(run, fact, (first, second), stores).then_some(cause)
     });

@@ -67,7 +67,8 @@ fn connected(run: &Run<'_>, both: [ClientId; 2], begun: u32) -> Option<Change> {
     let way: Vec<Party> = both.iter().flat_map(|c| faults::consumer_path(run, *c)).collect();
     let all = faults::between(run, &way, RequestKind::Lock, (at_ms - live_ms, at_ms));
     let stops = |fault: &Fault| {
-        matches!(fault.begin(run), Some(Command::Cut { .. } | Command::StopBroker { .. }))
+        let is_outage = |c| faults::stopped(run.world, c).is_some();
+        fault.begin(run).is_some_and(|c| matches!(c, Command::Cut { .. }) || is_outage(c))
     };
     let commands: Vec<u32> = all.into_iter().filter(stops).flat_map(|f| f.commands).collect();
     (!commands.is_empty()).then_some(Change::Without(commands))

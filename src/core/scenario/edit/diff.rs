@@ -44,22 +44,24 @@ pub fn changed_statements(first: &str, second: &str) -> Vec<StatementChange> {
 /// Returns the statements that affect the run, in canonical spelling and with single spaces.
 fn statements(source: &str) -> Vec<String> {
     let scenario = parse(&normalize(source)).scenario;
-    let affect_run = scenario.statements().filter(|(_, statement)| {
-        matches!(
-            statement,
-            Statement::Seed(_)
-                | Statement::Model(_)
-                | Statement::Blocking(_)
-                | Statement::Set(..)
-                | Statement::RunUntil(_)
-                | Statement::Do(..)
-        )
-    });
+    let affect_run = scenario.statements().filter(|(_, statement)| affects_run(statement));
     let code = |text: &str| {
         let end = text.len() - trailing_comment(text).map_or(0, str::len);
         text[..end].split_whitespace().collect::<Vec<_>>().join(" ")
     };
     affect_run.map(|(line, _)| code(&line.text)).collect()
+}
+
+pub(super) fn affects_run(statement: &Statement) -> bool {
+    matches!(
+        statement,
+        Statement::Seed(_)
+            | Statement::Model(_)
+            | Statement::Blocking(_)
+            | Statement::Set(..)
+            | Statement::RunUntil(_)
+            | Statement::Do(..)
+    )
 }
 
 /// Returns `statements` less one occurrence for each of `others`.

@@ -73,6 +73,7 @@ fn form_edit_writes_its_statement_and_the_default_undoes_it() {
     let (group, consumer) = (SetupItem::Group("G".into()), SetupItem::Consumer("c2".into()));
     for (item, key, value, written, default) in [
         (&SetupItem::Run, Key::Brokers, "2", "add broker broker-2", "1"),
+        (&SetupItem::Run, Key::Slaves, "2", "add slave s1 of broker add slave s2 of broker", "0"),
         (&SetupItem::Run, Key::Latency, "5ms", "latency 5ms", "0"),
         (
             &SetupItem::Run,
@@ -103,4 +104,29 @@ fn title_replaces_the_old_one_in_all_languages_and_stays_one_line() {
     assert_eq!(kept, Ok(format!("title    Two lines\nabout    Describe it.\n{BASE}")));
     assert_eq!(with_title(&text, "New", |_| true), Ok(format!("title    New\n{BASE}")));
     assert_eq!(with_title(&text, " ", |_| true), Err(SetupError::Value(SetupInput::Text)));
+}
+
+#[test]
+fn replication_settings_come_with_slaves_and_follow_the_masters() {
+    let set = |key, value: &str, text: &str| {
+        SetupEdit::Set(SetupItem::Run, key, value.into()).apply(text)
+    };
+    assert!(set(Key::BrokerRole, "SYNC_MASTER", BASE).is_err());
+    let mut text = BASE.to_owned();
+    for (key, value) in [
+        (Key::Slaves, "1"),
+        (Key::ReplicationLag, "2s"),
+        (Key::Brokers, "2"),
+        (Key::BrokerRole, "SYNC_MASTER"),
+        (Key::InSyncReplicas, "3"),
+        (Key::InSyncReplicas, "2"),
+    ] {
+        text = set(key, value, &text).expect(value);
+    }
+    let words = Vec::from_iter(text.split_whitespace()).join(" ");
+    for line in ["add slave s2 of broker-2, lag 2s", "brokerRole SYNC_MASTER", "inSyncReplicas 2"] {
+        assert_eq!(words.matches(line).count(), 1, "{text}");
+    }
+    assert!(set(Key::InSyncReplicas, "0", &text).is_err());
+    assert!(!set(Key::Brokers, "1", &text).expect("one master").contains("s2"));
 }

@@ -11,6 +11,9 @@ pub(crate) const HOUSEKEEPING_MS: Ms = 20_000;
 /// `brokerNotActiveTimeoutMillis`: the silence after which the name server removes a broker whose
 /// slaves may act as master.
 pub(crate) const NOT_ACTIVE_MS: Ms = 10_000;
+/// The time for which a returning master waits for its slaves to connect before it registers
+/// (`BrokerPreOnlineService`). Recordings of 5.3.3 put it between 5 and 7 s.
+pub(crate) const PRE_ONLINE_MS: Ms = 6_000;
 /// The interval of the pulls that a slave answers with `PULL_RETRY_IMMEDIATELY`. A real consumer
 /// repeats them without a pause.
 pub(crate) const REPEATED_PULL_MS: Ms = 500;

@@ -133,13 +133,15 @@ impl World {
         }
         self.prepare_start(id);
         Rc::make_mut(&mut self.brokers[id.index()]).start(&mut self.shared);
-        self.rejoin(id);
+        let registers = self.rejoin(id);
         self.shared.net.set_gone(Party::Broker(id), None);
         if let Some(proxy) = self.local_proxy(id).filter(|proxy| !self.proxies[proxy.index()].up) {
             self.start_proxy(proxy);
         }
-        self.list(id);
-        self.end_acting(id);
+        if registers {
+            self.list(id);
+            self.end_acting(id);
+        }
         let now_ms = self.shared.now_ms;
         for producer in self.producers.iter_mut().filter(|p| p.connections.is_half_open(id)) {
             Rc::make_mut(producer).connections.back(id, now_ms);
@@ -175,12 +177,17 @@ impl World {
             .then_some(ProxyId(place as u8))
     }
 
-    /// Removes a broker whose registration has expired, unless it has restarted.
+    /// Removes a broker whose registration has expired, unless it has restarted, and registers one
+    /// that has waited for its slaves.
     pub(super) fn on_route_expiry(&mut self, id: BrokerId) {
         let now_ms = self.shared.now_ms;
         let expires = |b: &Rc<Broker>| !b.up && b.route_expiry_ms == Some(now_ms);
         if self.brokers.get(id.index()).is_some_and(expires) {
             self.unlist(id, RouteLoss::Silent);
+        }
+        if self.end_isolation(id) {
+            self.list(id);
+            self.end_acting(id);
         }
     }
 

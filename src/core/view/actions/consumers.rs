@@ -122,7 +122,7 @@ impl ActionCollector<'_, '_> {
                     self.cut(own, Party::Broker(broker.id));
                 }
                 if client.listener == ListenerKind::Orderly {
-                    for broker in world.brokers.iter().filter(|broker| broker.up) {
+                    for broker in world.masters().filter(|broker| broker.up) {
                         self.drop_next(PacketKind::LockAnswer, Party::Broker(broker.id), own);
                     }
                 }

@@ -101,7 +101,7 @@ impl ActionCollector<'_, '_> {
         if topic.usage != TopicUse::User {
             return;
         }
-        let several = names.brokers.len() > 1;
+        let several = names.master_count() > 1;
         let command = Command::ResetOffset {
             group: names.groups[group.index()].name.clone(),
             topic: topic.name.clone(),

@@ -80,15 +80,17 @@ pub fn available_actions(
 pub fn behind(run: &Run<'_>, on: ActionTarget, group: Option<GroupId>) -> Vec<ActionTarget> {
     let world = run.world;
     match on {
-        ActionTarget::Subject(Subject::Queue(queue)) => vec![ActionTarget::Broker(queue.broker)],
+        ActionTarget::Subject(Subject::Queue(queue)) => {
+            world.shared.names.replicas_of(queue.broker).map(ActionTarget::Broker).collect()
+        }
         ActionTarget::Subject(Subject::Lock(queue)) => {
-            let locks = world.brokers.get(queue.broker.index()).map(|broker| &broker.locks);
+            let locks = world.serving(queue).map(|broker| &broker.locks);
             let held = group.and_then(|group| locks?.get(group, queue));
             let owner = held.map(|entry| ActionTarget::Subject(Subject::Client(entry.owner)));
             owner.into_iter().chain([ActionTarget::Broker(queue.broker)]).collect()
         }
         ActionTarget::Subject(Subject::Level(_)) => {
-            world.brokers.iter().map(|broker| ActionTarget::Broker(broker.id)).collect()
+            world.masters().map(|broker| ActionTarget::Broker(broker.id)).collect()
         }
         _ => Vec::new(),
     }

@@ -6,6 +6,7 @@ use lockstep_sim::protocol::event::PacketKind;
 use lockstep_sim::protocol::fact::{BrokerStop, RequestKind};
 use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::protocol::pop_packet::GrpcCode;
+use lockstep_sim::protocol::property::Property;
 
 use super::{ActionCategory, ActionCollector};
 
@@ -32,6 +33,13 @@ impl ActionCollector<'_, '_> {
             };
             self.add(sort, Command::StopBroker { broker: named.clone(), how });
         }
+        let names = &world.shared.names;
+        if names.is_slave(id) {
+            return self.cut(Party::Broker(id), Party::Broker(names.master_of(id)));
+        }
+        if names.slaves_of(id).next().is_some() {
+            self.add(ActionCategory::Fault, Property::DiskLost { broker: name.clone() }.command());
+        }
         let of = Some(name.clone()).filter(|_| world.brokers.len() > 1);
         let (sort, used_percent) = match broker.disk_used_percent >= FULL_PERCENT {
             true => (ActionCategory::Mend, FREED_PERCENT),
@@ -50,7 +58,7 @@ impl ActionCollector<'_, '_> {
             return self.add(ActionCategory::Mend, Command::Pop(run));
         }
         self.add(ActionCategory::Fault, Command::Pop(run));
-        for broker in &world.brokers {
+        for broker in world.masters() {
             self.cut(Party::Proxy(id), Party::Broker(broker.id));
         }
         let consumes = world.clients.iter().any(|p| p.grpc().is_some_and(|c| c.proxy == id));
@@ -86,7 +94,7 @@ impl ActionCollector<'_, '_> {
                 self.drop_next(PacketKind::SendAnswer, Party::Proxy(proxy), own);
             }
             None => {
-                for broker in &world.brokers {
+                for broker in world.masters() {
                     self.cut(own, Party::Broker(broker.id));
                     self.drop_next(PacketKind::SendAnswer, Party::Broker(broker.id), own);
                 }

@@ -134,7 +134,7 @@ impl Charts {
     /// [`Charts::update`].
     pub fn view(&self, world: &World, queues: &[MessageQueue], now_ms: Ms) -> ChartsView {
         let names = &world.shared.names;
-        let brokers = world.brokers.len();
+        let brokers = world.shared.names.master_count();
         let name = |queue: MessageQueue| -> Rc<str> {
             match brokers {
                 1 => format!("q{}", queue.id).into(),

@@ -271,9 +271,9 @@ fn cell(shared: &Shared, place: &StripEntry) -> Cell {
     let names = &shared.names;
     let text: Rc<str> = match place.at {
         Location::Producer(producer) => names.producers[producer.index()].as_str().into(),
-        Location::Slot(queue, offset) => match &names.brokers[..] {
-            [_] => format!("q{} · {offset}", queue.id).into(),
-            brokers => format!("{} q{} · {offset}", brokers[queue.broker.index()], queue.id).into(),
+        Location::Slot(queue, offset) => match names.master_count() {
+            1 => format!("q{} · {offset}", queue.id).into(),
+            _ => format!("{} q{} · {offset}", names.brokers[queue.broker.index()], queue.id).into(),
         },
         Location::Client(client) => names.clients[client.index()].as_str().into(),
         Location::Nobody => "".into(),

@@ -14,7 +14,7 @@ use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::StopKind;
 pub use record::Recording;
 
-/// What a diagram is about.
+/// The subject of a diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Scope {

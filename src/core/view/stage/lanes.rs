@@ -289,8 +289,8 @@ fn lock(scene: &Scene<'_>, queue: MessageQueue) -> LockView {
     {
         return LockView::None;
     }
-    let broker = &scene.world.brokers[queue.broker.index()];
-    let Some(lock) = broker.locks.get(group, queue) else { return LockView::Free };
+    let lock = scene.world.serving(queue).and_then(|broker| broker.locks.get(group, queue));
+    let Some(lock) = lock else { return LockView::Free };
     let gone = scene
         .world
         .clients

@@ -96,7 +96,7 @@ pub struct StageView {
     pub producers: Vec<ProducerView>,
     /// Routing nodes of the message groups, sorted by target queue.
     pub ports: Vec<PortView>,
-    /// Brokers that have lanes, in the order of the lanes.
+    /// Brokers that have lanes, in the order of the lanes, each after its slaves.
     pub brokers: Vec<BrokerView>,
     /// Proxies used by the topic's producers or the group's consumers.
     pub proxies: Vec<ProxyView>,
@@ -128,7 +128,7 @@ pub struct BrokerView {
     pub name: Rc<str>,
     /// Whether the broker is running.
     pub up: bool,
-    /// Index of its first lane in [`StageView::lanes`].
+    /// Index of its first lane, or its master's, in [`StageView::lanes`].
     pub first_lane: usize,
 }
 

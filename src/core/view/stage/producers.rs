@@ -217,7 +217,7 @@ pub(super) fn former(ports: Vec<Port>, lanes: &[LaneView], scene: &Scene<'_>) ->
 /// Whether a message is already stored, so that its send is only awaiting the response. Searches
 /// only the newest records.
 pub(super) fn is_stored(scene: &Scene<'_>, msg: MsgId) -> bool {
-    scene.world.brokers.iter().any(|broker| {
+    scene.world.masters().any(|broker| {
         let count = broker.store.record_count() as u32;
         (count.saturating_sub(64)..count)
             .rev()

@@ -133,7 +133,7 @@ impl<'a> Scene<'a> {
         let of = |topic: TopicId| {
             let t = &names.topics[topic.index()];
             let count = t.read_queues.max(t.write_queues);
-            self.world.brokers.iter().flat_map(move |broker| {
+            self.world.masters().flat_map(move |broker| {
                 (0..count).map(move |id| MessageQueue { topic, broker: broker.id, id })
             })
         };
@@ -202,13 +202,14 @@ impl<'a> Scene<'a> {
     }
 
     fn brokers(&self) -> Vec<BrokerView> {
-        let names = &self.world.shared.names.brokers;
-        let first_lane = |broker| self.queues.iter().position(|queue| queue.broker == broker);
-        let view = |broker: &Rc<lockstep_sim::nodes::broker::Broker>| {
-            let name = names[broker.id.index()].as_str().into();
-            Some(BrokerView { name, up: broker.up, first_lane: first_lane(broker.id)? })
+        let names = &self.world.shared.names;
+        let view = |id: lockstep_sim::base::ids::BrokerId| {
+            let first_lane = self.queues.iter().position(|q| q.broker == names.master_of(id))?;
+            let name = names.brokers[id.index()].as_str().into();
+            Some(BrokerView { name, up: self.world.brokers[id.index()].up, first_lane })
         };
-        self.world.brokers.iter().filter_map(view).collect()
+        let replicas = names.masters().flat_map(|master| names.slaves_of(master).chain([master]));
+        replicas.filter_map(view).collect()
     }
 
     /// Returns the number of sends that a proxy rejected.

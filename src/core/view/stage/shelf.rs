@@ -46,10 +46,9 @@ fn is_ever_used(scene: &Scene<'_>) -> bool {
 /// empty. Messages of all brokers are merged, and the first of each level become tokens. Empty for
 /// a run without delays.
 pub(super) fn shelf(scene: &Scene<'_>, tokens: &mut Tokens) -> ShelfView {
-    let brokers = &scene.world.brokers;
-    let Some(broker) = brokers.first() else { return ShelfView::default() };
+    let Some(broker) = scene.world.brokers.first() else { return ShelfView::default() };
     let mut view = ShelfView::default();
-    let wheel: Vec<Waiting> = brokers.iter().flat_map(|broker| on_wheel(broker)).collect();
+    let wheel: Vec<Waiting> = scene.world.masters().flat_map(|broker| on_wheel(broker)).collect();
     if let Some(first) = wheel.iter().min_by_key(|waiting| waiting.due_ms) {
         let built_ms = scene.world.shared.message(first.msg).built_ms;
         add_level(scene, &mut view, tokens, (0, first.due_ms - built_ms, "".into()), wheel);
@@ -60,7 +59,7 @@ pub(super) fn shelf(scene: &Scene<'_>, tokens: &mut Tokens) -> ShelfView {
             let waiting = broker.waiting_under(level);
             waiting.map(|(record, due_ms)| Waiting::of(broker, record, due_ms)).collect()
         };
-        let waiting = brokers.iter().flat_map(of).collect();
+        let waiting = scene.world.masters().flat_map(of).collect();
         add_level(scene, &mut view, tokens, (level, *delay_ms, duration(*delay_ms)), waiting);
     }
     // Messages can be delayed without a delayed send: old releases send a message back to the
@@ -137,7 +136,7 @@ pub(super) fn tray(scene: &Scene<'_>, tokens: &mut Tokens) -> TrayView {
     };
     let topic = group.dead_letter_topic;
     let mut count = 0;
-    for broker in &scene.world.brokers {
+    for broker in scene.world.masters() {
         let queue = MessageQueue { topic, broker: broker.id, id: 0 };
         let (min, max) = broker.store.range(queue);
         for offset in (max - SHOWN_DEAD).max(min)..max {
@@ -172,7 +171,7 @@ fn elsewhere(scene: &Scene<'_>) -> Vec<(Rc<str>, u32)> {
             let (min, max) = broker.store.range(MessageQueue { topic, broker: broker.id, id: 0 });
             max - min
         };
-        scene.world.brokers.iter().map(range).sum()
+        scene.world.masters().map(range).sum()
     };
     let counted = others.map(|(_, g)| (g.name.as_str().into(), count(g.dead_letter_topic) as u32));
     counted.filter(|(_, count)| *count > 0).collect()
@@ -186,12 +185,12 @@ fn scheduled(scene: &Scene<'_>, topic: TopicId) -> u32 {
         let under = under.filter(|(record, _)| record.real.0 == topic).count();
         under + on_wheel(broker).filter(|waiting| waiting.queue.topic == topic).count()
     };
-    scene.world.brokers.iter().map(of).sum::<usize>() as u32
+    scene.world.masters().map(of).sum::<usize>() as u32
 }
 
 /// Returns the half messages of a topic.
 fn halves_of<'a>(scene: &Scene<'a>, topic: TopicId) -> impl Iterator<Item = &'a Half> {
-    let of = scene.world.brokers.iter().flat_map(|broker| broker.halves.values());
+    let of = scene.world.masters().flat_map(|broker| broker.halves.values());
     of.filter(move |half| half.queue.topic == topic)
 }
 
@@ -221,7 +220,7 @@ pub(super) fn folded(scene: &Scene<'_>) -> Vec<FoldedView> {
                 names.groups[g.index()].subscriptions.iter().any(|s| s.topic == id)
             });
             let (mut stored, mut waiting) = (0, 0);
-            for broker in &scene.world.brokers {
+            for broker in scene.world.masters() {
                 for queue in (0..topic.write_queues).map(|q| MessageQueue {
                     topic: id,
                     broker: broker.id,

@@ -7,7 +7,7 @@ use super::picture::{Align, Anchor, Picture, Shape, Style};
 use super::text::width;
 use super::{ruler, Context, Metrics};
 use crate::i18n::processed::ProcessedText;
-use crate::ui::focus_view::scene::{Consumer, Lane, Words, TROUBLED, UNUSED};
+use crate::ui::focus_view::scene::{Consumer, Lane, ShelfKind, Words, TROUBLED, UNUSED};
 use crate::ui::stage::layout::Rect;
 
 /// Most tokens of a queue and of a row for which a column asks.
@@ -216,10 +216,12 @@ fn broker(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
         metrics.lane_height(lane) + if lane.strip.final_len > 0 { below } else { 0.0 }
     };
     let mut items: Vec<_> = scene.lanes.iter().map(|lane| (lane.rank, least(lane) + gap)).collect();
-    // The shelves share one band, as do the dead letters. They compete with the queues for room.
+    // The shelves share one band, as do the slaves and the dead letters. They compete with the queues
+    // for room.
     let shelf_rank = scene.shelves.iter().map(|shelf| shelf.rank.min(UNUSED - 101)).min();
-    let dead_rank = scene.dead_letters.as_ref().map(|shelf| shelf.rank);
-    let bands = [(shelf_rank, 2.0 * gap), (dead_rank, 0.0)];
+    let lower: Vec<_> = scene.slaves.iter().chain(&scene.dead_letters).collect();
+    let lower_rank = lower.iter().map(|shelf| shelf.rank).min();
+    let bands = [(shelf_rank, 2.0 * gap), (lower_rank, 0.0)];
     items.extend(bands.map(|(rank, more)| {
         (rank.unwrap_or(0), rank.map_or(0.0, |_| metrics.strip_height() + gap + more))
     }));
@@ -238,7 +240,7 @@ fn broker(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
         .filter(|index| is_omitted(*index))
         .for_each(|index| items[index].1 = f64::INFINITY);
     let mut shown = choose(&items, area.h + gap, metrics.line());
-    let has_dead = shown.pop_if(|index| *index == scene.lanes.len() + 1).and(dead_rank).is_some();
+    let has_lower = shown.pop_if(|index| *index == scene.lanes.len() + 1).and(lower_rank).is_some();
     let has_shelves = shown.pop_if(|index| *index == scene.lanes.len()).and(shelf_rank).is_some();
     let is_empty = |index: &usize| scene.lanes[*index].strip.final_len == 0;
     let hides_messages = (0..scene.lanes.len()).any(|i| !shown.contains(&i) && !is_empty(&i));
@@ -252,18 +254,22 @@ fn broker(context: &Context<'_>, picture: &mut Picture, columns: &Columns) {
     let used = |index: &usize| items[*index].1;
     let spare = area.h + gap
         - shown.iter().map(used).sum::<f64>()
-        - if has_dead { used(&(items.len() - 1)) } else { 0.0 };
+        - if has_lower { used(&(items.len() - 1)) } else { 0.0 };
     if has_shelves {
         let ruler_w = area.w + columns.lock_w - 2.0 * metrics.pad();
         let above = metrics.title() + ruler::height(metrics, &scene.ruler, ruler_w);
         let band = area.take_top(spare.min(above + metrics.strip_height() + 4.5 * gap));
         shelves(context, picture, Rect { w: band.w + columns.lock_w, ..band });
     }
-    if let Some(shelf) = scene.dead_letters.as_ref().filter(|_| has_dead) {
-        let rect = area.take_bottom(metrics.strip_height());
+    if has_lower {
+        let band = area.take_bottom(metrics.strip_height());
         area.take_bottom(gap);
-        if cue.parts.dead_letters {
-            context.shelf(picture, shelf, rect);
+        let count = (band.w / (metrics.px * 10.0).max(metrics.strip_width(1))).max(1.0) as usize;
+        let shown = strongest(lower.iter().map(|shelf| shelf.rank), count);
+        for (index, rect) in shown.iter().zip(band.columns(shown.len(), gap)) {
+            if lower[*index].kind != ShelfKind::Dead || cue.parts.dead_letters {
+                context.shelf(picture, lower[*index], rect);
+            }
         }
     }
     let heights = shown.iter().map(|index| {

@@ -261,12 +261,14 @@ impl Context<'_> {
         rest.take_bottom(metrics.gap() / 2.0);
         let wait_w = metrics.token.1 * 0.7 + metrics.gap() + metrics.px * 7.5;
         let has_wait = shelf.wait.is_some() && rest.w >= metrics.strip_width(1) + wait_w;
-        // The title has priority over any status but a countdown.
+        // The title has priority over any status but a countdown and a slave's.
         let fits = |text: &str, status: &Status| {
             let status_w = picture.least_width(status) + metrics.px * 0.6;
             width(text, Style::Strong.measuring_px(metrics.px)) + status_w <= title.w
         };
-        let is_crowded = shelf.wait.is_none() && !fits(&shelf.titles[0], &shelf.status);
+        let is_slave = matches!(shelf.kind, ShelfKind::Slave(_));
+        let is_crowded =
+            shelf.wait.is_none() && !is_slave && !fits(&shelf.titles[0], &shelf.status);
         let status = if has_wait || is_crowded { &self.no_status } else { &shelf.status };
         let text = shelf.titles.iter().find(|text| fits(text, status)).or(shelf.titles.last());
         Self::title(picture, title, text.map_or("", String::as_str), status);
@@ -280,7 +282,9 @@ impl Context<'_> {
         }
         let cells = strip::window(picture, &shelf.strip, rest, strip::ONE_LINE);
         strip::draw(picture, self.cue, &shelf.strip, &cells);
-        for (chip, rect) in cells.iter().filter_map(|cell| Some((cell.chip?, cell.rect))) {
+        // Callouts and tokens in motion refer to the master's copy.
+        let cells = cells.iter().filter(|_| !matches!(shelf.kind, ShelfKind::Slave(_)));
+        for (chip, rect) in cells.filter_map(|cell| Some((cell.chip?, cell.rect))) {
             // The queues come later, and their anchors replace those of another group's shelf.
             let anchor = if shelf.is_of_other_group { Anchor::Stored } else { Anchor::Shelved };
             picture.anchor(anchor(chip.name.msg), rect);

@@ -21,7 +21,8 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let (scene, cue, metrics) = (context.scene, context.cue, picture.metrics);
     let (gap, line) = (metrics.gap(), metrics.line());
     let when = |is_needed: bool, h: f64| if is_needed { h } else { 0.0 };
-    let shelves: Vec<_> = scene.shelves.iter().chain(&scene.dead_letters).collect();
+    let shelves: Vec<_> =
+        scene.shelves.iter().chain(&scene.slaves).chain(&scene.dead_letters).collect();
     let routing_h = if scene.routes.is_empty() { WIRE_H } else { ROUTING_H };
     let shelf_h = when(!shelves.is_empty(), metrics.strip_height() + 3.0 * gap);
     let lane_h = metrics.title()

@@ -7,9 +7,10 @@ use lockstep_sim::world::subject::Subject;
 use lockstep_view::stage::{LaneView, LockView, SlotState, SlotView, StageView, TokenState};
 
 use super::{
-    group_of, Face, Lane, Lock, Source, Status, Strip, Target, Tone, Words, IN_USE, TROUBLED,
-    UNUSED,
+    group_of, slaves, Face, Lane, Lock, Source, Status, Strip, Target, Tone, Words, IN_USE,
+    TROUBLED, UNUSED,
 };
+use crate::i18n::replication::ReplicationText;
 use crate::ui::stage::type_name;
 
 /// Returns the queues of all views. One that several groups read has the states of the first.
@@ -26,8 +27,10 @@ pub(crate) fn lanes(source: &Source<'_>, views: &[StageView]) -> Vec<Lane> {
         for lane_view in view.lanes.iter().filter(is_new).filter(exists) {
             let mut lane = lane(source, view, lane_view);
             let names = &source.world.shared.names;
-            if view.brokers.len() > 1 {
+            if names.master_count() > 1 {
                 lane.title = format!("{} {}", names.brokers[lane.queue.broker.index()], lane.title);
+            } else if names.has_slaves() {
+                lane.title = ReplicationText(source.locale).master_queue(&lane.title);
             }
             if let Some(topic) = view.topic.as_ref().filter(|_| has_topics && !lane_view.retry) {
                 lane.title = match has_types {
@@ -143,7 +146,11 @@ fn status(source: &Source<'_>, lane: &LaneView, is_read: bool) -> Status {
     let is_busy = lane.slots.iter().any(|slot| slot.state == SlotState::Away);
     let waiting = ((lane.max - lane.next.max(lane.min)) as usize).saturating_sub(taken);
     let (tone, words) = match (lane.up, lane.reset, waiting) {
-        (false, ..) => return Status::new(Tone::Alert, [stage.down()]),
+        (false, ..) => {
+            let note = slaves::read_elsewhere(source, lane.queue);
+            let long = note.map(|note| stage.joined(stage.down(), &note));
+            return Status::new(Tone::Alert, long.into_iter().chain([stage.down().to_owned()]));
+        }
         (_, Some(offset), _) => {
             return Status::new(Tone::Alert, [stage.reset(&offset.to_string())])
         }

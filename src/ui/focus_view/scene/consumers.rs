@@ -228,7 +228,7 @@ impl Builder<'_> {
         let name = stage.lane(lane);
         // Queues of different brokers have the same numbers.
         let broker = &self.source.world.shared.names.brokers[lane.queue.broker.index()];
-        let title = match self.views[0].brokers.len() {
+        let title = match self.source.world.shared.names.master_count() {
             ..=1 => text.serves(name),
             _ => stage.joined(name, broker),
         };

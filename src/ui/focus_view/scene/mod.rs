@@ -11,6 +11,7 @@ mod outline;
 mod producers;
 mod rows;
 mod shelves;
+mod slaves;
 mod views;
 
 use lockstep_analysis::processed::Processed;
@@ -77,6 +78,7 @@ impl Scene {
             ruler: shelves::ruler(source, &views),
             shelves: shelves::shelves(source, &views),
             dead_letters: shelves::dead_letters(source, &views),
+            slaves: slaves::slaves(source, &lanes),
             rows: rows::rows(source, &views, &lanes),
             sends_delayed: source.outline.sends_delayed,
             can_lock: source

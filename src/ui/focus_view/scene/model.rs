@@ -22,6 +22,7 @@ pub(crate) struct Scene {
     pub shelves: Vec<Shelf>,
     pub lanes: Vec<Lane>,
     pub dead_letters: Option<Shelf>,
+    pub slaves: Vec<Shelf>,
     pub consumers: Vec<Consumer>,
     pub rows: Vec<Row>,
     /// Whether a producer sends delayed or transactional messages.
@@ -177,6 +178,8 @@ pub(crate) enum ShelfKind {
     Delay(u8),
     Half,
     Dead,
+    /// A slave, with its copy of a queue.
+    Slave(lockstep_sim::base::ids::BrokerId),
 }
 
 /// A queue.

@@ -79,7 +79,7 @@ fn level(source: &Source<'_>, views: &[StageView], number: u8) -> Shelf {
 fn delayed(source: &Source<'_>, level: u8) -> Vec<(MsgId, Ms)> {
     let is_leaving =
         |msg| source.legs.iter().any(|leg| leg.msg == msg && matches!(leg.from, Station::Delay(_)));
-    let brokers = source.world.brokers.iter().filter(|_| level > 0);
+    let brokers = source.world.masters().filter(|_| level > 0);
     let all = brokers.flat_map(|broker| broker.waiting_under(level).take(MAX_DELAYED));
     let mut all: Vec<_> = all.map(|(record, due_ms)| (record.msg, due_ms)).collect();
     all.retain(|(msg, _)| !is_leaving(*msg));

@@ -15,7 +15,7 @@ use crate::ui::dialog::use_dialog;
 use crate::ui::icon::{icon, sized, Icon};
 use crate::ui::panel::{files, prose};
 
-/// What the user has given.
+/// The user's input.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct ImportInput {
     pasted: Rc<str>,

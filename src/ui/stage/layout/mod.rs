@@ -430,8 +430,7 @@ fn lane_ys(
 ) -> (Vec<f64>, Vec<(f64, f64)>) {
     let (mut ys, mut names, mut y) = (Vec::new(), Vec::new(), top);
     for lane in 0..view.lanes.len() {
-        let begins = view.brokers.iter().any(|broker| broker.first_lane == lane);
-        if begins && view.brokers.len() > 1 {
+        for _ in view.brokers.iter().filter(|b| b.first_lane == lane && view.brokers.len() > 1) {
             names.push((x, y + 13.0));
             y += BROKER_H;
         }

@@ -62,7 +62,7 @@ pub(super) fn layout(view: &StageView, width: f64, height: f64) -> Layout {
         let mut y = FIRST_STRIP_Y;
         let mut column = StripColumn { first: c * rows, x, strips: Vec::new(), pitch, stored_w };
         for (index, lane) in view.lanes.iter().enumerate().skip(c * rows).take(rows) {
-            if named && view.brokers.iter().any(|broker| broker.first_lane == index) {
+            for _ in view.brokers.iter().filter(|broker| named && broker.first_lane == index) {
                 broker_names.push((x, y + 15.0));
                 y += BROKER_H;
             }

@@ -5,9 +5,10 @@ use lockstep_sim::model::Version;
 use lockstep_sim::protocol::command::{Command, FromWhere, GroupSetting};
 use lockstep_sim::protocol::fact::{Decision, DeleteReason, Fact, SendFailure};
 use lockstep_sim::protocol::pop::PopSetting;
-use lockstep_sim::protocol::property::{Property, PropertyKind};
+use lockstep_sim::protocol::property::Property;
 use lockstep_sim::rules::retry::limit_makes_dead_letters;
 
+use super::broker_changes::{slave_reads, sync_flush};
 use super::{Candidate, Scope};
 use crate::counterfactual::edit::{scripted, without, WITH_DEAD_LETTERS};
 use crate::counterfactual::{self, Change, SHORT_IDLE_MS};
@@ -16,7 +17,7 @@ use crate::diagnose::{Cause, Held, Problem, RemedyKind as Kind, SymptomKind};
 use crate::guarantee::{can_await_termination, Missing};
 use crate::problem::RootCause;
 use crate::status::calls::succeeds_at;
-use crate::status::{ownership, Reason};
+use crate::status::{ownership, FailoverObstacle, Reason};
 
 /// Suggested duration of a listener call that is too slow.
 const SHORT_CALL_MS: Ms = 1_000;
@@ -47,12 +48,6 @@ fn constants(values: &[(&str, i64)]) -> Option<Change> {
 
 fn constant(kind: Kind, name: &str, value: i64) -> Candidate {
     kind.with([(value, constants(&[(name, value)]))])
-}
-
-fn sync_flush() -> Candidate {
-    let commands =
-        vec![Property::BrokerSetting { kind: PropertyKind::FlushDiskType, value: 1 }.command()];
-    Kind::SyncFlush.by([Some(Change::From { at_ms: 0, commands })])
 }
 
 fn upgrade(version: Version) -> Candidate {
@@ -181,6 +176,15 @@ impl Scope<'_> {
                 vec![upgrade(WITH_ORDERLY_BROADCASTING)]
             }
             Cause::DelayProgressAhead { .. } => vec![upgrade(WITH_DELAY_CORRECTION), sync_flush()],
+            Cause::NoFailover { obstacle: FailoverObstacle::NoPulls, .. } => vec![slave_reads()],
+            Cause::NoFailover { master, obstacle: FailoverObstacle::NoLocks, .. }
+            | Cause::MasterHasOldOffsets { master, .. } => vec![self.acting_master(master)],
+            Cause::NoFailover { master, obstacle: FailoverObstacle::NoQuorum, .. } => {
+                vec![self.strict_locks(master)]
+            }
+            Cause::LocksNotShared { first: (_, replica), .. } => {
+                vec![self.strict_locks(run.world.shared.names.master_of(replica))]
+            }
             Cause::NoAttempts { .. } => vec![self.retry_limit(DEFAULT_RETRIES)],
             Cause::RetriesExhausted { msg, attempts, .. } => self.for_dead_letter(msg, attempts),
             Cause::RetriesBlockQueue { .. } => vec![self.retry_limit(1)],

@@ -35,6 +35,11 @@ impl Scope<'_> {
             | (.., Some(RootCause::Reset { .. })) => remove(
                 &|c| matches!(c, Command::ResetOffset { group, .. } if self.has_group(group)),
             ),
+            (Cause::DiskLost { .. }, ..) => {
+                let loses =
+                    |c: &Command| matches!(Property::of(c), Some(Property::DiskLost { .. }));
+                [remove(&loses), self.without_faults()].concat()
+            }
             (Cause::ClockSkew { .. }, ..) => remove(&|c| matches!(c, Command::SetClock { .. })),
             (Cause::DelayLevelsChanged, ..)
             | (_, Some(Problem::Stands { reason: Reason::Stranded { .. }, .. }), _) => {

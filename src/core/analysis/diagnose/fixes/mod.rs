@@ -1,5 +1,6 @@
 //! Finds the remedies of an issue and the checks of its cause, each verified by replaying the run.
 
+mod broker_changes;
 mod candidates;
 mod checks;
 mod consumer_changes;

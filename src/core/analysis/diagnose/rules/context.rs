@@ -84,7 +84,7 @@ impl<'a> Context<'a> {
         self.faults().filter_map(move |(period, command)| {
             let is = |party: Party, name: &str| names.party_name(party) == name;
             let by = match command {
-                Command::StopBroker { broker: of, .. } if faults::is_of_broker(run, of, broker) => {
+                _ if faults::stopped(run.world, command) == Some(broker) => {
                     Held::Down { party: Party::Broker(broker) }
                 }
                 Command::Pop(PopCommand::RunProxy { proxy: name, .. }) => {

@@ -4,10 +4,10 @@ use lockstep_sim::base::ids::Party;
 use lockstep_sim::model::Version;
 use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::fact::{BrokerStop, Fact, SendFailure};
-use lockstep_sim::protocol::pop::PopCommand;
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
 use super::{Attribution, Case, Cause, Problem, Symptom};
+use crate::command_index::CommandKey;
 use crate::measure::{Detail, SymptomKind, MIN_STALL_MS};
 use crate::problem::Held;
 use crate::status::{ownership, Reason};
@@ -129,12 +129,13 @@ pub(super) fn below_progress(case: &Case<'_>) -> Option<Attribution> {
     let (Detail::Waiting(reason) | Detail::Unprocessed(reason)) = case.one.detail else {
         return None;
     };
-    let Reason::Stranded { broker, level, levels, .. } = reason else { return None };
+    let Reason::Stranded { broker, level, .. } = reason else { return None };
     let mut facts = case.history.facts.iter().rev();
     let (scheduled, _) = facts.find(|(_, fact)| matches!(fact, Fact::MessageScheduled { .. }))?;
     let lost = Fact::BrokerStopped { broker, how: BrokerStop::PowerLoss };
     let (stop, _) = case.observer.incidents(0, *scheduled).rfind(|(_, fact)| *fact == lost)?;
-    (level <= levels)
+    reason
+        .is_below_progress()
         .then(|| Attribution::of(Cause::DelayProgressAhead { level }, [stop, *scheduled]))
 }
 
@@ -147,10 +148,7 @@ pub(super) fn in_batch(case: &Case<'_>) -> Option<Attribution> {
     let run = &case.observer.run;
     let (label, message) =
         (run.world.shared.label(case.one.msg), run.world.shared.message(case.one.msg));
-    let is_batched = run.journal.iter().any(|(_, command)| {
-        matches!(command, Command::Pop(PopCommand::SendTogether { messages, .. })
-            if messages.len() > 1 && messages.iter().any(|one| one.label == label))
-    });
+    let is_batched = run.applied(&CommandKey::SentTogether(label)).next().is_some();
     let is_forwarded = case.history.find(|fact| matches!(fact, Fact::SendStarted { .. })).is_some();
     let is_delayed = message.delay_level > 0 || message.timer_delay_ms > 0;
     (is_batched && is_delayed && !is_forwarded).then(|| Attribution::of(Cause::DelayInBatch, []))

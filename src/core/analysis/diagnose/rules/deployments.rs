@@ -13,7 +13,7 @@ use crate::status::{config_history, message, ownership, skipped, Reason, Skipped
 
 impl Case<'_> {
     /// Returns the two calls if their consumers were running at the same time.
-    fn simultaneous(&self) -> Option<(Call, Call)> {
+    pub(super) fn simultaneous(&self) -> Option<(Call, Call)> {
         self.calls.filter(|(a, b)| {
             a.client != b.client && self.observer.stop_of(a.client, a.start, b.start).is_none()
         })
@@ -85,32 +85,21 @@ pub(super) fn broadcasting_lock(case: &Case<'_>) -> Option<Attribution> {
     if case.history.calls.iter().any(|call| is_own(call.client)) {
         return None;
     }
-    let facts = || observer.facts(0, u32::MAX);
+    let before = |count: usize| observer.run.ledger.newest_of_queue(queue, count);
     if !shared.model.rebalance_records_locks() {
-        let (paused, _) = facts().find(|(_, fact)| {
-            matches!(*fact, Fact::PullPostponed { client, queue: of, reason: PullPause::NotLocked } if of == queue && observer.group_of(client) == group)
+        let paused = before(observer.run.facts.len()).find(|index| {
+            matches!(observer.fact(*index), Fact::PullPostponed { client, reason: PullPause::NotLocked, .. } if observer.group_of(client) == group)
         })?;
         return Some(Attribution::of(Cause::BroadcastNeverLocked, [paused]));
     }
-    // The consumer's last refusal before the message, unless it got the lock after that.
-    let mut refused = None;
-    for (index, fact) in facts().take_while(|(index, _)| *index < stored) {
-        match fact {
-            Fact::LockRefused { group: by, client, queue: of, .. }
-                if (by, of) == (group, queue) && is_own(client) =>
-            {
-                refused = Some((index, client))
-            }
-            Fact::LockGranted { group: by, client, queue: of, .. }
-                if (by, of) == (group, queue) && is_own(client) =>
-            {
-                refused = None
-            }
-            _ => {}
+    // The consumer's last lock request before the message was refused.
+    before(stored as usize).find_map(|index| match observer.fact(index) {
+        Fact::LockRefused { group: of, client, .. } if of == group && is_own(client) => {
+            Some(Some(Attribution::of(Cause::BroadcastLockRefused { client }, [index])))
         }
-    }
-    let (index, client) = refused?;
-    Some(Attribution::of(Cause::BroadcastLockRefused { client }, [index]))
+        Fact::LockGranted { group: of, client, .. } if of == group && is_own(client) => Some(None),
+        _ => None,
+    })?
 }
 
 pub(super) fn broadcasting(case: &Case<'_>) -> Option<Attribution> {

@@ -8,6 +8,7 @@ mod failures;
 mod handover;
 mod order;
 mod receipts;
+mod replication;
 mod stalls;
 mod takeover;
 mod undelivered;
@@ -142,6 +143,10 @@ const RULES: &[Rule] = &[
     takeover::send_retried,
     takeover::committed_twice,
     takeover::offset_rewound,
+    replication::locks_not_shared,
+    replication::old_offsets,
+    replication::disk_lost,
+    replication::too_few_replicas,
     deployments::members_disagree,
     deployments::mixed_client_types,
     deployments::broadcasting_lock,
@@ -239,7 +244,11 @@ pub fn causes_for(run: &Run<'_>, explanation: &Explanation) -> Vec<(Option<Obser
         // The explanation itself describes a problem that the message's status shows.
         let is_evident = matches!(
             cause,
-            Cause::Problem { .. } | Cause::RetriesExhausted { .. } | Cause::Status { .. }
+            Cause::Problem { .. }
+                | Cause::RetriesExhausted { .. }
+                | Cause::Status { .. }
+                | Cause::NoFailover { .. }
+                | Cause::TooFewReplicas
         );
         (!is_evident || one.kind == SymptomKind::Duplicated)
             .then(|| (Observation::summarize([one]).pop(), cause))

@@ -6,7 +6,7 @@ use lockstep_sim::protocol::fact::{BrokerStop, Fact, StopKind};
 use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
-use super::{handover, Attribution, Case, Cause, Problem, Symptom};
+use super::{handover, replication, Attribution, Case, Cause, Problem, Symptom};
 use crate::explain::why;
 use crate::index::Category;
 use crate::measure::{
@@ -14,7 +14,7 @@ use crate::measure::{
 };
 use crate::problem::Held;
 use crate::status::parked_receives::parked_elsewhere;
-use crate::status::{message, About, Reason, Run};
+use crate::status::{message, replicas, About, Reason, Run};
 
 /// A handover that stalls a queue for longer than this has failed on its first attempt.
 const HANDOVER_MS: Ms = 15_000;
@@ -33,10 +33,11 @@ pub(super) struct Stalled<'a> {
 /// short stall worth reporting.
 type StallRule = (fn(&Stalled<'_>) -> Option<Attribution>, Ms);
 
-const STALL_RULES: [StallRule; 12] = [
+const STALL_RULES: [StallRule; 13] = [
     (handover::dead_owner, MIN_STALL_MS),
     (handover::abandoned_unlock, MIN_STALL_MS),
     (dead_holder, LONG_STALL_MS),
+    (replication::master_down, MIN_STALL_MS),
     (outage, LONG_STALL_MS),
     (hang, MIN_STALL_MS),
     (stale_order_info, HANDOVER_MS),
@@ -372,6 +373,12 @@ pub(super) fn obstacle(case: &Case<'_>) -> Option<Attribution> {
         }
         _ => return None,
     };
+    // The rules for stalls also say why no slave takes over.
+    if let (Reason::BrokerDown { broker, .. }, Detail::Idle(_)) = (reason, &case.one.detail) {
+        if replicas::standby(observer.run.world, group, broker).is_some() {
+            return None;
+        }
+    }
     let since = case.history.first_copy().map(|(stored, ..)| stored).or(case.history.accepted())?;
     let problem = Problem::Stands {
         msg,

@@ -19,7 +19,7 @@ const LOCK_TO_START_MS: Ms = 10_000;
 
 impl Case<'_> {
     /// Returns the fact with which the consumer of the second call took its queue, and the offset.
-    fn queue_added(&self) -> Option<(u32, u32)> {
+    pub(super) fn queue_added(&self) -> Option<(u32, u32)> {
         let (_, second) = self.calls?;
         let mut positions = self
             .observer

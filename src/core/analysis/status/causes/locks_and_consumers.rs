@@ -53,7 +53,7 @@ impl Chain<'_, '_> {
         self.facts.extend(started.filter(|_| stopped.is_some()));
         if stopped.is_some() {
             let run = self.run;
-            self.last_command(|c| matches!(c, Command::StopBroker { broker: of, .. } if faults::is_of_broker(run, of, broker)));
+            self.last_command(|c| faults::stopped(run.world, c) == Some(broker));
         }
     }
 

@@ -42,7 +42,7 @@ impl Chain<'_, '_> {
                 if let Some(msg) = msg.filter(|_| due_ms.is_some()) {
                     self.last_of_message(msg, |f| matches!(f, Fact::MessageScheduled { .. }));
                 }
-                self.last_command(|c| matches!(c, Command::StopBroker { broker: of, .. } if faults::is_of_broker(run, of, broker)));
+                self.last_command(|c| faults::stopped(run.world, c) == Some(broker));
             }
             Reason::ProxyDown { proxy, .. } => {
                 let name = &run.world.shared.names.proxies[proxy.index()];

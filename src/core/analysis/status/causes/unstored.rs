@@ -115,7 +115,7 @@ impl Chain<'_, '_> {
         self.fault(&faults);
     }
 
-    /// Adds the power loss that destroyed a record.
+    /// Adds the power loss or disk loss that destroyed a record.
     fn power(&mut self, broker: BrokerId, lost: u32) {
         let facts = &self.run.facts[..=lost as usize];
         let stopped = facts.iter().rposition(|r| {
@@ -123,12 +123,7 @@ impl Chain<'_, '_> {
         });
         self.facts.extend(stopped.map(|fact| fact as u32));
         let run = self.run;
-        self.last_command_before(lost, |c| match c {
-            Command::StopBroker { broker: of, how: BrokerStop::PowerLoss } => {
-                faults::is_of_broker(run, of, broker)
-            }
-            _ => false,
-        });
+        self.last_command_before(lost, |c| faults::stopped(run.world, c) == Some(broker));
     }
 
     /// Adds the power loss that truncated a queue at or below `offset` before the offset was

@@ -12,7 +12,7 @@ use lockstep_sim::protocol::event::Cached;
 use lockstep_sim::protocol::fact::PullPause;
 use lockstep_sim::world::World;
 use owners::{cut_off, lock_missing, unregistered};
-pub(crate) use owners::{delayed_unlock_at_ms, without_owner};
+pub(crate) use owners::{delayed_unlock_at_ms, not_taken, without_owner};
 
 use super::{calls, handover, lost_requests, ownership, Doing, Reason, Run};
 
@@ -51,11 +51,20 @@ pub(crate) fn in_queue(
     group: GroupId,
     (queue, offset): (MessageQueue, i64),
 ) -> Reason {
-    let world = run.world;
-    let Some((client, entry)) = ownership::holder(world, group, queue) else {
-        return without_owner(run, group, queue);
-    };
-    let id = client.id;
+    match ownership::holder(run.world, group, queue) {
+        Some((client, entry)) => at_owner(run, client, entry, (queue, offset)),
+        None => without_owner(run, group, queue),
+    }
+}
+
+/// Returns why a consumer that has a queue has not finished the message at an offset.
+pub(crate) fn at_owner(
+    run: &Run<'_>,
+    client: &Client,
+    entry: &ProcessQueue,
+    (queue, offset): (MessageQueue, i64),
+) -> Reason {
+    let (world, id, group) = (run.world, client.id, client.group);
     if client.status == Status::Hanging {
         return Reason::Hangs { client: id };
     }
@@ -218,7 +227,7 @@ fn at_head(
 /// queue. A partition from the queue's own broker takes precedence; other obstacles become
 /// secondary reasons.
 fn thread_waits(world: &World, client: &Client, queue: MessageQueue, thread: Thread) -> Reason {
-    let is_own = client.asked_by(thread) == Some(queue.broker);
+    let is_own = client.asked_by(thread) == Some(client.pulls_from(queue.broker));
     let cut = cut_off(world, client, queue).filter(|_| is_own);
     cut.unwrap_or(Reason::ThreadWaits { client: client.id, thread })
 }

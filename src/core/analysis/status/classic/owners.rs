@@ -1,6 +1,6 @@
 //! Reasons for queues that have no classic owner, or whose owner lacks the lock.
 
-use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, Party};
+use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, MessageQueue, Ms, Party};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::model::NEVER;
 use lockstep_sim::nodes::consumer::classic::{Client, ProcessQueue};
@@ -19,7 +19,9 @@ pub(super) fn lock_missing(
     if let Some(reason) = cut_off(world, client, queue) {
         return reason;
     }
-    if world.brokers.get(queue.broker.index()).is_some_and(|broker| !broker.up) {
+    let is_up = |broker: BrokerId| world.brokers[broker.index()].up;
+    let grants = |broker| is_up(broker) && !world.lacks_lock_quorum(broker);
+    if !is_up(queue.broker) && !client.locks_at(queue.broker).is_some_and(grants) {
         return Reason::BrokerDown { broker: queue.broker, due_ms: None };
     }
     let group = client.group;
@@ -38,7 +40,7 @@ pub(super) fn lock_of_another(
     queue: MessageQueue,
     asks: Option<ClientId>,
 ) -> Option<Reason> {
-    let lock = world.brokers.get(queue.broker.index())?.locks.get(group, queue)?;
+    let lock = world.serving(queue)?.locks.get(group, queue)?;
     let until_ms = lock.last_update_ms + world.shared.model.rebalance_lock_max_live_time_ms;
     let identity = |client| world.shared.names.identity(client);
     if asks.map(identity) == Some(identity(lock.owner)) || until_ms < world.now_ms() {
@@ -72,7 +74,7 @@ pub(super) fn is_gone(world: &World, client: ClientId) -> bool {
 }
 
 pub(super) fn cut_off(world: &World, client: &Client, queue: MessageQueue) -> Option<Reason> {
-    let (me, broker) = (Party::Client(client.id), Party::Broker(queue.broker));
+    let (me, broker) = (Party::Client(client.id), Party::Broker(client.pulls_from(queue.broker)));
     let cut = world.shared.net.is_cut(me, broker);
     cut.then_some(Reason::CutOff { client: client.id, from: broker })
 }
@@ -83,7 +85,7 @@ pub(super) fn unregistered(
     client: &Client,
     queue: MessageQueue,
 ) -> Option<Refusing> {
-    let broker = world.brokers.get(queue.broker.index())?;
+    let broker = world.brokers.get(client.pulls_from(queue.broker).index())?;
     let known = broker.subscribed(client.group, queue).map(|known| known.version_ms);
     if known.is_some_and(|version_ms| Some(version_ms) >= client.sub_version_ms(queue.topic)) {
         return None;
@@ -174,6 +176,12 @@ pub(crate) fn without_owner(run: &Run<'_>, group: GroupId, queue: MessageQueue) 
     }
 }
 
+/// Returns the reason when a broadcasting consumer, which takes every queue, lacks this one.
+pub(crate) fn not_taken(world: &World, client: &Client, queue: MessageQueue) -> Reason {
+    let lock = lock_of_another(world, client.group, queue, Some(client.id));
+    allocated_to(world, client, (client.group, queue), lock.filter(|_| client.locks_queues()))
+}
+
 /// Returns the reason when a queue is allocated to a live consumer that has not taken it yet.
 pub(super) fn allocated_to(
     world: &World,
@@ -218,8 +226,8 @@ pub(super) fn absent_until(
     queue: MessageQueue,
     client: ClientId,
 ) -> Ms {
-    let broker = &world.brokers[queue.broker.index()];
-    let member = broker.members(group).and_then(|m| m.0.iter().find(|m| m.client == client));
+    let members = world.serving(queue).and_then(|broker| broker.members(group));
+    let member = members.and_then(|m| m.0.iter().find(|m| m.client == client));
     let limit_ms = world.shared.model.channel_expired_timeout_ms;
     let clean_ms = member.map_or(world.now_ms(), |m| m.heartbeat_ms) + limit_ms;
     debug_assert_ne!(limit_ms, NEVER);

@@ -5,10 +5,11 @@ use super::key::NEVER;
 use super::read::{client, members};
 use super::source::{name, replace, Entry, LineEdit, Source};
 use super::traffic::end_edits;
-use super::{restart, Setup, SetupEdit, SetupError, SetupItem, SetupKey as Key};
+use super::{brokers, restart, Setup, SetupEdit, SetupError, SetupItem, SetupKey as Key};
 use crate::syntax::action::Action;
 use crate::syntax::lex::quote;
 use crate::syntax::value::time;
+use crate::trailing_comment;
 
 type Edits = Result<Vec<LineEdit>, SetupError>;
 
@@ -53,8 +54,9 @@ pub(super) fn set(source: &Source<'_>, item: &SetupItem, key: Key, value: &str) 
     if *item == SetupItem::Run {
         return match (key, time(value)) {
             (Key::RunUntil, Some(until_ms)) => end_edits(source, until_ms),
-            (Key::Brokers, _) => Ok(set_brokers(source, value.parse().unwrap_or(1))),
-            _ if key.property().is_some() => Ok(set_broker_property(source, key, value)),
+            (Key::Brokers, _) => Ok(brokers::set_masters(source, value.parse().unwrap_or(1))),
+            (Key::Slaves, _) => Ok(brokers::set_slaves(source, value.parse().unwrap_or(0))),
+            (Key::ReplicationLag, lag_ms) => Ok(brokers::set_lag(source, lag_ms.unwrap_or(0))),
             _ => Ok(vec![set_run(source, key, value)?]),
         };
     }
@@ -90,32 +92,22 @@ pub(super) fn set(source: &Source<'_>, item: &SetupItem, key: Key, value: &str) 
 
 /// Replaces a setting of the run, or inserts it above the first declaration.
 pub(super) fn set_run(source: &Source<'_>, key: Key, value: &str) -> Result<LineEdit, SetupError> {
-    if let Some(line) = source.run_setting(key) {
-        return replace(line, Place::Head, value);
-    }
+    let named = key.descriptor().map(|descriptor| format!("{} {value}", descriptor.name));
+    let value = named.as_deref().unwrap_or(value);
     let above = source.entries().next().map_or(source.last_entry(), |first| first.line.number - 1);
     let statement = format!("{} {value}", key.syntax().0);
     let (keyword, rest) = statement.split_once(' ').unwrap_or_default();
-    Ok(LineEdit::Insert(above, source.aligned(keyword, rest)))
-}
-
-/// Replaces the `set` statement of a property of brokers.
-fn set_broker_property(source: &Source<'_>, key: Key, value: &str) -> Vec<LineEdit> {
-    let old = source.run_setting(key).map(|line| line.number);
-    let first = source.entries().next().map_or(source.last_entry(), |first| first.line.number - 1);
-    let name = key.descriptor().map_or("", |descriptor| descriptor.name);
-    let new =
-        LineEdit::Insert(old.unwrap_or(first), source.aligned("set", &format!("{name} {value}")));
-    old.map(LineEdit::Delete).into_iter().chain([new]).collect()
-}
-
-fn set_brokers(source: &Source<'_>, count: usize) -> Vec<LineEdit> {
-    let added = source.added_brokers();
-    let removed = added.iter().skip(count - 1).map(|entry| LineEdit::Delete(entry.line.number));
-    // The first broker has no number.
-    let names = source.free_names("broker-").filter(|name| name != "broker-1");
-    let new = names.take((count - 1).saturating_sub(added.len()));
-    removed.chain(new.map(|name| source.declare("add", &format!("broker {name}")))).collect()
+    Ok(match source.run_setting(key) {
+        Some(line) if named.is_some() => {
+            let comment = trailing_comment(&line.text).map(|comment| format!("  {comment}"));
+            LineEdit::Replace(
+                line.number,
+                source.aligned(keyword, rest) + &comment.unwrap_or_default(),
+            )
+        }
+        Some(line) => replace(line, Place::Head, value)?,
+        None => LineEdit::Insert(above, source.aligned(keyword, rest)),
+    })
 }
 
 /// Iterates over the statements that set properties of a consumer or consumer group.

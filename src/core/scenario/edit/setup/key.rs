@@ -5,12 +5,15 @@ use super::SetupError;
 use crate::input::normalize;
 use crate::syntax::parse::parse;
 use crate::syntax::slot::{slot, Reader, MODELS, TOPIC_TYPES};
-use lockstep_sim::protocol::property::{Descriptor, PropertyKind, Values};
+use lockstep_sim::protocol::property::{Descriptor, Owner, PropertyKind, Values};
 use lockstep_sim::rules::delay::DelayTable;
 use lockstep_sim::world::capacity::Capacity;
 
 /// The most consumers that a form gives one consumer group.
 const MAX_CONSUMERS: i64 = 64;
+
+/// The most slaves that a form gives one master.
+const MAX_SLAVES: i64 = 3;
 
 /// RocketMQ's default `messageDelayLevel`.
 const DELAY_LEVELS: &str = "1s 5s 10s 30s 1m 2m 3m 4m 5m 6m 7m 8m 9m 10m 20m 30m 1h 2h";
@@ -109,11 +112,27 @@ pub enum SetupKey {
     RestartDown,
     /// `flushDiskType`.
     FlushDiskType,
+    /// The number of slaves that each master has at the start.
+    Slaves,
+    /// The time from storing a message to transferring it to the slaves.
+    ReplicationLag,
+    /// `brokerRole` of the masters.
+    BrokerRole,
+    /// `slaveReadEnable`.
+    SlaveReadEnable,
+    /// `inSyncReplicas`.
+    InSyncReplicas,
+    /// `totalReplicas`.
+    TotalReplicas,
+    /// `enableSlaveActingMaster`.
+    ActingMaster,
+    /// `lockInStrictMode`.
+    LockInStrictMode,
 }
 
 /// The settings that are properties, in the order of the form. Their syntax, values and defaults
 /// come from their descriptors.
-pub(super) const PROPERTIES: [(SetupKey, PropertyKind); 8] = [
+pub(super) const PROPERTIES: [(SetupKey, PropertyKind); 14] = [
     (SetupKey::FailureRate, PropertyKind::FailureRate),
     (SetupKey::MaxAttempts, PropertyKind::MaxAttempts),
     (SetupKey::NextDelayLevel, PropertyKind::NextDelayLevel),
@@ -122,6 +141,12 @@ pub(super) const PROPERTIES: [(SetupKey, PropertyKind); 8] = [
     (SetupKey::ClientId, PropertyKind::ClientId),
     (SetupKey::Allocation, PropertyKind::Strategy),
     (SetupKey::FlushDiskType, PropertyKind::FlushDiskType),
+    (SetupKey::BrokerRole, PropertyKind::BrokerRole),
+    (SetupKey::SlaveReadEnable, PropertyKind::SlaveReadEnable),
+    (SetupKey::InSyncReplicas, PropertyKind::InSyncReplicas),
+    (SetupKey::TotalReplicas, PropertyKind::TotalReplicas),
+    (SetupKey::ActingMaster, PropertyKind::ActingMaster),
+    (SetupKey::LockInStrictMode, PropertyKind::LockInStrictMode),
 ];
 
 /// The kind of value that a setting takes.
@@ -193,9 +218,12 @@ impl SetupKey {
         }
         match self {
             Self::Brokers => SetupInput::Number(1, max_brokers()),
-            Self::Latency | Self::RestartAt | Self::RestartEvery | Self::RestartDown => {
-                SetupInput::Duration
-            }
+            Self::Slaves => SetupInput::Number(0, MAX_SLAVES),
+            Self::Latency
+            | Self::ReplicationLag
+            | Self::RestartAt
+            | Self::RestartEvery
+            | Self::RestartDown => SetupInput::Duration,
             Self::Seed => number("seed"),
             Self::Queues => number("queues"),
             Self::SenderThreads => number("senders"),
@@ -263,7 +291,11 @@ impl SetupKey {
             Self::DelayLevels => DELAY_LEVELS,
             Self::Seed | Self::SenderThreads | Self::Batch => "1",
             Self::Queues => "4",
-            Self::HandlingTime | Self::AwaitTermination | Self::Latency => "0",
+            Self::HandlingTime
+            | Self::AwaitTermination
+            | Self::Latency
+            | Self::Slaves
+            | Self::ReplicationLag => "0",
             Self::MaxReconsumeTimes => "-1",
             Self::RetryMaxTimes => "default",
             Self::Suspend => "1s",
@@ -304,7 +336,14 @@ impl SetupKey {
             Self::MessageGroup => ("series A", Place::Head),
             Self::Failures | Self::Attempts => (RULE, Place::Head),
             Self::Brokers => ("add broker", Place::Head),
-            Self::FlushDiskType => ("set flushDiskType", Place::Head),
+            Self::Slaves | Self::ReplicationLag => ("add slave", Place::Head),
+            Self::FlushDiskType
+            | Self::BrokerRole
+            | Self::SlaveReadEnable
+            | Self::InSyncReplicas
+            | Self::TotalReplicas
+            | Self::ActingMaster
+            | Self::LockInStrictMode => ("set", Place::Head),
             Self::Latency => ("latency", Place::Head),
             Self::RollingRestart => (RESTART, Place::Flag),
             Self::RestartAt | Self::RestartEvery => (RESTART, Place::After("every")),
@@ -332,12 +371,20 @@ impl SetupKey {
             Self::Brokers => integer(typed, 1, max_brokers()).map(|count| count.to_string()),
             Self::RestartEvery | Self::RestartDown if typed.is_empty() => Some(String::new()),
             _ if self.choices().contains(&typed) => Some(typed.to_owned()),
-            Self::FlushDiskType => None,
+            Self::Slaves => integer(typed, 0, MAX_SLAVES).map(|count| count.to_string()),
+            _ if self.descriptor().is_some_and(|own| own.owner == Owner::Brokers) => {
+                match self.input() {
+                    SetupInput::Number(least, most) => {
+                        integer(typed, least, most).map(|n| n.to_string())
+                    }
+                    _ => None,
+                }
+            }
             _ if self.input() == SetupInput::Share => {
                 self.parsed(&format!("{}%", typed.trim_end_matches(['%', '％']).trim_end()))
             }
             // `latency` also takes a source and a destination.
-            Self::Latency => Self::RunUntil.parsed(typed),
+            Self::Latency | Self::ReplicationLag => Self::RunUntil.parsed(typed),
             Self::Consumers => integer(typed, 0, MAX_CONSUMERS).map(|count| count.to_string()),
             Self::RetryPolicy if typed.is_empty() => Some(String::new()),
             Self::DelayLevels => {

@@ -2,6 +2,7 @@
 //! [`SetupEdit`] changes one of them while every other line stays as it is.
 
 mod apply;
+mod brokers;
 mod declaration;
 mod key;
 mod live;

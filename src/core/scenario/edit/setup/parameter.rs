@@ -7,6 +7,7 @@ use super::source::{checked, LineEdit, Source};
 use super::traffic::{first_rate, rate_edits};
 use super::{Setup, SetupError, SetupInput, SetupItem, SetupKey as Key};
 use crate::compile::load;
+use crate::edit::diff::affects_run;
 use crate::syntax::action::Action;
 use crate::syntax::ast::Statement;
 use crate::syntax::value::write_time;
@@ -146,16 +147,8 @@ impl Parameter {
 
 /// Returns the statements that affect the run, with an explicit end.
 fn run_only(source: &Source<'_>) -> String {
-    let lines = source.tree.statements().filter(|(_, statement)| {
-        matches!(
-            statement,
-            Statement::Seed(_)
-                | Statement::Model(_)
-                | Statement::Blocking(_)
-                | Statement::Set(..)
-                | Statement::Do(..)
-        )
-    });
+    let is_kept = |s: &Statement| affects_run(s) && !matches!(s, Statement::RunUntil(_));
+    let lines = source.tree.statements().filter(|(_, statement)| is_kept(statement));
     let lines: String = lines.flat_map(|(line, _)| [&line.text, "\n"]).collect();
     format!("run until {}\n{lines}", write_time(source.program.until_ms))
 }

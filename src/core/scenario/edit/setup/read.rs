@@ -4,12 +4,14 @@ use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::model::Blocking;
 use lockstep_sim::protocol::fact::StopKind;
-use lockstep_sim::protocol::property::{Owner, Property};
+use lockstep_sim::protocol::property::Owner;
 
 use super::declaration::{Declaration, Place};
 use super::key::{NEVER, PROPERTIES};
 use super::source::{declared, name, Entry, Source};
-use super::{restart, traffic, Setup, SetupField, SetupItem, SetupKey as Key, SetupSection};
+use super::{
+    brokers, restart, traffic, Setup, SetupField, SetupItem, SetupKey as Key, SetupSection,
+};
 use crate::syntax::action::{Action, ConsumerKind};
 use crate::syntax::lex::quote;
 use crate::syntax::value::write_time;
@@ -86,7 +88,7 @@ fn section(source: &Source<'_>, entry: Entry<'_>) -> Option<SetupSection> {
     Some(SetupSection { item, name: name.to_owned(), group, fields })
 }
 
-fn properties(owner: Owner) -> impl Iterator<Item = Key> {
+pub(super) fn properties(owner: Owner) -> impl Iterator<Item = Key> {
     let own = PROPERTIES.into_iter().filter(move |(_, kind)| kind.descriptor().owner == owner);
     own.map(|(key, _)| key)
 }
@@ -237,12 +239,6 @@ fn run(source: &Source<'_>) -> SetupSection {
         Blocking::MessageGroup => "message-group",
     };
     let until = write_time(source.program.until_ms);
-    let of_brokers = properties(Owner::Brokers).map(|key| {
-        let at_start = source.program.commands.iter().filter(|planned| planned.at_ms == 0);
-        let mut set = at_start.filter_map(|planned| Property::of(&planned.command));
-        let own = set.rfind(|property| Some(property.kind()) == key.property());
-        field(key, own.map(|property| property.value()).as_deref(), false)
-    });
     let mut fields = vec![
         field(Key::Version, written(Key::Version), true),
         field(Key::RunUntil, written(Key::RunUntil).or(Some(&until)), true),
@@ -252,6 +248,6 @@ fn run(source: &Source<'_>) -> SetupSection {
         field(Key::Blocking, Some(blocking), false),
         field(Key::Seed, written(Key::Seed), false),
     ];
-    fields.extend(of_brokers);
+    fields.splice(3..3, brokers::fields(source));
     SetupSection { item: SetupItem::Run, name: String::new(), group: None, fields }
 }

@@ -21,6 +21,11 @@ pub(super) enum Loss {
 }
 
 impl World {
+    /// Whether any broker has lost its disk.
+    pub fn has_lost_disk(&self) -> bool {
+        self.replication.has_lost_disk
+    }
+
     /// Whether a slave has messages that its master has lost. It then misses the master's new
     /// messages at those positions.
     pub fn has_diverged(&self, slave: BrokerId) -> bool {
@@ -47,6 +52,9 @@ impl World {
             }
         }
         self.drop_sends(id, how);
+        if self.replication.is_used {
+            self.replication.isolated.remove(&id);
+        }
         let replicated = self.replicated_records(id);
         if replicated > flushed {
             self.replication.losses.insert(id, Loss::Unflushed(flushed));
@@ -61,6 +69,7 @@ impl World {
             self.stop_broker(Some(name), BrokerStop::PowerLoss)?;
         }
         self.note(Detail::DiskLost(id));
+        self.replication.has_lost_disk = true;
         if self.shared.names.is_slave(id) {
             Rc::make_mut(&mut self.brokers[id.index()]).replace_disk();
             let links = self.replication.links.iter_mut();

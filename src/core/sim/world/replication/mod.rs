@@ -6,6 +6,7 @@
 mod link;
 mod locks;
 mod loss;
+mod rejoin;
 mod sends;
 
 use std::collections::BTreeMap;
@@ -31,6 +32,7 @@ use crate::runtime::shared::Shared;
 pub(super) struct Replication {
     /// Whether the run has a slave, a setting of brokers or a lost disk.
     pub is_used: bool,
+    has_lost_disk: bool,
     /// One for each slave.
     links: Vec<Link>,
     /// The sends whose responses wait for slaves, oldest first.
@@ -39,6 +41,8 @@ pub(super) struct Replication {
     statuses: BTreeMap<(Party, u32), SendStatus>,
     /// The data that a stopped master has lost, but that a slave still has.
     losses: BTreeMap<BrokerId, Loss>,
+    /// The masters that have started but wait for their slaves, each with the end of the wait.
+    isolated: BTreeMap<BrokerId, Ms>,
     /// The details of events, by event number.
     details: ChunkedLog<(u32, Detail)>,
 }
@@ -188,27 +192,4 @@ impl World {
         }
     }
 
-    /// Lets a master that has started meet its slaves, before it registers.
-    pub(super) fn rejoin(&mut self, id: BrokerId) {
-        let config = self.brokers[id.index()].replica_config(&self.shared);
-        for link in &mut self.replication.links {
-            link.on_start(id, config.slave_acts_as_master, self.shared.now_ms);
-        }
-        let slaves: Vec<BrokerId> = self.shared.names.slaves_of(id).collect();
-        for slave in slaves {
-            if config.takes_slave_offsets && self.can_reach(id, slave) {
-                let slave = Rc::clone(&self.brokers[slave.index()]);
-                Rc::make_mut(&mut self.brokers[id.index()]).take_offsets(&mut self.shared, &slave);
-            }
-        }
-    }
-
-    /// Answers the pulls that a slave held while it acted as master. Source:
-    /// `PullRequestHoldService.notifyMasterOnline`.
-    pub(super) fn end_acting(&mut self, master: BrokerId) {
-        let slaves: Vec<BrokerId> = self.shared.names.slaves_of(master).collect();
-        for slave in slaves {
-            Rc::make_mut(&mut self.brokers[slave.index()]).review_holds(&mut self.shared);
-        }
-    }
 }

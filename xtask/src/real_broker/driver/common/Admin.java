@@ -42,7 +42,7 @@ final class Admin {
     }
 
     void updateGroup(String group) throws Exception {
-        for (Broker broker : run.replicas().all()) {
+        for (Broker broker : run.replicas().configurable()) {
             Release.updateGroup(tool, broker.address(), run.unique(group), run.application().group(group));
         }
     }
@@ -126,7 +126,7 @@ final class Admin {
             Release.setType(config, type);
         }
         // A slave would copy the topic within a minute.
-        for (Broker broker : run.replicas().all()) {
+        for (Broker broker : run.replicas().configurable()) {
             tool.createAndUpdateTopicConfig(broker.address(), config);
         }
         Tasks.retry("no route for " + name, TIMEOUT_MS, () -> tool.examineTopicRouteInfo(name));

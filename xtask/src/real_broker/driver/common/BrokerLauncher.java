@@ -30,6 +30,11 @@ public final class BrokerLauncher {
         BrokerController controller = BrokerStartup.createBrokerController(new String[] {"-c", args[0]});
         if (System.in.read() >= 0) {
             BrokerStartup.start(controller);
+            // A 5.x slave does not connect to this address unless it is set again after the start.
+            String master = controller.getMessageStoreConfig().getHaMasterAddress();
+            if (master != null) {
+                controller.getMessageStore().updateHaMasterAddress(master);
+            }
         }
     }
 

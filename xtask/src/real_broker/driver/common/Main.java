@@ -75,13 +75,14 @@ public final class Main {
                 // Starting a broker loads the machine and would delay the runs in progress.
                 results.forEach(CompletableFuture::join);
             }
-            Map<Plan, List<Run>> prepared = new LinkedHashMap<>();
+            Map<Plan, CompletableFuture<List<Run>>> prepared = new LinkedHashMap<>();
             for (Plan plan : batch) {
-                prepared.put(plan, main.prepare(plan, runs));
+                prepared.put(plan, Tasks.supply(() -> main.prepare(plan, runs)));
             }
+            prepared.values().forEach(CompletableFuture::join);
             for (Plan plan : batch) {
                 List<CompletableFuture<Observations>> started = new ArrayList<>();
-                for (Run run : prepared.get(plan)) {
+                for (Run run : prepared.get(plan).join()) {
                     started.add(main.start(run));
                     if (plan.has("start-broker")) {
                         Thread.sleep(RESTART_INTERVAL_MS);

@@ -9,9 +9,6 @@ import java.util.Map;
 final class Network {
     static final String BROKER = "broker";
 
-    /** A slave makes consumers repeat their pulls at once, which would occupy a core. */
-    private static final long SLAVE_LATENCY_MS = 25;
-
     private final List<Step> latencies = new ArrayList<>();
     private final List<Step> partitions = new ArrayList<>();
     private final List<Step> losses = new ArrayList<>();
@@ -44,11 +41,6 @@ final class Network {
     synchronized long latency(String from, String to) {
         return latencies.stream().filter(step -> applies(step, from, to))
             .mapToLong(step -> step.millis("ms")).findFirst().orElse(0);
-    }
-
-    /** Returns the latency of a broker's responses. */
-    long responseLatency(String broker, String client) {
-        return Math.max(latency(broker, client), broker.equals(BROKER) ? 0 : SLAVE_LATENCY_MS);
     }
 
     synchronized boolean isCut(String client, String broker) {

@@ -23,6 +23,12 @@ import java.util.regex.Pattern;
 final class Relay implements Closeable {
     /** SEND_MESSAGE or SEND_MESSAGE_V2 in the JSON header of a remoting frame. */
     private static final Pattern SEND_REQUEST = Pattern.compile("\\{\"code\":(10|310),");
+    private static final Pattern PULL_REQUEST = Pattern.compile("\\{\"code\":11,");
+    /**
+     * A consumer repeats an empty pull from a slave at once, which would occupy a processor. Other requests
+     * are not delayed: a heartbeat in progress makes the consumer skip the one after a rebalance.
+     */
+    private static final long SLAVE_PULL_MS = 25;
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
     /** The protocol of a connection. Delayed replication data counts as not yet sent. */
@@ -127,9 +133,12 @@ final class Relay implements Closeable {
                 }
                 data = Arrays.copyOf(buffer, length);
             }
-            Step loss = remoting && fromClient && isSend(data) ? network.takeLoss(client) : null;
+            Step loss = remoting && fromClient && is(SEND_REQUEST, data) ? network.takeLoss(client) : null;
             if (loss == null) {
-                long latency = fromClient ? network.latency(client, server) : network.responseLatency(server, client);
+                long latency = fromClient ? network.latency(client, server) : network.latency(server, client);
+                if (remoting && fromClient && !server.equals(Network.BROKER) && is(PULL_REQUEST, data)) {
+                    latency = Math.max(latency, SLAVE_PULL_MS);
+                }
                 chunks.add(new Chunk(System.currentTimeMillis() + latency, data));
             } else if (loss.flag("noticed")) {
                 return;
@@ -150,7 +159,7 @@ final class Relay implements Closeable {
     }
 
     /** A frame starts with its length and the length of its header, four bytes each. */
-    private static boolean isSend(byte[] frame) {
-        return SEND_REQUEST.matcher(new String(frame, 8, frame.length - 8, StandardCharsets.ISO_8859_1)).lookingAt();
+    private static boolean is(Pattern request, byte[] frame) {
+        return request.matcher(new String(frame, 8, frame.length - 8, StandardCharsets.ISO_8859_1)).lookingAt();
     }
 }

@@ -10,8 +10,11 @@ import java.util.stream.Collectors;
 
 /** The master that a run uses, and its slaves. */
 final class Replicas {
-    /** A slave tries to connect to its master every 5 s. */
-    private static final long CONNECT_MS = 6_000;
+    /**
+     * A slave connects to its master within 5 s. After 10 s it replaces its topics with the master's,
+     * which can delete one that is being created.
+     */
+    private static final long CONNECT_MS = 12_000;
 
     private final Map<String, Broker> brokers = new LinkedHashMap<>();
     private final List<Relay> links = new ArrayList<>();
@@ -62,9 +65,18 @@ final class Replicas {
         return relay;
     }
 
-    /** Waits until every slave has had the time to connect. */
-    void awaitConnected() {
-        Tasks.sleep(Math.max(0, readyAt - System.currentTimeMillis()));
+    /** Waits until topics and groups can be created on the slaves, if the release allows that. */
+    void awaitConfigurable() {
+        if (Release.SLAVE_ACCEPTS_CHANGES) {
+            Tasks.sleep(Math.max(0, readyAt - System.currentTimeMillis()));
+        }
+    }
+
+    /** Otherwise waits until the slaves have copied them, which they do every 10 s. */
+    void awaitConfigured() {
+        if (!Release.SLAVE_ACCEPTS_CHANGES && brokers.size() > 1) {
+            Tasks.sleep(CONNECT_MS);
+        }
     }
 
     Broker master() {
@@ -75,8 +87,9 @@ final class Replicas {
         return brokers.get(name(step));
     }
 
-    Collection<Broker> all() {
-        return brokers.values();
+    /** Returns the brokers on which topics and groups are created. */
+    Collection<Broker> configurable() {
+        return Release.SLAVE_ACCEPTS_CHANGES ? brokers.values() : List.of(master());
     }
 
     Map<String, Broker> byName() {

@@ -46,8 +46,9 @@ final class Run {
 
     Observations perform() throws Exception {
         try {
-            replicas.awaitConnected();
+            replicas.awaitConfigurable();
             List<Step> timed = prepare();
+            replicas.awaitConfigured();
             epoch = System.currentTimeMillis();
             long end = plan.until() + Plan.MARGIN_MS;
             for (Step step : timed) {

@@ -10,6 +10,8 @@ import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 
 /** The calls that are specific to RocketMQ 4.x. */
 final class Release {
+    /** Whether topics and groups can be created on a slave. */
+    static final boolean SLAVE_ACCEPTS_CHANGES = false;
     static final boolean HAS_PROXY = false;
     static final MessageModel BROADCASTING = MessageModel.BROADCASTING;
 

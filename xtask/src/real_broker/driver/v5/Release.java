@@ -14,6 +14,8 @@ import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 
 /** The calls that are specific to RocketMQ 5.x. */
 final class Release {
+    /** Whether topics and groups can be created on a slave. */
+    static final boolean SLAVE_ACCEPTS_CHANGES = true;
     static final boolean HAS_PROXY = true;
     static final MessageModel BROADCASTING = MessageModel.BROADCASTING;
 

@@ -1,0 +1,67 @@
+//! Changes to the brokers' flush mode and replication.
+
+use lockstep_sim::base::ids::BrokerId;
+use lockstep_sim::protocol::property::{Property, PropertyKind};
+
+use super::{Candidate, Scope};
+use crate::counterfactual::Change;
+use crate::diagnose::RemedyKind as Kind;
+
+/// The smallest number of replicas of which a majority survives the loss of one.
+const QUORUM_REPLICAS: usize = 3;
+
+fn setting(kind: PropertyKind, value: usize) -> Property {
+    Property::BrokerSetting { kind, value: value as u8 }
+}
+
+fn from_start(properties: impl IntoIterator<Item = Property>) -> Option<Change> {
+    let commands = properties.into_iter().map(|property| property.command()).collect();
+    Some(Change::From { at_ms: 0, commands })
+}
+
+pub(super) fn sync_flush() -> Candidate {
+    Kind::SyncFlush.by([from_start([setting(PropertyKind::FlushDiskType, 1)])])
+}
+
+pub(super) fn slave_reads() -> Candidate {
+    Kind::SlaveReads.by([from_start([setting(PropertyKind::SlaveReadEnable, 1)])])
+}
+
+impl Scope<'_> {
+    fn has_setting(&self, kind: PropertyKind) -> bool {
+        self.run.world.shared.model.version >= kind.descriptor().since
+    }
+
+    /// The value is `totalReplicas`.
+    pub(super) fn acting_master(&self, master: BrokerId) -> Candidate {
+        let replicas = self.run.world.shared.names.replicas_of(master).count();
+        let change = from_start([
+            setting(PropertyKind::ActingMaster, 1),
+            setting(PropertyKind::SlaveReadEnable, 1),
+            setting(PropertyKind::TotalReplicas, replicas),
+        ]);
+        let change = change.filter(|_| self.has_setting(PropertyKind::ActingMaster));
+        Kind::ActingMaster.with([(replicas as i64, change)])
+    }
+
+    /// Adds the slaves that a majority needs. The value is `totalReplicas`.
+    pub(super) fn strict_locks(&self, master: BrokerId) -> Candidate {
+        let names = &self.run.world.shared.names;
+        let existing = names.replicas_of(master).count();
+        let replicas = existing.max(QUORUM_REPLICAS);
+        let is_free = |name: &String| names.party(name).is_none() && names.group(name).is_none();
+        let free_names = (1..).map(|number| format!("s{number}")).filter(is_free);
+        let slaves = free_names.take(replicas - existing).map(|name| Property::Slave {
+            name,
+            master: names.brokers[master.index()].clone(),
+            lag_ms: 0,
+        });
+        let settings = [
+            setting(PropertyKind::LockInStrictMode, 1),
+            setting(PropertyKind::TotalReplicas, replicas),
+        ];
+        let change = from_start(settings.into_iter().chain(slaves));
+        let change = change.filter(|_| self.has_setting(PropertyKind::LockInStrictMode));
+        Kind::StrictLocks.with([(replicas as i64, change)])
+    }
+}

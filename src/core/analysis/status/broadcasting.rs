@@ -1,0 +1,103 @@
+//! The status and the lag of one broadcasting consumer, whose offsets are its own.
+
+use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, MsgId};
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::nodes::consumer::classic::Client;
+use lockstep_sim::nodes::consumer::process::Process;
+use lockstep_sim::nodes::consumer::status::Status;
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::world::World;
+
+use super::refinement::history;
+use super::{classic, message, ownership, replicas, Reason, Refinement, Run, SkippedBy};
+use crate::processed::broadcast_consumer;
+
+fn client_of(world: &World, client: ClientId) -> Option<&Client> {
+    world.clients.get(client.index()).and_then(Process::classic).filter(|c| c.broadcasts())
+}
+
+/// Returns the number of messages in a broadcasting consumer's queues from its local offsets on;
+/// `None` for any other consumer, and for one that has ended.
+pub fn own_lag(world: &World, client: ClientId) -> Option<u32> {
+    let client = client_of(world, client).filter(|c| !matches!(c.status, Status::Ended(_)))?;
+    let lag = |(queue, entry): (&MessageQueue, _)| {
+        let (min, max) = world.brokers[queue.broker.index()].store.range(*queue);
+        (max - position(client, *queue, entry).max(min)).max(0) as u32
+    };
+    Some(client.queues.iter().map(|(queue, entry)| lag((queue, entry.next_offset))).sum())
+}
+
+/// Returns the lowest offset that a consumer has not finished. `next_offset` is that of its pull.
+fn position(client: &Client, queue: MessageQueue, next_offset: i64) -> i64 {
+    let entry = client.process_queue(queue);
+    let cached = entry.into_iter().flat_map(|e| e.taken().iter().chain(e.waiting().take(1)));
+    cached.map(|message| message.offset).min().unwrap_or(next_offset)
+}
+
+/// Returns the status of a message for one consumer.
+fn reason(run: &Run<'_>, client: &Client, msg: MsgId) -> Reason {
+    let (world, group) = (run.world, client.group);
+    if let Some(reason) = classic::in_flight_reason(run, client, msg) {
+        return reason;
+    }
+    let Some((queue, offset)) = message::lies_at(run, msg, group) else {
+        return message::reason(run, msg, Some(group));
+    };
+    let entry = client.process_queue(queue);
+    let is_cached = entry.is_some_and(|entry| {
+        entry.contains(offset) || entry.taken().iter().any(|message| message.offset == offset)
+    });
+    if !is_cached && entry.is_none_or(|entry| offset < entry.next_offset) {
+        match last_outcome(run, client.id, msg) {
+            Some(Outcome::Success | Outcome::Commit) => return Reason::Done,
+            Some(_) if entry.is_some() => return Reason::SentNowhere,
+            None if entry.is_some() => {
+                let is_wanted = ownership::wants(world, group, queue, msg);
+                let by = if is_wanted { SkippedBy::Start } else { SkippedBy::Filter };
+                return Reason::Passed { by };
+            }
+            _ => {}
+        }
+    }
+    let master = &world.brokers[queue.broker.index()];
+    let is_readable = master.up || replicas::reads_from_slave(world, group, (msg, queue, offset));
+    match entry {
+        _ if !is_cached && master.store.at(queue, offset).is_none_or(|r| r.msg != msg) => {
+            message::reason(run, msg, Some(group))
+        }
+        _ if !is_cached && !is_readable => Reason::BrokerDown { broker: master.id, due_ms: None },
+        Some(entry) => classic::at_owner(run, client, entry, (queue, offset)),
+        None => classic::not_taken(world, client, queue),
+    }
+}
+
+/// Returns the result of a consumer's last call for a message, in any of its processes.
+fn last_outcome(run: &Run<'_>, client: ClientId, msg: MsgId) -> Option<Outcome> {
+    let own = broadcast_consumer(run.world, client);
+    history(run, msg).find_map(|(_, record)| match record.fact {
+        Fact::HandlingEnded { client, outcome, .. } => {
+            (broadcast_consumer(run.world, client) == own).then_some(outcome)
+        }
+        _ => None,
+    })
+}
+
+/// Returns a consumer's first unfinished message in a queue, with its status for that consumer.
+pub(super) fn head(run: &Run<'_>, client: &Client, queue: MessageQueue) -> Option<(MsgId, Reason)> {
+    let store = &run.world.brokers.get(queue.broker.index())?.store;
+    let (min, max) = store.range(queue);
+    let next = position(client, queue, client.process_queue(queue)?.next_offset);
+    let messages = (next.max(min)..max).filter_map(|offset| Some(store.at(queue, offset)?.msg));
+    messages.map(|msg| (msg, reason(run, client, msg))).find(|(_, reason)| !reason.is_over())
+}
+
+/// Returns the status of a message for each consumer of a broadcasting group that has several.
+pub(crate) fn of_message(run: &Run<'_>, msg: MsgId, group: GroupId) -> Vec<Refinement> {
+    let members = ownership::processes(run.world, group).filter_map(Process::classic);
+    let members: Vec<&Client> = members.filter(|client| client.broadcasts()).collect();
+    if members.len() < 2 || message::lies_in(run, msg, group).is_none() {
+        return Vec::new();
+    }
+    let own = |of: &Client| Refinement::ForConsumer { client: of.id, reason: reason(run, of, msg) };
+    members.into_iter().map(own).collect()
+}

@@ -1,0 +1,84 @@
+//! The slaves of a scene, each with its copy of one queue.
+
+use lockstep_sim::base::ids::{BrokerId, MessageQueue};
+use lockstep_view::stage::{SlotState, TokenState};
+
+use super::{Face, Lane, Shelf, ShelfKind, Source, Status, Strip, Tone, IN_USE};
+use crate::i18n::replication::ReplicationText;
+use crate::i18n::sentence::Speaker;
+
+/// Most messages of a slave that are projected beyond those of its queue.
+const MAX_CHIPS: usize = 16;
+
+/// Returns each slave with its copy of the most relevant queue of its master.
+pub(crate) fn slaves(source: &Source<'_>, lanes: &[Lane]) -> Vec<Shelf> {
+    let names = &source.world.shared.names;
+    let slaves = names.masters().flat_map(|master| names.slaves_of(master));
+    let with_lane = |id: BrokerId| {
+        let own = lanes.iter().filter(|lane| lane.queue.broker == names.master_of(id));
+        Some(slave(source, id, own.min_by_key(|lane| lane.rank)?, lanes.len() > 1))
+    };
+    slaves.filter_map(with_lane).collect()
+}
+
+fn slave(source: &Source<'_>, id: BrokerId, lane: &Lane, names_queue: bool) -> Shelf {
+    let (world, stage, queue) = (source.world, source.stage_text(), lane.queue);
+    let broker = &world.brokers[id.index()];
+    let (min, max) = broker.store.range(queue);
+    let offset = lane.group.and_then(|group| broker.offsets.get(&(group, queue)).copied());
+    let offset = offset.filter(|_| source.cue.parts.offsets);
+    // It shows the same offsets as the queue, unless it has none of them or more.
+    let shown = lane.strip.chips.len().max(lane.strip.final_len.min(MAX_CHIPS)) as i64;
+    let first = (lane.strip.first as i64).min(max - shown).max(min);
+    let chip = |at: i64| {
+        let face = match Some(at) < offset {
+            true => Face::Slot(SlotState::Done),
+            false => Face::Token(TokenState::Ready),
+        };
+        Some(source.chip(&source.name(broker.store.at(queue, at)?.msg), face))
+    };
+    let strip = Strip {
+        chips: (first..max.min(first + shown)).filter_map(chip).collect(),
+        first: first as usize,
+        deleted: min as usize,
+        len: max as usize,
+        final_len: lane.strip.final_len.max(max as usize).max(1),
+        anchor: lane.strip.anchor.min(max as usize),
+    };
+    let speaker = Speaker { world, locale: source.locale };
+    let name = source.display_name(&world.shared.names.brokers[id.index()]);
+    let title = ReplicationText(source.locale).slave(&name);
+    let with_queue = names_queue.then(|| stage.joined(&title, &speaker.queue(queue)));
+    let state = speaker.slave_state(id);
+    let offset = offset.map(|offset| source.text().offset(&offset.to_string()));
+    let words = offset.into_iter().flat_map(|offset| [stage.joined(&offset, &state), offset]);
+    let is_troubled = !broker.up || world.has_diverged(id);
+    let tone = if is_troubled { Tone::Alert } else { Tone::Quiet };
+    Shelf {
+        kind: ShelfKind::Slave(id),
+        titles: with_queue.into_iter().chain([title, name]).collect(),
+        status: Status::new(tone, words.chain([state.clone()])),
+        is_of_other_group: false,
+        wait: None,
+        destination: None,
+        strip,
+        rank: IN_USE,
+    }
+}
+
+/// Returns the note of a queue whose master is down, if a consumer gets its messages from a slave.
+pub(crate) fn read_elsewhere(source: &Source<'_>, queue: MessageQueue) -> Option<String> {
+    let world = source.world;
+    let clients = world.clients.iter().filter_map(|process| process.classic());
+    let live_ms = world.shared.model.client_lock_max_live_time_ms;
+    let owners = clients.filter(|client| client.is_running()).filter(|client| {
+        client.process_queue(queue).is_some_and(|entry| {
+            !client.locks_queues() || entry.locked && !entry.is_lock_expired(source.now_ms, live_ms)
+        })
+    });
+    let mut asked = owners.map(|client| &world.brokers[client.pulls_from(queue.broker).index()]);
+    let slave = asked
+        .find(|broker| broker.up && broker.replica_config(&world.shared).slave_serves_pulls)?;
+    let name = source.display_name(&world.shared.names.brokers[slave.id.index()]);
+    Some(ReplicationText(source.locale).read_from(&name))
+}

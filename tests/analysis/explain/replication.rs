@@ -1,0 +1,48 @@
+//! Explanations in runs with slaves.
+
+use super::refinements::{assert_states, page};
+use crate::helpers::scenario;
+
+fn failover(name: &str) -> String {
+    scenario(&format!("tests/scenarios/rocketmq/failover-{name}.scn"))
+}
+
+#[test]
+fn orderly_consumer_waits_for_a_lock_and_then_for_its_route() {
+    let text = failover("outage");
+    let waiting = ["The master broker is down", "requests locks only from a master"];
+    assert_states(&page(&text, 40_000, "c1"), &waiting, &["rejects pulls"]);
+    assert_states(&page(&text, 50_000, "c1"), &["still leads to s1"], &["is down"]);
+}
+
+#[test]
+fn concurrent_consumer_depends_on_slave_reads() {
+    let text = failover("pulls");
+    assert_states(&page(&text, 45_000, "A40"), &["s1 rejects pulls"], &["lock"]);
+    let text = failover("slave-read");
+    assert_states(&page(&text, 35_000, "A40"), &["reads from the slave s1"], &["rejects"]);
+}
+
+#[test]
+fn lock_needs_a_majority_in_strict_mode() {
+    let text = failover("strict-locks-two-replicas").replace("36s    broker", "66s    broker");
+    assert_states(
+        &page(&text, 60_000, "A13"),
+        &["majority of totalReplicas"],
+        &["only from a master"],
+    );
+}
+
+#[test]
+fn send_that_was_not_replicated_names_its_result() {
+    let text = failover("in-sync-replicas");
+    assert_states(&page(&text, 9_000, "A2"), &["only when the message has reached a slave"], &[]);
+    assert_states(&page(&text, 12_000, "A2"), &["failed at 00:11.000, but the broker stored"], &[]);
+    assert_states(&page(&text, 23_000, "A3"), &["FLUSH_SLAVE_TIMEOUT"], &["failed at"]);
+}
+
+#[test]
+fn lost_disk_is_not_called_a_power_loss() {
+    let page = page(&failover("lost-disk"), 30_000, "A1");
+    assert_states(&page, &["broker lost its disk"], &["power", "flush"]);
+}
