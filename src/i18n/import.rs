@@ -112,6 +112,7 @@ crate::catalogue! {
         own_key(key: &str) = "`{key}` is the application's own key, so it is left out.", "`{key}` 是应用自定义的配置项，已略去。";
         value_not_modelled(key: &str, value: &str) = "`{key}` {value} is not modelled.", "`{key}` 为 {value} 的情况未建模。";
         key_count(count: usize, others: usize) = "{count} ‹key|keys› in all; {others} ‹is|are› not simulated and not copied.", "共 {count} 个配置项，其中 {others} 个不参与模拟，未被复制。";
+        setting_of_slave(key: &str) = "`{key}` of a slave is left out. The scenario has one value for all brokers, and uses the master's.", "未导入从节点的 `{key}`。场景中所有 Broker 共用一个值，以主节点的配置为准。";
         slave(name: &str) = "This is a slave of `{name}`, not another broker.", "这是 `{name}` 的从节点，不是另一个 Broker。";
         system_topic(name: &str) = "`{name}` is one of RocketMQ's own topics, so it is left out.", "`{name}` 是 RocketMQ 的内部主题，已略去。";
         system_entries(count: usize) = "{count} ‹entry|entries› for RocketMQ's own topics and groups", "{count} 个 RocketMQ 内部主题或消费组的条目";

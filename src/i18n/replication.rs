@@ -31,22 +31,24 @@ crate::catalogue! {
         behind(count: usize) = "{count} behind", "落后 {count} 条";
         read_from(slave: &str) = "read from {slave}", "改从 {slave} 读取";
         at_slave(sentence: &str, slave: &str) = "{sentence} (slave {slave})", "{sentence}（从节点 {slave}）";
-        with_status(sentence: &str, status: &str) = "{sentence} ({status})", "{sentence}（{status}）";
-        send_refused(producer: &str, msg: &str, status: &str) = "The master refused {msg} from {producer}: {status}", "主节点拒绝了 {producer} 发送的 {msg}：{status}";
-        stopped_without_disk(broker: &str) = "{broker} stopped because its disk failed", "{broker} 因磁盘损坏而停机";
-        started_without_data(broker: &str) = "{broker} started with an empty disk", "{broker} 以空磁盘启动";
-        lost_with_disk(msg: &str, broker: &str) = "{msg} was lost with the disk of {broker}", "{msg} 随 {broker} 的磁盘一起丢失";
+        sent_with_status(producer: &str, msg: &str, status: &str) = "{producer} sent {msg} and got the status {status}.", "{producer} 发送了 {msg}，返回状态为 {status}。";
+        send_refused(producer: &str, msg: &str, status: &str) = "The master refused {msg} from {producer}: {status}.", "主节点拒绝了 {producer} 发送的 {msg}：{status}。";
+        slave_started(slave: &str) = "The slave {slave} started.", "从节点 {slave} 已启动。";
+        stopped_without_disk(broker: &str) = "{broker} stopped because its disk failed.", "{broker} 因磁盘损坏而停机。";
+        started_without_data(broker: &str) = "{broker} started with an empty disk.", "{broker} 以空磁盘启动。";
+        lost_with_disk(msg: &str, broker: &str) = "{msg} was lost because the disk of {broker} had failed.", "{broker} 的磁盘损坏，{msg} 因此丢失。";
         destroy_disk(broker: &str) = "Destroy the disk of {broker}", "损坏 {broker} 的磁盘";
         master_down(master: &str) = "The master {master} is down, and no slave takes its place for this consumer group.", "主节点 {master} 已停机，没有从节点能接替它为该消费组提供服务。";
         no_locks(slave: &str) = "An orderly consumer needs the queue's lock, and it requests locks only from a master, not from the slave {slave}.", "顺序消费者需要持有队列锁，而它只向主节点申请锁，不会向从节点 {slave} 申请。";
-        no_quorum(slave: &str) = "With lockInStrictMode, {slave} grants a lock only if a majority of totalReplicas agrees, and too few replicas are running.", "开启 lockInStrictMode 后，{slave} 须得到 totalReplicas 中过半副本的同意才授予锁，而运行中的副本不足。";
+        no_quorum(broker: &str) = "With lockInStrictMode, {broker} grants a lock only if a majority of totalReplicas agrees, and too few replicas are running.", "开启 lockInStrictMode 后，{broker} 须得到 totalReplicas 中过半副本的同意才授予锁，而运行中的副本不足。";
         no_pulls(slave: &str) = "The slave {slave} rejects pulls, because slaveReadEnable is false.", "slaveReadEnable 为 false，从节点 {slave} 拒绝拉取请求。";
         not_replicated(slave: &str) = "The message had not reached the slave {slave} when the master stopped.", "主节点停机时，该消息尚未复制到从节点 {slave}。";
         uses_slave(client: &str, slave: &str) = "The master is down, and {client} reads from the slave {slave}.", "主节点已停机，{client} 改从从节点 {slave} 读取。";
         outdated_route(client: &str, uses: &str, interval: &str) = "The route that {client} has cached still leads to {uses}. A consumer reads the route every {interval}.", "{client} 缓存的路由仍指向 {uses}。消费者每隔 {interval} 更新一次路由。";
         stored_despite_failure(msg: &str, at: &str) = "The send of {msg} failed at {at}, but the broker stored the message. Sending it again would store a second copy.", "{msg} 的发送在 {at} 报告失败，但 Broker 存储了这条消息。再次发送会写入第二份。";
         not_replicated_status(status: &str) = "The send returned {status}, not SEND_OK, and threw no exception. The master has stored the message, but too few slaves confirmed it.", "发送返回了 {status} 而非 SEND_OK，且没有抛出异常。主节点已存储该消息，但确认收到的从节点不足。";
-        disk_lost(broker: &str) = "{broker} lost its disk. Replication runs only from master to slave, so a master does not get messages back from its slaves.", "{broker} 的磁盘已损坏。复制只从主节点流向从节点，主节点不会从从节点取回消息。";
+        disk_lost(broker: &str) = "{broker} started again with an empty disk. Replication runs only from master to slave, so it got no messages back from its slaves.", "{broker} 以空磁盘重新启动。复制只从主节点流向从节点，它不会从从节点取回消息。";
+        disk_lost_unreplicated(broker: &str) = "{broker} lost its disk before the message had reached a slave.", "消息尚未复制到从节点，{broker} 的磁盘就已损坏。";
         disk_lost_alone(broker: &str) = "{broker} lost its disk, and with it all messages and consumer offsets.", "{broker} 的磁盘已损坏，其上的消息和消费位点全部丢失。";
         no_failover(master: &str, why: &str) = "The master {master} was down. {why}", "主节点 {master} 曾停机。{why}";
         master_has_old_offsets(master: &str, slave: &str) = "While {master} was unavailable, the consumer committed its offset to the slave {slave}. {master} did not take that offset over, so the next consumer started at the older one.", "{master} 不可用期间，消费者把位点提交到了从节点 {slave}。{master} 没有取回该位点，下一个消费者因此从较旧的位点开始消费。";
@@ -72,8 +74,8 @@ impl Speaker<'_> {
                 | Fact::PullHeld { .. }
                 | Fact::PullPostponed { .. },
             ) => text.at_slave(&sentence, name(slave)),
-            (Some(Detail::SendStatus(status)), Fact::SendCompleted { .. }) => {
-                text.with_status(&sentence, status.name())
+            (Some(Detail::SendStatus(status)), Fact::SendCompleted { producer, msg, .. }) => {
+                text.sent_with_status(self.producer(producer), &self.msg(msg), status.name())
             }
             (Some(Detail::SendStatus(status)), Fact::SendFailed { producer, msg, .. }) => {
                 text.send_refused(self.producer(producer), &self.msg(msg), status.name())
@@ -86,6 +88,9 @@ impl Speaker<'_> {
             }
             (Some(Detail::DiskLost(broker)), Fact::MessageLost { msg, .. }) => {
                 text.lost_with_disk(&self.msg(msg), name(broker))
+            }
+            (_, Fact::BrokerStarted { broker }) if self.world.shared.names.is_slave(broker) => {
+                text.slave_started(name(broker))
             }
             _ => sentence,
         }
@@ -129,11 +134,12 @@ impl Speaker<'_> {
         }
     }
 
-    pub(crate) fn disk_lost(&self, broker: BrokerId) -> String {
+    pub(crate) fn disk_lost(&self, broker: BrokerId, on_restart: bool) -> String {
         let (text, names) = (ReplicationText(self.locale), &self.world.shared.names);
         let name = self.party(Party::Broker(broker));
         match names.slaves_of(broker).next() {
-            Some(_) => text.disk_lost(name),
+            Some(_) if on_restart => text.disk_lost(name),
+            Some(_) => text.disk_lost_unreplicated(name),
             None => text.disk_lost_alone(name),
         }
     }

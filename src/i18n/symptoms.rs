@@ -263,7 +263,7 @@ impl Speaker<'_> {
                 self.client(second.0),
                 broker(second.1),
             ),
-            Cause::DiskLost { broker } => self.disk_lost(broker),
+            Cause::DiskLost { broker, on_restart } => self.disk_lost(broker, on_restart),
             Cause::TooFewReplicas => replication.too_few_replicas().to_owned(),
             Cause::CommittedTwice => text.committed_twice().to_owned(),
             Cause::DelayLevelsChanged => text.delay_levels_changed().to_owned(),

@@ -91,6 +91,9 @@ pub(crate) fn read(input: usize, text: &str, reader: &mut Reader<'_>) {
                 reader.note(Status::Read, Some(*at), reader.text.slave(&excerpt(value)));
             }
             "brokerName" => reader.broker(value.trim(), *at),
+            "flushDiskType" | "inSyncReplicas" if is_slave => {
+                reader.left_out(*at, reader.text.setting_of_slave(key));
+            }
             _ if value.contains(" #") => keeps_default(pair, reader),
             _ => others += usize::from(!setting(pair, reader)),
         }

@@ -8,9 +8,9 @@ use lockstep_sim::protocol::command::{
     Selector, SendMode, Subscription, TransactionScript,
 };
 use lockstep_sim::protocol::event::PacketKind;
-use lockstep_sim::protocol::property::{Property, PropertyKind};
 use lockstep_sim::protocol::fact::{BrokerStop, Decision, StopKind};
 use lockstep_sim::protocol::pop::{GrpcKind, PopCommand, PopSetting, SimpleMode};
+use lockstep_sim::protocol::property::{Property, PropertyKind};
 use lockstep_sim::rules::message_type::TopicType;
 use lockstep_sim::session::Session;
 

@@ -62,7 +62,7 @@ pub fn scheduled(broker: &Broker) -> usize {
 
 /// Whether a retry copy of the message is pending, or an open checkpoint will create one.
 fn comes_back(world: &World, group: GroupId, msg: MsgId) -> bool {
-    world.brokers.iter().any(|broker| {
+    world.masters().any(|broker| {
         let here = |topic, id| MessageQueue { topic, broker: broker.id, id };
         let copy = broker.store.records().any(|(_, record)| {
             let queue = here(record.topic, record.queue);

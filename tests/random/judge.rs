@@ -265,7 +265,7 @@ impl Run<'_> {
                 left = Some(format!("{count:?}"));
             }
         }
-        for broker in &self.world.brokers {
+        for broker in self.world.masters() {
             let (halves, scheduled) = (broker.halves.len(), census::scheduled(broker));
             if halves + scheduled > 0 || !broker.up {
                 left = Some(format!("{halves} transactions, {scheduled} delayed messages"));

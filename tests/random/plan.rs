@@ -132,8 +132,9 @@ pub struct Replication {
 }
 
 impl Replication {
-    /// Derives the settings from the bits of a number. One number in three gives slaves.
-    fn of(number: u64) -> Option<Self> {
+    /// Derives the settings from the bits of a number. One number in three gives slaves. A second
+    /// broker has none, so it could never grant a lock in strict mode.
+    fn of(number: u64, two_brokers: bool) -> Option<Self> {
         let bit = |index: u32| (number / 3) >> index & 1 == 1;
         number.is_multiple_of(3).then(|| Self {
             slaves: 1 + u8::from(bit(0)),
@@ -141,7 +142,7 @@ impl Replication {
             is_synchronous: bit(2),
             slave_reads: bit(3),
             acting_master: bit(4),
-            strict_locks: bit(4) && bit(5),
+            strict_locks: bit(4) && bit(5) && !two_brokers,
         })
     }
 }
@@ -342,7 +343,7 @@ pub fn plan(stacks: &'static [Stack]) -> impl Strategy<Value = Plan> {
                     latency_ms: shape.3,
                     small_segments: shape.4,
                     sync_flush: seed % 4 == 0,
-                    replication: Replication::of(seed / 4),
+                    replication: Replication::of(seed / 4, shape.1),
                     teams,
                     sends,
                     failures,

@@ -55,14 +55,14 @@ pub fn refinements(
     let mut found = Vec::new();
     if let Some((_, Some((msg, group)))) = subject::state(run, about) {
         found.extend(refinement::of(run, msg, group).into_iter().map(|(one, _)| (msg, one)));
-        let own = match (about, group) {
-            (About::Message { .. }, Some(group)) => broadcasting::of_message(run, msg, group),
-            (About::Consumer(client), _) => Vec::from_iter(
-                own_lag(run.world, client).map(|lag| Refinement::OwnLag { client, lag }),
-            ),
-            _ => Vec::new(),
-        };
-        found.extend(own.into_iter().map(|one| (msg, one)));
+        if let (About::Message { .. }, Some(group)) = (about, group) {
+            found.extend(
+                broadcasting::of_message(run, msg, group).into_iter().map(|one| (msg, one)),
+            );
+        }
+    }
+    if let About::Consumer(client) = about {
+        found.extend(broadcasting::of_consumer(run.world, client));
     }
     let names = &run.world.shared.names;
     found.extend(violations.iter().find_map(|violation| {

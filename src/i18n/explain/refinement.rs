@@ -14,6 +14,7 @@ crate::catalogue! {
     plain {
         processed = "It has processed the message.", "已处理完该消息。";
         skipped = "It started at a later offset, so it will not receive the message.", "它从更靠后的位点开始消费，不会收到该消息。";
+        not_running = "It is not running, and has not processed the message.", "未在运行，也没有处理该消息。";
         still_checked = "The broker keeps checking the newer copy.", "Broker 会继续回查较新的副本。";
         copy_discarded = "The newer copy was discarded after its last check.", "较新的副本在最后一次回查后被丢弃。";
         sends_back_again = "The call will fail, and this release then sends the message back a second time.", "这次调用将会失败，该版本随后会再次发回这条消息。";
@@ -92,6 +93,7 @@ impl Speaker<'_> {
                 let status = match reason {
                     Reason::Done => text.processed().to_owned(),
                     Reason::Passed { by: SkippedBy::Start } => text.skipped().to_owned(),
+                    Reason::NoConsumer { .. } => text.not_running().to_owned(),
                     _ => self.reason(Some(id), &reason),
                 };
                 text.for_consumer(self.client(client), &status)
@@ -102,10 +104,11 @@ impl Speaker<'_> {
             }
             Refinement::AwaitsSlaves => replication.awaits_slaves().to_owned(),
             Refinement::SendStatus { status, .. } => self.send_status(status),
-            Refinement::DiskLost { broker, .. } => self.disk_lost(broker),
+            Refinement::DiskLost { broker, on_restart, .. } => self.disk_lost(broker, on_restart),
             Refinement::NoFailover { slave, obstacle, .. } => {
                 self.failover_obstacle(slave, obstacle)
             }
+            Refinement::NoLockQuorum { master, .. } => replication.no_quorum(broker(master)),
             Refinement::UsesSlave { client, slave, .. } => {
                 replication.uses_slave(self.client(client), broker(slave))
             }

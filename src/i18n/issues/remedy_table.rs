@@ -185,7 +185,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("Let a slave act as master. Change the master and its slaves, and set `supportActingMaster=true` on the name servers.", "让从节点代理主节点。主从节点都需要修改配置，并在 NameServer 上设置 `supportActingMaster=true`。"),
             ("When the master returns, two consumers can hold the lock of one queue. Sends still need the master.", "主节点恢复时，两个消费者可能同时持有同一个队列的锁。发送仍然依赖主节点。")),
         Kind::StrictLocks => (
-            ("Run {value} replicas, and set `lockInStrictMode=true` on each, so that a lock needs a majority.", "部署 {value} 个副本，并在每个副本上设置 `lockInStrictMode=true`，使加锁须经过半副本同意。"),
+            ("Give each master enough slaves for {value} replicas, all with `lockInStrictMode=true`. A lock needs a majority, which then survives the loss of one.", "为每个主节点配置足够的从节点，使副本数达到 {value}，且都开启 `lockInStrictMode=true`。加锁须经过半副本同意，这样损失一个副本后仍能过半。"),
             ("Orderly consumers stop without a majority, and can stall for a minute after the master returns.", "副本不过半时顺序消费会停止；主节点恢复后，消费也可能停顿一分钟。")),
         Kind::Retention => (
             ("Raise `fileReservedTime` to {value} hours.", "把 `fileReservedTime` 调大到 {value} 小时。"),

@@ -65,11 +65,12 @@ fn slave_is_not_another_broker() {
 #[test]
 fn slaves_and_replication_settings_are_read() {
     let master = "brokerName=west\nbrokerRole=SYNC_MASTER\ninSyncReplicas=2\n";
-    let slave = "brokerName=west\nbrokerId=1\nbrokerRole=SLAVE\nslaveReadEnable=true\n";
+    let slave = "brokerName=west\nbrokerId=1\nbrokerRole=SLAVE\nslaveReadEnable=true\nflushDiskType=ASYNC_FLUSH\n";
     let result = read(&[BROKER_CONF, master, slave, slave]);
     result
         .has_line(&["add slave s1 of broker-2"])
         .has_line(&["set brokerRole SYNC_MASTER"])
+        .has_line(&["set flushDiskType SYNC_FLUSH"])
         .has_line(&["set inSyncReplicas 2"])
         .has_line(&["set slaveReadEnable true"]);
     assert_eq!(result.count("add slave"), 1);

@@ -32,14 +32,14 @@ fn assert_fixed_by(text: &str, code: &str, setting: &str) {
 fn outage_names_the_setting_that_keeps_the_slave_out() {
     let text = scenario("www/lessons/11-1-master-dies.scn");
     assert_fixed_by(&text, "no-failover", "enableSlaveActingMaster true");
-    let text = failover("pulls").replace("46s    broker", "70s    broker");
+    let text = failover("pulls").replace("at 46s", "at 70s");
     assert_fixed_by(&text, "no-failover", "slaveReadEnable true");
 }
 
 #[test]
 fn release_without_an_acting_master_is_not_offered_one() {
     let text = scenario("www/lessons/11-1-master-dies.scn").replace(" 5.3\n", " 4.9\n");
-    assert_eq!(fixed_sources(&text, &issue(&text, "no-failover")), [""; 0]);
+    assert_eq!(issue(&text, "no-failover").remedies, []);
 }
 
 #[test]
@@ -79,7 +79,7 @@ fn two_lock_holders_are_prevented_by_a_majority() {
 #[test]
 fn lost_disk_gets_no_advice_about_flushing() {
     let text = failover("lost-disk");
-    assert_eq!(fixed_sources(&text, &issue(&text, "disk-lost")), [""; 0]);
+    assert_eq!(issue(&text, "disk-lost").remedies, []);
     assert!(!has(&text, "messages-lost") && !has(&text, "skipped-after-power-loss"));
 }
 

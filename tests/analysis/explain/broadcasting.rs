@@ -42,3 +42,28 @@ fn message_has_a_status_for_each_consumer() {
     assert_states(of("c2"), &["A2"], &[]);
     assert_states(of("c3"), &["broker"], &["A2"]);
 }
+
+#[test]
+fn consumer_that_has_ended_keeps_its_lag() {
+    let text = THREE_FATES.replace("at 4s cut c3 from broker", "at 4s c3 crashes");
+    assert_states(&page(&text, 10_050, "c3"), &["lag is 4 messages"], &[]);
+    assert_states(&page(&text, 10_050, "A1"), &["For c3: It is not running"], &[]);
+}
+
+#[test]
+fn status_of_the_group_is_not_that_of_a_consumer_that_started_later() {
+    let text = "topic t 1 queue
+group g reads t concurrent, handles in 10s, threads 1
+message-model of g is broadcasting
+producer p selects by hash
+consumer c1 in g
+at 2s p sends A1..A4
+at 15s c2 joins g
+run until 40s
+";
+    assert_states(
+        &page(text, 20_000, "A4"),
+        &["For c2: It started at a later"],
+        &["c2 is fetching"],
+    );
+}

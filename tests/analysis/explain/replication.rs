@@ -25,12 +25,25 @@ fn concurrent_consumer_depends_on_slave_reads() {
 
 #[test]
 fn lock_needs_a_majority_in_strict_mode() {
-    let text = failover("strict-locks-two-replicas").replace("36s    broker", "66s    broker");
+    let text = failover("strict-locks-two-replicas").replace("at 36s", "at 66s");
     assert_states(
         &page(&text, 60_000, "A13"),
         &["majority of totalReplicas"],
         &["only from a master"],
     );
+}
+
+#[test]
+fn refused_lock_is_not_held() {
+    let text = failover("strict-locks-two-replicas").replace("at 36s", "at 66s");
+    assert_states(&page(&text, 60_000, "lock q0"), &["is down"], &["c1 holds"]);
+}
+
+#[test]
+fn master_without_its_slaves_grants_no_lock_in_strict_mode() {
+    let text = failover("strict-locks-two-replicas").replace("broker crashes", "s1 crashes");
+    let text = text.replace("at 36s", "at 66s").replace("broker starts", "s1 starts");
+    assert_states(&page(&text, 60_000, "A13"), &["broker grants a lock only if a majority"], &[]);
 }
 
 #[test]
@@ -44,5 +57,11 @@ fn send_that_was_not_replicated_names_its_result() {
 #[test]
 fn lost_disk_is_not_called_a_power_loss() {
     let page = page(&failover("lost-disk"), 30_000, "A1");
-    assert_states(&page, &["broker lost its disk"], &["power", "flush"]);
+    assert_states(&page, &["with an empty disk"], &["power", "flush"]);
+}
+
+#[test]
+fn lost_disk_takes_the_messages_that_no_slave_has() {
+    let text = failover("lost-disk").replace("s1 of broker", "s1 of broker, lag 20s");
+    assert_states(&page(&text, 15_000, "A1"), &["before the message had reached a slave"], &[]);
 }

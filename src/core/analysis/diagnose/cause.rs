@@ -119,8 +119,8 @@ pub enum Cause {
     SlaveHasOldOffsets { slave: BrokerId },
     /// Two consumers held the lock of one queue, each at another replica.
     LocksNotShared { first: (ClientId, BrokerId), second: (ClientId, BrokerId) },
-    /// A broker lost its disk.
-    DiskLost { broker: BrokerId },
+    /// A broker lost its disk. With `on_restart`, the loss came when it started with an empty one.
+    DiskLost { broker: BrokerId, on_restart: bool },
     /// A master refused sends because fewer than `inSyncReplicas` replicas were alive.
     TooFewReplicas,
 
@@ -236,6 +236,9 @@ impl Key {
             }
             Cause::NoFailover { obstacle, .. } => {
                 return Self::Numbered(cause.name(), obstacle as i64)
+            }
+            Cause::DiskLost { on_restart, .. } => {
+                return Self::Numbered(cause.name(), on_restart.into())
             }
             Cause::Status { reason, .. } => return Self::of_status(&reason),
             Cause::DelayAboveLimit { limit_ms, .. } => {

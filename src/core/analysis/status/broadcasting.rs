@@ -16,27 +16,50 @@ fn client_of(world: &World, client: ClientId) -> Option<&Client> {
     world.clients.get(client.index()).and_then(Process::classic).filter(|c| c.broadcasts())
 }
 
-/// Returns the number of messages in a broadcasting consumer's queues from its local offsets on;
-/// `None` for any other consumer, and for one that has ended.
-pub fn own_lag(world: &World, client: ClientId) -> Option<u32> {
-    let client = client_of(world, client).filter(|c| !matches!(c.status, Status::Ended(_)))?;
-    let lag = |(queue, entry): (&MessageQueue, _)| {
-        let (min, max) = world.brokers[queue.broker.index()].store.range(*queue);
-        (max - position(client, *queue, entry).max(min)).max(0) as u32
-    };
-    Some(client.queues.iter().map(|(queue, entry)| lag((queue, entry.next_offset))).sum())
+/// Iterates over a consumer's queues, each with its lowest unfinished offset and its maximum offset.
+fn backlog<'a>(
+    world: &'a World,
+    client: &'a Client,
+) -> impl Iterator<Item = (MessageQueue, i64, i64)> + 'a {
+    let queues = client.subscriptions.iter().flat_map(|s| world.shared.names.read_queues(s.topic));
+    queues.filter_map(|queue| {
+        let (min, max) = world.brokers[queue.broker.index()].store.range(queue);
+        Some((queue, position(client, queue)?.clamp(min, max), max))
+    })
 }
 
-/// Returns the lowest offset that a consumer has not finished. `next_offset` is that of its pull.
-fn position(client: &Client, queue: MessageQueue, next_offset: i64) -> i64 {
-    let entry = client.process_queue(queue);
-    let cached = entry.into_iter().flat_map(|e| e.taken().iter().chain(e.waiting().take(1)));
-    cached.map(|message| message.offset).min().unwrap_or(next_offset)
+/// Returns the number of messages in a broadcasting consumer's queues from its own offsets on;
+/// `None` for any other consumer.
+pub fn own_lag(world: &World, client: ClientId) -> Option<u32> {
+    Some(backlog(world, client_of(world, client)?).map(|(_, next, max)| (max - next) as u32).sum())
+}
+
+/// Returns the lag of a broadcasting consumer that has one, with its first message.
+pub(crate) fn of_consumer(world: &World, client: ClientId) -> Option<(MsgId, Refinement)> {
+    let msg = backlog(world, client_of(world, client)?)
+        .find_map(|(queue, next, _)| world.brokers[queue.broker.index()].store.at(queue, next))?
+        .msg;
+    Some((msg, Refinement::OwnLag { client, lag: own_lag(world, client)? }))
+}
+
+/// Returns the lowest offset of a queue that a consumer has not finished.
+pub(super) fn position(client: &Client, queue: MessageQueue) -> Option<i64> {
+    let Some(entry) = client.process_queue(queue) else {
+        return client.offsets.get(&queue).copied();
+    };
+    let cached = entry.taken().iter().chain(entry.waiting().take(1));
+    cached.map(|message| message.offset).min().or(Some(entry.next_offset))
 }
 
 /// Returns the status of a message for one consumer.
 fn reason(run: &Run<'_>, client: &Client, msg: MsgId) -> Reason {
     let (world, group) = (run.world, client.group);
+    if let Status::Ended(how) = client.status {
+        return match last_outcome(run, client.id, msg) {
+            Some(Outcome::Success | Outcome::Commit) => Reason::Done,
+            _ => Reason::NoConsumer { last: Some((client.id, how)) },
+        };
+    }
     if let Some(reason) = classic::in_flight_reason(run, client, msg) {
         return reason;
     }
@@ -86,15 +109,18 @@ fn last_outcome(run: &Run<'_>, client: ClientId, msg: MsgId) -> Option<Outcome> 
 pub(super) fn head(run: &Run<'_>, client: &Client, queue: MessageQueue) -> Option<(MsgId, Reason)> {
     let store = &run.world.brokers.get(queue.broker.index())?.store;
     let (min, max) = store.range(queue);
-    let next = position(client, queue, client.process_queue(queue)?.next_offset);
+    let next = position(client, queue)?;
     let messages = (next.max(min)..max).filter_map(|offset| Some(store.at(queue, offset)?.msg));
     messages.map(|msg| (msg, reason(run, client, msg))).find(|(_, reason)| !reason.is_over())
 }
 
 /// Returns the status of a message for each consumer of a broadcasting group that has several.
 pub(crate) fn of_message(run: &Run<'_>, msg: MsgId, group: GroupId) -> Vec<Refinement> {
-    let members = ownership::processes(run.world, group).filter_map(Process::classic);
-    let members: Vec<&Client> = members.filter(|client| client.broadcasts()).collect();
+    let names = &run.world.shared.names;
+    let is_latest = |id: ClientId| names.client(&names.clients[id.index()]) == Some(id);
+    let all = run.world.clients.iter().filter_map(Process::classic);
+    let members: Vec<&Client> =
+        all.filter(|c| c.group == group && c.broadcasts() && is_latest(c.id)).collect();
     if members.len() < 2 || message::lies_in(run, msg, group).is_none() {
         return Vec::new();
     }

@@ -96,6 +96,15 @@ pub(crate) fn lock(run: &Run<'_>, queue: MessageQueue, group: GroupId) -> Option
     if !broker.up || broker.id != queue.broker && !broker.acts_as_master(&world.shared) {
         return Some(LockState::Down { broker: queue.broker });
     }
+    // A replica records the lock of a request that it refuses for lack of a majority.
+    if world.lacks_lock_quorum(broker.id) {
+        let is_master = broker.id == queue.broker;
+        return Some(if is_master {
+            LockState::Free
+        } else {
+            LockState::Down { broker: queue.broker }
+        });
+    }
     let Some(lock) = broker.locks.get(group, queue) else { return Some(LockState::Free) };
     let owner = lock.owner;
     let until_ms = lock.last_update_ms + world.shared.model.rebalance_lock_max_live_time_ms;

@@ -15,7 +15,7 @@ use lockstep_sim::rules::allocate::averagely;
 use lockstep_sim::runtime::names::TopicUse;
 use lockstep_sim::world::World;
 
-use super::{replicas, Run};
+use super::{broadcasting, replicas, Run};
 
 /// Returns the consumer groups that subscribe to a topic, directly or through a member.
 pub(crate) fn readers(world: &World, topic: TopicId) -> Vec<GroupId> {
@@ -85,7 +85,7 @@ pub(crate) fn holder(
         .filter_map(|client| Some((client, &**client.queues.get(&queue)?)))
         .min_by_key(|(client, entry)| {
             let stands = client.status == Status::Hanging;
-            let ahead = client.offsets.get(&queue).filter(|_| client.broadcasts());
+            let ahead = client.broadcasts().then(|| broadcasting::position(client, queue));
             (entry.dropped, ahead, stands, lock.is_some_and(|owner| owner != client.id), client.id)
         })
 }

@@ -70,12 +70,16 @@ pub enum Refinement {
     /// The send ended with `status` instead of `SEND_OK`.
     #[non_exhaustive]
     SendStatus { status: SendStatus },
-    /// The message was lost with the disk of `broker`.
+    /// The message was lost with the disk of `broker`. With `on_restart`, a slave had it until the
+    /// broker started again.
     #[non_exhaustive]
-    DiskLost { broker: BrokerId },
+    DiskLost { broker: BrokerId, on_restart: bool },
     /// The master is down, and `obstacle` keeps the consumer group from using `slave`.
     #[non_exhaustive]
     NoFailover { slave: BrokerId, obstacle: FailoverObstacle },
+    /// With `lockInStrictMode`, too few replicas of the running `master` are left to grant a lock.
+    #[non_exhaustive]
+    NoLockQuorum { master: BrokerId },
     /// The master is down, and `client` reads from `slave`.
     #[non_exhaustive]
     UsesSlave { client: ClientId, slave: BrokerId },

@@ -4,12 +4,13 @@
 use lockstep_sim::base::ids::{BrokerId, GroupId, MessageQueue, MsgId};
 use lockstep_sim::base::listener::ListenerKind;
 use lockstep_sim::nodes::broker::Broker;
+use lockstep_sim::protocol::command::Command;
 use lockstep_sim::protocol::detail::Detail;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::world::World;
 
 use super::refinement::{history, Refined};
-use super::{message, ownership, Refinement, Run};
+use super::{message, ownership, Doing, Reason, Refinement, Run};
 
 /// A reason why a consumer group does not continue from a slave.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,12 +49,17 @@ pub(crate) fn involved_in(run: &Run<'_>, fact: u32, master: BrokerId) -> BrokerI
     }
 }
 
-/// Returns the broker whose disk was lost in the event of a fact.
-pub(crate) fn lost_disk(run: &Run<'_>, fact: u32) -> Option<BrokerId> {
-    match run.world.detail(run.facts[fact as usize].event)? {
-        Detail::DiskLost(broker) => Some(broker),
+/// Returns the broker whose lost disk caused a fact, and whether it was its restart that did so.
+pub(crate) fn lost_disk(run: &Run<'_>, fact: u32) -> Option<(BrokerId, bool)> {
+    let event = run.facts[fact as usize].event;
+    let Detail::DiskLost(broker) = run.world.detail(event)? else { return None };
+    let end = run.facts.partition_point(|record| record.event <= event);
+    let mut own = run.facts[..end].iter().rev().take_while(|record| record.event == event);
+    let command = own.find_map(|record| match record.fact {
+        Fact::CommandApplied { index } => run.journal.get(index as usize),
         _ => None,
-    }
+    });
+    Some((broker, matches!(command, Some((_, Command::StartBroker { .. })))))
 }
 
 /// Returns the first running slave of a master, if the consumer group could use one.
@@ -127,9 +133,10 @@ pub(super) fn of_storage(run: &Run<'_>, msg: MsgId) -> Vec<Refined> {
     let stored = history(run, msg).find(|(_, r)| matches!(r.fact, Fact::MessageStored { .. }));
     for (index, record) in history(run, msg) {
         let refinement = match (record.fact, run.world.detail(record.event)) {
-            (Fact::MessageLost { .. }, Some(Detail::DiskLost(broker))) => {
-                Refinement::DiskLost { broker }
-            }
+            (Fact::MessageLost { .. }, _) => match lost_disk(run, index) {
+                Some((broker, on_restart)) => Refinement::DiskLost { broker, on_restart },
+                None => continue,
+            },
             (
                 Fact::SendCompleted { .. } | Fact::SendFailed { .. },
                 Some(Detail::SendStatus(status)),
@@ -146,16 +153,28 @@ pub(super) fn of_storage(run: &Run<'_>, msg: MsgId) -> Vec<Refined> {
     found
 }
 
-/// Returns the refinements of a waiting message whose queue has, or just had, no master.
+/// Returns the refinements of a waiting message whose queue lacks, or just lacked, a replica.
 pub(super) fn of_failover(run: &Run<'_>, msg: MsgId, group: GroupId) -> Option<Vec<Refinement>> {
     let world = run.world;
     let (queue, offset) = message::lies_at(run, msg, group)?;
-    let (master, slave) = (queue.broker, standby(world, group, queue.broker)?);
-    let reason = message::reason(run, msg, Some(group));
-    if reason.is_over() || reason.is_working() {
+    let master = queue.broker;
+    let is_up = world.brokers[master.index()].up;
+    let lacks_quorum = is_up
+        && world.lacks_lock_quorum(master)
+        && world.shared.group(group).listener == ListenerKind::Orderly
+        && !ownership::is_grpc(world, group);
+    let slave = standby(world, group, master);
+    if slave.is_none() && !lacks_quorum {
         return None;
     }
-    let is_up = world.brokers[master.index()].up;
+    let reason = message::reason(run, msg, Some(group));
+    let is_next = matches!(reason, Reason::Behind { doing: Doing::Handled { .. }, .. });
+    if reason.is_over() || reason.is_working() || is_next {
+        return None;
+    }
+    let Some(slave) = slave.filter(|_| !lacks_quorum) else {
+        return Some(vec![Refinement::NoLockQuorum { master }]);
+    };
     let obstacles =
         if is_up { vec![] } else { obstacles(world, group, slave, (msg, queue, offset)) };
     if !obstacles.is_empty() {

@@ -289,7 +289,11 @@ fn lock(scene: &Scene<'_>, queue: MessageQueue) -> LockView {
     {
         return LockView::None;
     }
-    let lock = scene.world.serving(queue).and_then(|broker| broker.locks.get(group, queue));
+    let lock = scene
+        .world
+        .serving(queue)
+        .filter(|broker| !scene.world.lacks_lock_quorum(broker.id))
+        .and_then(|broker| broker.locks.get(group, queue));
     let Some(lock) = lock else { return LockView::Free };
     let gone = scene
         .world

@@ -73,7 +73,10 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     ruler::draw(picture, &scene.ruler, broker.take_top(ruler_h));
     let band = Rect { h: metrics.strip_height(), ..broker.take_top(shelf_h) };
     for (index, rect) in cells(shelves.iter().map(|shelf| shelf.rank), band, gap) {
-        context.shelf(picture, shelves[index], rect);
+        // The producers' wire, in the middle, must not point at a slave.
+        let is_alone = shelves.len() == 1 && !scene.slaves.is_empty();
+        let w = if is_alone { rect.w / 2.0 - gap } else { rect.w };
+        context.shelf(picture, shelves[index], Rect { w, ..rect });
     }
     let note = broker.take_top(line);
     let locks = area.take_top(lock_h + extra);

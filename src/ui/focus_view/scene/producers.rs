@@ -25,12 +25,16 @@ fn producer(source: &Source<'_>, view: &ProducerView) -> Producer {
     let count = Some(shared.messages.len()).filter(|count| *count <= MAX_COUNTED).unwrap_or(0);
     let ids = (0..count as u32).map(MsgId);
     let own: Vec<MsgId> = ids.filter(|msg| shared.message(*msg).producer == view.id).collect();
+    let state_of = |msg: MsgId| match outline.send_state(msg, event) {
+        SendState::Started if source.world.awaits_slaves(msg) => SendState::Unsent,
+        state => state,
+    };
     let line = |msg: &MsgId| {
         let label = shared.label(*msg).to_string();
         let text = source.event(&label).map_or_else(|| label.clone(), |e| format!("{label} {e}"));
-        (text, outline.send_state(*msg, event))
+        (text, state_of(*msg))
     };
-    let in_state = |state| own.iter().filter(move |msg| outline.send_state(**msg, event) == state);
+    let in_state = |state| own.iter().filter(move |msg| state_of(**msg) == state);
     // The projection counts responses, which come later.
     let sent = in_state(SendState::Started).count().max(view.sent as usize);
     let total = (own.len() >= sent.max(1)).then(|| source.text().sent_of(sent, own.len()));

@@ -31,7 +31,7 @@ fn slave(source: &Source<'_>, id: BrokerId, lane: &Lane, names_queue: bool) -> S
     let shown = lane.strip.chips.len().max(lane.strip.final_len.min(MAX_CHIPS)) as i64;
     let first = (lane.strip.first as i64).min(max - shown).max(min);
     let chip = |at: i64| {
-        let face = match Some(at) < offset {
+        let face = match at < offset.unwrap_or(lane.next as i64) {
             true => Face::Slot(SlotState::Done),
             false => Face::Token(TokenState::Ready),
         };

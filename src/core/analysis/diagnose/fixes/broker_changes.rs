@@ -1,5 +1,7 @@
 //! Changes to the brokers' flush mode and replication.
 
+use std::iter::repeat_n;
+
 use lockstep_sim::base::ids::BrokerId;
 use lockstep_sim::protocol::property::{Property, PropertyKind};
 
@@ -44,14 +46,15 @@ impl Scope<'_> {
         Kind::ActingMaster.with([(replicas as i64, change)])
     }
 
-    /// Adds the slaves that a majority needs. The value is `totalReplicas`.
-    pub(super) fn strict_locks(&self, master: BrokerId) -> Candidate {
+    /// Gives every master the slaves that a majority needs. The value is `totalReplicas`.
+    pub(super) fn strict_locks(&self) -> Candidate {
         let names = &self.run.world.shared.names;
-        let existing = names.replicas_of(master).count();
-        let replicas = existing.max(QUORUM_REPLICAS);
+        let count = |master| names.replicas_of(master).count();
+        let replicas = names.masters().map(count).fold(QUORUM_REPLICAS, usize::max);
         let is_free = |name: &String| names.party(name).is_none() && names.group(name).is_none();
         let free_names = (1..).map(|number| format!("s{number}")).filter(is_free);
-        let slaves = free_names.take(replicas - existing).map(|name| Property::Slave {
+        let masters = names.masters().flat_map(|master| repeat_n(master, replicas - count(master)));
+        let slaves = masters.zip(free_names).map(|(master, name)| Property::Slave {
             name,
             master: names.brokers[master.index()].clone(),
             lag_ms: 0,

@@ -179,12 +179,8 @@ impl Scope<'_> {
             Cause::NoFailover { obstacle: FailoverObstacle::NoPulls, .. } => vec![slave_reads()],
             Cause::NoFailover { master, obstacle: FailoverObstacle::NoLocks, .. }
             | Cause::MasterHasOldOffsets { master, .. } => vec![self.acting_master(master)],
-            Cause::NoFailover { master, obstacle: FailoverObstacle::NoQuorum, .. } => {
-                vec![self.strict_locks(master)]
-            }
-            Cause::LocksNotShared { first: (_, replica), .. } => {
-                vec![self.strict_locks(run.world.shared.names.master_of(replica))]
-            }
+            Cause::NoFailover { obstacle: FailoverObstacle::NoQuorum, .. }
+            | Cause::LocksNotShared { .. } => vec![self.strict_locks()],
             Cause::NoAttempts { .. } => vec![self.retry_limit(DEFAULT_RETRIES)],
             Cause::RetriesExhausted { msg, attempts, .. } => self.for_dead_letter(msg, attempts),
             Cause::RetriesBlockQueue { .. } => vec![self.retry_limit(1)],

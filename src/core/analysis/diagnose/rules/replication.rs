@@ -59,7 +59,7 @@ pub(super) fn locks_not_shared(case: &Case<'_>) -> Option<Attribution> {
 pub(super) fn disk_lost(case: &Case<'_>) -> Option<Attribution> {
     let (observer, run) = (case.observer, &case.observer.run);
     let on_lost_disk = |fact: u32| Some((fact, replicas::lost_disk(run, fact)?));
-    let (fact, broker) = match case.one.detail {
+    let (fact, (broker, on_restart)) = match case.one.detail {
         Detail::Unprocessed(Reason::Passed { by: SkippedBy::PowerLoss }) => {
             let (stored, queue, _) = case.history.first_copy()?;
             let started = Fact::BrokerStarted { broker: queue.broker };
@@ -71,7 +71,7 @@ pub(super) fn disk_lost(case: &Case<'_>) -> Option<Attribution> {
             .find_map(on_lost_disk)?,
         _ => return None,
     };
-    Some(Attribution::of(Cause::DiskLost { broker }, [fact]))
+    Some(Attribution::of(Cause::DiskLost { broker, on_restart }, [fact]))
 }
 
 /// The master refused a send because too few slaves were alive.

@@ -191,5 +191,4 @@ impl World {
             self.note(detail);
         }
     }
-
 }
