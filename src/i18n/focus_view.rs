@@ -53,6 +53,9 @@ crate::catalogue! {
         timer_wheel = "Timer wheel", "时间轮";
     }
     with {
+        master_queue(queue: &str) = "Master {queue}", "主节点 {queue}";
+        slave(name: &str) = "Slave {name}", "从节点 {name}";
+        read_from(slave: &str) = "read from {slave}", "改从 {slave} 读取";
         sent_of(sent: usize, total: usize) = "{sent} of {total} sent", "已发 {sent}/{total}";
         stalled_with(waiting: usize) = "stalled, {waiting} waiting", "停滞，{waiting} 条等待";
         waiting(waiting: usize) = "{waiting} waiting", "{waiting} 条等待";

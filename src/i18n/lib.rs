@@ -37,7 +37,7 @@ pub mod processed;
 pub mod progress;
 pub mod recorded;
 pub mod reference;
-pub mod replication;
+mod replication;
 pub mod sentence;
 pub mod sequence;
 pub mod setup;

@@ -25,11 +25,7 @@ crate::catalogue! {
         too_few_replicas = "Fewer than inSyncReplicas replicas were alive, so the master refused the send with IN_SYNC_REPLICAS_NOT_ENOUGH and stored nothing.", "存活的副本数少于 inSyncReplicas，主节点以 IN_SYNC_REPLICAS_NOT_ENOUGH 拒绝了发送，没有存储消息。";
     }
     with {
-        master_queue(queue: &str) = "Master {queue}", "主节点 {queue}";
-        slave(name: &str) = "Slave {name}", "从节点 {name}";
-        slave_of(master: &str) = "slave of {master}", "{master} 的从节点";
         behind(count: usize) = "{count} behind", "落后 {count} 条";
-        read_from(slave: &str) = "read from {slave}", "改从 {slave} 读取";
         at_slave(sentence: &str, slave: &str) = "{sentence} (slave {slave})", "{sentence}（从节点 {slave}）";
         sent_with_status(producer: &str, msg: &str, status: &str) = "{producer} sent {msg} and got the status {status}.", "{producer} 发送了 {msg}，返回状态为 {status}。";
         send_refused(producer: &str, msg: &str, status: &str) = "The master refused {msg} from {producer}: {status}.", "主节点拒绝了 {producer} 发送的 {msg}：{status}。";

@@ -133,6 +133,7 @@ crate::catalogue! {
         no_owner = "no owner", "无持有者";
     }
     with {
+        slave_of(master: &str) = "slave of {master}", "{master} 的从节点";
         messages(count: &str) = "{count} ‹message|messages›, last 60 s", "最近 60 s：{count} 条消息";
         sent(count: &str) = "{count} sent", "已发 {count}";
         failed(count: &str) = "{count} failed", "失败 {count}";

@@ -23,7 +23,7 @@ test.describe('in the focus view', () => {
 test('the workbench names a slave, and Setup lets it act as master', async ({ page }) => {
   await openText(page, scenario, 45_000);
   await expect(page.locator('.broker-name').first()).toContainText('slave of broker · serves pulls');
-  await page.getByRole('tab', { name: 'Setup' }).click();
+  await page.locator('.header').getByRole('button', { name: 'Setup', exact: true }).click();
   const setup = page.getByTestId('setup');
   await setup.getByText('Broker and run settings').click();
   await expect(setup.getByLabel('Slaves per broker', { exact: true })).toHaveValue('1');

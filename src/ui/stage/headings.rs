@@ -4,7 +4,6 @@ use lockstep_sim::base::ids::GroupId;
 use lockstep_view::stage::{GroupView, LockView, StageView};
 
 use super::layout::{Layout, GUTTER};
-use crate::i18n::replication::ReplicationText;
 use crate::i18n::sentence::Speaker;
 use crate::i18n::stage::StageText;
 use crate::state::frame::Frame;
@@ -90,7 +89,7 @@ pub fn brokers(draw: &mut Draw, frame: &Frame, layout: &Layout, text: StageText)
         let note = match (names.is_slave(id), broker.up) {
             (true, _) => {
                 let master = &names.brokers[names.master_of(id).index()];
-                let role = ReplicationText(frame.locale).slave_of(master);
+                let role = text.slave_of(master);
                 text.joined(&role, &speaker.slave_state(id))
             }
             (false, true) => String::new(),

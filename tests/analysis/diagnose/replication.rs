@@ -32,8 +32,7 @@ fn assert_fixed_by(text: &str, code: &str, setting: &str) {
 fn outage_names_the_setting_that_keeps_the_slave_out() {
     let text = scenario("www/lessons/11-1-master-dies.scn");
     assert_fixed_by(&text, "no-failover", "enableSlaveActingMaster true");
-    let text = failover("pulls").replace("at 46s", "at 70s");
-    assert_fixed_by(&text, "no-failover", "slaveReadEnable true");
+    assert_fixed_by(&failover("pulls"), "no-failover", "slaveReadEnable true");
 }
 
 #[test]

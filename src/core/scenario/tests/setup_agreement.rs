@@ -39,7 +39,7 @@ fn value(field: &SetupField, rng: &mut Rng) -> String {
     let choices = field.choices.iter().filter(|choice| !choice.is_empty());
     match field.key.input() {
         SetupInput::Choice => rng.choice(choices.collect::<Vec<_>>()).cloned().expect("a choice"),
-        SetupInput::Number(least, _) => rng.i64(least..least + 9).to_string(),
+        SetupInput::Number(least, most) => rng.i64(least..most.min(least + 8) + 1).to_string(),
         _ if field.key == Key::RunUntil => format!("{}h", rng.u8(100..200)),
         SetupInput::Duration => format!("{}s", rng.u8(1..30)),
         SetupInput::DurationRange => format!("{}ms..2s", rng.u16(1..999)),

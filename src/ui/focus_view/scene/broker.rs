@@ -10,7 +10,6 @@ use super::{
     group_of, slaves, Face, Lane, Lock, Source, Status, Strip, Target, Tone, Words, IN_USE,
     TROUBLED, UNUSED,
 };
-use crate::i18n::replication::ReplicationText;
 use crate::ui::stage::type_name;
 
 /// Returns the queues of all views. One that several groups read has the states of the first.
@@ -30,7 +29,7 @@ pub(crate) fn lanes(source: &Source<'_>, views: &[StageView]) -> Vec<Lane> {
             if names.master_count() > 1 {
                 lane.title = format!("{} {}", names.brokers[lane.queue.broker.index()], lane.title);
             } else if names.has_slaves() {
-                lane.title = ReplicationText(source.locale).master_queue(&lane.title);
+                lane.title = source.text().master_queue(&lane.title);
             }
             if let Some(topic) = view.topic.as_ref().filter(|_| has_topics && !lane_view.retry) {
                 lane.title = match has_types {

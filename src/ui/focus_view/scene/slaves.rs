@@ -4,7 +4,6 @@ use lockstep_sim::base::ids::{BrokerId, MessageQueue};
 use lockstep_view::stage::{SlotState, TokenState};
 
 use super::{Face, Lane, Shelf, ShelfKind, Source, Status, Strip, Tone, IN_USE};
-use crate::i18n::replication::ReplicationText;
 use crate::i18n::sentence::Speaker;
 
 /// Most messages of a slave that are projected beyond those of its queue.
@@ -47,7 +46,7 @@ fn slave(source: &Source<'_>, id: BrokerId, lane: &Lane, names_queue: bool) -> S
     };
     let speaker = Speaker { world, locale: source.locale };
     let name = source.display_name(&world.shared.names.brokers[id.index()]);
-    let title = ReplicationText(source.locale).slave(&name);
+    let title = source.text().slave(&name);
     let with_queue = names_queue.then(|| stage.joined(&title, &speaker.queue(queue)));
     let state = speaker.slave_state(id);
     let offset = offset.map(|offset| source.text().offset(&offset.to_string()));
@@ -80,5 +79,5 @@ pub(crate) fn read_elsewhere(source: &Source<'_>, queue: MessageQueue) -> Option
     let slave = asked
         .find(|broker| broker.up && broker.replica_config(&world.shared).slave_serves_pulls)?;
     let name = source.display_name(&world.shared.names.brokers[slave.id.index()]);
-    Some(ReplicationText(source.locale).read_from(&name))
+    Some(source.text().read_from(&name))
 }
