@@ -42,7 +42,8 @@ crate::catalogue! {
         uses_slave(client: &str, slave: &str) = "The master is down, and {client} reads from the slave {slave}.", "主节点已停机，{client} 改从从节点 {slave} 读取。";
         outdated_route(client: &str, uses: &str, interval: &str) = "The route that {client} has cached still leads to {uses}. A consumer reads the route every {interval}.", "{client} 缓存的路由仍指向 {uses}。消费者每隔 {interval} 更新一次路由。";
         stored_despite_failure(msg: &str, at: &str) = "The send of {msg} failed at {at}, but the broker stored the message. Sending it again would store a second copy.", "{msg} 的发送在 {at} 报告失败，但 Broker 存储了这条消息。再次发送会写入第二份。";
-        not_replicated_status(status: &str) = "The send returned {status}, not SEND_OK, and threw no exception. The master has stored the message, but too few slaves confirmed it.", "发送返回了 {status} 而非 SEND_OK，且没有抛出异常。主节点已存储该消息，但确认收到的从节点不足。";
+        timed_out_at_master(msg: &str) = "The master stored {msg}, so consumers can read it. As a SYNC_MASTER it then waited for its slaves, and too few had confirmed the message when the send timed out.", "主节点已存储 {msg}，消费者可以读取。作为 SYNC_MASTER，它随后等待从节点确认；直到发送超时，确认收到的从节点仍然不足。";
+        not_replicated_status(msg: &str, status: &str) = "The send of {msg} returned {status}, not SEND_OK, and threw no exception. The master has stored the message, but too few slaves confirmed it.", "{msg} 的发送返回了 {status} 而非 SEND_OK，且没有抛出异常。主节点已存储该消息，但确认收到的从节点不足。";
         disk_lost(broker: &str) = "{broker} started again with an empty disk. Replication runs only from master to slave, so it got no messages back from its slaves.", "{broker} 以空磁盘重新启动。复制只从主节点流向从节点，它不会从从节点取回消息。";
         disk_lost_unreplicated(broker: &str) = "{broker} lost its disk before the message had reached a slave.", "消息尚未复制到从节点，{broker} 的磁盘就已损坏。";
         disk_lost_alone(broker: &str) = "{broker} lost its disk, and with it all messages and consumer offsets.", "{broker} 的磁盘已损坏，其上的消息和消费位点全部丢失。";
@@ -122,11 +123,11 @@ impl Speaker<'_> {
         }
     }
 
-    pub(crate) fn send_status(&self, status: SendStatus) -> String {
+    pub(crate) fn send_status(&self, msg: &str, status: SendStatus) -> String {
         let text = ReplicationText(self.locale);
         match status {
             SendStatus::InSyncReplicasNotEnough => text.too_few_replicas().to_owned(),
-            _ => text.not_replicated_status(status.name()),
+            _ => text.not_replicated_status(msg, status.name()),
         }
     }
 

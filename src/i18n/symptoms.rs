@@ -265,6 +265,13 @@ impl Speaker<'_> {
             ),
             Cause::DiskLost { broker, on_restart } => self.disk_lost(broker, on_restart),
             Cause::TooFewReplicas => replication.too_few_replicas().to_owned(),
+            Cause::TimedOutAtSyncMaster { msg } => replication.timed_out_at_master(&self.msg(msg)),
+            Cause::NotReplicated { msg, status } => {
+                replication.not_replicated_status(&self.msg(msg), status.name())
+            }
+            Cause::StoredDespiteFailure { msg, at_ms } => {
+                replication.stored_despite_failure(&self.msg(msg), &clock(at_ms))
+            }
             Cause::CommittedTwice => text.committed_twice().to_owned(),
             Cause::DelayLevelsChanged => text.delay_levels_changed().to_owned(),
             Cause::InjectedFault => text.injected_fault().to_owned(),

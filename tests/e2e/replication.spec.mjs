@@ -25,7 +25,7 @@ test('the workbench names a slave, and Setup lets it act as master', async ({ pa
   await expect(page.locator('.broker-name').first()).toContainText('slave of broker · serves pulls');
   await page.locator('.header').getByRole('button', { name: 'Setup', exact: true }).click();
   const setup = page.getByTestId('setup');
-  await setup.getByText('Broker and run settings').click();
+  await setup.getByRole('group', { name: 'Broker and run settings' }).getByText('More', { exact: true }).click();
   await expect(setup.getByLabel('Slaves per broker', { exact: true })).toHaveValue('1');
   await setup.getByLabel('Slave acts as master', { exact: true }).selectOption('true');
   const { run } = await state(page);

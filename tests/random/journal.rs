@@ -6,7 +6,7 @@ use lockstep_sim::protocol::command::{
     Attempts, Command, FromWhere, GroupSetting, HandlerRule, Label, MessageSpec, ResetTarget,
     Selector, SendMode, Subscription, TransactionScript,
 };
-use lockstep_sim::protocol::fact::{Decision, StopKind};
+use lockstep_sim::protocol::fact::{BrokerStop, Decision, StopKind};
 use lockstep_sim::protocol::pop::{Backoff, GrpcKind, PopCommand, PopSetting, SimpleMode};
 use lockstep_sim::protocol::property::{Property, PropertyKind};
 use lockstep_sim::rules::message_type::TopicType;
@@ -229,6 +229,11 @@ fn happen(plan: &Plan, at_ms: Ms, fault: &Fault) -> Vec<(Ms, Command)> {
         Fault::Broker(_, how, ms) if plan.replication.is_some() && at_ms % 3 == 0 => vec![
             (at_ms, Command::StopBroker { broker: Some(own("s1")), how: *how }),
             (at_ms + ms, Command::StartBroker { broker: Some(own("s1")) }),
+        ],
+        // Every other power loss destroys the disk, unless the run tests `SYNC_FLUSH`.
+        Fault::Broker(b, BrokerStop::PowerLoss, ms) if !plan.sync_flush && at_ms % 2 == 0 => vec![
+            (at_ms, Property::DiskLost { broker: broker(b) }.command()),
+            (at_ms + ms, Command::StartBroker { broker: other(b) }),
         ],
         Fault::Broker(b, how, ms) => vec![
             (at_ms, Command::StopBroker { broker: other(b), how: *how }),

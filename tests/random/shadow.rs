@@ -40,10 +40,10 @@ pub struct Shadow {
     pub queues: BTreeMap<MessageQueue, Vec<MsgId>>,
     pub dead: BTreeSet<(GroupId, MsgId)>,
     pub stored: BTreeSet<MsgId>,
-    /// Queues that lost their tail in a power failure. Offsets are reused there and running
+    /// Queues that lost their tail with the power or the disk. Offsets are reused there and running
     /// consumers are ahead of the broker, so nothing is guaranteed.
     pub shaken: BTreeSet<MessageQueue>,
-    /// Messages that lost a copy in a power failure or to retention.
+    /// Messages that lost a copy with the power or the disk, or to retention.
     pub lost: BTreeSet<MsgId>,
     /// Out-of-order starts by a consumer whose delivery was superseded.
     pub stale_starts: u32,

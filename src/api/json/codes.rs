@@ -46,8 +46,11 @@ pub fn codes_reference() -> String {
     table("Causes", "findings[].code", &mut cause_titles(Locale::En));
     let delays = [("delivered-early", SymptomKind::Early), ("delivered-late", SymptomKind::Late)]
         .map(|(code, kind)| (code, kind.meaning()));
-    let headings =
-        HEADINGS.into_iter().map(|symptom| (symptom_code(symptom), speaker.symptom(symptom)));
+    let meaning = |symptom| match symptom {
+        Symptom::Refused => "A send is rejected, fails or does not return `SEND_OK`",
+        _ => speaker.symptom(symptom),
+    };
+    let headings = HEADINGS.into_iter().map(|symptom| (symptom_code(symptom), meaning(symptom)));
     table("Categories of findings", "findings[].symptom", &mut headings.chain(delays));
     table(
         "Remedies",

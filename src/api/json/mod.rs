@@ -97,6 +97,9 @@ pub fn json(record: &FactRecord, session: &Session, program: &Program) -> Value 
         Some(Detail::SendStatus(status)) => {
             fields.set("send_status", status.name());
         }
+        Some(Detail::AwaitedSlaves) => {
+            fields.set("awaited_slaves", true);
+        }
         Some(Detail::DiskLost(_)) => {
             fields.set("disk_lost", true);
         }

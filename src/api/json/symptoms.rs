@@ -33,6 +33,9 @@ pub(crate) fn heading_code(issue: &Issue) -> &'static str {
     match issue.cause {
         Cause::CommittedAfterRollback { .. } => return "redelivered",
         Cause::ResetLeftRetries { .. } => return "offset-reset-lost",
+        Cause::StoredDespiteFailure { .. }
+        | Cause::TimedOutAtSyncMaster { .. }
+        | Cause::NotReplicated { .. } => return "send-rejected",
         _ => {}
     }
     match issue.symptoms.first().map(|one| one.kind) {

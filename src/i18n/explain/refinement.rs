@@ -103,7 +103,7 @@ impl Speaker<'_> {
                 replication.stored_despite_failure(msg, &clock(at_ms))
             }
             Refinement::AwaitsSlaves => replication.awaits_slaves().to_owned(),
-            Refinement::SendStatus { status, .. } => self.send_status(status),
+            Refinement::SendStatus { status, .. } => self.send_status(msg, status),
             Refinement::DiskLost { broker, on_restart, .. } => self.disk_lost(broker, on_restart),
             Refinement::NoFailover { slave, obstacle, .. } => {
                 self.failover_obstacle(slave, obstacle)

@@ -265,7 +265,7 @@ impl Speaker<'_> {
             remedy.change.as_ref().map(|change| self.change_of(change, session.journal(), quoted));
         lines.extend(
             source
-                .filter(|source| source.chars().count() <= 240)
+                .filter(|source| quoted_length(source) <= MAX_QUOTED)
                 .map(|source| page.labelled(self.locale.pick("Scenario", "场景"), &source)),
         );
         [own.setting].into_iter().chain(lines.into_iter().map(|line| format!("  {line}"))).collect()
@@ -335,4 +335,12 @@ impl Speaker<'_> {
         }
         lines
     }
+}
+
+/// The longest change to a scenario that a remedy shows, in characters of its statements.
+const MAX_QUOTED: usize = 200;
+
+/// Returns the length of the statements that a sentence quotes, which is the same in each language.
+fn quoted_length(sentence: &str) -> usize {
+    sentence.split('`').skip(1).step_by(2).map(|statement| statement.chars().count()).sum()
 }

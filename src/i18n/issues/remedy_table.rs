@@ -130,6 +130,9 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
         Kind::Resend => (
             ("Catch the failure and send the message again before the next one of its message group.", "捕获发送失败，并在发送同一消息组的下一条消息之前重发。"),
             ("A send that timed out may have been stored, so consumers must be idempotent.", "超时的请求可能已经写入，因此消费端必须幂等。")),
+        Kind::CheckSendStatus => (
+            ("Check `SendResult.getSendStatus()`, and raise an alert for any status but `SEND_OK`: the message has fewer copies than required.", "检查 `SendResult.getSendStatus()`，对 `SEND_OK` 以外的状态发出告警：此时消息的副本数少于要求。"),
+            ("The message is delivered. Sending it again stores a second copy.", "该消息会被投递，再次发送会写入第二份。")),
         Kind::PinnedQueues => (
             ("Fix the queue list of {topic} with `orderTopicConf`, and set `orderMessageEnable=true` on every name server. Use your own name servers and broker names.", "用 `orderTopicConf` 固定 {topic} 的队列列表，并在每个 NameServer 上设置 `orderMessageEnable=true`。请替换为实际的 NameServer 地址和 Broker 名称。"),
             ("Sends to a broker that is down fail until it returns.", "Broker 停机期间，发往它的消息都会失败。")),

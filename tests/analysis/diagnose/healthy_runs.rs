@@ -73,6 +73,7 @@ const UNHEALTHY: &[(&str, &[&str])] = &[
     ("10-5-active-consumer-stops", &["shutdown-did-not-wait"]),
     ("11-1-master-dies", &["no-failover"]),
     ("11-2-old-offsets", &["master-has-old-offsets"]),
+    ("11-3-failed-but-delivered", &["send-timed-out-at-sync-master"]),
     ("11-4-power-loss", &["Lost"]),
     ("11-5-late-commit", &["CommittedLate"]),
     ("core-01-why-order-matters", &["ConcurrentListener"]),

@@ -87,3 +87,59 @@ fn refused_send_names_the_missing_replicas() {
     let text = failover("in-sync-replicas") + "set enableSlaveActingMaster true\n";
     assert!(has(&text, "too-few-replicas") && !has(&text, "sends-failed"));
 }
+
+#[test]
+fn send_that_timed_out_at_a_sync_master_is_reported_although_it_was_delivered() {
+    let text = scenario("www/lessons/11-3-failed-but-delivered.scn");
+    let found = issue(&text, "send-timed-out-at-sync-master");
+    let kinds: Vec<_> = found.remedies.iter().map(|remedy| remedy.kind.code()).collect();
+    assert_eq!(kinds, ["resend"]);
+    assert!(!has(&text, "stored-despite-failure"));
+}
+
+#[test]
+fn send_whose_response_was_lost_is_not_blamed_on_replication() {
+    let text = "topic t 1 queue
+group g reads t orderly
+producer p selects by hash
+consumer c1 in g
+at 1s lose next send-answer
+at 2s p sends A1
+run until 20s
+";
+    let codes: Vec<_> = issues(text).iter().map(Issue::code).collect();
+    assert_eq!(codes, ["stored-despite-failure"]);
+}
+
+#[test]
+fn status_other_than_send_ok_is_reported() {
+    assert!(has(&failover("in-sync-replicas"), "send-not-replicated"));
+    let text = failover("slave-dies");
+    assert!(!has(&text, "send-not-replicated"));
+    assert!(has(&text.replace(" 5.3\n", " 4.9\n"), "send-not-replicated"));
+}
+
+#[test]
+fn stall_is_reported_although_its_consumer_was_replaced() {
+    let text = "add slave s1 of broker
+topic t 1 queue
+group g reads t orderly, handles in 10s
+producer p selects by hash
+consumer c1 in g
+at 2s p sends A1..A8
+at 5s broker crashes
+at 100s c1 stops
+at 101s broker starts
+at 110s c2 joins g
+run until 240s
+";
+    let stall = issue(text, "no-failover").symptoms[0].clone();
+    assert_eq!(stall.at_ms + stall.duration_ms.expect("a stall has a duration"), 100_000);
+}
+
+#[test]
+fn ending_an_incident_changes_no_constant() {
+    let waiting = issue(&failover("two-lock-holders"), "message-still-waiting");
+    let remedies = format!("{:?}", waiting.remedies);
+    assert!(!remedies.contains("SetConstant"), "{remedies}");
+}

@@ -3,6 +3,7 @@
 use std::mem::{discriminant, Discriminant};
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, Ms, MsgId, Party, ProducerId, TopicId};
+use lockstep_sim::protocol::detail::SendStatus;
 use lockstep_sim::protocol::fact::SendFailure;
 use lockstep_sim::world::World;
 
@@ -46,6 +47,8 @@ pub enum Cause {
     ProgressNotReported { client: ClientId, by: Option<Held> },
     /// A producer committed a transaction that the answer to a check had rolled back.
     CommittedAfterRollback { msg: MsgId },
+    /// The producer reported a failure at `at_ms`, but a broker stored `msg`.
+    StoredDespiteFailure { msg: MsgId, at_ms: Ms },
     /// No valid acknowledgement reached the broker within the invisible time.
     AckMissed { client: ClientId },
 
@@ -123,6 +126,10 @@ pub enum Cause {
     DiskLost { broker: BrokerId, on_restart: bool },
     /// A master refused sends because fewer than `inSyncReplicas` replicas were alive.
     TooFewReplicas,
+    /// The send of `msg` timed out while the master, which had stored it, waited for slaves.
+    TimedOutAtSyncMaster { msg: MsgId },
+    /// The send of `msg` returned `status`: the master stored it, but too few slaves confirmed it.
+    NotReplicated { msg: MsgId, status: SendStatus },
 
     /// No rule applies, but the status of `msg` at `at_ms` describes the obstacle.
     Status { msg: MsgId, at_ms: Ms, reason: Reason },
@@ -187,6 +194,9 @@ impl Cause {
             Self::LocksNotShared { .. } => "locks-not-shared",
             Self::DiskLost { .. } => "disk-lost",
             Self::TooFewReplicas => "too-few-replicas",
+            Self::TimedOutAtSyncMaster { .. } => "send-timed-out-at-sync-master",
+            Self::NotReplicated { .. } => "send-not-replicated",
+            Self::StoredDespiteFailure { .. } => "stored-despite-failure",
             Self::Status { .. } => "message-status",
             Self::InjectedFault => "injected-fault",
             Self::Unknown => "unknown",

@@ -111,6 +111,7 @@ kinds! {
     OneSender "one-sender" "Send a message group in order from one thread.",
     SingleMessageSends "single-message-sends" "Send one message per request.",
     Resend "resend" "Send a failed message again before the next one.",
+    CheckSendStatus "check-send-status" "Check the status of each `SendResult`.",
     PinnedQueues "pinned-queues" "Fix the queue list with `orderTopicConf`.",
     UnpinnedQueues "unpinned-queues" "Remove the topic's `orderTopicConf`.",
     DrainBeforeResize "drain-before-resize" "Drain a topic before changing its queue count.",

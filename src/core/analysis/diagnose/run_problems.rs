@@ -1,7 +1,10 @@
 //! Problems that no symptom of a message shows: rejected statements, ineffective resets, rejected
-//! long polls, early acks and transactions that were decided both ways.
+//! long polls, early acks, unconfirmed sends and transactions that were decided both ways.
+
+use std::collections::BTreeSet;
 
 use lockstep_sim::protocol::command::Refusal;
+use lockstep_sim::protocol::detail::Detail;
 use lockstep_sim::protocol::fact::{Decision, Fact, ResetHow};
 use lockstep_sim::protocol::pop::PopFact;
 
@@ -29,8 +32,12 @@ pub(super) fn find(measurement: &Measurement<'_>) -> Vec<Attribution> {
             early_ack(observer, &history).into_iter().chain(retry_after_reset(observer, &history)),
         );
     }
+    let listed = measurement.occurrences.iter().filter(|one| !one.is_minor);
+    let with_symptoms: BTreeSet<_> = listed.map(|one| one.msg).collect();
     for msg in measurement.scan.unusual_sends.iter().copied() {
         let history = observer.history(msg, None);
+        found
+            .extend(unconfirmed_send(observer, &history).filter(|_| !with_symptoms.contains(&msg)));
         let rollback = history.find(|fact| {
             matches!(fact, Fact::TransactionEnded { decision: Decision::Rollback, .. })
         });
@@ -41,6 +48,23 @@ pub(super) fn find(measurement: &Measurement<'_>) -> Vec<Attribution> {
         }));
     }
     found
+}
+
+/// A broker stored the message, but the producer got an error or a status other than `SEND_OK`.
+fn unconfirmed_send(observer: &Observer<'_>, history: &History) -> Option<Attribution> {
+    let (run, msg) = (&observer.run, history.msg);
+    let is_result =
+        |fact: &Fact| matches!(fact, Fact::SendFailed { .. } | Fact::SendCompleted { .. });
+    let (stored, result) = (history.accepted()?, history.all(is_result).next_back()?);
+    let cause = match (observer.fact(result), run.world.detail(run.facts[result as usize].event)) {
+        (Fact::SendCompleted { .. }, Some(Detail::SendStatus(status))) => {
+            Cause::NotReplicated { msg, status }
+        }
+        (Fact::SendCompleted { .. }, _) => return None,
+        (_, Some(Detail::AwaitedSlaves)) => Cause::TimedOutAtSyncMaster { msg },
+        _ => Cause::StoredDespiteFailure { msg, at_ms: observer.at_ms(result) },
+    };
+    Some(Attribution::of(cause, [stored, result]))
 }
 
 /// Returns one problem for each reason for which statements were rejected.

@@ -35,10 +35,12 @@ impl Stall {
 struct Activity {
     running: usize,
     since_ms: Option<Ms>,
+    /// The earlier periods of activity, each with the fact that ended it.
+    ended: Vec<(Ms, Ms, u32)>,
 }
 
 impl Activity {
-    fn observe(&mut self, fact: &Fact, at_ms: Ms) {
+    fn observe(&mut self, fact: &Fact, (index, at_ms): (u32, Ms)) {
         match *fact {
             Fact::ConsumerStarted { .. } => {
                 self.running += 1;
@@ -46,7 +48,8 @@ impl Activity {
             }
             Fact::ConsumerStopped { how, .. } if how != StopKind::Hang => {
                 self.running = self.running.saturating_sub(1);
-                self.since_ms.take_if(|_| how == StopKind::Clean && self.running == 0);
+                let ended = self.since_ms.take_if(|_| how == StopKind::Clean && self.running == 0);
+                self.ended.extend(ended.map(|since_ms| (since_ms, at_ms, index)));
             }
             _ => {}
         }
@@ -58,7 +61,7 @@ pub(super) fn active_since(observer: &Observer<'_>, group: GroupId, until: u32) 
     let mut activity = Activity::default();
     for (index, fact) in observer.incidents(0, until) {
         if observer.group_in(&fact) == Some(group) {
-            activity.observe(&fact, observer.at_ms(index));
+            activity.observe(&fact, (index, observer.at_ms(index)));
         }
     }
     activity.since_ms
@@ -120,12 +123,18 @@ struct Group {
 }
 
 impl Group {
-    fn record(&mut self, stall: Stall) {
-        let Some(active_ms) = self.activity.since_ms else { return };
-        let stall = Stall { from_ms: stall.from_ms.max(active_ms), ..stall };
-        self.longest_ms = self.longest_ms.max(stall.until_ms - stall.from_ms);
-        if stall.until_ms - stall.from_ms >= MIN_STALL_MS {
-            self.stalls.push(stall);
+    /// Records the parts of an idle period in which the group was expected to consume.
+    fn record(&mut self, idle: Stall) {
+        let Activity { since_ms, ended, .. } = &self.activity;
+        let earlier = ended[ended.partition_point(|period| period.1 <= idle.from_ms)..].iter();
+        let earlier = earlier.map(|(from_ms, until_ms, stop)| (*from_ms, *until_ms, Some(*stop)));
+        let current = since_ms.map(|from_ms| (from_ms, idle.until_ms, idle.end));
+        for (from_ms, until_ms, end) in earlier.chain(current) {
+            let from_ms = from_ms.max(idle.from_ms);
+            self.longest_ms = self.longest_ms.max(until_ms - from_ms);
+            if until_ms - from_ms >= MIN_STALL_MS {
+                self.stalls.push(Stall { from_ms, until_ms, end, ..idle });
+            }
         }
     }
 
@@ -145,7 +154,7 @@ impl Group {
 
     fn observe(&mut self, observer: &Observer<'_>, group: GroupId, index: u32, fact: Fact) {
         let at_ms = observer.at_ms(index);
-        self.activity.observe(&fact, at_ms);
+        self.activity.observe(&fact, (index, at_ms));
         let mut with_lane =
             |queue, change: &dyn Fn(&mut Lane)| self.lanes.get_mut(&queue).map_or((), change);
         match fact {
@@ -222,8 +231,10 @@ pub(super) fn stalls(observer: &Observer<'_>) -> (Vec<Stall>, Vec<Ms>) {
     let ids = || (0..world.shared.names.groups.len() as u16).map(GroupId);
     let members = |group| world.clients.iter().filter(move |process| process.group() == group);
     // A consumer group that never has a consumer is stalled from the start.
-    let activity =
-        |group| Activity { running: 0, since_ms: members(group).next().is_none().then_some(0) };
+    let activity = |group| Activity {
+        since_ms: members(group).next().is_none().then_some(0),
+        ..Activity::default()
+    };
     let mut groups: Vec<Group> =
         ids().map(|group| Group { activity: activity(group), ..Group::default() }).collect();
     // A scripted `SimpleConsumer` receives only when the scenario says so.

@@ -27,7 +27,7 @@ pub(crate) struct Work {
 pub(crate) struct Scan {
     /// By message: the fact and queue of its first storing in its own topic.
     stored: Vec<Option<(u32, MessageQueue)>>,
-    /// Messages that were delayed, sent in a transaction or not sent successfully.
+    /// Messages that were delayed, sent in a transaction or not confirmed with `SEND_OK`.
     pub unusual_sends: BTreeSet<MsgId>,
     /// Messages whose delivery to a consumer group was not one prompt, successful call.
     pub irregular: BTreeSet<(MsgId, GroupId)>,
@@ -96,6 +96,10 @@ impl Scan {
                 }
             }
             Fact::SendFailed { msg, .. } => drop(self.unusual_sends.insert(msg)),
+            Fact::SendCompleted { msg, .. } => {
+                let (world, event) = (observer.run.world, observer.run.facts[index as usize].event);
+                self.unusual_sends.extend(world.detail(event).map(|_| msg));
+            }
             Fact::MessageStored { msg, queue, .. }
                 if observer.run.world.shared.message(msg).topic == queue.topic =>
             {

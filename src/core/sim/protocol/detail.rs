@@ -11,6 +11,8 @@ pub enum Detail {
     AtSlave(BrokerId),
     /// The send ended with this status instead of `SEND_OK`.
     SendStatus(SendStatus),
+    /// The send timed out while its master was still waiting for slaves.
+    AwaitedSlaves,
     /// The stop or the loss of messages is due to the loss of this broker's disk.
     DiskLost(BrokerId),
 }

@@ -181,6 +181,10 @@ impl Scope<'_> {
             | Cause::MasterHasOldOffsets { master, .. } => vec![self.acting_master(master)],
             Cause::NoFailover { obstacle: FailoverObstacle::NoQuorum, .. }
             | Cause::LocksNotShared { .. } => vec![self.strict_locks()],
+            Cause::StoredDespiteFailure { .. } | Cause::TimedOutAtSyncMaster { .. } => {
+                vec![Kind::Resend.as_advice()]
+            }
+            Cause::NotReplicated { .. } => vec![Kind::CheckSendStatus.as_advice()],
             Cause::NoAttempts { .. } => vec![self.retry_limit(DEFAULT_RETRIES)],
             Cause::RetriesExhausted { msg, attempts, .. } => self.for_dead_letter(msg, attempts),
             Cause::RetriesBlockQueue { .. } => vec![self.retry_limit(1)],

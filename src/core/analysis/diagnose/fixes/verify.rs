@@ -291,12 +291,13 @@ impl<'a> Verifier<'a> {
         let explanation = ongoing
             .and_then(|one| why(scope.run, About::Message { msg: one.msg, group: one.group }));
         let Some(mut explanation) = explanation else { return Vec::new() };
-        // No operator can make a listener succeed.
+        // No operator can make a listener succeed, and a running process keeps its constants.
         let is_action = |command: &Command| {
             !matches!(
                 command,
                 Command::Handle(_)
                     | Command::OwnKey { .. }
+                    | Command::SetConstant { .. }
                     | Command::SetGroup { setting: GroupSetting::MaxReconsumeTimes(_), .. }
             )
         };

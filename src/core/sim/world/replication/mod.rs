@@ -171,6 +171,9 @@ impl World {
     pub(super) fn detail_of(&mut self, event: &Event) -> Option<Detail> {
         let request = match *event {
             Event::Arrival { to, packet: Packet::Sent { token, .. }, .. } => (to, token),
+            Event::TimedOut { party, token, .. } if self.holds_send(party, token) => {
+                return Some(Detail::AwaitedSlaves);
+            }
             Event::TimedOut { party, token, .. } => (party, token),
             Event::Arrival { from: Party::Broker(id), .. }
             | Event::Arrival { to: Party::Broker(id), .. } => {

@@ -32,6 +32,11 @@ impl World {
         self.replication.held.iter().any(|send| send.msg == Some(msg))
     }
 
+    /// Whether the response to a request waits for slaves.
+    pub(super) fn holds_send(&self, sender: Party, token: u32) -> bool {
+        self.replication.held.iter().any(|send| (send.sender, send.rpc.token) == (sender, token))
+    }
+
     pub(super) fn on_replicated_send(
         &mut self,
         master: BrokerId,
