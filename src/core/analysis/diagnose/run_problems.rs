@@ -36,8 +36,9 @@ pub(super) fn find(measurement: &Measurement<'_>) -> Vec<Attribution> {
     let with_symptoms: BTreeSet<_> = listed.map(|one| one.msg).collect();
     for msg in measurement.scan.unusual_sends.iter().copied() {
         let history = observer.history(msg, None);
-        found
-            .extend(unconfirmed_send(observer, &history).filter(|_| !with_symptoms.contains(&msg)));
+        if !with_symptoms.contains(&msg) {
+            found.extend(unconfirmed_send(observer, &history));
+        }
         let rollback = history.find(|fact| {
             matches!(fact, Fact::TransactionEnded { decision: Decision::Rollback, .. })
         });
@@ -52,11 +53,11 @@ pub(super) fn find(measurement: &Measurement<'_>) -> Vec<Attribution> {
 
 /// A broker stored the message, but the producer got an error or a status other than `SEND_OK`.
 fn unconfirmed_send(observer: &Observer<'_>, history: &History) -> Option<Attribution> {
-    let (run, msg) = (&observer.run, history.msg);
+    let msg = history.msg;
     let is_result =
         |fact: &Fact| matches!(fact, Fact::SendFailed { .. } | Fact::SendCompleted { .. });
     let (stored, result) = (history.accepted()?, history.all(is_result).next_back()?);
-    let cause = match (observer.fact(result), run.world.detail(run.facts[result as usize].event)) {
+    let cause = match (observer.fact(result), observer.run.detail(result)) {
         (Fact::SendCompleted { .. }, Some(Detail::SendStatus(status))) => {
             Cause::NotReplicated { msg, status }
         }

@@ -29,14 +29,23 @@ impl Stall {
     }
 }
 
+/// A period in which a consumer group was expected to consume.
+#[derive(Clone, Copy)]
+struct Period {
+    from_ms: Ms,
+    until_ms: Ms,
+    /// The fact that ended the period; `None` if it is ongoing.
+    end: Option<u32>,
+}
+
 /// Whether a consumer group is expected to consume. It is not before its first consumer starts or
 /// after all have shut down gracefully.
 #[derive(Default)]
 struct Activity {
     running: usize,
     since_ms: Option<Ms>,
-    /// The earlier periods of activity, each with the fact that ended it.
-    ended: Vec<(Ms, Ms, u32)>,
+    /// The earlier periods of activity, oldest first.
+    ended: Vec<Period>,
 }
 
 impl Activity {
@@ -49,7 +58,8 @@ impl Activity {
             Fact::ConsumerStopped { how, .. } if how != StopKind::Hang => {
                 self.running = self.running.saturating_sub(1);
                 let ended = self.since_ms.take_if(|_| how == StopKind::Clean && self.running == 0);
-                self.ended.extend(ended.map(|since_ms| (since_ms, at_ms, index)));
+                let period = |from_ms| Period { from_ms, until_ms: at_ms, end: Some(index) };
+                self.ended.extend(ended.map(period));
             }
             _ => {}
         }
@@ -126,10 +136,10 @@ impl Group {
     /// Records the parts of an idle period in which the group was expected to consume.
     fn record(&mut self, idle: Stall) {
         let Activity { since_ms, ended, .. } = &self.activity;
-        let earlier = ended[ended.partition_point(|period| period.1 <= idle.from_ms)..].iter();
-        let earlier = earlier.map(|(from_ms, until_ms, stop)| (*from_ms, *until_ms, Some(*stop)));
-        let current = since_ms.map(|from_ms| (from_ms, idle.until_ms, idle.end));
-        for (from_ms, until_ms, end) in earlier.chain(current) {
+        let earlier = &ended[ended.partition_point(|period| period.until_ms <= idle.from_ms)..];
+        let current =
+            since_ms.map(|from_ms| Period { from_ms, until_ms: idle.until_ms, end: idle.end });
+        for Period { from_ms, until_ms, end } in earlier.iter().copied().chain(current) {
             let from_ms = from_ms.max(idle.from_ms);
             self.longest_ms = self.longest_ms.max(until_ms - from_ms);
             if until_ms - from_ms >= MIN_STALL_MS {

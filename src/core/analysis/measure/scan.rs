@@ -97,8 +97,7 @@ impl Scan {
             }
             Fact::SendFailed { msg, .. } => drop(self.unusual_sends.insert(msg)),
             Fact::SendCompleted { msg, .. } => {
-                let (world, event) = (observer.run.world, observer.run.facts[index as usize].event);
-                self.unusual_sends.extend(world.detail(event).map(|_| msg));
+                self.unusual_sends.extend(observer.run.detail(index).map(|_| msg));
             }
             Fact::MessageStored { msg, queue, .. }
                 if observer.run.world.shared.message(msg).topic == queue.topic =>

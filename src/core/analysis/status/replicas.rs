@@ -43,7 +43,7 @@ pub(crate) fn consumer_offset(world: &World, group: GroupId, queue: MessageQueue
 
 /// Returns the replica that took part in the event of a fact about a master's queues.
 pub(crate) fn involved_in(run: &Run<'_>, fact: u32, master: BrokerId) -> BrokerId {
-    match run.world.detail(run.facts[fact as usize].event) {
+    match run.detail(fact) {
         Some(Detail::AtSlave(slave)) => slave,
         _ => master,
     }

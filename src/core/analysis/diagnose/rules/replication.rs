@@ -79,8 +79,7 @@ pub(super) fn too_few_replicas(case: &Case<'_>) -> Option<Attribution> {
     let Detail::Refused(_) = case.one.detail else { return None };
     let (run, failed) = (&case.observer.run, *case.one.evidence.first()?);
     let refusal = detail::Detail::SendStatus(SendStatus::InSyncReplicasNotEnough);
-    (run.world.detail(run.facts[failed as usize].event) == Some(refusal))
-        .then(|| Attribution::of(Cause::TooFewReplicas, [failed]))
+    (run.detail(failed) == Some(refusal)).then(|| Attribution::of(Cause::TooFewReplicas, [failed]))
 }
 
 /// Returns the cause if a slave ran throughout an outage that began at fact `stop`, and its settings
