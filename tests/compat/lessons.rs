@@ -19,7 +19,7 @@ fn released() -> impl Iterator<Item = [&'static str; 5]> {
     })
 }
 
-fn in_checkout(path: &str) -> PathBuf {
+pub(crate) fn in_checkout(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
 }
 
@@ -28,7 +28,7 @@ fn source(id: &str) -> String {
         .unwrap_or_else(|error| panic!("lesson {id}: {error}"))
 }
 
-fn lesson(id: &str) -> Program {
+pub(crate) fn lesson(id: &str) -> Program {
     load(&source(id)).unwrap_or_else(|errors| panic!("lesson {id} does not load: {errors:?}"))
 }
 
@@ -38,14 +38,16 @@ fn question(ask: &Ask) -> String {
     format!("{}:{}", ask.at_ms, options.collect::<String>())
 }
 
+/// Adds a line to a list in the checkout, unless it is there.
+pub(crate) fn append(file: &str, line: &str) {
+    let text = fs::read_to_string(in_checkout(file)).expect("the list exists");
+    if !text.lines().any(|known| known == line) {
+        fs::write(in_checkout(file), format!("{text}{line}\n")).expect("the list is writable");
+    }
+}
+
 /// Adds the current lessons to the lists of released ones.
 fn freeze() {
-    let append = |file: &str, line: String| {
-        let text = fs::read_to_string(in_checkout(file)).expect("the list exists");
-        if !text.lines().any(|known| known == line) {
-            fs::write(in_checkout(file), format!("{text}{line}\n")).expect("the list is writable");
-        }
-    };
     for (id, title) in LESSONS.iter().map(|lesson| (lesson.id, lesson.title.0)) {
         let Program { beats, asks, goals, .. } = lesson(id);
         let columns: [Vec<String>; 3] = [
@@ -55,9 +57,9 @@ fn freeze() {
         ];
         let columns = columns.map(|column| column.join(" ")).join("|");
         let hash = StableHasher::of(&source(id));
-        append("tests/compat/lessons.txt", format!("{id}|{columns}|{title}"));
-        append("src/state/lesson/released.txt", format!("{id} {hash:016x}"));
-        append("src/state/lesson/released_titles.txt", format!("{id} {title}"));
+        append("tests/compat/lessons.txt", &format!("{id}|{columns}|{title}"));
+        append("src/state/lesson/released.txt", &format!("{id} {hash:016x}"));
+        append("src/state/lesson/released_titles.txt", &format!("{id} {title}"));
     }
 }
 
