@@ -12,6 +12,7 @@ const PADDING = `# ${'-'.repeat(200)}\n`.repeat(170);
 test.use({ viewport: { width: 1440, height: 900 } });
 
 const chosenOption = (page) => page.locator('.option[aria-pressed=true]');
+const bookmarks = (page) => page.locator('.tl-bookmark').evaluateAll((marks) => marks.map((mark) => mark.dataset.at));
 
 const restore = (page, tab) =>
   restoreTab(page, local, { ...tab, historyState: tab.historyState?.replace('{padding}', encodeURIComponent(PADDING)) ?? null });
@@ -38,8 +39,7 @@ test('settings, layout, bookmarks and progress are restored', async ({ page }) =
   await expect(root).toHaveCSS('--panel-chosen', `${local['lockstep.panel']}px`);
   await expect(root).toHaveCSS('--timeline-chosen', `${local['lockstep.timeline']}px`);
   await expect(page.locator('.tl-rows-select select')).toHaveJSProperty('selectedIndex', 2);
-  const bookmarks = () => page.locator('.tl-bookmark').evaluateAll((marks) => marks.map((mark) => mark.dataset.at));
-  await expect.poll(bookmarks).toEqual(['3000', '5800']);
+  await expect.poll(() => bookmarks(page)).toEqual(['3000', '5800']);
   await page.locator('.scenario-button').click();
   await expect(page.locator('[data-lesson="05-2-max-reconsume"] .picker-mark')).toHaveClass(/is-done/);
   await expect(page.locator('[data-lesson="04-2-clean-stop"] .picker-mark')).toHaveClass(/is-begun/);
@@ -90,6 +90,18 @@ test('the draft that was being edited in commit b5a7f928 reopens in the editor',
   const later = recorded('b5a7f928/storage');
   await restoreTab(page, {}, later.tabs.openDraft);
   await expect(page.getByTestId('editor')).toHaveValue(`# Draft of ${POISON}\n`);
+});
+
+test("the recent scenarios and a custom scenario's bookmarks of commit c08e6805 are restored", async ({ page }) => {
+  const { ownText } = recorded('c08e6805/storage').tabs;
+  await restoreTab(page, ownText.local, ownText);
+  await expect.poll(() => bookmarks(page)).toEqual(['1500']);
+  await page.locator('#tab-scenario').click();
+  await page.getByRole('button', { name: 'Recent', exact: true }).click();
+  const entries = page.getByRole('dialog', { name: 'Recent scenarios' }).getByRole('listitem');
+  await expect(entries).toHaveText([/^Third\s*Draft/, /^Second\s*Discarded/, /^First\s*Run/]);
+  await entries.first().getByRole('button').first().click();
+  await expect(page.getByTestId('editor')).toHaveValue('title Third\n');
 });
 
 // A draft's key is the hash of the lesson's released text, so every lesson has to be checked.

@@ -1,10 +1,14 @@
-// Iframes and <lockstep-player> elements written for commit b5a7f928 show the same run.
+// Iframes and <lockstep-player> elements written for the released versions show the same run.
 import { baseURL } from './browser.mjs';
 import { recorded } from './compat/recordings.mjs';
+import { playTwoSeconds } from './embed-clock.mjs';
 import { expect, test } from './page.mjs';
 import { serve } from './serve.mjs';
 
 test.use({ viewport: { width: 1200, height: 600 }, welcomed: false, pacing: null });
+
+/** A part that only this view's diagram has. */
+const DIAGRAMS = { focus: '.scene', workbench: '.lane-frame' };
 
 /** Opens a page on another origin that contains `html`, and passes its frame to `check`. */
 async function inHost(page, html, check) {
@@ -30,6 +34,23 @@ for (const [index, { html, run, lang, theme, runs, title }] of recorded('b5a7f92
       expect(await page.locator('iframe').getAttribute('title')).toBe(title);
     }));
 }
+
+test.describe('options of commit c08e6805', () => {
+  test.use({ chosenScreen: null });
+
+  for (const { name, html, run, view, playedMs } of recorded('c08e6805/embeds')) {
+    test(`${name} keeps its run, view and speed`, async ({ page }) => {
+      await page.clock.install();
+      await inHost(page, html.replace('{site}', baseURL), async (frame) => {
+        for (const [key, value] of Object.entries(run)) await expect(frame.locator('body')).toHaveAttribute(`data-${key}`, String(value));
+        await expect(frame.locator(DIAGRAMS[view]).first()).toBeVisible();
+        const played = await playTwoSeconds(page, frame);
+        expect(played).toBeGreaterThan(playedMs.min);
+        expect(played).toBeLessThan(playedMs.max ?? Infinity);
+      });
+    });
+  }
+});
 
 test('a player with autoplay starts by itself', ({ page }) =>
   inHost(page, '<lockstep-player lesson="05-1-poison-message" autoplay></lockstep-player>', (frame) =>

@@ -2,6 +2,7 @@
 // that of docs/embedding.md.
 import AxeBuilder from '@axe-core/playwright';
 import { baseURL } from './browser.mjs';
+import { playTwoSeconds } from './embed-clock.mjs';
 import { expect, openText, state, test as base, until } from './page.mjs';
 import { serve } from './serve.mjs';
 import { snippets } from './snippets.mjs';
@@ -156,20 +157,6 @@ test('a host of the same origin reads the playback state as documented', async (
 test.describe('speed', () => {
   // Nothing happens after the first message, so guided pacing skips ahead.
   const IDLE = `${SOURCE}at 10m p sends A2\n`;
-
-  /** Plays for two seconds of the page's mocked clock and returns the simulation time that passed. */
-  async function playTwoSeconds(page, frame) {
-    await expect(frame.locator('body')).toHaveAttribute('data-hash', /./, { timeout: 40_000 });
-    await page.clock.pauseAt(await page.evaluate(() => Date.now() + 600_000));
-    const before = await timeOf(frame);
-    await button(frame, 'Play').dispatchEvent('click');
-    await page.clock.runFor(2_000);
-    await button(frame, 'Pause').dispatchEvent('click');
-    await page.clock.resume();
-    await shows(frame, 'playing', false);
-    await expect(frame.locator('body')).toHaveAttribute('data-hash', /./);
-    return (await timeOf(frame)) - before;
-  }
 
   test.beforeEach(({ page }) => page.clock.install());
 

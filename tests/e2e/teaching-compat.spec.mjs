@@ -1,4 +1,4 @@
-// Tracks and progress of commit b5a7f928 open whole: from files, links and browser storage.
+// Tracks and progress of the released versions open whole: from files, links and browser storage.
 import { recorded, recordedText, restoreTab } from './compat/recordings.mjs';
 import { expect, test } from './page.mjs';
 import { button, download, openDialog, openTrack, upload } from './teaching.mjs';
@@ -7,24 +7,32 @@ const TRACK = recordedText('b5a7f928/onboarding.track');
 const PROGRESS = recordedText('b5a7f928/progress.txt');
 const links = recorded('b5a7f928/track-links');
 const { local, tabs } = recorded('b5a7f928/storage');
+/** A track of format 2. */
+const TALK = recordedText('c08e6805/talk.track');
+const talkLinks = recorded('c08e6805/track-links');
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
 const saved = async (page, label) => String((await download(page, label)).bytes);
 const title = (page) => page.locator('.track-details h3');
 
-test('a track file opens', async ({ page }) => {
-  await openTrack(page, 'half-day');
-  await upload(page, 'Open track file', 'onboarding.track', TRACK);
-  await expect(title(page)).toHaveText('Onboarding');
-  expect(await saved(page, 'Save as file')).toBe(TRACK);
-});
+for (const { format, name, file, link } of [
+  { format: 1, name: 'Onboarding', file: TRACK, link: links.onboarding },
+  { format: 2, name: 'Team talk', file: TALK, link: talkLinks.talk },
+]) {
+  test(`a track file of format ${format} opens`, async ({ page }) => {
+    await openTrack(page, 'half-day');
+    await upload(page, 'Open track file', 'released.track', file);
+    await expect(title(page)).toHaveText(name);
+    expect(await saved(page, 'Save as file')).toBe(file);
+  });
 
-test('a track link opens', async ({ page }) => {
-  await page.goto(`./${links.onboarding}`);
-  await expect(title(page)).toHaveText('Onboarding');
-  expect(await saved(page, 'Save as file')).toBe(TRACK);
-});
+  test(`a track link of format ${format} opens`, async ({ page }) => {
+    await page.goto(`./${link}`);
+    await expect(title(page)).toHaveText(name);
+    expect(await saved(page, 'Save as file')).toBe(file);
+  });
+}
 
 test("a link that refers to a built-in track's notes gets a note for every lesson", async ({ page }) => {
   await page.goto(`./${links.withBuiltInNotes}`);
@@ -36,7 +44,7 @@ test("a link that refers to a built-in track's notes gets a note for every lesso
 });
 
 test('the built-in tracks keep their links', async ({ page }) => {
-  for (const [id, name] of [['20-minutes', /20.minute/], ['90-minutes', /90.minute/], ['half-day', /half.day/]]) {
+  for (const [id, name] of [['20-minutes', /20.minute/], ['90-minutes', /90.minute/], ['half-day', /half.day/], ...Object.entries(talkLinks.builtIn)]) {
     await openTrack(page, id);
     await expect(title(page)).toContainText(name);
   }
@@ -72,6 +80,17 @@ test.describe('browser storage', () => {
     await page.keyboard.press('Escape');
     await openDialog(page, 'My progress');
     expect(await saved(page, 'Export progress')).toBe(PROGRESS);
+  });
+
+  test('a stored track of format 2 and the position in it are restored', async ({ page }) => {
+    const { inTrack } = recorded('c08e6805/storage').tabs;
+    await restoreTab(page, inTrack.local, inTrack);
+    await button(page, 'Open workbench').click();
+    const dialog = await openDialog(page, 'Tracks');
+    await dialog.getByRole('button', { name: /^Team talk/ }).click();
+    await expect(dialog.locator('.picker-item[aria-current]')).toContainText('C7');
+    await expect(button(dialog, 'Edit track')).toBeVisible();
+    expect(await saved(page, 'Save as file')).toBe(TALK);
   });
 
   test('a fixed speed is restored', async ({ page }) => {

@@ -6,6 +6,8 @@
 mod corrections;
 #[path = "compat/diagnoses.rs"]
 mod diagnoses;
+#[path = "compat/imports.rs"]
+mod imports;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -21,19 +23,24 @@ const JSON_DIGESTS: &str = include_str!("compat/json_digests.txt");
 /// lists shortened.
 const JSON_REPORTS: &str = include_str!("compat/json_reports.jsonl");
 const PROSE: &str = "…";
+/// One line per code of a diagnosis: its field, then the code.
+const JSON_CODES: &str = include_str!("compat/json_codes.txt");
 
 fn scenarios() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compat/scenarios")
 }
 
-/// A folder with copies of the frozen scenarios and with files that the commands reject.
+/// A folder with copies of the frozen scenarios and inputs, and with files that the commands reject.
 fn workspace(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("compat").join(name);
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(folder.join("folder/nested")).unwrap();
     fs::create_dir_all(folder.join("empty")).unwrap();
-    for entry in fs::read_dir(scenarios()).unwrap().map(Result::unwrap) {
-        fs::copy(entry.path(), folder.join(entry.file_name())).unwrap();
+    let inputs = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/compat/inputs");
+    for source in [scenarios(), inputs] {
+        for entry in fs::read_dir(source).unwrap().map(Result::unwrap) {
+            fs::copy(entry.path(), folder.join(entry.file_name())).unwrap();
+        }
     }
     for (file, text) in [
         ("healthy.scn", "topic    orders 1 queue\n"),
@@ -41,11 +48,17 @@ fn workspace(name: &str) -> PathBuf {
         ("failing.scn", "topic orders\nproducer p1\nat 1s p1 sends A1\nexpect A1 handled\n"),
         ("invalid.scn", "topik orders\n"),
         ("warning.scn", "topic orders\nset consumeTimeout 15\n"),
+        (
+            "unusual.scn",
+            "topic orders\nseries A message-group order-1001;\nrun until\u{2028}1,500s\n",
+        ),
         ("folder/healthy.scn", "topic    orders 1 queue\n"),
         ("folder/nested/unformatted.scn", "topic orders 1 queue\n"),
     ] {
         fs::write(folder.join(file), text).unwrap();
     }
+    // The title is 订单 in GBK.
+    fs::write(folder.join("gbk.scn"), b"title \xb6\xa9\xb5\xa5\ntopic orders\n").unwrap();
     folder
 }
 
@@ -96,10 +109,17 @@ fn commands_and_flags_keep_their_exit_codes() {
         if code == "2" {
             assert!(!output.stderr.is_empty(), "lockstep{arguments} reports on stderr");
         } else {
-            // Only warnings, each with its source excerpt, may accompany a result.
+            // Only warnings and notices, each with its source excerpt, may accompany a result.
+            // `import` prints its report there, because its result is the scenario.
             let stderr = String::from_utf8_lossy(&output.stderr);
-            let is_warning = |line: &str| line.contains(": warning: ") || line.starts_with(' ');
-            assert!(stderr.lines().all(is_warning), "lockstep{arguments}: {output:?}");
+            let is_warning = |line: &str| {
+                line.contains(": warning: ") || line.contains(": note: ") || line.starts_with(' ')
+            };
+            let has_report = arguments.starts_with(" import") && !arguments.contains("--json");
+            assert!(
+                has_report || stderr.lines().all(is_warning),
+                "lockstep{arguments}: {output:?}"
+            );
             let may_be_silent = code == "0" && arguments.contains("fmt");
             assert!(may_be_silent || !output.stdout.is_empty(), "lockstep{arguments} prints");
         }
@@ -116,6 +136,11 @@ fn flags_take_effect() {
         ("diagnose lesson.scn", "--guarantees"),
         ("check lesson.scn", "--lang zh"),
         ("explore lesson.scn --runs 2", "--runs 3"),
+        ("explore reordered.scn --runs 1", "--all"),
+        ("summary lesson.scn", "--markdown"),
+        ("trace lesson.scn", "--mermaid"),
+        ("trace lesson.scn --mermaid", "--of A2"),
+        ("trace listener-retries.scn --mermaid --of A1", "--in strict"),
     ] {
         let with_flag = stdout(&folder, &format!("{command} {flag}"));
         assert_ne!(with_flag, stdout(&folder, command), "{command} {flag}");
@@ -179,10 +204,24 @@ fn json_reports_keep_their_fields_and_codes() {
         let (arguments, mut recorded): (String, Value) = serde_json::from_str(line).unwrap();
         let output = lockstep(&folder, &arguments);
         let mut current: Option<Value> = serde_json::from_slice(&output.stdout).ok();
-        if let Some(current) = current.as_mut().filter(|_| arguments.starts_with("diagnose")) {
-            diagnoses::align(&arguments, current, &mut recorded);
+        match (arguments.split(' ').next(), &mut current) {
+            (Some("diagnose"), Some(current)) => {
+                diagnoses::align(&arguments, current, &mut recorded)
+            }
+            (Some("import"), Some(current)) => imports::align(current, &recorded),
+            _ => {}
         }
         assert_includes(current.as_ref(), &recorded, &format!("lockstep {arguments}: "));
+    }
+}
+
+#[test]
+fn the_codes_of_a_diagnosis_are_still_listed() {
+    let reference = stdout(Path::new("."), "reference --codes");
+    for line in JSON_CODES.lines() {
+        let (field, code) = line.split_once(' ').unwrap();
+        let table = reference.split("\n\n").find(|table| table.contains(&format!("| `{field}` |")));
+        assert!(table.is_some_and(|table| table.contains(&format!("| `{code}` |"))), "{line}");
     }
 }
 

@@ -89,6 +89,7 @@ mod tests {
         for (recording, lessons) in [
             (include_str!("../../../tests/e2e/compat/storage.json"), 103),
             (include_str!("../../../tests/e2e/compat/b5a7f928/storage.json"), 112),
+            (include_str!("../../../tests/e2e/compat/c08e6805/storage.json"), 129),
         ] {
             let recording: serde_json::Value = serde_json::from_str(recording).unwrap();
             let drafts = recording["tabs"]["drafts"]["session"].as_object().unwrap();

@@ -9,7 +9,6 @@ import { stripVTControlCharacters } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { serve } from '../serve.mjs';
 import { snippets } from '../snippets.mjs';
-import { program as releasedProgram } from './released/program.mjs';
 
 const inCheckout = (path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 const lesson = (id) => inCheckout(`www/lessons/${id}.scn`);
@@ -68,18 +67,21 @@ test('the documented example prints the documented output and passes tsc --stric
   typeCheck('example.mts', EXAMPLE);
 });
 
-test('a program written against the released API type-checks and gets the recorded results', () => {
-  const released = (name) => read(new URL(`released/${name}`, import.meta.url));
-  expect(inNode(releasedProgram)).toMatchObject(JSON.parse(released('results.json')));
+for (const [commit, folder] of Object.entries({ b5a7f928: 'released', c08e6805: 'released/c08e6805' })) {
+  test(`a program written against commit ${commit} type-checks and gets the recorded results`, async () => {
+    const released = (name) => new URL(`${folder}/${name}`, import.meta.url);
+    const { program } = await import(released('program.mjs').href);
+    expect(inNode(program)).toMatchObject(JSON.parse(read(released('results.json'))));
 
-  const declarations = released('lockstep.d.ts');
-  writeFileSync(join(project, 'released.d.mts'), declarations);
-  const types = [...declarations.matchAll(/^export (?:interface|class) (\w+)/gm)].map(([, name]) => name);
-  typeCheck('compatible.mts', `import * as current from 'lockstep-js';
-    import type * as released from './released.mjs';
-    export const api: typeof released = current;
-    ${types.map((name) => `export const as${name} = (value: current.${name}): released.${name} => value;`).join('\n')}`);
-});
+    const declarations = read(released('lockstep.d.ts'));
+    writeFileSync(join(project, 'released.d.mts'), declarations);
+    const types = [...declarations.matchAll(/^export (?:interface|class) (\w+)/gm)].map(([, name]) => name);
+    typeCheck('compatible.mts', `import * as current from 'lockstep-js';
+      import type * as released from './released.mjs';
+      export const api: typeof released = current;
+      ${types.map((name) => `export const as${name} = (value: current.${name}): released.${name} => value;`).join('\n')}`);
+  });
+}
 
 test('the manifest is exported, as bundlers expect', () => {
   expect(succeed(process.execPath, ['--print', "require('lockstep-js/package.json').name"])).toBe('lockstep-js\n');

@@ -54,7 +54,9 @@ pub(super) fn align(arguments: &str, current: &mut Value, recorded: &mut Value) 
     for finding in old_findings.into_iter().filter(|finding| is_valid(&finding["code"])) {
         let position = findings.iter().position(|now| now["code"] == finding["code"]);
         let mut now = findings.remove(position.unwrap_or_else(|| panic!("{arguments}: {finding}")));
-        now["fixes"] = [take(&mut now["fixes"]), take(&mut now["checks"])].concat().into();
+        if finding.get("checks").is_none() {
+            now["fixes"] = [take(&mut now["fixes"]), take(&mut now["checks"])].concat().into();
+        }
         let (evidence, cited) =
             (take(&mut now["evidence"]), finding["evidence"].as_array().unwrap());
         let same = |old: &Value| {

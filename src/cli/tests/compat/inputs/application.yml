@@ -1,0 +1,13 @@
+spring:
+  cloud:
+    stream:
+      bindings:
+        ship-in-0:
+          destination: parcels
+          group: shipping
+      rocketmq:
+        bindings:
+          ship-in-0:
+            consumer:
+              push:
+                orderly: true
