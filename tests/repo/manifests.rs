@@ -8,7 +8,7 @@ use crate::support::files_below;
 const REASONS: &str = "docs/dependencies.md";
 
 /// The folder of each package and the paths of its sources.
-const PACKAGES: [(&str, &[&str]); 13] = [
+const PACKAGES: [(&str, &[&str]); 14] = [
     (
         "",
         &[
@@ -34,6 +34,7 @@ const PACKAGES: [(&str, &[&str]); 13] = [
     ("src/js", &["src/js"]),
     ("src/cli", &["src/cli/src", "src/cli/tests"]),
     ("xtask", &["xtask/src", "xtask/tests"]),
+    ("xtask/bindgen", &["xtask/bindgen/src"]),
     ("fuzz", &["fuzz", "tests/fuzz"]),
 ];
 

@@ -1,7 +1,12 @@
-//! Rewriting the listings that the compatibility tests compare.
+//! Rewriting the generated files that tests compare with their sources.
+
+use std::fs;
 
 use crate::process::Process;
-use crate::{Error, Result};
+use crate::{paths, Error, Result};
+
+/// The versions that have been recorded as released, one per line.
+const FROZEN_VERSIONS: &str = "tests/compat/frozen-versions.txt";
 
 /// Cargo's arguments for the test of the public API listing.
 pub const API_TEST: [&str; 5] = ["test", "--package", "xtask", "--test", "public_api"];
@@ -11,16 +16,41 @@ pub fn record_api() -> Result {
     cargo_with("LOCKSTEP_BLESS", &API_TEST)
 }
 
-/// Records the current public API and lessons as released.
+/// Rewrites the lesson catalogue.
+pub fn record_lessons() -> Result {
+    cargo_with("LOCKSTEP_BLESS", &["test", "--workspace", "--test", "lessons", "catalogue::"])
+}
+
+/// Records the current public API, lessons and version as released.
 pub fn freeze() -> Result {
     cargo_with("LOCKSTEP_FREEZE", &API_TEST)?;
-    cargo_with("LOCKSTEP_FREEZE", &["test", "--package", "lockstep", "--test", "compat", "lessons"])
+    cargo_with("LOCKSTEP_FREEZE", &["test", "--workspace", "--test", "compat", "lesson"])?;
+    let (file, version) = (paths::root().join(FROZEN_VERSIONS), env!("CARGO_PKG_VERSION"));
+    let frozen = fs::read_to_string(&file)?;
+    if !frozen.lines().any(|line| line == version) {
+        fs::write(file, format!("{frozen}{version}\n"))?;
+    }
+    Ok(())
 }
 
 fn cargo_with(variable: &str, args: &[&str]) -> Result {
-    let process = Process::new("cargo")?.args(args).env(variable, "1");
-    match process.run_streaming()?.success {
-        true => Ok(()),
-        false => Err(Error::from("a compatibility test failed; see its message above")),
+    if Process::new("cargo")?.args(args).env(variable, "1").run_streaming()?.success {
+        return Ok(());
+    }
+    Err(Error::from("a test failed; see its message above"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_version_in_the_changelog_has_been_frozen() {
+        let read = |file| fs::read_to_string(paths::root().join(file)).unwrap();
+        let changelog = read("CHANGELOG.md");
+        let headings = changelog.lines().rev().filter_map(|line| line.strip_prefix("## "));
+        let released: Vec<&str> = headings.filter(|heading| *heading != "Unreleased").collect();
+        let frozen = read(FROZEN_VERSIONS);
+        assert_eq!(released, Vec::from_iter(frozen.lines()), "run `cargo xtask compat --freeze`");
     }
 }

@@ -1,5 +1,5 @@
-//! The lesson catalogue: the core course and the library, with their order and numbering. Metadata
-//! comes from the lesson files.
+//! The lesson catalogue: the core course and the library, with their order and numbering. `cargo
+//! xtask lessons` generates the metadata from the lesson files.
 
 use std::sync::OnceLock;
 
@@ -56,7 +56,7 @@ impl Lesson {
 /// All lessons, sorted by their ids. An id begins with the numbers of its chapter and of the
 /// lesson in it: `05-1-poison-message`. A repaired version has the number of its lesson. The ids of
 /// the core course have `core` in place of a chapter: `core-07-consumer-crash`.
-pub const LESSONS: &[Lesson] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
+pub const LESSONS: &[Lesson] = include!("generated/lessons.in");
 
 /// The chapter number of the core course, which is no chapter of the library.
 const CORE: usize = 0;

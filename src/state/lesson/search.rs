@@ -8,7 +8,7 @@ use super::catalogue::{all, LessonPosition, LESSONS};
 use crate::i18n::Locale;
 
 /// For each of [`LESSONS`], in lower case: its keywords, one per line, and its code and references.
-const TERMS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lesson_terms.rs"));
+const TERMS: &[(&str, &str)] = include!("generated/search_terms.in");
 
 /// How well a lesson matches a query, best first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

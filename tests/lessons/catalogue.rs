@@ -1,0 +1,76 @@
+//! The committed catalogue matches the lesson files. It lets the page list and search the lessons
+//! without fetching them. `cargo xtask lessons` rewrites it.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::{env, fs};
+
+use lockstep_scenario::{annotations, parse, Lang, Program, Text};
+
+use crate::support::{program, texts};
+
+const FOLDER: &str = "src/state/lesson/generated";
+const HEADER: &str = "// Generated from www/lessons by `cargo xtask lessons`. Do not edit.";
+
+/// Base time for a lesson and additional time per beat, question and goal, in seconds.
+const BASE_S: usize = 30;
+const BEAT_S: usize = 20;
+/// A beat of the core course also introduces terms.
+const CORE_BEAT_S: usize = 25;
+const ASK_S: usize = 30;
+const GOAL_S: usize = 60;
+
+/// Estimates the time to complete a lesson, in minutes.
+fn minutes(id: &str, program: &Program) -> usize {
+    let beats = program.beats.len() * if id.starts_with("core-") { CORE_BEAT_S } else { BEAT_S };
+    let seconds = BASE_S + beats + program.asks.len() * ASK_S + program.goals.len() * GOAL_S;
+    (seconds + 30) / 60
+}
+
+/// Returns a lesson's entry in the catalogue, as a Rust expression.
+fn entry(id: &str, program: &Program) -> String {
+    let both = |text: &Text| format!("({:?}, {:?})", text.get(Lang::En), text.get(Lang::Zh));
+    format!(
+        "Lesson {{ id: {id:?}, title: {}, about: {}, question: {}, until_ms: {}, beats: {}, minutes: {} }}",
+        both(&program.title),
+        both(&program.about),
+        both(&program.framing.question),
+        program.until_ms,
+        program.beats.len(),
+        minutes(id, program),
+    )
+}
+
+/// Returns a lesson's keywords, one per line, and the names in its code and references.
+fn search_terms(text: &str, program: &Program) -> (String, String) {
+    let found = annotations(&parse(text).scenario);
+    let classes = program.framing.see.iter().filter(|see| !see.starts_with("https://"));
+    let names = classes
+        .chain([&found.code])
+        .flat_map(|text| text.split(|c: char| !c.is_alphanumeric() && c != '_'));
+    // Only camelCase and PascalCase names: other words of code would match too much.
+    let names: BTreeSet<&str> =
+        names.filter(|name| name.chars().skip(1).any(char::is_uppercase)).collect();
+    (found.keywords.join("\n").to_lowercase(), Vec::from_iter(names).join(" ").to_lowercase())
+}
+
+#[test]
+fn the_catalogue_is_current() {
+    let (mut entries, mut terms) = (String::new(), String::new());
+    for (name, text) in texts("www/lessons") {
+        let program =
+            program(&name, &text).unwrap_or_else(|errors| panic!("{}", errors.join("\n")));
+        entries += &format!("{},\n", entry(name.trim_end_matches(".scn"), &program));
+        terms += &format!("{:?},\n", search_terms(&text, &program));
+    }
+    for (name, rows) in [("lessons.in", entries), ("search_terms.in", terms)] {
+        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(FOLDER).join(name);
+        let expected = format!("{HEADER}\n&[\n{rows}]\n");
+        if fs::read_to_string(&file).unwrap() == expected {
+            continue;
+        }
+        let may_rewrite = env::var_os("LOCKSTEP_BLESS").is_some();
+        assert!(may_rewrite, "{FOLDER}/{name} is out of date: run `cargo xtask lessons`");
+        fs::write(file, expected).unwrap();
+    }
+}
