@@ -37,6 +37,11 @@ const link = (text, ms, view = 'workbench') => `./#x=${encodeURIComponent(text)}
 const at = (list, share) => [...list].sort((a, b) => a - b)[Math.floor((list.length - 1) * share)] ?? NaN;
 const ms = (value) => `${value.toFixed(1)} ms`;
 
+function medianAndRange(values) {
+  const [least, median, most] = [0, 0.5, 1].map((share) => at(values, share).toFixed(2));
+  return `${median} (${least} to ${most})`;
+}
+
 async function pageOf(browser, viewport) {
   const page = await browser.newPage({ viewport, serviceWorkers: 'block' });
   page.on('pageerror', (error) => console.error(`page: ${error.message}`));
@@ -109,9 +114,9 @@ const visible = () => {
   return [...document.querySelectorAll('svg .token')].filter((token) => sees(token.getBoundingClientRect())).length;
 };
 
-async function playing(browser, text, from, viewport, rate = 1, view = 'workbench') {
+async function playing(browser, text, from, viewport, rate = 1, view = 'workbench', site = baseURL) {
   const page = await pageOf(browser, viewport);
-  await page.goto(new URL(link(text, from, view), baseURL).href);
+  await page.goto(new URL(link(text, from, view), site).href);
   await stands(page);
   await page.keyboard.press('Space');
   await throttle(page, rate);
@@ -135,11 +140,31 @@ async function besideFloor(browser, rate) {
     }
   }
   for (const [view, ratios] of Object.entries(rounds)) {
-    const summary = (index) => {
-      const [least, median, most] = [0, 0.5, 1].map((share) => at(ratios.map((ratio) => ratio[index]), share).toFixed(2));
-      return `${median} (${least} to ${most})`;
-    };
+    const summary = (index) => medianAndRange(ratios.map((ratio) => ratio[index]));
     console.log(`${view.padEnd(26)} times the floor: p50 ${summary(0)}, p95 ${summary(1)}${rate > 1 ? `, CPU throttled ${rate} times` : ''}`);
+  }
+}
+
+/** The largest allowed ratio of the development build's median frame to the release build's. */
+const MAX_DEVELOPMENT_RATIO = 2;
+
+/** Plays the focus view in the release build and in the development build, in turns. */
+async function besideRelease(browser, developmentURL) {
+  const ratios = { 0.5: [], 0.95: [] };
+  for (let round = 0; round < 3; round += 1) {
+    const times = {};
+    for (const [build, site] of Object.entries({ release: baseURL, development: developmentURL })) {
+      const { page, measured, shown } = await playing(browser, tokens300, 6_000, wide, 1, 'focus', site);
+      await page.close();
+      line(`${build}, ${shown} tokens`, measured);
+      times[build] = measured.main;
+    }
+    for (const [share, list] of Object.entries(ratios)) list.push(at(times.development, share) / at(times.release, share));
+  }
+  console.log(`${'development'.padEnd(26)} times the release build: p50 ${medianAndRange(ratios[0.5])}, p95 ${medianAndRange(ratios[0.95])}`);
+  if (at(ratios[0.5], 0.5) > MAX_DEVELOPMENT_RATIO) {
+    console.error(`The median frame takes more than ${MAX_DEVELOPMENT_RATIO} times as long as in the release build.`);
+    process.exitCode = 1;
   }
 }
 
@@ -257,8 +282,7 @@ async function heap(browser) {
   console.log(`JavaScript heap            ${first.toFixed(1)} MiB after 10 s, ${(second - first).toFixed(2)} MiB more after 20 s`);
 }
 
-const browser = await chromium.launch(launchOptions);
-try {
+async function measureReleaseBuild(browser) {
   await besideFloor(browser, 1);
   await besideFloor(browser, 4);
   const wideRun = await playing(browser, lanes64(100_000, '30s'), 20_000, large);
@@ -279,6 +303,12 @@ try {
   await seeks(browser, shorter, 0);
   await shorter.close();
   await heap(browser);
+}
+
+const browser = await chromium.launch(launchOptions);
+try {
+  const developmentURL = process.env.DEVELOPMENT_URL;
+  await (developmentURL ? besideRelease(browser, developmentURL) : measureReleaseBuild(browser));
 } catch (error) {
   console.error(`The page could not be measured: ${error.message}`);
   process.exitCode = 1;

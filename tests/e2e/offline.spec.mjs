@@ -121,23 +121,24 @@ test('a partly uploaded update is not installed', { tag: '@slow' }, async ({ pag
 
 test('`trunk serve` at the same address removes the offline copy and installs none', { tag: '@slow' }, async ({ page, site }, testInfo) => {
   await firstVisit(page, site);
-  // What trunk writes for its development server, around a module that does nothing.
+  // What trunk writes for its development server, around the module of the hosted site.
+  const hosted = (pattern) => [...site.files].find(([path]) => pattern.test(path))[1];
   const served = {
     'index.html': `<!doctype html><html data-build="served"><meta charset="utf-8"><title>Lockstep</title><link rel="icon" href="data:,">
       <script type="module">import init from './page.js'; await init('./page.wasm');</script>
       <div id="app"></div><noscript></noscript><script>/* {{__TRUNK_ADDRESS__}} */</script>`,
-    'page.js': 'export default () => { document.body.dataset.started = "yes"; };',
-    'page.wasm': Buffer.from('0061736d01000000', 'hex'),
+    'page.js': hosted(/^lockstep-page.*\.js$/),
+    'page.wasm': hosted(/_bg\.wasm$/),
   };
   const folder = testInfo.outputPath('served');
   mkdirSync(folder);
   for (const [name, content] of Object.entries(served)) writeFileSync(join(folder, name), content);
   const finish = fileURLToPath(new URL('../../xtask/src/site/finish.mjs', import.meta.url));
-  execFileSync(process.execPath, [finish, folder], { env: { ...process.env, TRUNK_PROFILE: 'debug' } });
+  execFileSync(process.execPath, [finish, folder]);
   for (const name of [...Object.keys(served), 'service-worker.js']) site.files.set(name, readFileSync(join(folder, name)));
 
   await page.reload({ waitUntil: 'commit' });
-  await expect(page.locator('[data-build="served"] body')).toHaveAttribute('data-started', 'yes');
+  await expect(page.locator('[data-build="served"] body')).toHaveAttribute('data-scenario', POISON);
   expect(await cacheNames(page)).toEqual([]);
   expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
 });

@@ -11,28 +11,39 @@ use crate::{paths, setup, Error, Result};
 /// Measures with Node.js, which the build needs anyway and which includes gzip and Brotli.
 const SIZES_SCRIPT: &str = include_str!("sizes.mjs");
 
-/// The binary and the Cargo profile that `index.html` names.
+/// The binary that `index.html` names.
 const BINARY: &str = "lockstep-page";
-const CARGO_PROFILE: &str = "page";
 
 /// The arguments with which Cargo or trunk build a module that has to be split.
 const SPLIT_FEATURE: [&str; 2] = ["--features", "split"];
 
-/// Cargo arguments for the wasm32 builds of tests. They run for seconds, so optimizing the engine
-/// would take longer than it saves. A profile of their own would compile all build scripts again.
-pub(crate) const UNOPTIMIZED: [&str; 2] =
-    ["--config=profile.dev.opt-level=0", "--config=profile.dev.package.lockstep-view.opt-level=0"];
+/// Trunk's default log filter, without its minifier's warning. That cannot parse the bindings of a
+/// module that is not split yet, and `site/split.mjs` discards those bindings anyway.
+const SPLIT_LOG_FILTER: &str = "error,trunk=info,trunk::processing::minify=error";
 
 /// Build profile of the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Profile {
-    /// Fast to build: no link-time optimization and no wasm-opt.
+    /// Fast to build: one module, without link-time optimization or wasm-opt.
     Dev,
     /// Optimized for download size, and split in two.
     Release,
 }
 
 impl Profile {
+    /// Name of the Cargo profile.
+    pub fn cargo_name(self) -> &'static str {
+        match self {
+            Self::Dev => "dev",
+            Self::Release => "page",
+        }
+    }
+
+    /// Directory in which Cargo leaves the modules.
+    pub fn modules_dir(self) -> PathBuf {
+        paths::target().join(TARGET).join(if self == Self::Dev { "debug" } else { "page" })
+    }
+
     /// Output directory. A development build must not replace the release build in `dist/`.
     pub fn output_dir(self) -> PathBuf {
         match self {
@@ -44,7 +55,7 @@ impl Profile {
 
 /// Runs set-up, builds the page into `dist/` and prints its size.
 pub fn build() -> Result {
-    let wasm = prepare_release()?;
+    let wasm = prepare(Profile::Release)?;
     if !page(wasm, Profile::Release)?.success {
         return Err(Error::from("the page failed to build"));
     }
@@ -54,23 +65,34 @@ pub fn build() -> Result {
     Ok(())
 }
 
-/// Runs set-up while the release module compiles, and returns the compiler to use.
-pub fn prepare_release() -> Result<WasmToolchain> {
+/// Runs set-up while the module compiles, and returns the compiler to use.
+pub fn prepare(profile: Profile) -> Result<WasmToolchain> {
     let wasm = setup::compiler(Permission::detect()?)?;
-    let module = precompile_release(wasm)?;
-    setup::bundling_tools()?;
-    println!("  .. compiling the page (several minutes the first time)");
-    module.wait()?;
+    let estimate = match profile {
+        Profile::Dev => "about 3 minutes",
+        Profile::Release => "about 6 minutes",
+    };
+    println!("  .. compiling the page (the first time, {estimate} on two cores)");
+    let module = precompile(wasm, profile)?;
+    setup::bundling_tools(profile)?;
+    // Trunk repeats the command and reports its errors.
+    drop(module.wait(None));
     Ok(wasm)
 }
 
-/// Starts the Cargo command that trunk runs for a release build. Link-time optimization keeps one
-/// core busy for minutes, so other work can run beside it. Trunk then finds the module up to date,
-/// or reports the errors.
-pub fn precompile_release(wasm: WasmToolchain) -> Result<Background> {
-    let cargo = Process::new("cargo")?.args(["build", "--target", TARGET]);
-    let cargo = cargo.args(["--profile", CARGO_PROFILE, "--bin", BINARY]).args(SPLIT_FEATURE);
-    wasm.configure(cargo).run_in_background()
+/// Starts the Cargo command that trunk runs. The page's own crate keeps only one core busy, so other
+/// work can run beside it. Trunk then finds the module up to date.
+pub fn precompile(wasm: WasmToolchain, profile: Profile) -> Result<Background> {
+    let mut cargo = Process::new("cargo")?.args(["build", "--target", TARGET]).args([
+        "--profile",
+        profile.cargo_name(),
+        "--bin",
+        BINARY,
+    ]);
+    if profile == Profile::Release {
+        cargo = cargo.args(SPLIT_FEATURE);
+    }
+    wasm.configure(cargo).run_in_background("page")
 }
 
 /// Builds the page into the profile's output directory. A hook in `Trunk.toml` then runs
@@ -84,13 +106,14 @@ pub(crate) fn trunk(wasm: WasmToolchain, command: &str, profile: Profile) -> Res
     let mut trunk = Process::new("trunk")?.args([command]);
     if profile == Profile::Release {
         trunk = trunk.args(["--release"]).args(SPLIT_FEATURE).env("LOCKSTEP_SPLIT", split_tools()?);
+        trunk = trunk.args(["--log", SPLIT_LOG_FILTER]);
     }
     Ok(wasm.configure(trunk.env("TRUNK_SKIP_VERSION_CHECK", "true").env("RUST_BACKTRACE", "0")))
 }
 
 /// Returns the module and the tools for `xtask/src/site/split.mjs`, as JSON.
 fn split_tools() -> Result<String> {
-    let module = paths::target().join(TARGET).join(CARGO_PROFILE).join(format!("{BINARY}.wasm"));
+    let module = Profile::Release.modules_dir().join(format!("{BINARY}.wasm"));
     let wasm_opt = wasm_opt::command()?;
     let tools = serde_json::json!({
         "module": module.to_string_lossy(),
@@ -122,6 +145,7 @@ mod tests {
     fn trunk_builds_what_was_precompiled() {
         let html = std::fs::read_to_string(paths::root().join("index.html")).unwrap();
         assert!(html.contains(&format!("data-bin=\"{BINARY}\"")));
-        assert!(html.contains(&format!("data-cargo-profile-release=\"{CARGO_PROFILE}\"")));
+        let profile = Profile::Release.cargo_name();
+        assert!(html.contains(&format!("data-cargo-profile-release=\"{profile}\"")));
     }
 }

@@ -6,8 +6,8 @@ use crate::{Error, Result};
 pub const GENERAL: &str = "\
 Usage: cargo xtask COMMAND
 
-  setup                     install the missing tools
-  serve [--port N]          serve the release build on http://127.0.0.1:8080
+  serve [OPTION...]         build the page and serve it on http://127.0.0.1:8080
+  setup [--page]            install the missing tools: all, or those of `trunk serve`
   build                     build the page into dist/ and print its size
   package [--test]          build the npm package of the JavaScript API, or test it
   test                      run all checks and tests, the slowest on a sample
@@ -16,6 +16,7 @@ Usage: cargo xtask COMMAND
   e2e [--dev] [ARGS...]     run browser tests against dist/ or a development build
   compat [--freeze]         check compatibility with the released versions
   api                       rewrite the listing of the public Rust API
+  lessons                   rewrite the lesson catalogue from www/lessons
   lint-js                   run ESLint and the TypeScript checker
   soak [--minutes N]        run the exhaustive tests and random simulations
   real-broker [FILE...]     record scenarios or check advice on real RocketMQ clusters
@@ -24,20 +25,22 @@ Usage: cargo xtask COMMAND
   animation                 record the README animation from dist/
   env                       print the shell settings for running trunk directly
 
-`cargo xtask help COMMAND` describes a command. After `cargo xtask setup`, plain
-`trunk serve` runs the quick development build.";
+`cargo xtask help COMMAND` describes a command. Each command runs the set-up that it
+needs. After `cargo xtask setup --page`, plain `trunk serve` works too.";
 
 const SETUP: &str = "\
-Usage: cargo xtask setup [--install-system-packages]
+Usage: cargo xtask setup [--page] [--install-system-packages]
 
-Installs whatever is missing:
+Installs whatever is missing. To serve the page:
   - the wasm32 standard library, with rustup
-  - a native wasm-opt from conda-forge, if a conda client is installed
-  - trunk and wasm-bindgen: prebuilt with cargo-binstall or, for trunk, from
-    conda-forge if micromamba, mamba or conda is installed; otherwise compiled
+  - Happy DOM, and the tools of the tests and lints, with npm
+  - trunk and wasm-bindgen: prebuilt, through cargo-binstall, conda-forge or their
+    releases on GitHub; otherwise compiled
+
+For the release build and the tests:
+  - wasm-bindgen's test runner, from the same sources
   - wasm-split-cli, compiled
-  - wasm-opt, Happy DOM, Playwright, Puppeteer, Selenium, axe, ESLint and
-    TypeScript, with npm
+  - a native wasm-opt from conda-forge, if a conda client is installed
 
 The tools are installed per user and shared by all clones.
 
@@ -47,14 +50,17 @@ These change the system and need confirmation:
   - WebKitGTK, its driver and Xvfb, with apt; the WebKit tests are skipped without them
   - Debian's Rust compiler, only if rustup cannot add the wasm32 target
 
+  --page                     install only what `trunk serve` needs, and no browser
   --install-system-packages  do not ask; implied for root and when CI=true";
 
 const SERVE: &str = "\
-Usage: cargo xtask serve [--port N]
+Usage: cargo xtask serve [--release] [--port N]
 
-Runs set-up, builds the page in release mode, serves it on http://127.0.0.1:N
-(default 8080) and rebuilds it when a source file changes. Ctrl-C stops it.
-For faster rebuilds while editing, use plain `trunk serve`.";
+Runs set-up, builds the page, serves it on http://127.0.0.1:N (default 8080) and
+rebuilds it when a source file changes. Ctrl-C stops it. It needs no browser.
+
+  --release  serve the optimized build that `cargo xtask build` makes; every rebuild
+             then takes minutes";
 
 const BUILD: &str = "\
 Usage: cargo xtask build
@@ -77,8 +83,9 @@ Usage: cargo xtask test [--quick | --full]
 
 Runs set-up and then, in order: rustfmt, native Clippy, native tests and doctests,
 rustdoc, JavaScript lints, Clippy for wasm32, wasm tests in Chromium, the npm
-package's tests, the release build and the browser tests. A failed step does not stop
-the others. The last line gives the totals; the exit code is 0 only if nothing failed.
+package's tests, the core course under `trunk serve`, the release build and its browser
+tests. A failed step does not stop the others. The last line gives the totals; the exit
+code is 0 only if nothing failed.
 
   --quick  only rustfmt, native Clippy and native tests, without set-up
   --full   test every lesson, scenario and display variant instead of a sample";
@@ -102,7 +109,8 @@ listing, the `compat` tests of the library (also type-checked for wasm32) and of
 command line, the npm package's tests, and the compat specs against a development
 build. `cargo xtask test` includes them.
 
-  --freeze  for a release: record the current public API and lessons as released";
+  --freeze  for a release: record the current version, public API and lessons as
+            released";
 
 const API: &str = "\
 Usage: cargo xtask api
@@ -111,6 +119,13 @@ Rewrites tests/compat/public-api.txt from the source, without building the crate
 and fails if a released item has changed. Review the diff: the next release freezes
 every line of it.";
 
+const LESSONS: &str = "\
+Usage: cargo xtask lessons
+
+Rewrites the catalogue in src/state/lesson/generated, from which the page lists and
+searches the lessons. Run it after adding or editing a file in www/lessons; a test
+fails while the catalogue is out of date.";
+
 const LINT_JS: &str = "\
 Usage: cargo xtask lint-js
 
@@ -118,16 +133,19 @@ Runs ESLint on all JavaScript except the files in tests/e2e/eslint-exempt.json,
 and type-checks non-test JavaScript as configured in tests/e2e/tsconfig.json.";
 
 const BENCH: &str = "\
-Usage: cargo xtask bench [--scaling | --against COMMIT]
+Usage: cargo xtask bench [--scaling | --serve | --against COMMIT]
 
 Benchmarks the core natively, the command line, the core in Chromium and the page
-(frame time against a baseline, stepping, seeking, loading, heap size), and prints
-the page's size.
+(frame time against a baseline, stepping, seeking, loading, heap size), prints the
+page's size, and compares the development build with the release build.
 
   --scaling         benchmark only the command line: CPU time and peak memory of
                     check, explain, diagnose and compare at 10,000 and 100,000
                     messages, and at ten times the dead letters, crashes, consumer
                     groups and expectations
+  --serve           only compare the frames of the build that `serve` serves with
+                    those of the release build; fails if the median is over twice
+                    as long
   --against COMMIT  benchmark only the native core, alternating with the core of
                     COMMIT, and print the ratio";
 
@@ -192,6 +210,7 @@ pub fn for_command(command: &str) -> Result<&'static str> {
         "e2e" => Ok(E2E),
         "compat" => Ok(COMPAT),
         "api" => Ok(API),
+        "lessons" => Ok(LESSONS),
         "lint-js" => Ok(LINT_JS),
         "bench" => Ok(BENCH),
         "pictures" => Ok(PICTURES),

@@ -24,8 +24,6 @@ mod versions;
 use std::fmt;
 use std::process::ExitCode;
 
-use setup::permission::{self, Permission};
-
 /// An error message for the user.
 #[derive(Debug)]
 pub struct Error(pub String);
@@ -74,10 +72,9 @@ fn run(args: &[&str]) -> Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
     match (command, rest) {
-        ("setup", []) => setup::all(Permission::detect()?)?,
-        ("setup", [permission::FLAG]) => setup::all(Permission::Granted)?,
+        ("setup", rest) => setup::command(rest)?,
         ("env", []) => setup::print_env()?,
-        ("serve", rest) => serve::serve(serve::parse_port(rest)?)?,
+        ("serve", rest) => serve::serve(serve::Options::parse(rest)?)?,
         ("build", []) => build::build()?,
         ("package", []) => package::package()?,
         ("package", ["--test"]) => return suite::package(),
@@ -87,10 +84,12 @@ fn run(args: &[&str]) -> Result<ExitCode> {
         ("compat", []) => return suite::compat(),
         ("compat", ["--freeze"]) => baseline::freeze()?,
         ("api", []) => baseline::record_api()?,
+        ("lessons", []) => baseline::record_lessons()?,
         ("lint-js", []) => return suite::lint_js(),
         ("e2e", rest) => return suite::e2e(rest),
         ("bench", []) => bench::bench()?,
         ("bench", ["--scaling"]) => bench::scaling()?,
+        ("bench", ["--serve"]) => bench::serve_build()?,
         ("bench", ["--against", commit]) => bench::compare(commit)?,
         ("pictures", names) => return suite::pictures(names),
         ("animation", []) => bench::animation()?,

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use crate::build::{Profile, UNOPTIMIZED};
+use crate::build::Profile;
 use crate::process::{Output, Process};
 use crate::setup::wasm_opt;
 use crate::toolchain::{WasmToolchain, TARGET};
@@ -20,7 +20,7 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// Runs set-up, builds the release tarball and prints its path.
 pub fn package() -> Result {
-    let tarball = build(setup::for_page()?, Profile::Release)?;
+    let tarball = build(setup::for_page(Profile::Release)?, Profile::Release)?;
     println!("\n{} ({} KiB)", tarball.display(), fs::metadata(&tarball)?.len() / 1024);
     Ok(())
 }
@@ -43,21 +43,16 @@ pub fn test(wasm: WasmToolchain) -> Result<Output> {
 
 /// Builds the tarball and returns its path.
 fn build(wasm: WasmToolchain, profile: Profile) -> Result<PathBuf> {
-    let (cargo_profile, cargo_dir, output) = match profile {
-        Profile::Dev => ("dev", "debug", "dev-npm"),
-        Profile::Release => ("page", "page", "npm"),
-    };
-    let cargo =
-        Process::new("cargo")?.args(["build", "--package", "lockstep-js"]).args(UNOPTIMIZED);
-    run(wasm.configure(cargo.args(["--target", TARGET, "--profile", cargo_profile])))?;
+    let cargo = Process::new("cargo")?.args(["build", "--package", "lockstep-js"]);
+    run(wasm.configure(cargo.args(["--target", TARGET, "--profile", profile.cargo_name()])))?;
 
-    let output = paths::target().join(output);
+    let output = paths::target().join(if profile == Profile::Dev { "dev-npm" } else { "npm" });
     if output.exists() {
         fs::remove_dir_all(&output)?;
     }
     let contents = output.join("contents");
     fs::create_dir_all(&contents)?;
-    let module = paths::target().join(TARGET).join(cargo_dir).join("lockstep_js.wasm");
+    let module = profile.modules_dir().join("lockstep_js.wasm");
     run(Process::new("wasm-bindgen")?
         .args(["--target", "web", "--no-typescript", "--out-name", "engine", "--out-dir"])
         .args([&contents, &module]))?;

@@ -3,8 +3,8 @@
 use std::ffi::OsStr;
 use std::fs::{self, File};
 use std::io::{BufRead, BufReader, Read};
-use std::path::Path;
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
 use std::sync::Mutex;
 use std::thread;
 use std::time::{Duration, Instant};
@@ -25,20 +25,61 @@ pub struct Output {
     pub text: String,
 }
 
-/// A running process, which is killed when this is dropped.
-pub struct Background(Child);
+/// A running process whose output goes to a log file. It is killed when this is dropped.
+pub struct Background {
+    child: Child,
+    /// The name of the log, which also labels the progress lines.
+    name: String,
+    command_line: String,
+    started: Instant,
+}
 
 impl Background {
-    /// Waits for the process to exit, whatever its status.
-    pub fn wait(mut self) -> Result {
-        Ok(self.0.wait().map(drop)?)
+    /// Whether the process is still running.
+    pub fn is_running(&mut self) -> Result<bool> {
+        Ok(self.child.try_wait()?.is_none())
+    }
+
+    /// Returns the output so far.
+    pub fn output(&self) -> Result<String> {
+        Ok(String::from_utf8_lossy(&fs::read(log_path(&self.name)?)?).into_owned())
+    }
+
+    /// Waits for the process to exit, printing periodic progress. A process that exceeds `timeout`
+    /// is killed and reported as failed.
+    pub fn wait(mut self, timeout: Option<Duration>) -> Result {
+        let mut last_progress = Instant::now();
+        let outcome = loop {
+            match self.child.try_wait()? {
+                Some(status) if status.success() => return Ok(()),
+                Some(status) => break format!("failed ({status})"),
+                None => {}
+            }
+            let elapsed = self.started.elapsed();
+            if timeout.is_some_and(|timeout| elapsed > timeout) {
+                break format!("timed out after {}", format_duration(elapsed));
+            }
+            if last_progress.elapsed() >= PROGRESS_INTERVAL {
+                last_progress = Instant::now();
+                let latest = last_lines(&self.output()?, 1).pop().unwrap_or_default();
+                println!("     {}: {}  {}", self.name, format_duration(elapsed), latest.trim());
+            }
+            thread::sleep(Duration::from_millis(50));
+        };
+        let tail = last_lines(&self.output()?, FAILURE_LOG_LINES).join("\n  ");
+        let log = log_path(&self.name)?;
+        Err(Error(format!(
+            "`{}` {outcome}:\n  {tail}\nFull log: {}",
+            self.command_line,
+            log.display()
+        )))
     }
 }
 
 impl Drop for Background {
     fn drop(&mut self) {
         // Neither call fails for a process that has already exited.
-        drop(self.0.kill().and_then(|()| self.0.wait()));
+        drop(self.child.kill().and_then(|()| self.child.wait()));
     }
 }
 
@@ -68,6 +109,14 @@ impl Process {
             }
         }
         Ok(Self { name: program.to_string_lossy().into_owned(), command })
+    }
+
+    /// Like [`Process::new`], but the program yields the CPU to others where `nice` is installed.
+    pub fn at_low_priority(program: &str) -> Result<Self> {
+        if paths::which("nice")?.is_none() {
+            return Self::new(program);
+        }
+        Ok(Self::new("nice")?.args([program]))
     }
 
     /// Adds arguments.
@@ -132,10 +181,18 @@ impl Process {
         Ok(self.spawn()?.wait()?.success())
     }
 
-    /// Starts the process and discards its output.
-    pub fn run_in_background(mut self) -> Result<Background> {
-        self.command.stdout(Stdio::null()).stderr(Stdio::null());
-        self.spawn().map(Background)
+    /// Starts the process with its output in the log file `name`.
+    pub fn run_in_background(mut self, name: &str) -> Result<Background> {
+        let file = File::create(log_path(name)?)?;
+        // A tool's backtrace would push its error message out of the log tail.
+        self.command.env("RUST_BACKTRACE", "0");
+        self.command.stdout(file.try_clone()?).stderr(file);
+        Ok(Background {
+            child: self.spawn()?,
+            name: name.to_owned(),
+            command_line: self.command_line(),
+            started: Instant::now(),
+        })
     }
 
     /// Hands the terminal over to the process. On Unix it replaces xtask, so it receives
@@ -156,32 +213,8 @@ impl Process {
 
     /// Runs the process with its output in the log file `name`, printing periodic progress.
     /// A process that exceeds `timeout` is killed and reported as failed.
-    pub fn run_logged(mut self, name: &str, timeout: Option<Duration>) -> Result {
-        let dir = paths::cache()?.join("logs");
-        fs::create_dir_all(&dir)?;
-        let log = dir.join(format!("{name}.log"));
-        let file = File::create(&log)?;
-        // A tool's backtrace would push its error message out of the log tail.
-        self.command.env("RUST_BACKTRACE", "0");
-        self.command.stdout(file.try_clone()?).stderr(file);
-        let started = Instant::now();
-        let mut child = self.spawn()?;
-        let status = wait_with_progress(&mut child, name, &log, started, timeout)?;
-        match status {
-            Some(status) if status.success() => Ok(()),
-            status => {
-                let outcome = status.map_or_else(
-                    || format!("timed out after {}", format_duration(started.elapsed())),
-                    |status| format!("failed ({status})"),
-                );
-                let tail = last_lines(&log, FAILURE_LOG_LINES).join("\n  ");
-                Err(Error(format!(
-                    "`{}` {outcome}:\n  {tail}\nFull log: {}",
-                    self.command_line(),
-                    log.display()
-                )))
-            }
-        }
+    pub fn run_logged(self, name: &str, timeout: Option<Duration>) -> Result {
+        self.run_in_background(name)?.wait(timeout)
     }
 
     /// The command line, quoted for a POSIX shell.
@@ -194,6 +227,13 @@ impl Process {
         let line = self.command_line();
         self.command.spawn().map_err(|error| Error(format!("failed to start `{line}`: {error}")))
     }
+}
+
+/// Returns the path of a log file, and creates its directory.
+pub fn log_path(name: &str) -> Result<PathBuf> {
+    let dir = paths::cache()?.join("logs");
+    fs::create_dir_all(&dir)?;
+    Ok(dir.join(format!("{name}.log")))
 }
 
 /// Formats a duration as `1.2 s` or `2 min 05 s`.
@@ -230,37 +270,7 @@ fn tee(stream: Option<impl Read>, copy: &Mutex<String>) {
     }
 }
 
-/// Waits for the child to exit. Returns `None` if it was killed at the timeout.
-fn wait_with_progress(
-    child: &mut Child,
-    name: &str,
-    log: &Path,
-    started: Instant,
-    timeout: Option<Duration>,
-) -> Result<Option<ExitStatus>> {
-    let mut next_progress = PROGRESS_INTERVAL;
-    loop {
-        if let Some(status) = child.try_wait()? {
-            return Ok(Some(status));
-        }
-        let elapsed = started.elapsed();
-        if timeout.is_some_and(|timeout| elapsed > timeout) {
-            child.kill()?;
-            child.wait()?;
-            return Ok(None);
-        }
-        if elapsed >= next_progress {
-            next_progress += PROGRESS_INTERVAL;
-            let latest = last_lines(log, 1).pop().unwrap_or_default();
-            println!("     {name}: {}  {}", format_duration(elapsed), latest.trim());
-        }
-        thread::sleep(Duration::from_millis(50));
-    }
-}
-
-fn last_lines(log: &Path, count: usize) -> Vec<String> {
-    let bytes = fs::read(log).unwrap_or_default();
-    let text = String::from_utf8_lossy(&bytes);
+fn last_lines(text: &str, count: usize) -> Vec<String> {
     // A progress bar redraws its line after a carriage return.
     let lines: Vec<&str> =
         text.split(['\n', '\r']).filter(|line| !line.trim().is_empty()).collect();
@@ -303,8 +313,9 @@ mod tests {
     #[test]
     #[cfg(unix)]
     fn a_dropped_background_process_ends() {
-        let sleep = Process::new("sleep").unwrap().args(["3600"]).run_in_background().unwrap();
-        let id = sleep.0.id();
+        let sleep =
+            Process::new("sleep").unwrap().args(["3600"]).run_in_background("test-sleep").unwrap();
+        let id = sleep.child.id();
         let probe = || Process::new("sh").unwrap().args(["-c", &format!("kill -0 {id}")]).capture();
         assert!(probe().success);
         drop(sleep);

@@ -1,43 +1,82 @@
-//! `cargo xtask serve`: serves the release build and rebuilds it on changes.
+//! `cargo xtask serve`: serves the page and rebuilds it on changes.
 
 use std::io::ErrorKind;
-use std::net::{Ipv4Addr, TcpListener};
+use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::num::NonZeroU16;
+use std::thread;
+use std::time::Duration;
 
 use crate::build::{self, Profile};
+use crate::process::{Background, Process};
+use crate::toolchain::WasmToolchain;
 use crate::{Error, Result};
 
 /// Port used without `--port`.
-pub const DEFAULT_PORT: u16 = 8080;
+const DEFAULT_PORT: u16 = 8080;
+
+const USAGE: &str = "usage: cargo xtask serve [--release] [--port N]";
 
 /// Output directory. Not `dist/`, because trunk injects a live-reload script that a hosted
 /// page must not contain.
 const OUTPUT_DIR: &str = "target/serve";
 
-/// Builds the page in release mode and serves it until Ctrl-C.
-pub fn serve(port: u16) -> Result {
-    check_port_is_free(port)?;
-    let wasm = build::prepare_release()?;
-    println!(
-        "\nLockstep will be available at http://127.0.0.1:{port}/ once it is built; Ctrl-C stops it.\n"
-    );
-    let port = port.to_string();
-    build::trunk(wasm, "serve", Profile::Release)?
-        .args(["--address", "127.0.0.1", "--port", &port])
-        .args(["--dist", OUTPUT_DIR])
-        .exec()
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Options {
+    port: u16,
+    profile: Profile,
 }
 
-/// Parses `[--port N]`.
-pub fn parse_port(args: &[&str]) -> Result<u16> {
-    match args {
-        [] => Ok(DEFAULT_PORT),
-        // Port 0 would select an arbitrary port, making the printed URL wrong.
-        ["--port", number] => match number.parse::<NonZeroU16>() {
-            Ok(port) => Ok(port.get()),
-            Err(_) => Err(Error(format!("invalid port `{number}`: expected 1 to 65535"))),
-        },
-        _ => Err(Error::from("usage: cargo xtask serve [--port N]")),
+impl Options {
+    /// Parses `[--release] [--port N]`.
+    pub fn parse(args: &[&str]) -> Result<Self> {
+        let mut options = Self { port: DEFAULT_PORT, profile: Profile::Dev };
+        let mut args = args.iter();
+        while let Some(arg) = args.next() {
+            match *arg {
+                "--release" => options.profile = Profile::Release,
+                "--port" => options.port = parse_port(args.next().ok_or(USAGE)?)?,
+                _ => return Err(Error::from(USAGE)),
+            }
+        }
+        Ok(options)
+    }
+}
+
+/// Builds the page and serves it until Ctrl-C.
+pub fn serve(options: Options) -> Result {
+    let Options { port, profile } = options;
+    check_port_is_free(port)?;
+    let wasm = build::prepare(profile)?;
+    println!("\nLockstep is about to start at http://127.0.0.1:{port}/; Ctrl-C stops it.\n");
+    trunk_serve(wasm, profile, port, OUTPUT_DIR)?.exec()
+}
+
+/// Starts `trunk serve` with the development build on a free port, and waits until it serves the
+/// page. Returns the server and its URL.
+pub fn start_for_tests(wasm: WasmToolchain) -> Result<(Background, String)> {
+    let address = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?;
+    let trunk = trunk_serve(wasm, Profile::Dev, address.port(), "target/serve-test")?;
+    println!("$ {}", trunk.command_line());
+    let mut server = trunk.run_in_background("trunk-serve")?;
+    // Trunk listens once its first build has ended.
+    while server.is_running()? {
+        if TcpStream::connect(address).is_ok() {
+            return Ok((server, format!("http://{address}/")));
+        }
+        thread::sleep(Duration::from_millis(200));
+    }
+    Err(Error(format!("trunk has exited:\n{}", server.output()?)))
+}
+
+fn trunk_serve(wasm: WasmToolchain, profile: Profile, port: u16, dist: &str) -> Result<Process> {
+    Ok(build::trunk(wasm, "serve", profile)?.args(["--port", &port.to_string(), "--dist", dist]))
+}
+
+fn parse_port(number: &str) -> Result<u16> {
+    // Port 0 would select an arbitrary port, making the printed URL wrong.
+    match number.parse::<NonZeroU16>() {
+        Ok(port) => Ok(port.get()),
+        Err(_) => Err(Error(format!("invalid port `{number}`: expected 1 to 65535"))),
     }
 }
 
@@ -55,20 +94,27 @@ fn check_port_is_free(port: u16) -> Result {
 
 #[cfg(test)]
 mod tests {
-    use std::thread;
-    use std::time::Duration;
-
     use super::*;
 
     #[test]
     fn the_port_must_be_between_1_and_65535() {
-        assert_eq!(parse_port(&[]).unwrap(), DEFAULT_PORT);
-        assert_eq!(parse_port(&["--port", "9000"]).unwrap(), 9000);
+        assert_eq!(Options::parse(&[]).unwrap().port, DEFAULT_PORT);
+        assert_eq!(Options::parse(&["--port", "9000"]).unwrap().port, 9000);
         for invalid in ["0", "-1", "65536", "abc", ""] {
-            let error = parse_port(&["--port", invalid]).unwrap_err().0;
+            let error = Options::parse(&["--port", invalid]).unwrap_err().0;
             assert!(error.contains("expected 1 to 65535"), "{error}");
         }
-        assert!(parse_port(&["--port"]).unwrap_err().0.contains("usage"));
+        assert!(Options::parse(&["--port"]).unwrap_err().0.contains("usage"));
+    }
+
+    #[test]
+    fn the_release_build_is_served_only_on_request() {
+        assert_eq!(Options::parse(&[]).unwrap().profile, Profile::Dev);
+        for args in [["--release", "--port", "9000"], ["--port", "9000", "--release"]] {
+            let expected = Options { port: 9000, profile: Profile::Release };
+            assert_eq!(Options::parse(&args).unwrap(), expected);
+        }
+        assert!(Options::parse(&["--relaese"]).unwrap_err().0.contains("usage"));
     }
 
     #[test]

@@ -41,6 +41,14 @@ mod tests {
     #[test]
     fn the_wasm_bindgen_crate_and_cli_have_the_same_version() {
         assert!(read("Cargo.toml").contains(&format!("wasm-bindgen = \"={WASM_BINDGEN}\"")));
+        let programs = read("xtask/bindgen/Cargo.toml");
+        for line in [
+            format!("version = \"{WASM_BINDGEN}\""),
+            format!("wasm-bindgen-cli-support = \"={WASM_BINDGEN}\""),
+            format!("wasm-bindgen-cli = {{ version = \"={WASM_BINDGEN}\""),
+        ] {
+            assert!(programs.contains(&format!("\n{line}")), "{line}");
+        }
     }
 
     #[test]

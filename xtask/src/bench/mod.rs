@@ -13,7 +13,7 @@ use crate::{browser, build, paths, setup, static_server, Error, Result};
 
 /// Runs the benchmarks sequentially, so that they do not compete for the CPU.
 pub fn bench() -> Result {
-    let wasm = setup::for_tests()?;
+    let wasm = setup::for_browser_tests(Profile::Release)?;
     println!("\n== core, native");
     let native = Process::new("cargo")?
         .args(["run", "--release", "-p", "lockstep-core", "--example", "bench"])
@@ -23,16 +23,34 @@ pub fn bench() -> Result {
     println!("\n== core in Chromium, release build");
     let browser = build::page(wasm, Profile::Release)?.success && browser_benchmarks()?;
     build::print_sizes()?;
+    println!("\n== development build against the release build");
+    let development = serve_build();
     match (native.success, browser) {
-        (true, true) => command_line,
+        (true, true) => command_line.and(development),
         (false, _) => Err(Error::from("the native benchmark failed")),
         (true, false) => Err(Error::from("the browser benchmark failed")),
     }
 }
 
+/// Compares the frames of the build that `cargo xtask serve` serves with those of the release build.
+pub fn serve_build() -> Result {
+    let wasm = setup::for_browser_tests(Profile::Release)?;
+    for profile in [Profile::Release, Profile::Dev] {
+        if !build::page(wasm, profile)?.success {
+            return Err(Error::from("the page failed to build"));
+        }
+    }
+    let script = browser_script(&static_server::start(paths::dist())?, "tests/e2e/bench-page.mjs")?;
+    let development = static_server::start(Profile::Dev.output_dir())?;
+    if script.env("DEVELOPMENT_URL", development).run_streaming()?.success {
+        return Ok(());
+    }
+    Err(Error::from("the benchmark of the development build failed"))
+}
+
 /// Records the README animation from the page in `dist/`.
 pub fn animation() -> Result {
-    setup::for_tests()?;
+    setup::for_browser_tests(Profile::Release)?;
     match run_browser_script(&static_server::start(paths::dist())?, "tests/e2e/animation.mjs")? {
         true => Ok(()),
         false => Err(Error::from("recording the animation failed")),
@@ -53,7 +71,10 @@ fn browser_benchmarks() -> Result<bool> {
 
 /// Runs a Node.js script that drives the browser and returns whether it succeeded.
 fn run_browser_script(url: &str, script: &str) -> Result<bool> {
+    Ok(browser_script(url, script)?.run_streaming()?.success)
+}
+
+fn browser_script(url: &str, script: &str) -> Result<Process> {
     let chromium = browser::chromium()?.unwrap_or_default();
-    let node = Process::new("node")?.args([script]).env("BASE_URL", url).env("CHROMIUM", chromium);
-    Ok(node.run_streaming()?.success)
+    Ok(Process::new("node")?.args([script]).env("BASE_URL", url).env("CHROMIUM", chromium))
 }

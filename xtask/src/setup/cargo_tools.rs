@@ -5,46 +5,71 @@ use std::ffi::OsStr;
 use std::fs;
 use std::path::Path;
 
-use super::{conda, install_step, report_ready, DOWNLOAD_TIMEOUT};
-use crate::process::Process;
+use super::{archive, conda, install_step, report_ready, DOWNLOAD_TIMEOUT};
+use crate::process::{self, Process};
 use crate::{paths, versions, Error, Result};
 
-struct Tool {
+/// The package that builds wasm-bindgen and its test runner where there are no prebuilt ones.
+pub const BINDGEN_PACKAGE: &str = "xtask/bindgen";
+
+pub struct Tool {
+    title: &'static str,
     /// Package name, the same for Cargo and conda-forge.
     package: &'static str,
     version: &'static str,
     /// The executables that the project needs from the package.
     programs: &'static [&'static str],
     on_conda_forge: bool,
-    /// Whether to compile with the package's own lock file.
-    locked: bool,
+    /// Returns the URL of the release archive for a target.
+    archive: fn(version: &str, target: &str) -> String,
+    source: Source,
     compile_estimate: &'static str,
 }
 
-const TRUNK: Tool = Tool {
+enum Source {
+    /// The package on crates.io, with its lock file.
+    Registry,
+    /// [`BINDGEN_PACKAGE`], with these features.
+    Bindgen(&'static str),
+}
+
+pub const TRUNK: Tool = Tool {
+    title: "trunk",
     package: "trunk",
     version: versions::TRUNK,
     programs: &["trunk"],
     on_conda_forge: true,
-    locked: true,
-    compile_estimate: "3 to 11 minutes",
+    archive: |version, target| {
+        let extension = if cfg!(windows) { "zip" } else { "tar.gz" };
+        let releases = "https://github.com/trunk-rs/trunk/releases/download";
+        format!("{releases}/v{version}/trunk-{target}.{extension}")
+    },
+    source: Source::Registry,
+    compile_estimate: "about 11 minutes on two cores",
 };
 
-const WASM_BINDGEN: Tool = Tool {
+pub const WASM_BINDGEN: Tool = Tool {
+    title: "wasm-bindgen",
     package: "wasm-bindgen-cli",
     version: versions::WASM_BINDGEN,
-    programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
+    programs: &["wasm-bindgen"],
     on_conda_forge: false,
-    // Its lock file may name crate versions that are not available.
-    locked: false,
-    compile_estimate: "1 to 4 minutes",
+    archive: |version, target| {
+        let releases = "https://github.com/wasm-bindgen/wasm-bindgen/releases/download";
+        format!("{releases}/{version}/wasm-bindgen-{version}-{target}.tar.gz")
+    },
+    source: Source::Bindgen(""),
+    compile_estimate: "about 3 minutes on two cores, beside the page",
 };
 
-/// Ensures that the pinned versions of trunk and wasm-bindgen are installed.
-pub fn ensure() -> Result {
-    TRUNK.ensure()?;
-    WASM_BINDGEN.ensure()
-}
+/// Includes [`WASM_BINDGEN`], so that what the two share is compiled once.
+pub const TEST_RUNNER: Tool = Tool {
+    title: "wasm-bindgen and its test runner",
+    programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
+    source: Source::Bindgen("test-runner"),
+    compile_estimate: "about 2 minutes on two cores",
+    ..WASM_BINDGEN
+};
 
 /// Whether typing `trunk` in the user's shell runs the pinned version.
 pub fn trunk_is_on_user_path() -> Result<bool> {
@@ -52,8 +77,9 @@ pub fn trunk_is_on_user_path() -> Result<bool> {
 }
 
 impl Tool {
-    fn ensure(&self) -> Result {
-        let title = format!("{} {}", self.package, self.version);
+    /// Ensures that the pinned version is installed.
+    pub fn ensure(&self) -> Result {
+        let title = format!("{} {}", self.title, self.version);
         if self.is_installed()? {
             report_ready(&title);
             return Ok(());
@@ -65,31 +91,53 @@ impl Tool {
                 root = paths::private_cargo_root()?;
             }
         }
-        let install_prebuilt = |source: &str, install: &dyn Fn() -> Result| {
-            let result = install_step(&format!("{title} with {source}"), "prebuilt", || {
-                install()?;
+        if self.install_prebuilt(&title, &root)? {
+            return Ok(());
+        }
+        install_step(&format!("{title} from source"), self.compile_estimate, || match self.source {
+            Source::Registry => {
+                install(self.package, self.version, &root, &["--locked"])?;
                 self.verify(&root)
+            }
+            Source::Bindgen(features) => {
+                // The reduced command must not become the one that the user's shell runs.
+                let root = paths::private_cargo_root()?;
+                install_bindgen(features, &root)?;
+                self.verify(&root)
+            }
+        })
+    }
+
+    /// Tries each source of prebuilt programs, and returns whether one has worked.
+    fn install_prebuilt(&self, title: &str, root: &Path) -> Result<bool> {
+        let attempt = |client: &str, install: &dyn Fn(&str) -> Result| {
+            let log = format!("{}-{client}", self.package);
+            let result = install_step(&format!("{title} with {client}"), "seconds", || {
+                install(&log)?;
+                self.verify(root)
             });
-            result
-                .inspect_err(|error| println!("     {error}\n     Trying another source."))
-                .is_ok()
+            let Err(error) = result else { return Ok(true) };
+            // Another source follows, so the reason only goes to the log.
+            let log = process::log_path(&log)?;
+            fs::write(&log, error.0)?;
+            println!("     Not available here, so trying the next source. Log: {}", log.display());
+            Result::Ok(false)
         };
         if paths::which("cargo-binstall")?.is_some()
-            && install_prebuilt("cargo-binstall", &|| self.binstall(&root))
+            && attempt("cargo-binstall", &|log| self.binstall(root, log))?
         {
-            return Ok(());
+            return Ok(true);
         }
         for client in conda::clients()? {
             if self.on_conda_forge
-                && install_prebuilt(client, &|| self.install_from_conda_forge(client, &root))
+                && attempt(client, &|_| self.install_from_conda_forge(client, root))?
             {
-                return Ok(());
+                return Ok(true);
             }
         }
-        install_step(&format!("{title} from source"), self.compile_estimate, || {
-            self.compile(&root)?;
-            self.verify(&root)
-        })
+        let Some(target) = archive::target() else { return Ok(false) };
+        let url = (self.archive)(self.version, target);
+        attempt("curl", &|log| archive::install(&url, self.programs, root, log))
     }
 
     fn is_installed(&self) -> Result<bool> {
@@ -119,12 +167,12 @@ impl Tool {
         )))
     }
 
-    fn binstall(&self, root: &Path) -> Result {
+    fn binstall(&self, root: &Path, log: &str) -> Result {
         Process::new("cargo")?
             .args(["binstall", "--no-confirm", "--force", "--disable-strategies", "compile"])
             .args([Path::new("--root"), root])
             .args([format!("{}@{}", self.package, self.version)])
-            .run_logged(&format!("{}-binstall", self.package), Some(DOWNLOAD_TIMEOUT))
+            .run_logged(log, Some(DOWNLOAD_TIMEOUT))
     }
 
     /// Installs into a temporary conda environment and copies the executables out of it.
@@ -139,10 +187,17 @@ impl Tool {
         }
         Ok(fs::remove_dir_all(conda::prefix(self.package)?)?)
     }
+}
 
-    fn compile(&self, root: &Path) -> Result {
-        install(self.package, self.version, root, self.locked.then_some("--locked").as_slice())
-    }
+/// Compiles the programs of [`BINDGEN_PACKAGE`] into `root`.
+fn install_bindgen(features: &str, root: &Path) -> Result {
+    Process::at_low_priority("cargo")?
+        .args(["install", "--locked", "--force", "--path", BINDGEN_PACKAGE])
+        .args(["--features", features])
+        .args([Path::new("--root"), root])
+        .args([Path::new("--target-dir"), &paths::target().join("bindgen")])
+        .env_remove("RUSTFLAGS")
+        .run_logged("wasm-bindgen", None)
 }
 
 /// Compiles a package's programs into `root` with `cargo install`.

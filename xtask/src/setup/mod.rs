@@ -1,5 +1,6 @@
 //! Installation of the development tools. Steps that can fail early run before slow ones.
 
+mod archive;
 mod cargo_tools;
 mod conda;
 mod npm_tools;
@@ -12,28 +13,47 @@ mod wasm_std;
 
 use std::time::{Duration, Instant};
 
+use crate::build::Profile;
 use crate::process::{format_duration, shell_quote};
 use crate::toolchain::WasmToolchain;
 use crate::{paths, Error, Result};
+pub(crate) use cargo_tools::BINDGEN_PACKAGE;
 use permission::Permission;
 
 /// Time after which a download is abandoned in favor of the next source.
 const DOWNLOAD_TIMEOUT: Duration = Duration::from_secs(300);
 
-/// Installs the tools for all commands.
-pub fn all(permission: Permission) -> Result {
+/// Runs `cargo xtask setup`.
+pub fn command(args: &[&str]) -> Result {
+    if args.iter().any(|arg| !["--page", permission::FLAG].contains(arg)) {
+        return Err(Error(format!("usage: cargo xtask setup [--page] [{}]", permission::FLAG)));
+    }
+    let permission =
+        if args.contains(&permission::FLAG) { Permission::Granted } else { Permission::detect()? };
     let started = Instant::now();
-    system::browser(permission)?;
-    system::firefox(permission)?;
-    system::webkit(permission)?;
-    let wasm = page_tools(permission)?;
-    println!("All tools are installed ({}).", format_duration(started.elapsed()));
+    let wasm = if args.contains(&"--page") {
+        page_tools(permission, Profile::Dev)?
+    } else {
+        all(permission)?
+    };
+    println!("The tools are installed ({}).", format_duration(started.elapsed()));
     if wasm != WasmToolchain::Native || !cargo_tools::trunk_is_on_user_path()? {
         println!(
             "To run trunk directly, configure your shell first: see `cargo xtask env --help`."
         );
     }
     Ok(())
+}
+
+/// Installs the tools for all commands and returns the compiler to use.
+pub fn all(permission: Permission) -> Result<WasmToolchain> {
+    system::browser(permission)?;
+    system::firefox(permission)?;
+    system::webkit(permission)?;
+    let wasm = compiler(permission)?;
+    cargo_tools::TEST_RUNNER.ensure()?;
+    bundling_tools(Profile::Release)?;
+    Ok(wasm)
 }
 
 /// Installs the npm tools only.
@@ -43,41 +63,38 @@ pub fn for_javascript() -> Result {
 }
 
 /// Installs the tools that build the page and returns the compiler to use.
-pub fn for_page() -> Result<WasmToolchain> {
-    page_tools(Permission::detect()?)
+pub fn for_page(profile: Profile) -> Result<WasmToolchain> {
+    page_tools(Permission::detect()?, profile)
 }
 
-/// Installs Firefox and WebKit, which only the complete test suite uses.
-pub fn smoke_test_browsers() -> Result {
-    let permission = Permission::detect()?;
-    system::firefox(permission)?;
-    system::webkit(permission)
-}
-
-/// Installs Chromium and the tools that build the page.
-pub fn for_tests() -> Result<WasmToolchain> {
+/// Installs Chromium and the tools that build the page, and returns the compiler to use.
+pub fn for_browser_tests(profile: Profile) -> Result<WasmToolchain> {
     let permission = Permission::detect()?;
     system::browser(permission)?;
-    page_tools(permission)
+    page_tools(permission, profile)
 }
 
-fn page_tools(permission: Permission) -> Result<WasmToolchain> {
+fn page_tools(permission: Permission, profile: Profile) -> Result<WasmToolchain> {
     let wasm = compiler(permission)?;
-    bundling_tools()?;
+    bundling_tools(profile)?;
     Ok(wasm)
 }
 
-/// Installs what Cargo needs to compile the page. Node.js comes first, to fail early without it.
+/// Installs what Cargo needs to compile the page. Node.js is checked first, to fail early.
 pub fn compiler(permission: Permission) -> Result<WasmToolchain> {
-    for_javascript()?;
+    system::node()?;
     wasm_std::ensure(permission)
 }
 
 /// Installs the tools that turn the compiled module into the page.
-pub fn bundling_tools() -> Result {
-    cargo_tools::ensure()?;
-    splitter::ensure()?;
-    wasm_opt::ensure()?;
+pub fn bundling_tools(profile: Profile) -> Result {
+    npm_tools::ensure()?;
+    cargo_tools::TRUNK.ensure()?;
+    cargo_tools::WASM_BINDGEN.ensure()?;
+    if profile == Profile::Release {
+        splitter::ensure()?;
+        wasm_opt::ensure()?;
+    }
     trunk_cache::link_tools()
 }
 

@@ -26,7 +26,7 @@ pub(crate) fn ensure() -> Result {
         report_ready(&title);
         return Ok(());
     }
-    install_step(&format!("{title} from source"), "1 to 2 minutes", || {
+    install_step(&format!("{title} from source"), "about a minute on two cores", || {
         // Without optimization it compiles faster, and still runs in seconds.
         cargo_tools::install(PACKAGE, WASM_SPLIT, &root()?, &["--features=build-binary", "--debug"])
     })

@@ -8,7 +8,7 @@ mod steps;
 use std::process::ExitCode;
 
 use crate::build::{self, Profile};
-use crate::process::Background;
+use crate::setup::permission::Permission;
 use crate::toolchain::WasmToolchain;
 use crate::{setup, Error, Result};
 use counts::Counts;
@@ -20,19 +20,21 @@ pub fn all(scope: Scope) -> Result<ExitCode> {
     let mut report = Report::default();
     let mut wasm = None;
     report.step("set-up", || {
-        wasm = Some(setup::for_tests()?);
-        setup::smoke_test_browsers()?;
+        wasm = Some(setup::all(Permission::detect()?)?);
         Ok(Counts::default())
     });
     let tools = || wasm.ok_or_else(|| Error::from("not run: set-up failed"));
-    let module = wasm.map(build::precompile_release).transpose()?;
+    let module = wasm.map(|wasm| build::precompile(wasm, Profile::Release)).transpose()?;
     native(&mut report, scope);
     report.step("documentation", steps::documentation);
+    report.step("lints, xtask/bindgen", steps::lints_bindgen);
     report.step("lints, JavaScript", || tools().and_then(|_| steps::lints_javascript()));
     report.step("lints, wasm32", || steps::lints_wasm(tools()?));
     report.step("wasm tests in Chromium", || steps::wasm_tests(tools()?));
     report.step("npm package", || steps::package_tests(tools()?));
-    module.map(Background::wait).transpose()?;
+    report.step("trunk serve", || steps::development_server(tools()?));
+    // The release build repeats the command and reports its errors.
+    drop(module.map(|module| module.wait(None)));
     build_and_test_page(&mut report, tools(), Profile::Release, scope, scope.playwright_filter());
     report.finish()
 }
@@ -46,7 +48,7 @@ pub fn quick() -> Result<ExitCode> {
 
 /// Runs the checks for compatibility with the released versions.
 pub fn compat() -> Result<ExitCode> {
-    let wasm = setup::for_tests()?;
+    let wasm = setup::for_browser_tests(Profile::Dev)?;
     let mut report = Report::default();
     report.step("public API listing", steps::public_api);
     report.step("library, native", || steps::compat_native("lockstep"));
@@ -59,7 +61,7 @@ pub fn compat() -> Result<ExitCode> {
 
 /// Runs the tests of the npm package.
 pub fn package() -> Result<ExitCode> {
-    let wasm = setup::for_tests()?;
+    let wasm = setup::for_browser_tests(Profile::Dev)?;
     let mut report = Report::default();
     report.step("npm package", || steps::package_tests(wasm));
     report.finish()
@@ -79,7 +81,7 @@ pub fn e2e(args: &[&str]) -> Result<ExitCode> {
     let (own, args): (Vec<&str>, Vec<&str>) =
         args.iter().partition(|arg| matches!(**arg, "--dev" | "--full"));
     let scope = if own.contains(&"--full") { Scope::Full } else { Scope::Sample };
-    let wasm = setup::for_tests()?;
+    let wasm = setup::for_browser_tests(Profile::Dev)?;
     let mut report = Report::default();
     if own.contains(&"--dev") {
         build_and_test_page(&mut report, Ok(wasm), Profile::Dev, scope, &args);
@@ -91,7 +93,7 @@ pub fn e2e(args: &[&str]) -> Result<ExitCode> {
 
 /// Saves the documentation's screenshots from `dist/`: the named ones, or all.
 pub fn pictures(names: &[&str]) -> Result<ExitCode> {
-    setup::for_tests()?;
+    setup::for_browser_tests(Profile::Dev)?;
     let mut report = Report::default();
     report.step("pictures", || steps::save_pictures(names));
     report.finish()

@@ -1,25 +1,45 @@
 //! Individual steps of the test suite.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use super::counts::{Counts, Runner};
 use super::Scope;
 use crate::build::Profile;
 use crate::process::Process;
 use crate::toolchain::{WasmToolchain, TARGET};
-use crate::{browser, build, paths, static_server, Result};
+use crate::{browser, build, paths, serve, setup, static_server, Error, Result};
 
 /// Name prefix of the test binaries that run in a browser.
 const WASM_TEST_PREFIX: &str = "wasm_";
 
+/// Packages whose unit tests are short. Optimising their code a second time, for those tests, would
+/// take minutes and save seconds.
+const UNOPTIMISED_UNIT_TESTS: [&str; 3] = ["lockstep-sim", "lockstep-analysis", "lockstep-view"];
+
 /// Checks formatting with rustfmt.
 pub fn formatting() -> Result<Counts> {
-    cargo(&["fmt", "--all", "--check"], Runner::ExitStatus)
+    let mut counts = cargo(&["fmt", "--all", "--check"], Runner::ExitStatus)?;
+    let bindgen = Process::new("cargo")?.args(["fmt", "--check"]);
+    counts += run(bindgen.current_dir(&bindgen_package()), Runner::ExitStatus)?;
+    Ok(counts)
 }
 
 /// Runs Clippy on all native targets.
 pub fn lints_native() -> Result<Counts> {
     cargo(&["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"], Runner::ExitStatus)
+}
+
+/// Runs Clippy on the package that builds wasm-bindgen, which is outside the workspace.
+pub fn lints_bindgen() -> Result<Counts> {
+    let process = Process::new("cargo")?
+        .args(["clippy", "--locked", "--all-features"])
+        .args([Path::new("--target-dir"), &paths::target().join("bindgen")])
+        .args(["--", "-D", "warnings"]);
+    run(process.current_dir(&bindgen_package()), Runner::ExitStatus)
+}
+
+fn bindgen_package() -> PathBuf {
+    paths::root().join(setup::BINDGEN_PACKAGE)
 }
 
 /// Runs Clippy on the page and the JavaScript API, compiled for wasm32.
@@ -60,8 +80,17 @@ pub fn lints_javascript() -> Result<Counts> {
 /// Runs the native tests and doctests. Plain `cargo test` is available everywhere and also
 /// runs test binaries with a custom harness.
 pub fn native_tests(scope: Scope) -> Result<Counts> {
-    let process = Process::new("cargo")?.args(["test", "--workspace", "--no-fail-fast"]);
-    run(scope.configure(process), Runner::Libtest)
+    let test = |args: &[&str]| {
+        let process = Process::new("cargo")?.args(["test", "--no-fail-fast"]).args(args);
+        run(scope.configure(process), Runner::Libtest)
+    };
+    let excluded = UNOPTIMISED_UNIT_TESTS.into_iter().flat_map(|package| ["--exclude", package]);
+    let mut counts = test(&Vec::from_iter(excluded.chain(["--workspace"])))?;
+    for package in UNOPTIMISED_UNIT_TESTS {
+        let setting = format!("profile.test.package.{package}.opt-level=0");
+        counts += test(&["--package", package, "--config", &setting])?;
+    }
+    Ok(counts)
 }
 
 /// Checks that the documentation builds without warnings.
@@ -99,7 +128,8 @@ fn wasm_tests_of(
     }
     let process = Process::new("cargo")?
         .args(["test", "--package", package, "--target", TARGET, "--no-fail-fast"])
-        .args(build::UNOPTIMIZED)
+        // The profile of the development page, so that the two share their crates.
+        .args(["--profile", Profile::Dev.cargo_name()])
         .args(targets)
         // The conformance test prints its counts to the browser console.
         .args(["--", "--nocapture"])
@@ -146,28 +176,47 @@ pub fn build_page(wasm: WasmToolchain, profile: Profile) -> Result<Counts> {
     if output.success && profile == Profile::Release {
         build::print_sizes()?;
     }
+    reject_trunk_warnings(&output.text)?;
     Ok(Runner::ExitStatus.count(output.success, &output.text))
+}
+
+/// Starts `trunk serve`, takes the core course on its page, and runs jobs in its worker.
+pub fn development_server(wasm: WasmToolchain) -> Result<Counts> {
+    let (server, url) = serve::start_for_tests(wasm)?;
+    reject_trunk_warnings(&server.output()?)?;
+    let specs = ["core-course.spec.mjs", "tools.spec.mjs", "--grep-invert=@slow"];
+    run(playwright(Profile::Dev, &url, &specs)?, Runner::Playwright)
+}
+
+/// Fails if trunk has logged a warning or an error, which need not change its exit status.
+fn reject_trunk_warnings(output: &str) -> Result {
+    if output.contains("WARN") || output.contains("ERROR") {
+        return Err(Error(format!("trunk has reported a problem:\n{output}")));
+    }
+    Ok(())
 }
 
 /// Runs the Playwright specs against the existing build of a profile.
 pub fn browser_tests(profile: Profile, scope: Scope, args: &[&str]) -> Result<Counts> {
-    run(scope.configure(playwright(profile, args)?), Runner::Playwright)
+    let url = static_server::start(profile.output_dir())?;
+    run(scope.configure(playwright(profile, &url, args)?), Runner::Playwright)
 }
 
 /// Runs the spec of the documentation's scenes and makes it save their screenshots.
 pub fn save_pictures(names: &[&str]) -> Result<Counts> {
-    let process = playwright(Profile::Release, &["pictures.spec.mjs"])?;
+    let url = static_server::start(paths::dist())?;
+    let process = playwright(Profile::Release, &url, &["pictures.spec.mjs"])?;
     let names = if names.is_empty() { "all".to_owned() } else { names.join(",") };
     run(process.env("LOCKSTEP_SAVE_PICTURES", names), Runner::Playwright)
 }
 
-fn playwright(profile: Profile, args: &[&str]) -> Result<Process> {
+fn playwright(profile: Profile, url: &str, args: &[&str]) -> Result<Process> {
     let process = npm_tool("@playwright/test/cli.js")?
         .args(["test"])
         .args(["--config", "tests/e2e/playwright.config.mjs"])
         .args(args)
         .env("LOCKSTEP_PROFILE", format!("{profile:?}"))
-        .env("BASE_URL", static_server::start(profile.output_dir())?)
+        .env("BASE_URL", url)
         .env("CHROMIUM", browser::for_specs(args)?.unwrap_or_default())
         .env("WEBKIT_DRIVER", browser::webkit_driver()?.unwrap_or_default())
         .env("FIREFOX", browser::firefox()?.unwrap_or_default());
