@@ -59,7 +59,7 @@ pub enum Reason {
     Wheel { due_ms: Ms },
     /// Due, but not delivered from its delay because the broker's disk is full.
     NoRoom { broker: BrokerId, due_ms: Ms },
-    /// Lost: the broker's host failed before the message was flushed.
+    /// Lost: the broker's host failed before the message was flushed, or its disk was lost.
     Lost,
     /// Deleted by retention before the consumer group consumed it.
     Deleted,
@@ -75,7 +75,7 @@ pub enum Reason {
     /// handover or an expiry redelivers it. With `batch`, `head` came in the same receive, which
     /// this release (5.0.0) commits only as a whole.
     DoneBehind { head: MsgId, batch: bool },
-    /// Consumed, but the record was then lost in a broker power loss.
+    /// Consumed, but the record was then lost with a broker's power or disk.
     DoneLost,
     /// In the consumer group's dead-letter queue.
     Dead,

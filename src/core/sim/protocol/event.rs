@@ -24,7 +24,7 @@ pub enum Event {
         /// Contents.
         packet: Packet,
     },
-    /// A request timed out.
+    /// A request timed out. Replication also fails a refused or interrupted send with it.
     TimedOut {
         /// The requester.
         party: Party,
@@ -196,7 +196,7 @@ pub enum PullStatus {
     RetryImmediately,
     /// PULL_OFFSET_MOVED (21).
     OffsetMoved,
-    /// The queue id is not readable.
+    /// The queue id is not readable, or a slave that serves no pulls answers `SYSTEM_BUSY`.
     IllegalQueue,
     /// SUBSCRIPTION_NOT_EXIST (24).
     SubscriptionNotExist,
@@ -229,7 +229,7 @@ pub enum BrokerTimer {
     TransactionOps,
     /// Undecided transactions are checked.
     TransactionCheck,
-    /// The name server expires this broker's registration.
+    /// The name server expires this broker's registration. Replication also uses it to wake up.
     RouteExpiry,
 }
 
@@ -277,7 +277,7 @@ pub enum ClientTimer {
     CleanExpired,
     /// The pause of a legacy reset is over.
     ResetDone { reset: u32 },
-    /// A listener call begins.
+    /// A listener call begins, or its next attempt (`maxAttempts`).
     ListenerStart { call: u32 },
     /// A listener call ends.
     ListenerEnd { call: u32 },

@@ -155,7 +155,7 @@ pub enum Fact {
 
     /// Retention deleted a message.
     MessageDeleted { msg: MsgId, queue: MessageQueue, offset: u32 },
-    /// A broker's host failed before this message was flushed to disk.
+    /// A broker's host failed before this message was flushed, or the broker lost its disk.
     MessageLost { msg: MsgId, queue: MessageQueue, offset: u32 },
     /// Retention deleted the oldest commit-log segment.
     SegmentDeleted { broker: BrokerId, messages: u32, reason: DeleteReason },
@@ -172,7 +172,8 @@ pub enum Fact {
     TransactionGivenUp { msg: MsgId },
     /// The timer wheel could not put a due message into its queue and dropped it.
     WheelGaveUp { msg: MsgId, queue: MessageQueue },
-    /// The broker accepted and discarded a failed message of a group without retry queues.
+    /// The broker accepted and discarded a failed message of a group without retry queues, or a
+    /// broadcasting consumer dropped one.
     SentNowhere { group: GroupId, msg: MsgId },
     /// A concurrent listener held a message for longer than the consume time-out.
     ConsumeTimedOut { client: ClientId, queue: MessageQueue, offset: u32, msg: MsgId },
@@ -190,7 +191,8 @@ pub enum BrokerStop {
     Clean,
     /// The process dies. Its connections close; data in the page cache survives.
     Crash,
-    /// The host loses power. No peer is notified, and unflushed data is lost.
+    /// The host loses power. No peer is notified, and unflushed data is lost. In a fact it is also
+    /// the stop of a broker that loses its disk.
     PowerLoss,
 }
 

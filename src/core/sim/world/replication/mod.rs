@@ -91,12 +91,15 @@ impl World {
         None
     }
 
-    /// Gives the current event a detail, unless it has one.
+    /// Gives the current event a detail. An event holds only one, so a debug build panics if it
+    /// already has another.
     fn note(&mut self, detail: Detail) {
         let log = &mut self.replication.details;
-        let last = log.len().checked_sub(1).and_then(|last| log.get(last));
-        if last.is_none_or(|(event, _)| *event != self.events) {
-            log.push((self.events, detail));
+        match log.len().checked_sub(1).and_then(|last| log.get(last)) {
+            Some(&(event, first)) if event == self.events => {
+                debug_assert_eq!(first, detail, "event {event} would drop its second detail");
+            }
+            _ => log.push((self.events, detail)),
         }
     }
 
@@ -193,5 +196,35 @@ impl World {
         if let Some(detail) = detail.filter(|_| !self.shared.facts.is_empty()) {
             self.note(detail);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::{Model, Version};
+
+    const FIRST: Detail = Detail::DiskLost(BrokerId(0));
+
+    #[test]
+    fn an_event_may_repeat_its_detail_and_the_next_event_may_have_another() {
+        let mut world = World::new(1, Model::of(Version(5, 3, 0)));
+        world.note(FIRST);
+        world.note(FIRST);
+        world.begin_event(0);
+        world.note(Detail::AwaitedSlaves);
+        assert_eq!(
+            [0, 1].map(|event| world.detail(event)),
+            [FIRST, Detail::AwaitedSlaves].map(Some)
+        );
+    }
+
+    #[test]
+    #[cfg(debug_assertions)]
+    #[should_panic(expected = "would drop its second detail")]
+    fn a_second_detail_of_one_event_fails_the_assertion() {
+        let mut world = World::new(1, Model::of(Version(5, 3, 0)));
+        world.note(FIRST);
+        world.note(Detail::AwaitedSlaves);
     }
 }
