@@ -1,7 +1,7 @@
 // Runs one job in a second instance of the page's WebAssembly module. The page sends the module
 // and its chunk already compiled, so they are not downloaded again.
 
-/** @typedef {{ script: string, module: WebAssembly.Module, chunk?: WebAssembly.Module, job: string[] }} Start */
+/** @typedef {{ script: string, module: WebAssembly.Module, chunk?: WebAssembly.Module, job: string }} Start */
 
 /** @param {MessageEvent<Start>} event */
 async function start({ data: { script, module, chunk, job } }) {

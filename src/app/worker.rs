@@ -1,7 +1,7 @@
 //! Entry point of the module in a worker.
 
 use super::chunk;
-use crate::platform::worker::{own_job, post};
+use crate::platform::worker::{post, post_failure, EncodedJob};
 use crate::state::job::{Job, Report};
 
 /// Minimum time between two progress messages, in ms.
@@ -9,19 +9,18 @@ const PROGRESS_MS: f64 = 100.0;
 
 /// Starts the job that this worker was started with. Returns false in the page, which has none.
 pub fn run_worker_job() -> bool {
-    let Some(job) = own_job() else { return false };
+    let Some(job) = EncodedJob::own() else { return false };
     wasm_bindgen_futures::spawn_local(async move {
         match chunk::load().await {
             Some(code) => (code.work)(&job),
-            // The page takes a message that is no report for a failure.
-            None => post(&[]),
+            None => post_failure(),
         }
     });
     true
 }
 
-pub(super) fn work(job: &[String]) {
-    let Some(job) = Job::decode(job) else { return post(&[]) };
+pub(super) fn work(job: &EncodedJob) {
+    let Some(job) = job.decode::<Job>() else { return post_failure() };
     let mut posted_ms = 0.0;
     job.run(&mut |report| {
         if matches!(report, Report::Progress(..)) {
@@ -31,6 +30,6 @@ pub(super) fn work(job: &[String]) {
             }
             posted_ms = now_ms;
         }
-        post(&report.encode());
+        post(&report);
     });
 }

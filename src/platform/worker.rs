@@ -1,8 +1,10 @@
 //! A Web Worker that runs one job in a second instance of this module; see `www/worker.js`.
-//! Messages in both directions are lists of strings.
+//! Messages in both directions are JSON text.
 
 use gloo_events::EventListener;
-use js_sys::{Array, Function, Object, Reflect};
+use js_sys::{Function, Object, Reflect};
+use serde::de::DeserializeOwned;
+use serde::Serialize;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{HtmlLinkElement, MessageEvent, WorkerOptions, WorkerType};
 
@@ -15,20 +17,20 @@ pub struct Worker {
     _listeners: [EventListener; 2],
 }
 
-fn to_js(fields: &[String]) -> JsValue {
-    fields.iter().map(|field| JsValue::from_str(field)).collect::<Array>().into()
+fn to_js(message: &impl Serialize) -> Option<JsValue> {
+    Some(serde_json::to_string(message).ok()?.into())
 }
 
-fn from_js(value: &JsValue) -> Option<Vec<String>> {
-    value.dyn_ref::<Array>()?.iter().map(|field| field.as_string()).collect()
+fn from_js<T: DeserializeOwned>(value: &JsValue) -> Option<T> {
+    serde_json::from_str(&value.as_string()?).ok()
 }
 
 impl Worker {
     /// Starts a job. `on` receives each message, or `None` if the worker fails. Returns `None` if
     /// the browser cannot start a worker.
-    pub fn start(
-        job: &[String],
-        on: impl Fn(Option<Vec<String>>) + Clone + 'static,
+    pub fn start<T: DeserializeOwned>(
+        job: &impl Serialize,
+        on: impl Fn(Option<T>) + Clone + 'static,
     ) -> Option<Self> {
         let document = web_sys::window()?.document()?;
         let script = document.query_selector("link[rel=modulepreload]").ok()??;
@@ -41,7 +43,7 @@ impl Worker {
             ("script", script.into()),
             ("module", wasm_bindgen::module()),
             ("chunk", Reflect::get(&js_sys::global(), &CHUNK.into()).ok()?),
-            ("job", to_js(job)),
+            ("job", to_js(job)?),
         ];
         for (name, value) in fields {
             Reflect::set(&start, &name.into(), &value).ok()?;
@@ -64,16 +66,36 @@ impl Drop for Worker {
     }
 }
 
-/// Returns the job of the worker that this code runs in; `None` in the page.
-pub fn own_job() -> Option<Vec<String>> {
-    from_js(&Reflect::get(&js_sys::global(), &"lockstepJob".into()).ok()?)
+/// The job of a worker, not yet decoded, so that the code that decodes it can be in the chunk.
+pub struct EncodedJob(JsValue);
+
+impl EncodedJob {
+    /// Returns the job of the worker that this code runs in; `None` in the page.
+    pub fn own() -> Option<Self> {
+        let job = Reflect::get(&js_sys::global(), &"lockstepJob".into()).ok()?;
+        job.is_string().then_some(Self(job))
+    }
+
+    /// Returns `None` if the page has sent another type.
+    pub fn decode<T: DeserializeOwned>(&self) -> Option<T> {
+        from_js(&self.0)
+    }
 }
 
 /// Sends a message from the worker to the page.
-pub fn post(fields: &[String]) {
+pub fn post(message: &impl Serialize) {
+    to_js(message).map_or_else(post_failure, |json| post_value(&json));
+}
+
+/// Tells the page that the job has failed.
+pub fn post_failure() {
+    post_value(&JsValue::NULL);
+}
+
+fn post_value(value: &JsValue) {
     let global = js_sys::global();
     if let Ok(post) = Reflect::get(&global, &"postMessage".into()) {
-        // A list of strings can always be sent.
-        let _ = post.unchecked_into::<Function>().call1(&global, &to_js(fields));
+        // A string or null can always be sent.
+        let _ = post.unchecked_into::<Function>().call1(&global, value);
     }
 }

@@ -127,8 +127,7 @@ pub(super) fn use_job() -> JobHandle {
 impl JobHandle {
     pub(super) fn start(&self, job: Job) {
         let state = self.state.dispatcher();
-        let worker = Worker::start(&job.encode(), move |message| {
-            let report = message.as_deref().and_then(Report::decode);
+        let worker = Worker::start(&job, move |report: Option<Report>| {
             state.dispatch(report.map_or(Event::Failed, Event::Reported));
         });
         let is_started = worker.is_some();

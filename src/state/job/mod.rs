@@ -1,6 +1,7 @@
-//! Long computations that run in a worker: their requests and reports, as lists of strings that
-//! can cross threads. The work itself needs no browser.
+//! Long computations that run in a worker: their requests and reports, which cross threads as
+//! JSON. The work itself needs no browser.
 
+mod by_name;
 mod results;
 mod search;
 mod sweep;
@@ -8,32 +9,41 @@ mod sweep;
 use lockstep_analysis::explore::{FaultKind, Goal};
 use lockstep_scenario::Parameter;
 use lockstep_sim::base::ids::Ms;
+use serde::{Deserialize, Serialize};
 
 use crate::i18n::summary::RunReport;
 use crate::i18n::sweep::SweepReport;
 use crate::i18n::Locale;
 
 /// A computation on a scenario.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Job {
     pub source: String,
+    #[serde(with = "by_name")]
     pub locale: Locale,
     pub task: Task,
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) enum Task {
     /// Reports on the run up to a time, or compares it with the run of a second source.
     Results { until_ms: Ms, second: Option<String> },
     /// Searches fault schedules.
     Search(SearchSettings),
     /// Runs the scenario with each of some values, which commas separate.
-    Sweep { group: String, parameter: Parameter, values: String },
+    Sweep {
+        group: String,
+        #[serde(with = "by_name")]
+        parameter: Parameter,
+        values: String,
+    },
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct SearchSettings {
+    #[serde(with = "by_name::list")]
     pub goals: Vec<Goal>,
+    #[serde(with = "by_name::list")]
     pub faults: Vec<FaultKind>,
     pub seed: u64,
     /// Number of schedules to try.
@@ -41,7 +51,7 @@ pub(crate) struct SearchSettings {
 }
 
 /// One message from a running job. The texts are in the job's language.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) enum Report {
     /// So many steps of so many are done.
     Progress(u32, u32),
@@ -77,87 +87,6 @@ impl Job {
         };
         report(Report::Done(summary));
     }
-
-    pub fn encode(&self) -> Vec<String> {
-        let mut fields = vec![self.source.clone(), self.locale.tag().to_owned()];
-        match &self.task {
-            Task::Results { until_ms, second } => {
-                fields.extend([until_ms.to_string()].into_iter().chain(second.clone()));
-            }
-            Task::Search(SearchSettings { goals, faults, seed, runs }) => fields.extend([
-                goals.iter().map(|goal| goal.name()).collect::<Vec<_>>().join(" "),
-                faults.iter().map(|fault| fault.name()).collect::<Vec<_>>().join(" "),
-                seed.to_string(),
-                runs.to_string(),
-            ]),
-            Task::Sweep { group, parameter, values } => {
-                fields.extend([group.clone(), parameter.name().to_owned(), values.clone()]);
-            }
-        }
-        fields
-    }
-
-    pub fn decode(fields: &[String]) -> Option<Self> {
-        let [source, locale, task @ ..] = fields else { return None };
-        let task = match task {
-            [until_ms] | [until_ms, _] => {
-                Task::Results { until_ms: until_ms.parse().ok()?, second: task.get(1).cloned() }
-            }
-            [group, parameter, values] => Task::Sweep {
-                group: group.clone(),
-                parameter: Parameter::of_name(parameter)?,
-                values: values.clone(),
-            },
-            [goals, faults, seed, runs] => Task::Search(SearchSettings {
-                goals: goals.split(' ').filter_map(Goal::of_name).collect(),
-                faults: faults.split(' ').filter_map(FaultKind::of_name).collect(),
-                seed: seed.parse().ok()?,
-                runs: runs.parse().ok()?,
-            }),
-            _ => return None,
-        };
-        Some(Self { source: source.clone(), locale: Locale::of_tag(locale), task })
-    }
-}
-
-impl Report {
-    pub fn encode(self) -> Vec<String> {
-        match self {
-            Self::Progress(done, of) => vec!["progress".into(), done.to_string(), of.to_string()],
-            Self::Clear => vec!["clear".into()],
-            Self::Results(results) => {
-                vec!["results".into(), serde_json::to_string(&results).unwrap_or_default()]
-            }
-            Self::Sweep(sweep) => {
-                vec!["sweep".into(), serde_json::to_string(&sweep).unwrap_or_default()]
-            }
-            Self::Finding(heading, text) => vec!["finding".into(), heading, text],
-            Self::Evidence(at_ms, event, text) => {
-                vec!["evidence".into(), at_ms.to_string(), event.to_string(), text]
-            }
-            Self::Note(text) => vec!["note".into(), text],
-            Self::Source(text, source) => vec!["source".into(), text, source],
-            Self::Done(text) => vec!["done".into(), text],
-        }
-    }
-
-    pub fn decode(fields: &[String]) -> Option<Self> {
-        let (kind, values) = fields.split_first()?;
-        Some(match (kind.as_str(), values) {
-            ("progress", [done, of]) => Self::Progress(done.parse().ok()?, of.parse().ok()?),
-            ("clear", []) => Self::Clear,
-            ("results", [json]) => Self::Results(serde_json::from_str(json).ok()?),
-            ("sweep", [json]) => Self::Sweep(serde_json::from_str(json).ok()?),
-            ("finding", [heading, text]) => Self::Finding(heading.clone(), text.clone()),
-            ("evidence", [at_ms, event, text]) => {
-                Self::Evidence(at_ms.parse().ok()?, event.parse().ok()?, text.clone())
-            }
-            ("note", [text]) => Self::Note(text.clone()),
-            ("source", [text, source]) => Self::Source(text.clone(), source.clone()),
-            ("done", [text]) => Self::Done(text.clone()),
-            _ => return None,
-        })
-    }
 }
 
 #[cfg(test)]
@@ -165,13 +94,28 @@ mod tests {
     use super::*;
     use crate::state::lesson::scenario::FIRST_TEXT;
 
+    fn assert_survives_json<T>(value: &T)
+    where
+        T: Serialize + serde::de::DeserializeOwned + PartialEq + std::fmt::Debug,
+    {
+        let json = serde_json::to_string(value).unwrap();
+        assert_eq!(&serde_json::from_str::<T>(&json).unwrap(), value);
+    }
+
+    #[test]
+    fn a_job_keeps_its_language_its_whole_seed_and_every_goal_and_fault() {
+        let (goals, faults) = (Goal::ALL.to_vec(), FaultKind::ALL.to_vec());
+        let task = Task::Search(SearchSettings { goals, faults, seed: u64::MAX, runs: 1 });
+        assert_survives_json(&Job { source: "\"\n".to_owned(), locale: Locale::Zh, task });
+    }
+
     /// Runs a job as a worker does: encoded on the way in and out.
     fn reports(source: &str, task: Task) -> Vec<Report> {
         let job = Job { source: source.to_owned(), locale: Locale::En, task };
-        assert_eq!(Job::decode(&job.encode()).as_ref(), Some(&job));
+        assert_survives_json(&job);
         let mut all = Vec::new();
         job.run(&mut |report| {
-            assert_eq!(Report::decode(&report.clone().encode()).as_ref(), Some(&report));
+            assert_survives_json(&report);
             all.push(report);
         });
         all.retain(|report| !matches!(report, Report::Progress(..)));
