@@ -17,10 +17,12 @@ crate::catalogue! {
         untitled = "Untitled scenario", "未命名场景";
         draft = "Draft", "草稿";
         run = "Run", "已运行";
+        download_failed = "Download failed", "下载失败";
         discarded = "Discarded", "已放弃";
     }
     with {
         lines(count: usize) = "{count} ‹line|lines›", "{count} 行";
+        copy_instead(file: &str) = "The browser could not start the download. Copy this text and save it as {file}.", "浏览器无法开始下载。请复制以下文本，并将其保存为 {file}。";
         unreadable_track(error: &str) = "This stored track cannot be opened. {error} Save it as a file, correct the file and open it again.", "无法打开这条已保存的路线。{error}请将其保存为文件，修正后重新打开。";
         unreadable_results(error: &str) = "Some stored progress cannot be read and is not shown above. {error} You can save it as a file and import it later.", "部分已保存的进度无法读取，未在上方显示。{error}你可以将其保存为文件，稍后再导入。";
     }

@@ -12,7 +12,7 @@ use crate::i18n::tracks::ExportText;
 use crate::platform::paint::elements;
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::lang;
-use crate::ui::panel::files::{save, save_blob};
+use crate::ui::download::{save, save_blob};
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -46,10 +46,11 @@ async fn download(frame: &Frame, as_png: bool) -> Option<()> {
     let svg = document(frame)?;
     let name =
         format!("{}-{}ms", file_stem(frame.scenario.title(frame.locale), "lockstep"), frame.now_ms);
-    match as_png {
-        true => save_blob(&format!("{name}.png"), &rasterize(&svg).await?),
-        false => save(&format!("{name}.svg"), &svg),
+    if as_png {
+        return save_blob(&format!("{name}.png"), &rasterize(&svg).await?);
     }
+    save(&format!("{name}.svg"), &svg);
+    Some(())
 }
 
 /// Returns the SVG document of the stage on the page. Compared runs are stacked.

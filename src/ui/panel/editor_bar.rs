@@ -16,6 +16,7 @@ use crate::i18n::panel::{one_problem, EditorText};
 use crate::i18n::storage::StorageText;
 use crate::state::lesson::scenario::is_told;
 use crate::state::msg::{Msg, Notice};
+use crate::ui::download::save;
 use crate::ui::icon::{icon, sized, Icon};
 
 /// Editor state shown by the toolbar.
@@ -83,8 +84,7 @@ pub fn bar(
     let onsave = {
         let (file, text) = (file.clone(), text.clone());
         Callback::from(move |_: MouseEvent| {
-            // The browser reports a blocked download itself.
-            let _ = files::save(&file, &text);
+            save(&file, &text);
         })
     };
     let onreset = {

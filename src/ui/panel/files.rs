@@ -1,14 +1,10 @@
-//! Opening and saving local files. Nothing is uploaded.
+//! Opening local files. Nothing is uploaded.
 
 use gloo_events::EventListener;
-use js_sys::{Array, Uint8Array};
+use js_sys::Uint8Array;
 use lockstep_scenario::spelling::unify_line_breaks;
 use lockstep_scenario::{decode_with, encoding_notice, recognize, Encoding, InputError, Warning};
-use wasm_bindgen::JsCast;
-use web_sys::{
-    Blob, BlobPropertyBag, File, FileReader, HtmlAnchorElement, HtmlInputElement, TextDecoder,
-    TextDecoderOptions, Url,
-};
+use web_sys::{File, FileReader, HtmlInputElement, TextDecoder, TextDecoderOptions};
 use yew::prelude::*;
 
 /// File size limit, far above the size of any lesson. The editor lays out every line.
@@ -74,24 +70,4 @@ fn browser_decoder(encoding: Encoding, bytes: &[u8]) -> Option<String> {
     options.set_fatal(true);
     let decoder = TextDecoder::new_with_label_and_options(encoding.label(), &options).ok()?;
     decoder.decode_with_u8_array(bytes).ok()
-}
-
-/// Downloads `text` as a file.
-pub fn save(name: &str, text: &str) -> Option<()> {
-    let parts = Array::of1(&text.into());
-    let options = BlobPropertyBag::new();
-    options.set_type("text/plain;charset=utf-8");
-    let blob = Blob::new_with_str_sequence_and_options(&parts, &options).ok()?;
-    save_blob(name, &blob)
-}
-
-/// Downloads a blob as a file.
-pub fn save_blob(name: &str, blob: &Blob) -> Option<()> {
-    let url = Url::create_object_url_with_blob(blob).ok()?;
-    let document = web_sys::window()?.document()?;
-    let link: HtmlAnchorElement = document.create_element("a").ok()?.dyn_into().ok()?;
-    link.set_href(&url);
-    link.set_download(name);
-    link.click();
-    Url::revoke_object_url(&url).ok()
 }

@@ -10,7 +10,6 @@ use lockstep_view::stage::LockView;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::files;
 use super::throttle::{use_throttled_frame, use_width};
 use crate::i18n::sentence::Speaker;
 use crate::i18n::sequence::{Diagram, SequenceText};
@@ -19,6 +18,7 @@ use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::playground::{use_playground, Request};
 use crate::ui::copy::CopyButton;
+use crate::ui::download::save;
 use crate::ui::export::{file_stem, sequence};
 use crate::ui::select::{Choice, Select};
 
@@ -139,8 +139,7 @@ pub(super) fn Requests(props: &Props) -> Html {
     let onsave = shown.clone().map(|diagram| {
         let language = frame.locale.tag();
         Callback::from(move |_: MouseEvent| {
-            // The browser reports a blocked download itself.
-            let _ = files::save(
+            save(
                 &format!("{}.svg", file_stem(&diagram.title, "requests")),
                 &sequence::document(&diagram, language),
             );

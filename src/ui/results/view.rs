@@ -18,11 +18,12 @@ use crate::state::frame::Frame;
 use crate::state::msg::Msg;
 use crate::state::playground::use_playground;
 use crate::ui::comparison::sign;
+use crate::ui::download::save;
 use crate::ui::export::file_stem;
 use crate::ui::icon::{icon, Icon};
 use crate::ui::job::use_job;
 use crate::ui::notice::notice;
-use crate::ui::panel::{files, prose};
+use crate::ui::panel::prose;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(crate) struct Props {
@@ -101,8 +102,7 @@ fn export_button(report: &Rc<RunReport>, locale: Locale) -> Html {
     let (text, report) = (SummaryText(locale), Rc::clone(report));
     let onclick = move |_: MouseEvent| {
         let name = format!("{}-report.md", file_stem(&report.title, "lockstep"));
-        // The browser reports a blocked download itself.
-        let _ = files::save(&name, &report.markdown(locale));
+        save(&name, &report.markdown(locale));
     };
     html! { <button class="button" title={text.export_hint()} {onclick}>{ icon(Icon::Share) }{ text.export() }</button> }
 }

@@ -5,8 +5,8 @@ mod warning;
 
 use yew::prelude::*;
 
+use super::download::save;
 use super::export::file_stem;
-use super::panel::files::save;
 use crate::state::frame::Frame;
 use crate::state::lesson::solved::SolvedExercises;
 use crate::state::storage::{watch, File};
@@ -47,7 +47,6 @@ fn file_name(file: &File) -> String {
 pub(crate) fn download(file: &File) -> Callback<MouseEvent> {
     let (name, text) = (file_name(file), file.text.clone());
     Callback::from(move |_| {
-        // The browser reports a blocked download itself.
-        let _ = save(&name, &text);
+        save(&name, &text);
     })
 }

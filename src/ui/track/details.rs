@@ -14,10 +14,10 @@ use crate::state::teaching::context::{use_teaching, Purpose, Request};
 use crate::state::teaching::results::Status;
 use crate::state::teaching::store;
 use crate::state::teaching::track::{link, Item, Track};
+use crate::ui::download::save;
 use crate::ui::export::file_stem;
 use crate::ui::focus;
 use crate::ui::icon::{icon, sized, Icon};
-use crate::ui::panel::files::save;
 use crate::ui::storage::use_stored;
 
 /// Length from which a link may not survive being sent, in characters.
@@ -63,11 +63,7 @@ pub fn Details(Props { track, is_built_in, locale, onedit }: &Props) -> Html {
     let download = {
         let track = Rc::clone(track);
         move |_: MouseEvent| {
-            // The browser reports a blocked download itself.
-            let _ = save(
-                &format!("{}.track", file_stem(track.title(locale), "lockstep")),
-                &track.print(),
-            );
+            save(&format!("{}.track", file_stem(track.title(locale), "lockstep")), &track.print());
         }
     };
     let current = teaching.course.as_ref().filter(|(course, _)| course.track == **track);
