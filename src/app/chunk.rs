@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use super::component::RootMsg;
 use super::Root;
+use crate::platform::worker::EncodedJob;
 use crate::state::focus_view;
 use crate::state::frame::Frame;
 use crate::state::teaching::context::Teaching;
@@ -25,7 +26,7 @@ pub(super) struct Code {
     pub teaching: fn(&Root, &Rc<Frame>) -> Html,
     pub compare: fn(&mut Root, f64) -> bool,
     /// Runs a worker's job.
-    pub work: fn(&[String]),
+    pub work: fn(&EncodedJob),
     benchmark: fn(now_ms: &dyn Fn() -> f64) -> String,
 }
 

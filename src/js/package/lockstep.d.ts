@@ -63,6 +63,8 @@ export interface Fact {
   slave?: string;
   /** The result of the event's send, unless it is `SEND_OK`. */
   send_status?: string;
+  /** Whether the event's send timed out while its master was waiting for slaves. */
+  awaited_slaves?: boolean;
   /** Whether the event is due to a lost disk. */
   disk_lost?: boolean;
   /** A message label, such as `A2`. */

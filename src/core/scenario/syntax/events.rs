@@ -71,12 +71,12 @@ events! {
         FilteredOnReceive "filtered-on-receive" "the proxy acknowledged the message because it does not match the filter";
         Discarded "discarded" "the consume result was discarded: the queue had been dropped or the SimpleConsumer closed";
         SentBack "sent-back" "the message was sent back to the broker for a delayed retry";
-        SentNowhere "sent-nowhere" "the message was sent back but not stored: the consumer group has no retry queues";
+        SentNowhere "sent-nowhere" "the failed message was dropped: it was sent back but the consumer group has no retry queues, or a concurrent listener failed in broadcasting mode";
         SendBackFailed "send-back-failed" "the message could not be sent back to the broker";
         ConsumeTimedOut "consume-timed-out" "a concurrent listener exceeded consumeTimeout while processing the message";
         DeadLettered "dead-lettered" "the broker stored the message in the dead-letter queue";
         Deleted "deleted" "the message was deleted by the retention policy";
-        Lost "lost" "the broker's host failed before the message was flushed, or the timer wheel discarded it because the disk was full";
+        Lost "lost" "the broker's host failed before the message was flushed, the broker lost its disk, or the timer wheel discarded the message because the disk was full";
     }
 }
 
