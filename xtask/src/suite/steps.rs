@@ -84,12 +84,9 @@ pub fn native_tests(scope: Scope) -> Result<Counts> {
         let process = Process::new("cargo")?.args(["test", "--no-fail-fast"]).args(args);
         run(scope.configure(process), Runner::Libtest)
     };
-    let excluded = UNOPTIMISED_UNIT_TESTS.into_iter().flat_map(|package| ["--exclude", package]);
-    let mut counts = test(&Vec::from_iter(excluded.chain(["--workspace"])))?;
-    for package in UNOPTIMISED_UNIT_TESTS {
-        let setting = format!("profile.test.package.{package}.opt-level=0");
-        counts += test(&["--package", package, "--config", &setting])?;
-    }
+    let each = |option| UNOPTIMISED_UNIT_TESTS.map(|package| [option, package]).concat();
+    let mut counts = test(&[vec!["--workspace"], each("--exclude")].concat())?;
+    counts += test(&[vec!["--profile", "dev"], each("--package")].concat())?;
     Ok(counts)
 }
 
