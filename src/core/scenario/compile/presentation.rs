@@ -190,9 +190,13 @@ fn add_event(
     }
 }
 
-/// Reports the first message of a range that is never sent.
+/// Reports the first message of a range that is never sent, unless a `series` statement declares
+/// its series. The user may send such a message in the playground.
 fn check_range(range: &Spanned<(Label, u32)>, scope: &Scope, problems: &mut Vec<Diagnostic>) {
     let (first, last) = &range.value;
+    if scope.names(NameKind::Series).any(|series| series == first.series) {
+        return;
+    }
     if let Some(value) = scope.first_unsent(first, *last) {
         scope.sent(&Spanned { value, span: range.span }, problems);
     }

@@ -243,6 +243,13 @@ fn keywords_and_names_are_completed_and_highlighted() {
 }
 
 #[test]
+fn a_declared_series_may_have_events_for_messages_that_are_not_sent_yet() {
+    let event = format!("{RUN}event C1..C3: paid\n");
+    assert_eq!(problem(&event).code(), "never-sent");
+    assert!(load(&format!("series C message-group order-3\n{event}")).is_ok());
+}
+
+#[test]
 fn the_examples_of_the_reference_are_valid() {
     for form in PRESENTATION_SYNTAX.forms {
         let above = if form.meaning.contains("goal") { GOAL } else { "" };
