@@ -135,7 +135,11 @@ impl Root {
     pub(super) fn run_manual_action(&mut self, side: Side, commands: &[Command]) {
         self.clear_future_violation(side);
         // Only the first action adds a history entry, so Back returns to the unmodified run.
-        let entry = if self.play.has_manual_actions() { Entry::Same } else { Entry::New };
+        let entry = if self.play.has_manual_actions() || self.play.is_live() {
+            Entry::Same
+        } else {
+            Entry::New
+        };
         if entry == Entry::New {
             self.save_position();
         }
@@ -173,14 +177,18 @@ impl Root {
     /// Opens or closes the action menu. Playback pauses while it is open.
     pub(super) fn set_action_menu(&mut self, menu: Option<ActionMenu>) {
         let menu = menu.map(|menu| self.target_selection(menu));
-        let playing = self.play.clock.playing();
-        if menu.is_some() {
-            self.state.goes_on |= playing;
+        self.pause_while(menu.is_some());
+        self.state.hands = menu;
+    }
+
+    /// Pauses when something opens, and resumes when it closes if the run was playing.
+    pub(super) fn pause_while(&mut self, is_open: bool) {
+        if is_open {
+            self.state.goes_on |= self.play.clock.playing();
             self.play.clock.set_playing(false);
         } else if std::mem::take(&mut self.state.goes_on) {
             self.play.clock.set_playing(true);
         }
-        self.state.hands = menu;
     }
 
     /// Points a menu opened by a key or button at the selection of the focused run.

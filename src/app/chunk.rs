@@ -10,11 +10,12 @@ use lockstep_core::bench;
 use yew::prelude::*;
 
 use super::component::RootMsg;
+use super::link::{Entry, Link};
 use super::Root;
 use crate::platform::worker::EncodedJob;
 use crate::state::focus_view;
 use crate::state::frame::Frame;
-use crate::state::teaching::context::Teaching;
+use crate::state::teaching::context::{self as teaching, Teaching};
 use crate::ui::lazy::{self, Delay};
 
 /// The entry points of the chunk.
@@ -24,6 +25,8 @@ pub(super) struct Code {
     handle: fn(&mut Root, RootMsg) -> bool,
     pub workbench: fn(&Root, &Rc<Frame>, &Teaching) -> Html,
     pub teaching: fn(&Root, &Rc<Frame>) -> Html,
+    pub live_page: fn(&Root, &Rc<Frame>) -> Html,
+    pub follow_live: fn(&mut Root) -> bool,
     pub compare: fn(&mut Root, f64) -> bool,
     /// Runs a worker's job.
     pub work: fn(&EncodedJob),
@@ -38,6 +41,8 @@ static CODE: Code = Code {
     handle: Root::handle_in_chunk,
     workbench: Root::workbench,
     teaching: Root::teaching_view,
+    live_page: Root::live_page,
+    follow_live: Root::follow_live,
     compare: Root::compare_in_slice,
     work: super::worker::work,
     benchmark: |now_ms| format!("{}\n{}", bench::run(now_ms), bench::search::run(now_ms)),
@@ -72,7 +77,7 @@ pub(super) struct Chunk {
     pub has_failed: bool,
     /// Messages for the chunk that were sent before it arrived.
     waiting: Vec<RootMsg>,
-    send: Callback<RootMsg>,
+    pub send: Callback<RootMsg>,
 }
 
 impl Chunk {
@@ -121,6 +126,17 @@ impl Root {
         match msg {
             RootMsg::Public(msg) => return self.act_in_chunk(msg),
             RootMsg::Focus(focus_view::Request::Solve(is_solved)) => self.solve(is_solved),
+            RootMsg::Focus(focus_view::Request::OpenPlayground) => {
+                self.open_starter(if Link::names_playground() { Entry::Same } else { Entry::New });
+            }
+            RootMsg::Focus(focus_view::Request::WhatIf) => self.start_live(),
+            RootMsg::Live(request) => self.handle_live(request),
+            // A clicker has only these two buttons.
+            RootMsg::Teaching(teaching::Request::Next | teaching::Request::Previous)
+                if self.shows_live() =>
+            {
+                self.leave_live();
+            }
             RootMsg::Playground(request) => self.handle_playground(request),
             RootMsg::Teaching(request) => self.handle_teaching(request),
             _ => return false,
@@ -136,6 +152,7 @@ impl Root {
     /// Renders the state of the download, if the user is waiting for it.
     pub(super) fn chunk_indicator(&self) -> Html {
         let is_wanted = self.wants_workbench()
+            || self.play.is_live()
             || self.chunk.has_waiting()
             || lazy::is_wanted(&self.frame, self.focus.shared.stop);
         let delay = if self.chunk.has_failed { Delay::Failed } else { Delay::Downloading };

@@ -33,6 +33,7 @@ use crate::platform::paint::{Instant, Painter};
 use crate::state::focus_view::{self, FocusView};
 use crate::state::frame::Frame;
 use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
+use crate::state::live;
 use crate::state::msg::{Msg, Notice};
 use crate::state::playground;
 use crate::state::settings::Settings;
@@ -50,6 +51,7 @@ const DEFAULT_SIZE: (u32, u32) = (1_064, 612);
 pub(super) enum RootMsg {
     Public(Msg),
     Focus(focus_view::Request),
+    Live(live::context::Request),
     Playground(playground::Request),
     Teaching(teaching::Request),
     Resume(Box<Resumed>),
@@ -91,6 +93,8 @@ pub(super) struct Root {
     pub(super) slices: Slices,
     pub(super) focus: FocusState,
     pub(super) course: CourseState,
+    /// Stays while the workbench shows the same run.
+    pub(super) live: Option<Box<super::live::LiveState>>,
     pub(super) playground: PlaygroundState,
     pub(super) teaching: TeachingState,
     pub(super) chunk: Chunk,
@@ -172,6 +176,7 @@ impl Component for Root {
             frames,
             _listeners: listeners(&on),
             course: CourseState::new(is_home && !began_with_welcome, send.clone()),
+            live: None,
             playground: PlaygroundState::new(send.reform(RootMsg::Playground)),
             teaching: TeachingState::new(send.reform(RootMsg::Teaching)),
             chunk: Chunk::request(send.clone()),
@@ -198,7 +203,7 @@ impl Component for Root {
         self.state.shared = false;
         let walks = matches!(&msg, RootMsg::Public(msg) if msg.walks()) && !self.shows_focus_view();
         let was_open = self.state.panel_open;
-        let render = self.route(msg);
+        let render = self.route(msg) | self.update_live();
         self.persist();
         if render {
             self.rebuild_frame();
@@ -250,7 +255,7 @@ impl Root {
                 self.resume(*resumed);
                 true
             }
-            RootMsg::Playground(_) => self.send_to_chunk(msg),
+            RootMsg::Live(_) | RootMsg::Playground(_) => self.send_to_chunk(msg),
             RootMsg::Teaching(_) => return self.send_to_chunk(msg),
             RootMsg::Chunk(code) => {
                 self.receive_chunk(code);
@@ -317,9 +322,10 @@ impl Root {
             self.show_question();
         }
         let started = self.advance_startup();
+        let is_reported = self.update_live();
         let beat = self.play.scenario.beat_at(self.play.caption_ms());
         let is_new_beat = advances && self.frame.beat != beat;
-        let turn = match stops || sliced || started || is_new_beat {
+        let turn = match stops || sliced || started || is_reported || is_new_beat {
             true => RenderScope::All,
             false if moved => RenderScope::Stage,
             false => self.schedule.turn(real_ms, changed),
@@ -369,7 +375,7 @@ impl Root {
             self.state.notice = Some(Notice::CutShort(events));
         }
         self.note_welcomed();
-        if !self.play.is_seeking() {
+        if !self.play.is_seeking() && !self.play.is_live() {
             self.follow_lesson();
         }
         let last_beat = self.frame.beat;
@@ -378,7 +384,7 @@ impl Root {
         self.play.note_caption();
         self.schedule.keep_steady(self.frame.stage.lanes.len() > MAX_LANES);
         self.schedule.set_travelling(self.play.stage_ms().is_some());
-        if !self.course.is_open {
+        if !self.course.is_open && !self.play.is_live() {
             self.record_progress();
         }
         let has_changed = self.update_focus_view(self.frame.beat != last_beat);

@@ -64,6 +64,7 @@ impl Root {
             self.dispatch(Msg::Present(false));
         }
         self.play.clock.set_playing(false);
+        self.close_live();
         self.request.forget();
         let state = &mut self.state;
         (state.picker_open, state.help_open, state.compare_open) = (false, false, false);
@@ -74,7 +75,13 @@ impl Root {
 
     /// Downloads the lesson to which Continue leads.
     pub(super) fn fetch_suggested(&mut self, is_preview: bool) {
-        let Some(point) = ResumePoint::suggested(&Progress::load()) else { return };
+        if let Some(point) = ResumePoint::suggested(&Progress::load()) {
+            self.fetch_point(point, is_preview);
+        }
+    }
+
+    /// Downloads a lesson, to open it at a point.
+    pub(super) fn fetch_point(&mut self, point: ResumePoint, is_preview: bool) {
         let id = point.place.lesson.id;
         let send = self.course.send.clone();
         let done = Callback::from(move |msg| match msg {
@@ -115,7 +122,10 @@ impl Root {
     /// Stores the learner's position if it has changed. Reaching the takeaway completes a lesson.
     pub(super) fn record_position(&mut self) {
         // The learner did not choose the first run.
-        let counts = self.play.run > 1 && !self.course.is_open && !self.state.presenting;
+        let counts = self.play.run > 1
+            && !self.course.is_open
+            && !self.state.presenting
+            && self.live.is_none();
         let Some(place) = LessonPosition::of_scenario(&self.play.scenario).filter(|_| counts)
         else {
             return;

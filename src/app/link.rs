@@ -8,7 +8,8 @@
 //!   truncated link still has it. A link without `n` is not checked.
 //! - `#k=…` replaces a link that is too long for a URL and is stored in the history entry's state.
 //! - `&view=results`, `&tab=why`, `&select=q.4.0.1` and `&group=2` give what was on the screen.
-//! - `#course` names the course page.
+//! - `&view=playground` opens the run in the live playground.
+//! - `#course` names the course page, and `#playground` the playground's own scenario.
 
 use std::rc::Rc;
 
@@ -64,6 +65,8 @@ const MAX_FRAGMENT_LEN: usize = 32 * 1024;
 const STOOD: &str = "stood";
 
 const COURSE: &str = "course";
+pub(super) const PLAYGROUND: &str = "playground";
+pub(super) const LIVE_PARAMETER: &str = "&view=playground";
 
 impl Link {
     const DAMAGED: Self = Self { what: What::Damaged, at: None, with: None };
@@ -114,6 +117,11 @@ impl Link {
     /// Whether the page's URL names the course page, or has no fragment.
     pub(super) fn names_course() -> bool {
         !is_embedded() && matches!(Self::written().trim_start_matches('#'), "" | COURSE)
+    }
+
+    /// Whether the page's URL names the playground's own scenario.
+    pub(super) fn names_playground() -> bool {
+        Self::written().trim_start_matches('#') == PLAYGROUND
     }
 
     /// Writes the course page's link to the URL.
@@ -182,8 +190,14 @@ impl Link {
 
     /// Writes this link to the page's URL unless it is already there.
     pub fn keep(&self, entry: Entry) {
-        if Self::of_page() != Some(self.clone().stood()) {
-            write(entry, &self.print());
+        self.keep_for(entry, false);
+    }
+
+    /// Like [`Self::keep`], for a run that may be shown in the live playground.
+    pub(super) fn keep_for(&self, entry: Entry, is_live: bool) {
+        let was_live = Self::written().contains(LIVE_PARAMETER);
+        if Self::of_page() != Some(self.clone().stood()) || was_live != is_live {
+            write(entry, &(self.print() + if is_live { LIVE_PARAMETER } else { "" }));
         }
     }
 
@@ -255,7 +269,10 @@ fn writable_history() -> Option<web_sys::History> {
 fn write(entry: Entry, link: &str) {
     let Some(history) = writable_history() else { return };
     let (state, address) = match link.len() > MAX_FRAGMENT_LEN {
-        true => (JsValue::from_str(link), format!("#k={:016x}", StableHasher::of(&link))),
+        true => {
+            let view = if link.ends_with(LIVE_PARAMETER) { LIVE_PARAMETER } else { "" };
+            (JsValue::from_str(link), format!("#k={:016x}{view}", StableHasher::of(&link)))
+        }
         false if link.contains("&t=") => (JsValue::from_str(STOOD), format!("#{link}")),
         false => (JsValue::NULL, format!("#{link}")),
     };

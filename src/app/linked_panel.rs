@@ -1,6 +1,6 @@
 //! The link parameters for what the sender was looking at: `tab`, `select` and `group`.
 
-use super::link::Link;
+use super::link::{Link, LIVE_PARAMETER};
 use super::persistence::{subject, word};
 use super::Root;
 use crate::platform::embed::is_embedded;
@@ -21,6 +21,7 @@ impl Root {
             tab => Some(tab.word()),
         };
         let parameters = [
+            self.shows_live().then(|| LIVE_PARAMETER.to_owned()),
             tab.map(|tab| format!("&tab={tab}")),
             self.state
                 .selection

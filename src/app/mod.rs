@@ -32,6 +32,8 @@ pub mod link;
 #[cfg(target_arch = "wasm32")]
 mod linked_panel;
 #[cfg(target_arch = "wasm32")]
+mod live;
+#[cfg(target_arch = "wasm32")]
 mod persistence;
 #[cfg(target_arch = "wasm32")]
 mod playback;

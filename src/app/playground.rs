@@ -42,6 +42,11 @@ impl PlaygroundState {
             send,
         }
     }
+
+    /// Forgets what could be undone and redone.
+    pub(super) fn forget_history(&mut self) {
+        self.history = History::default();
+    }
 }
 
 impl Root {
@@ -205,13 +210,15 @@ impl Root {
 
     /// Opens another version of the source. Playback and any comparison continue; so do the
     /// selection and the bookmarks, unless the version has its own time.
-    fn reopen(&mut self, version: &Version) {
+    pub(super) fn reopen(&mut self, version: &Version) {
         let at_ms: Ms = version.at_ms.unwrap_or(self.play.now());
         let was_playing = self.play.clock.playing();
         let view = (self.state.selection, self.state.group, self.state.topic);
         let second = self.play.second.as_ref().map(SecondRun::text);
         // Back returns to the unmodified lesson.
-        let is_lesson = !self.play.scenario.id.is_empty() && self.play.written.is_none();
+        let is_lesson = !self.play.scenario.id.is_empty()
+            && self.play.written.is_none()
+            && !self.play.is_live();
         let bookmarks = std::mem::take(&mut self.play.bookmarks);
         let is_open = self.run("", &version.text, Some(Start::Instant(at_ms)));
         if !is_open || version.at_ms.is_none() {

@@ -11,12 +11,14 @@ use lockstep_view::compare::Side;
 use super::comparison::ComparisonState;
 use super::component::RootMsg;
 use super::fetch::{fetch_edited_lesson, fetch_lesson};
+use super::focus_view::is_live_linked;
 use super::link::{Entry, Link, What};
 use super::persistence::left_at;
 use super::teaching::linked_track;
 use super::Root;
 use crate::i18n::panel::new_scenario;
 use crate::platform::embed::is_embedded;
+use crate::state::focus_view;
 use crate::state::lesson::question;
 use crate::state::lesson::question::Relevance;
 use crate::state::lesson::scenario::{Scenario, FIRST, FIRST_TEXT};
@@ -76,6 +78,7 @@ impl Root {
                 // Choosing a lesson switches to the lesson tab.
                 (self.state.picker_open, self.state.tab) = (false, Tab::Lesson);
                 self.save_position();
+                self.close_live();
                 Link::show(&id);
                 self.focus.is_chosen = true;
                 fetch_lesson(&self.request, &self.on, id, None, None);
@@ -108,6 +111,9 @@ impl Root {
                 }
             }
             Msg::Select(subject) => {
+                if self.shows_live() && subject.is_some() != self.state.selection.is_some() {
+                    self.pause_while(subject.is_some());
+                }
                 // A selection replaces the violation shown in the panel.
                 (self.state.selection, self.state.told) = (subject, None);
                 if let Some(comparison) = &mut self.comparison {
@@ -166,6 +172,7 @@ impl Root {
         match msg {
             Msg::SeeWhy(ask) => return self.see_why(ask),
             Msg::Tell(breach) => return self.explain_violation(Side::First, &breach),
+            Msg::Do(commands) if self.shows_focus_view() => self.act_live(&commands),
             Msg::Do(commands) => self.run_manual_action(Side::First, &commands),
             Msg::TakeBack => self.undo(Side::First),
             Msg::Zoom(subject) => self.zoom(Side::First, subject),
@@ -187,6 +194,7 @@ impl Root {
                 return runs;
             }
             Msg::New => {
+                self.close_live();
                 (self.state.picker_open, self.state.tab) = (false, Tab::Scenario);
                 self.state.panel_open = true;
                 let text = new_scenario(self.settings.locale);
@@ -205,7 +213,10 @@ impl Root {
     /// Chooses the screen for a scenario that a link has opened, and opens its comparison.
     fn arrive_with(&mut self, at: Option<Start>, with: Option<With>) {
         match with {
-            Some(_) => self.require_workbench(),
+            Some(_) => {
+                self.close_live();
+                self.require_workbench();
+            }
             None => self.arrive(at),
         }
         self.show_linked_results();
@@ -329,6 +340,9 @@ impl Root {
         if self.return_to_welcome() {
             return true;
         }
+        if Link::names_playground() || is_live_linked() && Link::written().is_empty() {
+            return self.send_to_chunk(RootMsg::Focus(focus_view::Request::OpenPlayground));
+        }
         if Link::names_course() {
             self.show_course();
             return true;
@@ -383,7 +397,7 @@ impl Root {
     pub(super) fn update_url(&self, entry: Entry, at: Option<Ms>) {
         match self.course.is_open {
             true => Link::show_course(entry),
-            false => self.link(at).keep(entry),
+            false => self.link(at).keep_for(entry, self.play.is_live()),
         }
     }
 

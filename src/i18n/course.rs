@@ -5,7 +5,8 @@ crate::catalogue! {
     CourseText;
     plain {
         page = "Course page", "课程首页";
-        playground_note = "Simulate your own setup", "模拟你自己的配置";
+        playground_note = "Send, break and see why", "动手操作，观察后果";
+        your_system = "Your system", "你的系统";
         resume = "Continue", "继续";
         core_course = "Core course", "核心课程";
         core_note = "Ordered messages in Apache RocketMQ, one idea at a time", "循序渐进，理解 Apache RocketMQ 的顺序消息";

@@ -23,6 +23,7 @@ pub mod issues;
 pub mod keys;
 pub mod lifecycle;
 pub mod limits;
+pub mod live;
 pub mod log;
 pub mod log_broker;
 pub mod log_pop;

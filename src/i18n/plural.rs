@@ -155,6 +155,8 @@ mod tests {
             crate::symptoms::ObservationText,
             crate::timeline::TransportText,
             crate::timeline::TimelineText,
+            crate::live::LiveText,
+            crate::live::ConsequenceText,
             crate::tools::ToolsText,
             crate::presenter::PresenterText,
             crate::storage::StorageText,

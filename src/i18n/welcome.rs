@@ -10,7 +10,7 @@ crate::catalogue! {
         learn = "Learn", "学习";
         learn_note = "Start the first lesson", "从第一课开始";
         playground = "Playground", "实验";
-        playground_note = "Run your own scenario", "运行自己的场景";
+        playground_note = "Send, break and see why", "动手操作，观察后果";
         teach = "Teach", "授课";
         teach_note = "Slides, notes and handouts", "幻灯片、备注和讲义";
     }

@@ -49,12 +49,18 @@ pub(crate) enum Request {
     Course,
     /// Opens the lesson that the course page suggests, where the learner stopped.
     Resume,
+    /// Opens the live playground with its own scenario.
+    OpenPlayground,
+    /// Continues the open run in the live playground.
+    WhatIf,
 }
 
 /// The context value.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct FocusView {
     pub is_shown: bool,
+    /// Whether it has the playground's controls.
+    pub is_live: bool,
     pub stops: Rc<[Stop]>,
     /// The stop whose events are drawn.
     pub stop: Stop,

@@ -16,6 +16,12 @@ pub(crate) mod history;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod job;
 pub mod lesson;
+#[cfg(any(target_arch = "wasm32", test))]
+#[cfg_attr(
+    not(target_arch = "wasm32"),
+    allow(dead_code, unused_imports, reason = "used in the page, tested here")
+)]
+pub(crate) mod live;
 #[cfg(target_arch = "wasm32")]
 pub mod msg;
 #[cfg(target_arch = "wasm32")]

@@ -179,7 +179,9 @@ fn lesson_key(event: &KeyboardEvent, frame: &Frame, view: &FocusView) -> Option<
     let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key() || event.shift_key());
     let is_covered = frame.picker_open || frame.help_open || frame.compare_open;
     match event.key().as_str() {
-        _ if !(view.is_shown && is_plain && has_steps(frame)) || is_covered => None,
+        _ if !(view.is_shown && !view.is_live && is_plain && has_steps(frame)) || is_covered => {
+            None
+        }
         "ArrowRight" | "PageDown" | "]" => Some(Request::Next),
         "ArrowLeft" | "PageUp" | "[" => Some(Request::Back),
         _ => None,

@@ -18,9 +18,10 @@ use crate::state::lesson::stops::Stop;
 use crate::state::msg::Msg;
 use crate::ui::actions::{ActionsDialog, LastActionNote};
 use crate::ui::comparison::{CompareMenu, ComparisonView};
-use crate::ui::focus_view::{takeaway, Details, Exercise};
+use crate::ui::focus_view::{takeaway, Controls, Details, Exercise, Metrics, Slot};
 use crate::ui::keys::Legend;
 use crate::ui::presenter::PresenterStage;
+use crate::ui::stage::layout::Rect;
 use crate::ui::stage::Stage;
 
 pub(crate) enum Part {
@@ -29,6 +30,8 @@ pub(crate) enum Part {
     LastAction,
     /// The card of a selection, beside these edges.
     Details(Subject, [f64; 4]),
+    /// The playground's controls, at their places in a diagram.
+    Controls(Vec<(Slot, Rect)>, Metrics),
     Exercise,
     Takeaway,
     Presenter,
@@ -85,6 +88,7 @@ fn render(part: Part, frame: &Rc<Frame>, on: &Callback<Msg>) -> Html {
         </>},
         Part::LastAction => html! { <LastActionNote {frame} on_second={on.clone()} {on} /> },
         Part::Details(subject, beside) => html! { <Details {frame} {subject} {beside} {on} /> },
+        Part::Controls(slots, metrics) => html! { <Controls {frame} {slots} {metrics} /> },
         Part::Exercise => html! { <Exercise {frame} /> },
         Part::Takeaway => takeaway(&frame),
         Part::Presenter => html! { <PresenterStage {frame} /> },

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::i18n::welcome::WelcomeText;
+use crate::state::focus_view::{use_focus_view, Request};
 use crate::state::frame::Frame;
 use crate::state::lesson::catalogue::FIRST_CORE_LESSON;
 use crate::state::msg::Msg;
@@ -23,9 +24,15 @@ pub fn welcome(frame: &Frame, on: &Callback<Msg>) -> Html {
             <h1>{ text.what() }</h1>
             <div class="welcome-ways">
                 <button class="button welcome-way primary" onclick={learn}>{ label(text.learn(), text.learn_note()) }</button>
-                <button class="button welcome-way" onclick={on.reform(|_| Msg::New)}>{ label(text.playground(), text.playground_note()) }</button>
+                <PlaygroundButton>{ label(text.playground(), text.playground_note()) }</PlaygroundButton>
                 <TeachButton class="button welcome-way">{ label(text.teach(), text.teach_note()) }</TeachButton>
             </div>
         </section>
     }
+}
+
+#[component]
+fn PlaygroundButton(props: &html::ChildrenProps) -> Html {
+    let onclick = use_focus_view().on(Request::OpenPlayground);
+    html! { <button class="button welcome-way" {onclick}>{ props.children.clone() }</button> }
 }

@@ -69,7 +69,7 @@ for (const [name, request, result] of REQUESTS) {
   });
 }
 
-test('the course page works without the chunk, and a new scenario waits for it', { tag: '@slow' }, async ({ page }) => {
+test('the course page works without the chunk, and the playground waits for it', { tag: '@slow' }, async ({ page }) => {
   const release = await holdChunk(page);
   await page.goto(`./#s=${LESSON}&t=3000`);
   await expect(body(page)).toHaveAttribute('data-time', '3000');
@@ -79,7 +79,7 @@ test('the course page works without the chunk, and a new scenario waits for it',
   await expect(page.getByTestId('chunk-loading')).toBeVisible();
   await expect(page.locator('.course')).toBeVisible();
   release();
-  await expect(page.locator('.shell .timeline-region')).toBeVisible();
+  await expect(page.getByTestId('sentence')).toBeVisible();
   await expect(body(page)).toHaveAttribute('data-scenario', '');
 });
 

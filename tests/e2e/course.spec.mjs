@@ -134,12 +134,12 @@ test('a symptom or a chapter lists its lessons, one at a time', { tag: '@slow' }
   await opened(page, '07-1-unpaid-order-30m');
 });
 
-test('Teach opens the tracks and Playground the Setup form', { tag: '@slow' }, async ({ page }) => {
+test('Teach opens the tracks and Your system the Setup form', { tag: '@slow' }, async ({ page }) => {
   await page.goto('./#course');
   await page.getByRole('button', { name: /^Teach Slides/ }).click();
   await expect(page.getByRole('dialog', { name: 'Tracks' })).toBeVisible();
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: /^Playground Simulate/ }).click();
+  await page.getByRole('button', { name: 'Your system' }).click();
   await expect(page.getByTestId('setup')).toBeVisible();
   await page.locator('.scenario-button').click();
   await expect(page.locator('.picker-chapter').first()).toContainText('Core course');

@@ -13,7 +13,7 @@ const figure = (page, label) => page.getByTestId('figures').getByRole('row', { n
 const numberIn = async (cell) => Number((await cell.textContent()).replace(/\s/g, ''));
 const queues = (page, text) => page.locator('.twin > ul > li').filter({ hasText: text });
 
-/** Defines a test that opens the playground, and counts what `steps` does through `user`. */
+/** Defines a test that opens the Setup form, and counts what `steps` does through `user`. */
 function task(name, steps) {
   test(name, async ({ page }) => {
     let actions = 0;
@@ -40,8 +40,8 @@ function task(name, steps) {
         await expect(page.getByTestId('results')).toHaveAttribute('data-complete', 'true', { timeout: 120_000 });
       },
     };
-    await page.goto('./');
-    await press(button(page, /^Playground/));
+    await page.goto('./#course');
+    await press(button(page, 'Your system'));
     await steps(page, user);
     expect(actions).toBeLessThanOrEqual(MAX_ACTIONS);
   });

@@ -99,19 +99,15 @@ test('a selected message shows its state, its reason and its actions', async ({ 
   await expect(details.getByRole('heading')).toContainText('q0');
 });
 
-test('a manual action shows its outcome before the exercise, and Back keeps it', { tag: '@slow' }, async ({ page }) => {
+test('a manual action in a lesson opens the playground, which shows its consequence', { tag: '@slow' }, async ({ page }) => {
   await openAt(page, '01-1-orders-on-four-queues', 't=3600');
+  const before = await state(page);
   await diagram(page).locator('.tok', { hasText: 'D1' }).first().click();
   await page.getByRole('button', { name: 'Send D4' }).click();
-  await expect(caption(page)).toHaveAttribute('data-kind', 'outcome');
-  await skipToNext(page);
-  await expect(diagram(page)).toContainText('D4 finished before D2');
-  await expect(next(page)).toHaveText('Try it');
-  await next(page).click();
-  await expect(caption(page)).toHaveAttribute('data-kind', 'exercise');
-  await page.keyboard.press('ArrowLeft');
-  await expect(caption(page)).toHaveAttribute('data-kind', 'outcome');
-  await expect(diagram(page)).toContainText('D4 finished before D2');
+  await expect(page.getByTestId('sentence')).toContainText('D4 was processed before D2');
+  await page.getByRole('button', { name: 'Back to the lesson' }).click();
+  await expect(caption(page)).toBeVisible();
+  expect((await state(page)).hash).toBe(before.hash);
 });
 
 test('an exercise without a named control states the change once it is made', async ({ page }) => {

@@ -32,9 +32,11 @@ test('Learn opens the first lesson, Back returns, and a later visit opens the co
   await expect(later.locator('.course h1')).toHaveText('Why order matters');
 });
 
-test('Playground opens the Setup form', async ({ page }) => {
+test('Playground opens the live playground, from which one click leads to Setup', async ({ page }) => {
   await page.goto('./');
   await banner(page).getByRole('button', { name: /^Playground/ }).click();
+  await expect(page.getByTestId('sentence')).toHaveAttribute('data-kind', 'invitation');
+  await page.getByRole('button', { name: 'Setup', exact: true }).click();
   await expect(page.getByTestId('setup')).toBeVisible();
   await expect(banner(page)).toHaveCount(0);
 });

@@ -20,6 +20,8 @@ use crate::state::teaching::context::{self as teaching, Teaching};
 use crate::ui::focus_view::FocusPage;
 use crate::ui::token::Patterns;
 
+pub(super) use screen::is_live_linked;
+
 pub(super) struct FocusState {
     /// The context value, as of the last frame.
     pub shared: FocusView,
@@ -66,7 +68,9 @@ impl Root {
             Request::Answer(ask, option) => self.answer(ask, option),
             Request::Course => self.go_to_course(false),
             Request::Resume => self.fetch_suggested(false),
-            Request::Solve(_) => drop(self.send_to_chunk(RootMsg::Focus(request))),
+            Request::Solve(_) | Request::OpenPlayground | Request::WhatIf => {
+                self.send_to_chunk(RootMsg::Focus(request));
+            }
         }
     }
 
@@ -84,6 +88,7 @@ impl Root {
         let follows = self.play.scenario.lesson_id().and_then(next_of).is_some();
         let shared = FocusView {
             is_shown: self.shows_focus_view(),
+            is_live: self.shows_live(),
             stops: self.stops().into_iter().map(|(stop, _)| stop).collect(),
             stop,
             is_moving: is_travelling || self.play.clock.playing(),
@@ -97,6 +102,11 @@ impl Root {
         has_changed
     }
 
+    /// Lets the live playground follow the run, if it is shown. Returns whether to render.
+    pub(super) fn update_live(&mut self) -> bool {
+        self.shows_live() && self.chunk.code.is_some_and(|code| (code.follow_live)(self))
+    }
+
     /// Renders the focus view, or returns `None` if the workbench is shown.
     pub(super) fn focus_page(&self, calm: &Rc<Frame>, teaching: &Teaching) -> Option<Html> {
         let slide = teaching.position.as_ref().map(|position| position.name());
@@ -106,7 +116,13 @@ impl Root {
             <ContextProvider<Playground> context={self.playground_context()}>
                 <Patterns />
                 <div key="focus" class="focus-shell" data-slide={slide} inert={teaching.handout.is_some()}>
-                    <FocusPage key="page" frame={self.frame.clone()} calm={calm.clone()} on={self.on.clone()} />
+                    <key="page">
+                        if let Some(code) = self.chunk.code.filter(|_| self.focus.shared.is_live) {
+                            { (code.live_page)(self, calm) }
+                        } else {
+                            <FocusPage frame={self.frame.clone()} calm={calm.clone()} on={self.on.clone()} />
+                        }
+                    </>
                     { self.progress_view() }
                     { self.share_view() }
                 </div>

@@ -25,7 +25,7 @@ impl Root {
         self.focus.visited.filter(|(run, _)| *run == self.play.run).map(|(_, stop)| stop)
     }
 
-    fn visit(&mut self, stop: Stop) {
+    pub(in crate::app) fn visit(&mut self, stop: Stop) {
         self.focus.visited = Some((self.play.run, stop));
         self.state.selection = None;
     }
@@ -47,7 +47,7 @@ impl Root {
     }
 
     /// Returns the stop of the session's position, which the picture may not have reached yet.
-    pub(super) fn current_stop(&self) -> Stop {
+    pub(in crate::app) fn current_stop(&self) -> Stop {
         match self.visited() {
             Some(Stop::Takeaway) if !self.state.presenting => Stop::Takeaway,
             _ if self.is_in_exercise() => Stop::Exercise,

@@ -1,6 +1,6 @@
 //! The choice between the focus view and the workbench.
 
-use crate::app::link::Link;
+use crate::app::link::{Entry, Link, PLAYGROUND};
 use crate::app::Root;
 use crate::platform::embed::{is_embedded, option};
 use crate::platform::media::is_phone;
@@ -14,11 +14,21 @@ const SLIDE_SCREEN: &str = "lockstep.slide-layout";
 /// Session storage key of the screen that this tab shows, which a reload restores.
 const TAB_SCREEN: &str = "lockstep.tab-layout";
 
-/// Returns the screen that the `view` parameter of the link or of an embed names.
-fn linked() -> Option<Screen> {
+/// Returns the `view` parameter of the link or of an embed.
+fn linked_view() -> Option<String> {
     let link = Link::written();
     let name = link.split(['#', '&']).find_map(|part| part.strip_prefix("view="));
-    Screen::of_name(&name.map(str::to_owned).or_else(|| option("view"))?)
+    name.map(str::to_owned).or_else(|| option("view"))
+}
+
+/// Whether the link or the embed asks for the live playground.
+pub(in crate::app) fn is_live_linked() -> bool {
+    linked_view().as_deref() == Some(PLAYGROUND)
+}
+
+/// Returns the screen that the link or the embed names.
+fn linked() -> Option<Screen> {
+    Screen::of_name(&linked_view()?).or(is_live_linked().then_some(Screen::Focus))
 }
 
 fn remembered(key: &str) -> Option<Screen> {
@@ -48,6 +58,17 @@ impl Root {
         !self.wants_workbench() || stands_in
     }
 
+    /// Whether the focus view is shown as the live playground.
+    pub(in crate::app) fn shows_live(&self) -> bool {
+        self.play.is_live() && self.shows_focus_view() && !self.shows_course()
+    }
+
+    /// Closes the live playground, because another scenario or page opens.
+    pub(in crate::app) fn close_live(&mut self) {
+        self.live = None;
+        self.play.set_live(false);
+    }
+
     /// Whether the workbench is chosen, or needed for a comparison.
     pub(in crate::app) fn wants_workbench(&self) -> bool {
         let focus = &self.focus;
@@ -57,7 +78,10 @@ impl Root {
 
     /// Switches the screen at the user's request, and remembers the choice.
     pub(super) fn choose_screen(&mut self, screen: Screen) {
-        write(if self.state.presenting { SLIDE_SCREEN } else { LESSON_SCREEN }, screen.name());
+        // A look at the playground's run says nothing about the screen for lessons.
+        if self.live.is_none() {
+            write(if self.state.presenting { SLIDE_SCREEN } else { LESSON_SCREEN }, screen.name());
+        }
         if screen == Screen::Focus {
             (self.state.picker_open, self.state.shows_results) = (false, false);
             self.dispatch(Msg::EndCompare);
@@ -69,7 +93,11 @@ impl Root {
         self.show_question();
     }
 
-    fn set_screen(&mut self, screen: Screen) {
+    pub(in crate::app) fn set_screen(&mut self, screen: Screen) {
+        if self.live.is_some() && self.play.is_live() != (screen == Screen::Focus) {
+            self.play.set_live(screen == Screen::Focus);
+            self.update_url(Entry::Same, Some(self.play.now()));
+        }
         if self.state.presenting {
             self.focus.slide_screen = screen;
         } else {
@@ -99,6 +127,8 @@ impl Root {
     /// Chooses the screen for a scenario that a link or the lesson list has just opened. In the
     /// focus view, a chosen lesson waits for the learner at its opening question; a link plays.
     pub(in crate::app) fn arrive(&mut self, at: Option<Start>) {
+        self.close_live();
+        self.play.set_live(is_live_linked());
         let is_lesson = !self.play.scenario.program.beats.is_empty();
         let is_reload = matches!(at, Some(Start::Stood(_)));
         let restored = read_for_tab(TAB_SCREEN).filter(|_| is_reload);

@@ -48,6 +48,8 @@ pub struct Playback {
     pub second: Option<SecondRun>,
     /// The source including manual actions, if there are any.
     pub written: Option<EditedSource>,
+    /// Whether the live playground plays the run: at a fixed speed, and without pausing by itself.
+    is_live: bool,
     pacing: Pacing,
     pending: Option<PendingSeek>,
 }
@@ -94,6 +96,7 @@ impl Playback {
             run: 1,
             second,
             written,
+            is_live: false,
             pacing,
             pending: None,
         };
@@ -248,7 +251,7 @@ impl Playback {
         }
         let mut end = self.until_ms() as f64;
         let destination_ms = self.destination_ms();
-        let stop = if destination_ms.is_some() { StopAt::Never } else { self.stop };
+        let stop = if destination_ms.is_some() || self.is_live { StopAt::Never } else { self.stop };
         let stop_ms = match stop {
             StopAt::Beat => self.beats().nth(next_beat),
             StopAt::Bookmark => self.bookmarks.after(before_ms),

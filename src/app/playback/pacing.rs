@@ -45,10 +45,22 @@ impl Playback {
         self.clock.set_speed(if is_guided { 1.0 } else { speed });
     }
 
+    pub(in crate::app) fn is_live(&self) -> bool {
+        self.is_live
+    }
+
+    pub(in crate::app) fn set_live(&mut self, is_live: bool) {
+        if std::mem::replace(&mut self.is_live, is_live) != is_live {
+            self.clock.set_speed(1.0);
+            self.reset_pacing();
+        }
+    }
+
     /// Chooses the pacing for a scenario that has just opened: guided if it has lesson steps,
     /// unless the user has chosen.
     pub(super) fn reset_pacing(&mut self) {
         let is_guided = match read_for_tab(PACING_KEY) {
+            _ if self.is_live => false,
             Some(choice) => choice == "guided",
             None => !self.scenario.program.beats.is_empty(),
         };

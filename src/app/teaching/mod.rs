@@ -28,7 +28,7 @@ pub(super) struct TeachingState {
     /// The context value, without its position.
     shared: Teaching,
     /// The slide that the presenter last moved to, and the run that it belongs to.
-    visited: Option<(u32, Slide)>,
+    pub(super) visited: Option<(u32, Slide)>,
     notes: Option<Popup>,
     /// The status last recorded for the open lesson, and its run.
     recorded: Option<(u32, Status)>,

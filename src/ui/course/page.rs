@@ -62,7 +62,7 @@ pub(crate) fn CoursePage(Props { frame, focuses_search, on }: &Props) -> Html {
     let resume = view.on(Request::Resume);
     let lessons = Lessons { locale, record: Rc::clone(&record), open, resume };
     let core: Vec<_> = core_course().collect();
-    let playground = on.reform(|_: MouseEvent| Msg::New);
+    let playground = view.on::<MouseEvent>(Request::OpenPlayground);
     let results = teaching.on(teaching::Request::Show(Some(Dialog::Results)));
     html! {
         <div class="course" {onkeydown}>
@@ -72,6 +72,7 @@ pub(crate) fn CoursePage(Props { frame, focuses_search, on }: &Props) -> Html {
                 <nav class="course-tabs">
                     <span class="course-tab" aria-current="page">{ ways.learn() }</span>
                     <button class="course-tab" onclick={playground.clone()}>{ ways.playground() }</button>
+                    <button class="course-tab" onclick={on.reform(|_| Msg::New)}>{ text.your_system() }</button>
                     <TeachButton class="course-tab">{ ways.teach() }</TeachButton>
                 </nav>
                 <div class="header-actions">{ preferences(frame, on) }</div>

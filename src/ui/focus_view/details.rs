@@ -5,9 +5,11 @@ use std::rc::Rc;
 use lockstep_sim::world::subject::Subject;
 use yew::prelude::*;
 
+use super::live::CardActions;
 use crate::i18n::focus_view::FocusText;
 use crate::platform::embed::is_embedded;
 use crate::state::frame::Frame;
+use crate::state::live::context::use_live;
 use crate::state::msg::Msg;
 use crate::ui::actions::SelectionActions;
 use crate::ui::icon::{icon, Icon};
@@ -28,6 +30,7 @@ pub(crate) struct Props {
 
 #[component]
 pub(crate) fn Details(Props { frame, subject, beside, on }: &Props) -> Html {
+    let is_live = use_live().is_some();
     let [left, top, right, bottom] = *beside;
     let (width, height) = (f64::from(frame.size.0), f64::from(frame.size.1));
     let is_low = top + bottom > height;
@@ -61,7 +64,7 @@ pub(crate) fn Details(Props { frame, subject, beside, on }: &Props) -> Html {
                 }) }
             </ol>
             <p data-testid="why">{ summary.sentence }</p>
-            <div>if !is_embedded() { <SelectionActions frame={frame.clone()} on={on.clone()} /> }</div>
+            <div>if is_live { <CardActions frame={frame.clone()} subject={*subject} on={on.clone()} /> } else if !is_embedded() { <SelectionActions frame={frame.clone()} on={on.clone()} /> }</div>
         </section>
     }
 }

@@ -8,7 +8,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::layout::{leg_path, Area as _, Picture, Viewport};
-use super::scene::{named, Chip, Cue, Face, Outline, Scene, Source, Target};
+use super::scene::{named, Chip, Cue, Face, LiveCue, Outline, Scene, Source, Target};
 use super::shapes;
 use crate::i18n::focus_view::SceneText;
 use crate::i18n::stage::StageText;
@@ -36,23 +36,33 @@ pub(crate) struct Props {
     /// The stop that playback is heading for, if it is on its way.
     #[prop_or_default]
     pub heading: Option<Stop>,
+    #[prop_or_default]
+    pub live: Option<LiveCue>,
     pub on: Callback<Msg>,
 }
 
 /// The diagram, with its text alternative and the details of the selection.
 #[component]
-pub(crate) fn Diagram(Props { frame, calm, stop, heading, on }: &Props) -> Html {
+pub(crate) fn Diagram(Props { frame, calm, stop, heading, live, on }: &Props) -> Html {
     let host = use_node_ref();
     use_size(&host, on);
     let run = frame.core.read();
     let travel = run.trail().travel();
-    let outline =
-        use_memo((frame.generation, frame.until_ms), |_| Outline::of(&run.session, frame.until_ms));
+    let orders = live.as_ref().map(|live| live.orders.clone());
+    let outline = use_memo((frame.generation, frame.until_ms, orders), |(.., orders)| {
+        let outline = Outline::of(&run.session, frame.until_ms);
+        match orders {
+            Some(orders) => outline.left_open(orders),
+            None => outline,
+        }
+    });
     let is_settled = travel.is_none() && heading.is_none() && is_at(frame, *stop);
     let cue_stop = heading.unwrap_or(*stop);
     let topic = frame.stage.lanes.first().map(|lane| lane.queue.topic);
-    let cue = use_memo((frame.generation, cue_stop, is_settled, topic, frame.locale), |_| {
-        Cue::new(&frame.scenario, &outline, (cue_stop, is_settled), topic, frame.locale)
+    let key = (frame.generation, cue_stop, is_settled, topic, frame.locale, live.clone());
+    let cue = use_memo(key, |_| match live {
+        Some(live) => Cue::live(&outline, live),
+        None => Cue::new(&frame.scenario, &outline, (cue_stop, is_settled), topic, frame.locale),
     });
     let lay_out = |world: &World, legs: &[Leg]| picture(frame, &run, (&outline, &cue), world, legs);
     let shown = lay_out(run.shown_world(), travel.map_or(&[], |travel| &travel.wave.legs));
@@ -99,6 +109,7 @@ pub(crate) fn Diagram(Props { frame, calm, stop, heading, on }: &Props) -> Html 
                     <svg class="is-moving" viewBox={view_box} aria-hidden="true">
                         <g class="scene" style={font}>{ travellers }</g>
                     </svg>
+                    if live.is_some() { { lazy(Part::Controls(shown.slots(), metrics), calm, on) } }
                 </div>
             </div>
             <div key="skipping" class="stage-viewport-end">{ skipping(frame) }</div>

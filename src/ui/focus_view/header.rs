@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::i18n::course::CourseText;
 use crate::i18n::focus_view::FocusText;
+use crate::i18n::live::LiveText;
 use crate::i18n::presenter::PresenterText;
 use crate::i18n::shell::Shell;
 use crate::i18n::Locale;
@@ -40,6 +41,11 @@ pub(crate) fn Header(Props { frame, on }: &Props) -> Html {
         focus::first_seen(&["#stage"]);
         Msg::Present(false)
     });
+    let what_if = use_focus_view().send.reform(|_: MouseEvent| {
+        focus::when_drawn("[data-testid=leave-playground]");
+        Request::WhatIf
+    });
+    let live = LiveText(locale);
     let (text, leave_text) = (PresenterText(locale), Shell(locale).leave_present());
     html! {
         <header class="focus-header">
@@ -47,6 +53,7 @@ pub(crate) fn Header(Props { frame, on }: &Props) -> Html {
             <span class="header-rule"></span>
             if frame.presenting { { scenario_picker(frame, on, heading.as_deref()) } } else { { course_link(frame) } }
             <div class="header-actions">
+                <button class="button what-if" hidden={frame.is_welcome() || position.is_some_and(|at| at.interlude().is_some())} title={live.what_if_hint()} onclick={what_if} data-testid="what-if">{ icon(Icon::Branch) }{ live.what_if() }</button>
                 if frame.presenting {
                     <span class="muted">{ position.and_then(|position| lesson_count(position, locale)) }</span>
                     <ScreenButton is_compact=true />

@@ -20,6 +20,8 @@ mod exercise;
 #[cfg(target_arch = "wasm32")]
 mod header;
 #[cfg(target_arch = "wasm32")]
+mod live;
+#[cfg(target_arch = "wasm32")]
 mod navigation;
 #[cfg(target_arch = "wasm32")]
 mod page;
@@ -33,5 +35,6 @@ mod takeaway;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use {
     details::Details, diagram::still, diagram::Diagram, exercise::Exercise, header::ScreenButton,
-    page::FocusPage, takeaway::takeaway,
+    layout::Metrics, layout::Slot, live::Controls, live::LivePage, page::FocusPage,
+    takeaway::takeaway,
 };

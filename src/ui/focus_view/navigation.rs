@@ -80,7 +80,7 @@ pub(crate) fn Navigation(Props { frame, on }: &Props) -> Html {
     }
 }
 
-fn replay_icon() -> Html {
+pub(super) fn replay_icon() -> Html {
     html! {
         <svg class="icon" width="18" height="18" viewBox="0 0 16 16" aria-hidden="true" focusable="false">
             <path class="icon-line" d="M2.8 8a5.2 5.2 0 1 0 1.7-3.8M4.2 1.6v3h3" />

@@ -64,6 +64,12 @@ fn shape(draw: &mut Draw, Item { shape, rect, .. }: &Item, metrics: Metrics) -> 
             shape_lettered(draw, &look, (rect.x, rect.y), Some(&lettering));
             return "tok";
         }
+        Shape::SmallToken(label, hue) => {
+            draw.rect("token", "small-token", *rect, rect.h * 0.26);
+            let at = (rect.centre().0, rect.middle() + metrics.px * 0.36);
+            draw.text("label", "is-strong at-middle", at, label.clone());
+            return Hue(*hue).class();
+        }
         Shape::Sliver(hue) => {
             draw.rect("sliver", "sliver", *rect, 2.0);
             return Hue(*hue).class();

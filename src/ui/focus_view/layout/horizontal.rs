@@ -5,9 +5,11 @@
 use super::boxes::{choose, stack, strongest, Area as _};
 use super::picture::{Align, Anchor, Picture, Shape, Style};
 use super::text::width;
-use super::{ruler, Context, Metrics};
+use super::{live, ruler, Context, Metrics, Slot};
 use crate::i18n::processed::ProcessedText;
-use crate::ui::focus_view::scene::{Consumer, Lane, ShelfKind, Words, TROUBLED, UNUSED};
+use crate::ui::focus_view::scene::{
+    Consumer, Lane, Row, ShelfKind, Words, OPEN_ROOM, TROUBLED, UNUSED,
+};
 use crate::ui::stage::layout::Rect;
 
 /// Most tokens of a queue and of a row for which a column asks.
@@ -32,21 +34,57 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     let whole = Rect { x: 0.0, y: 0.0, w: metrics.width, h: metrics.height };
     let mut area = whole.inner(margin, (metrics.height - 440.0).clamp(30.0, 200.0) / 10.0);
     let has_notes = context.is_simple && metrics.height >= 560.0;
-    let headings = area.take_top(
-        metrics.title() + metrics.gap() / 2.0 + if has_notes { metrics.title() } else { 0.0 },
-    );
+    let live = context.cue.live.as_ref();
+    let title_h = live.map_or(metrics.title(), |_| metrics.control() + metrics.gap());
+    let headings = area
+        .take_top(title_h + metrics.gap() / 2.0 + if has_notes { metrics.title() } else { 0.0 });
     area.take_bottom(if metrics.height >= 560.0 { metrics.gap() } else { 0.0 });
-    let columns = columns(context, metrics, area);
-    draw_headings(context, picture, &columns, headings);
+    let mut columns = columns(context, metrics, area);
+    if let Some(live) = live {
+        context.shop(picture, &live.orders, columns.producers);
+        live_headings(context, picture, &columns, Rect { h: metrics.control(), ..headings });
+        if live.has_listener {
+            picture.anchor(
+                Anchor::Control(Slot::Listener),
+                columns.consumers.take_top(metrics.control()),
+            );
+            columns.consumers.take_top(metrics.gap());
+        }
+    } else {
+        draw_headings(context, picture, &columns, headings);
+    }
     broker(context, picture, &columns);
-    producers(context, picture, columns.producers);
+    if live.is_none() {
+        producers(context, picture, columns.producers);
+    }
     picture.anchor(Anchor::Transit, columns.routing);
     routes(context, picture, columns.routing);
     consumers(context, picture, columns.consumers);
     rows(context, picture, columns.rows);
 }
 
-fn columns(context: &Context<'_>, metrics: Metrics, mut area: Rect) -> Columns {
+/// The widths that do not depend on the number of tokens.
+struct Widths {
+    producers: f64,
+    routing: f64,
+    lock: f64,
+    consumers: f64,
+    gap: f64,
+}
+
+/// The playground's widths leave room for its controls, and never change.
+fn live_widths(metrics: Metrics) -> Widths {
+    let px = metrics.px;
+    Widths {
+        producers: px * 11.0,
+        routing: px * 3.8,
+        lock: px * if metrics.width < 960.0 { 4.2 } else { 6.0 },
+        consumers: (metrics.task_width() + 2.0 * metrics.gap()).max(px * 14.5),
+        gap: px * 1.3,
+    }
+}
+
+fn widths(context: &Context<'_>, metrics: Metrics) -> Widths {
     let (scene, reserved, px) = (context.scene, context.cue.reserved, metrics.px);
     let is_tight = metrics.width < 960.0;
     let gap = px * if metrics.width >= 1_400.0 { 2.4 } else { 1.3 };
@@ -74,19 +112,34 @@ fn columns(context: &Context<'_>, metrics: Metrics, mut area: Rect) -> Columns {
     .max(transit_w);
     let has_locks = reserved.locks && scene.can_lock;
     let lock_w = if has_locks { px * if is_tight { 4.2 } else { 6.0 } } else { 0.0 };
-    let consumer_w = metrics.task_width() + 2.0 * metrics.gap();
+    let consumers = metrics.task_width() + 2.0 * metrics.gap();
+    Widths { producers: producer_w, routing: routing_w, lock: lock_w, consumers, gap }
+}
+
+fn columns(context: &Context<'_>, metrics: Metrics, mut area: Rect) -> Columns {
+    let (scene, is_live) = (context.scene, context.cue.live.is_some());
+    let Widths {
+        producers: producer_w,
+        routing: routing_w,
+        lock: lock_w,
+        consumers: consumer_w,
+        gap,
+    } = if is_live { live_widths(metrics) } else { widths(context, metrics) };
     let fixed = producer_w + routing_w + lock_w + consumer_w + 2.0 * gap + 2.0 * metrics.gap();
     let longest = scene.lanes.iter().map(|lane| lane.strip.final_len).max();
     let mut lane = longest.unwrap_or(0).clamp(3, LANE_TOKENS);
     // Several delay levels need the width more than the rows do.
     let mut row = if scene.shelves.len() > 2 { 3 } else { scene.longest_row.clamp(3, ROW_TOKENS) };
+    if is_live {
+        (lane, row) = (OPEN_ROOM, OPEN_ROOM);
+    }
     let spare = |lane, row| area.w - fixed - metrics.strip_width(lane) - metrics.strip_width(row);
     while spare(lane, row) < 0.0 && lane + row > 2 {
         *(if row > 3 || row >= lane { &mut row } else { &mut lane }) -= 1;
     }
     // The queues get most of the remaining width, or all of it if the delay levels need it.
     let spare = spare(lane, row).max(0.0);
-    let extra = if scene.shelves.is_empty() { spare / 8.0 } else { 0.0 };
+    let extra = if scene.shelves.is_empty() || is_live { spare / 8.0 } else { 0.0 };
     let producers = area.take_left(producer_w);
     let routing = area.take_left(routing_w + extra);
     let broker_w = metrics.strip_width(lane) + 2.0 * metrics.gap() + lock_w + spare - 5.0 * extra;
@@ -142,6 +195,23 @@ fn draw_headings(context: &Context<'_>, picture: &mut Picture, columns: &Columns
             );
         }
     }
+}
+
+fn live_headings(context: &Context<'_>, picture: &mut Picture, columns: &Columns, band: Rect) {
+    let (text, stage) = (context.text, context.stage);
+    let above = |column: Rect| Rect { x: column.x, w: column.w, ..band };
+    let mut locks = above(columns.broker);
+    let queues = locks.take_left(locks.w - columns.lock_w);
+    live::heading(picture, queues, text.queues(), Slot::Queues);
+    live::heading(picture, above(columns.consumers), stage.consumers(), Slot::Consumers);
+    let has_locks = context
+        .scene
+        .lanes
+        .iter()
+        .any(|lane| lane.lock.as_ref().is_some_and(|lock| !lock.is_order_block));
+    picture.label(locks, Style::Title, Align::Middle, if has_locks { stage.lock() } else { "" });
+    picture.label(above(columns.producers), Style::Title, Align::Start, text.producer());
+    picture.label(above(columns.rows), Style::Title, Align::Start, ProcessedText(text.0).title());
 }
 
 /// Draws the number of items that were left out at the bottom of a column.
@@ -327,7 +397,7 @@ fn consumers(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
     let least = |consumer: &Consumer| usize::from(consumer.id.is_some() && !consumer.has_no_queue);
     let height = |consumer: &Consumer, tasks: usize| {
         let note_h = if consumer.has_no_queue { metrics.line() + gap } else { 0.0 };
-        metrics.title() + 1.5 * gap + note_h.max(tasks as f64 * pitch)
+        context.consumer_title_height(metrics) + 1.5 * gap + note_h.max(tasks as f64 * pitch)
     };
     let items: Vec<_> = all.iter().map(|c| (c.rank, height(c, least(c)) + gap)).collect();
     let shown = choose(&items, column.h + gap, metrics.line());
@@ -370,12 +440,13 @@ fn consumers(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
 fn rows(context: &Context<'_>, picture: &mut Picture, mut column: Rect) {
     let (all, metrics) = (&context.scene.rows, picture.metrics);
     let (least, gap) = (metrics.strip_height(), metrics.gap() / 2.0 + 1.0);
-    let items: Vec<_> = all.iter().map(|row| (row.rank, least + gap)).collect();
+    let height = |row: &Row| least + row.earlier.as_ref().map_or(0.0, |_| metrics.earlier_height());
+    let items: Vec<_> = all.iter().map(|row| (row.rank, height(row) + gap)).collect();
     let shown = choose(&items, column.h + gap, metrics.line());
     summary(picture, &mut column, all.len() - shown.len(), |n| context.text.more_rows(n));
-    let gap =
-        if shown.len() as f64 * (least + metrics.px * 3.0) < column.h { metrics.px } else { gap };
-    let rects = stack(column, &vec![(least, column.h); shown.len()], gap);
+    let heights: Vec<_> = shown.iter().map(|index| (height(&all[*index]), column.h)).collect();
+    let roomy_h: f64 = heights.iter().map(|(least, _)| least + metrics.px * 3.0).sum();
+    let rects = stack(column, &heights, if roomy_h < column.h { metrics.px } else { gap });
     for (index, rect) in shown.into_iter().zip(rects) {
         context.row(picture, index, &all[index], rect);
     }

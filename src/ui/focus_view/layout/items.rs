@@ -311,9 +311,19 @@ impl Context<'_> {
         consumer.ids.iter().for_each(|id| picture.anchor(Anchor::Consumer(*id), rect));
         let mut rest = rect.inner(metrics.gap(), 0.0);
         let needed = (consumer.final_tasks + 1) as f64 * (metrics.task_height() + metrics.gap());
-        rest.take_top(if rect.h >= needed && !metrics.is_vertical { metrics.pad() } else { 0.0 });
-        let title = rest.take_top(metrics.title() + metrics.gap()).inner(metrics.gap(), 0.0);
-        let status = self.with_hidden(&consumer.status, consumer.tasks.len().saturating_sub(shown));
+        let is_live = self.cue.live.is_some();
+        let is_roomy = rect.h >= needed && !metrics.is_vertical && !is_live;
+        rest.take_top(if is_roomy { metrics.pad() } else { 0.0 });
+        let mut title = rest
+            .take_top(self.consumer_title_height(metrics) + metrics.gap())
+            .inner(metrics.gap(), 0.0);
+        // The playground has a switch for the listener type.
+        let is_usual = is_live && consumer.status.tone == Tone::Quiet;
+        let status = if is_usual { &self.no_status } else { &consumer.status };
+        let status = self.with_hidden(status, consumer.tasks.len().saturating_sub(shown));
+        if is_live {
+            title = Self::consumer_button(picture, consumer, title);
+        }
         Self::title(picture, title, &consumer.name, &status);
         rest.take_bottom(metrics.gap());
         if consumer.has_no_queue {
@@ -324,6 +334,14 @@ impl Context<'_> {
             picture.add(Shape::Glyph(Glyph::Cross, Tone::Waiting), rest.centred(side, side));
         }
         (!consumer.tasks.is_empty()).then_some(rest)
+    }
+
+    pub(crate) fn consumer_title_height(&self, metrics: Metrics) -> f64 {
+        match self.cue.live {
+            Some(_) if metrics.is_vertical => metrics.control(),
+            Some(_) => metrics.control() + metrics.gap(),
+            None => metrics.title(),
+        }
     }
 
     /// Adds the number of hidden tasks to a consumer's usual status.
@@ -396,11 +414,14 @@ impl Context<'_> {
         picture.status(note, align, &task.note);
     }
 
-    pub(crate) fn row(&self, picture: &mut Picture, index: usize, row: &Row, rect: Rect) {
+    pub(crate) fn row(&self, picture: &mut Picture, index: usize, row: &Row, mut rect: Rect) {
         let metrics = picture.metrics;
         self.panel(picture, "card", rect, None, row.rank);
         picture.is_dim &= row.status.tone != Tone::Alert;
         picture.anchor(Anchor::Row(index), rect);
+        if let Some(earlier) = &row.earlier {
+            self.earlier(picture, earlier, row.hue, rect.take_bottom(metrics.earlier_height()));
+        }
         let has_footer = rect.h + 0.5 >= metrics.strip_height() + metrics.line();
         let content_h = metrics.strip_height() + if has_footer { metrics.line() } else { 0.0 };
         let spare = ((rect.h - content_h) / 4.0).clamp(0.0, metrics.px);
@@ -451,7 +472,7 @@ impl Context<'_> {
 }
 
 /// Draws a status behind the sign of its tone.
-fn verdict(picture: &mut Picture, mut line: Rect, status: &Status, may_be_large: bool) {
+pub(super) fn verdict(picture: &mut Picture, mut line: Rect, status: &Status, may_be_large: bool) {
     let glyph = match status.tone {
         Tone::Quiet => None,
         Tone::Good => Some(Glyph::Check),

@@ -21,6 +21,11 @@ pub(crate) struct Metrics {
     pub has_events: bool,
 }
 
+/// Whether the flow runs from top to bottom in an area of this size.
+pub(crate) fn is_vertical(size: (f64, f64)) -> bool {
+    size.0 < SMALLEST.0 && size.1 >= 300.0
+}
+
 impl Metrics {
     /// Chooses the sizes for an area. `is_simple` allows the largest tokens.
     pub(crate) fn new(
@@ -29,7 +34,7 @@ impl Metrics {
         is_simple: bool,
         events: &[String],
     ) -> Self {
-        let is_vertical = w < SMALLEST.0 && h >= 300.0;
+        let is_vertical = is_vertical((w, h));
         let ratio = |(width, height): (f64, f64)| (w / width).min(h / height);
         let scale = match ratio(REFERENCE) {
             _ if is_vertical => 1.0,

@@ -4,6 +4,7 @@ mod boxes;
 mod callout;
 mod horizontal;
 mod items;
+mod live;
 mod metrics;
 mod paths;
 mod picture;
@@ -15,7 +16,8 @@ mod vertical;
 mod wires;
 
 pub(crate) use boxes::Area;
-pub(crate) use metrics::Metrics;
+pub(crate) use live::Slot;
+pub(crate) use metrics::{is_vertical, Metrics};
 pub(crate) use paths::leg_path;
 #[cfg(test)]
 pub(crate) use picture::Anchor;
@@ -49,7 +51,7 @@ struct Context<'a> {
 
 impl Picture {
     pub(crate) fn of(scene: &Scene, cue: &Cue, viewport: Viewport, locale: Locale) -> Self {
-        let is_simple = scene.final_lanes <= 1 && scene.shelves.is_empty();
+        let is_simple = scene.final_lanes <= 1 && scene.shelves.is_empty() && cue.live.is_none();
         let (text, stage) = (SceneText(locale), StageText(locale));
         let context = Context { scene, cue, text, stage, is_simple, no_status: Status::default() };
         let is_short = is_simple && scene.lanes.iter().all(|lane| lane.strip.final_len <= 3);
@@ -57,9 +59,12 @@ impl Picture {
             Metrics::new(viewport.size, viewport.is_slide, is_short, &scene.events),
             scene.group,
         );
-        match picture.metrics.is_vertical {
-            true => vertical::place(&context, &mut picture),
-            false => horizontal::place(&context, &mut picture),
+        if !picture.metrics.is_vertical {
+            horizontal::place(&context, &mut picture);
+        } else if cue.live.is_some() {
+            vertical::place_live(&context, &mut picture);
+        } else {
+            vertical::place(&context, &mut picture);
         }
         wires::draw(&context, &mut picture);
         transit::draw(&context, &mut picture);

@@ -49,7 +49,9 @@ fn station(picture: &Picture, station: Station, msg: MsgId, series: &str) -> Opt
         })
     };
     match station {
-        Station::Producer(id) => picture.at(&Anchor::Producer(id)),
+        Station::Producer(id) => {
+            picture.order(series).or_else(|| picture.at(&Anchor::Producer(id)))
+        }
         Station::Routing(_) => {
             picture.at(&Anchor::Sending(msg)).or_else(|| transit::area(picture, series))
         }

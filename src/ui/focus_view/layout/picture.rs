@@ -4,6 +4,7 @@ use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, Produc
 use lockstep_sim::world::subject::Subject;
 
 use super::boxes::Area as _;
+use super::live::Slot;
 use super::metrics::Metrics;
 use super::text::{truncated, width};
 use crate::ui::focus_view::scene::{Chip, ShelfKind, Status, Target, Tone, Words};
@@ -40,6 +41,8 @@ pub(crate) enum Shape {
     Token(Chip),
     /// A token in transit, which may cover other shapes.
     Sending(Chip),
+    /// The label of a processed message on a tint of its colour.
+    SmallToken(String, u8),
     /// The edge of a hidden token, by colour.
     Sliver(u8),
     /// The letter of a message group on its colour.
@@ -127,6 +130,8 @@ pub(crate) enum Anchor {
     Task(ClientId, usize),
     /// A row of the Processed column, by its index in the scene.
     Row(usize),
+    /// The place of one of the playground's controls.
+    Control(Slot),
     /// The tokens of a message.
     Sending(MsgId),
     Held(ClientId, MsgId),
@@ -203,6 +208,20 @@ impl Picture {
 
     pub(crate) fn at(&self, anchor: &Anchor) -> Option<Rect> {
         self.find(|other| other == anchor)
+    }
+
+    /// Returns the places of the playground's controls.
+    pub(crate) fn slots(&self) -> Vec<(Slot, Rect)> {
+        let slot = |(anchor, rect): &(Anchor, Rect)| match anchor {
+            Anchor::Control(slot) => Some((slot.clone(), *rect)),
+            _ => None,
+        };
+        self.anchors.iter().filter_map(slot).collect()
+    }
+
+    /// Returns the send button of a series, from which its messages start in the playground.
+    pub(super) fn order(&self, series: &str) -> Option<Rect> {
+        self.find(|anchor| matches!(anchor, Anchor::Control(Slot::Order(own)) if own == series))
     }
 
     /// Returns where a target is drawn. A message is where it is most active.

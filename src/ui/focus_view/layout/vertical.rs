@@ -3,12 +3,14 @@
 
 use super::boxes::{strongest, Area as _};
 use super::picture::{Align, Anchor, Picture, Shape, Style};
-use super::{ruler, Context};
+use super::{live, ruler, Context, Slot};
 use crate::i18n::processed::ProcessedText;
-use crate::ui::focus_view::scene::{Rank, Words, IN_USE};
+use crate::ui::focus_view::scene::{Rank, Row, Words, IN_USE};
 use crate::ui::stage::layout::Rect;
 
 const COLUMNS: usize = 2;
+/// The number of rows of the Processed column in the playground.
+const LIVE_ROWS: usize = 3;
 const MARGIN: f64 = 8.0;
 /// Heights of the bands for the producers, for routes, for locks and for bare wires.
 const PRODUCER_H: f64 = 32.0;
@@ -102,6 +104,99 @@ pub(crate) fn place(context: &Context<'_>, picture: &mut Picture) {
     }
 }
 
+/// Places the playground's diagram. Its send buttons are below it, and its rows are compact.
+pub(crate) fn place_live(context: &Context<'_>, picture: &mut Picture) {
+    let (scene, metrics) = (context.scene, picture.metrics);
+    let (gap, line) = (metrics.gap(), metrics.line());
+    let whole = Rect { x: 0.0, y: 0.0, w: metrics.width, h: metrics.height };
+    let mut area = whole.inner(MARGIN, 2.0);
+    let rest = live::heading(
+        picture,
+        area.take_top(metrics.control()),
+        context.text.queues(),
+        Slot::Queues,
+    );
+    let hidden = scene.lanes.len().checked_sub(COLUMNS).filter(|count| *count > 0);
+    picture.label(
+        rest,
+        Style::Note,
+        Align::End,
+        &hidden.map(|n| context.text.more_queues(n)).unwrap_or_default(),
+    );
+    let routing = area.take_top(metrics.letter() + 3.0 * gap);
+    picture.anchor(Anchor::Transit, routing);
+    let band = area.take_top(metrics.title() + gap + metrics.token.1 + 2.0 * metrics.rail());
+    let locks = area.take_top(LOCK_H + 2.0 * gap);
+    lanes(context, picture, [Rect { w: 0.0, ..band }, band, locks]);
+    routes(context, picture, Rect { h: metrics.letter(), ..routing });
+    let rest = live::heading(
+        picture,
+        area.take_top(metrics.control()),
+        context.stage.consumers(),
+        Slot::Consumers,
+    );
+    if context.cue.live.as_ref().is_some_and(|live| live.has_listener) {
+        picture.anchor(
+            Anchor::Control(Slot::Listener),
+            Rect { x: rest.x + gap, w: rest.w - gap, ..rest },
+        );
+    }
+    area.take_top(gap);
+    let task_h = if fits_beside(context, picture) {
+        metrics.task_height()
+    } else {
+        metrics.token.1 + 2.0 * line + gap
+    };
+    consumers(
+        context,
+        picture,
+        area.take_top(context.consumer_title_height(metrics) + 2.0 * gap + task_h),
+    );
+    let hidden = scene.consumers.len().checked_sub(COLUMNS).filter(|count| *count > 0);
+    let title = [ProcessedText(context.text.0).title().into()];
+    band_heading(
+        picture,
+        area.take_top(line + gap),
+        &title,
+        hidden.map(|n| context.text.more_consumers(n)),
+        1,
+    );
+    let height =
+        |row: &Row| metrics.small_strip() * if row.earlier.is_some() { 2.0 } else { 1.0 } + gap;
+    let shown = strongest(scene.rows.iter().map(|row| row.rank), LIVE_ROWS);
+    for index in &shown {
+        context.compact_row(
+            picture,
+            *index,
+            &scene.rows[*index],
+            area.take_top(height(&scene.rows[*index])),
+        );
+        area.take_top(2.0);
+    }
+    if scene.rows.len() > shown.len() {
+        picture.label(
+            area.take_top(line),
+            Style::Note,
+            Align::Middle,
+            &context.text.more_rows(scene.rows.len() - shown.len()),
+        );
+    }
+    // These come last, so that the controls keep their places when one appears.
+    let shelves: Vec<_> = scene.shelves.iter().chain(&scene.dead_letters).collect();
+    if !shelves.is_empty() {
+        let band = area.take_top(metrics.strip_height());
+        for (index, rect) in cells(shelves.iter().map(|shelf| shelf.rank), band, gap) {
+            context.shelf(picture, shelves[index], rect);
+        }
+    }
+    picture.metrics.height = metrics.height.max(area.y);
+    let below = Rect { y: metrics.height, h: 0.0, ..whole };
+    scene
+        .producers
+        .iter()
+        .for_each(|producer| picture.anchor(Anchor::Producer(producer.id), below));
+}
+
 /// Whether a consumer's card is wide enough for a task with its text beside the token.
 fn fits_beside(context: &Context<'_>, picture: &Picture) -> bool {
     let (metrics, count) = (picture.metrics, context.scene.consumers.len().clamp(1, COLUMNS));
@@ -186,7 +281,8 @@ fn consumers(context: &Context<'_>, picture: &mut Picture, band: Rect) {
     let (all, metrics) = (&context.scene.consumers, picture.metrics);
     for (index, rect) in cells(all.iter().map(|consumer| consumer.rank), band, metrics.gap()) {
         let consumer = &all[index];
-        let (gap, tasks_h) = (metrics.gap(), rect.h - metrics.title() - 2.0 * metrics.gap());
+        let (gap, tasks_h) =
+            (metrics.gap(), rect.h - context.consumer_title_height(metrics) - 2.0 * metrics.gap());
         let is_low = tasks_h < metrics.token.1 + 2.0 * metrics.line();
         let least_w =
             if is_low { metrics.task_width() } else { metrics.token.0.max(metrics.px * 6.3) };

@@ -6,7 +6,7 @@ use lockstep_view::stage::SlotState;
 
 use super::boxes::Area as _;
 use super::picture::{Anchor, Picture, Shape};
-use super::Context;
+use super::{Context, Slot};
 use crate::ui::focus_view::scene::{Chip, Face, Lane, Link};
 use crate::ui::stage::layout::Rect;
 use crate::ui::stage::route::Point;
@@ -23,7 +23,9 @@ pub(crate) fn draw(context: &Context<'_>, picture: &mut Picture) {
     for lane in &context.scene.lanes {
         wires.deliveries(lane);
     }
-    wires.results();
+    if !(wires.is_vertical() && context.cue.live.is_some()) {
+        wires.results();
+    }
 }
 
 struct Wires<'a> {
@@ -106,9 +108,10 @@ impl Wires<'_> {
 
     fn sends(&mut self) {
         let scene = self.context.scene;
-        // On a phone, the delay levels lie between the producer and the queues.
+        // On a phone, a lesson's delay levels lie between the producer and the queues.
         let shelf = || self.picture.find(|a| matches!(a, Anchor::Shelf(_)));
-        let top = self.picture.at(&Anchor::Ruler).or_else(shelf).filter(|_| self.is_vertical());
+        let top = self.picture.at(&Anchor::Ruler).or_else(shelf);
+        let top = top.filter(|_| self.is_vertical() && self.context.cue.live.is_none());
         let entry = |wires: &Self, lane: &Lane| {
             let (x, y) = wires.write_point(lane)?;
             Some((x, top.map_or(y, |shelf| shelf.y - wires.picture.metrics.gap())))
@@ -116,7 +119,9 @@ impl Wires<'_> {
         let end = if self.is_vertical() { End::Arrow } else { End::Plain };
         let mut connections: Vec<(Point, Point, End)> = Vec::new();
         let source = |wires: &Self, id, to: Point| {
-            let rect = wires.picture.at(&Anchor::Producer(id))?;
+            // The playground's send buttons on a phone are below the diagram.
+            let is_below = wires.is_vertical() && wires.context.cue.live.is_some();
+            let rect = wires.picture.at(&Anchor::Producer(id)).filter(|_| !is_below)?;
             let straight =
                 (to.0.clamp(rect.x + HEAD * 2.0, rect.right() - HEAD * 2.0), rect.bottom());
             Some(if wires.is_vertical() { straight } else { wires.exit(rect) })
@@ -128,7 +133,9 @@ impl Wires<'_> {
             };
             let to = self.entry(rect);
             let sources = route.producers.iter().filter_map(|id| source(self, *id, to));
-            connections.extend(sources.map(|from| (from, to, End::Plain)));
+            let button = self.picture.order(&route.series);
+            let start = |from: Point| (from.0, button.map_or(from.1, |button| button.middle()));
+            connections.extend(sources.map(|from| (start(from), to, End::Plain)));
             let is_target = |lane: &&Lane| match route.queue {
                 Some(queue) => queue == lane.queue,
                 None => lane.queue.topic == route.topic && lane.strip.final_len > 0,
@@ -143,6 +150,9 @@ impl Wires<'_> {
         }
         for (from, to, end) in connections {
             self.curve("wire", from, to, end);
+        }
+        if self.is_vertical() && self.context.cue.live.is_some() {
+            return;
         }
         if !self.is_vertical() {
             scene.lanes.iter().for_each(|lane| self.write_rail(lane));
@@ -266,7 +276,9 @@ impl Wires<'_> {
         for (rect, link, id) in ends {
             let mut to = self.entry(rect);
             if self.is_vertical() {
-                to.1 = self.picture.at(&Anchor::Consumer(id)).map_or(to.1, |card| card.y);
+                let controls = self.picture.at(&Anchor::Control(Slot::Consumers));
+                to.1 =
+                    controls.or(self.picture.at(&Anchor::Consumer(id))).map_or(to.1, |top| top.y);
             }
             match link {
                 Link::Refused => self.refusal(from, to),

@@ -43,6 +43,12 @@ pub(crate) fn consumers(source: &Source<'_>, views: &[StageView], lanes: &[Lane]
         let builder = Builder { source, group, views: &views, lanes };
         all.extend(by_name.into_iter().map(|(name, ids)| builder.consumer(name, ids)));
     }
+    if source.cue.live.is_some() {
+        // The playground's stepper adds and removes consumers.
+        all.retain(|consumer| {
+            consumer.id.is_some() && (!consumer.has_ended || consumer.has_crashed)
+        });
+    }
     all
 }
 

@@ -1,5 +1,7 @@
 //! The cue of a step: the parts that it shows and the entities that it is about.
 
+use std::rc::Rc;
+
 use lockstep_scenario::{parse_label, Focus, Lang, Part, Subject as Declared, Text};
 use lockstep_sim::base::ids::{BrokerId, MessageQueue, MsgId, TopicId};
 use lockstep_sim::world::subject::Subject;
@@ -10,6 +12,7 @@ use crate::i18n::Locale;
 use crate::state::lesson::focus;
 use crate::state::lesson::scenario::{lang, Scenario};
 use crate::state::lesson::stops::Stop;
+use crate::state::live::{EarlierRow, Report};
 
 /// Something that a step can point at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -91,9 +94,38 @@ pub(crate) struct Cue {
     pub parts: Parts,
     /// The parts that any step shows. They have their room from the start.
     pub reserved: Parts,
+    /// `None` outside the playground.
+    pub live: Option<LiveCue>,
+}
+
+/// The playground's instructions for the diagram.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct LiveCue {
+    /// The series that have a send button.
+    pub orders: Vec<String>,
+    pub has_listener: bool,
+    /// The heading and the rows of the outcome before a replay.
+    pub earlier: Option<(String, Rc<[EarlierRow]>)>,
+}
+
+impl LiveCue {
+    pub(crate) fn of(report: &Report) -> Self {
+        Self {
+            orders: report.board.orders.iter().map(|order| order.next.series.clone()).collect(),
+            has_listener: report.board.listener.is_some(),
+            earlier: report.earlier.clone(),
+        }
+    }
 }
 
 impl Cue {
+    /// Creates the cue of the playground, which always shows locks and points at nothing.
+    pub(crate) fn live(outline: &Outline, live: &LiveCue) -> Self {
+        let dead_letters = outline.has_dead_letters;
+        let parts = Parts { locks: true, delay_levels: true, dead_letters, ..Parts::default() };
+        Self { parts, reserved: parts, live: Some(live.clone()), ..Self::default() }
+    }
+
     /// Creates the cue of a stop. Queue names refer to `topic` unless the step declares one.
     pub(crate) fn new(
         scenario: &Scenario,
@@ -161,7 +193,7 @@ impl Cue {
         }
         let callout = callout.filter(|_| pointed.is_some() && is_settled);
         let callout = callout.map(|callout| callout.text.get(lang(locale)).to_owned());
-        Self { targets, callout, is_settled, parts, reserved }
+        Self { targets, callout, is_settled, parts, reserved, live: None }
     }
 
     /// Returns the position of the first target that `is_it` accepts.

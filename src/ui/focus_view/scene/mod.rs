@@ -23,9 +23,9 @@ use lockstep_view::history::History;
 use lockstep_view::itinerary::Leg;
 use lockstep_view::stage::{hue, Named};
 
-pub(crate) use cue::{Cue, Target};
+pub(crate) use cue::{Cue, LiveCue, Target};
 pub(crate) use model::*;
-pub(crate) use outline::Outline;
+pub(crate) use outline::{Outline, OPEN_ROOM};
 use views::{by_group, group_of};
 
 use crate::i18n::focus_view::SceneText;
@@ -64,13 +64,17 @@ impl Scene {
         let routes = producers::routes(source, &views);
         let ids = (0..source.outline.world.shared.messages.len() as u32).take(MAX_EVENTS as usize);
         let label = |id| source.outline.world.shared.label(MsgId(id)).to_string();
+        let orders = source.cue.live.iter().flat_map(|live| &live.orders);
+        let upcoming =
+            orders.flat_map(|series| (1..=OPEN_ROOM).map(move |n| format!("{series}{n}")));
         let program = &source.scenario.program;
         let beats = program.beats.iter().map(|beat| beat.at_ms);
         let mut steps = beats.chain(program.asks.iter().map(|ask| ask.at_ms));
         let producer_names = source.outline.world.shared.names.producers.iter();
         Self {
             group: views.first().and_then(group_of),
-            shows_transit: steps.any(|at_ms| source.outline.has_transit_at(at_ms)),
+            shows_transit: source.cue.live.is_none()
+                && steps.any(|at_ms| source.outline.has_transit_at(at_ms)),
             queue_headings: broker::headings(source, &views, &lanes),
             producer_names: producer_names.map(|name| source.display_name(name)).collect(),
             producers: producers::producers(source, &views),
@@ -91,7 +95,11 @@ impl Scene {
                 .any(|group| group.listener == ListenerKind::Orderly || group.pop.orderly),
             final_lanes: source.outline.queue_total().max(lanes.len()),
             longest_row: source.outline.streams().map(|stream| stream.size).max().unwrap_or(0),
-            events: ids.filter_map(|id| source.event(&label(id))).collect(),
+            events: ids
+                .map(label)
+                .chain(upcoming)
+                .filter_map(|label| source.event(&label))
+                .collect(),
             routes,
             lanes,
             consumers,

@@ -281,7 +281,16 @@ pub(crate) struct Row {
     pub strip: Strip,
     /// The consumer that processed its latest message.
     pub consumer: Option<ClientId>,
+    pub earlier: Option<Earlier>,
     pub rank: Rank,
+}
+
+/// The outcome of a row before the playground replayed the run.
+#[derive(Clone, Debug)]
+pub(crate) struct Earlier {
+    pub heading: String,
+    /// Each entry's label, and whether it is an alert.
+    pub entries: Vec<(String, bool)>,
 }
 
 impl Strip {

@@ -17,6 +17,9 @@ use super::SendState;
 const MAX_EVENTS: usize = 12_000;
 const MAX_FACTS: usize = 40_000;
 
+/// The number of messages for which the playground keeps room in every queue and order.
+pub(crate) const OPEN_ROOM: usize = 4;
+
 /// The parts and sizes of a whole run.
 pub(crate) struct Outline {
     /// The furthest state reached. Its ids are valid in every earlier state that has them.
@@ -33,6 +36,8 @@ pub(crate) struct Outline {
     pub sends_delayed: bool,
     /// Whether a tag filter skips a message.
     pub has_filtering: bool,
+    /// Whether the user may add any action, so that every queue may receive messages.
+    is_open: bool,
     /// The queues that a producer writes to without a delay.
     written: Vec<MessageQueue>,
     /// By message.
@@ -92,6 +97,7 @@ impl Outline {
             has_lock_conflict: false,
             has_offset_jump: false,
             sends_delayed: false,
+            is_open: false,
             written: Vec::new(),
             has_filtering: false,
             sends: Vec::new(),
@@ -131,6 +137,24 @@ impl Outline {
                 message.delay_level > 0 || message.timer_delay_ms > 0 || message.transaction;
         }
         outline
+    }
+
+    /// Adds room for what the user may do next: send to any queue, and continue any of `orders`.
+    pub(crate) fn left_open(mut self, orders: &[String]) -> Self {
+        self.is_open = true;
+        let names = &self.world.shared.names;
+        let topic = self.world.producers.first().and_then(|producer| producer.topic);
+        let first = names.topics.iter().position(|topic| topic.usage == TopicUse::User);
+        let topic = topic.or(first.map(|index| TopicId(index as u16)));
+        for series in orders.iter().filter_map(|name| names.series(name)) {
+            let message_group = names.order_of(series);
+            let streams = &mut self.streams[message_group.index()];
+            if streams.is_empty() {
+                streams.extend(topic.map(|topic| Stream { message_group, topic, series, size: 0 }));
+            }
+            streams.iter_mut().for_each(|stream| stream.size = stream.size.max(OPEN_ROOM));
+        }
+        self
     }
 
     fn read(&mut self, fact: Fact, at_ms: Ms, event: u32) {
@@ -236,8 +260,14 @@ impl Outline {
         }
     }
 
-    /// Returns the number of messages that a queue receives.
+    /// Returns the number of messages for which a queue needs room.
     pub(crate) fn depth(&self, queue: MessageQueue) -> usize {
+        let topic = self.world.shared.names.topics.get(queue.topic.index());
+        let is_open = self.is_open && topic.is_some_and(|topic| topic.usage == TopicUse::User);
+        self.received(queue).max(if is_open { OPEN_ROOM } else { 0 })
+    }
+
+    fn received(&self, queue: MessageQueue) -> usize {
         let broker = self.world.brokers.get(queue.broker.index());
         broker.map_or(0, |broker| broker.store.range(queue).1 as usize)
     }
@@ -268,7 +298,7 @@ impl Outline {
 
     /// Whether a queue receives messages, but none directly from a producer.
     pub(crate) fn is_only_delayed(&self, queue: MessageQueue) -> bool {
-        self.depth(queue) > 0 && !self.written.contains(&queue)
+        self.received(queue) > 0 && !self.written.contains(&queue)
     }
 
     /// Returns the number of queues of the user's topics, and of retry queues in use.

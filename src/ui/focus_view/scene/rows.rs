@@ -7,8 +7,8 @@ use lockstep_view::stage::{hue, LaneView, SlotState, StageView};
 
 use super::outline::Stream;
 use super::{
-    by_group, group_of, Chip, Face, Lane, Row, Source, Status, Strip, Tone, IN_USE, TROUBLED,
-    UNUSED,
+    by_group, group_of, Chip, Earlier, Face, Lane, Row, Source, Status, Strip, Tone, IN_USE,
+    TROUBLED, UNUSED,
 };
 use crate::i18n::processed::ProcessedText;
 
@@ -50,11 +50,20 @@ pub(crate) fn rows(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> 
                 row.reader = joined(source, &source.display_name(&config.name), &row.reader);
             }
             row.title = joined(source, &row.reader, &row.title);
+            row.earlier = earlier(source, &row);
+            row.rank = row.rank.min(if row.earlier.is_some() { TROUBLED + 3 } else { UNUSED });
             row.rank += u32::from(group.index() != source.group);
             all.push(row);
         }
     }
     all
+}
+
+fn earlier(source: &Source<'_>, row: &Row) -> Option<Earlier> {
+    let (heading, rows) = source.cue.live.as_ref()?.earlier.as_ref()?;
+    let found =
+        rows.iter().find(|other| (other.group, &other.series) == (row.group, &row.series))?;
+    Some(Earlier { heading: heading.clone(), entries: found.entries.clone() })
 }
 
 fn joined(source: &Source<'_>, first: &str, second: &str) -> String {
@@ -85,6 +94,7 @@ fn vacant(source: &Source<'_>, group: GroupId, stream: Stream) -> Row {
         status: Status::default(),
         strip: Strip { final_len: stream.size, ..Strip::default() },
         consumer: None,
+        earlier: None,
         rank: rank.unwrap_or(UNUSED),
     }
 }
@@ -179,13 +189,23 @@ fn chip(source: &Source<'_>, entry: &Entry) -> Chip {
         _ => SlotState::Done,
     };
     Chip {
-        is_alert: matches!(entry.mark, Mark::OutOfOrder { .. } | Mark::Repeated),
+        is_alert: matches!(entry.mark, Mark::OutOfOrder { .. })
+            || entry.mark == Mark::Repeated && duplicate_tone(source) == Tone::Alert,
         badge: match entry.mark {
             Mark::Repeated => Some(source.text().again()),
             Mark::Deduplicated => Some(source.text().ignored()),
             _ => None,
         },
         ..source.chip(&source.name(entry.msg), Face::Slot(state))
+    }
+}
+
+/// At-least-once delivery allows duplicates, so only a lesson, which is about them, shows an alert.
+fn duplicate_tone(source: &Source<'_>) -> Tone {
+    if source.cue.live.is_some() {
+        Tone::Quiet
+    } else {
+        Tone::Alert
     }
 }
 
@@ -211,10 +231,13 @@ fn status(
             };
             alert(&[first, findings.before(&later, &earlier), text.out_of_order().to_owned()])
         }
-        (Some((Mark::Repeated, label)), _) if row.repeated == 1 => {
-            alert(&[text.processed_again(&label), findings.duplicates(1)])
+        (Some((Mark::Repeated, label)), _) if row.repeated == 1 => Status::new(
+            duplicate_tone(source),
+            [text.processed_again(&label), findings.duplicates(1)],
+        ),
+        (Some((Mark::Repeated, _)), _) => {
+            Status::new(duplicate_tone(source), [findings.duplicates(row.repeated)])
         }
-        (Some((Mark::Repeated, _)), _) => alert(&[findings.duplicates(row.repeated)]),
         (Some((Mark::DeadLettered, _)), _) => alert(&[findings.dead_letters(row.dead_lettered)]),
         _ if row.missing > 0 => alert(&[text.missing(row.missing), findings.missed(row.missing)]),
         _ if row.out_of_order > 0 => alert(&[text.out_of_order().to_owned()]),

@@ -7,11 +7,12 @@ use crate::state::lesson::stops::{stops, Stop};
 use crate::ui::stage::layout::Rect;
 
 /// Returns the faults of a picture: content outside it, and content that overlaps.
-fn faults(picture: &Picture) -> Vec<String> {
+pub(super) fn faults(picture: &Picture) -> Vec<String> {
     let is_content = |item: &&Item| match item.shape {
         Shape::Panel(class, _) => class.starts_with("callout"),
         Shape::Text(style, ..) => style != Style::Callout,
-        Shape::Token(_) | Shape::Sending(_) | Shape::Letter(..) | Shape::Ring(_) => true,
+        Shape::Token(_) | Shape::SmallToken(..) | Shape::Sending(_) => true,
+        Shape::Letter(..) | Shape::Ring(_) => true,
         _ => false,
     };
     let content: Vec<&Item> = picture.items.iter().filter(is_content).collect();

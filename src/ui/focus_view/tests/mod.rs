@@ -4,6 +4,7 @@
 
 mod contrast;
 mod geometry;
+mod live;
 mod states;
 mod subjects;
 

@@ -1,0 +1,236 @@
+//! The app's side of the live playground: its requests, its report and its page. The first module
+//! reaches this code only through the chunk's table.
+
+mod entry;
+
+use std::rc::Rc;
+
+use lockstep_sim::base::ids::{GroupId, Ms};
+use lockstep_sim::protocol::command::Command;
+use lockstep_view::compare::Side;
+use yew::prelude::*;
+
+use super::component::RootMsg;
+use super::Root;
+use crate::i18n::setup::SetupText;
+use crate::i18n::Locale;
+use crate::platform::real_time;
+use crate::state::frame::Frame;
+use crate::state::history::Version;
+use crate::state::live::context::{Live, Request};
+use crate::state::live::{Control, Edit, Experiment, Observed, Present};
+use crate::state::msg::Msg;
+use crate::state::playground;
+use crate::state::slice::{Slice, SLICE_MS};
+use crate::ui::focus_view::LivePage;
+use entry::Origin;
+
+/// The time between two reports during playback, in real ms. While tokens travel, a report waits
+/// for them for up to the longer time.
+const REPORT_MS: f64 = 200.0;
+const TRAVELLING_REPORT_MS: f64 = 700.0;
+/// "Skip the wait" stops this long before the change, so that the user sees it happen.
+const LEAD_IN_MS: Ms = 400;
+
+pub(super) struct LiveState {
+    experiment: Experiment,
+    /// The run and time to which Reset returns.
+    start: Version,
+    origin: Option<Origin>,
+    shared: Live,
+    /// The run's generation, the time and the language of the last complete report.
+    reported: Option<(u32, Ms, Locale)>,
+    reported_real_ms: f64,
+    /// Controls that were used during a seek.
+    waiting: Vec<Control>,
+}
+
+impl LiveState {
+    fn new(script: &str, start: Version, origin: Option<Origin>, send: &Callback<RootMsg>) -> Self {
+        Self {
+            experiment: Experiment::new(script),
+            start,
+            origin,
+            shared: Live { send: send.reform(RootMsg::Live), ..Live::default() },
+            reported: None,
+            reported_real_ms: 0.0,
+            waiting: Vec::new(),
+        }
+    }
+}
+
+impl Root {
+    /// Calls `work` with the playground's state and the run on the screen.
+    fn with_present<T>(
+        &mut self,
+        work: impl FnOnce(&mut LiveState, &Present<'_>) -> T,
+    ) -> Option<T> {
+        let live = self.live.as_deref_mut()?;
+        self.play.core.write().feed(usize::MAX);
+        let core = self.play.core.read();
+        let index = core.ledger();
+        let present = Present {
+            run: Observed::new(&core.session, &index, &core.processed, self.play.now()),
+            generation: core.generation,
+            scenario: &self.play.scenario,
+            text: self.play.text(),
+            group: GroupId(self.state.group as u16),
+            locale: self.settings.locale,
+            is_playing: self.play.clock.playing(),
+        };
+        Some(work(live, &present))
+    }
+
+    pub(super) fn handle_live(&mut self, request: Request) {
+        let Some(live) = self.live.as_deref_mut() else { return };
+        live.shared.error = None;
+        match request {
+            Request::Use(control) if self.play.is_seeking() => live.waiting.push(control),
+            Request::Use(control) => self.use_control(&control),
+            Request::SetDelay(level) => live.shared.delay_level = level,
+            Request::SetSpeed(speed) => self.play.clock.set_speed(speed),
+            Request::SkipWait => self.skip_wait(),
+            Request::ShowWhy(is_shown) => self.show_why(is_shown),
+            Request::Reset => {
+                let (start, replaced) = (live.start.clone(), self.version());
+                self.play.clock.set_playing(false);
+                self.reopen(&start);
+                self.record(replaced);
+            }
+            Request::Leave => self.leave_live(),
+        }
+    }
+
+    fn use_control(&mut self, control: &Control) {
+        match self.with_present(|live, present| live.experiment.edit(present, control)) {
+            Some(Ok(Edit::Act(commands))) => {
+                self.dispatch(Msg::Do(commands.into()));
+                self.play.animate_step();
+            }
+            Some(Ok(Edit::Rewrite(source))) => {
+                self.handle_playground(playground::Request::Continue(source.into()));
+                self.watch();
+            }
+            Some(Err(error)) => {
+                let message = SetupText(self.settings.locale).error(&error);
+                self.live.iter_mut().for_each(|live| live.shared.error = Some(message.clone()));
+            }
+            None => {}
+        }
+    }
+
+    /// Runs an action of the focus view, which opens the playground if it is not open.
+    pub(super) fn act_live(&mut self, commands: &[Command]) {
+        self.start_live();
+        let replaced = self.with_present(|live, now| live.experiment.replace_future(now, commands));
+        match replaced.flatten() {
+            Some((source, at_ms)) => {
+                self.play.clock.set_now((at_ms - 1) as f64);
+                self.reopen(&Version { text: source.into(), at_ms: None });
+            }
+            None => self.run_manual_action(Side::First, commands),
+        }
+        self.watch();
+    }
+
+    /// Uncovers the diagram and plays.
+    fn watch(&mut self) {
+        (self.state.selection, self.state.goes_on) = (None, false);
+        self.play.clock.set_playing(true);
+    }
+
+    fn skip_wait(&mut self) {
+        let Some(until_ms) = self.live.as_ref().and_then(|live| live.shared.report.wait_until_ms)
+        else {
+            return;
+        };
+        self.extend_beyond(until_ms);
+        self.play.seek_time((until_ms - LEAD_IN_MS).max(self.play.now()));
+        self.watch();
+    }
+
+    /// Pauses while the answer is open.
+    fn show_why(&mut self, is_shown: bool) {
+        self.pause_while(is_shown);
+        self.state.selection = None;
+        let explain = |live: &mut LiveState, present: &Present<'_>| {
+            live.shared.report = Rc::new(live.experiment.report(present, &|| false));
+            live.reported = Some((present.generation, present.run.world.now_ms(), present.locale));
+            live.shared.why = is_shown.then(|| live.experiment.why(present)).flatten();
+        };
+        if !self.play.is_seeking() {
+            self.with_present(explain);
+        }
+    }
+
+    /// Moves the end of the run if it is near a time. That is no change to undo.
+    fn extend_beyond(&mut self, at_ms: Ms) -> bool {
+        let (text, until_ms) = (self.play.text(), self.play.until_ms());
+        let longer =
+            self.live.as_mut().and_then(|live| live.experiment.extended(&text, until_ms, at_ms));
+        longer.map(|text| self.reopen(&Version { text: text.into(), at_ms: None })).is_some()
+    }
+
+    /// Keeps the run going and the report current. Returns whether to render.
+    pub(super) fn follow_live(&mut self) -> bool {
+        self.start_live();
+        if self.play.is_seeking() {
+            return false;
+        }
+        let waiting = self.live.as_mut().filter(|live| !live.waiting.is_empty());
+        if let Some(control) = waiting.map(|live| live.waiting.remove(0)) {
+            self.use_control(&control);
+            self.frames.request();
+            return true;
+        }
+        let is_extended = self.extend_beyond(self.play.now());
+        if self.play.is_seeking() || !self.is_report_due() {
+            return is_extended;
+        }
+        let real_ms = self.real_ms;
+        let update = |live: &mut LiveState, present: &Present<'_>| {
+            let slice = Slice::new(real_time::now_ms, SLICE_MS / 2.0);
+            let mut report = live.experiment.report(present, &|| slice.is_over());
+            let position = (present.generation, present.run.world.now_ms(), present.locale);
+            live.reported = report.sentence.is_some().then_some(position);
+            live.reported_real_ms = real_ms;
+            let last = &live.shared.report;
+            if report.sentence.is_none() && report.lead == last.lead {
+                // The baseline starts again whenever the run is reopened.
+                (report.sentence, report.kind) = (last.sentence.clone(), last.kind);
+            }
+            let has_changed = live.shared.why.take().is_some() || report != **last;
+            if has_changed {
+                live.shared.report = Rc::new(report);
+            }
+            (has_changed, live.reported.is_none())
+        };
+        let (has_changed, is_behind) = self.with_present(update).unwrap_or_default();
+        if is_behind {
+            self.frames.request();
+        }
+        has_changed || is_extended
+    }
+
+    fn is_report_due(&self) -> bool {
+        let Some(live) = &self.live else { return false };
+        let Some((generation, at_ms, locale)) = live.reported else { return true };
+        let interval_ms =
+            if self.play.stage_ms().is_some() { TRAVELLING_REPORT_MS } else { REPORT_MS };
+        let is_outdated =
+            !self.play.clock.playing() || self.real_ms - live.reported_real_ms >= interval_ms;
+        generation != self.play.core.read().generation
+            || locale != self.settings.locale
+            || at_ms != self.play.now() && is_outdated
+    }
+
+    pub(super) fn live_page(&self, calm: &Rc<Frame>) -> Html {
+        let Some(live) = &self.live else { return Html::default() };
+        let can_leave = live.origin.is_some() || self.play.scenario.lesson_id().is_some();
+        html! {
+            <ContextProvider<Live> context={Live { can_leave, ..live.shared.clone() }}>
+                <LivePage frame={self.frame.clone()} calm={calm.clone()} on={self.on.clone()} />
+            </ContextProvider<Live>>
+        }
+    }
+}

@@ -1,0 +1,114 @@
+//! Texts of the live playground.
+
+crate::catalogue! {
+    /// Texts of the playground's controls.
+    LiveText;
+    plain {
+        what_if = "What if?", "如果…？";
+        what_if_hint = "Continue this run with your own actions", "从此刻起，用你自己的操作继续运行";
+        back_to_lesson = "Back to the lesson", "返回课程";
+        back_to_slide = "Back to the slide", "返回幻灯片";
+        click_to_send = "click to send", "点击发送";
+        new_order = "New order", "新订单";
+        no_delay = "No delay", "不延迟";
+        traffic = "Traffic", "流量";
+        off = "off", "关";
+        fewer_queues = "One queue fewer", "减少一个队列";
+        more_queues = "One queue more", "增加一个队列";
+        fewer_consumers = "One consumer fewer", "减少一个消费者";
+        more_consumers = "One consumer more", "增加一个消费者";
+        orderly = "Orderly", "顺序消费";
+        concurrent = "Concurrent", "并发消费";
+        crash = "Crash", "宕机";
+        restart = "Restart", "重启";
+        fail_once = "Fail once", "失败一次";
+        fail_always = "Fail always", "一直失败";
+        slow = "Slow", "变慢";
+        replays = "A change replays your actions from the start.", "更改后将从头重放你的操作。";
+        default_value = "Default", "默认";
+        why = "Why?", "为什么？";
+        skip_wait = "Skip the wait", "跳过等待";
+        reset = "Reset", "重置";
+        timeline = "Time and your actions", "时间与你的操作";
+        consequence = "Consequence of your last action", "上一个操作的后果";
+        processed = "processed", "已处理";
+        out_of_order = "out of order", "乱序";
+        duplicates = "duplicates", "重复";
+        dead_letters = "dead letters", "死信";
+        nothing_processed = "nothing processed", "尚未处理";
+    }
+    with {
+        delay(time: &str) = "Delay {time}", "延迟 {time}";
+        rate(per_second: u32) = "{per_second} a second", "每秒 {per_second} 条";
+        lesson(title: &str) = "Lesson: {title}", "课程：{title}";
+    }
+}
+
+crate::catalogue! {
+    /// The sentences about the user's last change and its consequence.
+    ConsequenceText;
+    plain {
+        invitation = "Send an order's next message, or crash a consumer. Select a message to make it fail or run slowly.", "发送订单的下一条消息，或让消费者宕机。选中一条消息，可以让它失败或变慢。";
+        traffic_stopped = "You turned the traffic off.", "你关闭了流量。";
+        before = "Before", "更改前";
+        route_pending = "Clients learn of it at their next route update.", "客户端要到下一次更新路由时才会得知。";
+        unchanged = "So far, it has made no difference to what was processed.", "到目前为止，处理结果没有变化。";
+        cannot_compare = "Lockstep cannot tell its effect, because the run without it reaches a limit.", "无法判断其影响：不含此操作的运行达到了上限。";
+        cause_unknown = "Lockstep cannot identify the cause from this run.", "无法从本次运行中确定原因。";
+        too_long = "This run is too long to diagnose here. Results lists its causes.", "本次运行过长，无法在此诊断。请在“结果”中查看原因。";
+        selector = "The producer chooses a queue for each message. A message group stays in one queue only while the selector uses its key and the list of queues stays the same. RocketMQ does not order messages across queues.", "生产者为每条消息重新选择队列。只有选择器依据消息组的键、且队列列表不变时，同一消息组才会留在同一个队列中。RocketMQ 不保证不同队列之间的顺序。";
+        was_out_of_order = "out of order", "乱序";
+        was_repeated = "delivered again", "被重复投递";
+        was_dead = "a dead letter", "进入了死信队列";
+        was_missing = "never processed", "未被处理";
+    }
+    with {
+        sent(labels: &str) = "You sent {labels}.", "你发送了 {labels}。";
+        sent_delayed(labels: &str) = "You sent {labels} with a delay.", "你发送了延迟消息 {labels}。";
+        crashed(name: &str) = "You crashed {name}.", "你让 {name} 宕机了。";
+        stopped(name: &str) = "You shut down {name}.", "你停止了 {name}。";
+        started(name: &str) = "You started {name}.", "你启动了 {name}。";
+        resized(count: u16) = "You changed the topic to {count} ‹queue|queues›.", "你把队列数改为 {count}。";
+        traffic_started(per_second: u32) = "You set the traffic to {per_second} a second.", "你把流量设为每秒 {per_second} 条。";
+        action(what: &str) = "Your action: {what}.", "你的操作：{what}。";
+        replayed_with(setting: &str) = "Same actions, replayed with {setting}.", "相同的操作，改用“{setting}”重放。";
+        setting(name: &str, value: &str) = "“{name}: {value}”", "{name}：{value}";
+        before_with(setting: &str) = "Before, with {setting}", "更改前：{setting}";
+        fails_once(label: &str) = "Replayed with {label} failing once.", "已重放：{label} 失败一次。";
+        fails_always(label: &str) = "Replayed with {label} always failing.", "已重放：{label} 一直失败。";
+        succeeds(label: &str) = "Replayed with {label} succeeding.", "已重放：{label} 消费成功。";
+        is_slow(label: &str) = "Replayed with a slow {label}.", "已重放：{label} 处理变慢。";
+        is_not_slow(label: &str) = "Replayed with {label} at its usual speed.", "已重放：{label} 恢复正常速度。";
+        refused(why: &str) = "It was rejected: {why}.", "操作被拒绝：{why}。";
+        out_of_order(later: &str, earlier: &str) = "{later} was processed before {earlier}, which is out of order.", "{later} 先于 {earlier} 处理完成，出现乱序。";
+        missing(label: &str) = "{label} was lost or skipped without being processed.", "{label} 未经处理就丢失或被跳过了。";
+        dead_lettered(label: &str) = "{label} went to the dead-letter queue.", "{label} 进入了死信队列。";
+        repeated(client: &str, label: &str) = "{client} processed {label} again, which is a duplicate.", "{client} 再次处理了 {label}，出现重复消费。";
+        deduplicated(label: &str) = "{label} was delivered again, and the idempotent listener ignored it.", "{label} 被重复投递，幂等的监听器忽略了它。";
+        overlap(later: &str, earlier: &str) = "{later} started before {earlier} had finished.", "{earlier} 尚未处理完，{later} 就已开始处理。";
+        failing(label: &str, count: usize) = "{label} has failed {count} ‹time|times›, and is not finished.", "{label} 已失败 {count} 次，尚未处理完成。";
+        blocks(label: &str, count: usize, what: &str) = "{label} has failed {count} ‹time|times›, and its retries block {what}.", "{label} 已失败 {count} 次，它的重试阻塞了 {what}。";
+        in_queue(labels: &str, queue: &str) = "{labels} in {queue}", "{queue} 中的 {labels}";
+        rerouted(label: &str, queue: &str, previous: &str, other: &str) = "{label} went to {queue}, although {previous} of the same message group went to {other}.", "{label} 进入了 {queue}，而同一消息组的 {previous} 进入的是 {other}。";
+        waits_for_lock(owner: &str, labels: &str, until: &str) = "The dead process of {owner} still holds the lock, so {labels} must wait until at least {until}.", "{owner} 已退出的进程仍持有锁，{labels} 至少要等到 {until}。";
+        waits_for_delay(labels: &str, level: u8, until: &str) = "The broker holds {labels} at delay level {level} until {until}.", "Broker 将 {labels} 保留在延迟级别 {level}，直到 {until}。";
+        waits_for_consumer(labels: &str) = "No consumer is running, so {labels} must wait.", "没有消费者在运行，{labels} 只能等待。";
+        state(title: &str) = "{title}.", "{title}。";
+        taken_over(to: &str, queue: &str, from: &str) = "{to} took over the lock on {queue} after the lease of {from} had expired.", "{from} 的租约到期后，{to} 接管了 {queue} 的锁。";
+        lock_held(owner: &str, queue: &str, waiting: &str, until: &str) = "The dead process of {owner} keeps the lock on {queue} until {until}, so {waiting} was refused.", "{owner} 已退出的进程持有 {queue} 的锁直到 {until}，{waiting} 加锁被拒绝。";
+        avoided(label: &str, was: &str) = "{label} was processed once and in order. Without this change it was {was}.", "{label} 按顺序处理了一次。没有此更改时，它{was}。";
+        released(label: &str, queue: &str) = "Its delay is over, and the broker has released {label} into {queue}.", "延迟已结束，Broker 已将 {label} 投递到 {queue}。";
+        other_consumer(client: &str, label: &str, other: &str) = "{client} processed {label} instead of {other}.", "{label} 由 {client} 处理，而不是 {other}。";
+        processing(client: &str, label: &str) = "{client} is processing {label}.", "{client} 正在处理 {label}。";
+        processed(client: &str, label: &str) = "{client} has processed {label}.", "{client} 已处理 {label}。";
+        processed_from(queue: &str, client: &str, label: &str) = "{label} went to {queue}, and {client} has processed it.", "{label} 进入了 {queue}，{client} 已将其处理完成。";
+        later(label: &str, time: &str) = "{label} finished {time} later than without this change.", "{label} 比没有此更改时晚 {time} 完成。";
+        sooner(label: &str, time: &str) = "{label} finished {time} sooner than without this change.", "{label} 比没有此更改时早 {time} 完成。";
+        route_updated(producer: &str, count: u16) = "{producer} has updated its route, and now chooses from {count} ‹queue|queues›.", "{producer} 已更新路由，现在从 {count} 个队列中选择。";
+        assigned(queue: &str, client: &str) = "A rebalance gave {queue} to {client}.", "重平衡将 {queue} 分配给了 {client}。";
+        totals(processed: &str, waiting: &str) = "Messages processed so far: {processed}. Unfinished: {waiting}.", "已处理 {processed} 条消息，{waiting} 条尚未完成。";
+        pair(first: &str, second: &str) = "{first} and {second}", "{first} 和 {second}";
+        several(first: &str, second: &str) = "{first}, {second} and others", "{first}、{second} 等";
+        in_group(group: &str, sentence: &str) = "In {group}: {sentence}", "消费组 {group}：{sentence}";
+    }
+}

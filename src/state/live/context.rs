@@ -1,0 +1,49 @@
+//! The live playground's state and requests, which components reach through a Yew context.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::{Control, Report, Why};
+
+/// A request to the app.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Request {
+    Use(Control),
+    /// Chooses the delay level of the next sends; 0 is none.
+    SetDelay(u8),
+    SetSpeed(f64),
+    SkipWait,
+    /// Opens or closes the answer to "Why?".
+    ShowWhy(bool),
+    /// Returns to the run with which the playground opened.
+    Reset,
+    /// Returns to the lesson or slide.
+    Leave,
+}
+
+/// The context value.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Live {
+    pub report: Rc<Report>,
+    pub why: Option<Why>,
+    /// The reason why the last control had no effect.
+    pub error: Option<String>,
+    pub delay_level: u8,
+    /// Whether there is a lesson or slide to return to.
+    pub can_leave: bool,
+    pub send: Callback<Request>,
+}
+
+impl Live {
+    /// Returns an event handler that sends `request`.
+    pub(crate) fn on<E: 'static>(&self, request: Request) -> Callback<E> {
+        self.send.reform(move |_| request.clone())
+    }
+}
+
+/// Returns the context, or `None` outside the playground.
+#[hook]
+pub(crate) fn use_live() -> Option<Live> {
+    use_context::<Live>()
+}

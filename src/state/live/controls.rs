@@ -1,0 +1,224 @@
+//! The playground's controls, and the edits of the run that they make.
+
+use lockstep_analysis::explain::{reason, Run};
+use lockstep_scenario::{set_traffic, Setup, SetupEdit, SetupError, SetupItem, SetupKey, Traffic};
+use lockstep_sim::base::ids::{ClientId, GroupId, Ms, MsgId};
+use lockstep_sim::base::listener::Outcome;
+use lockstep_sim::nodes::consumer::status::Status;
+use lockstep_sim::protocol::command::{Attempts, Command, HandlerRule, Label};
+use lockstep_sim::protocol::fact::StopKind;
+use lockstep_sim::protocol::pop::PopCommand;
+use lockstep_sim::world::subject::Subject;
+use lockstep_sim::world::World;
+use lockstep_view::actions::{available_actions, ActionCategory, ActionTarget, Draft};
+
+use super::actions::{source_with, Script};
+use super::board;
+
+/// The least processing time of a slow message.
+const SLOW_MS: Ms = 10_000;
+/// The number of message groups of continuous traffic.
+const TRAFFIC_GROUPS: u32 = 8;
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Control {
+    /// Sends the next message of a series. Level 0 is no delay.
+    Send {
+        series: String,
+        delay_level: u8,
+    },
+    /// Sets the continuous traffic, in messages per second.
+    Traffic(u32),
+    Queues(u16),
+    AddConsumer,
+    RemoveConsumer,
+    Crash(ClientId),
+    Restart(ClientId),
+    /// Changes a setting from the start of the run.
+    Set(SetupItem, SetupKey, String),
+    /// Turns a behaviour of the listener on or off for one message.
+    Toggle(MsgId, Behaviour),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Behaviour {
+    FailOnce,
+    FailAlways,
+    Slow,
+}
+
+/// The effect of a control.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Edit {
+    /// Commands to run now.
+    Act(Vec<Command>),
+    /// Another source, to be replayed up to the present.
+    Rewrite(String),
+}
+
+/// A change by the user.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Change {
+    Action(Command),
+    Setting { key: SetupKey, old: String, new: String },
+    Behaviour { label: Label, behaviour: Behaviour, is_on: bool },
+    TrafficStopped,
+}
+
+/// An edit, and its change unless that is one of the run's actions.
+pub(super) type Resolved = Result<(Edit, Option<Change>), SetupError>;
+
+/// The state in which a control is used.
+pub(super) struct Situation<'a> {
+    /// Its journal lacks the actions that acting now would replace.
+    pub run: Run<'a>,
+    /// The same run with its whole journal.
+    pub whole: Run<'a>,
+    pub text: &'a str,
+    pub script: &'a Script,
+    pub group: GroupId,
+}
+
+impl Situation<'_> {
+    pub(super) fn resolve(&self, control: &Control) -> Resolved {
+        let world = self.run.world;
+        let commands = match control {
+            Control::Send { series, delay_level } => board::send(&self.run, series, *delay_level),
+            Control::Traffic(per_second) => return self.traffic(*per_second),
+            Control::Queues(count) => board::topic_of(world, self.group).map(|topic| {
+                let name = world.shared.names.topics[topic.index()].name.clone();
+                vec![Command::UpdateTopic { name, read_queues: *count, write_queues: *count }]
+            }),
+            Control::AddConsumer => self.add_consumer().map(|command| vec![command]),
+            Control::RemoveConsumer => board::consumers(world, self.group)
+                .rfind(|(_, status)| *status == Status::Running)
+                .map(|(name, _)| vec![stop(name, StopKind::Clean)]),
+            Control::Crash(client) => {
+                let name = world.shared.names.clients.get(client.index());
+                name.map(|name| vec![stop(name, StopKind::Crash)])
+            }
+            Control::Restart(client) => {
+                self.start(*client, ActionCategory::Mend).map(|command| vec![command])
+            }
+            Control::Set(item, key, value) => return self.set(item, *key, value),
+            Control::Toggle(msg, behaviour) => return self.toggle(*msg, *behaviour),
+        };
+        Ok((Edit::Act(commands.ok_or(SetupError::NotFound)?), None))
+    }
+
+    /// Returns the menu's start command of a category: a restart, or a further consumer.
+    fn start(&self, client: ClientId, category: ActionCategory) -> Option<Command> {
+        let target = ActionTarget::Subject(Subject::Client(client));
+        let actions = available_actions(&self.run, target, Some(self.group)).into_iter();
+        actions.filter(|action| action.sort == category).map(|action| action.command).find(
+            |command| {
+                matches!(
+                    command,
+                    Command::StartConsumer { .. } | Command::Pop(PopCommand::Start { .. })
+                )
+            },
+        )
+    }
+
+    /// Starts a consumer that was removed, or else a new one.
+    fn add_consumer(&self) -> Option<Command> {
+        let names = &self.run.world.shared.names;
+        let members = || board::consumers(self.run.world, self.group);
+        let removed = members().rfind(|(_, status)| *status == Status::Ended(StopKind::Clean));
+        match removed {
+            Some((name, _)) => self.start(names.client(name)?, ActionCategory::Mend),
+            None => self.start(names.client(members().next()?.0)?, ActionCategory::Change),
+        }
+    }
+
+    fn traffic(&self, per_second: u32) -> Resolved {
+        let now_ms = self.run.world.now_ms();
+        let producer = Draft::new(&self.run, None).ok_or(SetupError::NotFound)?.producer;
+        let traffic = Traffic::new(&producer, per_second, TRAFFIC_GROUPS, 0);
+        let past = self.script.source_without(self.text, |at_ms, _| at_ms > now_ms);
+        let text = set_traffic(&past, now_ms, Some(&traffic).filter(|_| per_second > 0))?;
+        Ok((Edit::Rewrite(text), (per_second == 0).then_some(Change::TrafficStopped)))
+    }
+
+    fn set(&self, item: &SetupItem, key: SetupKey, value: &str) -> Resolved {
+        let setup = Setup::read(self.text).ok_or(SetupError::NotFound)?;
+        let old = setup.field(item, key).ok_or(SetupError::NotFound)?.value.clone();
+        let text = SetupEdit::Set(item.clone(), key, value.to_owned()).apply(self.text)?;
+        Ok((Edit::Rewrite(text), Some(Change::Setting { key, old, new: value.to_owned() })))
+    }
+
+    /// Replays the run with a rule from just before the message's send. Turning a fault off while
+    /// the message is unfinished is a repair, and happens now.
+    fn toggle(&self, msg: MsgId, behaviour: Behaviour) -> Resolved {
+        let world = self.run.world;
+        if !Subject::Message(msg).is_in(world)
+            || self.group.index() >= world.shared.names.groups.len()
+        {
+            return Err(SetupError::NotFound);
+        }
+        let (label, is_on) = (world.shared.label(msg), !behaviour.is_on(world, self.group, msg));
+        let rules = behaviour.rules(&label, is_on, world.shared.group(self.group).handle_ms);
+        let is_repair = !is_on
+            && behaviour == Behaviour::FailAlways
+            && !reason(&self.whole, msg, Some(self.group)).is_over();
+        // The source cannot name a message of a load before the load has started.
+        let mut journal = self.run.journal.iter();
+        let send = journal.find(|(_, command)| board::labels(command).any(|sent| *sent == label));
+        let Some((sent_ms, _)) = send.filter(|_| !is_repair) else {
+            return Ok((Edit::Act(rules), None));
+        };
+        let is_replaced = |_, command: &Command| match command {
+            Command::Handle(rule) if rule.label.as_ref() == Some(&label) => {
+                rule.handle_ms.is_some() == (behaviour == Behaviour::Slow)
+            }
+            _ => false,
+        };
+        let text = self.script.source_without(self.text, is_replaced);
+        let text = source_with(&text, (sent_ms - 1).max(1), &rules);
+        Ok((Edit::Rewrite(text), Some(Change::Behaviour { label, behaviour, is_on })))
+    }
+}
+
+fn stop(name: &str, how: StopKind) -> Command {
+    Command::StopConsumer { name: name.to_owned(), how }
+}
+
+impl Behaviour {
+    pub(crate) const ALL: [Self; 3] = [Self::FailOnce, Self::FailAlways, Self::Slow];
+
+    /// Whether the listener rules give a message this behaviour.
+    pub(crate) fn is_on(self, world: &World, group: GroupId, msg: MsgId) -> bool {
+        let scripted = |attempt| world.shared.scripted(group, ClientId(0), msg, attempt);
+        let fails = |attempt| scripted(attempt).0.is_some_and(is_failure);
+        match self {
+            Self::FailOnce => fails(1) && !fails(2),
+            Self::FailAlways => fails(1) && fails(u32::MAX),
+            Self::Slow => {
+                scripted(1).1.is_some_and(|ms| ms > world.shared.group(group).handle_ms.1)
+            }
+        }
+    }
+
+    /// Returns the rules that turn it on or off. `usual_ms` is the range of the processing time.
+    fn rules(self, label: &Label, is_on: bool, usual_ms: (Ms, Ms)) -> Vec<Command> {
+        let rule = |attempts, outcome, handle_ms| {
+            let (group, client, label) = (None, None, Some(label.clone()));
+            Command::Handle(HandlerRule { group, client, label, attempts, outcome, handle_ms })
+        };
+        let succeeds = rule(Attempts::All, Some(Outcome::Success), None);
+        let fails = |attempts| rule(attempts, Some(Outcome::Later), None);
+        match self {
+            Self::Slow if is_on => {
+                vec![rule(Attempts::All, None, Some(SLOW_MS.max(3 * usual_ms.1)))]
+            }
+            Self::Slow => vec![rule(Attempts::All, None, Some(usual_ms.0))],
+            Self::FailOnce if is_on => vec![succeeds, fails(Attempts::First(1))],
+            Self::FailAlways if is_on => vec![fails(Attempts::All)],
+            Self::FailOnce | Self::FailAlways => vec![succeeds],
+        }
+    }
+}
+
+pub(super) fn is_failure(outcome: Outcome) -> bool {
+    !matches!(outcome, Outcome::Success | Outcome::Commit)
+}

@@ -1,0 +1,326 @@
+//! The state of the playground beside its run: which commands are the user's, what was changed last,
+//! and the run without that change.
+
+use std::rc::Rc;
+
+use lockstep_analysis::explain::Run;
+use lockstep_analysis::index::FactIndex;
+use lockstep_analysis::processed::Processed;
+use lockstep_scenario::{extend_run, load, Setup, SetupError, RUN_EXTENSION_MS};
+use lockstep_sim::base::ids::{GroupId, Ms};
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::session::Session;
+
+use super::actions::{source_with, without, Script};
+use super::consequence::{Comparison, Consequence};
+use super::controls::{Change, Situation};
+use super::counters::Counting;
+use super::sentence::Writer;
+use super::{outcomes, skip, why, Board, Control, Counters, EarlierRow, Edit, Observed, Why};
+use crate::i18n::Locale;
+use crate::state::lesson::scenario::Scenario;
+use crate::state::slice::EVENTS_PER_UNIT;
+
+/// The run is extended when less than this is left of it.
+const MIN_REMAINING_MS: Ms = 120_000;
+/// A shorter wait is not worth skipping.
+const MIN_WAIT_MS: Ms = 3_000;
+/// An action is not said to make no difference before it has had this long to take effect.
+const SETTLING_MS: Ms = 1_000;
+/// The length of the shortest timeline. It doubles when the run reaches its end.
+const SHORTEST_TIMELINE_MS: Ms = 30_000;
+
+pub(crate) struct Experiment {
+    script: Script,
+    /// The last source that was read, and its settings.
+    setup: Option<(Rc<str>, Option<Setup>)>,
+    rewrite: Option<Rewrite>,
+    baseline: Option<Baseline>,
+    wait: Option<Wait>,
+    counting: Counting,
+    /// The consequence in the last report, for [`Self::why`].
+    pub(super) consequence: Option<(Consequence, Option<GroupId>)>,
+}
+
+/// The last change, if it edited the source instead of adding an action.
+struct Rewrite {
+    change: Change,
+    /// The time from which the two sources can differ.
+    since_ms: Ms,
+    before: String,
+    after: String,
+}
+
+/// The run without the last change.
+struct Baseline {
+    /// The generation of the run, and the journal index of the action; `None` for a rewrite.
+    key: (u32, Option<usize>),
+    session: Session,
+    index: FactIndex,
+    processed: Processed,
+}
+
+/// The result of the last search for the end of a wait.
+#[derive(Clone, Copy)]
+struct Wait {
+    generation: u32,
+    from_ms: Ms,
+    until_ms: Option<Ms>,
+}
+
+/// Everything that the playground shows besides the diagram.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Report {
+    pub board: Board,
+    pub counters: Counters,
+    /// The last change; empty before the first.
+    pub lead: String,
+    /// Its consequence; `None` while the baseline is being simulated.
+    pub sentence: Option<String>,
+    /// The kind of the consequence. A screen reader hears the sentence when it changes.
+    pub kind: &'static str,
+    pub has_why: bool,
+    /// After a replay: the heading and the rows of the earlier outcome.
+    pub earlier: Option<(String, Rc<[EarlierRow]>)>,
+    /// The end of the wait, if there is one to skip.
+    pub wait_until_ms: Option<Ms>,
+    pub marks: Vec<Mark>,
+    pub timeline_ms: Ms,
+}
+
+/// An action on the timeline.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Mark {
+    pub at_ms: Ms,
+    pub command: Command,
+}
+
+/// The run on the screen.
+pub(crate) struct Present<'a> {
+    pub run: Observed<'a>,
+    /// Changes whenever the run's recorded facts are replaced.
+    pub generation: u32,
+    pub scenario: &'a Scenario,
+    /// The source, including the injected commands.
+    pub text: Rc<str>,
+    /// The consumer group that the controls act on.
+    pub group: GroupId,
+    pub locale: Locale,
+    pub is_playing: bool,
+}
+
+impl Experiment {
+    /// Starts an experiment whose actions are the commands that `script` lacks.
+    pub(crate) fn new(script: &str) -> Self {
+        let script = Script::of(script);
+        Self {
+            script,
+            setup: None,
+            rewrite: None,
+            baseline: None,
+            wait: None,
+            counting: Counting::default(),
+            consequence: None,
+        }
+    }
+
+    /// Returns the edit that a control makes.
+    ///
+    /// # Errors
+    /// Fails if the scenario lacks the control's subject, or another line contradicts the edit.
+    pub(crate) fn edit(
+        &mut self,
+        present: &Present<'_>,
+        control: &Control,
+    ) -> Result<Edit, SetupError> {
+        let (run, text) = (&present.run, &*present.text);
+        let journal = self.script.journal_until(run.session.journal(), run.now_ms());
+        let situation = Situation {
+            run: Run { journal: &journal, ..run.run() },
+            whole: run.run(),
+            text,
+            script: &self.script,
+            group: present.group,
+        };
+        let (edit, change) = situation.resolve(control)?;
+        if let (Edit::Rewrite(after), Some(change)) = (&edit, change) {
+            let since_ms = if change == Change::TrafficStopped { run.now_ms() } else { 0 };
+            let (before, after) = (text.to_owned(), after.clone());
+            self.rewrite = Some(Rewrite { change, since_ms, before, after });
+        }
+        Ok(edit)
+    }
+
+    /// If the user has gone back before some actions, returns the source in which `commands` replace
+    /// them, and the time of the commands.
+    pub(crate) fn replace_future(
+        &self,
+        present: &Present<'_>,
+        commands: &[Command],
+    ) -> Option<(String, Ms)> {
+        let (session, now_ms) = (present.run.session, present.run.now_ms());
+        let last = *self.script.actions(session.journal()).last()?;
+        (session.journal()[last].0 > now_ms).then(|| {
+            let past = self.script.source_without(&present.text, |at_ms, _| at_ms > now_ms);
+            let at_ms = session.free_instant(now_ms + 1);
+            (source_with(&past, at_ms, commands), at_ms)
+        })
+    }
+
+    /// Returns the source with a later end, if the run would otherwise end soon after `at_ms`.
+    pub(crate) fn extended(&mut self, text: &str, until_ms: Ms, at_ms: Ms) -> Option<String> {
+        if until_ms - at_ms >= MIN_REMAINING_MS {
+            return None;
+        }
+        let end_ms = at_ms / 60_000 * 60_000 + RUN_EXTENSION_MS;
+        let longer = extend_run(text, end_ms).ok()?;
+        if let Some(rewrite) = self.rewrite.as_mut().filter(|rewrite| rewrite.after == text) {
+            rewrite.before = extend_run(&rewrite.before, end_ms).ok()?;
+            rewrite.after.clone_from(&longer);
+        }
+        Some(longer)
+    }
+
+    /// Reports on the present. The baseline is simulated until it has caught up or `is_late`.
+    pub(crate) fn report(&mut self, present: &Present<'_>, is_late: &dyn Fn() -> bool) -> Report {
+        let (run, now_ms) = (&present.run, present.run.now_ms());
+        let journal = run.session.journal();
+        let actions = self.script.actions(journal);
+        let mark =
+            |index: &usize| Mark { at_ms: journal[*index].0, command: journal[*index].1.clone() };
+        let marks: Vec<Mark> = actions.iter().map(mark).collect();
+        let end_ms = marks.last().map_or(0, |last| last.at_ms).max(now_ms) + 2_000;
+        let mut lengths = std::iter::successors(Some(SHORTEST_TIMELINE_MS), |ms| ms.checked_mul(2));
+        let mut report = Report {
+            board: self.board(present),
+            counters: self.counting.counters(present),
+            wait_until_ms: self.wait_until_ms(present).filter(|ms| ms - now_ms >= MIN_WAIT_MS),
+            timeline_ms: lengths.find(|ms| *ms >= end_ms).unwrap_or(end_ms),
+            marks,
+            ..Report::default()
+        };
+        self.consequence = None;
+        let writer = Writer::new(run, present.scenario, present.locale);
+        let Some((change, since_ms, action)) = self.last_change(present, &actions) else {
+            return Report { sentence: Some(writer.invitation()), kind: "invitation", ..report };
+        };
+        report.lead = writer.lead(&change);
+        let refusal = action.and_then(|index| run.world.shared.refusals.get(&(index as u32)));
+        let consequence = if let Some(refusal) = refusal {
+            (Consequence::Refused(refusal.clone()), None)
+        } else {
+            let Some(baseline) = self.baseline.as_mut() else { return report };
+            if !baseline.advance(now_ms, is_late) {
+                return report;
+            }
+            if baseline.session.is_cut_short(now_ms) {
+                return Report {
+                    sentence: Some(writer.cannot_compare()),
+                    kind: "unknown",
+                    ..report
+                };
+            }
+            let baseline =
+                &Observed::new(&baseline.session, &baseline.index, &baseline.processed, now_ms);
+            let heading = writer.earlier_heading(&change);
+            report.earlier =
+                heading.map(|heading| (heading, outcomes::earlier_rows(run, baseline).into()));
+            Comparison { actual: run, baseline, change: &change, since_ms }.consequence()
+        };
+        if consequence.0 == Consequence::Unchanged
+            && action.is_some()
+            && now_ms - since_ms < SETTLING_MS
+        {
+            return Report { sentence: Some(String::new()), kind: "pending", ..report };
+        }
+        let (kind, sentence) = writer.sentence(&consequence.0, consequence.1);
+        let has_why = why::is_explained(&consequence.0);
+        self.consequence = Some(consequence);
+        Report { sentence: Some(sentence), kind, has_why, ..report }
+    }
+
+    /// Explains the consequence of the last report, which must describe `present`.
+    pub(crate) fn why(&self, present: &Present<'_>) -> Option<Why> {
+        let (consequence, group) = self.consequence.as_ref()?;
+        Why::of(consequence, &present.run, group.unwrap_or(present.group), present.locale)
+    }
+
+    fn board(&mut self, present: &Present<'_>) -> Board {
+        let (run, text) = (&present.run, &present.text);
+        self.setup.take_if(|(read, _)| read != text);
+        let (_, setup) = self.setup.get_or_insert_with(|| (Rc::clone(text), Setup::read(text)));
+        let journal = self.script.journal_until(run.session.journal(), run.now_ms());
+        Board::of(&Run { journal: &journal, ..run.run() }, setup.as_ref(), present.group)
+    }
+
+    fn wait_until_ms(&mut self, present: &Present<'_>) -> Option<Ms> {
+        let (generation, now_ms) = (present.generation, present.run.now_ms());
+        let is_current = |wait: &Wait| {
+            let end_ms = wait.until_ms.unwrap_or(wait.from_ms + RUN_EXTENSION_MS);
+            wait.generation == generation && (wait.from_ms..end_ms).contains(&now_ms)
+        };
+        let search = || {
+            let until_ms = skip::next_change_ms(present.run.session);
+            Wait { generation, from_ms: now_ms, until_ms }
+        };
+        let wait = self.wait.filter(is_current).unwrap_or_else(search);
+        self.wait.insert(wait).until_ms
+    }
+
+    /// Returns the last change up to the present, the time from which it can have an effect, and its
+    /// journal index if it is an action. Prepares the baseline for it.
+    fn last_change(
+        &mut self,
+        present: &Present<'_>,
+        actions: &[usize],
+    ) -> Option<(Change, Ms, Option<usize>)> {
+        let (session, now_ms) = (present.run.session, present.run.now_ms());
+        let journal = session.journal();
+        self.rewrite.take_if(|rewrite| *rewrite.after != *present.text);
+        let rewrite = self.rewrite.as_ref().filter(|rewrite| rewrite.since_ms <= now_ms);
+        let past = actions.partition_point(|index| journal[*index].0 <= now_ms);
+        let (change, since_ms, action) = match rewrite {
+            Some(rewrite) => (rewrite.change.clone(), rewrite.since_ms, None),
+            None => {
+                let index = actions[past.checked_sub(1)?];
+                (Change::Action(journal[index].1.clone()), journal[index].0, Some(index))
+            }
+        };
+        let key = (present.generation, action);
+        if self.baseline.as_ref().is_none_or(|baseline| baseline.key != key) {
+            let session = match rewrite {
+                Some(rewrite) => {
+                    let program = load(&rewrite.before).ok()?;
+                    Session::new(program.seed, program.model.clone(), program.journal())
+                }
+                None => {
+                    let journal = without(journal, &actions[past - 1..]);
+                    Session::new(session.seed(), session.model().clone(), journal)
+                }
+            };
+            let (index, processed) = (FactIndex::default(), Processed::default());
+            self.baseline = Some(Baseline { key, session, index, processed });
+        }
+        Some((change, since_ms, action))
+    }
+}
+
+impl Baseline {
+    /// Moves towards a time, and returns whether it is there or at a limit.
+    fn advance(&mut self, now_ms: Ms, is_late: &dyn Fn() -> bool) -> bool {
+        let session = &mut self.session;
+        if session.world().now_ms() > now_ms {
+            session.seek_time(now_ms);
+        }
+        loop {
+            let mut step =
+                || session.next_event_at().is_some_and(|ms| ms <= now_ms) && session.step();
+            let has_arrived = !(0..EVENTS_PER_UNIT).all(|_| step());
+            self.index.update(session.recorded_facts(), 0);
+            self.processed.feed(session);
+            if has_arrived || is_late() {
+                return has_arrived;
+            }
+        }
+    }
+}

@@ -1,0 +1,198 @@
+//! Differences between the Processed columns of two runs.
+
+use std::collections::BTreeMap;
+use std::mem::discriminant;
+
+use lockstep_analysis::processed::{Entry, Mark, Row};
+use lockstep_sim::base::ids::{GroupId, Ms};
+use lockstep_sim::protocol::command::Label;
+
+use super::consequence::Consequence;
+use super::Observed;
+
+/// Most entries of a row whose times and consumers are compared.
+const MAX_COMPARED: usize = 64;
+/// Most entries of an earlier row that are shown.
+const MAX_SHOWN: usize = 6;
+/// A smaller difference in time is not mentioned.
+const MIN_SHIFT_MS: Ms = 100;
+
+/// The end of a row in the run before a replay.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct EarlierRow {
+    pub group: GroupId,
+    pub series: String,
+    /// Each entry's label, and whether it was out of order, dead-lettered or missing.
+    pub entries: Vec<(String, bool)>,
+}
+
+/// A row of one run. A row that only the other run has is empty.
+#[derive(Clone, Copy)]
+struct Side<'a> {
+    run: &'a Observed<'a>,
+    group: GroupId,
+    row: Option<&'a Row>,
+}
+
+impl Side<'_> {
+    fn len(self) -> usize {
+        self.row.map_or(0, |row| row.earlier + row.entries.len())
+    }
+
+    fn window(self, from: usize, count: usize) -> Vec<Entry> {
+        let (run, count) = (self.run, count.min(self.len().saturating_sub(from)));
+        let window = |row| run.processed.window(&run.world, self.group, row, from, count);
+        self.row.map(window).unwrap_or_default()
+    }
+
+    /// Returns the first entries from a time on.
+    fn since(self, since_ms: Ms, count: usize) -> Vec<Entry> {
+        let (mut low, mut high) = (0, self.len());
+        while low < high {
+            let middle = (low + high) / 2;
+            if self.window(middle, 1).first().is_some_and(|entry| entry.at_ms < since_ms) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        self.window(low, count)
+    }
+
+    fn anomaly_counts(self) -> [usize; 5] {
+        self.row.map_or([0; 5], |row| {
+            [row.out_of_order, row.missing, row.dead_lettered, row.repeated, row.deduplicated]
+        })
+    }
+
+    /// Returns the entries that are not in order. A missing message that was processed after all is
+    /// left out.
+    fn anomalies(self) -> Vec<Entry> {
+        let mut entries = self.window(0, usize::MAX);
+        entries.retain(|entry| match entry.mark {
+            Mark::InOrder => false,
+            Mark::Missing => self.latest_position(entry) == Some(entry.position),
+            _ => true,
+        });
+        entries
+    }
+
+    fn latest_position(self, entry: &Entry) -> Option<usize> {
+        self.run.processed.position(&self.run.world, self.group, self.row?, entry.msg)
+    }
+
+    /// Returns the anomalies that `other` does not have.
+    fn anomalies_beyond(self, other: Self) -> Vec<Entry> {
+        let mut known: BTreeMap<Label, Vec<Mark>> = BTreeMap::new();
+        for entry in other.anomalies() {
+            known.entry(other.run.label(entry.msg)).or_default().push(entry.mark);
+        }
+        let mut entries = self.anomalies();
+        entries.retain(|entry| {
+            let Some(marks) = known.get_mut(&self.run.label(entry.msg)) else { return true };
+            let same =
+                marks.iter().position(|mark| discriminant(mark) == discriminant(&entry.mark));
+            same.map(|index| marks.swap_remove(index)).is_none()
+        });
+        entries
+    }
+}
+
+/// Calls `visit` with each row of `actual` and the same row of `baseline`.
+fn pair_rows(
+    actual: &Observed<'_>,
+    baseline: &Observed<'_>,
+    group: GroupId,
+    mut visit: impl FnMut(&Row, Side<'_>, Side<'_>),
+) {
+    fn key<'a>(run: &'a Observed<'_>, row: &'a Row) -> (&'a str, usize, Option<&'a str>) {
+        (&row.series, row.topic.index(), row.consumer.map(|client| run.client_name(client)))
+    }
+    let rows = actual.processed.rows(&actual.world, group, 0);
+    let others = baseline.processed.rows(&baseline.world, group, 0);
+    let others: BTreeMap<_, _> = others.iter().map(|row| (key(baseline, row), row)).collect();
+    for row in &rows {
+        let other = others.get(&key(actual, row)).copied();
+        visit(
+            row,
+            Side { run: actual, group, row: Some(row) },
+            Side { run: baseline, group, row: other },
+        );
+    }
+}
+
+/// Returns the differences in what a consumer group has processed from `since_ms` on.
+pub(super) fn differences(
+    actual: &Observed<'_>,
+    baseline: &Observed<'_>,
+    group: GroupId,
+    since_ms: Ms,
+) -> Vec<Consequence> {
+    let mut found = Vec::new();
+    pair_rows(actual, baseline, group, |row, own, other| {
+        if own.anomaly_counts() != other.anomaly_counts() {
+            found.extend(own.anomalies_beyond(other).into_iter().map(Consequence::Anomaly));
+            found.extend(avoided(own, other));
+        }
+        let was_overlapping = other.row.is_some_and(|row| row.first_violation.is_some());
+        if let Some((earlier, later)) = row.first_violation.filter(|_| !was_overlapping) {
+            found.push(Consequence::Overlap { earlier, later });
+        }
+        found.extend(completions(own, other, since_ms));
+    });
+    found
+}
+
+/// Returns the first anomaly of the baseline whose message has only been processed in order.
+fn avoided(own: Side<'_>, other: Side<'_>) -> Option<Consequence> {
+    let gone = other.anomalies_beyond(own);
+    let latest = |entry: Entry| (own.run.label(entry.msg), entry);
+    let entries: BTreeMap<Label, Entry> =
+        own.window(0, usize::MAX).into_iter().map(latest).collect();
+    gone.into_iter().find_map(|anomaly| {
+        let entry = entries.get(&other.run.label(anomaly.msg))?;
+        let avoided = Consequence::Avoided { msg: entry.msg, mark: anomaly.mark };
+        (entry.mark == Mark::InOrder).then_some(avoided)
+    })
+}
+
+/// Returns the messages that were processed only in this run, by another consumer or at another time.
+fn completions(own: Side<'_>, other: Side<'_>, since_ms: Ms) -> Vec<Consequence> {
+    let is_first = |entry: &&Entry| matches!(entry.mark, Mark::InOrder | Mark::OutOfOrder { .. });
+    let others = other.since(since_ms, 2 * MAX_COMPARED);
+    let is_complete = others.len() < 2 * MAX_COMPARED;
+    let others: BTreeMap<Label, &Entry> =
+        others.iter().filter(is_first).map(|entry| (other.run.label(entry.msg), entry)).collect();
+    let difference = |entry: &Entry| {
+        let (msg, client) = (entry.msg, entry.client?);
+        let Some(before) = others.get(&own.run.label(msg)) else {
+            return is_complete.then_some(Consequence::Processed { msg, client });
+        };
+        let instead_of = other.run.client_name(before.client?);
+        if instead_of != own.run.client_name(client) {
+            return Some(Consequence::OtherConsumer { msg, client, instead_of: instead_of.into() });
+        }
+        let later_ms = entry.at_ms - before.at_ms;
+        (later_ms.abs() >= MIN_SHIFT_MS).then_some(Consequence::Shifted { msg, later_ms })
+    };
+    own.since(since_ms, MAX_COMPARED).iter().filter(is_first).filter_map(difference).collect()
+}
+
+/// Returns the rows of `baseline` whose latest entries differ from those of `actual`.
+pub(super) fn earlier_rows(actual: &Observed<'_>, baseline: &Observed<'_>) -> Vec<EarlierRow> {
+    let shown = |side: Side<'_>| -> Vec<(String, bool)> {
+        let entries = side.window(side.len().saturating_sub(MAX_SHOWN), MAX_SHOWN).into_iter();
+        let is_alert = |mark: Mark| mark.is_anomaly() && mark != Mark::Repeated;
+        entries.map(|entry| (side.run.label(entry.msg).to_string(), is_alert(entry.mark))).collect()
+    };
+    let mut rows = Vec::new();
+    for group in actual.groups() {
+        pair_rows(actual, baseline, group, |row, own, other| {
+            let entries = shown(other);
+            if row.consumer.is_none() && entries != shown(own) {
+                rows.push(EarlierRow { group, series: row.series.clone(), entries });
+            }
+        });
+    }
+    rows
+}

@@ -1,0 +1,154 @@
+//! The outcomes that a user can bring about in the starter, and their sentences.
+
+use lockstep_scenario::SetupKey;
+
+use super::super::{Behaviour, Control};
+use super::Player;
+use crate::state::lesson::catalogue::LessonPosition;
+
+/// Asserts the sentence, and that "Why?" gives a cause and leads to the lesson.
+#[track_caller]
+fn assert_outcome(player: &mut Player, sentence: &str, lesson: &str) {
+    assert_eq!(player.says(), sentence);
+    let why = player.why().unwrap();
+    assert!(!why.cause.contains("cannot identify"), "{}", why.cause);
+    assert_eq!(why.lesson, Some(lesson));
+    assert!(LessonPosition::of(lesson).is_some());
+}
+
+fn toggle(player: &mut Player, label: &str, behaviour: Behaviour) {
+    player.use_control(&Control::Toggle(player.message(label), behaviour));
+}
+
+#[test]
+fn a_message_is_routed_and_processed() {
+    let mut player = Player::starter();
+    assert_eq!(player.report().kind, "invitation");
+    player.send("A");
+    assert_eq!(player.says(), "You sent A1. c1 is processing A1.");
+    player.wait(3_000);
+    assert_eq!(player.says(), "You sent A1. A1 went to q0, and c1 has processed it.");
+    assert_eq!(player.report().wait_until_ms, None);
+}
+
+#[test]
+fn a_crash_stalls_the_queue_until_the_lock_is_taken_over() {
+    let mut player = Player::starter();
+    player.send("A");
+    player.use_control(&Control::Crash(player.client("c1")));
+    let stalled = "You crashed c1. The dead process of c1 still holds the lock, so A1 must wait until at least 01:01.";
+    assert_outcome(&mut player, stalled, "core-07-consumer-crash");
+    while player.report().kind != "taken-over" {
+        player.skip();
+    }
+    let taken = "You crashed c1. c2 took over the lock on q0 after the lease of c1 had expired.";
+    assert_outcome(&mut player, taken, "core-07-consumer-crash");
+}
+
+#[test]
+fn a_failing_message_blocks_its_queue_and_ends_as_a_dead_letter() {
+    let mut player = Player::starter();
+    player.send("A");
+    player.send("A");
+    toggle(&mut player, "A1", Behaviour::FailAlways);
+    player.wait(2_000);
+    let blocked =
+        "Replayed with A1 always failing. A1 has failed 1 time, and its retries block A2 in q0.";
+    assert_outcome(&mut player, blocked, "core-08-poison-message");
+    player.skip();
+    let dead = "Replayed with A1 always failing. A1 went to the dead-letter queue.";
+    assert_outcome(&mut player, dead, "core-09-dead-letters");
+    assert_eq!(player.report().counters.dead_letters, 1);
+}
+
+#[test]
+fn a_crash_before_the_offset_is_committed_causes_a_duplicate() {
+    let mut player = Player::starter();
+    player.send("A");
+    player.wait(2_200);
+    player.use_control(&Control::Crash(player.client("c1")));
+    while player.report().counters.duplicates == 0 {
+        player.skip();
+        player.wait(2_000);
+    }
+    let duplicate = "You crashed c1. c2 processed A1 again, which is a duplicate.";
+    assert_outcome(&mut player, duplicate, "core-10-idempotence");
+}
+
+#[test]
+fn the_same_actions_lose_their_order_with_a_concurrent_listener() {
+    let mut player = Player::starter();
+    player.send("A");
+    player.send("A");
+    toggle(&mut player, "A1", Behaviour::Slow);
+    player.wait(15_000);
+    player.set(SetupKey::Listener, "concurrent");
+    let disorder = "Same actions, replayed with Concurrent. A2 was processed before A1, which is out of order.";
+    assert_outcome(&mut player, disorder, "core-01-why-order-matters");
+    let (heading, rows) = player.report().earlier.unwrap();
+    assert_eq!(heading, "Before, with Orderly");
+    assert_eq!(rows[0].entries, [("A1".to_owned(), false), ("A2".to_owned(), false)]);
+
+    player.set(SetupKey::Listener, "orderly");
+    assert_eq!(player.report().kind, "avoided");
+}
+
+#[test]
+fn a_changed_queue_count_lets_a_message_overtake() {
+    let mut player = Player::starter();
+    player.send("A");
+    player.use_control(&Control::Crash(player.client("c1")));
+    player.use_control(&Control::Queues(3));
+    player.skip();
+    player.send("A");
+    player.wait(60_000);
+    let disorder = "You sent A2. A2 was processed before A1, which is out of order.";
+    assert_outcome(&mut player, disorder, "09-3-four-to-eight");
+}
+
+#[test]
+fn a_delayed_message_waits_and_is_released() {
+    let mut player = Player::starter();
+    player.use_control(&Control::Send { series: "A".into(), delay_level: 3 });
+    let held = "You sent A1 with a delay. The broker holds A1 at delay level 3 until 00:12.";
+    assert_outcome(&mut player, held, "core-12-delay-levels");
+    player.skip();
+    assert_eq!(player.report().kind, "released");
+}
+
+#[test]
+fn a_change_without_effect_says_so() {
+    let mut player = Player::starter();
+    player.send("A");
+    player.wait(5_000);
+    player.set(SetupKey::MaxReconsumeTimes, "16");
+    assert_eq!(player.report().kind, "unchanged");
+    assert_eq!(player.why(), None);
+}
+
+#[test]
+fn acting_in_the_past_replaces_the_later_actions() {
+    let mut player = Player::starter();
+    player.send("A");
+    player.wait(2_000);
+    player.send("B");
+    player.wait(-1_000);
+    assert_eq!(player.report().lead, "You sent A1.");
+    player.send("C");
+    let text = player.text();
+    assert!(
+        text.contains("sends A1") && text.contains("sends C1") && !text.contains("sends B1"),
+        "{text}"
+    );
+}
+
+#[test]
+fn the_run_continues_beyond_its_scripted_end() {
+    let mut player = Player::starter();
+    let end_ms = player.scenario.program.until_ms;
+    player.wait(end_ms);
+    player.send("A");
+    player.wait(3_000);
+    assert!(player.scenario.program.until_ms > player.now_ms);
+    assert_eq!(player.report().counters.processed, 1);
+}

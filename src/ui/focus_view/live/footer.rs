@@ -1,0 +1,135 @@
+//! The area below the playground's diagram: the sentence, the counters and the playback controls.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::super::navigation::replay_icon;
+use super::super::prose::with_code;
+use super::sending::{order_button, Sending};
+use super::timeline::Timeline;
+use crate::i18n::actions::DeedText;
+use crate::i18n::focus_view::FocusText;
+use crate::i18n::live::LiveText;
+use crate::i18n::number;
+use crate::i18n::timeline::TransportText;
+use crate::platform::embed::is_embedded;
+use crate::platform::paint::Timed;
+use crate::state::frame::Frame;
+use crate::state::lesson::catalogue::LessonPosition;
+use crate::state::live::context::{use_live, Live, Request};
+use crate::state::live::{Counters, Why};
+use crate::state::msg::Msg;
+use crate::state::playground::use_playground;
+use crate::ui::focus;
+use crate::ui::icon::{icon, sized, Icon};
+use crate::ui::select::{Choice, Select};
+
+const SPEEDS: [f64; 6] = [0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
+
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub frame: Rc<Frame>,
+    /// Whether the send buttons are here instead of in the diagram.
+    pub has_sending: bool,
+    pub on: Callback<Msg>,
+}
+
+#[component]
+pub(super) fn Footer(Props { frame, has_sending, on }: &Props) -> Html {
+    let (live, text) = (use_live().unwrap_or_default(), LiveText(frame.locale));
+    let report = &live.report;
+    let sentence = live.error.as_ref().or(report.sentence.as_ref()).map_or("", String::as_str);
+    let lead = if live.error.is_some() { "" } else { &report.lead };
+    // Counts and times within one kind of sentence change too often to be read aloud.
+    let announced =
+        use_memo((lead.to_owned(), report.kind, live.error.clone(), frame.locale), |_| {
+            format!("{lead} {sentence}")
+        });
+    let skip = live.send.reform(|_: MouseEvent| {
+        // The button disappears.
+        focus::first_seen(&["[data-testid=play]"]);
+        Request::SkipWait
+    });
+    let can_undo = use_playground().can_undo;
+    html! {
+        <section class="live-footer" aria-label={text.consequence()}>
+            <p key="sentence" class="live-sentence" data-kind={report.kind} data-testid="sentence">
+                <b>{ with_code(frame, lead, true) }</b>{ " " }<span>{ with_code(frame, sentence, true) }</span>{ " " }
+                <button hidden={!report.has_why} aria-expanded={live.why.is_some().to_string()} onclick={live.on(Request::ShowWhy(live.why.is_none()))}>{ text.why() }</button>
+            </p>
+            <p key="status" class="visually-hidden" role="status">{ (*announced).clone() }</p>
+            <div key="why" aria-live="polite">{ live.why.as_ref().map(|why| why_card(frame, &live, why, on)) }</div>
+            <button key="skip" class="button primary live-skip" hidden={report.wait_until_ms.is_none()} onclick={skip}>{ icon(Icon::NextDue) }{ text.skip_wait() }</button>
+            { counters(report.counters, text) }
+            { transport(frame, &live, can_undo, on) }
+            <div key="sending" class="live-phone-sending" hidden={!has_sending}>
+                if *has_sending {
+                    <Sending frame={frame.clone()} />
+                    <div class="live-orders">{ for report.board.orders.iter().map(|order| order_button(frame, &live, order)) }</div>
+                }
+            </div>
+        </section>
+    }
+}
+
+fn why_card(frame: &Frame, live: &Live, why: &Why, on: &Callback<Msg>) -> Html {
+    let (text, close) = (LiveText(frame.locale), FocusText(frame.locale).close());
+    let lesson =
+        why.lesson.and_then(LessonPosition::of).filter(|_| !is_embedded() && !frame.presenting);
+    let link = lesson.map(|LessonPosition { lesson, .. }| {
+        let open = on.reform(|_: MouseEvent| Msg::OpenScenario(lesson.id.into()));
+        html! { <button class="button" onclick={open}>{ text.lesson(lesson.title(frame.locale)) }{ icon(Icon::Right) }</button> }
+    });
+    let hide = live.send.reform(|_: MouseEvent| {
+        focus::first_seen(&[".live-sentence > button"]);
+        Request::ShowWhy(false)
+    });
+    html! {
+        <div class="details live-why" data-testid="why-card">
+            <header>
+                <h2>{ text.why() }</h2>
+                <button class="icon-button" aria-label={close} title={close} onclick={hide}>{ icon(Icon::Cross) }</button>
+            </header>
+            <p>{ with_code(frame, &why.cause, false) }</p>
+            <div>{ link }</div>
+        </div>
+    }
+}
+
+fn counters(counters: Counters, text: LiveText) -> Html {
+    // At-least-once delivery allows duplicates, so they are no alert.
+    let all = [
+        ("processed", counters.processed, text.processed(), false),
+        ("out-of-order", counters.out_of_order, text.out_of_order(), true),
+        ("duplicates", counters.duplicates, text.duplicates(), false),
+        ("dead-letters", counters.dead_letters, text.dead_letters(), false),
+    ];
+    let items = all.into_iter().map(|(id, count, name, is_alert)| {
+        let class = (count > 0).then_some(if is_alert { "is-alert" } else { "is-counted" });
+        html! { <div {class}><dt>{ name }</dt><dd data-testid={id}>{ number(count as i64) }</dd></div> }
+    });
+    html! { <dl key="counters" class="live-counters">{ for items }</dl> }
+}
+
+fn transport(frame: &Rc<Frame>, live: &Live, can_undo: bool, on: &Callback<Msg>) -> Html {
+    let (text, undo) = (TransportText(frame.locale), DeedText(frame.locale).take_back());
+    let (sign, play) =
+        if frame.playing { (Icon::Pause, text.pause()) } else { (Icon::Play, text.play()) };
+    let speed =
+        |speed: &f64| Choice { text: format!("{speed}×").into(), chosen: *speed == frame.speed };
+    let choices: Vec<Choice> = SPEEDS.iter().map(speed).collect();
+    let onchoose =
+        live.send.reform(|index: usize| Request::SetSpeed(SPEEDS[index.min(SPEEDS.len() - 1)]));
+    let reset = LiveText(frame.locale).reset();
+    html! {
+        <div key="transport" class="live-transport">
+            <button class="button" aria-label={play} title={play} onclick={on.reform(|_| Msg::Toggle)} data-testid="play">{ sized(sign, 18) }</button>
+            <Select class="framed" label={text.speed()} {choices} {onchoose} />
+            <Timeline frame={frame.clone()} on={on.clone()} />
+            <span class="clock" data-timed={Timed::Clock.value()}></span>
+            <button class="button" aria-label={undo} aria-disabled={(!can_undo).to_string()} onclick={can_undo.then(|| on.reform(|_| Msg::TakeBack))}>{ icon(Icon::Left) }<span>{ undo }</span></button>
+            <button class="button" aria-label={reset} onclick={live.on(Request::Reset)}>{ replay_icon() }<span>{ reset }</span></button>
+        </div>
+    }
+}

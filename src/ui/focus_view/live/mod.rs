@@ -1,0 +1,60 @@
+//! The live playground's page: the focus view's diagram with controls, one sentence and a timeline.
+
+mod card;
+mod controls;
+mod footer;
+mod header;
+mod sending;
+mod timeline;
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::diagram::Diagram;
+use super::layout::is_vertical;
+use super::scene::LiveCue;
+use crate::state::frame::Frame;
+use crate::state::lesson::stops::Stop;
+use crate::state::live::context::use_live;
+use crate::state::msg::Msg;
+use crate::ui::header::title;
+use crate::ui::keys::Keys;
+use crate::ui::lazy::{lazy, Part};
+use crate::ui::notice::notice;
+pub(crate) use card::CardActions;
+pub(crate) use controls::Controls;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct PageProps {
+    pub frame: Rc<Frame>,
+    /// The throttled frame, for text.
+    pub calm: Rc<Frame>,
+    pub on: Callback<Msg>,
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    frame: Rc<Frame>,
+    on: Callback<Msg>,
+}
+
+#[component]
+pub(crate) fn LivePage(PageProps { frame, calm, on }: &PageProps) -> Html {
+    let cue = LiveCue::of(&use_live().unwrap_or_default().report);
+    let is_phone = is_vertical((f64::from(frame.size.0), f64::from(frame.size.1)));
+    let class = classes!("focus-view", "live", calm.presenting.then_some("is-slide"));
+    html! {
+        <div {class}>
+            <header::Header key="header" frame={calm.clone()} on={on.clone()} />
+            <main key="stage" class="stage-region" id="stage" tabindex="-1">
+                <h1 key="title" class="visually-hidden">{ title(calm) }</h1>
+                <Diagram key="diagram" frame={frame.clone()} calm={calm.clone()} stop={Stop::Outcome} live={cue} on={on.clone()} />
+                { notice(calm, on) }
+            </main>
+            <footer::Footer key="footer" frame={calm.clone()} has_sending={is_phone} on={on.clone()} />
+            <Keys key="keys" frame={frame.clone()} on={on.clone()} />
+            <key="dialogs">{ lazy(Part::Dialogs, calm, on) }</>
+        </div>
+    }
+}

@@ -1,0 +1,68 @@
+//! The playground's timeline: a slider with a mark for each of the user's actions.
+
+use lockstep_sim::protocol::command::Command;
+use lockstep_sim::protocol::fact::StopKind;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::super::prose::chip;
+use super::Props;
+use crate::i18n::live::LiveText;
+use crate::state::frame::Frame;
+use crate::state::live::context::use_live;
+use crate::state::live::Mark;
+use crate::state::msg::Msg;
+use crate::ui::icon::{icon, Icon};
+use crate::ui::transport::use_slider;
+
+/// The width of a mark, and that of the controls beside the timeline, in px. Of marks that would
+/// overlap, only the last is drawn.
+const MARK_PX: f64 = 34.0;
+const OTHER_CONTROLS_PX: f64 = 480.0;
+const LEAST_WIDTH_PX: f64 = 150.0;
+
+#[component]
+pub(super) fn Timeline(Props { frame, on }: &Props) -> Html {
+    let report = use_live().unwrap_or_default().report;
+    let length_ms = report.timeline_ms.max(1);
+    let slider = use_slider(length_ms, true);
+    let oninput = on.reform(|event: InputEvent| {
+        Msg::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as i64)
+    });
+    let width_px = (f64::from(frame.size.0) - OTHER_CONTROLS_PX).max(LEAST_WIDTH_PX);
+    let mut marks = Vec::new();
+    let mut next_share = f64::MAX;
+    for mark in report.marks.iter().rev() {
+        let share = mark.at_ms as f64 / length_ms as f64;
+        if (next_share - share) * width_px >= MARK_PX {
+            next_share = share;
+            let class = (mark.at_ms > frame.now_ms).then_some("is-future");
+            marks.push(html! { <i {class} style={format!("--at:{}", (share * 1_000.0) as u32)}>{ sign(frame, mark) }</i> });
+        }
+    }
+    html! {
+        <div class="live-timeline">
+            <input ref={slider} class="transport-slider" type="range" min="0" max={length_ms.to_string()} step="100"
+                aria-label={LiveText(frame.locale).timeline()} {oninput} />
+            <div aria-hidden="true">{ for marks }</div>
+        </div>
+    }
+}
+
+fn sign(frame: &Frame, mark: &Mark) -> Html {
+    let sign = match &mark.command {
+        Command::Send { messages, .. } => {
+            let chip =
+                messages.first().and_then(|first| chip(frame, &first.label.to_string(), false));
+            return chip.unwrap_or_else(|| icon(Icon::Send));
+        }
+        Command::SendLoad { .. } | Command::SendTransaction { .. } => Icon::Send,
+        Command::StopConsumer { how: StopKind::Clean, .. } => Icon::Minus,
+        Command::StartConsumer { .. } => Icon::Plus,
+        Command::UpdateTopic { .. } => Icon::Branch,
+        Command::Handle(rule) if rule.handle_ms.is_some() => Icon::Clock,
+        Command::Handle(_) => Icon::Warn,
+        _ => Icon::Bolt,
+    };
+    icon(sign)
+}

@@ -1,0 +1,78 @@
+//! The playground's diagram after random sequences of controls.
+
+use lockstep_analysis::processed::Processed;
+use lockstep_view::history::History;
+
+use super::super::layout::{Area as _, Picture, Shape, Viewport};
+use super::super::scene::{Cue, LiveCue, Outline, Scene, Source};
+use super::geometry::faults;
+use crate::state::live::tests::{play_randomly, Player};
+
+/// The diagram areas of a desktop, a laptop, a slide and a phone.
+const VIEWPORTS: [Viewport; 4] = [
+    Viewport { size: (1_440.0, 690.0), is_slide: false },
+    Viewport { size: (1_280.0, 510.0), is_slide: false },
+    Viewport { size: (1_280.0, 500.0), is_slide: true },
+    Viewport { size: (390.0, 480.0), is_slide: false },
+];
+
+fn pictures(player: &mut Player) -> [Picture; 4] {
+    let live = LiveCue::of(&player.report());
+    let (scenario, session, locale) = (&player.scenario, &player.session, player.locale);
+    let outline = &Outline::of(session, player.now_ms).left_open(&live.orders);
+    let (world, cue) = (session.world(), &Cue::live(outline, &live));
+    let (mut history, mut processed) = (History::default(), Processed::default());
+    history.update(session.facts(), 0, &|id| world.clients.get(id.index()).map(|c| c.group()));
+    processed.feed(session);
+    let subscriptions = world.shared.names.groups.first().map(|group| &group.subscriptions);
+    let topic = subscriptions.and_then(|all| Some(all.first()?.topic));
+    let (history, processed, now_ms) = (&history, &processed, player.now_ms);
+    let scene = Scene::of(&Source {
+        scenario,
+        session,
+        world,
+        now_ms,
+        history,
+        processed,
+        outline,
+        cue,
+        group: 0,
+        topic,
+        legs: &[],
+        locale,
+    });
+    VIEWPORTS.map(|viewport| Picture::of(&scene, cue, viewport, locale))
+}
+
+/// Returns the controls that cover another control, a text or a token.
+fn covering_controls(picture: &Picture) -> Vec<String> {
+    let slots = picture.slots();
+    let mut found = Vec::new();
+    for (index, (slot, rect)) in slots.iter().enumerate() {
+        let is_content = |shape: &Shape| matches!(shape, Shape::Text(..) | Shape::Token(_));
+        let content = picture.items.iter().filter(|item| is_content(&item.shape));
+        let mut others =
+            content.map(|item| item.rect).chain(slots[..index].iter().map(|(_, rect)| *rect));
+        if others.any(|other| other.overlap(rect) > 0.5) {
+            found.push(format!("{slot:?} covers something"));
+        }
+    }
+    found
+}
+
+#[test]
+fn nothing_overlaps() {
+    let mut found = Vec::new();
+    for seed in 0..60 {
+        play_randomly(seed, |player| {
+            for (picture, viewport) in pictures(player).iter().zip(VIEWPORTS) {
+                let faults = faults(picture).into_iter().chain(covering_controls(picture));
+                found.extend(
+                    faults.map(|fault| format!("seed {seed} {:?}: {fault}", viewport.size)),
+                );
+            }
+        });
+    }
+    found.dedup();
+    assert!(found.is_empty(), "{} faults:\n{}", found.len(), found.join("\n"));
+}
