@@ -133,9 +133,11 @@ pub(crate) fn is_typing(event: &KeyboardEvent) -> bool {
             !target.unchecked_ref::<HtmlInputElement>().value().is_empty()
         }
         "INPUT" => {
-            // A slider uses only the arrow keys.
+            // A slider uses only the arrow keys, and in the playground also Home and End.
+            let is_live = target.closest(".live").ok().flatten().is_some();
             target.get_attribute("type").as_deref() != Some("range")
                 || event.key().starts_with("Arrow")
+                || is_live && matches!(event.key().as_str(), "Home" | "End")
         }
         _ => target.closest("[contenteditable]").ok().flatten().is_some(),
     }

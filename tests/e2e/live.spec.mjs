@@ -181,3 +181,24 @@ test('What if? continues a slide, and Back restores it', async ({ page }) => {
   await expect(slide).toHaveAttribute('data-slide', name);
   await until(page, (now) => now.hash === before.hash);
 });
+
+test('What if? is not offered before a lesson has started', async ({ page }) => {
+  await openAt(page, 'core-01-why-order-matters', 't=0');
+  await expect(caption(page)).toBeVisible();
+  await expect(page.getByTestId('what-if')).toBeHidden();
+});
+
+test('End moves the traffic slider instead of the clock', async ({ page }) => {
+  await page.goto('./#playground');
+  await page.getByRole('slider', { name: /^Traffic/ }).press('End');
+  await says(page, 'You set the traffic to 20 a second');
+});
+
+test("the browser's Back button returns from Setup to the playground", async ({ page }) => {
+  await page.goto('./#playground');
+  await button(page, /^Send A1/).click();
+  await button(page, 'Setup').click();
+  await expect(page.getByTestId('setup')).toBeVisible();
+  await page.goBack();
+  await says(page, 'You sent A1');
+});

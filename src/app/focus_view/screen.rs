@@ -96,7 +96,7 @@ impl Root {
     pub(in crate::app) fn set_screen(&mut self, screen: Screen) {
         if self.live.is_some() && self.play.is_live() != (screen == Screen::Focus) {
             self.play.set_live(screen == Screen::Focus);
-            self.update_url(Entry::Same, Some(self.play.now()));
+            self.update_url(Entry::New, Some(self.play.now()));
         }
         if self.state.presenting {
             self.focus.slide_screen = screen;

@@ -93,7 +93,7 @@ impl Why {
             }
             Consequence::InProgress { msg, .. } => (message(msg), None),
             Consequence::Assigned { .. } => {
-                (Some(explainer.speaker.rule(Rule::Allocation).to_owned()), Some(OWNERSHIP))
+                (Some(explainer.rule(Rule::Allocation)), Some(OWNERSHIP))
             }
             _ => return None,
         };
@@ -109,11 +109,14 @@ struct Explainer<'a> {
 }
 
 impl Explainer<'_> {
+    fn rule(&self, rule: Rule) -> String {
+        ConsequenceText(self.speaker.locale).state(self.speaker.rule(rule))
+    }
+
     /// Returns the explanation of a present state, and RocketMQ's rule for it.
     fn state(&self, about: About) -> Option<String> {
         let explanation = why(&self.run.run(), about)?;
-        let sentences =
-            [self.speaker.said(&explanation, None), self.speaker.rule(explanation.rule).to_owned()];
+        let sentences = [self.speaker.said(&explanation, None), self.rule(explanation.rule)];
         Some(sentences.join(self.speaker.locale.pick(" ", "")))
     }
 
