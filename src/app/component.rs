@@ -325,10 +325,12 @@ impl Root {
         let is_reported = self.update_live();
         let beat = self.play.scenario.beat_at(self.play.caption_ms());
         let is_new_beat = advances && self.frame.beat != beat;
-        let turn = match stops || sliced || started || is_reported || is_new_beat {
-            true => RenderScope::All,
-            false if moved => RenderScope::Stage,
-            false => self.schedule.turn(real_ms, changed),
+        let turn = if stops || sliced || started || is_reported || is_new_beat {
+            RenderScope::All
+        } else if moved {
+            RenderScope::Stage
+        } else {
+            self.schedule.turn(real_ms, changed)
         };
         let mut is_calm_due = turn != RenderScope::Stage;
         match turn {

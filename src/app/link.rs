@@ -268,13 +268,13 @@ fn writable_history() -> Option<web_sys::History> {
 /// reload and Back; the fragment then holds its hash, so that different links have different URLs.
 fn write(entry: Entry, link: &str) {
     let Some(history) = writable_history() else { return };
-    let (state, address) = match link.len() > MAX_FRAGMENT_LEN {
-        true => {
-            let view = if link.ends_with(LIVE_PARAMETER) { LIVE_PARAMETER } else { "" };
-            (JsValue::from_str(link), format!("#k={:016x}{view}", StableHasher::of(&link)))
-        }
-        false if link.contains("&t=") => (JsValue::from_str(STOOD), format!("#{link}")),
-        false => (JsValue::NULL, format!("#{link}")),
+    let (state, address) = if link.len() > MAX_FRAGMENT_LEN {
+        let view = if link.ends_with(LIVE_PARAMETER) { LIVE_PARAMETER } else { "" };
+        (JsValue::from_str(link), format!("#k={:016x}{view}", StableHasher::of(&link)))
+    } else if link.contains("&t=") {
+        (JsValue::from_str(STOOD), format!("#{link}"))
+    } else {
+        (JsValue::NULL, format!("#{link}"))
     };
     // This fails only in documents without a URL of their own, where nothing is lost.
     let _ = match entry {

@@ -395,9 +395,10 @@ impl Root {
 
     /// Writes the current link to the URL, so that the run survives a reload.
     pub(super) fn update_url(&self, entry: Entry, at: Option<Ms>) {
-        match self.course.is_open {
-            true => Link::show_course(entry),
-            false => self.link(at).keep_for(entry, self.play.is_live()),
+        if self.course.is_open {
+            Link::show_course(entry);
+        } else {
+            self.link(at).keep_for(entry, self.play.is_live());
         }
     }
 

@@ -110,6 +110,8 @@ pub(super) enum Consequence {
 pub(super) struct Comparison<'a> {
     pub actual: &'a Observed<'a>,
     pub baseline: &'a Observed<'a>,
+    /// Those of `actual`, from [`Counters::of`].
+    pub counters: Counters,
     pub change: &'a Change,
     /// The runs are equal before this time.
     pub since_ms: Ms,
@@ -157,7 +159,7 @@ impl Comparison<'_> {
             found.extend(own.into_iter().map(|consequence| (consequence, Some(group))));
         }
         found.extend(self.routing().into_iter().map(|consequence| (consequence, None)));
-        let counters = Counters::of(self.actual);
+        let counters = self.counters;
         let totals =
             Consequence::Totals { processed: counters.processed, waiting: counters.waiting };
         // Under traffic, no single ordinary message is the news.

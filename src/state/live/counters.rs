@@ -53,9 +53,9 @@ pub(super) struct Counting {
 }
 
 impl Counting {
-    pub(super) fn counters(&mut self, present: &Present<'_>) -> Counters {
+    /// Returns the present's `counters` with the summary's number of messages out of order.
+    pub(super) fn corrected(&mut self, counters: Counters, present: &Present<'_>) -> Counters {
         let (run, session) = (&present.run, present.run.session);
-        let counters = Counters::of(run);
         let is_in_order = counters.out_of_order == 0
             && session.violations().is_empty()
             && session.watch().breaches(Guarantee::OrderStored, None).next().is_none();

@@ -191,9 +191,10 @@ impl Experiment {
         let marks: Vec<Mark> = actions.iter().map(mark).collect();
         let end_ms = marks.last().map_or(0, |last| last.at_ms).max(now_ms) + 2_000;
         let mut lengths = std::iter::successors(Some(SHORTEST_TIMELINE_MS), |ms| ms.checked_mul(2));
+        let counters = Counters::of(run);
         let mut report = Report {
             board: self.board(present),
-            counters: self.counting.counters(present),
+            counters: self.counting.corrected(counters, present),
             wait_until_ms: self.wait_until_ms(present).filter(|ms| ms - now_ms >= MIN_WAIT_MS),
             timeline_ms: lengths.find(|ms| *ms >= end_ms).unwrap_or(end_ms),
             marks,
@@ -225,7 +226,7 @@ impl Experiment {
             let heading = writer.earlier_heading(&change);
             report.earlier =
                 heading.map(|heading| (heading, outcomes::earlier_rows(run, baseline).into()));
-            Comparison { actual: run, baseline, change: &change, since_ms }.consequence()
+            Comparison { actual: run, baseline, counters, change: &change, since_ms }.consequence()
         };
         if consequence.0 == Consequence::Unchanged
             && action.is_some()

@@ -9,6 +9,7 @@ pub use scaling::scaling;
 
 use crate::build::Profile;
 use crate::process::Process;
+use crate::toolchain::WasmToolchain;
 use crate::{browser, build, paths, setup, static_server, Error, Result};
 
 /// Runs the benchmarks sequentially, so that they do not compete for the CPU.
@@ -24,7 +25,7 @@ pub fn bench() -> Result {
     let browser = build::page(wasm, Profile::Release)?.success && browser_benchmarks()?;
     build::print_sizes()?;
     println!("\n== development build against the release build");
-    let development = serve_build();
+    let development = compare_with_dist(wasm);
     match (native.success, browser) {
         (true, true) => command_line.and(development),
         (false, _) => Err(Error::from("the native benchmark failed")),
@@ -35,10 +36,16 @@ pub fn bench() -> Result {
 /// Compares the frames of the build that `cargo xtask serve` serves with those of the release build.
 pub fn serve_build() -> Result {
     let wasm = setup::for_browser_tests(Profile::Release)?;
-    for profile in [Profile::Release, Profile::Dev] {
-        if !build::page(wasm, profile)?.success {
-            return Err(Error::from("the page failed to build"));
-        }
+    if !build::page(wasm, Profile::Release)?.success {
+        return Err(Error::from("the release build failed"));
+    }
+    compare_with_dist(wasm)
+}
+
+/// Makes the development build, and compares its frames with those of the page in `dist/`.
+fn compare_with_dist(wasm: WasmToolchain) -> Result {
+    if !build::page(wasm, Profile::Dev)?.success {
+        return Err(Error::from("the development build failed"));
     }
     let script = browser_script(&static_server::start(paths::dist())?, "tests/e2e/bench-page.mjs")?;
     let development = static_server::start(Profile::Dev.output_dir())?;

@@ -51,7 +51,9 @@ pub(crate) fn rows(source: &Source<'_>, views: &[StageView], lanes: &[Lane]) -> 
             }
             row.title = joined(source, &row.reader, &row.title);
             row.earlier = earlier(source, &row);
-            row.rank = row.rank.min(if row.earlier.is_some() { TROUBLED + 3 } else { UNUSED });
+            if row.earlier.is_some() {
+                row.rank = row.rank.min(TROUBLED + 3);
+            }
             row.rank += u32::from(group.index() != source.group);
             all.push(row);
         }
