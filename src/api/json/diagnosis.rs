@@ -29,6 +29,7 @@ pub fn diagnosis_json(
         "findings": findings,
         "symptoms": symptoms,
         "guarantees": guarantees,
+        "summary": super::summary::serialize(&diagnosis.summary),
         "conclusive": diagnosis.summary.is_conclusive(),
         "plan": diagnosis.after.as_ref().map(|_| plan_json(diagnosis, session, scenario)),
     })

@@ -233,6 +233,8 @@ export interface Diagnosis {
   /** Whether the run got far enough for the absence of findings to mean that all is well. */
   conclusive: boolean;
   plan: Plan | null;
+  /** The same figures as `summary()` returns. */
+  summary: Summary;
 }
 
 /** The smallest set of changes that was found to help, replayed together. */

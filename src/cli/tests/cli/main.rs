@@ -2,6 +2,7 @@
 //! text is taken from its catalogue or checked by the names, times and codes in it.
 #![allow(clippy::unwrap_used, reason = "a test may fail by panic")]
 
+mod agreement;
 mod arguments;
 mod check;
 mod chinese;

@@ -86,7 +86,7 @@ impl Comparison {
     pub fn new(runs: [&Session; 2], until_ms: Ms) -> Self {
         let replay = |run: &Session| {
             let (journal, injected) = (run.journal().to_vec(), run.injected().to_vec());
-            Session::replay(run.seed(), run.model().clone(), journal, injected).unwatched()
+            Session::replay(run.seed(), run.model().clone(), journal, injected)
         };
         Self {
             runs: runs.map(replay),
