@@ -6,6 +6,16 @@ import { download, MARKUP } from './teaching.mjs';
 
 const POISON = '05-1-poison-message';
 
+/** A run that is long enough to reach the suggested retry limit. */
+const LONG_POISON = `topic orders FIFO 1 queue
+group billing reads orders orderly, handles in 50ms
+producer p1
+consumer c1 in billing
+at 1s A2 fails always
+at 3s p1 sends A1 A2 A3
+run until 20m
+`;
+
 /** A2 succeeds on its third attempt in search, but is a dead letter in audit. */
 const TWO_GROUPS = `topic orders FIFO 1 queue
 group search reads orders orderly, handles in 100ms
@@ -46,9 +56,8 @@ test('the results cover the whole run, and an example or its evidence leads to t
   expect(downloads).toEqual(ofPage);
   await expect(page.locator('.stage')).toBeHidden();
   await expect(results(page).getByRole('heading', { level: 1 })).toContainText('a queue stalled');
-  await expect(figure(page, 'Dead letters')).toHaveText(['0', '1']);
-  await expect(page.getByTestId('lag')).toHaveAccessibleName(/Before: peak \d+; After: peak \d+/);
   const finding = page.getByTestId('finding').first();
+  await expect(finding).toContainText('setMaxReconsumeTimes(600)');
   await expect(finding).toContainText('A2');
 
   await finding.getByRole('button', { name: 'Show this moment' }).click();
@@ -135,8 +144,10 @@ test('the report is Markdown with the figures and the findings, in which names s
 });
 
 test('Apply fix opens both runs at their divergence, with the changed setting and its effect', async ({ page }) => {
-  await openLesson(page, POISON, 1000);
+  await openText(page, LONG_POISON, 1000);
   await showResults(page);
+  await expect(figure(page, 'Dead letters')).toHaveText(['0', '1']);
+  await expect(page.getByTestId('lag')).toHaveAccessibleName(/Before: peak \d+; After: peak \d+/);
   await page.getByTestId('apply-fix').first().click();
   await expect(page.locator('.stage:visible')).toHaveCount(2);
   const card = page.getByTestId('whole-run');

@@ -259,7 +259,17 @@ impl Speaker<'_> {
         };
         let wording = remedy_table::wording(remedy.kind)
             .map(|(setting, trade_off)| (fill(setting), fill(trade_off)));
-        let (setting, mut trade_off) = wording.unwrap_or_default();
+        let (mut setting, mut trade_off) = wording.unwrap_or_default();
+        if let Some(limit) = remedy.retry_limit {
+            if remedy.kind != RemedyKind::RetryLimit {
+                setting = self.two(setting, text.with_limit(limit.retries));
+            }
+            trade_off = self.two(text.outlasts(&span(limit.outage_ms)), trade_off);
+        }
+        if remedy.kind == RemedyKind::SyncMaster && remedy.value > 0 {
+            trade_off = self.two(trade_off, text.needs_slave().to_owned());
+        }
+
         let code = remedy_code::code(self.world, remedy);
         if code.as_ref().is_some_and(|(_, code)| code.contains("updateSubGroup")) {
             trade_off = self.two(trade_off, fill(remedy_table::RESETS_GROUP));
@@ -272,6 +282,7 @@ impl Speaker<'_> {
                 .two(trade_off, PageText(self.locale).leaves(&self.msg(earlier), &self.msg(later)));
         }
         let measured = remedy.change.as_ref().map(|_| match remedy.resumes_at_ms {
+            Some(at_ms) if remedy.retry_limit.is_some() => text.given_up(&crate::clock(at_ms)),
             Some(at_ms) => text.resumes(&crate::clock(at_ms)),
             None if !remedy.effects.is_empty() => self.effects(&remedy.effects),
             None if remedy.is_complete => text.gone().to_owned(),

@@ -113,8 +113,12 @@ pub(super) fn code(world: &World, remedy: &Remedy) -> Option<(&'static str, Stri
         (Kind::DeadLetterHandling, _) => admin("topicStatus", format!("-t {}", word(&format!("%DLQ%{}", world.shared.group(group?).name)))),
         (Kind::SingleMessageBatches, _) => java("consumer.setConsumeMessageBatchMaxSize(1);"),
         (Kind::BrokerRetries, _) => java("context.setDelayLevelWhenNextConsume(0);"),
-        (Kind::ShorterPause, _) => java(&format!("consumer.setSuspendCurrentQueueTimeMillis({value});")),
+        (Kind::ShorterPause, _) => match remedy.retry_limit {
+            Some(limit) => java(&format!("consumer.setSuspendCurrentQueueTimeMillis({value});\nconsumer.setMaxReconsumeTimes({});", limit.retries)),
+            None => java(&format!("consumer.setSuspendCurrentQueueTimeMillis({value});")),
+        },
         (Kind::SendTimeout, _) => java(&format!("producer.setSendMsgTimeout({value});")),
+        (Kind::SyncMaster, _) if value > 0 => Some(("broker.conf", format!("brokerRole=SYNC_MASTER\ntotalReplicas={value}\ninSyncReplicas=2"))),
         (Kind::SyncMaster, _) => Some(("broker.conf", "brokerRole=SYNC_MASTER".to_owned())),
         (Kind::AutoCommit, _) => java("context.setAutoCommit(true);"),
         (Kind::ConsumeTimeout, _) => java(&format!("consumer.setConsumeTimeout({}); // minutes", value / 60_000)),

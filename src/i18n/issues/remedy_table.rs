@@ -211,6 +211,12 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
         Kind::Upgrade => (
             ("Upgrade to RocketMQ {value}.", "升级到 RocketMQ {value}。"),
             ("Other defaults change between releases too.", "不同版本之间，其他默认值也有变化。")),
+        Kind::KeepRetrying => (
+            ("Keep the retry settings of {group}: the failures ended, and a retry processed each of these messages.", "保持 {group} 的重试配置不变：故障结束后，这些消息都已通过重试处理成功。"),
+            ("Later messages wait during the failures. A lower retry limit would dead-letter good messages instead.", "故障期间后续消息须等待。若调低重试上限，正常的消息反而会进入死信队列。")),
+        Kind::FixListener => (
+            ("Find out why the listener of {group} fails, and fix it or the service that it depends on.", "查明 {group} 的监听器为何失败，并修复监听器或它所依赖的服务。"),
+            ("Until then, the messages are retried up to the retry limit, if there is one.", "修复之前，消息会持续重试，直至达到重试上限（如已设置）。")),
         Kind::Recovery => (
             ("End the incident: {value}.", "结束当前故障：{value}。"),
             ("This does not prevent it from happening again.", "此操作不能防止故障再次发生。")),

@@ -19,6 +19,7 @@ crate::catalogue! {
         reduced = "This cause disappears or shrinks in a replay, but other findings must be fixed too.", "重放后该原因消失或减轻，但还需要解决其他问题。";
         nothing_to_try = "Lockstep knows no setting to try for this cause.", "针对这一原因，Lockstep 没有可尝试的配置。";
         at_least_once = "RocketMQ delivers at least once, so the listener has to tolerate duplicates.", "RocketMQ 保证至少投递一次，因此监听器必须能容忍重复消息。";
+        needs_slave = "With `inSyncReplicas=2`, sends can fail while no slave is in sync.", "设置 `inSyncReplicas=2` 后，没有保持同步的从节点时，发送可能失败。";
         plan = "Recommended changes", "建议的修改";
         together = "Measured together", "同时修改的实测效果";
         as_above = "see above", "见上文";
@@ -36,6 +37,9 @@ crate::catalogue! {
         send_timeout(timeout: &str, wait: &str) = "The producer gives up after {timeout}, but the master waits for up to {wait}.", "生产者等待 {timeout} 后即放弃，而主节点最长会等待 {wait}。";
         with_end(change: &str, time: &str) = "{change}, with `run until {time}`", "{change}，并改为 `run until {time}`";
         side_effects(effects: &str) = "In this run: {effects}.", "本次运行中：{effects}。";
+        with_limit(retries: u32) = "Set the retry limit to {retries} as well.", "同时把重试上限设为 {retries}。";
+        outlasts(time: &str) = "This limit outlasts an outage of about {time}; a longer one dead-letters good messages.", "该上限可以撑过约 {time} 的故障；故障持续更久时，正常的消息也会进入死信队列。";
+        given_up(at: &str) = "In a longer run, the failing message is given up at {at}.", "延长运行后，持续失败的消息在 {at} 被放弃。";
         resumes(at: &str) = "The waiting message goes on at {at}.", "等待中的消息将在 {at} 继续处理。";
         confirms(change: &str) = "Check: {change}, and this finding shrinks by half or more. That shows what brings it about here, but is not a fix.", "验证：{change}后，该问题减少一半以上。这说明了它在本次运行中由什么引发，但不是修复方案。";
         more_groups(names: &str, count: &str) = "{names} and {count} more", "{names} 及另外 {count} 个消费组";

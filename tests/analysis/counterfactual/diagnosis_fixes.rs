@@ -52,18 +52,39 @@ fn fixes_for_a_failing_message_do_not_contradict_each_other() {
         for finding in scenario.findings() {
             let Some(of) = fails(&finding) else { continue };
             for change in &finding.repair {
-                let again = found(&changed(program, change), program.until_ms);
-                let again = again.iter().find(|f| fails(f) == Some(of));
                 if limits(change) && matches!(finding.problem, Problem::Poison { .. }) {
-                    // The cost of a limit is reported, but removing it again is not suggested.
-                    let back = again.is_some_and(|f| f.repair.iter().any(limits));
-                    assert!(!back, "{name}: {change:?}, then {again:?}");
-                    limited += 1;
-                } else {
-                    assert!(again.is_none(), "{name}: {change:?} leaves {again:?}");
-                    fixed += 1;
+                    continue;
                 }
+                let session = changed(program, change);
+                let again = found(&session, program.until_ms);
+                if let Some(again) = again.iter().find(|f| fails(f) == Some(of)) {
+                    // A limit that outlasts an outage leaves the wait, and is not lowered again.
+                    let is_wait = limits(change) && matches!(again.problem, Problem::Poison { .. });
+                    assert!(
+                        is_wait && !again.repair.iter().any(limits),
+                        "{name}: {change:?} leaves {again:?}"
+                    );
+                }
+                fixed += 1;
             }
+        }
+
+        // The cost of a limit is reported, but removing it again is not suggested.
+        let issues = scenario.diagnosis().issues.iter();
+        for remedy in issues
+            .filter(|issue| issue.code() == "poison-message")
+            .flat_map(|issue| &issue.remedies)
+        {
+            let Some(change) = remedy.change.as_ref().filter(|change| limits(change)) else {
+                continue;
+            };
+            let until_ms = program.until_ms.max(remedy.resumes_at_ms.unwrap_or(0) + 60_000);
+            let mut session = changed(program, change);
+            session.run_until(until_ms);
+            let again = found(&session, until_ms);
+            let back = again.iter().any(|f| fails(f).is_some() && f.repair.iter().any(limits));
+            assert!(!back, "{name}: {change:?}, then {again:?}");
+            limited += 1;
         }
         (fixed, limited)
     });

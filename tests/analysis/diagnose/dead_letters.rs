@@ -136,7 +136,7 @@ group billing reads orders orderly, handles in 100ms, max-reconsume-times 1000
 consumer c1 in billing
 at 1s A1 fails always
 at 3s p1 sends A1 A2
-run until 300s
+run until 1000s
 ";
 
 #[test]
@@ -149,7 +149,7 @@ fn poison_is_diagnosed_below_a_high_limit() {
         assert!(handled_at(&with(HIGH, change), "A2").is_some(), "{change:?}");
     }
     // A message that soon reaches its limit is reported as given up.
-    let low = HIGH.replace("1000", "7");
+    let low = HIGH.replace("times 1000", "times 7");
     assert!(!findings(&low).iter().any(|f| matches!(f.problem, Problem::Poison { .. })));
     assert!(findings(&low).iter().any(|f| matches!(f.problem, Problem::GivenUp { .. })));
 }

@@ -20,6 +20,7 @@ mod replication;
 mod reported_cases;
 mod resets;
 mod resumed_consumers;
+mod retry_limits;
 mod root_causes;
 mod sends;
 mod stall_causes;

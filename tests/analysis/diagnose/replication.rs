@@ -165,3 +165,15 @@ fn strict_locks_without_an_acting_master_are_named() {
     let text = scenario("tests/scenarios/rocketmq/failover-strict-locks-alone.scn");
     assert_fixed_by(&text, "no-lock-quorum", "enableSlaveActingMaster true");
 }
+
+#[test]
+fn synchronous_replication_has_the_settings_of_the_release() {
+    use super::reported_cases::{case, diagnosed};
+
+    for (model, has_replica_counts) in [("5.3", true), ("4.9", false)] {
+        let (_, report) = diagnosed(&case("disk-lost-before-copy").replace("5.3", model));
+        assert!(report.contains("broker.conf: brokerRole=SYNC_MASTER"), "{report}");
+        assert!(report.contains("lost 20 → 1"), "{report}");
+        assert_eq!(report.contains("inSyncReplicas=2"), has_replica_counts, "{report}");
+    }
+}

@@ -19,7 +19,7 @@ pub(crate) use cause::Key;
 pub use cause::{Cause, RootFactor};
 use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::session::Session;
-pub use remedy::{Plan, Remedy, RemedyEffect, RemedyKind};
+pub use remedy::{Plan, Remedy, RemedyEffect, RemedyKind, RetryLimit};
 pub use report::{Diagnosis, Issue};
 pub use rules::causes_for;
 

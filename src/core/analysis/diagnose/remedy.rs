@@ -25,10 +25,23 @@ pub struct Remedy {
     pub side_effects: Vec<RemedyEffect>,
     /// Whether the issue is gone in the replay, rather than reduced.
     pub is_complete: bool,
-    /// For a [`RemedyKind::Recovery`], the time at which the waiting message goes on.
+    /// The time at which the waiting message goes on, for a [`RemedyKind::Recovery`] and for a retry
+    /// limit that needs a longer run to show its effect.
     pub resumes_at_ms: Option<Ms>,
     /// Whether [`Diagnosis::after`](super::Diagnosis::after) includes this change.
     pub is_recommended: bool,
+    /// The retry limit that the change sets.
+    pub retry_limit: Option<RetryLimit>,
+}
+
+/// A retry limit, with the outage of the listener that it outlasts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct RetryLimit {
+    /// The number of retries.
+    pub retries: u32,
+    /// The sum of the waits before them, in ms.
+    pub outage_ms: Ms,
 }
 
 /// The smallest set of remedies that was found to help, replayed together.
@@ -152,4 +165,6 @@ kinds! {
     SendTimeout "send-timeout" "Raise `sendMsgTimeout` above the master's wait for its slaves.",
     SyncMaster "sync-master" "Set `brokerRole=SYNC_MASTER`.",
     AutomaticFailover "automatic-failover" "Let a slave become master automatically.",
+    KeepRetrying "keep-retrying" "Change nothing: the retries outlasted the failures.",
+    FixListener "fix-listener" "Fix the listener, or the service that it depends on.",
 }

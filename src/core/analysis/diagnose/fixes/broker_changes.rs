@@ -34,6 +34,23 @@ impl Scope<'_> {
         self.run.world.shared.model.version >= kind.descriptor().since
     }
 
+    /// Since 5.0.0, a master waits only if `inSyncReplicas` is above 1. The value is
+    /// `totalReplicas`, or 0 in a release without it. Source: `CommitLog.handleHA`.
+    pub(super) fn sync_master(&self, master: BrokerId) -> Candidate {
+        let role = setting(PropertyKind::BrokerRole, 1);
+        if !self.has_setting(PropertyKind::InSyncReplicas) {
+            return Kind::SyncMaster.by([from_start([role])]);
+        }
+
+        let replicas = self.run.world.shared.names.replicas_of(master).count();
+        let change = from_start([
+            role,
+            setting(PropertyKind::TotalReplicas, replicas),
+            setting(PropertyKind::InSyncReplicas, 2),
+        ]);
+        Kind::SyncMaster.with([(replicas as i64, change)])
+    }
+
     /// The value is `totalReplicas`.
     pub(super) fn acting_master(&self, master: BrokerId) -> Candidate {
         let replicas = self.run.world.shared.names.replicas_of(master).count();

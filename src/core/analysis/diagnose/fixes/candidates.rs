@@ -5,10 +5,10 @@ use lockstep_sim::model::Version;
 use lockstep_sim::protocol::command::{Command, FromWhere, GroupSetting};
 use lockstep_sim::protocol::fact::{Decision, DeleteReason, Fact, SendFailure};
 use lockstep_sim::protocol::pop::PopSetting;
-use lockstep_sim::protocol::property::{Property, PropertyKind};
-use lockstep_sim::rules::retry::limit_makes_dead_letters;
+use lockstep_sim::protocol::property::Property;
 
 use super::broker_changes::{slave_reads, sync_flush};
+use super::retry_limits::PoisonMessages;
 use super::{Candidate, Scope};
 use crate::counterfactual::edit::{scripted, without, WITH_DEAD_LETTERS};
 use crate::counterfactual::{self, Change, SHORT_IDLE_MS};
@@ -24,8 +24,6 @@ use crate::status::{ownership, FailoverObstacle, Reason};
 const SHORT_CALL_MS: Ms = 1_000;
 /// Suggested values of `awaitTerminationMillisWhenShutdown`.
 const AWAIT_MS: [Ms; 3] = [10_000, 60_000, 600_000];
-/// Suggested retry limit for a message that always fails.
-const RETRY_LIMIT: u32 = 3;
 /// Suggested numbers of attempts inside a listener.
 const LISTENER_ATTEMPTS: [u8; 2] = [3, 10];
 /// RocketMQ's default `retryMaxTimes`.
@@ -38,8 +36,6 @@ const WITH_DELAY_CORRECTION: Version = Version(4, 9, 7);
 const WITH_CORRECTION_TO_END: Version = Version(4, 9, 4);
 /// Suggested values of `suspendCurrentQueueTimeMillis`. The client allows no less than the last.
 const PAUSES_MS: [Ms; 2] = [100, 10];
-/// The factors by which a retry limit is raised to outlast an outage of the listener.
-const LIMIT_FACTORS: [u32; 2] = [10, 100];
 /// A release with a timer wheel that its proxy uses.
 const WITH_TIMERS: Version = Version(5, 3, 3);
 
@@ -107,7 +103,7 @@ impl Scope<'_> {
     }
 
     /// Returns the longest listener call for the example, in ms.
-    fn longest_call_ms(&self) -> Ms {
+    pub(super) fn longest_call_ms(&self) -> Ms {
         let history = self.example.map(|one| self.observer.history(one.msg, one.group));
         let calls = history.iter().flat_map(|history| &history.calls);
         calls.map(|call| self.observer.duration_ms(call)).max().unwrap_or(0)
@@ -115,10 +111,6 @@ impl Scope<'_> {
 
     fn shorter(&self, limits_ms: &[Ms]) -> Candidate {
         Kind::ShorterCalls.with(limits_ms.iter().map(|ms| (*ms, self.shorter_calls(*ms))))
-    }
-
-    fn retry_limit(&self, retries: u32) -> Candidate {
-        Kind::RetryLimit.with([(retries.into(), self.set_retry_limit(retries))])
     }
 
     fn for_advice(&self, advice: Option<Missing>) -> Option<Candidate> {
@@ -221,17 +213,19 @@ impl Scope<'_> {
                     .chain(is_old.then(|| upgrade(WITH_CORRECTION_TO_END)))
                     .collect()
             }
-            Cause::DiskLost { on_restart: false, .. } if run.world.shared.names.has_slaves() => {
-                let role = Property::BrokerSetting { kind: PropertyKind::BrokerRole, value: 1 };
-                vec![Kind::SyncMaster
-                    .by([Some(Change::From { at_ms: 0, commands: vec![role.command()] })])]
+            Cause::DiskLost { broker, on_restart: false }
+                if run.world.shared.names.has_slaves() =>
+            {
+                vec![self.sync_master(broker)]
             }
             Cause::NoLockQuorum { master } => vec![self.acting_master(master)],
             Cause::RetryToOtherListener { .. } => vec![Kind::GroupPerListener.as_advice()],
             Cause::NotReplicated { .. } => vec![Kind::CheckSendStatus.as_advice()],
-            Cause::NoAttempts { .. } => vec![self.retry_limit(DEFAULT_RETRIES)],
+            Cause::NoAttempts { .. } => vec![self.higher_retry_limit(DEFAULT_RETRIES)],
             Cause::RetriesExhausted { msg, attempts, .. } => self.for_dead_letter(msg, attempts),
-            Cause::RetriesBlockQueue { .. } => vec![self.retry_limit(1)],
+            Cause::RetriesBlockQueue { .. } => {
+                self.example.map(|one| self.for_failures(one.msg, None)).unwrap_or_default()
+            }
             Cause::ConsumeTimeout { .. } => {
                 vec![
                     constant(
@@ -327,11 +321,7 @@ impl Scope<'_> {
             Problem::NeverAcknowledged { .. } => vec![Kind::Acknowledge.by([self.acknowledge()])],
             Problem::GivenUp { msg, attempts, .. } => self.for_dead_letter(msg, attempts),
             Problem::DeadTwice { .. } => vec![Kind::DeadLetterHandling.as_advice()],
-            Problem::Poison { group, .. } => {
-                let can_end = limit_makes_dead_letters(run.world.shared.model.version)
-                    || ownership::is_grpc(run.world, group);
-                can_end.then(|| self.retry_limit(RETRY_LIMIT)).into_iter().collect()
-            }
+            Problem::Poison { msg, limit, .. } => self.for_failures(msg, limit),
             Problem::Lost { .. } => {
                 let deletes = |(_, fact): (u32, Fact)| {
                     matches!(
@@ -431,8 +421,9 @@ impl Scope<'_> {
         match root_cause {
             RootCause::BrokersChanged { .. } => vec![Kind::PinnedQueues.by([self.pinned_queues()])],
             RootCause::ToRetryTopic { msg, .. } => {
-                let retries =
-                    self.retries_until_success(msg, 1).map(|retries| self.retry_limit(retries));
+                let retries = self
+                    .retries_until_success(msg, 1)
+                    .map(|retries| self.higher_retry_limit(retries));
                 retries.into_iter().chain([upgrade(WITH_DEAD_LETTERS)]).collect()
             }
             RootCause::TakenOver { .. } => vec![self.shorter(&[SHORT_CALL_MS])],
@@ -482,15 +473,13 @@ impl Scope<'_> {
             self.groups.iter().any(|group| self.run.world.shared.group(*group).batch_max > 1);
         let single = Kind::SingleMessageBatches
             .by([self.set(GroupSetting::BatchMax(1)).filter(|_| is_batched)]);
-        let higher =
-            self.retries_until_success(msg, attempts).map(|retries| self.retry_limit(retries));
-        // Failures by rate, such as an outage of the listener's database, have no known last attempt.
-        let fails_by_rate = |(_, command): &(Ms, Command)| matches!(Property::of(command), Some(Property::FailureRate { group, .. }) if self.has_group(&group));
-        let higher = higher.filter(|_| !self.run.journal.iter().any(fails_by_rate)).or_else(|| {
-            let limits = LIMIT_FACTORS.map(|factor| attempts.saturating_mul(factor));
-            let variants = limits.map(|limit| (limit.into(), self.set_retry_limit(limit)));
-            self.run.journal.iter().any(fails_by_rate).then(|| Kind::RetryLimit.with(variants))
-        });
+
+        // A message that never succeeds in this run may still be the victim of a long outage.
+        let poison = PoisonMessages::of(self.run.world);
+        let is_poison = self.groups.iter().all(|group| poison.contains(msg, *group));
+        let retries = self.retries_until_success(msg, attempts).unwrap_or(attempts);
+        let higher = (!is_poison).then(|| self.higher_retry_limit(retries));
+
         let skips_retries = |command: &Command| matches!(Property::of(command), Some(Property::NextDelayLevel { group, level: ..0 }) if self.has_group(&group));
         let retried = Kind::BrokerRetries.by([without(self.run, skips_retries)]);
         higher.into_iter().chain([retried, single, Kind::DeadLetterHandling.as_advice()]).collect()

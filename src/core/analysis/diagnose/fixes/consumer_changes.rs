@@ -98,12 +98,6 @@ impl Scope<'_> {
         })
     }
 
-    /// Shortens the pause after a failure, which only a classic orderly listener has.
-    pub(super) fn shorter_pause(&self, ms: Ms) -> Option<Change> {
-        let is_classic = |group: &GroupId| !ownership::is_grpc(self.run.world, *group);
-        self.set(GroupSetting::SuspendMs(ms)).filter(|_| self.groups.iter().all(is_classic))
-    }
-
     /// Raises the threads to RocketMQ's default or twice their number, whichever is higher.
     pub(super) fn more_threads(&self) -> Candidate {
         let members =

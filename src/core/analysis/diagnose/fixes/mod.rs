@@ -8,6 +8,7 @@ mod consumer_changes;
 mod outcome;
 mod plan;
 mod producer_changes;
+mod retry_limits;
 mod verify;
 
 use lockstep_sim::base::ids::{GroupId, MsgId, TopicId};

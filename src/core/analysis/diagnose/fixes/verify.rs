@@ -11,6 +11,7 @@ use std::rc::Rc;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::protocol::command::{Command, GroupSetting, Label};
+use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
 use super::outcome::{Example, Outcome};
@@ -241,9 +242,14 @@ impl<'a> Verifier<'a> {
         key: Key,
         candidate: Candidate,
     ) -> Option<(Remedy, Option<[Label; 2]>)> {
-        let remedy = scope.remedy(candidate.kind);
-        let Some(variants) = candidate.variants else { return Some((remedy, None)) };
-        let (value, change, after) = self.best(key, variants, Some(candidate.kind))?;
+        let kind = candidate.kind;
+        let Some(variants) = candidate.variants else { return Some((scope.remedy(kind), None)) };
+        let (first_value, first_change) = variants.first()?.clone();
+        let Some((value, change, after)) = self.best(key, variants, Some(kind)) else {
+            let remedy = scope.variant(kind, first_value, first_change);
+            return Some((self.verify_in_longer_run(scope, remedy)?, None));
+        };
+
         let effect = |kind: &SymptomKind| self.before.effect(*kind, &after);
         let own = self.before.issue(key)?;
         let effects = own
@@ -255,9 +261,34 @@ impl<'a> Verifier<'a> {
         let pair = after.left_pair(scope);
         let is_complete = after.issue(key).is_none() && pair.is_none();
         Some((
-            Remedy { value, change: Some(change), effects, side_effects, is_complete, ..remedy },
+            Remedy { effects, side_effects, is_complete, ..scope.variant(kind, value, change) },
             pair,
         ))
+    }
+
+    /// Returns a retry limit if it gives up on a message that still fails, however late.
+    fn verify_in_longer_run(&mut self, scope: &Scope<'_>, remedy: Remedy) -> Option<Remedy> {
+        let limit = remedy.retry_limit.filter(|_| remedy.kind == RemedyKind::RetryLimit)?;
+        let failing = scope.example.filter(|one| one.is_ongoing)?;
+        let change = remedy.change.as_ref()?;
+        let after = self.replay(std::slice::from_ref(change))?;
+
+        let until_ms = scope.observer.until_ms;
+        let calls_ms = Ms::from(limit.retries + 1) * scope.longest_call_ms();
+        let mut longer = with_change(self.measurement.session, change, until_ms);
+        longer.run_until(until_ms + limit.outage_ms + calls_ms + AFTERMATH_MS);
+
+        let label = scope.run.world.shared.label(failing.msg);
+        let given_up = longer.facts().iter().find(|record| match record.fact {
+            Fact::DeadLettered { group, msg, .. }
+            | Fact::MessageScheduled { msg, dead_for: Some(group), .. } => {
+                Some(group) == failing.group && longer.world().shared.label(msg) == label
+            }
+            _ => false,
+        })?;
+
+        let side_effects = self.before.side_effects(&after, false);
+        Some(Remedy { resumes_at_ms: Some(given_up.at_ms), side_effects, ..remedy })
     }
 
     /// Returns the immediate actions that let a message which is still waiting go on.
@@ -332,7 +363,12 @@ impl Scope<'_> {
     /// Returns the last variant of a candidate, as a remedy without measured effects.
     fn strongest(&self, candidate: &Candidate) -> Option<Remedy> {
         let (value, change) = candidate.variants.as_ref()?.last()?.clone();
-        Some(Remedy { value, change: Some(change), ..self.remedy(candidate.kind) })
+        Some(self.variant(candidate.kind, value, change))
+    }
+
+    pub(super) fn variant(&self, kind: RemedyKind, value: i64, change: Change) -> Remedy {
+        let retry_limit = self.retry_limit_of(kind, value);
+        Remedy { value, change: Some(change), retry_limit, ..self.remedy(kind) }
     }
 
     fn remedy(&self, kind: RemedyKind) -> Remedy {
@@ -347,6 +383,7 @@ impl Scope<'_> {
             is_complete: false,
             resumes_at_ms: None,
             is_recommended: false,
+            retry_limit: None,
         }
     }
 }

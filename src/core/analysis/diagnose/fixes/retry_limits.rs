@@ -1,0 +1,188 @@
+//! Retry limits. A limit cannot tell a poison message from an outage of the listener, so every
+//! suggested limit outlasts [`OUTAGE_MS`], and a lower one is suggested only for a poison message.
+
+use std::collections::BTreeMap;
+
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
+use lockstep_sim::base::listener::{ListenerKind, Outcome};
+use lockstep_sim::protocol::command::{Attempts, Command, GroupSetting, Label};
+use lockstep_sim::protocol::pop::{GrpcKind, SimpleMode};
+use lockstep_sim::rules::retry::{limit_makes_dead_letters, suspend_ms};
+use lockstep_sim::world::World;
+
+use super::{Candidate, Scope};
+use crate::counterfactual::Change;
+use crate::diagnose::{RemedyKind as Kind, RetryLimit};
+use crate::measure::Occurrence;
+use crate::status::ownership;
+
+/// The outage that a suggested limit outlasts. Core lesson 9 advises the same.
+const OUTAGE_MS: Ms = 600_000;
+/// The number of retries that outlast it with the shortest pause that a client allows.
+const MAX_RETRIES: u32 = 60_000;
+/// The factor by which a limit is raised if the run has a longer outage.
+const LONGER_OUTAGE: u32 = 10;
+/// The delay level of a concurrent listener's first retry.
+const FIRST_RETRY_LEVEL: i32 = 3;
+
+/// The messages that fail because of their content: in every attempt and on every consumer.
+pub(super) struct PoisonMessages<'a> {
+    world: &'a World,
+    /// The rules of each message, oldest first: their consumer group, and whether they fail it.
+    rules: BTreeMap<&'a Label, Vec<(Option<&'a str>, bool)>>,
+}
+
+impl<'a> PoisonMessages<'a> {
+    pub(super) fn of(world: &'a World) -> Self {
+        let mut rules: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for rule in world.shared.rules.iter() {
+            let (Some(label), Some(outcome)) = (&rule.label, rule.outcome) else { continue };
+            if rule.client.is_none() && rule.attempts == Attempts::All {
+                let fails = !matches!(outcome, Outcome::Success | Outcome::Commit);
+                rules.entry(label).or_default().push((rule.group.as_deref(), fails));
+            }
+        }
+        Self { world, rules }
+    }
+
+    pub(super) fn contains(&self, msg: MsgId, group: GroupId) -> bool {
+        let name = &self.world.shared.group(group).name;
+        let Some(rules) = self.rules.get(&self.world.shared.label(msg)) else { return false };
+        let latest = rules.iter().rfind(|(of, _)| of.is_none_or(|of| of == name));
+        latest.is_some_and(|(_, fails)| *fails)
+    }
+}
+
+/// Returns an orderly listener's pause after a failure. A setting of -1 selects the default.
+fn present_pause_ms(world: &World, setting_ms: Ms) -> Ms {
+    suspend_ms(&world.shared.model, setting_ms, world.shared.model.suspend_current_queue_time_ms)
+}
+
+/// Returns the wait before a retry, counted from 1; `None` if the application decides it.
+fn wait_ms(world: &World, id: GroupId, retry: u32) -> Option<Ms> {
+    let group = world.shared.group(id);
+    let consumer = world.clients.iter().rfind(|process| process.group() == id)?;
+
+    match consumer.grpc().map(|client| client.kind) {
+        Some(GrpcKind::Push) => Some(group.pop.backoff.policy().next_attempt_delay_ms(retry)),
+        Some(GrpcKind::Simple(SimpleMode::Loops { invisible_ms, .. })) => Some(invisible_ms),
+        Some(GrpcKind::Simple(SimpleMode::Scripted)) => None,
+        None if group.listener == ListenerKind::Orderly => {
+            Some(present_pause_ms(world, group.suspend_ms))
+        }
+        None => {
+            let level = match world.shared.names.listener_options(id).next_delay_level {
+                0 => FIRST_RETRY_LEVEL + retry as i32 - 1,
+                level => level.into(),
+            };
+            let table = &world.brokers.first()?.delay.table;
+            table.delay_ms(table.clamp(level)?)
+        }
+    }
+}
+
+/// Returns the lowest limit that outlasts [`OUTAGE_MS`].
+fn outlasting_limit(world: &World, group: GroupId) -> Option<u32> {
+    let mut total_ms = 0;
+    for retry in 1..=MAX_RETRIES {
+        total_ms += wait_ms(world, group, retry)?;
+        if total_ms >= OUTAGE_MS {
+            return Some(retry);
+        }
+    }
+    None
+}
+
+impl Scope<'_> {
+    fn outlasting_limit(&self) -> Option<u32> {
+        self.groups.iter().filter_map(|group| outlasting_limit(self.run.world, *group)).max()
+    }
+
+    fn retry_limits(&self, limits: &[u32]) -> Candidate {
+        let variant = |limit: &u32| (i64::from(*limit), self.set_retry_limit(*limit));
+        Kind::RetryLimit.with(limits.iter().map(variant))
+    }
+
+    /// Returns limits of at least `retries`, for messages that were given up too early.
+    pub(super) fn higher_retry_limit(&self, retries: u32) -> Candidate {
+        let limit = retries.max(self.outlasting_limit().unwrap_or(0));
+        self.retry_limits(&[limit, limit.saturating_mul(LONGER_OUTAGE)])
+    }
+
+    /// Returns the remedies for messages that are retried for a long time. `msg` is one of them, and
+    /// `attempt_limit` the present limit.
+    pub(super) fn for_failures(&self, msg: MsgId, attempt_limit: Option<u32>) -> Vec<Candidate> {
+        let world = self.run.world;
+        let has_recovered = |one: &&Occurrence| {
+            self.observer.history(one.msg, one.group).calls.iter().any(|call| call.succeeded)
+        };
+        if self.occurrences.iter().all(has_recovered) {
+            return vec![Kind::KeepRetrying.as_advice()];
+        }
+
+        let poison = PoisonMessages::of(world);
+        let is_poison = self.groups.iter().any(|group| poison.contains(msg, *group));
+        let can_end = limit_makes_dead_letters(world.shared.model.version)
+            || self.groups.iter().all(|group| ownership::is_grpc(world, *group));
+        let is_lower = |retries: &u32| attempt_limit.is_none_or(|attempts| retries + 1 < attempts);
+
+        let mut candidates = Vec::new();
+        if is_poison && can_end {
+            let limit = self.outlasting_limit().filter(is_lower);
+            candidates.push(self.retry_limits(limit.as_slice()));
+        }
+        candidates.push(Kind::FixListener.as_advice());
+        candidates
+    }
+
+    /// Shortens the pause after a failure, which only a classic orderly listener has. A retry limit
+    /// would then be reached sooner, so it is raised too.
+    pub(super) fn shorter_pause(&self, pause_ms: Ms) -> Option<Change> {
+        if self.groups.iter().any(|group| ownership::is_grpc(self.run.world, *group)) {
+            return None;
+        }
+
+        let mut change = self.set(GroupSetting::SuspendMs(pause_ms))?;
+        if let (Change::From { commands, .. }, Some(limit)) =
+            (&mut change, self.limit_with_pause(pause_ms))
+        {
+            let setting = GroupSetting::MaxReconsumeTimes(i32::try_from(limit.retries).ok()?);
+            for group in &self.groups {
+                let group = self.run.world.shared.group(*group).name.clone();
+                commands.push(Command::SetGroup { group, setting: setting.clone() });
+            }
+        }
+        Some(change)
+    }
+
+    /// Returns the limit that goes with another pause; `None` if the groups have no limit.
+    fn limit_with_pause(&self, pause_ms: Ms) -> Option<RetryLimit> {
+        let groups = self.groups.iter().map(|group| self.run.world.shared.group(*group));
+        let present_ms = groups
+            .filter(|group| group.max_reconsume_times >= 0)
+            .map(|group| {
+                Ms::from(group.max_reconsume_times)
+                    .saturating_mul(present_pause_ms(self.run.world, group.suspend_ms))
+            })
+            .max()?;
+
+        let outage_ms = present_ms.max(OUTAGE_MS);
+        Some(RetryLimit { retries: u32::try_from(outage_ms / pause_ms).ok()?, outage_ms })
+    }
+
+    /// Returns the retry limit that a remedy with this value sets.
+    pub(super) fn retry_limit_of(&self, kind: Kind, value: i64) -> Option<RetryLimit> {
+        match kind {
+            Kind::ShorterPause => self.limit_with_pause(value),
+            Kind::RetryLimit => {
+                let retries = u32::try_from(value).ok()?;
+                let outage_ms = |group: &GroupId| -> Option<Ms> {
+                    (1..=retries).map(|retry| wait_ms(self.run.world, *group, retry)).sum()
+                };
+                let outage_ms = self.groups.iter().filter_map(outage_ms).min()?;
+                Some(RetryLimit { retries, outage_ms })
+            }
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,69 @@
+//! A suggested retry limit outlasts an outage, and says how long a one.
+
+use lockstep_analysis::counterfactual::source_with_change;
+use lockstep_analysis::diagnose::RemedyKind::*;
+
+use super::reported_cases::{case, diagnosed, kinds};
+use crate::helpers::scenario;
+
+#[test]
+fn a_poison_message_gets_the_limit_of_the_lesson() {
+    let line = "consumer.setMaxReconsumeTimes(600);";
+    assert!(scenario("www/lessons/core-09-dead-letters.scn").contains(line));
+
+    let text = case("poison-in-long-run");
+    let (diagnosis, report) = diagnosed(&text);
+    assert!(report.contains(line) && report.contains("outage of about 10 m"), "{report}");
+    assert_eq!(diagnosis.after.unwrap().total().dead_letters, 1);
+
+    let (_, report) = diagnosed(&text.replace("until 30m", "until 1m"));
+    assert!(report.contains(line) && report.contains("is given up at 10:33"), "{report}");
+}
+
+#[test]
+fn every_client_survives_the_stated_outage_and_no_much_longer_one() {
+    for (group, client) in [
+        ("orderly, max-reconsume-times 1", ""),
+        ("orderly, max-reconsume-times 1, suspend 5s", ""),
+        ("concurrent, max-reconsume-times 1", ""),
+        ("fifo, retry-max-times 1", "grpc push"),
+        ("fifo, retry-max-times 1", "simple in a loop, invisible-duration 20s"),
+    ] {
+        let with_outage = |ms: i64| {
+            format!(
+                "model 5.5\ntopic t FIFO 1 queue\ngroup g reads t {group}\nproducer p\n\
+                 consumer c in g {client}\nat 9s g fails 100%\nat 10s p sends A1\n\
+                 at {}ms g fails 0%\nrun until 30m\n",
+                10_000 + ms
+            )
+        };
+        let (diagnosis, report) = diagnosed(&with_outage(120_000));
+        let step = diagnosis.plan.steps.first().expect(&report);
+        let outage_ms = step.retry_limit.expect(&report).outage_ms;
+        assert!(outage_ms >= 600_000, "{report}");
+
+        for (ms, processed) in [(outage_ms - 1_000, 1), (2 * outage_ms, 0)] {
+            let changed = source_with_change(&with_outage(ms), step.change.as_ref().unwrap(), 0);
+            let figures = diagnosed(&changed.unwrap()).0.summary.total();
+            assert_eq!(figures.processed, processed, "{group} {client}: {ms} ms");
+        }
+    }
+}
+
+#[test]
+fn an_outage_gets_no_lower_limit() {
+    let text = case("temporary-outage");
+    let (diagnosis, report) = diagnosed(&text);
+    assert_eq!(kinds(&diagnosis.issues[0]), [KeepRetrying], "{report}");
+    assert_eq!(diagnosis.plan.steps, []);
+
+    let (diagnosis, report) = diagnosed(&text.replace("fails 0%", "fails 100%"));
+    assert_eq!(kinds(&diagnosis.issues[0]), [FixListener], "{report}");
+}
+
+#[test]
+fn a_limit_that_an_outage_exhausts_is_raised() {
+    let (diagnosis, report) = diagnosed(&case("limit-of-ten"));
+    assert_eq!(diagnosis.plan.steps[0].value, 600, "{report}");
+    assert_eq!(diagnosis.after.unwrap().total().processed, 9);
+}
