@@ -1,4 +1,4 @@
-// Links and browser storage of commit c08e6805 open the same screen, panel and selection.
+// Links and browser storage of the released versions open the same screen, panel and selection.
 import { expectRun, recorded, restoreTab } from './compat/recordings.mjs';
 import { expect, openLesson, test } from './page.mjs';
 
@@ -45,4 +45,11 @@ test('the screens of the tab, of lessons and of slides are restored', async ({ p
   await page.keyboard.press('p');
   await expect(page.locator('#app > [data-slide]')).toBeVisible();
   await expect(page.locator('.lane-frame').first()).toBeVisible();
+});
+
+test('a tab that followed the course opens lessons in the focus view, although the workbench was chosen', async ({ page }) => {
+  const { followsCourse } = recorded('68070456/storage').tabs;
+  await restoreTab(page, followsCourse.local, followsCourse);
+  await openLesson(page, '05-1-poison-message', 0);
+  await expectScreen(page, 'focus');
 });

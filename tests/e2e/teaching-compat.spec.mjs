@@ -10,6 +10,9 @@ const { local, tabs } = recorded('b5a7f928/storage');
 /** A track of format 2. */
 const TALK = recordedText('c08e6805/talk.track');
 const talkLinks = recorded('c08e6805/track-links');
+/** A track of format 3. */
+const PRACTICE = recordedText('68070456/hands-on.track');
+const practiceLinks = recorded('68070456/track-links');
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -19,6 +22,7 @@ const title = (page) => page.locator('.track-details h3');
 for (const { format, name, file, link } of [
   { format: 1, name: 'Onboarding', file: TRACK, link: links.onboarding },
   { format: 2, name: 'Team talk', file: TALK, link: talkLinks.talk },
+  { format: 3, name: 'Team practice', file: PRACTICE, link: practiceLinks.practice },
 ]) {
   test(`a track file of format ${format} opens`, async ({ page }) => {
     await openTrack(page, 'half-day');
@@ -44,7 +48,7 @@ test("a link that refers to a built-in track's notes gets a note for every lesso
 });
 
 test('the built-in tracks keep their links', async ({ page }) => {
-  for (const [id, name] of [['20-minutes', /20.minute/], ['90-minutes', /90.minute/], ['half-day', /half.day/], ...Object.entries(talkLinks.builtIn)]) {
+  for (const [id, name] of [['20-minutes', /20.minute/], ['90-minutes', /90.minute/], ['half-day', /half.day/], ...Object.entries({ ...talkLinks.builtIn, ...practiceLinks.builtIn })]) {
     await openTrack(page, id);
     await expect(title(page)).toContainText(name);
   }
@@ -91,6 +95,13 @@ test.describe('browser storage', () => {
     await expect(dialog.locator('.picker-item[aria-current]')).toContainText('C7');
     await expect(button(dialog, 'Edit track')).toBeVisible();
     expect(await saved(page, 'Save as file')).toBe(TALK);
+  });
+
+  test('a stored track of format 3 is presented again at its slide', async ({ page }) => {
+    const { challengeSlide } = recorded('68070456/storage').tabs;
+    await restoreTab(page, challengeSlide.local, challengeSlide);
+    await expect(page.locator('#app > [data-slide]').getByTestId('open-challenge')).toBeVisible();
+    await expect(page.getByRole('combobox', { name: 'Go to slide' }).locator('option:checked')).toContainText('Bill one order twice');
   });
 
   test('a fixed speed is restored', async ({ page }) => {

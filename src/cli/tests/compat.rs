@@ -57,6 +57,10 @@ fn workspace(name: &str) -> PathBuf {
     ] {
         fs::write(folder.join(file), text).unwrap();
     }
+    fs::create_dir_all(folder.join("project")).unwrap();
+    for file in ["OrderProducer.java", "ConcurrentConsumer.java"] {
+        fs::copy(folder.join(file), folder.join("project").join(file)).unwrap();
+    }
     // The title is 订单 in GBK.
     fs::write(folder.join("gbk.scn"), b"title \xb6\xa9\xb5\xa5\ntopic orders\n").unwrap();
     folder
@@ -137,6 +141,7 @@ fn flags_take_effect() {
         ("check lesson.scn", "--lang zh"),
         ("explore lesson.scn --runs 2", "--runs 3"),
         ("explore reordered.scn --runs 1", "--all"),
+        ("import project", "--review"),
         ("summary lesson.scn", "--markdown"),
         ("trace lesson.scn", "--mermaid"),
         ("trace lesson.scn --mermaid", "--of A2"),
@@ -231,4 +236,14 @@ fn explore_saves_a_scenario_that_passes_its_check() {
     let explore = "explore lesson.scn --guarantee no-duplicates --fault crash --out found.scn";
     assert_eq!(lockstep(&folder, explore).status.code(), Some(1));
     assert_eq!(lockstep(&folder, "check found.scn").status.code(), Some(0));
+}
+
+#[test]
+fn import_saves_the_example_of_a_fault_under_its_condition() {
+    let folder = workspace("examples");
+    let import = lockstep(&folder, "import --review project --examples examples");
+    assert_eq!(import.status.code(), Some(0));
+
+    let check = lockstep(&folder, "check examples/1-orderly-listener.scn");
+    assert_eq!(check.status.code(), Some(0), "{check:?}");
 }

@@ -25,7 +25,7 @@ fn take(value: &mut Value) -> Vec<Value> {
 /// corrected ones from `recorded`. An item without a counterpart is left out, so the comparison fails.
 pub(super) fn align(arguments: &str, current: &mut Value, recorded: &mut Value) {
     let [current, recorded] = [current, recorded].map(|report| &mut report["files"][0]["result"]);
-    if recorded.is_null() {
+    if recorded["findings"].is_null() {
         return;
     }
     let is_valid = |name: &Value| {

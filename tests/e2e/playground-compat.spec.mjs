@@ -1,0 +1,75 @@
+// Links, embeds and browser storage of commit 68070456 open the same playground, challenge and form.
+import { expectRun, recorded, restoreTab } from './compat/recordings.mjs';
+import { expect, test } from './page.mjs';
+import { button } from './teaching.mjs';
+
+test.use({ viewport: { width: 1440, height: 900 }, pacing: null, chosenScreen: null, reducedMotion: 'reduce' });
+
+const challenges = recorded('68070456/challenges');
+const links = recorded('68070456/links');
+const { tabs } = recorded('68070456/storage');
+
+const restore = (page, tab) => restoreTab(page, tab.local, tab);
+const goal = (page) => page.getByTestId('goal');
+const expectPlayground = (page) => expect(page.getByTestId('sentence')).toBeAttached();
+const expectChallenge = (page, { number, title }) => expect(page.locator('#task-title')).toHaveText(new RegExp(`^\\D*${number}\\b.*${title}$`));
+
+test('every challenge keeps its number and title', async ({ page }) => {
+  for (const challenge of challenges) {
+    await page.goto(`./#challenge=${challenge.number}`);
+    await expectChallenge(page, challenge);
+  }
+});
+
+test("a link with a challenge's released source opens as that challenge", async ({ page }) => {
+  for (const challenge of challenges) {
+    await page.goto(`./${challenge.fragment}`);
+    await expectRun(page, challenge.run);
+    await expectChallenge(page, challenge);
+  }
+});
+
+for (const { name, fragment, run } of links) {
+  test(`a link to ${name} opens the same run in the playground`, async ({ page }) => {
+    await page.goto(`./${fragment}`);
+    await expectRun(page, run);
+    await expectPlayground(page);
+  });
+}
+
+for (const address of ['#playground', '?embed&view=playground', '?embed&view=playground#s=05-1-poison-message&t=3000']) {
+  test(`${address} opens the playground`, async ({ page }) => {
+    await page.goto(`./${address}`);
+    await expectPlayground(page);
+  });
+}
+
+test('an attempt at a challenge is restored with its result', async ({ page }) => {
+  await restore(page, tabs.solvedChallenge);
+  await expectChallenge(page, challenges[2]);
+  await expect(goal(page)).toContainText('reached');
+});
+
+// Without the attempt, which would solve the challenge again.
+test('a solved challenge stays solved', async ({ page }) => {
+  await page.addInitScript((local) => Object.assign(localStorage, local), tabs.solvedChallenge.local);
+  await page.goto('./#course');
+  const solved = page.getByRole('link').filter({ has: page.getByRole('img', { name: 'solved' }) });
+  await expect(solved).toHaveText([/Bill one order twice/]);
+});
+
+test("Reset finds a teacher's challenge without the user's actions", async ({ page }) => {
+  await restore(page, tabs.ownChallenge);
+  await expect(goal(page)).toContainText('reached');
+
+  await button(page, 'Reset').click();
+  await expect(goal(page)).not.toContainText('reached');
+  await expect.poll(() => decodeURIComponent(page.url())).not.toContain('sends');
+});
+
+test('the unapplied input of Setup is restored', async ({ page }) => {
+  await restore(page, tabs.unappliedSetup);
+  await button(page.locator('.header'), 'Setup').click();
+  await expect(page.getByTestId('setup').getByLabel('Queues', { exact: true })).toHaveValue('7');
+  await expect(page.locator('#traffic-rate')).toHaveValue('9');
+});
