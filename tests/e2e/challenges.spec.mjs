@@ -12,7 +12,7 @@ test.beforeEach(({ page }) => fixFrameTime(page, 40));
 const goal = (page) => page.getByTestId('goal');
 const card = (page) => page.getByTestId('task-card');
 
-test('a challenge from the course page has hints and a takeaway, and stays solved', async ({ page }) => {
+test('a challenge from the course page has hints and a takeaway, and stays solved', { tag: '@journey' }, async ({ page }) => {
   await page.goto('./#course');
   await page.getByRole('link', { name: /Bill one order twice/ }).click();
   await expect(goal(page)).toContainText('Goal: Get A2 processed a second time.');

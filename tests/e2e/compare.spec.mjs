@@ -17,7 +17,7 @@ const run = (page, number) => page.locator('.pair-run').nth(number - 1);
 const row = (page, message) => page.locator('.pair-table tr').filter({ has: page.locator('th', { hasText: new RegExp(`^${message}$`) }) });
 const slot = (page, number, message) => run(page, number).locator('.stage-svg [data-subject^="m"]').filter({ hasText: new RegExp(`^${message}$`) }).first();
 
-test('broken and repaired are opened from the lesson, and the first divergence is named', async ({ page }) => {
+test('broken and repaired are opened from the lesson, and the first divergence is named', { tag: '@journey' }, async ({ page }) => {
   await page.goto(`./#s=${PAYS}&t=2000`);
   await until(page, (now) => now.scenario === PAYS && now.time === 2_000);
   await page.getByRole('button', { name: 'Compare with the fixed version' }).click();

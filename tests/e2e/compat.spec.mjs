@@ -30,7 +30,7 @@ test('links open the same run at the same time, with the same comparison', async
   }
 });
 
-test('settings, layout, bookmarks and progress are restored', async ({ page }) => {
+test('settings, layout, bookmarks and progress are restored', { tag: '@journey' }, async ({ page }) => {
   await restore(page, tabs.lesson);
   const root = page.locator('html');
   await expect(root).toHaveAttribute('data-theme', 'dark');

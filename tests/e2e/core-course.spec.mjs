@@ -89,7 +89,7 @@ for (const [device, options] of sample(Object.entries(DEVICES), ([name]) => name
   test.describe(device, () => {
     test.use(options);
 
-    test('a first visit leads through the core course, and each return resumes it', async ({ page }) => {
+    test('a first visit leads through the core course, and each return resumes it', { tag: '@journey' }, async ({ page }) => {
       await page.goto('./');
       await page.getByRole('button', { name: /^Learn/ }).click();
       for (const [index, lesson] of LESSONS.entries()) await test.step(lesson.id, () => takeLesson(page, lesson, index + 1));

@@ -101,7 +101,7 @@ test('a reload stays in the exercise, and the takeaway completes a lesson withou
   await expect(page.getByRole('button', { name: /Consuming in order 1 of 9 done/ })).toBeVisible();
 });
 
-test('the search finds symptoms and numbers, and Back restores it', async ({ page }) => {
+test('the search finds symptoms and numbers, and Back restores it', { tag: '@journey' }, async ({ page }) => {
   await openAt(page, POISON, 'b=1');
   await page.keyboard.press('/');
   await expect(search(page)).toBeFocused();

@@ -52,7 +52,7 @@ test('the place of a mistake is one click away', { tag: '@slow' }, async ({ page
   await expect(page.locator('.editor-gutter li.is-wrong')).toBeInViewport();
 });
 
-test('a changed text runs as a new run, and the text before is one click away', async ({ page }) => {
+test('a changed text runs as a new run, and the text before is one click away', { tag: '@journey' }, async ({ page }) => {
   await edit(page);
   const before = await state(page);
   const text = await field(page).inputValue();

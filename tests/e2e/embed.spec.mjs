@@ -30,7 +30,7 @@ const player = (page, index) => page.locator('lockstep-player').nth(index).frame
 const shows = (frame, name, value) => expect(frame.locator('body')).toHaveAttribute(`data-${name}`, String(value), { timeout: 40_000 });
 const timeOf = async (frame) => Number(await frame.locator('body').getAttribute('data-time'));
 
-test('two players run independently and leave a host on another port alone', async ({ page, host }) => {
+test('two players run independently and leave a host on another port alone', { tag: '@journey' }, async ({ page, host }) => {
   await page.setViewportSize({ width: 640, height: 800 });
   await host(`<input autofocus><style>button, svg, iframe { display: none }</style>${PLAYERS}<div style="height: 2000px"></div>`);
   const untouched = () => page.evaluate(() => ({

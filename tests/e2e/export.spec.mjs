@@ -20,7 +20,7 @@ async function exported(page) {
   return { ...parsed, name: file.name, source: String(file.bytes) };
 }
 
-test('the SVG has every label of the diagram and needs no other file, and the PNG shows it', async ({ page }) => {
+test('the SVG has every label of the diagram and needs no other file, and the PNG shows it', { tag: '@journey' }, async ({ page }) => {
   await openLesson(page, '05-1-poison-message', 11_200);
   const labels = await page.locator('.stage-svg text').allTextContents();
   const svg = await exported(page);

@@ -17,7 +17,7 @@ async function at(page, ms) {
 const word = (page, name) => page.locator('.lesson .term:visible', { hasText: new RegExp(`^${name}$`, 'i') }).first();
 const card = (page, name) => page.getByRole('dialog', { name, exact: true });
 
-test('a term is told by keyboard, and its lesson is one step away', async ({ page }) => {
+test('a term is told by keyboard, and its lesson is one step away', { tag: '@journey' }, async ({ page }) => {
   await at(page, 2_000);
   await word(page, 'lease').focus();
   await page.keyboard.press('Enter');

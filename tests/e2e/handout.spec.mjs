@@ -13,7 +13,7 @@ async function openHandout(page, track) {
 /** Prints the page and returns the number of sheets. */
 const sheets = async (page) => String(await page.pdf({ format: 'A4' })).match(/\/Type \/Page\b/g).length;
 
-test('the handout has diagrams and questions, and gives answers only on request', async ({ page }) => {
+test('the handout has diagrams and questions, and gives answers only on request', { tag: '@journey' }, async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await openHandout(page, '20-minutes');
   const lesson = page.locator('.handout-lesson', { hasText: '5.1 Poison message' });

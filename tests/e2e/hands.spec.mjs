@@ -33,7 +33,7 @@ const menuOf = async (page, selector) => {
   await expect(dialog(page)).toBeVisible();
 };
 
-test('a right click on a consumer kills it; the text has it, and it is taken back', async ({ page }) => {
+test('a right click on a consumer kills it; the text has it, and it is taken back', { tag: '@journey' }, async ({ page }) => {
   await poison(page);
   const before = await state(page);
   await menuOf(page, '.stage-svg .consumer[data-subject], .stage-svg [data-subject^="c"]');

@@ -31,7 +31,7 @@ async function openDialog(page) {
   return dialog;
 }
 
-test('a chosen folder is reviewed, and a fault opens with its fix', async ({ page, context }, info) => {
+test('a chosen folder is reviewed, and a fault opens with its fix', { tag: '@journey' }, async ({ page, context }, info) => {
   const dialog = await openDialog(page);
   await dialog.getByTestId('import-folder').setInputFiles(project(info));
   await expect(dialog.locator('.import-review h3')).toContainText('The ordering is not safe');

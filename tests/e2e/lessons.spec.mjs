@@ -39,7 +39,7 @@ async function answer(page, option) {
   await expect(button).toHaveAttribute('aria-pressed', 'true');
 }
 
-test('a lesson is gone through: question, beats, prediction, hints, repaired version', async ({ page }) => {
+test('a lesson is gone through: question, beats, prediction, hints, repaired version', { tag: '@journey' }, async ({ page }) => {
   await begin(page, '05-5-neighbour-pays');
   const panel = page.locator('.lesson');
   await expect(panel).toContainText('Why must message group B wait when only message group A has a failing message?');

@@ -6,7 +6,7 @@ const notice = (page) => page.getByRole('status').filter({ hasText: /link|lesson
 
 const follow = (page, hash) => page.evaluate((to) => { window.location.hash = to; }, hash);
 
-test('a link opens a text at an instant, and back returns to the link before', async ({ page }) => {
+test('a link opens a text at an instant, and back returns to the link before', { tag: '@journey' }, async ({ page }) => {
   await page.goto(`./#x=${encodeURIComponent(TEXT)}&t=1500`);
   await until(page, (now) => now.time === 1_500 && !now.playing);
   const there = await state(page);

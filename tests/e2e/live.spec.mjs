@@ -119,7 +119,7 @@ for (const [device, viewport] of Object.entries({ desktop: { width: 1440, height
   });
 }
 
-test('a link and the workbench show the same run, and Undo takes an action back', async ({ page }) => {
+test('a link and the workbench show the same run, and Undo takes an action back', { tag: '@journey' }, async ({ page }) => {
   await page.goto('./#playground');
   await button(page, /^Send A1/).click();
   await button(page, 'Crash c1').click();

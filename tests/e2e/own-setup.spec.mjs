@@ -45,7 +45,7 @@ test('the import dialog merges files, applies an answer and keeps its input when
   await expect(page.locator('.scenario-title')).toHaveText('Orders');
 });
 
-test('sizing names the bottleneck, and rejects an invalid value', async ({ page }) => {
+test('sizing names the bottleneck, and rejects an invalid value', { tag: '@journey' }, async ({ page }) => {
   await page.goto(`./#x=${encodeURIComponent(SOURCE)}&t=0&view=results`);
   const sizing = page.getByTestId('sizing');
   await sizing.getByLabel('Vary').selectOption('processing-time');
@@ -59,7 +59,7 @@ test('sizing names the bottleneck, and rejects an invalid value', async ({ page 
   await expectAccessible(page, '.sizing');
 });
 
-test('the sequence diagram follows the clock, leaves the run alone and is exported', async ({ page, context }) => {
+test('the sequence diagram follows the clock, leaves the run alone and is exported', { tag: '@journey' }, async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openText(page, SOURCE, 5_000);
   const { hash } = await state(page);

@@ -23,7 +23,7 @@ test.describe('charts', () => {
     await view(page, 'charts');
   });
 
-  test('show lag, latency, time, load and throughput, each with words for it', async ({ page }) => {
+  test('show lag, latency, time, load and throughput, each with words for it', { tag: '@journey' }, async ({ page }) => {
     for (const title of ['Lag per queue', 'Latency from storage to processing', 'Time spent in each state', 'Load per queue', 'Throughput']) {
       const card = page.getByRole('region', { name: title, exact: true });
       await expect(card.getByRole('img')).toHaveAttribute('aria-label', /\S{3}/);

@@ -47,7 +47,7 @@ async function compareWith(page, name) {
   await page.locator(`[data-against="${name}"]`).click();
 }
 
-test('the results cover the whole run, and an example or its evidence leads to the diagram', async ({ page }) => {
+test('the results cover the whole run, and an example or its evidence leads to the diagram', { tag: '@journey' }, async ({ page }) => {
   const downloads = [];
   page.context().on('request', (request) => request.url().endsWith('.wasm') && downloads.push(request.url()));
   await openLesson(page, POISON, 1000);

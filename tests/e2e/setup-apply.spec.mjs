@@ -23,7 +23,7 @@ async function openWithTraffic(page) {
   await page.locator('#traffic-rate').fill('7');
 }
 
-test('Apply and restart includes the edited rate', async ({ page }) => {
+test('Apply and restart includes the edited rate', { tag: '@journey' }, async ({ page }) => {
   await openWithTraffic(page);
   await field(page, 'Queues').fill('16');
   await button(page, 'Apply and restart').click();

@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
 
-test('the page starts: every file is there and nothing complains', async ({ page }) => {
+test('the page starts: every file is there and nothing complains', { tag: '@journey' }, async ({ page }) => {
   const complaints = [];
   const wasmTypes = [];
   page.on('pageerror', (error) => complaints.push(`error: ${error.message}`));

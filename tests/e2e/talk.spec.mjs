@@ -54,7 +54,7 @@ for (const locale of ['en-US', 'zh-CN']) {
   });
 }
 
-test('the notes window has the note of each slide and a picture of the next', async ({ page, baseURL }) => {
+test('the notes window has the note of each slide and a picture of the next', { tag: '@journey' }, async ({ page, baseURL }) => {
   test.slow();
   await openTrack(page, TALK);
   await present(page);

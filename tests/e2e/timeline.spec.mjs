@@ -30,7 +30,7 @@ test('the future is not shown: a step back hides what came after', async ({ page
   await expect(page.locator('.tl-bar')).toHaveCount(0);
 });
 
-test('a click on a bar selects its message and says why it waits', async ({ page }) => {
+test('a click on a bar selects its message and says why it waits', { tag: '@journey' }, async ({ page }) => {
   // An instant at which A2 has failed and q1 is suspended, whatever the machine's speed.
   await page.goto('./#s=05-1-poison-message&t=5000');
   await until(page, (now) => now.time >= 5_000 && now.event > 0);

@@ -18,7 +18,7 @@ async function openTool(page, name) {
 
 const status = (page) => page.getByTestId('job-status');
 
-test('the search finds a fault that breaks the order and opens it with its explanation', async ({ page }) => {
+test('the search finds a fault that breaks the order and opens it with its explanation', { tag: '@journey' }, async ({ page }) => {
   await openText(page, BACKLOG, 0);
   await openTool(page, 'Try to break it');
   await expect(page.getByLabel('Queue count change')).not.toBeChecked();
@@ -35,7 +35,7 @@ test('the search finds a fault that breaks the order and opens it with its expla
   await expect(page.locator('.verdict[data-holds="true"]')).toHaveCount(1);
 });
 
-test('a search that finds nothing reports its budget, and a long one can be cancelled', async ({ page }) => {
+test('a search that finds nothing reports its budget, and a long one can be cancelled', { tag: '@journey' }, async ({ page }) => {
   await openText(page, SAFE, 0);
   await openTool(page, 'Try to break it');
   const faults = page.getByRole('group', { name: 'Faults to inject' }).getByRole('checkbox');

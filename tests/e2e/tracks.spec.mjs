@@ -6,7 +6,7 @@ const LESSON = '05-1-poison-message';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
-test('a teacher picks, reorders and annotates lessons, and shares the track as a link and a file', async ({ page }) => {
+test('a teacher picks, reorders and annotates lessons, and shares the track as a link and a file', { tag: '@journey' }, async ({ page }) => {
   await openText(page, OWN_LESSON, 0);
   let dialog = await openDialog(page, 'Tracks');
   await button(dialog, 'New track').click();
