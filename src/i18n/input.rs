@@ -20,7 +20,7 @@ crate::catalogue! {
         no_statements = "The scenario has no declarations or actions, so nothing runs. Start with a line such as `topic orders FIFO 4 queues`", "场景中没有任何声明或操作，没有可运行的内容。请先添加一条语句，例如 `topic orders FIFO 4 queues`";
         thread_max = "`consumeThreadMax` does not enlarge the thread pool. RocketMQ starts only `consumeThreadMin` threads (20 by default) and rejects a lower maximum", "`consumeThreadMax` 不会扩大线程池。RocketMQ 只启动 `consumeThreadMin` 个线程（默认 20 个），且不允许最大值低于该值";
         retry_minus_one = "Here `retry-max-times -1` selects the default limit, but in RocketMQ, `retryMaxTimes` -1 dead-letters every message without delivering it. Write `retry-max-times default`, or simulate RocketMQ's behaviour with `set retryMaxTimes -1`", "此处的 `retry-max-times -1` 表示使用默认上限；但在 RocketMQ 中，`retryMaxTimes` 为 -1 时，所有消息都不经投递直接进入死信队列。请改为 `retry-max-times default`，或用 `set retryMaxTimes -1` 模拟 RocketMQ 的行为";
-        no_replication = "DLedger and controller mode are not modelled, so no slave is ever elected master. For a master with fixed slaves, write `add slave s1 of broker`", "不支持模拟 DLedger 和 Controller 模式，因此从节点不会被选举为主节点。如需固定的主从结构，请写 `add slave s1 of broker`";
+        no_replication = "DLedger and controller mode are not modelled, so no slave is ever promoted or elected master. For a master with fixed slaves, write `add slave s1 of broker`", "不支持模拟 DLedger 和 Controller 模式，因此从节点不会被提升或选举为主节点。如需固定的主从结构，请写 `add slave s1 of broker`";
         slave_statement = "Write `add slave s1 of broker` to add a slave, and then refer to brokers by name. The first master is named `broker`", "请用 `add slave s1 of broker` 添加从节点，之后用名称指代各个 Broker。第一个主节点名为 `broker`";
         needs_master = "This is a slave, which has no queues, slaves or disk usage of its own. Name its master", "这是从节点，它没有自己的队列、从节点或磁盘使用率。请改用其主节点的名称";
         acting_master_with_grpc = "The simulated proxy reads only from masters, so gRPC consumers wait for the master even if a slave acts as master. Use `push` consumers to see the effect of this setting", "模拟中的 Proxy 只从主节点读取消息，因此即使从节点代理主节点，gRPC 消费者仍会等待主节点恢复。请使用 `push` 消费者来观察该配置的效果";
@@ -29,6 +29,13 @@ crate::catalogue! {
         no_lite_pull = "LitePullConsumer is not modelled. Use `push`, `grpc push` or `simple` as the consumer type", "不支持模拟 LitePullConsumer。消费者类型请使用 `push`、`grpc push` 或 `simple`";
         no_kv_pop = "The KV POP service (popConsumerKVServiceEnable) is not modelled: POP always uses the broker's default implementation. Remove this setting", "不支持模拟基于 KV 存储的 POP 服务（popConsumerKVServiceEnable）：POP 始终使用 Broker 的默认实现。请删除该配置";
         no_lite_topics = "Lite topics are not modelled. For ordering by key, use a FIFO topic with message groups", "不支持模拟轻量主题（LiteTopic）。如需按键保序，请使用 FIFO 主题和消息组";
+        no_priority = "Priority topics and message priorities are not modelled. Use a separate topic for urgent messages", "不支持模拟优先级主题和消息优先级。紧急消息请使用单独的主题";
+        no_sql_filter = "SQL filters are not modelled. Filter by tag, as in `reads orders tagged paid`", "不支持模拟 SQL 过滤。请按标签过滤，例如 `reads orders tagged paid`";
+        no_other_strategy = "This strategy is not modelled. Queues are allocated by `average` or `circle`, and a producer that ignores the key `selects by round-robin`", "不支持模拟该策略。队列分配请使用 `average` 或 `circle`；不按键选择队列的生产者请写 `selects by round-robin`";
+        no_delivery_time = "Absolute delivery times and the recall of messages are not modelled. Give a send a relative time, as in `delay 60s`", "不支持模拟绝对投递时间和消息撤回。请为发送指定相对时间，例如 `delay 60s`";
+        no_name_server_fault = "Changes to the name server are not modelled: there is one, and it is always up. Remove this statement", "不支持模拟 NameServer 的变更或故障：它只有一个，且始终可用。请删除该语句";
+        no_store_operation = "Copying a broker's files and the time that a flush takes are not modelled. Remove this statement", "不支持模拟复制 Broker 的文件和刷盘耗时。请删除该语句";
+        no_deletion = "Deleting a topic or a consumer group is not modelled. Stop its consumers instead", "不支持模拟删除主题或消费组。请改为停止相应的消费者";
         property_statements = "These settings are statements of their own: `message-model of GROUP is broadcasting`, `client-id of CONSUMER is ID` and `allocation of CONSUMER is circle`. Only the `average` and `circle` strategies are modelled", "这些设置需要写成单独的语句：`message-model of GROUP is broadcasting`、`client-id of CONSUMER is ID` 和 `allocation of CONSUMER is circle`。分配策略仅支持模拟 `average` 和 `circle`";
         empty_range = "This time range is empty, because it ends before it starts. Swap the two times", "此时间范围为空：结束时间早于开始时间。请交换这两个时间";
         nothing_delivered = "This expectation passes only because none of the messages it refers to was delivered. Check that the sends succeed and that a consumer subscribes to them", "该预期之所以通过，只是因为相关消息均未投递。请检查发送是否成功，以及是否有消费者订阅了这些消息";
@@ -98,6 +105,13 @@ pub(crate) fn not_modelled(locale: Locale, problem: &Diagnostic) -> Option<Strin
         (NotModelled::LitePullConsumer, _) => text.no_lite_pull().to_owned(),
         (NotModelled::KvPopService, _) => text.no_kv_pop().to_owned(),
         (NotModelled::OtherConsumerProperty, _) => text.property_statements().to_owned(),
+        (NotModelled::Priority, _) => text.no_priority().to_owned(),
+        (NotModelled::SqlFilter, _) => text.no_sql_filter().to_owned(),
+        (NotModelled::OtherStrategy, _) => text.no_other_strategy().to_owned(),
+        (NotModelled::DeliveryTime, _) => text.no_delivery_time().to_owned(),
+        (NotModelled::NameServerFault, _) => text.no_name_server_fault().to_owned(),
+        (NotModelled::StoreOperation, _) => text.no_store_operation().to_owned(),
+        (NotModelled::Deletion, _) => text.no_deletion().to_owned(),
         (NotModelled::LiteTopics, _) => text.no_lite_topics().to_owned(),
         (NotModelled::MisplacedConstant(name), _) => text.misplaced_constant(name),
         (NotModelled::MisplacedOption(name), _) => text.misplaced_option(name),

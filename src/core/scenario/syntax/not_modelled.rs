@@ -30,6 +30,88 @@ pub enum NotModelled {
     AlwaysOn,
     /// Any other name that has the form of a RocketMQ or Spring setting.
     OtherSetting,
+    /// Priority topics and the priority of a message.
+    Priority,
+    /// SQL92 filters.
+    SqlFilter,
+    /// A queue selector or an allocation strategy other than those of the grammar.
+    OtherStrategy,
+    /// An absolute delivery time, or the recall of a delayed message.
+    DeliveryTime,
+    /// A fault of the name server.
+    NameServerFault,
+    /// Copying a broker's files, or the time that a flush takes.
+    StoreOperation,
+    /// The deletion of a topic or a consumer group.
+    Deletion,
+}
+
+/// Everyday words that ask for a feature, but only in a statement about the right subject.
+struct Phrases {
+    feature: NotModelled,
+    /// One or two words each, in lower case and without separators.
+    phrases: &'static str,
+    /// The statement must have one of these words. Any broker's name counts as `broker`.
+    subjects: &'static str,
+}
+
+const PHRASES: [Phrases; 9] = [
+    Phrases {
+        feature: NotModelled::Replication,
+        phrases:
+            "promote promotes promoted promotion demote demoted elect elects elected election \
+            leader become becomes takesover takeover failsover failover switch switches \
+            switchover make ismaster asmaster replaces",
+        subjects: "broker master slave",
+    },
+    Phrases {
+        feature: NotModelled::LitePullConsumer,
+        phrases: "pull pullconsumer defaultmqpullconsumer",
+        subjects: "consumer",
+    },
+    Phrases { feature: NotModelled::Priority, phrases: "priority", subjects: "topic sends" },
+    Phrases {
+        feature: NotModelled::SqlFilter,
+        phrases: "sql sql92 bysql where",
+        subjects: "reads",
+    },
+    Phrases {
+        feature: NotModelled::OtherStrategy,
+        phrases: "random randomly consistent consistenthash machineroom nearby config configured",
+        subjects: "allocation selects",
+    },
+    Phrases {
+        feature: NotModelled::DeliveryTime,
+        phrases: "deliverat deliveredat delayuntil recall recalls",
+        subjects: "at",
+    },
+    Phrases {
+        feature: NotModelled::NameServerFault,
+        phrases: "nameserver namesrv",
+        subjects: "at add",
+    },
+    Phrases {
+        feature: NotModelled::StoreOperation,
+        phrases: "copy copies restore restores restored flushtakes",
+        subjects: "broker master slave",
+    },
+    Phrases {
+        feature: NotModelled::Deletion,
+        phrases: "deletetopic deletegroup removetopic removegroup",
+        subjects: "at",
+    },
+];
+
+impl Phrases {
+    fn of(words: &str) -> Option<&'static Self> {
+        let words = relaxed(words);
+        PHRASES.iter().find(|row| row.phrases.split(' ').any(|phrase| phrase == words))
+    }
+}
+
+/// Whether words ask for a feature that is not modelled, given the other words of their statement.
+pub(super) fn asks_for_feature(words: &str, has_word: impl Fn(&str) -> bool) -> bool {
+    Phrases::of(words).is_some_and(|row| row.subjects.split(' ').any(has_word))
 }
 
 /// Settings of Spring and of the gRPC client, and the options that stand for them.
@@ -117,14 +199,19 @@ impl Diagnostic {
             DiagnosticKind::Expected { found: Some(words), expected, .. }
                 if expected.is_empty() =>
             {
-                let feature = NotModelled::named(&words.split_whitespace().collect::<String>());
+                let joined: String = words.split_whitespace().collect();
+                let feature =
+                    NotModelled::named(&joined).or(Phrases::of(&joined).map(|row| row.feature));
                 Some(feature.unwrap_or_else(|| NotModelled::of_setting(words)))
             }
             // As in `at 5s master stops`.
             DiagnosticKind::UnknownName { name, instead: None, .. } if self.fix.is_none() => {
-                use NotModelled::{MisplacedSlave, Replication};
+                use NotModelled::{MisplacedSlave, NameServerFault, Replication};
+                let name_server =
+                    Phrases::of(name).map(|row| row.feature).filter(|one| *one == NameServerFault);
                 NotModelled::named(name)
                     .filter(|named| matches!(named, Replication | MisplacedSlave))
+                    .or(name_server)
             }
             _ => None,
         }

@@ -6,7 +6,7 @@ use lockstep_sim::base::compact_sort::CompactSort as _;
 use super::lex::{Token, TokenKind};
 use super::matcher::Matcher;
 use super::nearest::nearest;
-use super::not_modelled::{is_setting, NotModelled};
+use super::not_modelled::{asks_for_feature, is_setting, NotModelled};
 use super::slot::{NameKind, Reader};
 use super::{constant, value};
 use crate::diagnostic::{Diagnostic, DiagnosticKind, Expected};
@@ -43,19 +43,41 @@ fn verb_first(reading: &Matcher<'_>, tokens: &[Token<'_>]) -> Option<Diagnostic>
     Some(Diagnostic::new(span, kind).with_fix(sentence))
 }
 
-/// Finds a feature that is not modelled, in one or two words from the failure on.
+/// Finds a feature that is not modelled: a phrase for it at the failure, or its name from there on.
 fn not_modelled(reading: &Matcher<'_>, tokens: &[Token<'_>]) -> Option<Diagnostic> {
-    let rest = tokens.get(reading.misses.position..)?;
-    rest.windows(2).chain(rest.windows(1)).find_map(|words| {
-        let is_name = |word: &Token<'_>| reading.declared.kind(word.raw).is_some();
-        let joined: String = words.iter().map(|word| word.raw).collect();
-        NotModelled::named(&joined).filter(|_| !words.iter().any(is_name))?;
-        let (start, end) = (words.first()?.start, words.last()?.end);
-        let found = Some(reading.place.text[start..end].to_owned());
-        // No token would make the line mean what was asked for.
-        let kind = DiagnosticKind::Expected { expected: Vec::new(), found, subject: None };
-        Some(Diagnostic::new(reading.place.span(start, end), kind))
-    })
+    let position = reading.misses.position;
+    let rest = tokens.get(position..)?;
+    let kind_of = |word: &Token<'_>| reading.declared.kind(word.raw);
+    let joined = |words: &[Token<'_>]| {
+        let has_name = words.iter().any(|word| kind_of(word).is_some());
+        (!has_name).then(|| String::from_iter(words.iter().map(|word| word.raw)))
+    };
+    let has_word = |wanted: &str| {
+        tokens.iter().any(|word| {
+            word.raw == wanted || wanted == "broker" && kind_of(word) == Some(NameKind::Broker)
+        })
+    };
+
+    // The word before the failure may start a phrase, or be a verb that was taken for the subject.
+    let near = &tokens[position.saturating_sub(1)..tokens.len().min(position + 2)];
+    let follows_subject = position == 3 && tokens[0].raw == "at";
+    let single = near.windows(1).skip(usize::from(position > 0 && !follows_subject));
+    let phrase = near
+        .windows(2)
+        .chain(single)
+        .find(|words| joined(words).is_some_and(|words| asks_for_feature(&words, has_word)));
+    let name = rest
+        .windows(2)
+        .chain(rest.windows(1))
+        .find(|words| joined(words).is_some_and(|words| NotModelled::named(&words).is_some()));
+
+    // A name that starts no later is the more exact of the two.
+    let words = name.into_iter().chain(phrase).min_by_key(|words| words[0].start)?;
+    let (start, end) = (words.first()?.start, words.last()?.end);
+    let found = Some(reading.place.text[start..end].to_owned());
+    // No token would make the line mean what was asked for.
+    let kind = DiagnosticKind::Expected { expected: Vec::new(), found, subject: None };
+    Some(Diagnostic::new(reading.place.span(start, end), kind))
 }
 
 /// Recognizes a RocketMQ or Spring setting at the failure. `near` is a similar keyword.
