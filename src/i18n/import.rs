@@ -29,6 +29,7 @@ crate::catalogue! {
         option_review = "Print only the review and the questions, to standard output", "只把检查结果和待确认的问题写入标准输出";
         option_fail_on = "Exit with 1 if a condition has this verdict or a worse one: not-safe or cannot-tell", "有条件的结论达到该级别或更差时以 1 退出：not-safe 或 cannot-tell";
         option_except = "A condition that --fail-on ignores, such as retry-limit; may be repeated", "--fail-on 忽略的条件，例如 retry-limit；可重复指定";
+        option_accept = "A finding that --fail-on ignores, such as orderly-listener@Counter.java; may be repeated", "--fail-on 忽略的单项结果，例如 orderly-listener@Counter.java；可重复指定";
         option_examples = "Write a scenario that shows each fault into this directory", "把演示每个问题的场景写入该目录";
         see_examples = "Add `--examples DIR` for a scenario that shows each fault and its fix.", "加上 `--examples DIR` 可生成演示每个问题及其修复的场景。";
 
@@ -42,6 +43,7 @@ crate::catalogue! {
 
         // Errors
         unrecognised = "No RocketMQ settings were found. Give the code that creates the consumer or producer, Spring configuration, mqadmin commands or output, topics.json, subscriptionGroup.json or broker.conf.", "没有找到 RocketMQ 配置。请提供创建消费者或生产者的代码、Spring 配置、mqadmin 命令或输出、topics.json、subscriptionGroup.json 或 broker.conf。";
+        not_text = "This is not a text file. If it is an archive, unpack it and give the folder.", "这不是文本文件。如果是压缩包，请先解压，再提供文件夹。";
         is_scenario = "This is already a scenario. Open it instead of importing it.", "这已经是一个场景，请直接打开，无需导入。";
         logs = "This is a log, and logs are not read. Give the client's code or configuration instead.", "这是日志，日志不在读取范围内。请改为提供客户端的代码或配置。";
         too_deep = "The YAML is nested too deeply, so the rest was not read. Give only the `spring` and `rocketmq` blocks.", "YAML 嵌套过深，其余部分未读取。请只提供 `spring` 和 `rocketmq` 部分。";
@@ -165,6 +167,7 @@ crate::catalogue! {
         not_copied(name: &str) = "`{name}` is an address or a credential, and is not copied.", "`{name}` 是地址或凭据，不会被复制。";
         not_understood(name: &str, value: &str) = "`{value}` is not understood as a value of `{name}`, or cannot be simulated.", "`{value}` 无法识别为 `{name}` 的取值，或无法模拟。";
         invalid_name(name: &str) = "`{name}` is not a name that RocketMQ accepts. Use letters, digits, - and _.", "`{name}` 不是 RocketMQ 允许的名称。请使用字母、数字、- 和 _。";
+        #[deprecated = "unused by Lockstep"]
         too_many_to_review(most: usize) = "At most {most} ‹item|items› of this kind can be reviewed, so the rest is left out. Import one module at a time.", "这类对象最多只能检查 {most} 个，其余已略去。请每次导入一个模块。";
         language(name: &str) = "{name} is not read, only Java and Kotlin. Describe these clients in Setup.", "不读取 {name} 代码，只读取 Java 和 Kotlin。请在“配置”中描述这些客户端。";
         conditional(call: &str) = "Whether `{call}` applies depends on a condition, which is not evaluated.", "`{call}` 是否生效取决于条件，导入时不判断条件。";
@@ -197,5 +200,15 @@ crate::catalogue! {
         ask_ordered(group: &str) = "Is {group} ordered on the broker (`consumeMessageOrderly`)? Without that, gRPC consumers get no order.", "{group} 在 Broker 上是否为顺序消费组（`consumeMessageOrderly`）？如果不是，gRPC 消费者无法保证顺序。";
         ask_topic(group: &str) = "Which topic does {group} read?", "{group} 订阅哪个主题？";
         ask_own_keys(prefix: &str, group: &str, topic: &str) = "`{prefix}` is the application's own prefix. Does it describe a consumer in {group} that reads {topic}?", "`{prefix}` 是应用自定义的前缀。它是否表示 {group} 中一个订阅 {topic} 的消费者？";
+
+        unread_call(call: &str) = "`{call}` may send a message or change its delivery, and was not understood.", "`{call}` 可能发送消息或改变其投递方式，但未能读懂。";
+        never_called(call: &str) = "`{call}` is in a private method that nothing calls.", "`{call}` 位于没有调用方的私有方法中。";
+        oversized_file(bytes: &str) = "This file is larger than {bytes} bytes and was not read. Check that it sends no ordered messages.", "该文件超过 {bytes} 字节，未被读取。请确认它不发送顺序消息。";
+        review_limits(items: usize, sends: usize) = "The review stopped here at one of its limits (topics, consumer groups or listeners of a group: {items}; sends: {sends}). Import one module at a time.", "检查在此达到上限而停止（主题、消费组或同组监听器 {items} 个，发送 {sends} 处）。请每次导入一个模块。";
+        name_topics(placeholder: &str) = "Name an unknown topic as in `--answer {placeholder}=NAME`:", "可以为未知主题指定名称，例如 `--answer {placeholder}=名称`：";
+        how_to_accept(value: &str) = "To accept a finding that you have examined, add for example `--accept {value}`.", "如需接受已确认过的某项结果，可加上例如 `--accept {value}`。";
+        wrong_acceptance(value: &str, codes: &str) = "`--accept {value}` is not CONDITION@PLACE; the place is a file, FILE:LINE, a consumer group or a topic, and the conditions are {codes}", "`--accept {value}` 不符合 CONDITION@PLACE 的格式；位置可以是文件、文件:行号、消费组或主题，条件包括 {codes}";
+        unused_acceptance(value: &str) = "`--accept {value}` matches no finding. Correct or remove it.", "`--accept {value}` 没有匹配任何结果，请更正或删除。";
+        accepted(count: usize) = "{count} ‹finding is|findings are› accepted and not listed", "已接受 {count} 项结果，不再列出";
     }
 }

@@ -131,6 +131,9 @@ impl Consumer {
                 _ => Known::assumed(None, Some(at)),
             };
         }
+        if setting.is_none() && matches!(key, Key::MessageModel | Key::AutoCommit) {
+            self.member.unknown_mode = Some(at);
+        }
         match (setting, value) {
             (Some(setting @ Setting::Allocation(_)), _) => {
                 reader.set_own(self.group, &mut self.member, setting, at);

@@ -31,7 +31,7 @@ pub(crate) fn version(reader: &mut Reader<'_>) -> &'static str {
 pub(crate) fn complete(reader: &mut Reader<'_>) {
     if reader.system.topics.is_empty() {
         reader.note(Status::Missing, None, reader.text.no_topic());
-        let topic = Topic { name: "topic-1".into(), is_placeholder: true, untyped: None };
+        let topic = Topic { name: "topic-1".into(), is_placeholder: true, ..Topic::default() };
         reader.system.topics.push(topic);
     }
     if reader.system.groups.is_empty() {

@@ -11,6 +11,7 @@ mod broker_conf;
 mod client_settings;
 mod complete;
 mod java;
+mod key;
 mod objects;
 mod project;
 mod properties;
@@ -26,6 +27,7 @@ mod tables;
 mod tests;
 mod text;
 mod traffic;
+mod words;
 mod write;
 mod yaml;
 
@@ -35,7 +37,7 @@ use lockstep_scenario::load;
 pub use project::Project;
 use reader::Reader;
 use report::At;
-pub use review::{Check, Condition, Review, Verdict};
+pub use review::{Check, Condition, Doubt, Review, Verdict};
 pub use source::Source;
 use source::{Format, Input};
 
@@ -117,6 +119,20 @@ pub struct Question {
     pub is_answered: bool,
 }
 
+/// A topic whose name the inputs do not give.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct UnknownTopic {
+    /// Its placeholder, such as `topic-1`, which is also the id of the answer that names it.
+    pub placeholder: String,
+    /// The index of the input that uses it first.
+    pub input: usize,
+    /// The line in that input, from 1.
+    pub line: Option<u32>,
+    /// The name that an answer gives it.
+    pub name: Option<String>,
+}
+
 /// The result of an import.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
@@ -131,6 +147,8 @@ pub struct Import {
     pub reviews: Vec<Review>,
     /// The result of the reviews in a few sentences; empty without a scenario.
     pub headline: String,
+    /// The topics that an answer can name.
+    pub unknown_topics: Vec<UnknownTopic>,
     groups: Vec<String>,
 }
 
@@ -140,6 +158,9 @@ impl Import {
     pub fn accepts(&self, id: &str, answer: &str) -> bool {
         if let Some(question) = self.questions.iter().find(|question| question.id == id) {
             return question.choices.iter().any(|choice| choice == answer);
+        }
+        if let Some(topic) = self.unknown_topics.iter().find(|topic| topic.placeholder == id) {
+            return topic.name.is_some();
         }
         match id.rsplit_once('.') {
             Some((group, "listener" | "client" | "ordered" | "topic")) => {
@@ -169,12 +190,18 @@ pub fn import_sources(sources: &[Source], answers: &[(String, String)], locale: 
     } else if read(sources, &mut reader) {
         complete::complete(&mut reader);
         result.reviews = review::reviews(&reader.system, locale);
-        result.headline = review::headline(&result.reviews, reader.system.unread.is_some(), locale);
+        result.headline =
+            review::headline(&result.reviews, !reader.system.unread.is_empty(), locale);
         result.scenario = Some(write::scenario(&mut reader));
         result.groups = reader.system.groups.iter().map(|group| group.name.clone()).collect();
     }
     reader.report.finish();
-    Import { entries: reader.report.entries, questions: reader.report.questions, ..result }
+    Import {
+        entries: reader.report.entries,
+        questions: reader.report.questions,
+        unknown_topics: reader.report.unknown_topics,
+        ..result
+    }
 }
 
 /// Runs the readers. Returns whether any found something.
@@ -201,10 +228,15 @@ fn read(sources: &[Source], reader: &mut Reader<'_>) -> bool {
 /// settings is an error only if all are.
 fn account_for(input: &Input<'_>, has_values: bool, reader: &mut Reader<'_>) {
     let (text, whole) = (reader.text, At::whole(input.index));
-    if let Format::Foreign(language) = input.format {
-        let status = if has_values { Status::Missing } else { Status::Error };
-        reader.system.unread.get_or_insert(whole);
-        reader.note(status, Some(whole), text.language(language));
+    let reason = match input.format {
+        Format::Foreign(language) => Some(text.language(language)),
+        Format::Skipped => Some(input.text.clone()),
+        _ => None,
+    };
+    match reason {
+        Some(reason) if has_values => reader.unread(whole, reason),
+        Some(reason) => reader.note(Status::Error, Some(whole), reason),
+        None => {}
     }
     if input.format != Format::Any {
         return;

@@ -2,6 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use lockstep_i18n::import::ImportText;
+use lockstep_i18n::{number, Locale};
+
 use crate::source::{file_name, foreign_language, is_build_file, module, Format, Source};
 
 /// Directories of build output and dependencies.
@@ -21,6 +24,8 @@ const MAX_KEPT_BYTES: usize = 400_000_000;
 const MAX_SELECTED_BYTES: usize = 10_000_000;
 /// The number of references through which a class may be reached from the code that uses RocketMQ.
 const MAX_DEPTH: u32 = 4;
+/// The number of classes through which a caller may reach that code.
+const MAX_CALLER_DEPTH: u32 = 6;
 
 /// The files of a project, from which [`Self::sources`] selects.
 #[derive(Debug, Default)]
@@ -78,6 +83,16 @@ fn names(source: &Source) -> impl Iterator<Item = &str> {
     [stem].into_iter().chain(words(header).filter(|word| word.starts_with(char::is_uppercase)))
 }
 
+/// Returns the classes and Kotlin constants that a file declares without indentation.
+fn top_level_names(source: &Source) -> impl Iterator<Item = &str> {
+    let lines = source.text.lines().filter(|line| line.starts_with(char::is_alphabetic));
+    lines.filter_map(|line| {
+        let keywords = ["class", "interface", "record", "object", "val"];
+        let name = words(line).skip_while(|word| !keywords.contains(word)).nth(1);
+        name.filter(|name| name.starts_with(char::is_uppercase))
+    })
+}
+
 impl Project {
     /// The size above which a file is not read, in bytes.
     pub const MAX_FILE_BYTES: usize = crate::MAX_BYTES;
@@ -123,6 +138,7 @@ impl Project {
                 "RocketMQTemplate",
                 "RocketMQMessageListener",
                 "DefaultMQP",
+                "RocketMQClientTemplate",
             ]
             .iter()
             .any(|word| text.contains(word)),
@@ -133,6 +149,22 @@ impl Project {
             self.files.push((Source::of_format(path, text, format), is_relevant));
         }
         self.bytes <= MAX_KEPT_BYTES
+    }
+
+    /// Records a file or a directory that could not be read. The review shows the reason, and calls
+    /// no send safe.
+    pub fn add_unreadable(&mut self, path: &str, reason: &str) {
+        self.files.push((Source::of_format(path, reason, Format::Skipped), true));
+    }
+
+    /// Records a file above [`Self::MAX_FILE_BYTES`], of which only the start was read.
+    pub fn add_oversized(&mut self, path: &str, start: &str, locale: Locale) {
+        // Bundled scripts are often this large, and their imports are at the start.
+        let is_foreign = matches!(format_of(path), Some(Format::Foreign(_) | Format::Script));
+        if !is_foreign || mentions_rocketmq(start) || start.contains("mqadmin") {
+            let limit = number(Self::MAX_FILE_BYTES as i64);
+            self.add_unreadable(path, &ImportText(locale).oversized_file(&limit));
+        }
     }
 
     /// Returns the files that use RocketMQ, with the configuration and the classes that they
@@ -156,10 +188,16 @@ impl Project {
         };
         let mut selected: Vec<bool> = self.files.iter().map(is_needed).collect();
         let chosen = || self.files.iter().zip(&selected).filter(|(_, is_selected)| **is_selected);
-        let room = MAX_SELECTED_BYTES
+        let mut room = MAX_SELECTED_BYTES
             .checked_sub(chosen().map(|((source, _), _)| source.text.len()).sum())?;
         let primary = selected.clone();
-        let room = self.select_callers(&mut selected, room);
+
+        for _ in 0..MAX_CALLER_DEPTH {
+            let left = self.select_callers(&mut selected, room);
+            if std::mem::replace(&mut room, left) == left {
+                break;
+            }
+        }
         self.select_classes(&mut selected, room);
         let files = self.files.into_iter().enumerate().filter(|(index, _)| selected[*index]);
         let sources = files.map(|(index, (mut source, _))| {
@@ -208,6 +246,9 @@ impl Project {
         let own: BTreeSet<&str> =
             code().filter_map(|(_, (source, _))| names(source).next()).collect();
         by_name.retain(|name, _| own.contains(name));
+        for (index, (source, _)) in code() {
+            top_level_names(source).for_each(|name| by_name.entry(name).or_default().push(index));
+        }
         let mut open: VecDeque<(usize, u32)> =
             code().filter(|(index, _)| selected[*index]).map(|(index, _)| (index, 1)).collect();
         while let Some((index, depth)) = open.pop_front() {

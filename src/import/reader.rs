@@ -6,7 +6,7 @@ use lockstep_i18n::import::ImportText;
 use lockstep_i18n::Locale;
 
 use crate::report::{excerpt, is_private, At, Report};
-use crate::setting::Setting;
+use crate::setting::{Quantity, Setting};
 use crate::system::{
     Filter, Group, Known, Member, Owner, Send, Stored, Subscription, System, Tag, Topic,
 };
@@ -82,6 +82,15 @@ impl<'a> Reader<'a> {
         self.note(Status::Missing, Some(at), text);
     }
 
+    /// Reports code that may use RocketMQ and was not read. No send is then known to be safe.
+    pub(crate) fn unread(&mut self, at: At, reason: impl Into<String>) {
+        let unread = (at, reason.into());
+        self.missing(at, unread.1.clone());
+        if self.system.unread.last() != Some(&unread) {
+            self.system.unread.push(unread);
+        }
+    }
+
     pub(crate) fn ignored(&mut self, at: At, text: impl Into<String>) {
         self.note(Status::Ignored, Some(at), text);
     }
@@ -103,10 +112,9 @@ impl<'a> Reader<'a> {
 
     /// Returns the name if RocketMQ accepts it, and otherwise its placeholder as the error.
     fn checked_name(&mut self, kind: &'static str, name: Name, at: At) -> Result<String, String> {
-        let is_legal = |byte: u8| byte.is_ascii_alphanumeric() || b"-_%|".contains(&byte);
         let identity = match name {
             Name::Given(name) => {
-                if (1..=MAX_NAME_BYTES).contains(&name.len()) && name.bytes().all(is_legal) {
+                if is_legal_name(&name) {
                     return Ok(name);
                 }
                 self.missing(at, self.text.invalid_name(&excerpt(&name)));
@@ -128,9 +136,8 @@ impl<'a> Reader<'a> {
     }
 
     fn has_room(&mut self, count: usize, most: usize, at: At) -> bool {
-        if count >= most {
-            self.missing(at, self.text.too_many_to_review(most));
-            self.system.unread.get_or_insert(at);
+        if count >= most && !self.is_full {
+            self.unread(at, self.text.review_limits(MAX_ITEMS, MAX_SENDS));
             self.is_full = true;
         }
         count < most
@@ -144,14 +151,20 @@ impl<'a> Reader<'a> {
                 return None;
             }
         }
-        let checked = self.checked_name("topic", name, at);
+        let checked = self
+            .checked_name("topic", name, at)
+            .or_else(|placeholder| self.report.ask_topic_name(&placeholder, at).ok_or(placeholder));
         let is_placeholder = checked.is_err();
         let name = checked.unwrap_or_else(|placeholder| placeholder);
         let is_it = |one: &Topic| one.name == name && one.is_placeholder == is_placeholder;
         let index = self.system.topics.iter().position(is_it).unwrap_or(self.system.topics.len());
         if index == self.system.topics.len() {
             self.has_room(index, MAX_ITEMS, at).then_some(())?;
-            self.system.topics.push(Topic { name: name.clone(), is_placeholder, untyped: None });
+            self.system.topics.push(Topic {
+                name: name.clone(),
+                is_placeholder,
+                ..Topic::default()
+            });
         }
         if is_placeholder {
             self.missing(at, self.text.no_topic_name(&name));
@@ -232,6 +245,11 @@ impl<'a> Reader<'a> {
             // Each client has its own constants, and the scenario has one for all.
             let status = if owner == Owner::Run { Status::NotModelled } else { Status::Ignored };
             (entry.status, entry.text) = (status, self.text.replaced(&entry.text));
+        }
+        if let (Owner::Topic(topic), Setting::Number(Quantity::WriteQueues, _), Some(_)) =
+            (owner, &setting.value, replaced)
+        {
+            self.system.topics[topic].resized = Some(at);
         }
         let is_new = old.is_none() || replaced.is_some();
         let entry = self.describe(owner, &setting.value.words(), &setting);
@@ -369,6 +387,12 @@ impl<'a> Reader<'a> {
             self.system.groups[group].members.push(member);
         }
     }
+}
+
+/// Whether RocketMQ accepts a name for a topic or a consumer group.
+pub(crate) fn is_legal_name(name: &str) -> bool {
+    let is_legal = |byte: u8| byte.is_ascii_alphanumeric() || b"-_%|".contains(&byte);
+    (1..=MAX_NAME_BYTES).contains(&name.len()) && name.bytes().all(is_legal)
 }
 
 fn is_tag(tag: &str) -> bool {

@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use lockstep_i18n::import::ImportText;
 use lockstep_i18n::Locale;
 
-use crate::{Entry, Question, Status};
+use crate::reader::is_legal_name;
+use crate::{Entry, Question, Status, UnknownTopic};
 
 const MAX_ENTRIES: usize = 20_000;
 const MAX_EXCERPT_CHARS: usize = 60;
@@ -66,6 +67,7 @@ pub(crate) struct Report<'a> {
     pub text: ImportText,
     pub entries: Vec<Entry>,
     pub questions: Vec<Question>,
+    pub unknown_topics: Vec<UnknownTopic>,
     answers: &'a [(String, String)],
     listed: BTreeSet<(Status, Option<At>, String)>,
     /// The inputs that have an entry.
@@ -75,7 +77,15 @@ pub(crate) struct Report<'a> {
 impl<'a> Report<'a> {
     pub(crate) fn new(answers: &'a [(String, String)], locale: Locale) -> Self {
         let (entries, questions, listed, inputs) = Default::default();
-        Self { text: ImportText(locale), entries, questions, answers, listed, inputs }
+        Self {
+            text: ImportText(locale),
+            entries,
+            questions,
+            unknown_topics: Vec::new(),
+            answers,
+            listed,
+            inputs,
+        }
     }
 
     /// Adds an entry, unless it repeats one of the same line. Returns its index.
@@ -124,6 +134,23 @@ impl<'a> Report<'a> {
             });
         }
         given
+    }
+
+    /// Lists a topic whose name is unknown. Returns the name that an answer gives it.
+    pub(crate) fn ask_topic_name(&mut self, placeholder: &str, at: At) -> Option<String> {
+        let answer = self.answers.iter().rfind(|(id, _)| id == placeholder);
+        let name =
+            answer.map(|(_, name)| name.trim().to_owned()).filter(|name| is_legal_name(name));
+
+        if self.unknown_topics.iter().all(|topic| topic.placeholder != placeholder) {
+            self.unknown_topics.push(UnknownTopic {
+                placeholder: placeholder.to_owned(),
+                input: at.input,
+                line: at.line,
+                name: name.clone(),
+            });
+        }
+        name
     }
 
     /// Sorts the entries by status and position.

@@ -22,6 +22,8 @@ pub(crate) enum Format {
     Build,
     /// Code in a language that is not read.
     Foreign(&'static str),
+    /// A file or a directory that could not be read. The text is the reason.
+    Skipped,
 }
 
 /// A text to import, with the path of its file.

@@ -1,7 +1,9 @@
 //! The system that the inputs describe. Nothing else reaches the review or a scenario.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
+use crate::key::KeyParts;
 use crate::report::At;
 use crate::setting::{Quantity, Setting};
 
@@ -98,11 +100,28 @@ pub(crate) enum HandOff {
         call: String,
         at: At,
     },
+    /// The call passes the work to an executor with one thread.
+    OneThread {
+        call: String,
+        at: At,
+    },
     /// The code behind the call is not in the inputs.
     NotFollowed {
         call: String,
         at: At,
     },
+}
+
+/// A way in which a listener may let later messages pass one that it has not processed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Skip {
+    Rollback,
+    SendsBack,
+    /// It catches an exception and reports no failure.
+    Swallows,
+    EarlyAck,
+    /// It may not take the messages of a batch in turn, and stop at the first failure.
+    WithinBatch,
 }
 
 /// One piece of code that consumes.
@@ -117,7 +136,14 @@ pub(crate) struct Member {
     pub wants_order: bool,
     /// `maxReconsumeTimes`, unless it has its default.
     pub retry_limit: Known<Option<i64>>,
+    /// Whether its starter or binder has a setting for that limit.
+    pub has_limit_setting: bool,
+    /// A message model or an `autoCommit` whose value is unknown.
+    pub unknown_mode: Option<At>,
     pub hand_off: HandOff,
+    pub skips: Vec<(Skip, At)>,
+    /// The tokens that its listener runs, each range with its input.
+    pub code: Vec<(usize, Range<usize>)>,
     /// The settings that belong to the process rather than to its group.
     pub settings: Vec<Setting>,
 }
@@ -131,7 +157,11 @@ impl Member {
             is_orderly: Known::assumed(false, client.at),
             wants_order: false,
             retry_limit: Known { value: None, at: client.at, is_certain: client.at.is_some() },
+            has_limit_setting: true,
+            unknown_mode: None,
             hand_off: HandOff::NoCode,
+            skips: Vec::new(),
+            code: Vec::new(),
             settings: Vec::new(),
         }
     }
@@ -139,6 +169,14 @@ impl Member {
     /// Whether its code or configuration was read, and may not be in use.
     pub(crate) fn is_doubtful(&self) -> bool {
         self.client.at.is_some() && !self.client.is_certain
+    }
+
+    /// Returns a number among the settings of its process.
+    pub(crate) fn number(&self, quantity: Quantity) -> Option<i64> {
+        self.settings.iter().find_map(|setting| match *setting {
+            Setting::Number(of, value) if of == quantity => Some(value),
+            _ => None,
+        })
     }
 
     /// Whether its filter may let the messages of a send through.
@@ -162,6 +200,8 @@ pub(crate) struct Topic {
     pub is_placeholder: bool,
     /// An `updateTopic` command that gives no type.
     pub untyped: Option<At>,
+    /// A write queue count that differs from an earlier one.
+    pub resized: Option<At>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -177,6 +217,8 @@ pub(crate) struct Group {
     pub unordered: Option<At>,
     /// An `updateSubGroup` command without `-d true`.
     pub no_broadcasting: Option<At>,
+    /// A `retryMaxTimes` of -1.
+    pub no_attempts: Option<At>,
 }
 
 /// The way in which a send chooses its queue.
@@ -206,6 +248,17 @@ pub(crate) enum Delay {
     Unknown,
 }
 
+/// The circumstances in which a send is made.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Context {
+    /// Whether a timer makes it.
+    pub is_scheduled: bool,
+    /// Whether a `catch` block makes it.
+    pub is_after_failure: bool,
+    /// The consumer groups whose listener makes it.
+    pub listeners: Vec<usize>,
+}
+
 /// One piece of code that sends.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Send {
@@ -220,6 +273,8 @@ pub(crate) struct Send {
     pub has_one_key: bool,
     /// Whether it passes a key that differs for every message.
     pub has_changing_key: bool,
+    pub key: KeyParts,
+    pub context: Context,
     pub tag: Tag,
     pub count: Option<i64>,
     pub delay: Option<Delay>,
@@ -240,6 +295,8 @@ impl Send {
             is_async: Known::read(false, at),
             has_one_key: false,
             has_changing_key: false,
+            key: KeyParts::default(),
+            context: Context::default(),
             tag: Tag::None,
             count: None,
             delay: None,
@@ -267,8 +324,8 @@ pub(crate) struct System {
     /// The lowest `defaultTopicQueueNums` of a broker, and of a producer.
     pub broker_queues: Option<i64>,
     pub producer_queues: Option<i64>,
-    /// Code that uses RocketMQ and was not read.
-    pub unread: Option<At>,
+    /// Code that may use RocketMQ and was not read, with the reason.
+    pub unread: Vec<(At, String)>,
     /// Whether an input has something that only 5.x has.
     pub has_5x: bool,
     /// Whether an input lacks something that 5.x would have written.

@@ -177,10 +177,14 @@ pub(crate) fn group_setting(group: usize, key: &str, value: &str, at: At, reader
             return reader.left_out(at, reader.text.value_not_modelled(key, "false"));
         }
         ("retryMaxTimes", _, Ok(-1)) => {
+            reader.system.groups[group].no_attempts = Some(at);
             reader.constant(key, value, at);
             return reader.note(Status::Read, Some(at), reader.text.no_attempts());
         }
-        ("retryMaxTimes", _, Ok(count)) => Setting::Number(Quantity::RetryMaxTimes, count),
+        ("retryMaxTimes", _, Ok(count)) => {
+            reader.system.groups[group].no_attempts = None;
+            Setting::Number(Quantity::RetryMaxTimes, count)
+        }
         ("retryQueueNums", _, Ok(count)) => Setting::Number(Quantity::RetryQueues, count),
         // `Boolean.parseBoolean` knows no other word for true.
         ("consumeMessageOrderly", Some(is_on), _)

@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 
 use lockstep_scenario::write_time;
 
-use crate::review::asks_for_order;
+use crate::key::KeyParts;
+use crate::review::{asks_for_order, needs_order};
 use crate::setting::Setting;
-use crate::system::{Api, Delay, Filter, Known, Owner, Routing, Send, System, Tag};
+use crate::system::{Api, Context, Delay, Filter, Known, Owner, Routing, Send, System, Tag};
 use crate::write::{message_options, Names};
 
 /// The traffic of each producer lasts a minute.
@@ -39,7 +40,15 @@ impl<'a> Traffic<'a> {
             for send in self.system.sends_to(topic) {
                 let (routing, is_async) =
                     (Known { at: None, ..send.routing }, Known { at: None, ..send.is_async });
-                let send = Send { at: None, branches: None, routing, is_async, ..send.clone() };
+                let send = Send {
+                    at: None,
+                    branches: None,
+                    key: KeyParts::default(),
+                    context: Context::default(),
+                    routing,
+                    is_async,
+                    ..send.clone()
+                };
                 if !all[before..].contains(&send) {
                     all.push(send);
                 }
@@ -71,6 +80,8 @@ impl<'a> Traffic<'a> {
             is_async: Known::assumed(false, None),
             has_one_key: false,
             has_changing_key: false,
+            key: KeyParts::default(),
+            context: Context::default(),
             tag: Tag::Unknown,
             count: None,
             delay: None,
@@ -109,7 +120,7 @@ impl<'a> Traffic<'a> {
     }
 
     pub(crate) fn add(&mut self, node: &str, send: &Send, names: &mut Names) {
-        let has_keys = send.is_keyed() || !send.is_grpc && asks_for_order(self.system, send.topic);
+        let has_keys = send.is_keyed() || !send.is_grpc && needs_order(self.system, send);
         let tags: Vec<Option<String>> =
             self.tags(send).into_iter().map(|tag| tag.map(Into::into)).collect();
         let (slowest_ms, senders) = (

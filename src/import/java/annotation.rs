@@ -6,7 +6,7 @@ use super::consumers::{configure, filter_of};
 use super::listener::Listener;
 use super::outline::File;
 use super::span::{Call, Span};
-use super::Scope;
+use super::{conditional, Scope};
 use crate::client_settings::{Consumer, Key};
 use crate::reader::Name;
 use crate::report::At;
@@ -116,7 +116,7 @@ impl<'a> Annotation<'a> {
 
     fn read(&self, scope: &mut Scope<'_, 'a, '_>) {
         let (at, file) = (self.call.position(), self.call.list.file);
-        let listener =
+        let mut listener =
             self.class.map(|class| Listener::of_class(class, true, scope.code)).unwrap_or_default();
         let is_grpc = match file.import(LISTENER) {
             Some(import) => import.contains("rocketmq.client."),
@@ -137,11 +137,17 @@ impl<'a> Annotation<'a> {
         }) {
             return scope.reader.ignored(at, scope.reader.text.listener_off());
         }
+        let is_enabled =
+            self.class.map_or(Some(true), |class| conditional::is_enabled(class, scope));
+        if is_enabled == Some(false) {
+            return scope.reader.ignored(at, scope.reader.text.turns_off("@ConditionalOnProperty"));
+        }
         let Some(group) = scope.reader.group(group.name(), group_at) else { return };
         let client = if is_grpc { Client::GrpcPush } else { Client::Classic };
         let mut consumer =
             Consumer { group, member: Member::new(Known::read(client, at), Api::Starter) };
-        consumer.member.client.is_certain = scope.is_in_use(self.class);
+        consumer.member.client.is_certain = scope.is_in_use(self.class) && is_enabled.is_some();
+        consumer.member.has_limit_setting = scope.spring.has_limit_attribute(self.module);
         let name: Name = topic.name();
         let filter = self.filter(is_grpc, scope);
         scope.reader.subscribe(group, &mut consumer.member, name, filter, topic_at);
@@ -162,7 +168,7 @@ impl<'a> Annotation<'a> {
         if !is_grpc {
             self.mode(&mut consumer, scope);
             self.threads(group, scope);
-            self.lifecycle(&mut consumer, scope);
+            listener = self.lifecycle(&mut consumer, scope).unwrap_or(listener);
             if scope.spring.starter(self.module, scope.reader) != Some(Starter::Early) {
                 scope.reader.assume(
                     Owner::Group(group),
@@ -260,7 +266,13 @@ impl<'a> Annotation<'a> {
     }
 
     /// Reads `prepareStart`, in which a listener configures its own consumer.
-    fn lifecycle(&self, consumer: &mut Consumer, scope: &mut Scope<'_, 'a, '_>) {
+    /// Returns the listener that it registers in its own place.
+    fn lifecycle(
+        &self,
+        consumer: &mut Consumer,
+        scope: &mut Scope<'_, 'a, '_>,
+    ) -> Option<Listener<'a>> {
+        let mut replacement = None;
         for method in self
             .class
             .map(|class| scope.code.methods(class, "prepareStart", false))
@@ -275,7 +287,8 @@ impl<'a> Annotation<'a> {
             for call in Object::held_by(variable).calls {
                 scope.claim(call);
                 if call.name.ends_with("MessageListener") {
-                    let is_orderly = Listener::of(call.list, scope.code).is_orderly;
+                    let is_orderly =
+                        replacement.insert(Listener::of(call.list, scope.code)).is_orderly;
                     let known = Known {
                         value: is_orderly.unwrap_or(false),
                         at: Some(call.position()),
@@ -287,5 +300,6 @@ impl<'a> Annotation<'a> {
                 }
             }
         }
+        replacement
     }
 }

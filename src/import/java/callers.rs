@@ -2,11 +2,12 @@
 //! each use.
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::code::{Code, MethodRef};
 use super::outline::File;
+use super::site::Site;
 use super::span::{Call, Chain, Span};
 use super::tokens::Kind;
 
@@ -15,6 +16,8 @@ const MAX_CALLS: usize = 400;
 /// The most ways of reaching a method, and the most calls on each way.
 const MAX_PATHS: usize = 40;
 const MAX_DEPTH: usize = 3;
+/// The most places above a piece of code that are examined.
+const MAX_PLACES: usize = 200;
 
 /// The values of parameters, each by its declaration.
 pub(super) type Arguments<'a> = Vec<((usize, usize), Span<'a>)>;
@@ -23,12 +26,15 @@ pub(super) type Arguments<'a> = Vec<((usize, usize), Span<'a>)>;
 type Caller<'a> = (Span<'a>, Option<Arguments<'a>>);
 
 type Found<'a> = Rc<[Caller<'a>]>;
+type Sites<'a> = Option<Rc<[Site<'a>]>>;
 
 /// The calls of the project's own methods, by name.
 pub(super) struct Callers<'a> {
     calls: BTreeMap<&'a str, Vec<(Span<'a>, Call<'a>)>>,
-    /// The method references, as in `this::send`.
-    references: BTreeMap<&'a str, Vec<Span<'a>>>,
+    /// All calls and method references, also those of libraries.
+    sites: BTreeMap<&'a str, Vec<Site<'a>>>,
+    /// The results of [`Self::possible`], by method.
+    possible: RefCell<BTreeMap<(usize, usize), Sites<'a>>>,
     /// The callers that have been found, by method.
     found: RefCell<BTreeMap<(usize, usize), Found<'a>>>,
 }
@@ -64,8 +70,7 @@ pub(super) fn bind<'a>(
 
 impl<'a> Callers<'a> {
     pub(super) fn new(files: &'a [File<'a>], code: &Code<'a>) -> Self {
-        let (mut calls, mut references) =
-            (BTreeMap::<_, Vec<_>>::new(), BTreeMap::<_, Vec<_>>::new());
+        let (mut calls, mut sites) = (BTreeMap::<_, Vec<_>>::new(), BTreeMap::<_, Vec<_>>::new());
         for file in files {
             for Chain { whole, calls: own, .. } in file.span(0..file.tokens.len()).chains() {
                 for call in own.into_iter().filter(|call| !code.all_methods(call.name).is_empty()) {
@@ -75,14 +80,37 @@ impl<'a> Callers<'a> {
                         .push((file.span(whole.start..call.list.end + 1), call));
                 }
             }
-            for index in (1..file.tokens.len()).filter(|index| file.is_before(*index, &["::"])) {
-                references
-                    .entry(file.tokens[index].text)
-                    .or_default()
-                    .push(file.span(index..index + 1));
+            for site in file.span(0..file.tokens.len()).sites() {
+                sites.entry(site.name).or_default().push(site);
             }
         }
-        Self { calls, references, found: RefCell::default() }
+        Self { calls, sites, possible: RefCell::default(), found: RefCell::default() }
+    }
+
+    /// Returns the sites with a name that are nearest to a file.
+    pub(super) fn near(&self, name: &str, file: &File<'_>) -> &[Site<'a>] {
+        let all = self.sites.get(name).map_or(&[][..], Vec::as_slice);
+        let own = all.partition_point(|site| site.head.file.input < file.input);
+        &all[own.saturating_sub(MAX_CALLS)..all.len().min(own + MAX_CALLS)]
+    }
+
+    /// Returns the sites that may reach a method, including those whose receiver has an unknown
+    /// type. Returns `None` if there are too many to examine.
+    pub(super) fn possible(&self, method: MethodRef<'a>, code: &Code<'a>) -> Sites<'a> {
+        let reaches = |site: &Site<'a>| {
+            let is_untyped = !site.is_on_this() && code.type_of(site.receiver).is_none();
+            is_untyped
+                || site.targets(code).iter().any(|target| std::ptr::eq(target.item, method.item))
+        };
+        let find = || {
+            let all = self.near(method.item.name, method.file);
+            (all.len() < MAX_CALLS).then(|| all.iter().copied().filter(reaches).collect())
+        };
+        self.possible
+            .borrow_mut()
+            .entry((method.file.input, method.item.index))
+            .or_insert_with(find)
+            .clone()
     }
 
     fn of(&self, method: MethodRef<'a>, code: &Code<'a>) -> Found<'a> {
@@ -142,40 +170,43 @@ impl<'a> Callers<'a> {
                 None => all.push(Vec::new()),
             }
         }
-        all.extend(all.is_empty().then(Vec::new));
+
+        // A caller whose arguments were not matched may pass anything.
+        let has_others = method.is_some_and(|method| {
+            let count = method.parameters().split(",").len();
+            let is_unmatched = |site: &Site<'a>| {
+                site.call.is_none()
+                    || site.arguments().len() == count && site.targets(code).is_empty()
+            };
+            self.possible(method, code).is_none_or(|sites| sites.iter().any(is_unmatched))
+        });
+        if all.is_empty() || has_others {
+            all.push(Vec::new());
+        }
         all
     }
 
-    /// Whether a test holds for a span, or for a place from which its method is reached.
+    /// Whether a test holds for a span, or for a place from which its method is reached. It is
+    /// taken to hold if there are too many places.
     pub(super) fn any_above(
         &self,
         span: Span<'a>,
         code: &Code<'a>,
         test: impl Fn(Span<'a>) -> bool,
     ) -> bool {
-        let (mut places, mut done) = (vec![span], 0);
-        while let Some(place) = places.get(done).copied().filter(|_| done < MAX_PATHS) {
-            if test(place) {
+        let mut places = vec![span];
+        let mut seen = BTreeSet::new();
+        while let Some(place) = places.pop() {
+            if !seen.insert(place.id()) {
+                continue;
+            }
+            if seen.len() > MAX_PLACES || test(place) {
                 return true;
             }
             if let Some(method) = code.method_around(place) {
-                let references =
-                    self.references.get(method.item.name).into_iter().flatten().take(MAX_CALLS);
-                let own = references
-                    .copied()
-                    .filter(|reference| reference.file.input == method.file.input);
-                let above: Vec<_> = self
-                    .of(method, code)
-                    .iter()
-                    .take(MAX_PATHS)
-                    .map(|(caller, _)| *caller)
-                    .chain(own)
-                    .collect();
-                above.into_iter().for_each(|one| {
-                    places.extend(places.iter().all(|known| known.id() != one.id()).then_some(one))
-                });
+                let Some(sites) = self.possible(method, code) else { return true };
+                places.extend(sites.iter().map(|site| site.head));
             }
-            done += 1;
         }
         false
     }

@@ -21,7 +21,7 @@ pub(super) enum Kind {
     Other,
 }
 
-fn of_type(name: &str, file: &File<'_>) -> Option<Kind> {
+pub(super) fn of_type(name: &str, file: &File<'_>) -> Option<Kind> {
     let is_grpc = file.import(name).map_or(
         file.imports
             .iter()

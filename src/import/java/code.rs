@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::callers::Arguments;
 use super::outline::{Class, File, Method, Storage, Variable};
 use super::span::{Root, Span};
+use super::threads::is_function_literal;
 
 /// The most declarations of one name that are considered.
 const MAX_NAMESAKES: usize = 200;
@@ -53,7 +54,8 @@ impl<'a> MethodRef<'a> {
         let own = returns.take(MAX_ASSIGNMENTS).filter(move |index| {
             self.file.method_around(**index).is_some_and(|method| method.index == self.item.index)
         });
-        own.map(move |index| Span::expression(self.file, index + 1))
+        let expression = self.body().filter(|body| self.file.is_before(body.start, &["="]));
+        own.map(move |index| Span::expression(self.file, index + 1)).chain(expression)
     }
 }
 
@@ -64,6 +66,27 @@ impl<'a> VariableRef<'a> {
 
     pub(super) fn head(self) -> Span<'a> {
         self.file.span(self.item.head.clone())
+    }
+
+    pub(super) fn is_field(self) -> bool {
+        self.item.storage == Storage::Field
+// Kotlin declares properties among a constructor's parameters.
+|| self.item.storage == Storage::Parameter && self.file.is_before(self.item.index, &["val", "var"]) && self.file.method_around(self.item.index).is_none()
+    }
+
+    /// Returns the position of a field among the parameters of a generated constructor.
+    pub(super) fn position(self) -> usize {
+        let file = self.file;
+        if let Some(open) =
+            file.parents(self.item.index).next().filter(|open| file.is_at(*open, &["("]))
+        {
+            return file.span(open + 1..self.item.index + 1).split(",").len() - 1;
+        }
+
+        let own = file.fields().filter(|other| {
+            other.scope == self.item.scope && !file.span(other.head.clone()).has("static")
+        });
+        own.filter(|other| other.index < self.item.index).count()
     }
 
     /// Whether the word at an index of its file refers to it.
@@ -143,6 +166,11 @@ impl<'a> VariableRef<'a> {
 
 /// All Java inputs.
 pub(super) struct Code<'a> {
+    files: &'a [File<'a>],
+    /// The names of the components of all records.
+    components: BTreeSet<&'a str>,
+    /// The lambdas and anonymous classes that `@Bean` methods return, by their type.
+    beans: BTreeMap<&'a str, Vec<Span<'a>>>,
     classes: BTreeMap<&'a str, Vec<ClassRef<'a>>>,
     subtypes: BTreeMap<&'a str, Vec<ClassRef<'a>>>,
     fields: BTreeMap<&'a str, Vec<VariableRef<'a>>>,
@@ -170,7 +198,17 @@ fn nearest<'a, T>(all: &[In<'a, T>], from: &File<'_>, package: Option<&str>) -> 
 impl<'a> Code<'a> {
     pub(super) fn new(files: &'a [File<'a>]) -> Self {
         let (classes, subtypes, fields, methods, referenced, arguments) = Default::default();
-        let mut code = Self { classes, subtypes, fields, methods, referenced, arguments };
+        let mut code = Self {
+            files,
+            components: BTreeSet::new(),
+            beans: BTreeMap::new(),
+            classes,
+            subtypes,
+            fields,
+            methods,
+            referenced,
+            arguments,
+        };
         for file in files {
             let own: BTreeSet<&str> = file.classes.iter().map(|class| class.name).collect();
             code.referenced.extend(
@@ -180,10 +218,22 @@ impl<'a> Code<'a> {
                     .map(|token| token.text),
             );
             for item in &file.classes {
+                if file.is_at(item.head.end, &["record"]) {
+                    let header = file.span(item.head.end..item.body.start);
+                    code.components.extend(header.tokens().iter().map(|token| token.text));
+                }
                 code.classes.entry(item.name).or_default().push(In { file, item });
                 item.supertypes.iter().for_each(|name| {
                     code.subtypes.entry(name).or_default().push(In { file, item })
                 });
+            }
+            for method in file.methods.iter().map(|item| In { file, item }) {
+                if let Some(result) =
+                    method.head().tokens().last().filter(|_| method.head().has("Bean"))
+                {
+                    let functions = method.results().filter(|value| is_function_literal(*value));
+                    code.beans.entry(result.text).or_default().extend(functions);
+                }
             }
             file.fields()
                 .for_each(|item| code.fields.entry(item.name).or_default().push(In { file, item }));
@@ -272,6 +322,32 @@ impl<'a> Code<'a> {
         methods.take(MAX_RELATIVES).collect()
     }
 
+    pub(super) fn anonymous_beans(&self, class: ClassRef<'a>) -> &[Span<'a>] {
+        self.beans.get(class.item.name).map_or(&[], Vec::as_slice)
+    }
+
+    pub(super) fn is_record_component(&self, name: &str) -> bool {
+        self.components.contains(name)
+    }
+
+    /// Returns the first places that may refer to a field.
+    pub(super) fn uses(&self, field: VariableRef<'a>, most: usize) -> Vec<Span<'a>> {
+        let name = field.item.name;
+        let owner = field.file.class_around(field.item.index).map_or(name, |class| class.name);
+        let is_private = field.head().has("private");
+        let files = if is_private { std::slice::from_ref(field.file) } else { self.files };
+
+        let users =
+            files.iter().map(|file| file.span(0..file.tokens.len())).filter(|all| all.has(owner));
+        let uses = users.flat_map(|all| {
+            all.file
+                .positions(name, &all.range())
+                .iter()
+                .map(move |index| all.file.span(*index..index + 1))
+        });
+        uses.take(most).collect()
+    }
+
     pub(super) fn is_referenced(&self, class: &str) -> bool {
         self.referenced.contains(class)
     }
@@ -344,7 +420,7 @@ impl<'a> Code<'a> {
         expression.bare()
     }
 
-    fn argument(&self, parameter: VariableRef<'a>) -> Option<Span<'a>> {
+    pub(super) fn argument(&self, parameter: VariableRef<'a>) -> Option<Span<'a>> {
         let found = self
             .arguments
             .borrow()
@@ -408,8 +484,29 @@ impl<'a> Code<'a> {
         }
         let chain = expression.chain()?;
         if !chain.calls.is_empty() {
-            let method = self.targets_within(expression, steps).into_iter().next()?;
-            return method.head().tokens().last().map(|name| (name.text, method.file));
+            let last = chain.calls.len() - 1;
+            let receiver = chain.receiver(last);
+            let method = if receiver.range().is_empty() {
+                self.targets_within(expression, steps).into_iter().next()?
+            } else {
+                let (owner, file) = self.type_within(receiver, steps)?;
+                let class = self.class(owner, file)?;
+                match self.methods(class, chain.calls[last].name, true).first() {
+                    Some(method) => *method,
+                    None => return self.generated_getter_type(class, chain.calls[last].name),
+                }
+            };
+            let mut name = method.head().tokens().last()?;
+            if name.is("fun") {
+                let colon = method.item.parameters.end + 1;
+                name = method
+                    .file
+                    .tokens
+                    .get(colon + 1)
+                    .filter(|_| method.file.is_at(colon, &[":"]))?;
+            }
+            // A single letter is a type parameter.
+            return (name.text.len() > 1).then_some((name.text, method.file));
         }
         match chain.root {
             Root::New { constructor, .. } => Some((constructor.name, file)),
@@ -424,9 +521,34 @@ impl<'a> Code<'a> {
                     self.type_within(variable.value(path)?, steps)
                 }
                 (Some(variable), _) => Some((variable.item.type_name, variable.file)),
+                // The constant of an enum.
+                (None, last)
+                    if path.range().len() == 3
+                        && self.class(last.text, file).is_none()
+                        && self.class(path.tokens()[0].text, file).is_some() =>
+                {
+                    Some((path.tokens()[0].text, file))
+                }
                 (None, last) => last.is_capitalised().then_some((last.text, file)),
             },
         }
+    }
+
+    fn generated_getter_type(
+        &self,
+        class: ClassRef<'a>,
+        getter: &str,
+    ) -> Option<(&'a str, &'a File<'a>)> {
+        let field = self.property(class, getter.strip_prefix("get").unwrap_or(getter))?;
+        (field.item.type_name.len() > 1).then_some((field.item.type_name, field.file))
+    }
+
+    /// Returns a field or a record's component. Its name may start with a capital.
+    pub(super) fn property(&self, class: ClassRef<'a>, name: &str) -> Option<VariableRef<'a>> {
+        let (initial, rest) = name.split_at_checked(1)?;
+        let name = initial.to_ascii_lowercase() + rest;
+        let component = class.file.variable(&name, class.item.body.start.saturating_sub(1), false);
+        self.field(class, &name).or(component.map(|item| In { file: class.file, item }))
     }
 
     /// Returns the names of an expression's type and its supertypes; none if the type is unknown.

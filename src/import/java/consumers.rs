@@ -165,7 +165,14 @@ pub(super) fn used<'a>(receiver: Span<'a>, call: Call<'a>, scope: &mut Scope<'_,
                 member.retry_limit.is_certain &= member.retry_limit.value.is_some()
             });
         }
-        calls.iter().for_each(|call| scope.skip(*call));
+        for call in calls {
+            let has_no_retries = call.name == "setMaxReconsumeTimes"
+                && scope.number(call.list).is_none_or(|limit| limit <= 0);
+            if has_no_retries || call.name == "setMessageModel" && !call.list.has("CLUSTERING") {
+                scope.reader.unread(call.position(), scope.reader.text.unread_call(call.name));
+            }
+            scope.skip(*call);
+        }
     }
     if !scope.is_claimed(call) {
         scope.skip(call);

@@ -1,309 +1,307 @@
-//! Finds calls that pass work to another thread, in a listener and in the code that it calls.
+//! Follows a listener through the code that it calls. It has no hand-off only if every call reaches
+//! either code that was read or library code that is known to block.
 
 use std::collections::{BTreeSet, VecDeque};
 
-use super::clients::MAX_RECEIVER_CALLS;
-use super::code::{ClassRef, Code, MethodRef};
+use super::code::{ClassRef, MethodRef};
 use super::listener::Listener;
 use super::outline::Storage;
-use super::span::{Call, Chain, Root, Span};
-use super::Scope;
+use super::site::{Form, Site};
+use super::span::Span;
+use super::{buffers, library, threads, Scope};
 use crate::system::HandOff;
+use crate::words::Words;
 
 /// The most methods that are searched for one listener.
 const MAX_METHODS: usize = 300;
 /// The most methods of one name that are searched when the receiver's type is unknown.
 const MAX_GUESSES: usize = 8;
 
-/// Calls that always start work on another thread.
-const ASYNC_CALLS: [&str; 7] = [
-    "runAsync",
-    "supplyAsync",
-    "execAsync",
-    "startVirtualThread",
-    "thenRunAsync",
-    "thenAcceptAsync",
-    "thenApplyAsync",
-];
-/// Calls that do so on an executor.
-const EXECUTOR_CALLS: [&str; 6] =
-    ["submit", "execute", "schedule", "submitListenable", "invokeAll", "launch"];
-/// Calls that may do so.
-const INDIRECT_CALLS: [&str; 6] =
-    ["parallelStream", "parallel", "publishEvent", "subscribeOn", "publishOn", "tell"];
-/// Types that do their work on the calling thread.
-const PLAIN_TYPES: [&str; 17] = [
-    "Logger",
-    "Log",
-    "String",
-    "Map",
-    "List",
-    "Set",
-    "Random",
-    "Gson",
-    "Template",
-    "Mapper",
-    "Repository",
-    "Dao",
-    "DAO",
-    "Latch",
-    "Lock",
-    "Producer",
-    "SimpleConsumer",
-];
-const LIBRARIES: [&str; 9] = [
-    "java.",
-    "javax.",
-    "jakarta.",
-    "org.apache.",
-    "org.springframework.",
-    "org.slf4j.",
-    "org.redisson.",
-    "com.google.",
-    "com.fasterxml.",
-];
-
-/// Whether the call with an index starts work on another thread.
-pub(super) fn starts_thread<'a>(chain: &Chain<'a>, index: usize, code: &Code<'a>) -> bool {
-    let (call, receiver) = (chain.calls[index], chain.receiver(index));
-    let names = || {
-        let words = receiver.tokens().iter().take(16).map(|token| token.text);
-        words.chain(code.types_of(receiver).unwrap_or_default()).map(str::to_ascii_lowercase)
-    };
-    let is_named =
-        |parts: &[&str]| names().any(|name| parts.iter().any(|part| name.contains(part)));
-    let has_task = || call.list.lambda().is_some() || call.list.has_any(&["Runnable", "Callable"]);
-    ASYNC_CALLS.contains(&call.name)
-        || EXECUTOR_CALLS.contains(&call.name)
-            && (is_named(&["executor", "pool", "thread", "scheduler", "timer"])
-                || call.name == "submit" && has_task())
-        || call.name == "start"
-            && code.types_of(receiver).is_some_and(|names| names.contains(&"Thread"))
-        || ["offer", "put", "add"].contains(&call.name)
-            && code.types_of(receiver).is_some_and(|names| {
-                names.iter().any(|name| name.ends_with("Queue") || name.ends_with("Deque"))
-            })
-}
-
-/// Whether a span lies in code that another thread may run.
-pub(super) fn is_in_task<'a>(span: Span<'a>, scope: &Scope<'_, 'a, '_>) -> bool {
-    scope.caller_budget == 0
-        || scope.callers.any_above(span, scope.code, |place| is_task_code(place, scope.code))
-}
-
-fn is_task_code<'a>(span: Span<'a>, code: &Code<'a>) -> bool {
-    let file = span.file;
-    let is_task = |open: usize| {
-        file.is_before(open, &ASYNC_CALLS) || file.is_before(open, &["submit", "Thread"])
-    };
-    let is_parallel = |open: usize| {
-        file.is_before(open, &["forEach"])
-            && file.span(open.saturating_sub(8)..open).has_any(&["parallelStream", "parallel"])
-    };
-    let is_executed = |open: usize| {
-        file.is_before(open, &["execute"])
-            && !file.span(open.saturating_sub(3)..open).has("transactionTemplate")
-    };
-    file.parents(span.start).any(|open| is_task(open) || is_parallel(open) || is_executed(open))
-        || code.method_around(span).is_some_and(|method| {
-            method.item.name == "run" && method.item.parameters.is_empty() || is_async(method)
-        })
-}
-
-fn is_async(method: MethodRef<'_>) -> bool {
-    let class = method.file.class_around(method.item.index);
-    method.head().annotation("Async").is_some()
-        || class
-            .is_some_and(|class| method.file.span(class.head.clone()).annotation("Async").is_some())
-}
-
-struct Search<'c, 'a> {
-    code: &'c Code<'a>,
+struct Search<'c, 's, 'a, 'r> {
+    scope: &'c Scope<'s, 'a, 'r>,
     class: Option<ClassRef<'a>>,
     /// The code that is still to be searched, each part with whether the listener surely calls it.
     open: VecDeque<(Span<'a>, bool)>,
     seen: BTreeSet<(usize, usize)>,
-    /// The first call that leaves the answer open.
-    doubt: Option<HandOff>,
+    /// The first of the most serious results so far.
+    result: HandOff,
 }
 
-pub(super) fn find<'a>(listener: &Listener<'a>, scope: &mut Scope<'_, 'a, '_>) -> HandOff {
-    let Some(first) = listener.bodies.first() else { return HandOff::NoCode };
-    let open = listener.bodies.iter().map(|body| (*body, true)).collect();
+/// Returns whether a listener hands its work off, and the code that it runs.
+pub(super) fn find<'a>(
+    listener: &Listener<'a>,
+    scope: &mut Scope<'_, 'a, '_>,
+) -> (HandOff, Vec<Span<'a>>) {
+    let Some(first) = listener.bodies.first() else { return (HandOff::NoCode, Vec::new()) };
+    let mut budget = scope.search_budget;
     let mut search = Search {
-        code: scope.code,
+        scope,
         class: listener.class,
-        open,
+        open: listener.bodies.iter().map(|body| (*body, true)).collect(),
         seen: BTreeSet::new(),
-        doubt: None,
+        result: HandOff::None(first.at()),
     };
-    if let Some(annotation) = listener.bodies.iter().find_map(|body| body.annotation("Async")) {
-        return HandOff::Found { call: "@Async".into(), at: annotation.list.at() };
+    for body in &listener.bodies {
+        search.entry(*body);
     }
+
+    let mut reached = Vec::new();
     while let Some((body, is_sure)) = search.open.pop_front() {
-        let Some(left) = scope
-            .search_budget
-            .checked_sub(body.range().len())
-            .filter(|_| search.seen.len() <= MAX_METHODS)
-        else {
+        if body.range().len() > budget || reached.len() > MAX_METHODS {
             let name = scope.code.method_around(body).map_or("…", |method| method.item.name);
-            return search
-                .doubt
-                .unwrap_or(HandOff::NotFollowed { call: name.into(), at: body.at() });
-        };
-        scope.search_budget = left;
-        if let Some(found) = search.body(body, is_sure) {
-            return found;
+            search.note(HandOff::NotFollowed { call: name.into(), at: body.at() });
+            break;
+        }
+        budget -= body.range().len();
+        reached.push(body);
+
+        let waits = body.sites().any(is_wait);
+        for site in body.sites() {
+            search.site(site, is_sure && !waits);
         }
     }
-    search.doubt.unwrap_or(HandOff::None(first.at()))
+
+    if let Some((call, at)) = buffers::find(&reached, scope) {
+        search.note(HandOff::Possible { call, at });
+    }
+
+    let result = search.result;
+    scope.search_budget = budget;
+    (result, reached)
 }
 
-fn name_of(chain: &Chain<'_>, index: usize) -> String {
-    let receiver = chain.receiver(index);
-    match receiver.tokens() {
-        [.., last] if last.is_word() => format!("{}.{}", last.text, chain.calls[index].name),
-        _ => chain.calls[index].name.to_owned(),
+fn is_wait(site: Site<'_>) -> bool {
+    match site.name {
+        "get" => {
+            site.call.is_some_and(|call| call.list.range().is_empty() || call.list.has("TimeUnit"))
+        }
+        name => Words("join await invokeAll awaitTermination block").has(name),
     }
 }
 
-impl<'a> Search<'_, 'a> {
-    fn body(&mut self, body: Span<'a>, is_sure: bool) -> Option<HandOff> {
-        let is_wait = |index: &usize| {
-            Call::at(body.file, *index).is_some_and(|call| {
-                call.name != "get" || call.list.start == call.list.end || call.list.has("TimeUnit")
-            })
+impl<'a> Search<'_, '_, 'a, '_> {
+    fn note(&mut self, new: HandOff) {
+        let rank = |result: &HandOff| match result {
+            HandOff::NoCode | HandOff::None(_) => 0,
+            HandOff::NotFollowed { .. } => 1,
+            HandOff::Possible { .. } => 2,
+            HandOff::OneThread { .. } => 3,
+            HandOff::Found { .. } => 4,
         };
-        let waits = ["get", "join", "await", "invokeAll", "awaitTermination", "block"]
-            .iter()
-            .any(|name| body.file.positions(name, &body.range()).iter().take(64).any(is_wait));
-        // Kotlin passes a task as a block after the name.
-        let blocks = ["launch", "async", "thread", "submit", "execute"]
-            .iter()
-            .flat_map(|name| body.file.positions(name, &body.range()).iter().take(64));
-        if let Some(index) = blocks.copied().find(|index| body.file.is_at(index + 1, &["{"])) {
-            let name = body.file.span(index..index + 1);
-            self.doubt.get_or_insert(HandOff::Possible { call: name.shown(), at: name.at() });
+        if rank(&new) > rank(&self.result) {
+            self.result = new;
         }
-        for index in body.range().filter(|index| body.file.is_at(*index, &["::"]) && *index > 0) {
-            let class = self
-                .code
-                .type_of(body.file.span(index - 1..index))
-                .and_then(|(name, file)| self.code.class(name, file));
-            let methods = class
-                .zip(body.file.tokens.get(index + 1))
-                .map(|(class, name)| self.code.methods(class, name.text, true));
-            methods.into_iter().flatten().for_each(|method| self.visit(method, is_sure));
-        }
-        for chain in body.chains() {
-            for index in 0..chain.calls.len().min(MAX_RECEIVER_CALLS) {
-                let (call, at) = (chain.calls[index], chain.calls[index].position());
-                let targets = self.targets(&chain, index);
-                let is_proxied =
-                    chain.receiver(index).tokens().last().is_some_and(|last| !last.is("this"));
-                let is_started = starts_thread(&chain, index, self.code)
-                    || is_proxied && targets.iter().any(|method| is_async(*method));
-                // One thread, or one for each key, keeps the order.
-                let executor = self.code.follow(chain.receiver(index));
-                let is_serial = executor.has("newSingleThreadExecutor")
-                    || executor.has_any(&["get", "hashCode"])
-                    || executor.tokens().last().is_some_and(|last| last.is("]"));
-                let is_queue = ["offer", "put", "add"].contains(&call.name);
-                if is_started && is_sure && !waits && !is_serial && !is_queue {
-                    return Some(HandOff::Found { call: name_of(&chain, index), at });
-                } else if is_started || INDIRECT_CALLS.contains(&call.name) {
-                    self.doubt = self
-                        .doubt
-                        .take()
-                        .filter(|old| matches!(old, HandOff::Possible { .. }))
-                        .or(Some(HandOff::Possible { call: name_of(&chain, index), at }));
-                } else if targets.iter().any(|method| method.body().is_some()) {
-                    targets.into_iter().for_each(|method| self.visit(method, is_sure));
-                } else if index == 0 && self.is_unseen(&chain, &targets) {
-                    self.doubt
-                        .get_or_insert(HandOff::NotFollowed { call: name_of(&chain, index), at });
-                } else if self.code.type_of(chain.receiver(index)).is_none()
-                    && !call.name.starts_with("get")
-                {
-                    let guesses = Some(self.code.all_methods(call.name))
-                        .filter(|all| all.len() <= MAX_GUESSES);
-                    guesses.into_iter().flatten().for_each(|method| self.visit(*method, false));
-                }
-            }
-        }
-        None
     }
 
-    /// Returns the methods that a call may reach. One on `this` stays within the listener's class.
-    fn targets(&self, chain: &Chain<'a>, index: usize) -> Vec<MethodRef<'a>> {
-        let (call, receiver) = (chain.calls[index], chain.receiver(index));
-        let around = self.code.class_around(chain.whole);
-        let own = self.class.filter(|class| {
-            let is_inside = self
-                .code
-                .ancestors(*class)
-                .iter()
-                .any(|one| around.is_some_and(|around| std::ptr::eq(one.item, around.item)));
-            is_inside && receiver.tokens().iter().all(|token| token.is("this"))
-        });
-        let methods = own
-            .map(|class| self.code.methods(class, call.name, false))
-            .filter(|all| !all.is_empty());
-        methods.unwrap_or_else(|| {
-            self.code.targets(chain.whole.file.span(chain.whole.start..call.list.end + 1))
-        })
+    /// Checks the annotations of the method that gets the messages.
+    fn entry(&mut self, body: Span<'a>) {
+        let Some(item) = body.outer().find_map(|index| body.file.method_named_at(index)) else {
+            return;
+        };
+        let method = MethodRef { file: body.file, item };
+        if threads::is_async(method) {
+            self.note(HandOff::Found { call: "@Async".into(), at: body.at() });
+        } else if threads::may_be_async(method, self.scope.code) {
+            self.note(HandOff::Possible { call: item.name.into(), at: body.at() });
+        }
     }
 
-    fn visit(&mut self, method: MethodRef<'a>, is_sure: bool) {
-        if let Some(body) = method.body().filter(|body| self.seen.insert(body.id())) {
+    fn visit(&mut self, body: Span<'a>, is_sure: bool) {
+        if self.seen.insert(body.id()) {
             self.open.push_back((body, is_sure));
         }
     }
 
-    /// Whether the first call of a chain reaches application code that is not in the inputs.
-    fn is_unseen(&self, chain: &Chain<'a>, declarations: &[MethodRef<'a>]) -> bool {
-        let Root::Path(path) = chain.root else { return false };
-        let (file, call) = (path.file, chain.calls[0]);
-        let Some(last) = path.tokens().last().filter(|last| !last.is_any(&["this", "super"]))
-        else {
-            let keywords = [
-                "if",
-                "for",
-                "while",
-                "switch",
-                "catch",
-                "synchronized",
-                "return",
-                "try",
-                "when",
-                "println",
-                "super",
-                "this",
-                "getClass",
-            ];
-            return !keywords.contains(&call.name)
-                && file.import(call.name).is_none()
-                && !call.name.starts_with("get");
-        };
-        let Some(variable) = self.code.variable(path) else {
-            return path.tokens().len() == 1
-                && !last.is_capitalised()
-                && !last.is_any(&["log", "logger", "it"]);
-        };
-        let name = variable.item.type_name;
-        if PLAIN_TYPES.iter().any(|plain| name.ends_with(plain)) || name.starts_with("Atomic") {
-            return false;
+    fn site(&mut self, site: Site<'a>, is_sure: bool) {
+        let code = self.scope.code;
+        let call = site.shown();
+        let at = site.head.at();
+
+        let mut targets = self.targets(site);
+        let is_guess = !site.is_on_this() && code.type_of(site.receiver).is_none();
+        if is_guess {
+            targets = code.all_methods(site.name).iter().copied().take(MAX_GUESSES + 1).collect();
+            if targets.len() > MAX_GUESSES {
+                targets.clear();
+            }
         }
-        let is_function =
-            ["Consumer", "BiConsumer", "Function", "Predicate", "Runnable"].contains(&name);
-        let is_library = variable
-            .file
-            .import(name)
-            .is_some_and(|import| LIBRARIES.iter().any(|start| import.starts_with(start)));
-        let is_missing = variable.item.storage == Storage::Field
-            && self.code.class(name, variable.file).is_none()
-            && !is_library
-            && !name.is_empty();
-        is_function || is_missing || !declarations.is_empty()
+        for body in targets.iter().filter_map(|method| method.body()) {
+            self.visit(body, is_sure && !is_guess);
+        }
+
+        if let Some(class) = site.class(code) {
+            self.visit_unnamed_code(site, class);
+        }
+
+        // Spring's proxy does not intercept a call on `this`.
+        if !site.is_on_this() && targets.iter().any(|method| threads::may_be_async(*method, code)) {
+            let is_found = is_sure && !is_guess && targets.into_iter().any(threads::is_async);
+            return self.note(if is_found {
+                HandOff::Found { call, at }
+            } else {
+                HandOff::Possible { call, at }
+            });
+        }
+
+        for argument in site.arguments() {
+            if self.follow_function(argument) == Some(false) {
+                self.note(HandOff::NotFollowed { call: argument.shown(), at });
+            }
+        }
+
+        let has_code = targets.iter().any(|method| method.body().is_some());
+        if has_code && !is_guess && !site.receiver.has("super") {
+            return;
+        }
+
+        if threads::starts_thread(site, code) {
+            self.note(self.thread_start(site, is_sure));
+        } else if threads::takes_task(site, code) && !library::runs_inline(site, code)
+            || !has_code
+                && site.form != Form::Constructor
+                && library::suggests_deferral(site.name)
+                && !site.name.starts_with("get")
+        {
+            self.note(HandOff::Possible { call, at });
+        } else if !has_code && !self.blocks(site, &targets) {
+            self.note(HandOff::NotFollowed { call, at });
+        }
+    }
+
+    /// Searches the code that a call runs without naming it: the initialisers of a new object's
+    /// fields, and the lambdas that implement an interface.
+    fn visit_unnamed_code(&mut self, site: Site<'a>, class: ClassRef<'a>) {
+        let file = class.file;
+        for bean in self.scope.code.anonymous_beans(class) {
+            self.visit(*bean, false);
+        }
+        if site.form != Form::Constructor {
+            return;
+        }
+
+        for field in file.fields().filter(|field| field.scope == class.item.body) {
+            if file.is_at(field.index + 1, &["="]) && !file.span(field.head.clone()).has("static") {
+                self.visit(Span::expression(file, field.index + 2), false);
+            }
+        }
+    }
+
+    fn thread_start(&self, site: Site<'a>, is_sure: bool) -> HandOff {
+        let call = site.shown();
+        let at = site.head.at();
+
+        // An executor may be chosen by the key, or run its tasks on the calling thread.
+        let executor = self.scope.code.follow(site.receiver);
+        let may_keep_order = site.name != "start"
+            && (executor.has_any(&["get", "hashCode", "directExecutor", "SyncTaskExecutor"])
+                || executor.tokens().last().is_some_and(|last| last.is_any(&["]", "run"])));
+
+        if !is_sure || may_keep_order {
+            HandOff::Possible { call, at }
+        } else if threads::has_one_thread(site, self.scope) {
+            HandOff::OneThread { call, at }
+        } else {
+            HandOff::Found { call, at }
+        }
+    }
+
+    /// Returns the methods that a call may reach. One on `this` stays within the listener's class.
+    fn targets(&self, site: Site<'a>) -> Vec<MethodRef<'a>> {
+        let code = self.scope.code;
+        if let (Some(class), Some(around), true) =
+            (self.class, code.class_around(site.head), site.is_on_this())
+        {
+            let is_inside =
+                code.ancestors(class).iter().any(|one| std::ptr::eq(one.item, around.item));
+            let methods = code.methods(class, site.name, false);
+            if is_inside && !methods.is_empty() {
+                return methods;
+            }
+        }
+        site.targets(code)
+    }
+
+    /// Searches the function that an expression refers to. Returns whether its code is known, or
+    /// `None` if it is no function.
+    fn follow_function(&mut self, expression: Span<'a>) -> Option<bool> {
+        let code = self.scope.code;
+        code.types_of(expression)?.iter().find(|name| threads::FUNCTIONS.has(name))?;
+
+        let value = code.follow(expression);
+        if threads::is_function_literal(value) {
+            self.visit(value, false);
+            return Some(true);
+        }
+
+        // The argument for a parameter was searched at the call.
+        let parameter =
+            code.variable_of(value).filter(|one| one.item.storage == Storage::Parameter);
+        Some(parameter.zip(code.method_around(value)).is_some_and(|(parameter, method)| {
+            method.item.parameters.contains(&parameter.item.index)
+                && method.body().is_some_and(|body| self.seen.contains(&body.id()))
+        }))
+    }
+
+    /// Whether a call whose code is not in the inputs is known to finish its work before it returns.
+    fn blocks(&mut self, site: Site<'a>, declarations: &[MethodRef<'a>]) -> bool {
+        let code = self.scope.code;
+        if site.form == Form::Constructor || ["new", "this", "super"].contains(&site.name) {
+            return !library::suggests_deferral(site.name);
+        }
+        if let Some(is_known) = self.follow_function(site.receiver) {
+            return is_known;
+        }
+
+        if let Some(class) = site.class(code).filter(|_| !site.is_on_this()) {
+            if library::is_generated(class, code) {
+                let mut heads =
+                    declarations.iter().flat_map(|method| method.head().tokens().last());
+                return !heads
+                    .any(|result| library::suggests_deferral(result.text) || result.is("Mono"));
+            }
+            // The compiler or Lombok writes the method, unless the class inherits it from a library.
+            let is_known = |name: &&str| {
+                code.class(name, class.file).is_some() || library::is_plain_type(name, class.file)
+            };
+            return declarations.is_empty()
+                && code.type_names(class.item.name, class.file).iter().all(is_known);
+        }
+
+        let is_value_method = library::is_value_method(site.name);
+        let first = site.receiver.tokens().first().map_or("", |token| token.text);
+        let variable = code.variable_of(site.receiver);
+        let is_constant_of_plain = variable.is_none()
+            && Site::last_of(site.receiver).is_none()
+            && library::is_plain_type(first, site.head.file);
+        if is_constant_of_plain || first == "Thread" || Words("log logger LOG LOGGER").has(first) {
+            return true;
+        }
+
+        if let Some((name, file)) = code.type_of(site.receiver) {
+            // A local object of a class that is not in the inputs is taken for data.
+            let is_accessor = ["get", "is", "set"]
+                .iter()
+                .any(|prefix| library::property(site.name, prefix).is_some())
+                || library::PURE_METHODS.has(site.name);
+            return library::is_plain_type(name, file)
+                || is_accessor && variable.is_some_and(|one| !one.is_field());
+        }
+
+        let lineage = site.lineage(code);
+        let is_fluent = lineage.iter().find_map(|one| code.type_of(*one)).is_some_and(
+            |(name, file)| match code.class(name, file) {
+                Some(_) => site.receiver.has("builder") && !site.receiver.has("build"),
+                None => library::is_plain_type(name, file) && !library::is_container(name),
+            },
+        );
+        let is_component = site.arguments().is_empty() && code.is_record_component(site.name);
+        // A name that nothing declares may be a queue as well as a list.
+        let is_undeclared_store = buffers::STORING_CALLS.has(site.name)
+            && lineage.iter().all(|one| code.variable_of(*one).is_none());
+        is_fluent
+            || is_component
+            || is_value_method
+                && !is_undeclared_store
+                && (declarations.is_empty() || site.arguments().is_empty())
     }
 }

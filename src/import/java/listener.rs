@@ -2,7 +2,7 @@
 
 use super::code::{ClassRef, Code};
 use super::span::{Call, Root, Span};
-use super::{hand_off, Scope};
+use super::{failures, hand_off, Scope};
 use crate::client_settings::{Consumer, Key};
 use crate::setting::Setting;
 use crate::system::Owner;
@@ -12,7 +12,7 @@ const ORDERLY: [&str; 3] =
 const CONCURRENT: [&str; 3] =
     ["MessageListenerConcurrently", "ConsumeConcurrentlyStatus", "ConsumeConcurrentlyContext"];
 /// The methods that RocketMQ and Spring call with messages.
-const ENTRIES: [&str; 4] = ["consumeMessage", "onMessage", "consume", "accept"];
+pub(super) const ENTRIES: [&str; 4] = ["consumeMessage", "onMessage", "consume", "accept"];
 /// The setters of a listener's context.
 const OF_CONTEXT: [&str; 3] =
     ["setAutoCommit", "setSuspendCurrentQueueTimeMillis", "setDelayLevelWhenNextConsume"];
@@ -100,7 +100,11 @@ impl<'a> Listener<'a> {
 
     /// Reads what its code shows: hand-offs, the processing time and the settings of its context.
     pub(super) fn read(&self, consumer: &mut Consumer, scope: &mut Scope<'_, 'a, '_>) {
-        consumer.member.hand_off = hand_off::find(self, scope);
+        let (hand_off, reached) = hand_off::find(self, scope);
+        consumer.member.hand_off = hand_off;
+        consumer.member.skips = failures::skips(self, &reached, consumer.member.client.value);
+        consumer.member.code = reached.iter().map(|body| (body.file.input, body.range())).collect();
+
         for body in &self.bodies {
             let names = OF_CONTEXT.iter().chain(&["sleep"]);
             let positions =
@@ -120,9 +124,7 @@ impl<'a> Listener<'a> {
 
 fn sleep<'a>(call: Call<'a>, body: Span<'a>, group: usize, scope: &mut Scope<'_, 'a, '_>) {
     let (file, at, index) = (call.list.file, call.position(), call.head().start);
-    let is_catch =
-        |open: usize| open > 0 && file.is_before(file.tokens[open - 1].partner, &["catch"]);
-    if file.parents(index).any(is_catch) {
+    if failures::is_after_failure(call.head()) {
         return scope.reader.left_out(at, scope.reader.text.sleep_after_failure());
     }
     if call.head().is_conditional_for(body) {

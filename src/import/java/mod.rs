@@ -3,19 +3,27 @@
 //! and whatever a condition or a caller decides is unknown.
 
 mod annotation;
+mod buffers;
 mod callers;
 mod clients;
 mod code;
+mod conditional;
 mod consumers;
+mod failures;
 mod hand_off;
+mod key_origin;
+mod library;
 mod listener;
 mod outline;
 mod producers;
 mod selector;
+mod site;
 mod span;
 mod stream;
 mod template;
+mod threads;
 mod tokens;
+mod unread;
 mod values;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -31,6 +39,7 @@ use crate::reader::Reader;
 use crate::report::{excerpt, At};
 use crate::source::{Format, Input};
 use crate::spring::Spring;
+use crate::system::Member;
 use crate::text::Text;
 use crate::Status;
 
@@ -107,6 +116,19 @@ impl<'a> Scope<'_, 'a, '_> {
         is_used
     }
 
+    /// Returns the consumer groups whose listener runs all these places.
+    fn listeners_running(&self, places: &[Span<'a>]) -> Vec<usize> {
+        let runs = |member: &Member| {
+            places.iter().all(|place| {
+                member.code.iter().any(|(input, range)| {
+                    *input == place.file.input && range.contains(&place.start)
+                })
+            })
+        };
+        let groups = self.reader.system.groups.iter().enumerate();
+        groups.filter(|(_, group)| group.members.iter().any(runs)).map(|(index, _)| index).collect()
+    }
+
     /// Reports a call that is not read, without its arguments.
     fn skip(&mut self, call: Call<'a>) {
         self.claim(call);
@@ -178,7 +200,7 @@ pub(crate) fn read(inputs: &[Input<'_>], spring: &Spring<'_>, reader: &mut Reade
     let own = || files.iter().filter(|file| !file.is_support);
     let chains: Vec<Chain<'_>> = own()
         .flat_map(|file| file.span(0..file.tokens.len()).chains())
-        .filter(|chain| chain.path().is_none())
+        .filter(|chain| chain.path().is_none() && !unread::is_unused(chain.whole))
         .collect();
     let mut bindings = spring.bindings(&stream::declarations(&files, &mut scope), scope.reader);
     for file in own() {
@@ -187,8 +209,7 @@ pub(crate) fn read(inputs: &[Input<'_>], spring: &Spring<'_>, reader: &mut Reade
             .iter()
             .any(|import| import.contains("openservices.ons") || import.contains("aliyun.mq.http"))
         {
-            scope.reader.system.unread.get_or_insert(At::whole(file.input));
-            scope.reader.missing(At::whole(file.input), scope.reader.text.ons_client());
+            scope.reader.unread(At::whole(file.input), scope.reader.text.ons_client());
         }
         annotation::read(file, &mut scope);
     }
@@ -197,7 +218,9 @@ pub(crate) fn read(inputs: &[Input<'_>], spring: &Spring<'_>, reader: &mut Reade
         .flat_map(|chain| &chain.calls)
         .filter(|call| call.name == "setMessageQueueSelector")
     {
-        scope.template_selectors.insert(call.list.file.module, call.list);
+        // Which template has which of several selectors is not followed.
+        let module = scope.template_selectors.entry(call.list.file.module);
+        module.and_modify(|selector| *selector = call.head()).or_insert(call.list);
     }
     chains.iter().for_each(|chain| consumers::created(chain, false, &mut scope));
     // The other calls on clients, by the type of their receiver.
@@ -225,9 +248,10 @@ pub(crate) fn read(inputs: &[Input<'_>], spring: &Spring<'_>, reader: &mut Reade
     chains
         .iter()
         .flat_map(|chain| &chain.calls)
-        .for_each(|call| stream::unread_header(*call, &mut scope));
+        .for_each(|call| stream::unread_header(*call, &bindings, &mut scope));
     stream::listeners(&files, &mut bindings, &mut scope);
     bindings.finish(scope.reader);
+    files.iter().for_each(|file| unread::report(file, &mut scope));
     if scope.reader.system.groups.is_empty() {
         own().for_each(|file| consumers::listeners_alone(file, &mut scope));
     }

@@ -13,7 +13,7 @@ const MAX_HEAD_TOKENS: usize = 60;
 /// The most declarations of one name that a lookup considers on each side.
 const MAX_NAMESAKES: usize = 64;
 
-const KEYWORDS: [&str; 17] = [
+pub(super) const KEYWORDS: [&str; 17] = [
     "if",
     "for",
     "while",
@@ -197,7 +197,13 @@ impl<'a> File<'a> {
         let name = self.tokens.get(index + 1).filter(|name| name.is_word())?;
         let is_class = self.is_at(index, &["class", "interface", "enum", "record", "object"]);
         (is_class && !self.is_before(index, &[".", "::"])).then_some(())?;
-        let body = self.body_after(index + 2)?;
+        // A Kotlin data class needs no body.
+        let components = self
+            .tokens
+            .get(index + 2)
+            .filter(|open| open.is("(") && self.is_before(index, &["data"]));
+        let body =
+            self.body_after(index + 2).or(components.map(|open| open.partner..open.partner))?;
         let parent = self.tokens[index].parent;
         let header = self.tokens[index + 2..body.start].iter().take(4 * MAX_HEAD_TOKENS);
         let supertypes = header.filter(|token| token.is_capitalised() && token.parent == parent);
@@ -218,7 +224,7 @@ impl<'a> File<'a> {
         });
         let end = self.tokens[index + 1].partner + 1;
         let is_next = self.is_at(end, &["{", "throws", ":"]);
-        let body = self.body_after(end).filter(|_| is_next);
+        let body = self.body_after(end).filter(|_| is_next).or_else(|| self.expression_body(index));
         let is_constructor =
             name.is_capitalised() && before.is_none_or(|token| token.is_any(&["{", "}", ";"]));
         let is_abstract =
@@ -230,6 +236,24 @@ impl<'a> File<'a> {
             parameters: self.inside(index + 1),
             body,
         })
+    }
+
+    /// Returns the body of a Kotlin function such as `fun size(): Int = 1`.
+    fn expression_body(&self, name: usize) -> Option<Range<usize>> {
+        let end = self.tokens[name + 1].partner + 1;
+        let sign = if self.is_at(end, &[":"]) { end + 2 } else { end };
+        let is_function = self.is_before(name, &["fun"]) && self.is_at(sign, &["="]);
+        is_function.then(|| Span::expression(self, sign + 1).range())
+    }
+
+    /// Whether a brace opens the body of a named class or of a method.
+    pub(super) fn is_declaration_body(&self, open: usize) -> bool {
+        let body = self.method_before(open).and_then(|method| method.body.as_ref());
+        self.class_with_body(open).is_some() || body.is_some_and(|body| body.start == open + 1)
+    }
+
+    fn method_before(&self, index: usize) -> Option<&Method<'a>> {
+        self.methods[..self.methods.partition_point(|method| method.index < index)].last()
     }
 
     fn is_in_class_body(&self, index: usize) -> bool {
@@ -356,11 +380,9 @@ impl<'a> File<'a> {
     }
 
     pub(super) fn method_around(&self, index: usize) -> Option<&Method<'a>> {
-        self.parents(index).find_map(|open| {
-            let before =
-                self.methods.partition_point(|method| method.index < open).checked_sub(1)?;
-            Some(&self.methods[before])
-                .filter(|method| method.body.as_ref().is_some_and(|body| body.start == open + 1))
+        [index].into_iter().chain(self.parents(index)).find_map(|position| {
+            self.method_before(position)
+                .filter(|method| method.body.as_ref().is_some_and(|body| body.contains(&index)))
         })
     }
 

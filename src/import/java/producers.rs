@@ -1,12 +1,15 @@
 //! The sends through a producer of the classic or the 5.x client.
 
+use super::buffers::STORING_CALLS;
 use super::callers::bind;
 use super::clients::{creates_message, Object, MAX_MESSAGE_USES};
+use super::failures::{is_after_failure, Catch};
 use super::span::{Call, Chain, Root, Span};
-use super::{hand_off, selector, Scope};
+use super::{selector, threads, Scope};
 use crate::client_settings::{constant, set_constant};
 use crate::reader::Name;
-use crate::system::{Api, Delay, Known, Owner, Routing, Send, Tag};
+use crate::system::{Api, Context, Delay, Known, Owner, Routing, Send, Tag};
+use crate::words::Words;
 
 /// The most messages of a loop that are sent one by one.
 const MAX_COUNT: i64 = 1_000;
@@ -83,6 +86,9 @@ pub(super) fn call<'a>(chain: &Chain<'a>, index: usize, scope: &mut Scope<'_, 'a
                 set_constant(name, value, at, scope.reader);
             }
         }
+        (name, _) if name.starts_with("send") => {
+            scope.reader.unread(at, scope.reader.text.unread_call(name))
+        }
         _ => scope.skip(call),
     }
 }
@@ -122,10 +128,40 @@ pub(super) fn begin<'a>(
 ) -> Send {
     let mut send = Send::new(api, chain.calls[index].position());
     send.count = repeats(chain.whole, scope);
-    send.is_async.is_certain = !hand_off::is_in_task(chain.whole, scope);
+    read_context(&mut send, chain.calls[index].head(), scope);
     let body = scope.code.method_around(chain.whole).and_then(|method| method.body());
     send.branches = body.filter(|body| body.has_any(&["if", "switch", "when"])).map(Span::at);
     send
+}
+
+/// Stores when and on which thread the call with this name is made.
+pub(super) fn read_context<'a>(send: &mut Send, name: Span<'a>, scope: &Scope<'_, 'a, '_>) {
+    let may_overlap = threads::is_in_task(name, scope) || is_postponed_on_failure(name);
+    send.is_async.is_certain &= send.is_async.value || !may_overlap;
+
+    // A wrapper's send belongs to the code that gives it its arguments.
+    let arguments = scope.code.arguments.borrow().clone();
+    let callers = arguments.iter().map(|(_, argument)| *argument);
+    let places: Vec<Span<'a>> = callers.chain([name]).collect();
+    send.context = Context {
+        is_scheduled: !may_overlap && threads::is_scheduled(name, scope),
+        is_after_failure: places.iter().any(|place| is_after_failure(*place)),
+        listeners: scope.listeners_running(&places),
+    };
+}
+
+/// Whether a `catch` around a send keeps the message for later, and lets the next one go first.
+fn is_postponed_on_failure(send: Span<'_>) -> bool {
+    let file = send.file;
+    let ends = file.parents(send.start).map(|open| file.tokens[open].partner);
+    let mut clauses = ends.filter_map(|end| Catch::at(file.span(end + 1..end + 2)));
+    clauses.any(|catch| {
+        !catch.body.has_any(&["throw", "break"])
+            && catch
+                .body
+                .sites()
+                .any(|site| STORING_CALLS.has(site.name) || ["save", "insert"].contains(&site.name))
+    })
 }
 
 /// Whether the chain waits for the result of the call with an index.
@@ -303,7 +339,7 @@ fn add<'a>(
         scope.claim(call);
         let before = send.clone();
         match (call.name, &call.arguments()[..]) {
-            ("setTopic", [value]) => topic = Some(*value),
+            ("setTopic", [value]) => topic = Some(*value).filter(|_| !object.is_conditional(call)),
             ("setTag" | "setTags", [value]) => send.tag = tag(*value, scope),
             ("setMessageGroup", [key]) => {
                 selector::by_key(&mut send, Routing::MessageGroup, *key, call.position(), scope);
@@ -314,6 +350,15 @@ fn add<'a>(
             ("setDeliveryTimestamp" | "setDeliverTimeMs", _) => {
                 send.delay = Some(Delay::Unknown);
                 scope.reader.left_out(call.position(), scope.reader.text.by_hand(call.name));
+            }
+            (_, [name, _])
+                if name
+                    .tokens()
+                    .iter()
+                    .any(|token| Words("DELAY TIMER_ DELIVER").any_in(token.text)) =>
+            {
+                send.delay = Some(Delay::Unknown);
+                scope.skip(call);
             }
             _ => scope.skip(call),
         }

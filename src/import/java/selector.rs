@@ -1,24 +1,15 @@
 //! What a `MessageQueueSelector` and its key make of a send.
 
-use super::code::{Code, In};
+use super::code::{Code, In, MethodRef};
+use super::key_origin::{Tracer, CHANGING};
+use super::site::Site;
 use super::span::{Root, Span};
 use super::Scope;
+use crate::key::{KeyParts, Stability};
 use crate::report::At;
 use crate::system::{Known, Routing, Send};
 use crate::Status;
 
-/// Words of code whose result differs from one message to the next.
-const CHANGING: [&str; 9] = [
-    "nextInt",
-    "nextLong",
-    "random",
-    "randomUUID",
-    "currentTimeMillis",
-    "nanoTime",
-    "incrementAndGet",
-    "getAndIncrement",
-    "SelectMessageQueueByRandom",
-];
 /// The most variables and methods through which an index is followed.
 const MAX_PARTS: usize = 16;
 
@@ -40,6 +31,10 @@ impl<'a> Function<'a> {
             };
             return Some(Self { parameters: parameters.split(","), results });
         }
+        if let [_, name] = selector.split("::")[..] {
+            let [method] = Site::at(name.file, name.start)?.targets(code)[..] else { return None };
+            return Some(Self::of_method(method));
+        }
         let method = match selector.chain()?.root {
             Root::New { body: Some(body), .. } => In {
                 file: body.file,
@@ -53,10 +48,31 @@ impl<'a> Function<'a> {
                 method
             }
         };
-        Some(Self {
-            parameters: method.parameters().split(","),
-            results: method.results().collect(),
-        })
+        Some(Self::of_method(method))
+    }
+
+    fn of_method(method: MethodRef<'a>) -> Self {
+        Self { parameters: method.parameters().split(","), results: method.results().collect() }
+    }
+
+    /// Returns the parts of its formula, if that depends only on the key and the list of queues.
+    fn formula(&self, scope: &Scope<'_, 'a, '_>) -> Option<KeyParts> {
+        let [queues, _message, key] = self.parameters[..] else { return None };
+        let [result] = self.results[..] else { return None };
+        let get = Site::last_of(scope.code.follow(result))?;
+
+        let list = scope.code.variable_of(get.receiver)?;
+        let uses = queues.file.positions(list.item.name, &(queues.end..result.end));
+        let is_only_read =
+            uses.iter().all(|index| queues.file.is_at(index + 2, &["get", "size", "isEmpty"]));
+        if !queues.range().contains(&list.item.index) || !is_only_read {
+            return None;
+        }
+
+        let mut tracer = Tracer::new(scope);
+        tracer.given = vec![queues, key];
+        let is_stable = tracer.trace(get.call?.list) == Stability::Stable;
+        (is_stable && tracer.parts.names.is_empty()).then_some(tracer.parts)
     }
 
     /// Returns the routing that one result shows. `key` is the constant that the send passes.
@@ -85,7 +101,7 @@ impl<'a> Function<'a> {
         let has = |word: &str| parts.iter().any(|part| part.has(word));
         let is_reduced = has("floorMod")
             || parts.iter().any(|part| part.tokens().iter().any(|token| token.is("%")));
-        if CHANGING.into_iter().any(has) {
+        if CHANGING.iter().any(has) {
             Some(Routing::RoundRobin)
         } else if !has(name(2)?)
             && !["getKeys", "getTags", "getUserProperty", "getProperty"].into_iter().any(has)
@@ -130,18 +146,20 @@ pub(super) fn by_key<'a>(
     at: At,
     scope: &mut Scope<'_, 'a, '_>,
 ) {
-    let is_changing = key.has_any(&CHANGING) && !matches!(routing, Routing::Queue(_));
+    let mut tracer = Tracer::new(scope);
+    let stability =
+        if matches!(routing, Routing::Queue(_)) { Stability::Stable } else { tracer.key(key) };
+    send.key = tracer.parts;
+
+    let is_changing = stability == Stability::Changing;
     if is_changing {
         scope.reader.note(Status::Assumed, Some(at), scope.reader.text.changing_key());
     }
-    // A variable may keep one random ID for all the messages of an entity, or for only one.
-    let value = scope.code.follow(key);
-    let is_doubtful = !is_changing
-        && (value.has_any(&CHANGING) || matches!(value.tokens(), [only] if only.is("null")));
+
     send.routing = Known {
         value: if is_changing { Routing::RoundRobin } else { routing },
         at: Some(at),
-        is_certain: !is_doubtful || matches!(routing, Routing::Queue(_)),
+        is_certain: stability != Stability::Unknown,
     };
     send.has_changing_key = is_changing;
     send.has_one_key = send.is_keyed()
@@ -159,7 +177,8 @@ pub(super) fn by_selector<'a>(
     let selector = scope.code.follow(written);
     let types =
         [written, selector].map(|one| scope.code.types_of(one).unwrap_or_default()).concat();
-    let function = Function::of(selector, scope.code).and_then(|function| {
+    let own = Function::of(selector, scope.code);
+    let function = own.as_ref().and_then(|function| {
         let mut all = function
             .results
             .iter()
@@ -170,13 +189,25 @@ pub(super) fn by_selector<'a>(
         ("SelectMessageQueueByHash", Routing::Hash),
         ("SelectMessageQueueByRandom", Routing::RoundRobin),
     ];
-    match function
-        .or(built_in.into_iter().find(|(name, _)| types.contains(name)).map(|(_, routing)| routing))
+    match function.or(built_in
+        .into_iter()
+        .find(|(name, _)| own.is_none() && types.contains(name))
+        .map(|(_, routing)| routing))
     {
         Some(Routing::RoundRobin) => {
             scope.reader.note(Status::Assumed, Some(at), scope.reader.text.random_selector())
         }
-        Some(routing) => by_key(send, routing, key, at, scope),
+        Some(routing) => {
+            by_key(send, routing, key, at, scope);
+            if let Some(own) =
+                own.filter(|_| send.is_keyed() && !matches!(routing, Routing::Queue(_)))
+            {
+                match own.formula(scope) {
+                    Some(formula) => send.key.constants.extend(formula.constants),
+                    None => send.routing.is_certain = false,
+                }
+            }
+        }
         None => {
             scope.reader.note(Status::Assumed, Some(at), scope.reader.text.own_selector());
             send.routing = Known::assumed(Routing::Hash, Some(at));

@@ -3,12 +3,14 @@
 use std::collections::BTreeMap;
 
 use super::code::In;
+use super::key_origin::Tracer;
 use super::listener::Listener;
 use super::outline::File;
-use super::producers::{delay, tag};
+use super::producers::{delay, read_context, tag};
 use super::span::{Call, Span};
-use super::{hand_off, Scope};
+use super::{selector, Scope};
 use crate::client_settings::Consumer;
+use crate::key::Stability;
 use crate::reader::{relaxed, Name};
 use crate::spring::{Bindings, Declarations};
 use crate::system::{Api, Client, Filter, Known, Member, Routing, Send, Tag};
@@ -79,7 +81,7 @@ pub(super) fn send<'a>(call: Call<'a>, bindings: &mut Bindings<'_>, scope: &mut 
             )
         }
     };
-    send.is_async.is_certain &= send.is_async.value || !hand_off::is_in_task(call.head(), scope);
+    read_context(&mut send, call.head(), scope);
     let calls = scope.code.follow(*message).chain().map(|chain| chain.calls).unwrap_or_default();
     if calls.iter().any(|call| call.name == "withPayload") {
         send.delay = None;
@@ -96,6 +98,9 @@ pub(super) fn send<'a>(call: Call<'a>, bindings: &mut Bindings<'_>, scope: &mut 
             if send.is_async.certain() != Some(false) {
                 scope.reader.left_out(header.position(), scope.reader.text.delay_needs_sync());
             }
+        } else if is_partition_key(*key, &send, scope) {
+            selector::by_key(&mut send, Routing::Hash, *value, header.position(), scope);
+            scope.reader.skip(&format!("setHeader({})", key.shown()), header.position());
         } else {
             scope.reader.skip(&format!("setHeader({})", key.shown()), header.position());
         }
@@ -103,8 +108,30 @@ pub(super) fn send<'a>(call: Call<'a>, bindings: &mut Bindings<'_>, scope: &mut 
     scope.reader.send(topic, send, at);
 }
 
-/// Reports a header that sets a delay, unless a send has read it.
-pub(super) fn unread_header<'a>(call: Call<'a>, scope: &mut Scope<'_, 'a, '_>) {
+/// Whether a header is the one that the binding's partition key expression names.
+fn is_partition_key<'a>(header: Span<'a>, send: &Send, scope: &Scope<'_, 'a, '_>) -> bool {
+    let (name, _) = scope.evaluate(header, |evaluator| evaluator.text(header));
+    send.routing.certain() == Some(Routing::Hash)
+        && name.get().is_some_and(|name| send.key.names.contains(&relaxed(name)))
+}
+
+/// Reports a header that sets a delay or an unstable key, unless a send has read it.
+pub(super) fn unread_header<'a>(
+    call: Call<'a>,
+    bindings: &Bindings<'_>,
+    scope: &mut Scope<'_, 'a, '_>,
+) {
+    if let ("setHeader" | "put", [name, value]) = (call.name, &call.arguments()[..]) {
+        let is_key = bindings
+            .outputs
+            .iter()
+            .any(|output| is_partition_key(*name, &output.value.send, scope));
+        if is_key && !scope.is_claimed(call) && Tracer::new(scope).key(*value) != Stability::Stable
+        {
+            scope.reader.unread(call.position(), scope.reader.text.unread_call(call.name));
+        }
+    }
+
     if call.name == "setHeader" && call.list.has("PROPERTY_DELAY_TIME_LEVEL") && scope.claim(call) {
         scope
             .reader

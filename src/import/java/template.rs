@@ -44,6 +44,10 @@ fn signature(name: &str) -> Option<Signature> {
     })
 }
 
+pub(super) fn is_send(name: &str) -> bool {
+    signature(name).is_some()
+}
+
 /// Tells the overloads of `sendAndReceive` apart by their arguments.
 fn request<'a>(name: &str, arguments: &[Span<'a>], scope: &Scope<'_, 'a, '_>) -> Option<Signature> {
     let reply = arguments.get(2).filter(|_| name == "sendAndReceive")?;
@@ -70,6 +74,10 @@ fn request<'a>(name: &str, arguments: &[Span<'a>], scope: &Scope<'_, 'a, '_>) ->
 pub(super) fn call<'a>(chain: &Chain<'a>, index: usize, scope: &mut Scope<'_, 'a, '_>) {
     let (call, at) = (chain.calls[index], chain.calls[index].position());
     let mut arguments = call.arguments();
+    if is_send(call.name) && arguments.len() < 2 {
+        scope.claim(call);
+        return scope.reader.unread(at, scope.reader.text.unread_call(call.name));
+    }
     if !call.name.to_ascii_lowercase().contains("send") || arguments.len() < 2 {
         return scope.skip(call);
     }
@@ -94,6 +102,11 @@ pub(super) fn call<'a>(chain: &Chain<'a>, index: usize, scope: &mut Scope<'_, 'a
                 match scope
                     .template_selectors
                     .get(call.list.file.module)
+                    // A library module may configure the template of the others.
+                    .or(scope
+                        .template_selectors
+                        .values()
+                        .find(|one| !scope.spring.has(one.file.module, "rocketmq.name-server")))
                     .copied()
                     .filter(|_| !send.is_grpc)
                 {

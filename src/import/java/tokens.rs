@@ -87,6 +87,9 @@ pub(super) fn lex(text: &str) -> Lexed<'_> {
                     parent: None,
                 });
                 (closer, rest) = (Some("\"\"\""), after);
+            } else if let Some(after) = rest.strip_prefix("!!") {
+                // Kotlin's assertion that a value is not null.
+                rest = after.trim_start();
             } else if rest.starts_with("//") {
                 break;
             } else {

@@ -42,7 +42,10 @@ impl<'c, 'a> Evaluator<'c, 'a> {
     fn identity(&self, expression: Span<'a>) -> String {
         let mut names = expression.tokens().iter().filter(|token| token.is_word());
         let is_constant = expression.tokens().len() <= 16
-            && names.next().is_some_and(|first| first.is_capitalised());
+            && names.next().is_some_and(|first| first.is_capitalised())
+            && !expression.chains().any(|chain| {
+                self.code.variable_of(chain.whole).is_some_and(|one| !one.head().has("static"))
+            });
         match self.code.variable_of(expression) {
             Some(variable) => format!("{:?}", variable.id()),
             None if is_constant => expression.tokens().iter().map(|token| token.text).collect(),
@@ -157,14 +160,7 @@ impl<'c, 'a> Evaluator<'c, 'a> {
                     .split(",")
                     .iter()
                     .position(|one| one.has(&property)),
-                None => {
-                    let field = self.code.field(class, &property)?;
-                    let own = class.file.fields().filter(|other| {
-                        other.scope == field.item.scope
-                            && !class.file.span(other.head.clone()).has("static")
-                    });
-                    Some(own.filter(|other| other.index < field.item.index).count())
-                }
+                None => Some(self.code.field(class, &property)?.position()),
             };
             return Some(self.text(*constant.arguments().get(position?)?));
         }
@@ -182,8 +178,15 @@ impl<'c, 'a> Evaluator<'c, 'a> {
             field.item.storage == Storage::Field && !field.head().has("final")
         };
         let is_other = !matches!(chain.root, Root::Path(path) if path.start == path.end);
-        (!is_other || !self.code.variable_of(result).is_some_and(is_mutable))
-            .then(|| self.text(result))
+        if is_other && self.code.variable_of(result).is_some_and(is_mutable) {
+            return None;
+        }
+
+        // Two local objects need not have the same unknown value.
+        let is_local = self.code.variable_of(receiver).is_some_and(|one| !one.is_field());
+        Some(self.text(result)).filter(|text| {
+            !is_local || text.split(':').next().is_some_and(|topic| topic.get().is_some())
+        })
     }
 
     /// Returns a value as a configuration file would have it: a number, a string, a boolean, the

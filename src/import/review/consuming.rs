@@ -2,12 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use lockstep_scenario::write_time;
+
 use super::{Condition, Practice, Reviewer, Verdict, Words};
-use crate::setting::Quantity;
+use crate::setting::{Quantity, Setting};
 use crate::system::{Api, Client, Filter, HandOff, Member, Owner};
 
-/// The default of `retryMaxTimes`.
-const GROUP_RETRIES: i64 = 16;
+/// The proxy's setting for the shortest invisible duration, and its default.
+const MIN_INVISIBLE: &str = "minInvisibleTimeMillsForRecv";
+const MIN_INVISIBLE_MS: i64 = 10_000;
 
 impl Reviewer<'_> {
     pub(super) fn consuming(&mut self, group: usize, member: &Member) {
@@ -16,9 +19,22 @@ impl Reviewer<'_> {
             return;
         }
         self.hand_off(member);
+        if let Some(invisible_ms) = member.number(Quantity::InvisibleDuration) {
+            let mut settings = self.system.settings_of(Owner::Group(group));
+            let slow = settings.find(|one| matches!(one.value, Setting::Handles { high_ms, .. } if high_ms >= invisible_ms));
+            if let Some(slow) = slow.filter(|one| one.is_certain) {
+                self.cannot_tell(
+                    Condition::InvisibleDuration,
+                    slow.at,
+                    self.text.outlasts_invisible(),
+                );
+            }
+        }
         // Without order, a failing message blocks nothing.
         if self.system.receives_in_order(group, member).certain() != Some(false) {
             self.retry_limit(group, member);
+            self.retry_in_place(group, member);
+            self.other_topics(group, member);
         }
     }
 
@@ -82,6 +98,9 @@ impl Reviewer<'_> {
             HandOff::Possible { call, at } => {
                 self.cannot_tell(condition, Some(*at), text.may_hand_off(call))
             }
+            HandOff::OneThread { call, at } => {
+                self.cannot_tell(condition, Some(*at), text.hands_to_one_thread(call))
+            }
             HandOff::NotFollowed { call, at } => {
                 self.cannot_tell(condition, Some(*at), text.not_followed(call))
             }
@@ -96,37 +115,47 @@ impl Reviewer<'_> {
         }
     }
 
-    fn retry_limit(&mut self, group: usize, member: &Member) {
-        let (text, condition) = (self.text, Condition::RetryLimit);
-        if member.client.value.is_grpc() {
-            let limit = self.system.number(Owner::Group(group), Quantity::RetryMaxTimes);
-            let reason = match limit {
-                Some(limit) => text.has_limit(limit.value.max(0)),
-                None => text.group_limit(GROUP_RETRIES),
-            };
-            return self.add(condition, Verdict::Safe, limit.and_then(|limit| limit.at), reason);
+    /// Checks for work that is divided among topics, between which there is no order.
+    fn other_topics(&mut self, group: usize, member: &Member) {
+        let system = self.system;
+        for send in &system.sends {
+            if send.topic == self.topic {
+                continue;
+            }
+
+            let is_relayed = send.context.listeners.contains(&group)
+                && system.readers(send.topic).next().is_some();
+            if is_relayed && !send.is_keyed() {
+                self.cannot_tell(Condition::NoHandOff, send.at, self.text.relays());
+            }
+            if send.is_keyed()
+                && member.may_get(send)
+                && self.sends.iter().any(|own| own.key.names == send.key.names)
+            {
+                self.cannot_tell(
+                    Condition::KeyedSends,
+                    member.client.at,
+                    self.text.key_in_two_topics(),
+                );
+            }
         }
-        let at = member.retry_limit.at;
-        let limit = member
-            .retry_limit
-            .certain()
-            .filter(|limit| limit.is_some() || member.is_orderly.is_certain);
-        if limit != Some(None) && self.system.broadcasts(group) {
-            return self.cannot_tell(condition, at, text.broadcasting_limit());
+    }
+
+    pub(super) fn invisible_duration(&mut self, member: &Member) {
+        let setting =
+            self.system.settings_of(Owner::Run).find(|one| one.value.key() == MIN_INVISIBLE);
+        let min_ms =
+            setting.and_then(|one| one.value.value().parse().ok()).unwrap_or(MIN_INVISIBLE_MS);
+
+        if member.number(Quantity::InvisibleDuration).is_some_and(|ms| ms < min_ms) {
+            let reason = self.text.invisible_too_short(&write_time(min_ms));
+            self.not_safe(
+                Condition::InvisibleDuration,
+                member.client.at,
+                &reason,
+                self.text.lengthen_invisible(),
+            );
         }
-        let Some(limit) = limit else {
-            return self.cannot_tell(condition, at, text.unknown_limit());
-        };
-        let words = Words {
-            safe: text.has_limit(limit.unwrap_or(0)),
-            not_safe: text.has_no_limit().into(),
-            change: match member.api {
-                Api::Client => text.set_limit("setMaxReconsumeTimes"),
-                Api::Starter => text.set_limit("maxReconsumeTimes"),
-                Api::Stream => text.stream_limit().into(),
-            },
-        };
-        self.judge(Practice::Retries { has_limit: limit.is_some() }, at, words);
     }
 
     pub(super) fn subscriptions(&mut self, group: usize) {

@@ -1,7 +1,10 @@
 //! The review of the ordering: for each topic and consumer group, whether each condition holds.
 
+mod condition;
 mod consuming;
 mod example;
+mod overview;
+mod retrying;
 mod sending;
 
 use std::collections::BTreeMap;
@@ -11,121 +14,13 @@ use lockstep_i18n::Locale;
 
 use crate::report::At;
 use crate::system::{Member, Send, System};
+pub use condition::{Condition, Verdict};
 use example::{Examples, Practice};
+pub(crate) use overview::headline;
+pub use overview::Doubt;
 
 /// The most sends of one kind that a review lists.
 const MAX_PLACES: usize = 30;
-
-/// The answer to whether a condition, or all conditions, hold. The worst is the least.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
-pub enum Verdict {
-    /// The inputs show that it does not hold.
-    NotSafe,
-    /// The inputs do not show whether it holds.
-    CannotTell,
-    /// The inputs show that it holds.
-    Safe,
-    /// Nothing asks for order, so no condition was checked.
-    NoOrder,
-}
-
-impl Verdict {
-    /// Returns the code in JSON.
-    pub fn code(self) -> &'static str {
-        match self {
-            Self::NotSafe => "not-safe",
-            Self::CannotTell => "cannot-tell",
-            Self::Safe => "safe",
-            Self::NoOrder => "no-order",
-        }
-    }
-
-    /// Returns its name.
-    pub fn label(self, locale: Locale) -> &'static str {
-        let text = ReviewText(locale);
-        match self {
-            Self::NotSafe => text.not_safe(),
-            Self::CannotTell => text.cannot_tell(),
-            Self::Safe => text.safe(),
-            Self::NoOrder => text.no_order(),
-        }
-    }
-}
-
-/// A condition of ordered processing.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
-pub enum Condition {
-    /// Every send chooses its queue by a key.
-    KeyedSends,
-    /// Every send waits for the broker's response.
-    SerialSends,
-    /// No message has a longer delay than a later one.
-    EqualDelays,
-    /// The topic's type accepts messages with a message group.
-    TopicType,
-    /// A classic listener is orderly.
-    OrderlyListener,
-    /// The consumer group of gRPC consumers is ordered.
-    OrderedGroup,
-    /// The listener does its work on its own thread.
-    NoHandOff,
-    /// A message that keeps failing does not block its queue for good.
-    RetryLimit,
-    /// All members of the consumer group subscribe alike.
-    EqualSubscriptions,
-}
-
-impl Condition {
-    /// Iterates over all conditions.
-    pub fn all() -> impl Iterator<Item = Self> {
-        use Condition::*;
-        [
-            KeyedSends,
-            SerialSends,
-            EqualDelays,
-            TopicType,
-            OrderlyListener,
-            OrderedGroup,
-            NoHandOff,
-            RetryLimit,
-            EqualSubscriptions,
-        ]
-        .into_iter()
-    }
-
-    /// Returns the code in JSON and on the command line.
-    pub fn code(self) -> &'static str {
-        match self {
-            Self::KeyedSends => "keyed-sends",
-            Self::SerialSends => "serial-sends",
-            Self::EqualDelays => "equal-delays",
-            Self::TopicType => "topic-type",
-            Self::OrderlyListener => "orderly-listener",
-            Self::OrderedGroup => "ordered-group",
-            Self::NoHandOff => "no-hand-off",
-            Self::RetryLimit => "retry-limit",
-            Self::EqualSubscriptions => "equal-subscriptions",
-        }
-    }
-
-    /// Returns its name.
-    pub fn label(self, locale: Locale) -> &'static str {
-        let text = ReviewText(locale);
-        match self {
-            Self::KeyedSends => text.keyed_sends(),
-            Self::SerialSends => text.serial_sends(),
-            Self::EqualDelays => text.equal_delays(),
-            Self::TopicType => text.topic_type(),
-            Self::OrderlyListener => text.orderly_listener(),
-            Self::OrderedGroup => text.ordered_group(),
-            Self::NoHandOff => text.no_hand_off(),
-            Self::RetryLimit => text.retry_limit(),
-            Self::EqualSubscriptions => text.equal_subscriptions(),
-        }
-    }
-}
 
 /// The verdict on one condition, at one place in the inputs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -143,8 +38,10 @@ pub struct Check {
     pub text: String,
     /// The change to make, if it is not safe.
     pub change: Option<String>,
-    /// If it is not safe, a scenario in which the fault happens and whose exercise fixes it.
+    /// For most faults, a scenario in which it happens and whose exercise fixes it.
     pub example: Option<String>,
+    /// Whether the fault blocks a queue, which keeps the order.
+    only_blocks: bool,
 }
 
 /// The review of one consumer group of one topic.
@@ -173,8 +70,7 @@ impl Review {
     /// Whether the only fault is that a failing message blocks its queue, which keeps the order.
     fn only_blocks(&self) -> bool {
         let mut faults = self.checks.iter().filter(|check| check.verdict == Verdict::NotSafe);
-        self.verdict == Verdict::NotSafe
-            && faults.all(|check| check.condition == Condition::RetryLimit)
+        self.verdict == Verdict::NotSafe && faults.all(|check| check.only_blocks)
     }
 }
 
@@ -208,11 +104,20 @@ impl Reviewer<'_> {
             text,
             change: None,
             example: None,
+            only_blocks: false,
         });
     }
 
     fn cannot_tell(&mut self, condition: Condition, at: Option<At>, text: impl Into<String>) {
         self.add(condition, Verdict::CannotTell, at, text.into());
+    }
+
+    /// Adds a fault that has no example.
+    fn not_safe(&mut self, condition: Condition, at: Option<At>, text: &str, change: &str) {
+        self.add(condition, Verdict::NotSafe, at, text.to_owned());
+        if let Some(check) = self.checks.last_mut() {
+            check.change = Some(change.to_owned());
+        }
     }
 
     /// Judges what the code does by the guarantee that it affects.
@@ -232,6 +137,7 @@ impl Reviewer<'_> {
         });
         if let Some(check) = self.checks.last_mut() {
             (check.change, check.example) = (Some(words.change), Some(example));
+            check.only_blocks = matches!(practice, Practice::Retries { .. });
         }
     }
 
@@ -241,6 +147,14 @@ impl Reviewer<'_> {
         self.checks.dedup_by(|later, first| {
             later.condition == first.condition && later.verdict == Verdict::Safe || later == first
         });
+        // A limit promises nothing about a message that is not retried.
+        if self.checks.iter().any(|check| {
+            (check.condition, check.verdict) == (Condition::RetryInPlace, Verdict::NotSafe)
+        }) {
+            self.checks.retain(|check| {
+                (check.condition, check.verdict) != (Condition::RetryLimit, Verdict::Safe)
+            });
+        }
         let verdict = self.checks.iter().map(|check| check.verdict).min();
         Review {
             topic: self.system.topics[self.topic].name.clone(),
@@ -269,6 +183,20 @@ pub(crate) fn asks_for_order(system: &System, topic: usize) -> bool {
         })
 }
 
+/// Whether anything asks for the order of the messages of one send, which a tag may set apart.
+pub(crate) fn needs_order(system: &System, send: &Send) -> bool {
+    let mut readers = system.readers(send.topic).peekable();
+    if readers.peek().is_none() || is_fifo(system, send.topic) {
+        return asks_for_order(system, send.topic);
+    }
+
+    readers.filter(|(_, member)| member.may_get(send)).any(|(group, member)| {
+        member.wants_order
+            || system.receives_in_order(group, member).value
+            || system.sends_to(send.topic).any(|other| other.is_keyed() && member.may_get(other))
+    })
+}
+
 /// Returns the first few sends of each kind, which stand for the others.
 fn representatives<'a>(sends: impl Iterator<Item = &'a Send>) -> Vec<&'a Send> {
     let mut counts = BTreeMap::new();
@@ -279,6 +207,8 @@ fn representatives<'a>(sends: impl Iterator<Item = &'a Send>) -> Vec<&'a Send> {
             send.is_async.certain(),
             send.delay.is_some(),
             send.is_grpc,
+            send.context.is_scheduled,
+            send.key.clone(),
         );
         let count: &mut usize = counts.entry(kind).or_default();
         *count += 1;
@@ -341,7 +271,8 @@ impl Reviewer<'_> {
     fn review(&mut self, members: &[&Member]) {
         let (system, topic) = (self.system, self.topic);
         let is_guessed = members.iter().any(|member| is_guessed(member, topic));
-        let producers_ask = is_fifo(system, topic) || self.sends.iter().any(|send| send.is_keyed());
+        let producers_ask = is_fifo(system, topic)
+            || self.sends.iter().any(|send| send.is_keyed() || send.has_changing_key);
         let Some(group) = self.group else {
             if producers_ask {
                 self.sending();
@@ -356,6 +287,7 @@ impl Reviewer<'_> {
             }
             return;
         };
+        members.iter().for_each(|member| self.invisible_duration(member));
         let asks =
             |member: &Member| member.wants_order || system.receives_in_order(group, member).value;
         // A consumer that may not run makes no demand on the others.
@@ -373,11 +305,15 @@ impl Reviewer<'_> {
             members.iter().for_each(|member| self.consuming(group, member));
             self.subscriptions(group);
         } else {
+            // Unequal subscriptions lose messages, whether or not their order matters.
+            self.subscriptions(group);
+            self.checks.retain(|check| check.verdict == Verdict::NotSafe);
+
             // Whether order is wanted is itself unknown.
             let is_unknown = is_guessed || system.topics[topic].is_placeholder;
             let may_reach = |send: &&Send| is_unknown || system.topics[send.topic].is_placeholder;
             if let Some(send) = system.sends.iter().filter(may_reach).find(|send| send.is_keyed()) {
-                self.cannot_tell(Condition::KeyedSends, send.at, self.text.unknown_destination());
+                self.unknown_destination(Condition::KeyedSends, send);
             }
             for member in members {
                 // gRPC consumers of messages that have no message group cannot want it.
@@ -395,32 +331,9 @@ impl Reviewer<'_> {
 
     /// Notes the sends that may have a key.
     fn unknown_sends(&mut self) {
+        self.unread_code(Condition::KeyedSends);
         for send in self.sends.clone().into_iter().filter(|send| !send.routing.is_certain) {
             self.cannot_tell(Condition::KeyedSends, send.at, self.text.unknown_routing());
         }
     }
-}
-
-/// Returns the result of all reviews in a few sentences.
-pub(crate) fn headline(reviews: &[Review], has_unread: bool, locale: Locale) -> String {
-    let text = ReviewText(locale);
-    let count = |test: &dyn Fn(&Review) -> bool| {
-        Some(reviews.iter().filter(|review| test(review)).count()).filter(|count| *count > 0)
-    };
-    let breaks = |review: &Review| review.verdict == Verdict::NotSafe && !review.only_blocks();
-    let sentences = [
-        count(&breaks).map(|count| text.some_not_safe(count)),
-        count(&Review::only_blocks).map(|count| text.some_block(count)),
-        count(&|review| review.verdict == Verdict::CannotTell)
-            .map(|count| text.some_unknown(count)),
-        count(&|review| review.verdict == Verdict::Safe).map(|count| text.some_safe(count)),
-    ];
-    let mut sentences: Vec<String> = sentences.into_iter().flatten().collect();
-    if sentences.is_empty() {
-        sentences.push(
-            if reviews.is_empty() { text.nothing_to_review() } else { text.none_asks() }.into(),
-        );
-    }
-    sentences.extend(has_unread.then(|| text.some_unread().into()));
-    sentences.join(locale.pick(" ", ""))
 }

@@ -1,6 +1,6 @@
 //! The conditions on the sends to a topic.
 
-use super::{Condition, Practice, Reviewer, Words};
+use super::{Condition, Practice, Reviewer, Words, MAX_PLACES};
 use crate::setting::Quantity;
 use crate::system::{Api, Delay, Known, Owner, Routing, Send};
 
@@ -21,6 +21,10 @@ fn has_alternative(send: &Send, all: &[&Send], is_safe: impl Fn(&Send) -> bool) 
         && all.iter().any(|other| other.branches == send.branches && is_safe(other))
 }
 
+fn has_other_key(send: &Send, other: &Send) -> bool {
+    send.key.differs_from(&other.key, send.at == other.at)
+}
+
 impl Reviewer<'_> {
     pub(super) fn sending(&mut self) {
         let (system, text) = (self.system, self.text);
@@ -30,6 +34,7 @@ impl Reviewer<'_> {
             self.serial(send, &sends);
         }
         self.delays(&sends);
+        self.queue_counts();
         if sends.iter().any(|send| send.is_grpc && send.is_keyed()) {
             self.topic_type();
         }
@@ -39,28 +44,56 @@ impl Reviewer<'_> {
         let others = system.sends.iter().filter(|send| {
             send.topic != topic && (is_placeholder || system.topics[send.topic].is_placeholder)
         });
-        let is_keyed =
-            |send: &Send| send.routing.is_certain && send.is_keyed() && send.delay.is_none();
+        let is_keyed = |send: &Send| {
+            send.routing.is_certain
+                && send.is_keyed()
+                && send.delay.is_none()
+                && sends.iter().all(|own| {
+                    !own.is_keyed()
+                        || own.routing.value == send.routing.value && !has_other_key(own, send)
+                })
+        };
         let is_serial = |send: &Send| send.is_async.certain() == Some(false);
         for (condition, holds) in [
             (Condition::KeyedSends, &is_keyed as &dyn Fn(&Send) -> bool),
             (Condition::SerialSends, &is_serial),
         ] {
-            let other = others.clone().find(|send| sends.is_empty() || !holds(send));
-            if self
-                .checks
-                .iter()
-                .any(|check| check.condition == condition && check.change.is_some())
-            {
-                continue;
+            let doubtful = others.clone().filter(|send| sends.is_empty() || !holds(send));
+            let doubtful: Vec<&Send> =
+                doubtful.filter(|_| self.group.is_some()).take(MAX_PLACES).collect();
+            for send in &doubtful {
+                self.unknown_destination(condition, send);
             }
-            if let Some(send) = other.filter(|_| self.group.is_some()) {
-                self.cannot_tell(condition, send.at, text.unknown_destination());
-            } else if sends.is_empty() {
+
+            self.unread_code(condition);
+            if sends.is_empty() && doubtful.is_empty() && system.unread.is_empty() {
                 self.cannot_tell(condition, None, text.no_producer());
-            } else if system.unread.is_some() {
-                self.cannot_tell(condition, system.unread, text.unread_code());
             }
+        }
+    }
+
+    pub(super) fn unknown_destination(&mut self, condition: Condition, send: &Send) {
+        let topic = &self.system.topics[send.topic];
+        let reason = if topic.is_placeholder {
+            self.text.unnamed_topic(&topic.name)
+        } else {
+            self.text.unknown_destination().into()
+        };
+        self.cannot_tell(condition, send.at, reason);
+    }
+
+    pub(super) fn unread_code(&mut self, condition: Condition) {
+        for (at, reason) in self.system.unread.iter().take(MAX_PLACES) {
+            self.cannot_tell(condition, Some(*at), reason);
+        }
+    }
+
+    /// Adds what a change to this send's interface must allow for.
+    fn with_caveat(&self, send: &Send, change: String) -> String {
+        if send.api == Api::Starter && send.is_grpc {
+            self.text.check_for_null(&change)
+        } else {
+            change
         }
     }
 
@@ -84,6 +117,13 @@ impl Reviewer<'_> {
         if send.is_keyed() && first.is_some_and(|first| first.routing.value != routing) {
             return self.cannot_tell(Condition::KeyedSends, at, text.different_selectors());
         }
+        let mut earlier = all
+            .iter()
+            .take_while(|other| !std::ptr::eq(**other, send))
+            .filter(|other| other.is_keyed() && other.routing.is_certain);
+        if send.is_keyed() && earlier.any(|other| has_other_key(send, other)) {
+            return self.cannot_tell(Condition::KeyedSends, at, text.different_keys());
+        }
         let is_fixed = matches!(routing, Routing::Queue(_));
         let words = Words {
             safe: if is_fixed { text.fixed_queue() } else { text.has_key() }.into(),
@@ -92,7 +132,7 @@ impl Reviewer<'_> {
             change: if send.is_transaction {
                 text.avoid_transaction().into()
             } else {
-                text.pass_key(ordered_send(send))
+                self.with_caveat(send, text.pass_key(ordered_send(send)))
             },
         };
         self.judge(Practice::Selects(routing), at, words);
@@ -106,14 +146,33 @@ impl Reviewer<'_> {
         if is_async && has_alternative(send, all, |other| !other.is_async.value) {
             return self.cannot_tell(Condition::SerialSends, at, text.conditional_send());
         }
+        if !is_async
+            && send.context.is_scheduled
+            && all.iter().any(|other| !other.context.is_scheduled)
+        {
+            return self.cannot_tell(Condition::SerialSends, at, text.unknown_mode());
+        }
         let change = if send.api == Api::Stream {
             text.stream_sync().into()
         } else {
-            text.wait_for_response(ordered_send(send))
+            self.with_caveat(send, text.wait_for_response(ordered_send(send)))
         };
         let words =
             Words { safe: text.waits().into(), not_safe: text.does_not_wait().into(), change };
         self.judge(Practice::Sends { is_async }, at, words);
+    }
+
+    /// Checks that a key stays in one queue, which is read.
+    fn queue_counts(&mut self) {
+        let count =
+            |side| self.system.number(Owner::Topic(self.topic), side).filter(|one| one.is_certain);
+        let counts = count(Quantity::ReadQueues).zip(count(Quantity::WriteQueues));
+        let unread =
+            counts.filter(|(read, write)| read.value < write.value).and_then(|(read, _)| read.at);
+
+        if let Some(at) = self.system.topics[self.topic].resized.or(unread) {
+            self.cannot_tell(Condition::KeyedSends, Some(at), self.text.different_queue_counts());
+        }
     }
 
     fn delays(&mut self, sends: &[&Send]) {
@@ -140,11 +199,13 @@ impl Reviewer<'_> {
         let Some(kind) = known.and_then(|kind| kind.certain()) else {
             return self.cannot_tell(Condition::TopicType, at, text.unknown_type());
         };
-        let words = Words {
-            safe: text.type_accepts(kind),
-            not_safe: text.type_rejects(kind),
-            change: text.make_fifo().into(),
+        let count = |side| self.system.number(Owner::Topic(self.topic), side)?.certain();
+        let change = match (count(Quantity::ReadQueues), count(Quantity::WriteQueues)) {
+            (Some(read), Some(write)) => text.make_fifo_with(read, write),
+            _ => text.make_fifo().into(),
         };
+        let words =
+            Words { safe: text.type_accepts(kind), not_safe: text.type_rejects(kind), change };
         self.judge(Practice::TopicType(kind), at, words);
     }
 }

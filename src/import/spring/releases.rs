@@ -153,6 +153,12 @@ impl super::Spring<'_> {
         })
     }
 
+    /// Whether a module's listener annotation has `maxReconsumeTimes`, unless a build file denies it.
+    pub(crate) fn has_limit_attribute(&self, module: &str) -> bool {
+        let version = self.releases.version(module, "rocketmq-spring-boot-starter");
+        version.is_none_or(|version| version[..] >= [2, 2, 1][..])
+    }
+
     /// Like [`Self::starter`], and asks unless a build file gives it.
     pub(crate) fn ask_starter(&self, module: &str, reader: &mut Reader<'_>) -> Option<Starter> {
         let words = STARTERS.map(|(word, _)| word);

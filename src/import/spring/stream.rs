@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::releases::Binder;
 use super::{misspelt_key, shown, Properties, Spring};
 use crate::client_settings::{constant, set_constant, switch, Consumer, Key};
+use crate::key::{expression_words, Stability};
 use crate::properties::Pair;
 use crate::reader::{relaxed, Name, Reader};
 use crate::report::{excerpt, At};
@@ -423,6 +424,7 @@ impl<'a> Binding<'a> {
             }
             (_, None) => {}
         }
+        consumer.member.has_limit_setting = self.binders[0] == Binder::WithLimit;
         consumer.member.retry_limit.is_certain &= self.binders.len() == 1;
     }
 
@@ -452,6 +454,20 @@ impl<'a> Binding<'a> {
             .value;
         let keys = ["producer.partitionkeyexpression", "producer.partitionkeyextractorname"];
         send.routing = self.decide(&keys, |_| Some(Routing::Hash), |_| Routing::RoundRobin, reader);
+        if send.is_keyed() {
+            // The code of a key extractor is not read.
+            let expression = self.take(keys[0], reader).map(|(text, _)| text).unwrap_or_default();
+            let expression = expression.get().unwrap_or_default();
+            send.key.names.extend(expression_words(expression).last().map(|name| relaxed(name)));
+            match Stability::of_expression(expression) {
+                Stability::Stable => {}
+                Stability::Unknown => send.routing.is_certain = false,
+                Stability::Changing => {
+                    send.routing.value = Routing::RoundRobin;
+                    send.has_changing_key = true;
+                }
+            }
+        }
         if let Some((_, at)) = self.take("producer.messagequeueselector", reader) {
             reader.note(Status::Assumed, Some(at), reader.text.own_selector());
             send.routing = Known::assumed(Routing::Hash, Some(at));

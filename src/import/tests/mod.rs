@@ -10,7 +10,9 @@ mod java;
 mod project;
 mod recorded_spring;
 mod review;
+mod review_cases;
 mod spring;
+mod understood;
 
 use std::path::{Path, PathBuf};
 

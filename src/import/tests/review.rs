@@ -11,18 +11,20 @@ use Condition::*;
 use Verdict::*;
 
 /// A system that is safe, in which each case replaces one part.
-const SAFE: &str = r#"
+pub(super) const SAFE: &str = r#"
 @RocketMQMessageListener(topic = "prices", consumerGroup = "shelf", consumeMode = ConsumeMode.ORDERLY, maxReconsumeTimes = 9)
 class Shelf { ExecutorService pool; Store store; public void onMessage(String m) { store.save(m); } }
 class Store { void save(String m) { log.info(m); } }
 class Prices { RocketMQTemplate mq; void change(String id) { mq.syncSendOrderly("prices", id, id); } }
 "#;
-const SEND: &str = r#"mq.syncSendOrderly("prices", id, id);"#;
+pub(super) const SEND: &str = r#"mq.syncSendOrderly("prices", id, id);"#;
 
 fn faulty() -> Vec<(Condition, Import)> {
     let with = |old: &str, new: &str| read(&[&SAFE.replace(old, new)]);
     let unordered = ["mqadmin updateTopic -t parcels -a +message.type=NORMAL\nmqadmin updateSubGroup -g tracking", GRPC];
     let other = r#"@RocketMQMessageListener(topic = "stock", consumerGroup = "shelf") class B {}"#;
+    let hasty = "SimpleConsumer c = provider.newSimpleConsumerBuilder().build(); \
+        c.receive(1, Duration.ofSeconds(3));";
     vec![
         (KeyedSends, with(SEND, r#"mq.syncSend("prices", id);"#)),
         (KeyedSends, with("id, id", "id, UUID.randomUUID().toString()")),
@@ -45,6 +47,9 @@ fn faulty() -> Vec<(Condition, Import)> {
         (NoHandOff, with("log.info(m);", "CompletableFuture.runAsync(() -> log.info(m));")),
         (RetryLimit, with(", maxReconsumeTimes = 9", "")),
         (EqualSubscriptions, read(&[SAFE, other])),
+        (RetryLimit, with("= 9", "= 0")),
+        (RetryInPlace, case("review/rollback.java", &[])),
+        (InvisibleDuration, read(&[hasty])),
     ]
 }
 
@@ -147,7 +152,7 @@ fn send_with_a_tag_that_the_group_does_not_get_does_not_count() {
     assert_eq!(read(&[&code]).verdict(KeyedSends), Some(Safe));
 }
 
-fn findings(result: &Import) -> Vec<&'static str> {
+pub(super) fn findings(result: &Import) -> Vec<&'static str> {
     let program = load(result.scenario.as_deref().unwrap()).unwrap();
     let session = play(&program);
     let diagnosis =
