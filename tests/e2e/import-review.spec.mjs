@@ -49,14 +49,53 @@ test('a chosen folder is reviewed, and a fault opens with its fix', { tag: '@jou
   await expect(example.locator('body')).toContainText(/With the change, +A1 +is processed before +A2/, { timeout: 20_000 });
 });
 
-test('a dropped folder is reviewed', async ({ page, context, browserName }, info) => {
-  test.skip(browserName !== 'chromium', 'only the DevTools protocol can drop a real folder');
+async function dropProject(page, context, info) {
   const dialog = await openDialog(page);
   const box = await dialog.boundingBox();
   const [session, data] = [await context.newCDPSession(page), { items: [], files: [project(info)], dragOperationsMask: 1 }];
   for (const type of ['dragEnter', 'dragOver', 'drop']) {
     await session.send('Input.dispatchDragEvent', { type, x: box.x + 40, y: box.y + 60, data });
   }
+  return dialog;
+}
+
+test('a dropped folder is reviewed', async ({ page, context, browserName }, info) => {
+  test.skip(browserName !== 'chromium', 'only the DevTools protocol can drop a real folder');
+  const dialog = await dropProject(page, context, info);
   await expect(dialog.getByRole('button', { name: 'Remove shop' })).toContainText('shop (1 file)');
   await expect(dialog.locator('.import-review h3')).toContainText('The ordering is not safe');
+});
+
+test('a dropped folder that cannot be listed points to the button', async ({ page, context, browserName }, info) => {
+  test.skip(browserName !== 'chromium', 'only the DevTools protocol can drop a real folder');
+  // Chromium fails in this way on file://.
+  await page.addInitScript(() => {
+    const entryOf = DataTransferItem.prototype.webkitGetAsEntry;
+    const readEntries = (_, fail) => fail(new DOMException('', 'EncodingError'));
+    DataTransferItem.prototype.webkitGetAsEntry = function () {
+      return Object.assign(entryOf.call(this), { createReader: () => ({ readEntries }) });
+    };
+  });
+  const dialog = await dropProject(page, context, info);
+  await expect(dialog.getByRole('alert')).toContainText(/could not read.*Add a folder/);
+});
+
+test('an oversized file and an archive are reported', async ({ page }, info) => {
+  const dialog = await openDialog(page);
+  const root = project(info);
+  writeFileSync(`${root}/src/main/java/Refund.java`, '// x\n'.repeat(200_001));
+  await dialog.getByTestId('import-folder').setInputFiles(root);
+  await expect(dialog.getByTestId('import-doubts')).toContainText(/larger than[^]*Refund.java/);
+
+  const buffer = Buffer.from('PK\x03\x04\0\0\0\0shop/Shop.java');
+  await dialog.getByTestId('import-files').setInputFiles({ name: 'shop.zip', mimeType: 'application/zip', buffer });
+  await expect(dialog.getByRole('alert')).toContainText('unpack it');
+});
+
+test('an unknown topic can be named', async ({ page }) => {
+  const dialog = await openDialog(page);
+  await dialog.getByRole('textbox', { name: 'Pasted text' }).fill(LISTENER.replace('("prices"', '(Names.TOPIC'));
+  await expect(dialog.getByTestId('import-doubts')).toContainText('topic-1');
+  await dialog.getByLabel('What is the name of topic-1?').pressSequentially('prices');
+  await expect(dialog.locator('[data-condition="keyed-sends"]')).toContainText('Not safe');
 });

@@ -164,7 +164,12 @@ pub(crate) fn read_any(
             ImportText(text.0).too_large(&number(max_bytes as i64))
         })
         .prefixed(&report.file)),
-        false => decode(&bytes).map_err(|error| input_error(&report.file, error)),
+        false => decode(&bytes).map_err(|error| match error {
+            lockstep_scenario::InputError::Binary => Issue::new("encoding", |text| {
+                text.cannot_read(&report.file, ImportText(text.0).not_text())
+            }),
+            _ => input_error(&report.file, error),
+        }),
     });
     text.map_err(|issue| report.error(issue, console)).ok()
 }

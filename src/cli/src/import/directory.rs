@@ -1,11 +1,12 @@
 //! Searches a project's directory for the files to import.
 
+use std::collections::BTreeSet;
 use std::io::Read as _;
 use std::path::Path;
 
 use lockstep_api::Issue;
 use lockstep_i18n::import::ImportText;
-use lockstep_i18n::number;
+
 use lockstep_import::{Project, Source};
 use lockstep_scenario::decode;
 use walkdir::{DirEntry, WalkDir};
@@ -21,26 +22,46 @@ pub(super) fn sources(
     console: &mut Console,
 ) -> Option<Vec<Source>> {
     let (name, text, cli_text) = (report.file.clone(), ImportText(console.locale), console.text());
-    let mut skipped = Vec::new();
+
     let sources = console.progress(&text.searching(&name), || {
         let relative = |entry: &DirEntry| {
             entry.path().strip_prefix(root).unwrap_or(entry.path()).display().to_string()
         };
+        // Several links may lead to one directory.
+        let mut visited = BTreeSet::new();
         let is_searched = |entry: &DirEntry| {
-            entry.depth() == 0
-                || !entry.file_type().is_dir()
-                || !Project::skips_directory(&relative(entry))
+            if !entry.file_type().is_dir() {
+                return true;
+            }
+            let is_skipped = entry.depth() > 0 && Project::skips_directory(&relative(entry));
+            !is_skipped
+                && visited
+                    .insert(entry.path().canonicalize().unwrap_or_else(|_| entry.path().into()))
         };
+        let reason = |path: &str, error: &std::io::Error| {
+            text.skipped_file(path, &describe_io_error(error, cli_text))
+        };
+
         let mut project = Project::default();
-        for entry in WalkDir::new(root).into_iter().filter_entry(is_searched) {
+        for entry in WalkDir::new(root)
+            .follow_links(true)
+            .sort_by_file_name()
+            .into_iter()
+            .filter_entry(is_searched)
+        {
             let entry = match entry {
                 Ok(entry) if entry.path().is_file() && Project::wants(&relative(&entry)) => entry,
                 Ok(_) => continue,
                 Err(error) => {
-                    let path = error.path().unwrap_or(root).display().to_string();
-                    skipped.extend(error.io_error().map(|error| {
-                        text.skipped_file(&path, &describe_io_error(error, cli_text))
-                    }));
+                    let path = error.path().unwrap_or(root);
+                    let inner = path.strip_prefix(root).unwrap_or(path).display().to_string();
+                    let may_have_code = Project::wants(&inner)
+                        || (path.is_dir() || path.extension().is_none())
+                            && !Project::skips_directory(&inner);
+                    // A loop of links has no I/O error, and hides nothing.
+                    if let Some(error) = error.io_error().filter(|_| may_have_code) {
+                        project.add_unreadable(&path.display().to_string(), &reason(&inner, error));
+                    }
                     continue;
                 }
             };
@@ -49,26 +70,21 @@ pub(super) fn sources(
             match std::fs::File::open(entry.path())
                 .and_then(|file| file.take(limit).read_to_end(&mut bytes))
             {
-                Err(error) => {
-                    skipped.push(text.skipped_file(&path, &describe_io_error(&error, cli_text)))
-                }
+                Err(error) => project.add_unreadable(&path, &reason(&relative(&entry), &error)),
                 Ok(size) => {
                     let content = decode(&bytes)
                         .unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned());
                     if size <= Project::MAX_FILE_BYTES {
                         project.add(&path, &content).then_some(())?;
-                    } else if content.contains("rocketmq") {
-                        skipped.push(text.skipped_file(
-                            &path,
-                            &text.too_large(&number(Project::MAX_FILE_BYTES as i64)),
-                        ));
+                    } else {
+                        project.add_oversized(&path, &content, text.0);
                     }
                 }
             }
         }
         project.sources()
     });
-    skipped.iter().for_each(|line| console.err(line));
+
     let issue = match sources {
         Some(sources) if !sources.is_empty() => return Some(sources),
         Some(_) => Issue::new("no-rocketmq", |text| ImportText(text.0).nothing_in_project(&name)),

@@ -1,15 +1,17 @@
 //! `lockstep import`: reviews the ordering of a project or of files, and makes a scenario of them.
 
+mod accept;
 mod directory;
 mod output;
 
 use std::path::{Path, PathBuf};
 
+use accept::Acceptance;
 use clap::builder::PossibleValuesParser;
 use clap::{value_parser, Arg, ArgAction, ArgMatches, Command};
 use lockstep_i18n::cli::CliText;
 use lockstep_i18n::import::ImportText;
-use lockstep_import::{import_sources, Condition, Import, Source, Status, Verdict, MAX_BYTES};
+use lockstep_import::{import_sources, Condition, Source, Status, Verdict, MAX_BYTES};
 use output::Output;
 use serde_json::json;
 
@@ -35,6 +37,7 @@ pub(crate) fn define(command: Command, text: CliText) -> Command {
             .hide_possible_values(true)
             .requires("fail-on")
             .action(ArgAction::Append),
+        options::valued("accept", "FINDING", own.option_accept()).action(ArgAction::Append),
         options::valued("examples", "DIR", own.option_examples())
             .value_parser(value_parser!(PathBuf)),
         options::json(text),
@@ -59,6 +62,7 @@ pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult 
         (id.to_owned(), answer.to_owned())
     });
     let answers: Vec<(String, String)> = answers.collect();
+    let accepted = acceptances(matches, ImportText(console.locale))?;
     let mut reports: Vec<Report> = inputs.iter().map(Report::new).collect();
     let read =
         inputs.iter().zip(&mut reports).map(|(input, report)| sources(input, report, console));
@@ -71,8 +75,13 @@ pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult 
     let (sources, text) = (read.concat(), ImportText(console.locale));
     let result = import_sources(&sources, &answers, console.locale);
     let directory = matches.get_one::<PathBuf>("examples").map(PathBuf::as_path);
-    let output =
-        Output { result: &result, sources: &sources, examples: directory, locale: console.locale };
+    let output = Output {
+        result: &result,
+        sources: &sources,
+        accepted: &accepted,
+        examples: directory,
+        locale: console.locale,
+    };
     let wrong = answers.iter().find(|(id, answer)| !result.accepts(id, answer));
     if let Some((id, answer)) = wrong.filter(|_| result.scenario.is_some()) {
         output.questions().iter().for_each(|line| console.err(line));
@@ -95,7 +104,20 @@ pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult 
             [output.review(), output.entries(|_| true), output.questions(), output.reminder()];
         lines.concat().iter().for_each(|line| console.err(line));
     }
-    Ok(outcome(&result, matches))
+    for acceptance in &accepted {
+        if !output.checks().any(|(review, check)| acceptance.covers(review, check, &sources)) {
+            console.err(&text.unused_acceptance(acceptance.written));
+        }
+    }
+    Ok(outcome(&output, matches))
+}
+
+fn acceptances(matches: &ArgMatches, text: ImportText) -> Result<Vec<Acceptance<'_>>, String> {
+    let codes = Vec::from_iter(Condition::all().map(Condition::code)).join(", ");
+    let values = matches.get_many::<String>("accept").into_iter().flatten();
+    values
+        .map(|value| Acceptance::parse(value).ok_or_else(|| text.wrong_acceptance(value, &codes)))
+        .collect()
 }
 
 fn write_examples(output: &Output<'_>, directory: &Path) -> std::io::Result<()> {
@@ -112,12 +134,13 @@ fn write_examples(output: &Output<'_>, directory: &Path) -> std::io::Result<()> 
     Ok(())
 }
 
-fn outcome(result: &Import, matches: &ArgMatches) -> Outcome {
+fn outcome(output: &Output<'_>, matches: &ArgMatches) -> Outcome {
+    let result = output.result;
     let limit = matches
         .get_one::<String>("fail-on")
         .and_then(|code| FAILING.into_iter().find(|one| one.code() == code));
     let excepted: Vec<&String> = matches.get_many("except").into_iter().flatten().collect();
-    let checks = result.reviews.iter().flat_map(|review| &review.checks);
+    let checks = output.open_checks().map(|(_, check)| check);
     let counted =
         checks.filter(|check| !excepted.iter().any(|code| *code == check.condition.code()));
     let unreviewed = result.reviews.is_empty().then_some(Verdict::CannotTell);

@@ -6,8 +6,12 @@ use lockstep_i18n::explain::PageText;
 use lockstep_i18n::import::ImportText;
 use lockstep_i18n::review::ReviewText;
 use lockstep_i18n::Locale;
-use lockstep_import::{Check, Entry, Import, Question, Review, Source, Status, Verdict};
+use lockstep_import::{
+    Check, Entry, Import, Question, Review, Source, Status, UnknownTopic, Verdict,
+};
 use serde_json::{json, Value};
+
+use super::accept::Acceptance;
 
 /// The most places that are printed for one condition of a review.
 const MAX_PLACES: usize = 5;
@@ -17,6 +21,7 @@ const MANY_ENTRIES: usize = 20;
 pub(super) struct Output<'a> {
     pub result: &'a Import,
     pub sources: &'a [Source],
+    pub accepted: &'a [Acceptance<'a>],
     /// The directory of the examples.
     pub examples: Option<&'a Path>,
     pub locale: Locale,
@@ -45,29 +50,106 @@ impl Output<'_> {
         Some(directory.join(format!("{}-{}.scn", review + 1, check.condition.code())))
     }
 
+    pub(super) fn checks(&self) -> impl Iterator<Item = (&Review, &Check)> {
+        self.result
+            .reviews
+            .iter()
+            .flat_map(|review| review.checks.iter().map(move |check| (review, check)))
+    }
+
+    /// Iterates over the checks that are not accepted.
+    pub(super) fn open_checks(&self) -> impl Iterator<Item = (&Review, &Check)> {
+        self.checks().filter(|(review, check)| !self.is_accepted(review, check))
+    }
+
+    fn is_accepted(&self, review: &Review, check: &Check) -> bool {
+        self.accepted.iter().any(|one| one.covers(review, check, self.sources))
+    }
+
+    /// Returns the faults, then each unknown once, and then the rest as counts.
     pub(super) fn review(&self) -> Vec<String> {
         if self.result.scenario.is_none() {
             return Vec::new();
         }
-        let mut lines = vec![self.result.headline.clone()];
-        for (index, review) in self.result.reviews.iter().enumerate() {
-            let is_first_without_order =
-                index == 0 || self.result.reviews[index - 1].verdict != Verdict::NoOrder;
-            lines.extend(
-                (review.verdict != Verdict::NoOrder || is_first_without_order).then(String::new),
-            );
-            let heading = review.heading(self.locale);
-            lines.push(PageText(self.locale).labelled(&heading, review.verdict.label(self.locale)));
-            for checks in
-                review.checks.chunk_by(|a, b| (a.condition, a.verdict) == (b.condition, b.verdict))
-            {
-                lines.extend(self.condition(index, checks));
-            }
+
+        let mut open = self.result.clone();
+        for (review, whole) in open.reviews.iter_mut().zip(&self.result.reviews) {
+            review.checks.retain(|check| !self.is_accepted(whole, check));
         }
-        if self.examples.is_none()
-            && self.result.reviews.iter().any(|review| review.verdict == Verdict::NotSafe)
-        {
-            lines.extend([String::new(), ImportText(self.locale).see_examples().to_owned()]);
+
+        let mut paragraphs = vec![vec![self.result.headline.clone()]];
+        paragraphs.extend(
+            open.reviews.iter().enumerate().map(|(index, review)| self.faults(index, review)),
+        );
+        paragraphs.extend([self.doubts(&open), self.counts(), self.hints()]);
+        paragraphs.retain(|lines| !lines.is_empty());
+        paragraphs.join(&String::new())
+    }
+
+    fn faults(&self, index: usize, review: &Review) -> Vec<String> {
+        let groups =
+            review.checks.chunk_by(|a, b| (a.condition, a.verdict) == (b.condition, b.verdict));
+        let faults = groups.filter(|checks| checks[0].verdict == Verdict::NotSafe);
+        let mut lines: Vec<String> =
+            faults.flat_map(|checks| self.condition(index, checks)).collect();
+
+        if !lines.is_empty() {
+            let verdict = review.verdict.label(self.locale);
+            lines.insert(0, PageText(self.locale).labelled(&review.heading(self.locale), verdict));
+        }
+        lines
+    }
+
+    fn doubts(&self, result: &Import) -> Vec<String> {
+        let mut lines = Vec::new();
+        for doubt in result.doubts() {
+            let check = doubt.check;
+            let codes = Vec::from_iter(doubt.conditions.iter().map(|one| one.code())).join(",");
+            lines.push(format!("  {}", self.located(check.input, check.line, &check.text)));
+            lines.push(format!("    [{codes}] {}", doubt.subscriptions(self.locale)));
+        }
+
+        if !lines.is_empty() {
+            lines.insert(0, Verdict::CannotTell.label(self.locale).to_owned());
+        }
+        lines
+    }
+
+    fn counts(&self) -> Vec<String> {
+        let text = ReviewText(self.locale);
+        let passes = self.result.passes();
+        let unordered =
+            self.result.reviews.iter().filter(|one| one.verdict == Verdict::NoOrder).count();
+        let accepted = self.checks().count() - self.open_checks().count();
+
+        let all = [
+            (passes, text.passes(passes)),
+            (unordered, text.others(unordered)),
+            (accepted, ImportText(self.locale).accepted(accepted)),
+        ];
+        all.into_iter().filter(|(count, _)| *count > 0).map(|(_, line)| line).collect()
+    }
+
+    fn hints(&self) -> Vec<String> {
+        let text = ImportText(self.locale);
+        let mut lines = Vec::new();
+        if self.examples.is_none() && self.open_checks().any(|(_, check)| check.example.is_some()) {
+            lines.push(text.see_examples().to_owned());
+        }
+
+        let findings = self.open_checks().filter(|(_, check)| check.verdict != Verdict::Safe);
+        if let Some((review, check)) = findings.min_by_key(|(_, check)| check.verdict) {
+            let file =
+                self.file(check.input).map(Path::new).filter(|path| path.extension().is_some());
+            let place = match file.and_then(Path::file_name) {
+                Some(name) => format!(
+                    "{}{}",
+                    name.display(),
+                    check.line.map(|line| format!(":{line}")).unwrap_or_default()
+                ),
+                None => review.group.as_ref().unwrap_or(&review.topic).clone(),
+            };
+            lines.push(text.how_to_accept(&format!("{}@{place}", check.condition.code())));
         }
         lines
     }
@@ -77,7 +159,7 @@ impl Output<'_> {
         let (first, text) = (&checks[0], ImportText(self.locale));
         let heading = PageText(self.locale)
             .labelled(first.condition.label(self.locale), first.verdict.label(self.locale));
-        let mut lines = vec![format!("  {heading}")];
+        let mut lines = vec![format!("  {heading} [{}]", first.condition.code())];
         let places = checks
             .iter()
             .take(MAX_PLACES)
@@ -115,7 +197,18 @@ impl Output<'_> {
 
     pub(super) fn questions(&self) -> Vec<String> {
         let text = ImportText(self.locale);
-        let open = self.result.questions.iter().filter(|question| !question.is_answered);
+        let unnamed: Vec<&UnknownTopic> =
+            self.result.unknown_topics.iter().filter(|topic| topic.name.is_none()).collect();
+        // A topic's name decides whether the keys of its sends matter.
+        let is_premature = |question: &Question| {
+            let subject = question.id.strip_suffix(".keyed");
+            unnamed.iter().any(|topic| Some(&*topic.placeholder) == subject)
+        };
+        let open = self
+            .result
+            .questions
+            .iter()
+            .filter(|question| !question.is_answered && !is_premature(question));
         let mut lines: Vec<String> = open
             .flat_map(|question| {
                 let how =
@@ -123,6 +216,18 @@ impl Output<'_> {
                 [format!("  {}", question.text), format!("    {how}")]
             })
             .collect();
+        if let Some(first) = unnamed.first() {
+            lines.push(format!("  {}", text.name_topics(&first.placeholder)));
+            for topic in unnamed.iter().take(MAX_PLACES) {
+                lines.push(format!(
+                    "    {}",
+                    self.located(Some(topic.input), topic.line, &topic.placeholder)
+                ));
+            }
+            if unnamed.len() > MAX_PLACES {
+                lines.push(format!("    {}", text.more_values(unnamed.len() - MAX_PLACES)));
+            }
+        }
         if !lines.is_empty() {
             lines.splice(..0, [String::new(), text.questions().to_owned()]);
         }
@@ -142,7 +247,8 @@ impl Output<'_> {
     pub(super) fn json(&self) -> Value {
         let entry = |entry: &Entry| json!({ "status": entry.status.code(), "file": self.file(entry.input), "line": entry.line, "text": entry.text });
         let question = |one: &Question| json!({ "id": one.id, "text": one.text, "choices": one.choices, "answer": one.answer, "answered": one.is_answered });
-        let check = |check: &Check| {
+        let topic = |topic: &UnknownTopic| json!({ "id": topic.placeholder, "file": self.file(Some(topic.input)), "line": topic.line, "name": topic.name });
+        let check = |review: &Review, check: &Check| {
             json!({
                 "code": check.condition.code(),
                 "verdict": check.verdict.code(),
@@ -151,10 +257,11 @@ impl Output<'_> {
                 "text": check.text,
                 "change": check.change,
                 "example": check.example,
+                "accepted": self.is_accepted(review, check),
             })
         };
         let review = |review: &Review| {
-            let conditions = Vec::from_iter(review.checks.iter().map(check));
+            let conditions = Vec::from_iter(review.checks.iter().map(|one| check(review, one)));
             json!({ "topic": review.topic, "group": review.group, "verdict": review.verdict.code(), "conditions": conditions })
         };
         json!({
@@ -162,6 +269,7 @@ impl Output<'_> {
             "scenario": self.result.scenario,
             "values": Vec::from_iter(self.result.entries.iter().map(entry)),
             "questions": Vec::from_iter(self.result.questions.iter().map(question)),
+            "unknown_topics": Vec::from_iter(self.result.unknown_topics.iter().map(topic)),
         })
     }
 }

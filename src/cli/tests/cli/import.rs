@@ -84,3 +84,68 @@ fn review_has_json_and_examples_that_run() {
     assert_eq!([&first["code"], &first["verdict"]], ["keyed-sends", "not-safe"]);
     assert_contains(&folder.run("diagnose out/1-keyed-sends.scn").exits(1).out, "shelf");
 }
+
+const SAFE: &str = include_str!("../../../import/tests/cases/review/thread-local.java");
+const REFUND: &str = r#"class Refund { RocketMQTemplate mq; void pay(String text) { mq.syncSend("parcels", text); } }"#;
+
+#[test]
+fn accepted_finding_fails_no_job_and_hides_no_other() {
+    let folder = Folder::new(&[("shop/Shop.java", SAFE), ("shop/Refund.java", REFUND)]);
+    let command = "import shop --review --fail-on not-safe";
+    let accept = "--accept keyed-sends@Refund.java:1";
+    assert_contains(&folder.run(command).exits(1).out, accept);
+    assert_contains(
+        &folder.run(&format!("{command} {accept}")).exits(0).out,
+        "1 finding is accepted",
+    );
+    assert_contains(
+        &folder.run(&format!("{command} {accept}0")).exits(1).err,
+        "matches no finding",
+    );
+    folder.run(&format!("{command} --accept keyed-sends")).exits(2);
+
+    folder.write("shop/OtherRefund.java", REFUND);
+    folder.run(&format!("{command} {accept}")).exits(1);
+    folder.run(&format!("{command} --accept keyed-sends@tracking")).exits(0);
+}
+
+#[test]
+fn unknown_topic_is_reported_once_and_can_be_named() {
+    let folder = Folder::new(&[
+        ("shop/Shop.java", SAFE),
+        ("shop/Audit.java", &SAFE.replace("tracking", "audit")),
+        ("shop/Refund.java", &REFUND.replace("\"parcels\"", "Names.TOPIC")),
+    ]);
+    let command = "import shop --review --fail-on cannot-tell";
+    let out = folder.run(command).exits(1).out;
+    assert_eq!(out.matches("(topic-1) is unknown").count(), 1, "{out}");
+    assert_contains(&out, "10 checks passed");
+    folder.run(&format!("{command} --answer topic-1=refunds")).exits(0);
+}
+
+#[test]
+fn oversized_file_leaves_the_review_open() {
+    let folder = Folder::new(&[("shop/Shop.java", SAFE)]);
+    folder.write("shop/Refund.java", "// x\n".repeat(200_001) + REFUND);
+    let call = folder.run("import shop --review --fail-on cannot-tell").exits(1);
+    assert_contains(&call.out, "Refund.java: This file is larger than");
+}
+
+#[cfg(unix)]
+#[test]
+fn link_is_followed_and_a_broken_one_leaves_the_review_open() {
+    for (target, result) in
+        [("../refund", "The ordering is not safe"), ("../gone", "Cannot tell"), (".", "Safe")]
+    {
+        let folder = Folder::new(&[("shop/Shop.java", SAFE), ("refund/Refund.java", REFUND)]);
+        std::os::unix::fs::symlink(target, folder.0.join("shop/link")).unwrap();
+        let out = folder.run("import shop --review").exits(0).out;
+        assert!(out.starts_with(result), "{out}");
+    }
+}
+
+#[test]
+fn archive_is_to_be_unpacked() {
+    let folder = Folder::new(&[("shop.zip", "PK\u{3}\u{4}\0\0\0\0shop/Shop.java")]);
+    assert_contains(&folder.run("import shop.zip").exits(2).err, "unpack it");
+}

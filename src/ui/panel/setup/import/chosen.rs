@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use lockstep_import::{Project, Source, MAX_BYTES};
+use lockstep_scenario::InputError;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{spawn_local, JsFuture};
 use web_sys::{
@@ -11,12 +12,16 @@ use web_sys::{
 };
 use yew::prelude::*;
 
+use super::text::unreadable;
 use crate::i18n::import::ImportText;
 use crate::i18n::{input, number, Locale};
 use crate::ui::panel::files;
 
 /// The number of files that are read at the same time.
 const BATCH: usize = 100;
+
+/// A path with its file; without one if the browser could not open or list it.
+type Listed = (String, Option<File>);
 
 /// A file or a folder.
 #[derive(Debug)]
@@ -69,7 +74,7 @@ impl Progress {
         };
         let found = files
             .into_iter()
-            .filter_map(|file| Some((path(&file).filter(|path| is_searched(path))?, file)));
+            .filter_map(|file| Some((path(&file).filter(|path| is_searched(path))?, Some(file))));
         let (found, progress) = (found.collect(), self.clone());
         spawn_local(async move { progress.add_folder(root, found).await });
     }
@@ -104,7 +109,10 @@ impl Progress {
             Rc::new(Item { name: name.clone(), is_folder: false, sources })
         });
         let done = add.reform(move |opened: files::Opened| {
-            opened.map(|(text, _)| text).map_err(|error| input::error(locale, error))
+            opened.map(|(text, _)| text).map_err(|error| match error {
+                InputError::Binary => ImportText(locale).not_text().to_owned(),
+                _ => input::error(locale, error),
+            })
         });
         let too_large =
             add.reform(move |()| Err(ImportText(locale).too_large(&number(MAX_BYTES as i64))));
@@ -112,18 +120,24 @@ impl Progress {
     }
 
     /// Returns the files below a dropped folder that are worth reading, each with its path.
-    async fn list(&self, root: FileSystemEntry) -> Vec<(String, File)> {
+    async fn list(&self, root: FileSystemEntry) -> Vec<Listed> {
         let (start, mut open, mut found) = (root.full_path().len(), vec![root], Vec::new());
         while let Some(directory) = open.pop() {
+            let directory_path = directory.full_path().trim_start_matches('/').to_owned();
             let reader = directory.unchecked_into::<FileSystemDirectoryEntry>().create_reader();
             // A reader returns its entries in parts, and then none.
-            while let Some(part) = called(|done, fail| {
-                drop(reader.read_entries_with_callback_and_callback(&done, &fail))
-            })
-            .await
-            .map(|part| Array::from(&part))
-            .filter(|part| part.length() > 0)
-            {
+            loop {
+                let part = called(|done, fail| {
+                    drop(reader.read_entries_with_callback_and_callback(&done, &fail))
+                });
+                let Some(part) = part.await.map(|part| Array::from(&part)) else {
+                    found.push((directory_path, None));
+                    break;
+                };
+                if part.length() == 0 {
+                    break;
+                }
+
                 for entry in part.iter().map(JsCast::unchecked_into::<FileSystemEntry>) {
                     let path = entry.full_path();
                     let inner = path.get(start + 1..).unwrap_or_default();
@@ -135,9 +149,10 @@ impl Progress {
                             entry.file_with_callback_and_callback(&done, &fail)
                         })
                         .await;
-                        found.extend(file.map(|file| {
-                            (path.trim_start_matches('/').to_owned(), file.unchecked_into())
-                        }));
+                        found.push((
+                            path.trim_start_matches('/').to_owned(),
+                            file.map(JsCast::unchecked_into),
+                        ));
                     }
                 }
                 self.onsearch.emit(Some(found.len()));
@@ -146,25 +161,42 @@ impl Progress {
         found
     }
 
-    async fn add_folder(&self, name: String, mut files: Vec<(String, File)>) {
+    async fn add_folder(&self, name: String, files: Vec<Listed>) {
         let (text, mut project, mut fits) = (ImportText(self.locale), Project::default(), true);
-        files.retain(|(_, file)| file.size() <= Project::MAX_FILE_BYTES as f64);
+        let is_unlisted = matches!(&files[..], [(path, None)] if *path == name);
+        let start_of = |file: &File| {
+            let start = file.slice_with_i32_and_i32(0, Project::MAX_FILE_BYTES as i32 + 1).ok()?;
+            Some(JsFuture::from(start.array_buffer()))
+        };
+
         for (index, batch) in files.chunks(BATCH).enumerate() {
             self.onsearch.emit(Some(index * BATCH));
-            let reads: Vec<JsFuture> =
-                batch.iter().map(|(_, file)| file.array_buffer().into()).collect();
+            let reads: Vec<Option<JsFuture>> =
+                batch.iter().map(|(_, file)| file.as_ref().and_then(start_of)).collect();
             for ((path, _), read) in batch.iter().zip(reads) {
-                let bytes =
-                    read.await.map(|buffer| Uint8Array::new(&buffer).to_vec()).unwrap_or_default();
+                let buffer = match read {
+                    Some(read) => read.await.ok(),
+                    None => None,
+                };
+                let Some(bytes) = buffer.map(|buffer| Uint8Array::new(&buffer).to_vec()) else {
+                    project.add_unreadable(path, unreadable(self.locale));
+                    continue;
+                };
+
                 let content = files::decode(&bytes)
                     .unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned());
-                fits &= project.add(path, &content);
+                if bytes.len() > Project::MAX_FILE_BYTES {
+                    project.add_oversized(path, &content, self.locale);
+                } else {
+                    fits &= project.add(path, &content);
+                }
             }
             if !fits {
                 break;
             }
         }
         let sources = match fits.then(|| project.sources()).flatten() {
+            _ if is_unlisted => Err(unreadable(self.locale).to_owned()),
             Some(sources) if sources.is_empty() => Err(text.nothing_in_project(&name)),
             Some(sources) => Ok(sources),
             None => Err(text.project_too_large(&name)),

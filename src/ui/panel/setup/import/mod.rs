@@ -3,11 +3,12 @@
 
 mod chosen;
 mod report;
+mod text;
 
 use std::rc::Rc;
 
 use chosen::{Item, Progress};
-use lockstep_import::{import_sources, Question, Source};
+use lockstep_import::{import_sources, Question, Source, UnknownTopic};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -125,14 +126,28 @@ pub(super) fn ImportDialog(Props { locale, given, onchange, onopen }: &Props) ->
             </li>
         }
     };
-    let question = |(index, question): (usize, &Question)| {
-        let (change, id) = (Rc::clone(&change), question.id.clone());
-        let onchange = Callback::from(move |answer: String| {
+    let onanswer = |id: &str| {
+        let change = Rc::clone(&change);
+        let id = id.to_owned();
+        Callback::from(move |answer: String| {
             change(&|given| {
                 given.answers.retain(|(other, _)| *other != id);
                 given.answers.push((id.clone(), answer.clone()));
             });
-        });
+        })
+    };
+    let topic = |topic: &UnknownTopic| {
+        let id = &topic.placeholder;
+        let answer = given.answers.iter().find(|(of, _)| of == id);
+        let value = answer.map(|(_, name)| name.clone()).unwrap_or_default();
+        let error = (topic.name.is_none() && !value.is_empty()).then(|| text.invalid_name(&value));
+        let note = topic.line.map(|line| text.position(sources[topic.input].name(), line));
+        html! {
+            <Field key={id.clone()} id={format!("import-{id}")} label={text::topic_name(locale, id)} {value} {note} {error} onchange={onanswer(id)} />
+        }
+    };
+    let question = |(index, question): (usize, &Question)| {
+        let onchange = onanswer(&question.id);
         let label = |choice: &str| match choice {
             "yes" => text.yes().to_owned(),
             "no" => text.no().to_owned(),
@@ -177,6 +192,7 @@ pub(super) fn ImportDialog(Props { locale, given, onchange, onopen }: &Props) ->
                     { report::review(result, sources, locale) }
                     <section hidden={result.questions.is_empty()}>
                         <h3>{ text.questions() }</h3>
+                        <div>{ for result.unknown_topics.iter().map(topic) }</div>
                         <div>{ for result.questions.iter().enumerate().map(question) }</div>
                     </section>
                     { report::values(result, sources, locale) }

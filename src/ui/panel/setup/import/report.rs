@@ -1,6 +1,6 @@
 //! The result of an import: the review first, and then the values by status.
 
-use lockstep_import::{Check, Entry, Import, Review, Source, Status, Verdict};
+use lockstep_import::{Check, Doubt, Entry, Import, Review, Source, Status, Verdict};
 use yew::prelude::*;
 
 use crate::i18n::import::ImportText;
@@ -62,24 +62,54 @@ pub(super) fn review(result: &Import, sources: &[Source], locale: Locale) -> Htm
             </li>
         }
     };
-    let one = |(index, review): (usize, &Review)| {
-        let mut checks = review.checks.clone();
-        checks.sort_by_key(|check| check.verdict);
+    let conditions = |review: &Review, verdict: Verdict| {
+        let groups =
+            review.checks.chunk_by(|a, b| (a.condition, a.verdict) == (b.condition, b.verdict));
+        html! { <ul>{ for groups.filter(|checks| checks[0].verdict == verdict).map(condition) }</ul> }
+    };
+    let faults = |(index, review): (usize, &Review)| {
         html! {
             <details key={review.heading(locale)} open={index < OPEN_REVIEWS}>
                 <summary>{ review.heading(locale) }{ " " }{ badge(review.verdict, locale) }</summary>
-                <ul>{ for checks.chunk_by(|a, b| (a.condition, a.verdict) == (b.condition, b.verdict)).map(condition) }</ul>
+                { conditions(review, Verdict::NotSafe) }
             </details>
         }
     };
+    let doubt = |doubt: &Doubt<'_>| {
+        html! {
+            <li>
+                { badge(Verdict::CannotTell, locale) }
+                <div>
+                    <h4>{ doubt.label(locale) }</h4>
+                    { place(doubt.check) }
+                    <p class="muted">{ doubt.subscriptions(locale) }</p>
+                </div>
+            </li>
+        }
+    };
+    let passes = |review: &Review| {
+        let has_any = review.checks.iter().any(|check| check.verdict == Verdict::Safe);
+        html! { if has_any { <p class="muted">{ review.heading(locale) }</p>{ conditions(review, Verdict::Safe) } } }
+    };
+
+    let doubts = result.doubts();
+    let faulty = result.reviews.iter().filter(|review| review.verdict == Verdict::NotSafe);
     let (checked, others) = result
         .reviews
         .split_at(result.reviews.partition_point(|review| review.verdict != Verdict::NoOrder));
     html! {
         <section class="import-review" hidden={result.scenario.is_none()} aria-label={text.heading()}>
             <div role="status"><h3>{ result.headline.clone() }</h3></div>
-            <div>{ for checked.iter().take(MAX_ROWS).enumerate().map(one) }</div>
-            <ul>{ rest(checked.len(), locale) }</ul>
+            <div>{ for faulty.clone().take(MAX_ROWS).enumerate().map(faults) }</div>
+            <ul>{ rest(faulty.count(), locale) }</ul>
+            <details hidden={doubts.is_empty()} open=true data-testid="import-doubts">
+                <summary>{ text.cannot_tell() }<span class="muted">{ doubts.len() }</span></summary>
+                <ul>{ for doubts.iter().take(MAX_ROWS).map(doubt) }{ rest(doubts.len(), locale) }</ul>
+            </details>
+            <details hidden={result.passes() == 0}>
+                <summary>{ text.passes(result.passes()) }</summary>
+                { for checked.iter().take(MAX_ROWS).map(passes) }
+            </details>
             <details hidden={others.is_empty()}>
                 <summary>{ text.others(others.len()) }</summary>
                 <ul>{ for others.iter().take(MAX_ROWS).map(|review| html! { <li>{ review.heading(locale) }</li> }) }{ rest(others.len(), locale) }</ul>
