@@ -6,7 +6,7 @@ use crate::process::{Background, Output, Process};
 use crate::setup::permission::Permission;
 use crate::setup::{splitter, wasm_opt};
 use crate::toolchain::{WasmToolchain, TARGET};
-use crate::{paths, setup, Error, Result};
+use crate::{paths, setup, trunk_hook, Error, Result};
 
 /// Measures with Node.js, which the build needs anyway and which includes gzip and Brotli.
 const SIZES_SCRIPT: &str = include_str!("sizes.mjs");
@@ -67,7 +67,7 @@ pub fn build() -> Result {
 
 /// Runs set-up while the module compiles, and returns the compiler to use.
 pub fn prepare(profile: Profile) -> Result<WasmToolchain> {
-    let wasm = setup::compiler(Permission::detect()?)?;
+    let wasm = setup::compiler(Permission::detect()?, profile)?;
     let estimate = match profile {
         Profile::Dev => "about 3 minutes",
         Profile::Release => "about 6 minutes",
@@ -95,10 +95,12 @@ pub fn precompile(wasm: WasmToolchain, profile: Profile) -> Result<Background> {
     wasm.configure(cargo).run_in_background("page")
 }
 
-/// Builds the page into the profile's output directory. A hook in `Trunk.toml` then runs
-/// `xtask/src/site/finish.mjs` on it.
+/// Builds the page for hosting, with its offline files, into the profile's output directory.
 pub fn page(wasm: WasmToolchain, profile: Profile) -> Result<Output> {
-    trunk(wasm, "build", profile)?.args(["--dist".into(), profile.output_dir()]).run_streaming()
+    trunk(wasm, "build", profile)?
+        .args(["--dist".into(), profile.output_dir()])
+        .env(trunk_hook::FOR_HOSTING, "1")
+        .run_streaming()
 }
 
 /// Prepares a trunk command that uses the given compiler.

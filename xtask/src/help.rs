@@ -26,19 +26,19 @@ Usage: cargo xtask COMMAND
   env                       print the shell settings for running trunk directly
 
 `cargo xtask help COMMAND` describes a command. Each command runs the set-up that it
-needs. After `cargo xtask setup --page`, plain `trunk serve` works too.";
+needs. With trunk and the wasm32 target installed, plain `trunk serve` works too.";
 
 const SETUP: &str = "\
 Usage: cargo xtask setup [--page] [--install-system-packages]
 
 Installs whatever is missing. To serve the page:
   - the wasm32 standard library, with rustup
-  - Happy DOM, and the tools of the tests and lints, with npm
   - trunk and wasm-bindgen: prebuilt, through cargo-binstall, conda-forge or their
     releases on GitHub; otherwise compiled
 
 For the release build and the tests:
   - wasm-bindgen's test runner, from the same sources
+  - Happy DOM, and the tools of the tests and lints, with npm
   - wasm-split-cli, compiled
   - a native wasm-opt from conda-forge, if a conda client is installed
 
@@ -57,7 +57,8 @@ const SERVE: &str = "\
 Usage: cargo xtask serve [--release] [--port N]
 
 Runs set-up, builds the page, serves it on http://127.0.0.1:N (default 8080) and
-rebuilds it when a source file changes. Ctrl-C stops it. It needs no browser.
+rebuilds it when a source file changes. Ctrl-C stops it. It needs no browser and,
+without --release, no Node.js.
 
   --release  serve the optimized build that `cargo xtask build` makes; every rebuild
              then takes minutes";

@@ -19,6 +19,7 @@ mod soak;
 mod static_server;
 mod suite;
 mod toolchain;
+mod trunk_hook;
 mod versions;
 
 use std::fmt;
@@ -76,6 +77,8 @@ fn run(args: &[&str]) -> Result<ExitCode> {
         ("env", []) => setup::print_env()?,
         ("serve", rest) => serve::serve(serve::Options::parse(rest)?)?,
         ("build", []) => build::build()?,
+        ("trunk-hook", ["pre-build"]) => trunk_hook::pre_build()?,
+        ("trunk-hook", ["post-build"]) => trunk_hook::post_build()?,
         ("package", []) => package::package()?,
         ("package", ["--test"]) => return suite::package(),
         ("test", []) => return suite::all(suite::Scope::Sample),

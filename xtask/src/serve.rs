@@ -1,15 +1,17 @@
 //! `cargo xtask serve`: serves the page and rebuilds it on changes.
 
+use std::ffi::OsString;
 use std::io::ErrorKind;
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::num::NonZeroU16;
-use std::thread;
+use std::path::Path;
 use std::time::Duration;
+use std::{env, fs, thread};
 
 use crate::build::{self, Profile};
 use crate::process::{Background, Process};
 use crate::toolchain::WasmToolchain;
-use crate::{Error, Result};
+use crate::{paths, Error, Result};
 
 /// Port used without `--port`.
 const DEFAULT_PORT: u16 = 8080;
@@ -52,10 +54,12 @@ pub fn serve(options: Options) -> Result {
 }
 
 /// Starts `trunk serve` with the development build on a free port, and waits until it serves the
-/// page. Returns the server and its URL.
+/// page. Returns the server and its URL. Trunk runs as it does for a user without Node.js.
 pub fn start_for_tests(wasm: WasmToolchain) -> Result<(Background, String)> {
     let address = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?;
-    let trunk = trunk_serve(wasm, Profile::Dev, address.port(), "target/serve-test")?;
+    let trunk = trunk_serve(wasm, Profile::Dev, address.port(), "target/serve-test")?
+        .env("PATH", path_without_node()?)
+        .env_remove("NO_COLOR");
     println!("$ {}", trunk.command_line());
     let mut server = trunk.run_in_background("trunk-serve")?;
     // Trunk listens once its first build has ended.
@@ -66,6 +70,45 @@ pub fn start_for_tests(wasm: WasmToolchain) -> Result<(Background, String)> {
         thread::sleep(Duration::from_millis(200));
     }
     Err(Error(format!("trunk has exited:\n{}", server.output()?)))
+}
+
+/// Returns a `PATH` with the usual programs, except for Node.js.
+fn path_without_node() -> Result<OsString> {
+    let links = paths::target().join("path-without-node");
+    if links.exists() {
+        fs::remove_dir_all(&links)?;
+    }
+
+    let mut dirs = Vec::new();
+    for (index, dir) in env::split_paths(&paths::search_path()?).enumerate() {
+        if which::which_in("node", Some(&dir), paths::root()).is_ok() {
+            let substitute = links.join(index.to_string());
+            link_other_programs(&dir, &substitute)?;
+            dirs.push(substitute);
+        } else {
+            dirs.push(dir);
+        }
+    }
+    env::join_paths(dirs).map_err(|error| Error(format!("cannot set PATH: {error}")))
+}
+
+/// Links the programs of `dir` other than Node.js, because it may also hold the linker.
+#[cfg(unix)]
+fn link_other_programs(dir: &Path, links: &Path) -> Result {
+    fs::create_dir_all(links)?;
+    for entry in fs::read_dir(dir)? {
+        let name = entry?.file_name();
+        if name != "node" && name != "nodejs" {
+            std::os::unix::fs::symlink(dir.join(&name), links.join(&name))?;
+        }
+    }
+    Ok(())
+}
+
+/// Does nothing: on Windows, Node.js has a directory of its own.
+#[cfg(not(unix))]
+fn link_other_programs(_dir: &Path, _links: &Path) -> Result {
+    Ok(())
 }
 
 fn trunk_serve(wasm: WasmToolchain, profile: Profile, port: u16, dist: &str) -> Result<Process> {
@@ -115,6 +158,14 @@ mod tests {
             assert_eq!(Options::parse(&args).unwrap(), expected);
         }
         assert!(Options::parse(&["--relaese"]).unwrap_err().0.contains("usage"));
+    }
+
+    #[test]
+    fn the_test_server_finds_cargo_but_not_node() {
+        let path = path_without_node().unwrap();
+        let is_found = |program| which::which_in(program, Some(&path), paths::root()).is_ok();
+        assert!(is_found("cargo"));
+        assert!(!is_found("node"));
     }
 
     #[test]

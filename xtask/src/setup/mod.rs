@@ -19,6 +19,7 @@ use crate::toolchain::WasmToolchain;
 use crate::{paths, Error, Result};
 pub(crate) use cargo_tools::BINDGEN_PACKAGE;
 use permission::Permission;
+pub(crate) use system::node as check_node;
 
 /// Time after which a download is abandoned in favor of the next source.
 const DOWNLOAD_TIMEOUT: Duration = Duration::from_secs(300);
@@ -50,7 +51,7 @@ pub fn all(permission: Permission) -> Result<WasmToolchain> {
     system::browser(permission)?;
     system::firefox(permission)?;
     system::webkit(permission)?;
-    let wasm = compiler(permission)?;
+    let wasm = compiler(permission, Profile::Release)?;
     cargo_tools::TEST_RUNNER.ensure()?;
     bundling_tools(Profile::Release)?;
     Ok(wasm)
@@ -70,28 +71,31 @@ pub fn for_page(profile: Profile) -> Result<WasmToolchain> {
 /// Installs Chromium and the tools that build the page, and returns the compiler to use.
 pub fn for_browser_tests(profile: Profile) -> Result<WasmToolchain> {
     let permission = Permission::detect()?;
+    for_javascript()?;
     system::browser(permission)?;
     page_tools(permission, profile)
 }
 
 fn page_tools(permission: Permission, profile: Profile) -> Result<WasmToolchain> {
-    let wasm = compiler(permission)?;
+    let wasm = compiler(permission, profile)?;
     bundling_tools(profile)?;
     Ok(wasm)
 }
 
-/// Installs what Cargo needs to compile the page. Node.js is checked first, to fail early.
-pub fn compiler(permission: Permission) -> Result<WasmToolchain> {
-    system::node()?;
+/// Installs what Cargo needs to compile the page. A release build fails here without Node.js.
+pub fn compiler(permission: Permission, profile: Profile) -> Result<WasmToolchain> {
+    if profile == Profile::Release {
+        system::node()?;
+    }
     wasm_std::ensure(permission)
 }
 
 /// Installs the tools that turn the compiled module into the page.
 pub fn bundling_tools(profile: Profile) -> Result {
-    npm_tools::ensure()?;
     cargo_tools::TRUNK.ensure()?;
     cargo_tools::WASM_BINDGEN.ensure()?;
     if profile == Profile::Release {
+        npm_tools::ensure()?;
         splitter::ensure()?;
         wasm_opt::ensure()?;
     }

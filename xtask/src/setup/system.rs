@@ -21,7 +21,10 @@ const WEBKIT_PACKAGES: [&str; 2] = ["webkit2gtk-driver", "xvfb"];
 pub fn node() -> Result {
     let (major, minor) = versions::NODE_MIN;
     let missing = |problem: &str| {
-        Error(format!("{problem}: install Node.js {major}.{minor} or newer with npm and try again"))
+        Error(format!(
+            "{problem}. The release build and the browser tests need Node.js {major}.{minor} or \
+             newer with npm: install it and try again. `trunk serve` works without it."
+        ))
     };
     let version = Process::new("node")?.args(["--version"]).capture().text;
     match versions::is_supported_node(&version) {

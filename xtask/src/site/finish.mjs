@@ -3,12 +3,12 @@
 // and the single-file copy.
 //
 // Usage: node xtask/src/site/finish.mjs [FOLDER]
-// Trunk runs it after every build, on its staging folder; see Trunk.toml.
+// xtask/src/trunk_hook.rs runs it on trunk's staging folder.
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 
 import { jsonElement, loaderSource, replace, withPolicy } from './html.mjs';
-import { findDomLibrary, openingScene, openingSceneOfServer } from './opening-scene.mjs';
+import { findDomLibrary, openingScene } from './opening-scene.mjs';
 import { SERVICE_WORKER, serviceWorker } from './service-worker.mjs';
 import { SINGLE_FILE, singleFile } from './single-file.mjs';
 import { split } from './split.mjs';
@@ -49,13 +49,12 @@ function findModule(html, assets) {
  * Replaces trunk's script and the content of `#app` with the loader and the loading screen.
  * @param {string} html
  * @param {Map<string, Buffer>} assets
- * @param {typeof openingScene} draw
  */
-async function withLoader(html, assets, draw) {
+async function withLoader(html, assets) {
   const { script, wasm } = findModule(html, assets);
   const domLibrary = findDomLibrary();
   if (!domLibrary) console.warn('The opening scene is left out: run `cargo xtask setup` to install Happy DOM.');
-  const scene = domLibrary ? await draw(domLibrary, script.content.toString(), wasm.content) : undefined;
+  const scene = domLibrary ? await openingScene(domLibrary, script.content.toString(), wasm.content) : undefined;
   let screen = loaderSource('screen.html').replace(/^\s+/gm, '');
   screen = replace(screen, '<!-- heading -->', () => scene?.heading ?? '');
   screen = replace(screen, '<!-- diagrams -->', () => scene?.diagrams ?? '');
@@ -71,14 +70,13 @@ async function finish(folder) {
   const write = (/** @type {string} */ name, /** @type {string} */ content) => writeFileSync(join(folder, name), content);
   const original = readFileSync(join(folder, 'index.html'), 'utf8');
   const assets = readAssets(folder);
+  const html = await withLoader(original, assets);
   // Only `trunk serve` adds a script with this placeholder.
   if (original.includes('__TRUNK_ADDRESS__')) {
-    const html = await withLoader(original, assets, openingSceneOfServer);
     write('index.html', withPolicy(html, 'live-reload'));
     write(SERVICE_WORKER, loaderSource('unregister.js'));
     return;
   }
-  const html = await withLoader(original, assets, openingScene);
   const marker = `<meta name="lockstep-service-worker" content="${SERVICE_WORKER}">`;
   const hosted = withPolicy(replace(html, '<title>', (title) => marker + title), 'hosted');
   write('index.html', hosted);

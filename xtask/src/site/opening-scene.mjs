@@ -1,6 +1,5 @@
 // Builds the static opening scene that the HTML shows while the WebAssembly module downloads.
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { Worker } from 'node:worker_threads';
 
@@ -60,20 +59,5 @@ export async function openingScene(domLibrary, script, wasm) {
       markup.diagrams += `<div class="opening opening-diagram is-${LAYOUTS[index].name}" lang="${language}" aria-hidden="true">${diagram}</div>`;
     });
   }
-  return markup;
-}
-
-/**
- * Like `openingScene`, but draws only for the first build of a `trunk serve`, which is the parent
- * process. Drawing would add seconds to every reload.
- * @type {typeof openingScene}
- */
-export async function openingSceneOfServer(domLibrary, script, wasm) {
-  const file = new URL('../../../target/opening-scene.json', import.meta.url);
-  const cached = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined;
-  if (cached?.server === process.ppid) return cached.markup;
-  const markup = await openingScene(domLibrary, script, wasm);
-  mkdirSync(new URL('.', file), { recursive: true });
-  writeFileSync(file, JSON.stringify({ server: process.ppid, markup }));
   return markup;
 }
