@@ -16,6 +16,6 @@ export const launchOptions = {
   ],
 };
 
-// Where the built page answers. `cargo xtask test` serves it below a folder, so
+// Where the built page answers. `cargo xtask e2e` serves it below a folder, so
 // specs open addresses relative to this one: `page.goto('./')`, never `'/'`.
 export const baseURL = process.env.BASE_URL ?? 'http://127.0.0.1:8080/';

@@ -10,8 +10,9 @@ Usage: cargo xtask COMMAND
   setup [--page]            install the missing tools: all, or those of `trunk serve`
   build                     build the page into dist/ and print its size
   package [--test]          build the npm package of the JavaScript API, or test it
-  test                      run all checks and tests, the slowest on a sample
-  test --full               the same without sampling
+  test                      run the native tests and a browser journey for each feature
+  test --rest               run the lints and the other tests of CI
+  test --full               run both, without sampling
   test --quick              run only the native checks and tests
   e2e [--dev] [ARGS...]     run browser tests against dist/ or a development build
   compat [--freeze]         check compatibility with the released versions
@@ -80,16 +81,18 @@ target/npm. It publishes nothing.
           temporary folder and test it in Node.js, TypeScript and Chromium";
 
 const TEST: &str = "\
-Usage: cargo xtask test [--quick | --full]
+Usage: cargo xtask test [--quick | --rest | --full]
 
-Runs set-up and then, in order: rustfmt, native Clippy, native tests and doctests,
-rustdoc, JavaScript lints, Clippy for wasm32, wasm tests in Chromium, the npm
-package's tests, the core course under `trunk serve`, the release build and its browser
-tests. A failed step does not stop the others. The last line gives the totals; the exit
-code is 0 only if nothing failed.
+Runs set-up, the native tests and doctests, and one browser journey for each feature,
+in Chromium on the page of `trunk serve`. A failed step does not stop the others. The
+last line gives the totals; the exit code is 0 only if nothing failed.
 
   --quick  only rustfmt, native Clippy and native tests, without set-up
-  --full   test every lesson, scenario and display variant instead of a sample";
+  --rest   only what CI runs afterwards: rustfmt, Clippy, rustdoc, JavaScript lints,
+           wasm tests, the npm package's tests, and the release build with its tests
+           in Chromium, Firefox and WebKitGTK
+  --full   both parts, on every lesson, scenario and display variant instead of a
+           sample";
 
 const E2E: &str = "\
 Usage: cargo xtask e2e [--dev] [--full] [ARGS...]
@@ -108,7 +111,7 @@ Usage: cargo xtask compat [--freeze]
 Runs only the checks for compatibility with the released versions: the public API
 listing, the `compat` tests of the library (also type-checked for wasm32) and of the
 command line, the npm package's tests, and the compat specs against a development
-build. `cargo xtask test` includes them.
+build. `.ci/run` includes them.
 
   --freeze  for a release: record the current version, public API and lessons as
             released";

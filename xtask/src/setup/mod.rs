@@ -48,7 +48,8 @@ pub fn command(args: &[&str]) -> Result {
 
 /// Installs the tools for all commands and returns the compiler to use.
 pub fn all(permission: Permission) -> Result<WasmToolchain> {
-    system::browser(permission)?;
+    system::chromium(permission)?;
+    system::chromedriver(permission)?;
     system::firefox(permission)?;
     system::webkit(permission)?;
     let wasm = compiler(permission, Profile::Release)?;
@@ -70,10 +71,14 @@ pub fn for_page(profile: Profile) -> Result<WasmToolchain> {
 
 /// Installs Chromium and the tools that build the page, and returns the compiler to use.
 pub fn for_browser_tests(profile: Profile) -> Result<WasmToolchain> {
-    let permission = Permission::detect()?;
+    for_playwright()?;
+    for_page(profile)
+}
+
+/// Installs Chromium and the npm tools.
+pub fn for_playwright() -> Result {
     for_javascript()?;
-    system::browser(permission)?;
-    page_tools(permission, profile)
+    system::chromium(Permission::detect()?)
 }
 
 fn page_tools(permission: Permission, profile: Profile) -> Result<WasmToolchain> {

@@ -10,7 +10,9 @@ use crate::{browser, paths, versions, Error, Result};
 /// The fonts that the reference screenshots use for Chinese text.
 const FONT_PACKAGE: &str = "fonts-noto-cjk";
 
-const BROWSER_PACKAGES: [&str; 3] = ["chromium", "chromium-driver", FONT_PACKAGE];
+const CHROMIUM_PACKAGES: [&str; 2] = ["chromium", FONT_PACKAGE];
+
+const CHROMEDRIVER_PACKAGE: &str = "chromium-driver";
 
 const FIREFOX_PACKAGE: &str = "firefox-esr";
 
@@ -39,22 +41,34 @@ pub fn node() -> Result {
     Ok(())
 }
 
-/// Ensures that Chromium and ChromeDriver are installed.
-pub fn browser(permission: Permission) -> Result {
-    if let (Some(chromium), Some(driver)) = (browser::chromium()?, browser::chromedriver()?) {
-        report_ready(&format!("{} and {}", chromium.display(), driver.display()));
-        optional_packages(permission);
-        return Ok(());
+/// Ensures that Chromium or Chrome is installed.
+pub fn chromium(permission: Permission) -> Result {
+    if let Some(chromium) = browser::chromium()? {
+        report_ready(&chromium.display().to_string());
+    } else {
+        install_browser("Chromium", &CHROMIUM_PACKAGES, permission, |detail| {
+            Error(format!(
+                "the browser tests need Chromium or Chrome. Install it, or set CHROMIUM to its \
+                 path, and try again.{detail}"
+            ))
+        })?;
     }
-    let failure = |detail: &str| {
-        Error(format!(
-            "the tests need Chromium (or Chrome) and a ChromeDriver of the same version. Install \
-             both, or set CHROMIUM and CHROMEDRIVER to their paths, and try again.{detail}"
-        ))
-    };
-    install_browser("Chromium and ChromeDriver", &BROWSER_PACKAGES, permission, failure)?;
     optional_packages(permission);
     Ok(())
+}
+
+/// Ensures that ChromeDriver is installed.
+pub fn chromedriver(permission: Permission) -> Result {
+    if let Some(driver) = browser::chromedriver()? {
+        report_ready(&driver.display().to_string());
+        return Ok(());
+    }
+    install_browser("ChromeDriver", &[CHROMEDRIVER_PACKAGE], permission, |detail| {
+        Error(format!(
+            "the wasm tests need a ChromeDriver of the browser's version. Install it, or set \
+             CHROMEDRIVER to its path, and try again.{detail}"
+        ))
+    })
 }
 
 /// Ensures that Firefox is installed.

@@ -15,34 +15,36 @@ use counts::Counts;
 use report::Report;
 pub use scope::Scope;
 
-/// Runs set-up and all checks and tests.
-pub fn all(scope: Scope) -> Result<ExitCode> {
+const NO_TOOLS: &str = "not run: set-up failed";
+
+/// Runs the native tests, and one browser journey for each feature on the development page.
+pub fn test() -> Result<ExitCode> {
     let mut report = Report::default();
-    let mut wasm = None;
-    report.step("set-up", || {
-        wasm = Some(setup::all(Permission::detect()?)?);
-        Ok(Counts::default())
-    });
-    let tools = || wasm.ok_or_else(|| Error::from("not run: set-up failed"));
-    let module = wasm.map(|wasm| build::precompile(wasm, Profile::Release)).transpose()?;
-    native(&mut report, scope);
-    report.step("documentation", steps::documentation);
-    report.step("lints, xtask/bindgen", steps::lints_bindgen);
-    report.step("lints, JavaScript", || tools().and_then(|_| steps::lints_javascript()));
-    report.step("lints, wasm32", || steps::lints_wasm(tools()?));
-    report.step("wasm tests in Chromium", || steps::wasm_tests(tools()?));
-    report.step("npm package", || steps::package_tests(tools()?));
-    report.step("trunk serve", || steps::development_server(tools()?));
-    // The release build repeats the command and reports its errors.
-    drop(module.map(|module| module.wait(None)));
-    build_and_test_page(&mut report, tools(), Profile::Release, scope, scope.playwright_filter());
+    main_tests(&mut report, Scope::Sample);
+    report.finish()
+}
+
+/// Runs the checks that CI adds to [`test()`].
+pub fn rest() -> Result<ExitCode> {
+    let mut report = Report::default();
+    remaining_checks(&mut report, Scope::Sample)?;
+    report.finish()
+}
+
+/// Runs all checks and tests without sampling.
+pub fn full() -> Result<ExitCode> {
+    let mut report = Report::default();
+    main_tests(&mut report, Scope::Full);
+    remaining_checks(&mut report, Scope::Full)?;
     report.finish()
 }
 
 /// Runs the native checks and tests, without set-up.
 pub fn quick() -> Result<ExitCode> {
     let mut report = Report::default();
-    native(&mut report, Scope::Sample);
+    report.step("formatting", steps::formatting);
+    report.step("lints, native", steps::lints_native);
+    report.step("tests, native", || steps::native_tests(Scope::Sample));
     report.finish()
 }
 
@@ -99,10 +101,43 @@ pub fn pictures(names: &[&str]) -> Result<ExitCode> {
     report.finish()
 }
 
-fn native(report: &mut Report, scope: Scope) {
+fn main_tests(report: &mut Report, scope: Scope) {
+    let mut wasm = None;
+    report.step("set-up and page", || {
+        setup::for_playwright()?;
+        wasm = Some(build::prepare(Profile::Dev)?);
+        Ok(Counts::default())
+    });
+
+    report.step("tests, native", || steps::native_tests(scope));
+    report.step("journeys, trunk serve", || steps::journeys(wasm.ok_or(NO_TOOLS)?));
+}
+
+fn remaining_checks(report: &mut Report, scope: Scope) -> Result {
+    let mut wasm = None;
+    report.step("set-up, all tools", || {
+        wasm = Some(setup::all(Permission::detect()?)?);
+        Ok(Counts::default())
+    });
+    let tools = || wasm.ok_or_else(|| Error::from(NO_TOOLS));
+
+    let module = wasm.map(|wasm| build::precompile(wasm, Profile::Release)).transpose()?;
     report.step("formatting", steps::formatting);
     report.step("lints, native", steps::lints_native);
-    report.step("tests, native", || steps::native_tests(scope));
+    report.step("documentation", steps::documentation);
+    report.step("lints, xtask/bindgen", steps::lints_bindgen);
+    report.step("lints, JavaScript", || tools().and_then(|_| steps::lints_javascript()));
+    report.step("lints, wasm32", || steps::lints_wasm(tools()?));
+    report.step("wasm tests in Chromium", || steps::wasm_tests(tools()?));
+    report.step("npm package", || steps::package_tests(tools()?));
+    report.step("release module", || {
+        module.ok_or(NO_TOOLS)?.wait(None)?;
+        Ok(Counts::default())
+    });
+
+    // These include the journeys, because only this build is optimised and split.
+    build_and_test_page(report, tools(), Profile::Release, scope, scope.playwright_filter());
+    Ok(())
 }
 
 fn build_and_test_page(

@@ -37,6 +37,8 @@ impl Report {
             println!("{title:<24} {}", format_result(*counts, *elapsed));
             total += *counts;
         }
+        let elapsed = self.steps.iter().map(|(_, _, elapsed)| elapsed).sum();
+        println!("Finished in {}.", format_duration(elapsed));
         println!("{} passed, {} failed", total.passed, total.failed);
         io::stdout().flush()?;
         let success = total.failed == 0 && total.passed + total.skipped > 0;

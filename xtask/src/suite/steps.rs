@@ -177,12 +177,11 @@ pub fn build_page(wasm: WasmToolchain, profile: Profile) -> Result<Counts> {
     Ok(Runner::ExitStatus.count(output.success, &output.text))
 }
 
-/// Starts `trunk serve`, takes the core course on its page, and runs jobs in its worker.
-pub fn development_server(wasm: WasmToolchain) -> Result<Counts> {
+/// Starts `trunk serve`, and runs the browser tests tagged `@journey` on its page.
+pub fn journeys(wasm: WasmToolchain) -> Result<Counts> {
     let (server, url) = serve::start_for_tests(wasm)?;
     reject_trunk_warnings(&server.output()?)?;
-    let specs = ["core-course.spec.mjs", "tools.spec.mjs", "--grep-invert=@slow"];
-    run(playwright(Profile::Dev, &url, &specs)?, Runner::Playwright)
+    run(playwright(Profile::Dev, &url, &["--grep=@journey"])?, Runner::Playwright)
 }
 
 /// Fails if trunk has logged a warning or an error, which need not change its exit status.
