@@ -1,4 +1,4 @@
-# Builds the release page and publishes it on GitHub Pages. See docs/hosting.md.
+# Runs CI, and publishes the release page that passed it on GitHub Pages. See docs/hosting.md.
 name: Pages
 
 on:
@@ -17,7 +17,11 @@ concurrency:
 jobs:
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    # The system on which set-up can install all browsers.
+    container:
+      image: rust:1.95-bookworm
+      options: --init --shm-size=2g
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
         with:
@@ -25,17 +29,17 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 22
+      - name: Trust the checkout, which belongs to another user
+        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Install the pinned Rust toolchain
         run: rustup toolchain install --no-self-update
-      - name: Cache trunk, wasm-bindgen and the npm tools
+      - name: Cache the tools of set-up
         uses: actions/cache@v5
         with:
-          path: |
-            ~/.cargo/bin/trunk
-            ~/.cargo/bin/wasm-bindgen*
-            ~/.cache/lockstep
-          key: tools-${{ runner.os }}-${{ hashFiles('xtask/src/versions.rs', 'tests/e2e/package-lock.json') }}
-      - run: cargo xtask build
+          path: ~/.cache/lockstep
+          key: tools-bookworm-${{ hashFiles('xtask/src/versions.rs', 'tests/e2e/package-lock.json') }}
+      - name: Run the checks and tests, which leave the tested page in dist/
+        run: .ci/run
       - uses: actions/upload-pages-artifact@v4
         with:
           path: dist
