@@ -1,5 +1,6 @@
 //! Building the page with trunk, and reporting its size.
 
+use std::env;
 use std::path::PathBuf;
 
 use crate::process::{Background, Output, Process};
@@ -110,6 +111,14 @@ pub(crate) fn trunk(wasm: WasmToolchain, command: &str, profile: Profile) -> Res
         trunk = trunk.args(["--release"]).args(SPLIT_FEATURE).env("LOCKSTEP_SPLIT", split_tools()?);
         trunk = trunk.args(["--log", SPLIT_LOG_FILTER]);
     }
+
+    // By convention any value but the empty one turns colour off. Trunk rejects all but booleans.
+    if env::var_os("NO_COLOR").is_some_and(|value| !value.is_empty()) {
+        trunk = trunk.env("NO_COLOR", "true");
+    } else {
+        trunk = trunk.env_remove("NO_COLOR");
+    }
+
     Ok(wasm.configure(trunk.env("TRUNK_SKIP_VERSION_CHECK", "true").env("RUST_BACKTRACE", "0")))
 }
 
