@@ -1,12 +1,22 @@
 //! Prebuilt programs from the release archives of their projects, through curl and tar.
 
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
-use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
 
 use super::DOWNLOAD_TIMEOUT;
 use crate::process::Process;
 use crate::{Error, Result};
+
+/// Names of the downloads in the scratch directory.
+const ARCHIVE: &str = "archive";
+const CHECKSUM: &str = "checksum";
+
+/// The URLs of a release archive and of the file with its SHA-256 checksum.
+pub struct Release {
+    pub archive: String,
+    pub checksum: String,
+}
 
 /// Returns the target for which both trunk and wasm-bindgen publish programs that run here.
 pub fn target() -> Option<&'static str> {
@@ -20,24 +30,52 @@ pub fn target() -> Option<&'static str> {
     }
 }
 
-/// Downloads an archive and moves `programs` to `root/bin`. They may be at its top or in a folder.
-pub fn install(url: &str, programs: &[&str], root: &Path, log: &str) -> Result {
+/// Downloads and verifies an archive, and moves `programs` to `root/bin`. They may be at its top or
+/// in a folder.
+pub fn install(release: &Release, programs: &[&str], root: &Path, log: &str) -> Result {
     let scratch = root.join(format!("{log}-download"));
     fs::create_dir_all(&scratch)?;
     let installed =
-        unpack(url, &scratch, log).and_then(|()| move_programs(&scratch, programs, root));
+        unpack(release, &scratch, log).and_then(|()| move_programs(&scratch, programs, root));
     fs::remove_dir_all(&scratch)?;
     installed
 }
 
-fn unpack(url: &str, scratch: &Path, log: &str) -> Result {
-    Process::new("curl")?
-        .args(["--fail", "--location", "--silent", "--show-error", "--connect-timeout", "10"])
-        .args(["--output", "archive", url])
-        .current_dir(scratch)
-        .run_logged(log, Some(DOWNLOAD_TIMEOUT))?;
-    // The tar of Windows also reads zip files.
-    Process::new("tar")?.args(["-xf", "archive"]).current_dir(scratch).run_logged(log, None)
+fn unpack(release: &Release, scratch: &Path, log: &str) -> Result {
+    for (url, file) in [(&release.checksum, CHECKSUM), (&release.archive, ARCHIVE)] {
+        Process::new("curl")?
+            .args(["--fail", "--location", "--silent", "--show-error", "--connect-timeout", "10"])
+            .args(["--output", file, url])
+            .current_dir(scratch)
+            .run_logged(log, Some(DOWNLOAD_TIMEOUT))?;
+    }
+
+    // The file's name may follow the checksum, as in the output of `sha256sum`.
+    let published = fs::read_to_string(scratch.join(CHECKSUM))?;
+    let expected = published.split_whitespace().next().unwrap_or_default();
+    let actual = sha256(&fs::read(scratch.join(ARCHIVE))?);
+    if !actual.eq_ignore_ascii_case(expected) {
+        println!("     The download does not match its published checksum and is discarded.");
+        return Err(Error(format!(
+            "{} has the checksum {actual}, not `{expected}`",
+            release.archive
+        )));
+    }
+
+    Process::new(tar())?.args(["-xf", ARCHIVE]).current_dir(scratch).run_logged(log, None)
+}
+
+fn sha256(content: &[u8]) -> String {
+    hmac_sha256::Hash::hash(content).map(|byte| format!("{byte:02x}")).concat()
+}
+
+/// Returns the tar to run. That of Windows reads zip files, but the GNU tar that Git Bash puts
+/// before it on `PATH` does not.
+fn tar() -> PathBuf {
+    match env::var_os("SystemRoot") {
+        Some(windows) if cfg!(windows) => Path::new(&windows).join(r"System32\tar.exe"),
+        _ => PathBuf::from("tar"),
+    }
 }
 
 fn move_programs(scratch: &Path, programs: &[&str], root: &Path) -> Result {
@@ -59,8 +97,12 @@ mod tests {
     use super::*;
     use crate::{paths, static_server};
 
+    /// The SHA-256 of `not an archive`.
+    const CHECKSUM_OF_TEXT: &str =
+        "6bbf954ab0045bc546f16a6db16c95afef820dccd807348411ea924dabb972e9";
+
     #[test]
-    fn programs_are_taken_from_an_archive_and_a_failure_leaves_nothing_behind() {
+    fn programs_are_taken_from_a_verified_archive_and_a_failure_leaves_nothing_behind() {
         let dir = paths::target().join("tmp/archive");
         let _ = fs::remove_dir_all(&dir);
         fs::create_dir_all(dir.join("tool-1.0")).unwrap();
@@ -71,16 +113,25 @@ mod tests {
         let tar = Process::new("tar").unwrap().args(["-czf", "tool.tar.gz", &top, "tool-1.0"]);
         assert!(tar.current_dir(&dir).capture().success);
         let (url, root) = (static_server::start(dir.clone()).unwrap(), dir.join("root"));
-        let install = |file: &str, programs: &[&str]| {
-            install(&format!("{url}{file}"), programs, &root, "archive-test")
+        let install = |file: &str, checksum: &str, programs: &[&str]| {
+            fs::write(dir.join("sum"), checksum).unwrap();
+            let release =
+                Release { archive: format!("{url}{file}"), checksum: format!("{url}sum") };
+            install(&release, programs, &root, "archive-test")
         };
+        let error = |file, checksum, program| install(file, checksum, &[program]).unwrap_err().0;
+        let checksum = sha256(&fs::read(dir.join("tool.tar.gz")).unwrap());
 
-        assert!(install("missing.tar.gz", &["top"]).unwrap_err().0.contains("404"));
-        assert!(install("index.html", &["top"]).unwrap_err().0.contains("`tar "));
+        assert!(error("missing.tar.gz", &checksum, "top").contains("404"));
+        assert!(error("index.html", CHECKSUM_OF_TEXT, "top").contains(" -xf "));
+        for wrong in [CHECKSUM_OF_TEXT, ""] {
+            assert!(error("tool.tar.gz", wrong, "top").contains("has the checksum"));
+        }
         assert_eq!(fs::read_dir(&root).unwrap().count(), 0);
-        assert!(install("tool.tar.gz", &["other"]).unwrap_err().0.contains("has no other"));
+        assert!(error("tool.tar.gz", &checksum, "other").contains("has no other"));
 
-        install("tool.tar.gz", &["top", "nested"]).unwrap();
+        install("tool.tar.gz", &format!("{checksum}\n"), &["top"]).unwrap();
+        install("tool.tar.gz", &format!("{checksum}  tool.tar.gz\n"), &["top", "nested"]).unwrap();
         let installed = |name| fs::read_to_string(root.join("bin").join(name)).unwrap();
         assert_eq!([installed(top), installed(nested)], ["first", "second"]);
         assert_eq!(fs::read_dir(&root).unwrap().count(), 1);

@@ -22,6 +22,8 @@ pub struct Tool {
     on_conda_forge: bool,
     /// Returns the URL of the release archive for a target.
     archive: fn(version: &str, target: &str) -> String,
+    /// The extension that, appended to that URL, gives the URL of its checksum.
+    checksum_extension: &'static str,
     source: Source,
     compile_estimate: &'static str,
 }
@@ -44,6 +46,7 @@ pub const TRUNK: Tool = Tool {
         let releases = "https://github.com/trunk-rs/trunk/releases/download";
         format!("{releases}/v{version}/trunk-{target}.{extension}")
     },
+    checksum_extension: "sha256",
     source: Source::Registry,
     compile_estimate: "about 11 minutes on two cores",
 };
@@ -58,6 +61,7 @@ pub const WASM_BINDGEN: Tool = Tool {
         let releases = "https://github.com/wasm-bindgen/wasm-bindgen/releases/download";
         format!("{releases}/{version}/wasm-bindgen-{version}-{target}.tar.gz")
     },
+    checksum_extension: "sha256sum",
     source: Source::Bindgen(""),
     compile_estimate: "about 3 minutes on two cores, beside the page",
 };
@@ -137,7 +141,9 @@ impl Tool {
         }
         let Some(target) = archive::target() else { return Ok(false) };
         let url = (self.archive)(self.version, target);
-        attempt("curl", &|log| archive::install(&url, self.programs, root, log))
+        let checksum = format!("{url}.{}", self.checksum_extension);
+        let release = archive::Release { archive: url, checksum };
+        attempt("curl", &|log| archive::install(&release, self.programs, root, log))
     }
 
     fn is_installed(&self) -> Result<bool> {
