@@ -39,6 +39,9 @@ fn run() -> Result<(), Box<dyn Error>> {
                 continue;
             }
             Long("target") => match arguments.value()?.string()?.as_str() {
+                "bundler" => bindgen.bundler(true)?,
+                "deno" => bindgen.deno(true)?,
+                "nodejs" => bindgen.nodejs(true)?,
                 "web" => bindgen.web(true)?,
                 "no-modules" => bindgen.no_modules(true)?,
                 target => return Err(format!("unsupported target `{target}`\n{ADVICE}").into()),

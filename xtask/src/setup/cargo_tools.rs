@@ -152,7 +152,10 @@ impl Tool {
                 return Ok(false);
             }
         }
-        Ok(true)
+        match self.source {
+            Source::Registry => Ok(true),
+            Source::Bindgen(_) => has_every_trunk_target(),
+        }
     }
 
     /// Checks an installation. A prebuilt binary may not run here, for example because it needs a
@@ -193,6 +196,18 @@ impl Tool {
         }
         Ok(fs::remove_dir_all(conda::prefix(self.package)?)?)
     }
+}
+
+/// Whether wasm-bindgen can serve any project from trunk's cache. An older build of
+/// [`BINDGEN_PACKAGE`] has the same version, but fewer targets.
+fn has_every_trunk_target() -> Result<bool> {
+    for target in ["bundler", "deno", "no-modules", "nodejs", "web"] {
+        let probe = Process::new("wasm-bindgen")?.args(["--target", target, "--version"]);
+        if !probe.capture().success {
+            return Ok(false);
+        }
+    }
+    Ok(true)
 }
 
 /// Compiles the programs of [`BINDGEN_PACKAGE`] into `root`.

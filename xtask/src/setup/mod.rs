@@ -104,7 +104,7 @@ pub fn bundling_tools(profile: Profile) -> Result {
         splitter::ensure()?;
         wasm_opt::ensure()?;
     }
-    trunk_cache::link_tools()
+    trunk_cache::add_wasm_bindgen()
 }
 
 /// Prints shell commands that give plain trunk and cargo the environment that xtask uses.

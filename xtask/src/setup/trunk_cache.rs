@@ -1,32 +1,59 @@
-//! A link in trunk's download cache, so that plain `trunk` finds wasm-bindgen without a download
-//! even when it is not on the user's `PATH`.
+//! A copy of wasm-bindgen in trunk's download cache, so that plain `trunk` works where it cannot
+//! download one.
 
+use std::fs;
 use std::path::Path;
 
 use crate::{paths, versions, Result};
 
-/// Links the installed program. Only on Linux; on other systems trunk downloads what it lacks.
-pub fn link_tools() -> Result {
-    if !cfg!(target_os = "linux") {
+/// Copies the installed program. Only on Linux; on other systems trunk downloads what it lacks.
+pub fn add_wasm_bindgen() -> Result {
+    // Trunk finds a program on the user's PATH by itself.
+    let program = paths::private_cargo_root()?.join("bin/wasm-bindgen");
+    if !cfg!(target_os = "linux") || !program.exists() {
         return Ok(());
     }
-    let cache = paths::user_cache()?.join("trunk");
-    // A copy on the user's PATH needs no link, and may be upgraded to another version later.
-    let wasm_bindgen = paths::private_cargo_root()?.join("bin/wasm-bindgen");
-    let cached = cache.join(format!("wasm-bindgen-{}/wasm-bindgen", versions::WASM_BINDGEN));
-    link(&wasm_bindgen, &cached)
+
+    let dir = paths::user_cache()?.join(format!("trunk/wasm-bindgen-{}", versions::WASM_BINDGEN));
+    fs::create_dir_all(&dir)?;
+    copy_unless_cached(&program, &dir.join("wasm-bindgen"))
 }
 
-fn link(target: &Path, link: &Path) -> Result {
-    if !target.exists() || link.exists() {
+/// Keeps what trunk has downloaded, but replaces a link to `program`. Trunk does not check the
+/// version of a cached file, so after an upgrade a link would give other projects the wrong one.
+fn copy_unless_cached(program: &Path, cached: &Path) -> Result {
+    let is_own_link = fs::read_link(cached).is_ok_and(|target| target == program);
+    if cached.exists() && !is_own_link {
         return Ok(());
     }
-    if link.is_symlink() {
-        // The link is dangling.
-        std::fs::remove_file(link)?;
+
+    // An interrupted copy must not be left under the name that trunk runs.
+    let partial = cached.with_extension("partial");
+    fs::copy(program, &partial)?;
+    Ok(fs::rename(partial, cached)?)
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_upgrade_leaves_the_cached_programs_as_they_were() {
+        let dir = paths::target().join("tmp/trunk-cache");
+        let _ = fs::remove_dir_all(&dir);
+        fs::create_dir_all(&dir).unwrap();
+        let program = dir.join("program");
+        fs::write(&program, "pinned").unwrap();
+        fs::write(dir.join("downloaded"), "official").unwrap();
+        std::os::unix::fs::symlink(&program, dir.join("linked")).unwrap();
+
+        let entries = ["missing", "linked", "downloaded"].map(|name| dir.join(name));
+        for cached in &entries {
+            copy_unless_cached(&program, cached).unwrap();
+        }
+        fs::write(&program, "upgraded").unwrap();
+
+        let contents = entries.map(|cached| fs::read_to_string(cached).unwrap());
+        assert_eq!(contents, ["pinned", "pinned", "official"]);
     }
-    std::fs::create_dir_all(link.parent().unwrap_or(link))?;
-    #[cfg(unix)]
-    std::os::unix::fs::symlink(target, link)?;
-    Ok(())
 }
