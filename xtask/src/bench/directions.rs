@@ -15,16 +15,25 @@ struct Direction {
     /// The smaller size.
     size: u32,
     scenario: fn(u32) -> String,
-    limited: Limited,
+    /// Maximum ratio of the total CPU time at the large size to that at the small size.
+    max_growth: f64,
 }
 
-/// The CPU time to which [`MAX_GROWTH`] applies.
-#[derive(Clone, Copy)]
-enum Limited {
-    Total,
-    /// For a quantity that makes each event of the simulation itself more expensive.
-    PerEvent,
+impl Direction {
+    /// Describes a growth of the total CPU time, if it is above the limit.
+    fn miss(&self, growth: f64) -> Option<String> {
+        let Self { name, max_growth, .. } = *self;
+        if growth > max_growth {
+            Some(format!("{name}: {growth:.1} times the CPU, above {max_growth}"))
+        } else {
+            None
+        }
+    }
 }
+
+/// More consumer groups make each event of the simulation more expensive. From 10 to 100 groups,
+/// this allows for n log n, which is 20 times, and for noise. Quadratic growth is 100 times.
+const MAX_GROWTH_WITH_GROUPS: f64 = 25.0;
 
 const DIRECTIONS: [Direction; 4] = [
     Direction {
@@ -32,28 +41,28 @@ const DIRECTIONS: [Direction; 4] = [
         command: "diagnose",
         size: 1_000,
         scenario: dead_letters,
-        limited: Limited::Total,
+        max_growth: MAX_GROWTH,
     },
     Direction {
         name: "crashes",
         command: "diagnose",
         size: 20,
         scenario: crashes,
-        limited: Limited::Total,
+        max_growth: MAX_GROWTH,
     },
     Direction {
         name: "consumer groups",
         command: "diagnose",
         size: 10,
         scenario: consumer_groups,
-        limited: Limited::PerEvent,
+        max_growth: MAX_GROWTH_WITH_GROUPS,
     },
     Direction {
         name: "expectations",
         command: "check",
         size: 900,
         scenario: expectations,
-        limited: Limited::Total,
+        max_growth: MAX_GROWTH,
     },
 ];
 
@@ -62,7 +71,8 @@ pub(super) fn measure_all(program: &Path, dir: &Path) -> Result<Vec<String>> {
     println!("\nUser CPU time, in total and per event of the run");
     println!("{:<26}{:>29}{:>29}{:>8}{:>11}", "", "small", "ten times", "ratio", "per event");
     let mut missed = Vec::new();
-    for Direction { name, command, size, scenario, limited } in DIRECTIONS {
+    for direction in DIRECTIONS {
+        let Direction { name, command, size, scenario, .. } = direction;
         let at = |size: u32, repeats: u32| -> Result<_> {
             let file = dir.join(format!("{}-{size}.scn", name.replace(' ', "-")));
             fs::write(&file, scenario(size))?;
@@ -73,13 +83,7 @@ pub(super) fn measure_all(program: &Path, dir: &Path) -> Result<Vec<String>> {
         let (small, large) = (at(size, REPEATS[0])?, at(10 * size, REPEATS[1])?);
         let (ratio, per_event) = (growth([small.0, large.0]), large.1 / small.1);
         println!("{name:<17}{command:<9}{}{}{ratio:>8.1}{per_event:>11.1}", small.2, large.2);
-        let (growth, unit) = match limited {
-            Limited::Total => (ratio, "CPU"),
-            Limited::PerEvent => (per_event, "CPU per event"),
-        };
-        if growth > MAX_GROWTH {
-            missed.push(format!("{name}: {growth:.1} times the {unit}, above {MAX_GROWTH}"));
-        }
+        missed.extend(direction.miss(ratio));
     }
     Ok(missed)
 }
@@ -148,4 +152,17 @@ run until {}s
         let _ = writeln!(text, "expect A{number} handled once");
     }
     text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn linear_growth_passes_and_higher_powers_fail_in_every_direction() {
+        for direction in DIRECTIONS {
+            let passes = [1.0, 1.5, 2.0].map(|power| direction.miss(10_f64.powf(power)).is_none());
+            assert_eq!(passes, [true, false, false], "{}", direction.name);
+        }
+    }
 }
