@@ -35,9 +35,9 @@ fn a_failing_payment_blocks_the_shipment() {
 fn more_queues_move_the_order() {
     let mut player = open(2);
     player.use_control(&Control::Queues(5));
-    while !player.says().contains("5 queues. Shop has updated its route") {
-        player.skip();
-    }
+    player.skip();
+    assert_says(&mut player, "5 queues. Shop has updated its route");
+
     player.send("A");
     assert_says(&mut player, "although A2 of the same message group went to");
 }
@@ -96,7 +96,7 @@ fn a_concurrent_listener_passes_the_failing_message() {
     let mut player = open(8);
     player.set(SetupKey::Listener, "concurrent");
     assert_eq!(player.report().counters.processed, 5);
-    assert_says(&mut player, "A3");
+    assert_says(&mut player, "A3 was processed before A2");
 }
 
 #[test]
