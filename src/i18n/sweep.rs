@@ -8,9 +8,10 @@ use lockstep_analysis::sweep::{
 use lockstep_scenario::{Parameter, SetupError};
 use serde::{Deserialize, Serialize};
 
+use crate::issues::IssueText;
 use crate::setup::SetupText;
 use crate::summary::{duration, FigureText, NO_VALUE};
-use crate::{number, Locale};
+use crate::{clock, number, Locale};
 
 crate::catalogue! {
     /// Texts of sizing.
@@ -54,6 +55,7 @@ crate::catalogue! {
         some_keep_up(group: &str, setting: &str, good: &str, bad: &str) = "{setting}: {group} keeps up with {good}, and falls behind with {bad}.", "{setting}为 {good} 时 {group} 能跟上，为 {bad} 时跟不上。";
         keeps_up_with(group: &str, setting: &str, values: &str) = "{setting}: {group} keeps up with {values}.", "{setting}为 {values} 时 {group} 能跟上。";
         falls_behind_with(group: &str, setting: &str, values: &str) = "{setting}: {group} falls behind with {values}.", "{setting}为 {values} 时 {group} 跟不上。";
+        blocked(value: &str) = "With {value}, a queue is still blocked at the end, which more capacity does not help. The diagnosis names the cause.", "{value} 时，运行结束时仍有队列阻塞，增加处理能力无济于事。原因请查看诊断结果。";
         cannot_tell(group: &str, values: &str) = "With {values}, the run ended too early to tell whether {group} keeps up.", "取值为 {values} 时，运行过早结束，无法判断 {group} 能否跟上。";
         split_number(value: &str) = "`{value}` starts with a zero. Commas separate the values, so write a number without them, as in 1024.", "`{value}` 以 0 开头。逗号用于分隔取值，因此数字中不要使用逗号，例如写成 1024。";
         repeated(value: &str) = "{value} is given more than once. Commas separate the values, so write a number without them, as in 1500.", "{value} 出现了不止一次。逗号用于分隔取值，因此数字中不要使用逗号，例如写成 1500。";
@@ -209,7 +211,17 @@ impl SweepText {
             let count = count.filter(|count| *count > 0)?;
             Some(self.misses(&self.setting(sweep, point), &number(count)))
         });
-        [outcome, misses, unknown, Some(limit), stall].into_iter().flatten().collect()
+        let blocked = points
+            .iter()
+            .find(|point| point.trials.iter().any(|trial| trial.figures.is_blocked))
+            .map(|point| self.blocked(&self.setting(sweep, point)));
+        let period = closest
+            .and_then(|(_, limit)| limit.period.as_ref())
+            .map(|period| IssueText(self.0).during(&clock(*period.start()), &clock(*period.end())));
+        [outcome, blocked, misses, unknown, Some(limit), period, stall]
+            .into_iter()
+            .flatten()
+            .collect()
     }
 }
 

@@ -4,6 +4,7 @@ use lockstep_analysis::diagnose::{causes_for, Cause, Observation, SymptomKind};
 use lockstep_analysis::explain::{Explanation, Run};
 use lockstep_sim::base::ids::{MsgId, Party};
 use lockstep_sim::model::Version;
+use lockstep_sim::protocol::fact::Decision;
 
 use crate::deployment::DeploymentText;
 use crate::explain::reason_text::ReasonText;
@@ -39,9 +40,10 @@ crate::catalogue! {
         overdue(msg: &str, time: &str) = "{msg} is still unavailable {time} after its delivery time.", "{msg} 已超过预定投递时间 {time}，仍对消费者不可见。";
         dead_lettered(group: &str, msg: &str, at: &str) = "{msg} was moved to the dead-letter queue of {group} at {at}.", "{msg} 在 {at} 进入了 {group} 的死信队列。";
         two_owners(group: &str, queue: &str, at: &str) = "Two consumers of {group} were processing {queue} at {at}.", "{at}，{group} 的两个消费者同时在消费 {queue}。";
+        failing(group: &str, msg: &str, at: &str) = "{msg} has been failing in {group} since {at}.", "{msg} 自 {at} 起在 {group} 中持续消费失败。";
         redelivered(group: &str, msg: &str) = "{msg} was delivered to {group} more than once.", "{msg} 被多次投递给 {group}。";
         refused(msg: &str) = "Sending {msg} failed, and the message was not stored.", "{msg} 发送失败，消息未存储。";
-        growing_lag(group: &str, count: &str, time: &str) = "The lag of {group} grew to {count} ‹message|messages›, which waited up to {time}.", "{group} 的堆积增长到 {count} 条，最长等待了 {time}。";
+        growing_lag(group: &str, count: &str, time: &str) = "{count} ‹message|messages› in a backlog of {group} waited up to {time}.", "{group} 堆积的消息中，有 {count} 条最长等待了 {time}。";
     }
 }
 
@@ -64,6 +66,10 @@ crate::catalogue! {
         shutdown_cannot_wait(client: &str, release: &str) = "{client} shut down while listener calls were still running, and the client of RocketMQ {release} does not wait for them. The committed consumer offset stayed at the oldest of those calls, so the messages from there on were delivered again.", "{client} 停止时监听器仍在运行，而 RocketMQ {release} 的客户端不会等待调用结束。已提交的消费位点停在其中最早的一条消息上，此后的消息因此被重新投递。";
         not_reported(client: &str, why: &str) = "{why} The progress of {client} did not reach the broker, so the messages were delivered again.", "{why}{client} 的消费进度未能到达 Broker，消息因此被重新投递。";
         hung(client: &str) = "{client} was hung.", "{client} 进程假死。";
+        keeps_failing(msg: &str, failures: u32, limit: u32) = "The listener has failed {failures} ‹time|times› for {msg} and never succeeded. The retry limit allows {limit} ‹attempt|attempts›.", "监听器处理 {msg} 已失败 {failures} 次，从未成功。重试上限允许尝试 {limit} 次。";
+        fails_without_limit(msg: &str, failures: u32) = "The listener has failed {failures} ‹time|times› for {msg} and never succeeded. There is no retry limit, so the retries continue until it does.", "监听器处理 {msg} 已失败 {failures} 次，从未成功。由于未设置重试上限，重试会一直持续到成功为止。";
+        wrongly_rolled_back(msg: &str) = "The local transaction of {msg} committed, but the answer to a transaction check rolled the message back. No consumer learns of the transaction.", "{msg} 的本地事务已提交，但事务回查的结果回滚了该消息。消费者不会得知这笔事务。";
+        wrongly_committed(msg: &str) = "The local transaction of {msg} rolled back, but the answer to a transaction check committed the message. Consumers learn of a transaction that did not take place.", "{msg} 的本地事务已回滚，但事务回查的结果提交了该消息。消费者会收到一笔并未发生的事务。";
         committed_after_rollback(msg: &str) = "The answer to a transaction check rolled {msg} back while the local transaction was still running. The producer then committed it, and the broker stored the message regardless of the rollback.", "本地事务尚未结束时，事务回查的结果回滚了 {msg}。随后生产者提交了事务，Broker 不考虑之前的回滚，仍写入了该消息。";
         retries_exhausted(msg: &str, group: &str, attempts: u32) = "{msg} failed in {group} until it reached the retry limit, after {attempts} ‹attempt|attempts›.", "{msg} 在 {group} 中持续消费失败，尝试 {attempts} 次后达到重试上限。";
         reset_left_retries(group: &str, msg: &str) = "The reset moved {group} past {msg}, but {msg} was delivered again afterwards. A reset covers the queues of the topic, not the consumer group's retry topic.", "位点重置让 {group} 跳过了 {msg}，但之后该消息仍被重新投递。位点重置只作用于主题的队列，不包括消费组的重试主题。";
@@ -147,6 +153,7 @@ impl Speaker<'_> {
             SymptomKind::GrowingLag => text.growing_lag(group, count, time),
             SymptomKind::DeadLettered => text.dead_lettered(group, msg, at),
             SymptomKind::TwoOwners => text.two_owners(group, queue, at),
+            SymptomKind::Failing => text.failing(group, msg, at),
             _ => text.redelivered(group, msg),
         }
     }
@@ -283,6 +290,16 @@ impl Speaker<'_> {
                 text.retry_to_other_listener(&self.msg(msg), self.client(client))
             }
             Cause::NoLockQuorum { master } => self.no_lock_quorum(master),
+            Cause::KeepsFailing { msg, failures, limit: Some(limit), .. } => {
+                text.keeps_failing(&self.msg(msg), failures, limit)
+            }
+            Cause::KeepsFailing { msg, failures, .. } => {
+                text.fails_without_limit(&self.msg(msg), failures)
+            }
+            Cause::TransactionMismatch { msg, local: Decision::Commit } => {
+                text.wrongly_rolled_back(&self.msg(msg))
+            }
+            Cause::TransactionMismatch { msg, .. } => text.wrongly_committed(&self.msg(msg)),
             Cause::InjectedFault => text.injected_fault().to_owned(),
             _ => text.unknown().to_owned(),
         }

@@ -135,6 +135,7 @@ pub fn check(session: &Session, summary: &Summary) -> Result<(), String> {
         let has_own_subscriptions = !shared.names.own_subscriptions.is_empty();
         let checks = [
             ("the sum", figures.account.total() == summary.sent),
+            ("unaccounted", figures.account.unaccounted == 0),
             ("failed sends", figures.account.failed_to_send as usize == failed),
             ("rollbacks", rolled_back as usize == rolled_back_count),
             ("processed", near(trace.processed.len(), processed)),

@@ -51,7 +51,13 @@ pub fn codes_reference() -> String {
         _ => speaker.symptom(symptom),
     };
     let headings = HEADINGS.into_iter().map(|symptom| (symptom_code(symptom), meaning(symptom)));
-    table("Categories of findings", "findings[].symptom", &mut headings.chain(delays));
+    let mismatch =
+        ("transaction-mismatch", "A message and its local transaction have opposite results");
+    table(
+        "Categories of findings",
+        "findings[].symptom",
+        &mut headings.chain(delays).chain([mismatch]),
+    );
     table(
         "Remedies",
         "findings[].remedies[].code",

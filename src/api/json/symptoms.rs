@@ -32,6 +32,8 @@ pub(crate) fn symptoms_json(diagnosis: &Diagnosis, world: &World) -> Value {
 pub(crate) fn heading_code(issue: &Issue) -> &'static str {
     match issue.cause {
         Cause::CommittedAfterRollback { .. } => return "redelivered",
+        Cause::TransactionMismatch { .. } => return "transaction-mismatch",
+        Cause::KeepsFailing { .. } => return "redelivered",
         Cause::ResetLeftRetries { .. } => return "offset-reset-lost",
         Cause::StoredDespiteFailure { .. }
         | Cause::TimedOutAtSyncMaster { .. }

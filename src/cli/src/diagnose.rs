@@ -20,6 +20,9 @@ pub(crate) fn define(command: Command, text: CliText) -> Command {
     command.about(text.about_diagnose()).after_help(text.details_diagnose()).args([
         options::paths(text),
         options::flag("guarantees", text.option_guarantees()),
+        options::valued("fail-on", "VERDICT", text.option_fail_on())
+            .value_parser(["cannot-tell"])
+            .hide_possible_values(true),
         options::json(text),
     ])
 }
@@ -27,23 +30,23 @@ pub(crate) fn define(command: Command, text: CliText) -> Command {
 /// Runs each file to its end and reports the problems found.
 pub(crate) fn run(matches: &ArgMatches, console: &mut Console) -> CommandResult {
     let inputs = options::inputs(matches, console.text())?;
-    let (guarantees, json) = (matches.get_flag("guarantees"), options::is_json(matches));
+    let json = options::is_json(matches);
     let several = inputs.len() > 1 || inputs.iter().any(Input::is_directory);
     Ok(each_file(inputs, json, console, |input, report, console| {
         if several && !json {
             console.out(&report.file);
         }
-        diagnose_file(input, guarantees, json, report, console)
+        diagnose_file(input, matches, report, console)
     }))
 }
 
 fn diagnose_file(
     input: &Input,
-    guarantees: bool,
-    json: bool,
+    matches: &ArgMatches,
     report: &mut Report,
     console: &mut Console,
 ) -> Option<Outcome> {
+    let guarantees = matches.get_flag("guarantees");
     let scenario = input::open(input, report, console)?;
     let until_ms = scenario.program.until_ms;
     let session = scenario.simulate(until_ms, report, console).ok()?;
@@ -52,8 +55,11 @@ fn diagnose_file(
         (diagnosis, guarantees.then(|| verdicts_at(&session, until_ms)))
     });
     scenario.warn_about_run(&Evidence::of(&session, until_ms, true), report, console);
-    let outcome = if diagnosis.issues.is_empty() { Outcome::Good } else { Outcome::Found };
-    if json {
+
+    let cannot_tell = diagnosis.summary.sent == 0 || !diagnosis.summary.is_conclusive();
+    let fails = !diagnosis.issues.is_empty() || cannot_tell && matches.contains_id("fail-on");
+    let outcome = if fails { Outcome::Found } else { Outcome::Good };
+    if options::is_json(matches) {
         report.result = diagnosis_json(&diagnosis, verdicts.as_deref(), &session, &scenario);
         return Some(outcome);
     }

@@ -12,8 +12,8 @@ use lockstep_sim::session::Session;
 use crate::index::FactIndex;
 pub use crate::measure::Account;
 use crate::measure::{
-    broker_lags, thread_count, BrokerLag, Detail, Measurement, Occurrence, SymptomKind, Unstored,
-    MIN_STALL_MS, POISON,
+    blocks_queue, broker_lags, mismatched_transactions, thread_count, BrokerLag, Detail,
+    Measurement, Occurrence, SymptomKind, Unstored, MIN_STALL_MS, POISON,
 };
 use crate::processed::{Mark, Tally};
 use crate::status::config_history;
@@ -33,6 +33,12 @@ pub struct Summary {
     pub failed_sends: u32,
     /// Those that a broker stored although the producer reported a failure.
     pub unconfirmed_sends: u32,
+    /// The delayed messages that became available before their delivery time.
+    pub early: u32,
+    /// The delayed messages that were not available at their delivery time.
+    pub late: u32,
+    /// The transactional messages that got the opposite result to their local transaction.
+    pub mismatched_transactions: u32,
     /// Whether the run reached a limit of the simulation, so that its outcome is unknown.
     pub is_cut_short: bool,
     /// One entry for each consumer group or, in broadcasting mode, each of its consumers.
@@ -90,6 +96,10 @@ pub struct Figures {
     pub is_stalled: bool,
     /// Whether messages arrived faster than they were processed.
     pub is_lag_growing: bool,
+    /// Whether a message is unfinished or pending for another reason than that it was just sent.
+    pub is_held_up: bool,
+    /// Whether a queue is blocked at the end: by a failing message, or because nothing consumes it.
+    pub is_blocked: bool,
     /// The time from storing a message to the end of its first successful call.
     pub latency: Option<Latency>,
     /// The share of the usable threads' time spent in listener calls while there was traffic. An
@@ -133,9 +143,8 @@ impl Summary {
             let is_own =
                 |one: &&Occurrence| one.consumer.is_none() || one.consumer == tally.consumer;
             let own: Vec<_> = of(Some(tally.group)).iter().copied().filter(is_own).collect();
-            let account = Account::of(measurement, tally, &own, &unstored);
             let broker_lag = tally.consumer.is_none().then(|| lags[tally.group.index()]);
-            GroupSummary::of(measurement, tally, &own, of(None), account, broker_lag)
+            GroupSummary::of(measurement, tally, &own, of(None), &unstored, broker_lag)
         };
         let is_unconfirmed = |msg: &&MsgId| {
             let history = measurement.observer.history(**msg, None);
@@ -147,11 +156,14 @@ impl Summary {
                     matches!(measurement.observer.fact(result), Fact::SendFailed { .. })
                 })
         };
+        let count = |kind| of(None).iter().filter(|one| one.kind == kind).count() as u32;
         Self {
             until_ms: measurement.observer.until_ms,
             sent: measurement.session.world().shared.messages.len() as u32,
-            failed_sends: of(None).iter().filter(|one| one.kind == SymptomKind::Refused).count()
-                as u32,
+            failed_sends: count(SymptomKind::Refused),
+            early: count(SymptomKind::Early),
+            late: count(SymptomKind::Late),
+            mismatched_transactions: mismatched_transactions(measurement).len() as u32,
             unconfirmed_sends: measurement.scan.unusual_sends.iter().filter(is_unconfirmed).count()
                 as u32,
             is_cut_short: measurement.session.reached_limit().is_some(),
@@ -161,7 +173,10 @@ impl Summary {
 
     /// Whether the run got far enough for the absence of symptoms to mean that all is well.
     pub fn is_conclusive(&self) -> bool {
-        !self.is_cut_short && !self.groups.iter().any(|group| group.figures.has_many_unfinished())
+        let is_open = |figures: &Figures| {
+            figures.is_held_up || figures.has_many_unfinished() || figures.account.unaccounted > 0
+        };
+        !self.is_cut_short && !self.groups.iter().any(|group| is_open(&group.figures))
     }
 
     /// Returns the sums of the counts over all consumer groups, and the maxima of the other figures.
@@ -182,6 +197,8 @@ impl Summary {
             longest_stall_ms: a.longest_stall_ms.max(b.longest_stall_ms),
             is_stalled: a.is_stalled || b.is_stalled,
             is_lag_growing: a.is_lag_growing || b.is_lag_growing,
+            is_held_up: a.is_held_up || b.is_held_up,
+            is_blocked: a.is_blocked || b.is_blocked,
             latency: [a.latency, b.latency].into_iter().flatten().max_by_key(|one| one.p99_ms),
             utilisation_percent: a.utilisation_percent.max(b.utilisation_percent),
         };
@@ -196,9 +213,10 @@ impl GroupSummary {
         tally: &Tally,
         own: &[&Occurrence],
         sending: &[&Occurrence],
-        account: Account,
+        unstored: &Unstored,
         broker_lag: Option<BrokerLag>,
     ) -> Self {
+        let account = Account::of(measurement, tally, own, unstored);
         let Measurement { session, observer, .. } = measurement;
         let distinct = |messages: &mut dyn Iterator<Item = MsgId>| {
             messages.collect::<BTreeSet<_>>().len() as u32
@@ -239,6 +257,9 @@ impl GroupSummary {
                     .iter()
                     .any(|one| matches!(one.detail, Detail::Blocking { failures: POISON.., .. })),
             is_lag_growing: own.iter().any(|one| one.kind == SymptomKind::GrowingLag),
+            is_held_up: account.unfinished + account.pending > 0
+                && unstored.holds_up(measurement, tally),
+            is_blocked: own.iter().any(|one| blocks_queue(observer, one)),
             latency: latency(measurement, tally),
             utilisation_percent: utilisation(measurement, tally, &lag),
         };

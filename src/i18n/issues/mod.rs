@@ -22,6 +22,7 @@ pub use titles::cause_titles;
 use crate::explain::page::section;
 use crate::explain::{PageText, Quoted};
 use crate::sentence::Speaker;
+use crate::sweep::rate;
 use crate::symptoms::ObservationText;
 use crate::{left, number, resolve_plurals, span};
 
@@ -59,6 +60,7 @@ fn amount_words(kind: SymptomKind) -> [(&'static str, &'static str); 2] {
         SymptomKind::GrowingLag => [("growing backlog", "持续堆积"), ("‹message|messages› waiting", "条消息堆积")],
         SymptomKind::DeadLettered => [("dead letters", "死信"), ("dead ‹letter|letters›", "条死信")],
         SymptomKind::TwoOwners => [("overlaps of two owners", "同时消费"), ("‹overlap|overlaps› of two owners", "次同时消费同一队列")],
+        SymptomKind::Failing => [("still failing", "持续失败"), ("‹message|messages› still failing", "条消息持续失败")],
         _ => [("redelivered", "重新投递"), ("‹message|messages› redelivered", "条消息重新投递")],
     }
 }
@@ -182,6 +184,8 @@ impl Speaker<'_> {
         let (text, total) = (IssueText(self.locale), summary.total());
         if summary.is_cut_short {
             text.cut_short().to_owned()
+        } else if total.account.unaccounted > 0 {
+            text.unaccounted(&number(total.account.unaccounted.into()))
         } else if summary.sent == 0 {
             text.nothing_sent().to_owned()
         } else if summary.is_conclusive() {
@@ -354,14 +358,21 @@ impl Speaker<'_> {
     pub(crate) fn reservations(&self, session: &Session, diagnosis: &Diagnosis) -> Vec<String> {
         let (text, figures) = (IssueText(self.locale), diagnosis.summary.total());
         let is_reordered = diagnosis.symptoms().any(|one| one.kind == SymptomKind::Reordered);
-        let stall = (figures.is_stalled && diagnosis.issues.is_empty())
+        let has_stall = diagnosis.symptoms().any(|one| one.kind == SymptomKind::Stalled);
+        let stall = (figures.is_stalled && !has_stall)
             .then(|| text.short_stall(&left(figures.longest_stall_ms)));
         // If no message was stored late, the two are in different queues.
         let mut breaches =
             session.watch().breaches(Guarantee::OrderStored, None).filter(|_| !is_reordered);
         let split = breaches
             .find_map(|breach| Some(text.split(&self.msg(breach.earlier?), &self.msg(breach.msg))));
-        stall.into_iter().chain(split).collect()
+        let overloads = diagnosis.overloads.iter().map(|(group, limit)| {
+            self.two(
+                text.overloaded(self.group(*group)),
+                text.capacity(&rate(limit.capacity), &rate(limit.rate)),
+            )
+        });
+        stall.into_iter().chain(split).chain(overloads).collect()
     }
 
     /// Formats a diagnosis as lines. `quoted` looks up scenario source lines.

@@ -28,6 +28,8 @@ crate::catalogue! {
     }
     with {
         ineffective(count: usize) = "Lockstep replayed {count} other ‹change|changes›, without preventing this.", "Lockstep 重放了另外 {count} 种修改，均未能避免这种情况。";
+        unaccounted(count: &str) = "Cannot tell whether there are problems: Lockstep lost track of {count} ‹message|messages›. Please report this scenario as a bug.", "无法判断是否存在问题：Lockstep 无法确定 {count} 条消息的去向。请将此场景作为缺陷反馈。";
+        overloaded(group: &str) = "{group} would fall behind if this traffic went on.", "如果流量持续下去，{group} 将无法跟上。";
         too_early(count: &str) = "Cannot tell yet whether there are problems: none has shown so far, but {count} ‹message is|messages are› unfinished. Let the run continue for longer.", "暂时无法判断是否存在问题：目前尚未发现问题，但仍有 {count} 条消息未完成。请延长运行时间。";
         pauses(time: &str, most: &str) = "Of that time, {time} is the pause after failed calls, during which the queue waits. Without the pauses, the limit would be about {most} a second.", "其中 {time} 是调用失败后的暂停，期间队列只能等待。没有这些暂停时，上限约为每秒 {most} 条。";
         capacity(capacity: &str, rate: &str) = "The consumers can process about {capacity} messages a second; the incoming rate is {rate} a second.", "吞吐上限约为每秒 {capacity} 条，实际每秒到达 {rate} 条。";

@@ -104,7 +104,11 @@ fn table(named: &GroupSummary, runs: &[Option<&GroupSummary>], locale: Locale) -
     table.symptom(text.lost(), |figures| figures.lost);
     table.symptom(text.dead_letters(), |figures| figures.dead_letters);
     if table.has_any(|figures| figures.waiting) {
-        table.count(text.waiting(), |figures| figures.waiting, Figures::has_many_unfinished);
+        table.count(
+            text.waiting(),
+            |figures| figures.waiting,
+            |figures| figures.is_held_up || figures.has_many_unfinished(),
+        );
     }
     table.count_if_any(text.pending(), |figures| figures.account.pending);
     if table.has_any(|figures| figures.account.failed_to_send) {

@@ -29,6 +29,10 @@ crate::catalogue! {
         waiting(count: &str) = "{count} ‹message was|messages were› unfinished at the end", "运行结束时仍有 {count} 条消息未完成";
         unconfirmed(count: &str) = "{count} ‹send|sends› reported a failure although the broker stored the message", "{count} 次发送报告失败，但消息已写入";
         pending(count: &str) = "{count} ‹message|messages› had not reached a queue by the end", "运行结束时仍有 {count} 条消息尚未进入队列";
+        early(count: &str) = "{count} delayed ‹message was|messages were› early", "{count} 条延迟消息提前投递";
+        late(count: &str) = "{count} delayed ‹message was|messages were› late", "{count} 条延迟消息未按时投递";
+        mismatched(count: &str) = "{count} ‹message|messages› got the opposite result to the local transaction", "{count} 条消息的结果与本地事务相反";
+        unaccounted(count: &str) = "the outcome of {count} ‹message|messages› is unknown", "{count} 条消息去向不明";
         until_then(unknown: &str, bad: &str) = "{unknown}; until then, {bad}", "{unknown}；在此之前，{bad}";
         so_far(good: &str) = "so far, {good}", "到目前为止{good}";
         but(good: &str, bad: &str) = "{good}, but {bad}", "{good}，但{bad}";
@@ -75,6 +79,10 @@ fn clause(summary: &Summary, text: VerdictText) -> String {
         total.is_stalled.then(|| text.stalled(&duration(total.longest_stall_ms))),
         count(total.duplicates, VerdictText::duplicates),
         total.is_lag_growing.then(|| text.lag_growing().to_owned()),
+        count(summary.mismatched_transactions, VerdictText::mismatched),
+        count(summary.early, VerdictText::early),
+        count(summary.late, VerdictText::late),
+        count(total.account.unaccounted, VerdictText::unaccounted),
         count(total.waiting, VerdictText::waiting),
         count(total.account.pending, VerdictText::pending),
     ]
@@ -100,7 +108,9 @@ fn clause(summary: &Summary, text: VerdictText) -> String {
     if summary.is_cut_short {
         return text.until_then(text.cut_short(), &bad);
     }
-    let good = match (total.out_of_order, total.lost + total.waiting_in_cache_only) {
+    let at_risk =
+        total.waiting_in_cache_only + total.account.unaccounted + summary.mismatched_transactions;
+    let good = match (total.out_of_order, total.lost + at_risk) {
         _ if total.processed == 0 => return bad,
         (0, 0) => text.in_order_without_loss(),
         (0, _) => text.in_order(),

@@ -150,6 +150,11 @@ export interface Summary {
   failed_sends: number;
   /** Messages that a broker stored although their send reported a failure. */
   unconfirmed_sends: number;
+  /** Delayed messages that became available too early, and too late. */
+  early: number;
+  late: number;
+  /** Messages that got the opposite result to their local transaction. */
+  mismatched_transactions: number;
   /** Whether the run got far enough for the absence of symptoms to mean that all is well. */
   conclusive: boolean;
   /** The sums of the counts, and the maxima of the other figures, over all groups. */
@@ -169,6 +174,8 @@ export interface Account {
   rolled_back: number;
   pending: number;
   filtered: number;
+  /** In none of the other states, which is a fault in Lockstep. */
+  unaccounted: number;
 }
 
 export interface Figures {

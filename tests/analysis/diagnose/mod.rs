@@ -27,3 +27,5 @@ mod stall_causes;
 mod stall_duration;
 mod summary;
 mod symptoms;
+mod unfinished;
+mod verdicts;

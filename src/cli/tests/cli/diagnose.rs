@@ -66,3 +66,21 @@ fn a_symptom_is_reported_with_its_cause_in_json_and_in_both_languages() {
     let chinese = folder.run("diagnose --lang zh a.scn").exits(1).out;
     assert_contains(&chinese, "合计：10 次重复消费\n  示例：G 重复消费了 A1。");
 }
+
+#[test]
+fn an_inconclusive_run_fails_only_on_request() {
+    let unfinished = GOOD.replace("orderly", "orderly, handles in 5s") + "run until 4s\n";
+    let folder = Folder::new(&[
+        ("good.scn", GOOD),
+        ("unfinished.scn", &unfinished),
+        ("idle.scn", "topic t\n"),
+    ]);
+
+    folder.run("diagnose good.scn --fail-on cannot-tell").exits(0);
+    folder.run("diagnose good.scn --fail-on never").exits(2);
+    for file in ["unfinished.scn", "idle.scn"] {
+        assert!(folder.run(&format!("diagnose {file}")).exits(0).out.starts_with("Cannot tell"));
+        folder.run(&format!("diagnose {file} --fail-on cannot-tell")).exits(1);
+        folder.run(&format!("diagnose {file} --fail-on cannot-tell --json")).exits(1);
+    }
+}

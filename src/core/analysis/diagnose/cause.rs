@@ -4,7 +4,7 @@ use std::mem::{discriminant, Discriminant};
 
 use lockstep_sim::base::ids::{BrokerId, ClientId, GroupId, Ms, MsgId, Party, ProducerId, TopicId};
 use lockstep_sim::protocol::detail::SendStatus;
-use lockstep_sim::protocol::fact::SendFailure;
+use lockstep_sim::protocol::fact::{Decision, SendFailure};
 use lockstep_sim::world::World;
 
 use crate::limits::RejectedPolls;
@@ -145,6 +145,11 @@ pub enum Cause {
     InjectedFault,
     /// The cause was not identified.
     Unknown,
+
+    /// `msg` is unfinished after `failures` failed calls, of at most `limit` attempts.
+    KeepsFailing { group: GroupId, msg: MsgId, failures: u32, limit: Option<u32> },
+    /// The answer to a transaction check gave `msg` the opposite result to the `local` transaction.
+    TransactionMismatch { msg: MsgId, local: Decision },
 }
 
 impl Cause {
@@ -211,6 +216,8 @@ impl Cause {
             Self::Status { .. } => "message-status",
             Self::InjectedFault => "injected-fault",
             Self::Unknown => "unknown",
+            Self::KeepsFailing { .. } => "keeps-failing",
+            Self::TransactionMismatch { .. } => "transaction-mismatch",
         })
     }
 

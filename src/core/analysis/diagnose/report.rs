@@ -1,7 +1,7 @@
 //! The result of a diagnosis, and its entry points.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{Ms, MsgId};
+use lockstep_sim::base::ids::{GroupId, Ms, MsgId};
 use lockstep_sim::session::Session;
 
 use super::fixes::Verifier;
@@ -13,11 +13,13 @@ use super::{
 use crate::counterfactual::{source_with_change, Change};
 use crate::guarantee::Missing;
 use crate::index::FactIndex;
-use crate::measure::Measurement;
+use crate::measure::{Measurement, Throughput};
 use crate::summary::Summary;
 
 /// Number of issues, worst first, for which changes are replayed.
 const MAX_VERIFIED: usize = 12;
+/// The peak lag below which the capacity is not worth estimating.
+const MIN_OVERLOAD_LAG: u32 = 5;
 
 /// The diagnosis of a run. Every symptom belongs to exactly one issue, even if its cause is unknown.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,6 +35,9 @@ pub struct Diagnosis {
     pub recommended: Vec<Change>,
     /// The figures of the run with all recommended changes.
     pub after: Option<Summary>,
+    /// In a run without issues, the consumer groups whose traffic exceeds their capacity, though too
+    /// briefly for the lag to be a symptom.
+    pub overloads: Vec<(GroupId, Throughput)>,
 }
 
 /// A cause with the symptoms that it explains, its evidence and its fixes.
@@ -209,7 +214,25 @@ impl Diagnosis {
     fn new(measurement: &Measurement<'_>, buckets: &[Bucket<'_>]) -> Self {
         let (issues, summary) =
             (buckets.iter().map(Issue::new).collect(), Summary::measured(measurement));
-        Self { issues, summary, plan: Plan::default(), recommended: Vec::new(), after: None }
+
+        let mut overloads = Vec::new();
+        for (tally, group) in measurement.tallies.iter().zip(&summary.groups) {
+            if buckets.is_empty() && group.figures.peak_lag >= MIN_OVERLOAD_LAG {
+                let limit =
+                    Throughput::of(measurement, tally.group).filter(Throughput::is_overloaded);
+                overloads.extend(limit.map(|limit| (tally.group, limit)));
+            }
+        }
+        overloads.dedup();
+
+        Self {
+            issues,
+            summary,
+            plan: Plan::default(),
+            recommended: Vec::new(),
+            after: None,
+            overloads,
+        }
     }
 
     /// Returns the scenario source of the run with the plan's changes; `None` without a plan.

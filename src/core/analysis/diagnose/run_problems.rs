@@ -11,7 +11,7 @@ use lockstep_sim::protocol::pop::PopFact;
 use super::rules::Attribution;
 use super::{Cause, Problem, RootFactor, Symptom};
 use crate::limits::rejected_polls;
-use crate::measure::{History, Measurement, Observer};
+use crate::measure::{mismatched_transactions, History, Measurement, Observer};
 use crate::status::config_history;
 use crate::status::resets::{self, ResetOutcome};
 
@@ -35,6 +35,10 @@ pub(super) fn find(measurement: &Measurement<'_>) -> Vec<Attribution> {
                 .chain(retry_after_reset(observer, &history))
                 .chain(retry_to_other_listener(observer, &history)),
         );
+    }
+    for one in mismatched_transactions(measurement) {
+        let cause = Cause::TransactionMismatch { msg: one.msg, local: one.local };
+        found.push(Attribution::of(cause, one.evidence));
     }
     let listed = measurement.occurrences.iter().filter(|one| !one.is_minor);
     let with_symptoms: BTreeSet<_> = listed.map(|one| one.msg).collect();

@@ -7,6 +7,7 @@ use lockstep_sim::base::ids::{MsgId, TopicId};
 use lockstep_sim::protocol::fact::{Decision, Fact};
 
 use super::outcomes::is_destroyed;
+use super::unfinished::is_in_flight;
 use super::{Detail, Measurement, Occurrence};
 use crate::processed::{Mark, Tally};
 use crate::status::{ownership, Reason};
@@ -34,6 +35,8 @@ pub struct Account {
     pub pending: u32,
     /// The consumer group does not subscribe to it, or it expired before the group started.
     pub filtered: u32,
+    /// None of these applies. This is a fault in Lockstep, and makes the run inconclusive.
+    pub unaccounted: u32,
 }
 
 /// The states of the messages that never reached their queue, which all consumer groups share.
@@ -67,6 +70,19 @@ impl Unstored {
             topics.entry(shared.message(msg).topic).or_default().push((msg, state));
         }
         Self(topics)
+    }
+
+    /// Whether a reader has an unfinished or pending message that is not merely in flight.
+    pub(crate) fn holds_up(&self, measurement: &Measurement<'_>, tally: &Tally) -> bool {
+        let world = measurement.session.world();
+        let read = self.0.iter().filter(|(topic, _)| ownership::reads(world, tally.group, **topic));
+        let pending =
+            read.flat_map(|(_, all)| all).filter(|(_, state)| matches!(state, Sending::Pending));
+
+        let waiting = tally.waiting.iter().map(|(msg, _)| *msg);
+        waiting
+            .chain(pending.map(|(msg, _)| *msg))
+            .any(|msg| !is_in_flight(measurement, msg, tally.group))
     }
 }
 
@@ -116,7 +132,12 @@ impl Account {
                 Sending::Pending => account.pending += 1,
             }
         }
-        account.filtered = (world.shared.messages.len() as u32).saturating_sub(account.total());
+
+        let sent = world.shared.messages.len() as u32;
+        if account.total() < sent {
+            account.filtered = filtered(measurement, tally, is_open);
+        }
+        account.unaccounted = sent.saturating_sub(account.total());
         account
     }
 
@@ -132,6 +153,7 @@ impl Account {
             ("rolled_back", self.rolled_back),
             ("pending", self.pending),
             ("filtered", self.filtered),
+            ("unaccounted", self.unaccounted),
         ]
         .into_iter()
     }
@@ -140,6 +162,27 @@ impl Account {
     pub fn total(&self) -> u32 {
         self.states().map(|(_, count)| count).sum()
     }
+}
+
+/// Counts the open messages that a reader does not subscribe to, or that expired before it started.
+fn filtered(measurement: &Measurement<'_>, tally: &Tally, is_open: impl Fn(&MsgId) -> bool) -> u32 {
+    let world = measurement.session.world();
+    let mut is_tallied = vec![false; world.shared.messages.len()];
+    let waiting = tally.waiting.iter().map(|(msg, _)| *msg);
+    for msg in tally.processed().map(|entry| entry.msg).chain(waiting) {
+        is_tallied[msg.index()] = true;
+    }
+
+    let is_filtered = |msg: &MsgId| {
+        let message = world.shared.message(*msg);
+        if measurement.scan.stored(*msg).is_none() {
+            return !ownership::reads(world, tally.group, message.topic);
+        }
+        !tally.subscribes_to(message.topic, message.tag)
+            || measurement.observer.history(*msg, None).find(is_destroyed).is_some()
+    };
+    let all = (0..is_tallied.len() as u32).map(MsgId);
+    all.filter(|msg| !is_tallied[msg.index()] && is_open(msg) && is_filtered(msg)).count() as u32
 }
 
 impl Add for Account {
@@ -156,6 +199,34 @@ impl Add for Account {
             rolled_back: self.rolled_back + other.rolled_back,
             pending: self.pending + other.pending,
             filtered: self.filtered + other.filtered,
+            unaccounted: self.unaccounted + other.unaccounted,
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use lockstep_scenario::{load, play};
+
+    use super::*;
+    use crate::index::FactIndex;
+    use crate::summary::Summary;
+
+    #[test]
+    fn a_forgotten_message_is_not_taken_for_a_filtered_one() {
+        let source =
+            "topic t 1 queue\ngroup g reads t tagged paid orderly\nproducer p selects by hash\n\
+                      consumer c in g\nat 3s p sends A1 A2 tag paid\nat 4s p sends B1 tag other\n";
+        let program = load(source).unwrap();
+        let session = play(&program);
+        let index = FactIndex::of(session.facts());
+        let mut measurement = Measurement::of(&session, &index, program.until_ms);
+        assert!(Summary::measured(&measurement).is_conclusive());
+
+        measurement.tallies[0].entries.pop();
+        let summary = Summary::measured(&measurement);
+        let Account { processed, filtered, unaccounted, .. } = summary.total().account;
+        assert_eq!([processed, filtered, unaccounted], [1, 1, 1]);
+        assert!(!summary.is_conclusive());
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MessageQueue, Ms, MsgId, TopicId};
+use lockstep_sim::base::listener::Outcome;
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::protocol::pop::PopFact;
 
@@ -168,8 +169,12 @@ impl Group {
         let mut with_lane =
             |queue, change: &dyn Fn(&mut Lane)| self.lanes.get_mut(&queue).map_or((), change);
         match fact {
-            Fact::HandlingEnded { queue, msg, .. } => {
-                with_lane(queue, &|lane| lane.end(at_ms, msg, false))
+            Fact::HandlingEnded { client, queue, msg, outcome, .. } => {
+                // After a failure in an unordered gRPC group, the retry comes from the retry topic.
+                let leaves_queue = !matches!(outcome, Outcome::Success | Outcome::Commit)
+                    && observer.process(client).grpc().is_some()
+                    && !config_history::is_ordered_at(&observer.run, group, index as usize);
+                with_lane(queue, &|lane| lane.end(at_ms, msg, leaves_queue))
             }
             Fact::MessageAcknowledged { queue, msg, .. } => {
                 with_lane(queue, &|lane| lane.end(at_ms, msg, true))

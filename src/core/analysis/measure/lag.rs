@@ -7,9 +7,9 @@ use std::rc::Rc;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::{MessageQueue, Ms, MsgId, TopicId};
 
-use super::{thread_count, Detail, Measurement, Occurrence, SymptomKind, Throughput, MIN_STALL_MS};
+use super::{Detail, Measurement, Occurrence, SymptomKind, Throughput, MIN_STALL_MS};
 use crate::processed::{Mark, Tally};
-use crate::status::{config_history, message, Doing, Reason};
+use crate::status::{message, Doing, Reason};
 
 /// Minimum duration of traffic for a rate to be meaningful.
 const MIN_TRAFFIC_MS: Ms = 20_000;
@@ -101,29 +101,25 @@ pub(super) fn backlog(measurement: &Measurement<'_>, tally: &Tally) -> Vec<Occur
             });
         }
     }
-    let members = observer.run.world.clients.iter().filter(|p| p.group() == tally.group);
-    let threads: Ms = members.clone().map(thread_count).sum();
-    let work = members.map(|process| scan.work[process.id().index()]);
-    let (busy_ms, calls) =
-        work.fold((0, 0), |sum, work| (sum.0 + work.busy_ms, sum.1 + Ms::from(work.messages)));
     let is_disturbed = stalls.iter().any(|one| !one.is_ongoing || !is_busy(one.msg));
-    let is_ordered =
-        config_history::is_ordered_at(&observer.run, tally.group, observer.run.facts.len());
     let sustained = |topic, passages: &[Passage]| {
         let (lag, period_ms, at_ms) = growth(topic, passages, observer.until_ms)?;
         // Otherwise the backlog may be that of a stall or of a burst.
         let is_evident = !is_disturbed && period_ms >= LONG_MS && at_ms == observer.until_ms;
-        let work_ms = |messages: usize| messages as Ms * busy_ms / calls.max(1);
-        let is_overloaded = work_ms(passages.len()) > period_ms * threads
-            || is_ordered && work_ms(busiest_queue(passages)) > period_ms;
         let limit = Throughput::of(measurement, tally.group).filter(Throughput::is_overloaded);
-        let has_pauses = limit.as_ref().is_some_and(Throughput::is_limited_by_pauses);
-        (is_evident || is_overloaded || has_pauses).then_some((Lag { limit, ..lag }, at_ms))
+        (is_evident || limit.is_some()).then_some((Lag { limit, ..lag }, at_ms))
     };
     let mut occurrences = Vec::new();
     for (topic, passages) in topics {
-        let found =
-            sustained(topic, &passages).or_else(|| temporary(measurement, tally, topic, &passages));
+        let found = sustained(topic, &passages)
+            .or_else(|| temporary(measurement, tally, topic, &passages))
+            .or_else(|| {
+                // The backlog of the longest stall can hide an overload before it.
+                let stall = stalls.iter().max_by_key(|one| one.duration_ms())?;
+                let mut earlier = passages.clone();
+                earlier.retain(|one| one.stored_ms < stall.from_ms);
+                temporary(measurement, tally, topic, &earlier)
+            });
         let Some((lag, at_ms)) = found else { continue };
         let lag = Rc::new(lag);
         occurrences.extend(passages.iter().filter(|one| one.waits_at(at_ms)).map(|one| {
@@ -182,13 +178,6 @@ fn rise(passages: &[Passage]) -> Option<RangeInclusive<Ms>> {
     let start_lag = lag(&peak) / PEAK_TO_START;
     let start = (0..peak).rfind(|index| lag(index) <= start_lag)?;
     Some(arrivals[start]..=arrivals[peak])
-}
-
-/// Returns the highest number of messages in one queue.
-fn busiest_queue(passages: &[Passage]) -> usize {
-    let mut counts: BTreeMap<MessageQueue, usize> = BTreeMap::new();
-    passages.iter().for_each(|one| *counts.entry(one.queue).or_default() += 1);
-    counts.into_values().max().unwrap_or(0)
 }
 
 /// Returns the lag if it grows throughout the traffic period, with the length of that period and the

@@ -18,6 +18,8 @@ mod outcomes;
 mod scan;
 mod stalls;
 mod throughput;
+mod transactions;
+mod unfinished;
 
 use std::collections::BTreeSet;
 
@@ -37,6 +39,8 @@ pub(crate) use scan::{thread_count, Scan};
 pub use stalls::is_blocking;
 pub(crate) use stalls::{later_messages, LONG_STALL_MS, MIN_STALL_MS, POISON};
 pub use throughput::{Bottleneck, Throughput};
+pub(crate) use transactions::mismatched_transactions;
+pub(crate) use unfinished::blocks_queue;
 
 use crate::index::FactIndex;
 use crate::processed::Tally;
@@ -73,6 +77,7 @@ impl<'a> Measurement<'a> {
         }
         let (idle, mut longest_stall_ms) = idle_queues::stalls(&observer);
         stalls::add_idle(&observer, &idle, &mut found);
+        found.extend(unfinished::failing(&observer, &scan, &tallies, &found));
         for one in found.iter().filter(|one| one.is_stall()) {
             if let Some(longest_ms) = one.group.map(|group| &mut longest_stall_ms[group.index()]) {
                 *longest_ms = (*longest_ms).max(one.until_ms - one.from_ms);

@@ -39,6 +39,8 @@ pub enum SymptomKind {
     TwoOwners,
     /// A message was delivered again, whatever the result of the calls.
     Redelivered,
+    /// An unfinished message has failed repeatedly.
+    Failing,
 }
 
 impl SymptomKind {
@@ -50,6 +52,7 @@ impl SymptomKind {
         Self::Refused,
         Self::DeadLettered,
         Self::Stalled,
+        Self::Failing,
         Self::GrowingLag,
         Self::Duplicated,
         Self::TwoOwners,
@@ -73,6 +76,7 @@ impl SymptomKind {
             Self::DeadLettered => "dead-lettered",
             Self::TwoOwners => "two-owners",
             Self::Redelivered => "redelivered",
+            Self::Failing => "failing",
         }
     }
 
@@ -87,10 +91,11 @@ impl SymptomKind {
             Self::Early => "A delayed message became available before its delivery time, allowing for `timerPrecisionMs`.",
             Self::Late => "A delayed message became available more than 5 s after its delivery time, allowing for `timerPrecisionMs`.",
             Self::Refused => "A send failed and the message was never stored.",
-            Self::GrowingLag => "The lag grew throughout at least 20 s of traffic, to 20 messages or more, and one of them waited 10 s. Unless it grew for 60 s without a stall and still persists, the listener calls and the pauses after failures must need more time than the threads or the busiest ordered queue have. Failing that, the rise to the peak lag is tested in the same way, if no stall overlaps it by 10 s; the rates are then those of that period.",
+            Self::GrowingLag => "The lag grew throughout at least 20 s of traffic, to 20 messages or more, and one of them waited 10 s. Unless it grew for 60 s without a stall and still persists, the traffic must exceed the capacity. Failing that, the rise to the peak lag is tested in the same way, if no stall overlaps it by 10 s; the rates are then those of that period.",
             Self::DeadLettered => "A message was delivered and then moved to the dead-letter queue.",
             Self::TwoOwners => "Two consumers of a group processed one queue at the same time.",
             Self::Redelivered => "A message was delivered again for a reason other than an ordinary retry, and nothing worse came of it.",
+            Self::Failing => "A message is unfinished at the end of the run after three or more failed calls, and does not count as a stall.",
         }
     }
 
@@ -100,7 +105,7 @@ impl SymptomKind {
     }
 
     fn has_duration(self) -> bool {
-        matches!(self, Self::Stalled | Self::Early | Self::Late | Self::GrowingLag)
+        matches!(self, Self::Stalled | Self::Early | Self::Late | Self::GrowingLag | Self::Failing)
     }
 }
 
@@ -222,6 +227,8 @@ pub(crate) enum Detail {
     Waiting(Reason),
     /// The message was delivered this many times, and something other than a success followed.
     Attempts { deliveries: u32 },
+    /// The message is unfinished after this many failed calls.
+    Failing { failures: u32 },
     /// The delay level that the message waited in (0 for the timer wheel), if it waited at all.
     Delay { level: Option<u8> },
     /// The error that the producer reported.

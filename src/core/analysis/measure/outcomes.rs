@@ -6,7 +6,7 @@ use std::mem::discriminant;
 
 use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
 use lockstep_sim::nodes::consumer::status::Status;
-use lockstep_sim::protocol::fact::{Fact, StopKind};
+use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::protocol::pop::PopFact;
 
 use super::{
@@ -237,10 +237,13 @@ fn waiting(
     let since = history.first_copy().map(|(fact, ..)| fact).or(history.accepted())?;
     let time = (observer.at_ms(since), observer.until_ms);
     let key = (group, discriminant(&reason));
-    if time.1 - time.0 < MIN_STALL_MS
-        || known.contains(&key)
-        || !is_obstacle(observer, group, &reason)
-    {
+    // However short the wait has been, nothing ends it once the last consumer is gone.
+    let is_abandoned = matches!(reason, Reason::NoConsumer { last: Some(_) });
+    let is_brief = time.1 - time.0 < MIN_STALL_MS && !is_abandoned;
+    // The invisible time after a failure is the wait for the retry.
+    let awaits_retry = matches!(reason, Reason::Invisible { .. })
+        && history.calls.last().is_some_and(Call::has_failed);
+    if is_brief || awaits_retry || known.contains(&key) || !is_obstacle(observer, &reason) {
         return None;
     }
     known.push(key);
@@ -250,14 +253,10 @@ fn waiting(
 }
 
 /// Whether a status can keep a message waiting indefinitely. Others resolve themselves.
-pub(crate) fn is_obstacle(observer: &Observer<'_>, group: GroupId, reason: &Reason) -> bool {
+pub(crate) fn is_obstacle(observer: &Observer<'_>, reason: &Reason) -> bool {
     match *reason {
-        // Consumers that have all shut down gracefully are planned downtime.
-        Reason::NoConsumer { .. } => {
-            let mut members = observer.run.world.clients.iter().filter(|p| p.group() == group).peekable();
-            members.peek().is_none() || members.any(|p| p.status() != Status::Ended(StopKind::Clean))
-        }
-        Reason::LockHeld { .. }
+        Reason::NoConsumer { .. }
+        | Reason::LockHeld { .. }
         | Reason::OfAbsentMember { .. }
         | Reason::OfOtherReader { .. }
         | Reason::Hangs { .. }

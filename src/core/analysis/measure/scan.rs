@@ -11,7 +11,7 @@ use lockstep_sim::protocol::command::{Command, GroupSetting};
 use lockstep_sim::protocol::fact::{Fact, StopKind};
 use lockstep_sim::protocol::pop::{GrpcKind, PopFact, SimpleMode};
 
-use super::{Call, Observer, LONG_STALL_MS};
+use super::{Call, Observer, LONG_STALL_MS, MIN_STALL_MS};
 use crate::work;
 
 /// The listener calls of one consumer process.
@@ -35,6 +35,8 @@ pub(crate) struct Scan {
     pub overlaps: Vec<(Violation, [(MsgId, u32); 2])>,
     /// By consumer process.
     pub work: Vec<Work>,
+    /// By consumer group and queue, without the calls that are long enough to be a stall.
+    pub queue_work: BTreeMap<(GroupId, MessageQueue), Work>,
     /// The calls in progress, each with the size of its batch.
     open: BTreeMap<(ClientId, MessageQueue), Vec<(Call, Ms)>>,
 }
@@ -116,6 +118,12 @@ impl Scan {
                 let (call, batch) = open.remove(open.iter().position(|(c, _)| c.offset == offset)?);
                 let took_ms = observer.at_ms(index) - observer.at_ms(call.start);
                 self.work[client.index()].busy_ms += took_ms / batch;
+                if took_ms < MIN_STALL_MS {
+                    let work =
+                        self.queue_work.entry((observer.group_of(client), queue)).or_default();
+                    work.busy_ms += took_ms / batch;
+                    work.messages += 1;
+                }
                 let is_regular = outcome == Outcome::Success && took_ms < LONG_STALL_MS;
                 return (!is_regular || commits_manually).then_some(msg);
             }

@@ -12,7 +12,7 @@ use lockstep_sim::nodes::consumer::status::Status;
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::rules::allocate::averagely;
 
-use super::{thread_count, Measurement, MIN_STALL_MS};
+use super::{thread_count, Detail, Measurement, MIN_STALL_MS};
 use crate::processed::{Entry, Mark, Tally};
 use crate::status::config_history;
 
@@ -23,6 +23,9 @@ const MIN_MESSAGES: usize = 20;
 const UNREAD_MS: Ms = 25_000;
 /// The share of the busiest queue's messages from which one message group is what limits it.
 const DOMINANT: f64 = 0.8;
+
+/// The ratio to the mean call from which the calls in a queue are slower by more than chance.
+const SLOWER: f64 = 1.5;
 
 /// A resource that limits throughput.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -94,6 +97,15 @@ impl Throughput {
             pause_ms: 0.0,
             ..limit
         })
+    }
+
+    /// Returns the limit behind a consumer group's growing lag, or else that of the whole run.
+    pub(crate) fn tightest(measurement: &Measurement<'_>, group: GroupId) -> Option<Self> {
+        let of_backlog = measurement.occurrences.iter().find_map(|one| match &one.detail {
+            Detail::Backlog(lag) if one.group == Some(group) => lag.limit.clone(),
+            _ => None,
+        });
+        of_backlog.or_else(|| Self::of(measurement, group))
     }
 
     /// Compares the messages that were stored in a period with the work for those finished in it.
@@ -203,8 +215,24 @@ impl Throughput {
         }
         let is_serial =
             shared.model.blocking == Blocking::Queue && !shared.group(group).pop.accelerator;
-        let busiest = queues.into_values().fold(1.0, f64::max);
-        let by_queue = is_serial.then(|| limit(Bottleneck::Queues, busiest, serial_ms, 1.0));
+        let busiest = queues.values().copied().fold(1.0, f64::max);
+        // A queue of a slow consumer can be saturated before the one with the most messages.
+        let slow_queues = queues.iter().filter_map(|(queue, messages)| {
+            let work = scan.queue_work.get(&(group, *queue))?;
+            let own_ms = work.busy_ms as f64 / f64::from(work.messages);
+            let is_slow = period.is_none()
+                && work.messages as usize >= MIN_MESSAGES
+                && own_ms > SLOWER * call_ms;
+            let pause_ms = serial_ms - call_ms;
+            is_slow.then(|| Self {
+                pause_ms,
+                ..limit(Bottleneck::Queues, *messages, own_ms + pause_ms, 1.0)
+            })
+        });
+        let by_queue = slow_queues
+            .chain([limit(Bottleneck::Queues, busiest, serial_ms, 1.0)])
+            .min_by(|a, b| a.capacity.total_cmp(&b.capacity))
+            .filter(|_| is_serial);
         let hottest = keys.into_iter().max_by(|a, b| a.1.total_cmp(&b.1));
         // A message group that is spread over several queues is not processed serially.
         let by_key = hottest.filter(|(_, messages)| *messages <= busiest).map(|(key, messages)| {

@@ -1,7 +1,8 @@
 //! The outcomes of a whole run by reader, from which the summary and the diagnosis take their counts.
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
-use lockstep_sim::base::ids::{ClientId, GroupId, MsgId};
+use lockstep_sim::base::ids::{ClientId, GroupId, MsgId, TopicId};
+use lockstep_sim::protocol::event::Subscribed;
 use lockstep_sim::session::Session;
 
 use super::reader::Reader;
@@ -21,6 +22,7 @@ pub(crate) struct Tally {
     pub cache_only: u32,
     /// The number of waiting messages after each event that changed it.
     pub lag: Vec<(u32, u32)>,
+    subscriptions: Vec<Subscribed>,
 }
 
 impl Tally {
@@ -53,7 +55,13 @@ impl Tally {
         });
         let (group, consumer) = reader.id;
         let (waiting, cache_only) = (reader.waiting().collect(), reader.cache_only());
-        Self { group, consumer, entries, waiting, cache_only, lag: lag.collect() }
+        let subscriptions = reader.subscriptions.clone();
+        Self { group, consumer, entries, waiting, cache_only, lag: lag.collect(), subscriptions }
+    }
+
+    /// Whether a consumer of the reader subscribes to a tag of a topic at the end.
+    pub(crate) fn subscribes_to(&self, topic: TopicId, tag: u16) -> bool {
+        super::subscriptions::matches(&self.subscriptions, topic, tag)
     }
 
     /// Iterates over the entries with a mark.

@@ -145,7 +145,7 @@ impl Sweep {
         let mut own = summary.clone();
         own.groups.retain(|group| group.group == self.group);
         let group = session.world().shared.names.group(&self.group);
-        let throughput = group.and_then(|group| Throughput::of(&measurement, group));
+        let throughput = group.and_then(|group| Throughput::tightest(&measurement, group));
         Some(Trial { seed, figures: own.total(), summary, throughput, is_cut_short })
     }
 
@@ -162,12 +162,13 @@ impl Trial {
         !self.falls_behind() && !self.is_cut_short && !self.figures.has_many_unfinished()
     }
 
-    /// Whether the run shows that it does not: the lag grows, nothing is processed, or the traffic
-    /// exceeds the capacity. A slight overload takes a long run to show in the lag. A run may show
-    /// neither this nor [`Self::keeps_up`].
+    /// Whether the run shows that it does not: the lag grows, a queue stays blocked, nothing is
+    /// processed, or the traffic exceeds the capacity. A slight overload takes a long run to show in
+    /// the lag. A run may show neither this nor [`Self::keeps_up`].
     pub fn falls_behind(&self) -> bool {
         let Figures { is_lag_growing, processed, waiting, .. } = self.figures;
         is_lag_growing
+            || self.figures.is_blocked
             || processed == 0 && waiting > 0 && !self.is_cut_short
             || self.throughput.as_ref().is_some_and(|limit| limit.rate > limit.capacity)
     }

@@ -18,7 +18,7 @@ use crate::guarantee::{can_await_termination, Missing};
 use crate::measure::Bottleneck;
 use crate::problem::RootCause;
 use crate::status::calls::succeeds_at;
-use crate::status::{ownership, FailoverObstacle, Reason};
+use crate::status::{config_history, ownership, FailoverObstacle, Reason};
 
 /// Suggested duration of a listener call that is too slow.
 const SHORT_CALL_MS: Ms = 1_000;
@@ -225,6 +225,18 @@ impl Scope<'_> {
             Cause::RetriesExhausted { msg, attempts, .. } => self.for_dead_letter(msg, attempts),
             Cause::RetriesBlockQueue { .. } => {
                 self.example.map(|one| self.for_failures(one.msg, None)).unwrap_or_default()
+            }
+            Cause::KeepsFailing { group, msg, limit, .. } => {
+                // A lower limit gains nothing where no message has to wait.
+                if config_history::is_ordered_at(run, group, run.facts.len()) {
+                    self.for_failures(msg, limit)
+                } else {
+                    vec![Kind::FixListener.as_advice()]
+                }
+            }
+            Cause::TransactionMismatch { msg, local } => {
+                vec![Kind::AnswerChecks
+                    .by([scripted(run, msg, |script| script.checks = vec![local])])]
             }
             Cause::ConsumeTimeout { .. } => {
                 vec![

@@ -60,6 +60,7 @@ impl Scope<'_> {
             }
             (
                 Cause::RetriesExhausted { .. }
+                | Cause::KeepsFailing { .. }
                 | Cause::RetriesBlockQueue { .. }
                 | Cause::BroadcastNotRetried { .. },
                 ..,

@@ -40,6 +40,7 @@ impl Case<'_> {
             self.one.detail,
             Detail::Blocking { .. }
                 | Detail::Attempts { .. }
+                | Detail::Failing { .. }
                 | Detail::Dead
                 | Detail::Repeated { .. }
         )
@@ -84,7 +85,10 @@ impl Case<'_> {
 pub(super) fn send_back_rejected(case: &Case<'_>) -> Option<Attribution> {
     let histories = matches!(
         case.one.detail,
-        Detail::Idle(_) | Detail::Blocking { .. } | Detail::Attempts { .. }
+        Detail::Idle(_)
+            | Detail::Blocking { .. }
+            | Detail::Failing { .. }
+            | Detail::Attempts { .. }
     )
     .then(|| case.histories())?;
     histories.iter().find_map(|history| {
@@ -259,6 +263,20 @@ pub(super) fn poison(case: &Case<'_>) -> Option<Attribution> {
     Some(
         attribution
             .advising((limit.is_none() && can_end).then_some(Missing::RetryLimit(group)))
+            .ranked(failures.into()),
+    )
+}
+
+/// The listener keeps failing for a message that is still unfinished.
+pub(super) fn keeps_failing(case: &Case<'_>) -> Option<Attribution> {
+    let Detail::Failing { failures } = case.one.detail else { return None };
+    let group = case.one.group?;
+    let last = case.history.calls.iter().rfind(|call| call.has_failed())?;
+
+    let (msg, _) = case.culprit(last, group);
+    let limit = case.attempt_limit(group, last.start);
+    Some(
+        Attribution::of(Cause::KeepsFailing { group, msg, failures, limit }, [])
             .ranked(failures.into()),
     )
 }

@@ -206,10 +206,19 @@ const RULES: &[Rule] = &[
     stalls::status,
 ];
 
+/// The rules for a message that keeps failing. No fault in its delivery explains that.
+const FAILURE_RULES: &[Rule] = &[
+    failures::send_back_rejected,
+    failures::rolled_back,
+    failures::retry_loop,
+    failures::keeps_failing,
+];
+
 /// Returns the cause of an occurrence, if a rule recognises it.
 pub(super) fn attribute(context: &Context<'_>, one: &Occurrence) -> Option<Attribution> {
     let case = Case::new(context, one);
-    RULES.iter().find_map(|rule| rule(&case))
+    let rules = if one.kind == SymptomKind::Failing { FAILURE_RULES } else { RULES };
+    rules.iter().find_map(|rule| rule(&case))
 }
 
 /// Returns the facts that set the scene for the example of a problem, such as the stop of a broker.

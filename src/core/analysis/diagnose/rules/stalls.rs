@@ -397,7 +397,7 @@ pub(super) fn obstacle(case: &Case<'_>) -> Option<Attribution> {
         reason,
         waited_ms: observer.until_ms - observer.at_ms(since),
     };
-    is_obstacle(observer, group, &reason).then(|| {
+    is_obstacle(observer, &reason).then(|| {
         Attribution::problem(Symptom::StandsStill, problem, [since])
             .ranked(case.one.until_ms - case.one.from_ms)
     })
