@@ -55,6 +55,7 @@ crate::catalogue! {
         some_keep_up(group: &str, setting: &str, good: &str, bad: &str) = "{setting}: {group} keeps up with {good}, and falls behind with {bad}.", "{setting}为 {good} 时 {group} 能跟上，为 {bad} 时跟不上。";
         keeps_up_with(group: &str, setting: &str, values: &str) = "{setting}: {group} keeps up with {values}.", "{setting}为 {values} 时 {group} 能跟上。";
         falls_behind_with(group: &str, setting: &str, values: &str) = "{setting}: {group} falls behind with {values}.", "{setting}为 {values} 时 {group} 跟不上。";
+        drained(value: &str) = "With {value}, a backlog built up during part of the run, and drained.", "{value} 时，运行中曾一度出现堆积，随后已消化完毕。";
         blocked(value: &str) = "With {value}, a queue is still blocked at the end, which more capacity does not help. The diagnosis names the cause.", "{value} 时，运行结束时仍有队列阻塞，增加处理能力无济于事。原因请查看诊断结果。";
         cannot_tell(group: &str, values: &str) = "With {values}, the run ended too early to tell whether {group} keeps up.", "取值为 {values} 时，运行过早结束，无法判断 {group} 能否跟上。";
         split_number(value: &str) = "`{value}` starts with a zero. Commas separate the values, so write a number without them, as in 1024.", "`{value}` 以 0 开头。逗号用于分隔取值，因此数字中不要使用逗号，例如写成 1024。";
@@ -218,7 +219,13 @@ impl SweepText {
         let period = closest
             .and_then(|(_, limit)| limit.period.as_ref())
             .map(|period| IssueText(self.0).during(&clock(*period.start()), &clock(*period.end())));
-        [outcome, blocked, misses, unknown, Some(limit), period, stall]
+        let drained = points
+            .iter()
+            .find(|point| {
+                point.keeps_up() && point.trials.iter().any(|trial| trial.figures.is_lag_growing)
+            })
+            .map(|point| self.drained(&self.setting(sweep, point)));
+        [outcome, blocked, drained, misses, unknown, Some(limit), period, stall]
             .into_iter()
             .flatten()
             .collect()

@@ -31,6 +31,7 @@ pub fn diagnosis_json(
         "guarantees": guarantees,
         "summary": super::summary::serialize(&diagnosis.summary),
         "conclusive": diagnosis.summary.is_conclusive(),
+        "unaddressed": english(session.world()).unaddressed(&diagnosis.plan),
         "plan": diagnosis.after.as_ref().map(|_| plan_json(diagnosis, session, scenario)),
     })
 }
@@ -69,6 +70,7 @@ fn finding_json(issue: &Issue, until_ms: Ms, session: &Session, scenario: &Scena
             "change": remedy.change.as_ref().map(|change| speaker.fix_of(change, session, until_ms, &quoted)),
             "effects": effects_json(&remedy.effects),
             "side_effects": effects_json(&remedy.side_effects),
+            "harmful": remedy.is_harmful,
             "recommended": remedy.is_recommended,
         })
     };
@@ -77,6 +79,7 @@ fn finding_json(issue: &Issue, until_ms: Ms, session: &Session, scenario: &Scena
         "symptom": symptom,
         "title": speaker.issue_title(issue),
         "text": speaker.issue_cause(issue),
+        "consumer": issue.bad_consumer.map(|one| speaker.client(one.client())),
         "evidence": facts(issue.evidence.iter().copied(), session, &scenario.program),
         "advice": issue.advice.as_ref().map(|missing| speaker.missing(missing)),
         "fixes": describe(&issue.fixes),

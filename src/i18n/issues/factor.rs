@@ -1,6 +1,6 @@
 //! The words for the circumstance behind a cause.
 
-use lockstep_analysis::diagnose::{Held, RootFactor};
+use lockstep_analysis::diagnose::{BadConsumer, Held, RootFactor};
 use lockstep_analysis::sweep::Bottleneck;
 use lockstep_sim::base::ids::Party;
 
@@ -8,9 +8,25 @@ use super::IssueText;
 use crate::sentence::Speaker;
 use crate::summary::duration;
 use crate::sweep::{rate, SweepText};
-use crate::{clock, span};
+use crate::{clock, number, span};
 
 impl Speaker<'_> {
+    pub(super) fn bad_consumer(&self, consumer: BadConsumer) -> String {
+        let text = IssueText(self.locale);
+        let name = self.client(consumer.client());
+        match consumer {
+            BadConsumer::Failing { failures, of_others, .. } => text.fails_on(
+                name,
+                &number(failures.into()),
+                &number((failures + of_others).into()),
+            ),
+            BadConsumer::Slow { call_ms, of_others_ms, .. } => {
+                text.slow_on(name, &duration(call_ms), &duration(of_others_ms))
+            }
+            _ => String::new(),
+        }
+    }
+
     pub(super) fn root_factor(&self, factor: &RootFactor) -> String {
         let text = IssueText(self.locale);
         match *factor {

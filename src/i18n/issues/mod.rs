@@ -9,6 +9,7 @@ mod titles;
 use lockstep_analysis::counterfactual::Change;
 use lockstep_analysis::diagnose::{
     Cause, Diagnosis, Issue, Plan, Problem, Remedy, RemedyEffect, RemedyKind, SymptomKind,
+    Unaddressed,
 };
 use lockstep_analysis::guarantee::Missing;
 use lockstep_analysis::summary::Summary;
@@ -108,7 +109,10 @@ impl Speaker<'_> {
 
     /// Describes the cause of an issue.
     pub fn issue_cause(&self, issue: &Issue) -> String {
-        let cause = self.qualified_cause(issue);
+        let mut cause = self.qualified_cause(issue);
+        if let Some(consumer) = issue.bad_consumer {
+            cause = self.two(self.bad_consumer(consumer), cause);
+        }
         match &issue.factor {
             Some(factor) => self.two(cause, self.root_factor(factor)),
             None => cause,
@@ -123,6 +127,14 @@ impl Speaker<'_> {
             (Problem::Lost { .. }, Some(Missing::Retention)) => text.deleted(),
             (Problem::Lost { .. }, Some(Missing::Room)) => text.dropped_by_timer(),
             (Problem::Lost { .. }, Some(Missing::RetryQueues(_))) => text.no_retry_queue(),
+            (Problem::DeadTwice { .. }, _)
+                if issue
+                    .remedies
+                    .iter()
+                    .any(|one| one.kind == RemedyKind::SingleMessageBatches) =>
+            {
+                text.whole_batch()
+            }
             (Problem::TwoOwners { .. }, Some(Missing::OrderlyListener(_))) => text.no_lock(),
             (Problem::Poison { failures, limit: Some(limit), .. }, _) if failures > limit => {
                 text.counted_anew()
@@ -195,6 +207,18 @@ impl Speaker<'_> {
         }
     }
 
+    /// Says why a plan does not address the worst issue, if it does not.
+    pub fn unaddressed(&self, plan: &Plan) -> Option<&'static str> {
+        let text = IssueText(self.locale);
+        Some(match plan.unaddressed? {
+            Unaddressed::Recovered => text.recovered(),
+            Unaddressed::TradeOff => text.only_trade_offs(),
+            Unaddressed::RunTooShort => text.run_too_short(),
+            Unaddressed::NotReplayed => text.not_replayed(),
+            _ => text.no_change_found(),
+        })
+    }
+
     /// Describes the measured effect of a plan.
     pub(crate) fn plan_effects(&self, plan: &Plan) -> String {
         let all = [&plan.effects[..], &plan.side_effects].concat();
@@ -254,6 +278,9 @@ impl Speaker<'_> {
                 match (index % 2, part) {
                     (1, "group") => self.group_list(&remedy.groups),
                     (1, "topic") => remedy.topic.map_or("", |topic| self.topic(topic)).to_owned(),
+                    (1, "consumer") => {
+                        remedy.consumer.map_or("", |client| self.client(client)).to_owned()
+                    }
                     (1, "time") => span(remedy.value),
                     (1, _) => value.clone(),
                     _ => part.to_owned(),
@@ -269,6 +296,9 @@ impl Speaker<'_> {
                 setting = self.two(setting, text.with_limit(limit.retries));
             }
             trade_off = self.two(text.outlasts(&span(limit.outage_ms)), trade_off);
+        }
+        if remedy.is_harmful && !remedy.is_recommended {
+            setting = PageText(self.locale).labelled(text.harmful(), &setting);
         }
         if remedy.kind == RemedyKind::SyncMaster && remedy.value > 0 {
             trade_off = self.two(trade_off, text.needs_slave().to_owned());
@@ -421,17 +451,19 @@ impl Speaker<'_> {
         if lines.is_empty() {
             lines.push(self.without_issues(&diagnosis.summary));
         }
-        // One step is already the first remedy of its finding.
+
         let plan = &diagnosis.plan;
-        if plan.steps.len() > 1
-            || plan.steps.iter().any(|step| shown.iter().all(|known| !is_same_change(known, step)))
-        {
+        if !plan.steps.is_empty() || plan.unaddressed.is_some() {
             lines.extend([String::new(), text.plan().to_owned()]);
+            lines.extend(self.unaddressed(plan).map(|reason| format!("  {reason}")));
+        }
+        if !plan.steps.is_empty() {
             for step in &plan.steps {
                 let own = self.remedy_lines(self.plan_step(step), step, &mut shown, describe);
                 lines.extend(own.into_iter().map(|line| format!("  {line}")));
             }
-            lines.push(format!("  {}", page.labelled(text.together(), &self.plan_effects(plan))));
+            let label = if plan.steps.len() > 1 { text.together() } else { text.measured() };
+            lines.push(format!("  {}", page.labelled(label, &self.plan_effects(plan))));
         }
         for note in self.reservations(session, diagnosis) {
             lines.extend([String::new(), note]);

@@ -1,4 +1,5 @@
-//! The wording of each remedy. `{group}`, `{topic}`, `{value}` and `{time}` stand for its details.
+//! The wording of each remedy. `{group}`, `{consumer}`, `{topic}`, `{value}` and `{time}` stand for
+//! its details.
 
 use lockstep_analysis::diagnose::RemedyKind as Kind;
 
@@ -198,7 +199,7 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
             ("Shorter retention also frees space, but can delete unconsumed messages.", "缩短保留时间也能释放空间，但可能删除尚未消费的消息。")),
         Kind::ShorterPause => (
             ("Shorten the pause after a failure in {group} to {time}.", "把 {group} 消费失败后的暂停时间缩短为 {time}。"),
-            ("A failing dependency is called more often, and a retry limit is reached sooner.", "出故障的依赖会被更频繁地调用，重试上限也会更快达到。")),
+            ("A failing dependency is called more often, and the same retry limit would be reached sooner.", "出故障的依赖会被更频繁地调用，重试上限也会更快达到。")),
         Kind::SendTimeout => (
             ("Raise the producer's send timeout to {time}, and check the status of each result.", "把生产者的发送超时提高到 {time}，并检查每次发送返回的状态。"),
             ("A slow slave holds up the sending thread for longer.", "从节点缓慢时，发送线程会被阻塞更久。")),
@@ -217,6 +218,9 @@ pub(super) fn wording(kind: Kind) -> Option<(Wording, Wording)> {
         Kind::FixListener => (
             ("Find out why the listener of {group} fails, and fix it or the service that it depends on.", "查明 {group} 的监听器为何失败，并修复监听器或它所依赖的服务。"),
             ("Until then, the messages are retried up to the retry limit, if there is one.", "修复之前，消息会持续重试，直至达到重试上限（如已设置）。")),
+        Kind::RepairConsumer => (
+            ("Repair or replace {consumer}, so that it works like the other consumers of {group}.", "修复或替换 {consumer}，使其与 {group} 的其他消费者表现一致。"),
+            ("If you stop it meanwhile, the others need the capacity for its share.", "如果在此期间将其停止，其他消费者须有能力承担它的负载。")),
         Kind::Recovery => (
             ("End the incident: {value}.", "结束当前故障：{value}。"),
             ("This does not prevent it from happening again.", "此操作不能防止故障再次发生。")),

@@ -1,9 +1,10 @@
 //! The title of each cause, which is also the meaning of its JSON code.
 
-use lockstep_analysis::diagnose::{Cause, Held, Issue, Problem};
+use lockstep_analysis::diagnose::{BadConsumer, Cause, Held, Issue, Problem, RemedyKind};
 use lockstep_analysis::explain::Reason;
 use lockstep_analysis::violation::RootCause;
 
+use super::IssueText;
 use crate::Locale;
 
 /// Each code of a cause with its title in English and in Chinese.
@@ -121,6 +122,22 @@ pub fn cause_titles(locale: Locale) -> impl Iterator<Item = (&'static str, &'sta
 }
 
 pub(super) fn title(issue: &Issue, locale: Locale) -> &'static str {
+    // These titles would blame a message or the capacity of the whole group.
+    match (issue.bad_consumer, issue.code()) {
+        (
+            Some(BadConsumer::Failing { .. }),
+            "poison-message" | "keeps-failing" | "dead-lettered",
+        ) => return IssueText(locale).failing_consumer(),
+        (Some(BadConsumer::Slow { .. }), "growing-lag") => {
+            return IssueText(locale).slow_consumer()
+        }
+        _ => {}
+    }
+
+    if issue.remedies.iter().any(|remedy| remedy.kind == RemedyKind::KeepRetrying) {
+        return IssueText(locale).temporary_failures();
+    }
+
     let of_code = |code: &str| {
         cause_titles(locale).find(|(of, _)| *of == code).map_or("", |(_, title)| title)
     };

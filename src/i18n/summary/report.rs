@@ -36,7 +36,8 @@ pub struct RunReport {
     pub scope: String,
     /// The verdict of each run.
     pub verdicts: Vec<String>,
-    /// The verdict with the recommended changes, if it is another.
+    /// The verdict with the recommended changes, if it is another, and why they leave the worst
+    /// finding, if they do.
     pub outlook: Option<String>,
     /// What came close to being a finding or, in a comparison, the guarantees that the second run lacks.
     pub notes: Vec<String>,
@@ -112,6 +113,11 @@ impl<'a> Reporter<'a> {
             report.outlook = outlook(before, after, diagnosis.plan.steps.len(), self.locale);
             report.columns = vec![text.before().to_owned(), text.after().to_owned()];
             report.groups = tables(&[before, after], self.locale);
+        }
+        if let Some(reason) = self.speaker().unaddressed(&diagnosis.plan) {
+            let sentences: Vec<&str> =
+                report.outlook.as_deref().into_iter().chain([reason]).collect();
+            report.outlook = Some(sentences.join(self.locale.pick(" ", "")));
         }
         report
     }

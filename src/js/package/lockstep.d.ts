@@ -240,6 +240,8 @@ export interface Diagnosis {
   /** Whether the run got far enough for the absence of findings to mean that all is well. */
   conclusive: boolean;
   plan: Plan | null;
+  /** Why the plan does not address the first finding, if it does not. */
+  unaddressed: string | null;
   /** The same figures as `summary()` returns. */
   summary: Summary;
 }
@@ -274,6 +276,8 @@ export interface Symptom {
 }
 
 export interface Finding {
+  /** The one consumer whose failures or slow calls bring it about. */
+  consumer: string | null;
   symptom: string;
   /** The cause, such as `poison-message`. */
   code: string;
@@ -304,6 +308,8 @@ export interface Remedy {
   /** The symptoms that the replay made worse. */
   side_effects: RemedyEffect[];
   recommended: boolean;
+  /** Whether it adds loss, disorder, failed sends, dead letters of good messages or a backlog. */
+  harmful: boolean;
 }
 
 /** The total of a symptom without and with a change; for `stalled`, the longest stall in ms. */

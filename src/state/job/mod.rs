@@ -131,7 +131,7 @@ mod tests {
 
     #[test]
     fn the_findings_of_a_run_arrive_before_their_fixes() {
-        let found = reports(FIRST_TEXT, Task::Results { until_ms: 16_000, second: None });
+        let found = reports(FIRST_TEXT, Task::Results { until_ms: 1_800_000, second: None });
         let [Report::Results(figures), Report::Results(all), Report::Done(_)] = &found[..] else {
             panic!("{found:?}");
         };
@@ -143,6 +143,17 @@ mod tests {
         assert!(finding.example.contains("A2") && !finding.evidence.is_empty(), "{finding:?}");
         let fixed = finding.remedies[0].source.as_ref().expect("a fix");
         assert!(lockstep_scenario::load(fixed).is_ok());
+    }
+
+    #[test]
+    fn a_fix_that_needs_a_longer_run_extends_it() {
+        let found = reports(FIRST_TEXT, Task::Results { until_ms: 16_000, second: None });
+        let Report::Results(all) = &found[1] else { panic!("{found:?}") };
+        assert!(all.outlook.as_ref().is_some_and(|text| text.contains("too short")), "{all:?}");
+
+        let finding = &all.findings.as_ref().expect("a diagnosis")[0];
+        let fixed = finding.remedies[0].source.as_ref().expect("a fix");
+        assert!(lockstep_scenario::load(fixed).is_ok_and(|program| program.until_ms > 600_000));
     }
 
     #[test]

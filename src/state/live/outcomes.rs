@@ -140,7 +140,33 @@ pub(super) fn differences(
         }
         found.extend(completions(own, other, since_ms));
     });
+
+    // An action that sends nothing only changes the pairs of a disorder that goes on without it.
+    let sent = |run: &Observed<'_>| run.world.shared.messages.len();
+    let sends_nothing = since_ms > 0 && sent(actual) == sent(baseline);
+    if sends_nothing && found.iter().any(is_about_order) && is_disordered(baseline, group, since_ms)
+    {
+        found.retain(|consequence| !is_about_order(consequence));
+    }
     found
+}
+
+fn is_about_order(consequence: &Consequence) -> bool {
+    matches!(
+        consequence,
+        Consequence::Anomaly(Entry { mark: Mark::OutOfOrder { .. }, .. })
+            | Consequence::Avoided { mark: Mark::OutOfOrder { .. }, .. }
+            | Consequence::Overlap { .. }
+    )
+}
+
+/// Whether a consumer group has processed a message out of order from `since_ms` on.
+fn is_disordered(run: &Observed<'_>, group: GroupId, since_ms: Ms) -> bool {
+    let rows = run.processed.rows(&run.world, group, 0);
+    rows.iter().filter(|row| row.out_of_order > 0).any(|row| {
+        let entries = Side { run, group, row: Some(row) }.since(since_ms, usize::MAX);
+        entries.iter().any(|entry| matches!(entry.mark, Mark::OutOfOrder { .. }))
+    })
 }
 
 /// Returns the first anomaly of the baseline whose message has only been processed in order.

@@ -131,7 +131,7 @@ impl Explainer<'_> {
             let mut own = symptoms.filter(|one| one.group.is_none_or(|group| group == self.group));
             own.any(|one| messages.iter().any(|msg| one.messages.contains(msg)))
         };
-        let diagnosis = Diagnosis::without_fixes(run.session, run.index, run.now_ms());
+        let diagnosis = Diagnosis::with_tested_causes(run.session, run.index, run.now_ms());
         diagnosis.issues.iter().find(concerns).map(|issue| self.speaker.issue_cause(issue))
     }
 

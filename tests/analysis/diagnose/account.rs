@@ -69,7 +69,9 @@ fn a_run_that_ends_too_early_cannot_tell() {
     assert!(diagnosis.issues.is_empty() && !diagnosis.summary.is_conclusive());
     assert!(report.starts_with("Cannot tell yet"), "{report}");
     assert!(verdict(&diagnosis.summary, Locale::En).starts_with("So far, "));
-    assert_eq!(diagnosed(&short.replace("until 13s", "until 1m")).1, "No problems found.");
+
+    let (_, report) = diagnosed(&short.replace("until 13s", "until 1m"));
+    assert!(report.starts_with("No problems found.\n\nbilling would fall behind"), "{report}");
 }
 
 #[test]

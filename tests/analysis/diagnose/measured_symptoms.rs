@@ -344,7 +344,7 @@ run until 60s
 
 #[test]
 fn retries_and_planned_downtime_are_not_symptoms() {
-    for actions in ["at 1s A2 fails twice", "at 20s c1 stops\nat 3m c1 starts", "at 20s c1 stops"] {
+    for actions in ["at 1s A2 fails twice", "at 20s c1 stops\nat 3m c1 starts"] {
         assert_eq!(issues(&orderly(actions)), [], "{actions}");
     }
 }

@@ -123,3 +123,50 @@ fn nothing_is_said_about_settings_before_they_are_replayed() {
     assert_eq!((&early[0].title, &early[0].no_remedy), (&verified[0].title, &None));
     assert!(verified[0].no_remedy.is_some());
 }
+
+#[test]
+fn a_plan_fixes_what_its_own_run_shows() {
+    for (name, step, dead_letters) in [
+        ("plan-overloads", MoreQueues, 0),
+        ("plan-leaves-loss", StableClientId, 0),
+        ("no-retries", ShorterPause, 0),
+        ("batch", SingleMessageBatches, 1),
+    ] {
+        let text = case(name);
+        let (diagnosis, report) = diagnosed(&text);
+        assert!(steps(&diagnosis).contains(&step), "{report}");
+        planned(&text, &diagnosis);
+
+        let after = diagnosis.after.unwrap().total();
+        assert_eq!(
+            [after.lost, after.out_of_order, after.dead_letters],
+            [0, 0, dead_letters],
+            "{report}"
+        );
+        assert!(!after.is_lag_growing && after.waiting < 20, "{report}");
+    }
+}
+
+#[test]
+fn a_plan_says_why_it_leaves_the_worst_finding() {
+    let (diagnosis, report) = diagnosed(&case("plan-skips-worst"));
+    let pinning = &diagnosis.issues[0].remedies[0];
+    assert_eq!(
+        (pinning.kind, pinning.is_harmful, pinning.is_recommended),
+        (PinnedQueues, true, false)
+    );
+    assert!(report.contains("A trade-off, not a recommendation"), "{report}");
+    assert!(report.contains("each one that helps makes something else worse"), "{report}");
+
+    let (_, report) = diagnosed(&case("temporary-outage"));
+    assert!(report.contains("Change nothing for the first finding"), "{report}");
+}
+
+#[test]
+fn a_limit_that_dead_letters_good_messages_is_not_recommended() {
+    let text = case("poison-in-long-run").replace("30m", "1h")
+        + "at 20m billing fails 100%\nat 21m p1 sends B3\nat 35m billing fails 0%\n";
+    let (diagnosis, report) = diagnosed(&text);
+    assert!(!steps(&diagnosis).contains(&RetryLimit), "{report}");
+    assert!(report.contains("not a recommendation: Set the retry limit"), "{report}");
+}

@@ -192,7 +192,7 @@ fn receive_that_waits_on_another_broker_is_named_with_its_fixes() {
 #[test]
 fn reset_that_leaves_retries_is_reported() {
     let (diagnosis, _) = diagnosed(&case("reset-and-retries"));
-    assert!(matches!(diagnosis.issues[..], [Issue { cause: Cause::ResetLeftRetries { .. }, .. }]));
+    assert_eq!(codes(&diagnosis), ["keeps-failing", "reset-left-retries"]);
 }
 
 #[test]

@@ -67,3 +67,10 @@ fn a_limit_that_an_outage_exhausts_is_raised() {
     assert_eq!(diagnosis.plan.steps[0].value, 600, "{report}");
     assert_eq!(diagnosis.after.unwrap().total().processed, 9);
 }
+
+#[test]
+fn a_poison_message_does_not_hide_the_victims_of_an_outage() {
+    let text = case("limit-of-ten").replace("until 90s", "until 20m") + "at 1s A1 fails always\n";
+    let (diagnosis, report) = diagnosed(&text);
+    assert_eq!(diagnosis.after.expect(&report).total().dead_letters, 1, "{report}");
+}

@@ -38,7 +38,8 @@ fn only_messages_in_flight_allow_an_all_clear() {
     let (_, report) = diagnosed(&text.replace("crashes", "hangs"));
     assert!(report.starts_with("Cannot tell"), "{report}");
 
-    let (diagnosis, report) = diagnosed(&text.replace("604s", "500.01s"));
+    let (diagnosis, report) =
+        diagnosed(&text.replace("at 598s  c1 crashes", "").replace("604s", "500.01s"));
     assert!(diagnosis.summary.total().waiting > 0);
     assert_eq!(report, "No problems found.");
 }

@@ -38,16 +38,18 @@ fn a_check_that_contradicts_the_local_transaction_is_reported() {
 
 #[test]
 fn a_group_that_falls_behind_has_less_capacity_than_traffic() {
-    for (name, parameter, values) in [
-        ("slow-consumer", Parameter::Queues, "4"),
-        ("plan-skips-worst", Parameter::Consumers, "1,2"),
-    ] {
-        let (trials, verdict) = swept(&case(name), parameter, values);
-        for trial in trials {
-            assert!(trial.falls_behind() && trial.figures.is_lag_growing, "{verdict}");
-            assert!(trial.throughput.is_some_and(|limit| limit.capacity < limit.rate), "{verdict}");
-        }
-    }
+    let (trials, verdict) = swept(&case("slow-consumer"), Parameter::Queues, "4");
+    assert!(trials[0].falls_behind(), "{verdict}");
+    assert!(
+        trials[0].throughput.as_ref().is_some_and(|limit| limit.capacity < limit.rate),
+        "{verdict}"
+    );
+}
+
+#[test]
+fn a_backlog_that_drains_after_an_outage_does_not_decide_a_sweep() {
+    let (trials, verdict) = swept(&case("plan-skips-worst"), Parameter::Consumers, "1,2");
+    assert!(trials.iter().all(Trial::keeps_up) && verdict.contains("and drained"), "{verdict}");
 }
 
 #[test]

@@ -1,100 +1,219 @@
-//! Tests the blame that the rules put on a fault, when a run has several. An occurrence that is the
-//! same without that fault gets the cause that it has in the run without it.
+//! Tests the blame that the rules put on a fault. An occurrence that remains in a replay without the
+//! fault, or was a stall before it, gets the next cause or none.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_sim::base::ids::{GroupId, Ms};
-use lockstep_sim::protocol::command::Label;
+use lockstep_sim::protocol::command::{Command, Label};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::world::World;
 
 use super::fixes::injected_faults;
 use super::grouping::Bucket;
 use super::rules::{self, Attribution, Context};
-use super::Cause;
+use super::{Problem, SymptomKind};
 use crate::counterfactual::{with_change, Change};
 use crate::index::FactIndex;
-use crate::measure::{Measurement, Observer, Occurrence};
+use crate::measure::{Detail, Measurement, Observer, Occurrence, MIN_STALL_MS};
 
-/// An occurrence, in terms that are the same in a replay.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Identity {
-    period: [Ms; 2],
-    kind: usize,
-    group: Option<GroupId>,
-    series: String,
-    number: u32,
-}
+/// The number of faults that are tested, starting with those of the worst issues.
+const MAX_REPLAYS: usize = 6;
+/// The time by which an occurrence may shift in a replay and still be the same.
+const TOLERANCE_MS: Ms = 1_000;
 
-impl Identity {
-    pub(super) fn of(one: &Occurrence, observer: &Observer<'_>) -> Self {
-        let Label { series, number } = observer.run.world.shared.label(one.msg);
-        let period = [one.from_ms, one.from_ms + one.duration_ms().unwrap_or(0)];
-        Self { period, kind: one.kind.rank(), group: one.group, series, number }
-    }
-}
+/// The causes that replace those of the rules, by the index of the occurrence.
+pub(super) type Corrections = BTreeMap<usize, Option<Attribution>>;
 
-/// The causes that replace those of the rules.
-pub(super) type Corrections = BTreeMap<Identity, Attribution>;
+/// The faults that a cause cites, by their start times. Faults that begin together cannot be told
+/// apart.
+type Blame = BTreeSet<Ms>;
 
-/// Replays the run without the fault that each bucket's example is blamed on.
+/// The occurrences of a run by their kind, consumer group and message, which a replay shares.
+type ByMessage = BTreeMap<(SymptomKind, Option<GroupId>, Label), Vec<usize>>;
+
+/// Returns the corrections of the causes in `buckets`.
 pub(super) fn corrections(measurement: &Measurement<'_>, buckets: &[Bucket<'_>]) -> Corrections {
-    let (observer, mut corrections) = (&measurement.observer, Corrections::new());
-    let faults = injected_faults(&observer.run);
-    if faults.len() < 2 {
-        return corrections;
+    let mut faults: BTreeMap<Ms, Vec<u32>> = BTreeMap::new();
+    for (from_ms, commands) in injected_faults(&measurement.observer.run) {
+        if !stops_script(&measurement.observer, commands[0]) {
+            faults.entry(from_ms).or_default().extend(commands);
+        }
     }
-    let context = Context::new(observer, Some(measurement.session));
-    let blamed = |one: &Occurrence| {
-        let incidents = rules::attribute(&context, one)?.evidence.into_iter().filter(|index| {
+    if faults.is_empty() {
+        return Corrections::new();
+    }
+
+    let mut check = BlameCheck {
+        measurement,
+        context: Context::new(&measurement.observer, Some(measurement.session)),
+        faults,
+        blames: Vec::new(),
+        remaining: BTreeMap::new(),
+        corrections: Corrections::new(),
+    };
+    for (index, one) in measurement.occurrences.iter().enumerate() {
+        let cause = rules::attribute(&check.context, one);
+        check.blames.push(check.blame(&measurement.observer, cause.as_ref()));
+        if check.is_refuted(index, &check.blames[index]) {
+            check.correct(index, check.next_cause(index));
+        }
+    }
+
+    let of_examples: Vec<Blame> = buckets
+        .iter()
+        .map(|bucket| check.blame(&measurement.observer, bucket.examples.first()))
+        .collect();
+    for _ in 0..MAX_REPLAYS {
+        let is_untested =
+            |blame: &&Blame| !blame.is_empty() && !check.remaining.contains_key(*blame);
+        let urgent = of_examples.iter().filter(|blame| check.blames.contains(blame));
+        let Some(blame) = urgent.chain(&check.blames).find(is_untested).cloned() else { break };
+        check.replay_without(&blame);
+    }
+    check.corrections
+}
+
+/// Whether a command stops a scripted consumer. Its script ends there, so a replay without the
+/// command does not show what it would have done.
+fn stops_script(observer: &Observer<'_>, command: u32) -> bool {
+    let Command::StopConsumer { name, .. } = &observer.run.journal[command as usize].1 else {
+        return false;
+    };
+    observer.run.world.shared.names.client(name).is_some_and(|client| observer.is_scripted(client))
+}
+
+struct BlameCheck<'a> {
+    measurement: &'a Measurement<'a>,
+    context: Context<'a>,
+    /// The commands of the faults that begin at each time.
+    faults: BTreeMap<Ms, Vec<u32>>,
+    /// The present blame of each occurrence.
+    blames: Vec<Blame>,
+    /// The occurrences that remain without each tested blame, with their indices in that replay.
+    remaining: BTreeMap<Blame, BTreeMap<usize, usize>>,
+    corrections: Corrections,
+}
+
+impl BlameCheck<'_> {
+    fn blame(&self, observer: &Observer<'_>, cause: Option<&Attribution>) -> Blame {
+        // This cause blames a full disk only for the rejections that it cites, not for the failures.
+        let cause =
+            cause.filter(|one| !matches!(one.cause.problem(), Some(Problem::NotTakenBack { .. })));
+        let incidents = cause.iter().flat_map(|cause| &cause.evidence).filter(|index| {
             matches!(
-                observer.fact(*index),
+                observer.fact(**index),
                 Fact::ConsumerStopped { .. }
                     | Fact::BrokerStopped { .. }
                     | Fact::CommandApplied { .. }
             )
         });
-        let times: Vec<Ms> = incidents.map(|index| observer.at_ms(index)).collect();
-        let mut found = faults.iter().filter(|(from_ms, _)| times.contains(from_ms));
-        // Faults that begin at the same time cannot be told apart.
-        found.next().filter(|_| found.next().is_none()).map(|(_, commands)| commands)
-    };
-    let mut tested = Vec::new();
-    for fault in buckets.iter().filter_map(|bucket| blamed(bucket.example()?)) {
-        if tested.contains(&fault) {
-            continue;
-        }
-        tested.push(fault);
-        let change = Change::Without(fault.clone());
-        let mut session = with_change(measurement.session, &change, observer.until_ms);
-        session.run_until(observer.until_ms);
-        let index = FactIndex::of(session.facts());
-        let replay = Measurement::of(&session, &index, observer.until_ms);
+        incidents
+            .map(|index| observer.at_ms(*index))
+            .filter(|at_ms| self.faults.contains_key(at_ms))
+            .collect()
+    }
+
+    fn is_refuted(&self, index: usize, blame: &Blame) -> bool {
+        let one = &self.measurement.occurrences[index];
+        let was_stalled = matches!(one.detail, Detail::Idle(_))
+            && blame.first().is_some_and(|at_ms| at_ms - one.from_ms >= MIN_STALL_MS);
+        was_stalled || self.remaining.get(blame).is_some_and(|all| all.contains_key(&index))
+    }
+
+    fn next_cause(&self, index: usize) -> Option<Attribution> {
+        let is_allowed = |cause: &Attribution| {
+            !self.is_refuted(index, &self.blame(self.context.observer, Some(cause)))
+        };
+        rules::attribute_if(&self.context, &self.measurement.occurrences[index], &is_allowed)
+    }
+
+    fn correct(&mut self, index: usize, cause: Option<Attribution>) {
+        self.blames[index] = self.blame(self.context.observer, cause.as_ref());
+        self.corrections.insert(index, cause);
+    }
+
+    /// Corrects the occurrences with this blame that remain without its faults.
+    fn replay_without(&mut self, blame: &Blame) {
+        let Measurement { session, observer, occurrences, .. } = self.measurement;
+        let commands: BTreeSet<u32> =
+            blame.iter().flat_map(|at_ms| &self.faults[at_ms]).copied().collect();
+        let change = Change::Without(commands.into_iter().collect());
+        let mut changed = with_change(session, &change, observer.until_ms);
+        changed.run_until(observer.until_ms);
+
+        let facts = FactIndex::of(changed.facts());
+        let replay = Measurement::of(&changed, &facts, observer.until_ms);
+        let replay_context = Context::new(&replay.observer, Some(&changed));
+        let remaining = counterparts(self.measurement, &replay);
+        self.remaining.insert(blame.clone(), remaining.clone());
+
         // A cause refers to processes and messages by index.
         let sizes = |world: &World| (world.clients.len(), world.shared.messages.len());
-        if sizes(session.world()) != sizes(observer.run.world) {
-            continue;
-        }
-        let remaining: BTreeMap<Identity, &Occurrence> = replay
-            .occurrences
-            .iter()
-            .map(|one| (Identity::of(one, &replay.observer), one))
-            .collect();
-        let replay_context = Context::new(&replay.observer, Some(&session));
-        for one in &measurement.occurrences {
-            let identity = Identity::of(one, observer);
-            let same = remaining.get(&identity).filter(|same| same.msg == one.msg);
-            let Some(same) = same.filter(|_| blamed(one) == Some(fault)) else { continue };
-            let mut attribution = rules::attribute(&replay_context, same)
-                .unwrap_or_else(|| Attribution::of(Cause::Unknown, []));
-            let evidence = attribution.evidence.iter();
-            attribution.evidence = evidence
-                .filter_map(|index| same_fact(&replay.observer, *index, observer))
-                .collect();
-            corrections.insert(identity, attribution);
+        let has_same_ids = sizes(changed.world()) == sizes(session.world());
+        let identity = |one: &Occurrence| (one.msg, one.from_ms, one.duration_ms());
+
+        for (index, counterpart) in remaining {
+            if self.blames[index] != *blame {
+                continue;
+            }
+            let same = &replay.occurrences[counterpart];
+            let cause = rules::attribute(&replay_context, same);
+
+            // If each of two faults brings the occurrence about alone, either is a true cause.
+            if self.is_refuted(index, &self.blame(&replay.observer, cause.as_ref())) {
+                continue;
+            }
+            let is_identical = has_same_ids && identity(same) == identity(&occurrences[index]);
+            let cause = cause.filter(|_| is_identical).map(|cause| {
+                let facts = cause
+                    .evidence
+                    .iter()
+                    .filter_map(|fact| same_fact(&replay.observer, *fact, observer));
+                Attribution { evidence: facts.collect(), ..cause }
+            });
+            self.correct(index, cause.or_else(|| self.next_cause(index)));
         }
     }
-    corrections
+}
+
+fn by_message(measurement: &Measurement<'_>) -> ByMessage {
+    let shared = &measurement.session.world().shared;
+    let mut all = ByMessage::new();
+    for (index, one) in measurement.occurrences.iter().enumerate() {
+        all.entry((one.kind, one.group, shared.label(one.msg))).or_default().push(index);
+    }
+    all
+}
+
+/// Pairs the occurrences of a run with those of a replay that cover the same time.
+fn counterparts(run: &Measurement<'_>, replay: &Measurement<'_>) -> BTreeMap<usize, usize> {
+    let replayed = by_message(replay);
+    let mut pairs = BTreeMap::new();
+
+    for (key, own) in by_message(run) {
+        // If a message has fewer in the replay, it is unknown which of them the fault added.
+        let Some(others) = replayed.get(&key).filter(|others| others.len() >= own.len()) else {
+            continue;
+        };
+        for (index, counterpart) in own.into_iter().zip(others) {
+            let one = &run.occurrences[index];
+            let other = &replay.occurrences[*counterpart];
+            if (other.from_ms - one.from_ms).abs() <= TOLERANCE_MS && !is_smaller(other, one) {
+                pairs.insert(index, *counterpart);
+            }
+        }
+    }
+    pairs
+}
+
+/// Whether an occurrence has fewer attempts than another, or ends sooner.
+fn is_smaller(one: &Occurrence, other: &Occurrence) -> bool {
+    match (&one.detail, &other.detail) {
+        (Detail::Attempts { deliveries: own }, Detail::Attempts { deliveries: others }) => {
+            own < others
+        }
+        _ => one.duration_ms().is_some() && one.until_ms + TOLERANCE_MS < other.until_ms,
+    }
 }
 
 /// Returns the index in `run` of a fact of `replay`.

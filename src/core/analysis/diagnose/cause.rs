@@ -263,6 +263,28 @@ pub enum RootFactor {
     },
 }
 
+/// A consumer whose listener does worse than the others of its group.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "each variant's sentence names its fields")]
+pub enum BadConsumer {
+    /// `client` had `failures` failed calls, and all the others together `of_others`.
+    #[non_exhaustive]
+    Failing { client: ClientId, failures: u32, of_others: u32 },
+    /// The mean call took `call_ms` on `client`, and `of_others_ms` on the others.
+    #[non_exhaustive]
+    Slow { client: ClientId, call_ms: Ms, of_others_ms: Ms },
+}
+
+impl BadConsumer {
+    /// Returns the consumer.
+    pub fn client(self) -> ClientId {
+        match self {
+            Self::Failing { client, .. } | Self::Slow { client, .. } => client,
+        }
+    }
+}
+
 /// The identity of a cause, without the messages and consumers that it affected. It is the same in
 /// a replay with a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use std::mem::discriminant;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::base::ids::GroupId;
 
-use super::blame::{Corrections, Identity};
+use super::blame::Corrections;
 use super::cause::Key;
 use super::rules::{self, Attribution, Context};
 use super::{queue_skew, run_problems, Cause, Observation, Problem, SymptomKind};
@@ -48,7 +48,13 @@ impl<'a> Bucket<'a> {
             .iter()
             .position(|known| variant(&known.cause) == variant(&attribution.cause));
         if let Some(index) = same {
-            if self.examples[index].rank >= attribution.rank {
+            // An overtaking that is counted under another cause is a poor example.
+            let is_counted = |subject: Option<&Occurrence>| {
+                subject.is_none_or(|one| one.kind != SymptomKind::Reordered || !one.is_minor)
+            };
+            if (self.examples[index].rank, is_counted(self.subjects[index]))
+                >= (attribution.rank, is_counted(subject))
+            {
                 return;
             }
             self.examples.remove(index);
@@ -132,13 +138,11 @@ pub(super) fn by_corrected_cause<'a>(
         }
     };
     let skew = queue_skew::find(measurement);
-    for one in &measurement.occurrences {
-        let corrected = (!corrections.is_empty())
-            .then(|| corrections.get(&Identity::of(one, context.observer)).cloned());
-        let known = corrected
-            .flatten()
-            .or_else(|| queue_skew::explaining(&skew, one))
-            .or_else(|| rules::attribute(&context, one));
+    for (index, one) in measurement.occurrences.iter().enumerate() {
+        let known = match corrections.get(&index) {
+            Some(corrected) => corrected.clone(),
+            None => queue_skew::explaining(&skew, one).or_else(|| rules::attribute(&context, one)),
+        };
         if let Some(attribution) =
             known.or_else(|| (!one.is_minor).then(|| Attribution::of(Cause::Unknown, [])))
         {

@@ -16,10 +16,10 @@ mod run_problems;
 mod scaling_tests;
 
 pub(crate) use cause::Key;
-pub use cause::{Cause, RootFactor};
+pub use cause::{BadConsumer, Cause, RootFactor};
 use lockstep_sim::base::ids::{Ms, MsgId};
 use lockstep_sim::session::Session;
-pub use remedy::{Plan, Remedy, RemedyEffect, RemedyKind, RetryLimit};
+pub use remedy::{Plan, Remedy, RemedyEffect, RemedyKind, RetryLimit, Unaddressed};
 pub use report::{Diagnosis, Issue};
 pub use rules::causes_for;
 

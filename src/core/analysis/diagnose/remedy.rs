@@ -1,6 +1,6 @@
 //! Changes that can be made in production, with their measured effects.
 
-use lockstep_sim::base::ids::{GroupId, Ms, TopicId};
+use lockstep_sim::base::ids::{ClientId, GroupId, Ms, TopicId};
 
 use super::SymptomKind;
 use crate::counterfactual::Change;
@@ -32,6 +32,11 @@ pub struct Remedy {
     pub is_recommended: bool,
     /// The retry limit that the change sets.
     pub retry_limit: Option<RetryLimit>,
+    /// The consumer concerned, if it is only one.
+    pub consumer: Option<ClientId>,
+    /// Whether the change, made alone, adds loss, disorder, failed sends, dead letters of good
+    /// messages or a backlog. It is then recommended only with other changes that prevent that.
+    pub is_harmful: bool,
 }
 
 /// A retry limit, with the outage of the listener that it outlasts.
@@ -55,6 +60,24 @@ pub struct Plan {
     pub effects: Vec<RemedyEffect>,
     /// The symptoms that it made worse.
     pub side_effects: Vec<RemedyEffect>,
+    /// The reason, if the plan does not address the worst issue.
+    pub unaddressed: Option<Unaddressed>,
+}
+
+/// The reason why a plan does not address an issue.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Unaddressed {
+    /// The failures ended and the retries succeeded, so no change is needed.
+    Recovered,
+    /// Each change that helps makes something else worse.
+    TradeOff,
+    /// The change takes effect only after the end of the run.
+    RunTooShort,
+    /// The remedies are actions or advice, which a replay from the start cannot include.
+    NotReplayed,
+    /// No change was found that helps.
+    NoRemedy,
 }
 
 /// The amount of one kind of symptom without and with a change: the longest time in ms for stalls,
@@ -167,4 +190,5 @@ kinds! {
     AutomaticFailover "automatic-failover" "Let a slave become master automatically.",
     KeepRetrying "keep-retrying" "Change nothing: the retries outlasted the failures.",
     FixListener "fix-listener" "Fix the listener, or the service that it depends on.",
+    RepairConsumer "repair-consumer" "Repair or replace the consumer that fails or is slow.",
 }

@@ -8,7 +8,8 @@ use super::fixes::Verifier;
 use super::grouping::{self, Bucket};
 use super::rules::Attribution;
 use super::{
-    Cause, Finding, Key, Observation, Plan, Problem, Remedy, RemedyKind, RootFactor, SymptomKind,
+    BadConsumer, Cause, Finding, Key, Observation, Plan, Problem, Remedy, RemedyKind, RootFactor,
+    SymptomKind,
 };
 use crate::counterfactual::{source_with_change, Change};
 use crate::guarantee::Missing;
@@ -69,6 +70,8 @@ pub struct Issue {
     /// The kinds of change that were replayed and did not help; `None` if the issue's changes have
     /// not been replayed.
     pub ineffective: Option<Vec<RemedyKind>>,
+    /// The consumer without whose failures or slow calls a replay has far less of the issue.
+    pub bad_consumer: Option<BadConsumer>,
     pub(crate) key: Key,
     /// One example for each way in which the cause appears, with its kind of symptom.
     examples: Vec<(Attribution, Option<SymptomKind>)>,
@@ -139,6 +142,7 @@ impl Issue {
             still_out_of_order: None,
             remedies: Vec::new(),
             checks: Vec::new(),
+            bad_consumer: None,
             key: bucket.key,
             examples: bucket.examples.iter().cloned().zip(kinds).collect(),
         }
@@ -159,6 +163,7 @@ impl From<Finding> for Issue {
             factor: None,
             example: None,
             ineffective: None,
+            bad_consumer: None,
             key: Key::Code(problem.code()),
             examples: Vec::new(),
         }
@@ -186,8 +191,7 @@ impl Diagnosis {
             return diagnosis;
         }
         preview(&diagnosis);
-        let corrections =
-            super::blame::corrections(&measurement, &buckets[..buckets.len().min(MAX_VERIFIED)]);
+        let corrections = super::blame::corrections(&measurement, &buckets);
         if !corrections.is_empty() {
             buckets = grouping::by_corrected_cause(&measurement, &corrections);
             diagnosis.issues = buckets.iter().map(Issue::new).collect();
@@ -205,7 +209,15 @@ impl Diagnosis {
         diagnosis
     }
 
-    /// Like [`Self::of`], without the fixes and checks, which need replays.
+    /// Like [`Self::of`], with only the replays that test the causes.
+    pub fn with_tested_causes(session: &Session, index: &FactIndex, until_ms: Ms) -> Self {
+        let measurement = Measurement::of(session, index, until_ms);
+        let corrections =
+            super::blame::corrections(&measurement, &grouping::by_cause(&measurement));
+        Self::new(&measurement, &grouping::by_corrected_cause(&measurement, &corrections))
+    }
+
+    /// Like [`Self::of`], without any replay: there are no fixes or checks, and causes are untested.
     pub fn without_fixes(session: &Session, index: &FactIndex, until_ms: Ms) -> Self {
         let measurement = Measurement::of(session, index, until_ms);
         Self::new(&measurement, &grouping::by_cause(&measurement))

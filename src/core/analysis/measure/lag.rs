@@ -42,7 +42,6 @@ pub(crate) struct Lag {
 #[derive(Clone, Copy)]
 struct Passage {
     msg: MsgId,
-    queue: MessageQueue,
     stored: u32,
     stored_ms: Ms,
     /// The time at which it stopped waiting; `None` if it has not been delivered.
@@ -94,7 +93,6 @@ pub(super) fn backlog(measurement: &Measurement<'_>, tally: &Tally) -> Vec<Occur
             let stored_ms = observer.at_ms(stored);
             topics.entry(queue.topic).or_default().push(Passage {
                 msg,
-                queue,
                 stored,
                 stored_ms,
                 left_ms,
@@ -111,15 +109,8 @@ pub(super) fn backlog(measurement: &Measurement<'_>, tally: &Tally) -> Vec<Occur
     };
     let mut occurrences = Vec::new();
     for (topic, passages) in topics {
-        let found = sustained(topic, &passages)
-            .or_else(|| temporary(measurement, tally, topic, &passages))
-            .or_else(|| {
-                // The backlog of the longest stall can hide an overload before it.
-                let stall = stalls.iter().max_by_key(|one| one.duration_ms())?;
-                let mut earlier = passages.clone();
-                earlier.retain(|one| one.stored_ms < stall.from_ms);
-                temporary(measurement, tally, topic, &earlier)
-            });
+        let found =
+            sustained(topic, &passages).or_else(|| temporary(measurement, tally, topic, &passages));
         let Some((lag, at_ms)) = found else { continue };
         let lag = Rc::new(lag);
         occurrences.extend(passages.iter().filter(|one| one.waits_at(at_ms)).map(|one| {

@@ -35,7 +35,7 @@ use lockstep_sim::session::Session;
 pub(crate) use occurrence::{Detail, Occurrence};
 pub use occurrence::{Observation, SymptomKind};
 pub(crate) use outcomes::is_obstacle;
-pub(crate) use scan::{thread_count, Scan};
+pub(crate) use scan::{thread_count, Scan, Work};
 pub use stalls::is_blocking;
 pub(crate) use stalls::{later_messages, LONG_STALL_MS, MIN_STALL_MS, POISON};
 pub use throughput::{Bottleneck, Throughput};

@@ -21,6 +21,8 @@ pub(crate) struct Work {
     pub busy_ms: Ms,
     /// The number of messages in those calls.
     pub messages: u32,
+    /// The number of those whose call failed.
+    pub failures: u32,
 }
 
 #[derive(Default)]
@@ -118,6 +120,8 @@ impl Scan {
                 let (call, batch) = open.remove(open.iter().position(|(c, _)| c.offset == offset)?);
                 let took_ms = observer.at_ms(index) - observer.at_ms(call.start);
                 self.work[client.index()].busy_ms += took_ms / batch;
+                self.work[client.index()].failures +=
+                    u32::from(!matches!(outcome, Outcome::Success | Outcome::Commit));
                 if took_ms < MIN_STALL_MS {
                     let work =
                         self.queue_work.entry((observer.group_of(client), queue)).or_default();

@@ -167,7 +167,9 @@ impl Throughput {
         let (waits_ms, back_off_ms) = pauses_ms(measurement, group, |client, msg| {
             !ignored.contains(&msg) && is_member(client)
         });
-        let call_ms = (busy_ms + back_off_ms) as f64 / finished;
+        // The repeats after an incident say nothing about the time that a message needs.
+        let repeats = if period.is_some() { 0.0 } else { tally.entries.len() as f64 - finished };
+        let call_ms = (busy_ms + back_off_ms) as f64 / (finished + repeats);
         let serial_ms = call_ms + waits_ms as f64 / finished;
         let limit = |bottleneck, messages: f64, service_ms: f64, servers: f64| Self {
             rate: (count - 1.0) * 1_000.0 / period_ms as f64,

@@ -145,8 +145,15 @@ impl Sweep {
         let mut own = summary.clone();
         own.groups.retain(|group| group.group == self.group);
         let group = session.world().shared.names.group(&self.group);
-        let throughput = group.and_then(|group| Throughput::tightest(&measurement, group));
-        Some(Trial { seed, figures: own.total(), summary, throughput, is_cut_short })
+        let figures = own.total();
+        let throughput = group.and_then(|group| {
+            if figures.has_many_unfinished() {
+                Throughput::tightest(&measurement, group)
+            } else {
+                Throughput::of(&measurement, group)
+            }
+        });
+        Some(Trial { seed, figures, summary, throughput, is_cut_short })
     }
 
     /// Groups the first runs by value. A value that lacks some of its runs is left out.
@@ -162,12 +169,12 @@ impl Trial {
         !self.falls_behind() && !self.is_cut_short && !self.figures.has_many_unfinished()
     }
 
-    /// Whether the run shows that it does not: the lag grows, a queue stays blocked, nothing is
+    /// Whether the run shows that it does not: a backlog remains, a queue stays blocked, nothing is
     /// processed, or the traffic exceeds the capacity. A slight overload takes a long run to show in
     /// the lag. A run may show neither this nor [`Self::keeps_up`].
     pub fn falls_behind(&self) -> bool {
         let Figures { is_lag_growing, processed, waiting, .. } = self.figures;
-        is_lag_growing
+        is_lag_growing && self.figures.has_many_unfinished()
             || self.figures.is_blocked
             || processed == 0 && waiting > 0 && !self.is_cut_short
             || self.throughput.as_ref().is_some_and(|limit| limit.rate > limit.capacity)

@@ -165,3 +165,24 @@ fn every_retry_limit_on_a_card_can_be_applied() {
         }
     }
 }
+
+#[test]
+fn a_crash_is_not_blamed_for_the_disorder_of_an_earlier_resize() {
+    let [mut player, mut without_crash] = [(); 2].map(|()| {
+        let mut player = Player::starter();
+        player.use_control(&Control::Traffic(5));
+        player.wait(5_000);
+        player.use_control(&Control::Queues(3));
+        player.wait(5_000);
+        player
+    });
+    player.use_control(&Control::Crash(player.client("c1")));
+
+    player.wait(45_000);
+    without_crash.wait(45_000);
+    assert_eq!(without_crash.report().kind, "out-of-order");
+
+    let report = player.report();
+    assert!(report.counters.out_of_order > 0);
+    assert!(!["out-of-order", "overlap"].contains(&report.kind), "{}", player.says());
+}

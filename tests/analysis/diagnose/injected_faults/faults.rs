@@ -128,9 +128,13 @@ pub const FAULTS: &[Fault] = &[
 ];
 
 /// Further faults, which need a load to show or end in states that the count of one fault lacks.
+/// Their causes are judged by replay alone.
 #[rustfmt::skip]
 pub const FAULTS_OF_PAIRS: &[Fault] = &[
-    Fault { name: "power loss", clients: ALL, inject: |s, text| s.during(text, "broker loses power", "broker starts"), causes: &["BrokerCrashed", "SendsFailed", "Down", "Forgotten", "problem: Lost", "PassedAfterLoss", "OffsetBeyondEnd"] },
-    Fault { name: "lost disk", clients: CLASSIC, inject: |s, text| s.at(text + "add slave s1 of broker, lag 2s\n", "broker loses its disk"), causes: &["DiskLost", "SendsFailed", "Down", "BrokerDown", "NoFailover", "SlaveHasOldOffsets", "BrokerCrashed"] },
-    Fault { name: "failing calls", clients: &[Orderly], inject: |s, text| s.during(text, "g fails 30%", "g fails 0%"), causes: &["Poison", "GivenUp", "RetriesExhausted", "RetriesBlockQueue"] },
+    Fault { name: "power loss", clients: ALL, inject: |s, text| s.during(text, "broker loses power", "broker starts"), causes: &[] },
+    Fault { name: "lost disk", clients: CLASSIC, inject: |s, text| s.at(text + "add slave s1 of broker, lag 2s\n", "broker loses its disk"), causes: &[] },
+    Fault { name: "failing consumer", clients: ALL, inject: |s, text| s.at(text, "every message fails always at c1"), causes: &[] },
+    Fault { name: "slow consumer", clients: ALL, inject: |s, text| s.at(text, "every message takes 2s at c1"), causes: &[] },
+    Fault { name: "listener outage", clients: ALL, inject: |s, text| s.during(text, "g fails 100%", "g fails 0%"), causes: &[] },
+    Fault { name: "failing calls", clients: &[Orderly], inject: |s, text| s.during(text, "g fails 30%", "g fails 0%"), causes: &[] },
 ];

@@ -1,42 +1,32 @@
 //! Two faults at once, under load. `LOCKSTEP_PAIRS_SEED` draws other pairs.
+//!
+//! Causes are judged by the runs with each fault alone, and plans by the trace of their own run.
 
-use lockstep_analysis::diagnose::{Cause, Diagnosis, Issue, Observation};
+use std::collections::BTreeSet;
+
+use lockstep_analysis::diagnose::{
+    Cause, Diagnosis, Held, Issue, Observation, Problem, SymptomKind,
+};
 use lockstep_analysis::index::FactIndex;
 use lockstep_scenario::{load, play};
+use lockstep_sim::base::ids::Ms;
 use lockstep_sim::base::rng::{Stream, Streams};
+use lockstep_sim::protocol::fact::Fact;
+use lockstep_sim::session::Session;
 
 use super::faults::{Client, Fault, Setup, FAULTS, FAULTS_OF_PAIRS};
-use super::{account, check_fixes, names, setup, without_fixes};
+use super::{account, check_fixes, setup, without_fixes};
 
 /// The number of pairs. `LOCKSTEP_WHOLE` multiplies it by five.
 const PAIRS: u64 = 30;
-/// Causes that describe what any fault can bring about under load, rather than name one.
-const CONSEQUENCES: [&str; 2] = ["growing-lag", "message-status"];
-/// Faults, and the mechanisms that they set off only together with another fault. Like any cause
-/// that names a fault, such a mechanism is false if its example remains without the fault.
-const JOINT_CAUSES: [(&[&str], &[&str]); 12] = [
-    (
-        &["hang", "kill", "host failure", "partition", "broker crash", "power loss"],
-        &["QueueReassigned", "TwoOwners", "HandOver", "UnlockDelayed"],
-    ),
-    (&["resize", "fewer read queues"], &["TwoOwners", "HandOver", "IllegalQueueId"]),
-    (&["partition", "proxy outage"], &["TwoOwners", "longer: Unheard"]),
-    (&["reset to the start"], &["TwoOwners", "DeadTwice", "ResetLost"]),
-    (&["low retry limit", "poison message"], &["DeadTwice"]),
-    (&["failing calls"], &["SentBack"]),
-    (&["short invisible time"], &["TwoOwners"]),
-    (&["broker crash", "power loss"], &["by: Refused", "AckMissed"]),
-    (&["join", "resize", "fewer read queues"], &["LockExpired"]),
-    (&["full disk"], &["NotTakenBack"]),
-    (&["resize"], &["BeginsBehind"]),
-    (&["power loss"], &["on_restart: true"]),
-];
 
 /// A scenario with two faults, and with each of them alone.
 struct Pair {
     faults: [&'static Fault; 2],
     both: String,
     alone: [String; 2],
+    /// The time at which each fault begins, unless it is a setting.
+    at_ms: [Ms; 2],
 }
 
 /// Injects a fault into the second consumer and another series, so that it can join the first.
@@ -66,6 +56,7 @@ fn draw(rng: &mut Streams) -> Option<Pair> {
     let both = inject_second(faults[1], &second, &one);
     let is_valid = both != one && play(&load(&both).ok()?).world().shared.refusals.is_empty();
     is_valid.then(|| Pair {
+        at_ms: [first.at_ms as Ms, second.at_ms as Ms],
         faults,
         both,
         alone: [one, inject_second(faults[1], &second, &first.source())],
@@ -76,41 +67,104 @@ fn occurrences(issue: &Issue) -> u32 {
     issue.symptoms.iter().map(|one| one.total).sum()
 }
 
-/// Whether a run has an issue with the very same example.
-fn has_example(text: &str, example: &Observation) -> bool {
-    let identity = |one: &Observation| (one.kind, one.example, one.at_ms, one.duration_ms);
-    without_fixes(text)
-        .issues
-        .iter()
-        .filter_map(|issue| issue.example.as_ref())
-        .any(|one| identity(one) == identity(example))
+/// Whether a run has the example of an issue of `session`: the same symptom of the same message at
+/// the same time, for at least as long.
+fn has_example(text: &str, session: &Session, example: &Observation) -> bool {
+    let program = load(text).unwrap();
+    let other = play(&program);
+    let diagnosis =
+        Diagnosis::without_fixes(&other, &FactIndex::of(other.facts()), program.until_ms);
+
+    let label = session.world().shared.label(example.example);
+    let mut all =
+        diagnosis.issues.iter().flat_map(|issue| issue.example.iter().chain(&issue.symptoms));
+    all.any(|one| {
+        (one.kind, one.at_ms) == (example.kind, example.at_ms)
+            && one.duration_ms >= example.duration_ms
+            && other.world().shared.label(one.example) == label
+    })
+}
+
+/// Whether an issue blames a fault: it cites the fault's start, names its consumer, or has a cause
+/// that only this fault has when it is alone.
+fn blames(pair: &Pair, fault: usize, session: &Session, issue: &Issue) -> bool {
+    let mut cited = issue.evidence.iter().map(|index| session.facts()[*index as usize]);
+    let is_cited = cited.any(|record| {
+        record.at_ms == pair.at_ms[fault]
+            && matches!(
+                record.fact,
+                Fact::CommandApplied { .. }
+                    | Fact::ConsumerStopped { .. }
+                    | Fact::BrokerStopped { .. }
+            )
+    });
+
+    let consumer = session.world().shared.names.client(["c1", "c2"][fault]);
+    let is_named = issue.bad_consumer.is_some_and(|one| Some(one.client()) == consumer);
+
+    let has_cause =
+        |text: &String| without_fixes(text).issues.iter().any(|one| one.code() == issue.code());
+    is_cited || is_named || has_cause(&pair.alone[fault]) && !has_cause(&pair.alone[1 - fault])
 }
 
 /// Returns why the cause of an issue is false, if it is.
-fn falsehood(pair: &Pair, issue: &Issue) -> Option<&'static str> {
-    let cause = format!("{:?}", issue.cause);
-    let is_handover = ["HandOver", "UnlockDelayed"].iter().any(|name| cause.contains(name));
-    if is_handover && issue.example.as_ref().is_some_and(|example| example.is_ongoing) {
+fn falsehood(pair: &Pair, session: &Session, issue: &Issue) -> Option<&'static str> {
+    let example = issue.example.as_ref()?;
+    let is_handover = matches!(
+        issue.cause,
+        Cause::UnlockDelayed { .. }
+            | Cause::Problem { problem: Problem::Held { by: Held::HandOver { .. }, .. }, .. }
+    );
+    if is_handover && example.is_ongoing {
         return Some("blames a handover for a stall that never ends");
     }
-    let is_joint = |fault: &Fault| {
-        let own = JOINT_CAUSES.iter().filter(|(faults, _)| faults.contains(&fault.name));
-        own.flat_map(|(_, causes)| *causes).any(|joint| cause.contains(joint))
+
+    // If the example needs both faults, or each alone brings it about, either is a true cause.
+    let needless = match pair.alone.each_ref().map(|text| has_example(text, session, example)) {
+        [true, false] => 1,
+        [false, true] => 0,
+        _ => return None,
     };
-    match pair.faults.map(|fault| names(fault, issue) || is_joint(fault)) {
-        [false, false] if CONSEQUENCES.contains(&issue.code()) => None,
-        [false, false] => Some("names neither fault"),
-        [true, true] => None,
-        [_, is_second] => {
-            let occurs = |is_second: bool| {
-                let text = &pair.alone[usize::from(is_second)];
-                issue.example.as_ref().is_some_and(|example| has_example(text, example))
-            };
-            // If each fault alone brings the example about, either is a true cause.
-            let is_false = occurs(!is_second) && !occurs(is_second);
-            is_false.then_some("blames a fault without which its example is the same")
-        }
+    blames(pair, needless, session, issue)
+        .then_some("blames a fault without which its example remains")
+}
+
+/// Counts the dead-lettered messages that the scenario does not fail for good.
+fn good_dead_letters(text: &str) -> usize {
+    let session = play(&load(text).unwrap());
+    let labels = session.facts().iter().filter_map(|record| match record.fact {
+        Fact::DeadLettered { msg, .. } => Some(session.world().shared.label(msg)),
+        _ => None,
+    });
+    labels
+        .filter(|label| !text.contains(&format!(" {label} fails always")))
+        .collect::<BTreeSet<_>>()
+        .len()
+}
+
+/// Returns what is wrong with the plan of a diagnosis, if anything.
+fn harm(text: &str, diagnosis: &Diagnosis) -> Option<&'static str> {
+    let plan = &diagnosis.plan;
+    let worst = diagnosis.issues.first()?;
+    let is_reduced = |kind: SymptomKind| plan.effects.iter().any(|effect| effect.kind == kind);
+    let is_addressed = worst.symptoms.iter().any(|one| is_reduced(one.kind))
+        || worst.remedies.iter().any(|one| one.is_recommended);
+    if !worst.symptoms.is_empty() && !is_addressed && plan.unaddressed.is_none() {
+        return Some("leaves the worst finding without saying why");
     }
+
+    let planned = diagnosis.planned_source(text)?;
+    let before = diagnosis.summary.total();
+    let after = without_fixes(&planned).summary.total();
+    let mut limits = plan.steps.iter().filter_map(|step| step.retry_limit);
+    let harms = [
+        (after.lost > before.lost, "adds loss"),
+        (after.out_of_order > before.out_of_order, "adds disorder"),
+        (after.is_lag_growing && !before.is_lag_growing, "adds a growing lag"),
+        (good_dead_letters(&planned) > good_dead_letters(text), "dead-letters good messages"),
+        (limits.any(|limit| limit.outage_ms < 600_000), "survives only a short outage"),
+    ];
+    harms.into_iter().find(|(applies, _)| *applies).map(|(_, harm)| harm)
 }
 
 #[test]
@@ -127,19 +181,20 @@ fn no_cause_is_false_and_every_fix_and_plan_has_its_effect() {
         assert_eq!(account::check(&session, &diagnosis.summary), Ok(()), "{text}");
         fixes += check_fixes(text, &diagnosis);
         plans += usize::from(diagnosis.after.is_some());
+        wrong.extend(harm(text, &diagnosis).map(|why| format!("the plan {why}\n{text}")));
         for issue in &diagnosis.issues {
             total += occurrences(issue);
             if !matches!(issue.cause, Cause::Unknown | Cause::InjectedFault) {
                 explained += occurrences(issue);
                 let names = pair.faults.map(|fault| fault.name);
                 wrong.extend(
-                    falsehood(&pair, issue)
+                    falsehood(&pair, &session, issue)
                         .map(|why| format!("{names:?}: {:?} {why}\n{text}", issue.cause)),
                 );
             }
         }
     }
-    println!("seed {seed}: {count} pairs, {explained} of {total} occurrences have a cause, {} causes are false, {fixes} fixes and {plans} plans were replayed", wrong.len());
+    println!("seed {seed}: {count} pairs, {explained} of {total} occurrences have a cause, {} causes or plans are wrong, {fixes} fixes and {plans} plans were replayed", wrong.len());
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert!(100 * explained >= 95 * total && plans > 0, "{explained} of {total}");
 }

@@ -36,6 +36,8 @@ const WITH_DELAY_CORRECTION: Version = Version(4, 9, 7);
 const WITH_CORRECTION_TO_END: Version = Version(4, 9, 4);
 /// Suggested values of `suspendCurrentQueueTimeMillis`. The client allows no less than the last.
 const PAUSES_MS: [Ms; 2] = [100, 10];
+/// The highest queue count to suggest.
+const MAX_QUEUES: u16 = 64;
 /// A release with a timer wheel that its proxy uses.
 const WITH_TIMERS: Version = Version(5, 3, 3);
 
@@ -332,7 +334,9 @@ impl Scope<'_> {
             Problem::AnswersEarly { .. } => vec![Kind::Acknowledge.as_advice()],
             Problem::NeverAcknowledged { .. } => vec![Kind::Acknowledge.by([self.acknowledge()])],
             Problem::GivenUp { msg, attempts, .. } => self.for_dead_letter(msg, attempts),
-            Problem::DeadTwice { .. } => vec![Kind::DeadLetterHandling.as_advice()],
+            Problem::DeadTwice { .. } => {
+                vec![self.single_message_batches(), Kind::DeadLetterHandling.as_advice()]
+            }
             Problem::Poison { msg, limit, .. } => self.for_failures(msg, limit),
             Problem::Lost { .. } => {
                 let deletes = |(_, fact): (u32, Fact)| {
@@ -480,15 +484,21 @@ impl Scope<'_> {
             .max()
     }
 
-    fn for_dead_letter(&self, msg: MsgId, attempts: u32) -> Vec<Candidate> {
+    fn single_message_batches(&self) -> Candidate {
         let is_batched =
             self.groups.iter().any(|group| self.run.world.shared.group(*group).batch_max > 1);
-        let single = Kind::SingleMessageBatches
-            .by([self.set(GroupSetting::BatchMax(1)).filter(|_| is_batched)]);
+        Kind::SingleMessageBatches.by([self.set(GroupSetting::BatchMax(1)).filter(|_| is_batched)])
+    }
+
+    fn for_dead_letter(&self, msg: MsgId, attempts: u32) -> Vec<Candidate> {
+        let single = self.single_message_batches();
 
         // A message that never succeeds in this run may still be the victim of a long outage.
         let poison = PoisonMessages::of(self.run.world);
-        let is_poison = self.groups.iter().all(|group| poison.contains(msg, *group));
+        let is_poison = self
+            .occurrences
+            .iter()
+            .all(|one| one.group.is_some_and(|group| poison.contains(one.msg, group)));
         let retries = self.retries_until_success(msg, attempts).unwrap_or(attempts);
         let higher = (!is_poison).then(|| self.higher_retry_limit(retries));
 
@@ -515,7 +525,7 @@ impl Scope<'_> {
         let queues = self
             .topic
             .map_or(1, |topic| self.run.world.shared.names.topics[topic.index()].write_queues);
-        let queues = queues.saturating_mul(factor).saturating_mul(2).min(64).max(queues);
+        let queues = queues.saturating_mul(factor).saturating_mul(2).min(MAX_QUEUES).max(queues);
         let shorter_ms = call_ms * Ms::from(processed) * 8 / (Ms::from(arriving) * 10).max(1);
         let largest = self.largest_message_group().and_then(|series| self.finer_groups(series));
         let mut all = Vec::new();
@@ -535,7 +545,9 @@ impl Scope<'_> {
         }
         all.push(self.more_threads());
         if self.series().len() > 1 || self.largest_message_group().is_none() {
-            all.push(self.more_queues([queues]));
+            all.push(
+                self.more_queues([queues, queues.saturating_mul(2).min(MAX_QUEUES).max(queues)]),
+            );
             all.push(
                 Kind::MoreConsumers.with([(queues.into(), self.more_consumers(queues, factor))]),
             );

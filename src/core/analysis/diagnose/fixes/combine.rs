@@ -6,18 +6,23 @@ use lockstep_sim::protocol::command::Command;
 use crate::counterfactual::Change;
 
 /// Returns changes in an order in which they can be applied one after another; `None` if two
-/// conflict. Those that refer to journal indices become one, which comes first, because the indices
-/// of a scenario shift when a line is added.
+/// conflict. Replacements come first and removals second, because the indices of a scenario shift
+/// when a line is added or removed.
 pub(super) fn combined<'a>(
     journal: &[(Ms, Command)],
     changes: impl IntoIterator<Item = &'a Change>,
 ) -> Option<Vec<Change>> {
     let (mut indexed, mut others): (Option<Change>, Vec<Change>) = (None, Vec::new());
+    let mut removed: Vec<u32> = Vec::new();
     for change in changes {
         match (&mut indexed, change) {
             (_, Change::Now(_)) => return None,
             (_, Change::From { .. } | Change::Blocking(_) | Change::Release(_)) => {
                 others.extend((!others.contains(change)).then(|| change.clone()));
+            }
+            (_, Change::Without(new)) => {
+                removed.retain(|index| !new.contains(index));
+                removed.extend(new);
             }
             (None, _) => indexed = Some(change.clone()),
             (Some(Change::Instead(known)), Change::Instead(new)) => {
@@ -30,15 +35,17 @@ pub(super) fn combined<'a>(
                     }
                 }
             }
-            (Some(Change::Without(known)), Change::Without(new)) => {
-                known.retain(|index| !new.contains(index));
-                known.extend(new);
-            }
+
             (Some(known), _) if known == change => {}
             _ => return None,
         }
     }
-    Some(indexed.into_iter().chain(others).collect())
+
+    let removal = (!removed.is_empty()).then_some(Change::Without(removed));
+    if removal.is_some() && matches!(indexed, Some(Change::Moved(_))) {
+        return None;
+    }
+    Some(indexed.into_iter().chain(removal).chain(others).collect())
 }
 
 /// Merges two edits of one value; `None` if they differ.

@@ -1,10 +1,12 @@
 //! Finds the remedies of an issue and the checks of its cause, each verified by replaying the run.
 
+mod bad_consumers;
 mod broker_changes;
 mod candidates;
 mod checks;
 mod combine;
 mod consumer_changes;
+mod follow_up;
 mod outcome;
 mod plan;
 mod producer_changes;

@@ -5,12 +5,16 @@ use std::collections::BTreeSet;
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::protocol::command::Label;
 
+use super::retry_limits::PoisonMessages;
 use super::Scope;
 use crate::diagnose::cause::Key;
 use crate::diagnose::grouping::Bucket;
 use crate::diagnose::{RemedyEffect, SymptomKind};
 use crate::measure::{Detail, Measurement, Occurrence};
 use crate::summary::Summary;
+
+/// The number of further unfinished messages that is a backlog.
+const BACKLOG: u32 = 20;
 
 /// The example of an issue, in terms that are the same in a replay.
 pub(super) struct Example {
@@ -60,6 +64,8 @@ pub(super) struct Outcome {
     inversions: Vec<(bool, [Label; 2])>,
     /// The weight of each issue's example.
     examples: Vec<(Key, i64)>,
+    /// The number of dead letters that are not poison messages.
+    good_dead_letters: usize,
     pub summary: Summary,
     /// Whether a guarantee is violated that held in the original run.
     pub has_new_violation: bool,
@@ -108,9 +114,18 @@ impl Outcome {
             }
         }
         let examples = examples.iter().map(|one| (one.key, one.weight_in(measurement))).collect();
+
+        let poison = PoisonMessages::of(measurement.session.world());
+        let good_dead_letters = measurement
+            .occurrences
+            .iter()
+            .filter(|one| one.kind == SymptomKind::DeadLettered)
+            .filter(|one| one.group.is_some_and(|group| !poison.contains(one.msg, group)))
+            .count();
         Self {
             issues,
             amounts,
+            good_dead_letters,
             inversions,
             examples,
             summary,
@@ -144,6 +159,45 @@ impl Outcome {
         };
         let effects = SymptomKind::ALL.iter().map(|kind| self.effect(*kind, after));
         effects.filter(|effect| effect.after > effect.before && counts(effect)).collect()
+    }
+
+    /// Whether `after` has more of something that no recommendation may add. A run that `is_longer`
+    /// has had more time for sends to fail and for a lag to grow.
+    pub(super) fn is_harmed(&self, after: &Self, is_longer: bool) -> bool {
+        self.loses_more(after)
+            || self.has_more(after, &[SymptomKind::Reordered])
+            || !is_longer
+                && (self.has_more(after, &[SymptomKind::Refused]) || self.falls_behind(after))
+    }
+
+    fn loses_more(&self, after: &Self) -> bool {
+        self.has_more(after, &[SymptomKind::Lost, SymptomKind::NeverDelivered])
+            || after.summary.total().lost > self.summary.total().lost
+            || after.good_dead_letters > self.good_dead_letters
+    }
+
+    /// Whether `after` has a backlog or a blocked queue that this run lacks.
+    pub(super) fn falls_behind(&self, after: &Self) -> bool {
+        let own = self.summary.total();
+        let other = after.summary.total();
+        let is_stuck =
+            other.is_blocked && !own.is_blocked || other.waiting >= own.waiting + BACKLOG;
+        self.has_more(after, &[SymptomKind::GrowingLag])
+            || is_stuck && other.processed < own.processed
+    }
+
+    fn has_more(&self, after: &Self, kinds: &[SymptomKind]) -> bool {
+        let sum = |run: &Self| kinds.iter().map(|kind| get(&run.amounts, *kind)).sum::<i64>();
+        sum(after) > sum(self)
+    }
+
+    /// Whether the run ends with a message that keeps failing, or with a blocked queue.
+    pub(super) fn keeps_failing(&self) -> bool {
+        self.total(SymptomKind::Failing) > 0 || self.summary.total().is_blocked
+    }
+
+    pub(super) fn has_symptoms(&self) -> bool {
+        self.issues.iter().any(|(_, weights)| !weights.is_empty())
     }
 
     /// Whether this run has an issue that `other` lacks.

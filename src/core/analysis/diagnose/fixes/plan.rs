@@ -1,5 +1,6 @@
 //! Chooses the plan: for each issue its best remedy or, if none suffices, a combination. The plan is
-//! replayed as a whole, and every step that makes no difference to it is left out.
+//! replayed as a whole, and every step that makes no difference to it is left out. A plan that does
+//! harm is never chosen.
 
 use std::rc::Rc;
 
@@ -8,25 +9,32 @@ use super::outcome::Outcome;
 use super::Verifier;
 use crate::counterfactual::Change;
 use crate::diagnose::cause::Key;
-use crate::diagnose::{Diagnosis, Issue, Plan, Remedy, RemedyKind, SymptomKind};
+use crate::diagnose::{Diagnosis, Issue, Plan, Remedy, RemedyKind, SymptomKind, Unaddressed};
 
 /// The remedies of one issue from which the plan chooses.
 pub(in crate::diagnose) struct Options {
     key: Key,
-    /// The remedies that help alone and harm nothing, best first.
+    /// The remedies that help alone, best first.
     singles: Vec<Remedy>,
     /// The changes to combine, whether or not they help alone.
     parts: Vec<Remedy>,
     is_about_order: bool,
+    /// Whether the issue is bad enough for its remedy to be worth a stall or a duplicate.
+    is_severe: bool,
 }
 
 impl Options {
     pub(super) fn new(issue: &Issue, singles: Vec<Remedy>, all_parts: Vec<Remedy>) -> Self {
         let is_about_order = issue.symptoms.iter().any(|one| one.kind == SymptomKind::Reordered);
-        let mut options = Self { key: issue.key, singles, parts: Vec::new(), is_about_order };
+        let is_severe =
+            issue.symptoms.iter().any(|one| one.kind.rank() < SymptomKind::Stalled.rank());
+        let mut options =
+            Self { key: issue.key, singles, parts: Vec::new(), is_about_order, is_severe };
         // An issue without a symptom has nothing that a plan could be measured by.
         if issue.symptoms.is_empty() && issue.still_out_of_order.is_none() {
-            options.singles.retain(|remedy| remedy.kind == RemedyKind::SendTimeout);
+            options.singles.retain(|remedy| {
+                matches!(remedy.kind, RemedyKind::SendTimeout | RemedyKind::AnswerChecks)
+            });
             return options;
         }
         for part in all_parts {
@@ -50,45 +58,77 @@ impl Verifier<'_> {
             if outcome.issue(options.key).is_none() {
                 continue;
             }
-            let suffices = |one: &Remedy| one.is_complete && one.kind != RemedyKind::Idempotence;
-            let joint = (!options.singles.iter().any(suffices)).then(|| self.combination(&options));
-            let singles = options.singles.into_iter().map(|single| vec![single]);
-            for added in joint.flatten().into_iter().chain(singles) {
-                let mut longer = steps.clone();
-                longer.extend(
-                    added
-                        .into_iter()
-                        .filter(|new| steps.iter().all(|known| known.change != new.change)),
-                );
-                if let Some(after) =
-                    self.replay_steps(&longer).filter(|after| is_better(&outcome, after))
-                {
-                    (steps, outcome) = (longer, after);
-                    break;
-                }
+            if let Some(longer) = self.address(&steps, &outcome, options) {
+                outcome = self.replay_steps(&longer).unwrap_or(outcome);
+                steps = longer;
             }
         }
-        let whole = Rc::clone(&outcome);
+        let steps = self.with_remaining_fixes(steps);
+
+        let before = Rc::clone(&self.before);
+        let whole = self.replay_steps(&steps).unwrap_or(outcome);
         let is_as_good = |after: &Outcome| {
             !after.has_new_violation
+                && !before.is_harmed(after, false)
                 && whole.side_effects(after, false).is_empty()
                 && !after.has_other_issue_than(&whole)
         };
         let steps = self.smallest(steps, is_as_good);
         let (Some(changes), Some(after)) = (self.changes(&steps), self.replay_steps(&steps)) else {
+            diagnosis.plan.unaddressed = why_unaddressed(&diagnosis.issues[0]);
             return;
         };
+
         let remedies = diagnosis.issues.iter_mut().flat_map(|issue| &mut issue.remedies);
         for remedy in remedies {
             remedy.is_recommended = steps.iter().any(|step| step.change == remedy.change);
         }
         let effects = SymptomKind::ALL.iter().map(|kind| self.before.effect(*kind, &after));
+        let worst = &diagnosis.issues[0];
+        let is_addressed = before.remaining(worst.key, &after, true).is_some()
+            || worst.remedies.iter().any(|remedy| remedy.is_recommended);
         diagnosis.plan = Plan {
+            unaddressed: why_unaddressed(worst).filter(|_| !is_addressed),
             steps: steps.into_iter().map(|step| Remedy { is_recommended: true, ..step }).collect(),
             effects: effects.filter(|effect| effect.after < effect.before).collect(),
             side_effects: self.before.side_effects(&after, false),
         };
         (diagnosis.recommended, diagnosis.after) = (changes, Some(after.summary.clone()));
+    }
+
+    /// Returns the steps, whose run has this outcome, with the best harmless option for an issue.
+    fn address(
+        &mut self,
+        steps: &[Remedy],
+        outcome: &Outcome,
+        mut options: Options,
+    ) -> Option<Vec<Remedy>> {
+        // Giving up on a poison message is the purpose of a retry limit.
+        options.singles.retain(|one| {
+            options.is_severe
+                || one.consumer.is_some()
+                || one.side_effects.iter().all(|effect| effect.kind == SymptomKind::DeadLettered)
+        });
+        let suffices = |one: &Remedy| {
+            one.consumer.is_some() || one.is_complete && one.kind != RemedyKind::Idempotence
+        };
+        let joint =
+            if options.singles.iter().any(suffices) { None } else { self.combination(&options) };
+        let singles = options.singles.into_iter().map(|single| vec![single]);
+
+        for mut added in joint.into_iter().chain(singles) {
+            added.retain(|new| steps.iter().all(|known| known.change != new.change));
+            let mut longer = [steps, &added].concat();
+            if self.replay_steps(&longer).is_some_and(|after| self.before.falls_behind(&after)) {
+                longer = self.with_capacity(longer);
+            }
+
+            let Some(after) = self.replay_steps(&longer) else { continue };
+            if is_better(outcome, &after) && !self.before.is_harmed(&after, false) {
+                return Some(longer);
+            }
+        }
+        None
     }
 
     /// Returns the fewest parts that together remove an issue.
@@ -132,21 +172,35 @@ impl Verifier<'_> {
         steps
     }
 
-    fn changes(&self, steps: &[Remedy]) -> Option<Vec<Change>> {
+    pub(super) fn changes(&self, steps: &[Remedy]) -> Option<Vec<Change>> {
+        // The outage that a retry limit states holds only for the pause that it was chosen for.
+        let is_outdated = |limit: &Remedy| {
+            limit.kind == RemedyKind::RetryLimit
+                && steps.iter().any(|pause| {
+                    pause.kind == RemedyKind::ShorterPause
+                        && pause.groups.iter().any(|group| limit.groups.contains(group))
+                })
+        };
+        if steps.iter().any(is_outdated) {
+            return None;
+        }
+
         let changes = steps.iter().filter_map(|step| step.change.as_ref());
         combined(self.measurement.session.journal(), changes)
     }
 
     /// Returns `None` without steps, or if they conflict or cannot run.
-    fn replay_steps(&mut self, steps: &[Remedy]) -> Option<Rc<Outcome>> {
+    pub(super) fn replay_steps(&mut self, steps: &[Remedy]) -> Option<Rc<Outcome>> {
         self.replay(&self.changes(steps)?)
     }
 }
 
 /// Whether the worst kind of symptom that differs is rarer in `after` or, if none differs, an issue
 /// is gone. A dead letter is no loss if it releases the messages behind it.
-fn is_better(before: &Outcome, after: &Outcome) -> bool {
-    let is_trade = |kind| kind == SymptomKind::DeadLettered && before.processes_more(after);
+pub(super) fn is_better(before: &Outcome, after: &Outcome) -> bool {
+    let gives_up = after.total(SymptomKind::Failing) < before.total(SymptomKind::Failing);
+    let is_trade =
+        |kind| kind == SymptomKind::DeadLettered && (gives_up || before.processes_more(after));
     let worse = before.side_effects(after, false);
     let mut verdicts = SymptomKind::ALL.iter().filter_map(|kind| {
         let effect = before.effect(*kind, after);
@@ -155,4 +209,26 @@ fn is_better(before: &Outcome, after: &Outcome) -> bool {
     });
     !after.has_new_violation
         && verdicts.next().unwrap_or_else(|| before.has_other_issue_than(after))
+}
+
+/// Returns why no remedy of an issue is in the plan; `None` if it has no symptom to measure one by.
+fn why_unaddressed(issue: &Issue) -> Option<Unaddressed> {
+    let has = |is_it: fn(&Remedy) -> bool| issue.remedies.iter().any(is_it);
+
+    if issue.symptoms.is_empty() {
+        None
+    } else if has(|one| one.kind == RemedyKind::KeepRetrying) {
+        Some(Unaddressed::Recovered)
+    } else if has(|one| one.retry_limit.is_some() && one.resumes_at_ms.is_some() && !one.is_harmful)
+    {
+        Some(Unaddressed::RunTooShort)
+    } else if has(|one| {
+        one.kind != RemedyKind::Recovery && (one.is_harmful || !one.side_effects.is_empty())
+    }) {
+        Some(Unaddressed::TradeOff)
+    } else if has(|one| one.change.as_ref().is_none_or(Change::is_now)) {
+        Some(Unaddressed::NotReplayed)
+    } else {
+        Some(Unaddressed::NoRemedy)
+    }
 }

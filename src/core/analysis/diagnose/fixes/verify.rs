@@ -14,8 +14,11 @@ use lockstep_sim::protocol::command::{Command, GroupSetting, Label};
 use lockstep_sim::protocol::fact::Fact;
 use lockstep_sim::session::Session;
 
+use super::bad_consumers::{suspects, Suspect};
+use super::follow_up::MAX_FOLLOW_UPS;
 use super::outcome::{Example, Outcome};
 use super::plan::Options;
+use super::retry_limits::PoisonMessages;
 use super::{Candidate, Scope};
 use crate::counterfactual::branch::introduces_violation;
 use crate::counterfactual::{verified_fixes, with_change, Change, AFTERMATH_MS};
@@ -35,6 +38,9 @@ pub(in crate::diagnose) struct Verifier<'a> {
     pub(super) measurement: &'a Measurement<'a>,
     pub(super) before: Rc<Outcome>,
     examples: Vec<Example>,
+    suspects: Vec<Suspect>,
+    /// The number of changes that may still be tried on top of a plan.
+    pub(super) follow_ups_left: usize,
     /// The sets of changes replayed so far, each with its result if it could run.
     replays: Vec<(Vec<Change>, Option<Rc<Outcome>>)>,
 }
@@ -50,12 +56,19 @@ impl<'a> Verifier<'a> {
         let examples: Vec<Example> =
             buckets[..count].iter().filter_map(|bucket| Example::of(measurement, bucket)).collect();
         let before = Rc::new(Outcome::of(measurement, buckets, &examples, summary.clone()));
-        Self { measurement, before, examples, replays: Vec::new() }
+        Self {
+            measurement,
+            before,
+            examples,
+            suspects: suspects(measurement),
+            follow_ups_left: MAX_FOLLOW_UPS,
+            replays: Vec::new(),
+        }
     }
 
-    /// Replays the run with changes. Returns `None` if they get a statement rejected
-    /// or exceed a limit of the run.
-    fn run(&self, changes: &[Change]) -> Option<Outcome> {
+    /// Returns the run with changes, and its end; `None` if they get a statement rejected or exceed a
+    /// limit of the run.
+    pub(super) fn play(&self, changes: &[Change]) -> Option<(Session, Ms)> {
         let (session, mut until_ms): (_, Ms) =
             (self.measurement.session, self.measurement.observer.until_ms);
         let mut changed: Option<Session> = None;
@@ -69,6 +82,12 @@ impl<'a> Verifier<'a> {
         if after.is_cut_short(until_ms) || rejected(&after) > rejected(session) {
             return None;
         }
+        Some((after, until_ms))
+    }
+
+    /// Diagnoses the run with changes.
+    fn run(&self, changes: &[Change]) -> Option<Outcome> {
+        let (after, until_ms) = self.play(changes)?;
         let index = FactIndex::of(after.facts());
         let measurement = Measurement::of(&after, &index, until_ms);
         let mut outcome = Outcome::of(
@@ -77,7 +96,7 @@ impl<'a> Verifier<'a> {
             &self.examples,
             Summary::measured(&measurement),
         );
-        outcome.has_new_violation = introduces_violation(session, &after);
+        outcome.has_new_violation = introduces_violation(self.measurement.session, &after);
         outcome.is_overloaded = self.remains_overloaded(&measurement);
         Some(outcome)
     }
@@ -144,6 +163,7 @@ impl<'a> Verifier<'a> {
             if kind == Some(RemedyKind::RetryLimit)
                 && dead_letters.after < dead_letters.before
                 && !self.before.processes_more(&after)
+                && after.keeps_failing()
             {
                 continue;
             }
@@ -166,7 +186,14 @@ impl<'a> Verifier<'a> {
     ) -> Options {
         let scope = Scope::new(&self.measurement.observer, bucket);
         let (mut verified, mut ineffective, mut parts) = (Vec::new(), Vec::new(), Vec::new());
-        for candidate in scope.candidates(&bucket.examples) {
+        let mut candidates = scope.candidates(&bucket.examples);
+        if let Some(repair) = self.repair_of_consumer(&scope, issue) {
+            // Settings that make up for a bad consumer only hide it.
+            candidates
+                .retain(|one| !repair.is_complete || one.kind == RemedyKind::DeadLetterHandling);
+            verified.push((repair, None));
+        }
+        for candidate in candidates {
             let (kind, part) = (candidate.kind, scope.strongest(&candidate));
             let remedy = self.verify(&scope, bucket.key, candidate);
             if remedy.is_none() && part.is_some() {
@@ -187,7 +214,13 @@ impl<'a> Verifier<'a> {
         issue.remedies = verified.into_iter().map(|(remedy, _)| remedy).collect();
         drop_needless_consumers(&mut issue.remedies);
         issue.remedies.order_by_key(|one| {
-            (one.change.is_none(), one.kind == RemedyKind::Idempotence, !one.is_complete)
+            (
+                one.consumer.is_none(),
+                one.is_harmful,
+                one.change.is_none(),
+                one.kind == RemedyKind::Idempotence,
+                !one.is_complete,
+            )
         });
         let is_prevented = issue.remedies.iter().any(|one| {
             one.is_complete && one.side_effects.is_empty() && one.kind != RemedyKind::Idempotence
@@ -216,23 +249,27 @@ impl<'a> Verifier<'a> {
         }
         issue.fixes = issue.remedies.iter().filter_map(|remedy| remedy.change.clone()).collect();
         let mut singles = issue.remedies.clone();
-        singles.retain(|remedy| issue.still_out_of_order.is_none() && self.is_safe(remedy));
+        singles.retain(|remedy| {
+            issue.still_out_of_order.is_none()
+                && remedy.change.is_some()
+                && remedy.resumes_at_ms.is_none()
+        });
         Options::new(issue, singles, parts)
     }
 
-    /// Whether a remedy applies from the start and has no side effect, apart from the trade that a
-    /// retry limit makes between dead letters and stalls.
-    fn is_safe(&mut self, remedy: &Remedy) -> bool {
-        let change = remedy.change.as_ref().filter(|change| !change.is_now());
-        let Some(after) = change.and_then(|change| self.replay(std::slice::from_ref(change)))
-        else {
-            return false;
-        };
-        remedy.side_effects.iter().all(|effect| {
-            let is_trade = effect.kind == SymptomKind::DeadLettered
-                || effect.kind == SymptomKind::Stalled && remedy.kind == RemedyKind::RetryLimit;
-            is_trade && self.before.processes_more(&after)
-        })
+    /// Names the bad consumer behind an issue, if its repair helps, and returns that repair.
+    fn repair_of_consumer(&mut self, scope: &Scope<'_>, issue: &mut Issue) -> Option<Remedy> {
+        for Suspect { group, consumer, repair } in self.suspects.clone() {
+            let is_cause = scope.groups.contains(&group)
+                && self.best(issue.key, vec![(0, repair.clone())], None).is_some();
+            if is_cause {
+                let (remedy, _) =
+                    self.verify(scope, issue.key, RemedyKind::RepairConsumer.by([Some(repair)]))?;
+                issue.bad_consumer = Some(consumer);
+                return Some(Remedy { consumer: Some(consumer.client()), ..remedy });
+            }
+        }
+        None
     }
 
     /// Returns the remedy if it helps, with a pair that it leaves out of order.
@@ -260,8 +297,15 @@ impl<'a> Verifier<'a> {
         let side_effects = self.before.side_effects(&after, change.is_now());
         let pair = after.left_pair(scope);
         let is_complete = after.issue(key).is_none() && pair.is_none();
+        let is_harmful = self.before.is_harmed(&after, change.is_now());
         Some((
-            Remedy { effects, side_effects, is_complete, ..scope.variant(kind, value, change) },
+            Remedy {
+                effects,
+                side_effects,
+                is_complete,
+                is_harmful,
+                ..scope.variant(kind, value, change)
+            },
             pair,
         ))
     }
@@ -288,7 +332,12 @@ impl<'a> Verifier<'a> {
         })?;
 
         let side_effects = self.before.side_effects(&after, false);
-        Some(Remedy { resumes_at_ms: Some(given_up.at_ms), side_effects, ..remedy })
+        let poison = PoisonMessages::of(longer.world());
+        let loses_good_message = longer.facts().iter().any(|record| {
+    record.at_ms > until_ms && matches!(record.fact, Fact::DeadLettered { group, msg, .. } if !poison.contains(msg, group))
+});
+        let is_harmful = loses_good_message || self.before.is_harmed(&after, false);
+        Some(Remedy { resumes_at_ms: Some(given_up.at_ms), side_effects, is_harmful, ..remedy })
     }
 
     /// Returns the immediate actions that let a message which is still waiting go on.
@@ -325,6 +374,7 @@ impl<'a> Verifier<'a> {
                 remedies.push(Remedy {
                     change,
                     resumes_at_ms,
+                    is_harmful: harms.iter().any(|harm| harm.kind == SymptomKind::Reordered),
                     side_effects: harms,
                     ..scope.remedy(RemedyKind::Recovery)
                 });
@@ -384,6 +434,8 @@ impl Scope<'_> {
             resumes_at_ms: None,
             is_recommended: false,
             retry_limit: None,
+            consumer: None,
+            is_harmful: false,
         }
     }
 }

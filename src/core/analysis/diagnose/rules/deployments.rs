@@ -161,6 +161,10 @@ pub(super) fn subscriptions(case: &Case<'_>) -> Option<Attribution> {
             let [from, until] =
                 [case.one.from_ms, case.one.until_ms].map(|ms| case.observer.first_at(ms));
             let refused = case.observer.facts(from, until).find(is_refused).map(|(index, _)| index);
+            // A member that filters the message out leaves it waiting, until its offset is committed.
+            let filtered = || skipped::filtered_by(run, msg, group, (queue, offset.into()));
+            let refused =
+                refused.or_else(|| filtered().filter(|fact| (from..until).contains(fact)));
             let is_left = || {
                 case.one.is_ongoing
                     && matches!(

@@ -85,10 +85,7 @@ impl Case<'_> {
 pub(super) fn send_back_rejected(case: &Case<'_>) -> Option<Attribution> {
     let histories = matches!(
         case.one.detail,
-        Detail::Idle(_)
-            | Detail::Blocking { .. }
-            | Detail::Failing { .. }
-            | Detail::Attempts { .. }
+        Detail::Idle(_) | Detail::Blocking { .. } | Detail::Attempts { .. }
     )
     .then(|| case.histories())?;
     histories.iter().find_map(|history| {

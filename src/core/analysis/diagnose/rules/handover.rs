@@ -72,8 +72,17 @@ pub(super) fn dead_owner(stalled: &Stalled<'_>) -> Option<Attribution> {
         .find(|(_, fact)| matches!(*fact, Fact::MemberLeft { client: of, .. } if of == client))
         .map(|(index, _)| index);
     let Some((granted, _)) = expired else {
-        let attribution = Attribution::of(Cause::MemberNotRemoved { client }, [died, left?]);
-        return Some(attribution.ranked(stall.within((from_ms, observer.at_ms(left?)))));
+        // A broker that stops forgets its members.
+        let is_stop = |fact: &Fact| matches!(*fact, Fact::BrokerStopped { broker, .. } if broker == stall.queue.broker);
+        let is_silent =
+            observer.fact(died) == Fact::ConsumerStopped { client, how: StopKind::Silent };
+        let stop =
+            observer.incidents(died, stalled.until).find(|(_, fact)| is_silent && is_stop(fact));
+        let end = left.or(stop.map(|(index, _)| index))?;
+
+        let attribution =
+            Attribution::of(Cause::MemberNotRemoved { client }, [died].into_iter().chain(left));
+        return Some(attribution.ranked(stall.within((from_ms, observer.at_ms(end)))));
     };
     let lease_end_ms = observer.at_ms(died)
         + config_history::model_at(&observer.run, granted as usize).rebalance_lock_max_live_time_ms;

@@ -83,6 +83,8 @@ struct Case<'a> {
     root_cause: Option<RootCause>,
     /// The two calls of a duplicate or a takeover, in start order.
     calls: Option<(Call, Call)>,
+    /// Whether a cause may be given. A replay may have refuted it.
+    is_allowed: &'a dyn Fn(&Attribution) -> bool,
 }
 
 impl<'a> Case<'a> {
@@ -114,7 +116,7 @@ impl<'a> Case<'a> {
             }
             _ => (None, None),
         };
-        Self { context, observer, one, history, root_cause, calls }
+        Self { context, observer, one, history, root_cause, calls, is_allowed: &|_| true }
     }
 
     /// Returns the two calls if both processed the message successfully.
@@ -207,18 +209,23 @@ const RULES: &[Rule] = &[
 ];
 
 /// The rules for a message that keeps failing. No fault in its delivery explains that.
-const FAILURE_RULES: &[Rule] = &[
-    failures::send_back_rejected,
-    failures::rolled_back,
-    failures::retry_loop,
-    failures::keeps_failing,
-];
+const FAILURE_RULES: &[Rule] =
+    &[failures::rolled_back, failures::retry_loop, failures::keeps_failing];
 
 /// Returns the cause of an occurrence, if a rule recognises it.
 pub(super) fn attribute(context: &Context<'_>, one: &Occurrence) -> Option<Attribution> {
-    let case = Case::new(context, one);
+    attribute_if(context, one, &|_| true)
+}
+
+/// Returns the first cause of an occurrence that `is_allowed`.
+pub(super) fn attribute_if(
+    context: &Context<'_>,
+    one: &Occurrence,
+    is_allowed: &dyn Fn(&Attribution) -> bool,
+) -> Option<Attribution> {
+    let case = Case { is_allowed, ..Case::new(context, one) };
     let rules = if one.kind == SymptomKind::Failing { FAILURE_RULES } else { RULES };
-    rules.iter().find_map(|rule| rule(&case))
+    rules.iter().find_map(|rule| rule(&case).filter(is_allowed))
 }
 
 /// Returns the facts that set the scene for the example of a problem, such as the stop of a broker.

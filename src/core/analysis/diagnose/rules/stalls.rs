@@ -6,6 +6,7 @@ use lockstep_sim::protocol::fact::{BrokerStop, Fact, StopKind};
 use lockstep_sim::protocol::pop::{PopCommand, PopFact};
 use lockstep_sim::protocol::pop_packet::GrpcCode;
 
+use super::context::Period;
 use super::{handover, replication, Attribution, Case, Cause, Problem, RootFactor, Symptom};
 use crate::explain::why;
 use crate::index::Category;
@@ -181,7 +182,7 @@ pub(super) fn longest_cause(case: &Case<'_>) -> Option<Attribution> {
     let found = STALL_RULES.iter().filter_map(|(rule, own_ms)| {
         rule(&stalled).filter(|found| found.rank >= least_ms(*own_ms))
     });
-    let found: Vec<Attribution> = found.collect();
+    let found: Vec<Attribution> = found.filter(case.is_allowed).collect();
     let longest_ms = found.iter().map(|found| found.rank).max()?;
     found.into_iter().find(|found| 2 * found.rank >= longest_ms)
 }
@@ -503,7 +504,15 @@ pub(super) fn status(case: &Case<'_>) -> Option<Attribution> {
         }
         _ if one.is_ongoing => at(&observer.run, one.until_ms)?,
         _ => {
-            let at_ms = one.from_ms + (one.until_ms - one.from_ms) / 2;
+            let middle_ms = one.from_ms + (one.until_ms - one.from_ms) / 2;
+            // A fault that a replay has refuted may hide the obstacle that was there first.
+            let is_allowed =
+                |period: Period| (case.is_allowed)(&Attribution::of(Cause::Unknown, [period.fact]));
+            let at_ms = if outages_at(case, middle_ms).into_iter().all(is_allowed) {
+                middle_ms
+            } else {
+                middle_ms.min(one.from_ms + RESPONSE_MS)
+            };
             let facts = &observer.run.facts[..observer.first_at(at_ms + 1) as usize];
             let mut world = case.context.session?.world_at(facts.last()?.event, None);
             world.wait_until(world.reachable(at_ms));
@@ -514,5 +523,18 @@ pub(super) fn status(case: &Case<'_>) -> Option<Attribution> {
             at(&Run { world: &world, facts, ..observer.run }, at_ms)?
         }
     };
-    Some(Attribution::of(cause, []).ranked(one.duration_ms().unwrap_or(0) / 2))
+
+    let outages = match cause {
+        Cause::Status { at_ms, reason: Reason::BrokerDown { .. }, .. } => outages_at(case, at_ms),
+        _ => Vec::new(),
+    };
+    let evidence = outages.into_iter().map(|period| period.fact);
+    Some(Attribution::of(cause, evidence).ranked(one.duration_ms().unwrap_or(0) / 2))
+}
+
+/// Returns the outages of a stalled queue's broker at a time.
+fn outages_at(case: &Case<'_>, at_ms: Ms) -> Vec<Period> {
+    let Some(queue) = case.one.queue() else { return Vec::new() };
+    let periods = case.context.outages(queue.broker, None).map(|(period, _)| period);
+    periods.filter(|period| period.within((at_ms, at_ms)) >= 0).collect()
 }
