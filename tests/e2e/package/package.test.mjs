@@ -71,7 +71,11 @@ for (const [commit, folder] of Object.entries({ b5a7f928: 'released', c08e6805: 
   test(`a program written against commit ${commit} type-checks and gets the recorded results`, async () => {
     const released = (name) => new URL(`${folder}/${name}`, import.meta.url);
     const { program } = await import(released('program.mjs').href);
-    expect(inNode(program)).toMatchObject(JSON.parse(read(released('results.json'))));
+    const recorded = JSON.parse(read(released('results.json')));
+    // The recorded limit of 3 retries dead-letters good messages in a short outage. The limit that
+    // replaces it is reached after the end of this run, so it has no effect within it.
+    if (commit === 'c08e6805') recorded.remedy = { recommended: false, effects: [], side_effects: [] };
+    expect(inNode(program)).toMatchObject(recorded);
 
     const declarations = read(released('lockstep.d.ts'));
     writeFileSync(join(project, 'released.d.mts'), declarations);
