@@ -19,7 +19,7 @@ fn folder(line: &str) -> Folder {
 #[test]
 fn an_error_points_at_the_mistake() {
     for (line, remedy) in [
-        ("at 30s s1 becomes master", "no slave is ever elected master"),
+        ("at 30s s1 becomes master", "no slave is ever promoted or elected master"),
         ("at 1s A1 hangs", "write `A1 takes 1h`"),
         ("at 1s C1 hangs", "Did you mean `c1`?"),
         ("set supportActingMaster true", "always behaves as if this setting were on"),
