@@ -261,6 +261,7 @@ impl Speaker<'_> {
     pub fn plan_step(&self, step: &Remedy) -> RemedyText {
         let mut step = step.clone();
         step.side_effects.clear();
+        step.hindered_sends = None;
         RemedyText { measured: None, ..self.remedy_leaving(&step, None) }
     }
 
@@ -310,6 +311,9 @@ impl Speaker<'_> {
         }
         if !remedy.side_effects.is_empty() {
             trade_off = self.two(trade_off, text.side_effects(&self.effects(&remedy.side_effects)));
+        }
+        if let Some(count) = remedy.hindered_sends {
+            trade_off = self.two(trade_off, text.hindered_sends(&number(count.into())));
         }
         if let (Some([earlier, later]), Some(_)) = (out_of_order, &remedy.change) {
             trade_off = self

@@ -51,6 +51,7 @@ crate::catalogue! {
         send_timeout(timeout: &str, wait: &str) = "The producer gives up after {timeout}, but the master waits for up to {wait}.", "生产者等待 {timeout} 后即放弃，而主节点最长会等待 {wait}。";
         with_end(change: &str, time: &str) = "{change}, with `run until {time}`", "{change}，并改为 `run until {time}`";
         side_effects(effects: &str) = "In this run: {effects}.", "本次运行中：{effects}。";
+        hindered_sends(count: &str) = "In the replay, {count} more ‹send fails or waits|sends fail or wait› in the producer.", "重放中，失败或积压在生产者中的发送增加了 {count} 次。";
         with_limit(retries: u32) = "Also set the retry limit to {retries}.", "同时把重试上限设为 {retries}。";
         outlasts(time: &str) = "This limit outlasts an outage of about {time}; a longer one dead-letters good messages.", "该上限可以撑过约 {time} 的故障；故障持续更久时，正常的消息也会进入死信队列。";
         given_up(at: &str) = "In a longer run, the failing message is given up at {at}.", "延长运行后，持续失败的消息在 {at} 被放弃。";

@@ -170,3 +170,15 @@ fn a_limit_that_dead_letters_good_messages_is_not_recommended() {
     assert!(!steps(&diagnosis).contains(&RetryLimit), "{report}");
     assert!(report.contains("not a recommendation: Set the retry limit"), "{report}");
 }
+
+#[test]
+fn a_change_that_holds_up_the_producer_is_a_trade_off() {
+    let text = case("lagging-slave");
+    let drains_later = text.replace("lag 5s", "lag 2s").replace("until 200s", "until 30m");
+    for text in [text, drains_later] {
+        let (diagnosis, report) = diagnosed(&text);
+        assert!(!steps(&diagnosis).contains(&SyncMaster), "{report}");
+        assert!(report.contains("not a recommendation: Set `brokerRole=SYNC_MASTER`"), "{report}");
+        assert!(report.contains("more sends fail or wait in the producer"), "{report}");
+    }
+}

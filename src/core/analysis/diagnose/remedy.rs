@@ -37,6 +37,8 @@ pub struct Remedy {
     /// Whether the change, made alone, adds loss, disorder, failed sends, dead letters of good
     /// messages or a backlog. It is then recommended only with other changes that prevent that.
     pub is_harmful: bool,
+    /// The number of further sends that fail or wait in their producer, if that makes it harmful.
+    pub hindered_sends: Option<u32>,
 }
 
 /// A retry limit, with the outage of the listener that it outlasts.

@@ -4,16 +4,17 @@ use std::collections::BTreeSet;
 
 use lockstep_sim::base::compact_sort::CompactSort as _;
 use lockstep_sim::protocol::command::Label;
+use lockstep_sim::protocol::fact::Fact;
 
 use super::retry_limits::PoisonMessages;
 use super::Scope;
 use crate::diagnose::cause::Key;
 use crate::diagnose::grouping::Bucket;
 use crate::diagnose::{RemedyEffect, SymptomKind};
-use crate::measure::{Detail, Measurement, Occurrence};
+use crate::measure::{Detail, Measurement, Occurrence, LONG_STALL_MS};
 use crate::summary::Summary;
 
-/// The number of further unfinished messages that is a backlog.
+/// The number of further unfinished messages, or of further hindered sends, that is a backlog.
 const BACKLOG: u32 = 20;
 
 /// The example of an issue, in terms that are the same in a replay.
@@ -54,6 +55,25 @@ fn weight(one: &Occurrence) -> i64 {
     }
 }
 
+/// Counts the sends that report a failure, wait long in their producer or are still there at the end.
+fn hindered_sends(measurement: &Measurement<'_>) -> u32 {
+    let observer = &measurement.observer;
+    let shared = &observer.run.world.shared;
+    let mut is_hindered = vec![None; shared.messages.len()];
+
+    for (index, fact) in observer.facts(0, u32::MAX) {
+        match fact {
+            Fact::SendStarted { msg, .. } | Fact::MessageStored { msg, .. } => {
+                let waited_ms = observer.at_ms(index) - shared.message(msg).built_ms;
+                is_hindered[msg.index()].get_or_insert(waited_ms >= LONG_STALL_MS);
+            }
+            Fact::SendFailed { msg, .. } => is_hindered[msg.index()] = Some(true),
+            _ => {}
+        }
+    }
+    is_hindered.iter().filter(|one| one.unwrap_or(true)).count() as u32
+}
+
 /// The result of a run, as far as verification compares it.
 pub(super) struct Outcome {
     /// For each issue, the weights of its occurrences by kind.
@@ -66,6 +86,7 @@ pub(super) struct Outcome {
     examples: Vec<(Key, i64)>,
     /// The number of dead letters that are not poison messages.
     good_dead_letters: usize,
+    hindered_sends: u32,
     pub summary: Summary,
     /// Whether a guarantee is violated that held in the original run.
     pub has_new_violation: bool,
@@ -126,6 +147,7 @@ impl Outcome {
             issues,
             amounts,
             good_dead_letters,
+            hindered_sends: hindered_sends(measurement),
             inversions,
             examples,
             summary,
@@ -167,7 +189,14 @@ impl Outcome {
         self.loses_more(after)
             || self.has_more(after, &[SymptomKind::Reordered])
             || !is_longer
-                && (self.has_more(after, &[SymptomKind::Refused]) || self.falls_behind(after))
+                && (self.has_more(after, &[SymptomKind::Refused])
+                    || self.falls_behind(after)
+                    || self.added_hindered_sends(after).is_some())
+    }
+
+    /// Returns how many more sends fail or wait in their producer in `after`, if they are a backlog.
+    pub(super) fn added_hindered_sends(&self, after: &Self) -> Option<u32> {
+        after.hindered_sends.checked_sub(self.hindered_sends).filter(|added| *added >= BACKLOG)
     }
 
     fn loses_more(&self, after: &Self) -> bool {

@@ -298,12 +298,14 @@ impl<'a> Verifier<'a> {
         let pair = after.left_pair(scope);
         let is_complete = after.issue(key).is_none() && pair.is_none();
         let is_harmful = self.before.is_harmed(&after, change.is_now());
+        let hindered_sends = self.before.added_hindered_sends(&after).filter(|_| !change.is_now());
         Some((
             Remedy {
                 effects,
                 side_effects,
                 is_complete,
                 is_harmful,
+                hindered_sends,
                 ..scope.variant(kind, value, change)
             },
             pair,
@@ -436,6 +438,7 @@ impl Scope<'_> {
             retry_limit: None,
             consumer: None,
             is_harmful: false,
+            hindered_sends: None,
         }
     }
 }
